@@ -149,15 +149,11 @@
 <header class="head">
   <div class="bar">
     <a class="brand" href="#/" translate="no">
-      <svg viewBox="0 0 32 32" aria-hidden="true"
-        ><circle cx="16" cy="17" r="12" /><path d="M16 17V9M16 17l5 3" /><rect
-          x="11.5"
-          y="0.8"
-          width="9"
-          height="7.4"
-          rx="2"
-        /></svg
-      >
+      <svg viewBox="0 0 32 32" aria-hidden="true">
+        <circle cx="16" cy="17" r="12" />
+        <path d="M16 17V9M16 17l5 3" />
+        <rect x="11.5" y="0.8" width="9" height="7.4" rx="2" />
+      </svg>
       {t.title}
     </a>
     <Nav />
@@ -169,9 +165,9 @@
       aria-label={t.nav.help}
       title={t.nav.help}
     >
-      <svg viewBox="0 0 24 24" width="20" height="20" aria-hidden="true"
-        ><path d={HELP_ICON} fill="none" stroke="currentColor" stroke-width="1.8" stroke-linecap="round" /></svg
-      >
+      <svg viewBox="0 0 24 24" width="20" height="20" aria-hidden="true">
+        <path d={HELP_ICON} fill="none" stroke="currentColor" stroke-width="1.8" stroke-linecap="round" />
+      </svg>
     </button>
     <ThemeButton />
   </div>
@@ -197,16 +193,18 @@
     {#await LAZY_COMPONENTS.notices() then { default: Notices }}<Notices />{/await}
   {/if}
   {#if wasmProblem !== null && route.screen !== 'learn' && route.screen !== 'check'}
-    {#await import('./shell/NoWebAssemblyScreen.svelte') then { default: NoWebAssembly }}<NoWebAssembly
-        problem={wasmProblem}
-      />{/await}
+    {#await import('./shell/NoWebAssemblyScreen.svelte') then { default: NoWebAssembly }}
+      <NoWebAssembly problem={wasmProblem} />
+    {/await}
   {:else if session.tab.isRestarting && ['now', 'chain', 'block'].includes(route.screen)}
     <h1 class="visually-hidden" tabindex="-1">{t.nav.sections.room}</h1>
     <JoinPanel />
   {:else if route.screen === 'now' && !session.live && openClass.board}
-    {#await import('./features/classroom/joining/JoinClassScreen.svelte') then { default: JoinClass }}<JoinClass
-        board={openClass.board}
-      />{:catch}<LiveScreen />{/await}
+    {#await import('./features/classroom/joining/JoinClassScreen.svelte') then { default: JoinClass }}
+      <JoinClass board={openClass.board} />
+    {:catch}
+      <LiveScreen />
+    {/await}
   {:else if route.screen === 'now'}
     <LiveScreen />
   {:else if route.screen === 'unknown'}

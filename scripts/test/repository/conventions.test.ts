@@ -192,6 +192,14 @@ describe('source conventions', () => {
     expect(styled).toEqual([])
   })
 
+  it('no closing tag of a component is broken across lines', () => {
+    const broken = sources.filter(path => path.endsWith('.svelte') && /<\/[\w.:]+$/m.test(read(path)))
+    expect(
+      broken,
+      'Put a line break before and after the element’s content, which Svelte ignores, and format again'
+    ).toEqual([])
+  })
+
   it('no two files or imports differ only in case, which Windows and macOS ignore', () => {
     // An import of `Editor.svelte` would also match `editor.svelte.ts`.
     const names = [...new Set(SOURCE_FOLDERS.flatMap(filesUnder).map(path => path.replace(/\.ts$/, '')))]

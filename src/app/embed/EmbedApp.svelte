@@ -103,9 +103,9 @@
       <a class="button" href="#/lab/lessons">{text.ownTab.lessons}</a>
     </div>
   {:else if wasmProblem !== null}
-    {#await import('../shell/NoWebAssemblyScreen.svelte') then { default: NoWebAssembly }}<NoWebAssembly
-        problem={wasmProblem}
-      />{/await}
+    {#await import('../shell/NoWebAssemblyScreen.svelte') then { default: NoWebAssembly }}
+      <NoWebAssembly problem={wasmProblem} />
+    {/await}
   {:else}
     {#await labScreen}
       <p class="muted">{t.loadingScreen}</p>

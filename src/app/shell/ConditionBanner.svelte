@@ -170,15 +170,19 @@
               class="button"
               href={action}
               target={remedy === 'open-tab' ? '_blank' : null}
-              rel={remedy === 'open-tab' ? 'noopener' : null}>{text.ways[remedy]}</a
+              rel={remedy === 'open-tab' ? 'noopener' : null}
             >
+              {text.ways[remedy]}
+            </a>
           {:else}
             <button
               class={['button', i === 0 && condition.kind !== 'paused' && 'primary']}
               type="button"
               onclick={action}
-              aria-haspopup={DIALOG_REMEDIES.has(remedy) ? 'dialog' : null}>{text.ways[remedy]}</button
+              aria-haspopup={DIALOG_REMEDIES.has(remedy) ? 'dialog' : null}
             >
+              {text.ways[remedy]}
+            </button>
           {/if}
         {/each}
       </span>

@@ -22,38 +22,39 @@
   <table>
     <tbody>
       {#each helpText.rows as [keys, what] (keys)}
-        <tr
-          ><th scope="row"
-            >{#each keys.split(' ') as key (key)}<kbd>{key}</kbd>
-            {/each}</th
-          ><td>{what}</td></tr
-        >
+        <tr>
+          <th scope="row">
+            {#each keys.split(' ') as key (key)}<kbd>{key}</kbd>
+            {/each}
+          </th>
+          <td>{what}</td>
+        </tr>
       {/each}
     </tbody>
   </table>
-  <label class="check"
-    ><input
+  <label class="check">
+    <input
       type="checkbox"
       checked={settings.shortcuts}
       onchange={event => settings.change({ shortcuts: event.currentTarget.checked })}
     />
-    {helpText.shortcuts}</label
-  >
-  <label class="check"
-    ><input
+    {helpText.shortcuts}
+  </label>
+  <label class="check">
+    <input
       type="checkbox"
       checked={settings.announcements}
       onchange={event => settings.change({ announcements: event.currentTarget.checked })}
     />
-    {helpText.announcements}</label
-  >
+    {helpText.announcements}
+  </label>
   <h3>{helpText.borders}</h3>
   <ul class="stack wide">
     {#each helpText.borderRows as [status, text] (status)}
       <li>
-        <span class="block-frame" data-status={status}
-          ><span class="struck">#7</span> <span aria-hidden="true">{STATUS_ICON[status]}</span></span
-        >
+        <span class="block-frame" data-status={status}>
+          <span class="struck">#7</span> <span aria-hidden="true">{STATUS_ICON[status]}</span>
+        </span>
         <span><strong>{t.blockStatus[status]}</strong>: {text}</span>
       </li>
     {/each}

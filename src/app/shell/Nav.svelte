@@ -13,10 +13,13 @@
 <nav aria-label={t.nav.label}>
   {#each SECTIONS as section (section.name)}
     <a href={TAB_HREFS[section.tabs[0]]} aria-current={section === current ? 'true' : undefined}>
-      {#if section.name === 'you' && me}<Avatar publicKey={me.publicKey} size="22px" />{:else}<svg
-          viewBox="0 0 24 24"
-          aria-hidden="true"><path d={section.icon} /></svg
-        >{/if}
+      {#if section.name === 'you' && me}
+        <Avatar publicKey={me.publicKey} size="22px" />
+      {:else}
+        <svg viewBox="0 0 24 24" aria-hidden="true">
+          <path d={section.icon} />
+        </svg>
+      {/if}
       {t.nav.sections[section.name]}
     </a>
   {/each}

@@ -56,9 +56,9 @@
         </li>{/if}
     </ul>
     <p>
-      <span class={part === 'votes' ? 'good' : part === 'excluded' || part === 'removed' ? 'warn' : undefined}
-        >{turn?.label ?? text[part]}</span
-      >
+      <span class={part === 'votes' ? 'good' : part === 'excluded' || part === 'removed' ? 'warn' : undefined}>
+        {turn?.label ?? text[part]}
+      </span>
       <WhyButton about={{ about: 'me' }} />
     </p>
   {:else}

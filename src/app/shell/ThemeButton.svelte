@@ -35,6 +35,8 @@
     stroke-width="1.8"
     stroke-linecap="round"
     stroke-linejoin="round"
-    aria-hidden="true"><path d={ICON[theme]} fill-opacity={theme === 'auto' ? 0.35 : 1} /></svg
+    aria-hidden="true"
   >
+    <path d={ICON[theme]} fill-opacity={theme === 'auto' ? 0.35 : 1} />
+  </svg>
 </button>

@@ -12,13 +12,13 @@
   }: { share: number; tone?: 'accent' | 'good' | 'warn' | 'bad' } & HTMLAttributes<HTMLSpanElement> = $props()
 </script>
 
-<span class="bar" aria-hidden={rest.role === undefined ? 'true' : undefined} {...rest}
-  ><span
+<span class="bar" aria-hidden={rest.role === undefined ? 'true' : undefined} {...rest}>
+  <span
     class={{ started: share > 0 }}
     style:width="{100 * Math.max(0, Math.min(1, share))}%"
     style:background="var(--{tone})"
-  ></span></span
->
+  ></span>
+</span>
 
 <style>
   .bar {

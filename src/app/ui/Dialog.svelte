@@ -56,9 +56,9 @@
         {/if}<NoBreakText text={title} />
       </h2>
       <button class="button plain icon" type="button" onclick={onclose} disabled={!closable} aria-label={t.close}>
-        <svg viewBox="0 0 24 24" width="20" height="20" aria-hidden="true"
-          ><path d="M5 5l14 14M19 5L5 19" stroke="currentColor" stroke-width="2" stroke-linecap="round" /></svg
-        >
+        <svg viewBox="0 0 24 24" width="20" height="20" aria-hidden="true">
+          <path d="M5 5l14 14M19 5L5 19" stroke="currentColor" stroke-width="2" stroke-linecap="round" />
+        </svg>
       </button>
     </header>
     {@render children()}

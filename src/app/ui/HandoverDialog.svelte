@@ -38,9 +38,9 @@
       <img src={content.pictureUrl} alt={fileName} />
     {/if}
     <p>
-      <button class="button" type="button" onclick={event => event.currentTarget.closest('dialog')!.close()}
-        >{t.close}</button
-      >
+      <button class="button" type="button" onclick={event => event.currentTarget.closest('dialog')!.close()}>
+        {t.close}
+      </button>
     </p>
   </div>
 </dialog>

@@ -8,9 +8,11 @@
 </script>
 
 <nav aria-label={label}>
-  {#each places as { href, text, isHere, onclick } (href)}<a {href} {onclick} aria-current={isHere ? 'page' : undefined}
-      >{text}</a
-    >{/each}
+  {#each places as { href, text, isHere, onclick } (href)}
+    <a {href} {onclick} aria-current={isHere ? 'page' : undefined}>
+      {text}
+    </a>
+  {/each}
 </nav>
 
 <style>

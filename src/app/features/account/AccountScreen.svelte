@@ -39,9 +39,9 @@
           <div>
             <div class="flow apart">
               <h2 translate="no" dir="auto">{displayNameOf(status.name)}</h2>
-              <button class="link small" type="button" onclick={() => (isRenaming = true)} aria-haspopup="dialog"
-                >{text.name.change}</button
-              >
+              <button class="link small" type="button" onclick={() => (isRenaming = true)} aria-haspopup="dialog">
+                {text.name.change}
+              </button>
             </div>
             {#if me}<p>
                 <strong>{text.units(formatBalance(me.balance))}</strong><ProofLink

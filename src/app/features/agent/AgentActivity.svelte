@@ -33,9 +33,9 @@
         {/if}
         <p>
           {agentText.restraint(restraint)}
-          <button class="link" type="button" onclick={() => onsetting(restraint.setting)}
-            >{text.change(agentText.field[restraint.setting]!)}</button
-          >
+          <button class="link" type="button" onclick={() => onsetting(restraint.setting)}>
+            {text.change(agentText.field[restraint.setting]!)}
+          </button>
         </p>
       </div>
     {/each}

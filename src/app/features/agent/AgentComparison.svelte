@@ -18,11 +18,12 @@
 
 {#if current !== null}
   <table class="small">
-    <thead
-      ><tr
-        ><td></td>{#each text.columns as column (column)}<th scope="col">{column}</th>{/each}</tr
-      ></thead
-    >
+    <thead>
+      <tr>
+        <td></td>
+        {#each text.columns as column (column)}<th scope="col">{column}</th>{/each}
+      </tr>
+    </thead>
     <tbody>
       {#each rows as { name, tally } (name)}
         {#if tally !== null}

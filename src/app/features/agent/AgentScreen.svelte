@@ -240,9 +240,11 @@
         >
           <div class="flow" role="group" aria-label={text.startFrom}>
             <span class="muted small">{text.startFrom}</span>
-            {#each files.keys() as name (name)}<button class="button" type="button" onclick={() => choosePreset(name)}
-                >{agentText.preset[name][0]}</button
-              >{/each}
+            {#each files.keys() as name (name)}
+              <button class="button" type="button" onclick={() => choosePreset(name)}>
+                {agentText.preset[name][0]}
+              </button>
+            {/each}
           </div>
           <p class="muted small">{text.draftNote}</p>
           <div class="flow apart">
@@ -260,16 +262,18 @@
                 class="button plain"
                 type="button"
                 disabled={editor.undoStack.length === 0}
-                onclick={() => editor.undo()}>{text.undo}</button
+                onclick={() => editor.undo()}
               >
-              <label class="button plain"
-                >{text.import}<input
+                {text.undo}
+              </button>
+              <label class="button plain">
+                {text.import}<input
                   class="visually-hidden"
                   type="file"
                   multiple
                   onchange={event => importFiles(pickedFiles(event.currentTarget))}
-                /></label
-              >
+                />
+              </label>
               <button class="button plain" type="button" onclick={exportFiles}>{text.export}</button>
               <button class="button plain" type="button" onclick={share}>{text.share}</button>
             </div>
@@ -305,18 +309,17 @@
             <ul>
               {#each editor.problems as problem, i (i)}
                 <li class={problem.severity}>
-                  <button class="link" type="button" onclick={() => goToLine('toml', problem.line)}
-                    >{[text.goTo(problem.line), problem.key].filter(part => part !== '').join(', ') ||
-                      text.toml}</button
-                  >
+                  <button class="link" type="button" onclick={() => goToLine('toml', problem.line)}>
+                    {[text.goTo(problem.line), problem.key].filter(part => part !== '').join(', ') || text.toml}
+                  </button>
                   {problem.message}
                 </li>
               {/each}
               {#each scriptProblems as problem, i (i)}
                 <li class="error">
-                  <button class="link" type="button" onclick={() => goToLine('script', problem.line)}
-                    >{text.script}</button
-                  >
+                  <button class="link" type="button" onclick={() => goToLine('script', problem.line)}>
+                    {text.script}
+                  </button>
                   {problem.message}
                 </li>
               {/each}
@@ -329,17 +332,19 @@
               type="button"
               disabled={!isValid || busy || starting || isAlreadyRunning}
               onclick={() => run(editor.program)}
-              >{isAlreadyRunning ? agentText.running : session.live ? agentText.run : agentText.runJoin}</button
             >
-            {#if editor.draft.scripted}<button
-                class="button"
-                type="button"
-                disabled={!isValid || busy || !session.live}
-                onclick={dryRun}>{agentText.dryRun}</button
-              >{/if}
-            {#if replaced !== null && session.live}<button class="button" type="button" onclick={undoRun}
-                >{agentText.undoRun}</button
-              >{/if}
+              {isAlreadyRunning ? agentText.running : session.live ? agentText.run : agentText.runJoin}
+            </button>
+            {#if editor.draft.scripted}
+              <button class="button" type="button" disabled={!isValid || busy || !session.live} onclick={dryRun}>
+                {agentText.dryRun}
+              </button>
+            {/if}
+            {#if replaced !== null && session.live}
+              <button class="button" type="button" onclick={undoRun}>
+                {agentText.undoRun}
+              </button>
+            {/if}
             {#if editor.draft.scripted}<p class="muted small">
                 {!session.live ? agentText.dryRunLive : busy ? agentText.dryRunning : ''}
               </p>{/if}

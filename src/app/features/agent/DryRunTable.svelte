@@ -28,13 +28,16 @@
             {row.decision === null ? agentText.noDecision : agentText.decided(row.decision)}
           </td>
           <td class="small why">
-            {#if row.problem !== null}<span class="problem">{row.problem}</span>
-              {#if row.line !== null}{@const { line } = row}<button
-                  class="link"
-                  type="button"
-                  onclick={() => ongoto(line)}>{agentText.line(line)}</button
-                >{/if}
-            {:else}{row.decision?.note}{/if}
+            {#if row.problem !== null}
+              <span class="problem">{row.problem}</span>
+              {#if row.line !== null}
+                {@const { line } = row}<button class="link" type="button" onclick={() => ongoto(line)}>
+                  {agentText.line(line)}
+                </button>
+              {/if}
+            {:else}
+              {row.decision?.note}
+            {/if}
           </td>
           <td>{percent(row.fuelMilli)}</td>
           <td>{percent(Math.round((1000 * row.memoryBytes) / SCRIPT_MEMORY_BYTES))}</td>

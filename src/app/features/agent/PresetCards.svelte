@@ -40,8 +40,9 @@
         aria-label="{isRunning ? agentText.running : agentText.runPreset} {title}"
         aria-disabled={isRunning || disabled}
         onclick={() => name === 'own' || isRunning || disabled || onrun(name)}
-        >{isRunning ? agentText.running : agentText.runPreset}</button
       >
+        {isRunning ? agentText.running : agentText.runPreset}
+      </button>
     </li>
   {/each}
 </ul>

@@ -67,32 +67,42 @@
         {@const unused = attempt.outcome === 'waiting' || attempt.outcome === 'passed'}
         <tr>
           <td><a href={blockHref(attempt.hash ?? attempt.height)}>#{attempt.height}</a></td>
-          <td
-            ><span class="outcome" data-outcome={attempt.outcome}>{outcomeText(attempt)}</span
-            >{#if attempt.reason !== null}<span class="muted small below"
-                >{text.reason[attempt.reason] ?? attempt.reason}</span
-              >{/if}</td
-          >
+          <td>
+            <span class="outcome" data-outcome={attempt.outcome}>
+              {outcomeText(attempt)}
+            </span>{#if attempt.reason !== null}
+              <span class="muted small below">
+                {text.reason[attempt.reason] ?? attempt.reason}
+              </span>
+            {/if}
+          </td>
           <td>{unused ? '' : text.limit(attempt.transactions, attempt.maxTransactions)}</td>
           <td>{unused ? '' : text.limit(byteSize(attempt.bytes), byteSize(attempt.maxBytes))}</td>
           <td class="small">{text.leftOut(attempt.full, attempt.refused)}</td>
           <td class="small muted steps">
-            {#each stepTimes(attempt) as step (step.name)}<span>{text.stepAt(text.step[step.name], step.ms)}</span
-              >{/each}
+            {#each stepTimes(attempt) as step (step.name)}
+              <span>
+                {text.stepAt(text.step[step.name], step.ms)}
+              </span>
+            {/each}
           </td>
-          <td class="small"
-            >{attempt.scripted ? text.script : text.config}{#if attempt.note !== ''}<span class="muted below"
-                >{attempt.note}</span
-              >{/if}</td
-          >
+          <td class="small">
+            {attempt.scripted ? text.script : text.config}{#if attempt.note !== ''}
+              <span class="muted below">
+                {attempt.note}
+              </span>
+            {/if}
+          </td>
         </tr>
       {/each}
     </Table>
-    {#if attempts.length > COLLAPSED_ROWS}<p>
-        <button class="button plain" type="button" onclick={() => (showAll = !showAll)}
-          >{showAll ? text.fewer : text.more(attempts.length)}</button
-        >
-      </p>{/if}
+    {#if attempts.length > COLLAPSED_ROWS}
+      <p>
+        <button class="button plain" type="button" onclick={() => (showAll = !showAll)}>
+          {showAll ? text.fewer : text.more(attempts.length)}
+        </button>
+      </p>
+    {/if}
   {/if}
 </Disclosure>
 

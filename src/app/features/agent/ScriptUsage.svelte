@@ -16,10 +16,12 @@
     <div>
       <h3>{text.script}: {script.state === 'running' ? text.scriptRunning : text.scriptStopped}</h3>
       <p class="muted small">
-        {text.calls(script.decisions, script.failures)}{#if script.lastHeight !== null}, <a
-            href={blockHref(script.lastHeight)}>#{script.lastHeight}</a
-          >
-          {text.elapsed(script.wallMs)}{/if}
+        {text.calls(script.decisions, script.failures)}{#if script.lastHeight !== null}
+          , <a href={blockHref(script.lastHeight)}>
+            #{script.lastHeight}
+          </a>
+          {text.elapsed(script.wallMs)}
+        {/if}
       </p>
     </div>
     {#if script.state === 'running'}<button class="button" type="button" onclick={onstop}>{text.stop}</button>{/if}

@@ -54,13 +54,15 @@
       <p class="muted">{text.noPreferences}</p>
     {:else}
       <table>
-        <thead
-          ><tr
-            ><th scope="col">{text.column.name}</th><th scope="col">{text.column.kind}</th><th scope="col"
-              >{text.column.opinions}</th
-            ></tr
-          ></thead
-        >
+        <thead>
+          <tr>
+            <th scope="col">{text.column.name}</th>
+            <th scope="col">{text.column.kind}</th>
+            <th scope="col">
+              {text.column.opinions}
+            </th>
+          </tr>
+        </thead>
         <tbody>
           {#each social.preferences as { publicKey, name, personality, approvals, rejections } (publicKey)}
             <tr><td><bdi>{name}</bdi></td><td>{personality}</td><td>{text.opinions(approvals, rejections)}</td></tr>

@@ -54,14 +54,16 @@
         type="button"
         aria-label={text.proposeTo(askable.name)}
         {disabled}
-        onclick={() => submission.send(suggestedOffer(view, askable.publicKey))}>{text.propose}</button
+        onclick={() => submission.send(suggestedOffer(view, askable.publicKey))}
       >
+        {text.propose}
+      </button>
     {:else if alliance?.mine && alliance.status === 'active'}
       <button class="button danger" type="button" {disabled} onclick={() => (dialog = 'break')}>{text.break}</button>
     {:else if alliance?.mine && alliance.status === 'offered'}
-      <button class="button" type="button" {disabled} onclick={() => answer('decline')}
-        >{alliance.signedByMe ? text.withdraw : text.decline}</button
-      >
+      <button class="button" type="button" {disabled} onclick={() => answer('decline')}>
+        {alliance.signedByMe ? text.withdraw : text.decline}
+      </button>
       {#if !alliance.signedByMe}
         <button class="button primary" type="button" {disabled} onclick={() => answer('accept')}>{text.accept}</button>
       {/if}
@@ -73,14 +75,14 @@
       {#if alliance !== null}<strong>{text.status[alliance.status]}</strong> {statusSentence(alliance, view)}{/if}
       {#if alliance?.status !== 'broken'}{likes ?? (alliance === null ? text.match(candidate?.compatibility) : '')}{/if}
       {#if alliance !== null}
-        <button class="link" type="button" aria-expanded={showsDetails} onclick={() => (showsDetails = !showsDetails)}
-          >{text.details}</button
-        >
+        <button class="link" type="button" aria-expanded={showsDetails} onclick={() => (showsDetails = !showsDetails)}>
+          {text.details}
+        </button>
       {/if}
       {#if askable !== null && (alliance === null || showsDetails)}
-        <button class="link" type="button" aria-haspopup="dialog" onclick={() => (dialog = 'propose')}
-          >{text.change}</button
-        >
+        <button class="link" type="button" aria-haspopup="dialog" onclick={() => (dialog = 'propose')}>
+          {text.change}
+        </button>
       {/if}
     {/if}
   </div>

@@ -72,9 +72,9 @@
       </ul>
       {#if session.node.others.length > MAX_LIGHT_CANDIDATES}
         <p>
-          <button class="button" type="button" aria-haspopup="dialog" onclick={() => (isSearching = true)}
-            >{text.findByName}</button
-          >
+          <button class="button" type="button" aria-haspopup="dialog" onclick={() => (isSearching = true)}>
+            {text.findByName}
+          </button>
         </p>
       {/if}
       {#each heldBack as publicKey (publicKey)}<HoldBackVote {publicKey} isExplained={false} />{/each}

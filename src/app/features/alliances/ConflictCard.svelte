@@ -67,10 +67,9 @@
         <dd>
           {text.disputed[conflict.kind][i]}
           {#if side.label}“<bdi>{side.label}</bdi>”{/if}
-          <code>{shortHash(side.id)}</code>{#if conflict.kind === 'clash'}<ProofLink
-              subject={`alliance/${side.id}`}
-              what={text.proofOfAlliance}
-            />{/if}
+          <code>{shortHash(side.id)}</code>{#if conflict.kind === 'clash'}
+            <ProofLink subject={`alliance/${side.id}`} what={text.proofOfAlliance} />
+          {/if}
         </dd>
       </div>
     {/each}
@@ -104,15 +103,14 @@
         <tr>
           <td><AgentLabel publicKey={opinion.publicKey} name={opinion.name} mine={opinion.publicKey === me} /></td>
           <td>{text.choices[conflict.kind][opinion.choice]}</td>
-          <td
-            >{text.weight(
+          <td>
+            {text.weight(
               opinion.weight,
               opinion.uncapped
-            )}{#if opinion.weight !== null && conflict.strategy !== 'majority'}<ProofLink
-                subject={`agent/${opinion.publicKey}`}
-                what={text.proofOfAgent(opinion.name)}
-              />{/if}</td
-          >
+            )}{#if opinion.weight !== null && conflict.strategy !== 'majority'}
+              <ProofLink subject={`agent/${opinion.publicKey}`} what={text.proofOfAgent(opinion.name)} />
+            {/if}
+          </td>
         </tr>
       {/each}
     </Table>
@@ -127,10 +125,10 @@
         {#each CHOICES as choice (choice)}
           <label class="choice">
             <input type="radio" name={id} value={choice} bind:group={chosen} />
-            <span
-              ><strong>{text.choices[conflict.kind][choice]}</strong>
-              <span class="small muted">{text.consequence(conflict, choice)}</span></span
-            >
+            <span>
+              <strong>{text.choices[conflict.kind][choice]}</strong>
+              <span class="small muted">{text.consequence(conflict, choice)}</span>
+            </span>
           </label>
         {/each}
       </fieldset>

@@ -61,12 +61,12 @@
   {#if conflicts.length === 0}<p class="muted">{text.empty}</p>{/if}
   <p class="small muted"><strong>{text.never}:</strong> {text.neverText}</p>
   <p class="actions">
-    <button class="button" type="button" aria-haspopup="dialog" onclick={() => (isStaging = true)}
-      >{text.stage.open}</button
-    >
-    <button class="button" type="button" aria-haspopup="dialog" onclick={() => (isEvidenceDialogOpen = true)}
-      >{text.other}</button
-    >
+    <button class="button" type="button" aria-haspopup="dialog" onclick={() => (isStaging = true)}>
+      {text.stage.open}
+    </button>
+    <button class="button" type="button" aria-haspopup="dialog" onclick={() => (isEvidenceDialogOpen = true)}>
+      {text.other}
+    </button>
   </p>
 </Disclosure>
 {#if isStaging}<StageDisputeDialog onclose={() => (isStaging = false)} />{/if}

@@ -38,8 +38,10 @@
     type="button"
     aria-haspopup="dialog"
     aria-label={text.disputeOf(fact.subject.name)}
-    onclick={() => (isConfirming = true)}>{text.dispute}</button
+    onclick={() => (isConfirming = true)}
   >
+    {text.dispute}
+  </button>
 {/if}
 {#if isConfirming}
   <Dialog title={text.title} publicKey={fact.subject.publicKey} onclose={() => (isConfirming = false)}>

@@ -22,7 +22,8 @@
     )
 </script>
 
-{#if own !== undefined}<Disclosure
+{#if own !== undefined}
+  <Disclosure
     id="influence"
     title={text.heading}
     summary={text.summary(own.history.influence[0] ?? own.influence, own.influence)}
@@ -43,8 +44,9 @@
       <p class="small">{text.diluted}</p>
     {/if}
     {#if missedTurns > 0}<p class="small">{text.missed(missedTurns)}</p>{/if}
-    <p class="small muted">{text.formula(own.parts)}</p></Disclosure
-  >{/if}
+    <p class="small muted">{text.formula(own.parts)}</p>
+  </Disclosure>
+{/if}
 
 <style>
   li {

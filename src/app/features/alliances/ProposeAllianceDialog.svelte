@@ -107,20 +107,23 @@
         agents={withClassNames(session.node.others, openClass.board)}
         limit={MAX_AGENTS_LISTED}
         chosen={members}
-        >{#snippet children(found)}<div class="members">
+      >
+        {#snippet children(found)}
+          <div class="members">
             {#each found as agent (agent.publicKey)}
-              <label class="check"
-                ><input
+              <label class="check">
+                <input
                   type="checkbox"
                   value={agent.publicKey}
                   bind:group={members}
                   disabled={members.length >= MAX_OTHER_MEMBERS && !members.includes(agent.publicKey)}
                 />
-                <AgentLabel publicKey={agent.publicKey} name={agent.name} /></label
-              >
+                <AgentLabel publicKey={agent.publicKey} name={agent.name} />
+              </label>
             {/each}
-          </div>{/snippet}</AgentSearch
-      >
+          </div>
+        {/snippet}
+      </AgentSearch>
     </fieldset>
     <label for="{id}-hours">{text.hours}</label>
     <NumberInput
@@ -129,9 +132,12 @@
       value={durationTenths}
       onvalue={typed => (durationTenths = typed)}
     />
-    {#if hasOpinions(session.node.status)}<label class="check"
-        ><input type="checkbox" bind:checked={terms.supportVote} /> {text.support}</label
-      >{/if}
+    {#if hasOpinions(session.node.status)}
+      <label class="check">
+        <input type="checkbox" bind:checked={terms.supportVote} />
+        {text.support}
+      </label>
+    {/if}
     <label class="check"><input type="checkbox" bind:checked={terms.exclusive} /> {text.exclusive}</label>
     <label for="{id}-boost">{text.memeBoost}</label>
     <NumberInput

@@ -38,13 +38,13 @@
         {#each rows.filter((row, i) => showsAll || i < TOP_ROWS || row === own) as row (row.publicKey)}
           <tr class={{ mine: row === own }}>
             <td class="muted">{row.rank}</td>
-            <td class="agent"
-              ><AgentLabel
+            <td class="agent">
+              <AgentLabel
                 publicKey={row.publicKey}
                 name={session.node.names.get(row.publicKey) ?? '?'}
                 mine={row === own}
-              /></td
-            >
+              />
+            </td>
             <td><strong>{row.influence}</strong></td>
             <td>{row.blocks}</td>
           </tr>
@@ -53,9 +53,9 @@
     </table>
     {#if rows.length > TOP_ROWS}
       <p class="small">
-        <button class="link" type="button" aria-expanded={showsAll} onclick={() => (showsAll = !showsAll)}
-          >{showsAll ? text.showFewer : isPartial ? text.showLeaders : text.showAll(rows.length)}</button
-        >
+        <button class="link" type="button" aria-expanded={showsAll} onclick={() => (showsAll = !showsAll)}>
+          {showsAll ? text.showFewer : isPartial ? text.showLeaders : text.showAll(rows.length)}
+        </button>
       </p>
     {/if}
     <StandingsChart {standings} />

@@ -120,8 +120,9 @@
         aria-hidden="true"
         style:top="{labelTops[i]}px"
         style:width="{MARGIN.right - 11}px"
-        ><Avatar {publicKey} /><bdi translate="no">{publicKey === me ? text.you : nameOf(publicKey)}</bdi></span
       >
+        <Avatar {publicKey} /><bdi translate="no">{publicKey === me ? text.you : nameOf(publicKey)}</bdi>
+      </span>
     {/each}
   </div>
   {#if rows.length > MAX_LEADERS + 1}
@@ -155,12 +156,12 @@
               <td>{value === null ? text.absent : format(value)}</td>
             {/each}
             {#if measure === 'influence'}
-              <td
-                >{text.parts(parts)}<br /><ProofLink
+              <td>
+                {text.parts(parts)}<br /><ProofLink
                   subject={`agent/${publicKey}`}
                   what={text.proofOf(nameOf(publicKey))}
-                /></td
-              >
+                />
+              </td>
             {/if}
           </tr>
         {/each}

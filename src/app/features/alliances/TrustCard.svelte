@@ -91,9 +91,9 @@
       {#if size > 0}<canvas {@attach paint} aria-hidden="true"></canvas>{/if}
       {#each onRing as key (key)}
         {@const position = positions.get(key)!}
-        <span class="node" class:mine={key === me} style:left="{position.x * 100}%" style:top="{position.y * 100}%"
-          ><Avatar publicKey={key} size="22px" /><span>{nameOf(key)}</span></span
-        >
+        <span class="node" class:mine={key === me} style:left="{position.x * 100}%" style:top="{position.y * 100}%">
+          <Avatar publicKey={key} size="22px" /><span>{nameOf(key)}</span>
+        </span>
       {/each}
     </div>
     <p class="small muted">
@@ -103,11 +103,13 @@
   {:else}
     <Table label={text.table} columns={[text.column.from, text.column.to, text.column.trust]}>
       {#each rows as row (`${row.from}${row.to}`)}
-        <tr
-          ><td><AgentLabel publicKey={row.from} name={nameOf(row.from)} mine={row.from === me} /></td><td
-            ><AgentLabel publicKey={row.to} name={nameOf(row.to)} mine={row.to === me} /></td
-          ><td class={{ bad: row.trust < 0 }}>{row.trust}</td></tr
-        >
+        <tr>
+          <td><AgentLabel publicKey={row.from} name={nameOf(row.from)} mine={row.from === me} /></td>
+          <td>
+            <AgentLabel publicKey={row.to} name={nameOf(row.to)} mine={row.to === me} />
+          </td>
+          <td class={{ bad: row.trust < 0 }}>{row.trust}</td>
+        </tr>
       {/each}
     </Table>
   {/if}

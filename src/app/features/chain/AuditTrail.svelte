@@ -59,25 +59,29 @@
           {#if step.changes.length === 0}
             <tbody><tr><td class="muted">{text.nothing}</td></tr></tbody>
           {:else}
-            <thead
-              ><tr
-                ><th scope="col">{text.column.record}</th><th scope="col">{text.column.field}</th><th scope="col"
-                  >{text.column.before}</th
-                ><th scope="col">{text.column.after}</th></tr
-              ></thead
-            >
+            <thead>
+              <tr>
+                <th scope="col">{text.column.record}</th>
+                <th scope="col">{text.column.field}</th>
+                <th scope="col">
+                  {text.column.before}
+                </th>
+                <th scope="col">{text.column.after}</th>
+              </tr>
+            </thead>
             <tbody>
               {#each groupByRecord(step.changes) as group (group.key)}
                 {#each group.changes as change, row (change.path)}
                   <tr class:first={row === 0}>
                     {#if row === 0}
-                      <th scope="rowgroup" rowspan={group.changes.length}
-                        ><span class="kind">{text.subject[change.subject.kind]}</span>
-                        {#if change.subject.publicKey}<AgentLabel
-                            publicKey={change.subject.publicKey}
-                            name={change.subject.name}
-                          />{:else}{change.subject.name}{/if}</th
-                      >
+                      <th scope="rowgroup" rowspan={group.changes.length}>
+                        <span class="kind">{text.subject[change.subject.kind]}</span>
+                        {#if change.subject.publicKey}
+                          <AgentLabel publicKey={change.subject.publicKey} name={change.subject.name} />
+                        {:else}
+                          {change.subject.name}
+                        {/if}
+                      </th>
                     {/if}
                     <td>{text.fieldName(change.field)}</td>
                     <td class="value"><code>{change.before ?? '–'}</code></td>

@@ -94,21 +94,27 @@
         type="button"
         aria-label={blockText.older}
         title="{blockText.older} (J)"
-        onclick={() => step(-1)}>‹</button
+        onclick={() => step(-1)}
       >
+        ‹
+      </button>
       <button
         class="button icon"
         type="button"
         aria-label={blockText.newer}
         title="{blockText.newer} (K)"
-        onclick={() => step(1)}>›</button
+        onclick={() => step(1)}
       >
+        ›
+      </button>
       <button
         class="button"
         type="button"
         aria-pressed={chosen === null}
-        onclick={() => (chosen = chosen === null ? height : null)}>{text.follow}</button
+        onclick={() => (chosen = chosen === null ? height : null)}
       >
+        {text.follow}
+      </button>
     </div>
     {#if block}
       <div class="actions" onfocusin={hold}>

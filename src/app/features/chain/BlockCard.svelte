@@ -52,9 +52,10 @@
   </div>
   <p class="foot">
     <AgentLabel publicKey={block.proposer} name={block.proposerName} mine={block.proposer === me} />
-    <span class="status" data-status={status}
-      ><span aria-hidden="true">{STATUS_ICON[status]}</span> {statusText(block, status)}</span
-    >
+    <span class="status" data-status={status}>
+      <span aria-hidden="true">{STATUS_ICON[status]}</span>
+      {statusText(block, status)}
+    </span>
   </p>
 </div>
 

@@ -20,10 +20,9 @@
 <Disclosure id="certificates" title={text.certificate} summary={text.certificateSummary} isPrinted>
   {#if isSetKnown && totalWeight !== undefined}
     <p>
-      {text.quorum(totalWeight)}{#if isFinal}<ProofLink
-          subject="state/blocks/validators"
-          what={proofLinkText.validators}
-        />{/if}
+      {text.quorum(totalWeight)}{#if isFinal}
+        <ProofLink subject="state/blocks/validators" what={proofLinkText.validators} />
+      {/if}
     </p>
   {/if}
   {#if notarisation}

@@ -48,15 +48,15 @@
       <Field name={text.field.newRoot} value={report.newRoot} copy />
       <Field name={text.field.work} value={text.work(report.transactions, report.signatures)} />
       <Field name={text.field.read} value={text.read(report.nodes, byteSize(report.witnessBytes))} />
-      <Field name={text.field.place}
-        ><span>{text.place(report.provedAt)}<ProofLink subject={report.place} what={text.placeWhat} /></span></Field
-      >
+      <Field name={text.field.place}>
+        <span>{text.place(report.provedAt)}<ProofLink subject={report.place} what={text.placeWhat} /></span>
+      </Field>
     </dl>
   {/if}
   <p>
-    <button class="button" type="button" disabled={running} onclick={start}
-      >{result === null ? text.start : text.again}</button
-    >
+    <button class="button" type="button" disabled={running} onclick={start}>
+      {result === null ? text.start : text.again}
+    </button>
   </p>
 </Disclosure>
 

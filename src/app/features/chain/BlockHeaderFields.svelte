@@ -25,9 +25,9 @@
     {#if block.height > 0}{@render relative(text.field.parent, block.parent)}{/if}
     {#each block.children as child (child)}{@render relative(text.children, child)}{/each}
     {#if block.status === 'final' && block.height < (session.view.status?.finalHeight ?? 0)}
-      <Field name={text.field.record}
-        >{text.record}<ProofLink subject="block/{block.height}" what={text.record} /></Field
-      >
+      <Field name={text.field.record}>
+        {text.record}<ProofLink subject="block/{block.height}" what={text.record} />
+      </Field>
     {/if}
     <Field name={text.field.rank} value={text.place(block.rank)} />
     <Field name={text.field.time} value={clockTime(block.timestamp)} />

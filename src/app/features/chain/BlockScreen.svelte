@@ -101,25 +101,29 @@
   <!-- The heading is always rendered, so that it can hold the focus while the block loads. -->
   <header class="card block-frame" data-status={status}>
     <h1 tabindex="-1">
-      <span class="struck"
-        >{block ? blockText.heading(block.height) : response ? blockText.notFound : blockText.loading}</span
-      >
+      <span class="struck">
+        {block ? blockText.heading(block.height) : response ? blockText.notFound : blockText.loading}
+      </span>
     </h1>
     {#if block}
       <p class="status"><span aria-hidden="true">{STATUS_ICON[status]}</span> {statusText(block, status)}</p>
-      {#if block.height > 0}<p>
+      {#if block.height > 0}
+        <p>
           <span class="muted">{blockText.by}</span>
           <AgentLabel
             publicKey={block.proposer}
             name={block.proposerName}
             mine={session.live && session.view.me?.publicKey === block.proposer}
           /><ProofLink subject={`agent/${block.proposer}`} what={proofLinkText.agent(block.proposerName)} />
-        </p>{/if}
+        </p>
+      {/if}
       <p class="neighbours actions">
         {#if older}<a class="button" href={older} title="{blockText.older} (J)">‹ {blockText.older}</a>{/if}
-        {#if newer !== null}<a class="button" href={blockHref(newer)} title="{blockText.newer} (K)"
-            >{blockText.newer} ›</a
-          >{/if}
+        {#if newer !== null}
+          <a class="button" href={blockHref(newer)} title="{blockText.newer} (K)">
+            {blockText.newer} ›
+          </a>
+        {/if}
       </p>
       {#if block.height === 0}<p class="story">{blockText.genesis}</p>{:else}<p class="story">
           {#if status === 'final' || status === 'notarised'}{winnerText(
@@ -183,10 +187,9 @@
                 {#if tx.fee !== '0'}{blockText.fee(formatAmount(tx.fee))}{/if}
                 <code title={blockText.nonce(tx.nonce)}>{shortHash(tx.id)}</code>
                 <CopyButton text={tx.id} what={blockText.transactionId} />
-                {#if block.status === 'final'}<ProofLink
-                    subject="transaction/{block.hash}/{index}"
-                    what={proofLinkText.transaction}
-                  />{/if}
+                {#if block.status === 'final'}
+                  <ProofLink subject="transaction/{block.hash}/{index}" what={proofLinkText.transaction} />
+                {/if}
                 {#each disputesFor(tx.id) as fact (`${fact.first.id}${fact.second.id}`)}<DisputeButton {fact} />{/each}
               </div>
             </li>
@@ -197,11 +200,9 @@
         {#if block.transactionList.length > FIRST_TRANSACTIONS}
           {@const isExpanded = expanded === block.hash}
           <p>
-            <button class="button" type="button" onclick={() => (expanded = isExpanded ? null : block.hash)}
-              >{isExpanded
-                ? transactionText.list.fewer
-                : transactionText.list.all(block.transactionList.length)}</button
-            >
+            <button class="button" type="button" onclick={() => (expanded = isExpanded ? null : block.hash)}>
+              {isExpanded ? transactionText.list.fewer : transactionText.list.all(block.transactionList.length)}
+            </button>
           </p>
         {/if}
       </section>
@@ -209,12 +210,16 @@
     <DisclosureList>
       {#if block.height > 0}
         <Disclosure id="ranking" title={t.inLine} summary={blockText.rankingSummary} isPrinted>
-          {#if block.candidates.length > 0}<ProposerRankingTable
+          {#if block.candidates.length > 0}
+            <ProposerRankingTable
               candidates={block.candidates}
               {rules}
               winner={status === 'final' || status === 'notarised' ? block.proposer : null}
               decided={status === 'final' && block.notarisedWeight > 0}
-            />{:else}<p class="muted">{blockText.noCandidates}</p>{/if}
+            />
+          {:else}
+            <p class="muted">{blockText.noCandidates}</p>
+          {/if}
         </Disclosure>
         <BlockCertificates {block} />
         <AuditTrail hash={block.hash} />

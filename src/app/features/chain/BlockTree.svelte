@@ -45,10 +45,9 @@
       <div class="lanes" style:width="{lanes * LANE_PX}px">
         <svg width={lanes * LANE_PX} height={ROW_PX} aria-hidden="true">
           {#each row.cells as cell (cell.block.hash)}
-            {#if cell.parentLane !== null}<path
-                class={{ main: cell.main, stale: cell.block.status === 'stale' }}
-                d={edgePath(cell)}
-              />{/if}
+            {#if cell.parentLane !== null}
+              <path class={{ main: cell.main, stale: cell.block.status === 'stale' }} d={edgePath(cell)} />
+            {/if}
           {/each}
         </svg>
         {#each row.cells as cell (cell.block.hash)}
@@ -65,27 +64,29 @@
             <Avatar publicKey={cell.block.proposer} size="18px" /><span
               class="sign"
               data-status={status}
-              aria-hidden="true">{STATUS_ICON[status]}</span
+              aria-hidden="true"
             >
+              {STATUS_ICON[status]}
+            </span>
           </a>
         {/each}
       </div>
       <p class="about">
         {#if main}
           <strong translate="no" dir="auto">{main.block.proposerName}</strong>
-          <span class="muted"
-            >{statusText(main.block, main.block.status)}{#if row.hidden > 0}, <span aria-hidden="true"
-                >{chainText.hidden(row.hidden)}</span
-              ><span class="visually-hidden">{chainText.hiddenLabel(row.hidden, row.height)}</span>{/if}</span
-          >
-          <span class="more muted"
-            >{hasVoteCounts(main.block)
-              ? blockText.weight(main.block.notarisedWeight, main.block.totalWeight)
-              : ''}</span
-          >
-          <span class="more muted"
-            >{main.block.transactions === null ? '' : chainText.transactions(main.block.transactions)}</span
-          >
+          <span class="muted">
+            {statusText(main.block, main.block.status)}{#if row.hidden > 0}
+              , <span aria-hidden="true">
+                {chainText.hidden(row.hidden)}
+              </span><span class="visually-hidden">{chainText.hiddenLabel(row.hidden, row.height)}</span>
+            {/if}
+          </span>
+          <span class="more muted">
+            {hasVoteCounts(main.block) ? blockText.weight(main.block.notarisedWeight, main.block.totalWeight) : ''}
+          </span>
+          <span class="more muted">
+            {main.block.transactions === null ? '' : chainText.transactions(main.block.transactions)}
+          </span>
           <span class="more muted time">{clockTime(main.block.timestamp)}</span>
         {/if}
       </p>

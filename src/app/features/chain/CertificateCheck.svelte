@@ -50,9 +50,9 @@
     <ul class="stack" {id}>
       {#each findings as { verdict, sentence } (sentence)}
         <li>
-          <span class="verdict" data-verdict={verdict} role="img" aria-label={text.marks[verdict]}
-            >{MARKS[verdict]}</span
-          >
+          <span class="verdict" data-verdict={verdict} role="img" aria-label={text.marks[verdict]}>
+            {MARKS[verdict]}
+          </span>
           {sentence}
         </li>
       {/each}

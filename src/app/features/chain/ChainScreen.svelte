@@ -140,9 +140,9 @@
       {/if}
       <div class="flow">
         {#if found || ownBlocks.length > 0}
-          <button class="button" type="button" onclick={() => ((isMine = !found), (asked = ''))}
-            >{found ? chainText.clear : chainText.mine}</button
-          >
+          <button class="button" type="button" onclick={() => ((isMine = !found), (asked = ''))}>
+            {found ? chainText.clear : chainText.mine}
+          </button>
         {/if}
         {#if !found && !isLight}
           {#if session.full}<a class="button" href="#/lab/room">{chainText.minutes}</a>{/if}
@@ -171,16 +171,17 @@
           {@const status = displayStatus(block, view.rankings.get(block.height)?.candidates)}
           <tr>
             <td><a class="row-link" href={blockHref(block.hash)}>#{block.height}</a></td>
-            <td class="status" data-status={status}
-              ><span aria-hidden="true">{STATUS_ICON[status]}</span> {statusText(block, status)}</td
-            >
-            <td
-              ><AgentLabel
+            <td class="status" data-status={status}>
+              <span aria-hidden="true">{STATUS_ICON[status]}</span>
+              {statusText(block, status)}
+            </td>
+            <td>
+              <AgentLabel
                 publicKey={block.proposer}
                 name={block.proposerName}
                 mine={session.live && view.me?.publicKey === block.proposer}
-              /></td
-            >
+              />
+            </td>
             <td>{block.rank + 1}</td>
             <td>{hasVoteCounts(block) ? `${block.notarisedWeight} / ${block.totalWeight}` : ''}</td>
             <td>{block.transactions ?? chainText.notSent}</td>
@@ -194,9 +195,11 @@
     {#if !found && pages > 1}
       <div class="flow apart">
         {#if page > 0}<button class="button" type="button" onclick={() => (page = 0)}>{chainText.newer}</button>{/if}
-        {#if page < pages - 1}<button class="button" type="button" onclick={() => page++}
-            >{chainText.older(HEIGHTS_PER_PAGE)}</button
-          >{/if}
+        {#if page < pages - 1}
+          <button class="button" type="button" onclick={() => page++}>
+            {chainText.older(HEIGHTS_PER_PAGE)}
+          </button>
+        {/if}
       </div>
     {/if}
     {#if !found && page >= pages - 1 && (view.chain?.from ?? 0) > 1}<p class="muted small">{chainText.below}</p>{/if}

@@ -38,11 +38,17 @@
   <table>
     <thead>
       <tr>
-        <th scope="col">{t.now.column.place}</th><th scope="col">{t.now.column.node}</th>{#if showsTickets}<th
-            scope="col">{text.ticket}</th
-          >{/if}<th scope="col">{t.now.column.votes}</th><th scope="col"
-          ><span class="visually-hidden">{t.now.column.state}</span></th
-        >
+        <th scope="col">{t.now.column.place}</th>
+        <th scope="col">{t.now.column.node}</th>
+        {#if showsTickets}
+          <th scope="col">
+            {text.ticket}
+          </th>
+        {/if}
+        <th scope="col">{t.now.column.votes}</th>
+        <th scope="col">
+          <span class="visually-hidden">{t.now.column.state}</span>
+        </th>
       </tr>
     </thead>
     <tbody>

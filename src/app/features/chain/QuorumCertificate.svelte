@@ -61,9 +61,11 @@
           <AgentLabel publicKey={signature.voter} name={signature.name} />
           <code class="muted">{shortHash(signature.signature, 16)}</code>
           <CopyButton text={signature.signature} what={`${blockText.field.signature}, ${signature.name}`} />
-          {#if signature.heardAt !== null && firstReceivedAt !== null}<span class="muted small"
-              >{blockText.arrival(signature.heardAt - firstReceivedAt)}</span
-            >{/if}
+          {#if signature.heardAt !== null && firstReceivedAt !== null}
+            <span class="muted small">
+              {blockText.arrival(signature.heardAt - firstReceivedAt)}
+            </span>
+          {/if}
         </li>
       {/each}
     </ul>

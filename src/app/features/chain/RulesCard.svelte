@@ -65,21 +65,19 @@
     {/if}
     {#if authority?.mine}
       <div class="actions">
-        {#if stalled}<button
-            class="button"
-            type="button"
-            onclick={() => (overlay.open = 'forceRestart')}
-            aria-haspopup="dialog">{pauseText.restart.open}</button
-          >{/if}
-        <button class="button" type="button" onclick={() => (overlay.open = 'family')} aria-haspopup="dialog"
-          >{roomText.card.change}</button
-        >
-        {#if room.membership === 'invited'}<button
-            class="button"
-            type="button"
-            onclick={() => (overlay.open = 'admit')}
-            aria-haspopup="dialog">{roomText.card.admit}</button
-          >{/if}
+        {#if stalled}
+          <button class="button" type="button" onclick={() => (overlay.open = 'forceRestart')} aria-haspopup="dialog">
+            {pauseText.restart.open}
+          </button>
+        {/if}
+        <button class="button" type="button" onclick={() => (overlay.open = 'family')} aria-haspopup="dialog">
+          {roomText.card.change}
+        </button>
+        {#if room.membership === 'invited'}
+          <button class="button" type="button" onclick={() => (overlay.open = 'admit')} aria-haspopup="dialog">
+            {roomText.card.admit}
+          </button>
+        {/if}
       </div>
     {:else}
       <p>{roomText.card.fixed(authority?.name ?? null)} <a href="#/testnet">{roomText.card.toTestnet}</a></p>

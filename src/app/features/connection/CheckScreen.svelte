@@ -35,9 +35,9 @@
       {#if summary?.details}<p>{summary.details}</p>{/if}
     </div>
     <div class="actions">
-      <button class="button primary" type="button" aria-disabled={check.isRunning} onclick={() => check.run()}
-        >{text.again}</button
-      >
+      <button class="button primary" type="button" aria-disabled={check.isRunning} onclick={() => check.run()}>
+        {text.again}
+      </button>
       {#if summary}<CopyButton text={report} what={text.reportName} label={text.copy} />{/if}
       <a class="button plain" href="#/">{text.back}</a>
     </div>
@@ -46,9 +46,9 @@
     {#each ROW_NAMES as name (name)}
       {@const row = rows[name]}
       <li data-row={name} data-verdict={row?.verdict}>
-        <span class="mark" role="img" aria-label={row ? text.verdicts[row.verdict] : text.running}
-          >{row ? SIGNS[row.verdict] : '…'}</span
-        >
+        <span class="mark" role="img" aria-label={row ? text.verdicts[row.verdict] : text.running}>
+          {row ? SIGNS[row.verdict] : '…'}
+        </span>
         <div>
           <h2>{text.rows[name]}: <span class="result">{row?.result ?? text.measuring}</span></h2>
           {#if row}<p class="muted">{row.cause}</p>{/if}

@@ -47,9 +47,9 @@
       <progress value={BOT_STAGES.indexOf(botStage)} max={BOT_STAGES.length - 1} aria-label={text.towardsVoting}
       ></progress>
     {/if}
-    <button class="link" type="button" aria-haspopup="dialog" onclick={onlist}
-      >{text.count(reachedGoals.all.length, GOALS.length)}</button
-    >
+    <button class="link" type="button" aria-haspopup="dialog" onclick={onlist}>
+      {text.count(reachedGoals.all.length, GOALS.length)}
+    </button>
   </div>
   {#if botStage === 'offer' && practiceRequest.failure !== null}<p class="error" role="alert">
       {practiceRequest.failure}

@@ -27,12 +27,14 @@
   }
 </script>
 
-{#if action.kind === 'link'}<a class={['button', { primary }]} href={action.href}>{action.label}</a>
-{:else if action.kind === 'openChaos'}<CompanyChaosButton {primary} />
+{#if action.kind === 'link'}
+  <a class={['button', { primary }]} href={action.href}>{action.label}</a>
+{:else if action.kind === 'openChaos'}
+  <CompanyChaosButton {primary} />
 {:else if action.kind === 'copyKey'}
   <CopyButton text={session.node.status?.publicKey ?? ''} what={t.publicKey} label={goalText.copyKey} />
 {:else}
-  <button class={['button', { primary }]} type="button" onclick={act}
-    >{'label' in action ? action.label : roleText.takePartNow}</button
-  >
+  <button class={['button', { primary }]} type="button" onclick={act}>
+    {'label' in action ? action.label : roleText.takePartNow}
+  </button>
 {/if}

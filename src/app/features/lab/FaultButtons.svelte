@@ -33,17 +33,19 @@
 {#if lab.canRedo}<button class="button extra" type="button" onclick={() => lab.redo()}>{labText.redo}</button>{/if}
 <!-- One button, so that it keeps the focus. -->
 {#if offersSplit || partition !== null}
-  <button class="button fault split" type="button" onclick={toggleSplit}
-    >{partition === null ? labText.split : labText.join}</button
-  >
+  <button class="button fault split" type="button" onclick={toggleSplit}>
+    {partition === null ? labText.split : labText.join}
+  </button>
 {/if}
 {#if offersCrash}
   <button
     class="button fault"
     type="button"
     disabled={lastRunning === undefined}
-    onclick={() => add(nodeFaults(lastRunning!, at).o)}>{isPhone.current ? labText.shortCrash : labText.crash}</button
+    onclick={() => add(nodeFaults(lastRunning!, at).o)}
   >
+    {isPhone.current ? labText.shortCrash : labText.crash}
+  </button>
 {/if}
 
 <style>

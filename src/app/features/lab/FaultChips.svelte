@@ -68,27 +68,29 @@
       <button
         type="button"
         onclick={() => lab.setFaults(lab.script.acts.filter((_, other) => other !== i))}
-        aria-label={labText.removeAct(text)}>✕</button
+        aria-label={labText.removeAct(text)}
       >
+        ✕
+      </button>
       {#if editedIndex === i && (!('message' in act) || act.do === 'late')}
         <div class="times" role="group" onchange={() => applyTimes(i)} aria-label={labText.edit.change(text)}>
           {#if 'ms' in act}
-            <label
-              >{labText.edit.late}
+            <label>
+              {labText.edit.late}
               <NumberInput rule={SECONDS} value={act.ms} onvalue={ms => (pendingTimes.ms = ms)} />
-              {labText.edit.unit}</label
-            >
+              {labText.edit.unit}
+            </label>
           {/if}
           {#if 'at' in act}
-            <label
-              >{labText.edit.from}
+            <label>
+              {labText.edit.from}
               <NumberInput rule={SECONDS} value={act.at} onvalue={from => (pendingTimes.at = from)} />
-              {labText.edit.unit}</label
-            >
+              {labText.edit.unit}
+            </label>
           {/if}
           {#if 'until' in act}
-            <label
-              >{labText.edit.until}
+            <label>
+              {labText.edit.until}
               <NumberInput
                 rule={SECONDS}
                 optional
@@ -96,8 +98,8 @@
                 placeholder={labText.edit.open}
                 onvalue={until => (pendingTimes.until = until)}
               />
-              {labText.edit.unit}</label
-            >
+              {labText.edit.unit}
+            </label>
           {/if}
         </div>
       {/if}

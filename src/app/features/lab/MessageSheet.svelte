@@ -68,9 +68,9 @@
       </li>
     {/each}
   </ul>
-  <button class="button plain" type="button" onclick={() => lab.chooseNext()}
-    >{labText.message.next} <kbd>M</kbd></button
-  >
+  <button class="button plain" type="button" onclick={() => lab.chooseNext()}>
+    {labText.message.next} <kbd>M</kbd>
+  </button>
 </section>
 
 <style>

@@ -69,9 +69,9 @@
 </script>
 
 {#snippet deed(key: string, label: string, width = '')}
-  <button class={['button', width]} type="button" onclick={() => applyKey(key)}
-    >{label} <kbd>{key.toUpperCase()}</kbd></button
-  >
+  <button class={['button', width]} type="button" onclick={() => applyKey(key)}>
+    {label} <kbd>{key.toUpperCase()}</kbd>
+  </button>
 {/snippet}
 
 {#snippet vote(from: number, text: string, tone: VoteRow['tone'])}
@@ -98,11 +98,12 @@
     >
       {#each votes as { from, text, tone, index } (from)}
         <li>
-          {#if index === null}<div>{@render vote(from, text, tone)}</div>
+          {#if index === null}
+            <div>{@render vote(from, text, tone)}</div>
           {:else}
-            <button type="button" onclick={() => (lab.chosen = { message: messageNameOf(trace, index) })}
-              >{@render vote(from, text, tone)}</button
-            >
+            <button type="button" onclick={() => (lab.chosen = { message: messageNameOf(trace, index) })}>
+              {@render vote(from, text, tone)}
+            </button>
           {/if}
         </li>
       {/each}

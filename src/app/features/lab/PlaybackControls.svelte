@@ -26,17 +26,17 @@
 </script>
 
 <div class="lab-deck" {inert}>
-  <button class="button icon" type="button" onclick={() => playback.step(stepBy, false)} aria-label={labText.back}
-    ><svg viewBox="0 0 24 24" aria-hidden="true"><path d="M15 5l-7 7 7 7" /></svg></button
-  >
-  <button class="button primary play" type="button" onclick={() => (playback.isPlaying = !playback.isPlaying)}
-    ><svg class="solid" viewBox="0 0 24 24" aria-hidden="true"
-      ><path d={playback.isPlaying ? PAUSE_ICON : PLAY_ICON} /></svg
-    >{playback.isPlaying ? labText.pause : labText.play}</button
-  >
-  <button class="button icon" type="button" onclick={() => playback.step(stepBy, true)} aria-label={labText.on}
-    ><svg viewBox="0 0 24 24" aria-hidden="true"><path d="M9 5l7 7-7 7" /></svg></button
-  >
+  <button class="button icon" type="button" onclick={() => playback.step(stepBy, false)} aria-label={labText.back}>
+    <svg viewBox="0 0 24 24" aria-hidden="true"><path d="M15 5l-7 7 7 7" /></svg>
+  </button>
+  <button class="button primary play" type="button" onclick={() => (playback.isPlaying = !playback.isPlaying)}>
+    <svg class="solid" viewBox="0 0 24 24" aria-hidden="true">
+      <path d={playback.isPlaying ? PAUSE_ICON : PLAY_ICON} />
+    </svg>{playback.isPlaying ? labText.pause : labText.play}
+  </button>
+  <button class="button icon" type="button" onclick={() => playback.step(stepBy, true)} aria-label={labText.on}>
+    <svg viewBox="0 0 24 24" aria-hidden="true"><path d="M9 5l7 7-7 7" /></svg>
+  </button>
   <div class="by">
     <span class="muted small" aria-hidden="true">{labText.stepBy}</span>
     <SegmentedControl

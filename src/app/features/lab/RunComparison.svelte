@@ -74,9 +74,13 @@
     <article>
       <div class="name">
         <h2>
-          {#if onopen === null}{name}{:else}<button type="button" onclick={() => onopen(script)} title={text.open(name)}
-              >{name} ›</button
-            >{/if}
+          {#if onopen === null}
+            {name}
+          {:else}
+            <button type="button" onclick={() => onopen(script)} title={text.open(name)}>
+              {name} ›
+            </button>
+          {/if}
         </h2>
         {#if note !== ''}<p class="muted small">{note}</p>{/if}
       </div>
@@ -114,9 +118,9 @@
     <div class="axis" bind:clientWidth={width}>
       {#if traces.length > 0 && width > 0}
         {#each axis.ticks(TICK_PX / width, (until * TICK_PX) / width / 2) as time (time)}
-          <span class={{ last: (1 - axis.position(time)) * width < TICK_PX / 2 }} style:left={percent(time)}
-            >{text.tick(time)}</span
-          >
+          <span class={{ last: (1 - axis.position(time)) * width < TICK_PX / 2 }} style:left={percent(time)}>
+            {text.tick(time)}
+          </span>
         {/each}
         <i class="thumb" style:left={percent(at)}></i>
       {/if}

@@ -31,16 +31,16 @@
   />
   <p>{lab.script.own?.isRule ? labText.own.yoursNote : familyText(trace.room.rules).rule}</p>
   <div class="flow">
-    <label class="flow"
-      >{labText.nodes}
+    <label class="flow">
+      {labText.nodes}
       <input
         type="number"
         min={MIN_LAB_NODES}
         max={MAX_LAB_NODES}
         value={lab.script.nodes}
         onchange={event => void resize(Number(event.currentTarget.value))}
-      /></label
-    >
+      />
+    </label>
     <button class="button" type="button" onclick={reseed}>{labText.newSeed}</button>
     <button class="button" type="button" onclick={onwriterules}>{labText.own.write}</button>
   </div>

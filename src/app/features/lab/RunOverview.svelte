@@ -74,17 +74,13 @@
 <TimeTrack {until} {at} {label} {formatTime} {valueText} {onseek}>
   {#snippet children(x)}
     <div style:height="{HEIGHT_PX}px">
-      {#each faults as { from, to }, i (i)}<span
-          class="fault"
-          style:left="{x(from)}px"
-          style:width="{x(to) - x(from)}px"
-        ></span>{/each}
+      {#each faults as { from, to }, i (i)}
+        <span class="fault" style:left="{x(from)}px" style:width="{x(to) - x(from)}px"></span>
+      {/each}
       {#if halt !== null}<span class="halt" style:left="{x(halt.dueAt)}px" style:right="0"></span>{/if}
-      {#each bars as { height, proposedAt, size, kind } (height)}<span
-          class={['bar', kind]}
-          style:left="{x(proposedAt)}px"
-          style:height="{size}px"
-        ></span>{/each}
+      {#each bars as { height, proposedAt, size, kind } (height)}
+        <span class={['bar', kind]} style:left="{x(proposedAt)}px" style:height="{size}px"></span>
+      {/each}
     </div>
   {/snippet}
 </TimeTrack>

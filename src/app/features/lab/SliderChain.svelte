@@ -70,20 +70,25 @@
     {#if next < Infinity}<span class="link" style:left="{left}px" style:width="{next}px"></span>{/if}
     {#if shown > 2 * CHIP_GAP_PX}
       <span class={['chip', isFinal && 'final']} style:left="{Math.max(0, left)}px" style:width="{shown}px">
-        {#if proposer !== null && shown >= MIN_CHIP_PX - CHIP_GAP_PX}<Avatar
-            publicKey={String(proposer)}
-            size="17px"
-          />{/if}
+        {#if proposer !== null && shown >= MIN_CHIP_PX - CHIP_GAP_PX}
+          <Avatar publicKey={String(proposer)} size="17px" />
+        {/if}
         {#if shown >= MIN_CHIP_PX / 2}#{height}{/if}
         {#if shown >= NAMED_CHIP_PX}
           <span dir="auto">{proposer === null ? labText.block.notFinal : trace.room.names[proposer]}</span>
         {/if}
-        {#if shown >= TIMED_CHIP_PX && finalAt !== null}<small>{labText.block.finalAfter(finalAt - proposedAt)}</small
-          >{/if}
+        {#if shown >= TIMED_CHIP_PX && finalAt !== null}
+          <small>
+            {labText.block.finalAfter(finalAt - proposedAt)}
+          </small>
+        {/if}
       </span>
     {/if}
-    {#if left >= 0 && next >= LABEL_PX * 0.7}<span class="tick" style:left="{left}px">{formatTick(proposedAt)}</span
-      >{/if}
+    {#if left >= 0 && next >= LABEL_PX * 0.7}
+      <span class="tick" style:left="{left}px">
+        {formatTick(proposedAt)}
+      </span>
+    {/if}
   {/each}
 </div>
 

@@ -135,8 +135,9 @@
 
 <div class={['time', playback.band !== null && 'funnelled']} data-measured bind:clientWidth={width}>
   {#if playback.band !== null}
-    <svg class="funnel" aria-hidden="true"><path d="M{playback.band.left} 0L{cursor} 28L{playback.band.right} 0" /></svg
-    >
+    <svg class="funnel" aria-hidden="true">
+      <path d="M{playback.band.left} 0L{cursor} 28L{playback.band.right} 0" />
+    </svg>
   {/if}
   <SliderChain {playback} {x} {width} {formatTick} />
   <div class="hairs">

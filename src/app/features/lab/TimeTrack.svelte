@@ -67,9 +67,11 @@
   </div>
   <div class="axis" aria-hidden="true">
     {#each ticks as tick (tick)}
-      {#if Math.abs(x(tick) - x(at)) > MIN_TICK_PX * 0.8}<span style:left="{x(tick)}px"
-          >{(formatTime ?? labText.tick)(tick)}</span
-        >{/if}
+      {#if Math.abs(x(tick) - x(at)) > MIN_TICK_PX * 0.8}
+        <span style:left="{x(tick)}px">
+          {(formatTime ?? labText.tick)(tick)}
+        </span>
+      {/if}
     {/each}
     <b style:left="clamp(2.1rem, {x(at)}px, 100% - 2.1rem)">{now}</b>
   </div>

@@ -151,10 +151,11 @@
 
 {#snippet sheet()}
   {#if lab.chosen !== null}
-    {#if 'node' in lab.chosen}<NodeSheet {lab} node={lab.chosen.node} />{:else}<MessageSheet
-        {lab}
-        message={lab.chosen.message}
-      />{/if}
+    {#if 'node' in lab.chosen}
+      <NodeSheet {lab} node={lab.chosen.node} />
+    {:else}
+      <MessageSheet {lab} message={lab.chosen.message} />
+    {/if}
   {:else if isEditorOpen}
     {#await import('./customRules/CustomRulesPanel.svelte') then { default: CustomRulesPanel }}
       <CustomRulesPanel
@@ -187,9 +188,9 @@
 {:else}
   {#if lab.trace !== null}
     <LabToolbar {lab} protocol="bft" hash={runHash}>
-      <button class="button" type="button" aria-expanded={showsOptions} onclick={() => (showsOptions = !showsOptions)}
-        >{labText.rules(lab.script.own?.isRule ? labText.own.yours : familyText(lab.trace.room.rules).summary)}</button
-      >
+      <button class="button" type="button" aria-expanded={showsOptions} onclick={() => (showsOptions = !showsOptions)}>
+        {labText.rules(lab.script.own?.isRule ? labText.own.yours : familyText(lab.trace.room.rules).summary)}
+      </button>
       <button class="button" type="button" onclick={() => compare('rules')}>{labText.compare}</button>
     </LabToolbar>
     {#if showsOptions}<RunOptions {lab} {search} onwriterules={openEditor} />{/if}

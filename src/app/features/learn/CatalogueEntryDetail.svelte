@@ -46,11 +46,15 @@
       {#each entry.fields as { name, type, min, max, depth, entry: linkedEntry }, i (i)}
         <tr>
           <th scope="row" style:padding-inline-start="calc(var(--gap-3) + {depth} * 1.1rem)"><code>{name}</code></th>
-          <td
-            >{#if linkedEntry !== null && linkedEntry !== entry.name}<a href={messageHref(linkedEntry)}
-                ><code>{type}</code></a
-              >{:else}<code>{type}</code>{/if}</td
-          >
+          <td>
+            {#if linkedEntry !== null && linkedEntry !== entry.name}
+              <a href={messageHref(linkedEntry)}>
+                <code>{type}</code>
+              </a>
+            {:else}
+              <code>{type}</code>
+            {/if}
+          </td>
           <td>{sizeText(min, max)}</td>
         </tr>
       {/each}

@@ -10,6 +10,6 @@
   const isNew = done.size === 0 && latestLesson() === undefined
 </script>
 
-<a class={['button', { primary }]} href={next?.href ?? '#/learn'}
-  >{next === null ? text.review : isNew ? text.start : text.resume(next.label, next.title)}</a
->
+<a class={['button', { primary }]} href={next?.href ?? '#/learn'}>
+  {next === null ? text.review : isNew ? text.start : text.resume(next.label, next.title)}
+</a>

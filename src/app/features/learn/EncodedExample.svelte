@@ -30,22 +30,26 @@
 <!-- Hovering is only a shortcut, because the table has the same information. -->
 <!-- svelte-ignore a11y_no_static_element_interactions -->
 <div class="stack wide" onpointerover={onPointerOver} onpointerleave={() => (hoveredSpan = null)}>
-  <code class="block" aria-hidden="true"
-    >{#each spans as { bytes, size, path }, i (i)}{#if size > 0}<span
-          class={{ odd: i % 2 === 1, on: hoveredSpan === i }}
-          data-span={i}
-          title={path}>{bytes.join(' ')}{size > bytes.length ? ' …' : ''}</span
-        >
-      {/if}{/each}{#if example.left > 0}…{/if}</code
-  >
+  <code class="block" aria-hidden="true">
+    {#each spans as { bytes, size, path }, i (i)}
+      {#if size > 0}
+        <span class={{ odd: i % 2 === 1, on: hoveredSpan === i }} data-span={i} title={path}>
+          {bytes.join(' ')}{size > bytes.length ? ' …' : ''}
+        </span>
+      {/if}
+    {/each}{#if example.left > 0}…{/if}
+  </code>
   <HorizontalScroll label={text.example}>
     <table>
       <thead>
-        <tr
-          ><th scope="col">{text.span.at}</th><th scope="col">{text.span.field}</th><th scope="col"
-            >{text.span.value}</th
-          ><th scope="col">{text.span.bytes}</th></tr
-        >
+        <tr>
+          <th scope="col">{text.span.at}</th>
+          <th scope="col">{text.span.field}</th>
+          <th scope="col">
+            {text.span.value}
+          </th>
+          <th scope="col">{text.span.bytes}</th>
+        </tr>
       </thead>
       <tbody>
         {#each spans as { path, at, size, bytes, reading }, i (i)}
@@ -53,11 +57,13 @@
             <td>{at}</td>
             <th scope="row"><code>{path}</code></th>
             <td class="says">{valueText(reading)}</td>
-            <td class="bytes"
-              ><code>{bytes.join('')}</code>{#if size > bytes.length}<span class="muted small"
-                  >{text.longer(size - bytes.length)}</span
-                >{/if}</td
-            >
+            <td class="bytes">
+              <code>{bytes.join('')}</code>{#if size > bytes.length}
+                <span class="muted small">
+                  {text.longer(size - bytes.length)}
+                </span>
+              {/if}
+            </td>
           </tr>
         {/each}
       </tbody>

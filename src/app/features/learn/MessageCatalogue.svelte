@@ -44,9 +44,9 @@
           {#each members as { name, number, min, max, what } (name)}
             <li>
               <a href={messageHref(name)}><code>{name}</code></a>
-              <span class="muted small"
-                >{[...(number === null ? [] : [text.number(number)]), text.bytes(min, max)].join(' · ')}</span
-              >
+              <span class="muted small">
+                {[...(number === null ? [] : [text.number(number)]), text.bytes(min, max)].join(' · ')}
+              </span>
               <span class="what">{what}</span>
             </li>
           {/each}

@@ -60,17 +60,20 @@
     <ol>
       {#each rows as row (row.key)}
         <li>
-          {#if 'meme' in row}<ActivityMeme meme={row.meme} />
-          {:else if 'event' in row}<EventLine event={row.event} />
-          {:else if 'poll' in row}<Poll poll={row.poll} />
+          {#if 'meme' in row}
+            <ActivityMeme meme={row.meme} />
+          {:else if 'event' in row}
+            <EventLine event={row.event} />
+          {:else if 'poll' in row}
+            <Poll poll={row.poll} />
           {:else if 'offer' in row}
             {@const { proposer, members } = row.offer}
             {@const name = members.find(({ publicKey }) => publicKey === proposer)?.name ?? ''}
             <p class="offer">
               <strong>{text.offer(name)}</strong>
-              <button class="button" type="button" aria-label={text.answerTo(name)} onclick={() => onpick(proposer)}
-                >{text.answer}</button
-              >
+              <button class="button" type="button" aria-label={text.answerTo(name)} onclick={() => onpick(proposer)}>
+                {text.answer}
+              </button>
             </p>
           {:else}
             <p role="status" data-transaction={row.key}>
@@ -81,14 +84,18 @@
             </p>
           {/if}
         </li>
-      {:else}<li class="muted">{text.empty[filter]}</li>{/each}
+      {:else}
+        <li class="muted">{text.empty[filter]}</li>
+      {/each}
     </ol>
   </div>
   <footer class="flow apart small">
     <button class="link" type="button" aria-haspopup="dialog" onclick={onlist}>{text.nodes}</button>
-    {#if mayAsk}<button class="link" type="button" aria-haspopup="dialog" onclick={() => (isAsking = true)}
-        >{pollText.heading}</button
-      >{/if}
+    {#if mayAsk}
+      <button class="link" type="button" aria-haspopup="dialog" onclick={() => (isAsking = true)}>
+        {pollText.heading}
+      </button>
+    {/if}
   </footer>
 </section>
 

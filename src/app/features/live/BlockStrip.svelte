@@ -86,17 +86,17 @@
             <Avatar publicKey={block.proposer} size="34px" eyes="open" />
             {#if outlineMine && BlockPicture}<BlockPicture height={block.height} />{/if}
           </span>
-          <span class="proposer struck"
-            ><Avatar publicKey={block.proposer} size="20px" />
-            <span class="name" dir="auto" translate={isMine(block.proposer) ? 'yes' : 'no'}
-              >{isMine(block.proposer) ? t.you : proposerLabel(view, block)}</span
-            ></span
-          >
+          <span class="proposer struck">
+            <Avatar publicKey={block.proposer} size="20px" />
+            <span class="name" dir="auto" translate={isMine(block.proposer) ? 'yes' : 'no'}>
+              {isMine(block.proposer) ? t.you : proposerLabel(view, block)}
+            </span>
+          </span>
           <span class="foot">
-            <span class="status" data-status={status}
-              ><span aria-hidden="true">{STATUS_ICON[status]}</span>
-              {t.blockStatus[isTimedOut(block, status) ? 'timedOut' : status]}</span
-            >
+            <span class="status" data-status={status}>
+              <span aria-hidden="true">{STATUS_ICON[status]}</span>
+              {t.blockStatus[isTimedOut(block, status) ? 'timedOut' : status]}
+            </span>
             <span class="height">#{block.height}</span>
           </span>
         </a>

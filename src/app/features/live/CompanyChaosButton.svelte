@@ -30,9 +30,9 @@
 </script>
 
 {#if !session.settings.isInChaosRoom && openClass.board?.isOver !== false}
-  <button class={['button', { primary }]} type="button" title={text.about} disabled={isOpening} onclick={open}
-    >{isOpening ? text.opening : text.open}</button
-  >
+  <button class={['button', { primary }]} type="button" title={text.about} disabled={isOpening} onclick={open}>
+    {isOpening ? text.opening : text.open}
+  </button>
   {#if isExplained}<span class="small muted">{text.separate}</span>{/if}
   {#if problem !== ''}<span class="small error" role="alert">{problem}</span>{/if}
 {/if}

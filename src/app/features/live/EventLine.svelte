@@ -11,11 +11,16 @@
 
 <p class={[event.kind, event.topic]}>
   <span class="sign" aria-hidden="true">{iconOf(event)}</span>
-  <span class="text"
-    >{#if linked}{linked.before}<a href={blockHref(event.hash!)}>{linked.label}</a
-      >{linked.after}{:else}{event.text}{/if}
-    {#if event.topic === 'skipped'}<a href="#/agent?open=editor">{activityText.changeAgent}</a>{/if}</span
-  >
+  <span class="text">
+    {#if linked}
+      {linked.before}<a href={blockHref(event.hash!)}>
+        {linked.label}
+      </a>{linked.after}
+    {:else}
+      {event.text}
+    {/if}
+    {#if event.topic === 'skipped'}<a href="#/agent?open=editor">{activityText.changeAgent}</a>{/if}
+  </span>
 </p>
 
 <style>

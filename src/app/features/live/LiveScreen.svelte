@@ -79,10 +79,12 @@
   <div class="chain"><BlockStrip {view} outlineMine={session.live} /></div>
   <div class="beside">
     {#if session.live}
-      <button class="button" type="button" aria-haspopup="dialog" onclick={() => (overlay.open = 'invite')}
-        >{t.now.invite}</button
-      >
-    {:else}<Headline />{/if}
+      <button class="button" type="button" aria-haspopup="dialog" onclick={() => (overlay.open = 'invite')}>
+        {t.now.invite}
+      </button>
+    {:else}
+      <Headline />
+    {/if}
   </div>
   <div class="clock">
     <div class="frame">
@@ -93,9 +95,11 @@
         onpick={node => (picked = node.publicKey)}
         onjoin={session.tab.phase === 'simulation' ? () => void joinUnderChosenName(session) : null}
       >
-        {#snippet lines(geometry)}{#if Live}{#if hasCommittee}<Live.SignerLines {geometry} />{/if}<Live.AllianceLines
-              {geometry}
-            />{/if}{/snippet}
+        {#snippet lines(geometry)}
+          {#if Live}
+            {#if hasCommittee}<Live.SignerLines {geometry} />{/if}<Live.AllianceLines {geometry} />
+          {/if}
+        {/snippet}
         {#snippet mark({ publicKey }, isCrowd)}{#if Live}<Live.StanceMark {publicKey} {isCrowd} />{/if}{/snippet}
       </Ring>
     </div>
@@ -119,15 +123,13 @@
 
 {#if Live && showsList}<Live.NodeTable {nodes} {onpick} onclose={() => (showsList = false)} />{/if}
 {#if pickedNode}
-  {#await LAZY_COMPONENTS.nodeDialog() then { default: NodeDialog }}<NodeDialog
-      node={pickedNode}
-      onclose={() => (picked = null)}
-    />{/await}
+  {#await LAZY_COMPONENTS.nodeDialog() then { default: NodeDialog }}
+    <NodeDialog node={pickedNode} onclose={() => (picked = null)} />
+  {/await}
 {:else if showsGoals || session.settings.guided}
-  {#await LAZY_COMPONENTS.goalsDialog() then { default: GoalsDialog }}<GoalsDialog
-      {onpick}
-      onclose={closeGoals}
-    />{/await}
+  {#await LAZY_COMPONENTS.goalsDialog() then { default: GoalsDialog }}
+    <GoalsDialog {onpick} onclose={closeGoals} />
+  {/await}
 {/if}
 
 <style>

@@ -72,26 +72,29 @@
   </dl>
   {#if node.index !== null}
     <div class="flow">
-      <button class="button" type="button" onclick={toggleOnline}
-        >{node.online ? liveText.takeOffline : liveText.takeOnline}</button
-      >
-      {#if node.mine}<p class="muted">{liveText.watchingFrom}</p>{:else if node.online}<button
-          class="button"
-          type="button"
-          onclick={focus}>{liveText.watchFrom}</button
-        >{/if}
+      <button class="button" type="button" onclick={toggleOnline}>
+        {node.online ? liveText.takeOffline : liveText.takeOnline}
+      </button>
+      {#if node.mine}
+        <p class="muted">{liveText.watchingFrom}</p>
+      {:else if node.online}
+        <button class="button" type="button" onclick={focus}>
+          {liveText.watchFrom}
+        </button>
+      {/if}
     </div>
   {:else if node.mine && peers.length > 0}
     <div class="flow">
-      <button class="button" type="button" onclick={toggleOwnCut}
-        >{isCutOff(peers) ? liveText.reconnect : liveText.cutMe}</button
-      >
+      <button class="button" type="button" onclick={toggleOwnCut}>
+        {isCutOff(peers) ? liveText.reconnect : liveText.cutMe}
+      </button>
       {#if !isCutOff(peers)}<p class="muted small">{liveText.cutMeNote}</p>{/if}
     </div>
   {:else if node.peerId !== null}
     <div class="flow">
-      <button class="button" type="button" onclick={toggleCut}>{node.cut ? liveText.reconnect : liveText.cutOne}</button
-      >
+      <button class="button" type="button" onclick={toggleCut}>
+        {node.cut ? liveText.reconnect : liveText.cutOne}
+      </button>
     </div>
   {/if}
 </Dialog>

@@ -21,40 +21,46 @@
   const height = (value: number | null) => (value === null ? '' : `#${value}`)
 </script>
 
-<Dialog title={t.now.nodes} {onclose}
-  ><AgentSearch agents={nodes} limit={MAX_ROWS}
-    >{#snippet children(found)}
+<Dialog title={t.now.nodes} {onclose}>
+  <AgentSearch agents={nodes} limit={MAX_ROWS}>
+    {#snippet children(found)}
       <!-- A scrollable region must be reachable by keyboard. -->
       <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
       <div class="scroll-x" role="group" aria-label={t.now.nodes} tabindex="0">
         <table>
           <thead>
             <tr>
-              <th scope="col">{t.now.column.node}</th><th scope="col">{t.now.column.state}</th><th scope="col"
-                >{t.now.column.head}</th
-              ><th scope="col">{t.now.column.final}</th>
+              <th scope="col">{t.now.column.node}</th>
+              <th scope="col">{t.now.column.state}</th>
+              <th scope="col">
+                {t.now.column.head}
+              </th>
+              <th scope="col">{t.now.column.final}</th>
               <th scope="col">{t.now.column.link}</th>
             </tr>
           </thead>
           <tbody>
             {#each found as node (node.publicKey)}
               <tr>
-                <td
-                  ><button
+                <td>
+                  <button
                     class="button plain"
                     type="button"
                     onclick={() => onpick(node.publicKey)}
                     aria-label={t.now.openNode(node.name)}
-                    ><AgentLabel publicKey={node.publicKey} name={node.name} mine={node.mine} /></button
-                  >{#if node.kind}<span class="muted small">{t.now.kind[node.kind]}</span>{/if}</td
-                >
-                <td>{stateOf(node)}</td><td>{height(node.headHeight)}</td><td>{height(node.finalHeight)}</td>
+                  >
+                    <AgentLabel publicKey={node.publicKey} name={node.name} mine={node.mine} />
+                  </button>{#if node.kind}<span class="muted small">{t.now.kind[node.kind]}</span>{/if}
+                </td>
+                <td>{stateOf(node)}</td>
+                <td>{height(node.headHeight)}</td>
+                <td>{height(node.finalHeight)}</td>
                 <td>{linkOf(node)}</td>
               </tr>
             {/each}
           </tbody>
         </table>
       </div>
-    {/snippet}</AgentSearch
-  ></Dialog
->
+    {/snippet}
+  </AgentSearch>
+</Dialog>

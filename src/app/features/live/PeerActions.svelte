@@ -28,9 +28,9 @@
 
 {#if alliances.length === 0}
   <p>
-    <button class="button primary" type="button" disabled={submission.isPending} onclick={proposeAlliance}
-      >{text.ask}</button
-    >
+    <button class="button primary" type="button" disabled={submission.isPending} onclick={proposeAlliance}>
+      {text.ask}
+    </button>
   </p>
 {:else}
   {#if alliances.some(({ status }) => status === 'active')}<p>{text.allied}</p>{/if}

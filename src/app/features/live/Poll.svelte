@@ -29,8 +29,9 @@
           aria-pressed={option.mine}
           disabled={remainingBlocks === 0}
           onclick={() => submission.send({ kind: 'answer', option: i })}
-          ><bdi>{option.text}</bdi>{#if option.mine}<span class="visually-hidden">, {text.yours}</span>{/if}</button
         >
+          <bdi>{option.text}</bdi>{#if option.mine}<span class="visually-hidden">, {text.yours}</span>{/if}
+        </button>
         <Bar share={totalVotes === 0 ? 0 : option.votes / totalVotes} />
         <span class="small">{text.votes(option.votes)}</span>
       </li>

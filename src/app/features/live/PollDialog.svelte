@@ -47,9 +47,11 @@
     {/each}
     <p class="actions">
       <button class="button primary" type="submit" disabled={submission.isPending}>{text.send}</button>
-      {#if options.length < MAX_OPTIONS}<button class="button" type="button" onclick={() => options.push('')}
-          >{text.more}</button
-        >{/if}
+      {#if options.length < MAX_OPTIONS}
+        <button class="button" type="button" onclick={() => options.push('')}>
+          {text.more}
+        </button>
+      {/if}
     </p>
     <SubmissionStatus {submission} />
   </form>

@@ -257,11 +257,11 @@
           {#if round}
             <p class="label height">{t.now.forBlock(round.height)}</p>
             <p class="proposers" aria-hidden="true">
-              {#each proposals.slice(0, MAX_PROPOSERS_SHOWN) as { proposer, votes } (proposer)}<span
-                  class={{ behind: votes < leadingVotes }}
-                  data-proposer={proposer}
-                  {@attach animateProposal}><Avatar publicKey={proposer} size="16px" /></span
-                >{/each}
+              {#each proposals.slice(0, MAX_PROPOSERS_SHOWN) as { proposer, votes } (proposer)}
+                <span class={{ behind: votes < leadingVotes }} data-proposer={proposer} {@attach animateProposal}>
+                  <Avatar publicKey={proposer} size="16px" />
+                </span>
+              {/each}
             </p>
             {#if isBetweenRounds && loneDecider !== null && head?.height === finalHeight}
               <p class="label votes">{loneDecider}</p>
@@ -289,10 +289,11 @@
             style:left="{size / 2 + positions[i]!.x * radius}px"
             style:top="{size / 2 + positions[i]!.y * radius}px"
           >
-            {#if bubble ?? (!session.live && celebratingWinner === node.publicKey)}<span
-                class={['bubble', bubble?.mine && 'personal']}
-                aria-hidden="true">{bubble?.says ?? t.now.mineWon}</span
-              >{/if}
+            {#if bubble ?? (!session.live && celebratingWinner === node.publicKey)}
+              <span class={['bubble', bubble?.mine && 'personal']} aria-hidden="true">
+                {bubble?.says ?? t.now.mineWon}
+              </span>
+            {/if}
             <button
               type="button"
               class={{ off: !node.online || node.cut, mine: isOwn(node), observer: !node.validator }}

@@ -46,8 +46,9 @@
       type="button"
       aria-label={t.now.openNode(t.you)}
       onclick={() => onpick(status.publicKey)}
-      ><Avatar publicKey={status.publicKey} size="28px" eyes="open" />{t.you}</button
     >
+      <Avatar publicKey={status.publicKey} size="28px" eyes="open" />{t.you}
+    </button>
     <p class="about">
       {turn?.sentence ?? (committee ? text.takeTurns : text.light)}
       {#if ahead !== undefined}<span class="muted">{text.crowd.ahead(ahead)}</span>{/if}
@@ -58,12 +59,20 @@
         {#if turn?.isSeated === false}<path class="mine" d={dotAt(ownPlace)} />{/if}
       </svg>
     {/if}
-    {#if committee}<p class="counts small">
-        <button class="link" type="button" aria-haspopup="dialog" aria-label={text.crowd.list(waiting)} onclick={onlist}
-          >{text.crowd.waiting(waiting)}</button
+    {#if committee}
+      <p class="counts small">
+        <button
+          class="link"
+          type="button"
+          aria-haspopup="dialog"
+          aria-label={text.crowd.list(waiting)}
+          onclick={onlist}
         >
+          {text.crowd.waiting(waiting)}
+        </button>
         {#if lightNodes > 0}<span class="muted">{text.crowd.lightNodes(lightNodes)}</span>{/if}
-      </p>{/if}
+      </p>
+    {/if}
   </section>
 {/if}
 

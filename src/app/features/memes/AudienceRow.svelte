@@ -21,9 +21,9 @@
 <li>
   <div class="head">
     <AgentLabel {publicKey} {name} {mine} />
-    <span class={['verdict small', reaction]}
-      >{#if reaction !== null}<ReactionIcon {reaction} />{/if}{verdict}</span
-    >
+    <span class={['verdict small', reaction]}>
+      {#if reaction !== null}<ReactionIcon {reaction} />{/if}{verdict}
+    </span>
   </div>
   {#if remark !== null}<p><q>{remark}</q></p>{/if}
   {@render children?.()}

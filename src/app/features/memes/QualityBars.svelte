@@ -11,15 +11,17 @@
 
 <details>
   <summary>
-    <span class="total"
-      >{text.quality} <strong data-testid="quality">{quality.quality}</strong>
-      <span class="muted">{text.outOf}</span></span
-    >
+    <span class="total">
+      {text.quality} <strong data-testid="quality">{quality.quality}</strong>
+      <span class="muted">{text.outOf}</span>
+    </span>
     <span class="small words">{text.qualityInWords(quality)}</span>
-    {#each parts as part (part)}<span class="part"
-        ><span class="small muted">{text.parts[part]}</span><Bar share={quality[part] / 1000} />
-        <span class="small number">{quality[part]}</span></span
-      >{/each}
+    {#each parts as part (part)}
+      <span class="part">
+        <span class="small muted">{text.parts[part]}</span><Bar share={quality[part] / 1000} />
+        <span class="small number">{quality[part]}</span>
+      </span>
+    {/each}
   </summary>
   <dl>
     {#each parts as part (part)}<dt>{text.parts[part]}</dt>

@@ -32,12 +32,9 @@
         <td><AgentLabel {publicKey} {name} {mine} /></td>
         <td>{share.blocks} <span class="muted small">({percent(share.percent * 10)})</span></td>
         <td>{share.blocksFinal}</td>
-        <td
-          >{formatBalance(share.balance)}<ProofLink
-            subject="agent/{publicKey}"
-            what={proofLinkText.balanceOf(name)}
-          /></td
-        >
+        <td>
+          {formatBalance(share.balance)}<ProofLink subject="agent/{publicKey}" what={proofLinkText.balanceOf(name)} />
+        </td>
       </tr>
     {/each}
   </Table>

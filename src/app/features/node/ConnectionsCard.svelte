@@ -37,10 +37,10 @@
   <h3>{nodeText.transports}</h3>
   <div>
     {#each KINDS as kind (kind)}
-      <label class="check"
-        ><input type="checkbox" checked={chosen[kind]} onchange={event => toggle(kind, event.currentTarget.checked)} />
-        {nodeText.transportSwitch[kind]}</label
-      >
+      <label class="check">
+        <input type="checkbox" checked={chosen[kind]} onchange={event => toggle(kind, event.currentTarget.checked)} />
+        {nodeText.transportSwitch[kind]}
+      </label>
     {/each}
   </div>
   {#if switchedOff.length === KINDS.length}<p role="alert">{nodeText.transportNone}</p>{/if}

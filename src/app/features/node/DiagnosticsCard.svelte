@@ -44,10 +44,9 @@
       <Field name={nodeText.health.sent} value={sent} />
       <Field name={nodeText.health.signatures} value={nodeText.health.signaturesValue(info.signatures)} />
       {#if info.light}<Field name={nodeText.health.light} value={nodeText.health.lightValue(info.light)} />{/if}
-      {#if reasons.length > 0}<Field
-          name={nodeText.health.reasons}
-          value={reasons.map(([code, n]) => `${code} ${n}`).join(', ')}
-        />{/if}
+      {#if reasons.length > 0}
+        <Field name={nodeText.health.reasons} value={reasons.map(([code, n]) => `${code} ${n}`).join(', ')} />
+      {/if}
     </dl>
     <p class="muted small">{nodeText.health.gapNote} {info.missing.length === 0 ? nodeText.nothingMissing : ''}</p>
   {/if}

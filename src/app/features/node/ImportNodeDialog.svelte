@@ -75,9 +75,9 @@
       <input id="node-file-passphrase" type="password" autocomplete="off" bind:value={passphrase} />
       <p class="error" role="alert">{error}</p>
       <div class="actions">
-        <button class="button danger" type="submit" disabled={working || file === null}
-          >{working ? s.importing : s.importDo}</button
-        >
+        <button class="button danger" type="submit" disabled={working || file === null}>
+          {working ? s.importing : s.importDo}
+        </button>
         <button class="button" type="button" onclick={onclose} disabled={working}>{t.cancel}</button>
       </div>
     </form>

@@ -23,13 +23,13 @@
     <p>{nodeText.exportNote}</p>
     <div class="actions">
       <button class="button primary" type="button" onclick={() => saveKey(app)}>{nodeText.exportKey}</button>
-      <button class="button" type="button" onclick={() => (isImportDialogOpen = true)} aria-haspopup="dialog"
-        >{nodeText.importKey}</button
-      >
+      <button class="button" type="button" onclick={() => (isImportDialogOpen = true)} aria-haspopup="dialog">
+        {nodeText.importKey}
+      </button>
       {#if protection === 'open' || protection === 'passphrase'}
-        <button class="button" type="button" onclick={() => (isPassphraseDialogOpen = true)} aria-haspopup="dialog"
-          >{protection === 'open' ? keyLockText.protect : keyLockText.change}</button
-        >
+        <button class="button" type="button" onclick={() => (isPassphraseDialogOpen = true)} aria-haspopup="dialog">
+          {protection === 'open' ? keyLockText.protect : keyLockText.change}
+        </button>
       {/if}
     </div>
     <dl>

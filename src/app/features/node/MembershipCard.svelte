@@ -40,31 +40,31 @@
   <p>{isLight ? roleText.lightText : roleText.fullText}</p>
   {#if session.live}<DataUse />{/if}
   <p>
-    <button class="button" type="button" onclick={() => session.tab.changeRole(isLight ? 'full' : 'light')}
-      >{isLight ? roleText.become : roleText.becomeLight}</button
-    >
+    <button class="button" type="button" onclick={() => session.tab.changeRole(isLight ? 'full' : 'light')}>
+      {isLight ? roleText.become : roleText.becomeLight}
+    </button>
   </p>
   {#if me?.status === 'active' && status?.room.producersAsk}
-    <label class="check"
-      ><input
+    <label class="check">
+      <input
         type="checkbox"
         checked={pending?.kind === 'produce' ? pending.on : me.producer}
         onchange={event => submission.send({ kind: 'produce', on: event.currentTarget.checked })}
       />
-      {nodeText.produce}</label
-    >
+      {nodeText.produce}
+    </label>
     <p class="muted small">{nodeText.produceNote}</p>
   {/if}
   {#if availability !== undefined}
-    <label class="check"
-      >{nodeText.availability}
+    <label class="check">
+      {nodeText.availability}
       <select
         value={pending?.kind === 'profile' ? pending.status : availability}
         onchange={event => submission.send({ kind: 'profile', status: event.currentTarget.value as Availability })}
       >
         {#each AVAILABILITIES as each (each)}<option value={each}>{nodeText.availabilityChoice[each]}</option>{/each}
-      </select></label
-    >
+      </select>
+    </label>
     <p class="muted small">{nodeText.availabilityNote}</p>
   {/if}
   {#if me?.status === 'active'}
@@ -73,8 +73,10 @@
         class="button"
         type="button"
         disabled={pending?.kind === 'leave'}
-        onclick={() => submission.send({ kind: 'leave' })}>{nodeText.leave}</button
+        onclick={() => submission.send({ kind: 'leave' })}
       >
+        {nodeText.leave}
+      </button>
     </p>
     <p class="muted small">{nodeText.leaveNote}</p>
   {:else if !isBack && availability === undefined && me?.status !== 'penalised' && status && (me || status.room.membership !== 'invited')}
@@ -83,8 +85,10 @@
         class="button"
         type="button"
         disabled={pending?.kind === 'register'}
-        onclick={() => submission.send({ kind: 'register', name: status.name })}>{nodeText.rejoin}</button
+        onclick={() => submission.send({ kind: 'register', name: status.name })}
       >
+        {nodeText.rejoin}
+      </button>
     </p>
   {/if}
   <SubmissionStatus {submission} isDescribed />

@@ -40,9 +40,9 @@
   <NodeNeeded needsNode={nodeText.notYet} />
   <DisclosureList><MembershipCard /><ConnectionsCard /></DisclosureList>
   <p>
-    <button class="button" type="button" onclick={() => (importing = true)} aria-haspopup="dialog"
-      >{storageText.importNode}</button
-    >
+    <button class="button" type="button" onclick={() => (importing = true)} aria-haspopup="dialog">
+      {storageText.importNode}
+    </button>
   </p>
   {#if importing}<ImportNodeDialog onclose={() => (importing = false)} />{/if}
 {/if}

@@ -62,12 +62,11 @@
     <p id="key-lock-error" class="error" role="alert">{error}</p>
     <div class="actions">
       <button class="button primary" type="submit" disabled={working}>{working ? k.saving : k.save}</button>
-      {#if isLocked}<button
-          class="button danger"
-          type="button"
-          disabled={working || current === ''}
-          onclick={() => change(null)}>{k.open}</button
-        >{/if}
+      {#if isLocked}
+        <button class="button danger" type="button" disabled={working || current === ''} onclick={() => change(null)}>
+          {k.open}
+        </button>
+      {/if}
       <button class="button" type="button" onclick={onclose}>{t.cancel}</button>
     </div>
   </form>

@@ -39,29 +39,30 @@
   <Table label={nodeText.peers} columns={Object.values(nodeText.peer)}>
     {#each peers.slice(0, MAX_PEERS_SHOWN) as peer (peer.peerId)}
       <tr class={{ cut: peer.cut }}>
-        <td
-          >{#if peer.publicKey !== null}<AgentLabel
-              publicKey={peer.publicKey}
-              name={peer.name ?? shortHash(peer.publicKey)}
-            />{:else}{peer.name ?? nodeText.unknownPeer}{/if}<br /><code class="muted small" title={peer.peerId}
-            >…{peer.peerId.slice(-8)}</code
-          >{#if peer.publicKey !== null && peer.name !== null}<ProofLink
-              subject={`agent/${peer.publicKey}`}
-              what={proofLinkText.agent(peer.name)}
-            />{/if}</td
-        >
+        <td>
+          {#if peer.publicKey !== null}
+            <AgentLabel publicKey={peer.publicKey} name={peer.name ?? shortHash(peer.publicKey)} />
+          {:else}
+            {peer.name ?? nodeText.unknownPeer}
+          {/if}<br /><code class="muted small" title={peer.peerId}>
+            …{peer.peerId.slice(-8)}
+          </code>{#if peer.publicKey !== null && peer.name !== null}
+            <ProofLink subject={`agent/${peer.publicKey}`} what={proofLinkText.agent(peer.name)} />
+          {/if}
+        </td>
         <td>{transportText[peer.transport][0]}</td>
         <td>{peer.finalHeight === null ? '' : `#${peer.finalHeight}`}</td>
         <td>{duration(peer.sinceS * 1000)}</td>
-        <td
-          ><button
+        <td>
+          <button
             class="button"
             type="button"
             onclick={() => toggle(peer)}
             aria-label="{peer.cut ? nodeText.uncut : nodeText.cut}: {peer.name ?? shortHash(peer.peerId)}"
-            >{peer.cut ? nodeText.uncut : nodeText.cut}</button
-          ></td
-        >
+          >
+            {peer.cut ? nodeText.uncut : nodeText.cut}
+          </button>
+        </td>
       </tr>
     {/each}
   </Table>
@@ -72,14 +73,16 @@
       </div>{/each}
   </dl>
   <div class="actions">
-    {#if cut.length < peers.length}<button
-        class="button"
-        type="button"
-        onclick={() => session.tab.cut(peers.map(p => p.peerId))}>{nodeText.cutAll}</button
-      >{/if}
-    {#if cut.length > 0}<button class="button primary" type="button" onclick={() => session.tab.cut([])}
-        >{nodeText.heal}</button
-      >{/if}
+    {#if cut.length < peers.length}
+      <button class="button" type="button" onclick={() => session.tab.cut(peers.map(p => p.peerId))}>
+        {nodeText.cutAll}
+      </button>
+    {/if}
+    {#if cut.length > 0}
+      <button class="button primary" type="button" onclick={() => session.tab.cut([])}>
+        {nodeText.heal}
+      </button>
+    {/if}
   </div>
 {/if}
 

@@ -61,25 +61,25 @@
             {#if plot.record !== null}<p class="muted small">{plot.record}</p>{/if}
             {#if plot.repairedParts > 0}<p class="muted small">{s.repaired(plot.repairedParts)}</p>{/if}
             <div class="actions">
-              {#if plot.state === 'making'}<button
-                  class="button"
-                  type="button"
-                  onclick={() => sendCommand({ kind: 'pause' })}>{s.pause}</button
-                >{/if}
-              {#if plot.state === 'waiting'}<button
-                  class="button"
-                  type="button"
-                  onclick={() => sendCommand({ kind: 'resume', plot: plot.name })}>{s.resume}</button
-                >{/if}
+              {#if plot.state === 'making'}
+                <button class="button" type="button" onclick={() => sendCommand({ kind: 'pause' })}>
+                  {s.pause}
+                </button>
+              {/if}
+              {#if plot.state === 'waiting'}
+                <button class="button" type="button" onclick={() => sendCommand({ kind: 'resume', plot: plot.name })}>
+                  {s.resume}
+                </button>
+              {/if}
               {#if plotToRemove === plot.name}
                 <button class="button danger" type="button" onclick={() => remove(plot.name)}>{s.removeSure}</button>
                 <button class="button" type="button" onclick={() => (plotToRemove = null)}>{s.keep}</button>
               {:else}
-                {#if plot.state === 'whole'}<button
-                    class="button"
-                    type="button"
-                    onclick={() => sendCommand({ kind: 'check', plot: plot.name })}>{s.check}</button
-                  >{/if}
+                {#if plot.state === 'whole'}
+                  <button class="button" type="button" onclick={() => sendCommand({ kind: 'check', plot: plot.name })}>
+                    {s.check}
+                  </button>
+                {/if}
                 <button class="button" type="button" onclick={() => (plotToRemove = plot.name)}>{s.remove}</button>
               {/if}
             </div>
@@ -93,18 +93,18 @@
       {#if view.cardTimes !== null}<p class="muted small">{s.card(view.cardTimes)}</p>{/if}
     {/if}
     <div class="choices">
-      <label
-        >{s.choose}<select bind:value={() => bytes, size => (chosenBytes = size)}
-          >{#each view.sizes as size (size)}<option value={size}>{s.size(size)}</option>{/each}</select
-        ></label
-      >
+      <label>
+        {s.choose}<select bind:value={() => bytes, size => (chosenBytes = size)}>
+          {#each view.sizes as size (size)}<option value={size}>{s.size(size)}</option>{/each}
+        </select>
+      </label>
       {#if view.cores > 1}
         {@const { cores, threads } = view}
-        <label
-          >{s.threads}<select bind:value={() => threads, count => void sendCommand({ kind: 'threads', count })}
-            >{#each { length: cores }, i}<option value={i + 1}>{s.ofCores(i + 1, cores)}</option>{/each}</select
-          ></label
-        >
+        <label>
+          {s.threads}<select bind:value={() => threads, count => void sendCommand({ kind: 'threads', count })}>
+            {#each { length: cores }, i}<option value={i + 1}>{s.ofCores(i + 1, cores)}</option>{/each}
+          </select>
+        </label>
       {/if}
       <button class="button" type="button" onclick={() => sendCommand({ kind: 'make', bytes })}>{s.make}</button>
     </div>

@@ -31,16 +31,16 @@
     </div>
     {#if session.tab.ownNetwork}
       <div>
-        <button class="button" type="button" onclick={() => (overlay.open = 'newRoom')} aria-haspopup="dialog"
-          >{nodeText.newNetwork}</button
-        >
+        <button class="button" type="button" onclick={() => (overlay.open = 'newRoom')} aria-haspopup="dialog">
+          {nodeText.newNetwork}
+        </button>
         <p class="muted small">{nodeText.newNetworkNote}</p>
       </div>
     {/if}
     <div>
-      <button class="button danger" type="button" onclick={() => (isConfirmingErase = true)} aria-haspopup="dialog"
-        >{nodeText.erase}</button
-      >
+      <button class="button danger" type="button" onclick={() => (isConfirmingErase = true)} aria-haspopup="dialog">
+        {nodeText.erase}
+      </button>
       <p class="muted small">{nodeText.eraseNote}</p>
     </div>
   </div>

@@ -68,10 +68,9 @@
         value={storage.usedBytes === null ? s.unknown : s.usedValue(storage.usedBytes, storage.quotaBytes)}
       />
       <Field name={s.budget} value={storage.budgetBytes === null ? s.noBudget : s.budgetValue(storage.budgetBytes)} />
-      {#if storage.kind === 'indexeddb'}<Field
-          name={s.persistent}
-          value={persisted ? s.persisted : s.notPersisted}
-        />{/if}
+      {#if storage.kind === 'indexeddb'}
+        <Field name={s.persistent} value={persisted ? s.persisted : s.notPersisted} />
+      {/if}
       <Field name={s.cache} value={s.cacheValue(storage.cache.states, storage.cache.hits, storage.cache.misses)} />
     </dl>
     <h3>{s.snapshots}</h3>
@@ -92,20 +91,20 @@
       <p class="muted small">{s.snapshotsNote}</p>
     {/if}
     <div class="actions">
-      {#if storage.kind === 'indexeddb' && !persisted && canRequestPersistence}<button
-          class="button"
-          type="button"
-          onclick={requestPersistence}>{s.persist}</button
-        >{/if}
-      <button class="button" type="button" onclick={prune} disabled={pruning || storage.snapshots.length === 0}
-        >{pruning ? s.pruning : s.prune}</button
-      >
-      <button class="button" type="button" onclick={() => (dialog = 'export')} aria-haspopup="dialog"
-        >{s.exportNode}</button
-      >
-      <button class="button" type="button" onclick={() => (dialog = 'import')} aria-haspopup="dialog"
-        >{s.importNode}</button
-      >
+      {#if storage.kind === 'indexeddb' && !persisted && canRequestPersistence}
+        <button class="button" type="button" onclick={requestPersistence}>
+          {s.persist}
+        </button>
+      {/if}
+      <button class="button" type="button" onclick={prune} disabled={pruning || storage.snapshots.length === 0}>
+        {pruning ? s.pruning : s.prune}
+      </button>
+      <button class="button" type="button" onclick={() => (dialog = 'export')} aria-haspopup="dialog">
+        {s.exportNode}
+      </button>
+      <button class="button" type="button" onclick={() => (dialog = 'import')} aria-haspopup="dialog">
+        {s.importNode}
+      </button>
     </div>
   {/if}
 </Disclosure>

@@ -31,10 +31,13 @@
       Clicking a byte is only a shortcut. Keyboard users can use the button above the list of steps.
     -->
     <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_noninteractive_element_interactions -->
-    <code class={['bytes', alterable && 'alterable']} onclick={onByteClick}
-      >{#each bytes.slice(0, MAX_BYTES_SHOWN) as byte, i (i)}<span data-byte={i}>{byte}</span
-        >{/each}{#if bytes.length > MAX_BYTES_SHOWN}<span>…</span>{/if}</code
-    >
+    <code class={['bytes', alterable && 'alterable']} onclick={onByteClick}>
+      {#each bytes.slice(0, MAX_BYTES_SHOWN) as byte, i (i)}
+        <span data-byte={i}>
+          {byte}
+        </span>
+      {/each}{#if bytes.length > MAX_BYTES_SHOWN}<span>…</span>{/if}
+    </code>
   {:else}
     <code>{hex === '' ? '–' : hex}</code>
   {/if}

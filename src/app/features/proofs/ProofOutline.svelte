@@ -13,9 +13,9 @@
   <ol>
     {#each proofStages(report) as { kind, ok, text } (kind)}
       <li class={{ failed: !ok }}>
-        <span class="mark" role="img" aria-label={ok ? proofText.holdsShort : proofText.failsShort}
-          >{ok ? '✓' : '✗'}</span
-        >
+        <span class="mark" role="img" aria-label={ok ? proofText.holdsShort : proofText.failsShort}>
+          {ok ? '✓' : '✗'}
+        </span>
         <p><strong>{outlineText.titles[kind]}.</strong> {text}</p>
       </li>
     {/each}

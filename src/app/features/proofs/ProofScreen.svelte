@@ -242,11 +242,11 @@
     <div class="card problem stack" role="alert">
       <h2>{proofText.failed}</h2>
       <p>{problem}</p>
-      {#if route.subject !== null && route.subject !== EXAMPLE && session.live}<button
-          class="button"
-          type="button"
-          onclick={() => requestProof(route.subject!)}>{proofText.again}</button
-        >{/if}
+      {#if route.subject !== null && route.subject !== EXAMPLE && session.live}
+        <button class="button" type="button" onclick={() => requestProof(route.subject!)}>
+          {proofText.again}
+        </button>
+      {/if}
     </div>
   {/if}
   <div class="cards" style:--first="1.8fr">
@@ -279,9 +279,9 @@
         <textarea id="proof-text" rows="4" spellcheck="false" bind:value={pasted} placeholder={proofText.pasteHint}
         ></textarea>
         <div class="buttons flow">
-          <button class="button primary" type="submit" disabled={pasted.trim() === '' || busy === 'checking'}
-            >{proofText.check}</button
-          >
+          <button class="button primary" type="submit" disabled={pasted.trim() === '' || busy === 'checking'}>
+            {proofText.check}
+          </button>
           <button class="button" type="button" onclick={() => picker?.click()}>{proofText.open}</button>
           {#if !session.live}<a class="button" href={proofHref(EXAMPLE)}>{proofText.example}</a>{/if}
           <input
@@ -354,26 +354,32 @@
               type="button"
               aria-label={proofText.back}
               onclick={() => goToStep(current - 1)}
-              disabled={current === 0}>‹</button
+              disabled={current === 0}
             >
+              ‹
+            </button>
             <span class="position">{proofText.position(current + 1, report.steps.length)}</span>
             <button
               class="button icon"
               type="button"
               aria-label={proofText.next}
               onclick={() => goToStep(current + 1)}
-              disabled={current === report.steps.length - 1}>›</button
+              disabled={current === report.steps.length - 1}
             >
+              ›
+            </button>
             <button
               class="button danger"
               type="button"
               onclick={tamper}
               title={proofText.tamperHint}
-              disabled={busy !== ''}>{proofText.tamper}</button
+              disabled={busy !== ''}
             >
-            <button class="button" type="button" onclick={undo} disabled={alterationCount === 0 || busy !== ''}
-              >{proofText.undo}</button
-            >
+              {proofText.tamper}
+            </button>
+            <button class="button" type="button" onclick={undo} disabled={alterationCount === 0 || busy !== ''}>
+              {proofText.undo}
+            </button>
           </div>
           <ProofStepList {report} {file} {current} onstep={goToStep} onflip={flip} />
           <p class="muted small">{proofText.tamperHint} <span class="keys">{proofText.keys}</span></p>

@@ -47,15 +47,18 @@
     <li class={['chapter', group.ok ? 'ok' : 'bad', i === openGroup && 'open']}>
       <button type="button" class="head" aria-expanded={i === openGroup} onclick={() => onstep(group.from)}>
         <span class="mark" aria-hidden="true">{group.ok ? '✓' : '✗'}</span>
-        <span class="title"
-          >{title}{#if group.kind === 'block' && blocks.get(group.section)}&nbsp;<code>{blocks.get(group.section)}</code
-            >{/if}</span
-        >
-        <span class="count muted"
-          >{proofText.steps(group.count)}<span class="visually-hidden"
-            >, {group.ok ? proofText.holdsShort : proofText.failsShort}</span
-          ></span
-        >
+        <span class="title">
+          {title}{#if group.kind === 'block' && blocks.get(group.section)}
+            &nbsp;<code>
+              {blocks.get(group.section)}
+            </code>
+          {/if}
+        </span>
+        <span class="count muted">
+          {proofText.steps(group.count)}<span class="visually-hidden">
+            , {group.ok ? proofText.holdsShort : proofText.failsShort}
+          </span>
+        </span>
       </button>
       {#if i === openGroup}
         <p class="muted small about">{text}</p>
@@ -69,30 +72,28 @@
                 onclick={() => onstep(number)}
               >
                 <span class="dot" aria-hidden="true">{step.ok ? '' : '!'}</span>
-                <span
-                  >{#if step.kind === 'pair'}{@const sibling = step.inputs[0]?.label === 'sibling'}<code class="rung"
-                      >h{hashNumber(number)}</code
-                    >
-                    = {proofText.pair(
-                      hashNumber(number) === 1 ? 'leaf' : `h${hashNumber(number) - 1}`,
-                      sibling
-                    )}{:else}{proofText.step[step.kind]}{/if}<span class="visually-hidden"
-                    >, {step.ok ? proofText.holdsShort : proofText.failsShort}</span
-                  ></span
-                >
+                <span>
+                  {#if step.kind === 'pair'}
+                    {@const sibling = step.inputs[0]?.label === 'sibling'}<code class="rung">
+                      h{hashNumber(number)}
+                    </code>
+                    = {proofText.pair(hashNumber(number) === 1 ? 'leaf' : `h${hashNumber(number) - 1}`, sibling)}
+                  {:else}
+                    {proofText.step[step.kind]}
+                  {/if}<span class="visually-hidden">
+                    , {step.ok ? proofText.holdsShort : proofText.failsShort}
+                  </span>
+                </span>
                 {#if step.kind === 'pair'}
-                  <span class="turn" aria-hidden="true"
-                    ><i class={step.inputs[0]?.label === 'sibling' ? 'sibling' : ''}></i><i
+                  <span class="turn" aria-hidden="true">
+                    <i class={step.inputs[0]?.label === 'sibling' ? 'sibling' : ''}></i><i
                       class={step.inputs[1]?.label === 'sibling' ? 'sibling' : ''}
-                    ></i></span
-                  >
+                    ></i>
+                  </span>
                 {/if}
-                <code class="muted"
-                  >{shortHash(
-                    step.kind === 'signature' ? (step.inputs[0]?.value ?? '') : (step.output ?? ''),
-                    10
-                  )}</code
-                >
+                <code class="muted">
+                  {shortHash(step.kind === 'signature' ? (step.inputs[0]?.value ?? '') : (step.output ?? ''), 10)}
+                </code>
               </button>
               {#if number === current}<StepDetail {step} {file} {onflip} />{/if}
             </li>

@@ -65,9 +65,11 @@
         <label for="guest">{roomText.admit.guest}</label>
         <select id="guest" bind:value={pickedKey}>
           <option value="" disabled>{roomText.admit.choose}</option>
-          {#each guests as guest (guest.peerId)}<option value={guest.publicKey}
-              >{roomText.admit.peer(shortHash(guest.publicKey!), transportText[guest.transport][0])}</option
-            >{/each}
+          {#each guests as guest (guest.peerId)}
+            <option value={guest.publicKey}>
+              {roomText.admit.peer(shortHash(guest.publicKey!), transportText[guest.transport][0])}
+            </option>
+          {/each}
           <option value={OTHER}>{roomText.admit.other}</option>
         </select>
       {/if}

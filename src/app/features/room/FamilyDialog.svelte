@@ -111,15 +111,15 @@
         <p class="muted small">{roomText.family.parametersNote}</p>
         <div class="parameters">
           {#each Object.entries(parameters) as [name, value] (`${rules.family}/${name}`)}
-            <label
-              ><code>{name}</code><NumberInput
+            <label>
+              <code>{name}</code><NumberInput
                 rule={PARAMETER_RULE}
                 placeholder={String(value)}
                 value={changes[name] ?? null}
                 onvalue={typed => (changes[name] = typed)}
                 optional
-              /></label
-            >
+              />
+            </label>
           {/each}
         </div>
       </details>

@@ -78,22 +78,24 @@
       <p>{inviteText.localHow}</p>
     </div>
   {:else if shown === 'room'}<p>{inviteText.intro}</p>{/if}
-  {#if shown !== 'room'}<ExampleLink example={shown} {server} />{:else}
+  {#if shown !== 'room'}
+    <ExampleLink example={shown} {server} />
+  {:else}
     <div class="qr"><QrCode text={link} label={inviteText.qr} /></div>
     {#if shortAddress !== null}<p class="typed">
         {inviteText.typed} <strong translate="no">{shortAddress}</strong>
       </p>{/if}
     <p class="link"><code>{link}</code></p>
     <CopyButton text={link} what={inviteText.copyName} label={t.copy} primary />
-    <label class="check"
-      ><input
+    <label class="check">
+      <input
         type="checkbox"
         bind:checked={includesCheckpoint}
         onchange={updateCheckpoint}
         aria-describedby="checkpoint-note"
       />
-      {checkpointText.share}</label
-    >
+      {checkpointText.share}
+    </label>
     <div id="checkpoint-note" class="stack small muted">
       <p>{checkpointText.shareNote}</p>
       {#if checkpoint}

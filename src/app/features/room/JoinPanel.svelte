@@ -69,8 +69,10 @@
             onclick={selectSuggestion}
             note={onChainNote(chosenName.typed)}
             bind:value={chosenName.typed}
-            bind:rejection={chosenName.rejection}>{@render buttons()}</NameInput
+            bind:rejection={chosenName.rejection}
           >
+            {@render buttons()}
+          </NameInput>
         {:else}
           <p class="flow">
             <span>{t.now.name}: <strong><bdi>{session.settings.name}</bdi></strong></span>
@@ -91,12 +93,15 @@
           aria-current={i === stepIndex ? 'step' : undefined}
         >
           <span class="mark" aria-hidden="true">{i < stepIndex ? '✓' : ''}</span>
-          <span
-            >{t.start.steps[step]}{#if i < stepIndex}<span class="visually-hidden">: {t.start.done}</span>{/if}
+          <span>
+            {t.start.steps[step]}{#if i < stepIndex}<span class="visually-hidden">: {t.start.done}</span>{/if}
             {#if i === stepIndex && step === 'node' && lastEvent}<span class="muted small below">{lastEvent}</span>{/if}
-            {#if i === stepIndex && waitedMs >= SLOW_MS}<span class="muted small below"
-                >{serverProblem ? '' : t.start.slow[step]} {t.start.elapsed(waitedMs)}.</span
-              >{/if}
+            {#if i === stepIndex && waitedMs >= SLOW_MS}
+              <span class="muted small below">
+                {serverProblem ? '' : t.start.slow[step]}
+                {t.start.elapsed(waitedMs)}.
+              </span>
+            {/if}
           </span>
         </li>
       {/each}
@@ -105,15 +110,18 @@
     {#if waitedMs >= OFFER_TEMPORARY_MS}{@render temporary()}{/if}
   </section>
 {:else if session.tab.phase === 'failed' && session.tab.key.locked}
-  {#await import('./UnlockPanel.svelte') then { default: UnlockPanel }}<UnlockPanel
-      agent={session.tab.key.locked}
-    />{/await}
+  {#await import('./UnlockPanel.svelte') then { default: UnlockPanel }}
+    <UnlockPanel agent={session.tab.key.locked} />
+  {/await}
 {:else if session.tab.phase === 'failed' && session.tab.failure}
   <section class="card failed stack wide" aria-label={t.start.failed}>
     <h2>{t.start.failed}</h2>
     <p>{overlay.loadFailures > 0 ? t.screenFailed : session.tab.failure.message}</p>
-    {#if session.tab.failure.code === 'bad-name'}{#await loadClassForm() then { default: JoinClassForm }}<JoinClassForm
-        />{/await}{/if}
+    {#if session.tab.failure.code === 'bad-name'}
+      {#await loadClassForm() then { default: JoinClassForm }}
+        <JoinClassForm />
+      {/await}
+    {/if}
     <div class="actions">
       {#if session.tab.failure.code === 'outdated'}
         <button class="button primary" type="button" onclick={() => location.reload()}>{t.start.reload}</button>

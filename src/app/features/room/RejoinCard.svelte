@@ -58,12 +58,16 @@
           class="button"
           type="button"
           disabled={tab.resubmission === 'running'}
-          onclick={() => tab.rejoinAndResubmit()}>{r.resubmit}</button
+          onclick={() => tab.rejoinAndResubmit()}
         >
+          {r.resubmit}
+        </button>
       {/if}
-      {#if offersExport}<button class="button" type="button" disabled={working} onclick={save}
-          >{working ? r.saving : r.save}</button
-        >{/if}
+      {#if offersExport}
+        <button class="button" type="button" disabled={working} onclick={save}>
+          {working ? r.saving : r.save}
+        </button>
+      {/if}
     </div>
   {/if}
 </section>

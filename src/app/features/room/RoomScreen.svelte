@@ -41,9 +41,9 @@
         <div>
           <dt>{checkpointText.heading}</dt>
           <dd>
-            <span>{checkpointText.block(checkpoint.height)}</span><code title={checkpoint.hash}
-              >{shortHash(checkpoint.hash, 16)}</code
-            >
+            <span>{checkpointText.block(checkpoint.height)}</span><code title={checkpoint.hash}>
+              {shortHash(checkpoint.hash, 16)}
+            </code>
           </dd>
         </div>
       </dl>
@@ -69,9 +69,9 @@
             bind:rejection={chosenName.rejection}
           />
         {/if}
-        <button class="button primary" type="submit"
-          >{session.live ? joinText.switch(registeredName) : joinText.join(registeredName)}</button
-        >
+        <button class="button primary" type="submit">
+          {session.live ? joinText.switch(registeredName) : joinText.join(registeredName)}
+        </button>
       </form>
       <p class="muted small">{joinText.note}</p>
       {#if checkpoint}<p class="small"><a href={hrefWithoutCheckpoint}>{checkpointText.without}</a></p>{/if}

@@ -46,9 +46,9 @@
     <div class="actions">
       <button class="button primary" type="submit">{k.unlock}</button>
       <button class="button" type="button" onclick={() => session.tab.stop()}>{k.notNow}</button>
-      <button class="button plain" type="button" onclick={() => (isConfirmingForget = true)} aria-haspopup="dialog"
-        >{k.forgot}</button
-      >
+      <button class="button plain" type="button" onclick={() => (isConfirmingForget = true)} aria-haspopup="dialog">
+        {k.forgot}
+      </button>
     </div>
   </form>
 </section>

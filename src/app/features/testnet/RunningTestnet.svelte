@@ -45,16 +45,16 @@
   <div class="actions toolbar">
     <a class="button" href="#/">{text.watch}</a>
     <button class="button" type="button" aria-haspopup="dialog" onclick={onanother}>{text.another}</button>
-    <button class="button" type="button" onclick={onleave}
-      >{text.leave(session.settings.beforeTestnet?.wasNode === true)}</button
-    >
+    <button class="button" type="button" onclick={onleave}>
+      {text.leave(session.settings.beforeTestnet?.wasNode === true)}
+    </button>
   </div>
 </section>
 <FinalityLine rows={testnet.rows} />
 <div class="actions toolbar">
-  <button class="button primary" type="button" onclick={() => (isPartitioned ? testnet.heal() : testnet.splitInHalf())}
-    >{isPartitioned ? text.heal : text.split}</button
-  >
+  <button class="button primary" type="button" onclick={() => (isPartitioned ? testnet.heal() : testnet.splitInHalf())}>
+    {isPartitioned ? text.heal : text.split}
+  </button>
   <button class="button" type="button" disabled={isFull} onclick={() => testnet.addNode()}>{text.add}</button>
   <a class="button" href={newTabHref} target="_blank" rel="noopener">{text.addTab} ↗</a>
 </div>

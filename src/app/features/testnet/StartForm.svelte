@@ -36,9 +36,9 @@
   <div class="flow">
     <label class="flow">
       <strong>{text.size}</strong>
-      <select bind:value={size}
-        >{#each SIZES as each (each)}<option value={each}>{each}</option>{/each}</select
-      >
+      <select bind:value={size}>
+        {#each SIZES as each (each)}<option value={each}>{each}</option>{/each}
+      </select>
     </label>
     <p class="tolerance muted small">{text.tolerance(size, needed)}</p>
   </div>

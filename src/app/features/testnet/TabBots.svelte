@@ -69,13 +69,13 @@
             </span>
           </span>
           {#if node.phase === 'live'}
-            <label class="small"
-              ><span class="visually-hidden">{text.runs}</span>
+            <label class="small">
+              <span class="visually-hidden">{text.runs}</span>
               <select value={node.label} onchange={event => runPreset(node, event.currentTarget.value as PresetName)}>
                 <option value="" disabled={node.label !== ''}>{testnetText.botAgent}</option>
                 {#each PRESETS as name (name)}<option value={name}>{testnetText.preset(name)}</option>{/each}
-              </select></label
-            >
+              </select>
+            </label>
           {/if}
           {#if node.phase === 'failed'}
             <button class="button" type="button" onclick={() => restartNode(node)}>{text.again}</button>
@@ -84,8 +84,10 @@
             class="button"
             type="button"
             aria-label="{testnetText.stop} {status?.name ?? ''}"
-            onclick={() => stop(node)}>{testnetText.stop}</button
+            onclick={() => stop(node)}
           >
+            {testnetText.stop}
+          </button>
         </li>
       {/each}
     </ul>

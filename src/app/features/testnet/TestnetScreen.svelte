@@ -67,19 +67,19 @@
             <li class="flow apart">
               <p>
                 <strong>{describeRules(plan.rules)}</strong>
-                <span class="muted small below"
-                  >{plan.isRemoved
+                <span class="muted small below">
+                  {plan.isRemoved
                     ? text.stored.halfRemoved
-                    : text.stored.facts(plan.workers.length + 1, plan.hasBots, plan.createdAt)}</span
-                >
+                    : text.stored.facts(plan.workers.length + 1, plan.hasBots, plan.createdAt)}
+                </span>
               </p>
               <div class="actions">
                 {#if !plan.isRemoved}
                   <button class="button" type="button" onclick={() => run(net.join(plan))}>{text.stored.open}</button>
                 {/if}
-                <button class="button danger" type="button" aria-haspopup="dialog" onclick={() => (toRemove = plan)}
-                  >{text.stored.remove}</button
-                >
+                <button class="button danger" type="button" aria-haspopup="dialog" onclick={() => (toRemove = plan)}>
+                  {text.stored.remove}
+                </button>
               </div>
             </li>
           {/each}
@@ -97,9 +97,9 @@
     <Dialog title={text.confirm.heading} onclose={() => (toRemove = null)}>
       <p>{text.confirm.note}</p>
       <div class="actions">
-        <button class="button danger" type="button" onclick={() => run(net.remove(toRemove!))}
-          >{text.confirm.yes}</button
-        >
+        <button class="button danger" type="button" onclick={() => run(net.remove(toRemove!))}>
+          {text.confirm.yes}
+        </button>
         <button class="button" type="button" onclick={() => (toRemove = null)}>{t.cancel}</button>
       </div>
     </Dialog>

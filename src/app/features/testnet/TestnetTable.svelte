@@ -48,23 +48,23 @@
               size="32px"
               eyes={isDown ? 'crossed' : phase === 'starting' ? 'closed' : 'open'}
             />
-            <span
-              ><strong><bdi>{name}</bdi></strong>
-              <span class="below">{text.places[isBot ? 'bot' : row.place]}</span></span
-            >
+            <span>
+              <strong><bdi>{name}</bdi></strong>
+              <span class="below">{text.places[isBot ? 'bot' : row.place]}</span>
+            </span>
             {#if isPartitioned}<span class="side">{text.side(row.side)}</span>{/if}
           </div>
           {#if row.problem !== null}<p class="error">{row.problem}</p>{/if}
         </th>
         <td class="height" data-label={text.columns.height}>{status?.height ?? text.unknown}</td>
         <td class="final" data-label={text.columns.final}>{status?.finalHeight ?? text.unknown}</td>
-        <td class={['voting', phase === 'running' && status?.validator && 'yes']} data-label={text.columns.voting}
-          >{votingOf(row)}</td
-        >
+        <td class={['voting', phase === 'running' && status?.validator && 'yes']} data-label={text.columns.voting}>
+          {votingOf(row)}
+        </td>
         <td class="peers" data-label={text.columns.peers}>{phase === 'running' ? row.peers : text.unknown}</td>
-        <td class="balance" data-label={text.columns.balance}
-          >{balance === undefined ? text.unknown : formatAmount(balance)}</td
-        >
+        <td class="balance" data-label={text.columns.balance}>
+          {balance === undefined ? text.unknown : formatAmount(balance)}
+        </td>
         <td class="agent">
           {#if worker !== null}
             <select

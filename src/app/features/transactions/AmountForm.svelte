@@ -61,12 +61,16 @@
   <label for="{id}-amount">{accountText.send.amount} <span class="muted">{hint}</span></label>
   <div class="row actions">
     <input id="{id}-amount" inputmode="decimal" bind:value={amount} autocomplete="off" aria-describedby="{id}-error" />
-    {#each actions as action, i (action.kind)}<button
+    {#each actions as action, i (action.kind)}
+      <button
         class={['button', i === 0 && 'primary']}
         type={i === 0 ? 'submit' : 'button'}
         disabled={action.disabled}
-        onclick={i === 0 ? undefined : () => send(action.kind)}>{action.text}</button
-      >{/each}
+        onclick={i === 0 ? undefined : () => send(action.kind)}
+      >
+        {action.text}
+      </button>
+    {/each}
   </div>
   <div class="outcome" bind:this={outcome}>
     <p id="{id}-error" class="error" role="alert">{submission.refusal}</p>

@@ -48,8 +48,8 @@
     {#if recipient === undefined && agents.length > 0}
       <fieldset>
         <legend>{text.to}</legend>
-        <AgentSearch {agents} limit={MAX_AGENTS_LISTED} chosen={[chosen]}
-          >{#snippet children(found)}
+        <AgentSearch {agents} limit={MAX_AGENTS_LISTED} chosen={[chosen]}>
+          {#snippet children(found)}
             <div class="recipients actions" style:margin-top="var(--gap-2)">
               {#each [...found.toSorted( (a, b) => a.name.localeCompare(b.name) ), { publicKey: OTHER, name: text.other }] as { publicKey, name } (publicKey)}
                 <label class="button">
@@ -57,8 +57,8 @@
                   {#if publicKey === OTHER}{name}{:else}<AgentLabel {publicKey} {name} />{/if}
                 </label>
               {/each}
-            </div>{/snippet}</AgentSearch
-        >
+            </div>{/snippet}
+        </AgentSearch>
       </fieldset>
     {/if}
     {#if needsKey}

@@ -18,7 +18,7 @@
 
 <SubmissionStatus {submission} />
 <p class="actions">
-  <button class={['button', !submission.isAccepted && 'primary']} type="submit" {onclick}
-    >{submission.isAccepted ? t.close : label}</button
-  >
+  <button class={['button', !submission.isAccepted && 'primary']} type="submit" {onclick}>
+    {submission.isAccepted ? t.close : label}
+  </button>
 </p>

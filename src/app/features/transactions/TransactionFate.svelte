@@ -42,13 +42,18 @@
       {#if fate.status === 'final'}
         <strong>{text.final}</strong>
         {text.finalIn}
-        {#if session.full}<a href={blockHref(fate.height)} onclick={() => (overlay.open = null)}
-            >{text.block(fate.height)}</a
-          >{:else}{text.block(fate.height)}{/if}.
-        {#if isDescribed || isSilent}<a
-            href={proofHref(`transaction/${fate.blockHash}/${fate.index}`)}
-            onclick={() => (overlay.open = null)}>{text.prove}</a
-          >{/if}
+        {#if session.full}
+          <a href={blockHref(fate.height)} onclick={() => (overlay.open = null)}>
+            {text.block(fate.height)}
+          </a>
+        {:else}
+          {text.block(fate.height)}
+        {/if}.
+        {#if isDescribed || isSilent}
+          <a href={proofHref(`transaction/${fate.blockHash}/${fate.index}`)} onclick={() => (overlay.open = null)}>
+            {text.prove}
+          </a>
+        {/if}
       {:else if fate.status === 'dropped'}
         <strong>{text.failed}</strong> {fate.message}
       {:else}

@@ -41,9 +41,9 @@
   {:else}{@render rows(showsAll ? byUser : firstRows)}{/if}
   {#if firstRows.length < byUser.length}
     <p>
-      <button class="button" type="button" onclick={() => (showsAll = !showsAll)}
-        >{showsAll ? text.fewer : text.all(byUser.length)}</button
-      >
+      <button class="button" type="button" onclick={() => (showsAll = !showsAll)}>
+        {showsAll ? text.fewer : text.all(byUser.length)}
+      </button>
     </p>
   {/if}
   {#if byAgent.length > 0}

@@ -8,9 +8,9 @@
   const { overlay } = useApp()
 </script>
 
-<button type="button" onclick={() => Object.assign(overlay, { question: about, open: 'why' })} aria-haspopup="dialog"
-  >{t.why}</button
->
+<button type="button" onclick={() => Object.assign(overlay, { question: about, open: 'why' })} aria-haspopup="dialog">
+  {t.why}
+</button>
 
 <style>
   button {

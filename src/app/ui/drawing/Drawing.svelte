@@ -26,8 +26,10 @@
         style:fill={mark.colour ?? COLOUR.text}
         font-size={mark.size ?? 13}
         font-weight={mark.isBold ? 700 : 500}
-        text-anchor={mark.anchor ?? 'middle'}>{mark.text}</text
+        text-anchor={mark.anchor ?? 'middle'}
       >
+        {mark.text}
+      </text>
     {:else if mark.kind === 'face'}
       <!-- Browsers disagree on whether CSS sizes a nested svg element, so the avatar fills one that has attributes. -->
       <svg x={mark.at[0] - mark.size / 2} y={mark.at[1] - mark.size / 2} width={mark.size} height={mark.size}>

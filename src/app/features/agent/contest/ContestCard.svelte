@@ -106,8 +106,10 @@
       class="button start"
       type="button"
       disabled={!isRunning && !isValid}
-      onclick={() => (isRunning ? run.stop() : tryDraft())}>{isRunning ? text.stop : text.start}</button
+      onclick={() => (isRunning ? run.stop() : tryDraft())}
     >
+      {isRunning ? text.stop : text.start}
+    </button>
     <select aria-label={text.seedsLabel} bind:value={seeds} disabled={isRunning}>
       {#each SEED_CHOICES as choice (choice)}<option value={choice}>{text.rooms(choice)}</option>{/each}
     </select>
@@ -155,14 +157,14 @@
     <summary>{text.workshop}</summary>
     <div class="flow">
       <p class="muted">{text.filesNote(MAX_ENTRANTS, MAX_AGENT_FILE_BYTES / 1000)}</p>
-      <label class="button"
-        >{text.rankFiles}<input
+      <label class="button">
+        {text.rankFiles}<input
           class="visually-hidden"
           type="file"
           multiple
           onchange={event => rankFiles(pickedFiles(event.currentTarget))}
-        /></label
-      >
+        />
+      </label>
     </div>
   </details>
   {#if refusal !== ''}<p class="error" role="alert">{refusal}</p>{/if}

@@ -28,9 +28,9 @@
       {#each MEASURES as measure (measure)}
         <th scope="col">
           {text.measure[measure]}
-          <span class="scale" aria-hidden="true"
-            ><span>{ranges[measure].low}</span><span>{ranges[measure].high}</span></span
-          >
+          <span class="scale" aria-hidden="true">
+            <span>{ranges[measure].low}</span><span>{ranges[measure].high}</span>
+          </span>
         </th>
       {/each}
     </tr>
@@ -47,15 +47,16 @@
           <td>
             {formatEstimate(standing[measure], measure)}
             <span class="plot" aria-hidden="true">
-              {#if margin !== null}<span
+              {#if margin !== null}
+                <span
                   class="interval"
                   style:left="{position(measure, mean - margin)}%"
                   style:right="{100 - position(measure, mean + margin)}%"
-                ></span>{/if}
-              {#each standing.scores as score (score.seed)}<span
-                  class="room"
-                  style:left="{position(measure, score[measure])}%"
-                ></span>{/each}
+                ></span>
+              {/if}
+              {#each standing.scores as score (score.seed)}
+                <span class="room" style:left="{position(measure, score[measure])}%"></span>
+              {/each}
               <span class="mean" style:left="{position(measure, mean)}%"></span>
             </span>
           </td>

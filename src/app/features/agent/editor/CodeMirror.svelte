@@ -306,9 +306,9 @@
     <SearchBar bind:this={searchBar} {view} current={searched} onclose={() => closeSearch(view!)} />
   {:else}
     {#if !readonly}<p class="muted small">{codeEditorText.keys}</p>{/if}
-    <button type="button" title={codeEditorText.findHint} onclick={() => openSearch(view!)}
-      >{codeEditorText.find}</button
-    >
+    <button type="button" title={codeEditorText.findHint} onclick={() => openSearch(view!)}>
+      {codeEditorText.find}
+    </button>
   {/if}
 </div>
 

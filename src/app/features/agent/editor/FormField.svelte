@@ -100,14 +100,14 @@
     <div class="actions" role="group" aria-labelledby="{id}-label" aria-describedby={describedBy}>
       {#each kind.options as option (option)}
         {@const on = (value as string[]).includes(option)}
-        <label class={{ chip: true, on }}
-          ><input
+        <label class={{ chip: true, on }}>
+          <input
             class="visually-hidden"
             type="checkbox"
             checked={on}
             onchange={event => toggle(option, event.currentTarget.checked)}
-          />{capitalise(option)}</label
-        >
+          />{capitalise(option)}
+        </label>
       {/each}
     </div>
   {:else if kind.type === 'addresses'}

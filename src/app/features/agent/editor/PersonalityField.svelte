@@ -77,15 +77,15 @@
 {#if customPersonality !== null}
   <div class="vector">
     {#each [...WEIGHTS, 'threshold' as const, 'chaos' as const] as field (field)}
-      <label
-        ><span class="small muted">{agentText.weights[field]}</span><NumberInput
+      <label>
+        <span class="small muted">{agentText.weights[field]}</span><NumberInput
           rule={SHARE}
           value={field === 'threshold' || field === 'chaos'
             ? customPersonality[field]
             : customPersonality.weights[field]}
           onvalue={permille => change(field, permille)}
-        /></label
-      >
+        />
+      </label>
     {/each}
   </div>
 {/if}

@@ -26,19 +26,21 @@
 </script>
 
 <div class="top">
-  <label class="check"
-    ><input
+  <label class="check">
+    <input
       type="checkbox"
       checked={editor.draft.scripted}
       onchange={event => editor.change({ scripted: event.currentTarget.checked }, 'scripted')}
     />
-    {text.scriptOn}</label
-  >
+    {text.scriptOn}
+  </label>
   <div class="examples flow" role="group" aria-label={text.examples}>
     <span class="muted small">{text.examples}</span>
-    {#each EXAMPLES as name (name)}<button class="button" type="button" onclick={() => onexample(name)}
-        >{agentText.example[name]}</button
-      >{/each}
+    {#each EXAMPLES as name (name)}
+      <button class="button" type="button" onclick={() => onexample(name)}>
+        {agentText.example[name]}
+      </button>
+    {/each}
   </div>
 </div>
 {#if !editor.draft.scripted}<p class="muted small">{text.scriptOnNote}</p>{/if}

@@ -79,18 +79,17 @@
               class={['seat', { empty: key === null, voted: showsVotes && student?.voted, missing: isMissing }]}
               style:translate="{x}em {y}em"
             >
-              {#if key !== null}<Avatar
-                  known={faceOf(student)}
-                  size="92%"
-                  eyes={student ? eyesOf(student) : 'none'}
-                />{/if}
+              {#if key !== null}
+                <Avatar known={faceOf(student)} size="92%" eyes={student ? eyesOf(student) : 'none'} />
+              {/if}
             </span>
           {/key}
           {#if student && hasNames}
-            <span class={['label', { before: x < 0 }]} style:translate="{label.x}em {label.y}em"
-              ><span translate="no" dir="auto">{student === server ? board.server.name : student.name}</span
-              >{#if student === server && count <= MAX_SEATS_FOR_LARGE_NAMES}<small>{hallText.server}</small>{/if}</span
-            >
+            <span class={['label', { before: x < 0 }]} style:translate="{label.x}em {label.y}em">
+              <span translate="no" dir="auto">
+                {student === server ? board.server.name : student.name}
+              </span>{#if student === server && count <= MAX_SEATS_FOR_LARGE_NAMES}<small>{hallText.server}</small>{/if}
+            </span>
           {/if}
           {#if student}<span class="visually-hidden">{stateText(student, board)}</span>{/if}
         </li>

@@ -48,10 +48,11 @@
     <section class="crowd" aria-label={hallText.crowd}>
       <h2>
         {hallText.crowd}
-        <span>{isAsking && isCrowd ? hallText.crowdAnswers : hallText.crowdMore}</span>{#if isCrowd && !isAsking}<span
-            class="key"
-            aria-hidden="true">{hallText.crowdKey}</span
-          >{/if}
+        <span>{isAsking && isCrowd ? hallText.crowdAnswers : hallText.crowdMore}</span>{#if isCrowd && !isAsking}
+          <span class="key" aria-hidden="true">
+            {hallText.crowdKey}
+          </span>
+        {/if}
       </h2>
       {#if isCrowd}<HallCrowd {board} marksSeated={!isAsking} marksAnswers={isAsking} />
       {:else}<StudentGrid {board} students={board.pupils.filter(({ votes }) => !votes)} />{/if}

@@ -44,9 +44,9 @@
       </div>
     </section>
   {/each}
-  <svg class="divider" viewBox="0 0 40 600" preserveAspectRatio="none" aria-hidden="true"
-    ><path d="M18 0 32 46 12 92 34 150 10 206 36 262 8 330 34 384 14 440 32 498 12 552 24 600" /></svg
-  >
+  <svg class="divider" viewBox="0 0 40 600" preserveAspectRatio="none" aria-hidden="true">
+    <path d="M18 0 32 46 12 92 34 150 10 206 36 262 8 330 34 384 14 440 32 498 12 552 24 600" />
+  </svg>
 </div>
 
 <style>

@@ -83,17 +83,19 @@
       {#if notice}<p class="notice" role="status">
           {notice}
         </p>{:else if title.more && !(hasNoAddress && title.more === c.open)}<p>{title.more}</p>{/if}
-      {#if !isEmpty}<p class="counts">
-          {countsText}{#if isIdle}&ensp;<span class="rules">{rulesText(board)}</span
-            >{/if}{#if remainingMs !== null}&ensp;<span class="left">{c.left(remainingMs)}</span>{/if}
-        </p>{/if}
+      {#if !isEmpty}
+        <p class="counts">
+          {countsText}{#if isIdle}
+            &ensp;<span class="rules">
+              {rulesText(board)}
+            </span>
+          {/if}{#if remainingMs !== null}&ensp;<span class="left">{c.left(remainingMs)}</span>{/if}
+        </p>
+      {/if}
     </div>
-    {#if !isEmpty && !isInviting}<JoinInstructions
-        {board}
-        {advertised}
-        {isLost}
-        size={isIdle ? 'roomy' : 'compact'}
-      />{/if}
+    {#if !isEmpty && !isInviting}
+      <JoinInstructions {board} {advertised} {isLost} size={isIdle ? 'roomy' : 'compact'} />
+    {/if}
   </header>
   {#if app}
     <aside hidden={!showsApp} aria-label={app.title}>
@@ -110,11 +112,9 @@
         <strong>{c.readiness.running}</strong>
         {c.readiness.obstacles[experiment.obstacle]}
       </p>{/if}
-    {#if question && !showsResult && !isInviting}<ProjectedQuestion
-        {board}
-        {question}
-        isCompact={experiment !== null}
-      />{/if}
+    {#if question && !showsResult && !isInviting}
+      <ProjectedQuestion {board} {question} isCompact={experiment !== null} />
+    {/if}
     <div class="stage">
       {#if isInviting && !isEmpty}
         <div class="inviting">
@@ -140,9 +140,9 @@
     {#if board.app?.waiting?.neither}<p class="outside">
         {classAppText.waitingOutside(board.app.waiting.neither)}
       </p>{/if}
-    {#if !experiment?.halves && !showsResult && !isEmpty && !isInviting && board.blocks.length > 0}<LiveChain
-        {board}
-      />{/if}
+    {#if !experiment?.halves && !showsResult && !isEmpty && !isInviting && board.blocks.length > 0}
+      <LiveChain {board} />
+    {/if}
   </main>
 </div>
 

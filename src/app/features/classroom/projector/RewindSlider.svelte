@@ -56,27 +56,24 @@
           onseek(event.currentTarget.valueAsNumber >= last - STEP_MS ? null : event.currentTarget.valueAsNumber)}
       />
       <div class="turns" aria-hidden="true">
-        {#each classHistory.markers as marker (marker)}<span
-            style:left="{(100 * (marker - first)) / Math.max(1, last - first)}%"
-          ></span>{/each}
+        {#each classHistory.markers as marker (marker)}
+          <span style:left="{(100 * (marker - first)) / Math.max(1, last - first)}%"></span>
+        {/each}
       </div>
       <p class="small muted"><span>{c.ago(last - first)}</span><span>{c.ago(last - (at ?? last))}</span></p>
     </div>
   {/if}
   <div class="actions">
-    {#if classHistory.frames.length > 0}<button
-        class="button"
-        type="button"
-        onclick={() => saveFile('quorumble-class.json', classHistory.text)}>{c.saveClass}</button
-      >{/if}
-    {#if openable}<label class="button"
-        >{c.openFile}<input
-          class="visually-hidden"
-          type="file"
-          accept=".json,application/json"
-          onchange={openFile}
-        /></label
-      >{/if}
+    {#if classHistory.frames.length > 0}
+      <button class="button" type="button" onclick={() => saveFile('quorumble-class.json', classHistory.text)}>
+        {c.saveClass}
+      </button>
+    {/if}
+    {#if openable}
+      <label class="button">
+        {c.openFile}<input class="visually-hidden" type="file" accept=".json,application/json" onchange={openFile} />
+      </label>
+    {/if}
   </div>
   {#if problem !== null}<p class="error" role="alert">{problem}</p>{/if}
 </div>

@@ -66,9 +66,11 @@
           <Avatar known={avatarAt(student.face ?? student.place)} size="var(--face)" eyes={eyesOf(student)} />
           <span class="label">
             {#if !board.namesHidden || student === server || student.isSimulated}<FittedName name={student.name} />{/if}
-            {#if !isHalf || !student.votes}<span class={['state', { done: label.startsWith('✓'), target: isTarget }]}
-                >{label}</span
-              >{/if}
+            {#if !isHalf || !student.votes}
+              <span class={['state', { done: label.startsWith('✓'), target: isTarget }]}>
+                {label}
+              </span>
+            {/if}
           </span>
         </li>
       {/if}

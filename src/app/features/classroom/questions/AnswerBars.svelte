@@ -31,16 +31,23 @@
       <li class={{ right: isRight }}>
         <p>
           <span class="letter">{letterOf(i)}</span>
-          <span
-            ><strong dir="auto">{option}</strong>{#if isRight}<span class="good">&nbsp;✓&nbsp;{c.right}</span
-              >{/if}</span
-          >
+          <span>
+            <strong dir="auto">{option}</strong>{#if isRight}
+              <span class="good">
+                &nbsp;✓&nbsp;{c.right}
+              </span>
+            {/if}
+          </span>
         </p>
-        {#if counts}<div class="bar">
-            <span style:width="{(longestBar * counts[i]!) / maxCount}%"></span>{counts[i]}{#if showsShares}<small
-                >{hallText.share(counts[i]!, answers)}</small
-              >{/if}
-          </div>{/if}
+        {#if counts}
+          <div class="bar">
+            <span style:width="{(longestBar * counts[i]!) / maxCount}%"></span>{counts[i]}{#if showsShares}
+              <small>
+                {hallText.share(counts[i]!, answers)}
+              </small>
+            {/if}
+          </div>
+        {/if}
       </li>
     {/each}
   </ol>

@@ -51,14 +51,17 @@
         <li class={{ isAsked }}>
           <div>
             <p>
-              <strong>{i + 1}. <bdi>{text}</bdi></strong>{#if isAsked}&ensp;<span class="small tag">{p.asked}</span
-                >{/if}
+              <strong>{i + 1}. <bdi>{text}</bdi></strong>{#if isAsked}
+                &ensp;<span class="small tag">
+                  {p.asked}
+                </span>
+              {/if}
             </p>
             <p class="small muted options">
               {#each options as option, k (k)}
-                <span class={{ good: k === correct }}
-                  >{letterOf(k)}) <bdi>{option}</bdi>{#if k === correct}&nbsp;✓&nbsp;{p.correct}{/if}</span
-                >
+                <span class={{ good: k === correct }}>
+                  {letterOf(k)}) <bdi>{option}</bdi>{#if k === correct}&nbsp;✓&nbsp;{p.correct}{/if}
+                </span>
               {/each}
             </p>
           </div>
@@ -67,8 +70,10 @@
             type="button"
             aria-label={isAsked ? p.askNumberAgain(i + 1) : p.askNumber(i + 1)}
             disabled={client.board?.experiment !== null}
-            onclick={() => onask(question)}>{isAsked ? p.askAgain : p.ask}</button
+            onclick={() => onask(question)}
           >
+            {isAsked ? p.askAgain : p.ask}
+          </button>
         </li>
       {/each}
     </ol>

@@ -95,11 +95,11 @@
   <div class="stack" role="status">
     {#each problems.slice(0, MAX_PROBLEMS_SHOWN) as problem, i (i)}
       <p class="error">
-        {#if problem.code !== 'text-too-long'}<button
-            class="link"
-            type="button"
-            onclick={() => selectLine(problem.line)}>{p.line(problem.line)}</button
-          >:{/if}
+        {#if problem.code !== 'text-too-long'}
+          <button class="link" type="button" onclick={() => selectLine(problem.line)}>
+            {p.line(problem.line)}
+          </button>:
+        {/if}
         {q.problem(problem)}
       </p>
     {:else}
@@ -118,9 +118,9 @@
   <div class="actions">
     <button class="button primary" type="submit">{isEmpty && replaces ? p.removeAll : p.save(questions.length)}</button>
     {#if offersAsking}<button class="button" type="button" onclick={askNow}>{p.askNow}</button>{/if}
-    <label class="button"
-      >{p.open}<input class="visually-hidden" type="file" onchange={event => openFile(event.currentTarget)} /></label
-    >
+    <label class="button">
+      {p.open}<input class="visually-hidden" type="file" onchange={event => openFile(event.currentTarget)} />
+    </label>
     {#if replaces}<button class="button" type="button" onclick={onclose}>{p.cancel}</button>{/if}
   </div>
   {#if saved.length === 0}<p class="small muted">{p.kept}</p>{/if}

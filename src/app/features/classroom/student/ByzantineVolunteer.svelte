@@ -50,9 +50,9 @@
 {#if isCaught}<RejoinButton {client} {me} />{/if}
 <p class="flow">
   {#if isVolunteer && !isCaught}
-    <button class="button" type="button" onclick={() => client.send({ follows: !client.follows })}
-      >{client.follows ? s.stepOut : s.stepIn}</button
-    >
+    <button class="button" type="button" onclick={() => client.send({ follows: !client.follows })}>
+      {client.follows ? s.stepOut : s.stepIn}
+    </button>
   {:else if !isVolunteer && canVolunteer}
     <button class="button primary" type="button" onclick={() => client.send({ follows: true })}>{v.volunteer}</button>
   {/if}

@@ -169,12 +169,14 @@
 </script>
 
 {#snippet voteStatus()}
-  {#if vote && !board?.isOver && !isSilenced && !awaitsRestart && !isStranded}<VoteStatus
+  {#if vote && !board?.isOver && !isSilenced && !awaitsRestart && !isStranded}
+    <VoteStatus
       vote={isBesideApp ? besideApp(vote) : vote}
       {mayLock}
       lost={lostTurn.current}
       isBrief={running !== null || isQuestionOpen || isBesideApp}
-    />{/if}
+    />
+  {/if}
 {/snippet}
 
 {#snippet pauseNotice()}
@@ -200,15 +202,19 @@
   >
     <header class={['flow', 'apart', isVoteBelow && 'fixed']}>
       <!-- A notice below a question is out of sight on a phone. Here it takes no extra space. -->
-      {#if isQuestionOpen && pause}<span class="where small near">{pauseText.stillAnswer}</span>
-      {:else if isVoteBelow && vote?.isTurnNear && vote.advice}<span class="where small near"
-          >{hallText.turnIsNear}</span
-        >
-      {:else}<span class="where small muted">{s.in(board.joinCode, headcountOf(board).here)}</span>{/if}
-      <span class="me"
-        ><Avatar known={avatarAt(me.face ?? me.place)} size="30px" eyes="open" />
-        <strong translate="no" dir="auto">{me.name}</strong></span
-      >
+      {#if isQuestionOpen && pause}
+        <span class="where small near">{pauseText.stillAnswer}</span>
+      {:else if isVoteBelow && vote?.isTurnNear && vote.advice}
+        <span class="where small near">
+          {hallText.turnIsNear}
+        </span>
+      {:else}
+        <span class="where small muted">{s.in(board.joinCode, headcountOf(board).here)}</span>
+      {/if}
+      <span class="me">
+        <Avatar known={avatarAt(me.face ?? me.place)} size="30px" eyes="open" />
+        <strong translate="no" dir="auto">{me.name}</strong>
+      </span>
     </header>
     {#if mayHaveMoved}<NewAddressForm name={me.name} />
     {:else if client.lostSince !== null}<p class="caution" role="status">{connectionLostText(board)}</p>
@@ -216,10 +222,9 @@
     {:else if !isQuestionOpen}{@render pauseNotice()}{/if}
     {#if !isVoteBelow}{@render voteStatus()}{/if}
     {#if board.isOver}
-      {#await import('../teacher/StudentSummary.svelte') then { default: StudentSummary }}<StudentSummary
-          {board}
-          score={client.score}
-        />{/await}
+      {#await import('../teacher/StudentSummary.svelte') then { default: StudentSummary }}
+        <StudentSummary {board} score={client.score} />
+      {/await}
     {:else if needsName}
       <NameForm bind:name action={s.keep} onsubmit={saveName}>
         <ReturnChoice {name} students={others} bind:choice lookUp={board.excerpt && lookUp} />
@@ -256,9 +261,9 @@
       </div>
       <p class="flow">
         {#if !isBystander && running.name !== 'lie'}
-          <button class="button" type="button" onclick={() => client.send({ follows: !client.follows })}
-            >{client.follows ? s.stepOut : s.stepIn}</button
-          >
+          <button class="button" type="button" onclick={() => client.send({ follows: !client.follows })}>
+            {client.follows ? s.stepOut : s.stepIn}
+          </button>
         {/if}
         <span class="small muted">{c.left(remainingMs)}</span>
       </p>
@@ -274,9 +279,9 @@
       <p class="small muted">
         {rulesText(board)}
         {s.teacherCan}
-        <button class="link" type="button" onclick={() => ((editing = true), (name = me?.name ?? ''))}
-          >{s.changeName}</button
-        >
+        <button class="link" type="button" onclick={() => ((editing = true), (name = me?.name ?? ''))}>
+          {s.changeName}
+        </button>
       </p>
     {/if}
     {#if isQuestionOpen && !awaitsRestart}{@render pauseNotice()}{/if}

@@ -48,9 +48,10 @@
           type="button"
           aria-pressed={chosen === i}
           onclick={() => answer(i)}
-          ><span>{letterOf(i)}</span>
-          <bdi>{option}</bdi>{#if chosen === i}<em>✓ {a.yours}</em>{/if}</button
         >
+          <span>{letterOf(i)}</span>
+          <bdi>{option}</bdi>{#if chosen === i}<em>✓ {a.yours}</em>{/if}
+        </button>
       </li>
     {/each}
   </ul>

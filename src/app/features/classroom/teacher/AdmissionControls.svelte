@@ -15,17 +15,17 @@
   }
 </script>
 
-<label class="check"
-  ><input type="checkbox" checked={isClosed} onchange={event => setClosed(event.currentTarget)} />
-  {rosterText.close}</label
->
+<label class="check">
+  <input type="checkbox" checked={isClosed} onchange={event => setClosed(event.currentTarget)} />
+  {rosterText.close}
+</label>
 {#if isClosed}<p class="small muted">{rosterText.closed}</p>{/if}
 {#if withoutNode > 0 && (isClosed || !areAllBlocked)}
   <div class="without-node">
     <p class="small" role="status">{rosterText.withoutNode(withoutNode)} {isClosed ? '' : rosterText.closeFirst}</p>
-    <button class="button danger" type="button" onclick={() => sendCommand({ kind: 'prune' })}
-      >{rosterText.prune(withoutNode)}</button
-    >
+    <button class="button danger" type="button" onclick={() => sendCommand({ kind: 'prune' })}>
+      {rosterText.prune(withoutNode)}
+    </button>
   </div>
 {/if}
 

@@ -102,19 +102,21 @@
       {/if}
     </div>
     {#if nextStep !== null}
-      <button class="button primary big" type="button" disabled={nextStep.run === null} onclick={nextStep.run}
-        >{nextStep.label}</button
-      >
+      <button class="button primary big" type="button" disabled={nextStep.run === null} onclick={nextStep.run}>
+        {nextStep.label}
+      </button>
     {/if}
   </div>
   {#if ownQuestion?.counts}<div class="bars">
       <AnswerBars question={ownQuestion} correct={ownQuestion.correct ?? null} />
     </div>{/if}
-  {#if offersVolunteer}<p>
-      <button class="button" type="button" onclick={() => sendCommand({ kind: 'volunteer' })}
-        >{simulatedText.volunteer}</button
-      >
-    </p>{/if}
+  {#if offersVolunteer}
+    <p>
+      <button class="button" type="button" onclick={() => sendCommand({ kind: 'volunteer' })}>
+        {simulatedText.volunteer}
+      </button>
+    </p>
+  {/if}
   {@render children()}
   {#if nextQuestion}
     <div class="do next flow apart">
@@ -122,9 +124,9 @@
         <p class="small muted">{q.prepared.next}</p>
         <p><strong><bdi>{nextQuestion.text}</bdi></strong></p>
       </div>
-      <button class={['button', 'big', { primary: step === 0 }]} type="button" onclick={() => onask(nextQuestion)}
-        >{q.prepared.askNumber(nextPosition + 1)}</button
-      >
+      <button class={['button', 'big', { primary: step === 0 }]} type="button" onclick={() => onask(nextQuestion)}>
+        {q.prepared.askNumber(nextPosition + 1)}
+      </button>
     </div>
   {/if}
 </section>

@@ -116,9 +116,10 @@
               onpointerup={endDrag}
               onpointercancel={() => (drag = null)}
               onclick={event => press(event, student.publicKey, 1 - i)}
-              ><Avatar known={avatarAt(student.face ?? student.place)} size="28px" eyes={eyesOf(student)} />
-              <span translate="no" dir="auto">{student.name}</span></button
             >
+              <Avatar known={avatarAt(student.face ?? student.place)} size="28px" eyes={eyesOf(student)} />
+              <span translate="no" dir="auto">{student.name}</span>
+            </button>
           </li>
         {/each}
       </ul>

@@ -26,9 +26,9 @@
 {#if student.otherKeys && !student.isSameDevice}
   <div>
     <p class="small muted">{rosterText.returned(student.name)}</p>
-    <button class="button" type="button" onclick={() => sendCommand({ kind: 'separate', who })}
-      >{rosterText.separate}</button
-    >
+    <button class="button" type="button" onclick={() => sendCommand({ kind: 'separate', who })}>
+      {rosterText.separate}
+    </button>
   </div>
 {/if}
 {#if !student.isSimulated && earlier.length > 0}

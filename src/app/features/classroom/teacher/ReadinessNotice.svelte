@@ -35,13 +35,15 @@
   {#if lacksStudents || obstacle === 'voters-joining'}
     {#if board.simulated === undefined || needed <= 0}
       {#if voting < count}<SimulatedProgress {board} />{/if}
-    {:else if board.simulated.obstacle !== null}<p class="small">{simulatedText.obstacles[board.simulated.obstacle]}</p>
-    {:else if count + needed > board.simulated.max}<p class="small">{simulatedText.full(board.simulated.max)}</p>
+    {:else if board.simulated.obstacle !== null}
+      <p class="small">{simulatedText.obstacles[board.simulated.obstacle]}</p>
+    {:else if count + needed > board.simulated.max}
+      <p class="small">{simulatedText.full(board.simulated.max)}</p>
     {:else}
       <p>
-        <button class="button" type="button" onclick={() => sendCommand({ kind: 'simulate', count: count + needed })}
-          >{simulatedText.addCount(needed)}</button
-        >
+        <button class="button" type="button" onclick={() => sendCommand({ kind: 'simulate', count: count + needed })}>
+          {simulatedText.addCount(needed)}
+        </button>
       </p>
     {/if}
   {/if}

@@ -26,19 +26,22 @@
 </script>
 
 <form class="stack" onsubmit={changeRules}>
-  <label
-    >{c.family}
-    <select bind:value={family}
-      >{#each families as name (name)}<option value={name}>{describeRules({ family: name, mode: '' })}</option
-        >{/each}</select
-    ></label
-  >
-  <label
-    >{c.pace}
-    <select bind:value={blockIntervalMs}
-      >{#each intervals as ms (ms)}<option value={ms}>{ms / 1000} s</option>{/each}</select
-    ></label
-  >
+  <label>
+    {c.family}
+    <select bind:value={family}>
+      {#each families as name (name)}
+        <option value={name}>
+          {describeRules({ family: name, mode: '' })}
+        </option>
+      {/each}
+    </select>
+  </label>
+  <label>
+    {c.pace}
+    <select bind:value={blockIntervalMs}>
+      {#each intervals as ms (ms)}<option value={ms}>{ms / 1000} s</option>{/each}
+    </select>
+  </label>
   <p class="flow">
     <button class="button primary" type="submit">{c.change}</button>
     <span role="status">{requested === null ? '' : isInForce ? c.changed : c.changing}</span>

@@ -25,7 +25,8 @@
 
 <section class="card stack" aria-label={text.title}>
   <h2>{text.title}</h2>
-  {#if obstacle !== null}<p class="small muted">{text.obstacles[obstacle]}</p>
+  {#if obstacle !== null}
+    <p class="small muted">{text.obstacles[obstacle]}</p>
   {:else}
     <p class="small muted">{text.about}</p>
     <form class="actions" onsubmit={add}>
@@ -43,8 +44,10 @@
         class="button"
         type="button"
         disabled={isLocked || count === 0}
-        onclick={() => sendCommand({ kind: 'simulate', count: 0 })}>{text.removeAll}</button
+        onclick={() => sendCommand({ kind: 'simulate', count: 0 })}
       >
+        {text.removeAll}
+      </button>
     </form>
     {#if isSociable !== undefined}
       <label class="check small">

@@ -109,11 +109,13 @@
         options={groups}
         bind:value={() => (typed.trim() === '' ? group : 'all'), value => ([group, typed] = [value, ''])}
       />
-      <span class="small muted" aria-live={typed === '' ? 'off' : 'polite'}
-        >{hallText.shown(selected.length, all.length)}</span
-      >
+      <span class="small muted" aria-live={typed === '' ? 'off' : 'polite'}>
+        {hallText.shown(selected.length, all.length)}
+      </span>
     </div>
-  {:else}{@render admission()}{/if}
+  {:else}
+    {@render admission()}
+  {/if}
   {#if isSelecting}<p class="small muted">{selectsSeats ? hallText.choose : c.choose}</p>{/if}
   {#if all.length === 0}<p class="muted">{c.noStudents}</p>{/if}
   <!-- The keys only move the focus between the rows' own buttons. -->

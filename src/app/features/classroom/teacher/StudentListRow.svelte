@@ -41,13 +41,15 @@
 </script>
 
 <div class="row">
-  {#if isChosen !== null}<input
+  {#if isChosen !== null}
+    <input
       type="checkbox"
       aria-label={student.name}
       checked={isChosen}
       disabled={board.committee !== undefined && !student.votes && !isChosen}
       onchange={event => onchoose(event.currentTarget.checked)}
-    />{/if}
+    />
+  {/if}
   <Avatar known={avatarAt(student.face ?? student.place)} size="30px" eyes={eyesOf(student)} />
   <span class="name">
     <strong translate="no" dir="auto">{student.name}</strong>
@@ -61,8 +63,10 @@
     type="button"
     aria-expanded={isOpen}
     aria-label={c.more(student.name)}
-    onclick={toggle}>{isOpen ? '✕' : '⋯'}</button
+    onclick={toggle}
   >
+    {isOpen ? '✕' : '⋯'}
+  </button>
 </div>
 {#if isOpen}
   <form onsubmit={rename} novalidate>

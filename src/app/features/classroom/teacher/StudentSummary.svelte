@@ -58,8 +58,10 @@
     <button class="button" type="button" onclick={() => print()}>{s.print}</button><a
       class="button"
       href="#/class/past"
-      target="_blank">{s.watching}</a
+      target="_blank"
     >
+      {s.watching}
+    </a>
   </p>
 </div>
 

@@ -43,8 +43,9 @@
           class="button"
           type="button"
           onclick={() => sendCommand({ kind: 'hide', meme: meme.id, back: isHidden })}
-          >{isHidden ? c.show : c.hide}</button
         >
+          {isHidden ? c.show : c.hide}
+        </button>
       </li>
     {/each}
   </ul>

@@ -34,9 +34,11 @@
     <p>{text.warning}</p>
   {/if}
   <div class="actions">
-    {#if isReachable && !isShown}<button class="button primary" type="button" onclick={() => (isShown = true)}
-        >{text.show}</button
-      >{/if}
+    {#if isReachable && !isShown}
+      <button class="button primary" type="button" onclick={() => (isShown = true)}>
+        {text.show}
+      </button>
+    {/if}
     <button class="button" type="button" onclick={onclose}>{text.close}</button>
   </div>
 </section>

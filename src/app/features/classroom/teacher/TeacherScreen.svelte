@@ -124,31 +124,36 @@
     </div>
     <div class="actions">
       <a class="button" href="#/class" target="_blank">{c.projector}</a>
-      {#if client.advertised}<button
+      {#if client.advertised}
+        <button
           class="button"
           type="button"
           onclick={() => sendCommand({ kind: 'invite', back: board.showsJoinCode === true })}
-          >{board.showsJoinCode ? teacherText.shrink : teacherText.enlarge}</button
-        >{/if}
-      {#if client.advertised}<button
+        >
+          {board.showsJoinCode ? teacherText.shrink : teacherText.enlarge}
+        </button>
+      {/if}
+      {#if client.advertised}
+        <button
           class="button phone"
           type="button"
           aria-expanded={offersPhone}
-          onclick={() => (offersPhone = !offersPhone)}>{teacherText.phone.open}</button
-        >{/if}
+          onclick={() => (offersPhone = !offersPhone)}
+        >
+          {teacherText.phone.open}
+        </button>
+      {/if}
       <button class="button" type="button" onclick={() => sendCommand({ kind: 'end', back: board.isOver })}>
         {board.isOver ? c.goOn : c.endClass}
       </button>
-      <button class="button" type="button" disabled={isOpening} onclick={() => (isConfirmingNewRoom = true)}
-        >{isOpening ? c.opening : c.next}</button
-      >
+      <button class="button" type="button" disabled={isOpening} onclick={() => (isConfirmingNewRoom = true)}>
+        {isOpening ? c.opening : c.next}
+      </button>
     </div>
   </header>
-  {#if offersPhone && client.advertised}<TeacherPhoneCode
-      advertised={client.advertised}
-      secret={client.secret!}
-      onclose={() => (offersPhone = false)}
-    />{/if}
+  {#if offersPhone && client.advertised}
+    <TeacherPhoneCode advertised={client.advertised} secret={client.secret!} onclose={() => (offersPhone = false)} />
+  {/if}
   {#if isConfirmingNewRoom}
     <section class="card sure stack wide" role="alert" aria-label={c.next}>
       <p>{c.nextSure}</p>
@@ -161,12 +166,14 @@
   <main class="stack far">
     {#if client.saveFailure}<p class="caution" role="alert">{client.saveFailure}</p>{/if}
     {#if lacksCommittee}<p class="caution">{hallText.noCommittee}</p>{/if}
-    {#if board.paused}<PausedRoom
+    {#if board.paused}
+      <PausedRoom
         {board}
         pause={board.paused}
         onrestart={() => sendCommand({ kind: 'restart' })}
         onnewroom={() => (isConfirmingNewRoom = true)}
-      />{/if}
+      />
+    {/if}
     <LessonCard
       bind:this={lessonCard}
       {board}
@@ -210,12 +217,14 @@
               {#if name === 'split'}<PartitionEditor {board} bind:left={chosen} />{/if}
               {#if warning}<ReadinessNotice {board} {sendCommand} unready={warning} />{/if}
               <div class="actions">
-                {#if options.length > 0 && about !== name}<button class="button" type="button" onclick={() => ask(name)}
-                    >{c.askIt}</button
-                  >{/if}
-                <button class={['button', { primary: about !== name }]} type="button" onclick={() => begin(name)}
-                  >{c.doIt}</button
-                >
+                {#if options.length > 0 && about !== name}
+                  <button class="button" type="button" onclick={() => ask(name)}>
+                    {c.askIt}
+                  </button>
+                {/if}
+                <button class={['button', { primary: about !== name }]} type="button" onclick={() => begin(name)}>
+                  {c.doIt}
+                </button>
               </div>
             {/if}
           </li>
@@ -249,22 +258,22 @@
     <TeacherMemes {board} {sendCommand} />
     <section class="card">
       <h2>{c.orderTitle}</h2>
-      <label class="check"
-        ><input
+      <label class="check">
+        <input
           type="checkbox"
           checked={board.studioLocked}
           onchange={event => sendCommand({ kind: 'order', studioLocked: event.currentTarget.checked })}
         />
-        {c.lockStudio}</label
-      >
-      <label class="check"
-        ><input
+        {c.lockStudio}
+      </label>
+      <label class="check">
+        <input
           type="checkbox"
           checked={board.namesHidden}
           onchange={event => sendCommand({ kind: 'order', namesHidden: event.currentTarget.checked })}
         />
-        {c.hideNames}</label
-      >
+        {c.hideNames}
+      </label>
       <p class="small muted">{c.can}</p>
     </section>
   </main>

@@ -86,8 +86,9 @@
         type="button"
         disabled={successes.length === 0}
         onclick={() => change({ run: successes.find(each => each > settings.run) ?? successes[0]! })}
-        >{text.nextSuccess}</button
       >
+        {text.nextSuccess}
+      </button>
     </SampleRun>
   {/if}
   <MeasurementCard heading={text.results} {lab} {settings} {advance} {finding} {method}>

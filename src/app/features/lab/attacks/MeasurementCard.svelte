@@ -52,9 +52,9 @@
   {/if}
   <div class="flow">
     <!-- One button with two jobs, so that it keeps the focus when the measurement starts or ends. -->
-    <button class="button" type="button" onclick={() => (lab.isMeasuring ? lab.stop() : advance('seed'))}
-      >{lab.isMeasuring ? text.stop : text.newSeed}</button
-    >
+    <button class="button" type="button" onclick={() => (lab.isMeasuring ? lab.stop() : advance('seed'))}>
+      {lab.isMeasuring ? text.stop : text.newSeed}
+    </button>
     {#if lab.isMeasuring}
       <div class="progress">
         <Bar

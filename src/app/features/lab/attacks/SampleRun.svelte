@@ -71,9 +71,9 @@
   <div class="deck">
     <div class="flow">
       <button class="button icon" type="button" aria-label={text.back} onclick={() => goTo(number - 1)}>‹</button>
-      <button class="button primary" type="button" onclick={togglePlay}
-        >{isPlaying ? text.pause : isAtEnd ? text.replay : text.play}</button
-      >
+      <button class="button primary" type="button" onclick={togglePlay}>
+        {isPlaying ? text.pause : isAtEnd ? text.replay : text.play}
+      </button>
       <button class="button icon" type="button" aria-label={text.forward} onclick={() => goTo(number + 1)}>›</button>
     </div>
     <input
@@ -95,8 +95,10 @@
             <button
               type="button"
               aria-current={index + 1 === number ? 'step' : undefined}
-              onclick={() => goTo(index + 1)}>{milestone}</button
+              onclick={() => goTo(index + 1)}
             >
+              {milestone}
+            </button>
           </li>
         {/if}
       {/each}

@@ -78,9 +78,9 @@
     {/each}
   {/if}
   {#if size >= CENTRE_PX && moment.timeline !== null}
-    <b class={{ notarised: nodes.some(each => each.isNotarised), final: nodes.some(each => each.isFinal) }}
-      >#{moment.timeline.height}</b
-    >
+    <b class={{ notarised: nodes.some(each => each.isNotarised), final: nodes.some(each => each.isFinal) }}>
+      #{moment.timeline.height}
+    </b>
   {/if}
 </div>
 

@@ -58,8 +58,10 @@
   <span
     class={['flag', isBad && 'bad', isReversed && 'reversed']}
     style:left={percent(isReversed ? Math.max(0, left - 2 * FLAG_PX) : left)}
-    style:right={percent(width - (isReversed ? left : right))}><b>{label}</b></span
+    style:right={percent(width - (isReversed ? left : right))}
   >
+    <b>{label}</b>
+  </span>
 {/snippet}
 
 {#each faults as { from, to }, i (i)}

@@ -101,8 +101,11 @@
     {#each EXAMPLES as name (name)}
       <button class="button" type="button" onclick={() => showExample(name)}>{text.examples[name]}</button>
     {/each}
-    {#if isReplaced}<button class="link" type="button" onclick={() => restore(draft.earlier[0]!)}>{text.restore}</button
-      >{/if}
+    {#if isReplaced}
+      <button class="link" type="button" onclick={() => restore(draft.earlier[0]!)}>
+        {text.restore}
+      </button>
+    {/if}
   </div>
   <CodeEditor
     value={draft.text}
@@ -113,9 +116,9 @@
   />
   {#if problem !== null}<p class="error" role="alert">{problem.message}</p>{/if}
   <div class="flow">
-    <button class="button primary" type="button" disabled={isChecking || draft.text.trim() === ''} onclick={run}
-      >{isChecking ? text.trying : text.run}</button
-    >
+    <button class="button primary" type="button" disabled={isChecking || draft.text.trim() === ''} onclick={run}>
+      {isChecking ? text.trying : text.run}
+    </button>
     {#if current !== null}
       <button class="button" type="button" onclick={oncompare}>{text.compare}</button>
       <button class="button" type="button" onclick={remove}>{text.remove}</button>

@@ -13,15 +13,18 @@
   </li>
   <li><svg viewBox="0 0 16 16" aria-hidden="true"><circle cx="8" cy="8" r="5.5" /></svg>{text.vote}</li>
   <li>
-    <svg viewBox="0 0 16 16" aria-hidden="true"><circle cx="8" cy="8" r="5.5" /><circle cx="8" cy="8" r="1" /></svg
-    >{text.commit}
+    <svg viewBox="0 0 16 16" aria-hidden="true">
+      <circle cx="8" cy="8" r="5.5" />
+      <circle cx="8" cy="8" r="1" />
+    </svg>{text.commit}
   </li>
   <li><svg class="lost" viewBox="0 0 16 16" aria-hidden="true"><path d="M4 4l8 8M12 4l-8 8" /></svg>{text.lost}</li>
   <li><svg class="notarised" viewBox="0 0 16 16" aria-hidden="true"><path d="M8 2v12" /></svg>{text.notarised}</li>
   <li>
-    <svg class="final" viewBox="0 0 16 16" aria-hidden="true"
-      ><circle cx="8" cy="8" r="7" /><path d="M5 8.2l2.2 2.2L11 6" /></svg
-    >{text.final}
+    <svg class="final" viewBox="0 0 16 16" aria-hidden="true">
+      <circle cx="8" cy="8" r="7" />
+      <path d="M5 8.2l2.2 2.2L11 6" />
+    </svg>{text.final}
   </li>
 </ul>
 

@@ -34,22 +34,24 @@
     {#each layout.order as node, i (node)}
       {#if layout.isTall && layout.laneGap >= (names.length < CROWDED_NODE_COUNT ? NAMED_GAP_PX : EVEN_NAMED_GAP_PX)}
         {@const { left, width, before } = spanOf(i)}
-        <span class="name" style:left="{left}px" style:width="{width}px"
-          ><i style:flex="0 {width / before} {before}px"></i><b dir="auto">{names[node]}</b><i
+        <span class="name" style:left="{left}px" style:width="{width}px">
+          <i style:flex="0 {width / before} {before}px"></i><b dir="auto">{names[node]}</b><i
             style:flex="0 {width / (width - before)}
             {width - before}px"
-          ></i></span
-        >
+          ></i>
+        </span>
       {:else if layout.isTall}
-        <span class="head" style:left="{layout.lanes[node]}px"><Avatar publicKey={String(node)} size="{size}px" /></span
-        >
+        <span class="head" style:left="{layout.lanes[node]}px">
+          <Avatar publicKey={String(node)} size="{size}px" />
+        </span>
       {:else}
         <span
           style:top="{layout.lanes[node]}px"
           style:left="{(i % layout.labelColumns) * columnWidth}px"
           style:width="{columnWidth - 4}px"
-          ><Avatar publicKey={String(node)} size="{size}px" /><b dir="auto">{names[node]}</b></span
         >
+          <Avatar publicKey={String(node)} size="{size}px" /><b dir="auto">{names[node]}</b>
+        </span>
       {/if}
     {/each}
   </div>

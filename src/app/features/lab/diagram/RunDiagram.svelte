@@ -190,9 +190,9 @@
     {#if !hidesFuture}<span class="side" style:left="{layout.to + 14}px">{futureLabel}</span>{/if}
   {/if}
   <LaneLabels {layout} names={trace.room.names} />
-  {#if (layout.isTall ? height : width) - layout.to >= MIN_LEGEND_SPACE_PX}<DiagramLegend
-      left={layout.isTall ? -4 : layout.to}
-    />{/if}
+  {#if (layout.isTall ? height : width) - layout.to >= MIN_LEGEND_SPACE_PX}
+    <DiagramLegend left={layout.isTall ? -4 : layout.to} />
+  {/if}
   {#if showsQuorum && !hidesFuture}
     <PartitionSides {layout} script={playback.script} at={moment.at} quorum={trace.room.quorum} />
   {/if}
@@ -235,9 +235,10 @@
         gaze={gazeFrom(place)}
       />
       {#if !isCompact && (layout.isTall || !isCrowded)}
-        <span class={{ above: isAbove, tight: layout.isTall }}
-          ><b dir="auto">{trace.room.names[node]}</b> {isCrowded ? '' : statusOf(node)}</span
-        >
+        <span class={{ above: isAbove, tight: layout.isTall }}>
+          <b dir="auto">{trace.room.names[node]}</b>
+          {isCrowded ? '' : statusOf(node)}
+        </span>
       {/if}
     </button>
   {/each}

@@ -28,8 +28,10 @@
     style:left="{x}px"
     style:top="{y}px"
     style:--offset="{offset}px"
-    aria-hidden="true">{text}</span
+    aria-hidden="true"
   >
+    {text}
+  </span>
 {/if}
 
 <style>

@@ -12,8 +12,8 @@
 </script>
 
 {#if !isEmbedded}
-  <button class="button" type="button" aria-haspopup="dialog" onclick={() => (chosenHash = hash)}
-    >{embedText.button}</button
-  >
+  <button class="button" type="button" aria-haspopup="dialog" onclick={() => (chosenHash = hash)}>
+    {embedText.button}
+  </button>
 {/if}
 {#if chosenHash !== null}<EmbedDialog hash={chosenHash} {title} onclose={() => (chosenHash = null)} />{/if}

@@ -68,14 +68,9 @@
   <section aria-labelledby="breaks-{property}">
     <header>
       <svg viewBox="0 0 92 52" aria-hidden="true">
-        {#each EMBLEMS[property].blocks as [x, y, kind], i (i)}<rect
-            class={kind}
-            {x}
-            {y}
-            width="20"
-            height="20"
-            rx="5"
-          />{/each}
+        {#each EMBLEMS[property].blocks as [x, y, kind], i (i)}
+          <rect class={kind} {x} {y} width="20" height="20" rx="5" />
+        {/each}
         <path d={EMBLEMS[property].links} />
       </svg>
       <div>
@@ -86,9 +81,9 @@
     <ul>
       {#each rules as id (id)}
         <li>
-          <a class="card" href="#/lab/rule/{id}"
-            ><b>{text.names[id]}</b> <span class="muted small">{flawText.consequences[id]}</span></a
-          >
+          <a class="card" href="#/lab/rule/{id}">
+            <b>{text.names[id]}</b> <span class="muted small">{flawText.consequences[id]}</span>
+          </a>
         </li>
       {/each}
     </ul>

@@ -71,10 +71,13 @@
   {@const { report } = playback}
   <TrialView {playback}>
     <div class="flow">
-      {#if activeSearch === null}<button class="button" type="button" onclick={findAnotherRun}>{text.findAgain}</button>
-      {:else}<button class="button" type="button" onclick={() => (activeSearch!.isRunning = false)}
-          >{labText.search.stop}</button
-        >{/if}
+      {#if activeSearch === null}
+        <button class="button" type="button" onclick={findAnotherRun}>{text.findAgain}</button>
+      {:else}
+        <button class="button" type="button" onclick={() => (activeSearch!.isRunning = false)}>
+          {labText.search.stop}
+        </button>
+      {/if}
       <span class="small" role="status">{activeSearch === null ? text.run(report.seed) : text.tried(tried)}</span>
     </div>
   </TrialView>

@@ -44,8 +44,11 @@
     </p>
     <p class="small muted flow apart">
       {levelText.progress(solved.size, LEVELS.length)}
-      {#if nextLevel !== undefined}<a class="button" href={levelHref(nextLevel)}>{levelText.play(nextLevel.number)}</a
-        >{/if}
+      {#if nextLevel !== undefined}
+        <a class="button" href={levelHref(nextLevel)}>
+          {levelText.play(nextLevel.number)}
+        </a>
+      {/if}
     </p>
   </div>
 </header>

@@ -83,9 +83,9 @@
     </fieldset>
     {#if !hasRun}
       <div class="flow">
-        <button class="button primary" aria-disabled={isRunning} onclick={run}
-          >{isRunning ? text.running : text.run}</button
-        >
+        <button class="button primary" aria-disabled={isRunning} onclick={run}>
+          {isRunning ? text.running : text.run}
+        </button>
         {#if isRunning && failure === null}<progress aria-label={text.running}></progress>{/if}
         {#if needsAnswer && attempt.guess === null}<p class="error" role="alert">{text.chooseFirst}</p>{/if}
       </div>

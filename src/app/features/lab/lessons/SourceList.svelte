@@ -9,9 +9,11 @@
   {#each ids as id (id)}
     {@const { authors, title, year, url } = SOURCES[id]}
     <li>
-      {authors}, <a href={url} target="_blank" rel="noreferrer"><cite>{title}</cite></a> ({year})<span class="url small"
-        >{url}</span
+      {authors}, <a href={url} target="_blank" rel="noreferrer"><cite>{title}</cite></a> ({year})<span
+        class="url small"
       >
+        {url}
+      </span>
     </li>
   {/each}
 </ul>

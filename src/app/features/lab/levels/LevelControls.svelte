@@ -30,15 +30,17 @@
           class="button"
           type="button"
           aria-pressed={run.submittedNode === node}
-          onclick={() => run.submitNode(node)}><Avatar publicKey={String(node)} />{name}</button
+          onclick={() => run.submitNode(node)}
         >
+          <Avatar publicKey={String(node)} />{name}
+        </button>
       {/each}
     </div>
   {:else if level.task === 'rules'}
     <FamilyChoice {families} {rules} onchoose={chosen => void lab.open({ ...lab.script, ...chosen }, lab.at)} />
-    <button class="link" type="button" aria-expanded={showsRules} onclick={() => (showsRules = !showsRules)}
-      >{levelText.compareRules}</button
-    >
+    <button class="link" type="button" aria-expanded={showsRules} onclick={() => (showsRules = !showsRules)}>
+      {levelText.compareRules}
+    </button>
   {:else}
     <span class="muted small" aria-hidden="true">{levelText.nodes}</span>
     <SegmentedControl

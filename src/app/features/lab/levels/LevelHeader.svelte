@@ -19,9 +19,9 @@
 
 {#snippet hintButton(style: 'button' | 'link')}
   {#if isOpen}
-    <button class={style} type="button" aria-expanded={showsHint} onclick={() => (showsHint = !showsHint)}
-      >{levelText.hint}</button
-    >
+    <button class={style} type="button" aria-expanded={showsHint} onclick={() => (showsHint = !showsHint)}>
+      {levelText.hint}
+    </button>
   {/if}
 {/snippet}
 

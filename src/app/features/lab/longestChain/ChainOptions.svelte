@@ -54,22 +54,22 @@
 
 <section class="lab-options card stack wide" aria-label={chainText.settings}>
   <div class="flow top">
-    <label class="flow"
-      >{text.pace}
+    <label class="flow">
+      {text.pace}
       <select value={pace} onchange={event => setPace(Number(event.currentTarget.value))}>
         {#each paces as ms (ms)}<option value={ms}>{chainText.seconds(ms)}</option>{/each}
-      </select></label
-    >
-    <label class="flow"
-      >{labText.nodes}
+      </select>
+    </label>
+    <label class="flow">
+      {labText.nodes}
       <input
         type="number"
         min={MIN_LAB_NODES}
         max={MAX_LAB_NODES}
         value={script.nodes}
         onchange={event => resize(event.currentTarget)}
-      /></label
-    >
+      />
+    </label>
     <button class="button" type="button" onclick={reseed}>{labText.newSeed}</button>
     {#if script.power !== undefined}<button class="button" type="button" onclick={makeEqual}>{text.equal}</button>{/if}
   </div>

@@ -178,17 +178,22 @@
         <small>{labels[id] ?? (status[id] === 'stale' ? text.status.stale : names[miner])}</small>
         {#if id in depths}<span class={['depth', depths[id] === 0 && 'none']}>{depths[id]}</span>{/if}
       {/snippet}
-      {#if onselect === undefined}<div {...look} style:translate="{x(id)}px {y(id)}px">{@render face()}</div>
-      {:else}<button
+      {#if onselect === undefined}
+        <div {...look} style:translate="{x(id)}px {y(id)}px">{@render face()}</div>
+      {:else}
+        <button
           {...look}
           type="button"
           style:translate="{x(id)}px {y(id)}px"
           tabindex={id === tabStop ? 0 : -1}
           aria-pressed={id === selected}
           onclick={() => onselect(id)}
-          >{@render face()}<span class="visually-hidden">{text.block(names[miner]!, text.status[status[id]!])}</span
-          ></button
-        >{/if}
+        >
+          {@render face()}<span class="visually-hidden">
+            {text.block(names[miner]!, text.status[status[id]!])}
+          </span>
+        </button>
+      {/if}
     {/each}
     {#each standing as { node, left, top, more } (node)}
       <span class={['node', isDown[node] && 'down']} aria-hidden="true" style:translate="{left}px {top}px">

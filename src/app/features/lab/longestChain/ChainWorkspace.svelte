@@ -107,9 +107,9 @@
 
 {#if lab.trace !== null}
   <LabToolbar {lab} protocol={withBft ? 'both' : 'chain'} hash={runHash}>
-    <button class="button" type="button" aria-expanded={showsOptions} onclick={() => (showsOptions = !showsOptions)}
-      >{chainText.settings}</button
-    >
+    <button class="button" type="button" aria-expanded={showsOptions} onclick={() => (showsOptions = !showsOptions)}>
+      {chainText.settings}
+    </button>
   </LabToolbar>
   {#if showsOptions}<ChainOptions {lab} />{/if}
 {/if}

@@ -125,10 +125,9 @@
       <div class="sides" style:left="{from}px" style:width="{to - from}px">
         {#each sides as nodes, side (side)}
           <span class="side">
-            {#each nodes.slice(0, MAX_AVATARS) as node (node)}<Avatar
-                publicKey={String(node)}
-                size="{AVATAR_PX}px"
-              />{/each}
+            {#each nodes.slice(0, MAX_AVATARS) as node (node)}
+              <Avatar publicKey={String(node)} size="{AVATAR_PX}px" />
+            {/each}
             {#if nodes.length > MAX_AVATARS}+{nodes.length - MAX_AVATARS}{/if}
           </span>
           {#if side === 0 && label !== null}<b>{label}</b>{/if}

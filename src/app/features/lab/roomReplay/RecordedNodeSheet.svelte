@@ -35,9 +35,9 @@
       <Avatar publicKey={String(node)} size="30px" eyes={silence === null ? 'open' : 'closed'} />
       {node === room.me ? text.own(member.name) : member.name}
     </h2>
-    <button class="button plain icon" type="button" onclick={() => (playback.chosen = null)} aria-label={t.close}
-      >✕</button
-    >
+    <button class="button plain icon" type="button" onclick={() => (playback.chosen = null)} aria-label={t.close}>
+      ✕
+    </button>
   </header>
   {#if silence !== null}<p>{text.silentSince(clockTime(room.beganAt + silence.at))}</p>
   {:else if messages.length === 0 && timeline !== null}<p>{text.nothingReceived(timeline.height)}</p>{/if}

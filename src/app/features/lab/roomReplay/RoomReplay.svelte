@@ -93,8 +93,10 @@
 
 {#if !isFull}
   <section class="card stack"><NodeNeeded needsNode={text.needsNode} needsFull={text.needsFull} /></section>
-{:else if playback.failure !== null}<p class="card" role="alert">{playback.failure}</p>
-{:else if playback.room === null || playback.moment === null || narration === null}<p class="card" role="status">
+{:else if playback.failure !== null}
+  <p class="card" role="alert">{playback.failure}</p>
+{:else if playback.room === null || playback.moment === null || narration === null}
+  <p class="card" role="status">
     {text.loading}
   </p>
 {:else}
@@ -122,8 +124,9 @@
     <TimeSlider {playback} valueText={narration.headline} formatTick={formatTime} {formatNow} />
   </AvatarProvider>
   <PlaybackControls {playback} bind:stepBy>
-    <button class="button" type="button" disabled={playback.isAtEnd} onclick={() => playback.toEnd()}>{text.now}</button
-    >
+    <button class="button" type="button" disabled={playback.isAtEnd} onclick={() => playback.toEnd()}>
+      {text.now}
+    </button>
     {#if simulationHref() !== null}<a class="button" href={simulationHref()}>{text.goOn}</a>{/if}
   </PlaybackControls>
   <RunOverview

@@ -37,9 +37,11 @@
     {#if isOpen && !search.isRunning}
       <label for="{id}-cheats">{text.byzantineCount}</label>
       <select id="{id}-cheats" bind:value={byzantineCount}>
-        {#each Array.from({ length: maxByzantine + 1 }, (_, i) => i) as count (count)}<option value={count}
-            >{count}</option
-          >{/each}
+        {#each Array.from({ length: maxByzantine + 1 }, (_, i) => i) as count (count)}
+          <option value={count}>
+            {count}
+          </option>
+        {/each}
       </select>
       <button class="button" type="button" onclick={start}>{text.start}</button>
     {/if}

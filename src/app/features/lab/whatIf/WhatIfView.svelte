@@ -76,9 +76,9 @@
   />
   <PlaybackControls {playback} bind:stepBy>
     {#if firstAt !== null}
-      <button class="button" type="button" aria-keyshortcuts="F" onclick={() => playback.seek(firstAt)}
-        >{text.goToDifference}</button
-      >
+      <button class="button" type="button" aria-keyshortcuts="F" onclick={() => playback.seek(firstAt)}>
+        {text.goToDifference}
+      </button>
     {/if}
   </PlaybackControls>
   <BlockTable effect={measured} />

@@ -64,8 +64,10 @@
       <button
         class="button primary"
         type="button"
-        onclick={() => saveFile(fileNameOf(title, 'js'), source, 'text/javascript')}>{text.handIn}</button
+        onclick={() => saveFile(fileNameOf(title, 'js'), source, 'text/javascript')}
       >
+        {text.handIn}
+      </button>
     </section>
   {/snippet}
 </Workbench>

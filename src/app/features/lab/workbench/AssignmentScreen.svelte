@@ -54,8 +54,10 @@
           <button
             class="button"
             type="button"
-            onclick={() => saveFile(example.fileName, example.text, 'application/toml')}>{text.download}</button
+            onclick={() => saveFile(example.fileName, example.text, 'application/toml')}
           >
+            {text.download}
+          </button>
         </div>
       </section>
     {/each}

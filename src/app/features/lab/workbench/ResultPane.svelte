@@ -31,16 +31,18 @@
 
 <section class="stack" aria-label={text.result} bind:this={pane}>
   <div class="bar">
-    <button class="button" type="button" title={text.runHint} onclick={() => start(() => runs.run())}>{text.run}</button
-    >
+    <button class="button" type="button" title={text.runHint} onclick={() => start(() => runs.run())}>
+      {text.run}
+    </button>
     <!-- One button, so that it keeps the focus when a search starts or ends. -->
     <button
       class={['button', 'attack', progress === null && 'primary']}
       type="button"
       title={progress === null ? text.attackHint : text.stopHint}
       onclick={() => (progress === null ? start(onattack) : runs.stop())}
-      >{progress === null ? text.attack : text.stop}</button
     >
+      {progress === null ? text.attack : text.stop}
+    </button>
     <div class="status">
       {#if progress !== null}
         <label class="small">

@@ -171,9 +171,9 @@
   </div>
   <div class="stack">
     <DraftActions {draft} {address} fileName={fileNameOf(draftKey.replace(/^assignment./, ''), 'js')} onopen={open}>
-      <button class="button widen" type="button" title={text.widthHint} onclick={() => (isWide = !isWide)}
-        >{isWide ? text.narrow : text.widen}</button
-      >
+      <button class="button widen" type="button" title={text.widthHint} onclick={() => (isWide = !isWide)}>
+        {isWide ? text.narrow : text.widen}
+      </button>
     </DraftActions>
     <DisclosureList>
       <ApiReference />

@@ -78,9 +78,9 @@
       <tr>
         <th scope="col">{text.concept}</th>
         {#each ids as id (id)}
-          <th scope="col" class={['name', { other: !pair.includes(id), ours: id === 'quorumble' }]}
-            >{PROTOCOLS[id].name}</th
-          >
+          <th scope="col" class={['name', { other: !pair.includes(id), ours: id === 'quorumble' }]}>
+            {PROTOCOLS[id].name}
+          </th>
         {/each}
       </tr>
     </thead>
@@ -90,9 +90,9 @@
           <th scope="row">{CONCEPTS[concept]}</th>
           {#each ids as id (id)}
             {@const word = PROTOCOLS[id].words[concept]}
-            <td class={{ other: !pair.includes(id), ours: id === 'quorumble', muted: word === null }}
-              >{word ?? text.noWord}</td
-            >
+            <td class={{ other: !pair.includes(id), ours: id === 'quorumble', muted: word === null }}>
+              {word ?? text.noWord}
+            </td>
           {/each}
         </tr>
       {/each}

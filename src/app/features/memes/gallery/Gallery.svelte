@@ -110,9 +110,14 @@
   <div class="head">
     <p class="muted" data-testid="meme-count">{total >= 0 ? text.count(total) : failure === '' ? text.fetching : ''}</p>
     {#if hasAutomatic}
-      <button class="button" type="button" aria-pressed={withAutomatic} onclick={() => (withAutomatic = !withAutomatic)}
-        >{text.withAutomatic}</button
+      <button
+        class="button"
+        type="button"
+        aria-pressed={withAutomatic}
+        onclick={() => (withAutomatic = !withAutomatic)}
       >
+        {text.withAutomatic}
+      </button>
     {/if}
     {#if hiddenByTeacher > 0}<p class="small muted">{text.hiddenByTeacher(hiddenByTeacher)}</p>{/if}
     {#if memes.length > unhidden.length + hiddenByTeacher}

@@ -16,9 +16,13 @@
 
 <article class="card stack" data-meme={meme.id}>
   <a class="picture" href={memeHref(meme.id)}>
-    {#if meme.content}<MemeImage id={meme.id} content={meme.content} caption={meme.caption} />{:else}<span
-        class="gone muted">{text.gone}</span
-      >{/if}
+    {#if meme.content}
+      <MemeImage id={meme.id} content={meme.content} caption={meme.caption} />
+    {:else}
+      <span class="gone muted">
+        {text.gone}
+      </span>
+    {/if}
   </a>
   {#if meme.caption !== ''}<p class="caption" dir="auto">{meme.caption}</p>{/if}
   <p class="who">
@@ -32,12 +36,11 @@
   <p class="more">
     {#if meme.tags.length > 0}<span class="tags small muted">{meme.tags.map(tag => `#${tag}`).join(' ')}</span>{/if}
     <span>
-      {#if !meme.mine}<button
-          class="button plain"
-          type="button"
-          onclick={onhide}
-          aria-label={text.hideOne(meme.creatorName)}>{text.hide}</button
-        >{/if}
+      {#if !meme.mine}
+        <button class="button plain" type="button" onclick={onhide} aria-label={text.hideOne(meme.creatorName)}>
+          {text.hide}
+        </button>
+      {/if}
       <a class="button" href={remixHref(meme.id)}>{text.remix}</a>
     </span>
   </p>

@@ -56,14 +56,14 @@
   {@const meme = result.value}
   <article class="card">
     <div class="picture stack">
-      {#if meme.content}{#key meme.id}<MemeImage
-            id={meme.id}
-            content={meme.content}
-            caption={meme.caption}
-            use="page"
-          />{/key}
+      {#if meme.content}
+        {#key meme.id}
+          <MemeImage id={meme.id} content={meme.content} caption={meme.caption} use="page" />
+        {/key}
         <p class="small muted">{describeMeme(meme.content)}</p>
-      {:else}<p class="muted">{text.gone}</p>{/if}
+      {:else}
+        <p class="muted">{text.gone}</p>
+      {/if}
     </div>
     <div class="facts stack wide">
       {#if meme.caption !== ''}<p class="caption" dir="auto">{meme.caption}</p>{/if}
@@ -74,10 +74,9 @@
       </p>
       <p class="flow">
         <code>{shortHash(meme.id, 20)}</code>
-        <CopyButton text={meme.id} what={memeText.publish.id} />{#if meme.final}<ProofLink
-            subject={`meme/${meme.id}`}
-            what={text.proofOf}
-          />{/if}
+        <CopyButton text={meme.id} what={memeText.publish.id} />{#if meme.final}
+          <ProofLink subject={`meme/${meme.id}`} what={text.proofOf} />
+        {/if}
       </p>
       {#if !meme.mine}{#key meme.id}<Reactions {meme} />{/key}{/if}
       {#if meme.suggestion && meme.myReaction === null}<p class="small muted">

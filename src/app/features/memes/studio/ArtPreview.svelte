@@ -6,15 +6,17 @@
   const ink = (paint: Shape['fill']) => (paint === undefined ? 'none' : colourOf(paint === 'tint' ? tint : paint))
 </script>
 
-<svg viewBox="0 0 {units} {units}" aria-hidden="true" stroke-linecap="round" stroke-linejoin="round"
-  >{#each shapes as shape, i (i)}<path
+<svg viewBox="0 0 {units} {units}" aria-hidden="true" stroke-linecap="round" stroke-linejoin="round">
+  {#each shapes as shape, i (i)}
+    <path
       d={shape.d}
       fill={ink(shape.fill)}
       stroke={ink(shape.stroke)}
       stroke-width={shape.width ?? 0}
       opacity={shape.opacity ?? 1}
-    />{/each}</svg
->
+    />
+  {/each}
+</svg>
 
 <style>
   svg {

@@ -72,16 +72,19 @@
             onkeydown={event => onkey(event, index)}
           >
             <span class="icon" aria-hidden="true">
-              {#if layer.kind === 'sticker'}{@const sticker = stickerOf(layer.sticker)}{#if sticker}<ArtPreview
-                    shapes={sticker.shapes}
-                    units={100}
-                    tint={layer.colour}
-                  />{/if}
-              {:else}<span
+              {#if layer.kind === 'sticker'}
+                {@const sticker = stickerOf(layer.sticker)}{#if sticker}
+                  <ArtPreview shapes={sticker.shapes} units={100} tint={layer.colour} />
+                {/if}
+              {:else}
+                <span
                   class="dot"
                   style:background={colourOf(layer.colour)}
-                  style:color={colourOf(contrastingColour(layer.colour))}>{layer.kind === 'text' ? 'T' : '〰'}</span
-                >{/if}
+                  style:color={colourOf(contrastingColour(layer.colour))}
+                >
+                  {layer.kind === 'text' ? 'T' : '〰'}
+                </span>
+              {/if}
             </span>
             <span class="copy">{layerName(layer)}</span>
           </button>
@@ -91,22 +94,27 @@
             onclick={() => studio.reorder(index, 1)}
             disabled={index === rows.length - 1}
             title={text.raise}
-            ><span aria-hidden="true">↑</span><span class="visually-hidden">{text.raise}: {layerName(layer)}</span
-            ></button
           >
+            <span aria-hidden="true">↑</span><span class="visually-hidden">
+              {text.raise}: {layerName(layer)}
+            </span>
+          </button>
           <button
             class="button plain icon"
             type="button"
             onclick={() => studio.reorder(index, -1)}
             disabled={index === 0}
             title={text.lower}
-            ><span aria-hidden="true">↓</span><span class="visually-hidden">{text.lower}: {layerName(layer)}</span
-            ></button
           >
-          <button class="button plain icon" type="button" onclick={() => remove(index)} title={text.remove}
-            ><span aria-hidden="true">✕</span><span class="visually-hidden">{text.remove}: {layerName(layer)}</span
-            ></button
-          >
+            <span aria-hidden="true">↓</span><span class="visually-hidden">
+              {text.lower}: {layerName(layer)}
+            </span>
+          </button>
+          <button class="button plain icon" type="button" onclick={() => remove(index)} title={text.remove}>
+            <span aria-hidden="true">✕</span><span class="visually-hidden">
+              {text.remove}: {layerName(layer)}
+            </span>
+          </button>
         </li>
       {/each}
     </ul>

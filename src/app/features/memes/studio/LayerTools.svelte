@@ -68,9 +68,9 @@
   </div>
   <div class="moves" role="group" aria-label={text.move.label}>
     {#each moves as [name, arrow, by] (name)}
-      <button class="button icon" type="button" onclick={() => studio.nudge(studio.selected, by)}
-        ><span aria-hidden="true">{arrow}</span><span class="visually-hidden">{text.move[name]}</span></button
-      >
+      <button class="button icon" type="button" onclick={() => studio.nudge(studio.selected, by)}>
+        <span aria-hidden="true">{arrow}</span><span class="visually-hidden">{text.move[name]}</span>
+      </button>
     {/each}
   </div>
   <PalettePicker label={text.colour} value={layer.colour} onpick={colour => change({ colour }, 'colour')} />

@@ -166,20 +166,22 @@
         onclick={() => studio.undo()}
         disabled={!studio.canUndo}
         title={text.undo}
-        ><svg viewBox="0 0 24 24" aria-hidden="true"
-          ><path d="M9 6 4 11l5 5M4 11h10a6 6 0 0 1 0 12" transform="translate(0 -2)" /></svg
-        ><span class="visually-hidden">{text.undo}</span></button
       >
+        <svg viewBox="0 0 24 24" aria-hidden="true">
+          <path d="M9 6 4 11l5 5M4 11h10a6 6 0 0 1 0 12" transform="translate(0 -2)" />
+        </svg><span class="visually-hidden">{text.undo}</span>
+      </button>
       <button
         class="button plain icon"
         type="button"
         onclick={() => studio.redo()}
         disabled={!studio.canRedo}
         title={text.redo}
-        ><svg viewBox="0 0 24 24" aria-hidden="true"
-          ><path d="m15 6 5 5-5 5M20 11H10a6 6 0 0 0 0 12" transform="translate(0 -2)" /></svg
-        ><span class="visually-hidden">{text.redo}</span></button
       >
+        <svg viewBox="0 0 24 24" aria-hidden="true">
+          <path d="m15 6 5 5-5 5M20 11H10a6 6 0 0 0 0 12" transform="translate(0 -2)" />
+        </svg><span class="visually-hidden">{text.redo}</span>
+      </button>
     </div>
     <MemeCanvas {studio} ontexttap={editText} />
     <div class="commands flow">
@@ -188,8 +190,9 @@
         type="button"
         onclick={() => publish(false)}
         disabled={!session.live || sending || studio.backdrop !== null || (inspection !== null && !inspection.ok)}
-        >{memeText.publish.now}</button
       >
+        {memeText.publish.now}
+      </button>
       {#if session.full || !session.live}
         <button
           class={['button', { primary: prefersAttach }]}
@@ -197,8 +200,9 @@
           onclick={() => publish(true)}
           title={memeText.publish.attachHint}
           disabled={!session.live || sending || studio.backdrop !== null || (inspection !== null && !inspection.ok)}
-          >{memeText.publish.attach}</button
         >
+          {memeText.publish.attach}
+        </button>
       {/if}
       <button class="button plain" type="button" onclick={savePng}>{text.save}</button>
       <button class="button plain" type="button" onclick={() => studio.startOver()}>{text.startOver}</button>

@@ -73,10 +73,14 @@
       <div>
         <dt>{text.id}</dt>
         <dd>
-          {#if inspected}<code data-testid="recipe-id">{shortHash(inspected.id, 12)}</code><CopyButton
+          {#if inspected}
+            <code data-testid="recipe-id">{shortHash(inspected.id, 12)}</code><CopyButton
               text={inspected.id}
               what={text.id}
-            />{:else}{text.checking}{/if}
+            />
+          {:else}
+            {text.checking}
+          {/if}
         </dd>
       </div>
     </dl>
@@ -91,9 +95,9 @@
   {#if studio.draft.parent !== null}
     <p class="flow">
       <a href={memeHref(studio.draft.parent)}>{text.remixOf(shortHash(studio.draft.parent))}</a>
-      <button class="button plain" type="button" onclick={() => studio.change({ parent: null })}
-        >{text.dropRemix}</button
-      >
+      <button class="button plain" type="button" onclick={() => studio.change({ parent: null })}>
+        {text.dropRemix}
+      </button>
     </p>
   {/if}
   <div>
@@ -125,14 +129,18 @@
     </div>
     {#if studio.draft.tags.length > 0}
       <ul class="chips actions">
-        {#each studio.draft.tags as each (each)}<li>
+        {#each studio.draft.tags as each (each)}
+          <li>
             <button
               class="button"
               type="button"
               onclick={() => studio.change({ tags: studio.draft.tags.filter(other => other !== each) })}
-              aria-label={text.dropTag(each)}><span>#<bdi>{each}</bdi></span> <span aria-hidden="true">✕</span></button
+              aria-label={text.dropTag(each)}
             >
-          </li>{/each}
+              <span>#<bdi>{each}</bdi></span> <span aria-hidden="true">✕</span>
+            </button>
+          </li>
+        {/each}
       </ul>
     {/if}
     <TextLimitNote text={tag} {...TAG_RULE} />
@@ -142,31 +150,40 @@
     {:else if offered.length > 0 && studio.draft.tags.length < TAGS_MAX}
       <div class="chips flow" role="group" aria-label={text.trending}>
         <span class="small muted">{text.trending}</span>
-        {#each offered as each (each)}<button
+        {#each offered as each (each)}
+          <button
             class="button"
             type="button"
             onclick={() => studio.change({ tags: [...studio.draft.tags, each] })}
-            aria-label={text.addTrending(each)}><span>#<bdi>{each}</bdi></span></button
-          >{/each}
+            aria-label={text.addTrending(each)}
+          >
+            <span>#<bdi>{each}</bdi></span>
+          </button>
+        {/each}
       </div>
     {/if}
   </form>
   {#if others.length > 0}
     <fieldset>
-      <legend
-        >{text.targets} <span class="muted">{studio.draft.targets.length === 0 ? text.everybody : ''}</span></legend
-      >
-      <AgentSearch agents={others} limit={MAX_TARGETS_LISTED} chosen={studio.draft.targets}
-        >{#snippet children(found)}<div class="chips actions">
-            {#each found as agent (agent.publicKey)}<button
+      <legend>
+        {text.targets} <span class="muted">{studio.draft.targets.length === 0 ? text.everybody : ''}</span>
+      </legend>
+      <AgentSearch agents={others} limit={MAX_TARGETS_LISTED} chosen={studio.draft.targets}>
+        {#snippet children(found)}
+          <div class="chips actions">
+            {#each found as agent (agent.publicKey)}
+              <button
                 class="button"
                 type="button"
                 aria-pressed={studio.draft.targets.includes(agent.publicKey)}
                 onclick={() => toggle(agent.publicKey)}
-                ><bdi>{taggedName(agent.name, namesakeTag(session.node, agent.publicKey))}</bdi></button
-              >{/each}
-          </div>{/snippet}</AgentSearch
-      >
+              >
+                <bdi>{taggedName(agent.name, namesakeTag(session.node, agent.publicKey))}</bdi>
+              </button>
+            {/each}
+          </div>
+        {/snippet}
+      </AgentSearch>
     </fieldset>
   {/if}
 </section>

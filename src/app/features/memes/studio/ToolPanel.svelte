@@ -55,15 +55,13 @@
         </button>
       </li>
     </ul>
-    {#if studio.picture.template === 0}<PalettePicker
-        label={text.ground}
-        value={studio.picture.ground}
-        onpick={ground => studio.setGround(ground)}
-      />{/if}
+    {#if studio.picture.template === 0}
+      <PalettePicker label={text.ground} value={studio.picture.ground} onpick={ground => studio.setGround(ground)} />
+    {/if}
   {:else if tool === 'text'}
-    <button class="button" type="button" onclick={() => studio.addText()} disabled={studio.isFull}
-      >{text.addText}</button
-    >
+    <button class="button" type="button" onclick={() => studio.addText()} disabled={studio.isFull}>
+      {text.addText}
+    </button>
   {:else if tool === 'sticker'}
     <ul class="stickers">
       {#each STICKERS as sticker (sticker.id)}
@@ -86,8 +84,10 @@
       class="button"
       type="button"
       aria-pressed={studio.drawing}
-      onclick={() => (studio.drawing = !studio.drawing)}>{studio.drawing ? text.stopDrawing : text.startDrawing}</button
+      onclick={() => (studio.drawing = !studio.drawing)}
     >
+      {studio.drawing ? text.stopDrawing : text.startDrawing}
+    </button>
     <label for="{id}-width">{text.penWidth} <span class="muted">{studio.pen.size}</span></label>
     <input
       id="{id}-width"

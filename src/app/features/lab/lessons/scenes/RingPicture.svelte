@@ -43,19 +43,20 @@
         gaze={[(CENTRE.x - x) / 120, (CENTRE.y - y) / 90]}
       />
       <div class="about">
-        <span
-          ><b>{name}</b>{#if role}<i>{role}</i>{/if}</span
-        >
+        <span>
+          <b>{name}</b>{#if role}<i>{role}</i>{/if}
+        </span>
         {#each chips as { block, text: words, tone, seats }, i (i)}
           <span class={['chip', tone, { worded: words }]}>
             {#if block}<b class="look" style:background={block.colour}>{block.name}</b>{/if}
             {words}
             {#each { length: seats ? Math.max(seats.needed, seats.voters.length) : 0 }, seat}
               {@const voter = seats!.voters[seat]}
-              {#if voter === undefined}<span class="seat"></span>{:else}<Avatar
-                  known={simulatedAvatarAt(voter)}
-                  size="1.05em"
-                />{/if}
+              {#if voter === undefined}
+                <span class="seat"></span>
+              {:else}
+                <Avatar known={simulatedAvatarAt(voter)} size="1.05em" />
+              {/if}
             {/each}
           </span>
         {/each}

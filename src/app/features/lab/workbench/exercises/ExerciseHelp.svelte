@@ -18,12 +18,12 @@
   <p class="muted small">{@render children()}</p>
   <div class="actions">
     <!-- One button for both jobs keeps the keyboard's focus after the last hint. -->
-    <button class="button" type="button" onclick={() => (shownHints = hasMoreHints ? shownHints + 1 : 0)}
-      >{hasMoreHints ? text.showHint(shownHints + 1, hints.length) : text.hideHints}</button
-    >
-    <button class="button" type="button" onclick={() => (isSolutionShown = !isSolutionShown)}
-      >{isSolutionShown ? text.hideSolution : text.showSolution}</button
-    >
+    <button class="button" type="button" onclick={() => (shownHints = hasMoreHints ? shownHints + 1 : 0)}>
+      {hasMoreHints ? text.showHint(shownHints + 1, hints.length) : text.hideHints}
+    </button>
+    <button class="button" type="button" onclick={() => (isSolutionShown = !isSolutionShown)}>
+      {isSolutionShown ? text.hideSolution : text.showSolution}
+    </button>
   </div>
 </div>
 <div class={['stack', shownHints === 0 && 'visually-hidden']} aria-live="polite">

@@ -20,8 +20,10 @@
           type="button"
           aria-pressed={isChosen}
           onclick={() => playback.goTo(run.stepOfFault(fault), isChosen ? {} : { fault })}
-          ><b>{fault + 1}</b> {description}</button
         >
+          <b>{fault + 1}</b>
+          {description}
+        </button>
       </li>
     {/each}
   </ol>

@@ -23,13 +23,15 @@
     <p class="caution">{text.fault(message.fault + 1, run.trace.faultDescriptions[message.fault]!)}</p>
   {/if}
   <p class="flow">
-    <button class="link" type="button" onclick={() => onleave(message.sentInStep)}
-      >{text.sent(viewerText.time(message.sentAt))}</button
-    >
+    <button class="link" type="button" onclick={() => onleave(message.sentInStep)}>
+      {text.sent(viewerText.time(message.sentAt))}
+    </button>
     {#if fate === 'received'}
-      <button class="link" type="button" onclick={() => onleave(message.receivedInStep!)}
-        >{text.received(viewerText.time(message.arrivesAt!))}</button
-      >
-    {:else}{text.fates[run.isOmitted(message) ? 'omitted' : fate]}{/if}
+      <button class="link" type="button" onclick={() => onleave(message.receivedInStep!)}>
+        {text.received(viewerText.time(message.arrivesAt!))}
+      </button>
+    {:else}
+      {text.fates[run.isOmitted(message) ? 'omitted' : fate]}
+    {/if}
   </p>
 </Panel>

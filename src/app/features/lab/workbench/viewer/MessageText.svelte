@@ -12,9 +12,9 @@
   <div>
     {#if title}<b class="small">{title}</b>{/if}
     {#each messageLines(json, other) as { line, isChanged } (line)}
-      <code class="below"
-        >{#if isChanged}<mark>{line}</mark>{:else}{line}{/if}</code
-      >
+      <code class="below">
+        {#if isChanged}<mark>{line}</mark>{:else}{line}{/if}
+      </code>
     {/each}
   </div>
 {/snippet}

@@ -61,14 +61,16 @@
 
 <section class="viewer stack" aria-label={text.label} tabindex="-1" bind:this={viewer}>
   <header>
-    {#if violation || error}<p class="flow small">
+    {#if violation || error}
+      <p class="flow small">
         <b class="error">{text.verdicts[violation?.kind ?? 'error']}</b>
         {#each run.wrongOperations.length > 0 ? [] : run.keySteps as step (step)}
-          <button class="link" type="button" onclick={() => playback.goTo(step)}
-            >{text.goTo(capitalise(run.nameOf(steps[step]!.instance)), text.time(steps[step]!.at))}</button
-          >
+          <button class="link" type="button" onclick={() => playback.goTo(step)}>
+            {text.goTo(capitalise(run.nameOf(steps[step]!.instance)), text.time(steps[step]!.at))}
+          </button>
         {/each}
-      </p>{/if}
+      </p>
+    {/if}
     <h2>
       {violation?.summary ??
         (error ? text.error(error.message, error.line) : text.clean(steps.length, messages.length))}
@@ -83,8 +85,9 @@
               class="link"
               type="button"
               onclick={() => playback.goTo(Math.min(endStep ?? startStep, steps.length - 1))}
-              >{text.operation(capitalise(run.nameOf(client)), callOf(operation), timeOfStep(startStep), end)}</button
             >
+              {text.operation(capitalise(run.nameOf(client)), callOf(operation), timeOfStep(startStep), end)}
+            </button>
           </li>
         {/each}
       </ul>

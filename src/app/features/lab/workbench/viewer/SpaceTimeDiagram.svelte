@@ -76,14 +76,12 @@
         class={{ byzantine: isByzantine, twin: isByzantine && instance >= settings.nodes, muted: isClient }}
         style:height="{geometry.laneHeight}px"
       >
-        {#if !isClient}<Avatar
-            publicKey={String(id)}
-            size="28px"
-            eyes={states[instance]!.isDown ? 'crossed' : 'open'}
-          />{/if}
-        <b
-          >{name}{#if isByzantine}<small>{instance < settings.nodes ? text.byzantine : text.twin}</small>{/if}</b
-        >
+        {#if !isClient}
+          <Avatar publicKey={String(id)} size="28px" eyes={states[instance]!.isDown ? 'crossed' : 'open'} />
+        {/if}
+        <b>
+          {name}{#if isByzantine}<small>{instance < settings.nodes ? text.byzantine : text.twin}</small>{/if}
+        </b>
       </div>
     {/each}
   </div>

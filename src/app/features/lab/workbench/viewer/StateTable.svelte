@@ -41,8 +41,8 @@
         <tbody>
           {#each run.fields as field (field)}
             {@const dot = field.indexOf('.') + 1}
-            <tr
-              ><th scope="row"><span class="muted">{field.slice(0, dot)}</span><wbr />{field.slice(dot)}</th>
+            <tr>
+              <th scope="row"><span class="muted">{field.slice(0, dot)}</span><wbr />{field.slice(dot)}</th>
               {#each run.nodeLanes as instance (instance)}
                 {@const value = states[instance]!.fields.get(field) ?? ''}
                 <td class={{ changed: instance === step.instance && field in step.changes }}>

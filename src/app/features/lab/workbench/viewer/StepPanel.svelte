@@ -44,11 +44,11 @@
       <dd>
         {#each changed as [field, value] (field)}
           {@const part = changedPart(before.get(field) ?? '', value ?? text.gone)}
-          <code class="below"
-            >{field}: {part.before}{#if part.removed}<del>{part.removed}</del>{/if}{part.removed && part.added
+          <code class="below">
+            {field}: {part.before}{#if part.removed}<del>{part.removed}</del>{/if}{part.removed && part.added
               ? ' → '
-              : ''}{#if part.added}<ins>{part.added}</ins>{/if}{part.after}</code
-          >
+              : ''}{#if part.added}<ins>{part.added}</ins>{/if}{part.after}
+          </code>
         {/each}
       </dd>
     {/if}
