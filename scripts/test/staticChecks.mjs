@@ -44,6 +44,11 @@ function onFiles(command, files) {
   return files.length === 0 ? [] : [[...command, '--no-error-on-unmatched-pattern', ...files]]
 }
 
+export function componentCheckCommand() {
+  const options = ['--tsconfig', './tsconfig.app.json', '--fail-on-warnings', '--output', 'human']
+  return [...toolCommand('svelte-check'), ...options, '--tsgo', '--incremental']
+}
+
 /**
  * The commands of each check. The slowest checks come first, so that none runs alone at the end.
  * The commands are built lazily because the tools may not be installed yet.
@@ -62,8 +67,7 @@ const CHECKS = {
   components: () => {
     const timed = projectFiles(root).filter(path => path.endsWith('.svelte'))
     prepareCache(join(root, '.svelte-check'), root, { timed })
-    const options = ['--tsconfig', './config/tsconfig.app.json', '--fail-on-warnings', '--output', 'human']
-    return [[...toolCommand('svelte-check'), ...options, '--tsgo', '--incremental']]
+    return [componentCheckCommand()]
   },
   format: scope => [
     ...onFiles([...toolCommand('oxfmt'), '--check'], scope?.changed),

@@ -66,10 +66,10 @@ describe('the per-runtime tsconfig files', () => {
   })
 
   it('are all referenced by tsconfig.json', () => {
-    const present = readdirSync(join(root, 'config')).filter(
+    const present = [...readdirSync(root), ...readdirSync(join(root, 'config'))].filter(
       name => /^tsconfig\.\w+\.json$/.test(name) && name !== 'tsconfig.base.json'
     )
-    expect(solution.references.map(({ path }) => path.replace('./config/', '')).sort()).toEqual(present.sort())
+    expect(solution.references.map(({ path }) => path.split('/').at(-1)).sort()).toEqual(present.sort())
   })
 
   it('give the core and the simulator neither DOM nor Node.js types', () => {
