@@ -18,6 +18,7 @@
 
 <style>
   div {
-    max-width: 36em;
+    /* A wider drawing is also taller, and would push the facts below it off a 720p projector. */
+    max-width: 33em;
   }
 </style>
