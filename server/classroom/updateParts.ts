@@ -14,7 +14,9 @@ export function updateParts({ board, signedCommand, ...rest }: ClassUpdate): Bod
   const tail = [`,${membersOf({ signedCommand, wish })}`, `,${membersOf(own)}}`]
   if (board?.excerpt === undefined) return [`{"board":${JSON.stringify(board)}`, ...tail].map(bodyPart)
   const { pupils, serial, at, ...shared } = board
-  return [`{"board":{${membersOf(shared)}`, `,${membersOf({ pupils })}`, `,${membersOf({ serial, at })}}`, ...tail].map(
-    bodyPart
-  )
+  // No part is JSON by itself. The first opens the update and its board, and the tail closes the update.
+  const boardStart = `{"board":{${membersOf(shared)}`
+  const ownEntry = `,${membersOf({ pupils })}`
+  const boardEnd = `,${membersOf({ serial, at })}}`
+  return [boardStart, ownEntry, boardEnd, ...tail].map(bodyPart)
 }

@@ -5,7 +5,7 @@ import { stateToJson } from '#library/app/stateJson'
 import { TestnetError } from './testnetError'
 
 /** A state whose JSON is longer than this is recorded only now and then, or a long channel would take quadratic time. */
-const MAX_EXACT_CHARS = 32_768
+const LARGE_STATE_CHARS = 32_768
 /** The characters of such a state that are recorded for each message, on average. */
 const CHARS_PER_MESSAGE = 2048
 /** A state whose JSON is longer than this is recorded as a hash. */
@@ -38,7 +38,7 @@ export function outcomeRecorder(): (message: ChannelMessage, refusal: string | n
   return (message, refusal, state) => {
     if (message.index < nextRecorded) return { message, refusal, state: null }
     const json = stateToJson(state)
-    if (json.length > MAX_EXACT_CHARS) nextRecorded = message.index + json.length / CHARS_PER_MESSAGE
+    if (json.length > LARGE_STATE_CHARS) nextRecorded = message.index + json.length / CHARS_PER_MESSAGE
     return { message, refusal, state: shorten(json) }
   }
 }

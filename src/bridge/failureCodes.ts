@@ -68,6 +68,6 @@ export type KnownFailureCode = StartCode | SendCode | ReadCode | AppCode | Fatal
 
 /**
  * An editor suggests the known codes, but the union stays open: the node also passes on the chain's reasons, such as
- * `insufficient-balance`, and a later release may add codes.
+ * `insufficient-balance`, and a later release may add codes. A plain `string` would swallow the suggestions.
  */
 export type FailureCode = KnownFailureCode | (string & {})

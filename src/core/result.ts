@@ -1,7 +1,7 @@
 /**
  * An expected failure inside the node. `detail` is a clause for developers, or empty, and `apiFailure` turns it into
- * the `message` that a user reads. The two fields cannot share a name: journals and recordings store this one, and
- * programs read the other.
+ * the `message` that a user reads. Neither field can be renamed: journals and recordings store `detail`, and
+ * programs read `message`.
  */
 export interface Failure {
   readonly ok: false

@@ -30,9 +30,10 @@ export class ReadQueue {
       if (!result.ok && result.code === 'no-peer') for (const end of this.#waiting.splice(0)) end(result)
       return result
     } finally {
-      const next = this.#waiting.shift()
-      if (next === undefined) this.#running--
-      else next(null)
+      // A waiting read takes over this one's place, so the count falls only if none is waiting.
+      const startNext = this.#waiting.shift()
+      if (startNext === undefined) this.#running--
+      else startNext(null)
     }
   }
 }

@@ -126,8 +126,10 @@ export const FAULTS: { [Kind in Fault['kind']]: Descriptor<FaultOf<Kind>> } = {
     describe: ({ node, percent }, { when }) =>
       `${when}, the clock of node ${node} runs ${percent < 100 ? 'slow' : 'fast'}, at ${percent}% of the true speed.`,
     // The candidates are the speeds between the true one and the fault's, the mildest first.
-    weaker: ({ percent }) =>
-      [90, 110, 75, 125, 50, 150, 25, 200].flatMap(to => ((to - 100) * (percent - to) > 0 ? { percent: to } : [])),
+    weaker({ percent }) {
+      const isBetween = (speed: number): boolean => Math.min(100, percent) < speed && speed < Math.max(100, percent)
+      return [90, 110, 75, 125, 50, 150, 25, 200].filter(isBetween).map(speed => ({ percent: speed }))
+    },
     shades: ({ node }, _, id) => node === id,
     showsIn: ({ node }, { event }, id) => node === id && event.kind === 'timeout'
   },

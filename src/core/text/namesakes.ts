@@ -19,7 +19,9 @@ export const namesakeTags = memo((names: ReadonlyMap<string, string>): ReadonlyM
   const groups = new Map<string, string[]>()
   for (const [key, name] of names) {
     const common = comparisonKey(name).toLowerCase()
-    if (groups.get(common)?.push(key) === undefined) groups.set(common, [key])
+    const group = groups.get(common)
+    if (group === undefined) groups.set(common, [key])
+    else group.push(key)
   }
   const tags = new Map<string, string>()
   for (const keys of groups.values()) {

@@ -81,7 +81,11 @@ export async function* followChannel<Run extends NodeFeed & Pick<NodeCalls, 'rea
     const wasCurrent = (run as Run | null)?.status().isCurrent
     const pause = await waitFor(
       listeners,
-      ({ isCurrent }, now) => (now !== run || (isCurrent && !wasCurrent) ? { ok: true, value: null } : null),
+      ({ isCurrent }, latestRun) => {
+        const hasRestarted = latestRun !== run
+        const hasCaughtUp = isCurrent && !wasCurrent
+        return hasRestarted || hasCaughtUp ? { ok: true, value: null } : null
+      },
       { timeoutMs, signal }
     )
     if (!pause.ok && pause.code !== 'timeout') return pause

@@ -145,7 +145,9 @@ class AppCopy<State, Action, Run extends NodeFeed> {
       if (step.ok && step.value.messages.some(({ sender }) => sender === this.#publicKey))
         await this.#sender.learnNonces()
       if (signal.aborted) return STOPPED
-      if (done || (!step.ok && !isOpen)) return step as ApiFailure
+      if (done) return step
+      // A failure that may pass still ends an application that has not opened yet. An open one shows it and reads on.
+      if (!step.ok && !isOpen) return step
       if (!step.ok) this.#fail(step)
       else if (step.value.progress !== null) this.options.onProgress?.(step.value.progress)
       else {

@@ -149,7 +149,9 @@ export class ChannelReader {
     const proved = openChannelProof(proof, id, final.stateRoot)
     if (!proved.ok) return FORGED
     const { head } = proved.value
-    if (cursor.length > 0 && (head?.openedAt !== cursor.openedAt || head.length < cursor.length)) return EXPIRED
+    // An expired channel is missing, or has been opened again under the same name.
+    const continuesCursor = head?.openedAt === cursor.openedAt && head.length >= cursor.length
+    if (cursor.length > 0 && !continuesCursor) return EXPIRED
     if (head !== null) {
       const start = { batches: [], length: cursor.length, digest: fromHex(cursor.digest)! }
       return this.#extend(step, { peer, isSigned, height: final.height, head, ...start }, page.batches)

@@ -51,7 +51,9 @@ function transactionStatement(file: ProofFile, block: NonNullable<ProofFile['blo
     if (message) return `${sender} posted this message to the channel ${printable(message.channel)} in ${where}:`
     const { epochLength } = checked(decodeGenesis(fromHex(file.genesis)!))
     const what = describeTransaction(transaction, nameOf, epochLength)
-    return `In ${where}, ${transaction.kind === TX_REGISTER ? what.replace('A', 'a') : what}.`
+    // A registration's description begins with the article "A", which needs lower case within a sentence.
+    const clause = transaction.kind === TX_REGISTER ? what.replace('A', 'a') : what
+    return `In ${where}, ${clause}.`
   }
   const sentence = describe()
   return { sentence, parties: [...parties].map(([publicKey, name]) => ({ publicKey, name })), needsFields: false }

@@ -68,10 +68,12 @@ export async function isKnownToBeAway(
 function urlBeside(relay: Multiaddr, path: string): URL | null {
   const components = relay.getComponents()
   const valueOf = (wanted: string) => components.find(({ name }) => name === wanted)?.value
-  const [{ name, value: host = '' } = { name: '' }] = components
+  const [first] = components
+  const address = first?.value ?? ''
+  const host = first?.name === 'ip6' ? `[${address}]` : address
   const scheme = components.some(each => each.name === 'tls' || each.name === 'wss') ? 'https' : 'http'
   try {
-    const root = `${scheme}://${name === 'ip6' ? `[${host}]` : host}:${valueOf('tcp')}`
+    const root = `${scheme}://${host}:${valueOf('tcp')}`
     return new URL(path, `${root}/${(valueOf('http-path') ?? '').replace(/^\//, '')}`)
   } catch {
     return null

@@ -110,8 +110,11 @@ export class ChannelUsers {
     this.queue.push(now + random.between(1, Math.ceil(120_000 / scenario.postsPerMinute!)), () => this.#post())
     const users = this.#users
     const user = users.length === 0 ? null : random.pick(users)
-    for (let left = random.chance(BURST_PERMILLE) ? MAX_BLOCK_POSTS_PER_SENDER + 2 : 1; left > 0; left--) {
-      const channel = utf8(SIM_CHANNELS[Number(random.chance(QUIET_PERMILLE))]!)
+    // A burst has more messages than one block takes from a sender.
+    const count = random.chance(BURST_PERMILLE) ? MAX_BLOCK_POSTS_PER_SENDER + 2 : 1
+    const [busy, quiet] = SIM_CHANNELS
+    for (let i = 0; i < count; i++) {
+      const channel = utf8(random.chance(QUIET_PERMILLE) ? quiet : busy)
       const text = utf8(String(++this.#posted).padEnd(random.between(1, 512), '.'))
       user?.submit(composeIntent(TX_POST, PostPayload, { channel, text }))
     }

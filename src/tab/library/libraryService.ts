@@ -42,11 +42,12 @@ export class LibraryService implements Omit<WorkerCalls, keyof LightNodeCalls> {
   ) {}
 
   async handle({ id, method, args }: Call): Promise<void> {
-    const target = (method in this ? this : this.#node) as unknown as Record<
-      string,
-      (...args: unknown[]) => ApiResult<unknown>
-    >
-    const result = await (async () => target[method]!(...args))().catch(failureOf)
+    type Methods = Record<string, (...args: unknown[]) => ApiResult<unknown>>
+    // This class answers the calls that it has a method for, and the node answers the others.
+    const target = (method in this ? this : this.#node) as unknown as Methods
+    // It is async so that an error thrown at once becomes a failure too.
+    const invoke = async () => target[method]!(...args)
+    const result = await invoke().catch(failureOf)
     this.post({ type: 'reply', id, result, snapshot: this.#snapshot() })
   }
 
@@ -58,7 +59,12 @@ export class LibraryService implements Omit<WorkerCalls, keyof LightNodeCalls> {
   nextUpdate(key: number): Promise<ApiResult<Update>> {
     return new Promise(answer => {
       const known = this.#subscribers.get(key)
-      if (known !== undefined) return Object.assign(known, { answer }).acknowledge()
+      if (known !== undefined) {
+        // Asking again shows that the page has handled the last update. The next one answers this new call.
+        known.answer = answer
+        known.acknowledge()
+        return
+      }
       const subscriber: Subscriber = {
         id: this.#node.subscribe(update => {
           subscriber.answer({ ok: true, value: update })

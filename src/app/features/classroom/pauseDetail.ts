@@ -11,12 +11,13 @@ const isAsleep = ({ blocked, isSimulated, part, state }: ClassStudent): boolean 
 
 /** Returns how many of these students hold the votes, whichever they are, or null if all of them do not. */
 function countHolding(votes: number, students: readonly ClassStudent[]): number | null {
+  const lightestFirst = students.map(votesOf).sort((a, b) => a - b)
   let held = 0
-  const index = students
-    .map(votesOf)
-    .sort((a, b) => a - b)
-    .findIndex(each => (held += each) >= votes)
-  return index < 0 ? null : index + 1
+  for (const [index, weight] of lightestFirst.entries()) {
+    held += weight
+    if (held >= votes) return index + 1
+  }
+  return null
 }
 
 export function pauseDetail(pause: ClassPause, board: ClassBoard, namesHidden = false): string {

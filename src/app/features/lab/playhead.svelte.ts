@@ -27,6 +27,7 @@ export abstract class Playhead<Unit> {
     this.#isPlaying = isPlaying
   }
 
+  /** Lets a player move before it starts, for example from its end back to its beginning. */
   protected beforePlaying?(): void
 
   /** Moves to the nearest position within the run. */
@@ -34,7 +35,7 @@ export abstract class Playhead<Unit> {
     if (this.end !== null) this.at = Math.max(0, Math.min(Math.round(position), this.end))
   }
 
-  /** Pauses at a time. */
+  /** Pauses at a time. A player whose positions are not times overrides this. */
   seek(time: number): void {
     this.isPlaying = false
     this.goTo(time)

@@ -5,7 +5,11 @@ export function proofOrigin(
   { network, checkpoint }: Pick<ProofReport, 'network' | 'checkpoint'>,
   known: { own: string | null; server: string | null; isInTestnet: boolean }
 ) {
-  if (network === known.own && known.isInTestnet) return 'testnet'
-  if (network !== known.own && network !== known.server) return known.server ? 'other' : 'unknown'
-  return checkpoint ? 'unproved' : network === known.own ? 'own' : 'server'
+  const isOwn = network === known.own
+  const isKnown = isOwn || network === known.server
+  if (isOwn && known.isInTestnet) return 'testnet'
+  if (!isKnown) return known.server ? 'other' : 'unknown'
+  // A proof that starts from a checkpoint names its network, but does not prove it.
+  if (checkpoint) return 'unproved'
+  return isOwn ? 'own' : 'server'
 }

@@ -111,7 +111,9 @@ export class ConnectionMonitor {
     if (sources.length === 0) return false
     const failures = Math.min(...sources.map(source => source.failures))
     const height = this.node.finalHeight()
-    this.#excusedFailures = height === this.#height ? Math.min(this.#excusedFailures, failures) : failures
+    // A new final block excuses all failures so far. Without one, the excused count can only fall with the real one.
+    const hasNewBlock = height !== this.#height
+    this.#excusedFailures = hasNewBlock ? failures : Math.min(this.#excusedFailures, failures)
     this.#height = height
     return failures - this.#excusedFailures < SILENT_AFTER_FAILURES
   }

@@ -93,7 +93,9 @@ export class ChannelQueries {
     const stored = await this.host.store.blocksOf(channel, below, MAX_RANGE_BLOCKS)
     const areFinal = await Promise.all(stored.map(block => this.#isFinal(block)))
     const blocks = stored.filter((_, i) => areFinal[i]).map(({ bytes }) => decodeTrusted(Block, bytes))
-    return blocks.length > 0 || stored.length === 0 ? blocks : this.#storedBlocks(channel, stored.at(-1)!.height)
+    // An empty result ends the caller's search, so a page without a final block is skipped.
+    const hasOnlySiblings = stored.length > 0 && blocks.length === 0
+    return hasOnlySiblings ? this.#storedBlocks(channel, stored.at(-1)!.height) : blocks
   }
 
   /** A crash can leave a sibling of a final block in the store. */

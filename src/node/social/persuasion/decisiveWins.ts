@@ -88,7 +88,7 @@ export function decisiveWins(core: NodeCore, entry: BlockEntry): DecisiveWin[] {
   /** How much of a judge's score for the block is due to the cause that is taken away. */
   type Loss = (judge: (typeof judges)[number]) => number
   /** A validator whose opinion is unknown votes for the block at once, and never for the rival. */
-  function beats(rival: BlockEntry, loss: Loss): boolean {
+  function losesTo(rival: BlockEntry, loss: Loss): boolean {
     const voters = [...weights].map(([key, weight]): VoteTimes => {
       const judge = judges.find(each => each.key === key)
       const ofRival = judge ? scoreOf(core, rival, judge.agent) : null
@@ -111,9 +111,9 @@ export function decisiveWins(core: NodeCore, entry: BlockEntry): DecisiveWin[] {
 
   // If a rival should have won even so, the block won by luck.
   const rivals = tree.at(height).filter(each => each.parent === entry.parent && each.header.rank > header.rank)
-  if (rivals.some(rival => beats(rival, () => 0))) return []
+  if (rivals.some(rival => losesTo(rival, () => 0))) return []
   return causes.flatMap(({ ally, loss }) => {
-    const rival = rivals.find(each => beats(each, loss))
+    const rival = rivals.find(each => losesTo(each, loss))
     return rival === undefined ? [] : { height, ally, rival: cachedHex(rival.header.proposer) }
   })
 }

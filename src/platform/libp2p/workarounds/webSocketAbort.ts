@@ -62,6 +62,10 @@ async function connect(openSocket: OpenSocket, address: Multiaddr, signal: Abort
   }
 }
 
+/**
+ * Returns an upgrader that overwrites `sendReset` on each outbound connection, so that an abort closes the socket
+ * normally. It inherits everything else from the given upgrader, which stays unchanged.
+ */
 const resetAsClose = (upgrader: Upgrader): Upgrader =>
   Object.assign(Object.create(upgrader) as Upgrader, {
     upgradeOutbound: ((connection, options) => {

@@ -115,12 +115,16 @@ export function readAnswer(line: string, followsLetter: boolean): AnswerLine {
     return stripPrefix(isLetter ? LETTER : NUMBER)
   }
   answer.isTicked = strip(TRAILING_TICK)
+  // Each pass strips one mark, until none is left. Bullets count only before the label, and there is at most one label.
   for (;;) {
+    const hasLabel = answer.label !== null
     if (strip(BOLD, '$1') || strip(LEADING_TICK)) answer.isTicked = true
     else if (strip(/^\*/)) answer.leadingStars++
-    else if (answer.label === null && stripPrefix(BULLET)) answer.hasBullet = true
-    else if (answer.label !== null && strip(/^\[ ?\]/)) continue
-    else if (answer.label !== null || !stripLabel()) break
+    else if (hasLabel) {
+      const hadEmptyBox = strip(/^\[ ?\]/)
+      if (!hadEmptyBox) break
+    } else if (stripPrefix(BULLET)) answer.hasBullet = true
+    else if (!stripLabel()) break
   }
   answer.endsInStar = /[^*]\*+$/.test(answer.text) && !STARRED_NAME.test(answer.text)
   if (answer.label !== null && line.startsWith(answer.prefix)) answer.afterLabel = line.slice(answer.prefix.length)

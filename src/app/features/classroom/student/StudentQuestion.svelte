@@ -23,9 +23,11 @@
     void client.send({ answer: tapped })
   }
   /** A tap shows at once. After the question closes, only the answer that the class scores counts. */
-  const chosen = $derived(
-    [isOpen ? tapped : undefined, client.answer].find(each => each && each.question === question?.id)?.option ?? null
-  )
+  const chosen = $derived.by(() => {
+    const candidates = isOpen ? [tapped, client.answer] : [client.answer]
+    const toThisQuestion = candidates.find(each => each && each.question === question?.id)
+    return toThisQuestion?.option ?? null
+  })
   const feedback = $derived(
     question?.about === null && question.counts !== null ? answerFeedback(question, chosen) : null
   )

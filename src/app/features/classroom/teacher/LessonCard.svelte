@@ -57,9 +57,9 @@
     return step === 0 ? null : { label: c.doneWith, run: () => sendCommand({ kind: 'clear' }) }
   })
   const nextPosition = $derived(prepared.findIndex(({ isAsked }) => !isAsked))
-  const nextQuestion = $derived(
-    (step === 0 && !board.isOver) || ownQuestion?.counts ? prepared[nextPosition] : undefined
-  )
+  const isIdle = $derived(step === 0 && !board.isOver)
+  const isOwnQuestionRevealed = $derived(ownQuestion?.counts != null)
+  const nextQuestion = $derived(isIdle || isOwnQuestionRevealed ? prepared[nextPosition] : undefined)
 </script>
 
 <section class="card lesson stack wide" bind:this={card} tabindex="-1" aria-label={c.lesson}>

@@ -46,7 +46,7 @@ export const forksScene = defineScene(
     const letterOf = (block: number): string => names[block] ?? ''
     // The rivals lie equally far from their parent, so the picture does not say which will win.
     const rows = Object.fromEntries(trace.blocks.slice(0, a.id).map(({ id }) => [id, 0.5]))
-    Object.assign(rows, { [a.id]: 0, [b.id]: 1, [c.id]: Number(c.parent === b.id) })
+    Object.assign(rows, { [a.id]: 0, [b.id]: 1, [c.id]: c.parent === a.id ? 0 : 1 })
     const show = (_: number, last: number): Chip[] => [
       {
         block: { colour: last === 0 ? GREY : colourOf(blockOf(trace, last).miner), name: letterOf(last) },
@@ -92,6 +92,7 @@ export const splitMinersScene = defineScene(
       trace.blocks.find(({ minedAt }) => minedAt > FAULT_MS),
       'a block during the partition'
     )
+    const spreadAt = first.minedAt + Math.max(...trace.latencyMs)
     // Each side has a row, equally far from the blocks that they share.
     const sideOf = (miner: number): number => (SPLIT.left.includes(miner) ? 0 : 1)
     const rows: number[] = []
@@ -104,10 +105,10 @@ export const splitMinersScene = defineScene(
     const { nodes, at } = required(reorganisations(trace).at(-1), 'a reorganisation after the repair')
     const steps = [
       step(text.opening(shareOf(MOTH) + shareOf(FERN)), FAULT_MS, FAULT_MS),
-      step(text.alone(namesOf(trace, [first.miner])), first.minedAt, first.minedAt + trace.latencyMs[1], {
+      step(text.alone(namesOf(trace, [first.miner])), first.minedAt, spreadAt, {
         send: m => m.block === first.id
       }),
-      step(text.grown(left, right), first.minedAt + trace.latencyMs[1], REPAIR_MS - 1),
+      step(text.grown(left, right), spreadAt, REPAIR_MS - 1),
       step(text.repaired(namesOf(trace, nodes)), REPAIR_MS, at - 1, {
         send: m => m.kind === 'block' && nodes.includes(m.to)
       }),

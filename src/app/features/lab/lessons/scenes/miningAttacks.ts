@@ -34,7 +34,10 @@ type Side = 'attacker' | 'honest'
 const SIDES: readonly Side[] = ['attacker', 'honest']
 const sideOf = (miner: number): Side => (miner === ATTACKER ? 'attacker' : 'honest')
 
-/** Plays one run as a race between the attacker and all honest miners. */
+/**
+ * Plays one run as a race between the attacker and all honest miners. `tally` is that run's result, `tallies` are
+ * those of many runs, and `rate` is their sum.
+ */
 async function race(api: SimApi, attack: Attack & { percent: number }, run: number, names = {}) {
   const { trace, events, tally } = valueOf(await api.traceAttack(attack, SEED, run))
   const step = miningSteps(trace, {
@@ -90,7 +93,7 @@ export const confirmationsScene = defineScene(
           : [{ text: text.confirmed(confirmations(trace.blocks, tip, payment.id)) }]
     })
     const lengths = (time: number) => [minedBy('attacker', time).length, minedBy('honest', time).length] as const
-    const paidAt = payment.minedAt + trace.latencyMs[1]
+    const paidAt = payment.minedAt + Math.max(...trace.latencyMs)
     const ending =
       decision === 'gaveUp'
         ? [step(text.gaveUp(...lengths(end)), end, end, showing({ text: text.givesUp }))]
@@ -134,7 +137,7 @@ export const selfishScene = defineScene(
     const hiddenAt = required(events[override - 1], 'a secret lead').at
     const overrideAt = required(events[override], 'the publication of that lead').at
     const lostAt = required(events[loss], 'a lost tie').at
-    const wonAt = overrideAt + trace.latencyMs[1]
+    const wonAt = overrideAt + Math.max(...trace.latencyMs)
     const end = trace.until
     const outcome = chainMomentAt(trace, end).status
     const kept = SIDES.map(side => minedBy(side).map(({ id }) => outcome[id] === 'main'))
@@ -171,6 +174,7 @@ export const sybilScene = defineScene(
     const byPower = option === 'byPower'
     // Quartz is the fifth node, and every later node is another of its keys.
     const keys = firstNodes(SYBIL_OTHERS + identities)
+    // Where hash power counts, each honest node has as much as all of Quartz's keys together.
     const power = keys.map(key => (byPower && key < QUARTZ ? identities : 1))
     const trace = valueOf(await api.runLongestChain({ seed: SYBIL_SEED, nodes: keys.length, power, acts: [] }, 80_000))
     const attack = { kind: 'sybil', identities, chances: byPower ? 'hashPower' : 'identity' } as const

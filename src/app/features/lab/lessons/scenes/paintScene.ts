@@ -20,6 +20,10 @@ const RADIUS: Point = { x: 112, y: 69 }
 const CLEARANCE = 34
 /** A partition's line comes at least this close to the centre, as a fraction of the radius. */
 const BEND = 0.4
+/** It ends this far from the centre, in the same unit. */
+const REACH = 1.3
+/** A lost message stops this far before that line. */
+const STOP_SHORT = 9
 
 const angleOf = (position: number, count: number): number => FULL_TURN * (1 / 4 + (position + 0.5) / count)
 
@@ -54,7 +58,7 @@ function tearOf([left, right]: NonNullable<Frame['sides']>, order: readonly numb
   const ends = seats.flatMap((seat, i) => {
     const next = seats[i + 1] ?? { ...first, position: first.position + count }
     if (seat.isLeft === next.isLeft) return []
-    return pointAt(angleOf((seat.position + next.position) / 2, count), count, 1.3)
+    return pointAt(angleOf((seat.position + next.position) / 2, count), count, REACH)
   })
   const centre = pointAt(0, count, 0)
   // The ends come in pairs, whose two segments meet near the centre.
@@ -113,7 +117,9 @@ function pathOf(flight: Flight, time: number, order: readonly number[], tear: re
   const margin = Math.min(0.4, CLEARANCE / length)
   const start = aside(interpolate(a, b, margin * 0.7))
   const end = aside(interpolate(a, b, 1 - margin))
-  const stop = flight.isLost ? Math.min(1, ...tear.map(segment => crossing([start, end], segment) - 9 / length)) : 1
+  const stop = flight.isLost
+    ? Math.min(1, ...tear.map(segment => crossing([start, end], segment) - STOP_SHORT / length))
+    : 1
   const progress = (time - flight.sentAt) / Math.max(1, flight.arriveAt - flight.sentAt)
   return { start, at: interpolate(start, end, Math.min(progress, stop)), isStuck: flight.isLost && progress >= stop }
 }
@@ -146,6 +152,7 @@ function paintChain(context: CanvasRenderingContext2D, frame: Frame, palette: Pa
     context.setLineDash(link.state === 'secret' ? [2, 4] : [])
     if (link.state === undefined) paintBead(context, place, BLOCK, look, palette, size)
     else {
+      // An opaque base hides the chain's line. The faint colour and the outline are drawn over it.
       bead(context, place, BLOCK, palette.card, { ...pale, ink: palette.card }, size)
       context.globalAlpha = 0.35
       bead(context, place, BLOCK, link.colour, { ...pale, ink: palette.card }, size)

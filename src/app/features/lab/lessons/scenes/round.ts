@@ -29,7 +29,7 @@ export interface StepOptions {
   /** The step's period. The default is from the first of its messages until the last has arrived. */
   from?: number
   at?: number
-  /** What each node holds: named blocks, votes, commit votes, its final block, or anything else. */
+  /** What each node holds: blocks, votes, commit votes (`final`), its final block (`finalised`), or anything else. */
   show?: 'block' | 'vote' | 'final' | 'finalised' | ((node: number, time: number) => Chip[])
   /** The blocks and the nodes that `show` applies to. The default is all. */
   blocks?: readonly number[]
