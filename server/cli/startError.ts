@@ -1,5 +1,11 @@
+import type { ApiFailure } from '#bridge/apiResult'
+
 /**
  * An error caused by the operator's input or the environment. It is printed as one line without a
  * stack trace, and the process exits with code 1.
  */
 export class StartError extends Error {}
+
+/** Keeps a failure's code, for the programs that start a node through the library. */
+export const startErrorOf = ({ code, message }: Omit<ApiFailure, 'ok'>): StartError =>
+  Object.assign(new StartError(message), { code })

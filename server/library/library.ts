@@ -9,7 +9,7 @@ import type { OutboxStore } from '#library/outbox/outboxStore'
 import type { Testnet, TestnetOptions } from '../testnet/types'
 import { checkNodeOptions } from '#library/nodeOptions'
 import { expandHome } from '#platform/server/homePath'
-import { StartError } from '../cli/startError'
+import { startErrorOf } from '../cli/startError'
 import type { PeerOptions } from '../node/peer'
 import type { Grade } from './protocolGrade'
 import type { ProtocolOptions } from './protocolOptions'
@@ -122,20 +122,22 @@ export function startNode(options: NodeOptions): Promise<RunningNode>
 export async function startNode(options: NodeOptions | LightNodeOptions): Promise<RunningNode | RunningLightNode> {
   const obstacle =
     runtimeObstacle('startNode') ?? fakeTimersObstacle() ?? domObstacle('startNode') ?? checkNodeOptions(options)
-  if (obstacle !== null) throw new StartError(obstacle.message)
+  if (obstacle !== null) throw startErrorOf(obstacle)
   return options.role === 'light' ? startLightNode(options) : startFullNode(options)
 }
 
 async function startLightNode(options: LightNodeOptions): Promise<RunningLightNode> {
   const { join, name, data, key, networkId, checkpoint } = options
   if ((options as { agent?: unknown }).agent)
-    throw new StartError(
-      "A light node proposes no blocks, so it cannot run an agent. Leave out 'agent', or use role: 'full'."
-    )
+    throw startErrorOf({
+      code: 'bad-option',
+      message: "A light node proposes no blocks, so it cannot run an agent. Leave out 'agent', or use role: 'full'."
+    })
   if (key !== undefined && typeof key !== 'string')
-    throw new StartError(
-      "'key' must be the text of a key file. Read the file as UTF-8, or pass the value from newKey()."
-    )
+    throw startErrorOf({
+      code: 'bad-option',
+      message: "'key' must be the text of a key file. Read the file as UTF-8, or pass the value from newKey()."
+    })
   const { warnOfUnknownOptions } = await import('./unknownOptions')
   warnOfUnknownOptions('startNode() for a light node', options, [
     'join',
@@ -222,6 +224,6 @@ export async function newKey(newcomer: Newcomer): Promise<ApiResult<string>> {
  */
 export async function checkProtocol(source: string, options: ProtocolOptions = {}): Promise<Grade> {
   const obstacle = runtimeObstacle('checkProtocol')
-  if (obstacle !== null) throw new StartError(obstacle.message)
+  if (obstacle !== null) throw startErrorOf(obstacle)
   return (await import('./checkProtocol')).checkProtocol(source, options)
 }

@@ -12,7 +12,7 @@ import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
 import { printError } from '#platform/server/output'
 import { createServerProbe } from '#platform/libp2p/serverProbe'
 import { systemClock } from '#platform/systemClock'
-import { StartError } from '../cli/startError'
+import { startErrorOf } from '../cli/startError'
 import { version } from '../version'
 import { createPeerNetwork, freshIdentity, openPeerStore } from './peerSetup'
 import { findLightRoom } from './roomDiscovery'
@@ -84,6 +84,6 @@ async function compareCheckpoint(
   named: NamedCheckpoint
 ): Promise<Checkpoint | undefined> {
   const found = await startingCheckpoint(store, room.networkId, named)
-  if (!found.ok) throw new StartError(found.message)
+  if (!found.ok) throw startErrorOf(found)
   return found.value
 }

@@ -17,7 +17,7 @@ import { MemoryDatabase, MemoryStore } from '#platform/memoryStore'
 import { openLevelStore } from '#platform/server/levelStore'
 import { openSocket } from '#platform/server/openSocket'
 import { watermarksInFolder } from '#platform/server/watermarkFiles'
-import { StartError } from '../cli/startError'
+import { startErrorOf } from '../cli/startError'
 import { WATERMARKS_FOLDER } from './dataDirectory'
 import type { Room } from './roomDiscovery'
 
@@ -25,9 +25,13 @@ import type { Room } from './roomDiscovery'
 export function freshIdentity(name: string | null): Identity {
   const secretKey = getRandomValues(new Uint8Array(32))
   if (name === null) return { secretKey, name: defaultName(publicKeyOf(secretKey)) }
-  if (typeof name !== 'string') throw new StartError(badOption('name', 'a string', name).message)
+  if (typeof name !== 'string') throw startErrorOf(badOption('name', 'a string', name))
   const checked = checkDisplayName(name)
-  if (!checked.ok) throw new StartError(`"${abbreviate(name, 64)}" is not a valid name: ${checked.detail}.`)
+  if (!checked.ok)
+    throw startErrorOf({
+      code: checked.code,
+      message: `"${abbreviate(name, 64)}" is not a valid name: ${checked.detail}.`
+    })
   return { secretKey, name: checked.onChain }
 }
 
@@ -51,7 +55,7 @@ export async function openPeerStore({ dataDirectory, networkId, key, otherKey }:
   const open = async () => (dataDirectory === null ? new MemoryStore(memory) : openOnDisk(dataDirectory, networkId))
   if (key === undefined) return open()
   const file = readKeyFile(key)
-  if (!file.ok) throw new StartError(file.detail)
+  if (!file.ok) throw startErrorOf({ code: file.code, message: file.detail })
   const { identity, promised: watermark } = file.value
   const store = await open()
   const lookup = { wasEmpty: false }
@@ -63,9 +67,10 @@ export async function openPeerStore({ dataDirectory, networkId, key, otherKey }:
   if (!isDifferentKey && !(lookup.wasEmpty && watermark?.promises !== 0)) return store
   if (isDifferentKey && otherKey === 'refuse') {
     await store.close()
-    throw new StartError(
-      `${dataDirectory} holds the key of another agent, ${storedIdentity.name}. Choose another data folder, or leave out the key file.`
-    )
+    throw startErrorOf({
+      code: 'bad-data',
+      message: `${dataDirectory} holds the key of another agent, ${storedIdentity.name}. Choose another data folder, or leave out the key file.`
+    })
   }
   await store.replaceIdentity(identity, importWatermark(file.value, networkId, 0))
   await store.close()
@@ -79,7 +84,7 @@ async function openOnDisk(dataDirectory: string, networkId: string): Promise<Nod
       watermarksInFolder(join(dataDirectory, WATERMARKS_FOLDER), watermarkFileName)
     )
   } catch (error) {
-    if (error instanceof StoreError) throw new StartError(error.message)
+    if (error instanceof StoreError) throw startErrorOf({ code: 'bad-data', message: error.message })
     throw error
   }
 }

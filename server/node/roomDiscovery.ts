@@ -4,13 +4,13 @@ import type { Room } from '#library/discovery/fetchRoom'
 import { findPinnedRoom } from '#library/discovery/pinnedRoom'
 import type { PinnedRoom } from '#library/discovery/pinnedRoom'
 import type { JoinOptions } from '#library/joinOptions'
-import { StartError } from '../cli/startError'
+import { StartError, startErrorOf } from '../cli/startError'
 import { version } from '../version'
 
 export type { Room }
 
 function throwAsStartError(error: unknown): never {
-  throw error instanceof JoinError ? Object.assign(new StartError(error.message), { code: error.code }) : error
+  throw error instanceof JoinError ? startErrorOf(error) : error
 }
 
 /** @param address a server address or an invitation link */

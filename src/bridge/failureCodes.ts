@@ -12,6 +12,7 @@ type StartCode =
   | 'checkpoint-contradicts'
   | 'checkpoint-unproved'
   | 'checkpoint-dead-end'
+  | 'bad-data'
   | 'bad-key'
   | 'wasm-blocked'
   | 'wasm-disabled'
@@ -52,7 +53,6 @@ type MistakeCode = 'bad-option' | 'bad-argument' | 'bad-name' | 'bad-network' | 
 
 /** A testnet could not start, or its nodes disagree. */
 type TestnetCode =
-  | 'bad-data'
   | 'data-mismatch'
   | 'cannot-listen'
   | 'cannot-attach'
