@@ -27,7 +27,7 @@ const OPTIONS: ts.CompilerOptions = {
  * The imports that the type checker follows. Other packages contribute no field names, and loading
  * their types is slow.
  */
-const RESOLVED_IMPORTS = /^(\.|@chainsafe\/ssz|valibot)/
+const RESOLVED_IMPORTS = /^([.#]|@chainsafe\/ssz|valibot)/
 const COLLECTIONS = ['Array', 'ReadonlyArray', 'Map', 'ReadonlyMap', 'Set', 'ReadonlySet', 'Promise']
 const TEST_CODE = /\.test\.ts$|(^|[\\/])(testing|contract)[\\/]/
 
