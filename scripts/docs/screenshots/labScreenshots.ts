@@ -1,6 +1,7 @@
 /** Captures the states of the lab for `npm run screenshots`. */
 import type { BrowserContext } from 'playwright-core'
 import { openPage } from '#e2e/support/page'
+import { watchScene } from '#e2e/support/scene'
 import type { Camera } from './camera'
 
 const RUN_QUERY = 'r=midnight.lowestHash&s=7'
@@ -49,6 +50,19 @@ const STATES: readonly { name: string; path: string; keys?: string; buttons?: re
   { name: 'exercise', path: '/exercise/majority', ready: '.viewer canvas' }
 ]
 
+/** Plays the lesson on quorums up to its two runs side by side. */
+async function captureLesson(camera: Camera, context: BrowserContext, url: string): Promise<void> {
+  if (camera.only?.includes('lesson') === false) return
+  const page = await openPage(context, `${url}/#/lab/lesson/quorum-overlap`)
+  await page.emulateMedia({ reducedMotion: 'reduce' })
+  await page.locator('form').getByRole('radio').first().check()
+  await page.getByRole('button', { name: 'Run the simulation' }).click()
+  await watchScene(page, () => page.getByRole('button', { name: 'Next', exact: true }).click())
+  await page.evaluate(() => scrollTo(0, 0))
+  await camera.take(page, 'lesson', '.scene')
+  await page.close()
+}
+
 export async function captureLab(camera: Camera, context: BrowserContext, url: string): Promise<void> {
   for (const { name, path, keys = '', buttons = [], ready = NODE_SELECTOR } of STATES) {
     if (camera.only?.includes(name) === false) continue
@@ -59,5 +73,6 @@ export async function captureLab(camera: Camera, context: BrowserContext, url: s
     await camera.take(page, name, ready)
     await page.close()
   }
+  await captureLesson(camera, context, url)
   await context.close()
 }

@@ -19,9 +19,9 @@ import { joinTab, status, waitForStatus } from '#e2e/support/node'
 import { openPage } from '#e2e/support/page'
 import { startServer } from '#e2e/support/server'
 import type { RunningServer } from '#e2e/support/server'
-import { teacherUrlOf } from '#e2e/support/teacherUrl'
 import { waitFor } from '#e2e/support/wait'
 import { Camera } from './camera'
+import { captureClass } from './classScreenshots'
 import { captureLab } from './labScreenshots'
 import { encodeAnimation, recordFrames } from './animation'
 import { parseFlags } from '../../build/parseFlags.mjs'
@@ -280,39 +280,6 @@ async function capturePhone(camera: Camera, browser: Browser, server: RunningSer
   await context.close()
 }
 
-/**
- * Captures the projector view, the teacher's screen and a student's page during a partition
- * exercise.
- */
-async function captureClass(camera: Camera, browser: Browser, server: RunningServer, student: Page): Promise<void> {
-  const projector = await openPage(await newContext(browser, server.url), `${server.url}/#/class`)
-  const teacher = await openPage(await newContext(browser, server.url), await teacherUrlOf(server))
-  await projector
-    .locator('.projector .state')
-    .nth(TABS - 1)
-    .waitFor({ timeout: TIMEOUT_MS })
-  await camera.take(projector, 'class', '.projector h1')
-  await teacher.getByRole('button', { name: /^Split the room/ }).click()
-  await teacher.getByRole('button', { name: 'Ask the class' }).click()
-  await student.getByRole('button', { name: /Neither half/ }).click({ timeout: TIMEOUT_MS })
-  await camera.take(student, 'class-question', '.options')
-  await camera.take(teacher, 'class-teacher', '.teacher h1')
-  await teacher
-    .getByRole('button', { name: /^Split the room/ })
-    .first()
-    .click()
-  await projector.locator('.halves ol li:not(.all)').nth(3).waitFor({ timeout: TIMEOUT_MS })
-  await camera.take(projector, 'class-split', '.halves')
-  await teacher.getByText('You can end the experiment now.').waitFor({ timeout: TIMEOUT_MS })
-  await teacher.getByRole('button', { name: 'Back to normal' }).click()
-  await projector.getByText('final after').waitFor({ timeout: TIMEOUT_MS })
-  await teacher.getByRole('button', { name: 'Compare' }).click()
-  await projector.getByText('Your predictions').waitFor({ timeout: TIMEOUT_MS })
-  await camera.take(projector, 'class-result', '.result')
-  await teacher.getByRole('button', { name: 'Done' }).click()
-  for (const page of [projector, teacher]) await page.context().close()
-}
-
 /** Captures the failure states: a disconnected tab, a lost quorum and an offline device. */
 async function captureFailures(camera: Camera, server: RunningServer, tabs: readonly Page[]): Promise<void> {
   const [page, otherTab] = tabs as [Page, Page]
@@ -366,6 +333,8 @@ async function captureAll(camera: Camera, browser: Browser, server: RunningServe
   const { url } = server
   await captureLab(camera, await newContext(browser, url), url)
   if (camera.isDone()) return
+  await captureClass(camera)
+  if (camera.isDone()) return
   await captureVisitor(camera, browser, url)
   if (camera.isDone()) return
   const tabs = [await joinTab(await newContext(browser, url), url)]
@@ -387,8 +356,6 @@ async function captureAll(camera: Camera, browser: Browser, server: RunningServe
   await captureScreens(camera, page, tabs[1]!)
   if (camera.isDone()) return
   await capturePhone(camera, browser, server, networkId)
-  if (camera.isDone()) return
-  await captureClass(camera, browser, server, page)
   if (camera.isDone()) return
   await captureFailures(camera, server, tabs)
 }
