@@ -2,8 +2,9 @@
 /** Resolves imports such as `#core/result`, for the scripts that read the source themselves. */
 import { readFileSync } from 'node:fs'
 
-/** @type {{imports: Record<string, string>}} */
-const { imports } = JSON.parse(readFileSync(new URL('../../package.json', import.meta.url), 'utf8'))
+/** @type {unknown} */
+const manifest = JSON.parse(readFileSync(new URL('../../package.json', import.meta.url), 'utf8'))
+const { imports } = /** @type {{imports: Record<string, string>}} */ (manifest)
 
 /** The longest pattern comes first, because it is the most specific. */
 const PATTERNS = Object.entries(imports).sort(([a], [b]) => b.length - a.length)

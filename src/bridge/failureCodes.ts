@@ -56,6 +56,7 @@ type TestnetCode =
   | 'data-mismatch'
   | 'cannot-listen'
   | 'cannot-attach'
+  | 'nonce-used'
   | 'not-authority'
   | 'disagreement'
   | 'app-disagreement'

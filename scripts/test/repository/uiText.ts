@@ -9,10 +9,10 @@ const PHRASE = /(\p{L}+ ){3}\p{L}{2}/u
 const WORD = /\p{L}{2}/u
 const TEXT_ATTRIBUTES = new Set(['alt', 'aria-label', 'label', 'placeholder', 'title'])
 
-/** Errors and console messages are written for programmers. */
+/** Errors and console messages are written for programmers. A scene's `required` throws its text as an error. */
 const isDiagnostic = (node: ts.Node): boolean =>
   (ts.isNewExpression(node) && node.expression.getText().endsWith('Error')) ||
-  (ts.isCallExpression(node) && node.expression.getText().startsWith('console.'))
+  (ts.isCallExpression(node) && /^(console\.|required$)/.test(node.expression.getText()))
 
 /** Returns a string or template literal's text, with `0` in place of each substitution. */
 function literalText(node: ts.Node): string {

@@ -17,7 +17,7 @@ const PLAYBACK_MS_PER_SECOND = 95
 export type Chosen = { node: number } | { message: LabMessageId }
 export type StepBy = 'moment' | 'message' | 'block'
 
-export class Playback extends Playhead<StepBy> {
+export class Playback extends Playhead {
   script = $state.raw<LabScript>(null!)
   trace = $state.raw<Trace | null>(null)
   /**

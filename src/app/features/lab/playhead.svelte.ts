@@ -3,8 +3,7 @@
 /** The most real time that one frame counts, so that a suspended tab resumes where it stopped. */
 const MAX_FRAME_MS = 100
 
-/** @template Unit the sizes of step that this kind of run offers */
-export abstract class Playhead<Unit> {
+export abstract class Playhead {
   /** The position: a time in ms, or the index of a step in a workbench's run. */
   at = $state(0)
   #isPlaying = $state(false)
@@ -14,9 +13,6 @@ export abstract class Playhead<Unit> {
 
   /** Plays on. @param ms the real time that has elapsed */
   abstract advance(ms: number): void
-
-  /** Pauses at the next or the previous step. */
-  abstract step(by: Unit, forward: boolean): void
 
   get isPlaying(): boolean {
     return this.#isPlaying
@@ -46,7 +42,7 @@ export abstract class Playhead<Unit> {
  * Advances the playback on every animation frame if `isPlaying` is set. Call it inside an effect.
  * @returns the effect's cleanup function
  */
-export function startPlaybackLoop(playback: Pick<Playhead<never>, 'isPlaying' | 'advance'>): (() => void) | undefined {
+export function startPlaybackLoop(playback: Pick<Playhead, 'isPlaying' | 'advance'>): (() => void) | undefined {
   if (!playback.isPlaying) return undefined
   let before = performance.now()
   let frame = requestAnimationFrame(function next(now) {

@@ -29,7 +29,7 @@ interface Runs {
   fingerprint: string
 }
 
-export class ChainLab extends Playhead<StepBy> {
+export class ChainLab extends Playhead {
   /** The newest script. While it is being simulated, `trace` still shows the previous one. */
   script = $state.raw<SharedScript>(null!)
   runs = $state.raw<Runs | null>(null)

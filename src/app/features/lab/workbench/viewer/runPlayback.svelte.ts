@@ -15,7 +15,7 @@ const STEP_MS = 450
 
 const clamp = (value: number, min: number, max: number): number => Math.max(min, Math.min(max, value))
 
-export class RunPlayback extends Playhead<StepSize> {
+export class RunPlayback extends Playhead {
   stepBy = $state<StepSize>('event')
   chosen = $state.raw<{ message?: number; fault?: number }>({})
   /** The field whose values label the lanes. */
