@@ -237,7 +237,9 @@ describe('a user who copies commands from the documentation', { tags: 'slow' }, 
     const inherited = Object.entries(process.env).filter(
       ([name]) => !/^(QUORUMBLE_.*|PORT|HOST|XDG_DATA_HOME)$/.test(name)
     )
-    const child = spawn(process.execPath, [...commandLine.split(' '), ...extraArgs.split(' ').filter(Boolean)], {
+    // As in a shell, double quotes keep an argument together.
+    const args = `${commandLine} ${extraArgs}`.match(/"[^"]*"|\S+/g).map(arg => arg.replaceAll('"', ''))
+    const child = spawn(process.execPath, args, {
       cwd: folder,
       env: { ...Object.fromEntries(inherited), HOME: folder, LOCALAPPDATA: folder, QUORUMBLE_BLOCK_INTERVAL: '500' },
       stdio: ['ignore', 'pipe', 'pipe', ...STOP_CHANNEL]
