@@ -58,7 +58,7 @@ describe.skipIf(process.platform === 'win32')('a command under npm', { timeout: 
   })
 
   const TESTNET = 'testnet --nodes 1 --accounts 0 --port 0 --json'
-  const COMMAND = fileURLToPath(new URL('command.ts', import.meta.url))
+  const COMMAND = fileURLToPath(new URL('../command.ts', import.meta.url))
 
   /** Runs a command of npm in a project that has Quorumble installed, until its testnet is ready. */
   async function startTestnetWith(command: string) {

@@ -1,5 +1,5 @@
 /**
- * Plays one room of a contest (bridge/contest.ts): an entrant and the bots in the chaos family, as a
+ * Plays one room of a contest (bridge/contest/contest.ts): an entrant and the bots in the chaos family, as a
  * visitor who is alone meets them. The entrant runs on the agent code and the script sandbox of a
  * real node. Virtual time is paused while its script runs, so the seed determines the whole room.
  */

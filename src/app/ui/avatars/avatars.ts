@@ -1,5 +1,5 @@
 /**
- * Node avatars: coloured outlines that help users recognise each other. bridge/faces.ts chooses
+ * Node avatars: coloured outlines that help users recognise each other. bridge/social/faces.ts chooses
  * them for the members of a room, and a simulation takes them in order.
  */
 import { faceOf } from '#bridge/social/faces'
