@@ -9,7 +9,7 @@ beforeAll(async () => {
 afterAll(() => testnet?.stop())
 
 it.each([
-  ['bad-option', { role: 'heavy' }],
+  ['bad-option', { data: 5 }],
   ['bad-option', { role: 'light', agent: { toml: '' } }],
   ['bad-key', { role: 'light', key: 'not a key' }],
   ['bad-name', { role: 'light', name: 'x'.repeat(200) }],
