@@ -129,6 +129,12 @@ describe('a newcomer', () => {
       const join = phone.getByRole('button', { name: /^Join as / })
       const name = (await join.innerText()).replace('Join as ', '')
       await join.tap()
+      // While the node connects, a banner may push the card down.
+      await phone
+        .getByRole('region', { name: 'Latest block' })
+        .getByText(/won block/)
+        .waitFor()
+      await phone.locator('.live-screen:first-child').waitFor()
       const step = await phone.getByRole('region', { name: 'Next step' }).boundingBox()
       const bar = await phone.getByRole('navigation', { name: 'Screens' }).boundingBox()
       expect(step!.y + step!.height).toBeLessThanOrEqual(bar!.y)
