@@ -105,7 +105,8 @@ class Room {
   async compare(rules: string): Promise<void> {
     const [family = '', mode] = rules.split(':')
     await this.waitForAllEligible(family)
-    const from = Math.max(...(await Promise.all(this.pages.map(status))).map(each => each.finalHeight))
+    // A status names the rules of the next block, so the tentative blocks may still follow the previous rules.
+    const from = Math.max(...(await Promise.all(this.pages.map(status))).map(each => each.height))
     for (const page of this.pages)
       await waitForStatus(
         page,

@@ -32,6 +32,7 @@ export type ReasonCode =
 /** The shape of `quorumble.status()` and of `GET /api/status`. */
 export interface Status {
   networkId: Hex
+  /** On a full node, the family of the next block. Just after a switch, tentative blocks may have the previous one. */
   family: string
   mode: string
   room: RoomRules
