@@ -129,15 +129,16 @@ describe('a newcomer', () => {
       const join = phone.getByRole('button', { name: /^Join as / })
       const name = (await join.innerText()).replace('Join as ', '')
       await join.tap()
-      // While the node connects, a banner may push the card down.
-      await phone
-        .getByRole('region', { name: 'Latest block' })
-        .getByText(/won block/)
-        .waitFor()
-      await phone.locator('.live-screen:first-child').waitFor()
-      const step = await phone.getByRole('region', { name: 'Next step' }).boundingBox()
-      const bar = await phone.getByRole('navigation', { name: 'Screens' }).boundingBox()
-      expect(step!.y + step!.height).toBeLessThanOrEqual(bar!.y)
+      await phone.getByRole('button', { name: 'Vote, too' }).waitFor()
+      // The page loads its live region last, and must not take it for a banner.
+      await phone.locator('main > [aria-live]').waitFor({ state: 'attached' })
+      // The browser's own toolbars leave the smaller height.
+      for (const height of [664, 844]) {
+        await phone.setViewportSize({ width: 390, height })
+        const step = await phone.getByRole('region', { name: 'Next step' }).boundingBox()
+        const bar = await phone.getByRole('navigation', { name: 'Screens' }).boundingBox()
+        expect(step!.y + step!.height, `at a height of ${height}`).toBeLessThanOrEqual(bar!.y)
+      }
       // The phone is a light node, which the ring says once its registration is final.
       await page.getByRole('button', { name: new RegExp(`^${name}, light node`) }).waitFor()
       await hideTab(phone)

@@ -236,10 +236,15 @@
   }
   /* Keep the next step above the navigation bar, unless a banner or a small window leaves no room. */
   @media (min-width: 360px) and (max-width: 719px) and (min-height: 600px) {
-    .live-screen:first-child .step {
+    .step {
       position: sticky;
       bottom: 3.875rem;
       z-index: 2;
+    }
+    /* A live region for screen readers also precedes the screen, but takes no room. */
+    :global(:not(.visually-hidden)) ~ .live-screen .step {
+      position: static;
+      z-index: auto;
     }
   }
   @media (max-width: 479px) {
