@@ -7,6 +7,7 @@ import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { audit } from './support/axe'
 import { Classroom, press, VOTES_MS } from './support/classroom'
+import { serverStatus } from './support/node'
 import { hideTab, showTab } from './support/page'
 import { reporter } from './support/report'
 import { startServer } from './support/server'
@@ -88,8 +89,16 @@ describe('a classroom lesson', () => {
       const lockedPhone = students[FIRST_PHONE_INDEX + 1]!
       await hideTab(lockedPhone)
       await waitForResult(teacher)
+      const duringSplit = await serverStatus(server.url)
       await room.withFrozenProjector(async () => {
         await press(teacher, 'Back to normal')
+        // The audit must not take the CPU from the nodes while they reconnect, or the room recovers without them.
+        await waitFor(
+          'the server to finalise a block again',
+          () => serverStatus(server.url),
+          ({ finalHeight }) => finalHeight > duringSplit.finalHeight,
+          VOTES_MS
+        )
         expect(await audit(projector, 'projector, split')).toEqual([])
         expect(await projector.locator('.projector').innerText()).toContain('Cannot finalise blocks')
       })
