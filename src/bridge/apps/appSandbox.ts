@@ -14,6 +14,7 @@ export const APP_POLICY = [
   'media-src data: blob:',
   'font-src data:',
   "worker-src 'none'",
-  "base-uri 'none'",
+  // The import map needs the base `about:blank` for a moment.
+  'base-uri about:',
   "form-action 'none'"
 ].join('; ')

@@ -15,18 +15,48 @@ function librarySpecifiers(html: string): string[] {
   return [...USUAL_SPECIFIERS, ...quoted]
 }
 
+/** Serialises a value for the inside of a `<script>` element. */
+function forScript(value: unknown): string {
+  return JSON.stringify(value).replaceAll(/[<\u2028\u2029]/g, unsafe => {
+    return `\\u${unsafe.charCodeAt(0).toString(16).padStart(4, '0')}`
+  })
+}
+
+/**
+ * Maps each specifier to the bridge, both as the file writes it and as an absolute address.
+ *
+ * WebKit resolves the specifier of an `import()` against `about:srcdoc` instead of the base URL (WebKit bug 201692).
+ * That fails, so it looks up the specifier as written. A browser keeps a relative key as written only if it cannot
+ * resolve that either, so the document has the base `about:blank` while the browser reads the map.
+ */
+function importMap(specifiers: readonly string[], baseUrl: string): string {
+  const relative = specifiers.filter(specifier => /^\.{0,2}\//.test(specifier))
+  const absolute = relative.flatMap(specifier => resolve(specifier, baseUrl) ?? [])
+  const imports = Object.fromEntries([...specifiers, ...absolute].map(specifier => [specifier, BRIDGE_MODULE]))
+  return [
+    '<base href="about:blank">',
+    `<script type="importmap">${forScript({ imports })}</script>`,
+    `<script>document.querySelector('base').remove()</script>`
+  ].join('')
+}
+
+/** Returns null for a text that only looks like an address, such as `//:`. */
+function resolve(specifier: string, baseUrl: string): string | null {
+  try {
+    return new URL(specifier, baseUrl).href
+  } catch {
+    return null
+  }
+}
+
 /**
  * Puts the import map and the bridge in front of the file. They add no line, so errors name the file's own
  * lines. The doctype may come late, because a frame's `srcdoc` is never in quirks mode.
+ * @param baseUrl the base URL of the frame's parent, which a `srcdoc` document inherits
  */
-export function framedDocument(html: string, bridgeCode: string): string {
-  const forScript = (value: unknown): string =>
-    JSON.stringify(value).replaceAll(/[<\u2028\u2029]/g, unsafe => {
-      return `\\u${unsafe.charCodeAt(0).toString(16).padStart(4, '0')}`
-    })
-  const imports = Object.fromEntries(librarySpecifiers(html).map(specifier => [specifier, BRIDGE_MODULE]))
+export function framedDocument(html: string, bridgeCode: string, baseUrl: string): string {
   const namedBridge = `${bridgeCode}\n//# sourceURL=quorumble.js`
-  return `<script type="importmap">${forScript({ imports })}</script><script>eval(${forScript(namedBridge)})</script>${html}`
+  return `${importMap(librarySpecifiers(html), baseUrl)}<script>eval(${forScript(namedBridge)})</script>${html}`
 }
 
 /** Separates an error's report from its stack, and finds the innermost line of the file there. */

@@ -20,7 +20,7 @@ function waitForFile(): void {
   addEventListener('message', ({ source, data, ports }: MessageEvent<{ html: string; title: string }>) => {
     if (source === parent && !frame.isConnected) {
       frame.title = data.title
-      frame.srcdoc = framedDocument(data.html, __APP_BRIDGE__)
+      frame.srcdoc = framedDocument(data.html, __APP_BRIDGE__, document.baseURI)
       document.body.append(frame)
     } else if (source === frame.contentWindow && ports.length === 1) {
       parent.postMessage('connect', '*', [...ports])
