@@ -8,10 +8,11 @@ import { startStaticServer } from '../support/staticServer'
 import type { StaticServer } from '../support/staticServer'
 import { teacherUrlOf } from '../support/teacherUrl'
 import { waitFor } from '../support/wait'
+import { Browser } from './support/browser'
 import { ENGINES } from './support/driver'
 import { INSECURE_HOST, startProxy } from './support/proxy'
 import type { Proxy } from './support/proxy'
-import { Tab } from './support/tab'
+import type { Tab } from './support/tab'
 
 const HOSTILE = readFileSync(new URL('support/hostileApp.html', import.meta.url), 'utf8')
 
@@ -50,17 +51,16 @@ describe.each(ENGINES)('an application in %s', engine => {
   let server: RunningServer
   let staticHost: StaticServer
   let proxy: Proxy
+  let browser: Browser
   let tab: Tab
   let hostile = ''
 
   const get = async (path: string) => (await fetch(`${server.url}/api/${path}`)).json()
   const onPlainHttp = (url: string) => url.replace('127.0.0.1', INSECURE_HOST)
-  const shown = (pattern: RegExp) =>
-    tab.until(String(pattern), source => new RegExp(source).exec(document.body.innerText)?.[0], pattern.source)
 
   /** Only the file's control, which needs no permission, may succeed. */
   async function expectNothingAllowed(): Promise<void> {
-    expect(await shown(/Allowed: [\w,]*/)).toBe('Allowed: control')
+    expect(await tab.waitForText(/Allowed: [\w,]*/)).toBe('Allowed: control')
     expect(await tab.run(coveredButtons)).toEqual([])
     // The class panel above the frame changes its height, so a click can miss.
     const click = async () => {
@@ -68,7 +68,7 @@ describe.each(ENGINES)('an application in %s', engine => {
       return tab.run(() => document.body.innerText.includes('After a click'))
     }
     await waitFor('the application to notice a click', click, Boolean, 30_000)
-    expect(await shown(/After a click: [\w,]*/)).toBe('After a click: control')
+    expect(await tab.waitForText(/After a click: [\w,]*/)).toBe('After a click: control')
   }
 
   beforeAll(async () => {
@@ -76,10 +76,11 @@ describe.each(ENGINES)('an application in %s', engine => {
     const { origin, port } = new URL(staticHost.url)
     hostile = HOSTILE.replaceAll('ELSEWHERE', `${origin}/elsewhere`)
     proxy = await startProxy(server.port, Number(port))
-    tab = await Tab.launch(engine, proxy.port)
+    browser = await Browser.launch(engine, proxy.port)
+    tab = await browser.newTab()
   })
   afterAll(async () => {
-    await tab?.driver.close()
+    await browser?.close()
     await Promise.all([proxy?.stop(), staticHost?.stop(), server?.stop()])
   })
 
@@ -89,13 +90,12 @@ describe.each(ENGINES)('an application in %s', engine => {
     await tab.click(/^Who sent what: Hostile/)
     await expectNothingAllowed()
     await tab.click(/^Show: Hostile/)
-    await shown(/On every device now/)
+    await tab.waitForText(/On every device now/)
   })
 
   it('cannot read a member’s key, pay, or post to another channel', async () => {
     await tab.open(`${onPlainHttp(server.url)}/?student`)
-    await tab.click(/^Your name/)
-    await tab.driver.type('Ada')
+    await tab.fill(/^Your name/, 'Ada')
     await tab.click(/^Join as/)
     await expectNothingAllowed()
     const { publicKey } = await tab.status()
@@ -120,7 +120,29 @@ describe.each(ENGINES)('an application in %s', engine => {
       .replace('winner: name', 'winner: state.lot.title')
       .replace('button.disabled = false', 'auction.send({ price: 1 })')
     await tab.until('the file field', chooseFile, faulty)
-    await shown(/Line \d+: return .*state.lot.title/)
+    await tab.waitForText(/Line \d+: return .*state.lot.title/)
+  })
+
+  it('gets the library however its file writes the import', async () => {
+    const imports = [
+      "'./quorumble.js'",
+      "'../quorumble.js'",
+      "'/quorumble.js'",
+      "'quorumble/browser'",
+      "'../' + 'quorumble.js'",
+      "'../../room/' + 'quorumble.js'",
+      "'http://127.0.0.1:8080/quorumble.js'",
+      "new URL('quorumble.js', document.baseURI)"
+    ]
+    const attempts = imports.map(specifier => `import(${specifier}).then(({ startNode }) => typeof startNode, String)`)
+    const report = (kind: string) =>
+      `Promise.all([${attempts.join()}]).then(all => document.body.append('${kind}: ' + all + '. '))`
+    const module = `<script type="module">import '/quorumble.js'; ${report('Module')}</script>`
+    await tab.until('the file field', chooseFile, `<body>${module}<script>${report('Script')}</script>`)
+    for (const kind of ['Module', 'Script']) {
+      const shown = await tab.app.waitForText(new RegExp(`${kind}: [^.]*`))
+      expect(shown).toBe(`${kind}: ${imports.map(() => 'function').join()}`)
+    }
   })
 
   it('has reached no other address meanwhile', () => {

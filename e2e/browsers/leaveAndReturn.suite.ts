@@ -22,7 +22,7 @@ function keepReading(): void {
 }
 
 describe('a WebKit tab whose database is busy', () => {
-  const room = useRoom(['WebKit'], SECURE_HOST, INTERVAL_MS)
+  const room = useRoom(['WebKit'], SECURE_HOST, { intervalMs: INTERVAL_MS })
 
   it('resumes as the same agent after each use of the Back button and each reload', async () => {
     const tab = room.tabs[0]!

@@ -5,10 +5,11 @@ import { startServer } from '../support/server'
 import type { RunningServer } from '../support/server'
 import { startUserSite } from '../support/userSite'
 import type { UserSite } from '../support/userSite'
+import { Browser } from './support/browser'
 import { ENGINES } from './support/driver'
 import { INSECURE_HOST, SECURE_HOST, startProxy } from './support/proxy'
 import type { Proxy } from './support/proxy'
-import { Tab } from './support/tab'
+import type { Tab } from './support/tab'
 
 const INTERVAL_MS = 500
 
@@ -29,11 +30,13 @@ function shownBalance(aboveHeight: number, otherThan: number | null): { balance:
 }
 
 describe.each(ENGINES)('the browser library in %s', engine => {
+  let browser: Browser
   let tab: Tab
   beforeAll(async () => {
-    tab = await Tab.launch(engine, proxy.port)
+    browser = await Browser.launch(engine, proxy.port)
+    tab = await browser.newTab()
   })
-  afterAll(() => tab.driver.close())
+  afterAll(() => browser.close())
 
   it.each([
     ['localhost', SECURE_HOST],

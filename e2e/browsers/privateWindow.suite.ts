@@ -1,8 +1,8 @@
 /** Firefox's private windows have the API for the origin private file system, but refuse its use. */
 import { afterAll, expect, it } from 'vitest'
 import { startServer } from '../support/server'
+import { Browser } from './support/browser'
 import { SECURE_HOST, startProxy } from './support/proxy'
-import { Tab } from './support/tab'
 
 const cleanups: (() => unknown)[] = []
 afterAll(async () => {
@@ -14,8 +14,9 @@ it('makes a plot and erases the agent in a private window of Firefox', async () 
   cleanups.push(() => server.stop())
   const proxy = await startProxy(server.port)
   cleanups.push(() => proxy.stop())
-  const tab = await Tab.launchFirefoxPrivate(proxy.port)
-  cleanups.push(() => tab.driver.close())
+  const browser = await Browser.launch('Firefox', proxy.port, { isPrivate: true })
+  cleanups.push(() => browser.close())
+  const tab = await browser.newTab()
 
   await tab.open(`http://${SECURE_HOST}:${server.port}/`)
   await tab.click(/^Take part$/)

@@ -1,15 +1,19 @@
 // @ts-check
 /** Finds and installs the programs that the cross-browser suite needs besides Chromium. */
-import { installOnDebian, which } from './systemPackages.mjs'
+import { failureOf, installOnDebian, which } from './systemPackages.mjs'
 
 /** Each program's command names in order of preference, and the Debian package that provides it. */
 const PROGRAMS = {
   firefox: { commands: ['firefox-esr', 'firefox'], debian: 'firefox-esr' },
-  webkit: { commands: ['WebKitWebDriver'], debian: 'webkit2gtk-driver' },
+  gjs: { commands: ['gjs'], debian: 'gjs' },
+  xdotool: { commands: ['xdotool'], debian: 'xdotool' },
   xvfb: { commands: ['Xvfb'], debian: 'xvfb' },
   import: { commands: ['import'], debian: 'imagemagick' },
   montage: { commands: ['montage'], debian: 'imagemagick' }
 }
+
+/** WebKitGTK is a library, which GJS loads through this package. */
+const WEBKIT_PACKAGE = 'gir1.2-webkit2-4.1'
 
 /** @typedef {keyof typeof PROGRAMS} Program */
 
@@ -21,10 +25,12 @@ export function browserProgram(program) {
   return path
 }
 
-/** @returns {string[]} the Debian packages of the programs that are missing */
+const hasWebKit = () => failureOf(['gjs', '-c', "imports.gi.versions.WebKit2 = '4.1'; imports.gi.WebKit2"]) === null
+
+/** @returns {string[]} the Debian packages that are missing */
 function missingPackages() {
   const missing = Object.values(PROGRAMS).filter(({ commands }) => !which(commands))
-  return [...new Set(missing.map(({ debian }) => debian))]
+  return [...new Set(missing.map(({ debian }) => debian)), ...(hasWebKit() ? [] : [WEBKIT_PACKAGE])]
 }
 
 /** Installs missing programs on Debian. @throws Error that lists what is still missing */
@@ -35,6 +41,6 @@ export function ensureBrowsers() {
   const missing = missingPackages().join(' ')
   if (missing)
     throw new Error(
-      `The cross-browser suite needs Linux with Firefox, WebKitGTK's WebDriver, Xvfb and ImageMagick, and some are missing. On Debian, run: sudo apt-get install ${missing}`
+      `The cross-browser suite needs Linux with Firefox, WebKitGTK, GJS, Xvfb, xdotool and ImageMagick, and some are missing. On Debian, run: sudo apt-get install ${missing}`
     )
 }

@@ -1,29 +1,43 @@
-/** Drives Chromium through Playwright, using the same build as the other end-to-end tests. */
-import { chromium } from 'playwright-core'
+/** Drives the Chromium of the other end-to-end tests, with their flags. */
+import { launch } from 'puppeteer-core'
 import { launchOptions } from '../../support/chromium'
 import { scaleTimeout } from '../../support/wait'
-import { COMMAND_MS, LAPTOP, type Driver } from './driver'
+import { COMMAND_MS, type BrowserDriver, type LaunchOptions } from './driver'
+import { puppeteerTab } from './puppeteerTab'
 
-export async function launchChromium(proxyPort: number): Promise<Driver> {
-  const options = await launchOptions([`--proxy-server=socks5://127.0.0.1:${proxyPort}`])
-  // Hiding WebRTC addresses behind mDNS names would send multicast to the local network. Chromium
-  // reads only one --disable-features flag, so the existing one is extended.
-  const args = options.args.map(flag =>
-    flag.startsWith('--disable-features=') ? `${flag},WebRtcHideLocalIpsWithMdns` : flag
-  )
-  const browser = await chromium.launch({ ...options, args, timeout: scaleTimeout(COMMAND_MS) })
-  const page = await browser.newPage({ viewport: LAPTOP })
-  page.setDefaultTimeout(scaleTimeout(COMMAND_MS))
+const ANDROID =
+  'Mozilla/5.0 (Linux; Android 10; K) AppleWebKit/537.36 (KHTML, like Gecko) Chrome/156.0.0.0 Mobile Safari/537.36'
+
+/** Puppeteer's flags that would keep a hidden tab as busy as a visible one. */
+const KEEP_HIDDEN_TABS_BUSY = [
+  '--disable-background-timer-throttling',
+  '--disable-backgrounding-occluded-windows',
+  '--disable-renderer-backgrounding'
+]
+
+export async function launchChromium(options: LaunchOptions): Promise<BrowserDriver> {
+  const isPhone = options.device === 'phone'
+  const { executablePath, env, args } = await launchOptions([
+    `--proxy-server=socks5://127.0.0.1:${options.proxyPort}`,
+    // Hiding WebRTC addresses behind mDNS names would send multicast to the local network. Puppeteer
+    // merges this flag with the others of its name.
+    '--disable-features=WebRtcHideLocalIpsWithMdns',
+    ...(isPhone ? [`--user-agent=${ANDROID}`] : [])
+  ])
+  const browser = await launch({
+    executablePath,
+    env,
+    args,
+    ignoreDefaultArgs: KEEP_HIDDEN_TABS_BUSY,
+    timeout: scaleTimeout(COMMAND_MS),
+    defaultViewport: null,
+    // Reporting every request costs CPU time, and no test reads it.
+    networkEnabled: false
+  })
+  const context = options.isPrivate ? await browser.createBrowserContext() : browser.defaultBrowserContext()
   return {
-    version: browser.version(),
-    goto: url => page.goto(url),
-    reload: () => page.reload(),
-    back: () => page.goBack(),
-    evaluate: expression => page.evaluate<string>(expression),
-    resize: size => page.setViewportSize(size),
-    click: (x, y) => page.mouse.click(x, y),
-    type: keys => page.keyboard.type(keys),
-    screenshot: path => page.screenshot({ path, caret: 'initial' }),
+    version: (await browser.version()).replace(/^.*\//, ''),
+    newTab: async () => puppeteerTab(await context.newPage(), options, isPhone),
     close: () => browser.close()
   }
 }

@@ -13,30 +13,54 @@ export interface Size {
   height: number
 }
 
+/** A position in the viewport, in CSS pixels. */
+export type Point = [x: number, y: number]
+
 export type Device = 'laptop' | 'phone'
 
 export const LAPTOP: Size = { width: 1280, height: 800 }
-export const PHONE: Size = { width: 390, height: 844 }
+export const PROJECTOR: Size = { width: 1280, height: 720 }
+/** What Safari's bars leave of an iPhone's screen. */
+export const PHONE: Size = { width: 390, height: 664 }
 
-/** One browser with a fresh profile and a single tab. */
-export interface Driver {
+export const SIZE_OF: Record<Device, Size> = { laptop: LAPTOP, phone: PHONE }
+
+export interface LaunchOptions {
+  /** The port of the SOCKS proxy through which all requests go. */
+  proxyPort: number
+  /** A phone has its screen and its user agent, and a coarse pointer where the engine can imitate one. */
+  device: Device
+  /** Whether the tabs open in a private window. Otherwise they share a fresh profile on disk. */
+  isPrivate: boolean
+  /** Runs in every document, including frames, before the document's own scripts. */
+  initScript: string
+}
+
+export interface BrowserDriver {
   readonly version: string
+  /** Opens a tab in front, which hides the others. */
+  newTab(): Promise<TabDriver>
+  close(): Promise<void>
+}
+
+export interface TabDriver {
   goto(url: string): Promise<unknown>
   reload(): Promise<unknown>
-  /**
-   * Presses the Back button and waits for the page. Do not call `history.back()` instead: WebKit
-   * never answers a script that it received just before its page was replaced.
-   */
+  /** Presses the Back button and waits for the page. */
   back(): Promise<unknown>
   /** Evaluates an expression that yields a promise of a string. */
   evaluate(expression: string): Promise<string>
   /** Sets the size of the viewport in CSS pixels. */
-  resize(size: Size): Promise<void>
-  /** Clicks with the mouse at a point of the viewport. */
-  click(x: number, y: number): Promise<void>
-  /** Presses the keys one after another. */
-  type(keys: string): Promise<void>
+  resize(size: Size): Promise<unknown>
+  /** Clicks with the mouse, or taps where the engine can imitate a touch screen. */
+  click(x: number, y: number): Promise<unknown>
+  /** Presses at the first point, moves through the others and releases. */
+  drag(points: readonly Point[]): Promise<unknown>
+  /** Presses the keys one after another. A line break is the Enter key. */
+  type(keys: string): Promise<unknown>
+  /** Makes this the visible tab of its browser. */
+  bringToFront(): Promise<unknown>
   /** Writes a PNG of the viewport. */
   screenshot(file: string): Promise<unknown>
-  close(): Promise<void>
+  close(): Promise<unknown>
 }

@@ -5,13 +5,19 @@
 import { launch, type Browser } from 'puppeteer-core'
 import { browserProgram } from '#scripts/test/browserPrograms.mjs'
 import { scaleTimeout } from '../../support/wait'
-import { COMMAND_MS, LAPTOP, PHONE, type Device, type Driver } from './driver'
+import { COMMAND_MS, type BrowserDriver, type LaunchOptions } from './driver'
+import { puppeteerTab } from './puppeteerTab'
 
 /**
  * Headless Firefox reports no pointer at all. In its preferences, 6 is a mouse (fine, and able to
  * hover) and 1 is a finger (coarse).
  */
 const POINTERS = { laptop: 6, phone: 1 }
+
+const PHONE_PREFERENCES = {
+  'general.useragent.override': 'Mozilla/5.0 (Android 15; Mobile; rv:153.0) Gecko/153.0 Firefox/153.0',
+  'ui.useOverlayScrollbars': 1
+}
 
 /** Runs in Firefox's own window. Older versions do not watch workers, so there it fails harmlessly. */
 const REMOVE_WORKER_LISTENER = `ChromeUtils.importESModule(
@@ -34,7 +40,8 @@ async function stopWatchingWorkers(browser: Browser): Promise<void> {
   await connection.send('script.evaluate', { expression: REMOVE_WORKER_LISTENER, target, awaitPromise: false })
 }
 
-export async function launchFirefox(proxyPort: number, device: Device = 'laptop', isPrivate = false): Promise<Driver> {
+export async function launchFirefox(options: LaunchOptions): Promise<BrowserDriver> {
+  const { proxyPort, device, isPrivate } = options
   const pointer = POINTERS[device]
   const browser = await launch({
     browser: 'firefox',
@@ -59,23 +66,14 @@ export async function launchFirefox(proxyPort: number, device: Device = 'laptop'
       'media.peerconnection.ice.obfuscate_host_addresses': false,
       'browser.privatebrowsing.autostart': isPrivate,
       'ui.primaryPointerCapabilities': pointer,
-      'ui.allPointerCapabilities': pointer
+      'ui.allPointerCapabilities': pointer,
+      ...(device === 'phone' && PHONE_PREFERENCES)
     }
   })
   await stopWatchingWorkers(browser)
-  const page = (await browser.pages())[0] ?? (await browser.newPage())
-  page.setDefaultTimeout(scaleTimeout(COMMAND_MS))
-  await page.setViewport(device === 'phone' ? PHONE : LAPTOP)
   return {
     version: (await browser.version()).replace(/^.*\//, ''),
-    goto: url => page.goto(url),
-    reload: () => page.reload(),
-    back: () => page.goBack(),
-    evaluate: expression => page.evaluate(expression) as Promise<string>,
-    resize: size => page.setViewport(size),
-    click: (x, y) => page.mouse.click(x, y),
-    type: keys => page.keyboard.type(keys),
-    screenshot: path => page.screenshot({ path, captureBeyondViewport: false }),
+    newTab: async () => puppeteerTab(await browser.newPage(), options),
     close: () => browser.close()
   }
 }

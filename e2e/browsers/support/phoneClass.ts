@@ -8,8 +8,9 @@ import { Classroom, press } from '../../support/classroom'
 import { withReport } from '../../support/report'
 import { startServer } from '../../support/server'
 import { waitFor } from '../../support/wait'
+import { Browser } from './browser'
 import { INSECURE_HOST, startProxy } from './proxy'
-import { Tab } from './tab'
+import type { Tab } from './tab'
 
 /** The timeout for the class to reach a state. The slowest is a change of the validator set. */
 const CLASS_MS = 120_000
@@ -44,8 +45,9 @@ export class PhoneClass {
     this.#stops.push(() => server.stop())
     const proxy = await startProxy(server.port)
     this.#stops.push(() => proxy.stop())
-    this.#firefox = await Tab.launchFirefoxPhone(proxy.port)
-    this.#stops.push(() => this.firefox.driver.close())
+    const browser = await Browser.launch('Firefox', proxy.port, { device: 'phone' })
+    this.#stops.push(() => browser.close())
+    this.#firefox = await browser.newTab()
     this.#room = await Classroom.open(server)
     this.#stops.push(() => this.room.close())
     await this.firefox.open(`http://${INSECURE_HOST}:${server.port}/`)

@@ -5,9 +5,10 @@ import { afterAll, afterEach, beforeAll } from 'vitest'
 import { root } from '#scripts/build/runCommand.mjs'
 import { startServer, type RunningServer } from '../../support/server'
 import { loadFactor } from '../../support/wait'
-import type { Engine } from './driver'
+import { Browser } from './browser'
+import type { Device, Engine } from './driver'
 import { startProxy, type Proxy } from './proxy'
-import { Tab } from './tab'
+import type { Tab } from './tab'
 
 /**
  * The minimum and maximum block interval. A busy machine gets a longer interval, so that the
@@ -17,17 +18,25 @@ const INTERVAL_MS = { min: 2000, max: 5000 }
 
 export interface Room {
   server: RunningServer
+  browsers: Browser[]
+  /** The first tab of each browser. */
   tabs: Tab[]
   /** The page's address, with the host name that the room was set up for. */
   url: string
+}
+
+interface RoomOptions {
+  device?: Device
+  intervalMs?: number
 }
 
 /**
  * Registers the test hooks that start and stop the room. The fields of the returned object are set
  * only once the tests run.
  */
-export function useRoom(engines: readonly Engine[], host: string, fixedIntervalMs?: number): Room {
-  const room = { tabs: [] as Tab[] } as Room
+export function useRoom(engines: readonly Engine[], host: string, options: RoomOptions = {}): Room {
+  const { device = 'laptop', intervalMs: fixedIntervalMs } = options
+  const room = { browsers: [] as Browser[], tabs: [] as Tab[] } as Room
   let proxy: Proxy | undefined
 
   beforeAll(async () => {
@@ -36,9 +45,13 @@ export function useRoom(engines: readonly Engine[], host: string, fixedIntervalM
     room.server = await startServer({ intervalMs })
     room.url = `http://${host}:${room.server.port}/`
     proxy = await startProxy(room.server.port)
-    for (const engine of engines) room.tabs.push(await Tab.launch(engine, proxy.port))
+    for (const engine of engines) {
+      const browser = await Browser.launch(engine, proxy.port, { device })
+      room.browsers.push(browser)
+      room.tabs.push(await browser.newTab())
+    }
     console.log(
-      `${room.tabs.map(({ engine, driver }) => `${engine} ${driver.version}`).join(', ')}; a block every ${intervalMs} ms`
+      `${room.browsers.map(({ engine, version }) => `${engine} ${version}`).join(', ')}; a block every ${intervalMs} ms`
     )
   })
 
@@ -52,7 +65,7 @@ export function useRoom(engines: readonly Engine[], host: string, fixedIntervalM
   })
 
   afterAll(async () => {
-    await Promise.allSettled(room.tabs.map(tab => tab.driver.close()))
+    await Promise.allSettled(room.browsers.map(browser => browser.close()))
     await proxy?.stop()
     await room.server?.stop()
   })

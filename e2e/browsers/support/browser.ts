@@ -1,0 +1,46 @@
+/** One browser of any engine, with a fresh profile that its tabs share. */
+import { launchChromium } from './chromium'
+import type { BrowserDriver, Engine, LaunchOptions } from './driver'
+import { launchFirefox } from './firefox'
+import { INIT_SCRIPT } from './pageScripts'
+import { Tab } from './tab'
+import { launchWebKit } from './webkit'
+
+const LAUNCHERS = { Chromium: launchChromium, Firefox: launchFirefox, WebKit: launchWebKit }
+
+export type BrowserOptions = Partial<Omit<LaunchOptions, 'proxyPort' | 'initScript'>>
+
+export class Browser {
+  private constructor(
+    readonly engine: Engine,
+    private readonly driver: BrowserDriver
+  ) {}
+
+  /** The default is a laptop with its profile on disk. */
+  static async launch(engine: Engine, proxyPort: number, options: BrowserOptions = {}): Promise<Browser> {
+    const defaults = { proxyPort, device: 'laptop', isPrivate: false, initScript: INIT_SCRIPT } as const
+    return new Browser(engine, await LAUNCHERS[engine]({ ...defaults, ...options }))
+  }
+
+  get version(): string {
+    return this.driver.version
+  }
+
+  /** Opens a tab in front, which hides the others. */
+  async newTab(): Promise<Tab> {
+    return new Tab(this.engine, await this.driver.newTab())
+  }
+
+  /** Hides the tab behind a blank one while `meanwhile` runs. */
+  async whileHidden(tab: Tab, meanwhile: () => Promise<unknown>): Promise<void> {
+    const cover = await this.newTab()
+    await tab.until('a hidden page', () => document.hidden)
+    await meanwhile()
+    await tab.bringToFront()
+    await cover.driver.close()
+  }
+
+  close(): Promise<void> {
+    return this.driver.close()
+  }
+}

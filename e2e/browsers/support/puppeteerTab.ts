@@ -1,0 +1,39 @@
+/** Drives a tab of Chromium or Firefox. Unlike Playwright, Puppeteer lets a tab behind another become hidden. */
+import type { Page } from 'puppeteer-core'
+import { scaleTimeout } from '../../support/wait'
+import { COMMAND_MS, SIZE_OF, type LaunchOptions, type Point, type Size, type TabDriver } from './driver'
+
+/** @param hasTouch whether the tab gets a touch screen instead of a mouse */
+export async function puppeteerTab(page: Page, options: LaunchOptions, hasTouch = false): Promise<TabDriver> {
+  const resize = (size: Size) => page.setViewport(hasTouch ? { ...size, isMobile: true, hasTouch } : size)
+
+  async function swipe([first, ...others]: readonly Point[]): Promise<void> {
+    const finger = await page.touchscreen.touchStart(...first!)
+    for (const point of others) await finger.move(...point)
+    await finger.end()
+  }
+
+  async function dragMouse([first, ...others]: readonly Point[]): Promise<void> {
+    await page.mouse.move(...first!)
+    await page.mouse.down()
+    for (const point of others) await page.mouse.move(...point)
+    await page.mouse.up()
+  }
+
+  page.setDefaultTimeout(scaleTimeout(COMMAND_MS))
+  await page.evaluateOnNewDocument(options.initScript)
+  await resize(SIZE_OF[options.device])
+  return {
+    goto: url => page.goto(url),
+    reload: () => page.reload(),
+    back: () => page.goBack(),
+    evaluate: expression => page.evaluate(expression) as Promise<string>,
+    resize,
+    click: (x, y) => (hasTouch ? page.touchscreen.tap(x, y) : page.mouse.click(x, y)),
+    drag: hasTouch ? swipe : dragMouse,
+    type: keys => page.keyboard.type(keys),
+    bringToFront: () => page.bringToFront(),
+    screenshot: path => page.screenshot({ path, captureBeyondViewport: false }),
+    close: () => page.close()
+  }
+}

@@ -1,0 +1,94 @@
+/** Reads and operates one document, which is a tab's page or an application's frame. */
+import { waitFor } from '../../support/wait'
+import type { Engine, Point, TabDriver } from './driver'
+import { findControl } from './pageScripts'
+
+/** Timeout for something to appear on the page, on an idle machine. */
+export const APPEAR_MS = 30_000
+
+export abstract class View {
+  constructor(
+    readonly engine: Engine,
+    readonly driver: TabDriver
+  ) {}
+
+  /** Evaluates an expression that yields a promise of a string. */
+  protected abstract evaluate(expression: string): Promise<string>
+
+  /** Converts a point of this document to one of the tab's viewport, or to null while it is out of reach. */
+  protected abstract toViewport(point: Point): Promise<Point | null>
+
+  /** Calls `task` in the document. It cannot use outer variables; arguments and result travel as JSON. */
+  async run<A extends unknown[], R>(task: (...args: A) => R, ...args: A): Promise<Awaited<R>> {
+    const call = `Promise.resolve().then(() => (${String(task)})(...${JSON.stringify(args)}))`
+    const answer = await this.evaluate(
+      `${call}.then(value => ({ value }), error => ({ error: String(error) })).then(JSON.stringify)`
+    )
+    const { value, error } = JSON.parse(answer) as { value: Awaited<R>; error?: string }
+    if (error !== undefined) throw new Error(`${this.engine}: ${error}`)
+    return value
+  }
+
+  /** Repeats `task` in the document until it returns something truthy. */
+  async until<A extends unknown[], R>(
+    what: string,
+    task: (...args: A) => R,
+    ...args: A
+  ): Promise<NonNullable<Awaited<R>>> {
+    return (await waitFor(`${what} in ${this.engine}`, () => this.run(task, ...args), Boolean, APPEAR_MS))!
+  }
+
+  async waitForElement(selector: string): Promise<void> {
+    await this.until(`"${selector}"`, wanted => document.querySelector(wanted) !== null, selector)
+  }
+
+  /** Returns the rendered text of the first matching element. */
+  text(selector = 'body'): Promise<string> {
+    return this.run(wanted => document.querySelector<HTMLElement>(wanted)!.innerText, selector)
+  }
+
+  /** Waits until the document shows a text, and returns the match. */
+  async waitForText(pattern: RegExp, timeoutMs = APPEAR_MS): Promise<string> {
+    const shown = await waitFor(
+      `${pattern} in ${this.engine}`,
+      () => this.text(),
+      text => pattern.test(text),
+      timeoutMs
+    )
+    return pattern.exec(shown)![0]
+  }
+
+  /** Clicks or taps a control, once it has stopped moving. */
+  async click(label: RegExp): Promise<void> {
+    const [centre] = await this.#settle(`the control ${label}`, async () => [await this.run(findControl, label.source)])
+    await this.driver.click(...centre!)
+  }
+
+  /** Clicks the field that has this label, and types into it. */
+  async fill(label: RegExp, text: string): Promise<void> {
+    await this.click(label)
+    await this.until(`the focus in ${label}`, () => document.activeElement?.matches('input, textarea'))
+    await this.driver.type(text)
+  }
+
+  /** Drags across an element, through points that are given as fractions of its width and height. */
+  async drag(selector: string, fractions: readonly Point[]): Promise<void> {
+    const locate = async (): Promise<Point[]> => {
+      const box = await this.run(wanted => document.querySelector(wanted)!.getBoundingClientRect(), selector)
+      return fractions.map(([x, y]) => [Math.round(box.x + x * box.width), Math.round(box.y + y * box.height)])
+    }
+    await this.driver.drag(await this.#settle(`"${selector}"`, locate))
+  }
+
+  /** Returns the points in the viewport, once all are within reach and two readings agree. */
+  async #settle(what: string, locate: () => Promise<(Point | null)[]>): Promise<Point[]> {
+    const read = async () => Promise.all((await locate()).map(async point => point && this.toViewport(point)))
+    let previous = ''
+    const isSettled = (points: (Point | null)[]) => {
+      const isSame = !points.includes(null) && String(points) === previous
+      previous = String(points)
+      return isSame
+    }
+    return (await waitFor(`${what} in ${this.engine}`, read, isSettled, APPEAR_MS)) as Point[]
+  }
+}

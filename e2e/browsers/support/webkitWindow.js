@@ -1,0 +1,109 @@
+/**
+ * A WebKitGTK browser without a toolbar, which runs under GJS. WebKit's own WebDriver cannot serve instead, because
+ * its sessions are always private and its window is wider than a phone.
+ *
+ * The only argument holds the options as JSON. Each line of the standard input is a call, `{ id, method, tab, args }`,
+ * and gets a line `{ id, value }` or `{ id, error }` on file descriptor 3. The pages' consoles go to the standard output.
+ */
+import Gio from 'gi://Gio'
+import GLib from 'gi://GLib'
+import Gtk from 'gi://Gtk?version=3.0'
+import WebKit from 'gi://WebKit2?version=4.1'
+import { programArgs } from 'system'
+
+const { profile, proxy, size, userAgent, initScript } = JSON.parse(programArgs[0])
+
+Gtk.init(null)
+const storage =
+  profile === null
+    ? WebKit.WebsiteDataManager.new_ephemeral()
+    : new WebKit.WebsiteDataManager({ baseDataDirectory: profile, baseCacheDirectory: `${profile}/cache` })
+storage.set_network_proxy_settings(WebKit.NetworkProxyMode.CUSTOM, WebKit.NetworkProxySettings.new(proxy, null))
+const webContext = WebKit.WebContext.new_with_website_data_manager(storage)
+
+/** Shows one of its children, and WebKit treats the others as hidden pages. */
+const stack = new Gtk.Stack()
+const window = new Gtk.Window({ decorated: false, defaultWidth: size.width, defaultHeight: size.height, child: stack })
+// No window manager is there to give it the focus.
+window.connect('map-event', () => window.present())
+window.show_all()
+const views = []
+
+function bringToFront(view) {
+  stack.set_visible_child(view)
+  view.grab_focus()
+}
+
+function newTab() {
+  const view = new WebKit.WebView({ webContext, visible: true })
+  view.get_settings().set_enable_write_console_messages_to_stdout(true)
+  view.get_settings().set_user_agent(userAgent)
+  const frames = WebKit.UserContentInjectedFrames.ALL_FRAMES
+  const script = WebKit.UserScript.new(initScript, frames, WebKit.UserScriptInjectionTime.START, null, null)
+  view.get_user_content_manager().add_script(script)
+  stack.add(view)
+  bringToFront(view)
+  return views.push(view) - 1
+}
+
+/** Resolves once the navigation that `start` begins has loaded, or has moved within the document. */
+function navigate(view, start) {
+  return new Promise((resolve, reject) => {
+    const end = outcome => {
+      for (const handler of handlers) view.disconnect(handler)
+      outcome()
+    }
+    const handlers = [
+      view.connect('notify::is-loading', () => view.isLoading || end(resolve)),
+      view.connect('load-failed', (_view, _event, url, error) => {
+        end(() => reject(new Error(`${url} has not loaded: ${error.message}`)))
+        return false
+      })
+    ]
+    start()
+  })
+}
+
+Gio._promisify(WebKit.WebView.prototype, 'call_async_javascript_function')
+
+async function evaluate(view, expression) {
+  const result = await view.call_async_javascript_function(`return ${expression}`, -1, null, null, null, null)
+  return result.to_string()
+}
+
+const METHODS = {
+  version: () => [WebKit.get_major_version(), WebKit.get_minor_version(), WebKit.get_micro_version()].join('.'),
+  newTab,
+  bringToFront,
+  evaluate,
+  goto: (view, url) => navigate(view, () => view.load_uri(url)),
+  reload: view => navigate(view, () => view.reload()),
+  back: view => navigate(view, () => view.go_back()),
+  resize: (_view, { width, height }) => window.resize(width, height),
+  close: view => view.destroy()
+}
+
+const calls = new Gio.DataInputStream({ baseStream: new Gio.UnixInputStream({ fd: 0 }) })
+const replies = new Gio.DataOutputStream({ baseStream: new Gio.UnixOutputStream({ fd: 3 }) })
+
+async function answer({ id, method, tab, args }) {
+  let outcome
+  try {
+    outcome = { value: await METHODS[method](views[tab], ...args) }
+  } catch (error) {
+    outcome = { error: String(error) }
+  }
+  replies.put_string(`${JSON.stringify({ id, ...outcome })}\n`, null)
+}
+
+function readNextCall() {
+  calls.read_line_async(GLib.PRIORITY_DEFAULT, null, (_stream, result) => {
+    const [line] = calls.read_line_finish_utf8(result)
+    if (line === null) return Gtk.main_quit()
+    void answer(JSON.parse(line))
+    readNextCall()
+  })
+}
+
+readNextCall()
+Gtk.main()
