@@ -4,7 +4,7 @@ import type { Page } from 'playwright-core'
 import { expect, it, onTestFinished } from 'vitest'
 import { Classroom, FINAL_MS, press, VOTES_MS } from './support/classroom'
 import { openMovingNetwork } from './support/movingNetwork'
-import { serverStatus, waitForStatus } from './support/node'
+import { serverStatus, status, waitForStatus } from './support/node'
 import { hideTab, openPage, showTab } from './support/page'
 import { startServer } from './support/server'
 import { waitFor } from './support/wait'
@@ -76,6 +76,7 @@ async function expectSameClass({ server, teacher }: Classroom, pages: Page[]): P
 it('gives students who scan the new code their places back, and the teacher continues in one step', async () => {
   const { room, oldPages, newUrl } = await movedClass()
   const { teacher } = room
+  const { registeredAt } = (await status(oldPages[1]!)).registration
   const pages: Page[] = []
   for (const [i, name] of NAMES.entries()) pages.push(await scanAndReturn(newUrl, oldPages[i]!, name))
   await teacher.getByText(/(?=.*Anna)(?=.*Ben)(?=.*Cleo).* are back/).waitFor()
@@ -87,6 +88,10 @@ it('gives students who scan the new code their places back, and the teacher cont
   await press(teacher, 'Not the same student')
   // The new key goes back to the name that its student typed.
   await room.asStudent(pages[0]!, () => pages[0]!.locator('.me').getByText('anna', { exact: true }).waitFor())
+
+  await press(teacher, 'End the class')
+  const joined = `I joined at block #${registeredAt}.`
+  await room.asStudent(pages[1]!, () => pages[1]!.getByText(joined).waitFor())
 })
 
 it('needs no forced restart if a third of the votes follow from their old pages', async () => {

@@ -1,10 +1,12 @@
 <script lang="ts">
+  import { untrack } from 'svelte'
   import type { ClassBoard, ClassScore } from '#bridge/classroom/classroom'
   import type { MemeView } from '#bridge/social/memes'
   import { useApp } from '#app/shell/appContext'
   import { classText as c } from '#app/i18n/classroom/classroom'
   import { answerText as s } from '#app/i18n/classroom/answers'
   import MemeImage from '../../memes/MemeImage.svelte'
+  import { totalsOfStudent, type AgentTotals } from './studentTotals'
 
   /** A printable summary of what the student did in class. */
   let { board, score }: { board: ClassBoard; score: ClassScore } = $props()
@@ -19,28 +21,48 @@
   /** Unanswered questions count, as they do in the teacher's results. */
   const scored = $derived(score.all + (score.missed ?? 0))
   const me = $derived(session.node.me)
-  let memes = $state.raw<readonly MemeView[]>([])
+  const publicKey = $derived(session.node.status?.publicKey)
+  /** A student who has changed device or address has done some of the class under other keys. */
+  const otherKeys = $derived(board.pupils.find(student => student.publicKey === publicKey)?.otherKeys ?? [])
+  let classMemes = $state.raw<readonly MemeView[]>([])
+  const memes = $derived(classMemes.filter(({ mine, creator }) => mine || otherKeys.includes(creator)))
 
-  async function loadOwnMemes(): Promise<void> {
+  let totals = $state.raw<AgentTotals | null>(null)
+  /** The views are replaced with every block, but the totals need a new lookup only if this text changes. */
+  const totalsInput = $derived([me?.registeredAt, me?.blocksFinal, ...otherKeys].join())
+  $effect(() => {
+    void totalsInput
+    let isCurrent = true
+    void untrack(lookUpTotals).then(found => {
+      if (isCurrent) totals = found
+    })
+    return () => (isCurrent = false)
+  })
+
+  async function lookUpTotals(): Promise<AgentTotals | null> {
+    return me === null ? null : totalsOfStudent(me, otherKeys, key => session.tab.ask(api => api.account(key)))
+  }
+
+  async function loadMemes(): Promise<void> {
     let before: number | null = null
     for (let pages = 0; pages < MAX_PAGES; pages++) {
       const page = await session.tab.ask(api => api.memes(before))
       if (!page.ok) return
-      memes = [...memes, ...page.value.memes.filter(({ automatic, mine }) => mine && !automatic)]
+      classMemes = [...classMemes, ...page.value.memes.filter(({ automatic }) => !automatic)]
       before = page.value.next
       if (before === null) return
     }
   }
-  void loadOwnMemes()
+  void loadMemes()
 </script>
 
 <div class="certificate">
   <h2>{s.certificate}</h2>
   <ul class="did">
-    {#if session.full || me?.blocksFinal}<li>{s.made(me?.blocksFinal ?? 0)}</li>{/if}
+    {#if totals && (session.full || totals.blocksFinal > 0)}<li>{s.made(totals.blocksFinal)}</li>{/if}
     {#if scored > 0}<li>{s.guessed(score.right, scored)}</li>{/if}
     {#if memes.length > 0}<li>{s.memes(memes.length)}</li>{/if}
-    {#if me}<li>{s.since(me.registeredAt)}</li>{/if}
+    {#if totals}<li>{s.since(totals.registeredAt)}</li>{/if}
   </ul>
   {#if memes.length > 0}
     <ul class="memes">
