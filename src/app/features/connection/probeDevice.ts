@@ -76,6 +76,8 @@ function writeRecord(): Promise<void> {
 }
 
 async function freeBytes(): Promise<number | null> {
-  const estimate = 'storage' in navigator ? await navigator.storage.estimate().catch(() => null) : null
+  // Plain http has no `storage`, and Safari 16 has it without `estimate`.
+  const canEstimate = 'storage' in navigator && 'estimate' in navigator.storage
+  const estimate = canEstimate ? await navigator.storage.estimate().catch(() => null) : null
   return estimate?.quota === undefined ? null : estimate.quota - (estimate.usage ?? 0)
 }

@@ -222,6 +222,8 @@
       color: var(--muted);
       font-size: var(--step-small);
       font-weight: 400;
+      /* Safari before 17.4 ignores a declaration with alternative text. */
+      content: attr(data-label);
       content: attr(data-label) / '';
     }
     td.agent:not(:has(select)) {
