@@ -261,6 +261,7 @@
     cursor: grab;
     touch-action: var(--stage-touch, none);
     user-select: none;
+    -webkit-touch-callout: none;
   }
   canvas,
   svg {

@@ -213,6 +213,9 @@
     width: 100%;
     height: 100%;
     touch-action: none;
+    /* On iOS, a finger that rests would select the canvas and open a menu. */
+    user-select: none;
+    -webkit-touch-callout: none;
     cursor: grab;
   }
   canvas:active {

@@ -163,6 +163,7 @@
     cursor: pointer;
     touch-action: pan-y pinch-zoom;
     user-select: none;
+    -webkit-touch-callout: none;
   }
   .lanes canvas {
     width: 100%;
