@@ -130,3 +130,28 @@ describe('a class', () => {
     }
   })
 })
+
+describe('as iOS requires', () => {
+  const IPHONE = { viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true }
+  const openOnPhone = async (hash: string) => openPage(await newContext(IPHONE), `${server.url}/${hash}`)
+
+  it('a finger drags an invisible slider from any point, and a vertical swipe leaves it alone', async () => {
+    const page = await openOnPhone('#/lab/longest-chain')
+    const slider = page.getByRole('slider', { name: 'Time' })
+    await slider.press('Home')
+    const start = await slider.getAttribute('aria-valuetext')
+    const { x, y, width } = (await slider.boundingBox())!
+    // The native control ignores synthetic events, as that of iOS ignores a drag beside its thumb.
+    async function swipe(right: number, down: number): Promise<void> {
+      const from = { pointerType: 'touch', isPrimary: true, clientX: x + width / 4, clientY: y }
+      await slider.dispatchEvent('pointerdown', from)
+      await slider.dispatchEvent('pointermove', { ...from, clientX: from.clientX + right, clientY: y + down })
+      await slider.dispatchEvent('pointerup', from)
+    }
+    await swipe(10, 40)
+    expect(await slider.getAttribute('aria-valuetext')).toBe(start)
+    await swipe(width / 4, 5)
+    expect(await slider.getAttribute('aria-valuetext')).not.toBe(start)
+    expect(Number(await slider.inputValue()) / Number(await slider.getAttribute('max'))).toBeCloseTo(0.5, 1)
+  })
+})

@@ -3,6 +3,7 @@
   import { votesText as text } from '../../i18n/chain/blockVotes'
   import Avatar from '../../ui/avatars/Avatar.svelte'
   import { clockTime } from '../../ui/format'
+  import { dragFromAnywhere } from '../../ui/dragFromAnywhere'
 
   /**
    * A slider over the recent heights. Each height has a bar for its share of the votes, so a period
@@ -43,6 +44,7 @@
       value={height}
       aria-label={text.slider}
       aria-valuetext={valueText}
+      {@attach dragFromAnywhere}
       oninput={({ currentTarget }) => onchoose(currentTarget.valueAsNumber)}
     />
   </div>

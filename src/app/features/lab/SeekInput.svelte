@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { HTMLInputAttributes } from 'svelte/elements'
+  import { dragFromAnywhere } from '../../ui/dragFromAnywhere'
 
   /**
    * An invisible range input that covers its positioned parent, and so gives a drawn time axis its
@@ -19,6 +20,7 @@
   step="any"
   style:--inset="{margin - 8}px"
   oninput={event => onseek(event.currentTarget.valueAsNumber)}
+  {@attach dragFromAnywhere}
   {...rest}
 />
 
