@@ -154,4 +154,16 @@ describe('as iOS requires', () => {
     expect(await slider.getAttribute('aria-valuetext')).not.toBe(start)
     expect(Number(await slider.inputValue()) / Number(await slider.getAttribute('max'))).toBeCloseTo(0.5, 1)
   })
+
+  it.each([
+    ['#/proof', 'textarea'],
+    ['#/lab/workbench', '.cm-content']
+  ])('no field of %s has text below 16 px, which would zoom the page', async (hash, awaited) => {
+    const page = await openOnPhone(hash)
+    await page.locator(awaited).first().waitFor({ state: 'attached' })
+    const sizes = await page
+      .locator('input, select, textarea, .cm-content')
+      .evaluateAll(fields => fields.map(field => Number.parseFloat(getComputedStyle(field).fontSize)))
+    expect(Math.min(...sizes)).toBeGreaterThanOrEqual(16)
+  })
 })

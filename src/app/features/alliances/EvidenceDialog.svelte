@@ -51,6 +51,6 @@
 <style>
   textarea {
     font-family: var(--mono);
-    font-size: var(--step-small);
+    font-size: max(var(--step-small), var(--min-field-font, 0px));
   }
 </style>

@@ -409,7 +409,7 @@
   }
   textarea {
     font-family: var(--mono);
-    font-size: var(--step-small);
+    font-size: max(var(--step-small), var(--min-field-font, 0px));
   }
   .problem {
     border-color: var(--warn);

@@ -145,6 +145,9 @@
   a {
     font-size: 0.875rem;
   }
+  select {
+    font-size: max(0.875rem, var(--min-field-font, 0px));
+  }
   .button {
     padding-inline: var(--gap-2);
     white-space: nowrap;

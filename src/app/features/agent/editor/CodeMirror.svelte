@@ -95,7 +95,7 @@
   ])
   const theme = EditorView.theme({
     '&': {
-      fontSize: 'var(--editor-font-size, 0.875rem)',
+      fontSize: 'max(var(--editor-font-size, 0.875rem), var(--min-field-font, 0px))',
       backgroundColor: 'var(--ground)',
       color: 'var(--text)',
       height: '100%'

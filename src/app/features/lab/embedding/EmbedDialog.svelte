@@ -61,7 +61,7 @@
   }
   textarea {
     display: block;
-    font: var(--step-small) / 1.5 var(--mono);
+    font: max(var(--step-small), var(--min-field-font, 0px)) / 1.5 var(--mono);
     resize: vertical;
   }
 </style>

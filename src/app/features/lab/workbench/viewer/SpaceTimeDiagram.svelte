@@ -203,7 +203,7 @@
     select {
       min-height: 2rem;
       padding-block: 0;
-      font-size: inherit;
+      font-size: max(1em, var(--min-field-font, 0px));
     }
   }
   li {
