@@ -34,6 +34,7 @@
       placeholder={text.label}
       maxlength={MAX_QUERY_LENGTH}
       autocomplete="off"
+      autocorrect="off"
       spellcheck="false"
       bind:value={query}
       {onkeydown}

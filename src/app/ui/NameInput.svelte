@@ -35,6 +35,7 @@
     <input
       dir="auto"
       autocomplete="off"
+      autocorrect="off"
       spellcheck="false"
       {...attributes}
       aria-invalid={error !== ''}

@@ -5,6 +5,7 @@
   import SendOrClose from '../transactions/SendOrClose.svelte'
   import Dialog from '../../ui/Dialog.svelte'
   import SegmentedControl from '../../ui/SegmentedControl.svelte'
+  import { VERBATIM } from '../../ui/verbatim'
 
   /**
    * A dialog for opening a dispute with evidence obtained outside the chain: two conflicting
@@ -38,10 +39,10 @@
       bind:value={kind}
     />
     {#if kind === 'divergent'}
-      <label class="stack">{text.firstHex}<textarea rows="3" spellcheck="false" bind:value={first}></textarea></label>
-      <label class="stack">{text.secondHex}<textarea rows="3" spellcheck="false" bind:value={second}></textarea></label>
+      <label class="stack">{text.firstHex}<textarea rows="3" {...VERBATIM} bind:value={first}></textarea></label>
+      <label class="stack">{text.secondHex}<textarea rows="3" {...VERBATIM} bind:value={second}></textarea></label>
     {:else}
-      <label class="stack">{text.claimHex}<textarea rows="4" spellcheck="false" bind:value={claim}></textarea></label>
+      <label class="stack">{text.claimHex}<textarea rows="4" {...VERBATIM} bind:value={claim}></textarea></label>
       <p class="small muted">{text.claimNote}</p>
     {/if}
     <SendOrClose {submission} label={text.bring} {onclose} />

@@ -19,6 +19,7 @@
   import BlockTree, { LANE_PX } from './BlockTree.svelte'
   import SegmentedControl from '../../ui/SegmentedControl.svelte'
   import Table from '../../ui/Table.svelte'
+  import { VERBATIM } from '../../ui/verbatim'
 
   /**
    * The Blocks screen, which shows one block with its voters, lists recent blocks as a tree or a table,
@@ -111,7 +112,7 @@
   <h1 class="visually-hidden" tabindex="-1">{t.nav.tabs.blocks}</h1>
   <form class="flow" role="search" onsubmit={find}>
     <label for="find">{chainText.searchLabel}</label>
-    <input id="find" type="search" bind:value={typed} placeholder={chainText.search} autocomplete="off" />
+    <input id="find" type="search" bind:value={typed} placeholder={chainText.search} {...VERBATIM} />
     <button class="button" type="submit">{chainText.go}</button>
     <a class="button" href="#/proof">{chainText.proofs}</a>
   </form>

@@ -7,6 +7,7 @@
   import { pickedFiles } from '../../ui/pickedFiles'
   import Dialog from '../../ui/Dialog.svelte'
   import ReplacedKey from './ReplacedKey.svelte'
+  import { VERBATIM } from '../../ui/verbatim'
 
   /**
    * A dialog that replaces this tab's agent with a key from pasted text or a file. Nothing changes
@@ -69,8 +70,7 @@
         rows="5"
         bind:value={text}
         required
-        spellcheck="false"
-        autocomplete="off"
+        {...VERBATIM}
         aria-describedby="key-error"></textarea>
       <label for="key-file">{nodeText.importFile}</label>
       <input id="key-file" type="file" onchange={readFile} />

@@ -27,6 +27,7 @@
   import ProofStepList from './ProofStepList.svelte'
   import ProofTerms from './ProofTerms.svelte'
   import ProvedValue from './ProvedValue.svelte'
+  import { VERBATIM } from '../../ui/verbatim'
   import '../../ui/cards.css'
 
   /**
@@ -276,7 +277,7 @@
         }}
       >
         <label for="proof-text">{proofText.paste}</label>
-        <textarea id="proof-text" rows="4" spellcheck="false" bind:value={pasted} placeholder={proofText.pasteHint}
+        <textarea id="proof-text" rows="4" {...VERBATIM} bind:value={pasted} placeholder={proofText.pasteHint}
         ></textarea>
         <div class="buttons flow">
           <button class="button primary" type="submit" disabled={pasted.trim() === '' || busy === 'checking'}>

@@ -11,6 +11,7 @@
   import { onChainName } from '#core/text/displayName'
   import { nameProblem, onChainNote } from '../../ui/nameFeedback'
   import NameInput from '../../ui/NameInput.svelte'
+  import { VERBATIM } from '../../ui/verbatim'
 
   /**
    * Lets the authority of an invitation-only room admit a public key. Suggests the connected nodes
@@ -75,14 +76,7 @@
       {/if}
       {#if pickedKey === OTHER || guests.length === 0}
         <label for="guest-key">{roomText.admit.key}</label>
-        <input
-          id="guest-key"
-          class="mono"
-          bind:value={typedKey}
-          autocomplete="off"
-          spellcheck="false"
-          aria-describedby="guest-error"
-        />
+        <input id="guest-key" class="mono" bind:value={typedKey} {...VERBATIM} aria-describedby="guest-error" />
       {/if}
       <label for="guest-name">{roomText.admit.name}</label>
       <NameInput id="guest-name" note={onChainNote(name)} bind:value={name} bind:rejection={nameRejection} />

@@ -11,6 +11,7 @@
   import { openClass } from '../classroom/openClass.svelte'
   import AmountForm from './AmountForm.svelte'
   import { recipientOf } from './outcomeNotices'
+  import { VERBATIM } from '../../ui/verbatim'
 
   /** Sends units to `recipient`, or else to an agent that the user chooses by name or by public key. */
   let { recipient }: { recipient?: Hex } = $props()
@@ -63,7 +64,7 @@
     {/if}
     {#if needsKey}
       <label for={id}>{text.key}</label>
-      <input {id} class="mono" bind:value={typed} autocomplete="off" spellcheck="false" aria-describedby={errorId} />
+      <input {id} class="mono" bind:value={typed} {...VERBATIM} aria-describedby={errorId} />
     {/if}
     <label class="check">
       <input type="checkbox" bind:checked={isForTrust} />

@@ -2,6 +2,7 @@
   import { agentText } from '#app/i18n/agent/agent'
   import type { EditorProblem } from '../agentEditor.svelte'
   import type { ObjectHelp } from './memberCompletion'
+  import { VERBATIM } from '#app/ui/verbatim'
 
   /**
    * A code editor with line numbers, syntax highlighting and error markers. It shows a plain text
@@ -51,9 +52,7 @@
     bind:this={field}
     {value}
     {readonly}
-    spellcheck="false"
-    autocomplete="off"
-    autocapitalize="off"
+    {...VERBATIM}
     oninput={event => onchange(event.currentTarget.value)}></textarea>
   <p id="{id}-note" class="muted small note">{note}</p>
 {/snippet}

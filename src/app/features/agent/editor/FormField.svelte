@@ -5,6 +5,7 @@
   import type { AgentEditor } from '../agentEditor.svelte'
   import NumberInput from '#app/ui/NumberInput.svelte'
   import { SHARE, type NumberRule } from '#app/ui/parseNumber'
+  import { VERBATIM } from '#app/ui/verbatim'
   import PersonalityField from './PersonalityField.svelte'
 
   /**
@@ -117,7 +118,7 @@
       rows="2"
       value={rejectedInput ?? (value as string[]).join('\n')}
       placeholder={agentText.onePerLine}
-      spellcheck="false"
+      {...VERBATIM}
       aria-describedby={describedBy}
       onchange={({ currentTarget: { value: text } }) =>
         set(

@@ -3,6 +3,7 @@
   import type { EditorState } from '@codemirror/state'
   import { runScopeHandlers, type EditorView } from '@codemirror/view'
   import { codeEditorText as text } from '#app/i18n/agent/codeEditor'
+  import { VERBATIM } from '#app/ui/verbatim'
 
   /** Finds and replaces text in an editor. `current` is the editor's latest state. */
   let { view, current, onclose }: { view: EditorView; current: EditorState; onclose: () => void } = $props()
@@ -47,8 +48,6 @@
     else if (!runScopeHandlers(view, event, 'search-panel')) return
     event.preventDefault()
   }
-
-  const verbatim = { autocapitalize: 'off', autocomplete: 'off', autocorrect: 'off', spellcheck: false } as const
 </script>
 
 {#snippet button(label: string, sign: string, onclick: () => void, isPressed?: boolean)}
@@ -63,7 +62,7 @@
       aria-label={text.find}
       placeholder={text.find}
       enterkeyhint="search"
-      {...verbatim}
+      {...VERBATIM}
       value={query.search}
       oninput={event => change({ search: event.currentTarget.value })}
     />
@@ -82,7 +81,7 @@
       <input
         aria-label={text.replacement}
         placeholder={text.replacement}
-        {...verbatim}
+        {...VERBATIM}
         value={query.replace}
         oninput={event => change({ replace: event.currentTarget.value })}
       />

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { classText } from '#app/i18n/classroom/classroom'
   import { resolveClassAddress } from './classAddress'
+  import { VERBATIM } from '#app/ui/verbatim'
 
   /**
    * Asks for a class's six-letter code or its address. `onaddress` receives a valid one, and the
@@ -30,9 +31,7 @@
     <input
       {id}
       translate="no"
-      autocomplete="off"
-      autocapitalize="none"
-      spellcheck="false"
+      {...VERBATIM}
       enterkeyhint="go"
       aria-invalid={problem !== ''}
       aria-describedby="{id}-status"

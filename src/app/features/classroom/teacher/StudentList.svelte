@@ -96,6 +96,7 @@
       type="search"
       dir="auto"
       autocomplete="off"
+      autocorrect="off"
       spellcheck="false"
       aria-label={hallText.find}
       placeholder={hallText.find}

@@ -3,6 +3,7 @@
   import { useApp } from '#app/shell/appContext'
   import CopyButton from '#app/ui/CopyButton.svelte'
   import type { HiddenMemes } from './hiddenMemes.svelte'
+  import { VERBATIM } from '#app/ui/verbatim'
 
   /**
    * Lets the user export the list of hidden memes or import another user's list. Hiding affects
@@ -38,7 +39,7 @@
       }}
     >
       <label for="hide-list">{text.paste}</label>
-      <textarea id="hide-list" rows="2" spellcheck="false" bind:value={pasted}></textarea>
+      <textarea id="hide-list" rows="2" {...VERBATIM} bind:value={pasted}></textarea>
       <button class="button" type="submit" disabled={pasted.trim() === ''}>{text.take}</button>
     </form>
     {#if statusMessage !== ''}<p role="status">{statusMessage}</p>{/if}

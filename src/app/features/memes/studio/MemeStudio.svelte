@@ -27,6 +27,7 @@
   import ToolPanel from './ToolPanel.svelte'
   import { TEXT_RULE } from '#core/social/memeText'
   import TextLimitNote from './TextLimitNote.svelte'
+  import { VERBATIM } from '#app/ui/verbatim'
 
   /**
    * The studio in which the user creates and publishes memes. The draft survives a reload, and the
@@ -245,7 +246,7 @@
         dir={kind === 'ascii' ? 'ltr' : 'auto'}
         maxlength={kind === 'ascii' ? 1200 : TEXT_RULE.maxLength}
         wrap={kind === 'ascii' ? 'off' : 'soft'}
-        spellcheck={kind === 'text'}
+        {...kind === 'ascii' ? VERBATIM : {}}
         value={studio.draft[kind]}
         oninput={event => studio.change({ [kind]: event.currentTarget.value }, kind)}></textarea>
       {#if kind === 'text'}<TextLimitNote text={studio.draft.text} {...TEXT_RULE} />{/if}
