@@ -166,4 +166,18 @@ describe('as iOS requires', () => {
       .evaluateAll(fields => fields.map(field => Number.parseFloat(getComputedStyle(field).fontSize)))
     expect(Math.min(...sizes)).toBeGreaterThanOrEqual(16)
   })
+
+  it('the page keeps clear of the camera, and the lab’s controls of a navigation bar that has grown', async () => {
+    const page = await openOnPhone('#/lab')
+    const devTools = await page.context().newCDPSession(page)
+    const edgeOf = (selector: string, edge: 'left' | 'right' | 'top' | 'bottom') =>
+      page.locator(selector).evaluate((element, name) => element.getBoundingClientRect()[name], edge)
+    await devTools.send('Emulation.setSafeAreaInsetsOverride', { insets: { bottom: 34 } })
+    expect(await edgeOf('.lab-deck', 'bottom')).toBeLessThanOrEqual(await edgeOf('nav[aria-label="Screens"]', 'top'))
+
+    await page.setViewportSize({ width: 844, height: 340 })
+    await devTools.send('Emulation.setSafeAreaInsetsOverride', { insets: { left: 47, right: 47 } })
+    expect(await edgeOf('main', 'left')).toBeGreaterThanOrEqual(47)
+    expect(await edgeOf('main', 'right')).toBeLessThanOrEqual(844 - 47)
+  })
 })

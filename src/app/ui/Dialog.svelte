@@ -89,6 +89,7 @@
     height: 100dvh;
     max-height: none;
     margin: 0 auto 0 0;
+    padding: 0 env(safe-area-inset-right) env(safe-area-inset-bottom) env(safe-area-inset-left);
     border-width: 0 1px 0 0;
     border-radius: 0;
   }

@@ -97,7 +97,7 @@
   }
   .wind {
     position: sticky;
-    bottom: var(--gap-3);
+    bottom: max(var(--gap-3), env(safe-area-inset-bottom));
     margin: var(--gap-3);
   }
 </style>

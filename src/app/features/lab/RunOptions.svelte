@@ -52,7 +52,7 @@
 
 <style>
   section {
-    scroll-margin-bottom: var(--bottom-bar, 3.6rem);
+    scroll-margin-bottom: var(--bottom-bar);
   }
   input {
     width: 5rem;

@@ -238,7 +238,7 @@
   @media (min-width: 360px) and (max-width: 719px) and (min-height: 600px) {
     .step {
       position: sticky;
-      bottom: 3.875rem;
+      bottom: calc(var(--bottom-bar) + 0.275rem);
       z-index: 2;
     }
     /* A live region for screen readers also precedes the screen, but takes no room. */

@@ -81,7 +81,7 @@
 <style>
   /* Clears the navigation bar of a phone. */
   .outcome {
-    scroll-margin-bottom: 5rem;
+    scroll-margin-bottom: calc(var(--bottom-bar) + 1.4rem);
   }
   .row input {
     flex: 1 1 8rem;

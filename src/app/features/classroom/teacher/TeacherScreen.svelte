@@ -377,7 +377,7 @@
   /* The control that was refused may be anywhere on this long page. */
   .rejection {
     position: sticky;
-    bottom: var(--gap-3);
+    bottom: max(var(--gap-3), env(safe-area-inset-bottom));
     z-index: 2;
     grid-column: 1 / -1;
     border-color: var(--bad);

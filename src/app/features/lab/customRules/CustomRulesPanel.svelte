@@ -135,7 +135,7 @@
     width: min(27rem, 100%);
     padding-top: var(--gap-1);
     outline: none;
-    scroll-margin-bottom: var(--bottom-bar, 3.6rem);
+    scroll-margin-bottom: var(--bottom-bar);
   }
   .examples .button {
     padding-inline: var(--gap-3);

@@ -183,7 +183,7 @@
     margin-top: var(--gap-2);
     padding-top: var(--gap-4);
     border-top: 1px solid var(--line);
-    scroll-margin-bottom: var(--bottom-bar, 3.6rem);
+    scroll-margin-bottom: var(--bottom-bar);
   }
   h3:focus-visible {
     outline: none;

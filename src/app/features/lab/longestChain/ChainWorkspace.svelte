@@ -231,7 +231,7 @@
   }
   @media (max-width: 719px) {
     .panel {
-      scroll-margin-bottom: var(--bottom-bar, 4.5rem);
+      scroll-margin-bottom: calc(var(--bottom-bar) + 0.9rem);
     }
     nav span {
       flex-basis: 100%;

@@ -72,7 +72,7 @@
 
 <style>
   section {
-    scroll-margin-block: var(--gap-2) var(--bottom-bar, 3.6rem);
+    scroll-margin-block: var(--gap-2) var(--bottom-bar);
   }
   .bar {
     display: flex;

@@ -325,7 +325,7 @@
     }
     /* Scrolling stops short of the navigation bar. */
     .stage > .stack {
-      scroll-margin-bottom: 5rem;
+      scroll-margin-bottom: calc(var(--bottom-bar) + 1.4rem);
     }
     .stage > :global(.frame) {
       position: sticky;

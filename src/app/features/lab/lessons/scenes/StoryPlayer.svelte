@@ -120,7 +120,7 @@
     width: 100%;
     max-width: 27rem;
     margin-inline: auto;
-    scroll-margin-block: var(--gap-2) calc(var(--bottom-bar, 3.6rem) + var(--gap-2));
+    scroll-margin-block: var(--gap-2) calc(var(--bottom-bar) + var(--gap-2));
   }
   .caption {
     display: grid;
@@ -151,7 +151,7 @@
   /* A zoomed laptop or a phone on its side has room only beside the picture. */
   @media (max-height: 520px) and (min-width: 560px) {
     .player {
-      --picture-height: calc(100dvh - var(--bottom-bar, 3.6rem) - 1.25rem);
+      --picture-height: calc(100dvh - var(--bottom-bar) - 1.25rem);
       grid-template: 1fr auto / minmax(0, 1fr) minmax(16rem, 0.8fr);
       max-width: none;
     }
