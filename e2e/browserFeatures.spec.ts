@@ -180,4 +180,15 @@ describe('as iOS requires', () => {
     expect(await edgeOf('main', 'left')).toBeGreaterThanOrEqual(47)
     expect(await edgeOf('main', 'right')).toBeLessThanOrEqual(844 - 47)
   })
+
+  it('an agent with a script is exported as one file for each tap', async () => {
+    const page = await openOnPhone('#/agent?open=editor')
+    const script = { name: 'mine.js', mimeType: 'text/javascript', buffer: Buffer.from('function decide() {}') }
+    await page.getByLabel('Import…').setInputFiles(script)
+    const saved: string[] = []
+    page.on('download', download => saved.push(download.suggestedFilename()))
+    for (const name of ['Export configuration', 'Export script'])
+      await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name }).tap()])
+    expect(saved).toEqual(['agent.toml', 'agent.js'])
+  })
 })

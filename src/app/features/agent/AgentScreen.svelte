@@ -177,10 +177,9 @@
     announcer.announceNow((await copyText(link)) ? t.copied(text.shareName) : t.copyFailed)
   }
 
-  function exportFiles() {
-    saveFile('agent.toml', editor.draft.toml, 'application/toml')
-    if (editor.draft.scripted) saveFile('agent.js', editor.draft.script, 'text/javascript')
-  }
+  // Each file has its own button, because iOS saves only one file for a tap.
+  const exportConfig = () => saveFile('agent.toml', editor.draft.toml, 'application/toml')
+  const exportScript = () => saveFile('agent.js', editor.draft.script, 'text/javascript')
 
   async function importFiles(files: readonly File[]) {
     failure = ''
@@ -274,7 +273,12 @@
                   onchange={event => importFiles(pickedFiles(event.currentTarget))}
                 />
               </label>
-              <button class="button plain" type="button" onclick={exportFiles}>{text.export}</button>
+              <button class="button plain" type="button" onclick={exportConfig}>
+                {editor.draft.scripted ? text.exportConfig : text.export}
+              </button>
+              {#if editor.draft.scripted}
+                <button class="button plain" type="button" onclick={exportScript}>{text.exportScript}</button>
+              {/if}
               <button class="button plain" type="button" onclick={share}>{text.share}</button>
             </div>
           </div>

@@ -93,6 +93,8 @@ export const agentText = {
     undo: 'Undo',
     import: 'Import…',
     export: 'Export',
+    exportConfig: 'Export configuration',
+    exportScript: 'Export script',
     share: 'Share',
     imported: (name: string) => `Imported: ${name}.`,
     tooLong: (name: string) => `${name} is too large to be an agent configuration or script.`,
