@@ -215,6 +215,10 @@ it('copies on plain HTTP, and shows the content where an app’s browser blocks 
   await page.evaluate('document.execCommand = () => false')
   await copy.click()
   expect(await page.getByLabel('Text to copy').inputValue()).toContain('#/lab?r=midnight')
+  // Safari refuses to copy a text that was not ready during the tap, but allows it on the next one.
+  await page.evaluate('delete document.execCommand')
+  await page.getByRole('dialog').getByRole('button', { name: 'Copy' }).click()
+  await page.getByRole('dialog').getByText('Copied.').waitFor()
   await page.getByRole('button', { name: 'Close' }).click()
   await showScreen(page, '#/memes')
   await page.getByRole('button', { name: 'Save as PNG' }).click()

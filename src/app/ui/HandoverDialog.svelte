@@ -1,6 +1,7 @@
 <script lang="ts">
   import { t } from '../i18n'
   import { handoverText } from '../i18n/ui/handover'
+  import { copyBySelection } from './copyBySelection'
 
   /**
    * Shows content that the browser may not have copied or saved. It does not use `Dialog`, because
@@ -15,9 +16,15 @@
     $props()
   const id = $props.id()
   const { copy, download } = handoverText
+  let dialog: HTMLDialogElement
+  let outcome = $state('')
+
+  function copyAgain(text: string) {
+    outcome = copyBySelection(text, dialog) ? copy.done : t.copyFailed
+  }
 </script>
 
-<dialog {@attach dialog => dialog.showModal()} aria-labelledby={id} {onclose}>
+<dialog bind:this={dialog} {@attach element => element.showModal()} aria-labelledby={id} {onclose}>
   <div class="stack wide">
     <h2 {id}>{fileName === null ? copy.heading : download.heading}</h2>
     <p>
@@ -37,10 +44,12 @@
     {:else if content !== null}
       <img src={content.pictureUrl} alt={fileName} />
     {/if}
-    <p>
-      <button class="button" type="button" onclick={event => event.currentTarget.closest('dialog')!.close()}>
-        {t.close}
-      </button>
+    <p class="flow">
+      {#if content !== null && 'text' in content}
+        <button class="button primary" type="button" onclick={() => copyAgain(content.text)}>{t.copy}</button>
+      {/if}
+      <button class="button" type="button" onclick={() => dialog.close()}>{t.close}</button>
+      <span role="status">{outcome}</span>
     </p>
   </div>
 </dialog>

@@ -2,6 +2,7 @@
  * Copies text to the clipboard, with a fallback for insecure contexts (such as a teacher's laptop
  * on plain HTTP), which have no Clipboard API.
  */
+import { copyBySelection } from './copyBySelection'
 
 /**
  * Call this directly in the click handler, and pass a promise if the text is not ready yet. Safari
@@ -25,22 +26,4 @@ export async function copyText(text: string | Promise<string>): Promise<boolean>
     void import('./handover').then(({ offerManualCopy }) => offerManualCopy(ready))
     return false
   }
-}
-
-function copyBySelection(text: string): boolean {
-  const focused = document.activeElement as HTMLElement | null
-  const field = document.createElement('textarea')
-  // Keeps a phone's keyboard closed.
-  field.readOnly = true
-  field.value = text
-  field.className = 'visually-hidden'
-  // An open modal dialog makes the rest of the page inert; the field must be inside it.
-  const host = document.querySelector('dialog[open]') ?? document.body
-  host.append(field)
-  field.select()
-  // oxlint-disable-next-line typescript/no-deprecated -- the only command that works on an insecure origin
-  const done = document.execCommand('copy')
-  field.remove()
-  focused?.focus({ preventScroll: true })
-  return done
 }

@@ -2,7 +2,8 @@
 export const handoverText = {
   copy: {
     heading: 'Copy it manually',
-    advice: 'This browser blocked copying. Select the text below and copy it.'
+    advice: 'This browser blocked copying. Press Copy to try again, or select the text below and copy it.',
+    done: 'Copied.'
   },
   download: {
     heading: 'Check that the file was saved',
