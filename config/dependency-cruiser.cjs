@@ -451,7 +451,8 @@ module.exports = {
       severity: 'error',
       comment: 'This import cannot be resolved.',
       from: {},
-      to: { couldNotResolve: true }
+      // GJS has these modules built in.
+      to: { couldNotResolve: true, pathNot: '^(gi://|system$)' }
     },
     {
       name: 'declared',

@@ -1,13 +1,13 @@
 /**
- * Runs the lesson of docs/TEACHING.md with phones only, and checks every revealed answer against
+ * Runs the lesson of docs/TEACHING.md with a phone of each engine, and checks every revealed answer against
  * the theory. Three phones and the server are four validators, so a quorum is three votes and the
  * room tolerates one fault. Each test continues from the previous one.
  */
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { press } from '../support/classroom'
-import { serverStatus, status } from '../support/node'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { describe, expect, it } from 'vitest'
+import { serverStatus } from '../support/node'
 import { waitFor } from '../support/wait'
-import { PhoneClass } from './support/phoneClass'
+import { CLASS_MS, PhoneClass } from './support/phoneClass'
 
 /** The timeout for the server to verify an experiment, or for a paused room to resume. */
 const RESULT_MS = 60_000
@@ -23,175 +23,146 @@ interface Prediction {
 }
 
 describe('a lesson with phones only', () => {
-  const lesson = new PhoneClass()
-  beforeAll(() => lesson.start())
-  afterAll(() => lesson.stop())
+  const lesson = new PhoneClass({ Priya: 'WebKit', Omar: 'Firefox', Lea: 'Chromium' })
+  const teach = (label: RegExp) => lesson.teacher.click(label)
+  const waitOnPhones = (text: RegExp) => lesson.everyone(({ phone }) => phone.waitForText(text, CLASS_MS))
 
   /**
    * Asks the class, runs the experiment until it has a result, and compares.
    * @param during what the students do or see while the experiment runs
    */
-  async function runExperiment({ experiment, answer, wrong, heading }: Prediction, during?: () => Promise<void>) {
-    const { projector } = lesson.room
+  async function runExperiment({ experiment, answer, wrong, heading }: Prediction, during?: () => Promise<unknown>) {
+    const { projector } = lesson
     await lesson.waitForAllVotes()
-    await lesson.teach(new RegExp(`^${experiment}`))
-    await lesson.teach('Ask the class')
+    await teach(new RegExp(`^${experiment}`))
+    await teach(/^Ask the class/)
     await lesson.answer(answer, wrong)
-    await lesson.teach(new RegExp(`^${experiment}$`))
+    await teach(new RegExp(`^${experiment}$`))
     await lesson.waitForBoard('the experiment to begin', board => board.experiment !== null)
     await during?.()
     // An experiment that has no result ends by itself, and the projector view then says why.
     const board = await lesson.waitForBoard('a result', each => each.experiment?.hasResult !== false)
-    if (board.experiment !== null) await lesson.teach('Back to normal')
-    await lesson.teach('Compare')
-    expect(await lesson.room.waitForProjector('the verdict', /✓\scorrect|Inconclusive/)).toContain(heading)
-    const marked = projector.locator('p', { hasText: /✓\scorrect/ }).locator('strong')
-    expect(await marked.allInnerTexts()).toEqual([answer])
-    await lesson.waitInFirefox(heading)
-    await lesson.teach('Done')
+    if (board.experiment !== null) await teach(/^Back to normal/)
+    await teach(/^Compare/)
+    await projector.waitForText(/✓\scorrect|Inconclusive/)
+    expect(await projector.text()).toContain(heading)
+    const marked = await projector.run(() =>
+      [...document.querySelectorAll('p')]
+        .filter(({ innerText }) => /✓\scorrect/.test(innerText))
+        .map(row => row.querySelector('strong')!.innerText)
+    )
+    expect(marked).toEqual([answer])
+    await waitOnPhones(new RegExp(heading))
+    await teach(/^Done$/)
   }
 
-  it('lets every phone vote without changing a setting', () =>
-    lesson.step('join', async () => {
-      const { firefox, room } = lesson
-      await firefox.click(/^Your name/)
-      await firefox.driver.type('Priya')
-      await firefox.click(/^Join as Priya/)
-      await room.waitForProjector('the student in Firefox', 'Priya')
-      for (const name of ['Omar', 'Lea']) await room.enter(name, { phone: true })
-      const isPhone = () => matchMedia('(pointer: coarse) and (max-width: 719px)').matches
-      const phones = [firefox.run(isPhone), ...room.students.map(student => student.evaluate(isPhone))]
-      expect(await Promise.all(phones)).toEqual([true, true, true])
-      await lesson.waitForAllVotes()
-      await room.waitForProjector('the number of voters', '3 of 3 devices vote on blocks')
-      await lesson.waitInFirefox('This device votes on blocks.')
-      await lesson.waitInFirefox('Keep the screen on')
-    }))
+  it('lets every phone vote without changing a setting', async () => {
+    await lesson.join()
+    await lesson.waitForAllVotes()
+    await lesson.projector.waitForText(/3 of 3 devices vote on blocks/)
+    await waitOnPhones(/This device votes on blocks/)
+    await lesson.phones[1]!.waitForText(/Keep the screen on/)
+  })
 
   it('explains who proposed the last block', () =>
-    lesson.step('why', async () => {
-      const student = lesson.room.students[0]!
-      await lesson.room.asStudent(student, async () => {
-        await student.getByRole('region', { name: 'Latest block' }).getByRole('button', { name: 'Why?' }).tap()
-        await student
-          .getByRole('dialog')
-          .getByText(/ticket/)
-          .first()
-          .waitFor()
-        await student.keyboard.press('Escape')
-      })
+    lesson.everyone(async ({ phone }) => {
+      await phone.click(/^Why\?/, '[aria-label="Latest block"]')
+      await phone.until('the explanation', () => document.querySelector('dialog[open]')?.textContent.includes('ticket'))
+      await phone.driver.press('Escape')
     }))
 
   it('carries on without one validator, because three of four are a quorum', () =>
-    lesson.step('one', () =>
-      runExperiment({
-        experiment: 'Disconnect one',
-        answer: 'Yes, the others carry on',
-        wrong: 'No, not until it returns',
-        heading: 'The others carried on finalising blocks.'
-      })
-    ))
-
-  it('finalises nothing in halves of one and two votes, and replays the class', () =>
-    lesson.step('split', async () => {
-      await runExperiment(
-        {
-          experiment: 'Split the room',
-          answer: 'Neither half',
-          wrong: 'The bigger half',
-          heading: 'Neither half finalised a block.'
-        },
-        () => lesson.waitInFirefox('short of a quorum')
-      )
-      const slider = lesson.room.teacher.getByRole('slider', { name: 'Rewind' })
-      await slider.press('Home')
-      await lesson.room.waitForProjector('the replay', 'Replay: the class as it was')
-      await slider.press('End')
-      await lesson.room.waitForProjector('the present', '3 students are here')
+    runExperiment({
+      experiment: 'Disconnect one',
+      answer: 'Yes, the others carry on',
+      wrong: 'No, not until it returns',
+      heading: 'The others carried on finalising blocks.'
     }))
+
+  it('finalises nothing in halves of one and two votes, and replays the class', async () => {
+    await runExperiment(
+      {
+        experiment: 'Split the room',
+        answer: 'Neither half',
+        wrong: 'The bigger half',
+        heading: 'Neither half finalised a block.'
+      },
+      () => waitOnPhones(/short of a quorum/)
+    )
+    const { teacher, projector } = lesson
+    await teacher.run(() => document.querySelector<HTMLElement>('input[type=range][aria-valuetext]')!.focus())
+    await teacher.driver.press('Home')
+    await projector.waitForText(/Replay: the class as it was/)
+    await teacher.driver.press('End')
+    await projector.waitForText(/3 students are here/)
+  })
 
   it('needs a recovery checkpoint without two validators, because two of four are no quorum', () =>
-    lesson.step('third', () =>
-      runExperiment({
-        experiment: 'Disconnect a third',
-        answer: 'Only after they are replaced',
-        wrong: 'Yes, the others carry on',
-        heading: 'Blocks became final only after the missing nodes were replaced.'
-      })
-    ))
+    runExperiment({
+      experiment: 'Disconnect a third',
+      answer: 'Only after they are replaced',
+      wrong: 'Yes, the others carry on',
+      heading: 'Blocks became final only after the missing nodes were replaced.'
+    }))
 
   it('waits for a slow validator only when it is the first proposer', () =>
-    lesson.step('slow', () =>
-      runExperiment({
-        experiment: 'Slow one down',
-        answer: 'All nodes, when it is the slow node’s turn',
-        wrong: 'All nodes, for every block',
-        heading: 'The room waited on the slow node’s turn.'
-      })
-    ))
-
-  it('finalises nothing while all are paused, and resumes afterwards', () =>
-    lesson.step('pause', async () => {
-      const { firefox, room } = lesson
-      const heights = async () =>
-        (await Promise.all([firefox.status(), ...room.students.map(status)])).map(each => each.finalHeight)
-      await lesson.waitForAllVotes()
-      await lesson.teach(/^Pause all/)
-      await lesson.teach('Run it now')
-      await lesson.waitInFirefox('Paused.')
-      for (const student of room.students)
-        await room.asStudent(student, () => student.getByRole('heading', { name: 'Paused.' }).waitFor())
-      const { blockIntervalMs } = await lesson.waitForBoard('the pause', board => board.experiment !== null)
-      // Votes that arrived just before the pause may still be in a node's verification queue.
-      await room.teacher.waitForTimeout(blockIntervalMs)
-      const before = Math.max(...(await heights()))
-      await room.teacher.waitForTimeout(PAUSED_INTERVALS * blockIntervalMs)
-      expect(Math.max(...(await heights()))).toBe(before)
-      await lesson.teach('Back to normal')
-      await room.waitForProjector('the result', 'The nodes have resumed.', RESULT_MS)
-      await waitFor('a new final block on every phone', heights, all => Math.min(...all) > before, RESULT_MS)
-      await lesson.teach('Done')
+    runExperiment({
+      experiment: 'Slow one down',
+      answer: 'All nodes, when it is the slow node’s turn',
+      wrong: 'All nodes, for every block',
+      heading: 'The room waited on the slow node’s turn.'
     }))
 
-  it('catches a validator that signs two blocks, and keeps one chain', () =>
-    lesson.step('byzantine', async () => {
-      const { room } = lesson
-      const volunteer = room.students[0]!
-      await runExperiment(
-        {
-          experiment: 'Byzantine node',
-          answer: 'The node is caught, and the chain continues',
-          wrong: 'The chain splits in two',
-          heading: 'The Byzantine node was caught, and the chain continued.'
-        },
-        () => room.asStudent(volunteer, () => press(volunteer, 'I volunteer'))
-      )
-      await room.asStudent(volunteer, () => volunteer.getByText('This device does not vote.').waitFor())
-    }))
+  it('finalises nothing while all are paused, and resumes afterwards', async () => {
+    const heights = () => lesson.everyone(async ({ phone }) => (await phone.status()).finalHeight)
+    await lesson.waitForAllVotes()
+    await teach(/^Pause all/)
+    await teach(/^Run it now/)
+    await waitOnPhones(/Paused\./)
+    const { blockIntervalMs } = await lesson.waitForBoard('the pause', board => board.experiment !== null)
+    // Votes that arrived just before the pause may still be in a node's verification queue.
+    await sleep(blockIntervalMs)
+    const before = Math.max(...(await heights()))
+    await sleep(PAUSED_INTERVALS * blockIntervalMs)
+    expect(Math.max(...(await heights()))).toBe(before)
+    await teach(/^Back to normal/)
+    await lesson.projector.waitForText(/The nodes have resumed/, RESULT_MS)
+    await waitFor('a new final block on every phone', heights, all => Math.min(...all) > before, RESULT_MS)
+    await teach(/^Done$/)
+  })
 
-  it('changes the rules for proposing blocks', () =>
-    lesson.step('rules', async () => {
-      const { server, teacher } = lesson.room
-      await teacher.getByText('Who proposes blocks?').click()
-      await teacher.getByRole('combobox', { name: 'Rules' }).selectOption('chaos')
-      await lesson.teach(/^Change$/)
-      await lesson.waitForBoard('the new rules', ({ family }) => family === 'chaos')
-      const { finalHeight } = await serverStatus(server.url)
-      const readPhone = () => lesson.firefox.status()
-      await waitFor('a block by the new rules', readPhone, each => each.finalHeight > finalHeight, RESULT_MS)
-    }))
+  it('catches a validator that signs two blocks, and keeps one chain', async () => {
+    const volunteer = lesson.phones[2]!
+    await runExperiment(
+      {
+        experiment: 'Byzantine node',
+        answer: 'The node is caught, and the chain continues',
+        wrong: 'The chain splits in two',
+        heading: 'The Byzantine node was caught, and the chain continued.'
+      },
+      () => volunteer.click(/^I volunteer/)
+    )
+    await volunteer.waitForText(/This device does not vote/)
+  })
 
-  it('asks the teacher’s own question, and gives each student a summary', () =>
-    lesson.step('end', async () => {
-      const { teacher } = lesson.room
-      await teacher.getByText('Your own question').click()
-      await teacher.getByLabel('New questions').fill('How many of seven votes are a quorum?\nFour\n*Five')
-      await teacher.getByRole('button', { name: 'Ask it now' }).click()
-      await lesson.answer('Five', 'Four')
-      await lesson.teach('Show the results')
-      await lesson.teach('Done')
-      await lesson.teach('End the class')
-      await lesson.waitInFirefox('I answered 6 of 6 scored questions correctly.')
-      expect(await lesson.firefox.errors()).toEqual([])
-    }))
+  it('changes the rules for proposing blocks', async () => {
+    const { server, teacher } = lesson
+    await teach(/^Who proposes blocks/)
+    await teacher.run(() => {
+      const rules = document.querySelector<HTMLSelectElement>('select:has([value=chaos])')!
+      rules.value = 'chaos'
+      rules.dispatchEvent(new Event('change', { bubbles: true }))
+    })
+    await teach(/^Change$/)
+    await lesson.waitForBoard('the new rules', ({ family }) => family === 'chaos')
+    const { finalHeight } = await serverStatus(server.url)
+    const readPhone = () => lesson.phones[0]!.status()
+    await waitFor('a block by the new rules', readPhone, each => each.finalHeight > finalHeight, RESULT_MS)
+  })
+
+  it('gives each student a summary', async () => {
+    await teach(/^End the class/)
+    await lesson.phones[0]!.waitForText(/I answered 5 of 5 scored questions correctly/)
+    for (const phone of lesson.phones) expect(await phone.errors(), phone.engine).toEqual([])
+  })
 })

@@ -7,7 +7,7 @@ import { serverStatus } from '../support/node'
 import { teacherUrlOf } from '../support/teacherUrl'
 import { ENGINES, LAPTOP, PHONE } from './support/driver'
 import { layoutFaults, waitForStableLayout } from './support/layout'
-import { SECURE_HOST } from './support/proxy'
+import { INSECURE_HOST } from './support/proxy'
 import { useRoom, type Room } from './support/room'
 import { makeContactSheets, takeScreenshots } from './support/screenshots'
 import type { Tab } from './support/tab'
@@ -130,7 +130,7 @@ const SCREENS: Screen[] = [
 const folder = process.env.QUORUMBLE_SCREENSHOTS
 
 describe.each(ENGINES)('the screens in %s', engine => {
-  const room = useRoom([engine], SECURE_HOST)
+  const room = useRoom([engine], INSECURE_HOST)
 
   it.each(SCREENS.map(screen => [screen.name, screen] as const))(
     'the screen "%s" fits both a laptop and a phone',

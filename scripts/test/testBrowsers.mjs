@@ -5,7 +5,7 @@
  *
  * `--screenshots` also saves every screen, and contact sheets, in .cache/browsers. `--all` includes
  * the long suites, which otherwise run only by name. All other arguments go to Vitest, for example
- * `mixedRoom -t "plain-http"`.
+ * `player -t "plain-http"`.
  */
 import { join } from 'node:path'
 import { ensureBrowsers } from './browserPrograms.mjs'
@@ -14,8 +14,8 @@ import { printSummary, runSuites } from './runSuites.mjs'
 import { ensureInstalled } from '../build/setup.mjs'
 import { root } from '../build/runCommand.mjs'
 
-/** The timeout for the whole cross-browser run, which normally takes a few minutes. */
-const TIMEOUT_MS = 30 * 60_000
+/** The timeout for the whole cross-browser run, which is about twice what it needs. */
+const TIMEOUT_MS = 40 * 60_000
 const LONG_SUITES = '**/phoneLesson.suite.ts'
 const OWN_FLAGS = ['--screenshots', '--all']
 

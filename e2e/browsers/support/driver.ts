@@ -16,6 +16,9 @@ export interface Size {
 /** A position in the viewport, in CSS pixels. */
 export type Point = [x: number, y: number]
 
+/** The keys that the suites press, which have the same names in Puppeteer and xdotool. */
+export type Key = 'Control' | 'Escape' | 'Home' | 'End' | 'a'
+
 export type Device = 'laptop' | 'phone'
 
 export const LAPTOP: Size = { width: 1280, height: 800 }
@@ -58,6 +61,8 @@ export interface TabDriver {
   drag(points: readonly Point[]): Promise<unknown>
   /** Presses the keys one after another. A line break is the Enter key. */
   type(keys: string): Promise<unknown>
+  /** Presses keys together, such as `Control` and `a`. */
+  press(...keys: Key[]): Promise<unknown>
   /** Makes this the visible tab of its browser. */
   bringToFront(): Promise<unknown>
   /** Writes a PNG of the viewport. */

@@ -45,11 +45,11 @@ export function evaluateInApp(selector: string, expression: string, timeoutMs: n
   })
 }
 
-/** Returns the centre of the first control whose label matches, once nothing covers it. */
-export function findControl(pattern: string): Point | null {
+/** Returns the centre of the first control in `within` whose label matches, once nothing covers it. */
+export function findControl(pattern: string, within: string): Point | null {
   const label = new RegExp(pattern)
-  const controls = 'button:enabled, a, summary, label, input[aria-label]'
-  const control = [...document.querySelectorAll<HTMLElement>(controls)].find(
+  const controls = 'button:enabled, a, summary, label:not(:has(:disabled)), input[aria-label]'
+  const control = [...document.querySelectorAll<HTMLElement>(`${within} :is(${controls})`)].find(
     each => each.checkVisibility() && label.test(each.getAttribute('aria-label') ?? each.innerText.trim())
   )
   if (!control) return null

@@ -1,80 +1,110 @@
 /**
- * Sets up a class whose students all use phones with default settings, and drives the teacher's
- * screen. One phone runs Firefox on a plain-http address, and the others run Chromium.
+ * Sets up the class that `npm start` serves, on plain http and with default settings. Each student has a phone with a
+ * browser of its own, and the teacher's screen and the projector run in WebKit.
  */
 import { join } from 'node:path'
-import { root } from '#scripts/build/runCommand.mjs'
-import { Classroom, press } from '../../support/classroom'
-import { withReport } from '../../support/report'
-import { startServer } from '../../support/server'
+import { afterAll, afterEach, beforeAll } from 'vitest'
+import { startServer, type RunningServer } from '../../support/server'
+import { teacherUrlOf } from '../../support/teacherUrl'
 import { waitFor } from '../../support/wait'
 import { Browser } from './browser'
-import { INSECURE_HOST, startProxy } from './proxy'
+import { PROJECTOR, type Device, type Engine } from './driver'
+import { reportFailure } from './failureReport'
+import { INSECURE_HOST, startProxy, type Proxy } from './proxy'
 import type { Tab } from './tab'
 
 /** The timeout for the class to reach a state. The slowest is a change of the validator set. */
-const CLASS_MS = 120_000
+export const CLASS_MS = 120_000
 
-/** The part of `GET /api/class` that tells the suite when to take the next step. */
+/** The part of `GET /api/class` that tells a suite when to take the next step. */
 interface ClassBoard {
   family: string
   blockIntervalMs: number
   voters: number
-  pupils: { state: string; voted?: boolean }[]
+  pupils: { name: string; state: string; part: string | null; voted?: boolean }[]
   tally?: { status: string }
   question: { answers: number } | null
   experiment: { hasResult?: boolean } | null
 }
 
+export interface Student {
+  name: string
+  browser: Browser
+  phone: Tab
+}
+
 export class PhoneClass {
-  #room: Classroom | undefined
-  #firefox: Tab | undefined
-  readonly #stops: (() => Promise<void>)[] = []
+  readonly students: Student[] = []
+  server!: RunningServer
+  teacher!: Tab
+  projector!: Tab
+  #proxy: Proxy | undefined
+  readonly #browsers: Browser[] = []
 
-  get room(): Classroom {
-    return this.#room!
+  /**
+   * Registers the test hooks that start and stop the class. Each phone then shows the join page.
+   * @param engines the engine of each student's phone, by the student's name
+   */
+  constructor(engines: Record<string, Engine>) {
+    beforeAll(() => this.#start(engines))
+    afterEach(({ task }) => reportFailure(task, this.server, this.#screens))
+    afterAll(() => this.#stop())
   }
 
-  get firefox(): Tab {
-    return this.#firefox!
+  get phones(): Tab[] {
+    return this.students.map(({ phone }) => phone)
   }
 
-  /** Starts the server with its default rules, and opens the join page in Firefox. */
-  async start(): Promise<void> {
-    const server = await startServer()
-    this.#stops.push(() => server.stop())
-    const proxy = await startProxy(server.port)
-    this.#stops.push(() => proxy.stop())
-    const browser = await Browser.launch('Firefox', proxy.port, { device: 'phone' })
-    this.#stops.push(() => browser.close())
-    this.#firefox = await browser.newTab()
-    this.#room = await Classroom.open(server)
-    this.#stops.push(() => this.room.close())
-    await this.firefox.open(`http://${INSECURE_HOST}:${server.port}/`)
+  get #screens(): Record<string, Tab> {
+    const phones = this.students.map(({ name, phone }) => [`${name}-${phone.engine}`, phone])
+    return { teacher: this.teacher, projector: this.projector, ...Object.fromEntries(phones) }
   }
 
-  async stop(): Promise<void> {
-    for (const stop of this.#stops.toReversed()) await stop().catch(console.error)
+  async #start(engines: Record<string, Engine>): Promise<void> {
+    this.server = await startServer({ by: 'npm start' })
+    this.#proxy = await startProxy(this.server.port)
+    const url = `http://${INSECURE_HOST}:${this.server.port}/`
+    const { hash } = new URL(await teacherUrlOf(this.server))
+    this.teacher = (await this.#visit('WebKit', 'laptop', url + hash)).tab
+    await this.teacher.waitForText(/Class [A-Z]{6}/)
+    this.projector = (await this.#visit('WebKit', 'laptop', `${url}#/class`)).tab
+    await this.projector.driver.resize(PROJECTOR)
+    for (const [name, engine] of Object.entries(engines)) {
+      const { browser, tab } = await this.#visit(engine, 'phone', url)
+      this.students.push({ name, browser, phone: tab })
+    }
   }
 
-  /** Runs a step of the lesson, and saves the state of every device if it fails. */
-  step(name: string, body: () => Promise<void>): Promise<void> {
-    const { room, firefox } = this
-    const folder = `phone-lesson-${name}`
-    return withReport(
-      folder,
-      () => room.pages,
-      () => room.server.output(),
-      body
-    ).catch(async (error: unknown) => {
-      await firefox.dump(join(root, 'test-results', folder))
-      throw error
+  async #visit(engine: Engine, device: Device, url: string): Promise<{ browser: Browser; tab: Tab }> {
+    const browser = await Browser.launch(engine, this.#proxy!.port, { device })
+    this.#browsers.push(browser)
+    const tab = await browser.newTab()
+    await tab.open(url)
+    return { browser, tab }
+  }
+
+  async #stop(): Promise<void> {
+    await Promise.allSettled(this.#browsers.map(browser => browser.close()))
+    await this.#proxy?.stop()
+    await this.server?.stop()
+  }
+
+  /** Lets every student act at the same time. */
+  everyone<T>(act: (student: Student, index: number) => Promise<T>): Promise<T[]> {
+    return Promise.all(this.students.map(act))
+  }
+
+  async join(): Promise<void> {
+    await this.everyone(async ({ name, phone }) => {
+      await phone.fill(/^Your name/, name)
+      await phone.click(new RegExp(`^Join as ${name}`))
+      await this.projector.waitForText(new RegExp(name), CLASS_MS)
     })
   }
 
   waitForBoard(what: string, accept: (board: ClassBoard) => boolean): Promise<ClassBoard> {
     const read = async () =>
-      ((await (await fetch(`${this.room.server.url}/api/class?since=0`)).json()) as { board: ClassBoard }).board
+      ((await (await fetch(`${this.server.url}/api/class?since=0`)).json()) as { board: ClassBoard }).board
     return waitFor(what, read, accept, CLASS_MS)
   }
 
@@ -89,25 +119,17 @@ export class PhoneClass {
     )
   }
 
-  /** Waits until the class panel in Firefox shows the text. */
-  async waitInFirefox(text: string): Promise<void> {
-    await this.firefox.until(
-      `“${text}”`,
-      wanted => document.querySelector<HTMLElement>('section.class')?.innerText.includes(wanted),
-      text
-    )
-  }
-
-  /** Lets each student choose an option of the open question, the student in Firefox first. */
+  /** Lets the first student choose one option of the open question, and the others another. */
   async answer(first: string, others: string): Promise<void> {
-    await this.firefox.click(new RegExp(first))
-    for (const student of this.room.students)
-      await this.room.asStudent(student, () => press(student, new RegExp(others)))
+    await this.everyone(({ phone }, index) => phone.click(new RegExp(index === 0 ? first : others)))
     await this.waitForBoard('all answers', ({ pupils, question }) => question?.answers === pupils.length)
   }
 
-  /** Clicks a button of the teacher's screen. */
-  teach(name: string | RegExp): Promise<void> {
-    return this.room.teacher.getByRole('button', { name, disabled: false }).first().click()
+  /** Saves every screen if the run takes screenshots. */
+  async photograph(moment: string): Promise<void> {
+    const folder = process.env.QUORUMBLE_SCREENSHOTS
+    if (!folder) return
+    for (const [name, tab] of Object.entries(this.#screens))
+      await tab.screenshot(join(folder, 'class', `${moment}.${name}.png`))
   }
 }

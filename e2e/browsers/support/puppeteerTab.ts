@@ -1,7 +1,7 @@
 /** Drives a tab of Chromium or Firefox. Unlike Playwright, Puppeteer lets a tab behind another become hidden. */
 import type { Page } from 'puppeteer-core'
 import { scaleTimeout } from '../../support/wait'
-import { COMMAND_MS, SIZE_OF, type LaunchOptions, type Point, type Size, type TabDriver } from './driver'
+import { COMMAND_MS, SIZE_OF, type Key, type LaunchOptions, type Point, type Size, type TabDriver } from './driver'
 
 /** @param hasTouch whether the tab gets a touch screen instead of a mouse */
 export async function puppeteerTab(page: Page, options: LaunchOptions, hasTouch = false): Promise<TabDriver> {
@@ -20,6 +20,11 @@ export async function puppeteerTab(page: Page, options: LaunchOptions, hasTouch 
     await page.mouse.up()
   }
 
+  async function press(...keys: Key[]): Promise<void> {
+    for (const key of keys) await page.keyboard.down(key)
+    for (const key of keys.toReversed()) await page.keyboard.up(key)
+  }
+
   page.setDefaultTimeout(scaleTimeout(COMMAND_MS))
   await page.evaluateOnNewDocument(options.initScript)
   await resize(SIZE_OF[options.device])
@@ -32,6 +37,7 @@ export async function puppeteerTab(page: Page, options: LaunchOptions, hasTouch 
     click: (x, y) => (hasTouch ? page.touchscreen.tap(x, y) : page.mouse.click(x, y)),
     drag: hasTouch ? swipe : dragMouse,
     type: keys => page.keyboard.type(keys),
+    press,
     bringToFront: () => page.bringToFront(),
     screenshot: path => page.screenshot({ path, captureBeyondViewport: false }),
     close: () => page.close()

@@ -1,12 +1,10 @@
 /** Sets up a server and one tab per engine, shared by the tests of a `describe` block. */
-import { mkdir, writeFile } from 'node:fs/promises'
-import { join } from 'node:path'
 import { afterAll, afterEach, beforeAll } from 'vitest'
-import { root } from '#scripts/build/runCommand.mjs'
 import { startServer, type RunningServer } from '../../support/server'
 import { loadFactor } from '../../support/wait'
 import { Browser } from './browser'
 import type { Device, Engine } from './driver'
+import { reportFailure } from './failureReport'
 import { startProxy, type Proxy } from './proxy'
 import type { Tab } from './tab'
 
@@ -55,14 +53,7 @@ export function useRoom(engines: readonly Engine[], host: string, options: RoomO
     )
   })
 
-  afterEach(async ({ task }) => {
-    if (task.result?.state !== 'fail') return
-    const folder = join(root, 'test-results', 'browsers', `${task.suite?.name} ${task.name}`.replaceAll(/\W+/g, '-'))
-    await mkdir(folder, { recursive: true })
-    await writeFile(join(folder, 'server.log'), room.server.output())
-    await Promise.all(room.tabs.map(tab => tab.dump(folder)))
-    console.log(`Logs and screenshots of the failure: ${folder}`)
-  })
+  afterEach(({ task }) => reportFailure(task, room.server, Object.fromEntries(room.tabs.map(tab => [tab.engine, tab]))))
 
   afterAll(async () => {
     await Promise.allSettled(room.browsers.map(browser => browser.close()))

@@ -1,6 +1,6 @@
 /** Operates the page in one browser engine, through user input or the public console API. */
 import { mkdir, writeFile } from 'node:fs/promises'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import type { NodeStatus } from '../../support/node'
 import { scaleTimeout, withinMs } from '../../support/wait'
 import type { Point } from './driver'
@@ -78,9 +78,14 @@ export class Tab extends View {
     return this.run(() => window.uncaught.splice(0))
   }
 
+  /** Writes a PNG of the viewport. */
+  async screenshot(file: string): Promise<void> {
+    await mkdir(dirname(file), { recursive: true })
+    await this.driver.screenshot(file)
+  }
+
   /** Saves the tab's state and a screenshot, to explain a failure. */
-  async dump(folder: string, name: string = this.engine): Promise<void> {
-    await mkdir(folder, { recursive: true })
+  async dump(folder: string, name: string): Promise<void> {
     const describe = async () => ({
       url: location.href,
       errors: window.uncaught,

@@ -59,8 +59,9 @@ export abstract class View {
   }
 
   /** Clicks or taps a control, once it has stopped moving. */
-  async click(label: RegExp): Promise<void> {
-    const [centre] = await this.#settle(`the control ${label}`, async () => [await this.run(findControl, label.source)])
+  async click(label: RegExp, within = 'body'): Promise<void> {
+    const locate = async () => [await this.run(findControl, label.source, within)]
+    const [centre] = await this.#settle(`the control ${label}`, locate)
     await this.driver.click(...centre!)
   }
 

@@ -72,6 +72,7 @@ async function newTab(call: Call, display: XDisplay): Promise<TabDriver> {
     click: (x, y) => display.click(x, y),
     drag: points => display.drag(points),
     type: keys => display.type(keys),
+    press: (...keys) => display.press(keys),
     bringToFront: () => call('bringToFront', tab),
     screenshot: async file => display.screenshot(await viewport(), file),
     close: () => call('close', tab)

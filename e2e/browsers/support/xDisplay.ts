@@ -3,7 +3,7 @@ import { execFile, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { promisify } from 'node:util'
 import { browserProgram } from '#scripts/test/browserPrograms.mjs'
-import type { Point, Size } from './driver'
+import type { Key, Point, Size } from './driver'
 
 /** The size and colour depth. The mouse starts in the middle, which must not be over a window. */
 const SCREEN = '2600x900x24'
@@ -35,6 +35,10 @@ export class XDisplay {
 
   type(keys: string): Promise<unknown> {
     return this.#run('xdotool', 'type', '--', keys.replaceAll('\n', '\r'))
+  }
+
+  press(keys: readonly Key[]): Promise<unknown> {
+    return this.#run('xdotool', 'key', keys.join('+'))
   }
 
   /** Writes a PNG of the display's top left corner. */

@@ -1,6 +1,6 @@
 /**
- * Tests Chromium, Firefox, WebKit and the server in one room. Each test continues from the previous
- * one.
+ * The player's journey, with Chromium, Firefox, WebKit and the server in one room: vote, reload, pay, publish a meme,
+ * form an alliance and use two tabs at once. Each test continues from the previous one.
  */
 import { describe, expect, it } from 'vitest'
 import { serverStatus, waitForAgreement } from '../support/node'
@@ -8,6 +8,7 @@ import { waitFor } from '../support/wait'
 import { ENGINES } from './support/driver'
 import { INSECURE_HOST, SECURE_HOST } from './support/proxy'
 import { useRoom, type Room } from './support/room'
+import type { Tab } from './support/tab'
 
 /**
  * The timeout for consensus progress on a quiet machine. It covers the two epochs before a new node
@@ -17,6 +18,7 @@ const CONSENSUS_MS = 150_000
 
 interface Block {
   finalisation: { signatures: { voter: string }[] } | null
+  transactionList: { kind: string; sender: string }[]
 }
 interface MemeApi {
   memes(): Promise<{ value: { memes: { id: string; creator: string; final: boolean }[] } }>
@@ -73,12 +75,35 @@ async function waitForFullValidatorSet({ server, tabs }: Room): Promise<void> {
   )
 }
 
+/** Pays through the form on the Account screen, and waits until the form says that the payment is final. */
+async function pay(sender: Tab, recipientName: string): Promise<void> {
+  await sender.show('#/you')
+  await sender.click(new RegExp(`^${recipientName}`))
+  await sender.fill(/^Amount/, '1.5')
+  await sender.click(/^Send$/)
+  await sender.waitForText(/Final in block/, CONSENSUS_MS)
+}
+
+/** Returns the senders of the transfers in all final blocks. */
+async function finalPayers({ server }: Room): Promise<string[]> {
+  const payers: string[] = []
+  for (let height = (await serverStatus(server.url)).finalHeight; height > 0; height--) {
+    const { transactionList } = (await (await fetch(`${server.url}/api/blocks/${height}`)).json()) as Block
+    payers.push(...transactionList.filter(({ kind }) => kind === 'transfer').map(({ sender }) => sender))
+  }
+  return payers
+}
+
 describe.each([
-  ['secure', SECURE_HOST, true],
-  ['plain-http', INSECURE_HOST, false]
-])('a room with Chromium, Firefox and WebKit tabs on a %s origin', (_, host, isSecure) => {
-  const room = useRoom(ENGINES, host)
+  ['laptop', 'secure', SECURE_HOST],
+  ['phone', 'plain-http', INSECURE_HOST]
+] as const)('a room with a %s of each engine on a %s origin', (device, _, host) => {
+  const isSecure = host === SECURE_HOST
+  /** Outside a class, a phone runs a light node. The phones of student.suite.ts vote. */
+  const isVoting = device === 'laptop'
+  const room = useRoom(ENGINES, host, { device })
   const { tabs } = room
+  const nextTo = (tab: Tab) => tabs[(tabs.indexOf(tab) + 1) % tabs.length]!
 
   it('lets a tab of every browser engine join by clicking the join button', async () => {
     const { networkId } = await serverStatus(room.server.url)
@@ -90,7 +115,7 @@ describe.each([
     }
   })
 
-  it('finalises blocks with votes from every browser engine', async () => {
+  it.runIf(isVoting)('finalises blocks with votes from every browser engine', async () => {
     await waitForFullValidatorSet(room)
     await waitForSignatures(room)
   })
@@ -100,7 +125,7 @@ describe.each([
       expect(await tab.run(() => window.quorumble!.exportKey()), tab.engine).toMatchObject({ ok: true })
   })
 
-  it('lets each tab keep its identity across a reload and vote again', async () => {
+  it('lets each tab keep its identity across a reload, and a validator vote again', async () => {
     // Reload one tab at a time, so that the other three nodes remain a quorum.
     for (const tab of tabs) {
       const { agentId, name, networkId, finalHeight } = await tab.status()
@@ -115,6 +140,7 @@ describe.each([
       )
       expect(later, tab.engine).toMatchObject({ agentId, name, networkId })
     }
+    if (!isVoting) return
     await waitForFullValidatorSet(room)
     await waitForSignatures(room)
   })
@@ -138,6 +164,26 @@ describe.each([
         )
         expect(later?.agentId, tab.engine).toBe(agentId)
       }
+    }
+  })
+
+  it('takes a payment from every engine once', async () => {
+    await Promise.all(tabs.map(async tab => pay(tab, (await nextTo(tab).status()).name)))
+    const keys = await Promise.all(tabs.map(async tab => (await tab.status()).publicKey))
+    expect((await finalPayers(room)).sort()).toEqual(keys.sort())
+  })
+
+  it('forms an alliance between each two engines', async () => {
+    for (const tab of tabs) await tab.show('#/alliances')
+    for (const tab of tabs) {
+      const [partner, { name }] = [nextTo(tab), await tab.status()]
+      await tab.click(new RegExp(`^Propose to ${(await partner.status()).name}`))
+      await partner.click(/^Accept/)
+      const showsAlly = (ally: string) =>
+        [...document.querySelectorAll<HTMLElement>('[data-alliance][data-status=active]')].some(({ innerText }) =>
+          innerText.includes(ally)
+        )
+      await partner.until(`the alliance with ${name}`, showsAlly, name)
     }
   })
 
@@ -166,6 +212,21 @@ describe.each([
       for (const engine of ENGINES) {
         await tab.waitForElement(`[role=img][aria-label*="${captionOf(engine)}"] canvas[data-painted]`)
       }
+    }
+  })
+
+  it('runs a second tab of each browser as another agent, and keeps both through a reload', async () => {
+    for (const [index, first] of tabs.entries()) {
+      const second = await room.browsers[index]!.newTab()
+      await second.open(room.url)
+      await second.click(/^Take part$/)
+      const agents = await Promise.all([first, second].map(tab => tab.status()))
+      expect(agents[1]!.agentId, first.engine).not.toBe(agents[0]!.agentId)
+      await pay(second, agents[0]!.name)
+      await Promise.all([first.reload(), second.reload()])
+      const returned = await Promise.all([first, second].map(async tab => (await tab.status()).agentId))
+      expect(returned, first.engine).toEqual(agents.map(({ agentId }) => agentId))
+      await first.bringToFront()
     }
   })
 

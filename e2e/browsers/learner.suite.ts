@@ -1,0 +1,94 @@
+/** The learner's journey, on a phone of each engine: a lesson, a level, an exercise and the workbench. */
+import { readFile } from 'node:fs/promises'
+import { beforeAll, describe, expect, it } from 'vitest'
+import { ENGINES } from './support/driver'
+import { counterexampleInNode } from './support/nodeSearch'
+import { INSECURE_HOST } from './support/proxy'
+import { useRoom } from './support/room'
+import type { Tab } from './support/tab'
+
+/** Raft draws random timeouts, so its runs also depend on `node.random()`. */
+const FLAWED_RAFT = '#/lab/workbench/raft/votes-for-any-log'
+/** The check that this bug removes from the reference. */
+const REMOVED_CHECK = 'if (isBehind) return'
+
+/** It is one line, because the editor would indent further ones and close their brackets. */
+const LEADER_SOLUTION = [
+  "export const model = 'crash', nodes = 3, goal = 'value';",
+  "export function start(node) { if (node.id === 0) node.broadcast({ type: 'go', value: node.nextValue() }) };",
+  'export function receive(node, from, message) { node.decide(0, message.value) }'
+].join(' ')
+
+let counterexample: string[]
+
+beforeAll(async () => {
+  const raft = await readFile(new URL('../../public/protocols/raft.js', import.meta.url), 'utf8')
+  counterexample = await counterexampleInNode(raft.replace(REMOVED_CHECK, ''))
+})
+
+/** Chooses the answer that the teacher's notes give for a question of the open lesson. */
+async function answerCorrectly(tab: Tab, question: number): Promise<void> {
+  const note = await tab.until(
+    'the notes',
+    at => document.querySelectorAll('details dd > b')[at]?.textContent,
+    question
+  )
+  const choice = note.slice(0, -1).replaceAll(/\W/g, '\\$&')
+  await tab.click(new RegExp(`^${choice}$`))
+  await tab.click(/^Run the simulation/)
+}
+
+describe.each(ENGINES)('a learner with a phone in %s', engine => {
+  const room = useRoom([engine], INSECURE_HOST, { device: 'phone' })
+
+  it('plays a lesson to its end', async () => {
+    const tab = room.tabs[0]!
+    await tab.open(`${room.url}#/learn`)
+    await tab.click(/^2\.3\s/)
+    await answerCorrectly(tab, 0)
+    await tab.waitForElement('.scene .steps .primary')
+    while ((await tab.text('.scene .steps .primary')) === 'Next') await tab.click(/^Next$/)
+    await tab.waitForText(/You were right/)
+    await answerCorrectly(tab, 1)
+    await tab.waitForText(/You were right[^]*You were right[^]*In real protocols/)
+    await tab.click(/^All lessons/)
+    await tab.waitForText(/✓\sdone/)
+  })
+
+  it('solves a level after a wrong attempt', async () => {
+    const tab = room.tabs[0]!
+    await tab.show('#/lab/level/6')
+    await tab.click(/^Neither side/)
+    await tab.click(/^Moth/)
+    await tab.click(/^Crash it/)
+    await tab.waitForText(/The chain continues/)
+    await tab.click(/^Close/)
+    await tab.click(/^Undo/)
+    await tab.click(/^Split$/)
+    await tab.waitForText(/✓ Solved[^]*No block became final/)
+  })
+
+  it('types the solution of an exercise, which is still solved after a reload', async () => {
+    const tab = room.tabs[0]!
+    await tab.show('#/lab/exercise/leader')
+    await tab.click(/^Attack$/)
+    await tab.waitForText(/It fails without any fault/)
+    await tab.run(() => document.querySelector<HTMLElement>('.cm-content')!.focus())
+    await tab.driver.press('Control', 'a')
+    await tab.driver.type(LEADER_SOLUTION)
+    await tab.click(/^Attack$/)
+    await tab.waitForText(/No violation in 500 runs/)
+    expect(await tab.errors()).toEqual([])
+    await tab.reload()
+    await tab.waitForElement('.verdict a[href="#/lab/exercise/backup"]')
+  })
+
+  it('gets the counterexample from the workbench that Node finds', async () => {
+    const tab = room.tabs[0]!
+    await tab.show(FLAWED_RAFT)
+    await tab.waitForElement('.viewer canvas')
+    const shown = await tab.run(() => document.querySelector('.workbench')!.textContent)
+    for (const text of counterexample) expect(shown).toContain(text)
+    expect(await tab.errors()).toEqual([])
+  })
+})
