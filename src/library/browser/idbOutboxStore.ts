@@ -4,7 +4,8 @@
  * A phone can freeze a tab at any moment, and an open transaction would then block the others. So every
  * transaction makes all of its requests at once and commits, and needs nothing more from its tab.
  */
-import { EMPTY_HEAD } from '../outbox/outboxStore'
+import { commitAtOnce, hasName } from './idbCommit'
+import { EMPTY_HEAD, keyOf } from '../outbox/outboxStore'
 import type { EntryKey, OutboxEntry, OutboxHead, OutboxSharing, OutboxStore } from '../outbox/outboxStore'
 
 /** Increment this when the object stores or their rows change, and migrate the existing data. */
@@ -35,7 +36,6 @@ function rowOf(entry: OutboxEntry): EntryRow {
 
 const entryIn = (row: unknown): OutboxEntry | undefined => (row as EntryRow | undefined)?.entry
 const entriesIn = (rows: unknown[]): OutboxEntry[] => rows.flatMap(row => entryIn(row) ?? [])
-const hasName = (error: unknown, name: string): boolean => (error as Error | null)?.name === name
 
 function createStores(database: IDBDatabase): void {
   const entries = database.createObjectStore('entries', { keyPath: ['owner', 'number'] })
@@ -78,20 +78,25 @@ export class IdbOutboxStore implements OutboxStore {
   }
 
   async add(added: readonly OutboxEntry[]): Promise<void> {
-    const isAdded = await this.#write(({ entries }) => added.map(entry => entries.add(rowOf(entry))))
-    if (isAdded) return
-    // The store has some of them. This is rare, so the others may take a transaction each.
-    const known = await this.sharing.findByKeys(added)
-    for (const entry of added.filter((_, i) => known[i] === undefined))
-      await this.#write(({ entries }) => [entries.add(rowOf(entry))])
+    let missing = [...new Map(added.map(entry => [keyOf(entry), entry])).values()]
+    while (missing.length > 0) {
+      const rows = missing.map(rowOf)
+      if (await this.#write(({ entries }) => rows.map(row => entries.add(row)))) return
+      // The store has some of them. Whether it has taken the others depends on the engine.
+      const known = await this.sharing.findByKeys(missing)
+      missing = missing.filter((_, i) => known[i] === undefined)
+    }
   }
 
-  /** If the stored head is not the one that this deletes, the new head is a second row, which aborts everything. */
+  /**
+   * If the stored head is not the one that this deletes, the new head is a second row, which aborts everything.
+   * That request must be the last: after an explicit commit, Firefox aborts for no other.
+   */
   commit(head: OutboxHead, changed: readonly OutboxEntry[]): Promise<boolean> {
     return this.#write(({ heads, entries }) => [
+      ...changed.map(entry => entries.put(rowOf(entry))),
       heads.delete(head.revision - 1),
-      heads.add({ ...head, only: 1 }),
-      ...changed.map(entry => entries.put(rowOf(entry)))
+      heads.add({ ...head, only: 1 })
     ])
   }
 
@@ -115,7 +120,7 @@ export class IdbOutboxStore implements OutboxStore {
     this.#disconnect()
   }
 
-  /** @returns false if a key was taken, so that nothing was written */
+  /** @returns false if a key was taken */
   async #write(request: (stores: Stores) => IDBRequest[]): Promise<boolean> {
     try {
       await this.#transact('readwrite', request)
@@ -135,13 +140,8 @@ export class IdbOutboxStore implements OutboxStore {
   #transact(mode: IDBTransactionMode, request: (stores: Stores) => IDBRequest[]): Promise<unknown[]> {
     const transact = async (): Promise<unknown[]> => {
       const transaction = await this.#begin(mode)
-      const requests = request({ entries: transaction.objectStore('entries'), heads: transaction.objectStore('heads') })
-      transaction.commit()
-      await new Promise((resolve, reject) => {
-        transaction.addEventListener('complete', resolve)
-        transaction.addEventListener('abort', () => reject(causeOfAbort(transaction, requests)))
-      })
-      return requests.map(({ result }) => result as unknown)
+      const stores = { entries: transaction.objectStore('entries'), heads: transaction.objectStore('heads') }
+      return commitAtOnce(transaction, () => request(stores))
     }
     const results = this.#lastTransaction.then(transact)
     this.#lastTransaction = results.catch(() => undefined)
@@ -174,13 +174,6 @@ export class IdbOutboxStore implements OutboxStore {
     this.#database?.close()
     this.#database = null
   }
-}
-
-/** After an explicit commit, a browser may name the cause only in the request that has failed. */
-function causeOfAbort(transaction: IDBTransaction, requests: readonly IDBRequest[]): Error {
-  const errors = requests.map(request => (request.readyState === 'done' ? request.error : null))
-  const conflict = errors.find(error => hasName(error, 'ConstraintError'))
-  return conflict ?? transaction.error ?? new Error('The browser has aborted a transaction.')
 }
 
 /** Without a channel, a tab finds the changes of others at its node's next update. */
