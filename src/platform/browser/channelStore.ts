@@ -30,13 +30,20 @@ const open = () =>
   })
 type Database = Awaited<ReturnType<typeof open>>
 
-/** Returns the stored start of a channel, and makes space for the rest. */
-async function load(db: Database, key: string): Promise<ChannelRun | null> {
-  await db.put('channels', { key, usedAt: Date.now() })
-  for (const old of (await db.getAll('channels')).sort((a, b) => b.usedAt - a.usedAt).slice(MAX_CACHED_CHANNELS)) {
+/** Deletes before it writes, so that a full cache can still make space. */
+async function noteUse(db: Database, key: string): Promise<void> {
+  const others = (await db.getAll('channels')).filter(channel => channel.key !== key)
+  for (const old of others.sort((a, b) => b.usedAt - a.usedAt).slice(MAX_CACHED_CHANNELS - 1)) {
     await db.delete('runs', runsOf(old.key))
     await db.delete('channels', old.key)
   }
+  await db.put('channels', { key, usedAt: Date.now() })
+}
+
+/** Returns the stored start of a channel, and makes space for the rest. */
+async function load(db: Database, key: string): Promise<ChannelRun | null> {
+  // A database that has no space left can still be read.
+  await noteUse(db, key).catch(() => undefined)
   const messages: ChannelRun['messages'] = []
   let cursor: ChannelRun['cursor'] | null = null
   let signaturesChecked = false

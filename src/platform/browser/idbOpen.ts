@@ -5,7 +5,8 @@
 import { deleteDB, openDB } from 'idb'
 import type { IDBPDatabase, IDBPTransaction, StoreNames } from 'idb'
 import { StoreError } from '#node/ports'
-import { errorName, toStoreError } from './idbErrors'
+import { toStoreError } from './idbErrors'
+import { atomically } from './idbTransaction'
 
 interface OpenOptions<Schema> {
   /** Creates or migrates the object stores. If it throws, the database stays as it was. */
@@ -39,12 +40,7 @@ export async function openDatabase<Schema = unknown>(
       )
     const db: IDBPDatabase<Schema> = await openDB<Schema>(name, version, {
       upgrade(upgrading, from, _to, tx) {
-        tx.done.catch((error: unknown) => (upgradeError ??= error))
-        const migrate = async () => upgrade?.(upgrading, from, tx)
-        migrate().catch((error: unknown) => {
-          if (errorName(error) !== 'AbortError') upgradeError ??= error
-          abort(tx)
-        })
+        atomically(tx, () => upgrade?.(upgrading, from, tx)).catch((error: unknown) => (upgradeError = error))
       },
       blocking: blocking ?? (() => db.close()),
       terminated
@@ -72,15 +68,6 @@ export async function databaseExists(name: string): Promise<boolean> {
   } catch (error) {
     if (error === absent) return false
     throw error
-  }
-}
-
-/** Aborts a transaction unless it has already finished. */
-export function abort(tx: { abort(): void }): void {
-  try {
-    tx.abort()
-  } catch {
-    // Already committed or aborted.
   }
 }
 

@@ -284,7 +284,9 @@ describe('IdbStore after WebKit has suspended the page', () => {
   function terminate(db: IDBDatabase): void {
     db.close()
     const phases = { NONE: 0, CAPTURING_PHASE: 1, AT_TARGET: 2, BUBBLING_PHASE: 3 }
-    db.dispatchEvent({ type: 'close', initialized: true, eventPath: [], ...phases } as unknown as Event)
+    // fake-indexeddb takes only events of its own shape.
+    const fakeEvent = { type: 'close', initialized: true, eventPath: [], ...phases } as unknown as Event
+    db.dispatchEvent(db instanceof EventTarget ? new Event('close') : fakeEvent)
   }
   const GENESIS = Uint8Array.of(1, 2)
 

@@ -18,11 +18,12 @@ import { Transaction } from '#node/storage/store/transaction'
 import type { StorageBackend, Step } from '#node/storage/store/transaction'
 import { newWriterId } from '../writerId'
 import { errorName, toStoreError } from './idbErrors'
-import { abort, databaseExists, openDatabase } from './idbOpen'
+import { databaseExists, openDatabase } from './idbOpen'
 import { SCHEMA_VERSION, upgrade } from './idbSchema'
 import type { Schema } from './idbSchema'
 import { runQuery, applyChanges } from './idbTables'
 import type { IdbTransaction } from './idbTables'
+import { atomically } from './idbTransaction'
 import { createTransactionQueue } from './transactionQueue'
 
 /**
@@ -232,32 +233,12 @@ class IdbBackend implements StorageBackend {
     work: (tx: IdbTransaction) => Promise<T>
   ): Promise<T> {
     const db = await this.connected()
-    let tx: IdbTransaction
     try {
-      tx = db.transaction([...db.objectStoreNames], mode as 'readwrite', { durability: 'strict' })
+      const tx = db.transaction([...db.objectStoreNames], mode as 'readwrite', { durability: 'strict' })
+      return await atomically(tx, work)
     } catch (error) {
       if (isConnectionLost(error)) this.connectionLost(db)
       throw toStoreError(error)
-    }
-    // `tx.done` rejects with the real cause of an abort (an exceeded quota, for example), whereas
-    // the request reports only AbortError.
-    const completion = tx.done.then(
-      () => null,
-      (error: unknown) => {
-        if (isConnectionLost(error)) this.connectionLost(db)
-        return toStoreError(error ?? new DOMException('aborted', 'AbortError'))
-      }
-    )
-    try {
-      const result = await work(tx)
-      const failure = await completion
-      if (failure !== null) throw failure
-      return result
-    } catch (error) {
-      abort(tx)
-      if (isConnectionLost(error)) this.connectionLost(db)
-      const failure = await completion
-      throw toStoreError(errorName(error) === 'AbortError' && failure !== null ? failure : error)
     }
   }
 }

@@ -39,6 +39,12 @@ describe('originGenesis', () => {
     expect(await pendingFounder()).toBeNull()
   })
 
+  it('stores no genesis if its founder’s key cannot be stored with it', async () => {
+    const founder = { secretKey: new Uint8Array(32), name: 'Ada', uncloneable: () => undefined }
+    await expect(originGenesis(() => Uint8Array.of(1), founder)).rejects.toMatchObject({ code: 'unavailable' })
+    expect(await originGenesis(() => Uint8Array.of(2))).toEqual(Uint8Array.of(2))
+  })
+
   it('creates a new genesis after the old one was forgotten', async () => {
     await originGenesis(() => Uint8Array.of(1))
     await forgetOriginGenesis()

@@ -3,10 +3,11 @@
  * origin's own network, the networks joined so far and the keys of the browser library. Where Web Locks are unavailable, it also
  * stores the leases with which tabs reserve their identities.
  */
-import type { DBSchema, IDBPDatabase } from 'idb'
+import type { DBSchema, IDBPDatabase, IDBPObjectStore } from 'idb'
 import type { Identity } from '#node/ports'
 import { toStoreError } from './idbErrors'
 import { openDatabase } from './idbOpen'
+import { atomically } from './idbTransaction'
 
 const DATABASE = 'quorumble'
 /** Increment this when the object stores of this database change. */
@@ -44,6 +45,7 @@ interface Schema extends DBSchema {
   leases: { key: string; value: Lease }
 }
 type OriginDatabase = IDBPDatabase<Schema>
+type Settings = IDBPObjectStore<Schema, ['settings'], 'settings', 'readwrite'>
 
 function openOriginDatabase(): Promise<OriginDatabase> {
   return openDatabase<Schema>(DATABASE, SCHEMA_VERSION, {
@@ -70,6 +72,12 @@ export async function withOriginDatabase<T>(work: (db: OriginDatabase) => Promis
   }
 }
 
+function changeSettings<T>(work: (settings: Settings) => Promise<T>): Promise<T> {
+  return withOriginDatabase(db =>
+    atomically(db.transaction('settings', 'readwrite', { durability: 'strict' }), tx => work(tx.store))
+  )
+}
+
 /**
  * Returns the genesis of the origin's own network, which is used on hosts without a server. The
  * first tab's genesis is stored and then applies to every tab. A single readwrite transaction
@@ -81,15 +89,12 @@ export async function withOriginDatabase<T>(work: (db: OriginDatabase) => Promis
  *   founder can restart the chain after validators have left.
  */
 export function originGenesis(create: () => Uint8Array, founder?: Identity): Promise<Uint8Array> {
-  return withOriginDatabase(async db => {
-    const tx = db.transaction('settings', 'readwrite', { durability: 'strict' })
-    const stored = await tx.store.get('originGenesis')
-    const genesis = stored instanceof Uint8Array ? stored : create()
-    if (genesis !== stored) {
-      await tx.store.put(genesis, 'originGenesis')
-      if (founder !== undefined) await tx.store.put(founder, 'originFounder')
-    }
-    await tx.done
+  return changeSettings(async settings => {
+    const stored = await settings.get('originGenesis')
+    if (stored instanceof Uint8Array) return stored
+    const genesis = create()
+    await settings.put(genesis, 'originGenesis')
+    if (founder !== undefined) await settings.put(founder, 'originFounder')
     return genesis
   })
 }
@@ -115,9 +120,9 @@ export function clearPendingFounder(): Promise<void> {
  * old network stays in the list of known networks.
  */
 export function forgetOriginGenesis(): Promise<void> {
-  return withOriginDatabase(async db => {
-    await db.delete('settings', 'originGenesis')
-    await db.delete('settings', 'originFounder')
+  return changeSettings(async settings => {
+    await settings.delete('originGenesis')
+    await settings.delete('originFounder')
   })
 }
 
@@ -127,35 +132,30 @@ export function forgetOriginGenesis(): Promise<void> {
  * @returns the new value
  */
 export function updateLibrarySetting<T>(name: string, change: (stored: T | undefined) => T): Promise<T> {
-  return withOriginDatabase(async db => {
-    const tx = db.transaction('settings', 'readwrite', { durability: 'strict' })
-    const update = async (): Promise<T> => {
-      const stored = (await tx.store.get(`library/${name}`)) as T | undefined
-      const value = change(stored)
-      if (value !== stored) await tx.store.put(value, `library/${name}`)
-      return value
-    }
-    const [value] = await Promise.all([update(), tx.done])
+  return changeSettings(async settings => {
+    const stored = (await settings.get(`library/${name}`)) as T | undefined
+    const value = change(stored)
+    if (value !== stored) await settings.put(value, `library/${name}`)
     return value
   })
 }
 
 /** Records that this browser is joining the network, which becomes `lastNetwork`. */
 export function rememberNetwork(networkId: string, genesis: Uint8Array, now: number): Promise<void> {
-  return withOriginDatabase(async db => {
-    const tx = db.transaction(['settings', 'networks'], 'readwrite')
-    const networks = tx.objectStore('networks')
-    await networks.put({ networkId, genesis, usedAt: now })
-    await tx.objectStore('settings').put(networkId, 'lastNetwork')
-    let surplus = (await networks.count()) - MAX_KNOWN_NETWORKS
-    for (
-      let cursor = await networks.index('usedAt').openCursor();
-      cursor && surplus > 0;
-      cursor = await cursor.continue(), surplus--
-    )
-      await cursor.delete()
-    await tx.done
-  })
+  return withOriginDatabase(db =>
+    atomically(db.transaction(['settings', 'networks'], 'readwrite'), async tx => {
+      const networks = tx.objectStore('networks')
+      await networks.put({ networkId, genesis, usedAt: now })
+      await tx.objectStore('settings').put(networkId, 'lastNetwork')
+      let surplus = (await networks.count()) - MAX_KNOWN_NETWORKS
+      for (
+        let cursor = await networks.index('usedAt').openCursor();
+        cursor && surplus > 0;
+        cursor = await cursor.continue(), surplus--
+      )
+        await cursor.delete()
+    })
+  )
 }
 
 /** Removes a network from the list of known networks. */

@@ -1,5 +1,6 @@
 import 'fake-indexeddb/auto'
 import { afterEach, describe, expect, it, vi } from 'vitest'
+import { ALIGNED_BYTES } from '#node/plots/plotStorage'
 import { hasPlots, openPlotFolder, removePlots } from './plotFolder'
 
 const owner = new Uint8Array(32).fill(7)
@@ -27,6 +28,20 @@ describe('plots in a browser', () => {
     expect([await hasPlots(owner), await folder.names()]).toEqual([true, ['a.plot']])
     await removePlots(owner)
     expect(await hasPlots(owner)).toBe(false)
+  })
+
+  it('keep nothing of a write to IndexedDB that fails part of the way', async () => {
+    vi.stubGlobal('navigator', {})
+    const file = await (await openPlotFolder(owner)).open('a.plot')
+    const put = IDBObjectStore.prototype.put
+    vi.spyOn(IDBObjectStore.prototype, 'put')
+      .mockImplementationOnce(put)
+      .mockImplementationOnce(() => {
+        throw new DOMException('no room', 'QuotaExceededError')
+      })
+    await expect(file.write(0, new Uint8Array(2 * ALIGNED_BYTES))).rejects.toMatchObject({ code: 'storage-full' })
+    expect(await file.size()).toBe(0)
+    await removePlots(owner)
   })
 
   it('are reported as absent when storage is blocked, and opening their folder fails with an explanation', async () => {

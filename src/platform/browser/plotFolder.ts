@@ -8,6 +8,7 @@ import { ALIGNED_BYTES, plotFolderName, PlotError } from '#node/plots/plotStorag
 import type { PlotFileHandle, PlotFolder } from '#node/plots/plotStorage'
 import { errorName, isDenied, toStoreError } from './idbErrors'
 import { databaseExists, openDatabase } from './idbOpen'
+import { atomically } from './idbTransaction'
 import { isLocked, openAccessHandle, opfsRoot, retryWhileLocked, writeAll } from './opfs'
 import type { SyncAccessHandle } from './opfs'
 import { createTransactionQueue } from './transactionQueue'
@@ -134,16 +135,7 @@ async function openIdbPlotFolder(owner: Uint8Array): Promise<PlotFolder> {
   const db = await openDatabase(plotFolderName(owner), 1, { upgrade: fresh => void fresh.createObjectStore(BLOCKS) })
   const enqueue = createTransactionQueue()
   const transact: Transact = (mode, work) =>
-    orPlotError(() =>
-      enqueue(async () => {
-        const tx = db.transaction(BLOCKS, mode as 'readwrite')
-        // `tx.done` comes first, because it has the real cause of an abort.
-        const [done, result] = await Promise.allSettled([tx.done, work(tx.store)])
-        if (done.status === 'rejected') throw done.reason
-        if (result.status === 'rejected') throw result.reason
-        return result.value
-      })
-    )
+    orPlotError(() => enqueue(() => atomically(db.transaction(BLOCKS, mode as 'readwrite'), tx => work(tx.store))))
   return {
     place: 'disk',
     names: () =>

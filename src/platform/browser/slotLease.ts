@@ -9,6 +9,7 @@
 import { deleteDB } from 'idb'
 import type { IDBPDatabase } from 'idb'
 import { openDatabase } from './idbOpen'
+import { atomically } from './idbTransaction'
 import { withOriginDatabase } from './originDb'
 
 /**
@@ -24,16 +25,13 @@ const holderOf = (name: string): Promise<string | null> =>
 
 /** Compare and swap, so that only one of several tabs gets a free slot. Null means no holder. */
 function swapHolder(name: string, expected: string | null, next: string | null): Promise<boolean> {
-  return withOriginDatabase(async db => {
-    const tx = db.transaction('leases', 'readwrite')
-    const swap = async (): Promise<boolean> => {
-      if (((await tx.store.get(name))?.token ?? null) !== expected) return false
-      await (next === null ? tx.store.delete(name) : tx.store.put({ name, token: next }))
+  return withOriginDatabase(db =>
+    atomically(db.transaction('leases', 'readwrite'), async ({ store }) => {
+      if (((await store.get(name))?.token ?? null) !== expected) return false
+      await (next === null ? store.delete(name) : store.put({ name, token: next }))
       return true
-    }
-    const [swapped] = await Promise.all([swap(), tx.done])
-    return swapped
-  })
+    })
+  )
 }
 
 /** Creates and deletes a database, to measure how slow the browser's storage currently is. */

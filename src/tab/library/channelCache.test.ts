@@ -1,6 +1,5 @@
 import 'fake-indexeddb/auto'
-import { IDBFactory } from 'fake-indexeddb'
-import { openDB } from 'idb'
+import { deleteDB, openDB } from 'idb'
 import { beforeEach, describe, expect, it, vi } from 'vitest'
 import { withChannelCache } from './channelCache'
 
@@ -8,7 +7,7 @@ const TEXTS = ['zero', 'one', 'two']
 const messages = (from: number, to: number, texts = TEXTS) =>
   texts.map((text, index) => ({ index, text })).slice(from, to)
 
-beforeEach(() => void (globalThis.indexedDB = new IDBFactory()))
+beforeEach(() => Promise.all(['quorumble', 'quorumble-channels'].map(name => deleteDB(name))))
 
 /** Stores a run as release 0.6.0 did. */
 async function storeOldRun(from: number, length: number, texts = TEXTS): Promise<void> {

@@ -65,7 +65,12 @@ export async function probeStorage(): Promise<StorageProbe> {
 function writeRecord(): Promise<void> {
   return new Promise((resolve, reject) => {
     const request = indexedDB.open(PROBE_DATABASE)
-    request.onupgradeneeded = () => request.result.createObjectStore('records').put(Date.now(), 'time')
+    request.onupgradeneeded = () => {
+      // The request to open reports any failed write as an AbortError, after the transaction has named the cause.
+      const transaction = request.transaction!
+      transaction.onabort = () => reject(transaction.error ?? new Error('IndexedDB aborted a write.'))
+      request.result.createObjectStore('records').put(Date.now(), 'time')
+    }
     request.onerror = () => reject(request.error ?? new Error('IndexedDB refused to open a database.'))
     request.onsuccess = () => {
       request.result.close()
