@@ -92,6 +92,9 @@ export interface App<State = unknown, Action = unknown> {
    * Sends an action, which must fit into 512 bytes of JSON, and waits until it is final and `state`
    * includes it. It fails with `refused` and the error's message if `apply` has thrown. After `timeout`,
    * `aborted`, `interrupted` or `stopped`, the action may still become final.
+   *
+   * The action survives a reload from this call on. In the room, it does so once the room's page has
+   * received it from the frame, so one that is sent while the page is closing may be lost.
    * @example
    * const bid = await auction.send({ price: 12 })
    * if (!bid.ok) alert(bid.message)

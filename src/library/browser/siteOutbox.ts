@@ -1,9 +1,10 @@
 /** Opens the outbox that all tabs of a site share for one agent and room. */
 import type { Status } from '#bridge/views/status'
-import type { Outbox, OutboxOptions } from '../outbox/outbox'
+import type { OutboxOptions } from '../outbox/outbox'
 import { randomId } from '../outbox/outboxStore'
 import { IdbOutboxStore, outboxName } from './idbOutboxStore'
 import { UnloadBuffer } from './unloadBuffer'
+import type { BufferedOutbox } from './unloadBuffer'
 import { withStorage } from './webStorage'
 
 const TAB_KEY = 'quorumble/tab'
@@ -11,7 +12,7 @@ const TAB_KEY = 'quorumble/tab'
 export interface SiteOutbox {
   options: OutboxOptions
   /** Saves and finds the entries of closing pages, until the signal aborts. */
-  attach(outbox: Pick<Outbox, 'unstored' | 'refresh' | 'subscribe'>, signal: AbortSignal): void
+  attach(outbox: BufferedOutbox, signal: AbortSignal): void
 }
 
 export async function openSiteOutbox({ networkId, publicKey }: Status): Promise<SiteOutbox> {
@@ -23,26 +24,7 @@ export async function openSiteOutbox({ networkId, publicKey }: Status): Promise<
   await store.pruneReceipts().catch(() => undefined)
   return {
     options: { store, tab: tabId() },
-    attach(outbox, signal) {
-      const takeBuffered = (): void => void buffer.moveToStore().then(() => outbox.refresh())
-      let stopSaving: (() => void) | null = null
-      const onHide = (): void => {
-        buffer.save(outbox.unstored)
-        // The page's own listeners run after this one, and may send a last action.
-        stopSaving ??= outbox.subscribe(() => buffer.save(outbox.unstored))
-      }
-      const onShow = (): void => {
-        stopSaving?.()
-        stopSaving = null
-        buffer.discardSaved()
-        takeBuffered()
-      }
-      addEventListener('pagehide', onHide, { signal })
-      addEventListener('pageshow', onShow, { signal })
-      addEventListener('storage', ({ key }) => buffer.isOwnKey(key) && takeBuffered(), { signal })
-      // A page may have closed while this one was starting.
-      takeBuffered()
-    }
+    attach: (outbox, signal) => buffer.attach(outbox, signal)
   }
 }
 

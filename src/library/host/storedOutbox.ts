@@ -1,19 +1,25 @@
 import type { Status } from '#bridge/views/status'
 import { IdbOutboxStore, outboxName } from '../browser/idbOutboxStore'
+import { UnloadBuffer } from '../browser/unloadBuffer'
 import type { OutboxStore } from '../outbox/outboxStore'
 
 /**
  * Stores the pending actions of a tab's own agent. It leaves out the store's `sharing`, because only this tab
  * holds the key, and its node also takes nonces for heartbeats and payments.
+ * @returns the store for an outbox, and the buffer to attach to that outbox
  */
-export function storedOutbox({ networkId, publicKey }: Status): OutboxStore {
-  const store = new IdbOutboxStore(`${outboxName(networkId, publicKey)}/page`)
-  // The outbox reports a store that fails.
-  store.pruneReceipts().catch(() => undefined)
-  return {
-    read: () => store.read(),
-    add: entries => store.add(entries),
-    commit: (head, entries) => store.commit(head, entries),
-    close: () => store.close()
+export function storedOutbox({ networkId, publicKey }: Status): { store: OutboxStore; buffer: UnloadBuffer } {
+  const name = `${outboxName(networkId, publicKey)}/page`
+  const database = new IdbOutboxStore(name)
+  const buffer = new UnloadBuffer(name, database)
+  // The first read must include the last page's actions, so that new ones follow them. The outbox reports a
+  // store that fails.
+  const ready = buffer.moveToStore().then(() => void database.pruneReceipts().catch(() => undefined))
+  const store: OutboxStore = {
+    read: () => ready.then(() => database.read()),
+    add: entries => ready.then(() => database.add(entries)),
+    commit: (head, entries) => ready.then(() => database.commit(head, entries)),
+    close: () => ready.then(() => database.close())
   }
+  return { store, buffer }
 }

@@ -6,7 +6,7 @@ import { WorkerSource } from '#library/host/workerSource'
 import type { TabNode } from '../../session/node/tabNode.svelte'
 import { studentLink } from './studentLink'
 
-let current: { api: NodeApi; source: WorkerSource; unsubscribe: () => void } | null = null
+let current: { api: NodeApi; source: WorkerSource; closing: AbortController } | null = null
 
 /**
  * Returns the source on this tab's own node, or null if that is not running. It lasts as long as the node, so
@@ -19,16 +19,20 @@ export function tabSource(tab: TabNode): AppSource | null {
   if (current?.api === api) return current.source
   closeCurrent()
 
-  const source = new WorkerSource(api, status, storedOutbox(status))
+  const { store, buffer } = storedOutbox(status)
+  const source = new WorkerSource(api, status, store)
+  const closing = new AbortController()
+  buffer.attach(source.outbox, closing.signal)
   source.take({ agents, transactions, ...(chain && { chain }) })
   const unsubscribe = tab.onUpdate(({ slices }) => (tab.api === api ? source.take(slices) : closeCurrent()))
-  current = { api, source, unsubscribe }
+  closing.signal.addEventListener('abort', unsubscribe)
+  current = { api, source, closing }
   studentLink.pendingActions = launch => new LaunchChannels(launch).ownEntries(current?.source.outbox.open ?? []).length
   return source
 }
 
 function closeCurrent(): void {
-  current?.unsubscribe()
+  current?.closing.abort()
   current?.source.close()
   current = null
 }
