@@ -141,7 +141,11 @@ export class IdbOutboxStore implements OutboxStore {
     const transact = async (): Promise<unknown[]> => {
       const transaction = await this.#begin(mode)
       const stores = { entries: transaction.objectStore('entries'), heads: transaction.objectStore('heads') }
-      return commitAtOnce(transaction, () => request(stores))
+      return commitAtOnce(transaction, () => request(stores)).catch((error: unknown) => {
+        // After a quota error, Firefox uses the next write to free space, and allows only deletions in it.
+        if ((transaction.mode as string) === 'cleanup') return transact()
+        throw error
+      })
     }
     const results = this.#lastTransaction.then(transact)
     this.#lastTransaction = results.catch(() => undefined)

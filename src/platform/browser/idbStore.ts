@@ -23,7 +23,7 @@ import { SCHEMA_VERSION, upgrade } from './idbSchema'
 import type { Schema } from './idbSchema'
 import { runQuery, applyChanges } from './idbTables'
 import type { IdbTransaction } from './idbTables'
-import { atomically } from './idbTransaction'
+import { atomicallyAfterCleanup } from './idbTransaction'
 import { createTransactionQueue } from './transactionQueue'
 
 /**
@@ -234,8 +234,8 @@ class IdbBackend implements StorageBackend {
   ): Promise<T> {
     const db = await this.connected()
     try {
-      const tx = db.transaction([...db.objectStoreNames], mode as 'readwrite', { durability: 'strict' })
-      return await atomically(tx, work)
+      const begin = () => db.transaction([...db.objectStoreNames], mode as 'readwrite', { durability: 'strict' })
+      return await atomicallyAfterCleanup(begin, work)
     } catch (error) {
       if (isConnectionLost(error)) this.connectionLost(db)
       throw toStoreError(error)

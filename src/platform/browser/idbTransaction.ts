@@ -1,7 +1,7 @@
 /** Ends an IndexedDB transaction in the same way in every engine. */
 import { errorName } from './idbErrors'
 
-type Transaction = Pick<IDBTransaction, 'abort' | 'error' | 'addEventListener'> & { done: Promise<void> }
+type Transaction = Pick<IDBTransaction, 'abort' | 'error' | 'mode' | 'addEventListener'> & { done: Promise<void> }
 
 /**
  * Makes all of the changes of `work` or none, and settles when the transaction has ended. A request that
@@ -23,6 +23,23 @@ export async function atomically<Tx extends Transaction, T>(tx: Tx, work: (tx: T
     abort(tx)
     await hasCommitted
     throw tx.error === null || errorName(tx.error) === 'AbortError' ? error : tx.error
+  }
+}
+
+/**
+ * Does the same on a connection that outlives its failures. After a quota error, Firefox gives the connection's next
+ * write the mode `cleanup`, in which it frees space and allows only deletions. Other work then runs a second time.
+ */
+export async function atomicallyAfterCleanup<Tx extends Transaction, T>(
+  begin: () => Tx,
+  work: (tx: Tx) => Promise<T>
+): Promise<T> {
+  const tx = begin()
+  try {
+    return await atomically(tx, work)
+  } catch (error) {
+    if ((tx.mode as string) !== 'cleanup') throw error
+    return atomically(begin(), work)
   }
 }
 

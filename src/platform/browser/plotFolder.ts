@@ -8,7 +8,7 @@ import { ALIGNED_BYTES, plotFolderName, PlotError } from '#node/plots/plotStorag
 import type { PlotFileHandle, PlotFolder } from '#node/plots/plotStorage'
 import { errorName, isDenied, toStoreError } from './idbErrors'
 import { databaseExists, openDatabase } from './idbOpen'
-import { atomically } from './idbTransaction'
+import { atomicallyAfterCleanup } from './idbTransaction'
 import { isLocked, openAccessHandle, opfsRoot, retryWhileLocked, writeAll } from './opfs'
 import type { SyncAccessHandle } from './opfs'
 import { createTransactionQueue } from './transactionQueue'
@@ -134,8 +134,10 @@ type Transact = <T>(mode: 'readonly' | 'readwrite', work: (store: BlockStore) =>
 async function openIdbPlotFolder(owner: Uint8Array): Promise<PlotFolder> {
   const db = await openDatabase(plotFolderName(owner), 1, { upgrade: fresh => void fresh.createObjectStore(BLOCKS) })
   const enqueue = createTransactionQueue()
-  const transact: Transact = (mode, work) =>
-    orPlotError(() => enqueue(() => atomically(db.transaction(BLOCKS, mode as 'readwrite'), tx => work(tx.store))))
+  const transact: Transact = (mode, work) => {
+    const begin = () => db.transaction(BLOCKS, mode as 'readwrite')
+    return orPlotError(() => enqueue(() => atomicallyAfterCleanup(begin, tx => work(tx.store))))
+  }
   return {
     place: 'disk',
     names: () =>
