@@ -40,6 +40,11 @@ export class Browser {
     await cover.driver.close()
   }
 
+  /** Ends the limit of the option `quota` in Chromium, which frees the space of deleted data only much later. */
+  async liftQuota(): Promise<void> {
+    await this.driver.liftQuota?.()
+  }
+
   close(): Promise<void> {
     return this.driver.close()
   }

@@ -35,9 +35,16 @@ export async function launchChromium(options: LaunchOptions): Promise<BrowserDri
     networkEnabled: false
   })
   const context = options.isPrivate ? await browser.createBrowserContext() : browser.defaultBrowserContext()
+  const { quota } = options
+  // The limit lasts as long as this session.
+  const session = quota && (await (await context.newPage()).createCDPSession())
+  const setQuota = async (quotaSize?: number) =>
+    quota && session?.send('Storage.overrideQuotaForOrigin', { origin: quota.origin, quotaSize })
+  await setQuota(quota?.bytes)
   return {
     version: (await browser.version()).replace(/^.*\//, ''),
     newTab: async () => puppeteerTab(await context.newPage(), options, isPhone),
+    liftQuota: () => setQuota(),
     close: () => browser.close()
   }
 }

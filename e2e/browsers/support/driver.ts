@@ -37,12 +37,16 @@ export interface LaunchOptions {
   isPrivate: boolean
   /** Runs in every document, including frames, before the document's own scripts. */
   initScript: string
+  /** Limits what an origin may store. Firefox and WebKit apply the limit to other origins too. */
+  quota?: { origin: string; bytes: number }
 }
 
 export interface BrowserDriver {
   readonly version: string
   /** Opens a tab in front, which hides the others. */
   newTab(): Promise<TabDriver>
+  /** Ends the limit of the option `quota`, if the engine can. */
+  liftQuota?(): Promise<unknown>
   close(): Promise<void>
 }
 

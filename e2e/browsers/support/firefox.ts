@@ -67,6 +67,7 @@ export async function launchFirefox(options: LaunchOptions): Promise<BrowserDriv
       'browser.privatebrowsing.autostart': isPrivate,
       'ui.primaryPointerCapabilities': pointer,
       'ui.allPointerCapabilities': pointer,
+      ...(options.quota && { 'dom.quotaManager.temporaryStorage.fixedLimit': options.quota.bytes / 1024 }),
       ...(device === 'phone' && PHONE_PREFERENCES)
     }
   })

@@ -1,7 +1,7 @@
 /** Drives WebKitGTK, in the window of webkitWindow.js on a virtual X display. */
 import { spawn, type ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdtemp, rm } from 'node:fs/promises'
+import { mkdtemp, rm, statfs } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
@@ -83,16 +83,20 @@ export async function launchWebKit({
   proxyPort,
   device,
   isPrivate,
-  initScript
+  initScript,
+  quota
 }: LaunchOptions): Promise<BrowserDriver> {
   const display = await XDisplay.start()
   const home = await mkdtemp(join(tmpdir(), 'quorumble-webkit-'))
+  const disk = await statfs(home)
   const options = {
     profile: isPrivate ? null : join(home, 'profile'),
     proxy: `socks5://127.0.0.1:${proxyPort}`,
     size: SIZE_OF[device],
     userAgent: USER_AGENTS[device],
-    initScript
+    initScript,
+    // WebKit takes a quota as a share of the disk, where -1 means its default.
+    originStorageRatio: quota === undefined ? -1 : quota.bytes / (disk.blocks * disk.bsize)
   }
   const folders = ['HOME', 'XDG_CACHE_HOME', 'XDG_CONFIG_HOME', 'XDG_DATA_HOME', 'XDG_RUNTIME_DIR']
   const env = {

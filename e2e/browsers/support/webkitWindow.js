@@ -11,13 +11,17 @@ import Gtk from 'gi://Gtk?version=3.0'
 import WebKit from 'gi://WebKit2?version=4.1'
 import { programArgs } from 'system'
 
-const { profile, proxy, size, userAgent, initScript } = JSON.parse(programArgs[0])
+const { profile, proxy, size, userAgent, initScript, originStorageRatio } = JSON.parse(programArgs[0])
 
 Gtk.init(null)
 const storage =
   profile === null
     ? WebKit.WebsiteDataManager.new_ephemeral()
-    : new WebKit.WebsiteDataManager({ baseDataDirectory: profile, baseCacheDirectory: `${profile}/cache` })
+    : new WebKit.WebsiteDataManager({
+        baseDataDirectory: profile,
+        baseCacheDirectory: `${profile}/cache`,
+        originStorageRatio
+      })
 storage.set_network_proxy_settings(WebKit.NetworkProxyMode.CUSTOM, WebKit.NetworkProxySettings.new(proxy, null))
 const webContext = WebKit.WebContext.new_with_website_data_manager(storage)
 

@@ -139,7 +139,7 @@ describe('the tabs of a site', () => {
       const finalPayments = chain.final.filter(({ bytes }) => bytes === 'transfer').map(({ id }) => id)
       expect(finalPayments.toSorted()).toEqual(paid.toSorted())
     })
-    await fc.assert(property, { numRuns: 15 })
+    await fc.assert(property, { numRuns: fc.readConfigureGlobal().numRuns ?? 15 })
   })
 
   it('do not repeat an action that a tab had signed just before it was frozen', async () => {

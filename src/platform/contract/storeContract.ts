@@ -51,6 +51,9 @@ const MODEL_RUNS = 60
 /** The number of random operation sequences to run against two databases that share a key. */
 const SHARED_KEY_RUNS = 100
 
+/** A test run on slow storage configures a smaller number for all properties. */
+const runsOr = (usual: number): number => fc.readConfigureGlobal().numRuns ?? usual
+
 const hashOf = (height: number, branch = 0): string =>
   `${height.toString(16).padStart(4, '0')}${branch.toString(16).padStart(2, '0')}`
 /**
@@ -697,7 +700,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
               for (const store of stores) await store.close()
               expect(conflictingPairs(signed)).toEqual([])
             }),
-            { numRuns: SHARED_KEY_RUNS }
+            { numRuns: runsOr(SHARED_KEY_RUNS) }
           )
         }
       )
@@ -1036,7 +1039,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
             }
             await store.close()
           }),
-          { numRuns: MODEL_RUNS }
+          { numRuns: runsOr(MODEL_RUNS) }
         )
       }
     )
