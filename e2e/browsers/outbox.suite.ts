@@ -37,7 +37,7 @@ const shopPage = (server: string, channel: string) => `<!doctype html><script ty
   new BroadcastChannel('rounds').onmessage = async ({ data: round }) => {
     const item = location.search.slice(1) + round
     const [payment, action] = await Promise.all([pay(), list.send(item)])
-    results.push({ item, action: action.ok || action.code, payment: payment.ok || payment.code, id: payment.id })
+    results.push({ item, action: action.ok || action.message, payment: payment.ok || payment.message, id: payment.id })
   }
   window.results = []
   window.startRound = round => new BroadcastChannel('rounds').postMessage(round)

@@ -324,10 +324,11 @@ describe('IdbStore after WebKit has suspended the page', () => {
       terminate(opened[0]!)
       await deleteDB(databaseName(name, 0))
       for (let i = 0; i < 2; i++) await expect(store.commit(EMPTY_BATCH)).rejects.toMatchObject({ code: 'closed' })
-      const remaining = await indexedDB.databases()
-      expect(
-        remaining.some(each => each.name === databaseName(name, 0)),
-        'the next start must be able to detect that the database is missing'
-      ).toBe(false)
+      const ownerRecord = { ...NO_OWNER_RECORD, read: async () => 'abcdef' }
+      const next = await openIdbStore(name, 0, { openWatermark: null, ownerRecord })
+      expect(next.findings(), 'the next start must detect that the database is missing').toEqual([
+        { code: 'database-lost', agentId: 'abcdef' }
+      ])
+      await next.close()
     }))
 })
