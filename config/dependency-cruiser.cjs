@@ -422,7 +422,8 @@ module.exports = {
       name: 'no-source-import-in-e2e',
       severity: 'error',
       comment: 'End-to-end tests use the product as a user does, so they must not import its source.',
-      from: { path: '^e2e/' },
+      // These two run in the browser, as unit tests on real storage.
+      from: { path: '^e2e/', pathNot: '^e2e/browsers/storage/(setup|quota[.]browser)[.]ts$' },
       to: { path: '^(src|workers|server|bench)/' }
     },
     {
@@ -436,7 +437,10 @@ module.exports = {
       name: 'no-orphans',
       severity: 'error',
       comment: 'This file has no imports and no importers. Delete it, or list it as an entry point in this rule.',
-      from: { orphan: true, pathNot: [TESTS, '[.]d[.]ts$', '^scripts/.+[.]mjs$', '^[^/]+$', '/testing/cheats/'] },
+      from: {
+        orphan: true,
+        pathNot: [TESTS, '[.]d[.]ts$', '^scripts/.+[.]mjs$', '^[^/]+$', '/testing/cheats/', '/realIndexedDb[.]ts$']
+      },
       to: {}
     },
     {
