@@ -1,24 +1,32 @@
 <script lang="ts">
   import type { Snippet } from 'svelte'
+  import type { ApiResult } from '#bridge/apiResult'
+  import type { AppFile } from '#bridge/apps/apps'
   import { appText } from '../../i18n/room/apps'
   import { fetchAppFile } from './appRequests'
 
-  /** Downloads one of the room's applications, and passes its HTML to `children`. */
+  /** Downloads one of the room's applications, and passes its HTML to `children`. Use `{#key}` for another `id`. */
   let { id, children }: { id: string; children: Snippet<[string]> } = $props()
-  /** A prop reports a change with each new board of the class, whereas a derived value compares. */
-  const sameId = $derived(id)
-  let download = $derived(fetchAppFile(sameId))
+  /**
+   * An `{#await}` must not hold the application. Svelte runs that block again whenever an effect writes state that
+   * its promise is derived from, even if the promise is the same, and may then show the pending branch in between.
+   */
+  let file = $state.raw<ApiResult<AppFile> | null>(null)
+
+  async function download(): Promise<void> {
+    file = null
+    file = await fetchAppFile(id)
+  }
+  void download()
 </script>
 
-{#await download}
+{#if file === null}
   <p class="muted" role="status">{appText.loading}</p>
-{:then file}
-  {#if file.ok}
-    {@render children(file.value.html)}
-  {:else}
-    <p class="caution" role="alert">
-      {file.message}
-      <button class="link" type="button" onclick={() => (download = fetchAppFile(id))}>{appText.retry}</button>
-    </p>
-  {/if}
-{/await}
+{:else if file.ok}
+  {@render children(file.value.html)}
+{:else}
+  <p class="caution" role="alert">
+    {file.message}
+    <button class="link" type="button" onclick={download}>{appText.retry}</button>
+  </p>
+{/if}
