@@ -18,6 +18,7 @@
   import SectionTabs from './shell/SectionTabs.svelte'
   import StatusBar from './shell/StatusBar.svelte'
   import ThemeButton from './shell/ThemeButton.svelte'
+  import { appView } from './features/apps/appView.svelte'
   import { acceptAppDrop } from './features/apps/droppedFile.svelte'
   import { openClass } from './features/classroom/openClass.svelte'
   import LiveScreen from './features/live/LiveScreen.svelte'
@@ -176,7 +177,7 @@
     {#if wasmProblem === null}<StatusBar />{/if}
   </div>
 </header>
-<main class="stack far" id="main" tabindex="-1" bind:this={main}>
+<main class={['stack', 'far', appView.title !== null && 'with-app']} id="main" tabindex="-1" bind:this={main}>
   <!--
     Show one banner at a time. The notice that this tab has diverged from its room takes priority.
   -->
@@ -319,7 +320,7 @@
   }
   .toast {
     position: fixed;
-    inset: auto var(--gap-4) var(--gap-4);
+    inset: auto var(--gap-4) calc(var(--gap-4) + env(safe-area-inset-bottom));
     z-index: 6;
     width: fit-content;
     max-width: min(36rem, calc(100vw - 2rem));
@@ -353,10 +354,38 @@
       padding-inline: var(--gap-3);
     }
     main {
-      padding: var(--gap-4) var(--gap-3) 6.5rem;
+      padding: var(--gap-4) var(--gap-3) calc(6.5rem + env(safe-area-inset-bottom));
     }
     .toast {
-      bottom: 5rem;
+      bottom: calc(5rem + env(safe-area-inset-bottom));
+    }
+  }
+  /* A running application takes the rest of the window. A swipe must neither scroll the page nor reload it. */
+  :global(html:has(main.with-app)) {
+    overflow: hidden;
+    overscroll-behavior: none;
+  }
+  :global(body:has(> main.with-app)) {
+    display: flex;
+    flex-direction: column;
+    height: 100dvh;
+    padding-block: env(safe-area-inset-top) env(safe-area-inset-bottom);
+  }
+  main.with-app {
+    position: relative;
+    display: flex;
+    flex: 1;
+    flex-direction: column;
+    overflow-y: auto;
+    width: 100%;
+    padding: var(--gap-3) var(--gap-4);
+  }
+  @media (max-width: 719px), (max-height: 499px) {
+    .head:has(+ .with-app) {
+      display: none;
+    }
+    main.with-app {
+      padding: 0;
     }
   }
 </style>

@@ -5,12 +5,10 @@
   import { linkProblemText, serverLinkText } from '../i18n/classroom/serverLink'
   import { whyText } from '../i18n/room/why'
   import { useApp } from './appContext'
-  import { serverLink } from '../features/connection/serverLink.svelte'
   import { sectionOf, showsSimulation } from './sections'
   import { hearsNoVotes } from '../features/room/committeeTurn'
   import { absentAuthority, presentAndMissing } from '../features/room/governance'
-  import { conditionOf, type Condition } from './nodeCondition'
-  import { missingInPause } from '../features/room/pauseDetection'
+  import type { Condition } from './nodeCondition'
   import { remediesFor, type Remedy } from './remedies'
   import { unfinishedRecoveryText } from '../features/why/explainRoom'
   import WhyButton from '../features/why/WhyButton.svelte'
@@ -19,31 +17,10 @@
    * Shows the live node's most important problem, with buttons for any remedies. Storage problems
    * appear only on the screens of the "You" section.
    */
+  let { condition }: { condition: Condition } = $props()
   const { session, clock, overlay, router } = useApp()
   /** The node problems for which the "Why?" panel can explain the state of the room. */
   const ROOM_CONDITIONS = new Set<Condition['kind']>(['paused', 'no-quorum', 'called', 'standstill', 'cut'])
-  let browserOnline = $state(navigator.onLine)
-
-  const condition = $derived.by((): Condition => {
-    const { status, agents, chain, peers, storage, info, lastPeerAt } = session.node
-    if (!session.live || !status || session.tab.divergence !== null) return { kind: 'fine' }
-    const lonelyMs = lastPeerAt === 0 ? 0 : Math.max(0, clock.seconds - lastPeerAt)
-    return conditionOf({
-      status,
-      chain,
-      peers,
-      storage,
-      validation: info?.validation ?? null,
-      browserOnline,
-      serverLink,
-      noPeersMs: lonelyMs,
-      sleptMs: clock.sleptMs,
-      missingInPause: missingInPause(status, agents, clock.seconds, clock.awakeSince)
-    })
-  })
-  $effect(() => {
-    if (clock.sleptMs > 0 && condition.kind !== 'asleep') clock.clearSleep()
-  })
 
   /** The most names listed. Without a limit, a whole class leaving would fill the screen. */
   const MAX_NAMES = 4
@@ -144,8 +121,6 @@
     }
   }
 </script>
-
-<svelte:window ononline={() => (browserOnline = true)} onoffline={() => (browserOnline = false)} />
 
 {#if isShown}
   <div class="banner">

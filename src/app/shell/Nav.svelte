@@ -71,7 +71,7 @@
       gap: 0;
       border-top: 1px solid var(--line);
       background: var(--card);
-      padding-bottom: env(safe-area-inset-bottom);
+      padding: 0 env(safe-area-inset-right) env(safe-area-inset-bottom) env(safe-area-inset-left);
     }
     a {
       flex: 1;

@@ -1,6 +1,8 @@
 <script lang="ts">
   import { onMount } from 'svelte'
   import { watchAgentResults } from '../features/agent/agentResults.svelte'
+  import { appView } from '../features/apps/appView.svelte'
+  import { Student } from '../features/classroom/student/student.svelte'
   import StudentPanel from '../features/classroom/student/StudentPanel.svelte'
   import { serverLink } from '../features/connection/serverLink.svelte'
   import { watchServerLink } from '../features/connection/watchServerLink'
@@ -10,15 +12,20 @@
   import { recallExtraNodesWhenPaused } from '../session/node/recallExtraNodes.svelte'
   import { useApp } from './appContext'
   import ConditionBanner from './ConditionBanner.svelte'
+  import NoticesOverApp from './NoticesOverApp.svelte'
+  import { watchCondition } from './watchCondition.svelte'
 
   /**
    * The notices shown on every screen while a node is running: the condition banner, the class
    * panel and the outcomes of the user's transactions.
    */
-  let hidesBanner = $state(false)
-  const { session, router } = useApp()
+  const app = useApp()
+  const { session, router } = app
+  const student = new Student(app)
+  const condition = watchCondition(app)
   /** The Testnet screen has its own summary, and a banner that comes and goes would move its table. */
   const hasOwnSummary = $derived(router.route.screen === 'testnet' && session.settings.isInTestnet)
+  const showsBanner = $derived(!hasOwnSummary && (!student.explainsRoom || serverLink.isIsolated))
   onMount(() => watchServerLink(session.tab))
   resumePracticeNodes(session)
   recallExtraNodesWhenPaused(session)
@@ -27,7 +34,16 @@
   watchAgentResults(session)
 </script>
 
-<!-- During an experiment, the class panel explains the effects instead of the banner. -->
-{#if !hasOwnSummary && (!hidesBanner || serverLink.isIsolated)}<ConditionBanner />{/if}
-<StudentPanel bind:hidesBanner />
+{#snippet notices()}
+  {#if showsBanner}<ConditionBanner condition={condition.current} />{/if}
+  <StudentPanel {student} />
+{/snippet}
+
+{#if appView.title === null}
+  {@render notices()}
+{:else}
+  <NoticesOverApp title={appView.title} {student} problem={showsBanner ? condition.current.kind : 'fine'}>
+    {@render notices()}
+  </NoticesOverApp>
+{/if}
 <OutcomeAnnouncer />

@@ -31,7 +31,8 @@ const MESSAGES_BY_CODE: Record<string, string> = {
   'mempool-sender-full': 'You have too many pending transactions. Wait for the next blocks.',
   'mempool-full': 'The mempool is full. Send the transaction again after the next blocks, or pay a higher fee.',
   'rate-limited': 'This node is receiving more than it can check. Send it again in a second.',
-  penalised: 'This agent was penalised and can no longer send transactions. Create a new agent on the Node screen.',
+  penalised:
+    'This agent was penalised and can no longer send transactions. In a class, rejoin as a new node. Otherwise create a new agent on the Node screen.',
   'not-authority': 'Only the room’s authority can do this. Ask the person who opened the room.',
   'already-scheduled': 'Another change to the room’s rules is already scheduled. Wait until it takes effect.',
   'newer-rules': 'This page does not support that version of the rules. Reload to get the latest version.',

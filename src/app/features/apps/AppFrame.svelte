@@ -68,6 +68,7 @@
 
 <style>
   .app-frame {
+    position: relative;
     display: flex;
     flex-direction: column;
     overflow: hidden;
@@ -87,9 +88,10 @@
     padding: var(--gap-6) var(--gap-4);
     text-align: center;
   }
-  /* A phone shows the top of a frame first. */
+  /* It lies over the application, which would otherwise move under a finger. */
   .notice {
-    order: -1;
+    position: absolute;
+    inset: auto 0 0;
     overflow: auto;
     max-height: 40%;
     overflow-wrap: anywhere;

@@ -6,6 +6,8 @@
 </script>
 
 <script lang="ts">
+  import { untrack } from 'svelte'
+  import type { AppSource } from '#library/host/appSource'
   import { t } from '../../i18n'
   import { appText as text } from '../../i18n/room/apps'
   import { useApp } from '../../shell/appContext'
@@ -13,6 +15,7 @@
   import { TAB_HREFS } from '../../shell/sections'
   import { openClass } from '../classroom/openClass.svelte'
   import { CHANNEL_RULES } from '../room/examples'
+  import NodeNeeded from '../room/NodeNeeded.svelte'
   import AppCard from './AppCard.svelte'
   import { readAppFile } from './appRequests'
   import { dropped } from './droppedFile.svelte'
@@ -20,6 +23,7 @@
   import OfferButton from './OfferButton.svelte'
   import { RoomApps } from './roomApps.svelte'
   import RunningApp from './RunningApp.svelte'
+  import { tabSource } from './tabSource'
   import Trial from './Trial.svelte'
 
   /** The Apps screen, which lists the room's applications, runs one, or tries a file. */
@@ -31,6 +35,15 @@
 
   // The class's board hears of a change before the list does.
   const running = $derived([openClass.board?.app, ...(apps.items ?? [])].find(app => app?.id === route.id))
+  const isRunning = $derived(running !== undefined)
+  let lastSource: AppSource | null = null
+  /** An application keeps its source while the node restarts, as after a change of role. */
+  const source = $derived.by(() => {
+    const { tab } = session
+    if (!isRunning || tab.phase === 'failed') lastSource = null
+    else if (tab.api !== null) lastSource = untrack(() => tabSource(tab))
+    return lastSource
+  })
   const hasChannels = $derived((session.node.status?.room.rules ?? CHANNEL_RULES) >= CHANNEL_RULES)
   const canOffer = $derived(openClass.board !== null && openClass.board.address !== '')
 
@@ -74,10 +87,12 @@
     {#if canOffer}{#key tried}<OfferButton file={tried} />{/key}{/if}
   </Trial>
   {#if !canOffer}<p class="muted">{text.share.alone} <code>{text.share.option(tried.fileName)}</code>.</p>{/if}
+{:else if running && source}
+  {#key running.launch}<RunningApp app={running} {source} />{/key}
 {:else if running}
   <div class="stack">
     {@render heading(running.title, running.author)}
-    {#key running.launch}<RunningApp app={running} />{/key}
+    <NodeNeeded needsNode={text.needsNode} />
   </div>
 {:else}
   <h1 class="visually-hidden" tabindex="-1">{t.nav.tabs.apps}</h1>

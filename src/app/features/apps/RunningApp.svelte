@@ -1,26 +1,27 @@
 <script lang="ts">
   import { untrack } from 'svelte'
   import type { RoomApp } from '#bridge/apps/apps'
-  import { appText } from '../../i18n/room/apps'
-  import { useApp } from '../../shell/appContext'
+  import type { AppSource } from '#library/host/appSource'
   import { openClass } from '../classroom/openClass.svelte'
-  import NodeNeeded from '../room/NodeNeeded.svelte'
+  import AppBar from './AppBar.svelte'
   import AppFrame from './AppFrame.svelte'
+  import { appView } from './appView.svelte'
   import HostedFile from './HostedFile.svelte'
-  import { tabSource } from './tabSource'
 
-  /** Runs one of the room's applications on this tab's node. */
-  let { app }: { app: RoomApp } = $props()
-  const { session } = useApp()
-  const source = $derived(session.tab.api && untrack(() => tabSource(session.tab)))
+  /** Runs one of the room's applications on this tab's node, in all the space that the window has. */
+  let { app, source }: { app: RoomApp; source: AppSource } = $props()
+
+  $effect(() => {
+    appView.title = untrack(() => app.title)
+    return () => (appView.title = null)
+  })
 </script>
 
-{#if source === null}
-  <NodeNeeded needsNode={appText.needsNode} />
-{:else}
-  <HostedFile id={app.id}>
-    {#snippet children(html)}
-      <div>
+<div class="running-app">
+  <AppBar {app} />
+  <div class="file">
+    <HostedFile id={app.id}>
+      {#snippet children(html)}
         {#key source}
           <AppFrame
             title={app.title}
@@ -31,13 +32,32 @@
             names={openClass.board?.pupils}
           />
         {/key}
-      </div>
-    {/snippet}
-  </HostedFile>
-{/if}
+      {/snippet}
+    </HostedFile>
+  </div>
+</div>
 
 <style>
-  div {
-    height: max(30rem, 100svh - 16rem);
+  .running-app {
+    display: grid;
+    flex: 1 0 12rem;
+    grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
+    overflow: hidden;
+    border: 1px solid var(--edge);
+    border-radius: var(--radius);
+  }
+  .file > :global(.app-frame) {
+    border: 0;
+    border-radius: 0;
+  }
+  .file > :global(p) {
+    margin: var(--gap-4);
+  }
+  /* App.svelte hides the page's header at the same sizes. */
+  @media (max-width: 719px), (max-height: 499px) {
+    .running-app {
+      border: 0;
+      border-radius: 0;
+    }
   }
 </style>

@@ -80,7 +80,7 @@
   .panes {
     display: grid;
     grid-template-columns: minmax(0, 1fr);
-    grid-auto-rows: clamp(28rem, 100vh - 18rem, 44rem);
+    grid-auto-rows: clamp(28rem, 100svh - 18rem, 44rem);
     gap: var(--gap-4);
   }
   .player {

@@ -28,17 +28,13 @@ export const studentText = {
       : `It is one of ${validators} validators (voting nodes).`,
   watchesWhy: 'It is set to run as a light node, which checks final blocks but does not vote.',
   penalisedWhy: 'Its node signed conflicting messages and was excluded.',
+  rejoinToPlay: 'An excluded node cannot send actions. Rejoin to play again, with your name and score.',
   watch: 'Only watch',
   keepScreenOn: 'Keep the screen on: a locked phone stops voting until you unlock it.',
   name: 'Your name, shown to the class',
   fullName: (onChainNote: string) => `The class sees your full name. ${onChainNote}`,
   join: (name: string) => (name === '' ? 'Join' : `Join as ${isolate(abbreviate(name, 32))}`),
   keep: 'That’s me',
-  /** An application may be a poll, so these say which vote is meant. */
-  voteBesideApp: {
-    votes: 'This device also votes on blocks.',
-    other: 'This device does not vote on blocks now, but you can play.'
-  },
   openApp: (title: string) => `Back to ${title}`,
   newQuestion: (text: string, answers: number) =>
     `The teacher asks: ${text} Choose one of ${answers} answers in the region “Class”.`,

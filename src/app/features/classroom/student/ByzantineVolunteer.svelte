@@ -1,14 +1,12 @@
 <script lang="ts">
+  import type { Snippet } from 'svelte'
   import type { ClassBoard, ClassStudent } from '#bridge/classroom/classroom'
-  import { keepsSeat, VOLUNTEER_BLOCKS } from '#core/classroom/hall'
-  import { useApp } from '#app/shell/appContext'
   import { classText as c } from '#app/i18n/classroom/classroom'
   import { hallText } from '#app/i18n/classroom/hall'
   import { studentText as s } from '#app/i18n/classroom/student'
   import { volunteerText as v } from '#app/i18n/classroom/volunteer'
   import { headline } from '../boardText'
   import type { StudentClient } from './studentClient.svelte'
-  import RejoinButton from '../joining/RejoinButton.svelte'
 
   /** The experiment "Byzantine node" on a student's page: the call for a volunteer, and the volunteer's part. */
   let {
@@ -16,19 +14,20 @@
     board,
     me,
     isCaught,
-    isVoting,
-    remainingMs
+    canVolunteer,
+    remainingMs,
+    children
   }: {
     client: StudentClient
     board: ClassBoard
     me: ClassStudent
     isCaught: boolean
-    isVoting: boolean
+    canVolunteer: boolean
     remainingMs: number
+    /** Lets a volunteer who has been caught rejoin. */
+    children: Snippet
   } = $props()
-  const { session } = useApp()
   const isVolunteer = $derived(me.part === 'liar')
-  const canVolunteer = $derived(isVoting && keepsSeat(me, (session.node.status?.finalHeight ?? 0) + VOLUNTEER_BLOCKS))
 </script>
 
 <div role="status">
@@ -47,7 +46,7 @@
     <p>{board.committee ? hallText.cannotVolunteer : v.cannotVolunteer}</p>
   {/if}
 </div>
-{#if isCaught}<RejoinButton {client} {me} />{/if}
+{#if isCaught}{@render children()}{/if}
 <p class="flow">
   {#if isVolunteer && !isCaught}
     <button class="button" type="button" onclick={() => client.send({ follows: !client.follows })}>

@@ -1,0 +1,34 @@
+import { online } from 'svelte/reactivity/window'
+import { serverLink } from '../features/connection/serverLink.svelte'
+import { missingInPause } from '../features/room/pauseDetection'
+import type { App } from './appContext'
+import { conditionOf } from './nodeCondition'
+import type { Condition } from './nodeCondition'
+
+/** Tracks the live node's most important problem. Call it while a component initialises. */
+export function watchCondition({ session, clock }: App): { readonly current: Condition } {
+  const current = $derived.by((): Condition => {
+    const { status, agents, chain, peers, storage, info, lastPeerAt } = session.node
+    if (!session.live || !status || session.tab.divergence !== null) return { kind: 'fine' }
+    return conditionOf({
+      status,
+      chain,
+      peers,
+      storage,
+      validation: info?.validation ?? null,
+      browserOnline: online.current !== false,
+      serverLink,
+      noPeersMs: lastPeerAt === 0 ? 0 : Math.max(0, clock.seconds - lastPeerAt),
+      sleptMs: clock.sleptMs,
+      missingInPause: missingInPause(status, agents, clock.seconds, clock.awakeSince)
+    })
+  })
+  $effect(() => {
+    if (clock.sleptMs > 0 && current.kind !== 'asleep') clock.clearSleep()
+  })
+  return {
+    get current() {
+      return current
+    }
+  }
+}
