@@ -41,7 +41,12 @@
   }
   @media (max-width: 479px) {
     .section {
+      container-type: inline-size;
       column-gap: var(--gap-2);
+    }
+    /* The tabs give up their padding before they wrap. A media query would not count the scroll bar. */
+    .section :global(a) {
+      padding-inline: clamp(2px, (100cqi - 17.5rem) / 12, var(--gap-2));
     }
     p {
       font-size: var(--step-1);

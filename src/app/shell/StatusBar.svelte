@@ -40,7 +40,7 @@
           : idle}
     {@const turn = part === 'votesNot' && !INACTIVE_REASONS.has(status.reasonCode) ? describeTurn(status) : null}
     {@const { name, scheduled } = status.room}
-    <ul>
+    <ul class={{ brief: !scheduled }}>
       <li class={['place', peers > 0 && 'up']}>
         {#if place === 'testnet'}<a href="#/testnet">{text.testnet(settings.isInChaosRoom)}</a>
         {:else}<a href="#/chain?open=room">{text.room(name)}</a>{/if}
@@ -107,6 +107,7 @@
   }
   .place::before {
     content: '';
+    flex: none;
     width: 0.65em;
     height: 0.65em;
     margin-inline-end: 0.5em;
@@ -138,6 +139,28 @@
   }
   .warn {
     color: var(--warn);
+  }
+  /* The final height comes and goes. The room's name makes way for it, because a second line would move the page. */
+  @media (max-width: 899px) {
+    .status:has(.brief),
+    .brief {
+      flex: 1;
+      flex-wrap: nowrap;
+      column-gap: var(--gap-2);
+      white-space: nowrap;
+    }
+    .brief .place {
+      flex: 1 0 auto;
+      width: 3rem;
+      max-width: max-content;
+    }
+    .brief + p {
+      min-width: 0;
+    }
+    .brief + p > span {
+      overflow: hidden;
+      text-overflow: ellipsis;
+    }
   }
   @media (max-width: 719px) {
     .status {
