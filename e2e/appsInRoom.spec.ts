@@ -4,9 +4,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
 import { expect, it, onTestFinished } from 'vitest'
+import { expectInView, SHORT_PHONE } from './support/appOnPhone'
 import { appIn, BURST, LIST } from './support/apps'
 import { launchBrowser, sharedBrowser } from './support/chromium'
-import { PHONE } from './support/classroom'
 import { status } from './support/node'
 import { openPage } from './support/page'
 import { startServer } from './support/server'
@@ -29,13 +29,14 @@ async function openList(page: Page): Promise<void> {
 it('sends each queued action once and in order, over a reload and a restart without the option', async () => {
   const server = await serveList()
   const pages: Page[] = []
-  for (const device of [{}, PHONE]) {
+  for (const device of [{}, SHORT_PHONE]) {
     const context = await (await sharedBrowser()).newContext(device)
     onTestFinished(() => context.close())
     pages.push(await openPage(context, `${server.url}/#/apps`))
   }
   await Promise.all(pages.map(openList))
   expect((await Promise.all(pages.map(status))).map(({ role }) => role)).toEqual(['full', 'light'])
+  for (const page of pages) await expectInView(page, ['output'])
   await server.kill()
   for (const page of pages) {
     await appIn(page).getByRole('button', { name: 'Send' }).click()

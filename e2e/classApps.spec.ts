@@ -1,10 +1,11 @@
 /** Tests applications in the class that `npm start` serves, with four voting phones and a light one on plain http. */
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { expectInView, SHORT_PHONE, statusLineOf } from './support/appOnPhone'
 import { appIn, openFile } from './support/apps'
 import { auditView } from './support/axe'
 import { INSECURE_HOST } from './support/chromium'
-import { Classroom, FINAL_MS, PHONE, press, VOTES_MS } from './support/classroom'
+import { Classroom, FINAL_MS, press, VOTES_MS } from './support/classroom'
 import { firstApplication } from './support/libraryGuide'
 import { serverStatus, status } from './support/node'
 import { consoleOf, showScreen } from './support/page'
@@ -35,7 +36,7 @@ describe('a class with applications', () => {
   const phones: Page[] = []
 
   async function join(name: string, isLight = false): Promise<Page> {
-    const phone = await room.visit(`http://${INSECURE_HOST}:${server.port}/`, PHONE)
+    const phone = await room.visit(`http://${INSECURE_HOST}:${server.port}/`, SHORT_PHONE)
     phones.push(phone)
     await phone.getByLabel('Your name, shown to the class').fill(name)
     if (isLight) await phone.getByLabel('Only watch, without voting').check()
@@ -72,6 +73,7 @@ describe('a class with applications', () => {
       await press(room.teacher, 'Show: Pixel wall')
       const latecomer = await join('Lea', true)
       for (const [i, phone] of phones.entries()) {
+        await expectInView(phone, ['#wall', '#palette'])
         await appIn(phone).getByRole('radio', { name: COLOURS[i] }).check()
         await paint(phone, 4 * i + 2, 2)
       }
@@ -95,10 +97,12 @@ describe('a class with applications', () => {
       await press(phones[0]!, /Neither half/)
       await room.waitForProjector('the answer', '1 of 5 have answered')
       await teach('Run it now')
-      const headings = await Promise.all(phones.map(phone => phone.getByText(/^You are in the \w+ half/).innerText()))
+      const headings = await Promise.all(
+        phones.map(phone => statusLineOf(phone).filter({ hasText: 'half' }).innerText())
+      )
       // All but the first paint the same pixel, so only the chain's order can make the pictures agree.
       await Promise.all(phones.map((phone, i) => paint(phone, i === 0 ? 6 : 12, 4)))
-      const expected = ['left', 'right'].map(half => headings.filter(text => text.includes(half)).length)
+      const expected = ['Left', 'Right'].map(half => headings.filter(text => text.startsWith(half)).length)
       await waitFor(
         'the waiting actions',
         async () => (await room.projector.locator('.halves .waiting').allInnerTexts()).map(text => parseInt(text)),

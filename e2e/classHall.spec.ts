@@ -50,7 +50,8 @@ it('lets 300 students join, wait for a turn, answer, use an application, and be 
   await room.waitForProjector('all answers', '300 of 300 have answered')
   await press(teacher, 'Run it now')
   for (const each of [phone, light]) {
-    await each.getByText('Your device is in neither half.').waitFor()
+    await each.getByText('Split: you are in neither half').waitFor()
+    await each.getByRole('dialog').waitFor({ state: 'detached' })
     await appIn(each).getByRole('button', { name: 'Send' }).press('Enter')
   }
   await room.waitForProjector('the waiting actions', `${2 * BURST} actions wait on the devices in neither half.`)

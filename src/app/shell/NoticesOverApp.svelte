@@ -54,11 +54,13 @@
   }
 
   function close(): void {
-    hasInterrupted = appView.showsNotices = false
+    appView.showsNotices = false
+    hasInterrupted = student.interruption !== null
   }
 
   $effect(() => {
     if (student.interruption !== null) return untrack(interrupt)
+    hasInterrupted &&= untrack(() => appView.showsNotices)
     if (!hasInterrupted) return undefined
     const timer = setTimeout(() => hasInterrupted && close(), LINGER_MS)
     return () => clearTimeout(timer)
@@ -77,7 +79,13 @@
     <div class={['stack', 'far', { ignoresTaps }]} bind:this={content}>
       {#if !student.isInClass}<StatusBar />{/if}
       {@render children()}
-      <button class="button" type="button" onclick={close}>{studentText.openApp(title)}</button>
+      <button
+        class={['button', { pinned: !student.isQuestionOpen && !student.needsName }]}
+        type="button"
+        onclick={close}
+      >
+        {studentText.openApp(title)}
+      </button>
     </div>
   </Dialog>
 {/if}
@@ -85,6 +93,15 @@
 <style>
   .ignoresTaps {
     pointer-events: none;
+  }
+  /* A result is longer than a phone's screen. An answer or a field must not be covered, however. */
+  .pinned {
+    position: sticky;
+    bottom: var(--gap-3);
+    box-shadow: 0 0 0 var(--gap-3) var(--card);
+  }
+  button {
+    overflow-wrap: anywhere;
   }
   div,
   div :global(h2) {

@@ -7,7 +7,7 @@
 
   /** The bar above a running application. Its height is fixed, so that no text moves the application. */
   let { app }: { app: RoomApp } = $props()
-  const line = $derived(appView.line ?? { text: t.statusBar.restarting, tone: 'warn', button: undefined })
+  const line = $derived(appView.line ?? { text: t.statusBar.restarting, tone: 'warn', button: null })
 </script>
 
 <header data-tone={line.tone}>

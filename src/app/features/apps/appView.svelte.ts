@@ -4,8 +4,8 @@
 export interface StatusLine {
   text: string
   tone: 'good' | 'plain' | 'warn'
-  /** The button that opens the notices, unless there are none. `name` is its accessible name. */
-  button?: { label: string; name: string; isUrgent?: boolean }
+  /** The button that opens the notices. `name` is its accessible name. */
+  button: { label: string; name: string; isUrgent?: boolean }
 }
 
 class AppView {

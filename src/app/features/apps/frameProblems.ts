@@ -1,5 +1,6 @@
 import type { FrameEvent } from '#library/host/frameHost'
 import { appText } from '../../i18n/room/apps'
+import { openClass } from '../classroom/openClass.svelte'
 
 export interface Problem {
   text: string
@@ -17,5 +18,6 @@ export function problemOf(event: FrameEvent): Problem | null {
   // The node's remedy for these is to choose another channel, which nobody in the room can do.
   if (code === 'too-many-channels') return { text: appText.frame.noChannelLeft, line: null }
   if (code === 'channel-full') return { text: appText.frame.channelFull, line: null }
+  if (code === 'penalised' && openClass.board !== null) return { text: appText.frame.excluded, line: null }
   return { text: appText.frame.notSent(message), line: null }
 }

@@ -42,6 +42,7 @@ export const appText = {
     dismiss: 'Dismiss',
     line: (line: number) => `Line ${line}:`,
     notSent: (reason: string) => `An action was not sent. ${reason}`,
+    excluded: 'An excluded node cannot send actions. Press “Rejoin” above.',
     noChannelLeft:
       'An action was not sent, because the room or this agent has used up its channels. Each application and each reset takes new ones. “Next class” on the teacher’s screen opens a room with free channels, and an idle one is freed after a day.',
     channelFull:

@@ -13,10 +13,13 @@ export type LineFacts = Pick<
   'board' | 'me' | 'vote' | 'mayLock' | 'isInClass' | 'isRemoved' | 'isPenalised' | 'isQuestionOpen' | 'answer'
 > & { client: Pick<Student['client'], 'follows' | 'lostSince' | 'refusal'> }
 
-const warn = (words: string): StatusLine => ({ text: words, tone: 'warn' })
-const plain = (words: string): StatusLine => ({ text: words, tone: 'plain' })
+/** A line whose button is the usual one unless it has its own. */
+type Line = Omit<StatusLine, 'button'> & Partial<StatusLine>
 
-function experimentLine({ halves, name }: Experiment, board: ClassBoard, { part }: ClassStudent): StatusLine {
+const warn = (words: string): Line => ({ text: words, tone: 'warn' })
+const plain = (words: string): Line => ({ text: words, tone: 'plain' })
+
+function experimentLine({ halves, name }: Experiment, board: ClassBoard, { part }: ClassStudent): Line {
   const { experiment } = text
   if (name === 'pause') return warn(experiment.pause)
   if (part === 'out' || part === 'slow' || part === 'liar') return warn(experiment[part])
@@ -28,15 +31,7 @@ function experimentLine({ halves, name }: Experiment, board: ClassBoard, { part 
 }
 
 /** Returns what goes before the node's own problems, or null. */
-function classLine({
-  answer,
-  board,
-  client,
-  isPenalised,
-  isQuestionOpen,
-  isRemoved,
-  me
-}: LineFacts): StatusLine | null {
+function classLine({ answer, board, client, isPenalised, isQuestionOpen, isRemoved, me }: LineFacts): Line | null {
   if (client.refusal !== null) return warn(text.refused)
   if (isRemoved) return warn(text.removed)
   if (board === null || me === null) return isPenalised ? warn(text.excluded) : null
@@ -49,7 +44,7 @@ function classLine({
   return board.paused ? warn(text.paused) : null
 }
 
-function voteLine({ answer, board, isQuestionOpen, mayLock, vote }: LineFacts): StatusLine {
+function voteLine({ answer, board, isQuestionOpen, mayLock, vote }: LineFacts): Line {
   if (vote?.isTurnNear === true) return warn(text.turnIsNear)
   if (isQuestionOpen && answer !== null) return plain(text.answered(letterOf(answer)))
   if (board?.outcome) return plain(text.result)
