@@ -57,7 +57,7 @@ describe.each(ENGINES)('a learner with a phone in %s', engine => {
 
   it('solves a level after a wrong attempt', async () => {
     const tab = room.tabs[0]!
-    await tab.show('#/lab/level/6')
+    await tab.open(`${room.url}#/lab/level/6`)
     await tab.click(/^Neither side/)
     await tab.click(/^Moth/)
     await tab.click(/^Crash it/)
@@ -70,12 +70,12 @@ describe.each(ENGINES)('a learner with a phone in %s', engine => {
 
   it('types the solution of an exercise, which is still solved after a reload', async () => {
     const tab = room.tabs[0]!
-    await tab.show('#/lab/exercise/leader')
+    await tab.open(`${room.url}#/lab/exercise/leader`)
     await tab.click(/^Attack$/)
     await tab.waitForText(/It fails without any fault/)
     await tab.run(() => document.querySelector<HTMLElement>('.cm-content')!.focus())
     await tab.driver.press('Control', 'a')
-    await tab.driver.type(LEADER_SOLUTION)
+    await tab.type(LEADER_SOLUTION)
     await tab.click(/^Attack$/)
     await tab.waitForText(/No violation in 500 runs/)
     expect(await tab.errors()).toEqual([])
@@ -85,7 +85,7 @@ describe.each(ENGINES)('a learner with a phone in %s', engine => {
 
   it('gets the counterexample from the workbench that Node finds', async () => {
     const tab = room.tabs[0]!
-    await tab.show(FLAWED_RAFT)
+    await tab.open(room.url + FLAWED_RAFT)
     await tab.waitForElement('.viewer canvas')
     const shown = await tab.run(() => document.querySelector('.workbench')!.textContent)
     for (const text of counterexample) expect(shown).toContain(text)

@@ -173,17 +173,19 @@ describe.each([
     expect((await finalPayers(room)).sort()).toEqual(keys.sort())
   })
 
-  it('forms an alliance between each two engines', async () => {
+  it('lets every engine form an alliance', async () => {
+    const showsAlly = (ally: string) =>
+      [...document.querySelectorAll<HTMLElement>('[data-alliance][data-status=active]')].some(({ innerText }) =>
+        innerText.includes(ally)
+      )
     for (const tab of tabs) await tab.show('#/alliances')
     for (const tab of tabs) {
-      const [partner, { name }] = [nextTo(tab), await tab.status()]
-      await tab.click(new RegExp(`^Propose to ${(await partner.status()).name}`))
-      await partner.click(/^Accept/)
-      const showsAlly = (ally: string) =>
-        [...document.querySelectorAll<HTMLElement>('[data-alliance][data-status=active]')].some(({ innerText }) =>
-          innerText.includes(ally)
-        )
-      await partner.until(`the alliance with ${name}`, showsAlly, name)
+      // The screen suggests no light nodes, so a phone asks the server, which answers by itself.
+      const partner = isVoting ? nextTo(tab) : null
+      const { name } = await (partner?.status() ?? serverStatus(room.server.url))
+      await tab.click(new RegExp(`^Propose to ${name}`))
+      await partner?.click(/^Accept/)
+      await tab.until(`the alliance with ${name}`, showsAlly, name)
     }
   })
 
@@ -195,7 +197,7 @@ describe.each([
       await tab.waitForElement('.studio .side > textarea')
       await tab.run(() => document.querySelector<HTMLTextAreaElement>('.studio .side > textarea')!.select())
       await tab.run(() => document.querySelector<HTMLTextAreaElement>('.studio .side > textarea')!.focus())
-      await tab.driver.type(captionOf(tab.engine))
+      await tab.type(captionOf(tab.engine))
       await tab.click(/^Publish/)
       await tab.waitForElement('[data-testid=progress]')
     }
@@ -219,7 +221,8 @@ describe.each([
     for (const [index, first] of tabs.entries()) {
       const second = await room.browsers[index]!.newTab()
       await second.open(room.url)
-      await second.click(/^Take part$/)
+      await second.until('the console', () => 'quorumble' in window)
+      await second.run(async () => void (await window.quorumble!.join()))
       const agents = await Promise.all([first, second].map(tab => tab.status()))
       expect(agents[1]!.agentId, first.engine).not.toBe(agents[0]!.agentId)
       await pay(second, agents[0]!.name)

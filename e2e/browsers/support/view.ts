@@ -69,7 +69,17 @@ export abstract class View {
   async fill(label: RegExp, text: string): Promise<void> {
     await this.click(label)
     await this.until(`the focus in ${label}`, () => document.activeElement?.matches('input, textarea'))
+    await this.type(text)
+  }
+
+  /** Types into the field that has the focus, and waits until the keys have arrived. */
+  async type(text: string): Promise<void> {
     await this.driver.type(text)
+    const hasText = (typed: string) => {
+      const field = document.activeElement as HTMLInputElement
+      return (field.isContentEditable ? field.textContent : field.value).includes(typed)
+    }
+    await this.until(`the typed text "${text}"`, hasText, text)
   }
 
   /** Drags across an element, through points that are given as fractions of its width and height. */

@@ -19,6 +19,11 @@ const USER_AGENTS = {
   phone:
     'Mozilla/5.0 (iPhone; CPU iPhone OS 18_5 like Mac OS X) AppleWebKit/605.1.15 (KHTML, like Gecko) Version/18.5 Mobile/15E148 Safari/604.1'
 }
+/** WebKitGTK cannot imitate a touch screen. This at least lets the page's scripts take the window for a phone. */
+const COARSE_POINTER = `{
+  const match = matchMedia.bind(window)
+  window.matchMedia = query => match(query.replace('(pointer: coarse)', '(min-width: 0px)'))
+}`
 /** How much of the window's latest output an error quotes. */
 const MAX_OUTPUT_CHARS = 2000
 /** How long the window gets to close by itself. */
@@ -94,7 +99,7 @@ export async function launchWebKit({
     proxy: `socks5://127.0.0.1:${proxyPort}`,
     size: SIZE_OF[device],
     userAgent: USER_AGENTS[device],
-    initScript,
+    initScript: device === 'phone' ? `${COARSE_POINTER};${initScript}` : initScript,
     // WebKit takes a quota as a share of the disk, where -1 means its default.
     originStorageRatio: quota === undefined ? -1 : quota.bytes / (disk.blocks * disk.bsize)
   }
