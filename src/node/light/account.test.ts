@@ -2,6 +2,10 @@
 import { describe, expect, it } from 'vitest'
 import { VerificationCache } from '#core/crypto/verificationCache'
 import { createSyncVerifier } from '#core/crypto/verifier'
+import { postIn } from '#core/channels/batches'
+import { PostPayload } from '#core/channels/schema'
+import { signTransaction } from '#core/crypto/signing'
+import { TX_POST } from '#core/transactions/dispatcher'
 import { fail } from '#core/result'
 import { AGENT_LEFT } from '#core/schema'
 import type { Block } from '#core/schema'
@@ -173,6 +177,25 @@ describe('a light node that adopts signed transactions', () => {
     expect(light.core.account.waiting).toEqual([adopted.transaction])
     for (let i = 0; i < 60 && balanceOf(cluster) === 100_000n; i++) light.run(500)
     expect(balanceOf(cluster)).toBe(100_000n - 1n)
+  })
+
+  it('leaves the next nonce to another tab if a channel shows its action before a proof shows its payment', () => {
+    const { light } = registeredLightNode()
+    const { account } = light.core
+    const payment = presign(light, 2)
+    const payload = PostPayload.serialize({ channel: Buffer.from('shop'), text: Buffer.from('1') })
+    const { network, signer } = account.context
+    const action = signTransaction(
+      network.networkId,
+      { ...payment.transaction, kind: TX_POST, nonce: 3, payload },
+      signer
+    )
+    account.adopt([payment, { transaction: action, submittedAt: 0, outcome: null }], 0)
+
+    account.notePost({ ...postIn(action)!, nonce: 3 }, { height: 99, blockHash: '00', index: 1 })
+    expect(account.provedNonce).toBe(4)
+    account.maintain(0)
+    expect(account.waiting.map(({ nonce }) => nonce)).toEqual([2])
   })
 
   it('resends a backlog of more than one request together', () => {

@@ -310,9 +310,12 @@ export class Account {
     const { waiting } = this
     let nonce = this.provedNonce
     while (waiting.some(transaction => transaction.nonce === nonce)) nonce++
+    // A channel can show a nonce as used before a proof does. An entry below it is in flight, but is not blocked.
+    const isBlocking =
+      nonce === this.provedNonce && this.journal.inFlight.some(entry => entry.transaction.nonce >= nonce)
     if (this.name !== null && record.status === AGENT_ACTIVE && !waiting.some(({ kind }) => kind === TX_LEAVE))
       this.#sendRoutine(this.#sign(LEAVE, nonce), now)
-    else if (nonce === this.provedNonce && nonce >= this.#signedElsewhereBelow && this.journal.inFlight.length > 0)
+    else if (isBlocking && nonce >= this.#signedElsewhereBelow)
       this.#sendRoutine(this.#sign(fillerFor(record), nonce), now)
   }
 
