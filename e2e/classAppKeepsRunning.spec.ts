@@ -156,11 +156,10 @@ describe('an application in a class', () => {
     })
   )
 
-  it('keeps it running through a pause, a hidden page and a restart of the server', () =>
+  it('keeps it running through a pause and a hidden page', () =>
     report('interruptions', async () => {
       await allVote()
       await markApps()
-      const box = await frameBox()
       await teach(/^Pause all/)
       await teach('Run it now')
       await lineSays(/^All nodes are paused$/)
@@ -173,14 +172,6 @@ describe('an application in a class', () => {
       await showTab(phone)
       await allVote()
       await expectSameApps('a hidden page')
-
-      await server.kill()
-      await lineSays(/^The server is not responding$/)
-      expect(await frameBox()).toEqual(box)
-      server = await startServer({ port: server.port, dataDir: server.dataDir })
-      await lineSays(/^You vote/)
-      await paintUntilFinal(20)
-      await expectSameApps('the restart')
     }))
 
   it('keeps the height of a narrow page’s header when the final block falls behind', () =>
@@ -218,5 +209,18 @@ describe('an application in a class', () => {
       await phone.getByRole('button', { name: 'Class details' }).waitFor()
       await paintUntilFinal(100)
       expect([...room.pages, phone].flatMap(consoleOf).filter(line => line.startsWith('uncaught'))).toEqual([])
+    }))
+
+  // The simulated students do not outlast the server, so this comes last.
+  it('keeps it running, and in its place, through a restart of the server', () =>
+    report('restart', async () => {
+      await markApps()
+      const box = await frameBox()
+      await server.kill()
+      await lineSays(/^The server is not responding$/)
+      expect(await frameBox()).toEqual(box)
+      server = await startServer({ port: server.port, dataDir: server.dataDir })
+      await paintUntilFinal(20)
+      await expectSameApps('the restart')
     }))
 })
