@@ -39,7 +39,7 @@ async function answerCorrectly(tab: Tab, question: number): Promise<void> {
 }
 
 describe.each(ENGINES)('a learner with a phone in %s', engine => {
-  const room = useRoom([engine], INSECURE_HOST, { device: 'phone' })
+  const room = useRoom([engine], INSECURE_HOST, { device: 'phone', reducesMotion: false })
 
   it('plays a lesson to its end', async () => {
     const tab = room.tabs[0]!

@@ -1,3 +1,4 @@
+import { availableParallelism } from 'node:os'
 import { fileURLToPath } from 'node:url'
 import { defineConfig } from 'vitest/config'
 
@@ -7,6 +8,27 @@ import { defineConfig } from 'vitest/config'
  */
 const HANG_TIMEOUT_MS = 900_000
 
+// The suites are not named `*.spec.ts`, because files with that name run with e2e/vitest.config.ts, in Chromium only.
+const suites = (names: string) => [`e2e/browsers/${names}.suite.ts`]
+/** These run three to six browsers, whose validators would starve beside another suite. */
+const ROOMS = '{student,player}'
+/** A whole lesson takes long, so it runs only with `--all` or by name. */
+const LESSON = 'phoneLesson'
+
+const common = {
+  environment: 'node',
+  pool: 'forks',
+  testTimeout: HANG_TIMEOUT_MS,
+  hookTimeout: HANG_TIMEOUT_MS,
+  retry: 0,
+  allowOnly: false
+} as const
+
+/** The projects run one after another, in the order of `groupOrder`. */
+const project = (name: string, groupOrder: number, maxWorkers: number, include: string[], exclude: string[] = []) => ({
+  test: { ...common, name, maxWorkers, include, exclude, sequence: { groupOrder } }
+})
+
 /**
  * Runs the cross-browser suites in Chromium, Firefox and WebKit, against the built page and the
  * real server.
@@ -14,17 +36,13 @@ const HANG_TIMEOUT_MS = 900_000
 export default defineConfig({
   root: fileURLToPath(new URL('../..', import.meta.url)),
   test: {
-    // The suites are not named `*.spec.ts`, because files with that name run with
-    // e2e/vitest.config.ts, in Chromium only.
-    include: ['e2e/browsers/*.suite.ts'],
-    environment: 'node',
     globalSetup: ['e2e/support/setup.ts'],
-    pool: 'forks',
-    fileParallelism: false,
-    testTimeout: HANG_TIMEOUT_MS,
-    hookTimeout: HANG_TIMEOUT_MS,
-    retry: 0,
-    allowOnly: false,
-    passWithNoTests: false
+    passWithNoTests: false,
+    projects: [
+      project('rooms', 1, 1, suites(ROOMS)),
+      // While one suite waits for a block, another can use the CPU.
+      project('single', 2, Math.min(2, availableParallelism()), suites('*'), [...suites(ROOMS), ...suites(LESSON)]),
+      project('lesson', 3, 1, suites(LESSON))
+    ]
   }
 })

@@ -16,7 +16,8 @@ import { root } from '../build/runCommand.mjs'
 
 /** The timeout for the whole cross-browser run, which is about twice what it needs. */
 const TIMEOUT_MS = 40 * 60_000
-const LONG_SUITES = '**/phoneLesson.suite.ts'
+/** The Vitest project with the long suites. */
+const LONG_PROJECT = 'lesson'
 const OWN_FLAGS = ['--screenshots', '--all']
 
 async function runSuite() {
@@ -27,7 +28,7 @@ async function runSuite() {
   const vitestArgs = args.filter(arg => !OWN_FLAGS.includes(arg))
   const skipsLongSuites = vitestArgs.length === 0 && !args.includes('--all')
   return runSuites('browsers', {
-    args: skipsLongSuites ? ['--exclude', LONG_SUITES] : vitestArgs,
+    args: skipsLongSuites ? [`--project=!${LONG_PROJECT}`] : vitestArgs,
     timeoutMs: TIMEOUT_MS,
     env: args.includes('--screenshots') ? { QUORUMBLE_SCREENSHOTS: join(root, '.cache', 'browsers') } : {}
   })

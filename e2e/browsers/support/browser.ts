@@ -16,9 +16,15 @@ export class Browser {
     private readonly driver: BrowserDriver
   ) {}
 
-  /** The default is a laptop with its profile on disk. */
+  /** The default is a laptop with its profile on disk, and reduced motion. */
   static async launch(engine: Engine, proxyPort: number, options: BrowserOptions = {}): Promise<Browser> {
-    const defaults = { proxyPort, device: 'laptop', isPrivate: false, initScript: INIT_SCRIPT } as const
+    const defaults = {
+      proxyPort,
+      device: 'laptop',
+      isPrivate: false,
+      reducesMotion: true,
+      initScript: INIT_SCRIPT
+    } as const
     return new Browser(engine, await LAUNCHERS[engine]({ ...defaults, ...options }))
   }
 

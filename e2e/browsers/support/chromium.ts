@@ -22,6 +22,7 @@ export async function launchChromium(options: LaunchOptions): Promise<BrowserDri
     // Hiding WebRTC addresses behind mDNS names would send multicast to the local network. Puppeteer
     // merges this flag with the others of its name.
     '--disable-features=WebRtcHideLocalIpsWithMdns',
+    ...(options.reducesMotion ? ['--force-prefers-reduced-motion'] : []),
     ...(isPhone ? [`--user-agent=${ANDROID}`] : [])
   ])
   const browser = await launch({

@@ -35,6 +35,8 @@ export interface LaunchOptions {
   device: Device
   /** Whether the tabs open in a private window. Otherwise they share a fresh profile on disk. */
   isPrivate: boolean
+  /** Whether the user asks for reduced motion. Without a GPU, a few animated pages take all of two cores. */
+  reducesMotion: boolean
   /** Runs in every document, including frames, before the document's own scripts. */
   initScript: string
   /** Limits what an origin may store. Firefox and WebKit apply the limit to other origins too. */

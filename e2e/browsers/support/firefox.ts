@@ -65,6 +65,7 @@ export async function launchFirefox(options: LaunchOptions): Promise<BrowserDriv
       // Disable mDNS multicast, as in Chromium.
       'media.peerconnection.ice.obfuscate_host_addresses': false,
       'browser.privatebrowsing.autostart': isPrivate,
+      'ui.prefersReducedMotion': Number(options.reducesMotion),
       'ui.primaryPointerCapabilities': pointer,
       'ui.allPointerCapabilities': pointer,
       ...(options.quota && { 'dom.quotaManager.temporaryStorage.fixedLimit': options.quota.bytes / 1024 }),

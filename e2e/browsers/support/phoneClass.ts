@@ -108,15 +108,17 @@ export class PhoneClass {
     return waitFor(what, read, accept, CLASS_MS)
   }
 
-  /** Waits until the server and every student are validators, and all have voted for one block. */
+  /**
+   * Waits until the server and every student are validators, and each student has voted for a final block. A block
+   * needs only a quorum, so the slowest phone is missing from most.
+   */
   async waitForAllVotes(): Promise<void> {
-    await this.waitForBoard(
-      'a final block with every student’s vote',
-      ({ pupils, tally, voters }) =>
-        voters === pupils.length + 1 &&
-        tally?.status === 'final' &&
-        pupils.every(({ state, voted }) => state === 'here' && voted === true)
-    )
+    const voted = new Set<string>()
+    await this.waitForBoard('a vote from every student', ({ pupils, tally, voters }) => {
+      if (voters !== pupils.length + 1 || tally?.status !== 'final') return false
+      for (const student of pupils) if (student.voted === true) voted.add(student.name)
+      return pupils.every(({ name, state }) => state === 'here' && voted.has(name))
+    })
   }
 
   /** Lets the first student choose one option of the open question, and the others another. */

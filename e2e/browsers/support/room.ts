@@ -2,8 +2,8 @@
 import { afterAll, afterEach, beforeAll } from 'vitest'
 import { startServer, type RunningServer } from '../../support/server'
 import { loadFactor } from '../../support/wait'
-import { Browser } from './browser'
-import type { Device, Engine } from './driver'
+import { Browser, type BrowserOptions } from './browser'
+import type { Engine } from './driver'
 import { reportFailure } from './failureReport'
 import { startProxy, type Proxy } from './proxy'
 import type { Tab } from './tab'
@@ -23,8 +23,7 @@ export interface Room {
   url: string
 }
 
-interface RoomOptions {
-  device?: Device
+interface RoomOptions extends BrowserOptions {
   intervalMs?: number
 }
 
@@ -33,7 +32,7 @@ interface RoomOptions {
  * only once the tests run.
  */
 export function useRoom(engines: readonly Engine[], host: string, options: RoomOptions = {}): Room {
-  const { device = 'laptop', intervalMs: fixedIntervalMs } = options
+  const { intervalMs: fixedIntervalMs, ...browserOptions } = options
   const room = { browsers: [] as Browser[], tabs: [] as Tab[] } as Room
   let proxy: Proxy | undefined
 
@@ -44,7 +43,7 @@ export function useRoom(engines: readonly Engine[], host: string, options: RoomO
     room.url = `http://${host}:${room.server.port}/`
     proxy = await startProxy(room.server.port)
     for (const engine of engines) {
-      const browser = await Browser.launch(engine, proxy.port, { device })
+      const browser = await Browser.launch(engine, proxy.port, browserOptions)
       room.browsers.push(browser)
       room.tabs.push(await browser.newTab())
     }

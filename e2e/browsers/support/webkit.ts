@@ -88,6 +88,7 @@ export async function launchWebKit({
   proxyPort,
   device,
   isPrivate,
+  reducesMotion,
   initScript,
   quota
 }: LaunchOptions): Promise<BrowserDriver> {
@@ -98,6 +99,7 @@ export async function launchWebKit({
     profile: isPrivate ? null : join(home, 'profile'),
     proxy: `socks5://127.0.0.1:${proxyPort}`,
     size: SIZE_OF[device],
+    reducesMotion,
     userAgent: USER_AGENTS[device],
     initScript: device === 'phone' ? `${COARSE_POINTER};${initScript}` : initScript,
     // WebKit takes a quota as a share of the disk, where -1 means its default.

@@ -11,9 +11,10 @@ import Gtk from 'gi://Gtk?version=3.0'
 import WebKit from 'gi://WebKit2?version=4.1'
 import { programArgs } from 'system'
 
-const { profile, proxy, size, userAgent, initScript, originStorageRatio } = JSON.parse(programArgs[0])
+const { profile, proxy, size, reducesMotion, userAgent, initScript, originStorageRatio } = JSON.parse(programArgs[0])
 
 Gtk.init(null)
+Gtk.Settings.get_default().gtkEnableAnimations = !reducesMotion
 const storage =
   profile === null
     ? WebKit.WebsiteDataManager.new_ephemeral()

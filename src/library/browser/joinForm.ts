@@ -33,6 +33,8 @@ export async function showJoinForm(
   const field = element('input', { value: knownName ?? '', dir: 'auto', placeholder: 'Leave empty for a made-up one' })
   const button = element('button', {}, 'Join')
   const progress = element('output', {})
+  // iOS would correct the name, and another name selects another stored key.
+  field.setAttribute('autocorrect', 'off')
   const form = element('form', {}, element('label', {}, 'Your name ', field), button, progress)
   form.onsubmit = event => event.preventDefault()
   container.replaceChildren(form)

@@ -15,7 +15,11 @@ export function explainRestrictions(post: (message: FrameMessage) => void): void
   }
   addEventListener('error', ({ error, message, lineno }) => report(error ? describeError(error) : message, lineno))
   addEventListener('unhandledrejection', ({ reason }) => report(describeError(reason)))
-  addEventListener('securitypolicyviolation', event => report(describeViolation(event), event.lineNumber))
+  addEventListener('securitypolicyviolation', event => {
+    // WebKit reports the removal of the import map's `<base>` as a violation without an address.
+    const isSpurious = event.effectiveDirective === 'base-uri' && event.blockedURI === ''
+    if (!isSpurious) report(describeViolation(event), event.lineNumber)
+  })
   addEventListener('click', event => keepLinkInFrame(event, report))
 
   // A real dialog would cover the page, so the page shows the text beside the frame.
