@@ -4,7 +4,7 @@ import type { Engine, Point, TabDriver } from './driver'
 import { findControl } from './pageScripts'
 
 /** Timeout for something to appear on the page, on an idle machine. */
-export const APPEAR_MS = 30_000
+const APPEAR_MS = 30_000
 
 export abstract class View {
   constructor(

@@ -79,13 +79,9 @@
     <div class={['stack', 'far', { ignoresTaps }]} bind:this={content}>
       {#if !student.isInClass}<StatusBar />{/if}
       {@render children()}
-      <button
-        class={['button', { pinned: !student.isQuestionOpen && !student.needsName }]}
-        type="button"
-        onclick={close}
-      >
-        {studentText.openApp(title)}
-      </button>
+      <p class={['stack', { pinned: !student.isQuestionOpen && !student.needsName }]}>
+        <button class="button" type="button" onclick={close}>{studentText.openApp(title)}</button>
+      </p>
     </div>
   </Dialog>
 {/if}
@@ -97,8 +93,9 @@
   /* A result is longer than a phone's screen. An answer or a field must not be covered, however. */
   .pinned {
     position: sticky;
-    bottom: var(--gap-3);
-    box-shadow: 0 0 0 var(--gap-3) var(--card);
+    bottom: 0;
+    padding-block: var(--gap-2);
+    background: var(--card);
   }
   button {
     overflow-wrap: anywhere;

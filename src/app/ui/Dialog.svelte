@@ -113,6 +113,13 @@
   .body {
     padding: var(--gap-4) var(--gap-5) var(--gap-5);
   }
+  /* A phone on its side needs its height for the content. */
+  @media (max-height: 499px) {
+    .body {
+      gap: var(--gap-1);
+      padding-top: var(--gap-1);
+    }
+  }
   .body > :global(*) {
     min-width: 0;
   }

@@ -106,6 +106,20 @@
     font-size: var(--step-small);
     font-style: normal;
   }
+  /* A phone on its side shows the answers in two columns, so that four are in sight. */
+  @media (max-height: 499px) and (min-width: 560px) {
+    h2 {
+      font-size: var(--step-1);
+    }
+    .options {
+      grid-template-columns: 1fr 1fr;
+    }
+    .options .button {
+      height: 100%;
+      min-height: var(--target);
+      font-size: inherit;
+    }
+  }
   .result {
     font-size: 10px;
   }
