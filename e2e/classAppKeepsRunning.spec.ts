@@ -174,6 +174,23 @@ describe('an application in a class', () => {
       await expectSameApps('a hidden page')
     }))
 
+  it('keeps it running while the node changes its role', () =>
+    report('role', async () => {
+      await markApps()
+      const roles: [string, RegExp][] = [
+        ['Only watch', /^You check blocks$/],
+        ['Vote, too', /^You vote/]
+      ]
+      for (const [i, [button, line]] of roles.entries()) {
+        await press(phone, 'Class details')
+        await press(phone, button)
+        await dialogClosed()
+        await paintUntilFinal(140 + 40 * i)
+        await lineSays(line)
+        await expectSameApps(button)
+      }
+    }))
+
   it('keeps the height of a narrow page’s header when the final block falls behind', () =>
     report('header', async () => {
       const heightOf = async (selector: string) => (await phone.locator(selector).boundingBox())!.height

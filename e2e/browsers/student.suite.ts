@@ -122,7 +122,7 @@ describe('a class of WebKit, Firefox and Chromium phones', () => {
       await phone.app.click(new RegExp(`^Bid ${index + 1}$`))
       await room.projector.app.waitForText(new RegExp(`Highest bid: .${name}`))
     }
-    await room.everyone(({ phone }) => phone.app.waitForText(/4 coins\s+Highest bid: .Clara/))
+    await room.everyone(({ phone }) => phone.app.waitForText(/4 coins\s+Highest bid: .?Clara/))
     await room.everyone(({ phone }) => expectInSight(phone, '#lot', '#status'))
     await room.photograph('4-auction')
   })

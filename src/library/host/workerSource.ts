@@ -15,6 +15,12 @@ import type { AppSource } from './appSource'
 
 type Run = SendingNode & Pick<NodeCalls, 'readChannel'>
 
+/** The calls that a source makes. `status` gives null or rejects while the node is not running. */
+export type WorkerCalls = Pick<
+  NodeApi,
+  'account' | 'submit' | 'sign' | 'adopt' | 'journalled' | 'readChannel' | 'transactions'
+> & { status: () => Promise<Status | null> }
+
 /** How often the node is asked about pending actions while it sends no updates, as in a hidden tab. */
 const POLL_MS = 2000
 
@@ -29,7 +35,7 @@ export class WorkerSource implements AppSource {
   #updatedAt = Date.now()
 
   /** @param store keeps the pending actions. Without one, they are lost with the page. */
-  constructor(api: NodeApi, initial: Status, store?: OutboxStore) {
+  constructor(api: WorkerCalls, initial: Status, store?: OutboxStore) {
     this.facts = { status: withConnection(initial), members: [], head: null }
     this.#feed = new SliceFeed({ status: this.facts.status })
     const { status, transactions, subscribe, unsubscribe } = this.#feed
@@ -73,11 +79,10 @@ export class WorkerSource implements AppSource {
     void this.outbox.close()
   }
 
-  async #pollWhileSilent(api: NodeApi): Promise<void> {
+  async #pollWhileSilent(api: WorkerCalls): Promise<void> {
     while (this.#listeners.run !== null) {
       const isSilent = Date.now() - this.#updatedAt >= POLL_MS
       if (isSilent && this.outbox.open.length > 0) {
-        // `status` rejects once the node has stopped.
         const [status, transactions] = await Promise.all([api.status().catch(() => null), api.transactions()])
         if (status !== null && transactions.ok) this.take({ status, transactions: transactions.value })
       }

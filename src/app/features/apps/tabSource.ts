@@ -4,29 +4,40 @@ import { LaunchChannels } from '#library/host/launchChannels'
 import { storedOutbox } from '#library/host/storedOutbox'
 import { WorkerSource } from '#library/host/workerSource'
 import type { TabNode } from '../../session/node/tabNode.svelte'
+import { agentCalls, isSameAgent } from './agentCalls'
 import { studentLink } from './studentLink'
 
-let current: { api: NodeApi; source: WorkerSource; closing: AbortController } | null = null
+let current: { source: WorkerSource; closing: AbortController } | null = null
+/** The node that has left its room's chain. What an application has read from it is void after a restart. */
+let diverged: NodeApi | null = null
+
+const canServe = (source: WorkerSource, tab: TabNode): boolean =>
+  isSameAgent(tab.view.status, source.facts.status) && (diverged === null || diverged === tab.api)
 
 /**
- * Returns the source on this tab's own node, or null if that is not running. It lasts as long as the node, so
- * queued actions are still sent after the user has left the Apps screen.
+ * Returns the source on this tab's own node, or null if that is not running. It lasts as long as the agent, so
+ * an application survives a restart of the node, and queued actions are still sent after the user has left it.
  */
 export function tabSource(tab: TabNode): AppSource | null {
-  const { api } = tab
   const { status, agents, chain, transactions } = tab.view
-  if (api === null || status === null) return null
-  if (current?.api === api) return current.source
+  if (tab.api === null || status === null) return null
+  if (current !== null && canServe(current.source, tab)) return current.source
   closeCurrent()
 
   const { store, buffer } = storedOutbox(status)
-  const source = new WorkerSource(api, status, store)
+  const source = new WorkerSource(agentCalls(tab, status), status, store)
   const closing = new AbortController()
   buffer.attach(source.outbox, closing.signal)
   source.take({ agents, transactions, ...(chain && { chain }) })
-  const unsubscribe = tab.onUpdate(({ slices }) => (tab.api === api ? source.take(slices) : closeCurrent()))
+  const unsubscribe = tab.onUpdate(({ slices }) => {
+    // A node that is starting does not know its agent yet.
+    if (tab.view.status === null) return
+    if (tab.divergence !== null) diverged ??= tab.api
+    if (canServe(source, tab)) source.take(slices)
+    else closeCurrent()
+  })
   closing.signal.addEventListener('abort', unsubscribe)
-  current = { api, source, closing }
+  current = { source, closing }
   studentLink.pendingActions = launch => new LaunchChannels(launch).ownEntries(current?.source.outbox.open ?? []).length
   return source
 }
@@ -34,5 +45,5 @@ export function tabSource(tab: TabNode): AppSource | null {
 function closeCurrent(): void {
   current?.closing.abort()
   current?.source.close()
-  current = null
+  current = diverged = null
 }
