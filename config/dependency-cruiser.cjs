@@ -455,8 +455,7 @@ module.exports = {
       severity: 'error',
       comment: 'This import cannot be resolved.',
       from: {},
-      // GJS has these modules built in.
-      to: { couldNotResolve: true, pathNot: '^(gi://|system$)' }
+      to: { couldNotResolve: true }
     },
     {
       name: 'declared',
@@ -468,7 +467,8 @@ module.exports = {
   ],
   options: {
     doNotFollow: { path: 'node_modules' },
-    exclude: { path: '^(dist|program|[.]cache|data)/' },
+    // GJS, which runs the tests' WebKit window, has `gi://` and `system` built in.
+    exclude: { path: '^((dist|program|[.]cache|data)/|gi://|system$)' },
     tsPreCompilationDeps: true,
     detectJSDocImports: false,
     enhancedResolveOptions: {

@@ -222,7 +222,7 @@ describe.each([
       const second = await room.browsers[index]!.newTab()
       await second.open(room.url)
       await second.until('the console', () => 'quorumble' in window)
-      await second.run(async () => void (await window.quorumble!.join()))
+      await second.run(() => window.quorumble!.join())
       const agents = await Promise.all([first, second].map(tab => tab.status()))
       expect(agents[1]!.agentId, first.engine).not.toBe(agents[0]!.agentId)
       await pay(second, agents[0]!.name)

@@ -6,9 +6,11 @@ import { describe, expect, it } from 'vitest'
 import { waitFor } from '../support/wait'
 import type { Point } from './support/driver'
 import { CLASS_MS, PhoneClass } from './support/phoneClass'
+import { drawnColours } from './support/screenshots'
 import type { Tab } from './support/tab'
 
-const COLOURS = ['Red', 'Blue', 'Green', 'Orange']
+/** One colour of the wall for each student. */
+const COLOURS = { Red: '#E5484D', Blue: '#3E7BFA', Green: '#30A46C', Orange: '#F5862E' }
 /** The number of pixels in a row of the wall. */
 const WALL_SIZE = 24
 const STROKE_LENGTH = 6
@@ -130,11 +132,15 @@ describe('a class of WebKit, Firefox and Chromium phones', () => {
   it('shows the whole wall with its colours, and paints it', async () => {
     await teach(/^Show: Pixel wall/)
     await room.everyone(async ({ phone }, index) => {
-      await phone.app.click(new RegExp(`^${COLOURS[index]}$`))
+      await phone.app.click(new RegExp(`^${Object.keys(COLOURS)[index]}$`))
       await expectInSight(phone, '#wall', '#palette', '#status')
       await paintStroke(phone, 2, index * STROKE_LENGTH)
     })
     await expectSamePicture(4)
+    // A wall with the right styles may still be invisible. The projector has no palette, so these are the strokes.
+    const colours = Object.values(COLOURS)
+    const readProjector = () => drawnColours(room.projector, colours)
+    await waitFor('the strokes on the projector', readProjector, drawn => drawn.length === colours.length, CLASS_MS)
     await room.photograph('5-wall')
   })
 

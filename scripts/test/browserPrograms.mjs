@@ -9,6 +9,7 @@ const PROGRAMS = {
   xdotool: { commands: ['xdotool'], debian: 'xdotool' },
   xvfb: { commands: ['Xvfb'], debian: 'xvfb' },
   import: { commands: ['import'], debian: 'imagemagick' },
+  convert: { commands: ['convert'], debian: 'imagemagick' },
   montage: { commands: ['montage'], debian: 'imagemagick' }
 }
 
