@@ -77,6 +77,8 @@ async function waitForFullValidatorSet({ server, tabs }: Room): Promise<void> {
 
 /** Pays through the form on the Account screen, and waits until the form says that the payment is final. */
 async function pay(sender: Tab, recipientName: string): Promise<void> {
+  // A light node that has just started cannot pay before a peer has proved its account.
+  await sender.until('its account', async () => (await window.quorumble!.status())?.registration.registeredAt != null)
   await sender.show('#/you')
   await sender.click(new RegExp(`^${recipientName}`))
   await sender.fill(/^Amount/, '1.5')
@@ -103,16 +105,17 @@ describe.each([
   const isVoting = device === 'laptop'
   const room = useRoom(ENGINES, host, { device })
   const { tabs } = room
+  const inEveryTab = (act: (tab: Tab, index: number) => Promise<void>) => Promise.all(tabs.map(act))
   const nextTo = (tab: Tab) => tabs[(tabs.indexOf(tab) + 1) % tabs.length]!
 
   it('lets a tab of every browser engine join by clicking the join button', async () => {
     const { networkId } = await serverStatus(room.server.url)
-    for (const tab of tabs) {
+    await inEveryTab(async tab => {
       await tab.open(room.url)
       expect(await tab.run(() => isSecureContext), tab.engine).toBe(isSecure)
       await tab.click(/^Take part$/)
       expect((await tab.status()).networkId, tab.engine).toBe(networkId)
-    }
+    })
   })
 
   it.runIf(isVoting)('finalises blocks with votes from every browser engine', async () => {
@@ -168,7 +171,7 @@ describe.each([
   })
 
   it('takes a payment from every engine once', async () => {
-    await Promise.all(tabs.map(async tab => pay(tab, (await nextTo(tab).status()).name)))
+    await inEveryTab(async tab => pay(tab, (await nextTo(tab).status()).name))
     const keys = await Promise.all(tabs.map(async tab => (await tab.status()).publicKey))
     expect((await finalPayers(room)).sort()).toEqual(keys.sort())
   })
@@ -218,7 +221,7 @@ describe.each([
   })
 
   it('runs a second tab of each browser as another agent, and keeps both through a reload', async () => {
-    for (const [index, first] of tabs.entries()) {
+    await inEveryTab(async (first, index) => {
       const second = await room.browsers[index]!.newTab()
       await second.open(room.url)
       await second.until('the console', () => 'quorumble' in window)
@@ -230,7 +233,7 @@ describe.each([
       const returned = await Promise.all([first, second].map(async tab => (await tab.status()).agentId))
       expect(returned, first.engine).toEqual(agents.map(({ agentId }) => agentId))
       await first.bringToFront()
-    }
+    })
   })
 
   it('leaves every node with the same final block hash and state root, and causes no uncaught errors', async () => {

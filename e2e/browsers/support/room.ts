@@ -1,18 +1,11 @@
 /** Sets up a server and one tab per engine, shared by the tests of a `describe` block. */
 import { afterAll, afterEach, beforeAll } from 'vitest'
 import { startServer, type RunningServer } from '../../support/server'
-import { loadFactor } from '../../support/wait'
 import { Browser, type BrowserOptions } from './browser'
 import type { Engine } from './driver'
 import { reportFailure } from './failureReport'
 import { startProxy, type Proxy } from './proxy'
 import type { Tab } from './tab'
-
-/**
- * The minimum and maximum block interval. A busy machine gets a longer interval, so that the
- * validators can keep up.
- */
-const INTERVAL_MS = { min: 2000, max: 5000 }
 
 export interface Room {
   server: RunningServer
@@ -32,13 +25,11 @@ interface RoomOptions extends BrowserOptions {
  * only once the tests run.
  */
 export function useRoom(engines: readonly Engine[], host: string, options: RoomOptions = {}): Room {
-  const { intervalMs: fixedIntervalMs, ...browserOptions } = options
+  const { intervalMs, ...browserOptions } = options
   const room = { browsers: [] as Browser[], tabs: [] as Tab[] } as Room
   let proxy: Proxy | undefined
 
   beforeAll(async () => {
-    const intervalMs =
-      fixedIntervalMs ?? Math.min(INTERVAL_MS.max, Math.max(INTERVAL_MS.min, Math.round(loadFactor()) * 1000))
     room.server = await startServer({ intervalMs })
     room.url = `http://${host}:${room.server.port}/`
     proxy = await startProxy(room.server.port)
@@ -47,9 +38,7 @@ export function useRoom(engines: readonly Engine[], host: string, options: RoomO
       room.browsers.push(browser)
       room.tabs.push(await browser.newTab())
     }
-    console.log(
-      `${room.browsers.map(({ engine, version }) => `${engine} ${version}`).join(', ')}; a block every ${intervalMs} ms`
-    )
+    console.log(room.browsers.map(({ engine, version }) => `${engine} ${version}`).join(', '))
   })
 
   afterEach(({ task }) => reportFailure(task, room.server, Object.fromEntries(room.tabs.map(tab => [tab.engine, tab]))))
