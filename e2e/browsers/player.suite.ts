@@ -206,6 +206,8 @@ describe.each([
     }
     const authors = await Promise.all(tabs.map(async tab => (await tab.status()).publicKey))
     for (const tab of tabs) {
+      // A light node fetches memes only while a screen shows them.
+      await tab.show('#/memes/gallery')
       const finalMemes = () =>
         tab.run(async () =>
           (await (window.quorumble as unknown as MemeApi).memes()).value.memes.filter(meme => meme.final)
@@ -213,7 +215,6 @@ describe.each([
       const hasAll = (memes: { creator: string }[]) =>
         authors.every(author => memes.some(meme => meme.creator === author))
       await waitFor(`a final meme from every engine in ${tab.engine}`, finalMemes, hasAll, CONSENSUS_MS)
-      await tab.show('#/memes/gallery')
       for (const engine of ENGINES) {
         await tab.waitForElement(`[role=img][aria-label*="${captionOf(engine)}"] canvas[data-painted]`)
       }
