@@ -39,9 +39,9 @@ export default defineConfig({
     globalSetup: ['e2e/support/setup.ts'],
     passWithNoTests: false,
     projects: [
-      project('rooms', 1, 1, suites(ROOMS)),
       // While one suite waits for a block, another can use the CPU.
-      project('single', 2, Math.min(2, availableParallelism()), suites('*'), [...suites(ROOMS), ...suites(LESSON)]),
+      project('single', 1, Math.min(2, availableParallelism()), suites('*'), [...suites(ROOMS), ...suites(LESSON)]),
+      project('rooms', 2, 1, suites(ROOMS)),
       project('lesson', 3, 1, suites(LESSON))
     ]
   }
