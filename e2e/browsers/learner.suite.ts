@@ -38,6 +38,14 @@ async function answerCorrectly(tab: Tab, question: number): Promise<void> {
   await tab.click(/^Run the simulation/)
 }
 
+/** Runs in the page. The editor is in a shadow tree. */
+function focusEditor(): boolean {
+  const host = [...document.querySelectorAll('.workbench *')].find(({ shadowRoot }) => shadowRoot !== null)
+  const editor = host?.shadowRoot!.querySelector<HTMLElement>('.cm-content')
+  editor?.focus()
+  return editor != null
+}
+
 describe.each(ENGINES)('a learner with a phone in %s', engine => {
   const room = useRoom([engine], INSECURE_HOST, { device: 'phone', reducesMotion: false })
 
@@ -73,7 +81,7 @@ describe.each(ENGINES)('a learner with a phone in %s', engine => {
     await tab.open(`${room.url}#/lab/exercise/leader`)
     await tab.click(/^Attack$/)
     await tab.waitForText(/It fails without any fault/)
-    await tab.run(() => document.querySelector<HTMLElement>('.cm-content')!.focus())
+    await tab.until('the editor', focusEditor)
     await tab.driver.press('Control', 'a')
     await tab.type(LEADER_SOLUTION)
     await tab.click(/^Attack$/)

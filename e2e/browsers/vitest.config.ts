@@ -8,10 +8,14 @@ import { defineConfig } from 'vitest/config'
  */
 const HANG_TIMEOUT_MS = 900_000
 
+/** While one suite waits for a block, another can use the CPU. More than two would starve each other. */
+const PARALLEL_SUITES = Math.min(2, availableParallelism())
+
 // The suites are not named `*.spec.ts`, because files with that name run with e2e/vitest.config.ts, in Chromium only.
 const suites = (names: string) => [`e2e/browsers/${names}.suite.ts`]
 /** These run three to six browsers, whose validators would starve beside another suite. */
 const ROOMS = '{student,player}'
+const STORAGE = 'storage'
 /** A whole lesson takes long, so it runs only with `--all` or by name. */
 const LESSON = 'phoneLesson'
 
@@ -39,8 +43,9 @@ export default defineConfig({
     globalSetup: ['e2e/support/setup.ts'],
     passWithNoTests: false,
     projects: [
-      // While one suite waits for a block, another can use the CPU.
-      project('single', 1, Math.min(2, availableParallelism()), suites('*'), [...suites(ROOMS), ...suites(LESSON)]),
+      // Within a group, Vitest starts the projects by name. The longest suite would leave a core idle if it came last.
+      project('indexeddb', 1, PARALLEL_SUITES, suites(STORAGE)),
+      project('single', 1, PARALLEL_SUITES, suites('*'), [ROOMS, STORAGE, LESSON].flatMap(suites)),
       project('rooms', 2, 1, suites(ROOMS)),
       project('lesson', 3, 1, suites(LESSON))
     ]

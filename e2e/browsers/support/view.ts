@@ -76,7 +76,8 @@ export abstract class View {
   async type(text: string): Promise<void> {
     await this.driver.type(text)
     const hasText = (typed: string) => {
-      const field = document.activeElement as HTMLInputElement
+      const focused = document.activeElement!
+      const field = (focused.shadowRoot?.activeElement ?? focused) as HTMLInputElement
       return (field.isContentEditable ? field.textContent : field.value).includes(typed)
     }
     await this.until(`the typed text "${text}"`, hasText, text)
