@@ -75,6 +75,15 @@ async function waitForFullValidatorSet({ server, tabs }: Room): Promise<void> {
   )
 }
 
+/** Runs in the gallery, which paints only the memes near the viewport. It scrolls in search of the meme. */
+function isPainted(caption: string): boolean {
+  const meme = document.querySelector(`[role=img][aria-label*="${caption}"]`)
+  const isAtEnd = scrollY + innerHeight >= document.documentElement.scrollHeight - 1
+  if (meme === null) scrollTo({ top: isAtEnd ? 0 : scrollY + innerHeight / 2, behavior: 'instant' })
+  else meme.scrollIntoView({ block: 'center', behavior: 'instant' })
+  return meme?.querySelector('canvas[data-painted]') != null
+}
+
 /** Pays through the form on the Account screen, and waits until the form says that the payment is final. */
 async function pay(sender: Tab, recipientName: string): Promise<void> {
   // A light node that has just started cannot pay before a peer has proved its account.
@@ -215,9 +224,7 @@ describe.each([
       const hasAll = (memes: { creator: string }[]) =>
         authors.every(author => memes.some(meme => meme.creator === author))
       await waitFor(`a final meme from every engine in ${tab.engine}`, finalMemes, hasAll, CONSENSUS_MS)
-      for (const engine of ENGINES) {
-        await tab.waitForElement(`[role=img][aria-label*="${captionOf(engine)}"] canvas[data-painted]`)
-      }
+      for (const engine of ENGINES) await tab.until(`the meme from ${engine}`, isPainted, captionOf(engine))
     }
   })
 

@@ -4,7 +4,7 @@ const components = import.meta.glob<string>('../**/*.svelte', { query: '?raw', i
 
 const count = (source: string, pattern: RegExp) => source.match(pattern)?.length ?? 0
 
-// iOS goes on replacing words in a field that only turns off the spelling check.
+// iOS still replaces words in a field that only turns off the spelling check.
 it('turns off autocorrection wherever it turns off the spelling check', () => {
   const corrected = Object.entries(components).filter(
     ([, source]) => count(source, /\sspellcheck=/g) > count(source, /\sautocorrect=/g)
