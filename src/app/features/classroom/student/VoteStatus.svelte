@@ -30,9 +30,9 @@
       </span>
     {/if}
     {#if vote.isTurnNear && vote.advice}<span class="near below" role="status">{vote.advice}</span>
-    {:else if mayLock && (vote.state === 'votes' || vote.state === 'soon')}<span class="small below"
-        >{s.keepScreenOn}</span
-      >{/if}
+    {:else if mayLock && (vote.state === 'votes' || vote.state === 'soon')}
+      <span class="small below">{s.keepScreenOn}</span>
+    {/if}
   </p>
   {#if isWatching && !isBrief}
     <button class="button" type="button" onclick={() => session.tab.changeRole(null)}>{roleText.takePartNow}</button>
