@@ -105,7 +105,7 @@ export class Student {
     const { board, experiment, question } = this
     if (this.isRemoved || this.client.refusal !== null) return 'not admitted'
     if (board === null || this.me === null) return null
-    if (board.isOver) return 'end of the class'
+    if (board.isOver) return 'summary'
     if (this.needsName) return 'name'
     if (question !== null && this.isQuestionOpen && this.answer === null) return `question ${question.id}`
     if (question?.counts && experiment === null) return `result ${question.id}`
