@@ -439,7 +439,15 @@ module.exports = {
       comment: 'This file has no imports and no importers. Delete it, or list it as an entry point in this rule.',
       from: {
         orphan: true,
-        pathNot: [TESTS, '[.]d[.]ts$', '^scripts/.+[.]mjs$', '^[^/]+$', '/testing/cheats/', '/realIndexedDb[.]ts$']
+        pathNot: [
+          TESTS,
+          '[.]d[.]ts$',
+          '^scripts/.+[.]mjs$',
+          '^[^/]+$',
+          '/testing/cheats/',
+          '/realIndexedDb[.]ts$',
+          '/webkitWindow[.]js$'
+        ]
       },
       to: {}
     },
