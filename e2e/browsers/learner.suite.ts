@@ -82,7 +82,9 @@ describe.each(ENGINES)('a learner with a phone in %s', engine => {
     await tab.click(/^Attack$/)
     await tab.waitForText(/It fails without any fault/)
     await tab.until('the editor', focusEditor)
-    await tab.driver.press('Control', 'a')
+    // On an iPhone the editor expects Command, which the display lacks, so use the menu's *Select all*.
+    if (engine === 'WebKit') await tab.run(() => document.execCommand('selectAll'))
+    else await tab.driver.press('Control', 'a')
     await tab.type(LEADER_SOLUTION)
     await tab.click(/^Attack$/)
     await tab.waitForText(/No violation in 500 runs/)

@@ -23,7 +23,7 @@ const pause = (ms: number) => new Promise<void>(resolve => setTimeout(resolve, m
  * Returns the load average per core, and at least 1. Time limits assume an idle machine, and
  * everything is slower by this factor on a busy one.
  */
-export const loadFactor = (): number => Math.max(1, loadavg()[0]! / availableParallelism())
+const loadFactor = (): number => Math.max(1, loadavg()[0]! / availableParallelism())
 
 /**
  * Scales a timeout to the current load.
