@@ -1,8 +1,7 @@
 /** Encodes an action as the JSON text of a message. */
 import type { ApiResult } from '#bridge/apiResult'
 import { badOption } from '../failures'
-import { isObject } from './state/cell'
-import { kindOf } from './state/plainData'
+import { isObject, kindOf } from './state/plainData'
 
 /** Says what JSON makes of a value that it cannot express, or returns null. */
 function describeLoss(value: unknown): string | null {

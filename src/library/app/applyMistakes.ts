@@ -1,8 +1,7 @@
 /** Recognises the usual mistakes in `apply`, and reports each once. */
 import type { ChannelMessage } from '#bridge/apps/channels'
 import { describeError } from '../failures'
-import { isObject } from './state/cell'
-import { kindOf } from './state/plainData'
+import { isObject, kindOf } from './state/plainData'
 
 /** The most reports for one application, because a stranger can provoke a mistake with every action. */
 const MAX_REPORTS = 20
@@ -67,7 +66,8 @@ export class ApplyMistakes {
   }
 
   noteThrown(action: ReportedAction, error: unknown): void {
-    if (!BUG_NAMES.has((error as Partial<Error> | null)?.name)) return
+    // Plain data may come from the action.
+    if (!isObject(error) || kindOf(error) !== null || !BUG_NAMES.has((error as Partial<Error>).name)) return
     this.#warn(action, `apply() failed, so the action is refused.\n${describeError(error)}`)
   }
 

@@ -7,7 +7,7 @@ import { Outbox } from '../outbox/outbox'
 import { followChannel } from './followChannel'
 import { openApp } from './openApp'
 
-const KEYS = ['a', 'b', 'c', '2', '10']
+const KEYS = ['a', 'b', 'c', '2', '10', 'push', 'size']
 
 function initialState(size: number) {
   const shared = { votes: 0 }
@@ -51,6 +51,7 @@ const VALUES = {
   number: (_, { n }) => n,
   existing: (state, { from }) => find(state, from),
   object: (state, { n, from }) => ({ n, link: find(state, from) }),
+  bare: (_, { n }) => Object.assign(Object.create(null), { n }),
   array: (_, { n }) => Array.from({ length: n * 10 }, (__, at) => (at === 1 ? { at } : at)),
   map: (state, { n, from }) => new Map([[find(state, from), { n }]]),
   set: (_, { n }) => new Set([{ n }, n]),
@@ -69,6 +70,7 @@ const ARRAY_EDITS = [
   (array, value) => array.push(value),
   (array, value) => array.unshift(value, 1),
   (array, value, n) => (array[n] = value),
+  (array, value, n) => (array[2000 + n] = value),
   (array, value, n) => array.splice(n - 4, n % 3, value),
   (array, value, n) => array.fill(value, n, n + 2),
   (array, value, n) => array.forEach((_, at, own) => at === n && (own[at] = value)),
@@ -138,7 +140,10 @@ function describeGraph(root) {
     if (value instanceof ArrayBuffer) lines.push([tag, new Uint8Array(value).join()])
     else if (ArrayBuffer.isView(value)) lines.push([tag, name(value.buffer), value.byteOffset, value.byteLength])
     else if (value instanceof Map || value instanceof Set) lines.push([tag, childrenOf(value).map(name)])
-    else lines.push([tag, value.length, Object.entries(value).map(([key, part]) => `${key}=${name(part)}`)])
+    else {
+      const entries = Object.entries(value).map(([key, part]) => `${key}=${name(part)}`)
+      lines.push([tag, Object.getPrototypeOf(value) === null, value.length, entries])
+    }
   }
   return JSON.stringify(lines)
 }

@@ -1,4 +1,5 @@
-import { describe, expect, it } from 'vitest'
+import { freeze } from 'immer'
+import { describe, expect, it, vi } from 'vitest'
 import { StateMachine } from './stateMachine'
 
 const BLOCK = { sender: 'ab', name: 'Ada', height: 1, time: 2, seed: '0123456789abcdef'.repeat(4) }
@@ -81,6 +82,35 @@ describe('an application’s state machine', () => {
     ])
   })
 
+  it('examines neither holes nor unchanged elements to publish a state', () => {
+    const items = Array.from({ length: 1000 }, () => ({ tags: [] }))
+    function apply(state, at) {
+      state.cells[at] = {}
+      state.items[at % 1000].tags.push(at)
+    }
+    const { machine } = run(apply, { cells: [], items }, texts(16_777_215))
+    const lookups = vi.spyOn(WeakMap.prototype, 'get')
+    machine.take({ ...BLOCK, text: '1', index: 1 })
+    const { cells, items: published } = machine.state
+    const lookupCount = lookups.mock.calls.length
+    lookups.mockRestore()
+    expect(lookupCount).toBeLessThan(100)
+    expect([Object.keys(cells), published[1].tags]).toEqual([['1', '16777215'], [1]])
+  })
+
+  it('refuses an action that stores the buffer of a typed array', () => {
+    const { refusals } = run(state => void (state.buffer = state.bytes.buffer), { bytes: new Uint8Array(1) }, texts(0))
+    expect(refusals).toEqual([expect.stringContaining('ArrayBuffer')])
+  })
+
+  it('survives rules that throw a part of the action', () => {
+    const apply = (_, action) => {
+      throw action
+    }
+    const { refusals } = run(apply, 0, texts({ name: 'TypeError', toString: 1 }, { message: { toString: 1 } }))
+    expect(refusals).toEqual(['The action is refused.', 'The action is refused.'])
+  })
+
   it('holds a chain of objects that is deeper than the stack', () => {
     const apply = head => {
       for (let i = 0; i < 20_000; i++) head = { next: head }
@@ -151,6 +181,55 @@ describe('an application’s state machine', () => {
   it('gives real typed arrays to built-in functions', () => {
     const apply = state => void (state.text = new TextDecoder().decode(state.bytes))
     expect(run(apply, { bytes: Uint8Array.of(104, 105) }, texts(0)).state.text).toBe('hi')
+  })
+})
+
+describe('a pending trial', () => {
+  const trial = (action: unknown) => [{ ...BLOCK, text: JSON.stringify(action), index: 0 }]
+
+  it.each([new Map(), new Set(), new Uint8Array(1)])('leaves no stray property on %o', value => {
+    const { machine } = run((state, key) => void (state.value[key] = 1), { value }, [])
+    expect(machine.tryOut(trial('stray')).refusal).toMatch(/not extensible/)
+    expect('stray' in machine.working.value).toBe(false)
+  })
+
+  const KEY = Symbol('key')
+  it.each([
+    ['a property descriptor', state => Object.getOwnPropertyDescriptor(state, 'bytes').value[0]++],
+    ['a symbol', state => state[KEY].list.push(1)],
+    ['Immer’s freezing of a map', state => freeze({ map: state.map }, true)]
+  ])('leaves no change made through %s', (_, change) => {
+    const initial = () => ({ bytes: new Uint8Array(1), map: new Map(), [KEY]: { list: [] } })
+    const { machine } = run((state, isTrial) => void (isTrial ? change(state) : state.map.set(1, 1)), initial(), [])
+    expect(machine.tryOut(trial(true)).refusal).toBeNull()
+    expect(machine.take(trial(false)[0])).toBeNull()
+    const { bytes, map, [KEY]: hidden } = machine.working
+    expect([[...bytes], [...map], [...hidden.list]]).toEqual([[0], [[1, 1]], []])
+  })
+})
+
+describe('an object that occurs twice in the initial state', () => {
+  it('is copied if it is repeated within an array, at any depth', () => {
+    const row = Array(2).fill({ mark: '' })
+    const apply = state => void (state.mine[0][0].mark = 'X')
+    const { state, reports } = run(apply, { mine: Array(2).fill(row), theirs: Array(2).fill(row) }, texts(0))
+    expect([JSON.stringify(state).match(/X/g), reports]).toEqual([['X'], []])
+  })
+
+  it('otherwise stays one object, with one warning that says where', () => {
+    const team = { score: 0 }
+    const { state, reports } = run(state => void state.red.score++, { red: team, rest: [0, team, { team }] }, texts(0))
+    expect(state.rest[1].score).toBe(1)
+    expect(reports).toEqual([
+      expect.stringMatching(/^initial.red and initial.rest\[1\] are the same object.*structuredClone/)
+    ])
+  })
+
+  it('stays one object if it holds the array that repeats it', () => {
+    const game = { turns: [] }
+    game.turns.push(game, game)
+    const { state } = run(() => undefined, game, [])
+    expect(state.turns.map(turn => turn === state)).toEqual([true, true])
   })
 })
 

@@ -1,10 +1,12 @@
 /** Applies messages to an application's state, and undoes whatever a refused one has changed. */
 import type { ChannelMessage } from '#bridge/apps/channels'
-import { inheritedNamesIn, withApplyGlobals } from './applyGlobals'
+import { withApplyGlobals } from './applyGlobals'
 import { ApplyMistakes } from './applyMistakes'
-import { isObject } from './state/cell'
+import { prepareInitial } from './initialState'
+import { GuardedState } from './names/guardedState'
+import type { Run } from './names/guardedState'
 import type { ActionRecord } from './state/cell'
-import { TrackedState } from './state/trackedState'
+import { isObject } from './state/plainData'
 import type { ActionContext, AppOptions } from './types'
 
 /** A message from the channel, or a guess at a pending one. */
@@ -43,13 +45,20 @@ export function parseAction(text: string): { action: unknown } | null {
   }
 }
 
-const reasonOf = (error: unknown): string => String((error as Partial<Error> | null)?.message ?? error)
+/** Rules can throw anything, even a part of the action that cannot be converted to a string. */
+function reasonOf(error: unknown): string {
+  try {
+    return String((error as Partial<Error> | null)?.message ?? error)
+  } catch {
+    return 'The action is refused.'
+  }
+}
 
 export class StateMachine<State, Action> {
-  readonly #state: TrackedState<State>
+  readonly #state: GuardedState<State>
   readonly #mistakes: ApplyMistakes
-  /** Whether an accepted action has named `__proto__`, which a later one may then find in the state. */
-  #mayHoldProtoKey = false
+  /** Refuses the same actions, and reports nothing. */
+  readonly #unreportedMistakes: ApplyMistakes
 
   /**
    * @param report is told of each kind of mistake in `apply`, once
@@ -60,8 +69,9 @@ export class StateMachine<State, Action> {
     initial: State,
     report: (text: string) => void = () => undefined
   ) {
-    this.#state = new TrackedState(initial)
+    this.#state = new GuardedState(prepareInitial(initial, report))
     this.#mistakes = new ApplyMistakes(report, isObject(initial))
+    this.#unreportedMistakes = new ApplyMistakes(() => undefined, isObject(initial))
   }
 
   /** The state after the latest message. Others may read it, but only until the next message. */
@@ -76,13 +86,9 @@ export class StateMachine<State, Action> {
 
   /** @returns why the message is refused, or null if it is accepted */
   take(input: Input): string | null {
-    const parsed = parseAction(input.text)
-    if (parsed === null) return 'The message is not JSON.'
-    const hiddenNames = inheritedNamesIn(parsed.action, input.name)
-    if (this.#mayHoldProtoKey) hiddenNames.add('__proto__')
+    if (parseAction(input.text) === null) return 'The message is not JSON.'
     try {
-      this.#state.change((state, record) => this.#apply(state, input, hiddenNames, record))
-      this.#mayHoldProtoKey = hiddenNames.has('__proto__')
+      this.#state.change(input, run => (state, record) => this.#apply(state, input, run, record))
       return null
     } catch (error) {
       this.#mistakes.noteThrown(input, error)
@@ -92,31 +98,30 @@ export class StateMachine<State, Action> {
 
   /** Returns what the state would be after these messages, and why the last is refused. Nothing changes. */
   tryOut(inputs: readonly Input[]): { state: State; refusal: string | null } {
-    const mayHoldProtoKey = this.#mayHoldProtoKey
-    const outcome = this.#state.tryOut(() => {
-      const refusals = inputs.map(input => this.take(input))
-      return { state: this.state, refusal: refusals.at(-1) ?? null }
+    let refusal: string | null = null
+    const state = this.#state.tryOut(() => {
+      for (const input of inputs) refusal = this.take(input)
     })
-    this.#mayHoldProtoKey = mayHoldProtoKey
-    return outcome
+    return { state, refusal }
   }
 
-  #apply(state: State, input: Input, hiddenNames: ReadonlySet<string>, record: Readonly<ActionRecord>): State {
+  #apply(state: State, input: Input, { words, isProbe, guard }: Run, record: Readonly<ActionRecord>): State {
     // Each run gets its own copy, because an earlier one may have changed it.
-    const action = JSON.parse(input.text) as Action
+    const action = JSON.parse(words.text) as Action
+    const context = contextOf({ ...input, name: words.name })
+    const mistakes = isProbe ? this.#unreportedMistakes : this.#mistakes
     // Each error only records where its call was first made.
     const unsteadyCalls = new Map<string, Error>()
     const onUnsteadyCall = (call: string): void => void unsteadyCalls.set(call, unsteadyCalls.get(call) ?? new Error())
-    const globals = { hiddenNames, onUnsteadyCall }
     try {
-      const value: unknown = withApplyGlobals(globals, () => this.rules.apply(state, action, contextOf(input)))
-      if (record.droppedKey !== null) this.#mistakes.noteDroppedKey(input)
+      const callRules = (): unknown => guard(() => this.rules.apply(state, action, context))
+      const value = withApplyGlobals(onUnsteadyCall, callRules)
+      if (record.droppedKey !== null) mistakes.noteDroppedKey(input)
       if (value === undefined) return state
-      const hasWritten = record.writes.size > 0 || record.loans.size > 0
-      this.#mistakes.checkReturned(input, { state, value, hasWritten })
+      mistakes.checkReturned(input, { state, value, hasWritten: record.writes.size > 0 })
       return value as State
     } finally {
-      for (const [call, { stack }] of unsteadyCalls) this.#mistakes.noteUnsteadyCall(input, call, stack)
+      for (const [call, { stack }] of unsteadyCalls) mistakes.noteUnsteadyCall(input, call, stack)
     }
   }
 }

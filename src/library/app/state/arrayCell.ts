@@ -1,77 +1,24 @@
 /** The cell of an array. It is the handler of its own proxy. */
 import { fastMethod } from './arrayMethods'
-import { Cell, exposed, isObject } from './cell'
+import { Cell, handOut } from './cell'
 import type { Tracker } from './cell'
-import { checkArrayLength } from './plainData'
+import { checkArrayLength, isObject } from './plainData'
+import { append, copyArray, forEachElement, indexOf, lengthen } from './sparseArrays'
 
 type Key = string | symbol
-
-/** The length from which a new array is lent. A shorter one is fast enough through its proxy. */
-const MIN_LENT_LENGTH = 64
-/** The number of actions to which a new array is lent. Together they cost about as much as it did to create. */
-const LOANS_PER_ARRAY = 8
-
-/** Returns the index that a property's name stands for, or null. */
-function indexOf(key: Key): number | null {
-  if (typeof key !== 'string') return null
-  const index = Number(key) >>> 0
-  return String(index) === key ? index : null
-}
-
-/** Appends the elements with their holes. Spreading them as arguments would overflow the stack. */
-function append(target: unknown[], elements: readonly unknown[]): void {
-  const start = target.length
-  target.length += elements.length
-  elements.forEach((element, offset) => (target[start + offset] = element))
-}
 
 export class ArrayCell extends Cell implements ProxyHandler<unknown[]> {
   readonly handle: unknown[]
   readonly #elements: unknown[]
-  #loansLeft: number
 
   constructor(tracker: Tracker, elements: unknown[]) {
     super(tracker)
     this.#elements = elements
-    this.#loansLeft = elements.length >= MIN_LENT_LENGTH ? LOANS_PER_ARRAY : 0
     this.handle = this.register(new Proxy(elements, this))
   }
 
   contents(): unknown[] {
-    return this.tracker.action?.loans.get(this) ?? this.#elements
-  }
-
-  /**
-   * Gives the action a plain copy if the array is long and new. Such an array probably comes from
-   * `[...list, item]`, which the next action will do again, and which is ten times slower on a proxy.
-   */
-  override lend(): unknown[] {
-    const { action } = this.tracker
-    const known = action?.loans.get(this)
-    if (known !== undefined) return known
-    if (action === null || this.#loansLeft === 0) return this.handle
-    const loan = this.register(this.readAll().slice())
-    action.loans.set(this, loan)
-    return loan
-  }
-
-  override takeBack(loan: readonly unknown[]): void {
-    // Only a property descriptor gives the handle away, but then the action has changed two arrays for one.
-    if (this.tracker.action?.writes.has(this) === true) this.requirePlainObjects()
-    const elements = this.#elements
-    this.#resize(loan.length)
-    for (let at = 0; at < loan.length; at++) {
-      const value = loan[at]
-      if (value === undefined && !(at in loan)) this.#delete(at)
-      else if (value === undefined || !Object.is(value, elements[at])) this.#write(at, value)
-    }
-  }
-
-  override spendLoans(count: number): void {
-    const previous = this.#loansLeft
-    if (previous === 0) return
-    this.#loansLeft = Math.max(0, previous - count)
-    this.tracker.log.record(() => (this.#loansLeft = previous))
+    return this.#elements
   }
 
   /** Returns the elements for a built-in method that only reads them. */
@@ -80,7 +27,7 @@ export class ArrayCell extends Cell implements ProxyHandler<unknown[]> {
     const { action } = this.tracker
     const longest = action?.longestRead?.elements.length ?? 0
     if (action !== null && elements.length > longest) action.longestRead = { cell: this, elements }
-    this.exposeAll(elements)
+    this.handOutAll(elements)
     return elements
   }
 
@@ -88,30 +35,33 @@ export class ArrayCell extends Cell implements ProxyHandler<unknown[]> {
   splice(start: number, count: number, inserted: readonly unknown[]): unknown[] {
     const elements = this.#elements
     const indices = this.noteWrite() as Set<number>
-    const removed = elements.splice(start, count, ...inserted)
+    const removed = elements.slice(start, start + Math.max(0, count))
     if (removed.length === 0 && inserted.length === 0) return removed
+    const tailLength = elements.length - start - removed.length
+    checkArrayLength(start + inserted.length + tailLength)
+    this.tracker.log.record(() => {
+      const tail = elements.splice(elements.length - tailLength)
+      elements.length = start
+      append(elements, removed)
+      append(elements, tail)
+    })
+    elements.splice(start, count, ...inserted)
     const moved = [...indices].filter(index => index >= start)
     for (const index of moved) indices.delete(index)
     for (const index of moved)
       if (index >= start + removed.length) indices.add(index + inserted.length - removed.length)
     for (const [offset, value] of inserted.entries()) if (isObject(value)) indices.add(start + offset)
     for (const value of inserted) this.noteStored(value)
-    for (const value of removed) this.noteRemoved(exposed(value))
-    this.setSnapshot(null)
-    this.tracker.log.record(() => {
-      const tail = elements.splice(start + inserted.length)
-      elements.length = start
-      append(elements, removed)
-      append(elements, tail)
-    })
-    return removed.slice()
+    forEachElement(removed, value => this.noteRemoved(handOut(value)))
+    this.outdate()
+    return copyArray(removed)
   }
 
   override valuesAt(indices: ReadonlySet<unknown>): unknown[] {
     return Array.from(indices as ReadonlySet<number>, index => this.#elements[index])
   }
 
-  override settle(indices: ReadonlySet<unknown>, handleOf: (value: unknown) => unknown): void {
+  override finishAction(indices: ReadonlySet<unknown>, handleOf: (value: unknown) => unknown): void {
     for (const index of indices as ReadonlySet<number>) {
       const value = this.#elements[index]
       if (isObject(value)) this.#write(index, handleOf(value))
@@ -122,7 +72,7 @@ export class ArrayCell extends Cell implements ProxyHandler<unknown[]> {
     const value: unknown = Reflect.get(elements, key)
     if (typeof value === 'function') return fastMethod(value)
     // Anyone can send this key, so it must never lead to the prototype.
-    return key === '__proto__' ? undefined : exposed(value)
+    return key === '__proto__' ? undefined : handOut(value)
   }
 
   set(_: unknown[], key: Key, value: unknown): boolean {
@@ -175,7 +125,7 @@ export class ArrayCell extends Cell implements ProxyHandler<unknown[]> {
     const previous = elements[index]
     this.noteWrite()
     this.noteRemoved(previous)
-    this.setSnapshot(null)
+    this.outdate(index)
     this.tracker.log.record(() => {
       if (wasPresent) elements[index] = previous
       else if (index < length) Reflect.deleteProperty(elements, index)
@@ -191,8 +141,8 @@ export class ArrayCell extends Cell implements ProxyHandler<unknown[]> {
     if (length < previous) this.splice(length, previous - length, [])
     if (length <= previous) return
     this.noteWrite()
-    this.setSnapshot(null)
+    this.outdate(length - 1)
     this.tracker.log.record(() => (elements.length = previous))
-    elements.length = length
+    lengthen(elements, length)
   }
 }

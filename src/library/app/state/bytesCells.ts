@@ -20,7 +20,7 @@ export class TypedArrayCell extends Cell {
 
   constructor(tracker: Tracker, view: ArrayBufferView) {
     super(tracker)
-    this.handle = this.register(view)
+    this.handle = this.register(Object.preventExtensions(view))
   }
 
   contents(): ArrayBufferView {
@@ -35,14 +35,14 @@ export class BufferCell extends Cell {
 
   constructor(tracker: Tracker, buffer: ArrayBuffer) {
     super(tracker)
-    this.handle = this.register(buffer)
+    this.handle = this.register(Object.preventExtensions(buffer))
   }
 
   contents(): ArrayBuffer {
     return this.handle
   }
 
-  override expose(): void {
+  override backUpBytes(): void {
     if (this.tracker.action === null) return
     this.tracker.log.backUp(this, () => {
       const bytes = new Uint8Array(this.handle)
@@ -54,8 +54,8 @@ export class BufferCell extends Cell {
     })
   }
 
-  override settle(): void {
-    if (this.snapshot === null) return
-    if (!haveSameBytes(this.handle, this.snapshot.value as ArrayBuffer)) this.setSnapshot(null)
+  override finishAction(): void {
+    if (this.snapshot === null || this.outdated !== null) return
+    if (!haveSameBytes(this.handle, this.snapshot as ArrayBuffer)) this.outdate()
   }
 }

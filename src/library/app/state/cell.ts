@@ -1,19 +1,11 @@
-/**
- * A cell holds one object of an application's state. `apply` sees the cell's *handle*, which behaves like
- * the object and records each change. Cells hold each other's handles, so an object that is stored in
- * two places has one cell.
- *
- * An object that `apply` creates stays as it is until the action ends, so that `===` and later writes
- * to it work as usual. Only then does it get a cell.
- */
+/** A cell holds one object of an application's state, and records each change to it. See `TrackedState`. */
+import { isObject } from './plainData'
 import type { UndoLog } from './undoLog'
 
 /** What the running action has done. */
 export interface ActionRecord {
   /** The cells that it has written to, each with the keys under which it has stored an object. */
   readonly writes: Map<Cell, Set<unknown>>
-  /** The plain copies that it has got in place of arrays' handles. See `ArrayCell.lend`. */
-  readonly loans: Map<Cell, unknown[]>
   /** The longest array that it has read as a whole, which any new array probably resembles. */
   longestRead: { cell: Cell; elements: readonly unknown[] } | null
   /** Whether it has removed or replaced an object, which may then no longer be part of the state. */
@@ -31,27 +23,35 @@ export interface Tracker {
   action: ActionRecord | null
 }
 
-/** The frozen copy of a cell that readers have, and the cells that it held at that time. */
-export interface CellSnapshot {
-  readonly value: object
-  readonly children: readonly Cell[]
+/** Says that the last published snapshot of `holder` has that of `child` at this position. */
+export interface Link {
+  readonly holder: Cell
+  /** An array's index. The other cells number the objects that they hold. */
+  readonly at: number
+  readonly child: Cell
+  readonly handle: object
 }
 
-const cellsByHandle = new WeakMap<object, Cell>()
+/** Stands for all positions of a cell, after a change that may have moved its entries. */
+export const EVERY_POSITION = -1
 
-export const isObject = (value: unknown): value is object =>
-  (typeof value === 'object' && value !== null) || typeof value === 'function'
+const cellsByHandle = new WeakMap<object, Cell>()
 
 export const cellOf = (value: unknown): Cell | undefined => (isObject(value) ? cellsByHandle.get(value) : undefined)
 
 export abstract class Cell {
-  /** Null if the cell has changed since its last snapshot. */
-  snapshot: CellSnapshot | null = null
+  /** The frozen copy that readers have, or null if there is none yet. */
+  snapshot: object | null = null
+  /** The positions at which it, or anything in it, has changed since that snapshot. Null if there are none. */
+  outdated: Set<number> | null = null
+  /** The links to the cells that it holds, by position. */
+  readonly links: (Link | undefined)[] = []
+  /** The links from the cells that hold it. */
+  holders: Set<Link> | null = null
   /** Whether it has ever held a typed array, which `apply` can change without the cell's knowledge. */
   holdsTypedArrays = false
-
-  /** Whether built-in methods can read its values without a call for each. */
-  protected readonly isReadInBulk: boolean = true
+  /** A proxy's trap, which slows down `{ ...object }`. It exists only while it has something to do. */
+  declare getOwnPropertyDescriptor?: (target: object, key: string | symbol) => PropertyDescriptor | undefined
 
   constructor(readonly tracker: Tracker) {}
 
@@ -66,34 +66,32 @@ export abstract class Cell {
   }
 
   /** Ends an accepted action, by replacing each new object under these keys with its handle. */
-  settle(_keys: ReadonlySet<unknown>, _handleOf: (value: unknown) => unknown): void {}
+  finishAction(_keys: ReadonlySet<unknown>, _handleOf: (value: unknown) => unknown): void {}
 
-  /** Is called before `apply` gets the handle of a typed array. */
-  expose(): void {}
+  /** Is called on a buffer before `apply` gets a typed array that can change it. */
+  backUpBytes(): void {}
 
-  /** Returns what `apply` gets when it reads this cell from an object's field. */
-  lend(): object {
-    return this.handle
+  noteTypedArray(): void {
+    this.holdsTypedArrays = true
+    this.getOwnPropertyDescriptor = handOutDescriptor
   }
 
-  /** Is called when `apply` has returned, with what `lend` has given it. */
-  takeBack(_loan: readonly unknown[]): void {}
-
-  /** Uses up that many of the loans that the cell may make. */
-  spendLoans(_count: number): void {}
-
-  /** Is called for each value that the cell comes to hold. */
-  noteStored(value: unknown): void {
-    if (ArrayBuffer.isView(value)) this.holdsTypedArrays = true
-    // Built-in methods would hand out this array's handle, so `apply` must not have a copy of it as well.
-    else if (Array.isArray(value) && this.isReadInBulk) cellOf(value)?.spendLoans(Infinity)
-  }
-
-  setSnapshot(snapshot: CellSnapshot | null): void {
-    const previous = this.snapshot
-    if (previous === snapshot) return
-    this.snapshot = snapshot
-    this.tracker.log.record(() => (this.snapshot = previous))
+  /** Notes that the snapshot no longer shows this position, and so neither do those of the cell's holders. */
+  protected outdate(position = EVERY_POSITION): void {
+    const places: Pick<Link, 'holder' | 'at'>[] = [{ holder: this, at: position }]
+    // The loop also visits the places that it adds.
+    for (const { holder, at } of places) {
+      const { snapshot, outdated } = holder
+      if (snapshot === null || outdated?.has(at) === true) continue
+      if (outdated !== null) {
+        this.tracker.log.record(() => outdated.delete(at))
+        outdated.add(at)
+        continue
+      }
+      this.tracker.log.record(() => (holder.outdated = null))
+      holder.outdated = new Set([at])
+      for (const link of holder.holders ?? []) places.push(link)
+    }
   }
 
   protected register<Handle extends object>(handle: Handle): Handle {
@@ -109,15 +107,19 @@ export abstract class Cell {
     return keys
   }
 
+  protected noteStored(value: unknown): void {
+    if (ArrayBuffer.isView(value)) this.noteTypedArray()
+  }
+
   protected noteRemoved(value: unknown): void {
     const { action } = this.tracker
     if (action !== null && isObject(value)) action.hasDetached = true
   }
 
   /** Prepares for `apply` to read all of these values without a further call. */
-  protected exposeAll(values: Iterable<unknown>): void {
+  protected handOutAll(values: Iterable<unknown>): void {
     if (!this.holdsTypedArrays) return
-    for (const value of values) exposed(value)
+    for (const value of values) handOut(value)
   }
 
   /** Stops the action, which then runs again on a plain copy of the state. */
@@ -129,12 +131,13 @@ export abstract class Cell {
 }
 
 /** Returns a value of the state that `apply` is about to get. */
-export function exposed<Value>(value: Value): Value {
-  if (ArrayBuffer.isView(value)) cellOf(value.buffer)?.expose()
+export function handOut<Value>(value: Value): Value {
+  if (ArrayBuffer.isView(value)) cellOf(value.buffer)?.backUpBytes()
   return value
 }
 
-/** Returns what `apply` gets for the state itself, or for a field of one of its objects. */
-export function exposedField<Value>(value: Value): Value {
-  return Array.isArray(value) ? ((cellOf(value)?.lend() ?? value) as Value) : exposed(value)
+function handOutDescriptor(target: object, key: string | symbol): PropertyDescriptor | undefined {
+  const descriptor = Reflect.getOwnPropertyDescriptor(target, key)
+  handOut(descriptor?.value)
+  return descriptor
 }

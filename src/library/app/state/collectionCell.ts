@@ -2,9 +2,10 @@
  * The cell of a map or a set. Its handle is the collection itself, with a prototype whose methods record
  * changes. A proxy would not do, because libraries such as lodash do not take it for a map.
  */
-import { cellOf, exposed, isObject } from './cell'
+import { cellOf, handOut } from './cell'
 import type { Tracker } from './cell'
 import { KeyedCell } from './keyedCell'
+import { isObject } from './plainData'
 
 type Collection = Map<unknown, unknown> | Set<unknown>
 type Method = (this: unknown, ...args: unknown[]) => unknown
@@ -23,7 +24,7 @@ export class CollectionCell extends KeyedCell<unknown> {
     const isMap = collection instanceof Map
     this.#builtIn = isMap ? Map.prototype : Set.prototype
     Object.setPrototypeOf(collection, isMap ? MAP_PROTOTYPE : SET_PROTOTYPE)
-    this.handle = this.register(collection)
+    this.handle = this.register(Object.preventExtensions(collection))
   }
 
   contents(): Collection {
@@ -34,8 +35,8 @@ export class CollectionCell extends KeyedCell<unknown> {
   /** Prepares for a built-in method that reads all entries. */
   prepareRead(): void {
     this.restoreOrder()
-    this.exposeAll(this.entryKeys())
-    this.exposeAll(this.#builtIn.values.call(this.handle))
+    this.handOutAll(this.entryKeys())
+    this.handOutAll(this.#builtIn.values.call(this.handle))
   }
 
   /** Returns the value under a key, which it first stores if there is none. */
@@ -45,7 +46,7 @@ export class CollectionCell extends KeyedCell<unknown> {
   }
 
   read(key: unknown): unknown {
-    return exposed(this.getEntry(key))
+    return handOut(this.getEntry(key))
   }
 
   clear(): void {
@@ -57,8 +58,8 @@ export class CollectionCell extends KeyedCell<unknown> {
     super.write(key, value)
   }
 
-  override settle(keys: ReadonlySet<unknown>, handleOf: (value: unknown) => unknown): void {
-    super.settle(keys, handleOf)
+  override finishAction(keys: ReadonlySet<unknown>, handleOf: (value: unknown) => unknown): void {
+    super.finishAction(keys, handleOf)
     const added = [...(addedKeys.get(keys) ?? [])].filter(key => this.hasEntry(key))
     if (added.every(key => !isObject(key) || handleOf(key) === key)) return
     // A key cannot be replaced in place, so all new keys are added again in their order.
@@ -114,7 +115,7 @@ function trackingPrototype(builtIn: Collection, overrides: Record<string, Overri
       }
       return (original as Method).apply(this, args)
     }
-    Object.defineProperty(prototype, name, { value: method, writable: true, configurable: true })
+    Object.defineProperty(prototype, name, { value: Object.freeze(method), writable: true, configurable: true })
   }
   return prototype
 }

@@ -2,25 +2,34 @@
  * Copies plain data so that an object that occurs twice, or within itself, is copied once. It uses no
  * recursion, because the depth at which the stack overflows differs between readers.
  */
-import { cellOf, isObject } from './cell'
-import { checkArrayLength, kindOf, refuseValue, tagOf } from './plainData'
+import { cellOf } from './cell'
+import { checkArrayLength, isObject, keysOf, kindOf, refuseValue, tagOf } from './plainData'
 import type { Kind } from './plainData'
+import { copyArray, forEachElement } from './sparseArrays'
+
+/** The beginning of an array's copy. */
+export interface ArrayDraft {
+  readonly copy: unknown[]
+  /** The indices at which it may still have an object of the original. */
+  readonly unfilled: readonly number[]
+}
 
 export interface CopyRules {
   /** Returns what stands for an object that needs no copy, or undefined if it needs one. */
-  reuse(value: object): object | undefined
+  reuse(value: object, isBufferOfView?: true): object | undefined
+  /** May begin an array's copy with what it knows, which is cheaper than `reuse` for each element. */
+  draftArray?(elements: readonly unknown[], original: object): ArrayDraft | undefined
   /** Returns what stands for a new copy, which is not filled yet. By default, that is the copy itself. */
   wrap?(copy: object, kind: Kind | 'buffer'): object
-  /** Is called for each array and typed array that a copy holds, with what stands for the two. */
-  onArray?(holder: object, array: object): void
-  /** Values that stand for themselves. An array that has them in the same order is copied faster. */
-  reusable?: readonly unknown[]
+  /** Is called for each copy that holds a typed array, with what stands for the copy. */
+  onTypedArray?(holder: object): void
 }
 
 type TypedArrayConstructor = new (buffer: ArrayBuffer, byteOffset: number, length: number) => ArrayBufferView
 
 interface Unfilled {
   readonly kind: Kind
+  readonly indices: readonly number[] | undefined
   readonly source: object
   readonly copy: object
   readonly wrapped: object
@@ -50,20 +59,23 @@ export class GraphCopy {
     if (known !== undefined) return known
     const source = cell?.contents() ?? value
     const kind = kindOf(source) ?? refuseValue(source)
-    const copy = this.#shallowCopy(source, kind)
+    if (Array.isArray(source)) checkArrayLength(source.length)
+    const draft = Array.isArray(source) ? this.rules.draftArray?.(source, original) : undefined
+    const copy = draft?.copy ?? this.#shallowCopy(source, kind)
     const wrapped = this.rules.wrap?.(copy, kind) ?? copy
     this.copies.set(original, wrapped)
-    if (kind !== 'typed array') this.#unfilled.push({ kind, source, copy, wrapped })
+    if (kind !== 'typed array') this.#unfilled.push({ kind, indices: draft?.unfilled, source, copy, wrapped })
     return wrapped
   }
 
   #shallowCopy(source: object, kind: Kind): object {
     switch (kind) {
       case 'object':
-        return { ...source }
+        return Object.getPrototypeOf(source) === null
+          ? Object.assign(Object.create(null) as object, source)
+          : { ...source }
       case 'array':
-        checkArrayLength((source as unknown[]).length)
-        return (source as unknown[]).slice()
+        return copyArray(source as unknown[])
       case 'map':
         return new Map()
       case 'set':
@@ -78,7 +90,7 @@ export class GraphCopy {
 
   /** Typed arrays that share a buffer still do so in the copy. */
   #visitBuffer(buffer: ArrayBufferLike): ArrayBuffer {
-    const known = this.rules.reuse(buffer) ?? this.copies.get(buffer)
+    const known = this.rules.reuse(buffer, true) ?? this.copies.get(buffer)
     if (known !== undefined) return known as ArrayBuffer
     const copy = new Uint8Array(buffer).slice().buffer
     this.rules.wrap?.(copy, 'buffer')
@@ -89,16 +101,15 @@ export class GraphCopy {
   #visitPart(holder: object, value: unknown): unknown {
     if (!isObject(value)) return value
     const part = this.#visit(value)
-    if (Array.isArray(part) || ArrayBuffer.isView(part)) this.rules.onArray?.(holder, part)
+    if (ArrayBuffer.isView(part)) this.rules.onTypedArray?.(holder)
     return part
   }
 
-  #fill({ kind, source, copy, wrapped }: Unfilled): void {
-    if (kind === 'array') return this.#fillArray(wrapped, copy as unknown[])
+  #fill({ kind, indices, source, copy, wrapped }: Unfilled): void {
+    if (kind === 'array') return this.#fillArray(wrapped, copy as unknown[], indices)
     if (kind === 'object') {
-      const fields = copy as Record<string, unknown>
-      for (const key of Object.keys(fields))
-        if (isObject(fields[key])) fields[key] = this.#visitPart(wrapped, fields[key])
+      const fields = copy as Record<string | symbol, unknown>
+      for (const key of keysOf(fields)) if (isObject(fields[key])) fields[key] = this.#visitPart(wrapped, fields[key])
       return
     }
     // The built-in methods bypass a cell, which would record the entries as changes.
@@ -108,15 +119,11 @@ export class GraphCopy {
     else for (const value of source as Set<unknown>) Set.prototype.add.call(copy, this.#visitPart(wrapped, value))
   }
 
-  /** Comparing is much cheaper than looking up, and `[...list, item]` has the elements of `list` but one. */
-  #fillArray(holder: object, elements: unknown[]): void {
-    const { reusable = [] } = this.rules
-    let expectedAt = 0
-    for (let at = 0; at < elements.length; at++) {
-      const value = elements[at]
-      if (value === reusable[expectedAt]) expectedAt += 1
-      else if (value === reusable[expectedAt + 1]) expectedAt += 2
-      else if (isObject(value)) elements[at] = this.#visitPart(holder, value)
+  #fillArray(holder: object, elements: unknown[], indices: readonly number[] | undefined): void {
+    const fill = (element: unknown, at: number): void => {
+      if (isObject(element)) elements[at] = this.#visitPart(holder, element)
     }
+    if (indices === undefined) forEachElement(elements, fill)
+    else for (const at of indices) fill(elements[at], at)
   }
 }

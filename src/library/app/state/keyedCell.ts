@@ -1,5 +1,6 @@
 /** What the cells of objects, maps and sets share: entries whose order survives an undo. */
-import { Cell, isObject } from './cell'
+import { Cell } from './cell'
+import { isObject } from './plainData'
 
 export abstract class KeyedCell<Key> extends Cell {
   /**
@@ -25,10 +26,10 @@ export abstract class KeyedCell<Key> extends Cell {
     this.noteRemoved(previous)
     this.noteStored(key)
     this.noteStored(value)
-    this.setSnapshot(null)
-    this.setEntry(key, value)
-    if (isNew) this.#ranks?.set(key, this.#nextRank++)
+    this.outdate()
     this.tracker.log.record(isNew ? () => this.#forget(key) : () => this.setEntry(key, previous))
+    if (isNew) this.#ranks?.set(key, this.#nextRank++)
+    this.setEntry(key, value)
   }
 
   /** @returns whether there was such an entry */
@@ -40,13 +41,13 @@ export abstract class KeyedCell<Key> extends Cell {
     const previous = this.getEntry(key)
     this.noteRemoved(key)
     this.noteRemoved(previous)
-    this.setSnapshot(null)
-    this.#forget(key)
+    this.outdate()
     this.tracker.log.record(() => {
       this.setEntry(key, previous)
       ranks.set(key, rank)
       this.#isOutOfOrder = true
     })
+    this.#forget(key)
     return true
   }
 
@@ -62,7 +63,7 @@ export abstract class KeyedCell<Key> extends Cell {
     return this.#present(keys).flatMap(key => [key, this.getEntry(key)])
   }
 
-  override settle(keys: ReadonlySet<unknown>, handleOf: (value: unknown) => unknown): void {
+  override finishAction(keys: ReadonlySet<unknown>, handleOf: (value: unknown) => unknown): void {
     for (const key of this.#present(keys)) this.write(key, handleOf(this.getEntry(key)))
   }
 

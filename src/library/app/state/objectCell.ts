@@ -1,5 +1,5 @@
 /** The cell of a plain object. It is the handler of its own proxy. */
-import { exposedField } from './cell'
+import { handOut } from './cell'
 import type { Tracker } from './cell'
 import { KeyedCell } from './keyedCell'
 
@@ -10,7 +10,6 @@ export class ObjectCell extends KeyedCell<Key> implements ProxyHandler<Fields> {
   readonly handle: Fields
   /** This trap slows down `{ ...object }`, so it exists only from the first deletion on. */
   ownKeys?: () => Key[]
-  protected override readonly isReadInBulk = false
   readonly #fields: Fields
 
   constructor(tracker: Tracker, fields: object) {
@@ -27,7 +26,7 @@ export class ObjectCell extends KeyedCell<Key> implements ProxyHandler<Fields> {
   get(fields: Fields, key: Key): unknown {
     // Anyone can send this key, so it must never lead to the prototype.
     if (key === '__proto__' && !this.hasEntry(key)) return undefined
-    return exposedField(fields[key])
+    return handOut(fields[key])
   }
 
   set(fields: Fields, key: Key, value: unknown, receiver: unknown): boolean {

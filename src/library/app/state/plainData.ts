@@ -1,4 +1,5 @@
 /** Says which values an application's state may hold, so that every reader can hold the same. */
+import { forEachElement } from './sparseArrays'
 
 /** The greatest length of an array. Without it, one stranger's index could make every copy of the state take minutes. */
 const MAX_ARRAY_LENGTH = 16_777_216
@@ -8,8 +9,14 @@ export type Kind = 'object' | 'array' | 'map' | 'set' | 'typed array'
 /** Refuses the action that has stored such a value. */
 export class UnsupportedValueError extends TypeError {}
 
+export const isObject = (value: unknown): value is object =>
+  (typeof value === 'object' && value !== null) || typeof value === 'function'
+
+/** It is read once, because the name may be hidden while `apply` runs. */
+const describeObject = Reflect.get(Object.prototype, 'toString')
+
 /** Works for objects from another realm too, such as a test runner's. */
-export const tagOf = (value: object): string => Object.prototype.toString.call(value).slice(8, -1)
+export const tagOf = (value: object): string => describeObject.call(value).slice(8, -1)
 
 /** @returns null if the state cannot hold the value */
 export function kindOf(value: object): Kind | null {
@@ -36,19 +43,21 @@ export function checkArrayLength(length: number): void {
   )
 }
 
-/** Returns what an object holds directly: its values, a map's keys, or a typed array's buffer. */
-export function partsOf(value: object): Iterable<unknown> {
-  switch (kindOf(value)) {
-    case 'array':
-    case 'set':
-      return value as Iterable<unknown>
-    case 'object':
-      return Object.values(value) as unknown[]
-    case 'map':
-      return [...(value as Map<unknown, unknown>)].flat()
-    case 'typed array':
-      return [(value as ArrayBufferView).buffer]
-    case null:
-      return []
-  }
+/** Returns the keys that a spread copies. `Reflect.ownKeys` would be much slower. */
+export function keysOf(fields: object): (string | symbol)[] {
+  const symbols = Object.getOwnPropertySymbols(fields)
+  return symbols.length === 0 ? Object.keys(fields) : [...Object.keys(fields), ...symbols]
+}
+
+/** Returns the objects that a value holds directly, in order. They include a map's keys and a typed array's buffer. */
+export function objectsIn(value: object): object[] {
+  const objects: object[] = []
+  const add = (part: unknown): unknown => isObject(part) && objects.push(part)
+  const kind = kindOf(value)
+  if (kind === 'array') forEachElement(value as unknown[], add)
+  else if (kind === 'object') for (const key of keysOf(value)) add(Reflect.get(value, key))
+  else if (kind === 'map') for (const entry of value as Map<unknown, unknown>) entry.forEach(add)
+  else if (kind === 'set') for (const member of value as Set<unknown>) add(member)
+  else if (kind === 'typed array') add((value as ArrayBufferView).buffer)
+  return objects
 }

@@ -1,14 +1,36 @@
-/** An application's state, which a function changes in place. Undoing a change costs what was changed. */
+/**
+ * An application's state, which a function changes in place. Undoing a change costs what was changed,
+ * and so does the frozen snapshot that readers get.
+ *
+ * Each object of the state has a *cell*. The function sees the cell's *handle*: a proxy for an object
+ * or an array, and the object itself for a map, a set or a typed array.
+ *
+ * Invariants:
+ * 1. Between actions, the state holds only primitive values and handles of its own cells. An object that
+ *    is stored in two places has one cell.
+ * 2. An object that an action creates stays as it is until the action ends, so that `===` and further
+ *    writes to it work. The state then adopts a copy, so it shares nothing with the rules.
+ * 3. Before a cell changes, it logs how to undo that, so an action may throw at any point. No trap sees
+ *    a write to a typed array, so its bytes are backed up before the action gets it.
+ * 4. What the log cannot undo does not happen. An action that freezes or redefines a proxy runs again on
+ *    a plain copy of the state. The other handles are not extensible, so they take no further property.
+ * 5. A cell equals its snapshot at every depth, except at its `outdated` positions. A change outdates its
+ *    own position and those of the cell's holders, so the next snapshot examines nothing else.
+ * 6. Snapshots and the links between cells describe the last published state. The log does not cover
+ *    them, so a trial publishes nothing.
+ */
 import { ArrayCell } from './arrayCell'
 import { BufferCell, TypedArrayCell } from './bytesCells'
-import { cellOf, exposedField, isObject } from './cell'
+import { cellOf, handOut } from './cell'
 import type { ActionRecord, Cell, Tracker } from './cell'
 import { CollectionCell } from './collectionCell'
 import { GraphCopy } from './graphCopy'
+import type { ArrayDraft } from './graphCopy'
 import { ObjectCell } from './objectCell'
-import { kindOf, partsOf, UnsupportedValueError } from './plainData'
+import { isObject, kindOf, objectsIn, UnsupportedValueError } from './plainData'
 import type { Kind } from './plainData'
-import { snapshotOf } from './snapshot'
+import { previewSnapshot, SnapshotPublisher } from './snapshot'
+import { isSparse } from './sparseArrays'
 import { UndoLog } from './undoLog'
 
 /** Returns the next state. It may also change `state`, and `action` tells it what it has done so far. */
@@ -16,7 +38,6 @@ export type Change<State> = (state: State, action: Readonly<ActionRecord>) => St
 
 const newRecord = (): ActionRecord => ({
   writes: new Map(),
-  loans: new Map(),
   longestRead: null,
   hasDetached: false,
   needsPlainObjects: false,
@@ -50,12 +71,26 @@ function reachableFrom(root: unknown): Set<unknown> {
   const add = (value: unknown): unknown => isObject(value) && found.add(cellOf(value)?.handle ?? value)
   add(root)
   // The loop also visits the values that it adds.
-  for (const value of found) for (const part of partsOf(cellOf(value)?.contents() ?? value)) add(part)
+  for (const value of found) for (const part of objectsIn(cellOf(value)?.contents() ?? value)) add(part)
   return found
 }
 
-/** Returns values of the state that adoption has nothing to do for. */
-function settledValues({ longestRead, writes }: ActionRecord): readonly unknown[] {
+/** Skips the handles that an array has in the same order as `similar`, as `[...list, item]` and `list.filter(…)` do. */
+function draftFromSimilar(elements: readonly unknown[], similar: readonly unknown[]): ArrayDraft | undefined {
+  if (isSparse(elements)) return undefined
+  const unfilled: number[] = []
+  let expectedAt = 0
+  for (let at = 0; at < elements.length; at++) {
+    const element = elements[at]
+    if (element === similar[expectedAt]) expectedAt += 1
+    else if (element === similar[expectedAt + 1]) expectedAt += 2
+    else if (isObject(element)) unfilled.push(at)
+  }
+  return { copy: elements.slice(), unfilled }
+}
+
+/** Returns the elements of the longest array that the action has read, if they are all handles that need no attention. */
+function unchangedElements({ longestRead, writes }: ActionRecord): readonly unknown[] {
   if (longestRead === null) return []
   const { cell, elements } = longestRead
   return writes.has(cell) || cell.holdsTypedArrays ? [] : elements
@@ -63,9 +98,8 @@ function settledValues({ longestRead, writes }: ActionRecord): readonly unknown[
 
 export class TrackedState<State> {
   readonly #tracker: Tracker = { log: new UndoLog(), action: null }
+  readonly #snapshots = new SnapshotPublisher()
   #root: State
-  /** Null if an action has been accepted since it was made. */
-  #snapshot: { state: State } | null = null
 
   /** @throws UnsupportedValueError */
   constructor(initial: State) {
@@ -77,10 +111,9 @@ export class TrackedState<State> {
     return this.#root
   }
 
-  /** A frozen copy of the state. */
+  /** A frozen copy of the state. It must not be read during a dry run. */
   get snapshot(): State {
-    this.#snapshot ??= { state: snapshotOf(this.#root) }
-    return this.#snapshot.state
+    return this.#snapshots.publish(this.#root)
   }
 
   /** @throws what `change` throws, or UnsupportedValueError. The state is then as it was. */
@@ -97,17 +130,25 @@ export class TrackedState<State> {
   }
 
   /** Runs `work`, and then undoes all of its changes. */
-  tryOut<Outcome>(work: () => Outcome): Outcome {
-    // An object that the trial does not change must be the same in its snapshot as in the real one.
-    const before = { root: this.#root, snapshot: { state: this.snapshot } }
+  dryRun<Outcome>(work: () => Outcome): Outcome {
+    const root = this.#root
     this.#tracker.log.begin()
     try {
       return work()
     } finally {
       this.#tracker.log.rollBack()
-      this.#root = before.root
-      this.#snapshot = before.snapshot
+      this.#root = root
     }
+  }
+
+  /** Does the same, and returns a snapshot of what the state would have been. */
+  tryOut(work: () => void): State {
+    // An object that the trial does not change must be the same in its snapshot as in the real one.
+    this.#snapshots.publish(this.#root)
+    return this.dryRun(() => {
+      work()
+      return previewSnapshot(this.#root)
+    })
   }
 
   #attempt(action: ActionRecord, change: (state: State) => State): void {
@@ -115,20 +156,15 @@ export class TrackedState<State> {
     tracker.log.begin()
     tracker.action = action
     try {
-      const next = change(exposedField(this.#root))
-      for (const [cell, loan] of action.loans) cell.takeBack(loan)
+      const next = change(handOut(this.#root))
       tracker.action = null
       if (action.needsPlainObjects) throw new Error('The change has caught the error that was meant to stop it.')
       this.#root = this.#adopt(next, action)
-      this.#snapshot = null
       tracker.log.commit()
     } catch (error) {
       tracker.action = null
       tracker.log.rollBack()
       throw error
-    } finally {
-      // A refused action spends them too, or refusals could cost a copy of the array for ever.
-      for (const cell of action.loans.keys()) cell.spendLoans(1)
     }
   }
 
@@ -136,7 +172,7 @@ export class TrackedState<State> {
   #adopt(next: State, action: ActionRecord): State {
     const { writes, hasDetached } = action
     try {
-      return this.#adoptWrites(next, [...writes], settledValues(action))
+      return this.#adoptWrites(next, [...writes], unchangedElements(action))
     } catch (error) {
       const mayBeGarbage = writes.size > 0 && (hasDetached || next !== this.#root)
       if (!(error instanceof UnsupportedValueError) || !mayBeGarbage) throw error
@@ -147,26 +183,27 @@ export class TrackedState<State> {
     }
   }
 
-  #adoptWrites(next: State, writes: readonly [Cell, ReadonlySet<unknown>][], reusable: readonly unknown[]): State {
-    const adoption = this.#newAdoption(reusable)
+  #adoptWrites(next: State, writes: readonly [Cell, ReadonlySet<unknown>][], similar: readonly unknown[]): State {
+    const adoption = this.#newAdoption(similar)
     // Every value is checked before the first is replaced, so that a failure leaves nothing half done.
     const root = adoption.copy(next)
     for (const [cell, keys] of writes) for (const value of cell.valuesAt(keys)) adoption.copy(value)
-    for (const [cell, keys] of writes) cell.settle(keys, value => adoption.copy(value))
+    for (const [cell, keys] of writes) cell.finishAction(keys, value => adoption.copy(value))
     return root
   }
 
   /** New objects are copied, because they may also belong to someone else, as a constant of the rules does. */
-  #newAdoption(reusable: readonly unknown[] = []): GraphCopy {
+  #newAdoption(similar: readonly unknown[] = []): GraphCopy {
     const tracker = this.#tracker
     return new GraphCopy({
-      reusable,
-      reuse(value) {
+      reuse(value, isBufferOfView) {
         const cell = cellOf(value)
-        return cell?.tracker === tracker ? cell.handle : undefined
+        const isBareBuffer = cell instanceof BufferCell && isBufferOfView !== true
+        return cell?.tracker === tracker && !isBareBuffer ? cell.handle : undefined
       },
+      draftArray: elements => draftFromSimilar(elements, similar),
       wrap: (copy, kind) => newCell(tracker, copy, kind).handle,
-      onArray: (holder, array) => cellOf(holder)?.noteStored(array)
+      onTypedArray: holder => cellOf(holder)?.noteTypedArray()
     })
   }
 }
