@@ -99,9 +99,12 @@ export interface NodeOptions {
         /** Receives the script's `console` output, notes and errors. If omitted, they are printed. Null discards them. */
         onMessage?: ((message: ScriptMessage) => void) | null
       }
-    | false
+    | NoAgent
     | null
 }
+
+/** The value `false`. It declares an agent's fields as absent, so that `options.agent?.toml` compiles. */
+type NoAgent = false & { toml?: never; script?: never; onMessage?: never }
 
 export interface LightNodeOptions extends JoinOptions, Pick<NodeOptions, 'name' | 'data'> {
   role: 'light'

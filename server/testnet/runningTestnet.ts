@@ -209,7 +209,10 @@ export class RunningTestnet implements Testnet {
     )
   }
 
-  async checkApp<State>(app: string | App<State, never>, options: WaitOptions = {}): Promise<State> {
+  async checkApp<State>(
+    app: Pick<App<State>, 'channel' | 'state'> | string,
+    options: WaitOptions = {}
+  ): Promise<State> {
     const timeoutMs = this.#timeoutOf('checkApp()', options)
     const channel = typeof app === 'string' ? app : (readObject(app, 'The application') as App).channel
     const copies = (): App[] => this.#apps.of(channel)

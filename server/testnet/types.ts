@@ -186,7 +186,7 @@ export interface Testnet {
    * differ, it rejects with `app-disagreement`, and the error's `action` is the first message on which they do.
    * @param app one of the copies, or the name of their channel
    */
-  checkApp<State = unknown>(app: App<State, never> | string, options?: WaitOptions): Promise<State>
+  checkApp<State = unknown>(app: Pick<App<State>, 'channel' | 'state'> | string, options?: WaitOptions): Promise<State>
 
   /**
    * Stops every node, frees its store, closes the port and rejects pending calls. It may be called
