@@ -1,7 +1,8 @@
 /** Tries applications with two players on the Apps screen of a static host, which sends no security headers. */
 import type { Page } from 'playwright-core'
 import { expect, it } from 'vitest'
-import { appIn, openFile, releasedExample } from './support/apps'
+import { MAX_APP_PENDING_ACTIONS } from '#bridge/apps/apps'
+import { appIn, openFile, releasedExample, repaintFirstPixel } from './support/apps'
 import { audit } from './support/axe'
 import { firstApplication } from './support/libraryGuide'
 import { openPage } from './support/page'
@@ -91,6 +92,19 @@ it('closes an application that is in an endless loop, and runs the corrected fil
     expect(await log.getByRole('listitem').innerText()).toMatch(/{"price":1}\s+Not applied yet/)
     await openFile(page, AUCTION)
     await ben.getByText('0 from nobody').waitFor()
+  }))
+
+it('takes a stroke off the pixel wall if the page around the frame refuses it', () =>
+  onScreen('full wall', '#/apps', async ({ page, click, ada }) => {
+    await click('Try: Pixel wall')
+    await ada.getByText('The wall is empty.').waitFor()
+    await click('Split')
+    const wall = ada.locator('#wall')
+    await repaintFirstPixel(wall, MAX_APP_PENDING_ACTIONS)
+    await page.getByText(`${MAX_APP_PENDING_ACTIONS} actions pending`).waitFor()
+    await wall.click()
+    await ada.getByText('Not painted: Too many of your strokes are waiting.').waitFor()
+    expect(await wall.locator('.pending, .drawn').count()).toBe(1)
   }))
 
 it('rolls the dice only once both players have revealed their secrets', () =>

@@ -6,7 +6,7 @@ import { pathToFileURL } from 'node:url'
 import type { Page } from 'playwright-core'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { programFile } from '#scripts/build/testPrograms.mjs'
-import { releasedExample } from './support/apps'
+import { releasedExample, repaintFirstPixel } from './support/apps'
 import { audit } from './support/axe'
 import { INSECURE_HOST, sharedBrowser } from './support/chromium'
 import { firstApplication } from './support/libraryGuide'
@@ -22,6 +22,8 @@ import { startWireMeter } from './support/wireMeter'
 
 const SOON = { timeout: 30_000 }
 const MARKUP = '<b>Bob</b>'
+/** The library's limit for a page of its own. */
+const MAX_PENDING_ACTIONS = 1024
 
 interface Testnet {
   url: string
@@ -92,6 +94,16 @@ async function paintRow(page: Page, row: number, count: number): Promise<void> {
   await page.mouse.up()
 }
 
+/** Drags through the centres of these pixels, and leaves the button down. */
+async function dragThrough(page: Page, ...pixels: [column: number, row: number][]): Promise<void> {
+  const { x, y, width } = (await page.locator('#wall').boundingBox())!
+  const centre = (index: number) => ((index + 0.5) * width) / 24
+  for (const [step, [column, row]] of pixels.entries()) {
+    await page.mouse.move(x + centre(column), y + centre(row))
+    if (step === 0) await page.mouse.down()
+  }
+}
+
 function showsPixels(page: Page, expected: { final: number; pending: number }): Promise<void> {
   const count = async () => ({
     final: await page.locator('#wall [style*="background-color: rgb"]').count(),
@@ -149,6 +161,31 @@ describe('the pixel wall', () => {
     await net.heal()
     for (const page of [ada, bob]) await showsPixels(page, { final: 26, pending: 0 })
     expect([ada, bob].flatMap(consoleOf)).toEqual([])
+  })
+
+  it('sends a drag as few strokes, and shows as waiting only what the library has accepted', async () => {
+    const net = await startTestnet()
+    const page = await enter(`${net.url}/examples/pixels.html`, 'Ada', /empty/)
+    await paintRow(page, 23, 1)
+    await showsPixels(page, { final: 1, pending: 0 })
+    await net.partition([0, 1], [2, 3])
+    await says(page, /No block has become final/)
+
+    // A drag along four rows fills one stroke, and the rest is sent when it ends.
+    await dragThrough(page, [0, 1], [23, 1], [23, 2], [0, 2], [0, 3], [23, 3], [23, 4], [0, 4])
+    await showsPixels(page, { final: 1, pending: 64 })
+    expect(await page.locator('#wall .drawn').count()).toBe(32)
+    await page.mouse.up()
+    await showsPixels(page, { final: 1, pending: 96 })
+
+    await repaintFirstPixel(page.locator('#wall'), MAX_PENDING_ACTIONS - 3)
+    await paintRow(page, 10, 5)
+    await says(page, /^102 pixels of yours wait/)
+    await paintRow(page, 11, 5)
+    await says(page, /^Not painted: Too many of your strokes are waiting\. 102 pixels of yours wait .* split/)
+    expect(await page.locator('#wall .drawn').count()).toBe(0)
+    await page.reload()
+    await showsPixels(page, { final: 1, pending: 102 })
   })
 
   it('holds pixels back while a teacher splits a class of simulated students', async () => {
@@ -251,6 +288,18 @@ describe('the auction', () => {
     await open(loser!, 'Tea')
     expect(await winner!.locator('#earlier').innerText()).toMatch(/<i>Cake<\/i>\s+20\s+Sold to .* \(you\)/)
     expect(pages.flatMap(consoleOf)).toEqual([])
+  })
+})
+
+describe('the dice', () => {
+  it('say that a reload has lost the secret', async () => {
+    const server = await serve()
+    const page = await enter(`${server.url}/examples/dice.html`, 'Ada', /two players/)
+    await press(page, 'Commit')
+    await page.getByText('secret hidden').waitFor()
+    await says(page, /two players/)
+    await page.reload()
+    await says(page, /cannot reveal your secret/)
   })
 })
 

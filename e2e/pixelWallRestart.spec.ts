@@ -8,14 +8,8 @@ import { waitFor } from './support/wait'
 const PATIENCE_MS = 120_000
 const SIZE = 24
 
-/** The example keeps its application to itself, but `send` turns each stroke into JSON. */
-const RECORD_STROKES = `
-  window.sentPixels = []
-  const { stringify } = JSON
-  JSON.stringify = (value, ...rest) => {
-    if (value?.colour !== undefined && Array.isArray(value.pixels)) sentPixels.push(...value.pixels)
-    return stringify(value, ...rest)
-  }`
+/** More strokes than a node signs at once, so that some are stored without a signature. */
+const OFFLINE_STROKES = 40
 
 interface Painter {
   page: Page
@@ -28,7 +22,6 @@ async function join(url: string, name: string, firstRow: number): Promise<Painte
   const context = await (await sharedBrowser()).newContext()
   onTestFinished(() => context.close())
   const page = await context.newPage()
-  await page.addInitScript({ content: RECORD_STROKES })
   await page.goto(`${url}/examples/pixels.html`)
   await page.getByLabel('Your name').fill(name)
   await page.getByRole('button', { name: 'Join' }).click()
@@ -38,7 +31,7 @@ async function join(url: string, name: string, firstRow: number): Promise<Painte
 
 const wallIsShown = (page: Page) => page.locator('#wall div').first().waitFor({ timeout: PATIENCE_MS })
 
-/** Paints single pixels. The page joins those of one colour into a stroke, so the colours alternate. */
+/** Paints strokes of one pixel, in alternating colours. */
 async function paint(painter: Painter, count: number): Promise<void> {
   const { page } = painter
   for (let i = 0; i < count; i++) {
@@ -48,15 +41,10 @@ async function paint(painter: Painter, count: number): Promise<void> {
     const centre = (index: number) => ((index + 0.5) * width) / SIZE
     await page.mouse.click(x + centre(pixel % SIZE), y + centre(Math.floor(pixel / SIZE)))
     painter.pixels.push(pixel)
-    // The page collects pixels for an eighth of a block before it sends them.
-    await waitFor('the page to send the stroke', () => sentPixels(page), has(pixel), PATIENCE_MS)
+    const waitingOrFinal = page.locator(`#wall :nth-child(${pixel + 1}):is(.pending, [style*="background-color: rgb"])`)
+    await waitingOrFinal.waitFor({ timeout: PATIENCE_MS })
   }
 }
-
-const has = (pixel: number) => (pixels: number[]) => pixels.includes(pixel)
-
-/** Returns the pixels that the page has passed to `send` since it was loaded. */
-const sentPixels = (page: Page): Promise<number[]> => page.evaluate('sentPixels')
 
 async function showsFinal(page: Page, count: number): Promise<void> {
   const counts = () =>
@@ -76,14 +64,16 @@ it('two browsers end with every stroke exactly once', async () => {
   await wallIsShown(ada.page)
   await bothPaint(4)
   await first.kill()
-  await bothPaint(4)
+  await bothPaint(OFFLINE_STROKES)
+  // Ada leaves while all of these strokes wait.
+  await ada.page.goto('about:blank')
   const second = await startServer({ by: 'npm start', port: first.port, dataDir: first.dataDir })
   onTestFinished(() => second.stop())
-  await bob.page.reload()
-  await wallIsShown(bob.page)
+  await Promise.all([ada.page.goto(`${second.url}/examples/pixels.html`), bob.page.reload()])
+  for (const { page } of [ada, bob]) await wallIsShown(page)
   await bothPaint(4)
 
-  for (const { page } of [ada, bob]) await showsFinal(page, 32)
+  for (const { page } of [ada, bob]) await showsFinal(page, ada.pixels.length + bob.pixels.length)
   const response = await fetch(`${second.url}/api/channels/pixels-1`)
   const { messages } = (await response.json()) as { messages: { name: string; text: string }[] }
   const pixelsOf = (painter: string): number[] =>

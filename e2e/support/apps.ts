@@ -17,6 +17,19 @@ export function releasedExample(name: 'pixels' | 'auction', serverUrl: string): 
   return html.replace("SERVER = '../'", `SERVER = '${serverUrl}/'`)
 }
 
+/** Makes strokes on the pixel wall in alternating colours. It runs in the page, because real input would take minutes. */
+export function repaintFirstPixel(wall: Locator, strokes: number): Promise<void> {
+  return wall.evaluate(async (element, count) => {
+    const colours = document.querySelectorAll<HTMLInputElement>('#palette input')
+    for (let stroke = 0; stroke < count; stroke++) {
+      colours[1 + (stroke % 2)]!.checked = true
+      for (const type of ['keydown', 'keyup']) element.dispatchEvent(new KeyboardEvent(type, { key: ' ' }))
+      // The room closes a frame that stops responding.
+      if (stroke % 8 === 0) await new Promise(resolve => setTimeout(resolve))
+    }
+  }, strokes)
+}
+
 /** The number of actions that one press of *Send* queues, which is more than a node signs at once. */
 export const BURST = 100
 export const LIST = `<title>List</title><output></output><button disabled>Send</button><button>Loop</button>
