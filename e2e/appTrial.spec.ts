@@ -100,7 +100,9 @@ it('takes a stroke off the pixel wall if the page around the frame refuses it', 
     await ada.getByText('The wall is empty.').waitFor()
     await click('Split')
     const wall = ada.locator('#wall')
-    await repaintFirstPixel(wall, MAX_APP_PENDING_ACTIONS)
+    // The room closes a frame that is busy for too long, so the strokes come in bursts.
+    const burst = 16
+    for (let sent = 0; sent < MAX_APP_PENDING_ACTIONS; sent += burst) await repaintFirstPixel(wall, burst)
     await page.getByText(`${MAX_APP_PENDING_ACTIONS} actions pending`).waitFor()
     await wall.click()
     await ada.getByText('Not painted: Too many of your strokes are waiting.').waitFor()

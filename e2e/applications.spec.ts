@@ -166,7 +166,7 @@ describe('the pixel wall', () => {
   it('sends a drag as few strokes, and shows as waiting only what the library has accepted', async () => {
     const net = await startTestnet()
     const page = await enter(`${net.url}/examples/pixels.html`, 'Ada', /empty/)
-    await paintRow(page, 23, 1)
+    await page.locator('#wall').tap()
     await showsPixels(page, { final: 1, pending: 0 })
     await net.partition([0, 1], [2, 3])
     await says(page, /No block has become final/)

@@ -19,13 +19,11 @@ export function releasedExample(name: 'pixels' | 'auction', serverUrl: string): 
 
 /** Makes strokes on the pixel wall in alternating colours. It runs in the page, because real input would take minutes. */
 export function repaintFirstPixel(wall: Locator, strokes: number): Promise<void> {
-  return wall.evaluate(async (element, count) => {
+  return wall.evaluate((element, count) => {
     const colours = document.querySelectorAll<HTMLInputElement>('#palette input')
     for (let stroke = 0; stroke < count; stroke++) {
       colours[1 + (stroke % 2)]!.checked = true
       for (const type of ['keydown', 'keyup']) element.dispatchEvent(new KeyboardEvent(type, { key: ' ' }))
-      // The room closes a frame that stops responding.
-      if (stroke % 8 === 0) await new Promise(resolve => setTimeout(resolve))
     }
   }, strokes)
 }
