@@ -45,7 +45,7 @@ const APPS = {
     initial: { b: 1, a: 2 },
     apply(state, { key, isRefused }) {
       if (!Reflect.deleteProperty(state, key) || isRefused) throw new Error('No.')
-      state[`${key}${Object.keys(state)}`] = 1
+      state[`${key}${Object.keys(state).join()}`] = 1
     },
     actions: [{ key: 'b', isRefused: true }, { key: 'c' }, { key: 'a' }]
   },
@@ -91,7 +91,9 @@ const APPS = {
   'test for an own property': {
     only: '0.6.0',
     initial: { words: [] },
-    apply: (state, word) => void (Object.prototype.hasOwnProperty.call(state, 'isClosed') || state.words.push(word)),
+    apply(state, word) {
+      if (!Object.prototype.hasOwnProperty.call(state, 'isClosed')) state.words.push(word)
+    },
     actions: WORDS
   },
   'word count': {
@@ -103,13 +105,16 @@ const APPS = {
   'shared team': {
     only: '0.7.0',
     initial: { red: NEW_TEAM, blue: NEW_TEAM },
-    apply: (state, team) => void state[team].score++,
+    apply: (state, team) => void (state[team].score += 1),
     actions: ['red', 'red', 'blue']
   },
   'current player': {
     only: '0.7.0',
     initial: { players: [{ score: 0 }, { score: 0 }] },
-    apply: (state, at) => void (at === null ? state.current.score++ : (state.current = state.players[at])),
+    apply(state, at) {
+      if (at === null) state.current.score++
+      else state.current = state.players[at]
+    },
     actions: [1, null, null]
   },
   'false for a refusal': { only: '0.7.0', initial: { n: 0 }, apply: (_, n) => n > 0 && { n }, actions: [1, 0] }

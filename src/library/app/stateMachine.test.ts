@@ -200,7 +200,11 @@ describe('a pending trial', () => {
     ['Immer’s freezing of a map', state => freeze({ map: state.map }, true)]
   ])('leaves no change made through %s', (_, change) => {
     const initial = () => ({ bytes: new Uint8Array(1), map: new Map(), [KEY]: { list: [] } })
-    const { machine } = run((state, isTrial) => void (isTrial ? change(state) : state.map.set(1, 1)), initial(), [])
+    function apply(state, isTrial) {
+      if (isTrial) change(state)
+      else state.map.set(1, 1)
+    }
+    const { machine } = run(apply, initial(), [])
     expect(machine.tryOut(trial(true)).refusal).toBeNull()
     expect(machine.take(trial(false)[0])).toBeNull()
     const { bytes, map, [KEY]: hidden } = machine.working
@@ -218,7 +222,8 @@ describe('an object that occurs twice in the initial state', () => {
 
   it('otherwise stays one object, with one warning that says where', () => {
     const team = { score: 0 }
-    const { state, reports } = run(state => void state.red.score++, { red: team, rest: [0, team, { team }] }, texts(0))
+    const apply = state => void (state.red.score += 1)
+    const { state, reports } = run(apply, { red: team, rest: [0, team, { team }] }, texts(0))
     expect(state.rest[1].score).toBe(1)
     expect(reports).toEqual([
       expect.stringMatching(/^initial.red and initial.rest\[1\] are the same object.*structuredClone/)

@@ -74,7 +74,7 @@ describe.each(ON_EVERY_OBJECT)('the word %s', word => {
     const apply = (state, text, { index }) => addNotes(state, { [index]: text })
     for (const name of ['Ada', word])
       expect(run(apply, { notes: {}, list: [[1]], seen: new Set() }, texts, name)).toEqual({
-        json: JSON.stringify({ notes: { ...texts }, list: [[1]], seen: {} }),
+        json: JSON.stringify({ notes: Object.fromEntries(texts.entries()), list: [[1]], seen: {} }),
         refusals: [null, null, null, null]
       })
   })
@@ -117,7 +117,7 @@ describe('rules that need "constructor" both hidden and there', () => {
   it.each([
     ['count it', (state, word) => addOne(state.counts, word)],
     ['group by it', (state, word) => void (state.counts[word] ??= []).push(1)],
-    ['only ask for it', (state, word) => void (state.counts[word] || (state.counts[word] = 1))],
+    ['only ask for it', (state, word) => (state.counts[word] ||= 1)],
     ['merge it as a key', (state, word) => Object.assign(state, merge(state, { counts: { [word]: 1 } }))]
   ])('refuse only the action that makes them %s', (_, use) => {
     const apply = (state, word, { index }) => (use(state, word), note(state, index))
@@ -203,8 +203,10 @@ describe('a path to a built-in object', () => {
   })
 
   it('leaves methods alone whose names are kinds of action', () => {
-    const apply = (state, { kind }) =>
-      void (kind === 'add' ? state.tags.add(1) : state.list.push([...state.tags].join()))
+    function apply(state, { kind }) {
+      if (kind === 'add') state.tags.add(1)
+      else state.list.push([...state.tags].join())
+    }
     const { json } = run(apply, { tags: new Set(), list: [] }, [{ kind: 'add' }, { kind: 'push' }, { kind: 'join' }])
     expect(json).toBe('{"tags":{},"list":["1","1"]}')
   })
