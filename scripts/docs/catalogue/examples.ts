@@ -192,6 +192,8 @@ function messageExamples(): {
     rangeReply: { blocks: [block, toBlock(second)], certificate: [final] },
     roundsReply: { announces: [announce], votes: [voteFor(network, signers[0]!, second)], certificates: [notarised] },
     genesisReply: { genesis: [genesis] },
+    rehearsalRequest: { transactions: [transfer] },
+    rehearsalReply: { finalHeight: 1, codes: [utf8('bad-recipient')] },
     submitReply: { accepted: 1 },
     stateHeaderReply: { headers: [stateHeader] },
     proofReply: { proof: [proof], code: EMPTY },

@@ -124,6 +124,11 @@ export const MESSAGE_MEANINGS: Record<MessageName, Meaning> = {
     who: 'A full node whose transactions have waited too long for a block. A light node always submits transactions this way.',
     rules: ['R7', 'L2']
   },
+  rehearsalRequest: {
+    what: 'Asks which of the node’s pending transactions the peer’s chain would reject. It does not submit them.',
+    who: 'A light node whose next transaction has missed two final blocks.',
+    rules: ['L2']
+  },
   stateHeaderRequest: {
     what: 'Requests the highest state header between two given heights.',
     who: 'A light node, or a node that is downloading the state. It follows state headers from its trusted checkpoint to the newest block.',
@@ -191,6 +196,11 @@ export const MESSAGE_MEANINGS: Record<MessageName, Meaning> = {
     rules: ['R9']
   },
   submitReply: { what: 'The number of transactions that the peer accepted.', who: REPLY_SENDER, rules: ['L2'] },
+  rehearsalReply: {
+    what: 'The peer’s final height, and an error code for each transaction, which is empty if it is valid.',
+    who: REPLY_SENDER,
+    rules: ['L2']
+  },
   stateHeaderReply: {
     what: 'One state header, or none if the peer has none above the lower height. From rules 8, a request for the newest also gets the headers that lead to it.',
     who: REPLY_SENDER,

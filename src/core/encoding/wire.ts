@@ -36,6 +36,7 @@ import {
   Vote
 } from '../schema'
 import { ChunksReply, ChunksRequest, ManifestReply, ManifestRequest, MAX_MANIFEST_REPLY } from '../sync/messages'
+import { RehearsalReply } from '../transactions/rehearsalSchema'
 
 /**
  * The major version of the wire protocol. A node ignores any peer whose handshake (hello) message
@@ -72,6 +73,7 @@ export const MESSAGES = {
   agentsRequest: { id: 47, schema: AgentsRequest, maxBytes: 2048 },
   channelRequest: { id: 48, schema: ChannelRequest, maxBytes: 32 },
   signedChannelRequest: { id: 49, schema: ChannelRequest, maxBytes: 32 },
+  rehearsalRequest: { id: 50, schema: SubmitRequest, maxBytes: 272 * 1024 },
   helloReply: { id: 64, schema: Hello, maxBytes: 192 },
   bodiesReply: { id: 65, schema: BodiesReply, maxBytes: 4 * MAX_BLOCK_BYTES },
   rangeReply: { id: 66, schema: RangeReply, maxBytes: 8 * MAX_BLOCK_BYTES },
@@ -87,6 +89,7 @@ export const MESSAGES = {
   agentsReply: { id: 79, schema: AgentsReply, maxBytes: 256 * 1024 },
   channelReply: { id: 80, schema: ChannelReply, maxBytes: 2 * PAGE_BYTES + MAX_BLOCK_BYTES },
   signedChannelReply: { id: 81, schema: SignedChannelReply, maxBytes: 2 * PAGE_BYTES + MAX_BLOCK_BYTES },
+  rehearsalReply: { id: 82, schema: RehearsalReply, maxBytes: 1024 },
   headerUpdate: { id: 96, schema: HeaderUpdate, maxBytes: 256 * 1024 }
 } as const
 

@@ -46,7 +46,8 @@ export const REQUEST_NAMES = [
   'roundGapsRequest',
   'agentsRequest',
   'channelRequest',
-  'signedChannelRequest'
+  'signedChannelRequest',
+  'rehearsalRequest'
 ] as const
 export type RequestName = (typeof REQUEST_NAMES)[number]
 /** Maps a request kind to the kind of its reply. */

@@ -282,6 +282,11 @@ export class NodeCore {
     return this.#context.publicKey
   }
 
+  /** The block against whose state the node checks new transactions. */
+  get tip(): BlockEntry {
+    return this.#context.tip
+  }
+
   get mempool(): Mempool {
     return this.#context.mempool
   }

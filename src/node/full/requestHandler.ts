@@ -11,6 +11,7 @@ import { maxRangeLength } from '../sync/catchUp'
 import type { PeerContact } from '../network/peerContact'
 import type { NodeContext } from '../base/nodeContext'
 import type { LightService } from '../lightServer/lightService'
+import { rehearsalReply } from '../lightServer/rehearsalReply'
 import type { ReplyName, RequestName } from '../base/messages'
 import type { SnapshotManager } from '../storage/snapshotManager'
 import { OverlookedTransactions } from '../transactions/overlookedTransactions'
@@ -78,6 +79,8 @@ export class RequestHandler {
         }
         return reply('submitReply', { accepted })
       }
+      case 'rehearsalRequest':
+        return reply('rehearsalReply', rehearsalReply(context, message.value.transactions))
       case 'stateHeaderRequest':
         return reply('stateHeaderReply', { headers: light.stateHeader(message.value) })
       case 'agentsRequest':

@@ -4,6 +4,7 @@ import { VerificationCache } from '#core/crypto/verificationCache'
 import { createSyncVerifier } from '#core/crypto/verifier'
 import { postIn } from '#core/channels/batches'
 import { PostPayload } from '#core/channels/schema'
+import { utf8 } from '#core/encoding/bytes'
 import { signTransaction } from '#core/crypto/signing'
 import { TX_POST } from '#core/transactions/dispatcher'
 import { fail } from '#core/result'
@@ -12,6 +13,7 @@ import type { Block } from '#core/schema'
 import { signerAt } from '#core/testing/network'
 import { decodeMessage, encodeMessage } from '#core/encoding/wire'
 import { createNodeFastVerifier } from '#platform/crypto/nodeFast'
+import { apiFailure } from '../intents/rejectionMessages'
 import { TestLightNode } from '../testing/testLightNode'
 import type { Tamper } from '../testing/testLightNode'
 import { TestCluster } from '../testing/testCluster'
@@ -109,18 +111,93 @@ describe("a light node's transaction whose nonce has been used", () => {
 })
 
 describe("a light node's transaction that no block accepts", () => {
-  it('fails only once its nonce is used, and the next one executes once under its own id', () => {
-    const { cluster, light } = registeredLightNode()
+  const reply = (finalHeight: number, code: string) =>
+    encodeMessage('rehearsalReply', { finalHeight, codes: [utf8(code), utf8('')] })
+  const answering =
+    (bytes: Uint8Array | null): Tamper =>
+    (_peer, name, honest) =>
+      name === 'rehearsalRequest' ? bytes : honest
+
+  it.each<[string, Tamper | undefined, string]>([
+    ['give the reason', undefined, 'bad-recipient'],
+    ['are of a release that gives no reason', answering(null), 'not-included'],
+    ['call it valid', answering(reply(1_000_000, '')), 'not-included'],
+    ['are behind', answering(reply(0, 'bad-recipient')), 'not-included'],
+    ['invent a code', answering(reply(1_000_000, 'Pay me instead')), 'rejected']
+  ])('fails only once its nonce is used, and the next one executes once, if peers %s', (_name, tamper, code) => {
+    const { cluster, light } = registeredLightNode(tamper)
     light.give({ type: 'submit', id: 1, intent: transferOf(signerAt(99).publicKey, 5n) })
     const doomed = light.core.account.journal.entries[0]!.id
     const next = send(light, 7n)
     for (let i = 0; i < 120 && outcomeOf(light, doomed) === null; i++) light.run(500)
-    expect(outcomeOf(light, doomed)).toMatchObject({ status: 'failed', reason: { code: 'not-included' } })
+    expect(outcomeOf(light, doomed)).toMatchObject({ status: 'failed', reason: { code } })
     expect(light.core.own!.record!.nonce).toBeGreaterThan(2)
     light.run(10_000)
     expect(outcomeOf(light, next)?.status).toBe('final')
     expect(balanceOf(cluster)).toBe(100_000n - 7n)
     expect(light.core.own!.record!.status).toBe(AGENT_LEFT)
+  })
+})
+
+describe('a light node with a mistyped payment ahead of a valid one', () => {
+  function sendBoth(light: TestLightNode): string[] {
+    light.give({ type: 'submit', id: 1, intent: transferOf(signerAt(99).publicKey, 5n) })
+    return [light.core.account.journal.entries[0]!.id, send(light, 7n)]
+  }
+
+  it.each([0, 1, 2])('keeps the valid one although peer %i rejects both', liar => {
+    const lie = encodeMessage('rehearsalReply', {
+      finalHeight: 1_000_000,
+      codes: [utf8('bad-recipient'), utf8('bad-amount')]
+    })
+    const { light } = registeredLightNode((peer, name, bytes) =>
+      peer === liar && name === 'rehearsalRequest' ? lie : bytes
+    )
+    const ids = sendBoth(light)
+    light.run(20_000)
+    expect(ids.map(id => outcomeOf(light, id)?.status)).toEqual(['failed', 'final'])
+  })
+
+  it('asks again if the first reply is lost', () => {
+    let replies = 0
+    const { light } = registeredLightNode((_peer, name, bytes) =>
+      name === 'rehearsalRequest' && replies++ === 0 ? null : bytes
+    )
+    const [mistyped] = sendBoth(light)
+    light.run(30_000)
+    expect(outcomeOf(light, mistyped!)).toMatchObject({ reason: { code: 'bad-recipient' } })
+  })
+})
+
+it('signs the later fillers again if a cancelled payment executes after all', () => {
+  const { cluster, light } = registeredLightNode()
+  const ids = [send(light, 5n)]
+  // Only the first payment reaches a mempool before both are cancelled.
+  cluster.ask(0, 'light', { kind: 'submitRequest', value: { transactions: light.core.account.waiting } })
+  ids.push(send(light, 7n))
+  const { journal } = light.core.account
+  for (const entry of journal.inFlight) journal.cancel(entry, fail('rejected'))
+  light.give({ type: 'tick' })
+  const reloaded = new TestLightNode(cluster, LIGHT, [0], { steps: light.storedSteps, journal: light.storedJournal })
+  reloaded.run(16_000)
+  expect(ids.map(id => outcomeOf(reloaded, id)?.status)).toEqual(['final', 'failed'])
+  expect(balanceOf(cluster)).toBe(100_000n - 5n)
+})
+
+it('refuses a payment to itself at once', () => {
+  const { light } = registeredLightNode()
+  light.give({ type: 'submit', id: 1, intent: transferOf(light.core.publicKey, 5n) })
+  expect(light.done.at(-1)!.result).toMatchObject({ code: 'bad-recipient' })
+})
+
+it('does not call its agent unregistered before a peer has proved its account', () => {
+  const { cluster, light } = registeredLightNode()
+  const reloaded = new TestLightNode(cluster, LIGHT, [0], { steps: light.storedSteps })
+  reloaded.give({ type: 'submit', id: 1, intent: transferOf(to, 5n) })
+  const { result } = reloaded.done[0]!
+  expect(result.ok || apiFailure(result)).toMatchObject({
+    code: 'unknown-sender',
+    message: expect.stringContaining('just started')
   })
 })
 

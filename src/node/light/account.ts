@@ -18,6 +18,7 @@ import { signLightRegistration, signMarkedRegistration } from '#core/transaction
 import { channelRulesRejection, fullChannelRejection, newChannelRejection } from '#core/transactions/post'
 import { mayRegister } from '#core/transactions/rule'
 import {
+  transferPayloadOf,
   TX_ALLIANCE,
   TX_ALLIANCE_BREAK,
   TX_ALLIANCE_SIGN,
@@ -26,16 +27,19 @@ import {
   TX_LEAVE,
   TX_MEME,
   TX_POST,
+  TX_PRODUCER,
   TX_REACT,
   TX_SOCIAL,
   TX_TRANSFER
 } from '#core/transactions/dispatcher'
 import type { AdoptedTransaction, Intent } from '../base/messages'
+import { ACCOUNT_UNPROVED } from '../intents/rejectionMessages'
 import type { PeerId } from '../ports'
 import { TransactionJournal } from '../transactions/journal'
 import { fillerFor } from '../transactions/payloads'
 import type { ComposedIntent } from '../transactions/payloads'
 import type { LightContext } from './lightContext'
+import { RejectionWatch } from './rejectionWatch'
 
 /** Pending transactions are resubmitted to a peer after this many block intervals. */
 const RESUBMIT_INTERVALS = 2
@@ -58,9 +62,11 @@ const SENDABLE_KINDS: ReadonlySet<number> = new Set([
   TX_CUSTOM,
   TX_POST
 ])
+/** The final blocks after which a light node asks why its next transaction is in none. Most need fewer. */
+const STUCK_AFTER_BLOCKS = 2
 /**
  * The number of new final blocks after which a light node cancels the transaction that is next in
- * turn. It has no state to check one against, and the chain includes it within a few blocks or never.
+ * turn, although no peer has given a reason. The chain includes it within a few blocks or never.
  */
 const CANCEL_AFTER_BLOCKS = 16
 /**
@@ -72,10 +78,17 @@ const HELD_BLOCKS = 4
 const MIN_HELD_BLOCKS = 8
 const LEAVE: ComposedIntent = { kind: 'compose', transaction: TX_LEAVE, payload: new Uint8Array(0) }
 
+const isFiller = ({ kind }: Transaction): boolean => kind === TX_PRODUCER
+
 /** Returns the total that a transaction debits from its sender. */
 function costOf({ kind, fee, payload }: Pick<Transaction, 'kind' | 'fee' | 'payload'>): bigint {
   const transfer = kind === TX_TRANSFER ? decode(TransferPayload, payload) : null
   return fee + (transfer?.ok ? transfer.value.amount : 0n)
+}
+
+function paysItself(transaction: Transaction): boolean {
+  const transfer = transaction.kind === TX_TRANSFER ? transferPayloadOf(transaction) : null
+  return transfer !== null && equalBytes(transfer.to, transaction.sender)
 }
 
 export class Account {
@@ -99,12 +112,15 @@ export class Account {
   /** The resubmissions since a transaction was last published. */
   #resubmissions = 0
   #intervalMs: number
-  /** How many newer proofs have shown the same nonce while a transaction was pending. */
-  #idleProofs = 0
+  /** The latest final height at which no transaction was pending. */
+  #nothingPendingAt = 0
+  /** For how many final blocks proofs have shown the same nonce while a transaction was pending. */
+  #idleBlocks = 0
   /** How many of those a peer has held the transaction for. */
-  #heldProofs = 0
-  /** The highest nonce that a peer has confirmed, and the idle proofs for which that still counts. */
-  #confirmed = { nonce: -1, proofsLeft: 0 }
+  #heldBlocks = 0
+  /** The highest nonce that a peer has confirmed, and the idle blocks for which that still counts. */
+  #confirmed = { nonce: -1, blocksLeft: 0 }
+  readonly #rejections: RejectionWatch
 
   /**
    * @param name the name to register under, or null to disable automatic registration
@@ -116,6 +132,10 @@ export class Account {
     storedJournal?: string
   ) {
     this.#intervalMs = context.genesis.config.blockIntervalMs
+    this.#rejections = new RejectionWatch(context, {
+      onRejected: (transaction, reason) => this.#cancel(transaction, reason),
+      onValidAgain: () => this.resubmitSoon()
+    })
     const journal = (this.journal = new TransactionJournal(context.signer.publicKey, storedJournal))
     if (journal.held !== undefined) journal.discard(journal.held, NEEDS_FULL_NODE)
     for (const entry of journal.inFlight)
@@ -151,23 +171,46 @@ export class Account {
     // A registration and its leave stay pending, because they are valid only as signed.
     if (record === null) return
     this.#routine = this.#routine.filter(({ nonce }) => nonce >= record.nonce)
-    if (record.nonce !== before?.record?.nonce || this.waiting.length === 0) this.#idleProofs = this.#heldProofs = 0
-    else if (height > before.height) this.#noteIdleProof(record.nonce)
+    const hasMoved = record.nonce !== before?.record?.nonce
+    // A mempool refuses a filler while it holds the original, which it drops only once that is next in turn.
+    if (hasMoved && this.#routine.some(isFiller)) this.resubmitSoon()
+    const newBlocks = height - Math.max(before?.height ?? 0, this.#nothingPendingAt)
+    if (hasMoved || this.waiting.length === 0) this.#idleBlocks = this.#heldBlocks = 0
+    else if (newBlocks > 0) this.#noteIdleBlocks(record.nonce, height, newBlocks)
+  }
+
+  /** A follower's latest proof can be much older than its transaction, so the wait is counted from this height. */
+  noteFinalHeight(height: number): void {
+    if (this.waiting.length === 0) this.#nothingPendingAt = height
   }
 
   /** A block that passes while no peer has the transaction says nothing about its validity. */
-  #noteIdleProof(nonce: number): void {
-    if (this.#confirmed.nonce >= nonce && this.#confirmed.proofsLeft-- > 0) this.#heldProofs++
-    if (++this.#idleProofs % HELD_BLOCKS === 0) this.#resubmitAt = 0
-    if (this.#idleProofs >= HELD_BLOCKS) this.#signedElsewhereBelow = 0
-    if (this.#idleProofs > CANCEL_AFTER_BLOCKS && this.#heldProofs >= MIN_HELD_BLOCKS) this.#cancel(nonce)
+  #noteIdleBlocks(nonce: number, height: number, newBlocks: number): void {
+    const wasOutage = newBlocks > HELD_BLOCKS
+    const blocks = wasOutage ? 1 : newBlocks
+    if (this.#confirmed.nonce >= nonce) {
+      const held = Math.min(blocks, this.#confirmed.blocksLeft)
+      this.#confirmed.blocksLeft -= held
+      this.#heldBlocks += held
+    }
+    const isResubmissionDue = (this.#idleBlocks % HELD_BLOCKS) + blocks >= HELD_BLOCKS
+    if (isResubmissionDue) this.#resubmitAt = 0
+    this.#idleBlocks += blocks
+    if (this.#idleBlocks >= HELD_BLOCKS) this.#signedElsewhereBelow = 0
+    if (this.#idleBlocks > CANCEL_AFTER_BLOCKS && this.#heldBlocks >= MIN_HELD_BLOCKS) this.#giveUp(nonce)
+    else if (this.#idleBlocks >= STUCK_AFTER_BLOCKS) this.#rejections.noteStuck(this.waiting, height)
   }
 
-  #cancel(nonce: number): void {
-    this.#idleProofs = this.#heldProofs = 0
+  #giveUp(nonce: number): void {
+    this.#idleBlocks = this.#heldBlocks = 0
     this.#routine = this.#routine.filter(transaction => transaction.nonce !== nonce)
     const entry = this.journal.inFlight.find(({ transaction }) => transaction.nonce === nonce)
-    if (entry?.cancelled === null) this.journal.cancel(entry, fail('not-included'))
+    if (entry !== undefined) this.#cancel(entry.transaction, fail('not-included'))
+  }
+
+  #cancel(transaction: Transaction, reason: Failure): void {
+    const entry = this.journal.inFlight.find(each => each.transaction === transaction)
+    if (entry?.cancelled === null) this.journal.cancel(entry, reason)
   }
 
   /**
@@ -223,10 +266,12 @@ export class Account {
     const composed = intent.kind === 'leave' ? LEAVE : intent
     if (composed.kind !== 'compose' || (composed !== LEAVE && !SENDABLE_KINDS.has(composed.transaction)))
       return NEEDS_FULL_NODE
+    if (this.known === null) return ACCOUNT_UNPROVED
     if (record === null) return fail('unknown-sender')
     if (record.status === AGENT_PENALISED) return fail('penalised')
     if (this.journal.isFull) return fail('mempool-sender-full')
     const transaction = this.#sign(composed, Math.max(record.nonce, this.journal.nextNonce, lowestNonce))
+    if (paysItself(transaction)) return fail('bad-recipient')
     const cost = [...this.waiting, ...unsent, transaction].reduce((sum, each) => sum + costOf(each), 0n)
     const refusal = record.balance < cost ? fail('insufficient-balance') : this.#checkPost(transaction)
     return refusal ?? ok(transaction)
@@ -294,29 +339,58 @@ export class Account {
   }
 
   /**
-   * Sends the routine transaction that is due, if any. The agent registers so that it receives a
+   * Sends the routine transactions that are due. The agent registers so that it receives a
    * balance. A light node never votes, so the agent registers as a non-voter, and leaves whenever
    * it is found active, as after running as a full node. A filler takes a nonce that would block later
    * transactions, or that a cancelled one could still use.
    */
   maintain(now: number): void {
-    if (this.known === null || this.#routine.length > 0) return
+    if (this.known === null) return
     const { record } = this.known
+    if (this.name !== null && this.#routine.length === 0) this.#maintainMembership(this.name, record, now)
+    if (record !== null) this.#signFillers(record)
+  }
+
+  #maintainMembership(name: string, record: AgentRecord | null, now: number): void {
     const { genesis, signer } = this.context
-    if (record === null) {
-      if (this.name !== null && mayRegister(genesis, signer.publicKey)) this.#register(this.name, now)
-      return
-    }
+    if (record === null && mayRegister(genesis, signer.publicKey)) this.#register(name, now)
+    if (record?.status !== AGENT_ACTIVE) return
     const { waiting } = this
+    if (waiting.some(({ kind }) => kind === TX_LEAVE)) return
     let nonce = this.provedNonce
     while (waiting.some(transaction => transaction.nonce === nonce)) nonce++
+    this.#sendRoutine(this.#sign(LEAVE, nonce), now)
+  }
+
+  /**
+   * Each filler flips the same flag, so it is valid only after the one before. If a cancelled transaction
+   * executes after all, the later fillers are therefore signed again.
+   */
+  #signFillers(record: AgentRecord): void {
+    let { producer } = record
+    for (const nonce of this.#noncesToFill()) {
+      const sent = this.#routine.find(transaction => transaction.nonce === nonce)
+      if (sent !== undefined && !isFiller(sent)) continue
+      const filler = fillerFor({ producer })
+      producer = 1 - producer
+      if (sent !== undefined && equalBytes(sent.payload, filler.payload)) continue
+      this.#routine = [...this.#routine.filter(transaction => transaction !== sent), this.#sign(filler, nonce)]
+      // Gossip spreads a message once, and mempools may still refuse this one. The peer that accepts it gossips it.
+      this.resubmitSoon()
+    }
+  }
+
+  /** Returns the nonces that have a filler or need one, in ascending order. */
+  #noncesToFill(): number[] {
+    const { inFlight } = this.journal
+    const cancelled = inFlight.filter(entry => entry.cancelled !== null).map(({ transaction }) => transaction)
+    const nonces = new Set([...this.#routine.filter(isFiller), ...cancelled].map(({ nonce }) => nonce))
+    const next = this.provedNonce
     // A channel can show a nonce as used before a proof does. An entry below it is in flight, but is not blocked.
-    const isBlocking =
-      nonce === this.provedNonce && this.journal.inFlight.some(entry => entry.transaction.nonce >= nonce)
-    if (this.name !== null && record.status === AGENT_ACTIVE && !waiting.some(({ kind }) => kind === TX_LEAVE))
-      this.#sendRoutine(this.#sign(LEAVE, nonce), now)
-    else if (isBlocking && nonce >= this.#signedElsewhereBelow)
-      this.#sendRoutine(this.#sign(fillerFor(record), nonce), now)
+    const firstBlocked = inFlight.find(({ transaction }) => transaction.nonce >= next)
+    const hasGap = firstBlocked !== undefined && firstBlocked.transaction.nonce > next
+    if (hasGap && next >= this.#signedElsewhereBelow) nonces.add(next)
+    return [...nonces].sort((a, b) => a - b)
   }
 
   resubmitSoon(): void {
@@ -349,7 +423,7 @@ export class Account {
     if (last === undefined) return
     this.context.ask(peer, 'submitRequest', { transactions }, answer => {
       if (!answer.ok) return
-      this.#confirmed = { nonce: last.nonce, proofsLeft: HELD_BLOCKS }
+      this.#confirmed = { nonce: last.nonce, blocksLeft: HELD_BLOCKS }
       this.#submitTo(peer, backlog.slice(MAX_SUBMIT_TRANSACTIONS))
     })
   }

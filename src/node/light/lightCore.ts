@@ -341,6 +341,7 @@ export class LightCore {
     const isRefreshing = mayAsk && this.isFollowing && this.#isCurrent
     if (isRefreshing) this.#own.refreshIfStale(now, intervalMs)
     if (mayAsk && this.#isCurrent) this.agents.fetchNext(now)
+    this.account.noteFinalHeight(this.tip.height)
     this.account.maintain(now)
     this.#serveJournal(now)
     const resubmitAt = this.account.resubmit(now, this.config.blockIntervalMs)

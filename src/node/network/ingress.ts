@@ -92,6 +92,7 @@ const ANSWER_COST_BYTES: Readonly<Record<number, number>> = {
   [MESSAGES.agentsRequest.id]: 4 * PROOF_COST_BYTES,
   [MESSAGES.channelRequest.id]: PROOF_COST_BYTES,
   [MESSAGES.signedChannelRequest.id]: PROOF_COST_BYTES,
+  [MESSAGES.rehearsalRequest.id]: 4 * PROOF_COST_BYTES,
   [MESSAGES.stateHeaderRequest.id]: STATE_HEADER_COST_BYTES,
   [MESSAGES.manifestRequest.id]: MANIFEST_COST_BYTES,
   [MESSAGES.chunksRequest.id]: CHUNKS_COST_BYTES,
@@ -528,6 +529,7 @@ export function signatureChecksOf(
     case 'fallback':
       return fallbackStatusChecks(networkId, message.value)
     case 'submitRequest':
+    case 'rehearsalRequest':
       return transactions(message.value.transactions)
     case 'bodiesReply':
       return all(message.value.blocks.map(block))

@@ -52,6 +52,7 @@ function transactionListsOf(message: Message): Transaction[][] {
     case 'announce':
       return message.value.body
     case 'submitRequest':
+    case 'rehearsalRequest':
       return [message.value.transactions]
     case 'bodiesReply':
     case 'rangeReply':

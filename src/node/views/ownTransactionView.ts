@@ -2,6 +2,7 @@
 import type { DropReason, OwnTransaction, PendingTransaction, TransactionStatus } from '#bridge/chain/lookups'
 import type { TransactionView } from '#bridge/views/chain'
 import type { Transaction } from '#core/schema'
+import { STATE_ERRORS } from '#core/transactions/rule'
 import type { JournalEntry, Reason } from '../transactions/journalText'
 
 const NO_EFFECT = 'It had no effect and never will.'
@@ -12,6 +13,7 @@ const CAUSES: Record<string, string> = {
   replaced: 'A newer meme was attached to the next block in its place.',
   returned: 'This node returned to the room before a block included it.',
   'not-included': 'No block included it in time. It was probably no longer valid.',
+  rejected: 'Other nodes reported that it is not valid.',
   light: 'This node became a light node, which neither votes nor proposes blocks.',
   penalised: 'This agent was penalised and can no longer send transactions.',
   'insufficient-balance': 'The balance no longer covers the amount and the fee.',
@@ -38,6 +40,12 @@ const DROP_REASONS: Record<string, DropReason> = {
 
 const causeOf = ({ code, detail }: Reason): string =>
   CAUSES[code] ?? (detail === '' ? `It is no longer valid (${code}).` : `It is no longer valid: ${detail}.`)
+
+/** Returns the code from which `ownStatus` has made a failure's message, or undefined if another release wrote it. */
+export function codeOfMessage(message: string): string | undefined {
+  const codes = [...Object.keys(CAUSES), ...STATE_ERRORS]
+  return codes.find(code => message.startsWith(causeOf({ code, detail: '' })))
+}
 
 /** Where a node has a pending transaction: in a tentative block, on its way to one, or back in the journal. */
 export type Progress = NonNullable<PendingTransaction['tentative']> | 'sent' | 'waiting'

@@ -105,7 +105,7 @@ export class OutcomeChecks {
   /** A light node cannot check a transaction, so it may give one up only after a full node has had it (T3). */
   checkCancelled(sender: string, journal: Journal): void {
     for (const { id, cancelled } of journal.entries)
-      if (cancelled?.code === 'not-included' && !this.#delivered.has(id))
+      if (cancelled !== null && !this.#delivered.has(id))
         throw new Violation('T3', `${sender} gave up transaction ${id.slice(0, 8)}, which no full node has received`)
   }
 

@@ -16,22 +16,16 @@ function runChannels(seed: number, healAtMs: number, faults = []) {
   const visits = [1000, 2000, healAtMs + 20_000].map((at, home) => ({ at, until: Infinity, home }))
   const arrivals = new LightArrivals(room.sim, visits)
   arrivals.runUntil(SIM_EPOCH_MS + healAtMs + 70_000)
-  return arrivals
+  return arrivals.channels
 }
 
-/** A reader may be reloading, or may wait for a read that a reload has lost. */
-const CATCH_UP_MS = 40_000
-
-/** A backlog can become final at any time, so the readers get a while to reach the log as it is now. */
-function expectComplete(arrivals): void {
-  const { checks, progress } = arrivals.channels
+function expectComplete({ checks, progress }): void {
   const readers = [...range(0, 4).map(node => `node ${node}`), ...range(1, 3).map(light => `Phone ${light}`)]
-  const logs = SIM_CHANNELS.map(channel => ({ channel, length: checks.expected(channel).length }))
-  arrivals.runUntil(arrivals.simulation.now + CATCH_UP_MS)
-  for (const { channel, length } of logs) {
+  for (const channel of SIM_CHANNELS) {
+    const { length } = checks.expected(channel)
     expect(length).toBeGreaterThan(0)
-    const behind = readers.filter(reader => (progress.get(`${reader}/${channel}`).cursor?.length ?? 0) < length)
-    expect(behind).toEqual([])
+    const lengths = readers.map(reader => [reader, progress.get(`${reader}/${channel}`).cursor?.length])
+    expect(lengths).toEqual(readers.map(reader => [reader, length]))
   }
 }
 
@@ -39,7 +33,7 @@ it.each([1, 2, 3])(
   'R21: every node reads the same complete log through partitions, restarts and lies (seed %i)',
   { tags: 'slow' },
   seed => {
-    const arrivals = runChannels(seed, 620_000, [
+    const users = runChannels(seed, 620_000, [
       { kind: 'partition', left: [0, 1], oneWay: false, at: 40_000, until: 70_000 },
       // This node misses so many blocks that it downloads a state, and needs the messages from a peer.
       { kind: 'crash', node: 4, writes: 'torn', at: 100_000, until: 480_000 },
@@ -47,8 +41,8 @@ it.each([1, 2, 3])(
       { kind: 'wipe', node: 3, backup: false, at: 520_000, until: 530_000 },
       { kind: 'crash', node: 0, writes: 'torn', at: 600_000, until: 610_000 }
     ])
-    expectComplete(arrivals)
-    expect(Object.entries(arrivals.channels.counts).filter(([, count]) => count < 10)).toEqual([])
+    expectComplete(users)
+    expect(Object.entries(users.counts).filter(([, count]) => count < 10)).toEqual([])
   }
 )
 

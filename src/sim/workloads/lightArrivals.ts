@@ -15,10 +15,11 @@ import { encodeMessage, messageBytes } from '#core/encoding/wire'
 import type { Message, MessageOf } from '#core/encoding/wire'
 import { fail, ok } from '#core/result'
 import { Genesis } from '#core/schema'
-import type { RequestName, Verified } from '#node/base/messages'
+import type { Intent, RequestName, Verified } from '#node/base/messages'
 import { lightIngressContext } from '#node/light/ingressContext'
 import { LightCore } from '#node/light/lightCore'
 import type { LightEffect, LightInput } from '#node/light/messages'
+import { rehearsalReply } from '#node/lightServer/rehearsalReply'
 import { Ingress, isRejection, LazyMessage } from '#node/network/ingress'
 import type { OpenedMessage, Rejection } from '#node/network/ingress'
 import { EMPTY_BATCH } from '#node/ports'
@@ -70,6 +71,8 @@ export interface LightVisit {
   until: number
   /** The index of the full node whose network it shares. */
   home: number
+  /** Whether it follows the server's feed, which only one light node can. By default, the first with a user does. */
+  follows?: boolean
 }
 
 interface LightVisitor {
@@ -115,6 +118,8 @@ export class LightArrivals {
   readonly #queue: EventQueue<() => void>
   readonly #random: Random
   readonly #verifier: SyncVerifier
+  /** The latest run of each light node, by its name. */
+  readonly #lights = new Map<string, LightVisitor>()
   #checkedHeight = 0
   /** The light node that follows the server's feed, if any. */
   #follower: LightVisitor | null = null
@@ -147,6 +152,15 @@ export class LightArrivals {
     simulation.runUntil(time)
   }
 
+  /** @param name `Phone 1` for the first light node to arrive */
+  coreOf(name: string): LightCore {
+    return this.#lights.get(name)!.core
+  }
+
+  submit(name: string, intent: Intent): void {
+    this.#input(this.#lights.get(name)!, { type: 'submit', id: 0, intent })
+  }
+
   #checkSets(): void {
     const { checkers, now, room } = this.simulation
     this.#queue.push(now + CHECK_INTERVAL_MS, () => this.#checkSets())
@@ -166,7 +180,7 @@ export class LightArrivals {
     }
   }
 
-  #arrive({ until, home }: LightVisit): void {
+  #arrive({ until, home, follows }: LightVisit): void {
     const { platform, scenario } = this.simulation
     const signer = createInsecureSigner(this.#random.bytes(32), platform.fastSign)
     const peer = `Phone ${this.keys.add(toHex(signer.publicKey)).size}`
@@ -176,7 +190,7 @@ export class LightArrivals {
       home,
       closesAt: hasUser ? Infinity : SIM_EPOCH_MS + until,
       store: new SimStore(encode(Genesis, this.simulation.genesis)),
-      follows: hasUser && this.keys.size === 1
+      follows: follows ?? (hasUser && this.keys.size === 1)
     })
     if (hasUser) this.#planAction(signer, light)
   }
@@ -214,6 +228,7 @@ export class LightArrivals {
     core.agents.isShown = true
     const ingress = new Ingress(lightIngressContext(core))
     const light: LightVisitor = { ...visitor, core, ingress, headerWriter, wakeAt: Infinity, link: 'down', reads: [] }
+    this.#lights.set(light.peer, light)
     if (light.follows) this.#follower = light
     this.#checkJournal(light)
     this.#setLink(light, 'up')
@@ -293,7 +308,12 @@ export class LightArrivals {
   #publish(light: LightVisitor, { topic, message }: Extract<LightEffect, { type: 'publish' }>): void {
     const { simulation } = this
     const bytes = messageBytes(message)
-    for (const node of light.follows ? simulation.nodes.slice(0, 1) : simulation.nodes)
+    if (light.follows && message.kind === 'transaction') {
+      // A follower has no gossip. It submits to its server, which gossips for it.
+      const request = { kind: 'submitRequest' as const, value: { transactions: [message.value] } }
+      return this.#send(light, light.home, 0, () => this.#answer(simulation.nodes[0]!, light.peer, request))
+    }
+    for (const node of simulation.nodes)
       this.#send(light, light.home, node.index, () => {
         if (!awake(node, simulation.now)) return
         const opened = node.ingress.openGossip(null, topic, bytes, null, node.clock.at(simulation.now))
@@ -338,6 +358,10 @@ export class LightArrivals {
     if (asked.kind === 'rangeRequest') return messageBytes(rangeReply(node.store, asked.value.from, asked.value.count))
     if (asked.kind === 'signedChannelRequest')
       return encodeMessage('signedChannelReply', this.channels!.answer(node, asked.value))
+    if (asked.kind === 'rehearsalRequest') {
+      simulation.outcomes.noteDelivered(asked.value.transactions)
+      return encodeMessage('rehearsalReply', rehearsalReply(node.core, asked.value.transactions))
+    }
     if (asked.kind !== 'submitRequest') return honestAnswer(node, asked)
     simulation.outcomes.noteDelivered(asked.value.transactions)
     simulation.give(node.index, { type: 'request', id: 0, from, message })

@@ -1,5 +1,6 @@
 /** Converts transactions between a node's journal and the library's outbox. */
 import type { Adoption, JournalledTransaction, SignedTransaction, TransactionOutcome } from '#bridge/apps/outbox'
+import type { DroppedTransaction } from '#bridge/chain/lookups'
 import { PostPayload } from '#core/channels/schema'
 import { fromHex, fromUtf8, toHex } from '#core/encoding/bytes'
 import { decode, encode } from '#core/encoding/codec'
@@ -8,6 +9,7 @@ import { TX_POST } from '#core/transactions/dispatcher'
 import type { AdoptedTransaction } from '../../base/messages'
 import { idOf } from '../../transactions/journal'
 import type { JournalEntry, Outcome } from '../../transactions/journalText'
+import { codeOfMessage } from '../../views/ownTransactionView'
 
 export function toSigned(transaction: Transaction): SignedTransaction {
   return { id: idOf(transaction), nonce: transaction.nonce, bytes: toHex(encode(Transaction, transaction)) }
@@ -28,17 +30,17 @@ export function fromAdoption({ signed, submittedAt, outcome }: Adoption): Adopte
   return { transaction: transaction.value, submittedAt, outcome: outcome && journalOutcome(outcome) }
 }
 
-/** Outcomes pass only between light nodes, whose transactions fail for these three reasons. */
 function journalOutcome(outcome: TransactionOutcome): Outcome {
   if (outcome.status === 'final') {
     const { height, blockHash, index } = outcome
     return { status: 'final', height, blockHash, index }
   }
-  const { reason, replacedBy } = outcome
-  const otherCode = replacedBy === null ? 'penalised' : 'nonce-used'
-  return {
-    status: 'failed',
-    reason: { code: reason === 'expired' ? 'not-included' : otherCode, detail: '' },
-    replacedBy
-  }
+  return { status: 'failed', reason: { code: failureCode(outcome), detail: '' }, replacedBy: outcome.replacedBy }
+}
+
+/** Outcomes pass only between light nodes. `reason` is coarser than a journal's code, which the message preserves. */
+function failureCode({ reason, message, replacedBy }: DroppedTransaction): string {
+  if (reason === 'expired') return 'not-included'
+  if (replacedBy === null) return 'penalised'
+  return reason === 'nonce-used' ? reason : (codeOfMessage(message) ?? 'rejected')
 }
