@@ -309,7 +309,7 @@ export class LightArrivals {
     const { simulation } = this
     const bytes = messageBytes(message)
     if (light.follows && message.kind === 'transaction') {
-      // A follower has no gossip. It submits to its server, which gossips for it.
+      // A follower hands its transaction to its server, which gossips it. Here only a request makes a node do that.
       const request = { kind: 'submitRequest' as const, value: { transactions: [message.value] } }
       return this.#send(light, light.home, 0, () => this.#answer(simulation.nodes[0]!, light.peer, request))
     }
