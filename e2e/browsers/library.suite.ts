@@ -96,6 +96,30 @@ describe.each(ENGINES)('the browser library in %s', engine => {
     expect(shown).toBe(Array.from({ length: 80 }, (_, i) => i).join())
   })
 
+  it('treats the words that objects inherit like any other, as every engine must', async () => {
+    const serverUrl = `http://${INSECURE_HOST}:${server.port}`
+    const text = `<!doctype html><output></output><script type="module">
+      import { startNode } from '${serverUrl}/quorumble.js'
+      const node = await startNode({ join: '${serverUrl}' })
+      const initial = { counts: {}, notes: [], grid: [[0]] }
+      function apply(state, { word, note, y, x }) {
+        if (word) state.counts[word] = (state.counts[word] ?? 0) + 1
+        if (note) state.notes = state.constructor === Object ? [...state.notes, note] : []
+        if (y) [...state.grid][y][x] = 1
+      }
+      const app = await node.app({ channel: 'words-${engine}', initial, apply })
+      const word = 'constructor'
+      const actions = [{ word }, { note: word }, { word: 'valueOf', note: 'a' }, { y: word, x: 'isArray' }, { y: 'push', x: 'call' }]
+      const results = await Promise.all(actions.map(action => app.send(action)))
+      document.querySelector('output').value = JSON.stringify([results.map(({ ok }) => ok), app.state, Array.isArray([])])
+    </script>`
+    site.files.set('/words', { text })
+    await tab.open(`http://${INSECURE_HOST}:${site.port}/words`)
+    const shown = await tab.until('the final state', () => document.querySelector('output')!.value || null)
+    const state = { counts: { constructor: 1, valueOf: 1 }, notes: ['constructor', 'a'], grid: [[0]] }
+    expect(shown).toBe(JSON.stringify([[true, true, true, false, false], state, true]))
+  })
+
   it('opens an example application under the server’s content security policy', async () => {
     await tab.open(`http://${INSECURE_HOST}:${server.port}/examples/pixels.html`)
     await tab.click(/^Join$/)

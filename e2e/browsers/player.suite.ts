@@ -5,6 +5,7 @@
 import { describe, expect, it } from 'vitest'
 import { serverStatus, waitForAgreement } from '../support/node'
 import { waitFor } from '../support/wait'
+import type { Browser } from './support/browser'
 import { ENGINES } from './support/driver'
 import { INSECURE_HOST, SECURE_HOST } from './support/proxy'
 import { useRoom, type Room } from './support/room'
@@ -93,6 +94,14 @@ async function pay(sender: Tab, recipientName: string): Promise<void> {
   await sender.fill(/^Amount/, '1.5')
   await sender.click(/^Send$/)
   await sender.waitForText(/Final in block/, CONSENSUS_MS)
+}
+
+async function joinInNewTab(browser: Browser, url: string): Promise<Tab> {
+  const tab = await browser.newTab()
+  await tab.open(url)
+  await tab.until('the console', () => 'quorumble' in window)
+  await tab.run(() => window.quorumble!.join())
+  return tab
 }
 
 /** Returns the senders of the transfers in all final blocks. */
@@ -229,11 +238,13 @@ describe.each([
   })
 
   it('runs a second tab of each browser as another agent, and keeps both through a reload', async () => {
+    const seconds = await Promise.all(room.browsers.map(browser => joinInNewTab(browser, room.url)))
+    const names = await Promise.all(seconds.map(async tab => (await tab.status()).name))
     await inEveryTab(async (first, index) => {
-      const second = await room.browsers[index]!.newTab()
-      await second.open(room.url)
-      await second.until('the console', () => 'quorumble' in window)
-      await second.run(() => window.quorumble!.join())
+      const second = seconds[index]!
+      // Each newcomer lengthens the list of recipients, which would move the button under a click.
+      await second.show('#/you')
+      for (const name of names) await second.waitForText(new RegExp(name), CONSENSUS_MS)
       const agents = await Promise.all([first, second].map(tab => tab.status()))
       expect(agents[1]!.agentId, first.engine).not.toBe(agents[0]!.agentId)
       await pay(second, agents[0]!.name)
