@@ -11,6 +11,8 @@ const BUG_NAMES: ReadonlySet<unknown> = new Set(['TypeError', 'ReferenceError', 
 
 const USE_BRACES = 'Return the next state or nothing. An arrow function without braces returns its expression.'
 
+const NO_PROPERTIES = 'A map, a set, a typed array or a method takes no property. Use an object, or the map’s set().'
+
 type ReportedAction = Pick<ChannelMessage, 'index' | 'name' | 'text'> & { isPending?: true }
 
 /** One call of `apply` that has returned a value. */
@@ -68,7 +70,8 @@ export class ApplyMistakes {
   noteThrown(action: ReportedAction, error: unknown): void {
     // Plain data may come from the action.
     if (!isObject(error) || kindOf(error) !== null || !BUG_NAMES.has((error as Partial<Error>).name)) return
-    this.#warn(action, `apply() failed, so the action is refused.\n${describeError(error)}`)
+    const remedy = /not extensible/.test((error as Error).message) ? ` ${NO_PROPERTIES}` : ''
+    this.#warn(action, `apply() failed, so the action is refused.${remedy}\n${describeError(error)}`)
   }
 
   noteUnsteadyCall(action: ReportedAction, call: string, stack = ''): void {
@@ -79,6 +82,11 @@ export class ApplyMistakes {
 
   noteDroppedKey(action: ReportedAction): void {
     this.#warn(action, 'apply() set a property of an array that is no index, so it is lost. Use an object or a Map.')
+  }
+
+  noteFilledArray(action: ReportedAction): void {
+    const remedy = 'Use Array.from({ length }, () => …) instead of fill(), also for a board that you reset.'
+    this.#warn(action, `apply() stored an array that repeats one object, so a change to one changes all. ${remedy}`)
   }
 
   #warn({ index, name, text, isPending }: ReportedAction, problem: string, stack = ''): void {

@@ -1,3 +1,5 @@
+import { isSparse } from './state/sparseArrays'
+
 /** Writes a state so that two copies can be compared. It includes what JSON would drop, refuse or repeat. */
 export function stateToJson(state: unknown): string {
   const numbers = new Map<object, number>()
@@ -7,6 +9,8 @@ export function stateToJson(state: unknown): string {
       numbers.set(value, numbers.size)
     }
     if (value instanceof Map || value instanceof Set) return [...value] as unknown[]
+    // JSON would spell out every hole.
+    if (Array.isArray(value) && isSparse(value)) return { length: value.length, ...(value as object) }
     const isLost = typeof value === 'bigint' || (typeof value === 'number' && !Number.isFinite(value))
     return isLost ? String(value) : value
   })

@@ -1,5 +1,6 @@
 import { freeze } from 'immer'
 import { describe, expect, it, vi } from 'vitest'
+import { stateToJson } from './stateJson'
 import { StateMachine } from './stateMachine'
 
 const BLOCK = { sender: 'ab', name: 'Ada', height: 1, time: 2, seed: '0123456789abcdef'.repeat(4) }
@@ -96,6 +97,11 @@ describe('an application’s state machine', () => {
     lookups.mockRestore()
     expect(lookupCount).toBeLessThan(100)
     expect([Object.keys(cells), published[1].tags]).toEqual([['1', '16777215'], [1]])
+  })
+
+  it('writes a state with a large index without its holes', () => {
+    const { state } = run((cells, at) => void (cells[at] = 1), [], texts(16_777_215))
+    expect(stateToJson(state)).toBe('{"16777215":1,"length":16777216}')
   })
 
   it('refuses an action that stores the buffer of a typed array', () => {
@@ -342,6 +348,16 @@ describe('a mistake in apply', () => {
     expect(state).toBeTruthy()
     expect(reports).toEqual([expect.stringContaining(`called ${call}`)])
     expect(globals()).toEqual(before)
+  })
+
+  it('is a board that an action makes with fill', () => {
+    const initial = { board: Array(3).fill(Array(3).fill('')) }
+    expect(run(() => initial, initial, texts(1, 2)).reports).toEqual([expect.stringContaining('instead of fill()')])
+  })
+
+  it('is a named property on a map', () => {
+    const { reports } = run((votes, _, { sender }) => void (votes[sender] = 1), new Map(), texts(1))
+    expect(reports).toEqual([expect.stringContaining('the map’s set()')])
   })
 
   it('is a named property on an array', () => {

@@ -88,7 +88,9 @@ export class StateMachine<State, Action> {
   take(input: Input): string | null {
     if (parseAction(input.text) === null) return 'The message is not JSON.'
     try {
-      this.#state.change(input, run => (state, record) => this.#apply(state, input, run, record))
+      const done = this.#state.change(input, run => (state, record) => this.#apply(state, input, run, record))
+      if (done.droppedKey !== null) this.#mistakes.noteDroppedKey(input)
+      if (done.hasFilledArray) this.#mistakes.noteFilledArray(input)
       return null
     } catch (error) {
       this.#mistakes.noteThrown(input, error)
@@ -116,7 +118,6 @@ export class StateMachine<State, Action> {
     try {
       const callRules = (): unknown => guard(() => this.rules.apply(state, action, context))
       const value = withApplyGlobals(onUnsteadyCall, callRules)
-      if (record.droppedKey !== null) mistakes.noteDroppedKey(input)
       if (value === undefined) return state
       mistakes.checkReturned(input, { state, value, hasWritten: record.writes.size > 0 })
       return value as State

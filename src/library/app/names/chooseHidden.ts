@@ -17,11 +17,13 @@ export type NameChanges = () => Restore[]
 export type DryRun = (changes: NameChanges) => void
 
 export interface NameQuestion {
-  /** The names that this action or an earlier one has sent. */
+  /** The names that this action has sent, or that the state may hold. */
   readonly known: readonly string[]
   /** The names that this action has sent. */
   readonly sent: ReadonlySet<string>
   readonly real: DryRun
+  /** Whether the action gives one of the state's objects this key. */
+  readonly storesAsKey: (name: string) => boolean
   readonly twin: DryRun
   /** Does the same as `twin`, and describes the state that it reaches. That costs as much as the state is large. */
   readonly describeTwin: (changes: NameChanges) => string
@@ -55,7 +57,7 @@ function countCalculations(real: DryRun, name: string): number {
 }
 
 /** @throws Error if the action needs a name both hidden and there, or if that cannot be ruled out */
-export function chooseHidden({ known, sent, real, twin, describeTwin }: NameQuestion): NameChanges {
+export function chooseHidden({ known, sent, real, storesAsKey, twin, describeTwin }: NameQuestion): NameChanges {
   if (sent.size === 0) {
     const plain = new Reads(real, known, watchName)
     if (known.every(name => plain.count(name) === 0)) return () => []
@@ -71,7 +73,9 @@ export function chooseHidden({ known, sent, real, twin, describeTwin }: NameQues
 
   function isPredicted(name: string): boolean {
     const count = actual.count(name)
-    if (isNeeded(name) || count === 0) return count === own.count(name)
+    // After `counts.hasOwnProperty = 1`, the rules could never call that method again.
+    if (isNeeded(name)) return count === own.count(name) && !(sent.has(name) && storesAsKey(name))
+    if (count === 0) return true
     const word = harmlessFormOf(name)
     // `in` finds a name that stays on the prototype, which must then make no difference.
     const isAskedWithIn = (): boolean => describeTwin(() => [maskName(word)]) !== describeTwin(() => [])
@@ -81,10 +85,12 @@ export function chooseHidden({ known, sent, real, twin, describeTwin }: NameQues
   }
 
   const unclear = known.filter(name => !isPredicted(name))
-  // A name from an earlier action is no reason to refuse this one, which then runs as ordinary JavaScript.
   const conflict = unclear.find(name => sent.has(name))
   if (conflict !== undefined)
     throw new Error(`This application cannot take the word "${conflict}" here, because JavaScript gives it a meaning.`)
-  const hidden = known.filter(name => !isNeeded(name) && !unclear.includes(name))
+  // A name in the state is no reason to refuse an action. It is hidden if the rules' own code can do without it.
+  const isDispensable = (name: string): boolean =>
+    isNeeded(name) && describeTwin(() => [maskName(name)]) === describeTwin(() => [])
+  const hidden = known.filter(name => (unclear.includes(name) ? isDispensable(name) : !isNeeded(name)))
   return () => hidden.map(name => (staysOnPrototype(name) ? maskName(name) : removeName(name)))
 }

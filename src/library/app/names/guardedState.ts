@@ -1,5 +1,6 @@
 /** An application's state, together with what it takes to treat a stranger's "constructor" like any other word. */
 import { stateToJson } from '../stateJson'
+import type { ActionRecord } from '../state/cell'
 import { TrackedState } from '../state/trackedState'
 import type { Change } from '../state/trackedState'
 import { freezeBuiltInMethods, protectBuiltIns } from './builtIns'
@@ -7,6 +8,7 @@ import { chooseHidden } from './chooseHidden'
 import type { DryRun, NameChanges } from './chooseHidden'
 import { PROTO, screen } from './inheritedNames'
 import { removeName } from './objectPrototype'
+import { countOwnKeys, harmlessCopy, namesIn } from './stateWords'
 
 /** What a stranger chooses: an action's JSON, and their own name. */
 export interface Words {
@@ -25,7 +27,7 @@ export interface Run {
 /** Returns the change that one action makes. */
 export type Action<State> = (run: Run) => Change<State>
 
-function attempt(work: () => void): void {
+function attempt(work: () => unknown): void {
   try {
     work()
   } catch {
@@ -37,13 +39,14 @@ export class GuardedState<State> {
   readonly #real: TrackedState<State>
   /** See `chooseHidden`. It exists from the first name that rules may also read themselves. */
   #twin: TrackedState<State> | null = null
-  /** The inherited names that strangers have sent. A later action may find them in the state. */
-  #known: ReadonlySet<string> = new Set()
+  /** The inherited names that the state may hold, because it began with them or strangers have sent them. */
+  #known: ReadonlySet<string>
 
   /** @throws UnsupportedValueError */
   constructor(initial: State) {
     freezeBuiltInMethods()
     this.#real = new TrackedState(initial)
+    this.#known = namesIn(initial)
   }
 
   get working(): State {
@@ -54,18 +57,21 @@ export class GuardedState<State> {
     return this.#real.snapshot
   }
 
-  /** @throws why the action is refused. The state is then as it was. */
-  change(words: Words, action: Action<State>): void {
+  /**
+   * @returns what the action has done
+   * @throws why it is refused. The state is then as it was.
+   */
+  change(words: Words, action: Action<State>): Readonly<ActionRecord> {
     const [text, name] = [screen(words.text), screen(words.name)]
     const sent = new Set([...text.names, ...name.names])
     if (sent.size > 0) this.#known = new Set([...this.#known, ...sent])
     // Rules have no use for `__proto__`, so it is always hidden.
     const known = [...this.#known].filter(each => each !== PROTO)
-    const runReal = (changes: NameChanges, isProbe = false): void =>
+    const runReal = (changes: NameChanges, isProbe = false): Readonly<ActionRecord> =>
       this.#real.change(action({ words, isProbe, guard: this.#guard(changes, this.#known.has('constructor')) }))
     if (known.length === 0) return runReal(() => [])
 
-    const twin = (this.#twin ??= new TrackedState(this.#real.working))
+    const twin = (this.#twin ??= new TrackedState(harmlessCopy(this.#real.working)))
     const harmless = { text: text.harmless, name: name.harmless }
     const runTwin: DryRun = changes =>
       attempt(() => twin.change(action({ words: harmless, isProbe: true, guard: this.#guard(changes, false) })))
@@ -73,6 +79,12 @@ export class GuardedState<State> {
       known,
       sent,
       real: changes => this.#real.dryRun(() => attempt(() => runReal(changes, true))),
+      storesAsKey: key =>
+        this.#real.dryRun(() => {
+          const before = countOwnKeys(this.working, key)
+          attempt(() => runReal(() => [], true))
+          return countOwnKeys(this.working, key) > before
+        }),
       twin: changes => twin.dryRun(() => runTwin(changes)),
       describeTwin: changes =>
         twin.dryRun(() => {
@@ -80,8 +92,9 @@ export class GuardedState<State> {
           return stateToJson(twin.working)
         })
     })
-    runReal(hideNames)
+    const record = runReal(hideNames)
     runTwin(() => [])
+    return record
   }
 
   /** Runs `work`, undoes all of its changes, and returns a snapshot of what the state would have been. */

@@ -17,9 +17,9 @@ const PATTERNS = INHERITED_NAMES.map(name => {
 const ANY_NAME = new RegExp(PATTERNS.map(({ pattern }) => pattern.source).join('|'), 'i')
 const ESCAPE_OR_ACCENT = /\\|[^ -~]/
 
-/** Returns a word that no object inherits. It has the same length, and sorts almost alike. */
+/** Returns a word that no object inherits. Only its last letter but one differs, which few rules notice. */
 export const harmlessFormOf = (name: string): string =>
-  name.replace(/[a-z](?=_*$)/i, last => (last === last.toLowerCase() ? 'q' : 'Q'))
+  name.replace(/[a-z](?=[^a-z]*[a-z]_*$)/i, letter => (letter === letter.toLowerCase() ? 'q' : 'Q'))
 
 /** Spells out the letters that a JSON text hides behind an escape or an accent. */
 function normalise(text: string): string {
@@ -37,7 +37,7 @@ export interface Screened {
   readonly harmless: string
 }
 
-/** @param text an action's JSON, or a sender's name */
+/** @param text an action's JSON, a sender's name or a string of the state */
 export function screen(text: string): Screened {
   const names: string[] = []
   if (!ANY_NAME.test(text) && !ESCAPE_OR_ACCENT.test(text)) return { names, harmless: text }

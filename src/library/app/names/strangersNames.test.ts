@@ -162,6 +162,57 @@ describe('rules that need "constructor" both hidden and there', () => {
   })
 })
 
+describe('a name that the state holds', () => {
+  it('is an ordinary key if it comes from the initial state', () => {
+    const options = ['constructor', 'cat']
+    const initial = { counts: {}, options, byText: new Map([['valueOf', new Set(options)]]) }
+    const countAll = ({ byText, counts }) =>
+      byText.forEach((words, key) => [key, ...words].map(word => addOne(counts, word)))
+    expect(run(countAll, initial, [0]).json).toContain('{"valueOf":1,"constructor":1,"cat":1}')
+    const byIndex = (state, at) => addOne(state.counts, state.options[at])
+    expect(run(byIndex, initial, [0, 1, 0]).json).toContain('{"constructor":2,"cat":1}')
+    function take(state, word) {
+      if (!state.options.includes(word) || state.counts[word]) throw new Error('No.')
+      state.counts[word] = 1
+    }
+    expect(run(take, initial, ['constructor', 'constructor']).refusals).toEqual([null, 'No.'])
+  })
+
+  it('is an ordinary key for a later action that also clones the state', () => {
+    function apply(state, word) {
+      const next = lodash.cloneDeep(state)
+      if (word !== null) next.words.push(word)
+      else for (const each of next.words) (next.groups[each] ??= []).push(1)
+      return next
+    }
+    expect(run(apply, { words: [], groups: {} }, ['constructor', null, null])).toEqual({
+      json: '{"words":["constructor"],"groups":{"constructor":[1,1]}}',
+      refusals: [null, null, null]
+    })
+  })
+
+  it.each([
+    ['in place', (counts, word, count) => void (counts[word] = count)],
+    ['in a copy', (counts, word, count) => ({ ...counts, [word]: count })]
+  ])('cannot be stored %s over a method that the rules call', (_, store) => {
+    // oxlint-disable-next-line no-prototype-builtins -- the usual idiom is what is tested
+    const apply = (counts, word) => store(counts, word, counts.hasOwnProperty(word) ? counts[word] + 1 : 1)
+    expect(run(apply, {}, ['hasOwnProperty', 'cat'])).toEqual({
+      json: '{"cat":1}',
+      refusals: [expect.stringContaining('cannot take'), null]
+    })
+  })
+
+  it('keeps a chain of words going', () => {
+    function apply(state, word) {
+      if (word[0] !== state.last || state.used[word]) throw new Error('No.')
+      state.used[word] = true
+      state.last = word.at(-1)
+    }
+    expect(run(apply, { last: 'c', used: {} }, ['constructor', 'rat', 'toString']).refusals).toEqual([null, null, null])
+  })
+})
+
 describe('a path to a built-in object', () => {
   const writeAt = (grid, path) => void (path.slice(0, -1).reduce((at, key) => at[key], grid)[path.at(-1)] = 1)
   const containers = { array: [[0]], map: new Map(), set: new Set(), bytes: new Uint8Array(1), text: 'a', number: 1 }

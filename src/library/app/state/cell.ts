@@ -14,6 +14,8 @@ export interface ActionRecord {
   needsPlainObjects: boolean
   /** The name of a property that it has set on an array, which keeps only its elements. */
   droppedKey: string | null
+  /** Whether it has stored an array that repeats a new object, as `fill` makes one. */
+  hasFilledArray: boolean
 }
 
 /** What the cells of one state share. */

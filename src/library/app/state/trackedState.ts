@@ -41,7 +41,8 @@ const newRecord = (): ActionRecord => ({
   longestRead: null,
   hasDetached: false,
   needsPlainObjects: false,
-  droppedKey: null
+  droppedKey: null,
+  hasFilledArray: false
 })
 
 function newCell(tracker: Tracker, copy: object, kind: Kind | 'buffer'): Cell {
@@ -116,16 +117,21 @@ export class TrackedState<State> {
     return this.#snapshots.publish(this.#root)
   }
 
-  /** @throws what `change` throws, or UnsupportedValueError. The state is then as it was. */
-  change(change: Change<State>): void {
+  /**
+   * @returns what the change has done
+   * @throws what `change` throws, or UnsupportedValueError. The state is then as it was.
+   */
+  change(change: Change<State>): Readonly<ActionRecord> {
     const action = newRecord()
     try {
       this.#attempt(action, state => change(state, action))
+      return action
     } catch (error) {
       const wasCloned = (error as Partial<Error> | null)?.name === 'DataCloneError'
       if (!action.needsPlainObjects && !wasCloned) throw error
       const rerun = newRecord()
       this.#attempt(rerun, state => change(withoutHandles(state), rerun))
+      return rerun
     }
   }
 
@@ -172,19 +178,19 @@ export class TrackedState<State> {
   #adopt(next: State, action: ActionRecord): State {
     const { writes, hasDetached } = action
     try {
-      return this.#adoptWrites(next, [...writes], unchangedElements(action))
+      return this.#adoptWrites(next, [...writes], action)
     } catch (error) {
       const mayBeGarbage = writes.size > 0 && (hasDetached || next !== this.#root)
       if (!(error instanceof UnsupportedValueError) || !mayBeGarbage) throw error
       // The value may be in an object that the action has taken out of the state.
       const reachable = reachableFrom(next)
       const stored = [...writes].filter(([cell]) => reachable.has(cell.handle))
-      return this.#adoptWrites(next, stored, [])
+      return this.#adoptWrites(next, stored, action)
     }
   }
 
-  #adoptWrites(next: State, writes: readonly [Cell, ReadonlySet<unknown>][], similar: readonly unknown[]): State {
-    const adoption = this.#newAdoption(similar)
+  #adoptWrites(next: State, writes: readonly [Cell, ReadonlySet<unknown>][], action: ActionRecord): State {
+    const adoption = this.#newAdoption(action)
     // Every value is checked before the first is replaced, so that a failure leaves nothing half done.
     const root = adoption.copy(next)
     for (const [cell, keys] of writes) for (const value of cell.valuesAt(keys)) adoption.copy(value)
@@ -193,7 +199,8 @@ export class TrackedState<State> {
   }
 
   /** New objects are copied, because they may also belong to someone else, as a constant of the rules does. */
-  #newAdoption(similar: readonly unknown[] = []): GraphCopy {
+  #newAdoption(action = newRecord()): GraphCopy {
+    const similar = unchangedElements(action)
     const tracker = this.#tracker
     return new GraphCopy({
       reuse(value, isBufferOfView) {
@@ -201,7 +208,11 @@ export class TrackedState<State> {
         const isBareBuffer = cell instanceof BufferCell && isBufferOfView !== true
         return cell?.tracker === tracker && !isBareBuffer ? cell.handle : undefined
       },
-      draftArray: elements => draftFromSimilar(elements, similar),
+      draftArray(elements) {
+        const [first, second] = elements
+        if (first === second && isObject(first) && cellOf(first) === undefined) action.hasFilledArray = true
+        return draftFromSimilar(elements, similar)
+      },
       wrap: (copy, kind) => newCell(tracker, copy, kind).handle,
       onTypedArray: holder => cellOf(holder)?.noteTypedArray()
     })
