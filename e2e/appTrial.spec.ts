@@ -1,7 +1,6 @@
 /** Tries applications with two players on the Apps screen of a static host, which sends no security headers. */
 import type { Page } from 'playwright-core'
 import { expect, it } from 'vitest'
-import { MAX_APP_PENDING_ACTIONS } from '#bridge/apps/apps'
 import { appIn, openFile, releasedExample, repaintFirstPixel } from './support/apps'
 import { audit } from './support/axe'
 import { firstApplication } from './support/libraryGuide'
@@ -102,8 +101,9 @@ it('takes a stroke off the pixel wall if the page around the frame refuses it', 
     const wall = ada.locator('#wall')
     // The room closes a frame that is busy for too long, so the strokes come in bursts.
     const burst = 16
-    for (let sent = 0; sent < MAX_APP_PENDING_ACTIONS; sent += burst) await repaintFirstPixel(wall, burst)
-    await page.getByText(`${MAX_APP_PENDING_ACTIONS} actions pending`).waitFor()
+    const limit = 256
+    for (let sent = 0; sent < limit; sent += burst) await repaintFirstPixel(wall, burst)
+    await page.getByText(`${limit} actions pending`).waitFor()
     await wall.click()
     await ada.getByText('Not painted: Too many of your strokes are waiting.').waitFor()
     expect(await wall.locator('.pending, .drawn').count()).toBe(1)

@@ -1,13 +1,7 @@
 /** Converts an internal failure into an API failure with a human-readable message. */
 import type { ApiFailure } from '#bridge/apiResult'
-import { fail } from '#core/result'
 import type { Failure } from '#core/result'
-
-/** A light node has no proof of its account yet. Programs know this code as the one to retry, so only the message differs. */
-export const ACCOUNT_UNPROVED = fail(
-  'unknown-sender',
-  'This node has just started, and no peer has proved its account yet. Try again in a few seconds.'
-)
+import { ACCOUNT_UNPROVED } from '../base/accountUnproved'
 
 export function apiFailure(failure: Failure): ApiFailure {
   if (failure === ACCOUNT_UNPROVED) return { ok: false, code: failure.code, message: failure.detail }

@@ -33,7 +33,7 @@ import {
   TX_TRANSFER
 } from '#core/transactions/dispatcher'
 import type { AdoptedTransaction, Intent } from '../base/messages'
-import { ACCOUNT_UNPROVED } from '../intents/rejectionMessages'
+import { ACCOUNT_UNPROVED } from '../base/accountUnproved'
 import type { PeerId } from '../ports'
 import { TransactionJournal } from '../transactions/journal'
 import { fillerFor } from '../transactions/payloads'

@@ -14,7 +14,7 @@ export class ArrayCell extends Cell implements ProxyHandler<unknown[]> {
   constructor(tracker: Tracker, elements: unknown[]) {
     super(tracker)
     this.#elements = elements
-    this.handle = this.register(new Proxy(elements, this))
+    this.handle = this.register(new Proxy<unknown[]>(elements, this))
   }
 
   contents(): unknown[] {

@@ -15,7 +15,7 @@ export class ObjectCell extends KeyedCell<Key> implements ProxyHandler<Fields> {
   constructor(tracker: Tracker, fields: object) {
     super(tracker)
     this.#fields = fields as Fields
-    this.handle = this.register(new Proxy(this.#fields, this))
+    this.handle = this.register(new Proxy<Fields>(this.#fields, this))
   }
 
   contents(): object {
