@@ -27,7 +27,7 @@ export interface AppWatcher {
   watch(
     app: App,
     options: AppOptions<unknown, unknown>
-  ): (message: ChannelMessage, refusal: string | null, machine: { working: unknown }) => void
+  ): (message: ChannelMessage, refusal: string | null, machine: { state: unknown; working: unknown }) => void
 }
 
 interface AppHost<Run extends NodeFeed> {
