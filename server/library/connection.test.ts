@@ -172,3 +172,25 @@ describe('a program that has stopped its node', () => {
     expect(await once(child, 'exit')).toEqual([0, null])
   })
 })
+
+describe('a proxy that asks for a password', TESTNET_TEST, () => {
+  async function guardedRoom() {
+    const proxy = await unreliableProxy(Number(new URL((await slowRoom()).url).port))
+    proxy.password = 'course:tü%lip@1'
+    return (credentials: string) => proxy.url.replace('//', `//${credentials}`)
+  }
+
+  it('lets nodes join that have it in their address', async () => {
+    const address = await guardedRoom()
+    for (const node of await startBoth(address('course:tü%lip@1@'))) await reach(node, 'connected')
+  })
+
+  it('is named as the obstacle, and the password is not', async () => {
+    const address = await guardedRoom()
+    const failureWith = (credentials: string) =>
+      startNode({ join: address(credentials), role: 'light' }).catch(error => error)
+    const failures = [await failureWith(''), await failureWith('course:secret@'), await failureWith('course:se/cret@')]
+    expect(failures.map(({ code }) => code)).toEqual(['password-needed', 'password-needed', 'bad-address'])
+    expect(failures.map(({ message }) => message).join()).not.toMatch(/cret/)
+  })
+})

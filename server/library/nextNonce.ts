@@ -1,4 +1,5 @@
 /** Asks a light node's servers which nonce follows a key's pending transactions. */
+import { passwordHeaders } from '#bridge/proxyPassword'
 import { serverFolder } from '#bridge/serverUrl'
 import { parseServerAddress } from '#library/discovery/fetchRoom'
 import type { JoinOptions } from '#library/joinOptions'
@@ -15,7 +16,7 @@ export async function askNextNonce(join: JoinOptions['join'], publicKey: string)
 
 async function askServer(address: string, publicKey: string): Promise<number | null> {
   const url = new URL(`api/agents/${publicKey}`, serverFolder(parseServerAddress(address)))
-  const response = await fetch(url, { signal: AbortSignal.timeout(TIMEOUT_MS) })
+  const response = await fetch(url, { headers: passwordHeaders(url), signal: AbortSignal.timeout(TIMEOUT_MS) })
   const { nextNonce } = (await response.json()) as { nextNonce?: unknown }
   return typeof nextNonce === 'number' && Number.isSafeInteger(nextNonce) ? nextNonce : null
 }

@@ -3,6 +3,7 @@
  * server, it creates a room with itself as the first validator.
  */
 import { getRandomValues } from 'node:crypto'
+import { withoutPassword } from '#bridge/proxyPassword'
 import type { TransactionIntent } from '#bridge/api'
 import { toHex } from '#core/encoding/bytes'
 import { encode } from '#core/encoding/codec'
@@ -72,7 +73,7 @@ export async function openNode(
   const networkId = toHex(networkIdOf(genesis.value))
   if (room !== null && room.networkId !== networkId)
     throw new StartError(
-      `${options.dataDirectory} holds a different room from the one at ${options.join}. Add --new-network to set it aside, or choose another folder with --data.`
+      `${options.dataDirectory} holds a different room from the one at ${withoutPassword(options.join ?? '')}. Add --new-network to set it aside, or choose another folder with --data.`
     )
   checkRecovery(genesis.value, options)
   if (options.forcesRestart) await reopenClosedHeights(store)

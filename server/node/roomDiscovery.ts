@@ -1,4 +1,5 @@
 /** Finds a server's room for the commands and the library, which report failures as `StartError`. */
+import { withoutPassword } from '#bridge/proxyPassword'
 import { fetchRoom, JoinError, parseServerAddress as parseAddress } from '#library/discovery/fetchRoom'
 import type { Room } from '#library/discovery/fetchRoom'
 import { findPinnedRoom } from '#library/discovery/pinnedRoom'
@@ -31,7 +32,7 @@ export async function findSharedRoom(addresses: readonly string[]): Promise<Room
   if (room === undefined) throw (answers[0] as PromiseRejectedResult).reason
   if (rooms.some(({ networkId }) => networkId !== room.networkId))
     throw new StartError(
-      `The servers at ${addresses.join(' and ')} host different rooms. List only servers of the same room.`
+      `The servers at ${addresses.map(withoutPassword).join(' and ')} host different rooms. List only servers of the same room.`
     )
   return { ...room, relays: [...new Set(rooms.flatMap(({ relays }) => relays))] }
 }

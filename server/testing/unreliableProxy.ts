@@ -12,7 +12,14 @@ export interface UnreliableProxy {
   mode: 'working' | 'no-websockets' | 'silent'
   /** The number of WebSocket handshakes that clients have begun. */
   upgrades: number
+  /** The `name:password` without which it answers 401, or null. */
+  password: string | null
   dropConnections(): void
+}
+
+function lacksPassword(data: Buffer, password: string | null): boolean {
+  const head = data.toString('latin1', 0, 2048)
+  return password !== null && /^(?:GET|POST) \//.test(head) && !head.includes(Buffer.from(password).toString('base64'))
 }
 
 /** Starts a proxy that ends with the test. */
@@ -26,7 +33,8 @@ export async function unreliableProxy(target: number): Promise<UnreliableProxy> 
     from.on('data', (data: Buffer) => {
       const isUpgrade = /^GET [^]*\r\nupgrade: websocket/i.test(data.toString('latin1', 0, 1024))
       if (isUpgrade) proxy.upgrades++
-      if (isUpgrade && proxy.mode === 'no-websockets') from.end('HTTP/1.1 400 Bad Request\r\n\r\n')
+      if (lacksPassword(data, proxy.password)) from.end('HTTP/1.1 401 Unauthorized\r\ncontent-length: 0\r\n\r\n')
+      else if (isUpgrade && proxy.mode === 'no-websockets') from.end('HTTP/1.1 400 Bad Request\r\n\r\n')
       else if (proxy.mode !== 'silent') to.write(data)
     })
   }
@@ -41,6 +49,7 @@ export async function unreliableProxy(target: number): Promise<UnreliableProxy> 
     target,
     mode: 'working',
     upgrades: 0,
+    password: null,
     dropConnections: () => {
       for (const socket of sockets) socket.destroy()
       sockets.clear()

@@ -5,6 +5,7 @@ type StartCode =
   | 'bad-address'
   | 'server-unreachable'
   | 'not-a-server'
+  | 'password-needed'
   | 'newer-room'
   | 'other-room'
   | 'checkpoint-damaged'

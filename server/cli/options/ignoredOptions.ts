@@ -2,6 +2,7 @@
  * Warns the operator about options that have no effect. Some options apply only to a new room, and
  * the server ignores them when it reopens a stored room or joins another server's room.
  */
+import { withoutPassword } from '#bridge/proxyPassword'
 import type { RoomRules } from '#bridge/views/room'
 import type { GenesisOptions } from '../../node/firstGenesis'
 import type { ServerOptions } from './options'
@@ -47,7 +48,8 @@ export function ignoredOptionsWarning(
   const descriptions = ignored.map(([name, requested, current]) => `--${name} ${requested} (current: ${current})`)
   if (!carriesOn && room.carriesOn) descriptions.push('--no-carry-on')
   if (descriptions.length === 0) return null
-  if (join !== null) return `The room at ${join} keeps its rules, so the server ignores ${descriptions.join(' and ')}.`
+  if (join !== null)
+    return `The room at ${withoutPassword(join)} keeps its rules, so the server ignores ${descriptions.join(' and ')}.`
   const intervalHint = ignored.some(([name]) => name === 'block-interval')
     ? ' To change only the block interval, also give --family with the current family.'
     : ''

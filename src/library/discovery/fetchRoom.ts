@@ -3,6 +3,7 @@
  * server that delivered it.
  */
 import type { FailureCode } from '#bridge/failureCodes'
+import { passwordHeaders, takePassword, withoutPassword } from '#bridge/proxyPassword'
 import { isTemporaryStatus, relaysSeenFrom, serverFolder, serverVersionOf } from '#bridge/serverUrl'
 import { fromHex, toHex } from '#core/encoding/bytes'
 import { decodeGenesis } from '#core/chain/genesis'
@@ -75,11 +76,11 @@ export function parseServerAddress(given: string): URL {
   const text = given.trim().replace(/^[<"']+|[.,;>"')]+$/g, '')
   const withScheme = /^https?:\/\//i.test(text) ? text : `http://${text}`
   try {
-    return new URL(withScheme)
+    return takePassword(new URL(withScheme))
   } catch {
     throw new JoinError(
       'bad-address',
-      `"${text}" is not a valid address. Give the address of a server's page, for example http://127.0.0.1:8080.`
+      `"${withoutPassword(text)}" is not a valid address. Give the address of a server's page, for example http://127.0.0.1:8080.`
     )
   }
 }
@@ -88,20 +89,40 @@ export const roomIdInLink = (link: URL): string | undefined => /^#\/room\/([0-9a
 
 export const nameOf = (folder: URL): string => folder.href.replace(/\/$/, '')
 
+function passwordRemedy(folder: URL, headers: { authorization?: string } | null): string {
+  if (headers === null) return 'Open that address in this browser, sign in, and serve this page from the same host.'
+  if (headers.authorization !== undefined)
+    return 'It has refused the name and password in the address. Check them, and write any of # / ? % as %23 %2F %3F %25.'
+  return `Put it into the address, as in ${nameOf(folder).replace('//', '//name:password@')}.`
+}
+
+function passwordError(folder: URL, headers: { authorization?: string } | null): JoinError {
+  const remedy = passwordRemedy(folder, headers)
+  return new JoinError(
+    'password-needed',
+    `A proxy in front of ${nameOf(folder)} asks for a password (HTTP 401). ${remedy}`
+  )
+}
+
 async function fetchBootstrap(folder: URL, signal?: AbortSignal): Promise<Response> {
   const url = new URL('api/bootstrap', folder)
   const deadline = performance.now() + STARTUP_TIMEOUT_MS
   const { origin } = globalThis as { origin?: string }
   const timeoutMs = mayNeedPermission(origin, url) ? PERMISSION_TIMEOUT_MS : REQUEST_TIMEOUT_MS
+  // A browser cannot add the header to a WebSocket. It uses the password that its user has entered.
+  const headers = origin === undefined ? passwordHeaders(url) : null
   for (;;) {
-    const response = await fetch(url, { signal: withTimeout(signal, timeoutMs) }).catch((error: unknown) => {
-      const { cause, message } = error as Error
-      const reason = (cause as { code?: string } | undefined)?.code ?? message
-      throw new JoinError(
-        'server-unreachable',
-        `No server responds at ${nameOf(folder)} (${reason}). Start the server, or check the address.`
-      )
-    })
+    const response = await fetch(url, { headers: headers ?? {}, signal: withTimeout(signal, timeoutMs) }).catch(
+      (error: unknown) => {
+        const { cause, message } = error as Error
+        const reason = (cause as { code?: string } | undefined)?.code ?? message
+        throw new JoinError(
+          'server-unreachable',
+          `No server responds at ${nameOf(folder)} (${reason}). Start the server, or check the address.`
+        )
+      }
+    )
+    if (response.status === 401) throw passwordError(folder, headers)
     if (!isTemporaryStatus(response.status)) return response
     await response.body?.cancel()
     if (performance.now() > deadline)
