@@ -3,8 +3,14 @@ import type { Status } from '#bridge/views/status'
 
 /** How long a call on behalf of a new node waits for its registration, which takes a block or two. */
 export const REGISTRATION_TIMEOUT_MS = 15_000
-/** An action also waits for this many final blocks, because a paused room registers nobody. */
-const REGISTRATION_BLOCKS = 3
+/**
+ * How long an action waits. It needs both the time and the final blocks, because a paused room registers nobody.
+ * An open room takes everyone, however long a whole class's arrival delays that.
+ */
+const ACTION_WAITS = {
+  invited: { ms: REGISTRATION_TIMEOUT_MS, blocks: 3 },
+  open: { ms: 180_000, blocks: 30 }
+}
 
 export const isRegistered = ({ registration: { registeredAt }, finalHeight }: Status): boolean =>
   registeredAt !== null && registeredAt <= finalHeight
@@ -23,6 +29,7 @@ export class RegistrationWait {
       return !isNeeded
     }
     const { at, height } = (this.#start ??= { at: Date.now(), height: status.finalHeight })
-    return Date.now() - at >= REGISTRATION_TIMEOUT_MS && status.finalHeight >= height + REGISTRATION_BLOCKS
+    const { ms, blocks } = ACTION_WAITS[status.room.membership === 'invited' ? 'invited' : 'open']
+    return Date.now() - at >= ms && status.finalHeight >= height + blocks
   }
 }
