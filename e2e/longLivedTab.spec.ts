@@ -86,7 +86,7 @@ describe('a tab that has not joined and has not loaded all of its code', () => {
       await page.getByRole('heading', { name: 'Blocks', exact: true, level: 1 }).waitFor()
     }))
 
-  it('reports that the server is unreachable, and offers a reload once the server is back', () =>
+  it('reports that the server is unreachable, and loads the screen once the server is back', () =>
     report('server unreachable', async () => {
       const page = await visit('')
       await page.getByRole('button', { name: 'Take part' }).waitFor()
@@ -95,9 +95,9 @@ describe('a tab that has not joined and has not loaded all of its code', () => {
       await showScreen(page, '#/learn')
       await page.getByText('The server is not responding. The parts that have already loaded').waitFor()
       await page.context().setOffline(false)
-      await reloadButton(page).click()
+      await page.getByText('Part of this page did not load').waitFor({ state: 'detached' })
       await page.getByRole('heading', { level: 1 }).waitFor()
-      expect(await page.getByRole('heading', { level: 1 }).innerText()).not.toBe('')
+      expect(await page.getByRole('heading', { level: 1 }).innerText()).not.toMatch(/^$|could not be loaded/)
     }))
 })
 

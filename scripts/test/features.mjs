@@ -88,7 +88,7 @@ export const FEATURES = {
       'studentsReturn'
     ]
   },
-  questions: { sources: [`${PAGE}/classroom/questions/`], specs: ['classQuestions'] },
+  questions: { sources: [`${PAGE}/classroom/questions/`], specs: ['classQuestions', 'classWifi'] },
   server: {
     sources: ['server/http/', 'server/node/', 'server/address/', 'server/server.', 'src/platform/server/'],
     specs: ['serverRestart', 'reverseProxy', 'classAddress', 'emptyRoom']

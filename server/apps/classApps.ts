@@ -5,6 +5,7 @@ import type { AppFile, ClassApps } from '#bridge/apps/apps'
 import type { AppCommand } from '#bridge/apps/appSchemas'
 import type { Status } from '#bridge/views/status'
 import { featuresOf } from '#core/state/version'
+import { HandledRequests } from '#node/classroom/handledRequests'
 import type { HostedApp } from './appsFile'
 import { newApp } from './hostedApps'
 import type { Author, HostedApps } from './hostedApps'
@@ -29,6 +30,7 @@ export class ClassAppCommands {
   /** One for each student, oldest first. They stay in memory, and only the teacher can read them. */
   #offers: HostedApp[] = []
   #networkId = ''
+  readonly #handled = new HandledRequests<ApiFailure | null>()
 
   constructor(private readonly hosted: HostedApps) {}
 
@@ -45,7 +47,10 @@ export class ClassAppCommands {
 
   async fromTeacher(command: AppCommand, room: Room): Promise<ApiResult<ClassApps>> {
     this.#enter(room)
-    if (command.kind !== 'read') return (await this.#execute(command, room)) ?? { ok: true, value: this.#lists() }
+    if (command.kind !== 'read') {
+      const failure = await this.#handled.once(command.requestId, () => this.#execute(command, room))
+      return failure ?? { ok: true, value: this.#lists() }
+    }
     const file = this.#read(command.id)
     return file.ok ? { ok: true, value: { ...this.#lists(), file: file.value } } : file
   }

@@ -125,3 +125,54 @@ it('enlarges the join code until the lesson continues', async () => {
   expect((await teach({ kind: 'invite', back: false })).board!.showsJoinCode).toBe(true)
   expect((await ask(POLL)).board!.showsJoinCode).toBeUndefined()
 })
+
+describe('a save', () => {
+  const numbered = (...numbers: number[]) => numbers.map(n => ({ ...POLL, text: String(n) }))
+  const list = async () => (await teach()).prepared!
+  const texts = async () => (await list()).questions.map(({ text }) => text).join()
+  const save = (questions: OwnQuestion[], more = {}) =>
+    teach({ kind: 'save', upload: 'a', from: 0, total: questions.length, questions, ...more })
+  beforeEach(() => teach({ kind: 'prepare', questions: [] }))
+
+  it('changes nothing until its last part has arrived, even across a restart', async () => {
+    await save(numbered(1, 2))
+    const edit = { total: 3, replaces: (await list()).revision }
+    await save(numbered(3, 4), edit)
+    expect(await texts()).toBe('1,2')
+    start()
+    expect(await save(numbered(5), { ...edit, from: 2 })).toMatchObject({ code: 'bad-question' })
+    expect(await texts()).toBe('1,2')
+    await save(numbered(3, 4), edit)
+    await save(numbered(5), { ...edit, from: 2 })
+    expect(await texts()).toBe('3,4,5')
+  })
+
+  it('adds to what another screen has saved, and adds nothing twice', async () => {
+    await save(numbered(1), { total: 2 })
+    await save(numbered(9), { upload: 'phone' })
+    await save(numbered(2), { total: 2, from: 1 })
+    await save(numbered(1, 2))
+    expect(await texts()).toBe('9,1,2')
+  })
+
+  it('is refused if it replaces an old list, unless it is a repeat', async () => {
+    const replaces = (await list()).revision
+    for (const attempt of ['first', 'repeat'])
+      expect((await save(numbered(1), { replaces })).code, attempt).toBeUndefined()
+    expect(await save(numbered(2), { replaces })).toMatchObject({ code: 'questions-changed' })
+    expect(await texts()).toBe('1')
+  })
+
+  it('is refused whole if the list has no room', async () => {
+    await save(numbered(...Array(MAX_PREPARED_QUESTIONS - 1).keys()))
+    expect(await save(numbered(-1, -2))).toMatchObject({ code: 'bad-question' })
+    expect((await list()).questions).toHaveLength(MAX_PREPARED_QUESTIONS - 1)
+  })
+})
+
+it('asks a question once if its request is repeated', async () => {
+  const request = { teacher: 'secret', requestId: '1', do: { kind: 'ask', ...POLL } }
+  const [first, repeated] = [await post(request), await post(request)]
+  expect(repeated.board!.question!.id).toBe(first.board!.question!.id)
+  expect((await teach({ kind: 'results' })).results!.questions).toHaveLength(1)
+})

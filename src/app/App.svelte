@@ -24,11 +24,13 @@
   import LiveScreen from './features/live/LiveScreen.svelte'
   import JoinPanel from './features/room/JoinPanel.svelte'
   import RejoinCard from './features/room/RejoinCard.svelte'
+  import FailedPart from './shell/FailedPart.svelte'
   import LoadFailureNotice from './shell/LoadFailureNotice.svelte'
   import { prefetchLazyModules } from './offline/prefetch'
   import { LAZY_COMPONENTS } from './shell/lazyComponents'
   import { SCREEN_LOADERS } from './shell/screenTable'
   import { HELP_ICON, sectionOf } from './shell/sections'
+  import { LOAD_RETRY_EVENT, retryFailedLoads } from './shell/serverReturn'
 
   /** The application shell: the header, banners, current screen, toast and open dialog. */
   let { session }: { session: Session } = $props()
@@ -83,19 +85,24 @@
         })
   }
 
+  const undoFailure = () => (overlay.loadFailures = Math.max(0, overlay.loadFailures - 1))
+
   onMount(() => {
     const onLoadFailure = () => overlay.loadFailures++
     addEventListener(LOAD_FAILURE_EVENT, onLoadFailure)
+    addEventListener(LOAD_RETRY_EVENT, undoFailure)
     const stops = [
       app.router.start(() => {
         hasNavigated = true
         overlay.loadFailures = 0
+        retryFailedLoads()
         app.announcer.dismiss()
         void tick().then(() => focusHeading(main))
       }),
       app.clock.start(),
       session.tab.onUpdate(({ events }) => announceEvents(events)),
-      () => removeEventListener(LOAD_FAILURE_EVENT, onLoadFailure)
+      () => removeEventListener(LOAD_FAILURE_EVENT, onLoadFailure),
+      () => removeEventListener(LOAD_RETRY_EVENT, undoFailure)
     ]
     return () => stops.forEach(stop => stop())
   })
@@ -114,7 +121,6 @@
   const hasFinalBlock = $derived(session.live && (session.node.status?.finalHeight ?? 0) > 0)
   $effect(() => {
     // The user did not request these modules, so a failure must not show the banner.
-    const undoFailure = () => (overlay.loadFailures = Math.max(0, overlay.loadFailures - 1))
     if (hasFinalBlock) void untrack(() => prefetchLazyModules(DIALOGS, undoFailure))
   })
   $effect(() => {
@@ -224,7 +230,7 @@
         <Screen route={route as never} />
       </div>
     {:catch}
-      <h1 tabindex="-1">{t.screenFailed}</h1>
+      <FailedPart isScreen />
     {/await}
   {/if}
   {#if session.live && session.view.status?.role === 'light'}

@@ -2,9 +2,13 @@
  * Runs before every dynamic `import()`, as the build's preload function (see vite.config.ts).
  * Chromium never retries a module that failed to load, but a fetch can be repeated. So the files
  * are downloaded into the HTTP cache first and imported only when all of them have arrived.
+ *
+ * If they do not arrive, an `{#await import(…)}` runs again once the server responds.
  */
+import { createSubscriber } from 'svelte/reactivity'
 import { LOAD_FAILURE_EVENT } from '#bridge/workers/client'
 import { fetchWithRetry } from './shell/fetchWithRetry'
+import { LOAD_RETRY_EVENT, whenServerReturns } from './shell/serverReturn'
 
 /** Files that are loaded or loading, by URL. A failed file is removed, so it is tried again. */
 const files = new Map<string, Promise<void>>()
@@ -34,10 +38,27 @@ function loadOnce(url: string): Promise<void> {
   return loading
 }
 
+/** Runs the calling block or effect again after a failure, if there is one and it still exists. */
+function repeatCallerAfterFailure(download: Promise<unknown>): void {
+  const subscribe = createSubscriber(runAgain => {
+    let isWanted = true
+    const retry = (): void => {
+      if (!isWanted) return
+      dispatchEvent(new Event(LOAD_RETRY_EVENT))
+      runAgain()
+    }
+    download.catch(() => whenServerReturns(retry))
+    return () => (isWanted = false)
+  })
+  subscribe()
+}
+
 /** @param paths the chunk, its static imports and their stylesheets, relative to `importer` */
 export async function preload<T>(load: () => Promise<T>, paths: readonly string[] = [], importer = ''): Promise<T> {
+  const download = Promise.all(paths.map(path => loadOnce(new URL(path, importer).href)))
+  repeatCallerAfterFailure(download)
   try {
-    await Promise.all(paths.map(path => loadOnce(new URL(path, importer).href)))
+    await download
     return await load()
   } catch (error) {
     dispatchEvent(new Event(LOAD_FAILURE_EVENT))

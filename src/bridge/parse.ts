@@ -52,3 +52,6 @@ export const Integer = v.pipe(v.number(), v.safeInteger('must be a whole number'
 
 export const hexOf = (bytes: number): v.GenericSchema<string> =>
   v.pipe(v.string(), v.regex(new RegExp(`^[0-9a-f]{${2 * bytes}}$`, 'i'), `must be ${2 * bytes} hex digits`))
+
+/** Lets a host recognise a request that a page repeats. */
+export const RequestId = v.pipe(v.string(), v.maxLength(64))

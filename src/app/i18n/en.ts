@@ -202,6 +202,7 @@ export const en = {
   loadingScreen: 'Loading this screen.',
   failed: 'That did not work',
   screenFailed: 'This part of the page could not be loaded.',
+  loadAgain: 'Try again',
   fileFailed: (file: string, status: number) => `Could not load ${file} (HTTP ${status}).`,
   publicKey: 'Public key',
   inLine: 'Proposer ranking'

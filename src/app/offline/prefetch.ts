@@ -16,6 +16,16 @@ const CLASS_DELAY_MS = 120_000
 /** It waits up to this much longer, so that the phones do not all download at once. */
 const CLASS_SPREAD_MS = 180_000
 
+/** What the teacher may put on the phones is fetched sooner, at some time within this span after the join. */
+const NEXT_IN_CLASS_MS = { from: 20_000, spread: 40_000 }
+
+const NEXT_IN_CLASS: Loader[] = [
+  SCREEN_LOADERS.apps,
+  () => import('../features/classroom/experiments/ResultExplanation.svelte'),
+  () => import('../features/classroom/experiments/ResultPicture.svelte'),
+  () => import('../features/classroom/teacher/StudentSummary.svelte')
+]
+
 const sleep = (ms: number) => new Promise(resolve => setTimeout(resolve, ms))
 
 /** What a student can reach from the room. The lab, the course and the agent's editor are most of the rest. */
@@ -31,10 +41,18 @@ export async function prefetchLazyModules(
   onFailure: () => void
 ): Promise<void> {
   const isStudent = wasServedToClass() || openClass.board !== null
-  if (isStudent) await sleep(CLASS_DELAY_MS + Math.random() * CLASS_SPREAD_MS)
-  const everything = [LAZY_COMPONENTS, dialogs, SCREEN_LOADERS].flatMap(group => Object.values<Loader>(group))
-  for (const load of isStudent ? studentModules(dialogs) : everything) {
-    await sleep(MODULE_DELAY_MS)
-    await load().catch(onFailure)
+  async function loadInTurn(loaders: Loader[]): Promise<void> {
+    for (const load of loaders) {
+      await sleep(MODULE_DELAY_MS)
+      await load().catch(onFailure)
+    }
   }
+  if (!isStudent)
+    return loadInTurn([LAZY_COMPONENTS, dialogs, SCREEN_LOADERS].flatMap(group => Object.values<Loader>(group)))
+  const classHasJoined = sleep(CLASS_DELAY_MS + Math.random() * CLASS_SPREAD_MS)
+  await sleep(NEXT_IN_CLASS_MS.from + Math.random() * NEXT_IN_CLASS_MS.spread)
+  while (openClass.board?.isFilling === true) await sleep(NEXT_IN_CLASS_MS.from)
+  await loadInTurn(NEXT_IN_CLASS)
+  await classHasJoined
+  await loadInTurn(studentModules(dialogs))
 }

@@ -12,14 +12,13 @@
 
   function startDiagnosis(card: HTMLElement) {
     let timer: ReturnType<typeof setTimeout>
-    const entry = document.querySelector('script[type=module][src]')!.getAttribute('src')!
     const diagnose = async () => {
-      const cause = await diagnoseLoadFailure(location.pathname, entry)
+      const cause = await diagnoseLoadFailure()
       // Scroll the notice into view, because a user who pressed something further down the page
       // would otherwise miss it.
       if (why === null) card.scrollIntoView({ block: 'nearest' })
       why = cause
-      if (cause === 'away') timer = setTimeout(diagnose, RETRY_MS)
+      if (cause === 'away' || cause === 'portal') timer = setTimeout(diagnose, RETRY_MS)
     }
     void diagnose()
     return () => clearTimeout(timer)

@@ -25,6 +25,8 @@ async function download(url: string, cache: RequestCache): Promise<Outcome> {
   if (response.status >= 500) throw new Error(`HTTP ${response.status}`)
   // Any other error status means that a new build has replaced the file.
   if (!response.ok) return 'missing'
+  // A sign-in portal answers every request with its page. The browser would never import that module again.
+  if (response.headers.get('content-type')?.startsWith('text/html') === true) throw new Error('The file is a web page.')
   await response.arrayBuffer()
   return 'cached'
 }

@@ -1,5 +1,6 @@
 /** The schemas of the requests, replies and stored records about applications. */
 import * as v from 'valibot'
+import { RequestId } from '../parse'
 
 /** File systems allow no longer name. */
 const MAX_FILE_NAME_LENGTH = 255
@@ -22,10 +23,12 @@ export const ClassAppsSchema = v.object({
   file: v.optional(AppFileSchema)
 })
 
+const REPEATABLE = { requestId: v.optional(RequestId) }
+
 /** A student may only `offer`. The teacher's `show` also accepts an offer, and `withdraw` also declines one. */
 export const AppCommand = v.variant('kind', [
-  v.object({ kind: v.picklist(['offer', 'add']), file: AppFileSchema }),
-  v.object({ kind: v.picklist(['read', 'show', 'reset', 'withdraw']), id: AppId }),
-  v.object({ kind: v.picklist(['list', 'hide']) })
+  v.object({ kind: v.picklist(['offer', 'add']), file: AppFileSchema, ...REPEATABLE }),
+  v.object({ kind: v.picklist(['read', 'show', 'reset', 'withdraw']), id: AppId, ...REPEATABLE }),
+  v.object({ kind: v.picklist(['list', 'hide']), ...REPEATABLE })
 ])
 export type AppCommand = v.InferOutput<typeof AppCommand>

@@ -1,7 +1,7 @@
 /** The schemas of a class's questions, which appear both in the host's replies and in its saved file. */
 import * as v from 'valibot'
 import { ExperimentNameSchema } from './classRequests'
-import type { AnsweredQuestion } from './classroom'
+import type { AnsweredQuestion, OwnQuestion } from './classroom'
 import { Finite, Integer, objectOf } from '../parse'
 
 /** The most characters in a question to a class, which the projector shows as its heading. */
@@ -12,6 +12,16 @@ export const MAX_OPTION_LENGTH = 120
 export const MAX_OPTIONS = 6
 /** The most questions that a teacher can prepare. The results of a class have room for them all. */
 export const MAX_PREPARED_QUESTIONS = 50
+
+/** Returns a text that two questions share only if they are the same, including their correct answer. */
+export const fingerprintOf = ({ text, options, correct }: OwnQuestion): string =>
+  JSON.stringify([text, options, correct])
+
+/** Returns the questions that `known` lacks. */
+export function questionsBeyond(known: readonly OwnQuestion[], questions: readonly OwnQuestion[]): OwnQuestion[] {
+  const fingerprints = new Set(known.map(fingerprintOf))
+  return questions.filter(question => !fingerprints.has(fingerprintOf(question)))
+}
 
 const QUESTION_FIELDS = { id: Finite, text: v.string(), options: v.array(v.string()) }
 

@@ -280,6 +280,7 @@ const UpdateFields = objectOf<Omit<Class.ClassUpdate, 'signedCommand'>>({
   prepared: v.optional(
     objectOf<Class.PreparedList>({
       serial: Finite,
+      revision: v.optional(Text),
       questions: v.array(v.object({ ...OwnQuestion.entries, isAsked: v.boolean() }))
     })
   ),

@@ -5,7 +5,7 @@
 import * as v from 'valibot'
 import type { ExperimentName } from '#core/classroom/readiness'
 import { MAX_APP_PENDING_ACTIONS } from '../apps/apps'
-import { Finite, hexOf, Integer, oneOf } from '../parse'
+import { Finite, hexOf, Integer, oneOf, RequestId } from '../parse'
 
 /** A public key or a hash. Upper-case digits must not make one key look like two. */
 const Id = v.pipe(hexOf(32), v.toLowerCase())
@@ -87,8 +87,17 @@ const TeacherCommand = v.variant('kind', [
     // The correct option of the teacher's own question, which stays secret until `reveal`.
     correct: v.nullish(Integer)
   }),
-  // Replaces the prepared questions from position `from` on. A long list takes several requests.
+  // Replaces the prepared questions from position `from` on, at once. Pages up to release 0.7.0 send it.
   command('prepare', { questions: v.array(OwnQuestion), from: v.optional(Integer) }),
+  // Saves `total` questions, whole or not at all. A long list takes several requests with the same `upload`.
+  // They replace the list whose revision is `replaces`. Without that, they are added to the current one.
+  command('save', {
+    upload: RequestId,
+    from: Integer,
+    total: Integer,
+    questions: v.array(OwnQuestion),
+    replaces: v.optional(v.string())
+  }),
   command('reveal', {}),
   command('clear', {}),
   // Requests every student's answers, which come in the reply's `results`.
@@ -130,7 +139,9 @@ export const TeacherMessage = v.object({
   since: Since,
   /** The `serial` of the prepared questions that the page already has. */
   preparedSince: v.optional(Finite),
-  do: v.optional(TeacherCommand)
+  do: v.optional(TeacherCommand),
+  /** A message that repeats this id gets the first one's verdict, and its command is not carried out again. */
+  requestId: v.optional(RequestId)
 })
 export type TeacherMessage = v.InferOutput<typeof TeacherMessage>
 

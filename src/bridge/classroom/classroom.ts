@@ -259,6 +259,8 @@ export interface ClassQuestion {
 export interface PreparedList {
   /** Changes whenever `questions` do. */
   serial: number
+  /** Depends only on the questions' contents. A save names the revision that it replaces. */
+  revision?: string
   /** `isAsked` says whether this class has been asked the question. */
   questions: (OwnQuestion & { isAsked: boolean })[]
 }

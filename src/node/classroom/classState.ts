@@ -224,7 +224,7 @@ export class ClassState {
 
   /**
    * Executes a teacher's command. `ClassHost` handles the commands that concern the server itself
-   * (`rules`, `prepare`, `next` and `restart`) and replies to `results`.
+   * (`rules`, `save`, `prepare`, `next` and `restart`) and replies to `results`.
    */
   execute(command: TeacherCommand, now: number): Result<null> {
     this.#recordQuestion()

@@ -1,11 +1,15 @@
 /** The questions that a teacher has prepared. They belong to the host, and outlast a class and its room. */
 import {
+  fingerprintOf,
   MAX_OPTION_LENGTH,
   MAX_OPTIONS,
   MAX_PREPARED_QUESTIONS,
-  MAX_QUESTION_LENGTH
+  MAX_QUESTION_LENGTH,
+  questionsBeyond
 } from '#bridge/classroom/classQuestions'
-import type { AnsweredQuestion, OwnQuestion, PreparedList } from '#bridge/classroom/classroom'
+import type { AnsweredQuestion, OwnQuestion, PreparedList, TeacherCommand } from '#bridge/classroom/classroom'
+import { sha256 } from '#core/crypto/hash'
+import { toHex, utf8 } from '#core/encoding/bytes'
 import { fail, ok } from '#core/result'
 import type { Result } from '#core/result'
 
@@ -27,7 +31,26 @@ export function checkQuestion({ correct, options, text }: OwnQuestion): Result<O
 const isSameQuestion = (a: OwnQuestion, b: OwnQuestion): boolean =>
   a.text === b.text && a.options.length === b.options.length && a.options.every((option, i) => option === b.options[i])
 
+const revisionOf = (questions: readonly OwnQuestion[]): string =>
+  toHex(sha256(utf8(questions.map(fingerprintOf).join())))
+
+function checkAll(questions: readonly OwnQuestion[]): Result<OwnQuestion[]> {
+  const all: OwnQuestion[] = []
+  for (const question of questions) {
+    const checked = checkQuestion(question)
+    if (!checked.ok) return checked
+    all.push(checked.value)
+  }
+  return ok(all)
+}
+
+const TOO_MANY = fail('bad-question', `at most ${MAX_PREPARED_QUESTIONS} questions can be prepared`)
+/** The unfinished uploads that are kept. A teacher saves from one or two screens. */
+const MAX_UPLOADS = 8
+
 export class PreparedQuestions {
+  /** The parts of each save that have arrived so far. */
+  readonly #uploads = new Map<string, OwnQuestion[]>()
   #questions: OwnQuestion[]
   #serial: number
   /** Which questions had been asked in the latest list. */
@@ -47,15 +70,34 @@ export class PreparedQuestions {
   replace(questions: readonly OwnQuestion[], from = 0): Result<null> {
     if (from < 0 || from > this.#questions.length)
       return fail('bad-question', 'the prepared questions have changed in the meantime, so save them again')
-    if (from + questions.length > MAX_PREPARED_QUESTIONS)
-      return fail('bad-question', `at most ${MAX_PREPARED_QUESTIONS} questions can be prepared`)
-    const next = this.#questions.slice(0, from)
-    for (const question of questions) {
-      const checked = checkQuestion(question)
-      if (!checked.ok) return checked
-      next.push(checked.value)
+    const checked = checkAll(questions)
+    return checked.ok ? this.#set([...this.#questions.slice(0, from), ...checked.value]) : checked
+  }
+
+  /** Takes one part of a save. The list changes only with the last, and saving the same again changes nothing. */
+  save({ upload, from, total, questions, replaces }: Extract<TeacherCommand, { kind: 'save' }>): Result<null> {
+    if (total > MAX_PREPARED_QUESTIONS) return TOO_MANY
+    const earlier = this.#uploads.get(upload) ?? []
+    this.#uploads.delete(upload)
+    if (from !== earlier.length)
+      return fail('bad-question', 'only a part of the questions has arrived, so none is saved. Save them again')
+    const part = checkAll(questions)
+    if (!part.ok) return part
+    const received = [...earlier, ...part.value]
+    if (received.length < total) {
+      this.#uploads.set(upload, received)
+      for (const old of [...this.#uploads.keys()].slice(0, -MAX_UPLOADS)) this.#uploads.delete(old)
+      return ok(null)
     }
-    this.#questions = next
+    if (replaces === undefined) return this.#set([...this.#questions, ...questionsBeyond(this.#questions, received)])
+    if (![replaces, revisionOf(received)].includes(revisionOf(this.#questions)))
+      return fail('questions-changed', 'another screen has changed the saved questions, so this edit is not saved')
+    return this.#set(received)
+  }
+
+  #set(questions: OwnQuestion[]): Result<null> {
+    if (questions.length > MAX_PREPARED_QUESTIONS) return TOO_MANY
+    this.#questions = questions
     this.#serial++
     return ok(null)
   }
@@ -72,6 +114,7 @@ export class PreparedQuestions {
     const asked = questions.map(({ isAsked }) => Number(isAsked)).join('')
     if (asked !== this.#asked) this.#serial++
     this.#asked = asked
-    return this.#serial === since ? undefined : { serial: this.#serial, questions }
+    if (this.#serial === since) return undefined
+    return { serial: this.#serial, revision: revisionOf(this.#questions), questions }
   }
 }

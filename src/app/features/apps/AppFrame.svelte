@@ -5,6 +5,7 @@
   import type { AppSource } from '#library/host/appSource'
   import type { FrameEvent } from '#library/host/frameHost'
   import { appText } from '../../i18n/room/apps'
+  import { whenServerReturns } from '../../shell/serverReturn'
   import { problemOf, type Problem } from './frameProblems'
   import { hasFrozenPage } from './freezeMark'
   import { runFrame } from './runFrame'
@@ -27,6 +28,10 @@
   const text = appText.frame
 
   let stopped = $state<keyof typeof text.stopped | null>(untrack(() => hasFrozenPage(launch)) ? 'frozenBefore' : null)
+  let forbiddingHeader = $state<string | null>(null)
+  const obstacle = $derived(
+    forbiddingHeader === null ? stopped && text.stopped[stopped] : text.forbidden(forbiddingHeader)
+  )
   /** The latest of each. */
   let alertText = $state<string | null>(null)
   let problem = $state<Problem | null>(null)
@@ -37,19 +42,33 @@
     else problem = problemOf(event) ?? problem
   }
 
+  const runAgain = () => (stopped = forbiddingHeader = null)
+  $effect(() => {
+    if (stopped === 'unloaded') return whenServerReturns(runAgain)
+  })
+
   const run = (frame: HTMLIFrameElement) =>
     untrack(() =>
-      runFrame(frame, { html, launch, source, place, names: () => names, onEvent, onStopped: why => (stopped = why) })
+      runFrame(frame, {
+        html,
+        launch,
+        source,
+        place,
+        names: () => names,
+        onEvent,
+        onStopped: why => (stopped = why),
+        onForbidden: header => (forbiddingHeader = header)
+      })
     )
 </script>
 
 <div class="app-frame">
-  {#if stopped === null}
+  {#if obstacle === null}
     <iframe {title} sandbox={APP_SANDBOX} referrerpolicy="no-referrer" {@attach run}></iframe>
   {:else}
     <div class="stopped stack far">
-      <p role="alert">{text.stopped[stopped]}</p>
-      <button class="button" type="button" onclick={() => (stopped = null)}>{text.runAgain}</button>
+      <p role="alert">{obstacle}</p>
+      <button class="button" type="button" onclick={runAgain}>{text.runAgain}</button>
     </div>
   {/if}
   {#if alertText !== null || problem !== null}

@@ -3,6 +3,7 @@
   import type { ApiResult } from '#bridge/apiResult'
   import type { AppFile } from '#bridge/apps/apps'
   import { appText } from '../../i18n/room/apps'
+  import { whenServerReturns } from '../../shell/serverReturn'
   import { fetchAppFile } from './appRequests'
 
   /** Downloads one of the room's applications, and passes its HTML to `children`. Use `{#key}` for another `id`. */
@@ -18,6 +19,9 @@
     file = await fetchAppFile(id)
   }
   void download()
+  $effect(() => {
+    if (file?.ok === false && file.code === 'server-unreachable') return whenServerReturns(() => void download())
+  })
 </script>
 
 {#if file === null}

@@ -10,6 +10,7 @@ import { ClassRefusal } from '#bridge/classroom/classReplies'
 import { parse } from '#bridge/parse'
 import { appText } from '../../i18n/room/apps'
 import { declaredServer } from '../../session/declaredServer'
+import { newRequestId, repeatWhileLost } from '../../session/repeatRequest'
 
 /** Long enough for the largest file while a whole class downloads it. */
 const REQUEST_TIMEOUT_MS = 30_000
@@ -41,16 +42,27 @@ export async function fetchAppFile(id: string): Promise<ApiResult<AppFile>> {
   const fileName = `${id}.html`
   try {
     const response = await fetch(`examples/${fileName}`, { signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS) })
-    return response.ok ? { ok: true, value: { fileName, html: await response.text() } } : UNREACHABLE
+    const html = response.ok ? await response.text() : ''
+    // A sign-in portal answers every request with a page of its own.
+    return /quorumble\.js/.test(html) ? { ok: true, value: { fileName, html } } : UNREACHABLE
   } catch {
     return UNREACHABLE
   }
 }
 
 /** @param credential the teacher's secret or a student's session token */
-export function sendAppCommand(credential: string, command: AppCommand): Promise<ApiResult<ClassApps>> {
+export async function sendAppCommand(credential: string, command: AppCommand): Promise<ApiResult<ClassApps>> {
   const headers = { [CREDENTIAL_HEADER]: credential, 'x-requested-with': 'quorumble' }
-  return request('api/class/apps', ClassAppsSchema, { method: 'POST', headers, body: JSON.stringify(command) })
+  const send = (body: AppCommand) =>
+    request('api/class/apps', ClassAppsSchema, { method: 'POST', headers, body: JSON.stringify(body) })
+  // The list is polled anyway.
+  if (command.kind === 'list') return send(command)
+  const repeatable = { ...command, requestId: newRequestId() }
+  const result = await repeatWhileLost(
+    () => send(repeatable),
+    reply => reply === UNREACHABLE
+  )
+  return result === UNREACHABLE && command.kind !== 'read' ? { ...UNREACHABLE, message: appText.unconfirmed } : result
 }
 
 export async function readAppFile(file: File): Promise<ApiResult<AppFile>> {

@@ -3,6 +3,7 @@ import { APP_FRAME_FILE } from '#bridge/apps/appSandbox'
 import { FrameHost } from '#library/host/frameHost'
 import type { FrameEvent, FrameHostInit } from '#library/host/frameHost'
 import { LaunchChannels } from '#library/host/launchChannels'
+import { findForbiddingHeader } from './frameHeaders'
 import { markWhileRunning } from './freezeMark'
 
 /** How often the frame is asked whether it still runs. */
@@ -12,14 +13,22 @@ const MAX_MISSED_PINGS = 10
 /** The same for a frame that has yet to load, over Wi-Fi that a whole class shares. */
 const MAX_LOADING_PINGS = 45
 
+/** A frame that has not loaded after this many pings may be forbidden, which no browser tells the page. */
+const HEADER_CHECK_PINGS = 3
+
 interface FrameRun extends Omit<FrameHostInit, 'channels'> {
   html: string
   launch: string
   onStopped: (reason: 'frozen' | 'unloaded') => void
+  /** Is called with the header that forbids the frame. */
+  onForbidden: (header: string) => void
 }
 
 /** @returns a function that disconnects the frame */
-export function runFrame(frame: HTMLIFrameElement, { html, launch, onStopped, ...init }: FrameRun): () => void {
+export function runFrame(
+  frame: HTMLIFrameElement,
+  { html, launch, onStopped, onForbidden, ...init }: FrameRun
+): () => void {
   const running = new AbortController()
   const channels = new LaunchChannels(launch)
   let host: FrameHost | null = null
@@ -45,10 +54,16 @@ export function runFrame(frame: HTMLIFrameElement, { html, launch, onStopped, ..
     }
   }
 
+  async function checkHeaders(): Promise<void> {
+    const header = await findForbiddingHeader()
+    if (header !== null && !hasLoaded && !running.signal.aborted) onForbidden(header)
+  }
+
   const timer = setInterval(() => {
     if (document.hidden) return
     missedPings++
     host?.ping()
+    if (!hasLoaded && missedPings === HEADER_CHECK_PINGS) void checkHeaders()
     if (hasLoaded && missedPings > MAX_MISSED_PINGS) onStopped('frozen')
     else if (missedPings > MAX_LOADING_PINGS) onStopped('unloaded')
   }, PING_MS)

@@ -11,7 +11,9 @@ import type {
   PreparedList,
   TeacherCommand
 } from '#bridge/classroom/classroom'
+import type { TeacherMessage } from '#bridge/classroom/classRequests'
 import { declaredServer } from '../../session/declaredServer'
+import { newRequestId, repeatWhileLost } from '../../session/repeatRequest'
 import { askClass } from './classTransport'
 
 /**
@@ -51,6 +53,8 @@ export class ClassClient {
   /** How far the class's clock is ahead of this device's clock. */
   aheadMs = $state(0)
   #isStopped = false
+  /** The latest command, until the class responds to anything. The screen cannot show yet whether it has arrived. */
+  #unconfirmed: { json: string; requestId: string } | null = null
 
   /** @param secret the secret from the teacher's address, or null for the projector view */
   constructor(readonly secret: string | null) {
@@ -70,28 +74,38 @@ export class ClassClient {
 
   async #poll(): Promise<void> {
     while (!this.#isStopped) {
-      await this.#request(null)
+      await this.#request()
       await new Promise(resolve => setTimeout(resolve, this.error === null ? POLL_INTERVAL_MS : RETRY_MS))
     }
   }
 
   /**
-   * @returns null on success, otherwise the reason for the rejection (empty if the connection
-   *   failed)
+   * Sends a command, and repeats it a few times if there is no reply. The class carries it out once.
+   * @returns null on success, otherwise the reason for the rejection. It is empty if the class has not
+   *   responded, in which case the command may still have arrived.
    */
-  async send(command: TeacherCommand): Promise<string | null> {
-    return this.#request(command)
+  async send(command: TeacherCommand, onupdate?: (update: ClassUpdate) => void): Promise<string | null> {
+    const json = JSON.stringify(command)
+    const requestId = this.#unconfirmed?.json === json ? this.#unconfirmed.requestId : newRequestId()
+    const failure = await repeatWhileLost(
+      () => this.#request({ do: command, requestId }, onupdate),
+      reply => reply === ''
+    )
+    this.#unconfirmed = failure === '' ? { json, requestId } : null
+    return failure
   }
 
-  /** Replaces the prepared questions, and returns the same as `send`. */
-  async prepare(all: readonly OwnQuestion[]): Promise<string | null> {
+  /**
+   * Saves all of these questions or none, and returns the same as `send`. After a rejection, `prepared` is current.
+   * @param replaces the revision of the list that they replace. Without it, they are added to the list.
+   */
+  async saveQuestions(all: readonly OwnQuestion[], replaces?: string): Promise<string | null> {
+    const save = { kind: 'save', upload: newRequestId(), total: all.length, replaces } as const
     for (let from = 0; from === 0 || from < all.length; from += QUESTIONS_PER_REQUEST) {
-      const failure = await this.send({
-        kind: 'prepare',
-        from,
-        questions: all.slice(from, from + QUESTIONS_PER_REQUEST)
-      })
-      if (failure !== null) return failure
+      const failure = await this.send({ ...save, from, questions: all.slice(from, from + QUESTIONS_PER_REQUEST) })
+      if (failure === null) continue
+      if (failure !== '') await this.#request()
+      return failure
     }
     return null
   }
@@ -99,18 +113,21 @@ export class ClassClient {
   /** @returns every student's answers, or null if the request failed */
   async fetchResults(): Promise<ClassResults | null> {
     let results: ClassResults | undefined
-    await this.#request({ kind: 'results' }, update => (results = update.results))
+    await this.send({ kind: 'results' }, update => (results = update.results))
     return results ?? null
   }
 
-  async #request(command: TeacherCommand | null, onupdate?: (update: ClassUpdate) => void): Promise<string | null> {
+  async #request(
+    order: Pick<TeacherMessage, 'do' | 'requestId'> = {},
+    onupdate?: (update: ClassUpdate) => void
+  ): Promise<string | null> {
     const { secret } = this
     const since = this.board?.serial ?? 0
     const requestText = JSON.stringify({
       teacher: secret,
       since,
       preparedSince: this.prepared?.serial,
-      ...(command !== null && { do: command })
+      ...order
     })
     try {
       const call =
@@ -119,12 +136,13 @@ export class ClassClient {
           : ({ ask: 'message', text: requestText } as const)
       const { body, status } = await askClass(
         call,
-        command?.kind === 'next' ? 6 * REQUEST_TIMEOUT_MS : REQUEST_TIMEOUT_MS
+        order.do?.kind === 'next' ? 6 * REQUEST_TIMEOUT_MS : REQUEST_TIMEOUT_MS
       )
       if (status === 403) this.#noteRefusal(body as { code: string; message: string })
       if (status >= 300) return status === 404 ? this.#fail('server') : (body as { message: string }).message
       const { advertised = null, board, now, prepared, saveFailure = '' } = body as ClassUpdate
       this.error = null
+      this.#unconfirmed = null
       this.saveFailure = saveFailure
       if (prepared !== undefined) this.prepared = prepared
       this.aheadMs = now - Date.now()

@@ -10,6 +10,7 @@ import type { ClassCall, ClassReply } from '#bridge/classroom/classroom'
 import { parse } from '#bridge/parse'
 import { isTemporaryStatus } from '#bridge/serverUrl'
 import { declaredServer } from '../../session/declaredServer'
+import { newRequestId } from '../../session/repeatRequest'
 
 /** The reply used when the host has no class API. */
 const NOT_FOUND: ClassReply = { status: 404, body: null }
@@ -97,7 +98,7 @@ async function requestOverHttp(call: ClassCall, timeoutMs: number, isServed: boo
 }
 
 function requestOverChannel(call: ClassCall, timeoutMs: number): Promise<ClassReply> {
-  const id = [...crypto.getRandomValues(new Uint32Array(2))].join('-')
+  const id = newRequestId()
   const channel = new BroadcastChannel(CLASS_CHANNEL)
   return new Promise<ClassReply>((resolve, reject) => {
     const timer = setTimeout(() => reject(new Error('no tab replied to the class request in time')), timeoutMs)

@@ -2,6 +2,7 @@
   import { untrack, type Component } from 'svelte'
   import { parseLabLink } from '#bridge/lab/labLink'
   import { t } from '../../i18n'
+  import FailedPart from '../../shell/FailedPart.svelte'
   import { useApp } from '../../shell/appContext'
   import type { Route } from '../../shell/routes'
   import Workspace from './Workspace.svelte'
@@ -41,7 +42,7 @@
   {:then { default: Screen }}
     <Screen {...props} />
   {:catch}
-    <h1 tabindex="-1">{t.screenFailed}</h1>
+    <FailedPart isScreen />
   {/await}
 {/snippet}
 

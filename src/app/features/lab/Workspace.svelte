@@ -4,6 +4,7 @@
   import { MAX_ADDRESS_LENGTH, MAX_LINK_LENGTH, parseLabLink, formatLabLink } from '#bridge/lab/labLink'
   import { useFrame } from '../../embed/frameContext'
   import { t } from '../../i18n'
+  import FailedPart from '../../shell/FailedPart.svelte'
   import { labText } from '../../i18n/lab/lab'
   import { browserStorage } from '../../session/browserStorage'
   import { RulesDraft } from './customRules/rulesDraft.svelte'
@@ -180,7 +181,7 @@
   {:then { default: Comparison }}
     <Comparison {lab} onclose={closeComparison} />
   {:catch}
-    <h1 tabindex="-1">{t.screenFailed}</h1>
+    <FailedPart isScreen />
     <div><button class="button" type="button" onclick={closeComparison}>{labText.rows.back}</button></div>
   {/await}
 {:else if levelRun !== null}

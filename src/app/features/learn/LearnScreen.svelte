@@ -1,5 +1,6 @@
 <script lang="ts">
   import { t } from '../../i18n'
+  import FailedPart from '../../shell/FailedPart.svelte'
   import { learnText } from '../../i18n/learn/learn'
   import type { Route } from '../../shell/routes'
   import BackToLesson from '../lab/lessons/BackToLesson.svelte'
@@ -39,7 +40,7 @@
       <!-- A page reads the state of its history entry when it is created. Only the lists take `entry`. -->
       {#key route.entry}<Page entry={route.entry as never} />{/key}
     {:catch}
-      <p role="alert">{t.screenFailed}</p>
+      <FailedPart />
     {/await}
   </div>
 {/if}

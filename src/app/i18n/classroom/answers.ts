@@ -13,6 +13,7 @@ export const answerText = {
     unscored: (chosen: string) => `You answered “${isolate(chosen)}”.`
   },
   yours: 'your answer',
+  sending: 'sending…',
   prediction: {
     right: (answer: string) => `Your prediction was right: “${answer}”.`,
     wrong: (chosen: string, answer: string) => `You predicted “${chosen}”. The right answer is “${answer}”.`,

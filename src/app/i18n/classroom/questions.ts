@@ -76,6 +76,7 @@ export const questionText = {
     open: 'Open a text file',
     askNow: 'Ask it now',
     save: (n: number) => (n === 1 ? 'Save the question' : 'Save the questions'),
+    saving: 'Saving…',
     kept: 'Saved questions stay for later classes. You ask each with one tap.',
     noRoom: (saved: number, added: number) =>
       `The list holds ${MAX_PREPARED_QUESTIONS} questions and has ${saved}, so it has no room for ${added} more. Remove some first.`,
@@ -95,7 +96,14 @@ export const questionText = {
     fileProblem: (name: string, problem: FileProblem) => `${isolate(name)} ${fileProblems[problem]}`,
     legacy: (name: string) =>
       `${isolate(name)} was read as Western European text. If any letters look wrong, save it as UTF-8 and open it again.`,
-    notSaved: 'The class is not responding, so the questions are not saved. Try again when it is back.',
+    notSaved:
+      'The class did not respond, so the questions may not be saved. Save them again when it is back. None is added twice.',
+    changed: (added: number) =>
+      `Another screen has changed the saved questions, so your edit is not saved yet. ${
+        added === 0
+          ? 'Saving again replaces its list with yours.'
+          : `Its ${plural(added, 'new question')} ${added === 1 ? 'is' : 'are'} now at the end of your text. Check the text, and save again.`
+      }`,
     ask: 'Ask',
     askAgain: 'Ask again',
     askNumber: (n: number) => `Ask question ${n}`,

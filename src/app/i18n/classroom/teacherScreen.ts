@@ -2,7 +2,7 @@
 export const teacherText = {
   enlarge: 'Enlarge the join code',
   shrink: 'Shrink the join code',
-  notSent: 'The class did not respond. Try again when it is back.',
+  notSent: 'The class did not respond. When it is back, this screen shows whether your command has arrived.',
   dismiss: 'Dismiss',
   overload: {
     heading: 'The room cannot keep up.',

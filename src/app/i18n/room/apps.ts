@@ -16,6 +16,7 @@ export const appText = {
   all: 'All apps',
   loading: 'Loading the application…',
   retry: 'Try again',
+  unconfirmed: 'The server did not respond, so this may not have arrived. Check when the connection is back.',
   unreachable: 'The server does not respond. Check the connection, and try again.',
   listLost: 'The server does not respond, so this list may be incomplete.',
   gone: 'The room has no such application. It may have been withdrawn, or replaced by a newer version.',
@@ -52,6 +53,8 @@ export const appText = {
       frozenBefore: 'This page did not close properly while the application ran. It may have an endless loop.',
       unloaded: 'The application’s frame could not be loaded. Check the connection to this page’s server.'
     },
+    forbidden: (header: string) =>
+      `Applications cannot open here, because a proxy in front of the server adds the header “${header}”. Ask its operator to allow frames from the same origin.`,
     runAgain: 'Run it again'
   },
   trial: {

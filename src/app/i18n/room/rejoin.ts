@@ -36,9 +36,14 @@ export const returningText = {
     text: 'The connection was interrupted. Reload the page to load the missing part. You will keep your key, chain and drafts.',
     do: 'Reload the page'
   },
+  portal: {
+    heading: 'Part of this page did not load',
+    text: 'Another page answers in the server’s place, so the network probably wants you to sign in. Do that in a new tab, and keep this one open.',
+    do: null
+  },
   away: {
     heading: 'Part of this page did not load',
-    text: 'The server is not responding. The parts that have already loaded keep working, and this tab will notify you when the server is back.',
+    text: 'The server is not responding. The parts that have already loaded keep working, and this tab tries again when the server is back.',
     do: null
   },
   resubmit: 'Join and resubmit my transfers',

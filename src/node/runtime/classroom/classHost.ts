@@ -20,10 +20,12 @@ import { parse } from '#bridge/parse'
 import { toHex } from '#core/encoding/bytes'
 import { classMessageHash } from '#core/classroom/classSigning'
 import type { Signer } from '#core/crypto/ed25519'
+import type { Result } from '#core/result'
 import { AwakeClock } from '../../awakeClock'
 import { BoardExcerpts } from '../../classroom/boardExcerpts'
 import { ClassState } from '../../classroom/classState'
 import { FrameLog } from '../../classroom/frameLog'
+import { HandledRequests } from '../../classroom/handledRequests'
 import { PreparedQuestions } from '../../classroom/preparedQuestions'
 import type { SavedClass } from '../../classroom/savedClass'
 import { roomSnapshotOf } from '../../classroom/roomSnapshot'
@@ -69,6 +71,9 @@ interface CommandFailure {
   code: string
   message: string
 }
+
+const failureOf = (result: Result<unknown>): CommandFailure | null =>
+  result.ok ? null : { code: result.code, message: `${result.detail[0]!.toUpperCase()}${result.detail.slice(1)}.` }
 
 /** The operations that a class can perform on the host's node. */
 export interface HostControls {
@@ -119,6 +124,7 @@ export class ClassHost {
   #cachedCommand: { message: SignedPayload | null; serial: number; at: number } | null = null
   #history = new FrameLog()
   #prepared = new PreparedQuestions(0)
+  readonly #handled = new HandledRequests<CommandFailure | null>()
   #savedAt = -Infinity
   readonly #sessions: StudentSessions
   readonly #simulated = new SimulatedClass(() => this.init.simulated?.() ?? null)
@@ -263,10 +269,11 @@ export class ClassHost {
     return reply({ ...this.#updateFor(publicKey, message), ...state.privateUpdateOf(publicKey) })
   }
 
-  async #handleTeacher(node: HostNode, { since, preparedSince, do: command }: TeacherMessage): Promise<ClassReply> {
+  async #handleTeacher(node: HostNode, message: TeacherMessage): Promise<ClassReply> {
+    const { since, preparedSince, requestId, do: command } = message
     const state = this.#keepOpen(node)
     if (command !== undefined) {
-      const failure = await this.#execute(node, state, command)
+      const failure = await this.#handled.once(requestId, () => this.#execute(node, state, command))
       if (failure !== null) return { status: 409, body: failure }
       this.#refresh()
       this.#save()
@@ -300,13 +307,9 @@ export class ClassHost {
       }
       return this.#submit(intent)
     }
-    const result =
-      command.kind === 'prepare'
-        ? this.#prepared.replace(command.questions, command.from)
-        : (this.#simulated.execute(state, this.#board!, command) ?? state.execute(command, this.init.now()))
-    return result.ok
-      ? null
-      : { code: result.code, message: `${result.detail[0]!.toUpperCase()}${result.detail.slice(1)}.` }
+    if (command.kind === 'save') return failureOf(this.#prepared.save(command))
+    if (command.kind === 'prepare') return failureOf(this.#prepared.replace(command.questions, command.from))
+    return failureOf(this.#simulated.execute(state, this.#board!, command) ?? state.execute(command, this.init.now()))
   }
 
   /** If the room cannot be replaced, the class resumes with its names and answers, as after a restart. */

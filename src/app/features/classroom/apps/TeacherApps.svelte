@@ -5,6 +5,7 @@
   import type { ClassBoard } from '#bridge/classroom/classroom'
   import { onMount } from 'svelte'
   import { t } from '#app/i18n'
+  import FailedPart from '#app/shell/FailedPart.svelte'
   import { classAppText as text } from '#app/i18n/classroom/classApps'
   import { fetchAppFile, readAppFile, sendAppCommand } from '../../apps/appRequests'
   import FileButton from '../../apps/FileButton.svelte'
@@ -116,14 +117,14 @@
     {#await import('../../apps/Trial.svelte') then { default: Trial }}
       <Trial {file} />
     {:catch}
-      <p class="error" role="alert">{t.screenFailed}</p>
+      <FailedPart />
     {/await}
   {:else if watched}
     {@render panelHeading(text.watching(watched.title))}
     {#await import('./WatchedApp.svelte') then { default: WatchedApp }}
       {#key watched.launch}<WatchedApp app={watched} {board} place="teacher" />{/key}
     {:catch}
-      <p class="error" role="alert">{t.screenFailed}</p>
+      <FailedPart />
     {/await}
   {/if}
 </section>

@@ -5,6 +5,7 @@
   import type { ClassClient } from '../classClient.svelte'
   import { letterOf } from './letterOf'
   import QuestionEditor from './QuestionEditor.svelte'
+  import { loadUnsaved } from './unsavedText'
 
   interface Props {
     client: ClassClient
@@ -14,7 +15,10 @@
   /** The editor of the teacher's own questions, and the saved ones, each with a button that asks it. */
   let { client, questions, onask }: Props = $props()
   const p = q.prepared
-  let isEditing = $state(false)
+  let isEditing = $state(loadUnsaved(true) !== null)
+  const showUnsavedText = (details: HTMLDetailsElement) => {
+    if ((loadUnsaved(true) ?? loadUnsaved(false)) !== null) details.open = true
+  }
   let card: HTMLElement
   let editButton = $state<HTMLButtonElement>()
   const asked = $derived(questions.filter(({ isAsked }) => isAsked).length)
@@ -32,7 +36,7 @@
   }
 </script>
 
-<details class="card" bind:this={card}>
+<details class="card" bind:this={card} {@attach showUnsavedText}>
   <summary>
     <strong>{p.title}</strong>
     {#if questions.length > 0}<span class="small muted">{p.progress(asked, questions.length)}</span>{/if}

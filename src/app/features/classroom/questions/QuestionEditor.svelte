@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte'
-  import { MAX_PREPARED_QUESTIONS } from '#bridge/classroom/classQuestions'
+  import { MAX_PREPARED_QUESTIONS, questionsBeyond } from '#bridge/classroom/classQuestions'
   import type { OwnQuestion } from '#bridge/classroom/classroom'
   import { questionText as q } from '#app/i18n/classroom/questions'
   import { pickedFiles } from '#app/ui/pickedFiles'
@@ -8,6 +8,7 @@
   import { formatQuestions, parseQuestions } from './parseQuestions'
   import { readQuestionFile } from './questionFile'
   import QuestionPreview from './QuestionPreview.svelte'
+  import { loadUnsaved, storeUnsaved, type Base } from './unsavedText'
 
   interface Props {
     client: ClassClient
@@ -24,7 +25,13 @@
   const id = $props.id()
   /** One mistake in the layout can cause a problem in every question, so only the first are listed. */
   const MAX_PROBLEMS_SHOWN = 3
-  let text = $state(untrack(() => (replaces ? formatQuestions(saved) : '')))
+  const currentList = (): Base => ({ revision: client.prepared?.revision, questions: replaces ? [...saved] : [] })
+  const start = untrack(
+    () => loadUnsaved(replaces) ?? { text: replaces ? formatQuestions(saved) : '', base: currentList() }
+  )
+  let text = $state(start.text)
+  let base = $state.raw(start.base)
+  let survivesReload = true
   let field: HTMLTextAreaElement
   let failure = $state('')
   let caution = $state('')
@@ -32,6 +39,25 @@
   const { problems, questions, skipped } = $derived(parseQuestions(text))
   const isEmpty = $derived(text.trim() === '')
   const offersAsking = $derived(onask !== undefined && questions.length + problems.length <= 1)
+
+  $effect(() => {
+    const isChanged = text !== formatQuestions(base.questions)
+    survivesReload = storeUnsaved(replaces, isChanged ? { text, base } : null) || !isChanged
+  })
+
+  function close() {
+    if (replaces) storeUnsaved(replaces, null)
+    else text = caution = failure = ''
+    onclose()
+  }
+
+  /** Continues from the list that another screen has saved, and keeps the questions that it has added. */
+  function takeInOtherChanges() {
+    const added = questionsBeyond([...base.questions, ...questions], saved)
+    if (added.length > 0) text = formatQuestions([...questions, ...added])
+    base = currentList()
+    failure = p.changed(added.length)
+  }
 
   async function openFile(input: HTMLInputElement) {
     const [file] = pickedFiles(input)
@@ -61,22 +87,23 @@
     event.preventDefault()
     if (problems[0] !== undefined) return selectLine(problems[0].line)
     if (isSaving) return
-    const kept = replaces ? [] : saved.map(({ correct, options, text }) => ({ correct, options, text }))
-    if (kept.length + questions.length > MAX_PREPARED_QUESTIONS) {
-      failure = p.noRoom(kept.length, questions.length)
+    const addedCount = questionsBeyond(saved, questions).length
+    if (!replaces && saved.length + addedCount > MAX_PREPARED_QUESTIONS) {
+      failure = p.noRoom(saved.length, addedCount)
       return
     }
+    failure = ''
     isSaving = true
-    const rejection = await client.prepare([...kept, ...questions])
+    const rejection = await client.saveQuestions(questions, replaces ? (base.revision ?? '') : undefined)
     isSaving = false
-    if (rejection !== null) {
-      failure = rejection || p.notSaved
-      return
-    }
-    text = caution = failure = ''
-    onclose()
+    if (rejection === null) close()
+    else if (rejection === '') failure = p.notSaved
+    else if (replaces && client.prepared?.revision !== base.revision) takeInOtherChanges()
+    else failure = rejection
   }
 </script>
+
+<svelte:window onbeforeunload={event => survivesReload || event.preventDefault()} />
 
 <form class="stack" onsubmit={save}>
   <label for={id}>{replaces ? p.editLabel : p.label}</label>
@@ -86,6 +113,7 @@
     dir="auto"
     rows={replaces || saved.length === 0 ? 9 : 5}
     required={!replaces}
+    readonly={isSaving}
     placeholder={p.example}
     aria-describedby="{id}-hint"
     aria-invalid={problems.length > 0}
@@ -116,12 +144,14 @@
   {#if questions.length > 0}<QuestionPreview {questions} />{/if}
   {#if failure}<p class="error" role="alert">{failure}</p>{/if}
   <div class="actions">
-    <button class="button primary" type="submit">{isEmpty && replaces ? p.removeAll : p.save(questions.length)}</button>
+    <button class="button primary" type="submit">
+      {#if isSaving}{p.saving}{:else}{isEmpty && replaces ? p.removeAll : p.save(questions.length)}{/if}
+    </button>
     {#if offersAsking}<button class="button" type="button" onclick={askNow}>{p.askNow}</button>{/if}
     <label class="button">
       {p.open}<input class="visually-hidden" type="file" onchange={event => openFile(event.currentTarget)} />
     </label>
-    {#if replaces}<button class="button" type="button" onclick={onclose}>{p.cancel}</button>{/if}
+    {#if replaces}<button class="button" type="button" onclick={close}>{p.cancel}</button>{/if}
   </div>
   {#if saved.length === 0}<p class="small muted">{p.kept}</p>{/if}
 </form>

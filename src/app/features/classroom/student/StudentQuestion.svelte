@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { ClassBoard, ClassStudent } from '#bridge/classroom/classroom'
   import { useApp } from '#app/shell/appContext'
+  import FailedPart from '#app/shell/FailedPart.svelte'
   import { answerText as a } from '#app/i18n/classroom/answers'
   import { answeredText, headline } from '../boardText'
   import { answerFeedback } from './predictionFeedback'
@@ -17,14 +18,10 @@
   const MAX_LARGE_LENGTH = 200
   const isLong = $derived(question !== null && [question.text, ...question.options].join('').length > MAX_LARGE_LENGTH)
 
-  let tapped = $state.raw<typeof client.answer>()
-  function answer(option: number) {
-    tapped = { question: question!.id, option }
-    void client.send({ answer: tapped })
-  }
+  const answer = (option: number) => void client.send({ answer: { question: question!.id, option } })
   /** A tap shows at once. After the question closes, only the answer that the class scores counts. */
   const chosen = $derived.by(() => {
-    const candidates = isOpen ? [tapped, client.answer] : [client.answer]
+    const candidates = isOpen ? [client.tapped, client.answer] : [client.answer]
     const toThisQuestion = candidates.find(each => each && each.question === question?.id)
     return toThisQuestion?.option ?? null
   })
@@ -52,7 +49,7 @@
           onclick={() => answer(i)}
         >
           <span>{letterOf(i)}</span>
-          <bdi>{option}</bdi>{#if chosen === i}<em>✓ {a.yours}</em>{/if}
+          <bdi>{option}</bdi>{#if chosen === i}<em>{client.isAnswerOnItsWay ? a.sending : `✓ ${a.yours}`}</em>{/if}
         </button>
       </li>
     {/each}
@@ -64,6 +61,8 @@
   {#if board.outcome}
     {#await import('../experiments/ResultExplanation.svelte') then { default: ResultExplanation }}
       <ResultExplanation outcome={board.outcome} {question} {chosen} />
+    {:catch}
+      <FailedPart />
     {/await}
   {/if}
   <div class="result"><ExperimentResult {board} outcome={board.outcome} {question} /></div>

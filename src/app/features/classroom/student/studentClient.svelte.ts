@@ -122,7 +122,9 @@ export class StudentClient {
   lostSince = $state<number | null>(null)
   /** Whether this tab founded the room, in which case it hosts the class and is not a student. */
   isHost = $state(false)
-  /** The student's input that has not reached the class yet. */
+  /** The student's latest tap on an answer, which the class may not have yet. */
+  tapped = $state.raw<ClassUpdate['answer']>()
+  /** The student's input that the class has not confirmed. Each request carries it, so no older input comes last. */
   #unsent: Partial<StudentMessage> = {}
   #token: string | null = null
   #hasActiveCommand = false
@@ -175,6 +177,7 @@ export class StudentClient {
    */
   async send(message: Partial<StudentMessage>): Promise<Rejection | null> {
     if (message.follows !== undefined) [this.follows, this.#knowsParticipation] = [message.follows, true]
+    this.tapped = message.answer ?? this.tapped
     this.#unsent = { ...this.#unsent, ...message }
     return this.#sync()
   }
@@ -195,17 +198,25 @@ export class StudentClient {
   async #sync(): Promise<Rejection | null> {
     const sentAt = Date.now()
     const message = this.#unsent
-    this.#unsent = {}
     try {
       const result = await this.#exchange(message)
       this.lostSince = null
-      if (result !== false) return result === true ? null : result
+      if (result === false) return null
+      const newer = Object.entries(this.#unsent).filter(([field, value]) => value !== Reflect.get(message, field))
+      this.#unsent = { ...Object.fromEntries(newer), ...(this.isAnswerOnItsWay && { answer: this.tapped }) }
+      return result === true ? null : result
     } catch {
       this.lostSince ??= sentAt
+      return null
     }
-    // Queue the message again. Input that arrived in the meantime is newer and takes precedence.
-    this.#unsent = { ...message, ...this.#unsent }
-    return null
+  }
+
+  /** Whether the class still takes answers and has another than the latest tap, as it can if a request was delayed. */
+  get isAnswerOnItsWay(): boolean {
+    const { answer, board, tapped } = this
+    if (tapped === undefined || board?.question?.id !== tapped.question) return false
+    const isOpen = board.question.counts === null && board.experiment === null && board.outcome === null
+    return isOpen && (answer?.question !== tapped.question || answer.option !== tapped.option)
   }
 
   /** @returns the rejection if the class sent one, otherwise whether it received the message */

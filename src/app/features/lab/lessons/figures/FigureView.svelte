@@ -1,5 +1,6 @@
 <script lang="ts">
   import { t } from '#app/i18n'
+  import FailedPart from '#app/shell/FailedPart.svelte'
   import RunComparison from '../../RunComparison.svelte'
   import StoryPlayer from '../scenes/StoryPlayer.svelte'
   import type { Figure } from './figure'
@@ -21,6 +22,6 @@
   {:then { default: MiningFigure }}
     <MiningFigure {figure} bind:at />
   {:catch}
-    <p role="alert">{t.screenFailed}</p>
+    <FailedPart />
   {/await}
 {/if}

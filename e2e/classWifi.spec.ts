@@ -1,0 +1,147 @@
+/** Holds a class in which requests and replies get lost, and a network or a proxy gets in the way. */
+import type { Page, Request } from 'playwright-core'
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
+import { appIn } from './support/apps'
+import { Classroom, FINAL_MS, press } from './support/classroom'
+import { showScreen } from './support/page'
+import { startServer } from './support/server'
+import type { RunningServer } from './support/server'
+import { askPrepared, downloadResults, prepareQuestions, showPreparedQuestions } from './support/teacher'
+import { scaleTimeout } from './support/wait'
+
+const PHONE = {
+  viewport: { width: 390, height: 664 },
+  hasTouch: true,
+  isMobile: true,
+  serviceWorkers: 'block'
+} as const
+const question = (n: number) => `Is ${n} a quorum of twenty?\nYes\n* No`
+const questions = (count: number) => Array.from({ length: count }, (_, at) => question(at + 1)).join('\n\n')
+
+let server: RunningServer
+let room: Classroom
+
+beforeAll(async () => {
+  server = await startServer()
+  room = await Classroom.open(server)
+})
+afterAll(async () => {
+  await room?.close()
+  await server?.stop()
+})
+
+const shows = (page: Page, text: string | RegExp) =>
+  page
+    .getByText(text)
+    .first()
+    .waitFor({ timeout: scaleTimeout(FINAL_MS) })
+const showsWall = (page: Page) =>
+  appIn(page)
+    .locator('#wall')
+    .waitFor({ timeout: scaleTimeout(FINAL_MS) })
+
+async function visit(url: string, options = {}): Promise<Page> {
+  const page = await room.visit(url, options)
+  onTestFinished(() => page.context().close())
+  return page
+}
+
+async function join(phone: Page, name: string): Promise<void> {
+  await phone.getByLabel('Your name, shown to the class').fill(name)
+  await press(phone, /^Join as/)
+  await phone.getByRole('region', { name: 'Class', exact: true }).waitFor()
+}
+
+/** Names a request by its path and by what it asks for. Each part of a save is a kind of its own. */
+function kindOf(request: Request): string {
+  const body = request.postDataJSON() ?? {}
+  const input = ['signature', 'answer', 'name', 'follows'].filter(field => field in body)
+  const path = new URL(request.url()).pathname
+  return [path, body.do?.kind, body.do?.from, body.kind, ...input].filter(part => part !== undefined).join(' ')
+}
+
+/**
+ * Cuts each kind of request once before the server has handled it, and once after.
+ * @returns how often each kind has been sent
+ */
+async function cutEachKindTwice(page: Page): Promise<Map<string, number>> {
+  const counts = new Map<string, number>()
+  await page.route(/\/api\/(?:class|apps)|\/examples\//, async route => {
+    const kind = kindOf(route.request())
+    const earlier = counts.get(kind) ?? 0
+    counts.set(kind, earlier + 1)
+    if (earlier === 1) await route.fetch()
+    await (earlier <= 1 ? route.abort('connectionreset') : route.continue())
+  })
+  return counts
+}
+
+it('loses and repeats nothing, although each kind of request is cut before and after the server', async () => {
+  const teacher = await visit(room.address)
+  const phone = await visit(server.url, PHONE)
+  await phone.getByLabel('Your name, shown to the class').waitFor()
+  const [fromTeacher, fromPhone] = await Promise.all([teacher, phone].map(cutEachKindTwice))
+  await join(phone, 'Ada')
+
+  await prepareQuestions(teacher, questions(12))
+  await shows(teacher, '0 of 12 asked')
+  await askPrepared(teacher, 2)
+  await press(phone, /No$/)
+  await shows(phone, '✓ your answer')
+  await press(teacher, 'Show the results')
+  await shows(phone, /Your answer was right/)
+  const results = await downloadResults(teacher)
+  expect([results.includes('Q1: Is 2'), results.includes('Q2'), results.match(/Ada/g)]).toEqual([true, false, ['Ada']])
+
+  await press(teacher, 'Show: Pixel wall')
+  await showsWall(phone)
+  expect(await teacher.getByText('did not respond').count()).toBe(0)
+  const repeated = [...fromTeacher!, ...fromPhone!].filter(([, count]) => count > 2).map(([kind]) => kind)
+  const commands = ['save 0', 'save 5', 'save 10', 'ask', 'reveal', 'results', 'signature', 'answer']
+  const others = ['/api/class/apps show', '/examples/pixels.html']
+  expect(repeated).toEqual(expect.arrayContaining([...commands.map(kind => `/api/class ${kind}`), ...others]))
+  await press(teacher, /^Stop showing/)
+  await phone.locator('.app-frame').waitFor({ state: 'detached' })
+})
+
+it('keeps typed questions through a reload, and another screen’s through an edit', async () => {
+  const laptop = await visit(room.address)
+  await showPreparedQuestions(laptop)
+  await laptop.getByLabel('New questions').fill(question(20))
+  await press(laptop, 'Edit the questions')
+  await laptop.getByLabel('Saved questions').fill(question(30))
+  await laptop.reload()
+  expect(await laptop.getByLabel('Saved questions').inputValue()).toBe(question(30))
+
+  await prepareQuestions(room.teacher, question(40))
+  await shows(room.teacher, /of 13 asked/)
+  await press(laptop, /^Save the question/)
+  await shows(laptop, /Another screen has changed the saved questions/)
+  await press(laptop, /^Save the question/)
+  await shows(room.teacher, '0 of 2 asked')
+  await shows(room.teacher, '2. Is 40 a quorum')
+  expect(await laptop.getByLabel('New questions').inputValue()).toBe(question(20))
+})
+
+it('loads a screen once a sign-in page has gone, and does not take that for a new version', async () => {
+  const phone = await visit(server.url, PHONE)
+  await join(phone, 'Ben')
+  await phone.route('**', route => route.fulfill({ contentType: 'text/html', body: 'Please sign in.' }))
+  await showScreen(phone, '#/apps')
+  await shows(phone, /the network probably wants you to sign in/)
+  await phone.getByRole('button', { name: 'Try again' }).waitFor()
+  await phone.unrouteAll()
+  await shows(phone, 'Fair dice')
+  expect(await phone.getByText(/did not load|could not be loaded/).count()).toBe(0)
+})
+
+it('names the header with which a proxy forbids applications', async () => {
+  const phone = await visit(server.url, PHONE)
+  await phone.route('**/app-frame.html', async route => {
+    const response = await route.fetch()
+    await route.fulfill({ response, headers: { ...response.headers(), 'x-frame-options': 'DENY' } })
+  })
+  await join(phone, 'Cem')
+  await press(room.teacher, 'Show: Pixel wall')
+  await shows(phone, /adds the header “X-Frame-Options: DENY”/)
+})
