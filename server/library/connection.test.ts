@@ -188,7 +188,7 @@ describe('a proxy that asks for a password', TESTNET_TEST, () => {
   it('is named as the obstacle, and the password is not', async () => {
     const address = await guardedRoom()
     const failureWith = (credentials: string) =>
-      startNode({ join: address(credentials), role: 'light' }).catch(error => error)
+      startNode({ join: address(credentials), role: 'light' }).catch((error: unknown) => error)
     const failures = [await failureWith(''), await failureWith('course:secret@'), await failureWith('course:se/cret@')]
     expect(failures.map(({ code }) => code)).toEqual(['password-needed', 'password-needed', 'bad-address'])
     expect(failures.map(({ message }) => message).join()).not.toMatch(/cret/)

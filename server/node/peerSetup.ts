@@ -2,6 +2,7 @@
 import '#platform/server/polyfills'
 import { getRandomValues } from 'node:crypto'
 import { join } from 'node:path'
+import { passwordHeaders } from '#bridge/proxyPassword'
 import { defaultName } from '#agent/names'
 import { publicKeyOf } from '#core/crypto/ed25519'
 import { checkDisplayName } from '#core/text/displayName'
@@ -100,7 +101,7 @@ export function createPeerNetwork(
     networkId,
     relays,
     webrtc,
-    openSocket,
+    openSocket: url => openSocket(url, passwordHeaders(url)),
     rtc: () => ({ dataPath: 'none', peerConnectionsMade: 0 })
   })
 }

@@ -43,9 +43,7 @@
   }
 
   const runAgain = () => (stopped = forbiddingHeader = null)
-  $effect(() => {
-    if (stopped === 'unloaded') return whenServerReturns(runAgain)
-  })
+  $effect(() => (stopped === 'unloaded' ? whenServerReturns(runAgain) : undefined))
 
   const run = (frame: HTMLIFrameElement) =>
     untrack(() =>

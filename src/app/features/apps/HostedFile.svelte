@@ -19,9 +19,8 @@
     file = await fetchAppFile(id)
   }
   void download()
-  $effect(() => {
-    if (file?.ok === false && file.code === 'server-unreachable') return whenServerReturns(() => void download())
-  })
+  const isUnreachable = $derived(file?.ok === false && file.code === 'server-unreachable')
+  $effect(() => (isUnreachable ? whenServerReturns(() => void download()) : undefined))
 </script>
 
 {#if file === null}
