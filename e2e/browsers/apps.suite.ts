@@ -138,6 +138,7 @@ describe.each(ENGINES)('an application in %s', engine => {
     const report = (kind: string) =>
       `Promise.all([${attempts.join()}]).then(all => document.body.append('${kind}: ' + all + '. '))`
     const module = `<script type="module">import '/quorumble.js'; ${report('Module')}</script>`
+    await tab.open(`${staticHost.url}?imports#/apps`)
     await tab.until('the file field', chooseFile, `<body>${module}<script>${report('Script')}</script>`)
     for (const kind of ['Module', 'Script']) {
       const shown = await tab.app.waitForText(new RegExp(`${kind}: [^.]*`))
