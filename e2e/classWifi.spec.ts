@@ -132,7 +132,9 @@ it('loads a screen once a sign-in page has gone, and does not take that for a ne
   await phone.getByRole('button', { name: 'Try again' }).waitFor()
   await phone.unrouteAll()
   await shows(phone, 'Fair dice')
-  expect(await phone.getByText(/did not load|could not be loaded/).count()).toBe(0)
+  // Parts of the previous screen may have failed later, and are forgotten at the next check.
+  const notices = phone.getByText(/did not load|could not be loaded/)
+  await expect.poll(() => notices.count(), { timeout: scaleTimeout(FINAL_MS) }).toBe(0)
 })
 
 it('names the header with which a proxy forbids applications', async () => {

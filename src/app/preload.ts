@@ -43,9 +43,8 @@ function repeatCallerAfterFailure(download: Promise<unknown>): void {
   const subscribe = createSubscriber(runAgain => {
     let isWanted = true
     const retry = (): void => {
-      if (!isWanted) return
       dispatchEvent(new Event(LOAD_RETRY_EVENT))
-      runAgain()
+      if (isWanted) runAgain()
     }
     download.catch(() => whenServerReturns(retry))
     return () => (isWanted = false)

@@ -4,7 +4,7 @@ import { diagnoseLoadFailure } from './loadFailure'
 /** The time between two checks whether the page's server responds again. */
 const CHECK_MS = 5000
 
-/** Is dispatched on the window for each failed module that is being loaded again. */
+/** Is dispatched on the window for each failed module that is being loaded again, or is no longer needed. */
 export const LOAD_RETRY_EVENT = 'quorumble:loadRetry'
 
 const waiting = new Set<() => void>()

@@ -102,7 +102,7 @@ export const questionText = {
       `Another screen has changed the saved questions, so your edit is not saved yet. ${
         added === 0
           ? 'Saving again replaces its list with yours.'
-          : `Its ${plural(added, 'new question')} ${added === 1 ? 'is' : 'are'} now at the end of your text. Check the text, and save again.`
+          : `Its ${added === 1 ? 'new question is' : `${added} new questions are`} now at the end of your text. Check the text, and save again.`
       }`,
     ask: 'Ask',
     askAgain: 'Ask again',
