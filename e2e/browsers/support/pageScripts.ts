@@ -62,6 +62,24 @@ export function findControl(pattern: string, within: string): Point | null {
   return uncoveredCentre()
 }
 
+type ClickWatcher = Window & { clickOutcome?: 'awaited' | 'hit' | 'missed' }
+
+/** Notes whether the next click reaches an element whose label matches. */
+export function watchClick(pattern: string): void {
+  const watcher: ClickWatcher = window
+  const label = new RegExp(pattern)
+  const isControl = (target: EventTarget) =>
+    target instanceof HTMLElement &&
+    target.matches('button, a, summary, label, input') &&
+    label.test(target.getAttribute('aria-label') ?? target.innerText.trim())
+  const note = (event: Event) => (watcher.clickOutcome = event.composedPath().some(isControl) ? 'hit' : 'missed')
+  watcher.clickOutcome = 'awaited'
+  addEventListener('click', note, { capture: true, once: true })
+}
+
+/** A new document knows of no click, so the click has opened it. */
+export const clickOutcome = () => (window as ClickWatcher).clickOutcome ?? 'hit'
+
 /** Converts a point in an iframe to one in the page. Returns null if something covers the iframe there. */
 export function pointInPage(selector: string, [x, y]: Point): Point | null {
   const frame = document.querySelector(selector)!
