@@ -1,7 +1,7 @@
 /**
  * Keeps rules such as `grid[y][x] = mark` from changing a built-in object, whatever `y` and `x` are.
  *
- * A value inherits methods, its `constructor` and `__proto__`. The methods are frozen for good, and
+ * A value inherits methods, its `constructor` and `__proto__`. The methods are frozen permanently, and
  * `__proto__` is hidden once a stranger has sent it. Programs do extend constructors and prototypes, so
  * those stay writable, and a change by the rules is undone.
  */
