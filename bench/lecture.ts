@@ -11,15 +11,19 @@ import type { Report, Row } from './report'
 
 const SEEDS = [1, 2, 3]
 const LECTURE_MS = 540_000
+/** With the server, this many devices that never lock are the smallest validator set. */
+const LAPTOPS = 3
 const platform = { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true }
 
 /** `QUORUMBLE_LECTURE=12,30` selects other sizes. */
 const CLASS_SIZES = (process.env.QUORUMBLE_LECTURE ?? '12,30,60,150').split(',').map(Number)
 
-function rows(students: number, lostPermille: number): Row[] {
-  const results = SEEDS.map(seed => measureLecture({ seed, students, lectureMs: LECTURE_MS, lostPermille }, platform))
+function rows(students: number, lostPermille: number, laptops = 0): Row[] {
+  const results = SEEDS.map(seed =>
+    measureLecture({ seed, students, lectureMs: LECTURE_MS, lostPermille, laptops }, platform)
+  )
   const each = (format: (result: LectureResult) => string): string => results.map(format).join(', ')
-  const lecture = `${students} students, ${lostPermille / 10} % of goodbyes lost`
+  const lecture = `${students} students${laptops > 0 ? `, ${laptops} with laptops` : ''}, ${lostPermille / 10} % of goodbyes lost`
   return [
     {
       what: `${lecture}: longest wait for a final block; time beyond 5 s`,
@@ -40,6 +44,9 @@ export function lecture(): Report {
   return {
     title: `A lecture of ${LECTURE_MS / 60_000} minutes, seeds ${SEEDS.join(', ')}`,
     ratioOf: 'share',
-    rows: [0, 200].flatMap(lostPermille => CLASS_SIZES.flatMap(students => rows(students, lostPermille)))
+    rows: [
+      ...[0, 200].flatMap(lostPermille => CLASS_SIZES.flatMap(students => rows(students, lostPermille))),
+      ...rows(CLASS_SIZES[0]!, 0, LAPTOPS)
+    ]
   }
 }

@@ -29,6 +29,7 @@ import { tabCost } from './tabCost'
 import { burst, steady } from './testnet/libraryLoad'
 import { testnet } from './testnet/testnet'
 import { traffic } from './traffic/traffic'
+import { wifi } from './wifi'
 import { witness } from './witness'
 import { workbench } from './workbench'
 import { workbenchTab } from './workbenchTab'
@@ -73,6 +74,7 @@ const BENCHMARKS: Record<string, () => Report | Promise<Report>> = {
   finality,
   leaving,
   lecture,
+  wifi,
   capture,
   workbench: () => workbench(values),
   'workbench-tab': workbenchTab,

@@ -3,6 +3,7 @@ import type { Page, Request } from 'playwright-core'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import { appIn } from './support/apps'
 import { Classroom, FINAL_MS, press } from './support/classroom'
+import { serverStatus } from './support/node'
 import { showScreen } from './support/page'
 import { startServer } from './support/server'
 import type { RunningServer } from './support/server'
@@ -146,4 +147,27 @@ it('names the header with which a proxy forbids applications', async () => {
   await join(phone, 'Cem')
   await press(room.teacher, 'Show: Pixel wall')
   await shows(phone, /adds the header “X-Frame-Options: DENY”/)
+})
+
+// This ends the room, so it comes last.
+it('runs an experiment once and opens one new room, although each of those commands is cut twice', async () => {
+  const teacher = await visit(room.address)
+  await teacher.getByRole('button', { name: /^Split the room/ }).waitFor()
+  const counts = await cutEachKindTwice(teacher)
+  const newRooms = new Set<string>()
+  const { networkId: firstRoom } = await serverStatus(server.url)
+  teacher.on('request', async () => newRooms.add((await serverStatus(server.url).catch(() => null))?.networkId))
+
+  await press(teacher, /^Add 3 simulated/)
+  await shows(teacher, /3 of \d devices vote/)
+  for (const button of [/^Disconnect one/, 'Run it now', 'Back to normal', 'Done', 'End the class', 'Next class'])
+    await press(teacher, button)
+  await press(teacher, 'Open a new room')
+  await expect.poll(() => counts.get('/api/class next'), { timeout: scaleTimeout(FINAL_MS) }).toBe(3)
+  await teacher.getByRole('button', { name: /^Add 3 simulated/, disabled: false }).waitFor()
+
+  const commands = ['simulate', 'begin', 'normal', 'clear', 'end']
+  expect(commands.map(kind => counts.get(`/api/class ${kind}`))).toEqual(commands.map(() => 3))
+  expect([...newRooms].filter(id => id !== undefined && id !== firstRoom)).toHaveLength(1)
+  expect(await teacher.getByText(/did not respond|still running/).count()).toBe(0)
 })

@@ -73,6 +73,12 @@ const lecture: Scenario['flags'] = random => ({
   ...(random.chance(250) && { nodes: random.pick([33, 40, 64]) }),
   minutes: 10
 })
+/** The seed picks the size of three in four slow classes, which are small. */
+const slowClass: Scenario['flags'] = random => ({
+  mix: 'wifi',
+  ...(random.chance(250) && { nodes: random.pick([31, 40]) }),
+  minutes: 6
+})
 /** Founders take turns, so that invited rooms are crowded too. */
 const invitedHall: Scenario['flags'] = random => ({
   mix: 'room',
@@ -96,6 +102,7 @@ const SCENARIOS: readonly Scenario[] = [
   { name: 'invited hall', sizes: null, seeds: 2, flags: invitedHall },
   { name: 'weighted hall', sizes: null, seeds: 2, flags: weightedHall },
   { name: 'lecture', sizes: null, seeds: 3, flags: lecture },
+  { name: 'slow class', sizes: null, seeds: 2, flags: slowClass },
   { name: 'large hall', sizes: null, seeds: 1, flags: largeHall }
 ]
 

@@ -23,6 +23,7 @@ const PACKAGES = {
   nft: 'nftables',
   curl: 'curl',
   openssl: 'openssl',
+  socat: 'socat',
   nginx: 'nginx-light',
   turnserver: 'coturn'
 }

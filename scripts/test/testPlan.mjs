@@ -122,6 +122,7 @@ const ALL_SIMULATIONS = [
   { name: 'stake halls', script: 'sim', options: '--mix hall --weights stake --minutes 3 --seeds 3 --seed-start 1' },
   { name: 'space hall', script: 'sim', options: '--mix hall --weights space --minutes 6 --seeds 1 --seed-start 1' },
   { name: 'lectures', script: 'sim', options: '--mix lecture --minutes 7 --seeds 3 --seed-start 1' },
+  { name: 'slow classes', script: 'sim', options: '--mix wifi --minutes 5 --seeds 3 --seed-start 1' },
   DETERMINISM,
   ...eachFamily(2),
   ...FAMILIES.map(family => fixedMixRun(`${family}, 10 s blocks`, `--family ${family} --nodes 4 --interval 10`, 2)),

@@ -53,12 +53,13 @@ export async function joinClass(host: Host, url: string, name: string): Promise<
 }
 
 /** Builds a Wi-Fi with the teacher's laptop and a phone for each name, and waits until all vote. */
-export async function startClass(names: string[], { isolated = false } = {}) {
+export async function startClass(names: string[], { isolated = false, hasSlowRadios = false } = {}) {
   const wifi = new Lan()
-  const laptop = wifi.add(7)
+  const connect = async (number: number) => (hasSlowRadios ? wifi.addWithSlowRadio(number) : wifi.add(number))
+  const laptop = await connect(7)
   const server = await startServerOn(laptop, ['--host', '0.0.0.0'])
   await openClass(server)
-  const phones = names.map((_, index) => wifi.add(20 + index))
+  const phones = await Promise.all(names.map((_, index) => connect(20 + index)))
   if (isolated) for (const phone of phones) wifi.isolate(phone)
   const students = await Promise.all(names.map((name, index) => joinClass(phones[index]!, LAPTOP_URL, name)))
   await expectHealthyRoom(server, students)

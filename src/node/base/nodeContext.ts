@@ -23,6 +23,7 @@ import type { SentRequest } from './outbox'
 import { PeerBook } from './peerBook'
 import { QuorumTimestamp } from './quorumTimestamp'
 import { RoomClock } from './roomClock'
+import { RoomDelay } from './roomDelay'
 import type { PeerId } from '../ports'
 import { AgentIndex, AgentTimes } from './agentIndex'
 
@@ -38,8 +39,11 @@ export const ABSENT_AFTER_SLOTS = 5
 const MAX_INPUT_GAP_SLOTS = 5
 /** A sign of congestion counts for this many slots, which is longer than the time between two failed polls. */
 const CONGESTION_SLOTS = 16
-/** In a congested room, other agents send a third of their presence messages, so waits are this much longer. */
-const CONGESTED_PATIENCE = 3
+/**
+ * The largest factor on a node's waits. A congested room needs all of it, because other agents then send a third of
+ * their presence messages. A larger one costs more for each absent proposer than it saves in split votes.
+ */
+const MAX_PATIENCE = 3
 
 /**
  * An unanswered request. `hashes` lists the requested blocks, and `from` is the first height of a
@@ -56,6 +60,7 @@ export class NodeContext extends Outbox<Exclude<Effect, SharedEffect>, PendingRe
   /** When each agent was last seen, on the clock that the room's validators share (room time). */
   readonly lastSeen: AgentTimes
   readonly clock: RoomClock
+  readonly delay = new RoomDelay()
   /**
    * Is read in room time at every input. A timeout that leads to an irreversible step must run
    * without interruption on this clock.
@@ -199,9 +204,10 @@ export class NodeContext extends Outbox<Exclude<Effect, SharedEffect>, PendingRe
     return Math.abs(this.localNow - this.congestedAt) < CONGESTION_SLOTS * this.tree.final.state!.config.slotMs
   }
 
-  /** The factor by which this node lengthens its waits for other agents. */
+  /** The factor by which this node lengthens its waits for other agents. It is 1 in a healthy room. */
   get patience(): number {
-    return this.isCongested ? CONGESTED_PATIENCE : 1
+    if (this.isCongested) return MAX_PATIENCE
+    return Math.min(MAX_PATIENCE, this.delay.slowness(this.tree.final.state!.config.slotMs))
   }
 
   /** Looks up an agent in the registry of the head state. */

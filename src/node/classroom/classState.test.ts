@@ -118,6 +118,30 @@ describe('ClassState', () => {
     expect(classState.board(now).isOverloaded).toBe(isOverloaded)
   })
 
+  it.each([
+    ['is overloaded', 'still checks in', true],
+    ['is not overloaded', 'has gone', undefined]
+  ])('%s if it never readmits a dropped student who %s', (_verdict, _student, isOverloaded) => {
+    run(40)
+    const { alive } = classState.snapshot
+    for (let seconds = 0; seconds < 45; seconds++) {
+      now += 1000
+      if (isOverloaded) classState.checkIn(key(1), now)
+      classState.update({ ...classState.snapshot, alive: alive.filter(each => each !== key(1)) }, now)
+    }
+    expect(classState.board(now).isOverloaded).toBe(isOverloaded)
+  })
+
+  it('doubles the time of an experiment once the network is slow, tells the nodes, and does not take it back', () => {
+    classState.execute({ kind: 'begin', name: 'third' }, now)
+    const healthy = classState.networkCommand(now)
+    classState.update({ ...classState.snapshot, patience: 3 }, now)
+    const slow = classState.networkCommand(now)
+    expect([healthy.forMs, slow.forMs, slow.serial - healthy.serial]).toEqual([45_000, 90_000, 1])
+    classState.update({ ...classState.snapshot, patience: 1 }, now + 60_000)
+    expect(classState.board(now + 60_000).experiment.until).toBe(now + 90_000)
+  })
+
   it('numbers duplicate student names, and shows a silent student first as asleep and later as gone', () => {
     for (const n of [1, 2]) expect(classState.roster.rename(key(n), ' Anna ').ok).toBe(true)
     expect(classState.roster.rename(key(3), '\u202e').ok, 'an invisible name is rejected').toBe(false)

@@ -29,7 +29,7 @@ import type { Result } from '#core/result'
 import { quorumWeight } from '#core/state/worldState'
 import { classBlockOf, FinalBlockLog } from './finalBlockLog'
 import { pronounceableCodeOf } from './pronounceableCode'
-import { DURATIONS_MS, ExperimentRun } from './experimentRun'
+import { DURATIONS_MS, ExperimentRun, stretchOf } from './experimentRun'
 import type { Attendance } from './experimentRun'
 import { chooseTargets } from './experimentTargets'
 import { OverloadWatch } from './overloadWatch'
@@ -162,8 +162,10 @@ export class ClassState {
     this.overload.update(snapshot, expected, key => this.roster.isPresent(key, now), now)
     const finals = this.#finals.record(snapshot.finals)
     const affected = this.#experiment?.affected
+    const until = this.#running?.until ?? Infinity
     this.#experiment?.update(snapshot, finals, now)
-    if (this.#experiment?.affected !== affected) this.#commandSerial++
+    const isExtended = this.#running !== null && this.#running.until > until
+    if (this.#experiment?.affected !== affected || isExtended) this.#commandSerial++
     if (this.#running !== null && now >= this.#running.until) this.#end(now)
     this.#recordQuestion()
   }
@@ -334,7 +336,7 @@ export class ClassState {
   }
 
   #end(now: number): void {
-    if (this.shouldSuspendHost) this.#reconnectedAt = now + RECONNECT_MS
+    if (this.shouldSuspendHost) this.#reconnectedAt = now + RECONNECT_MS * stretchOf(this.snapshot)
     this.#experiment!.end(now, [...this.roster.list(this.snapshot.agents, now), this.#server(null)])
     this.#commandSerial++
   }

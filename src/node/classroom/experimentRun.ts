@@ -24,7 +24,7 @@ import type { RoomSnapshot } from './roomSnapshot'
 import { inconclusive, verdictOf } from './verdict'
 import type { Evidence } from './verdict'
 
-/** The maximum duration of each experiment. In a class of thirty, a turn comes once a minute. */
+/** The maximum duration of each experiment in a healthy room. In a class of thirty, a turn comes once a minute. */
 export const DURATIONS_MS: Readonly<Record<ExperimentName, number>> = {
   split: 45_000,
   out: 30_000,
@@ -33,6 +33,8 @@ export const DURATIONS_MS: Readonly<Record<ExperimentName, number>> = {
   pause: 300_000,
   lie: 90_000
 }
+/** The share by which times grow with each step of the host's patience. They double on the slowest network. */
+const STRETCH_PER_PATIENCE = 0.5
 /** How long the slow-node experiment continues after the slow node has lost a turn. */
 const AFTER_TURN_MS = 20_000
 /**
@@ -46,6 +48,9 @@ const MIN_HELD_INTERVALS = 2
 const CHECK_TIMEOUT_MS = 40_000
 /** The blocks that the proof of an equivocation may need to become final after the experiment. */
 const EVIDENCE_BLOCKS = 3
+
+/** Returns the factor by which the room's experiments take longer than a healthy room's. */
+export const stretchOf = ({ patience = 1 }: RoomSnapshot): number => 1 + STRETCH_PER_PATIENCE * (patience - 1)
 
 export interface ExperimentPlan {
   name: ExperimentName
@@ -68,7 +73,10 @@ export class ExperimentRun {
   readonly partition: PartitionLog | null
   /** Replaced by a new set whenever it changes. */
   affected: ReadonlySet<Hex>
-  until: number
+  /** The greatest `stretchOf` so far. It never falls, so that the end does not jump closer. */
+  #stretch: number
+  /** When the experiment ends because it has shown all that it can. */
+  #doneAt = Infinity
   #endedAt: number | null = null
   #room: RoomSnapshot
   #updatedAt: number
@@ -109,17 +117,22 @@ export class ExperimentRun {
     readonly since: number
   ) {
     this.name = name
-    this.until = since + DURATIONS_MS[name]
+    this.#stretch = stretchOf(room)
     this.#room = room
     this.#updatedAt = this.#lastFinalAt = since
     this.#obstacle = obstacle
-    this.#settledAt = since + SETTLING_MS
+    this.#settledAt = since + SETTLING_MS * this.#stretch
     this.#weights = room.weights
     this.#usualMs = chain.medianIntervalMs
     const halves = { left: targets, right: present.filter(key => !targets.includes(key)) }
     this.partition = name === 'split' ? new PartitionLog(halves, room, chain, this.#settledAt) : null
     this.affected = new Set(name === 'split' ? [] : targets)
     this.#hitVotes = totalWeight(room.weights, this.affected)
+  }
+
+  /** When the experiment ends by itself. A pause shows nothing that a slow network could delay. */
+  get until(): number {
+    return Math.min(this.#doneAt, this.since + DURATIONS_MS[this.name] * (this.name === 'pause' ? 1 : this.#stretch))
   }
 
   get isOver(): boolean {
@@ -165,6 +178,7 @@ export class ExperimentRun {
   update(room: RoomSnapshot, finals: readonly VerifiedBlock[], now: number): void {
     const newCheckpoint = room.checkpoint?.height === this.#room.checkpoint?.height ? null : room.checkpoint
     this.#room = room
+    this.#stretch = Math.max(this.#stretch, stretchOf(room))
     const proofs = finals.flatMap(({ equivocations = [] }) => equivocations)
     this.#equivocation ??= proofs.find(({ signer }) => this.#volunteers.has(signer))
     if (this.#endedAt === null) this.#observe(finals, newCheckpoint, now)
@@ -209,7 +223,7 @@ export class ExperimentRun {
     if (this.#hasLostSeats && isIntact) this.#recordLostSeats(now)
     if (this.name === 'lie') this.#reviewVolunteer()
     // Once the volunteer is caught, there is nothing more to see.
-    if (this.#convictedCount > 0) this.until = Math.min(this.until, now)
+    if (this.#convictedCount > 0) this.#doneAt = Math.min(this.#doneAt, now)
     for (const block of finals) {
       this.#finals++
       this.#longestMs = Math.max(this.#longestMs, now - this.#lastFinalAt)
@@ -239,7 +253,7 @@ export class ExperimentRun {
   #recordLostSeats(now: number): void {
     this.#lapse ??= 'seat-ended'
     // Without a seat, a slow node has no turn to wait for.
-    if (this.name === 'slow' && this.#obstacle === null) this.until = Math.min(this.until, now)
+    if (this.name === 'slow' && this.#obstacle === null) this.#doneAt = Math.min(this.#doneAt, now)
   }
 
   /** Follows validators who join or leave, until the room drops one that the fault affects. */
@@ -264,7 +278,7 @@ export class ExperimentRun {
     this.#turns.all++
     if (rank === 0) return
     this.#turns.lost++
-    this.until = Math.min(this.until, now + AFTER_TURN_MS)
+    this.#doneAt = Math.min(this.#doneAt, now + AFTER_TURN_MS)
   }
 
   #recordAfterEnd(block: VerifiedBlock, endedAt: number, now: number): void {
@@ -311,7 +325,7 @@ export class ExperimentRun {
     const { partition, weights } = this
     const { blockIntervalMs } = this.#room
     const blocksToCheck = this.name === 'lie' ? EVIDENCE_BLOCKS : 1
-    const isTimedOut = this.#endedAt !== null && this.#updatedAt - this.#endedAt > CHECK_TIMEOUT_MS
+    const isTimedOut = this.#endedAt !== null && this.#updatedAt - this.#endedAt > CHECK_TIMEOUT_MS * this.#stretch
     return verdictOf({
       name: this.name,
       lapse: this.#lapse,

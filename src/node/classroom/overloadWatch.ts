@@ -1,6 +1,6 @@
 /**
  * Notices that a room cannot keep up with its blocks. Votes then arrive too late, so the room drops validators that
- * never went away, admits them again, and drops them again. At worst it pauses for lack of their votes.
+ * never went away, and either cannot admit them again or drops them again. At worst it pauses for lack of their votes.
  */
 import type { Hex } from '#bridge/hex'
 import type { RoomSnapshot } from './roomSnapshot'
@@ -9,7 +9,7 @@ import type { RoomSnapshot } from './roomSnapshot'
 const EXCUSED_MS = 30_000
 /** Drops that are closer together than this have one cause. */
 const SAME_INCIDENT_MS = 5000
-/** A pause counts as a further incident each time that it has lasted this much longer. */
+/** A pause, or a student's wait to return, counts as a further incident each time that it has lasted this much longer. */
 const SAME_PAUSE_MS = 20_000
 /** One incident can be a hiccup of the Wi-Fi. This many within so much time are a pattern. */
 const PATTERN = { incidents: 2, withinMs: 180_000 }
@@ -58,10 +58,12 @@ export class OverloadWatch {
     for (const [key, student] of this.#students) {
       const isMember = alive.has(key)
       if (student.wasVoting && !isMember && !this.#isExcused(key, now)) student.droppedAt = now
-      // Only the return shows that the student did not mean to leave.
-      if (isMember && isPresent(key) && student.droppedAt !== null) {
-        this.#record(student.droppedAt, SAME_INCIDENT_MS)
-        student.droppedAt = null
+      // Only a page that is still heard from shows that the student did not mean to leave.
+      if (student.droppedAt !== null && isPresent(key)) {
+        if (isMember) {
+          this.#record(student.droppedAt, SAME_INCIDENT_MS)
+          student.droppedAt = null
+        } else if (now - student.droppedAt >= SAME_PAUSE_MS) this.#record(now, SAME_PAUSE_MS)
       }
       student.wasVoting = isMember && room.weights.has(key)
     }

@@ -86,9 +86,16 @@ export class ConsensusLoop {
       case 'leaked':
         return context.event({ kind: 'leaked', height: action.height, validators: action.set.weights.size })
       case 'finalised':
+        if (action.certificate !== null) this.#measureDelay(action.entry.height, now)
         this.#parts.finalBlocks.takeFinalised(action, now)
         if (ownTransactions.memeAttached && this.#isTurnUnlikely()) ownTransactions.releaseAttached()
     }
+  }
+
+  /** A follower learns the end of a round and its certificate from one message, which shows no delay. */
+  #measureDelay(finalHeight: number, now: number): void {
+    const { delay, isFollowing, rounds } = this.#parts.context
+    if (!isFollowing) delay.addSample(now - (rounds.peek(finalHeight + 1)?.enteredAt ?? now))
   }
 
   /** Whether a meme would wait in vain for this node's block, because a large room leaves most turns unused. */

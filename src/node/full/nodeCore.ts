@@ -348,6 +348,11 @@ export class NodeCore {
     return !this.isFollowing && this.head().state !== null && this.rounds.turnOn(this.head()) !== null
   }
 
+  /** The factor by which this node lengthens its waits, because the room's messages are slow. */
+  get patience(): number {
+    return this.#context.patience
+  }
+
   get stalled(): boolean {
     return this.#headTracker.stalled
   }

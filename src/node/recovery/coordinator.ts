@@ -53,6 +53,11 @@ const HEALING_SLOTS = SILENCE_SLOTS + 3
 const MAX_HEALING_SLOTS = 2 * SILENCE_SLOTS
 /** Congestion explains a round of at most this many slots, so that a room on slow links can still recover. */
 const MAX_CONGESTED_ROUND_SLOTS = 100
+/**
+ * How many further slots the validators get to answer a call, for each step of patience. On slow Wi-Fi, a radio can hold
+ * the call for several seconds, and a validator that answers late loses its seat.
+ */
+const ANSWER_SLOTS_PER_PATIENCE = 5
 /** How often an overdue round is examined. */
 const POLL_MS = 250
 
@@ -126,6 +131,11 @@ export class RecoveryCoordinator {
    */
   get #slotMs(): number {
     return this.context.tree.final.state!.config.slotMs
+  }
+
+  /** The longest wait for the answers to a call. It ends as soon as every present validator has answered. */
+  get #answerWaitMs(): number {
+    return (1 + ANSWER_SLOTS_PER_PATIENCE * (this.context.patience - 1)) * this.#slotMs
   }
 
   /**
@@ -377,7 +387,7 @@ export class RecoveryCoordinator {
     if (!isReady) return
     const silent = validators.filter(validator => !this.#abstains(validator))
     const isAnswerExpected =
-      now < call.startedAt + this.#slotMs && silent.some(validator => this.#isPresent(validator, now))
+      now < call.startedAt + this.#answerWaitMs && silent.some(validator => this.#isPresent(validator, now))
     if (isAnswerExpected || !this.#isEnough(validator => this.#abstains(validator), now)) return
     assert(
       this.mode !== 'none' && own.stored !== null && own.stored.until >= round,

@@ -77,6 +77,8 @@ export interface FinalityView {
   }
   /** Whether the rules name a first proposer, whose block the validators wait for. */
   hasTurns: boolean
+  /** The factor by which the node lengthens its waits, because the room's messages are slow. Defaults to 1. */
+  patience?: number
 }
 
 const NO_WEIGHTS: Weights = new Map()
@@ -117,6 +119,7 @@ export function finalityView(core: NodeCore, above: number): FinalityView {
     heard: [...state.currentSet.weights.keys()].filter(key =>
       core.isPresent(key, core.now - HEARD_SLOTS * state.config.slotMs)
     ),
+    patience: core.patience,
     ...(turns !== null && {
       committee: {
         seats: core.genesis.committeeSize,

@@ -10,6 +10,7 @@ import { checkCommitteeSize } from '../engine/simGenesis'
 import { planFaults } from '../faults/faultPlan'
 import { hallMixRun } from '../faults/hallMix'
 import { lectureMixRun } from '../faults/lectureMix'
+import { wifiMixRun } from '../faults/wifiMix'
 import { roomMixRun } from '../faults/roomMix'
 import { withLightNodes } from '../workloads/lightArrivals'
 import { withUserRequests } from '../workloads/userRequests'
@@ -78,12 +79,13 @@ export function planCampaign(options: Options): Campaign {
   if (options.export !== undefined && jobs.length > 1)
     reject('--export writes the log of a single run. Use --seeds 1 and one family.')
 
-  const isCrowded = mix === 'hall' || mix === 'lecture'
+  const isCrowded = mix === 'hall' || mix === 'lecture' || mix === 'wifi'
   if (isCrowded && reportsRoomStats) reject(`--mix ${mix} cannot be combined with --visitors or --attack.`)
   if (options.channels && !featuresOf(rules).channels)
     reject(`--channels needs --rules ${FIRST_VERSION.channels} or newer.`)
   if (options.weights !== undefined && mix !== 'hall') reject('--weights needs --mix hall.')
-  if (mix === 'lecture' && (options.byzantine ?? 0) > 0) reject('--mix lecture has no Byzantine nodes. Use --mix hall.')
+  if (isCrowded && mix !== 'hall' && (options.byzantine ?? 0) > 0)
+    reject(`--mix ${mix} has no Byzantine nodes. Use --mix hall.`)
 
   const isRoomMix = mix !== 'fixed' && !reportsRoomStats
   const seedPicksNodes = isRoomMix && options.nodes === undefined
@@ -108,6 +110,7 @@ export function planCampaign(options: Options): Campaign {
       const weighted = options.weights && {
         membership: options.weights === 'stake' ? MEMBERSHIP_STAKE : MEMBERSHIP_SPACE
       }
+      if (mix === 'wifi') return withUserRequests(wifiMixRun(hall))
       return withUserRequests(mix === 'hall' ? hallMixRun({ ...hall, ...weighted }) : lectureMixRun(hall))
     }
     const scenario = createScenario('standard', {

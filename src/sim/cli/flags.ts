@@ -79,7 +79,7 @@ const behaviour = oneOf('Byzantine behaviour', ADVERSARY_KINDS)
 const family = oneOf('family', FAMILIES, ({ name }) => name)
 const mutant = oneOf('mutant', ALL_MUTANTS, ({ name }) => name)
 const flawedRule = oneOf('flawed rule', FLAWED_RULES, ({ id }) => id)
-const mix = oneOf<'room' | 'fixed' | 'hall' | 'lecture'>('mix', ['room', 'fixed', 'hall', 'lecture'])
+const mix = oneOf<'room' | 'fixed' | 'hall' | 'lecture' | 'wifi'>('mix', ['room', 'fixed', 'hall', 'lecture', 'wifi'])
 const weighting = oneOf<'stake' | 'space'>('weighting', ['stake', 'space'])
 const habit = oneOf('visitor habit', HABIT_NAMES)
 
@@ -93,7 +93,7 @@ export const FLAGS = {
   mix: valued(
     'NAME',
     mix,
-    'room (default): a realistic room; fixed: a fixed validator set; hall: more members than seats; lecture: phones that lock'
+    'room (default): a realistic room; fixed: a fixed validator set; hall: more members than seats; lecture: phones that lock; wifi: slow links and devices'
   ),
   weights: valued('NAME', weighting, 'weight the votes of --mix hall by stake or by space'),
   nodes: valued('N', integer(1), 'the number of nodes (default: 4; by seed, 4 to 7 in a room and 10 to 23 in a hall)'),

@@ -30,6 +30,7 @@ export const streams = {
   lecture: 69,
   phones: 70,
   channels: 71,
+  wifi: 72,
   visits: 100
 } as const
 

@@ -49,15 +49,17 @@ function planStudent(random: Random, node: number, endMs: number): { arrivesAt: 
   return { arrivesAt, locks }
 }
 
-function planStudents(random: Random, scenario: Scenario, planOne: (lock: Lock) => Fault[]): Fault[] {
+/** @param laptops the number of students whose devices never lock */
+function planStudents(random: Random, scenario: Scenario, planOne: (lock: Lock) => Fault[], laptops = 0): Fault[] {
   const students = Array.from({ length: scenario.nodes - 1 }, (_, i) => planStudent(random, i + 1, scenario.healAtMs))
   return students.flatMap(({ arrivesAt, locks }, i): Fault[] => [
     { kind: 'visit', node: i + 1, writes: 'kept', at: arrivesAt, until: scenario.virtualMs + 1 },
-    ...locks.flatMap(planOne)
+    ...(i < laptops ? [] : locks.flatMap(planOne))
   ])
 }
 
-const lectureScenario = (changes: Parameters<typeof createScenario>[1], healAtMs: number): Scenario =>
+/** Returns a default room with a server and students, whose faults end at `healAtMs`. */
+export const lectureScenario = (changes: Parameters<typeof createScenario>[1], healAtMs: number): Scenario =>
   createScenario('fault-free', {
     hall: true,
     visitors: true,
@@ -79,15 +81,20 @@ export interface Lecture {
   lectureMs: number
   /** The share of locks, in permille, before which the phone says no goodbye. */
   lostPermille: number
+  /** The number of students whose devices never lock. Defaults to 0. */
+  laptops?: number
 }
 
 /** A default room in which nothing goes wrong except that phones lock. */
-export function lectureRun({ seed, students, lectureMs, lostPermille }: Lecture, changes: Partial<Scenario> = {}): Run {
+export function lectureRun(
+  { seed, students, lectureMs, lostPermille, laptops }: Lecture,
+  changes: Partial<Scenario> = {}
+): Run {
   const random = new Random(seed, streams.lecture)
   const scenario = lectureScenario({ seed, nodes: students + 1, ...changes }, lectureMs)
   const planOne = (lock: Lock): Fault[] =>
     planLock(random, lock, random.below(1000) < lostPermille ? null : HIDDEN_RUN_MS)
-  return { scenario, plan: planStudents(random, scenario, planOne) }
+  return { scenario, plan: planStudents(random, scenario, planOne, laptops) }
 }
 
 /** A lecture with every kind of lock, in which the server may restart and the Wi-Fi may fail. */

@@ -24,6 +24,8 @@ export class CountedRoom {
   readonly sim: Simulation
   /** Decides which gossip between two other nodes the relay drops. */
   isDropped: (message: MessageOf<GossipName>) => boolean = () => false
+  /** Decides how much later than usual gossip arrives. */
+  lateMs: (from: number, to: number, message: MessageOf<GossipName>) => number = () => 0
   #traffic: Traffic = { copies: {}, bytes: 0 }
   #delays: number[] = []
 
@@ -79,7 +81,7 @@ export class CountedRoom {
         const isRelayed = from !== 0 && to !== 0
         const isSilenced = !decoded.ok || (isRelayed && this.isDropped(decoded.value))
         if (decoded.ok && !isSilenced) this.#count(decoded.value.kind, bytes.length)
-        const lateMs = isRelayed ? HOP_MS : 0
+        const lateMs = (isRelayed ? HOP_MS : 0) + (decoded.ok ? this.lateMs(from, to, decoded.value) : 0)
         const { random } = this.sim.network
         return { random, changed: null, isLost: false, isSilenced, isDouble: false, lateMs, sent: () => undefined }
       }

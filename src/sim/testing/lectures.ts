@@ -1,7 +1,8 @@
-/** Runs a lecture (lectureMix.ts), and measures what its projector would show. */
+/** Runs a lecture (lectureMix.ts or wifiMix.ts), and measures what its projector would show. */
 import type { BlockEntry } from '#core/chain/blockTree'
 import type { NodeCore } from '#node/full/nodeCore'
 import { finalisedByView } from '#node/views/finalisedByView'
+import type { Run } from '../engine/runFile'
 import type { Scenario } from '../engine/scenario'
 import { SIM_EPOCH_MS, Simulation } from '../engine/simulation'
 import type { SimPlatform } from '../engine/simulation'
@@ -43,16 +44,21 @@ function countFinalisedAlone(server: NodeCore, height: number): number {
 }
 
 /** @throws Violation */
-export function measureLecture(
+export const measureLecture = (
   lecture: Lecture,
   platform: SimPlatform,
   changes: Partial<Scenario> = {}
-): LectureResult {
-  const { scenario, plan } = lectureRun(lecture, changes)
+): LectureResult => measureRun(lectureRun(lecture, changes), platform)
+
+/**
+ * Runs a class until its faults end.
+ * @throws Violation
+ */
+export function measureRun({ scenario, plan }: Run, platform: SimPlatform): LectureResult {
   const simulation = new Simulation(scenario, platform, {}, plan)
   const result = { overdueMs: 0, longestMs: 0, mostInGossip: 0, blocks: 0, blocksByServerAlone: 0 }
   let last = { height: 0, at: 0 }
-  for (let ms = STEP_MS; ms < lecture.lectureMs; ms += STEP_MS) {
+  for (let ms = STEP_MS; ms < scenario.healAtMs; ms += STEP_MS) {
     simulation.runUntil(SIM_EPOCH_MS + ms)
     const [server, ...phones] = simulation.nodes
     const inGossip = phones.filter(({ online, asleep, feed }) => online && !asleep && feed === null).length
