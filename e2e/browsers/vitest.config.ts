@@ -19,7 +19,7 @@ const STORAGE = 'storage'
 /** A whole lesson takes long, so it runs only with `--all` or by name. */
 const LESSON = 'phoneLesson'
 
-const common = {
+export const SUITE_OPTIONS = {
   environment: 'node',
   pool: 'forks',
   testTimeout: HANG_TIMEOUT_MS,
@@ -30,7 +30,7 @@ const common = {
 
 /** The projects run one after another, in the order of `groupOrder`. */
 const project = (name: string, groupOrder: number, maxWorkers: number, include: string[], exclude: string[] = []) => ({
-  test: { ...common, name, maxWorkers, include, exclude, sequence: { groupOrder } }
+  test: { ...SUITE_OPTIONS, name, maxWorkers, include, exclude, sequence: { groupOrder } }
 })
 
 /**

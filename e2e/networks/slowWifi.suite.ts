@@ -7,7 +7,7 @@ import { showTab } from '../support/page'
 import { askPrepared, downloadResults, prepareQuestions, waitForResult } from '../support/teacher'
 import { waitFor } from '../support/wait'
 import { removeAllHosts } from './support/host'
-import { expectHealthyRoom, reported, SETTLE_MS, startClass } from './support/room'
+import { expectHealthyRoom, LAPTOP_URL, reported, SETTLE_MS, startClass } from './support/room'
 
 const NAMES = ['Anna', 'Ben', 'Cleo', 'Dev']
 const LESSON_MS = 15 * 60_000
@@ -56,6 +56,10 @@ it(
   () =>
     reported('slow-wifi', async () => {
       room.wifi.slowDown()
+      // A connection and a request make four trips of at least 200 ms each. curl exits with 28 when it gives up.
+      await expect(room.students[0].host.get(`${LAPTOP_URL}healthz`, '--max-time', '0.7')).rejects.toMatchObject({
+        code: 28
+      })
       const dropped = await room.wifi.withPacketLoss(3, async () => {
         await prepareQuestions(teacher, 'Two and two?\n*Four\nFive')
         await askPrepared(teacher, 1)
