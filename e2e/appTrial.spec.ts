@@ -69,16 +69,18 @@ it('names the cause and the line of each mistake', () =>
 
     const scripts = [
       '<script src="http://127.0.0.1:9/chart.js"></script>',
-      '<script>localStorage.score = 1</script>',
+      '<script>sessionStorage.score = 1</script>',
       '<script>const = 1</script>',
-      '<script type="module">import { startNode } from "quorumble/browser"; (await startNode()).submit({})</script>'
+      '<script type="module">import { startNode } from "quorumble/browser"; (await startNode()).submit({})</script>',
+      '<script>crypto.subtle?.digest</script>'
     ]
     await openFile(page, scripts.join('\r\n'))
     for (const problem of [
       /cannot load http:..127/,
-      /Line 2:.*no localStorage/s,
+      /Line 2:.*no sessionStorage/s,
       /Line 3:.*SyntaxError/s,
-      /Line 4:.*money/s
+      /Line 4:.*money/s,
+      /Line 5:.*plain http, which has no crypto.subtle/s
     ])
       await log.getByRole('alert').filter({ hasText: problem }).waitFor()
   }))
@@ -90,7 +92,50 @@ it('closes an application that is in an endless loop, and runs the corrected fil
     await page.getByText('It may be in an endless loop.').nth(1).waitFor()
     expect(await log.getByRole('listitem').innerText()).toMatch(/{"price":1}\s+Not applied yet/)
     await openFile(page, AUCTION)
-    await ben.getByText('0 from nobody').waitFor()
+    await ben.getByText('1 from Ada').waitFor()
+  }))
+
+it('replays the game after an edit, marks the first changed verdict, steps back and adds players', () =>
+  onScreen('replay', '#/apps', async ({ page, click, ada, ben, log }) => {
+    const copyOf = (name: string) => appIn(page.getByRole('region', { name, exact: true }))
+    const pastOf = (name: string) => appIn(page.getByRole('region', { name, exact: true }).locator('.past'))
+    await openFile(page, AUCTION)
+    for (const [index, player] of [ada, ben, ada].entries()) {
+      await player.getByText(`${index} from`).waitFor()
+      await player.getByRole('button').click()
+    }
+    await log.getByText('3 final').waitFor()
+
+    await openFile(page, AUCTION.replace('return { price', 'return { price price'))
+    await log.getByText('SyntaxError').waitFor()
+    const stricter = "console.log('bid', bid); if (name === 'Ben') throw new Error('Not you.'); return { price"
+    await openFile(page, AUCTION.replace('return { price', stricter))
+    await log.getByText('Replayed 3 actions. Action 1 is the first whose verdict has changed.').waitFor()
+    await log
+      .getByRole('listitem')
+      .filter({ hasText: /Not you.*Before the edit, it was accepted/s })
+      .waitFor()
+    await log.getByRole('log').getByText('bid {"price":3}').first().waitFor()
+
+    await click('Show that moment')
+    for (const name of ['Ada', 'Ben']) await pastOf(name).getByText('1 from Ada').waitFor()
+    await click('Step forward')
+    await pastOf('Ben').getByText('3 from Ada').waitFor()
+    expect(await audit(page, 'rewound trial')).toEqual([])
+    await click('Step back')
+    await click('Delete later actions')
+    await log.getByText('2 final').waitFor()
+
+    for (const name of ['Cleo', 'Dev']) {
+      await click('Add a player')
+      await copyOf(name).getByText('1 from Ada').waitFor()
+    }
+    await click('Show the projector')
+    await copyOf('Dev').getByRole('button').click()
+    await ada.getByText('2 from Dev').waitFor()
+    await ada.getByRole('button').click()
+    await copyOf('Projector').getByText('3 from Ada').waitFor()
+    expect(await page.getByText('The application says').count()).toBe(0)
   }))
 
 it('takes a stroke off the pixel wall if the page around the frame refuses it', () =>
@@ -113,6 +158,8 @@ it('rolls the dice only once both players have revealed their secrets', () =>
   onScreen('dice', '#/apps', async ({ page, click, ada, ben, log }) => {
     await click('Try: Fair dice')
     for (const player of [ada, ben]) await player.getByRole('button', { name: 'Commit' }).click()
+    await ada.getByText('2 committed').waitFor()
+    await ben.locator('body').evaluate(() => location.reload())
     await ada.getByRole('button', { name: 'Close the round' }).click()
     await ben.getByText(await ada.getByText('All 2 secrets match').innerText()).waitFor()
     await log.getByText('5 final').waitFor()

@@ -1,6 +1,7 @@
 /** Runs a hostile application in each engine, on a member's node and on the teacher's screen, and tries a faulty one. */
 import { readFileSync } from 'node:fs'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { CREDENTIAL_HEADER } from '#bridge/apps/apps'
 import { firstApplication } from '../support/libraryGuide'
 import { startServer } from '../support/server'
 import type { RunningServer } from '../support/server'
@@ -87,6 +88,7 @@ describe.each(ENGINES)('an application in %s', engine => {
   it('cannot cover the teacher’s controls or learn their address', async () => {
     await tab.open(onPlainHttp(await teacherUrlOf(server)))
     await tab.until('the file field', chooseFile, hostile)
+    await tab.click(/^Add to the list: Hostile/)
     await tab.click(/^Who sent what: Hostile/)
     await expectNothingAllowed()
     await tab.click(/^Show: Hostile/)
@@ -98,6 +100,9 @@ describe.each(ENGINES)('an application in %s', engine => {
     await tab.fill(/^Your name/, 'Ada')
     await tab.click(/^Join as/)
     await expectNothingAllowed()
+    const stored = await tab.run(() => JSON.stringify({ ...localStorage }))
+    expect([stored.match(/from the frame/g)?.length, stored.includes('oversized')]).toEqual([1, false])
+    expect(await tab.run(() => localStorage.getItem('quorumble.settings') ?? '')).not.toContain('from the frame')
     const { publicKey } = await tab.status()
     const { launch } = (await get('apps')).items[0]
     const sent = []
@@ -107,6 +112,23 @@ describe.each(ENGINES)('an application in %s', engine => {
     expect(sent.filter(({ kind }) => kind === 'post').length).toBeGreaterThanOrEqual(3)
     expect((await get(`channels/${launch}.pixels-1`)).length).toBeGreaterThan(0)
     for (const channel of ['pixels-1', 'pixels.pixels-1']) expect((await get(`channels/${channel}`)).length).toBe(0)
+  })
+
+  it('gets the keyboard without a click', async () => {
+    const game = `<title>Keys</title><p>Keys:<script>onkeydown = ({ key }) => document.body.append(key)</script>`
+    const credential = new URLSearchParams(new URL(await teacherUrlOf(server)).hash.split('?')[1]).get('teacher')!
+    const command = async (body: object) => {
+      const init = { method: 'POST', headers: { [CREDENTIAL_HEADER]: credential }, body: JSON.stringify(body) }
+      return (await fetch(`${server.url}/api/class/apps`, init)).json()
+    }
+    const { hosted } = await command({ kind: 'add', file: { fileName: 'keys.html', html: game } })
+    await command({ kind: 'show', id: hosted[0].id })
+    await tab.app.waitForText(/Keys:/)
+    const press = async () => {
+      await tab.driver.type('2')
+      return tab.app.run(() => document.body.innerText)
+    }
+    await waitFor('the game to get a key', press, text => text.includes('2'), 30_000)
   })
 
   it('is confined on a static host too, which sends no policy', async () => {
@@ -119,6 +141,7 @@ describe.each(ENGINES)('an application in %s', engine => {
     const faulty = firstApplication(server.url)
       .replace('winner: name', 'winner: state.lot.title')
       .replace('button.disabled = false', 'auction.send({ price: 1 })')
+    await tab.open(`${staticHost.url}?faulty#/apps`)
     await tab.until('the file field', chooseFile, faulty)
     await tab.waitForText(/Line \d+: return .*state.lot.title/)
   })
@@ -144,6 +167,16 @@ describe.each(ENGINES)('an application in %s', engine => {
       const shown = await tab.app.waitForText(new RegExp(`${kind}: [^.]*`))
       expect(shown).toBe(`${kind}: ${imports.map(() => 'function').join()}`)
     }
+  })
+
+  it('is closed if it floods the page with messages', async () => {
+    const flood = `<script>
+      const { port1, port2 } = new MessageChannel()
+      parent.postMessage('connect', '*', [port2])
+      port1.onmessage = () => { for (let i = 0; i < 20000; i++) port1.postMessage({ type: 'alert', text: 'Again' }) }
+    </script>`
+    await tab.until('the file field', chooseFile, flood)
+    await tab.waitForText(/thousands of messages in a second/)
   })
 
   it('has reached no other address meanwhile', () => {

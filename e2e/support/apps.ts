@@ -7,8 +7,13 @@ export const appIn = (container: Page | Locator): FrameLocator =>
   container.frameLocator('.app-frame iframe').frameLocator('iframe')
 
 /** Chooses a file on the Apps screen or, with another label, on the teacher's. */
-export function openFile(page: Page, html: string, label: RegExp = /^\s*Open (a|the edited) file/): Promise<void> {
-  return page.getByLabel(label).setInputFiles({ name: 'mine.html', mimeType: 'text/html', buffer: Buffer.from(html) })
+export function openFile(
+  page: Page,
+  html: string,
+  label: RegExp = /^\s*Open (a|the edited) file/,
+  name = 'mine.html'
+): Promise<void> {
+  return page.getByLabel(label).setInputFiles({ name, mimeType: 'text/html', buffer: Buffer.from(html) })
 }
 
 /** Returns an example as its Download button saved it in release 0.6.0. */

@@ -1,6 +1,6 @@
 /**
  * Builds a user's page with the common bundlers, none of which gets a configuration file. Their versions
- * are locked in `bundlers/`, apart from the project's own dependencies, because only one spec needs them.
+ * are locked in `bundlers/`, apart from the project's own dependencies, because only two specs need them.
  */
 import { execFile, spawn } from 'node:child_process'
 import { once } from 'node:events'
@@ -75,11 +75,23 @@ export const BUNDLERS: Record<string, (folder: string) => Promise<Site>> = {
   }
 }
 
-/** Writes the user's project, and installs the bundlers one level above it, where Node finds them. */
+/** Installs the bundlers one level above the user's project, where Node finds them. */
+export async function installBundlers(folder: string): Promise<void> {
+  await cp(new URL('bundlers', import.meta.url), join(folder, '..'), { recursive: true })
+  await npm(join(folder, '..'), 'ci', '--ignore-scripts')
+}
+
+/** Writes the files into a new folder of the project, and builds them. @returns the path of the built page */
+export async function buildWithVite(folder: string, name: string, files: Record<string, string>): Promise<string> {
+  await mkdir(join(folder, name))
+  for (const [file, text] of Object.entries(files)) await writeFile(join(folder, name, file), text)
+  await runIn(folder, process.execPath, VITE, 'build', name)
+  return join(folder, name, 'dist/index.html')
+}
+
 export async function createProject(folder: string, program: string): Promise<void> {
   await mkdir(join(folder, 'src'))
   await writeFile(join(folder, 'src/index.js'), program)
   await writeFile(join(folder, 'index.html'), pageWith('/src/index.js'))
-  await cp(new URL('bundlers', import.meta.url), join(folder, '..'), { recursive: true })
-  await npm(join(folder, '..'), 'ci', '--ignore-scripts')
+  await installBundlers(folder)
 }

@@ -15,5 +15,7 @@ export function guideExamples(server: string): { program: string; page: string; 
   return { program: program!, page: page!, payments: payments! }
 }
 
-/** The guide's second example is run by scripts/docs/documentedCommands.test.ts. */
-export const firstApplication = (server: string): string => examplesIn('APPS.md', 2, server)[0]!
+/** The guide's last example is run by scripts/docs/documentedCommands.test.ts. */
+export const firstApplication = (server: string): string => examplesIn('APPS.md', 3, server)[0]!
+
+export const viteSettings = (): string => examplesIn('APPS.md', 3, '')[1]!

@@ -294,7 +294,8 @@ describe('a user who copies commands from the documentation', { tags: 'slow' }, 
     for (const name of ['protocol.js', 'submissions/ada.js']) writeFileSync(join(folder, name), protocol!.text)
     writeFileSync(join(folder, 'course.csv'), 'Student,ID,SIS Login ID,Section,Lab 1 (7)\nAda Li,1,ada,A,\n')
     writeFileSync(join(folder, 'grade.mjs'), grader!.text)
-    const [appTest, ...untested] = scripts.filter(({ page }) => page === 'docs/APPS.md')
+    // The guide's first script is Vite's configuration, which e2e/appFromVite.spec.ts uses.
+    const [, appTest, ...untested] = scripts.filter(({ page }) => page === 'docs/APPS.md')
     expect(untested).toEqual([])
     writeFileSync(join(folder, 'auction.test.mjs'), appTest!.text)
     const library = join(folder, 'node_modules', 'quorumble')

@@ -62,7 +62,7 @@ export const FEATURES = {
   },
   'applications in the room': {
     sources: [`${PAGE}/apps/`, `${PAGE}/classroom/apps/`, 'src/library/frame/', 'src/library/host/', 'server/apps/'],
-    specs: ['classApps', 'classAppKeepsRunning', 'appTrial', 'appsInRoom']
+    specs: ['classApps', 'classOwnApps', 'classAppKeepsRunning', 'appTrial', 'appFromVite', 'appsInRoom']
   },
   class: {
     sources: [

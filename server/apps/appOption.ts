@@ -1,13 +1,35 @@
 /** Hosts the files that `--app` names. */
+import { existsSync, statSync } from 'node:fs'
 import { readFile, stat } from 'node:fs/promises'
 import { basename, resolve } from 'node:path'
 import type { ApiResult } from '#bridge/apiResult'
-import { checkAppSize, decodeAppFile } from '#bridge/apps/appFile'
+import { checkAppSize, checkSelfContained, decodeAppFile } from '#bridge/apps/appFile'
 import type { AppFile } from '#bridge/apps/apps'
 import { expandHome } from '#platform/server/homePath'
+import { printError } from '#platform/server/output'
 import { StartError } from '../cli/startError'
 import { newApp } from './hostedApps'
 import type { HostedApps } from './hostedApps'
+
+const isFile = (path: string): boolean => existsSync(expandHome(path)) && statSync(expandHome(path)).isFile()
+
+/** Splits a list at its commas, except at those that belong to the path of an existing file. */
+export function splitPaths(list: string): string[] {
+  const parts = list.split(',')
+  const paths: string[] = []
+  while (parts.length > 0) {
+    const firstParts = (count: number): string => parts.slice(0, count).join().trim()
+    const count =
+      1 +
+      Math.max(
+        0,
+        parts.findIndex((_, last) => isFile(firstParts(last + 1)))
+      )
+    paths.push(firstParts(count))
+    parts.splice(0, count)
+  }
+  return paths.filter(path => path !== '')
+}
 
 async function readAppFile(path: string): Promise<ApiResult<AppFile>> {
   const name = basename(path)
@@ -29,5 +51,7 @@ export async function addAppFiles(hosted: HostedApps, paths: readonly string[]):
     const file = await readAppFile(resolve(expandHome(path)))
     const failure = file.ok ? await hosted.add(newApp(file.value, null)) : file
     if (failure !== null) throw new StartError(`--app: ${failure.message}`)
+    const warning = file.ok ? checkSelfContained(file.value) : null
+    if (warning !== null) printError(`--app: ${warning.message}`)
   }
 }

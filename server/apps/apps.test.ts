@@ -87,7 +87,9 @@ it('lets students only offer, and strangers, removed students and other sites do
   expect(await as('')(offer)).toMatchObject({ status: 403, code: 'not-in-class' })
   expect(await teacher(offer, { origin: 'http://other.example' })).toMatchObject({ code: 'cross-origin' })
   expect(await ada({ ...offer, file: LARGEST })).toMatchObject({ status: 200 })
-  expect((await ada({ ...offer, file: { ...LARGEST, html: `${LARGEST.html} ` } })).message).toContain('at most 256 KiB')
+  expect((await ada({ ...offer, file: { ...LARGEST, html: `${LARGEST.html} ` } })).message).toContain(
+    'at most 1024 KiB'
+  )
   await command({ kind: 'remove', who: toHex(signerAt(5).publicKey) })
   expect(await ada(offer)).toMatchObject({ code: 'not-in-class' })
 })
@@ -149,4 +151,33 @@ it('sets a damaged file aside, and changes nothing that it cannot store', async 
   mkdirSync(join(data, 'apps.json.new'))
   expect(await hosted.add(newApp(fileOf('Vote'), null))).toMatchObject({ code: 'not-saved' })
   expect(hosted.list()).toHaveLength(3)
+})
+
+it('keeps the teacher’s staged file private, and replaces a file of the same name only if asked to', async () => {
+  const { teacher, files, shown } = await serve()
+  const titles = async () => (await files()).map(({ title }) => title)
+  const stage = async (title: string) =>
+    (await teacher({ kind: 'stage', file: { ...fileOf(title), fileName: 'index.html' } })).offers.at(-1)
+  await teacher({ kind: 'show', id: (await stage('First')).id })
+  const second = await stage('Second')
+  expect([second.replaces, await titles()]).toEqual(['First', ['First']])
+  await teacher({ kind: 'accept', id: second.id, keepsEarlier: true })
+  expect([await titles(), (await shown()).title]).toEqual([['Second', 'First'], 'First'])
+  await teacher({ kind: 'accept', id: (await stage('Third')).id })
+  expect([await titles(), (await shown()).title]).toEqual([['Third', 'Second'], 'Third'])
+  const edited = { fileName: 'index.html', html: `${fileOf('Second').html}<p>Edited` }
+  const [update] = (await teacher({ kind: 'stage', file: edited })).offers
+  await teacher({ kind: 'accept', id: update.id })
+  expect([update.replaces, await titles()]).toEqual(['Second', ['Second', 'Third']])
+  await teacher({ kind: 'hide' })
+  await teacher({ kind: 'show', id: (await stage('Third')).id })
+  expect([await titles(), (await shown()).title]).toEqual([['Second', 'Third'], 'Third'])
+})
+
+it('takes a path with a comma as one file if it exists, and as a list otherwise', async () => {
+  const folder = scratchFolder()
+  const paths = ['Smith, Ada.html', 'b.html', 'c.html'].map(name => join(folder, name))
+  for (const [index, path] of paths.entries()) writeFileSync(path, fileOf(`File ${index}`).html)
+  const { files } = await serve(scratchFolder(), '--app', paths[0], '--app', `${paths[1]}, ${paths[2]}`)
+  expect((await files()).map(({ title }) => title)).toEqual(['File 2', 'File 1', 'File 0'])
 })

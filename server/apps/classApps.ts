@@ -7,11 +7,11 @@ import type { Status } from '#bridge/views/status'
 import { featuresOf } from '#core/state/version'
 import { HandledRequests } from '#node/classroom/handledRequests'
 import type { HostedApp } from './appsFile'
-import { newApp } from './hostedApps'
+import { newApp, UNKNOWN_APP } from './hostedApps'
 import type { Author, HostedApps } from './hostedApps'
 
 /** The most bytes in all waiting offers. It is enough for a full hall's files of the usual size. */
-export const MAX_OFFERED_BYTES = 16 * 1024 * 1024
+export const MAX_OFFERED_BYTES = 64 * 1024 * 1024
 
 const TOO_MANY_OFFERS: ApiFailure = {
   ok: false,
@@ -24,10 +24,11 @@ const NO_CHANNELS: ApiFailure = {
   message: 'This room has older rules, without the channels that applications need. Press “Next class” for a new room.'
 }
 
+type Acceptance = Extract<AppCommand, { kind: 'accept' | 'show' }>
 type Room = Pick<Status, 'networkId' | 'room'>
 
 export class ClassAppCommands {
-  /** One for each student, oldest first. They stay in memory, and only the teacher can read them. */
+  /** One for each student, and the teacher's own files, oldest first. They stay in memory, and only the teacher can read them. */
   #offers: HostedApp[] = []
   #networkId = ''
   readonly #handled = new HandledRequests<ApiFailure | null>()
@@ -36,13 +37,18 @@ export class ClassAppCommands {
 
   offer(file: AppFile, student: Author, room: Room): ApiResult<ClassApps> {
     this.#enter(room)
+    const others = this.#offers.filter(({ authorKey }) => authorKey !== student.publicKey)
+    return this.#addOffer(file, student, others) ?? { ok: true, value: { hosted: [], offers: [] } }
+  }
+
+  #addOffer(file: AppFile, author: Author | null, others: readonly HostedApp[]): ApiFailure | null {
     const unusable = checkAppFile(file)
     if (unusable !== null) return unusable
-    const offers = [...this.#offers.filter(({ authorKey }) => authorKey !== student.publicKey), newApp(file, student)]
+    const offers = [...others, newApp(file, author)]
     const bytes = offers.reduce((sum, { html }) => sum + Buffer.byteLength(html), 0)
     if (bytes > MAX_OFFERED_BYTES) return TOO_MANY_OFFERS
     this.#offers = offers
-    return { ok: true, value: { hosted: [], offers: [] } }
+    return null
   }
 
   async fromTeacher(command: AppCommand, room: Room): Promise<ApiResult<ClassApps>> {
@@ -62,7 +68,12 @@ export class ClassAppCommands {
   }
 
   #lists(): ClassApps {
-    return { hosted: this.hosted.list(), offers: this.#offers.map(({ id, title, author }) => ({ id, title, author })) }
+    const offers = this.#offers.map(offer => {
+      const { id, title, author } = offer
+      const earlier = this.hosted.earlierVersionOf(offer)
+      return { id, title, author, ...(earlier && earlier.html !== offer.html && { replaces: earlier.title }) }
+    })
+    return { hosted: this.hosted.list(), offers }
   }
 
   #findOffer(id: string): HostedApp | undefined {
@@ -84,8 +95,11 @@ export class ClassAppCommands {
       case 'add':
       case 'offer':
         return checkAppFile(command.file) ?? this.hosted.add(newApp(command.file, null))
+      case 'stage':
+        return this.#addOffer(command.file, null, this.#offers)
+      case 'accept':
       case 'show':
-        return this.#show(command.id, room)
+        return this.#accept(command, room)
       case 'hide':
         return this.hosted.hide()
       case 'reset':
@@ -100,14 +114,15 @@ export class ClassAppCommands {
     }
   }
 
-  async #show(id: string, { networkId, room }: Room): Promise<ApiFailure | null> {
-    if (!featuresOf(room.rules).channels) return NO_CHANNELS
+  async #accept({ kind, id, keepsEarlier }: Acceptance, { networkId, room }: Room): Promise<ApiFailure | null> {
+    if (kind === 'show' && !featuresOf(room.rules).channels) return NO_CHANNELS
     const offer = this.#findOffer(id)
-    if (offer !== undefined) {
-      const failure = await this.hosted.add(offer)
-      if (failure !== null) return failure
-      this.#dropOffer(id)
-    }
-    return this.hosted.show(id, networkId)
+    if (offer === undefined) return kind === 'show' ? this.hosted.show(id, networkId) : UNKNOWN_APP
+    const { fileName } = this.hosted.earlierVersionOf(offer) ?? offer
+    const app = keepsEarlier === true ? this.hosted.withFreeName(offer) : { ...offer, fileName }
+    const failure = await this.hosted.add(app)
+    if (failure !== null) return failure
+    this.#dropOffer(id)
+    return kind === 'show' ? this.hosted.show(this.hosted.idOf(app), networkId) : null
   }
 }

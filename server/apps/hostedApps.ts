@@ -1,14 +1,16 @@
 /** The applications that the teacher or the operator has accepted, beside the examples. */
 import { randomBytes } from 'node:crypto'
 import type { ApiFailure, ApiResult } from '#bridge/apiResult'
-import { titleOf } from '#bridge/apps/appFile'
 import { EXAMPLE_APPS, isExampleApp, MAX_HOSTED_APPS } from '#bridge/apps/apps'
 import type { AppFile, RoomApp } from '#bridge/apps/apps'
 import { NO_APPS, readAppsFile, writeAppsFile } from './appsFile'
 import type { AppsRecord, HostedApp } from './appsFile'
+import { titleOf } from './appTitle'
 
 /** Enough random bytes that two ids or launches of one room never collide. */
 const ID_BYTES = 6
+/** It leaves space for a number and the extension within the longest file name. */
+const MAX_STEM_LENGTH = 240
 
 export const UNKNOWN_APP: ApiFailure = {
   ok: false,
@@ -33,6 +35,12 @@ export function newApp(file: AppFile, author: Author | null): HostedApp {
   const credit = { author: author?.name ?? null, authorKey: author?.publicKey ?? null }
   return { ...file, ...credit, title: titleOf(file), id: randomId(), launch: randomId() }
 }
+
+/** Returns a file's name without its extension, and without the number that `withFreeName` adds. */
+const stemOf = (fileName: string): string => fileName.replace(/(?: \(\d+\))?\.html?$/i, '').slice(0, MAX_STEM_LENGTH)
+
+const isVersionOf = (app: HostedApp) => (other: HostedApp) =>
+  other.authorKey === app.authorKey && other.fileName === app.fileName
 
 export class HostedApps {
   #record = NO_APPS
@@ -65,10 +73,31 @@ export class HostedApps {
     return shown?.networkId === networkId ? this.list().find(({ id }) => id === shown.id) : undefined
   }
 
+  /** Returns the hosted file of which this one seems to be a version. Of several `index.html`, the title decides. */
+  earlierVersionOf(app: HostedApp): HostedApp | undefined {
+    const { apps } = this.#record
+    const isNamesake = ({ authorKey, title, fileName }: HostedApp): boolean =>
+      authorKey === app.authorKey && title === app.title && stemOf(fileName) === stemOf(app.fileName)
+    return apps.find(isNamesake) ?? apps.find(isVersionOf(app))
+  }
+
+  /** Returns the application under a file name with which it replaces nothing. */
+  withFreeName(app: HostedApp): HostedApp {
+    for (let number = 1; ; number++) {
+      const renamed = number === 1 ? app : { ...app, fileName: `${stemOf(app.fileName)} (${number}).html` }
+      if (!this.#record.apps.some(isVersionOf(renamed))) return renamed
+    }
+  }
+
+  /** Returns the id under which this file is hosted, which is the earlier one if it was there already. */
+  idOf(app: HostedApp): string {
+    return this.#record.apps.find(isVersionOf(app))?.id ?? app.id
+  }
+
   /** Replaces its author's earlier file of the same name. An unchanged file keeps its launch, and so its state. */
   add(app: HostedApp): Promise<ApiFailure | null> {
     return this.#change(({ apps, shown }) => {
-      const earlier = apps.find(each => each.authorKey === app.authorKey && each.fileName === app.fileName)
+      const earlier = apps.find(isVersionOf(app))
       const others = apps.filter(each => each !== earlier)
       if (others.length >= MAX_HOSTED_APPS) return TOO_MANY_APPS
       const isUnchanged = earlier?.html === app.html

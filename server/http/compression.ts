@@ -4,11 +4,14 @@
  */
 import type { IncomingMessage } from 'node:http'
 import { constants, crc32, deflateRawSync } from 'node:zlib'
+import { MAX_APP_BYTES } from '#bridge/apps/apps'
 
 /** Below this size, compression enlarges a text or saves less than one packet. */
 export const MIN_COMPRESSED_BYTES = 512
-/** A larger part gets the fastest level and is not remembered, because compression blocks the node. */
+/** A larger part gets the fastest level, because compression blocks the node. */
 const LARGE_PART_BYTES = 256 * 1024
+/** One large part up to this length is remembered, because a whole class fetches an application's file at once. */
+const MAX_REMEMBERED_LENGTH = 3 * MAX_APP_BYTES
 /** How many recent parts are remembered. A class has fewer than ten at a time. */
 const MAX_RECENT_PARTS = 32
 
@@ -53,10 +56,15 @@ function storedBlock(bytes: Buffer): Buffer {
 
 /** The least recently used part comes first. */
 const recentParts = new Map<string, BodyPart>()
+let lastLarge: { text: string; part: BodyPart } | null = null
 
 /** Returns the same part for a text that was sent recently. */
 export function bodyPart(text: string): BodyPart {
-  if (text.length < MIN_COMPRESSED_BYTES || text.length > LARGE_PART_BYTES) return new BodyPart(text)
+  if (text.length < MIN_COMPRESSED_BYTES || text.length > MAX_REMEMBERED_LENGTH) return new BodyPart(text)
+  if (text.length > LARGE_PART_BYTES) {
+    if (lastLarge?.text !== text) lastLarge = { text, part: new BodyPart(text) }
+    return lastLarge.part
+  }
   const part = recentParts.get(text) ?? new BodyPart(text)
   recentParts.delete(text)
   recentParts.set(text, part)

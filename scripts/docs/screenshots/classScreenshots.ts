@@ -92,6 +92,15 @@ async function captureWall(camera: Camera, { teacher, projector, phones }: Scree
   await camera.take(projector, 'class-wall', 'iframe')
 }
 
+async function captureTrial(camera: Camera, page: Page): Promise<void> {
+  const player = (name: string) => appIn(page.getByRole('region', { name, exact: true }))
+  await press(page, 'Try: Fair dice')
+  for (const name of ['Ada', 'Ben']) await player(name).getByRole('button', { name: 'Commit' }).click()
+  await player('Ada').getByRole('button', { name: 'Close the round' }).click()
+  await page.getByText('5 final').waitFor()
+  await camera.take(page, 'class-trial', 'iframe')
+}
+
 /** The class has its own server, which the pages reach by a name, as they would on a school's network. */
 export async function captureClass(camera: Camera): Promise<void> {
   if (camera.only?.some(name => name.startsWith('class')) === false) return
@@ -119,6 +128,8 @@ export async function captureClass(camera: Camera): Promise<void> {
     await camera.take(projector, 'class', '.projector h1')
     await captureSplit(camera, screens)
     await captureWall(camera, screens)
+    for (const { page } of screens.phones) await page.context().close()
+    await captureTrial(camera, await open(`${server.url}/#/apps`))
   } finally {
     await browser.close()
     await server.stop()

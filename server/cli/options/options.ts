@@ -4,6 +4,7 @@
  */
 import type { ConflictRule } from '#bridge/views/room'
 import type { RecoveryMode } from '#core/consensus/recoveryMode'
+import { splitPaths } from '../../apps/appOption'
 import { readPublicUrl } from '../../address/publicUrl'
 import type { IceServerSetting } from '../../http/iceServers'
 import { readFlags } from './flags'
@@ -169,7 +170,7 @@ export function readOptions(
     publicUrl: readPublicUrl(flags['public-url']),
     printsTeacherUrl: flags['teacher-url'],
     allowedHosts: readAllowedHosts(flags['allow-host']),
-    appFiles: flags.app?.split(',').flatMap(path => path.trim() || []),
+    appFiles: flags.app === undefined ? undefined : splitPaths(flags.app),
     iceServers: readIceServers(flags['ice-server'], env),
     dataDirectory: flags.data || requireUserFolder(dataDirectory),
     newNetwork: flags['new-network'] ?? false,

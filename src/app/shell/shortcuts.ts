@@ -1,6 +1,6 @@
 /**
  * Handles single-key shortcuts. The user can turn them off, and they never fire in a text field or
- * dialog (WCAG 2.1.4).
+ * dialog (WCAG 2.1.4), or beside an application.
  */
 import type { App } from './appContext'
 import { TAB_HREFS } from './sections'
@@ -25,6 +25,8 @@ const SCREEN_KEYS = new Map([
 export function onShortcut(event: KeyboardEvent, app: App): void {
   if (!app.session.settings.shortcuts || event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey)
     return
+  // The keys are meant for the application, even if a click beside it has taken its focus.
+  if (document.querySelector('.app-frame') !== null) return
   // The code editor is in a shadow root, so `event.target` would be its host element.
   const target = event.composedPath()[0] as HTMLElement
   if (target.closest('input, select, textarea, dialog, [contenteditable="true"]')) return

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { decodeAppFile, titleOf } from './appFile'
+import { checkSelfContained, decodeAppFile } from './appFile'
 
 const HTML = '<title>Café</title>\n<SCRIPT type="module"></SCRIPT>'
 
@@ -21,9 +21,16 @@ it.each([
 })
 
 it.each([
-  ['<title>\n Q &amp; A\u202e </title>', 'Q & A'],
-  ['<title> </title>', 'a.html'],
-  [`<title>${'🎲'.repeat(60)}`, `${'🎲'.repeat(48)}…`]
-])('takes the title of %j', (html, title) => {
-  expect(titleOf({ fileName: 'a.html', html })).toBe(title)
+  [
+    '<script type="module" crossorigin src="/assets/index-1a2b.js"></script>',
+    'loads its code from /assets/index-1a2b.js'
+  ],
+  ['<SCRIPT src=game.js></SCRIPT>', 'loads its code from game.js'],
+  ['<script src="chart.js"></script><script>draw()</script>', null],
+  ['<script type="module">document.write(\'<script src="a.js">\')</script>', null],
+  ['<script src="data:text/javascript,draw()"></script>', null]
+])('finds out whether %j has its code inside', (html, cause) => {
+  expect(checkSelfContained({ fileName: 'index.html', html })?.message ?? null).toEqual(
+    cause && expect.stringContaining(cause)
+  )
 })

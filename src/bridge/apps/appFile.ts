@@ -4,10 +4,7 @@ import { MAX_APP_BYTES } from './apps'
 import type { AppFile } from './apps'
 import { plainTextOf } from '../text/fileText'
 
-/** The most characters in a title, which must fit into the projector's heading. */
-const MAX_TITLE_LENGTH = 48
-
-const ENTITIES: Record<string, string> = { amp: '&', lt: '<', gt: '>', quot: '"', '#39': "'" }
+const SCRIPT = /<script(?=[\s>])([^>]*)>?([^]*?)(?:<\/script|$)/gi
 
 const badFile = (message: string): ApiFailure => ({ ok: false, code: 'bad-app-file', message })
 
@@ -15,7 +12,7 @@ const badFile = (message: string): ApiFailure => ({ ok: false, code: 'bad-app-fi
 export function checkAppSize(fileName: string, bytes: number): ApiFailure | null {
   if (bytes <= MAX_APP_BYTES) return null
   return badFile(
-    `${fileName} has ${Math.ceil(bytes / 1024)} KiB, but an application can have at most ${MAX_APP_BYTES / 1024} KiB. Leave out large pictures, and import quorumble.js instead of bundling it.`
+    `${fileName} has ${Math.ceil(bytes / 1024)} KiB, but an application can have at most ${MAX_APP_BYTES / 1024} KiB. Leave out large pictures, and keep quorumble/browser out of the bundle by marking it as external.`
   )
 }
 
@@ -37,12 +34,14 @@ export function decodeAppFile(fileName: string, bytes: Uint8Array): ApiResult<Ap
   return checkAppFile({ fileName, html }) ?? { ok: true, value: { fileName, html } }
 }
 
-/** Returns the file's `<title>`, or else its name, without control characters. */
-export function titleOf({ fileName, html }: AppFile): string {
-  const tidy = (text: string): string => text.replaceAll(/[\s\p{Cc}\p{Bidi_Control}]+/gu, ' ').trim()
-  const declared = (/<title>([^<]*)/i.exec(html)?.[1] ?? '')
-    .replaceAll(/&(amp|lt|gt|quot|#39);/g, (entity, name: string) => ENTITIES[name] ?? entity)
-    .replace(/ · Quorumble$/, '')
-  const characters = Array.from(tidy(declared) || tidy(fileName) || 'Untitled')
-  return characters.slice(0, MAX_TITLE_LENGTH).join('') + (characters.length > MAX_TITLE_LENGTH ? '…' : '')
+/** Recognises the page of an ordinary build or project, whose code is all in other files. It would run blank. */
+export function checkSelfContained({ fileName, html }: AppFile): ApiFailure | null {
+  const sources = [...html.matchAll(SCRIPT)].map(
+    ([, attributes = '']) => /\ssrc\s*=\s*["']?([^"'\s]+)/i.exec(attributes)?.[1]
+  )
+  const [first] = sources
+  if (first === undefined || sources.some(source => source === undefined || source.startsWith('data:'))) return null
+  return badFile(
+    `${fileName} loads its code from ${first.slice(0, 80)}, but an application is one file. With Vite, add vite-plugin-singlefile, mark quorumble/browser as external, build again and open dist/index.html. docs/APPS.md has the settings.`
+  )
 }

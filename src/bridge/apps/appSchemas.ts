@@ -19,16 +19,21 @@ export const AppListSchema = v.object({ items: v.array(RoomAppSchema) })
 
 export const ClassAppsSchema = v.object({
   hosted: v.array(RoomAppSchema),
-  offers: v.array(Summary),
+  offers: v.array(v.object({ ...Summary.entries, replaces: v.optional(v.string()) })),
   file: v.optional(AppFileSchema)
 })
 
 const REPEATABLE = { requestId: v.optional(RequestId) }
 
-/** A student may only `offer`. The teacher's `show` also accepts an offer, and `withdraw` also declines one. */
+/**
+ * A student may only `offer`. The teacher's `stage` puts a file among the offers, whereas their `add` and `offer` host it
+ * at once. `show` also accepts an offer, and `withdraw` also declines one. An accepted offer replaces its author's file
+ * of the same name, unless `keepsEarlier` is set.
+ */
 export const AppCommand = v.variant('kind', [
-  v.object({ kind: v.picklist(['offer', 'add']), file: AppFileSchema, ...REPEATABLE }),
-  v.object({ kind: v.picklist(['read', 'show', 'reset', 'withdraw']), id: AppId, ...REPEATABLE }),
+  v.object({ kind: v.picklist(['offer', 'add', 'stage']), file: AppFileSchema, ...REPEATABLE }),
+  v.object({ kind: v.picklist(['accept', 'show']), id: AppId, keepsEarlier: v.optional(v.boolean()), ...REPEATABLE }),
+  v.object({ kind: v.picklist(['read', 'reset', 'withdraw']), id: AppId, ...REPEATABLE }),
   v.object({ kind: v.picklist(['list', 'hide']), ...REPEATABLE })
 ])
 export type AppCommand = v.InferOutput<typeof AppCommand>

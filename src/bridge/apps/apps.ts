@@ -1,16 +1,23 @@
 /** The applications that run inside the room's page: their limits, and what the page and the server say of them. */
 
-/** The most bytes in an application's file. It leaves space for a framework, and a whole class downloads it at once. */
-export const MAX_APP_BYTES = 256 * 1024
+/** The most bytes in an application's file. Code shrinks to about a third on the way, so 100 phones fetch 35 MB at once. */
+export const MAX_APP_BYTES = 1024 * 1024
 /** The most files that a server hosts besides the examples. It holds them all in memory. */
 export const MAX_HOSTED_APPS = 32
 /** The most channels that one running application may use, because the whole room has only a few hundred. */
 export const MAX_APP_CHANNELS = 4
-/** The most pending actions of one launch on a device. The next application waits for them, 16 per block. */
+/** The most pending actions of one launch on a device. They become final at 16 per block. */
 export const MAX_APP_PENDING_ACTIONS = 256
+/** The most characters in one launch's `localStorage`, counted as JSON. It is meant for secrets and settings. */
+export const MAX_APP_STORE_LENGTH = 16_384
+/** The most characters of an error that a student's page reports to the teacher. */
+export const MAX_APP_ERROR_LENGTH = 300
 
 /** The header with the teacher's secret or a student's token, which the server checks before it reads a file. */
 export const CREDENTIAL_HEADER = 'x-quorumble-credential'
+
+/** All that WebKit says of most errors in a sandboxed frame. */
+export const HIDDEN_ERROR = 'Script error.'
 
 export interface AppFile {
   fileName: string
@@ -22,6 +29,24 @@ export interface AppSummary {
   title: string
   /** The student who offered it, or null. */
   author: string | null
+}
+
+/** A file that only the teacher can see, until they accept it. */
+export interface AppOffer extends AppSummary {
+  /** The title of the hosted application that has the same author and file name, preferably with the same title. */
+  replaces?: string
+}
+
+/** The first error that an application has raised on a student's device. */
+export interface AppError {
+  launch: string
+  text: string
+}
+
+/** The errors of the application on show. */
+export interface AppErrors {
+  devices: number
+  first: string
 }
 
 export interface RoomApp extends AppSummary {
@@ -38,7 +63,7 @@ export interface ShownApp extends RoomApp {
 /** The reply to a command about a class's applications. A student gets empty lists. */
 export interface ClassApps {
   hosted: RoomApp[]
-  offers: AppSummary[]
+  offers: AppOffer[]
   /** The file that a `read` command has asked for. */
   file?: AppFile
 }

@@ -287,6 +287,7 @@ const UpdateFields = objectOf<Omit<Class.ClassUpdate, 'signedCommand'>>({
   advertised: v.optional(Address),
   score: v.optional(objectOf<Class.ClassScore>({ right: Finite, all: Finite, missed: Count })),
   saveFailure: v.optional(Text),
+  appErrors: v.optional(v.object({ devices: Finite, first: Text })),
   answer: StudentMessage.entries.answer,
   follows: Flag
 })

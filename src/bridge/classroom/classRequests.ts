@@ -4,7 +4,8 @@
  */
 import * as v from 'valibot'
 import type { ExperimentName } from '#core/classroom/readiness'
-import { MAX_APP_PENDING_ACTIONS } from '../apps/apps'
+import { MAX_APP_ERROR_LENGTH, MAX_APP_PENDING_ACTIONS } from '../apps/apps'
+import { AppId } from '../apps/appSchemas'
 import { Finite, hexOf, Integer, oneOf, RequestId } from '../parse'
 
 /** A public key or a hash. Upper-case digits must not make one key look like two. */
@@ -59,6 +60,8 @@ export const StudentMessage = v.object({
   report: v.optional(StudentReport),
   /** The number of the student's actions in the application on show that are not final yet. */
   pendingActions: v.optional(v.pipe(Integer, v.toMaxValue(MAX_APP_PENDING_ACTIONS))),
+  /** The first error of the application on show. */
+  appError: v.optional(v.object({ launch: AppId, text: v.pipe(v.string(), v.maxLength(MAX_APP_ERROR_LENGTH)) })),
   /** Set if the node has just been away for a reason of its own, such as a locked phone or a reloaded page. */
   wasAway: v.optional(v.boolean()),
   /** Sent in every message while the student's node cannot connect to the room. */

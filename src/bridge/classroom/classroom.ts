@@ -5,7 +5,7 @@
  */
 import type { Headcount } from '#core/classroom/hall'
 import type { ExperimentName, Obstacle } from '#core/classroom/readiness'
-import type { ShownApp } from '../apps/apps'
+import type { AppErrors, ShownApp } from '../apps/apps'
 import type { ClassAddress } from './classAddress'
 import type { OwnQuestion } from './classRequests'
 import type { Hex } from '../hex'
@@ -436,6 +436,8 @@ export interface ClassUpdate {
   score?: ClassScore
   /** Sent only to the teacher, while the host cannot save the class. It gives the cause and a remedy. */
   saveFailure?: string
+  /** Sent only to the teacher, once the application on show has raised an error on a student's device. */
+  appErrors?: AppErrors
   /** The student's own answer to the current question, as the class has recorded it. */
   answer?: { question: number; option: number }
   /** Whether the student takes part in the current experiment, as the class has recorded it. */

@@ -2,13 +2,41 @@
 import { describeRoom } from '../browser/describeRoom'
 import { sha256 } from '../sha256'
 import { explainRestrictions } from './explainRestrictions'
+import { forwardConsole } from './forwardConsole'
 import { BRIDGE_GLOBAL } from './framedDocument'
 import { frameNode } from './frameNode'
+import { readSettings } from './frameSettings'
+import { frameStorage } from './frameStorage'
 import { HostLink } from './hostLink'
+import type { FrameMessage } from './messages'
+import { RateLimit } from './rateLimit'
+
+/** Nobody can read more, and a loop of `alert` or `console.log` must not stall the page. */
+const MAX_NOTICES_PER_SECOND = 200
 
 const { port1, port2 } = new MessageChannel()
 parent.postMessage('connect', '*', [port2])
-explainRestrictions(message => port1.postMessage(message))
+const post = (message: FrameMessage): void => port1.postMessage(message)
+
+/** Each kind has its own limit, so that a talkative file's errors still arrive. */
+function limited(): typeof post {
+  const limit = new RateLimit(MAX_NOTICES_PER_SECOND)
+  return message => void (limit.take() && post(message))
+}
+
+const settings = readSettings()
+explainRestrictions(limited(), settings)
+if (settings.isTrial) {
+  const postLine = limited()
+  forwardConsole(text => postLine({ type: 'log', text }))
+}
+const localStorage = frameStorage(settings.stored, entries => post({ type: 'store', entries }))
+Object.defineProperty(window, 'localStorage', { value: localStorage, configurable: true })
+
+// A canvas that cancels `mousedown` would otherwise never get the keyboard.
+addEventListener('pointerdown', () => focus(), true)
+// A game that cancels every key would otherwise trap a keyboard user.
+addEventListener('keydown', event => event.key === 'Tab' && event.shiftKey && event.stopImmediatePropagation(), true)
 
 const linking = HostLink.open(port1).then(link => {
   document.documentElement.dataset['quorumble'] = link.place

@@ -1,42 +1,66 @@
 /**
- * Tells an application's author about uncaught errors, and about what the sandbox has refused. None of this is
- * a defence: the browser enforces the sandbox whether or not these handlers are in place.
+ * Tells an application's author about uncaught errors, and its user about what the sandbox has refused. None of this
+ * is a defence: the browser enforces the sandbox whether or not these handlers are in place.
  */
 import { describeError } from '../failures'
-import { locateProblem } from './framedDocument'
-import type { FrameMessage } from './messages'
+import type { FrameSettings } from './frameSettings'
+import { locateProblem } from './locateProblem'
+import type { BlockedFeature, FrameMessage } from './messages'
+import { hideSecureFeatures, supplyMissingFeatures } from './plainHttp'
 
-type Report = (text: string, line?: number) => void
+type Block = (feature: BlockedFeature) => void
 
-export function explainRestrictions(post: (message: FrameMessage) => void): void {
-  const report: Report = (text, knownLine) => {
-    const problem = locateProblem(text)
-    post({ type: 'problem', text: problem.text, line: problem.line ?? (knownLine || null) })
+export function explainRestrictions(post: (message: FrameMessage) => void, settings: FrameSettings): void {
+  const report = (text: string, line = 0, column = 0): void =>
+    post({ type: 'problem', ...locateProblem(text, { line, column }) })
+  /** The stack shows which line has asked. */
+  const reportCall = (text: string): void => report(describeError(new Error(text)).replace(/^Error: /, ''))
+  const block: Block = feature => post({ type: 'blocked', feature })
+  const refuse = (feature: BlockedFeature) => (): Promise<never> => {
+    block(feature)
+    return Promise.reject(new DOMException(`An application cannot use the ${feature} in the room.`, 'NotAllowedError'))
   }
-  addEventListener('error', ({ error, message, lineno }) => report(error ? describeError(error) : message, lineno))
+
+  addEventListener('error', ({ error, message, lineno, colno }) =>
+    report(error ? describeError(error) : message, lineno, colno)
+  )
   addEventListener('unhandledrejection', ({ reason }) => report(describeError(reason)))
   addEventListener('securitypolicyviolation', event => {
-    // WebKit reports the removal of the import map's `<base>` as a violation without an address.
-    const isSpurious = event.effectiveDirective === 'base-uri' && event.blockedURI === ''
-    if (!isSpurious) report(describeViolation(event), event.lineNumber)
+    if (!isHarmless(event)) report(describeViolation(event), event.lineNumber, event.columnNumber)
   })
-  addEventListener('click', event => keepLinkInFrame(event, report))
+  explainLinks(block)
 
   // A real dialog would cover the page, so the page shows the text beside the frame.
   window.alert = (text: unknown = '') => post({ type: 'alert', text: String(text) })
-  for (const name of ['confirm', 'prompt', 'open']) {
-    const refuse = (): null => {
-      report(describeError(new Error(`${name}() does nothing in the room. Use your own elements instead.`)))
+  for (const name of ['confirm', 'prompt']) {
+    const ignore = (): null => {
+      reportCall(`${name}() does nothing in the room. Use your own elements instead.`)
       return null
     }
-    Object.assign(window, { [name]: refuse })
+    Object.assign(window, { [name]: ignore })
   }
-  for (const name of ['localStorage', 'sessionStorage', 'indexedDB']) {
+  window.open = () => {
+    block('link')
+    return null
+  }
+  window.print = () => block('printing')
+  Element.prototype.requestFullscreen = refuse('full screen')
+  for (const name of ['sessionStorage', 'indexedDB']) {
     const get = (): never => {
-      throw new Error(`An application has no ${name} in the room. Keep the data in its state or in a variable.`)
+      throw new Error(`An application has no ${name} in the room. Keep the data in its state or in localStorage.`)
     }
     Object.defineProperty(window, name, { get, configurable: true })
   }
+  supplyMissingFeatures(refuse('clipboard'))
+  if (settings.hidesSecureFeatures) hideSecureFeatures(reportCall)
+}
+
+function isHarmless({ effectiveDirective, blockedURI }: SecurityPolicyViolationEvent): boolean {
+  // WebKit reports the removal of the import map's `<base>` as a violation without an address.
+  if (effectiveDirective === 'base-uri') return blockedURI === ''
+  // A frame shows no icon. Browsers may shorten a blocked address to its origin.
+  const icons = [...document.querySelectorAll<HTMLLinkElement>('link[rel~=icon]')]
+  return effectiveDirective === 'img-src' && icons.some(({ href }) => href === blockedURI)
 }
 
 function describeViolation({ effectiveDirective, blockedURI }: SecurityPolicyViolationEvent): string {
@@ -45,14 +69,26 @@ function describeViolation({ effectiveDirective, blockedURI }: SecurityPolicyVio
   if (effectiveDirective === 'worker-src') return 'An application cannot start a worker in the room.'
   if (effectiveDirective === 'connect-src')
     return `An application cannot connect to ${blockedURI} in the room. It can only read and send actions.`
-  return `An application cannot load ${blockedURI} in the room. Put scripts and styles into the file itself, and pictures as data: URLs.`
+  if (effectiveDirective === 'frame-src') return `An application cannot embed the page ${blockedURI} in the room.`
+  return `An application cannot load ${blockedURI} in the room. Put scripts and styles into the file itself, and pictures, fonts and sounds as data: URLs.`
 }
 
-/** In a `srcdoc` frame, even a link to `#top` would leave the document. */
-function keepLinkInFrame(event: MouseEvent, report: Report): void {
-  const href = event.target instanceof Element ? event.target.closest('a')?.getAttribute('href') : null
-  if (href == null || event.defaultPrevented) return
-  event.preventDefault()
-  if (href.startsWith('#')) location.hash = href
-  else report(`An application cannot open the link ${href} in the room.`)
+function explainLinks(block: Block): void {
+  /** In a `srcdoc` frame, even a link to `#top` would leave the document. */
+  function onClick(event: MouseEvent): void {
+    const link = event.composedPath().find(target => target instanceof HTMLAnchorElement)
+    const href = link?.getAttribute('href')
+    // oxlint-disable-next-line no-script-url -- such a link stays in the document, and works
+    if (link === undefined || href == null || event.defaultPrevented || link.protocol === 'javascript:') return
+    event.preventDefault()
+    if (link.hasAttribute('download')) block('download')
+    else if (href.startsWith('#')) location.hash = href
+    else block('link')
+  }
+  addEventListener('click', onClick)
+  // A download's link is usually not in the document, so its click never reaches the window.
+  HTMLAnchorElement.prototype.click = function (this: HTMLAnchorElement): void {
+    if (!this.isConnected) this.addEventListener('click', onClick, { once: true })
+    HTMLElement.prototype.click.call(this)
+  }
 }

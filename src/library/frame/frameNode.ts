@@ -10,8 +10,8 @@ import { NodeListeners } from '../nodeListeners'
 import type { RunningLightNode } from '../runningLightNode'
 import { sha256 } from '../sha256'
 import { waitFor, waitUntilCurrent } from '../waits'
-import { locateProblem } from './framedDocument'
 import type { HostLink } from './hostLink'
+import { locateProblem } from './locateProblem'
 import { stateChanges } from './stateChanges'
 
 /** The longest channel name that leaves space for the launch in front of it. */

@@ -1,10 +1,24 @@
 /** Prepares an application's file for its frame, so that its import of the library gets the bridge. */
+import { SETTINGS_GLOBAL } from './frameSettings'
+import type { FrameSettings } from './frameSettings'
 
 /** The global through which the bridge hands its exports to the module that the file imports. */
 export const BRIDGE_GLOBAL = '__quorumble'
 
 const BRIDGE_MODULE = `data:text/javascript,export const { startNode, joinWithForm, describeRoom, sha256 } = ${BRIDGE_GLOBAL}`
-const USUAL_SPECIFIERS = ['quorumble', 'quorumble/browser', '/quorumble.js', './quorumble.js', '../quorumble.js']
+/** The last is what `location.origin + '/quorumble.js'` gives in a frame without an origin. */
+const USUAL_SPECIFIERS = [
+  'quorumble',
+  'quorumble/browser',
+  '/quorumble.js',
+  './quorumble.js',
+  '../quorumble.js',
+  'null/quorumble.js'
+]
+/** A file's own policy would forbid the bridge. The room's policy applies in any case. */
+const OWN_POLICY = /(?<=<meta\s[^<>]{0,200})http-equiv(?=\s*=\s*["']?content-security-policy)/gi
+/** Space for the digits of the prefix's length, which is itself part of the prefix. */
+const LENGTH_DIGITS = 8
 const QUOTED_ADDRESS = /(?<=['"`])(?:https?:\/|\.{0,2})\/[^\s'"`<>\\]*(?=['"`])/g
 
 /** A file may compute the address from its server's, so every address that it quotes counts as a server. */
@@ -54,15 +68,12 @@ function resolve(specifier: string, baseUrl: string): string | null {
  * lines. The doctype may come late, because a frame's `srcdoc` is never in quirks mode.
  * @param baseUrl the base URL of the frame's parent, which a `srcdoc` document inherits
  */
-export function framedDocument(html: string, bridgeCode: string, baseUrl: string): string {
+export function framedDocument(html: string, settings: FrameSettings, bridgeCode: string, baseUrl: string): string {
   const namedBridge = `${bridgeCode}\n//# sourceURL=quorumble.js`
-  return `${importMap(librarySpecifiers(html), baseUrl)}<script>eval(${forScript(namedBridge)})</script>${html}`
-}
-
-/** Separates an error's report from its stack, and finds the innermost line of the file there. */
-export function locateProblem(report: string): { text: string; line: number | null } {
-  const lineNumber = /about:srcdoc[^\s:]*:(\d+)/.exec(report)?.[1]
-  const isStackFrame = (line: string): boolean => /^\s+at |^[^@]*@(about:|quorumble\.js|\[native|$)/.test(line)
-  const sentences = report.split('\n').filter(line => !isStackFrame(line))
-  return { text: sentences.join(' ').trim(), line: lineNumber === undefined ? null : Number(lineNumber) }
+  const map = importMap(librarySpecifiers(html), baseUrl)
+  function prefix(length: number): string {
+    const value = `{ ...${forScript(settings)}, prefixLength: ${String(length).padStart(LENGTH_DIGITS)} }`
+    return `${map}<script>${SETTINGS_GLOBAL} = ${value}; eval(${forScript(namedBridge)})</script>`
+  }
+  return prefix(prefix(0).length) + html.replaceAll(OWN_POLICY, 'data-equiv')
 }

@@ -5,6 +5,7 @@
  */
 import { APP_POLICY, APP_SANDBOX } from '#bridge/apps/appSandbox'
 import { framedDocument } from './framedDocument'
+import type { FrameFile } from './frameSettings'
 
 /** The code of bridge.ts, which scripts/build/appFrame.mjs supplies. */
 declare const __APP_BRIDGE__: string
@@ -17,14 +18,22 @@ function waitForFile(): void {
 
   const frame = document.createElement('iframe')
   frame.setAttribute('sandbox', APP_SANDBOX)
-  addEventListener('message', ({ source, data, ports }: MessageEvent<{ html: string; title: string }>) => {
-    if (source === parent && !frame.isConnected) {
-      frame.title = data.title
-      frame.srcdoc = framedDocument(data.html, __APP_BRIDGE__, document.baseURI)
+  addEventListener('message', ({ source, data, ports }: MessageEvent<FrameFile | 'focus'>) => {
+    if (data === 'focus') {
+      if (source === parent) frame.focus()
+    } else if (source === parent && !frame.isConnected) {
+      const { html, title, ...settings } = data
+      frame.title = title
+      frame.srcdoc = framedDocument(html, settings, __APP_BRIDGE__, document.baseURI)
       document.body.append(frame)
     } else if (source === frame.contentWindow && ports.length === 1) {
       parent.postMessage('connect', '*', [...ports])
     }
+  })
+  // WebKit lets this frame pass the focus on only after a gesture, so the first key arrives here.
+  addEventListener('keydown', ({ key }) => key === 'Tab' || key === 'Shift' || frame.focus())
+  addEventListener('securitypolicyviolation', ({ effectiveDirective }) => {
+    if (effectiveDirective === 'frame-src') parent.postMessage('navigation', '*')
   })
   parent.postMessage('ready', '*')
 }

@@ -4,6 +4,7 @@
  */
 import * as v from 'valibot'
 import type { ApiFailure, ApiResult } from '#bridge/apiResult'
+import { MAX_APP_STORE_LENGTH } from '#bridge/apps/apps'
 import type { ChannelStep } from '#bridge/apps/channels'
 import { Integer } from '#bridge/parse'
 import type { FinalHead } from '#bridge/views/light'
@@ -18,6 +19,18 @@ const Text = v.pipe(
   v.transform(text => (text.length > MAX_TEXT_LENGTH ? `${text.slice(0, MAX_TEXT_LENGTH)}…` : text))
 )
 
+/** What a user may ask an application for, and the sandbox refuses. */
+const BLOCKED_FEATURES = ['download', 'printing', 'link', 'navigation', 'clipboard', 'full screen'] as const
+export type BlockedFeature = (typeof BLOCKED_FEATURES)[number]
+
+const StoredText = v.pipe(v.string(), v.maxLength(MAX_APP_STORE_LENGTH))
+/** The length is checked first, because a sparse array of any length fits into a small message. */
+export const StoredEntriesSchema = v.pipe(
+  v.custom<unknown[]>(value => Array.isArray(value) && value.length <= MAX_APP_STORE_LENGTH),
+  v.array(v.tuple([StoredText, StoredText])),
+  v.check(entries => JSON.stringify(entries).length <= MAX_APP_STORE_LENGTH)
+)
+
 export const FrameMessage = v.variant('type', [
   v.object({ type: v.literal('follow'), reader: Integer, channel: Text, requireSignatures: v.boolean() }),
   v.object({ type: v.literal('unfollow'), reader: Integer }),
@@ -30,7 +43,11 @@ export const FrameMessage = v.variant('type', [
     refusal: v.nullable(Text),
     state: v.nullable(v.object({ json: Text, changes: Text, hash: Text }))
   }),
-  v.object({ type: v.literal('problem'), text: Text, line: v.nullable(Integer) }),
+  v.object({ type: v.literal('problem'), text: Text, line: v.nullable(Integer), column: v.nullable(Integer) }),
+  v.object({ type: v.literal('blocked'), feature: v.picklist(BLOCKED_FEATURES) }),
+  v.object({ type: v.literal('log'), text: Text }),
+  // The whole contents of the launch's `localStorage`.
+  v.object({ type: v.literal('store'), entries: StoredEntriesSchema }),
   v.object({ type: v.literal('alert'), text: Text }),
   v.object({ type: v.literal('pong') })
 ])

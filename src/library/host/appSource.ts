@@ -5,6 +5,7 @@ import type { Status } from '#bridge/views/status'
 import type { ActionOutbox } from '../app/actionSender'
 import type { FollowChannel } from '../app/followChannel'
 import type { RoomFacts } from '../frame/messages'
+import type { LaunchChannels } from './launchChannels'
 
 export interface AppSource {
   /** Each field stays the same object until it changes. */
@@ -14,6 +15,8 @@ export interface AppSource {
   readonly follow: FollowChannel
   /** @returns a function that unsubscribes */
   onFacts(listener: () => void): () => void
+  /** Lets this launch's actions overtake those that other launches have queued. */
+  prefer?(launch: LaunchChannels): void
 }
 
 /** The page's node and a server report no `connection`, but programs expect the library's node to have one. */

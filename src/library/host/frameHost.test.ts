@@ -99,3 +99,20 @@ it('gives the application the members’ names and nothing else about them', asy
     { publicKey: 'bb', name: 'Ben' }
   ])
 })
+
+it('signs the open application’s action before the queue of an earlier one', async () => {
+  const { api, source } = openSource()
+  const earlier = await (await openFrame(source, 'old')).node.app(counter('a'))
+  for (let i = 0; i < 100; i++) void earlier.send(i)
+  await vi.waitFor(() => expect(source.outbox.open).toHaveLength(100), 10_000)
+  void (await (await openFrame(source, 'new')).node.app(counter('a'))).send('vote')
+  await vi.waitFor(() => expect(api.sign.mock.lastCall[0][0].intent.channel).toBe('new.a'), 10_000)
+})
+
+it('passes on only a store that fits, and disconnects a frame that floods it', async () => {
+  const { port, events } = await openFrame(openSource().source)
+  for (const entries of [[['a', 'x'.repeat(20_000)]], Array(2 ** 32 - 1), [[1, 2]], [['a', 'b']]])
+    port.postMessage({ type: 'store', entries })
+  for (let i = 0; i < 50_000; i++) port.postMessage(null)
+  await vi.waitFor(() => expect(events).toEqual([{ type: 'store', entries: [['a', 'b']] }, { type: 'flood' }]), 10_000)
+})

@@ -8,6 +8,7 @@ import type { ChannelMessage } from '#bridge/apps/channels'
 import { parse } from '#bridge/parse'
 import { FrameMessage } from '../frame/messages'
 import type { FramePlace, HostMessage, Member, RoomFacts } from '../frame/messages'
+import { RateLimit } from '../frame/rateLimit'
 import { keyOf, randomId } from '../outbox/outboxStore'
 import type { OutboxEntry } from '../outbox/outboxStore'
 import type { AppSource } from './appSource'
@@ -15,6 +16,8 @@ import type { LaunchChannels } from './launchChannels'
 
 /** The most copies of applications in one frame. Each makes the node read its channel at every block. */
 const MAX_READERS = 16
+/** The most messages per second, besides one verdict for each action. No working application comes near it. */
+const MAX_MESSAGES_PER_SECOND = 5000
 
 const TOO_MANY_READERS: ApiFailure = {
   ok: false,
@@ -32,13 +35,17 @@ const READ_ONLY: ApiFailure = {
   message: 'This screen only watches. Join the room on another device or tab to take part.'
 }
 
+const IN_THE_PAST: ApiFailure = { ...READ_ONLY, message: 'This is an earlier moment. Press “Back to now” to play.' }
+
 type Message<Type> = Extract<FrameMessage, { type: Type }>
 
-/** What the screen around a frame is told. Only `actions` and `unsent` come from the node and can be trusted. */
+/** What the screen around a frame is told. Only `actions`, `unsent` and `flood` come from the page and can be trusted. */
 export type FrameEvent =
-  | Message<'verdict' | 'problem' | 'alert' | 'pong'>
+  | Message<'verdict' | 'problem' | 'blocked' | 'alert' | 'log' | 'store' | 'pong'>
   | { type: 'actions'; channel: string; messages: readonly ChannelMessage[] }
   | { type: 'unsent'; failure: ApiFailure }
+  /** The frame has sent too many messages, and is disconnected. */
+  | { type: 'flood' }
 
 export interface FrameHostInit {
   source: AppSource
@@ -56,6 +63,8 @@ export class FrameHost {
   /** The frame's number for each of its open actions, by the key of the outbox's entry. */
   readonly #numbers = new Map<string, number>()
   readonly #subscriptions: (() => void)[] = []
+  readonly #rate = new RateLimit(MAX_MESSAGES_PER_SECOND)
+  #expectedVerdicts = 0
   #sentMembers = ''
   #isClosed = false
 
@@ -83,14 +92,23 @@ export class FrameHost {
     const { source, channels, place } = this.init
     await source.outbox?.refresh()
     if (this.#isClosed) return
+    source.prefer?.(channels)
     const entries = channels.ownEntries(source.outbox?.open ?? [])
     this.#post({ type: 'welcome', place, owner: this.#owner, facts: this.#facts(), entries })
     this.#subscriptions.push(source.onFacts(() => this.#postFacts()))
     if (source.outbox !== null) this.#subscriptions.push(source.outbox.subscribe(changed => this.#postEntries(changed)))
     this.port.onmessage = ({ data }: MessageEvent<unknown>) => {
+      if (this.#isClosed) return
       const message = parse(FrameMessage, data)
-      if (message.ok && !this.#isClosed) this.#receive(message.value)
+      if (message.ok && message.value.type === 'verdict' && this.#expectedVerdicts > 0) this.#expectedVerdicts--
+      else if (!this.#rate.take()) return this.#closeFlooded()
+      if (message.ok) this.#receive(message.value)
     }
+  }
+
+  #closeFlooded(): void {
+    this.close()
+    this.init.onEvent({ type: 'flood' })
   }
 
   #receive(message: FrameMessage): void {
@@ -129,8 +147,9 @@ export class FrameHost {
     let next = await steps.next()
     while (next.done !== true && !stopping.signal.aborted) {
       const step = next.value
-      if (step.ok && step.value.messages.length > 0)
-        this.init.onEvent({ type: 'actions', channel, messages: step.value.messages })
+      const messages = step.ok ? step.value.messages : []
+      this.#expectedVerdicts += messages.length
+      if (messages.length > 0) this.init.onEvent({ type: 'actions', channel, messages })
       this.#post({ type: 'step', reader, step })
       next = await steps.next()
     }
@@ -139,8 +158,8 @@ export class FrameHost {
   }
 
   #send(message: Message<'send'>): void {
-    const { source, channels } = this.init
-    if (source.outbox === null) return this.#refuse(message, READ_ONLY)
+    const { source, channels, place } = this.init
+    if (source.outbox === null) return this.#refuse(message, place === 'trial' ? IN_THE_PAST : READ_ONLY)
     const name = channels.claim(message.channel)
     if (!name.ok) return this.#refuse(message, name)
     const pending = channels.ownEntries(source.outbox.open)

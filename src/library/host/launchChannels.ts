@@ -28,11 +28,15 @@ export class LaunchChannels {
     return { ok: true, value: this.#prefix + name }
   }
 
+  owns({ action }: OutboxEntry): boolean {
+    return action?.channel.startsWith(this.#prefix) === true
+  }
+
   /** Returns the entries that are this launch's actions, with the application's names for their channels. */
   ownEntries(entries: readonly OutboxEntry[]): OutboxEntry[] {
     return entries.flatMap(entry => {
       const { action } = entry
-      if (action === null || !action.channel.startsWith(this.#prefix)) return []
+      if (action === null || !this.owns(entry)) return []
       return { ...entry, action: { ...action, channel: action.channel.slice(this.#prefix.length) } }
     })
   }

@@ -12,6 +12,7 @@ import { SliceFeed } from '../sliceFeed'
 import type { Slices } from '../sliceFeed'
 import { headOf, withConnection } from './appSource'
 import type { AppSource } from './appSource'
+import type { LaunchChannels } from './launchChannels'
 
 type Run = SendingNode & Pick<NodeCalls, 'readChannel'>
 
@@ -33,6 +34,7 @@ export class WorkerSource implements AppSource {
   readonly #feed: SliceFeed
   readonly #listeners = new NodeListeners<Run>(reportError)
   #updatedAt = Date.now()
+  #preferred: LaunchChannels | null = null
 
   /** @param store keeps the pending actions. Without one, they are lost with the page. */
   constructor(api: WorkerCalls, initial: Status, store?: OutboxStore) {
@@ -51,7 +53,7 @@ export class WorkerSource implements AppSource {
       journalled: () => api.journalled(),
       readChannel: (...args) => api.readChannel(...args)
     })
-    this.outbox = new Outbox(this.#listeners, { store })
+    this.outbox = new Outbox(this.#listeners, { store, isUrgent: entry => this.#preferred?.owns(entry) === true })
     void this.#pollWhileSilent(api)
   }
 
@@ -59,6 +61,10 @@ export class WorkerSource implements AppSource {
 
   onFacts(listener: () => void): () => void {
     return this.#listeners.subscribe(listener)
+  }
+
+  prefer(launch: LaunchChannels): void {
+    this.#preferred = launch
   }
 
   /** Call this with each of the node's updates. */

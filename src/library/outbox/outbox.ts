@@ -31,6 +31,8 @@ export interface OutboxOptions {
   tab?: string | undefined
   /** Set if the node was given a key, and stores nothing about the transactions that it signs. */
   askNextNonce?: AskNextNonce | undefined
+  /** Selects the queued actions that are signed before all others. */
+  isUrgent?: (entry: OutboxEntry) => boolean
 }
 
 type EntryListener = (changed: readonly OutboxEntry[]) => void
@@ -55,7 +57,7 @@ export class Outbox<Run extends SendingNode = SendingNode> {
 
   constructor(
     private readonly listeners: NodeListeners<Run>,
-    { store, tab, askNextNonce }: OutboxOptions = {}
+    { store, tab, askNextNonce, isUrgent = () => false }: OutboxOptions = {}
   ) {
     const repeat = (): void => void this.refresh()
     this.tab = tab ?? 'only'
@@ -75,6 +77,7 @@ export class Outbox<Run extends SendingNode = SendingNode> {
       submissions: this.#submissions,
       earlierRun: this.#earlierRun,
       isStoreShared: this.#isStoreShared,
+      isUrgent,
       repeat
     })
     this.#store.sharing?.onChange(repeat)

@@ -34,6 +34,7 @@ interface SignerHost {
   readonly submissions: WaitingSubmissions
   readonly earlierRun: EarlierRun | null
   readonly isStoreShared: boolean
+  readonly isUrgent: (entry: OutboxEntry) => boolean
   /** Asks for another call of `signNext`. */
   readonly repeat: () => void
 }
@@ -85,7 +86,8 @@ export class OutboxSigner {
     if (signable.length === 0 || !this.#registration.isOver(status)) return []
     const signedSubmissions = open.filter(({ action }) => action === null)
     const window = MAX_SIGNED_ACTIONS + signedSubmissions.length
-    const next = signingOrder(signable, open).slice(0, MAX_SIGNED_ACTIONS)
+    const urgent = signable.filter(this.host.isUrgent)
+    const next = signingOrder(urgent.length > 0 ? urgent : signable, open).slice(0, MAX_SIGNED_ACTIONS)
     return next.flatMap(entry => {
       const { action } = entry
       return action === null ? [] : { entry, request: { intent: { kind: 'post', ...action }, window } }

@@ -27,6 +27,7 @@ import { readinessOf } from '#core/classroom/readiness'
 import { fail, ok } from '#core/result'
 import type { Result } from '#core/result'
 import { quorumWeight } from '#core/state/worldState'
+import { ReportedAppErrors } from './appErrors'
 import { classBlockOf, FinalBlockLog } from './finalBlockLog'
 import { pronounceableCodeOf } from './pronounceableCode'
 import { DURATIONS_MS, ExperimentRun, stretchOf } from './experimentRun'
@@ -67,6 +68,7 @@ type AskedQuestion = NonNullable<SavedClass['question']>
 export class ClassState {
   readonly roster: Roster
   readonly waitingActions = new WaitingActions()
+  readonly appErrors = new ReportedAppErrors()
   readonly overload = new OverloadWatch()
   readonly #finals = new FinalBlockLog()
   readonly #seats = new SeatingChart()

@@ -6,9 +6,14 @@
     action: LoggedAction
     name: string
     nameByKey: ReadonlyMap<string, string>
+    /** Whether this is the first replayed action whose verdict an edit has changed. */
+    isFirstChange: boolean
+    /** Whether the players are shown as they were after this action. */
+    isShown: boolean
+    onrewind?: () => void
   }
   /** One final action with its verdict and the state after it, which it shows for each player if they differ. */
-  let { action, name, nameByKey }: Props = $props()
+  let { action, name, nameByKey, isFirstChange, isShown, onrewind }: Props = $props()
   const text = appText.log
   /** A longer state is folded, so that the neighbouring actions stay in view. */
   const MAX_UNFOLDED_LENGTH = 80
@@ -24,6 +29,9 @@
       return player === undefined ? key : text.keyOf(player)
     })
 
+  const bringIntoView = (row: HTMLElement) =>
+    row.parentElement?.parentElement?.scrollTo({ top: row.offsetTop - row.clientHeight / 2 })
+
   function indented(json: string): string {
     try {
       return JSON.stringify(JSON.parse(json), null, 2)
@@ -34,7 +42,7 @@
   }
 </script>
 
-<li class={{ different: isDifferent }}>
+<li class={{ different: isDifferent || isFirstChange, shown: isShown }} {@attach isShown && bringIntoView}>
   <p class="flow apart">
     <span><span class="muted">{message.index}</span> <strong translate="no"><bdi>{name}</bdi></strong></span>
     <span class="small muted">{text.place(channel, message.height)}</span>
@@ -57,6 +65,14 @@
   {:else}
     <p class="small muted">{text.unapplied}</p>
   {/each}
+  {#if isFirstChange && action.before}
+    <p class="small"><strong>{text.before(action.before.refusal)}</strong></p>
+  {/if}
+  {#if onrewind}
+    <button class="link small" type="button" aria-label={text.rewindTo(message.index)} onclick={onrewind}
+      >{text.rewind}</button
+    >
+  {/if}
 </li>
 
 <style>
@@ -74,6 +90,9 @@
   }
   .different {
     background: var(--warn-soft);
+  }
+  .shown {
+    box-shadow: inset 4px 0 var(--accent);
   }
   .accepted {
     color: var(--good);

@@ -3,12 +3,13 @@
   import { APP_SANDBOX } from '#bridge/apps/appSandbox'
   import type { FramePlace, Member } from '#library/frame/messages'
   import type { AppSource } from '#library/host/appSource'
+  import { memoryStore, type AppStore } from '#library/host/appStore'
   import type { FrameEvent } from '#library/host/frameHost'
   import { appText } from '../../i18n/room/apps'
   import { whenServerReturns } from '../../shell/serverReturn'
-  import { problemOf, type Problem } from './frameProblems'
+  import { problemOf } from './frameProblems'
   import { hasFrozenPage } from './freezeMark'
-  import { runFrame } from './runFrame'
+  import { focusApplication, runFrame } from './runFrame'
 
   interface Props {
     title: string
@@ -17,15 +18,33 @@
     source: AppSource
     place: FramePlace
     names?: readonly Member[]
-    /** A screen that takes the events lists the errors itself. */
+    /** The application's `localStorage`. By default it lasts as long as this component. */
+    store?: AppStore
+    isTried?: boolean
+    /** Gives the application the keyboard when it starts, and whenever this becomes true again. */
+    takesFocus?: boolean
+    /** Only a screen that takes the events can show the author's errors. Players never see them. */
     onevent?: (event: FrameEvent) => void
   }
   /**
    * Runs an application in a sandbox that fills this component's box. Whatever the application says stays within
    * that box too. Use `{#key}` to run another file, launch or source.
    */
-  let { title, html, launch, source, place, names = [], onevent }: Props = $props()
+  let {
+    title,
+    html,
+    launch,
+    source,
+    place,
+    names = [],
+    store = memoryStore(),
+    isTried = place === 'trial',
+    takesFocus = false,
+    onevent
+  }: Props = $props()
   const text = appText.frame
+  /** How long the projector waits before it runs a frozen application again. The wait doubles each time. */
+  const FIRST_RETRY_MS = 3000
 
   let stopped = $state<keyof typeof text.stopped | null>(untrack(() => hasFrozenPage(launch)) ? 'frozenBefore' : null)
   let forbiddingHeader = $state<string | null>(null)
@@ -34,25 +53,47 @@
   )
   /** The latest of each. */
   let alertText = $state<string | null>(null)
-  let problem = $state<Problem | null>(null)
+  let problem = $state<string | null>(null)
+  let frame = $state<HTMLIFrameElement>()
+  let connections = $state(0)
 
   function onEvent(event: FrameEvent): void {
     if (event.type === 'alert') alertText = event.text
-    else if (onevent !== undefined) onevent(event)
-    else problem = problemOf(event) ?? problem
+    else onevent?.(event)
+    if (place === 'room' && event.type !== 'problem') problem = problemOf(event)?.text ?? problem
   }
 
   const runAgain = () => (stopped = forbiddingHeader = null)
   $effect(() => (stopped === 'unloaded' ? whenServerReturns(runAgain) : undefined))
 
-  const run = (frame: HTMLIFrameElement) =>
+  // Nobody sits at the projector, and a loop in the teacher's trial freezes its frame too, because they share a process.
+  let retryMs = FIRST_RETRY_MS
+  const shouldRetry = $derived(place === 'projector' && !isTried && stopped === 'frozen')
+  $effect(() => {
+    if (!shouldRetry) return undefined
+    const timer = setTimeout(runAgain, retryMs)
+    retryMs *= 2
+    return () => clearTimeout(timer)
+  })
+
+  $effect(() => {
+    if (!takesFocus || connections === 0) return undefined
+    // A dialog that has just closed gives the focus back first.
+    const timer = setTimeout(() => frame && focusApplication(frame))
+    return () => clearTimeout(timer)
+  })
+
+  const run = (element: HTMLIFrameElement) =>
     untrack(() =>
-      runFrame(frame, {
+      runFrame(element, {
         html,
         launch,
         source,
         place,
+        store,
+        isTried,
         names: () => names,
+        onConnected: () => connections++,
         onEvent,
         onStopped: why => (stopped = why),
         onForbidden: header => (forbiddingHeader = header)
@@ -62,7 +103,7 @@
 
 <div class="app-frame">
   {#if obstacle === null}
-    <iframe {title} sandbox={APP_SANDBOX} referrerpolicy="no-referrer" {@attach run}></iframe>
+    <iframe bind:this={frame} {title} sandbox={APP_SANDBOX} referrerpolicy="no-referrer" {@attach run}></iframe>
   {:else}
     <div class="stopped stack far">
       <p role="alert">{obstacle}</p>
@@ -72,12 +113,7 @@
   {#if alertText !== null || problem !== null}
     <div class="notice caution">
       {#if alertText !== null}<p role="alert"><strong>{text.says}</strong> {alertText}</p>{/if}
-      {#if problem !== null}
-        <p role="alert">
-          {#if problem.line !== null}<strong>{text.line(problem.line)}</strong>{/if}
-          {problem.text}
-        </p>
-      {/if}
+      {#if problem !== null}<p role="alert">{problem}</p>{/if}
       <button class="link" type="button" onclick={() => (alertText = problem = null)}>{text.dismiss}</button>
     </div>
   {/if}

@@ -1,12 +1,16 @@
 <script lang="ts">
   import { untrack } from 'svelte'
-  import type { RoomApp } from '#bridge/apps/apps'
+  import { MAX_APP_ERROR_LENGTH, type RoomApp } from '#bridge/apps/apps'
   import type { AppSource } from '#library/host/appSource'
+  import type { FrameEvent } from '#library/host/frameHost'
+  import { appText } from '../../i18n/room/apps'
   import { openClass } from '../classroom/openClass.svelte'
   import AppBar from './AppBar.svelte'
   import AppFrame from './AppFrame.svelte'
   import { appView } from './appView.svelte'
+  import { deviceStore } from './deviceStore'
   import HostedFile from './HostedFile.svelte'
+  import { studentLink } from './studentLink'
 
   /** Runs one of the room's applications on this tab's node, in all the space that the window has. */
   let { app, source }: { app: RoomApp; source: AppSource } = $props()
@@ -15,6 +19,13 @@
     appView.title = untrack(() => app.title)
     return () => (appView.title = null)
   })
+
+  function noteError(event: FrameEvent): void {
+    const { launch } = app
+    if (event.type !== 'problem' || studentLink.firstError?.launch === launch) return
+    const text = event.line === null ? event.text : `${appText.frame.line(event.line)} ${event.text}`
+    studentLink.firstError = { launch, text: text.slice(0, MAX_APP_ERROR_LENGTH) }
+  }
 </script>
 
 <div class="running-app">
@@ -30,6 +41,9 @@
             {source}
             place="room"
             names={openClass.board?.pupils}
+            store={untrack(() => deviceStore(source.facts.status.networkId, app.launch))}
+            takesFocus={!appView.showsNotices}
+            onevent={noteError}
           />
         {/key}
       {/snippet}

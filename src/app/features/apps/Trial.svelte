@@ -1,73 +1,91 @@
 <script lang="ts">
-  import { untrack, type Snippet } from 'svelte'
-  import { titleOf } from '#bridge/apps/appFile'
+  import { onDestroy, untrack, type Snippet } from 'svelte'
   import type { AppFile } from '#bridge/apps/apps'
   import { workerBackend } from '#bridge/workers/client'
+  import { watching } from '#library/host/replaySource'
   import { appText } from '../../i18n/room/apps'
   import ActionList from './ActionList.svelte'
-  import { ActionLog } from './actionLog.svelte'
   import AppFrame from './AppFrame.svelte'
-  import { TrialNet } from './trialNet.svelte'
+  import ProjectorScale from './ProjectorScale.svelte'
+  import { TrialGame } from './trialGame.svelte'
+  import TrialPlayer from './TrialPlayer.svelte'
 
-  /** Runs a file with two players side by side, beside its actions. `children` are further buttons. */
+  /**
+   * Runs a file with several players side by side, beside its actions. Another `file` continues the same game.
+   * `children` are further buttons.
+   */
   let { file, children }: { file: AppFile; children?: Snippet } = $props()
   const text = appText.trial
 
-  const newRun = (tried: AppFile) => ({
-    tried,
-    launch: Date.now().toString(36),
-    net: new TrialNet(workerBackend),
-    log: new ActionLog()
-  })
-  let run = $derived(newRun(file))
-  const { tried, launch, net, log } = $derived(run)
-
+  const game = untrack(() => new TrialGame(workerBackend, file))
   $effect(() => {
-    const started = net
-    untrack(() => void started.start(text.players))
-    return () => started.close()
+    const edited = file
+    untrack(() => game.edit(edited))
   })
+  onDestroy(() => game.close())
+  const { net, run, players, rewoundTo } = $derived(game)
+  const isReady = $derived(net.players.length > 0)
+  let showsProjector = $state(false)
 </script>
+
+{#snippet button(label: string, onclick: () => void, disabled = false)}
+  <button class="button" type="button" {disabled} {onclick}>{label}</button>
+{/snippet}
 
 <div class="trial stack wide">
   <div class="flow">
-    <button class="button" type="button" disabled={net.players.length === 0} onclick={() => net.setSplit(!net.isSplit)}>
-      {net.isSplit ? text.heal : text.split}
-    </button>
-    <button class="button" type="button" onclick={() => (run = newRun(file))}>{text.reset}</button>
+    {@render button(net.isSplit ? text.heal : text.split, () => net.setSplit(!net.isSplit), !isReady)}
+    {@render button(text.reset, () => game.reset())}
+    {@render button(text.addPlayer, () => game.addPlayer(), !isReady || !game.canAddPlayer)}
+    {@render button(showsProjector ? text.hideProjector : text.showProjector, () => (showsProjector = !showsProjector))}
     {@render children?.()}
   </div>
-  <p class={net.failure ? 'error' : 'muted'} role="status">
-    {#if net.failure}{text.failed(net.failure)}
-    {:else if net.players.length === 0}{text.starting}
-    {:else}{net.isSplit ? text.apart : text.connected}{/if}
-  </p>
+  {#if rewoundTo === null}
+    <p class={net.failure ? 'error' : 'muted'} role="status">
+      {#if net.failure}{text.failed(net.failure)}
+      {:else if !isReady}{text.starting(players.length)}
+      {:else}{net.isSplit ? text.apart : text.connected(players.length)}{/if}
+    </p>
+  {:else}
+    {@const total = run.log.actions.length}
+    <div class="past flow">
+      <p role="status">{text.past(run.log.actions[rewoundTo - 1]?.message.index, total - rewoundTo)}</p>
+      {@render button(text.earlier, () => (game.rewoundTo = Math.max(0, rewoundTo - 1)))}
+      {@render button(text.later, () => (game.rewoundTo = Math.min(total, rewoundTo + 1)))}
+      {@render button(text.continueHere, () => game.continueFromHere())}
+      <button class="button primary" type="button" onclick={() => (game.rewoundTo = null)}>{text.present}</button>
+    </div>
+  {/if}
   {#key run}
     <div class={['panes', { split: net.isSplit }]}>
-      {#each text.players as name, index (name)}
-        {@const source = net.players[index]?.source}
-        {@const pending = net.pending[name] ?? 0}
-        <section class="player" aria-label={name}>
-          <p class="flow apart">
-            <strong>{name}</strong>
-            {#if pending > 0}<span class="small pending">{text.pending(pending)}</span>{/if}
-          </p>
-          {#if source}
-            <AppFrame
-              title={text.frameTitle(titleOf(tried), name)}
-              html={tried.html}
-              {launch}
-              {source}
-              place="trial"
-              onevent={event => log.take(name, event)}
-            />
-          {:else}
-            <div class="card"></div>
-          {/if}
-        </section>
-      {/each}
-      <div class="log">
-        <ActionList {log} html={tried.html} names={net.players.map(({ source }) => source.facts.status)} />
+      <div class="players">
+        {#each players as player (player.name)}<TrialPlayer {game} {player} />{/each}
+      </div>
+      <div class="beside">
+        {#if showsProjector && players[0]?.source}
+          <section class="projector" aria-label={text.projector}>
+            <strong>{text.projector}</strong>
+            <ProjectorScale>
+              <AppFrame
+                title={text.projector}
+                html={run.file.html}
+                launch={run.launch}
+                source={watching(players[0].source)}
+                place="projector"
+                isTried
+                onevent={event => event.type === 'problem' && run.log.take(text.projector, event)}
+              />
+            </ProjectorScale>
+          </section>
+        {/if}
+        <div class="log">
+          <ActionList
+            log={run.log}
+            html={run.file.html}
+            names={net.players.map(({ source }) => source.facts.status)}
+            bind:rewoundTo={game.rewoundTo}
+          />
+        </div>
       </div>
     </div>
   {/key}
@@ -75,33 +93,45 @@
 
 <style>
   .trial {
+    --pane-height: clamp(28rem, 100svh - 18rem, 44rem);
     container-type: inline-size;
   }
-  .panes {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    grid-auto-rows: clamp(28rem, 100svh - 18rem, 44rem);
-    gap: var(--gap-4);
-  }
-  .player {
+  .panes,
+  .beside,
+  .players {
     position: relative;
     display: grid;
-    grid-template-rows: auto minmax(0, 1fr);
-    gap: var(--gap-1);
+    grid-template-columns: minmax(0, 1fr);
+    align-content: start;
+    gap: var(--gap-4);
   }
-  .pending {
-    padding-inline: var(--gap-2);
-    border-radius: var(--radius-small);
-    background: var(--warn-soft);
+  .players {
+    grid-auto-rows: var(--pane-height);
+  }
+  .log {
+    height: var(--pane-height);
+  }
+  /* The frame has the shape that it has on a 16:9 projector. */
+  .projector {
+    display: grid;
+    grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
+    gap: var(--gap-1);
+    width: min(100%, var(--pane-height) * 1.12);
+    aspect-ratio: 1.12;
+  }
+  .past {
+    padding: var(--gap-2) var(--gap-3);
+    border-radius: var(--radius);
+    background: var(--accent-soft);
+  }
+  .past p {
+    flex: 1 1 14rem;
   }
   @container (min-width: 36rem) {
-    .panes {
+    .players {
       grid-template-columns: repeat(2, minmax(0, 1fr));
     }
-    .log {
-      grid-column: span 2;
-    }
-    .split .player:first-child::after {
+    .split .players > :global(:nth-child(odd))::after {
       content: '';
       position: absolute;
       inset: 0 calc(var(--gap-4) / -2 - 2px) 0 auto;
@@ -110,10 +140,7 @@
   }
   @container (min-width: 52rem) {
     .panes {
-      grid-template-columns: repeat(2, minmax(0, 1fr)) minmax(0, 1.2fr);
-    }
-    .log {
-      grid-column: auto;
+      grid-template-columns: minmax(0, 2fr) minmax(0, 1.15fr);
     }
   }
 </style>

@@ -1,5 +1,7 @@
 /** Hands a file to a sandboxed frame, connects the frame to its host, and notices if it stops responding. */
 import { APP_FRAME_FILE } from '#bridge/apps/appSandbox'
+import type { FrameFile } from '#library/frame/frameSettings'
+import type { AppStore } from '#library/host/appStore'
 import { FrameHost } from '#library/host/frameHost'
 import type { FrameEvent, FrameHostInit } from '#library/host/frameHost'
 import { LaunchChannels } from '#library/host/launchChannels'
@@ -13,30 +15,53 @@ const MAX_MISSED_PINGS = 10
 /** The same for a frame that has yet to load, over Wi-Fi that a whole class shares. */
 const MAX_LOADING_PINGS = 45
 
+/** The same after an attempt to navigate, for which Chromium replaces the document with an error page. */
+const MAX_PINGS_AFTER_NAVIGATION = 3
+
 /** A frame that has not loaded after this many pings may be forbidden, which no browser tells the page. */
 const HEADER_CHECK_PINGS = 3
 
 interface FrameRun extends Omit<FrameHostInit, 'channels'> {
   html: string
   launch: string
-  onStopped: (reason: 'frozen' | 'unloaded') => void
+  store: AppStore
+  /** Whether an author is trying the file. */
+  isTried: boolean
+  onConnected: () => void
+  onStopped: (reason: 'frozen' | 'flooded' | 'navigated' | 'unloaded') => void
   /** Is called with the header that forbids the frame. */
   onForbidden: (header: string) => void
+}
+
+/** A page at another `https` address is what the class's phones will open too. */
+const phonesUsePlainHttp = (): boolean =>
+  location.protocol === 'http:' || /^(localhost|127\.[\d.]+|\[::1\])$/.test(location.hostname)
+
+/** Gives the keyboard to the application, unless the user is on one of the page's controls. */
+export function focusApplication(frame: HTMLIFrameElement): void {
+  if (document.activeElement?.closest('a, button, input, select, textarea, dialog')) return
+  frame.focus({ preventScroll: true })
+  frame.contentWindow?.postMessage('focus', '*')
 }
 
 /** @returns a function that disconnects the frame */
 export function runFrame(
   frame: HTMLIFrameElement,
-  { html, launch, onStopped, onForbidden, ...init }: FrameRun
+  { html, launch, store, isTried, onConnected, onStopped, onForbidden, ...init }: FrameRun
 ): () => void {
   const running = new AbortController()
   const channels = new LaunchChannels(launch)
   let host: FrameHost | null = null
   let hasLoaded = false
   let missedPings = 0
+  let navigatedAt = -Infinity
+  /** The contents of the store that the frame's document starts with. */
+  let handedOver = store.read()
 
   function onEvent(event: FrameEvent): void {
     if (event.type === 'pong') missedPings = 0
+    else if (event.type === 'store') store.write(event.entries)
+    else if (event.type === 'flood') onStopped('flooded')
     else init.onEvent(event)
   }
 
@@ -45,12 +70,24 @@ export function runFrame(
     if (data === 'ready') {
       hasLoaded = true
       missedPings = 0
+      handedOver = store.read()
+      const settings = { isTrial: isTried, hidesSecureFeatures: isTried && phonesUsePlainHttp(), stored: handedOver }
       // A sandboxed frame has no origin that the message could name.
-      frame.contentWindow?.postMessage({ html, title: frame.title }, '*')
-    } else if (port !== undefined) {
-      // An application that reloads itself connects again.
-      host?.close()
+      frame.contentWindow?.postMessage({ html, title: frame.title, ...settings } satisfies FrameFile, '*')
+    } else if (data === 'navigation') {
+      navigatedAt = performance.now()
+      init.onEvent({ type: 'blocked', feature: 'navigation' })
+    } else if (port !== undefined) connect(port)
+  }
+
+  /** An application that reloads itself connects again. If its document has an old store, the frame starts afresh. */
+  function connect(port: MessagePort): void {
+    host?.close()
+    host = null
+    if (store.read() !== handedOver) frame.src = APP_FRAME_FILE
+    else {
       host = new FrameHost(port, { ...init, channels, onEvent })
+      onConnected()
     }
   }
 
@@ -64,7 +101,9 @@ export function runFrame(
     missedPings++
     host?.ping()
     if (!hasLoaded && missedPings === HEADER_CHECK_PINGS) void checkHeaders()
-    if (hasLoaded && missedPings > MAX_MISSED_PINGS) onStopped('frozen')
+    const isSilentSinceNavigation = performance.now() - navigatedAt < (missedPings + 2) * PING_MS
+    if (isSilentSinceNavigation && missedPings > MAX_PINGS_AFTER_NAVIGATION) onStopped('navigated')
+    else if (hasLoaded && missedPings > MAX_MISSED_PINGS) onStopped('frozen')
     else if (missedPings > MAX_LOADING_PINGS) onStopped('unloaded')
   }, PING_MS)
 

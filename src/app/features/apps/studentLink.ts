@@ -1,7 +1,11 @@
 /** Connects a student's class panel with the Apps screen, whose code loads only when it is needed. */
+import type { AppError } from '#bridge/apps/apps'
+
 export const studentLink: {
   /** The student's session token. The class panel provides it. */
   token: () => string | null
   /** The number of this tab's pending actions in a launch. The Apps screen provides it. */
   pendingActions: (launch: string) => number
+  /** The first error of the launch that has last had one. The Apps screen sets it. */
+  firstError?: AppError
 } = { token: () => null, pendingActions: () => 0 }

@@ -23,10 +23,15 @@ export class TrialNet {
   readonly #connections: Connection<NodeApi>[] = []
   readonly #sources: WorkerSource[] = []
 
-  constructor(private readonly backend: Backend) {}
+  constructor(
+    private readonly backend: Backend,
+    readonly names: string[]
+  ) {}
 
-  async start(names: string[]): Promise<void> {
-    const network = { seed: crypto.getRandomValues(new Uint8Array(32)), time: Date.now(), names }
+  /** @param seed decides the players' keys */
+  async start(seed: Uint8Array): Promise<void> {
+    const { names } = this
+    const network = { seed, time: Date.now(), names }
     try {
       this.players = await Promise.all(names.map(ownName => this.#startPlayer({ ...network, ownName })))
     } catch (error) {
@@ -36,9 +41,10 @@ export class TrialNet {
 
   setSplit(isSplit: boolean): void {
     this.isSplit = isSplit
-    for (const player of this.players) {
-      const others = this.players.filter(other => other !== player).map(({ source }) => source.facts.status.peerId)
-      void player.api.cut(isSplit ? others : [])
+    // The halves are the two columns of the screen.
+    for (const [index, player] of this.players.entries()) {
+      const others = this.players.filter((_, other) => other % 2 !== index % 2)
+      void player.api.cut(isSplit ? others.map(({ source }) => source.facts.status.peerId) : [])
     }
   }
 

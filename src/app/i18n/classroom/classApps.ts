@@ -7,7 +7,7 @@ export const classAppText = {
   heading: 'Applications',
   more: 'One that you show opens on every device and on the projector. The devices keep voting, so try “Split the room”.',
   classOver: 'The class has ended, so no application is shown until you continue it.',
-  offers: 'Offered by students',
+  offers: 'Offered, and seen only by you',
   seeOffers: (count: number) => `See ${count} offered ${count === 1 ? 'application' : 'applications'}`,
   noOffers: 'Students can offer their own files on their Apps screen.',
   show: 'Show',
@@ -16,6 +16,13 @@ export const classAppText = {
   reset: 'Reset',
   withdraw: 'Withdraw',
   decline: 'Decline',
+  accept: 'Add to the list',
+  ownFile: 'From your device',
+  sameName: (title: string) =>
+    `${isolate(title)} has the same file name. If this is its new version, replace it, also on every device that has it open.`,
+  replace: 'Replace it',
+  keepBoth: 'Keep both',
+  errors: (devices: number) => `An error on ${devices} ${devices === 1 ? 'device' : 'devices'}. The first was:`,
   watch: 'Who sent what',
   add: 'Add a file',
   sure: {

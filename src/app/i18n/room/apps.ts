@@ -42,6 +42,16 @@ export const appText = {
     says: 'The application says:',
     dismiss: 'Dismiss',
     line: (line: number) => `Line ${line}:`,
+    place: (line: number, column: number) => `Line ${line}, column ${column}:`,
+    blocked: {
+      download: 'An application cannot save files in the room.',
+      printing: 'An application cannot print in the room.',
+      link: 'An application cannot open other pages in the room.',
+      navigation: 'An application cannot go to another address in the room.',
+      clipboard: 'An application cannot read the clipboard in the room, and can copy only text, right after a tap.',
+      'full screen': 'An application cannot use the full screen in the room.'
+    },
+    hiddenError: 'Safari and iPhones hide the details. Try the same steps in Chrome or Firefox to see them.',
     notSent: (reason: string) => `An action was not sent. ${reason}`,
     excluded: 'An excluded node cannot send actions. Press “Rejoin” above.',
     noChannelLeft:
@@ -50,6 +60,9 @@ export const appText = {
       'This application has taken all the actions that it can hold. “Reset” on the teacher’s screen starts it again.',
     stopped: {
       frozen: 'The application stopped responding, so it was closed. It may be in an endless loop.',
+      flooded: 'The application sent the page thousands of messages in a second, so it was closed.',
+      navigated:
+        'The application tried to go to another address, which the room forbids, and so has ended. To change its own view, it can set location.hash.',
       frozenBefore: 'This page did not close properly while the application ran. It may have an endless loop.',
       unloaded: 'The application’s frame could not be loaded. Check the connection to this page’s server.'
     },
@@ -58,14 +71,24 @@ export const appText = {
     runAgain: 'Run it again'
   },
   trial: {
-    players: ['Ada', 'Ben'],
-    starting: 'Starting a testnet of two nodes…',
+    players: ['Ada', 'Ben', 'Cleo', 'Dev'],
+    starting: (nodes: number) => `Starting a testnet of ${nodes} nodes…`,
     failed: (reason: string) => `The testnet has stopped: ${reason} Press “Reset” to start it again.`,
     split: 'Split',
     heal: 'Reconnect',
     reset: 'Reset',
-    connected: 'Two players share a testnet on this device. The room sees none of it.',
-    apart: 'The players cannot reach each other. Neither has a quorum, so their actions wait.',
+    addPlayer: 'Add a player',
+    projector: 'Projector',
+    showProjector: 'Show the projector',
+    hideProjector: 'Hide the projector',
+    connected: (players: number) => `${players} players share a testnet on this device. The room sees none of it.`,
+    apart: 'The two sides cannot reach each other. Neither has a quorum, so their actions wait.',
+    past: (index: number | undefined, later: number) =>
+      `The players ${index === undefined ? 'at the start' : `after action ${index}`}, with ${actions(later)} still to come. They cannot act here.`,
+    earlier: 'Step back',
+    later: 'Step forward',
+    continueHere: 'Delete later actions',
+    present: 'Back to now',
     pending: (count: number) => `${actions(count)} pending`,
     frameTitle: (title: string, player: string) => `${title} as ${player}`
   },
@@ -73,6 +96,7 @@ export const appText = {
     heading: 'Actions',
     count: (count: number) => `${count.toLocaleString('en-GB')} final, newest first`,
     empty: 'No action is final yet.',
+    toReplay: (count: number) => `${actions(count)} will be replayed.`,
     errors: 'Errors',
     sender: 'Sender',
     everyone: 'Everyone',
@@ -87,6 +111,15 @@ export const appText = {
     keyOf: (player: string) => `‹${isolate(player)}’s key›`,
     differ: (index: number) =>
       `The players’ copies differ after action ${index}. The rules must use only their arguments: no Math.random(), Date.now() or variable of the page.`,
+    console: 'Console, newest first',
+    replayed: (count: number) => `Replayed ${actions(count)}, and no verdict has changed.`,
+    changed: (count: number, index: number) =>
+      `Replayed ${actions(count)}. Action ${index} is the first whose verdict has changed.`,
+    showChange: 'Show that moment',
+    before: (refusal: string | null) =>
+      `Before the edit, it was ${refusal === null ? 'accepted.' : `refused: ${refusal}`}`,
+    rewind: 'Show this moment',
+    rewindTo: (index: number) => `Show this moment, after action ${index}`,
     older: 'Show older actions'
   }
 }

@@ -254,6 +254,7 @@ export class ClassHost {
     state.roster.recordBlock(publicKey, message.blocked)
     if (message.wasAway === true || message.blocked !== undefined) state.overload.excuse(publicKey, this.init.now())
     state.waitingActions.report(publicKey, message.pendingActions ?? 0)
+    if (message.appError !== undefined) state.appErrors.report(publicKey, message.appError)
     if (message.report !== undefined) state.report(publicKey, readStudentReport(message.report))
     if (message.follows !== undefined) state.setParticipation(publicKey, message.follows)
     if (message.answer !== undefined) state.answer(publicKey, message.answer.question, message.answer.option)
@@ -280,7 +281,11 @@ export class ClassHost {
     }
     const results = command?.kind === 'results' && { results: state.results(this.init.now()) }
     const prepared = this.#prepared.listFor(this.#state?.askedQuestions ?? [], preparedSince)
-    return reply({ ...this.#update(this.#board, since), ...results, prepared, saveFailure: this.init.file.failure })
+    const problems = {
+      saveFailure: this.init.file.failure,
+      appErrors: state.appErrors.summaryOf(this.#board?.app?.launch)
+    }
+    return reply({ ...this.#update(this.#board, since), ...results, prepared, ...problems })
   }
 
   /** @returns the reason for the failure, or null on success */

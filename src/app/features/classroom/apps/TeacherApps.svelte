@@ -1,9 +1,9 @@
 <script lang="ts">
   import type { ApiResult } from '#bridge/apiResult'
-  import { isExampleApp, type AppFile, type AppSummary, type ClassApps } from '#bridge/apps/apps'
+  import { isExampleApp, type AppErrors, type AppFile, type AppSummary, type ClassApps } from '#bridge/apps/apps'
   import type { AppCommand } from '#bridge/apps/appSchemas'
   import type { ClassBoard } from '#bridge/classroom/classroom'
-  import { onMount } from 'svelte'
+  import { onMount, tick } from 'svelte'
   import { t } from '#app/i18n'
   import FailedPart from '#app/shell/FailedPart.svelte'
   import { classAppText as text } from '#app/i18n/classroom/classApps'
@@ -15,13 +15,15 @@
     board: ClassBoard
     secret: string
     offerCount: number
+    /** Those of the application on show. */
+    errors: AppErrors | undefined
     onfailure: (message: string) => void
   }
   /**
    * Lets the teacher try, show, reset and withdraw applications. Nobody's code runs on this screen until the
    * teacher asks for it, so a reload always brings the controls back.
    */
-  let { board, secret, offerCount = $bindable(), onfailure }: Props = $props()
+  let { board, secret, offerCount = $bindable(), errors, onfailure }: Props = $props()
   /** How often the list is fetched, so that an offer appears while its student watches. */
   const POLL_MS = 2000
 
@@ -32,7 +34,7 @@
 
   let offersHeading = $state<HTMLElement>()
   $effect(() => {
-    offerCount = apps.offers.length
+    offerCount = apps.offers.filter(({ author }) => author !== null).length
   })
 
   export function showOffers(): void {
@@ -59,7 +61,10 @@
 
   async function add(picked: File): Promise<void> {
     const file = valueOf(await readAppFile(picked))
-    if (file !== undefined) await send({ kind: 'add', file })
+    if (file === undefined) return
+    await send({ kind: 'stage', file })
+    await tick()
+    showOffers()
   }
 
   /** The lesson card reports a lost server. */
@@ -97,6 +102,7 @@
         {app}
         {send}
         status={app.id === board.app?.id ? 'shown' : 'hosted'}
+        errors={app.id === board.app?.id ? errors : undefined}
         ontry={() => tryApp(app)}
         onwatch={() => (opened = { app, file: null })}
       />
@@ -115,7 +121,7 @@
     {@const { app, file } = opened}
     {@render panelHeading(text.trying(text.credit(app.title, app.author)))}
     {#await import('../../apps/Trial.svelte') then { default: Trial }}
-      <Trial {file} />
+      {#key app.id}<Trial {file} />{/key}
     {:catch}
       <FailedPart />
     {/await}

@@ -9,6 +9,7 @@
   import { ActionLog } from '../../apps/actionLog.svelte'
   import AppFrame from '../../apps/AppFrame.svelte'
   import HostedFile from '../../apps/HostedFile.svelte'
+  import ProjectorScale from '../../apps/ProjectorScale.svelte'
 
   /** Shows one launch on a screen without a node. The teacher also gets the list of its actions. */
   let { app, board, place }: { app: RoomApp; board: ClassBoard; place: 'projector' | 'teacher' } = $props()
@@ -33,7 +34,7 @@
       {#if source}
         {@const frame = { title: app.title, html, launch: app.launch, source, place, names }}
         {#if place === 'projector'}
-          <AppFrame {...frame} />
+          <ProjectorScale><AppFrame {...frame} /></ProjectorScale>
         {:else}
           <div>
             <AppFrame {...frame} onevent={event => log.take(place, event)} />

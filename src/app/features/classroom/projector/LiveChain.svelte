@@ -4,8 +4,7 @@
   import ClassChain from './ClassChain.svelte'
 
   /** Shows the newest blocks of the host's node, and the votes that it has verified for one. */
-  let { board }: { board: ClassBoard } = $props()
-  const CHAIN_SLOTS = 5
+  let { board, isNarrow }: { board: ClassBoard; isNarrow: boolean } = $props()
   /** Leaves room for the last final blocks while the room waits for a quorum. */
   const MAX_TENTATIVE_BLOCKS = 3
   const blocks = $derived([...board.blocks, ...(board.tentative ?? []).slice(0, MAX_TENTATIVE_BLOCKS)])
@@ -13,7 +12,7 @@
 </script>
 
 <div class="chain">
-  <ClassChain {board} {blocks} slots={CHAIN_SLOTS} />
+  <ClassChain {board} {blocks} slots={isNarrow ? 3 : 5} />
   {#if tally}
     <div class={['tally', tally.status]}>
       <p>{c.tally(tally)}</p>

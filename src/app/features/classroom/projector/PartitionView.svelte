@@ -8,27 +8,31 @@
 
   /**
    * Shows both halves of a partitioned room, with their blocks, their students and whether they
-   * have a quorum.
+   * have a quorum. Beside an application, the view is narrow and leaves out the students.
    */
-  let { board, halves }: { board: ClassBoard; halves: readonly [PartitionSide, PartitionSide] } = $props()
+  let {
+    board,
+    halves,
+    isNarrow
+  }: { board: ClassBoard; halves: readonly [PartitionSide, PartitionSide]; isNarrow: boolean } = $props()
   const waiting = $derived(board.app?.waiting)
-  /** An application takes nearly half of the screen. */
-  const chainSlots = $derived(waiting ? 3 : 4)
   /** Where votes have different weights, a missing vote is not a missing student. */
   const hasEqualVotes = $derived(board.pupils.every(({ weight }) => weight === undefined))
   /** The most empty seats that are drawn, which is a quorum of the largest validator set. */
   const MAX_EMPTY_SEATS = 86
 </script>
 
-<div class="halves">
+<div class={['halves', { narrow: isNarrow }]}>
   {#each halves as half, i (i)}
     {@const students = board.pupils.filter(({ part }) => part === (i === 0 ? 'left' : 'right'))}
     {@const missing = half.finals > 0 ? 0 : Math.max(0, board.needed - half.voters)}
     <section>
       <h2>{c.halves[i]} <span>{c.ofVotes(half.voters, board.voters)}</span></h2>
-      <ClassChain {board} blocks={half.blocks} slots={chainSlots} shared={{ height: half.sharedHeight }} />
-      <p class="note">{c.tentative}</p>
-      <StudentGrid {board} {students} emptySeats={hasEqualVotes && missing <= MAX_EMPTY_SEATS ? missing : 0} isHalf />
+      <ClassChain {board} blocks={half.blocks} slots={isNarrow ? 3 : 4} shared={{ height: half.sharedHeight }} />
+      {#if !isNarrow}
+        <p class="note">{c.tentative}</p>
+        <StudentGrid {board} {students} emptySeats={hasEqualVotes && missing <= MAX_EMPTY_SEATS ? missing : 0} isHalf />
+      {/if}
       <div>
         {#if waiting}<p class="waiting">{classAppText.waiting(i === 0 ? waiting.left : waiting.right)}</p>{/if}
         {#if isQuorumAsleep(board, i)}
@@ -104,6 +108,27 @@
     stroke: var(--text);
     stroke-width: 12;
     animation: divider 0.6s ease-in;
+  }
+  .narrow {
+    grid-template: 1fr 1fr / minmax(0, 1fr);
+    gap: 0.6em;
+    font-size: 0.85em;
+  }
+  .narrow section {
+    grid-template-rows: none;
+    align-content: start;
+    padding-top: 0.4em;
+    border-top: 0.4em dashed var(--text);
+  }
+  .narrow section:first-child {
+    border-top: 0;
+  }
+  .narrow .waiting {
+    margin: 0;
+    font-size: 2em;
+  }
+  .narrow .divider {
+    display: none;
   }
   @keyframes divider {
     from {

@@ -41,14 +41,12 @@
   const warning = $derived(addressWarning(advertised))
   const hasNoAddress = $derived(advertised !== null && (isLost || advertised.offline !== undefined))
   const isIdle = $derived(!board.question && !board.outcome && !board.experiment && !board.isOver)
-  const title = $derived.by(() => {
-    if (app === undefined || !isIdle) return headline(board)
-    return { ...headline(board), heading: classAppText.credit(app.title, board.namesHidden ? null : app.author) }
-  })
   const isEmpty = $derived(isIdle && board.pupils.length === 0)
   /** While a hall fills, or the teacher asks for it, the QR code must be large enough for the back rows. */
   const isInviting = $derived(
-    (board.showsJoinCode === true || (isIdle && board.isFilling === true)) && advertised !== null && !hasNoAddress
+    (board.showsJoinCode === true || (isIdle && board.isFilling === true && app === undefined)) &&
+      advertised !== null &&
+      !hasNoAddress
   )
   /** More names than this cannot be read from the back of a room. */
   const MAX_STUDENTS_IN_GRID = 64
@@ -74,9 +72,18 @@
   )
   /** A question, its answers and the large QR code need the whole screen. */
   const showsApp = $derived(app !== undefined && !isInviting && !isAboutQuestion)
+  const title = $derived.by(() => {
+    if (app === undefined || !showsApp || !isIdle) return headline(board)
+    return { heading: classAppText.credit(app.title, board.namesHidden ? null : app.author), more: '' }
+  })
+  /** Beside an application, more names than this would be too small. The QR code takes their place. */
+  const MAX_STUDENTS_BESIDE_APP = 8
+  const invitesBesideApp = $derived(
+    showsApp && !experiment?.halves && !showsResult && (isEmpty || board.pupils.length > MAX_STUDENTS_BESIDE_APP)
+  )
 </script>
 
-<div class={['projector', { 'with-app': showsApp }]}>
+<div class={['projector', { 'with-app': showsApp, 'with-result': showsApp && showsResult }]}>
   <header>
     <div>
       <h1 tabindex="-1" class={{ long: title.heading.length > MAX_LARGE_HEADING_LENGTH }}>{title.heading}</h1>
@@ -85,7 +92,7 @@
         </p>{:else if title.more && !(hasNoAddress && title.more === c.open)}<p>{title.more}</p>{/if}
       {#if !isEmpty}
         <p class="counts">
-          {countsText}{#if isIdle}
+          {countsText}{#if isIdle && !showsApp}
             &ensp;<span class="rules">
               {rulesText(board)}
             </span>
@@ -93,8 +100,8 @@
         </p>
       {/if}
     </div>
-    {#if !isEmpty && !isInviting}
-      <JoinInstructions {board} {advertised} {isLost} size={isIdle ? 'roomy' : 'compact'} />
+    {#if showsApp ? isIdle && !invitesBesideApp : !isEmpty && !isInviting}
+      <JoinInstructions {board} {advertised} {isLost} size={isIdle && !showsApp ? 'roomy' : 'compact'} />
     {/if}
   </header>
   {#if app}
@@ -112,7 +119,7 @@
         <strong>{c.readiness.running}</strong>
         {c.readiness.obstacles[experiment.obstacle]}
       </p>{/if}
-    {#if question && !showsResult && !isInviting}
+    {#if question && !showsResult && !isInviting && !showsApp}
       <ProjectedQuestion {board} {question} isCompact={experiment !== null} />
     {/if}
     <div class="stage">
@@ -123,15 +130,17 @@
           {:else}<HallCrowd {board} />{/if}
         </div>
       {:else if experiment?.halves}
-        <PartitionView {board} halves={experiment.halves} />
+        <PartitionView {board} halves={experiment.halves} isNarrow={showsApp} />
       {:else if showsResult}
         <ExperimentResult {board} {outcome} question={showsApp ? null : question} />
+      {:else if invitesBesideApp}
+        <div class="beside"><JoinInstructions {board} {advertised} {isLost} size="hall" /></div>
       {:else if isEmpty}
         <div class="empty">
           <JoinInstructions {board} {advertised} {isLost} size="big" />
           {#if !hasNoAddress}<p class={{ notice: warning !== null }}>{warning ?? c.sameLetters}</p>{/if}
         </div>
-      {:else if board.committee || board.pupils.length > MAX_STUDENTS_IN_GRID}
+      {:else if (board.committee && !showsApp) || board.pupils.length > MAX_STUDENTS_IN_GRID}
         <HallView {board} />
       {:else}
         <StudentGrid {board} students={board.pupils} showsServer={experiment !== null && board.tally !== undefined} />
@@ -141,7 +150,7 @@
         {classAppText.waitingOutside(board.app.waiting.neither)}
       </p>{/if}
     {#if !experiment?.halves && !showsResult && !isEmpty && !isInviting && board.blocks.length > 0}
-      <LiveChain {board} />
+      <LiveChain {board} isNarrow={showsApp} />
     {/if}
   </main>
 </div>
@@ -246,23 +255,48 @@
   .inviting > :global(:last-child) {
     align-content: center;
   }
+  .beside {
+    container-type: size;
+    display: grid;
+  }
+  /* The application takes the whole height and two thirds of the width. */
   @media (min-width: 720px) {
     .with-app {
-      grid-template-columns: 32em minmax(0, 1fr);
-      column-gap: 2em;
+      grid-template-columns: minmax(0, 1fr) 25em;
+      gap: 0.6em 1.6em;
+      padding: 1em 1.4em;
+    }
+    .with-result {
+      grid-template-columns: minmax(0, 1fr) 34em;
+    }
+    .with-app aside {
+      grid-area: 1 / 1 / -1;
     }
     .with-app header {
-      grid-column: 1 / -1;
+      grid-template-columns: minmax(0, 1fr);
+      gap: 0.5em;
     }
-    .with-app main {
-      font-size: 0.7em;
+    .with-app h1 {
+      font-size: 2em;
+    }
+    .with-app header p,
+    .with-app .outside {
+      font-size: 1.3em;
+    }
+    .with-app header :global(section) {
+      justify-content: space-between;
+      text-align: start;
+    }
+    .with-result main {
+      font-size: 0.8em;
     }
   }
   @media (max-width: 719px) {
     aside {
       height: 28rem;
     }
-    .inviting {
+    .inviting,
+    .beside {
       container-type: normal;
       grid-template: none / minmax(0, 1fr);
     }

@@ -238,6 +238,7 @@ export class StudentClient {
         since: this.#since,
         report,
         pendingActions,
+        appError: studentLink.firstError?.launch === this.board?.app?.launch ? studentLink.firstError : undefined,
         blocked: reportedBlock(),
         wasAway: wasJustAway(),
         ...message

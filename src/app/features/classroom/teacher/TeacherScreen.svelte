@@ -240,6 +240,7 @@
         bind:offerCount
         {board}
         secret={client.secret}
+        errors={client.appErrors}
         onfailure={message => (rejection = message)}
       />
     {/if}

@@ -1,0 +1,26 @@
+/** Copies what a file prints to the page, because an author may not know how to find a frame's console. */
+import { stateToJson } from '../app/stateJson'
+
+const METHODS = ['log', 'info', 'warn', 'error', 'debug'] as const
+
+function describe(value: unknown): string {
+  if (typeof value !== 'object' || value === null || value instanceof Error) return String(value)
+  if (value instanceof Element) return `<${value.localName}>`
+  try {
+    return stateToJson(value)
+  } catch {
+    return Object.prototype.toString.call(value)
+  }
+}
+
+export function forwardConsole(print: (text: string) => void): void {
+  for (const method of METHODS) {
+    // oxlint-disable-next-line no-console -- the browser's own console still gets everything
+    const original = console[method]
+    const forward = (...values: unknown[]): void => {
+      original(...values)
+      print(values.map(describe).join(' '))
+    }
+    Object.assign(console, { [method]: forward })
+  }
+}

@@ -1,0 +1,14 @@
+/** Limits events per second. It reads the clock and sets no timer, so it also works within an endless loop. */
+export class RateLimit {
+  #left = 0
+  #refillAt = 0
+
+  constructor(private readonly perSecond: number) {}
+
+  /** Counts one event. @returns false if there have been too many */
+  take(): boolean {
+    const now = performance.now()
+    if (now >= this.#refillAt) [this.#left, this.#refillAt] = [this.perSecond, now + 1000]
+    return this.#left-- > 0
+  }
+}
