@@ -149,6 +149,34 @@ it('names the header with which a proxy forbids applications', async () => {
   await shows(phone, /adds the header “X-Frame-Options: DENY”/)
 })
 
+it('keeps the answers if the teacher asks again because no reply came, and takes back the warning', async () => {
+  const teacher = await visit(room.address)
+  await showPreparedQuestions(teacher)
+  await teacher.getByLabel('New questions').fill(question(77))
+  await teacher.route('**/api/class', route => route.fetch().then(() => route.abort()))
+  await press(teacher, 'Ask it now')
+  await shows(teacher, 'The class did not respond')
+  await teacher.unrouteAll({ behavior: 'ignoreErrors' })
+  await teacher.getByText('The class did not respond').waitFor({ state: 'detached' })
+  await press(teacher, 'Ask it now')
+  await expect.poll(() => teacher.getByLabel('New questions').inputValue()).toBe('')
+  await press(teacher, 'Show the results')
+  expect((await downloadResults(teacher)).match(/Is 77/g)).toHaveLength(1)
+  await press(teacher, 'Done')
+})
+
+it('reloads a page whose styles were lost twice', async () => {
+  const phone = await visit(`${server.url}/healthz`, PHONE)
+  let loads = 0
+  phone.on('domcontentloaded', () => loads++)
+  await phone.route('**/*.css', route =>
+    route.request().method() === 'GET' && loads < 2 ? route.abort() : route.continue()
+  )
+  await phone.goto(server.url, { waitUntil: 'commit' })
+  await expect.poll(() => loads, { timeout: scaleTimeout(FINAL_MS) }).toBe(3)
+  await phone.getByLabel('Your name, shown to the class').waitFor()
+})
+
 // This ends the room, so it comes last.
 it('runs an experiment once and opens one new room, although each of those commands is cut twice', async () => {
   const teacher = await visit(room.address)
@@ -158,15 +186,13 @@ it('runs an experiment once and opens one new room, although each of those comma
   const { networkId: firstRoom } = await serverStatus(server.url)
   teacher.on('request', async () => newRooms.add((await serverStatus(server.url).catch(() => null))?.networkId))
 
-  await press(teacher, /^Add 3 simulated/)
-  await shows(teacher, /3 of \d devices vote/)
-  for (const button of [/^Disconnect one/, 'Run it now', 'Back to normal', 'Done', 'End the class', 'Next class'])
+  for (const button of [/^Pause all/, 'Run it now', 'Back to normal', 'Done', 'End the class', 'Next class'])
     await press(teacher, button)
   await press(teacher, 'Open a new room')
   await expect.poll(() => counts.get('/api/class next'), { timeout: scaleTimeout(FINAL_MS) }).toBe(3)
-  await teacher.getByRole('button', { name: /^Add 3 simulated/, disabled: false }).waitFor()
+  await teacher.getByRole('button', { name: /^Pause all/, disabled: false }).waitFor()
 
-  const commands = ['simulate', 'begin', 'normal', 'clear', 'end']
+  const commands = ['begin', 'normal', 'clear', 'end']
   expect(commands.map(kind => counts.get(`/api/class ${kind}`))).toEqual(commands.map(() => 3))
   expect([...newRooms].filter(id => id !== undefined && id !== firstRoom)).toHaveLength(1)
   expect(await teacher.getByText(/did not respond|still running/).count()).toBe(0)

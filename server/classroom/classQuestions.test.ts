@@ -176,3 +176,11 @@ it('asks a question once if its request is repeated', async () => {
   expect(repeated.board!.question!.id).toBe(first.board!.question!.id)
   expect((await teach({ kind: 'results' })).results!.questions).toHaveLength(1)
 })
+
+it('ignores a step that the network delivers after a later one of the same screen', async () => {
+  const ask = (text: string, screen: string, number: number) =>
+    post({ teacher: 'secret', requestId: text, sequence: { screen, number }, do: { kind: 'ask', ...POLL, text } })
+  await ask('Third?', 'laptop', 3)
+  expect(await ask('Second?', 'laptop', 2)).toMatchObject({ code: 'overtaken' })
+  expect((await ask('From the phone?', 'phone', 1)).board!.question!.text).toBe('From the phone?')
+})

@@ -144,7 +144,9 @@ export const TeacherMessage = v.object({
   preparedSince: v.optional(Finite),
   do: v.optional(TeacherCommand),
   /** A message that repeats this id gets the first one's verdict, and its command is not carried out again. */
-  requestId: v.optional(RequestId)
+  requestId: v.optional(RequestId),
+  /** The screen that has sent the command, and the command's number there. A network can deliver an older one later. */
+  sequence: v.optional(v.object({ screen: RequestId, number: Integer }))
 })
 export type TeacherMessage = v.InferOutput<typeof TeacherMessage>
 

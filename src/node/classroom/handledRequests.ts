@@ -1,7 +1,26 @@
 /** Carries out each of the teacher's commands once, although the page repeats one whose reply it has not got. */
+import type { TeacherMessage } from '#bridge/classroom/classRequests'
 
 /** A page repeats only its latest few commands. */
 const MAX_REMEMBERED = 64
+/** The commands that decide what the class sees. */
+const STEPS = ['ask', 'reveal', 'clear', 'begin', 'normal', 'end']
+
+/** Notices a step of the lesson that arrives after a later one from the same screen, and would undo it. */
+export class LessonSteps {
+  readonly #latestByScreen = new Map<string, number>()
+
+  /** @returns false if the step has been overtaken */
+  admit({ do: command, sequence }: TeacherMessage): boolean {
+    if (sequence === undefined || !STEPS.includes(command?.kind ?? '')) return true
+    const { screen, number } = sequence
+    if (number < (this.#latestByScreen.get(screen) ?? 0)) return false
+    this.#latestByScreen.delete(screen)
+    this.#latestByScreen.set(screen, number)
+    for (const old of [...this.#latestByScreen.keys()].slice(0, -MAX_REMEMBERED)) this.#latestByScreen.delete(old)
+    return true
+  }
+}
 
 export class HandledRequests<Outcome> {
   readonly #outcomes = new Map<string, Promise<Outcome>>()

@@ -29,6 +29,8 @@ const RETRY_MS = 2000
 const REQUEST_TIMEOUT_MS = 10_000
 /** This many of the longest questions, in any script, fit into one request to the class. */
 const QUESTIONS_PER_REQUEST = 5
+/** If a question is longer than this, each takes a request of its own. */
+const SHORT_QUESTION_BYTES = 3000
 
 /** Sends one of the teacher's commands, and resolves to whether the class accepted it. */
 export type SendCommand = (command: TeacherCommand) => Promise<boolean>
@@ -54,6 +56,8 @@ export class ClassClient {
   /** How far the class's clock is ahead of this device's clock. */
   aheadMs = $state(0)
   #isStopped = false
+  readonly #screen = newRequestId()
+  #commands = 0
   /** The latest command, until the class responds to anything. The screen cannot show yet whether it has arrived. */
   #unconfirmed: { json: string; requestId: string } | null = null
 
@@ -88,8 +92,9 @@ export class ClassClient {
   async send(command: TeacherCommand, onupdate?: (update: ClassUpdate) => void): Promise<string | null> {
     const json = JSON.stringify(command)
     const requestId = this.#unconfirmed?.json === json ? this.#unconfirmed.requestId : newRequestId()
+    const sequence = { screen: this.#screen, number: ++this.#commands }
     const failure = await repeatWhileLost(
-      () => this.#request({ do: command, requestId }, onupdate),
+      () => this.#request({ do: command, requestId, sequence }, onupdate),
       reply => reply === ''
     )
     this.#unconfirmed = failure === '' ? { json, requestId } : null
@@ -102,8 +107,10 @@ export class ClassClient {
    */
   async saveQuestions(all: readonly OwnQuestion[], replaces?: string): Promise<string | null> {
     const save = { kind: 'save', upload: newRequestId(), total: all.length, replaces } as const
-    for (let from = 0; from === 0 || from < all.length; from += QUESTIONS_PER_REQUEST) {
-      const failure = await this.send({ ...save, from, questions: all.slice(from, from + QUESTIONS_PER_REQUEST) })
+    const isShort = all.every(question => new Blob([JSON.stringify(question)]).size <= SHORT_QUESTION_BYTES)
+    const perRequest = isShort ? QUESTIONS_PER_REQUEST : 1
+    for (let from = 0; from === 0 || from < all.length; from += perRequest) {
+      const failure = await this.send({ ...save, from, questions: all.slice(from, from + perRequest) })
       if (failure === null) continue
       if (failure !== '') await this.#request()
       return failure
@@ -119,7 +126,7 @@ export class ClassClient {
   }
 
   async #request(
-    order: Pick<TeacherMessage, 'do' | 'requestId'> = {},
+    order: Pick<TeacherMessage, 'do' | 'requestId' | 'sequence'> = {},
     onupdate?: (update: ClassUpdate) => void
   ): Promise<string | null> {
     const { secret } = this

@@ -2,6 +2,7 @@
 export const teacherText = {
   enlarge: 'Enlarge the join code',
   shrink: 'Shrink the join code',
+  stillSending: 'Your command is still on its way. The network is slow.',
   notSent: 'The class did not respond. When it is back, this screen shows whether your command has arrived.',
   dismiss: 'Dismiss',
   overload: {

@@ -25,7 +25,7 @@ import { AwakeClock } from '../../awakeClock'
 import { BoardExcerpts } from '../../classroom/boardExcerpts'
 import { ClassState } from '../../classroom/classState'
 import { FrameLog } from '../../classroom/frameLog'
-import { HandledRequests } from '../../classroom/handledRequests'
+import { HandledRequests, LessonSteps } from '../../classroom/handledRequests'
 import { PreparedQuestions } from '../../classroom/preparedQuestions'
 import type { SavedClass } from '../../classroom/savedClass'
 import { roomSnapshotOf } from '../../classroom/roomSnapshot'
@@ -124,6 +124,7 @@ export class ClassHost {
   #cachedCommand: { message: SignedPayload | null; serial: number; at: number } | null = null
   #history = new FrameLog()
   #prepared = new PreparedQuestions(0)
+  readonly #steps = new LessonSteps()
   readonly #handled = new HandledRequests<CommandFailure | null>()
   #savedAt = -Infinity
   readonly #sessions: StudentSessions
@@ -274,7 +275,9 @@ export class ClassHost {
     const { since, preparedSince, requestId, do: command } = message
     const state = this.#keepOpen(node)
     if (command !== undefined) {
-      const failure = await this.#handled.once(requestId, () => this.#execute(node, state, command))
+      const failure = await this.#handled.once(requestId, async () =>
+        this.#steps.admit(message) ? this.#execute(node, state, command) : OVERTAKEN
+      )
       if (failure !== null) return { status: 409, body: failure }
       this.#refresh()
       this.#save()
@@ -443,6 +446,11 @@ export class ClassHost {
     this.#cachedCommand = { message, serial: state.commandSerial, at: now }
     return message
   }
+}
+
+const OVERTAKEN: CommandFailure = {
+  code: 'overtaken',
+  message: 'This command arrived after a later one, so it was not carried out.'
 }
 
 /** Exported for transports that reject an oversized body before they have read all of it. */

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { untrack } from 'svelte'
   import type { ExperimentName, OwnQuestion, TeacherCommand } from '#bridge/classroom/classroom'
   import type { Hex } from '#bridge/hex'
   import { isHall } from '#core/classroom/hall'
@@ -7,6 +8,8 @@
   import { classAppText } from '#app/i18n/classroom/classApps'
   import { classText as c } from '#app/i18n/classroom/classroom'
   import { hallText } from '#app/i18n/classroom/hall'
+  import FailedPart from '#app/shell/FailedPart.svelte'
+  import { appText } from '#app/i18n/room/apps'
   import { teacherText } from '#app/i18n/classroom/teacherScreen'
   import type { ClassClient } from '../classClient.svelte'
   import { ClassHistory } from '../classHistory.svelte'
@@ -19,7 +22,6 @@
   import PausedRoom from '../PausedRoom.svelte'
   import PartitionEditor from './PartitionEditor.svelte'
   import OverloadNotice from './OverloadNotice.svelte'
-  import PreparedQuestions from '../questions/PreparedQuestions.svelte'
   import ReadinessNotice from './ReadinessNotice.svelte'
   import ResultsDownload from './ResultsDownload.svelte'
   import RulesForm from './RulesForm.svelte'
@@ -36,6 +38,8 @@
   const board = $derived(client.board!)
   const classHistory = new ClassHistory()
   const HISTORY_POLL_MS = 5000
+  /** After this long without a reply, the teacher is told that a command is still on its way. */
+  const SLOW_COMMAND_MS = 3000
 
   let picked = $state<ExperimentName | null>(null)
   let chosen = $state<Hex[]>([])
@@ -51,6 +55,12 @@
     void classHistory.fetch()
     const timer = setInterval(() => void classHistory.fetch(), HISTORY_POLL_MS)
     return () => clearInterval(timer)
+  })
+
+  // Once the class is back, the screen shows what has arrived, and these notices are no longer true.
+  const isConnected = $derived(client.error === null)
+  $effect(() => {
+    if (isConnected && [teacherText.notSent, appText.unconfirmed].includes(untrack(() => rejection))) rejection = ''
   })
 
   const running = $derived(board.experiment)
@@ -79,7 +89,10 @@
   )
 
   async function sendCommand(command: TeacherCommand): Promise<boolean> {
+    // A new room has its own sign of progress.
+    const slow = setTimeout(() => isOpening || (rejection = teacherText.stillSending), SLOW_COMMAND_MS)
     const failure = await client.send(command)
+    clearTimeout(slow)
     rejection = failure === '' ? teacherText.notSent : (failure ?? '')
     return failure === null
   }
@@ -95,7 +108,10 @@
     void sendCommand({ kind: 'ask', about: name, text, options: [...options] })
   }
   async function askOwn({ correct, options, text }: OwnQuestion): Promise<boolean> {
-    const isAsked = await sendCommand({ kind: 'ask', about: null, text, options, correct })
+    // The question may be open already although its reply was lost. Asking again would discard the answers.
+    const open = board.question?.counts === null ? board.question : null
+    const isOpen = JSON.stringify([open?.text, open?.options]) === JSON.stringify([text, options])
+    const isAsked = isOpen || (await sendCommand({ kind: 'ask', about: null, text, options, correct }))
     if (isAsked) await lessonCard.show()
     return isAsked
   }
@@ -232,7 +248,12 @@
       </ul>
     </section>
 
-    {#if client.prepared}<PreparedQuestions {client} questions={client.prepared.questions} onask={askOwn} />{/if}
+    <!-- The projector shares this screen's code, and needs none of the readers of questions. -->
+    {#await import('../questions/PreparedQuestions.svelte') then { default: PreparedQuestions }}
+      {#if client.prepared}<PreparedQuestions {client} questions={client.prepared.questions} onask={askOwn} />{/if}
+    {:catch}
+      <FailedPart />
+    {/await}
 
     {#if client.advertised && client.secret}
       <TeacherApps
