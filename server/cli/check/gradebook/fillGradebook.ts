@@ -35,7 +35,6 @@ export async function fillGradebook(gradebook: Gradebook, submissions: Scored[],
 
   // An assignment can be worth no points on the platform, as for extra credit.
   const maximum = parseNumber(gradebook.maximum) || maxScore
-  const decimalMark = /,\d\d?$/.test(gradebook.maximum) ? ',' : '.'
   const grades = new Map<Cell, string>()
   const lists: Record<'absent' | 'several' | 'exempt' | 'replaced', string[]> = {
     absent: [],
@@ -50,7 +49,7 @@ export async function fillGradebook(gradebook: Gradebook, submissions: Scored[],
     else if (otherScores.length > 0) lists.several.push(labelOf(student))
     else {
       const share = maxScore === 0 ? 0 : score / maxScore
-      const grade = (share * maximum).toFixed(2).replace('.', decimalMark)
+      const grade = formatGrade(share * maximum, gradebook)
       grades.set(student.grade, grade)
       const isReplaced = before !== '' && parseNumber(before) !== parseNumber(grade)
       if (isReplaced) lists.replaced.push(`${labelOf(student)}: ${before} became ${grade}`)
@@ -63,6 +62,9 @@ export async function fillGradebook(gradebook: Gradebook, submissions: Scored[],
   const scaled = maximum === maxScore ? '' : `, scaled from ${maxScore} to ${maximum} points`
   return [
     `Filled in "${gradebook.column}" for ${grades.size} of ${scoresOf.size} students${scaled}. Upload ${copy}.`,
+    ...(parseNumber(gradebook.maximum) === 0
+      ? ['The assignment is worth 0 points there, so the scores are not scaled.']
+      : []),
     ...listed(
       'These submissions match no single student. Enter their grades yourself:',
       unknown.map(({ student, score }) => `${student}: ${score} of ${maxScore}`)
@@ -72,6 +74,12 @@ export async function fillGradebook(gradebook: Gradebook, submissions: Scored[],
     ...listed('These students are excused, or were not given the assignment:', lists.exempt),
     ...listed('These students already had another grade:', lists.replaced)
   ]
+}
+
+/** A maximum without decimals does not show the decimal mark, so a whole grade gets none either. */
+function formatGrade(grade: number, { maximum, separator }: Gradebook): string {
+  const mark = /([.,])\d+$/.exec(maximum)?.[1] ?? (separator === ';' ? ',' : undefined)
+  return mark === undefined ? String(Number(grade.toFixed(2))) : grade.toFixed(2).replace('.', mark)
 }
 
 const labelOf = ({ name, id, identifier = id }: ListedStudent): string => `${name} (${identifier})`

@@ -32,6 +32,18 @@ describe('a gradebook from Canvas', () => {
       '"Wu, Bo",14,,bwu,A,,EX,',
       `"O'Hara, Dee",15,,dee@x.edu,A,,${dee},`
     ].join('\r\n')
+  /** What Canvas gets: one assignment, and only the students with a new grade. */
+  const upload = (ada = '', zoe = '', dee = '') =>
+    [
+      'Student,ID,SIS User ID,SIS Login ID,Section,"Lab 2, Raft (72)"',
+      ',,,,,Manual Posting',
+      '    Points Possible,,,,,20.00',
+      ada && `"Li, Ada",11,007,ali,"A ""early""",${ada}`,
+      zoe && `"Ng, Zoë",12,11,zng,A,${zoe}`,
+      dee && `"O'Hara, Dee",15,,dee@x.edu,A,${dee}`
+    ]
+      .map(line => line && `${line}\r\n`)
+      .join('')
   const FILES = {
     'liada_11_900_p.js': '7.5',
     'ngzoe_LATE_12_901_p.js': '0',
@@ -41,12 +53,12 @@ describe('a gradebook from Canvas', () => {
 
   it.each([
     ['UTF-8', text => Buffer.from(text)],
-    ['UTF-8 with a byte order mark', text => Buffer.from(`\ufeff${text}\r\n`)],
+    ['UTF-8 with a byte order mark', text => Buffer.from(`\ufeff${text}`)],
     ['a legacy encoding', text => Buffer.from(text, 'latin1')],
     ['semicolons and decimal commas', text => Buffer.from(text.replace(/,(?! )/g, ';').replace(/\.(?=\d)/g, ','))]
-  ])('in %s changes only in the grades', async (_, save) => {
+  ])('in %s becomes an upload that holds only the new grades', async (_, save) => {
     const { bytes, report } = await fill(save(table()), FILES, 'lab 2, raft')
-    expect(bytes).toEqual(save(table('15.00', '0.00')))
+    expect(bytes).toEqual(save(upload('15.00', '0.00')))
     expect(report).toMatch(
       /2 of 5 students, scaled from 10 to 20[^]*gone: 2 of 10[^]*no submission.*\n {2}Li, Ada \(13\)/
     )
@@ -55,19 +67,20 @@ describe('a gradebook from Canvas', () => {
 
   it('takes late files by a whole name or a login, but not by a name that two students have', async () => {
     const { text, report } = await fill(table(), { 'Dee OHara.js': '1', 'zng.js': '2', 'Ada Li.js': '3' }, '72')
-    expect(text).toBe(table('', '4.00', '2.00'))
+    expect(text).toBe(upload('', '4.00', '2.00'))
     expect(report).toContain('Ada Li: 3 of 10')
   })
 
   it('leaves the choice between two submissions to the teacher', async () => {
     const { text, report } = await fill(table(), { ...FILES, 'zng.js': '9' }, '72')
-    expect(text).toBe(table('15.00'))
+    expect(text).toBe(upload('15.00'))
     expect(report).toMatch(/several submissions.*\n {2}Ng, Zoë/)
   })
 
   it.each([
     [table(), undefined, 'has 2 assignments. Give --column one of "Lab 1 (71)", "Lab 2, Raft (72)".'],
     [table(), 'Lab', 'no assignments called "Lab"'],
+    [table().replace(/ +Points Possible.*\r\n/, ''), '72', 'does not give the maximum'],
     [table().slice(0, -9), '72', 'Line 8 has 4 cells instead of 8'],
     [zipOf({ 'xl/workbook.xml': '' }), '72', 'is a workbook'],
     [Buffer.from(table(), 'utf16le'), '72', 'UTF-16'],
@@ -107,6 +120,30 @@ describe('a grading worksheet from Moodle', () => {
     const german = grade =>
       `ID,Name,Status,Bewertung,Bestwertung,Änderbar\nTeilnehmer/in11,"Ada Li",Abgegeben,${grade},"100,00",Ja\n`
     expect((await fill(german('"1,00"'), folders({ 'Ada Li_11': '2.55' }))).text).toBe(german('"25,50"'))
+  })
+
+  it.each([
+    ['100', '25.5'],
+    ['"100,000"', '"25,50"'],
+    ['100.0', '25.50']
+  ])('in another language may have the maximum %s', async (maximum, grade) => {
+    const german = own =>
+      `ID,Name,Nummer,Status,Bewertung,Bestwertung,Änderbar\nTeilnehmer/in11,Ada Li,7,Abgegeben,${own},${maximum},Ja\n`
+    expect((await fill(german(''), folders({ 'Ada Li_11': '2.55' }))).text).toBe(german(grade))
+  })
+
+  it('gives a group’s grade only to the one group of that name', async () => {
+    const groups = ['Group 1.1', 'Physics', 'Group 11', 'Late', 'A/B', 'A:B']
+    const rows = groups.map(
+      (group, i) => `Participant ${i},Name ${i},${i === 3 ? 'Physics' : 'Maths'},Submitted,${group},,10.00,Yes`
+    )
+    const table = [
+      'Identifier,Full name,Department,Status,Group,Grade,Maximum grade,Grade can be changed',
+      ...rows
+    ].join('\n')
+    const { text, report } = await fill(table, folders({ 'Group 1.1_501': '9', Physics_502: '8', AB_503: '7' }))
+    expect(text.split('\n').map(row => row.split(',').at(-3))).toEqual(['Grade', '9.00', '8.00', '', '', '', ''])
+    expect(report).toMatch(/no single student.*\n {2}AB: 7 of 10/)
   })
 
   it('is refused if it is another assignment’s, or has a scale', async () => {

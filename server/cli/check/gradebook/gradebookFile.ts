@@ -1,7 +1,7 @@
-/** Reads the teacher's gradebook, and writes it again with other grades. Every other byte stays as it was. */
+/** Reads the teacher's gradebook, and writes it again with other grades. Every other cell that it writes stays as it was. */
 import { isUtf8 } from 'node:buffer'
 import { readTable, separatorOf } from '#bridge/text/csvReader'
-import type { Cell, Separator } from '#bridge/text/csvReader'
+import type { Cell, Separator, TableRow } from '#bridge/text/csvReader'
 import { documentFormatOf } from '#bridge/text/fileText'
 import { StartError } from '../../startError'
 import { onDisk } from '../submissions/submittedFiles'
@@ -15,7 +15,8 @@ const USE_ORIGINAL = 'Give the .csv file as you downloaded it.'
 
 export interface Gradebook extends ClassList {
   path: string
-  /** Returns the file with new contents in these cells. */
+  separator: Separator
+  /** Returns the file to upload, with new contents in these cells. */
   withGrades(grades: ReadonlyMap<Cell, string>): Buffer
 }
 
@@ -46,17 +47,41 @@ function parseGradebook(bytes: Buffer, column?: string): Omit<Gradebook, 'path'>
   if (ragged !== undefined)
     throw new StartError(`Line ${ragged.line} has ${ragged.cells.length} cells instead of ${width}. ${USE_ORIGINAL}`)
   const cells = rows.map(row => row.cells)
-  return {
-    ...readClassList(cells, column),
-    withGrades: grades => Buffer.from(mark + replaceCells(table, separator, grades), encoding)
+  const list = readClassList(cells, column)
+  const write = (grades: ReadonlyMap<Cell, string>): string =>
+    list.uploadedColumns === undefined
+      ? replaceCells(table, separator, grades)
+      : excerpt({ table, separator, rows }, list, grades)
+  return { ...list, separator, withGrades: grades => Buffer.from(mark + write(grades), encoding) }
+}
+
+const quotedFor = (separator: Separator, grade: string): string => (grade.includes(separator) ? `"${grade}"` : grade)
+
+/** Writes only the columns of an upload, and only the students with a new grade. An old or empty cell would undo a later one. */
+function excerpt(
+  { table, separator, rows }: { table: string; separator: Separator; rows: TableRow[] },
+  { students, uploadedColumns = [] }: ClassList,
+  grades: ReadonlyMap<Cell, string>
+): string {
+  const unchanged = new Set(students.map(({ grade }) => grade).filter(cell => !grades.has(cell)))
+  const lineBreak = /\r\n?|\n/.exec(table)?.[0] ?? '\n'
+  const textOf = (cell: Cell | undefined): string => {
+    const grade = cell && grades.get(cell)
+    return grade === undefined ? table.slice(cell?.start ?? 0, cell?.end ?? 0) : quotedFor(separator, grade)
   }
+  return rows
+    .filter(({ cells }) => !cells.some(cell => unchanged.has(cell)))
+    .map(({ cells }) => uploadedColumns.map(column => textOf(cells[column])))
+    .filter(texts => texts.some(text => text.trim() !== ''))
+    .map(texts => texts.join(separator) + lineBreak)
+    .join('')
 }
 
 function replaceCells(table: string, separator: Separator, grades: ReadonlyMap<Cell, string>): string {
   let result = ''
   let position = 0
   for (const [cell, grade] of [...grades].sort(([a], [b]) => a.start - b.start)) {
-    result += table.slice(position, cell.start) + (grade.includes(separator) ? `"${grade}"` : grade)
+    result += table.slice(position, cell.start) + quotedFor(separator, grade)
     position = cell.end
   }
   return result + table.slice(position)

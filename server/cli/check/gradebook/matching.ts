@@ -12,6 +12,13 @@ const wordsOf = (text: string): string[] =>
     .replace(/[\u0300-\u036f'’]/g, '')
     .match(/[\p{L}\p{M}\p{N}]+/gu) ?? []
 const lettersOf = (text: string): string => wordsOf(text).join('')
+/** Moodle replaces underscores, and removes the signs that a file system might not take. */
+const asFolderName = (text: string): string =>
+  text
+    .normalize()
+    .replaceAll('_', ' ')
+    .replaceAll(/[&<>"`|':\\/]/g, '')
+    .trim()
 /** The same for `Ada Li` and `Li, Ada`. */
 const inAnyOrder = (text: string): string => wordsOf(text).sort().join(' ')
 
@@ -28,19 +35,28 @@ function indexBy(students: ListedStudent[], keysOf: (student: ListedStudent) => 
 export function studentFinder({ platform, students }: ClassList): (author: Author) => ListedStudent[] {
   const withId = indexBy(students, ({ id }) => [id])
   const withName = indexBy(students, ({ name }) => [inAnyOrder(name)])
-  const withLogin = indexBy(students, ({ details }) => details.map(detail => detail.toLowerCase()))
-  const inGroup = indexBy(students, ({ details }) => details.map(lettersOf))
+  const withLogin = indexBy(students, ({ logins }) => logins.map(login => login.toLowerCase()))
+  const inGroupExactly = indexBy(students, ({ group = '' }) => [asFolderName(group)])
+  const inGroupRoughly = indexBy(students, ({ group = '' }) => [wordsOf(group).join(' ')])
+
+  /** A name that fits two groups matches neither. */
+  function inGroup(name: string): ListedStudent[] {
+    const exact = inGroupExactly(asFolderName(name))
+    const members = exact.length > 0 ? exact : inGroupRoughly(wordsOf(name).join(' '))
+    return new Set(members.map(({ group }) => group)).size === 1 ? members : []
+  }
 
   /** The number in a group's folder is the group's id, which a participant may have too. So the name must agree. */
   function inMoodle({ student, platformId }: Author): ListedStudent[] {
     // The table adds the id to the name of a namesake.
-    const given = lettersOf(student.replace(` (${platformId})`, ''))
+    const folderName = student.replace(` (${platformId})`, '')
+    const given = lettersOf(folderName)
     const participants = withId(platformId).filter(({ name, identifier = '' }) => {
       const isAnonymous = lettersOf(identifier) === given + platformId
       // Older versions put the name of the group in front.
-      return isAnonymous || given.endsWith(lettersOf(name))
+      return isAnonymous || (lettersOf(name) !== '' && given.endsWith(lettersOf(name)))
     })
-    return participants.length > 0 ? participants : inGroup(given)
+    return participants.length > 0 ? participants : inGroup(folderName)
   }
 
   return author => {

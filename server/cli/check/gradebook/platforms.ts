@@ -11,8 +11,10 @@ export interface ListedStudent {
   name: string
   /** Moodle's name for an anonymous student, such as `Participant 12`. */
   identifier?: string
-  /** What else the row says about the student, such as a login, an e-mail address or a group. */
-  details: string[]
+  /** Such as a login or an e-mail address. */
+  logins: string[]
+  /** Moodle's group, if the students hand in as groups. */
+  group?: string
   grade: Cell
 }
 
@@ -20,9 +22,11 @@ export interface ClassList {
   platform: 'canvas' | 'moodle'
   /** The heading of the grades. */
   column: string
-  /** The highest grade as the platform wrote it, such as `10.00` or `10,00`. It is empty if there is none. */
+  /** The highest grade as the platform wrote it, such as `10.00` or `10,00`. */
   maximum: string
   students: ListedStudent[]
+  /** The columns that an upload may have. Undefined if it needs all of them. */
+  uploadedColumns?: number[]
 }
 
 /** Canvas adds an assignment's id to its title, as in `Lab 1 (4711)`. */
@@ -31,6 +35,9 @@ const CANVAS_ASSIGNMENT = /^(.*) \((\d+)\)$/s
 const PARTICIPANT = /^(\D+)(\d+)$/
 const NUMBER = /^\d[\d.,]*$/
 
+const LOGIN_HEADING = /^(?:username|id number)$/i
+
+const isEnglish = (moodleHeader: string[]): boolean => moodleHeader[0] === 'Identifier'
 const textsOf = (cells: Cell[]): string[] => cells.map(({ text }) => text.trim())
 
 /**
@@ -54,16 +61,24 @@ function readCanvas(header: string[], rows: Cell[][], column?: string): ClassLis
   const assignments = header.filter((title, i) => CANVAS_ASSIGNMENT.test(title) && !/read\s+only/.test(points[i] ?? ''))
   const title = chooseAssignment(assignments, column)
   const gradeAt = header.indexOf(title)
+  const sectionAt = header.indexOf('Section')
+  const maximum = points[gradeAt] ?? ''
+  if (!NUMBER.test(maximum.replaceAll(/\s/g, '')))
+    throw new StartError(
+      `It does not give the maximum of "${title}", so the scores cannot be scaled. Keep the row "Points Possible", and give the assignment a number of points.`
+    )
   const students = rows.flatMap(cells => {
     const texts = textsOf(cells)
     const id = texts[idAt]
     const grade = cells[gradeAt]
     // The rows of the points and of the posting policy have no id.
     if (!id || grade === undefined) return []
-    const details = texts.slice(idAt + 1, header.indexOf('Section'))
-    return { id, name: texts.slice(0, idAt).join(', '), details, grade }
+    const logins = texts.slice(idAt + 1, sectionAt)
+    return { id, name: texts.slice(0, idAt).join(', '), logins, grade }
   })
-  return { platform: 'canvas', column: title, maximum: points[gradeAt] ?? '', students }
+  // Canvas imports every cell that differs from its present grade, so any other assignment would be set back.
+  const uploadedColumns = [...header.slice(0, sectionAt + 1).keys(), gradeAt]
+  return { platform: 'canvas', column: title, maximum, students, uploadedColumns }
 }
 
 /** @param wanted an assignment's title, its id or both */
@@ -85,25 +100,35 @@ function readMoodle(header: string[], rows: Cell[][]): ClassList {
   if (maximumAt < 0)
     throw new StartError('It has no maximum grade. Set the assignment’s grade type to "Point", and download it again.')
   const gradeAt = maximumAt - 1
+  const maximum = rows[0]?.[maximumAt]?.text.trim() ?? ''
+  if (!NUMBER.test(maximum))
+    throw new StartError(`Its maximum grade is "${maximum}", which is no number. Download it again.`)
+  // Moodle puts the group after the status, which is directly before the grade unless the assignment has markers.
+  const groupAt = isEnglish(header) ? header.indexOf('Group') : gradeAt - 1
+  const isLogin = (text: string, i: number): boolean => text.includes('@') || LOGIN_HEADING.test(header[i] ?? '')
   const students = rows.flatMap(cells => {
     // With anonymous submissions, Moodle leaves out the name, and the status takes its place.
-    const [identifier = '', name = '', ...details] = textsOf(cells.slice(0, gradeAt))
+    const texts = textsOf(cells.slice(0, gradeAt))
+    const [identifier = '', name = ''] = texts
     const id = PARTICIPANT.exec(identifier)?.[2] ?? ''
     const grade = cells[gradeAt]
-    return grade === undefined ? [] : { id, name, identifier, details, grade }
+    return grade === undefined
+      ? []
+      : { id, name, identifier, logins: texts.filter(isLogin), group: texts[groupAt], grade }
   })
-  return { platform: 'moodle', column: header[gradeAt] ?? '', maximum: rows[0]?.[maximumAt]?.text ?? '', students }
+  return { platform: 'moodle', column: header[gradeAt] ?? '', maximum, students }
 }
 
 /**
- * Moodle translates its headings. In another language, the maximum is the column that has the same decimal number in
+ * Moodle translates its headings. In another language, the maximum is the column that has the same number in
  * every row, with the grades before it and a text after it.
  */
 function moodleMaximumAt(header: string[], rows: string[][]): number {
-  if (header[0] === 'Identifier') return header.findIndex(title => /^maximum grade$/i.test(title))
+  if (isEnglish(header)) return header.findIndex(title => /^maximum grade$/i.test(title))
   const [first = []] = rows
-  return first.findIndex((text, i) => {
-    const isSameDecimal = /^\d+[.,]\d+$/.test(text) && rows.every(row => row[i] === text)
-    return isSameDecimal && !NUMBER.test(first[i + 1] ?? '')
+  return first.findLastIndex((text, i) => {
+    const isSameNumber = NUMBER.test(text) && rows.every(row => row[i] === text)
+    const followsGrades = i > 1 && rows.every(row => row[i - 1] === '' || NUMBER.test(row[i - 1] ?? ''))
+    return isSameNumber && followsGrades && /^\D/.test(first[i + 1] ?? '')
   })
 }
