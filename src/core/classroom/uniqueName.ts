@@ -22,8 +22,9 @@ export class UniqueNames {
   }
 }
 
-/** A typed name finds the listed names that have its key. Case does not matter. */
-export const namesakeKey = (name: string): string => comparisonKey(name).toLowerCase()
+/** A typed name finds the listed names that have its key. Case does not matter, nor which apostrophe or hyphen a keyboard writes. */
+export const namesakeKey = (name: string): string =>
+  comparisonKey(name.replaceAll(/[‘’‛ʼʻ`´′]/g, "'").replaceAll(/\p{Pd}/gu, '-')).toLowerCase()
 
 /** Returns the key of a listed name, followed by its key without the number if it has one. */
 export function namesakeKeysOf(listed: string): string[] {

@@ -4,7 +4,14 @@ import { claimedPlace, isUndecided } from './returningStudent'
 import type { PlaceChoice } from './returningStudent'
 
 const student = (name: string, canReturn = true) => ({ name, publicKey: `key of ${name}`, canReturn }) as ClassStudent
-const STUDENTS = [student('Anna 2'), student('Anna'), student('Anna Lena'), student('Ben', false), student('Ben 2')]
+const STUDENTS = [
+  student('Anna 2'),
+  student('Anna'),
+  student('Anna Lena'),
+  student('Ben', false),
+  student('Ben 2'),
+  student('Zoë O’Dea-Li')
+]
 
 it.each<[string, PlaceChoice, string | undefined]>([
   [' anna ', null, 'Anna'],
@@ -14,6 +21,8 @@ it.each<[string, PlaceChoice, string | undefined]>([
   ['Anna 2', null, 'Anna 2'],
   ['Anna Lena', 'key of Anna', 'Anna Lena'],
   ['Ben', 'key of Ben', 'Ben 2'],
+  ["zoe\u0308 o'dea–li", null, 'Zoë O’Dea-Li'],
+  ['Zoë O´Dea-Li', null, 'Zoë O’Dea-Li'],
   ['Ann', null, undefined],
   ['', null, undefined]
 ])('takes %j with the choice %j for %s', (typed, choice, expected) => {
