@@ -59,7 +59,10 @@ const BRIDGE_TYPES = [
 /** The characters of the bots and the faces of a room's members, which the page, the node and the simulator share. */
 const CAST = '^src/bridge/social/(practiceNodes|faces)[.]ts$'
 /** The schemas of a class's messages, which the page and the host share, and their library. */
-const CLASS_SCHEMAS = ['^src/bridge/(parse|classroom/class(Requests|Questions|Frames))[.]ts$', ...npm('valibot/')]
+const CLASS_SCHEMAS = [
+  '^src/bridge/(parse|apps/apps|classroom/(class(Requests|Questions|Frames)|questionParts))[.]ts$',
+  ...npm('valibot/')
+]
 /** The lab's requests, replies and link format, which the page and the simulator share. */
 const LAB = '^src/bridge/lab/'
 /**
@@ -369,6 +372,8 @@ module.exports = {
           SCRIPT_VIEW,
           '^src/core/(classroom/(hall|joinCode|readiness|uniqueName)|limits|text/[a-zA-Z]+|social/(memeText|personalities)|encoding/pastedText)[.]ts$',
           ...npm('svelte/', 'comlink/', 'qr/', 'valibot/', 'virtua/', '@codemirror/', '@lezer/'),
+          // The readers of teachers' files.
+          ...npm('entities/', 'fflate/', 'read-excel-file/'),
           '[.]css$'
         ],
         types: ['^src/core/', '^src/library/']

@@ -1,6 +1,8 @@
 /** Tests the teacher's own questions, from a text file to the scores, with a laptop and two phones. */
+import { zipSync } from 'fflate'
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { workbookOf } from '#app/testing/workbook'
 import { audit } from './support/axe'
 import { INSECURE_HOST } from './support/chromium'
 import { Classroom, PHONE, press } from './support/classroom'
@@ -52,7 +54,7 @@ describe('the teacher’s own questions', () => {
       await showPreparedQuestions(teacher)
       const open = (name: string, buffer: Buffer) =>
         teacher.getByLabel('Open a text file').setInputFiles({ name, buffer, mimeType: 'application/octet-stream' })
-      await open('quiz.docx', Buffer.from('PK\x03\x04'))
+      await open('quiz.docx', Buffer.from(zipSync({ 'word/document.xml': new Uint8Array(1) })))
       await teacher.getByText('is a Word or other office document.').waitFor()
       await open('quiz.txt', Buffer.from('Why?\na) So\nb) No\nAnswer: C'))
       await teacher.getByText(/Line 4\s*: It is not clear which answer/).waitFor()
@@ -103,9 +105,9 @@ describe('the teacher’s own questions', () => {
     report('own question', async () => {
       await teacher.setViewportSize({ width: 1366, height: 768 })
       const editor = teacher.getByLabel('New questions')
-      await editor.fill(`Why 3f + 1?\n${'Quorums overlap. '.repeat(10)}\nHabit`)
+      await editor.fill(`Why 3f + 1?\n${'Quorums overlap. '.repeat(20)}\nHabit`)
       await press(teacher, 'Ask it now')
-      expect(await teacher.getByText('Shorten it to 120.').evaluate(isOnScreen)).toBe(true)
+      expect(await teacher.getByText('Shorten it to 240.').evaluate(isOnScreen)).toBe(true)
 
       await editor.fill('Question\tA\tB\tCorrect\nWhy 3f + 1?\tQuorums overlap\tHabit\tA')
       const preview = await teacher
@@ -141,5 +143,42 @@ describe('the teacher’s own questions', () => {
       await press(student, 'Join the new room')
       await room.waitForProjector('the student’s name', 'Maya')
       await student.getByRole('button', { name: 'Change my name' }).waitFor()
+    }))
+
+  it('are chosen from a workbook that has unknown headings, an unusable row and more than fit', () =>
+    report('bank', async () => {
+      const code = Array.from({ length: 16 }, (_, line) => `votes += ${line} // counts another quorum of votes`)
+      const answers = ['A', 'B', 'C', 'D', 'E', 'F'].map(letter => `${letter}: ${'a long answer '.repeat(16)}`.trim())
+      const rows = [
+        ['Woche 4'],
+        ['Frage', ...answers.map((_, i) => `Antwort ${i + 1}`), 'Richtig'],
+        [`What does it print?\n\`\`\`\n${code.join('\n')}\n\`\`\``, ...answers, 2],
+        ['Without answers?'],
+        ...Array.from({ length: 60 }, (_, i) => [`Is ${i} a quorum?`, 'Yes', 'No', '', '', '', '', 1])
+      ]
+      await showPreparedQuestions(teacher)
+      const file = { name: 'bank.xlsx', buffer: Buffer.from(workbookOf({ Quiz: rows })), mimeType: 'application/zip' }
+      await teacher.getByLabel('Open a text file').setInputFiles(file)
+      await teacher.getByLabel('Column 1: Frage').selectOption('Question')
+      await teacher.getByLabel('Column 8: Richtig').selectOption('Which is correct')
+      expect(await audit(teacher, 'the choice of columns')).toEqual([])
+      await teacher.getByRole('button', { name: 'Use these columns' }).click()
+      await teacher.getByText('1 cannot be used').waitFor()
+      await teacher.getByText('The list has room for 43').waitFor()
+      for (const name of ['What does it print?', 'Is 59 a quorum?'])
+        await teacher.getByRole('checkbox', { name }).check()
+      await teacher.getByRole('button', { name: 'Save 2 of 62 questions' }).click()
+      await teacher.getByText('0 of 9 asked').waitFor()
+
+      await askPrepared(teacher, 8)
+      for (const page of [student, room.projector])
+        expect((await page.locator('pre').innerText()).trim().split('\n')).toEqual(code)
+      const overflows = () => document.documentElement.scrollHeight > innerHeight
+      expect(await room.projector.evaluate(overflows)).toBe(false)
+      await press(student, /^B B: a long/)
+      await room.waitForProjector('the answer', '1 of 1 have answered')
+      await press(teacher, 'Show the results')
+      await room.waitForProjector('the correct answer', /✓\scorrect/)
+      expect(await room.projector.evaluate(overflows)).toBe(false)
     }))
 })

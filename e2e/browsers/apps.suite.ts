@@ -100,7 +100,7 @@ describe.each(ENGINES)('an application in %s', engine => {
     await tab.fill(/^Your name/, 'Ada')
     await tab.click(/^Join as/)
     await expectNothingAllowed()
-    const stored = await tab.run(() => JSON.stringify({ ...localStorage }))
+    const stored = await tab.run(() => JSON.stringify(localStorage))
     expect([stored.match(/from the frame/g)?.length, stored.includes('oversized')]).toEqual([1, false])
     expect(await tab.run(() => localStorage.getItem('quorumble.settings') ?? '')).not.toContain('from the frame')
     const { publicKey } = await tab.status()
@@ -116,7 +116,7 @@ describe.each(ENGINES)('an application in %s', engine => {
 
   it('gets the keyboard without a click', async () => {
     const game = `<title>Keys</title><p>Keys:<script>onkeydown = ({ key }) => document.body.append(key)</script>`
-    const credential = new URLSearchParams(new URL(await teacherUrlOf(server)).hash.split('?')[1]).get('teacher')!
+    const credential = (await teacherUrlOf(server)).split('teacher=')[1]!
     const command = async (body: object) => {
       const init = { method: 'POST', headers: { [CREDENTIAL_HEADER]: credential }, body: JSON.stringify(body) }
       return (await fetch(`${server.url}/api/class/apps`, init)).json()

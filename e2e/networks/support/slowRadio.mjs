@@ -29,4 +29,4 @@ function laneTo(to) {
 const [toFirst, toSecond] = [laneTo(port + 1), laneTo(port + 2)]
 socket.on('message', (frame, sender) => (sender.port === port + 1 ? toSecond(frame) : toFirst(frame)))
 process.on('SIGUSR2', () => (isSlow = true))
-socket.bind(port, '127.0.0.1', () => console.log('listening'))
+socket.bind(port, '127.0.0.1', () => process.stdout.write('listening\n'))

@@ -29,11 +29,7 @@ export interface AppSummary {
   title: string
   /** The student who offered it, or null. */
   author: string | null
-}
-
-/** A file that only the teacher can see, until they accept it. */
-export interface AppOffer extends AppSummary {
-  /** The title of the hosted application that has the same author and file name, preferably with the same title. */
+  /** Set on an offer: the title of the hosted application of which it seems to be a new version. */
   replaces?: string
 }
 
@@ -63,7 +59,7 @@ export interface ShownApp extends RoomApp {
 /** The reply to a command about a class's applications. A student gets empty lists. */
 export interface ClassApps {
   hosted: RoomApp[]
-  offers: AppOffer[]
+  offers: AppSummary[]
   /** The file that a `read` command has asked for. */
   file?: AppFile
 }

@@ -3,15 +3,25 @@ import * as v from 'valibot'
 import { ExperimentNameSchema } from './classRequests'
 import type { AnsweredQuestion, OwnQuestion } from './classroom'
 import { Finite, Integer, objectOf } from '../parse'
+import { partsOf } from './questionParts'
 
-/** The most characters in a question to a class, which the projector shows as its heading. */
-export const MAX_QUESTION_LENGTH = 200
+/** The most characters in a question to a class, apart from its code. The projector shows it as its heading. */
+export const MAX_QUESTION_LENGTH = 300
+/** The most characters of code in a question. */
+export const MAX_CODE_LENGTH = 800
+/** The most lines of code in a question, which must fit on the projector beside the answers. */
+export const MAX_CODE_LINES = 16
 /** The most characters in one answer to a question, so that all answers fit on the projector. */
-export const MAX_OPTION_LENGTH = 120
+export const MAX_OPTION_LENGTH = 240
 /** The most answers that a question can offer. */
 export const MAX_OPTIONS = 6
 /** The most questions that a teacher can prepare. The results of a class have room for them all. */
 export const MAX_PREPARED_QUESTIONS = 50
+
+export function hasTooMuchCode(text: string): boolean {
+  const code = partsOf(text).code ?? ''
+  return code.length > MAX_CODE_LENGTH || code.split('\n').length > MAX_CODE_LINES
+}
 
 /** Returns a text that two questions share only if they are the same, including their correct answer. */
 export const fingerprintOf = ({ text, options, correct }: OwnQuestion): string =>

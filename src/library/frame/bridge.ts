@@ -21,7 +21,9 @@ const post = (message: FrameMessage): void => port1.postMessage(message)
 /** Each kind has its own limit, so that a talkative file's errors still arrive. */
 function limited(): typeof post {
   const limit = new RateLimit(MAX_NOTICES_PER_SECOND)
-  return message => void (limit.take() && post(message))
+  return message => {
+    if (limit.take()) post(message)
+  }
 }
 
 const settings = readSettings()

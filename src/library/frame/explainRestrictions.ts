@@ -78,7 +78,6 @@ function explainLinks(block: Block): void {
   function onClick(event: MouseEvent): void {
     const link = event.composedPath().find(target => target instanceof HTMLAnchorElement)
     const href = link?.getAttribute('href')
-    // oxlint-disable-next-line no-script-url -- such a link stays in the document, and works
     if (link === undefined || href == null || event.defaultPrevented || link.protocol === 'javascript:') return
     event.preventDefault()
     if (link.hasAttribute('download')) block('download')

@@ -15,7 +15,6 @@ function describe(value: unknown): string {
 
 export function forwardConsole(print: (text: string) => void): void {
   for (const method of METHODS) {
-    // oxlint-disable-next-line no-console -- the browser's own console still gets everything
     const original = console[method]
     const forward = (...values: unknown[]): void => {
       original(...values)

@@ -1,5 +1,5 @@
 /** Makes a file behave alike in its author's trial, which is a secure context, and on phones that use plain `http`. */
-import { toHex } from '#core/encoding/bytes'
+import { bytesToHex } from '@noble/hashes/utils.js'
 
 const SECURE_ONLY: [owner: string, names: string[]][] = [
   ['crypto', ['subtle']],
@@ -12,7 +12,7 @@ function randomUUID(): string {
   // RFC 9562: version 4, variant 10.
   bytes[6] = 0x40 | (bytes[6]! & 0x0f)
   bytes[8] = 0x80 | (bytes[8]! & 0x3f)
-  return toHex(bytes).replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-')
+  return bytesToHex(bytes).replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-')
 }
 
 /** The older way to copy needs only a tap. @returns whether it worked */
@@ -46,8 +46,8 @@ export function hideSecureFeatures(warn: (text: string) => void): void {
     const owner = Reflect.get(window, ownerName) as object
     for (const name of names.filter(each => each in owner)) {
       const remedy = name === 'subtle' ? ' For a hash, import sha256 beside startNode.' : ''
-      const get = (): undefined =>
-        void warn(
+      const get = (): void =>
+        warn(
           `The class’s phones use plain http, which has no ${ownerName}.${name}, so the trial has none either.${remedy}`
         )
       // A file may install a substitute.

@@ -1,7 +1,9 @@
 /** Keeps the contents of an application's `localStorage` on the page's side. */
 import type { FrameSettings } from '../frame/frameSettings'
 
-export type StoredEntries = FrameSettings['stored']
+export { StoredEntriesSchema } from '../frame/messages'
+
+type StoredEntries = FrameSettings['stored']
 
 export interface AppStore {
   read(): StoredEntries

@@ -1,6 +1,8 @@
 /** The questions that a teacher has prepared. They belong to the host, and outlast a class and its room. */
 import {
   fingerprintOf,
+  hasTooMuchCode,
+  MAX_CODE_LINES,
   MAX_OPTION_LENGTH,
   MAX_OPTIONS,
   MAX_PREPARED_QUESTIONS,
@@ -8,6 +10,7 @@ import {
   questionsBeyond
 } from '#bridge/classroom/classQuestions'
 import type { AnsweredQuestion, OwnQuestion, PreparedList, TeacherCommand } from '#bridge/classroom/classroom'
+import { proseLength } from '#bridge/classroom/questionParts'
 import { sha256 } from '#core/crypto/hash'
 import { toHex, utf8 } from '#core/encoding/bytes'
 import { fail, ok } from '#core/result'
@@ -17,11 +20,12 @@ const isText = (value: string, maxLength: number): boolean => value.trim().lengt
 
 /** Returns the question without surrounding spaces, if a class can be asked it. */
 export function checkQuestion({ correct, options, text }: OwnQuestion): Result<OwnQuestion> {
-  const isValid = isText(text, MAX_QUESTION_LENGTH) && options.length > 1 && options.length <= MAX_OPTIONS
+  const fits = text.trim() !== '' && proseLength(text) <= MAX_QUESTION_LENGTH && !hasTooMuchCode(text)
+  const isValid = fits && options.length > 1 && options.length <= MAX_OPTIONS
   if (!isValid || !options.every(option => isText(option, MAX_OPTION_LENGTH)))
     return fail(
       'bad-question',
-      `a question must have at most ${MAX_QUESTION_LENGTH} characters, and 2 to ${MAX_OPTIONS} answers of at most ${MAX_OPTION_LENGTH} characters each`
+      `a question must have at most ${MAX_QUESTION_LENGTH} characters and ${MAX_CODE_LINES} short lines of code, and 2 to ${MAX_OPTIONS} answers of at most ${MAX_OPTION_LENGTH} characters each`
     )
   if (correct !== null && !(correct in options))
     return fail('bad-question', `the correct answer must be a position from 0 to ${options.length - 1}`)

@@ -1,7 +1,7 @@
 /** Keeps each launch's `localStorage` on this device, all within one item of the page's own storage. */
 import * as v from 'valibot'
 import { parse } from '#bridge/parse'
-import { StoredEntriesSchema } from '#library/frame/messages'
+import { StoredEntriesSchema } from '#library/host/appStore'
 import type { AppStore } from '#library/host/appStore'
 import { browserStorage, loadJson, saveJson } from '../../session/browserStorage'
 

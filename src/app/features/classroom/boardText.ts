@@ -3,6 +3,7 @@
  * to a question always comes from the host's verdict and is never fixed in advance.
  */
 import type { ClassBoard, ClassStudent, Experiment, Outcome } from '#bridge/classroom/classroom'
+import { partsOf } from '#bridge/classroom/questionParts'
 import { headcountOf } from '#core/classroom/hall'
 import { classText as c } from '../../i18n/classroom/classroom'
 import { hallText } from '../../i18n/classroom/hall'
@@ -71,7 +72,7 @@ export function headline(board: ClassBoard): Headline {
   if (isOver) return { heading: c.over, more: c.overMore }
   if (experiment !== null) return experimentText(experiment, board)
   if (outcome !== null) return resultText(outcome)
-  if (question !== null) return { heading: question.text, more: '' }
+  if (question !== null) return { heading: partsOf(question.text).heading, more: '' }
   const invitation = board.address === '' ? c.anotherTab : c.open
   return { heading: attendanceText(board), more: needsUnlocking(board) ? c.unlock : invitation }
 }

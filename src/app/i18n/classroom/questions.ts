@@ -1,32 +1,46 @@
 /** Text for the teacher's own questions and for the results of a class. */
 import {
+  MAX_CODE_LENGTH,
+  MAX_CODE_LINES,
   MAX_OPTION_LENGTH,
   MAX_OPTIONS,
   MAX_PREPARED_QUESTIONS,
   MAX_QUESTION_LENGTH
 } from '#bridge/classroom/classQuestions'
+import { partsOf } from '#bridge/classroom/questionParts'
 import { isolate } from '#core/text/direction'
 import { abbreviate } from '#core/text/graphemes'
 import type { QuestionProblem } from '../../features/classroom/questions/reading'
 import type { FileProblem } from '../../features/classroom/questions/questionFile'
+import {
+  MAX_LISTED_QUESTIONS,
+  MAX_QUESTIONS_FILE_BYTES,
+  MAX_QUESTIONS_TEXT_LENGTH,
+  MAX_WORKBOOK_ROWS,
+  MAX_WORKBOOK_XML_BYTES
+} from '../../features/classroom/questions/questionLimits'
 import { plural } from '../en'
 
 /** The length of the start of a line by which a message identifies it. */
 const QUOTED_LENGTH = 40
-const quote = (text: string): string => `“${isolate(abbreviate(text, QUOTED_LENGTH))}”`
+const quote = (text: string): string => `“${isolate(abbreviate(partsOf(text).heading, QUOTED_LENGTH))}”`
 
 const HEADINGS = 'Question, A, B, C and Correct'
 
 const problems: Readonly<Record<QuestionProblem['code'], (problem: QuestionProblem) => string>> = {
   'text-too-long': () =>
-    `This text is far longer than ${MAX_PREPARED_QUESTIONS} questions can be. Use only one lecture’s questions.`,
+    `This text has more than ${MAX_QUESTIONS_TEXT_LENGTH.toLocaleString('en-GB')} characters. Use a part of it, such as one category of a bank.`,
   'line-too-long': ({ count }) =>
     `The line has ${count} characters. Put the question and each answer on a line of its own.`,
   'too-many-questions': ({ count }) =>
-    `The list holds ${MAX_PREPARED_QUESTIONS} questions, and this text has ${count}. Remove those from this line on.`,
+    `This text has ${count} questions, and only the first ${MAX_LISTED_QUESTIONS} are listed. Remove those to see the others.`,
   'no-question': () => 'The question has no text. Type it above its answers.',
   'question-too-long': ({ count, text }) =>
     `The question ${quote(text)} has ${count} characters. Shorten it to ${MAX_QUESTION_LENGTH}.`,
+  'code-too-long': ({ text }) =>
+    `The code of ${quote(text)} does not fit on the projector. Shorten it to ${MAX_CODE_LINES} lines and ${MAX_CODE_LENGTH} characters.`,
+  'code-in-answer': () =>
+    'Lines of code can stand only in a question, above its answers. Write each answer on one line.',
   'too-few-answers': ({ count, text }) =>
     `${quote(text)} has ${count === 0 ? 'no answers' : 'only one answer'}. A question needs at least two, each on a line or in a cell of its own.`,
   'too-many-answers': ({ count, text }) =>
@@ -54,11 +68,14 @@ const problems: Readonly<Record<QuestionProblem['code'], (problem: QuestionProbl
 
 const SAVE_AS_TEXT = 'Copy its text and paste it here, or save it as plain text (.txt).'
 const fileProblems: Readonly<Record<FileProblem, string>> = {
-  document: `is a Word or other office document. ${SAVE_AS_TEXT}`,
+  document: `is a Word or other office document. ${SAVE_AS_TEXT} Of spreadsheets, only .xlsx and CSV open here.`,
   pdf: 'is a PDF. Copy its text and paste it here.',
   'rich-text': `is formatted text (RTF). ${SAVE_AS_TEXT}`,
   'not-text': 'is not a text file. Choose a plain text file (.txt), or paste the questions here.',
-  'too-large': `is far larger than ${MAX_PREPARED_QUESTIONS} questions can be. Choose a text file with one lecture’s questions.`,
+  'too-large': `is larger than ${MAX_QUESTIONS_FILE_BYTES / 1e6} MB. Export a part of it, or copy the questions and paste them here.`,
+  'workbook-too-large': `expands to more than ${MAX_WORKBOOK_XML_BYTES / 1e6} MB, or has cells beyond row ${MAX_WORKBOOK_ROWS} or column ZZ. Copy the rows of the questions and paste them here.`,
+  'bad-workbook': 'is damaged, or is not an Excel workbook. Copy its questions and paste them here.',
+  'no-reader': 'needs a part of this page that did not load. Check the connection and reload, or paste the rows here.',
   empty: 'is empty. Save it in your editor and open it again.',
   unreadable: 'cannot be read. Copy it to this device and open it again.'
 }
@@ -66,22 +83,48 @@ const fileProblems: Readonly<Record<FileProblem, string>> = {
 export const questionText = {
   problem: (problem: QuestionProblem) => problems[problem.code](problem),
   reveal: 'Show the results',
+  columns: {
+    heading: 'This is a table. What does each column hold?',
+    column: (number: number, first: string) => `Column ${number}: ${abbreviate(first, QUOTED_LENGTH)}`,
+    roles: {
+      ignored: 'Leave out',
+      question: 'Question',
+      answer: 'An answer',
+      right: 'The right answer',
+      key: 'Which is correct'
+    },
+    hasHeadings: 'The first row holds headings',
+    use: 'Use these columns',
+    incomplete: 'Choose the question, at least two answers, and at most one column that names the correct one.'
+  },
   prepared: {
     title: 'Your own questions',
     progress: (asked: number, all: number) => `${asked} of ${all} asked`,
     label: 'New questions',
     editLabel: 'Saved questions',
-    hint: `Write a question, 2 to ${MAX_OPTIONS} answers on the lines below it, and a blank line. To score it, put * before the correct answer. You can also paste rows of a spreadsheet, or Moodle’s Aiken or GIFT.`,
+    hint: `Write a question, 2 to ${MAX_OPTIONS} answers on the lines below it, and a blank line. To score it, put * before the correct answer. Put code between two lines of \`\`\`. You can also paste or open a spreadsheet, or Moodle’s Aiken or GIFT.`,
     example: 'How many of 7 votes are a quorum?\nFour\n* Five\nSix\n\nHave you used a blockchain before?\nYes\nNo',
-    open: 'Open a text file',
+    open: 'Open a text file or spreadsheet',
     askNow: 'Ask it now',
     save: (n: number) => (n === 1 ? 'Save the question' : 'Save the questions'),
+    saveSome: (ticked: number, all: number) => `Save ${ticked} of ${all} questions`,
     saving: 'Saving…',
+    partlySaved: (n: number) =>
+      `${plural(n, 'question')} saved. The whole text is still above, so you can mend or tick others.`,
+    tickAll: 'Tick all',
+    tickNone: 'Tick none',
+    list: 'The questions in the text',
+    noneTicked: 'No question is ticked. Tick those that you want to save.',
+    choose: (places: number) => `The list has room for ${places}, so tick those that you want.`,
+    unusable: (n: number) => `${n} cannot be used, for the ${n === 1 ? 'reason' : 'reasons'} below.`,
+    sheet: (name: string) =>
+      `These are the rows of the sheet ${quote(name)}. To use another sheet, paste its rows here.`,
     kept: 'Saved questions stay for later classes. You ask each with one tap.',
-    noRoom: (saved: number, added: number) =>
-      `The list holds ${MAX_PREPARED_QUESTIONS} questions and has ${saved}, so it has no room for ${added} more. Remove some first.`,
+    noRoom: (places: number, added: number) =>
+      `The list holds ${MAX_PREPARED_QUESTIONS} questions and has room for ${places}, but ${added} are ticked. Untick some, or remove saved ones.`,
     preview: 'What the class will see',
     previewMore: 'The correct answer stays hidden until you show the results.',
+    sameAnswers: 'Two answers read the same. To keep a sign such as *, letter the answers and add a line “Answer: B”.',
     unscored: 'No answer is marked as correct, so it is not scored.',
     removeAll: 'Remove all questions',
     edit: 'Edit the questions',
@@ -92,14 +135,13 @@ export const questionText = {
         ? `Line ${lines[0]} is left out as a heading or remark.`
         : `Lines ${lines.join(', ')} are left out as headings or remarks.`,
     line: (line: number) => `Line ${line}`,
-    moreProblems: (n: number) => `${plural(n, 'more problem')} further down.`,
     fileProblem: (name: string, problem: FileProblem) => `${isolate(name)} ${fileProblems[problem]}`,
     legacy: (name: string) =>
       `${isolate(name)} was read as Western European text. If any letters look wrong, save it as UTF-8 and open it again.`,
     notSaved:
-      'The class did not respond, so the questions may not be saved. Save them again when it is back. None is added twice.',
+      'The class did not respond, so the questions may not be saved. Save them again when it is back. An unchanged one is not added twice.',
     changed: (added: number) =>
-      `Another screen has changed the saved questions, so your edit is not saved yet. ${
+      `Another screen has changed the saved questions, or an earlier save has arrived after all, so this edit is not saved yet. ${
         added === 0
           ? 'Saving again replaces its list with yours.'
           : `Its ${added === 1 ? 'new question is' : `${added} new questions are`} now at the end of your text. Check the text, and save again.`

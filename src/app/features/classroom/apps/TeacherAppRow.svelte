@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { HIDDEN_ERROR, isExampleApp, type AppErrors, type AppOffer } from '#bridge/apps/apps'
+  import { HIDDEN_ERROR, isExampleApp, type AppErrors, type AppSummary } from '#bridge/apps/apps'
   import type { AppCommand } from '#bridge/apps/appSchemas'
   import { t } from '#app/i18n'
   import { appText } from '#app/i18n/room/apps'
@@ -7,7 +7,7 @@
   import { appNote } from '../../apps/appNote'
 
   interface Props {
-    app: AppOffer
+    app: AppSummary
     errors?: AppErrors
     status: 'offered' | 'hosted' | 'shown'
     send: (command: AppCommand) => Promise<void>

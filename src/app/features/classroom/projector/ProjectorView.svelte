@@ -1,20 +1,23 @@
 <script lang="ts">
   import type { ClassAddress } from '#bridge/classroom/classAddress'
   import type { ClassBoard } from '#bridge/classroom/classroom'
+  import { partsOf } from '#bridge/classroom/questionParts'
   import { classAppText } from '#app/i18n/classroom/classApps'
   import { classText as c } from '#app/i18n/classroom/classroom'
   import { pauseText } from '#app/i18n/classroom/pausedRoom'
+  import { fitToScreen } from './fitToScreen'
   import HallCrowd from './HallCrowd.svelte'
   import HallView from './HallView.svelte'
   import LiveChain from './LiveChain.svelte'
   import PartitionView from './PartitionView.svelte'
   import StudentGrid from './StudentGrid.svelte'
   import { addressWarning } from '../address/addressWarning'
-  import { headline, rulesText } from '../boardText'
+  import { answeredText, headline, rulesText } from '../boardText'
   import { voterCountText } from '../classStatus'
   import { pauseDetail } from '../pauseDetail'
   import ExperimentResult from '../experiments/ExperimentResult.svelte'
   import JoinInstructions from '../address/JoinInstructions.svelte'
+  import QuestionDetails from '../questions/QuestionDetails.svelte'
   import ProjectedQuestion from './ProjectedQuestion.svelte'
 
   /**
@@ -61,6 +64,7 @@
   const showsResult = $derived(experiment === null && (hasComparison || question?.counts != null))
   /** Under a question, a count of voters would read as the number of students who may answer. */
   const countsText = $derived.by(() => {
+    if (question?.about === null && showsResult) return answeredText(board)
     if (question === null || experiment !== null || showsResult) return voterCountText(board)
     // A prediction needs the number of voters, which a committee's ring already shows.
     return question.about === null || board.committee
@@ -69,6 +73,19 @@
   })
   const isAboutQuestion = $derived(
     question !== null && experiment === null && (outcome === null || question.counts !== null)
+  )
+  /** Code and statements stand beside the answers, and take the place of the students and the chain. */
+  const hasDetails = $derived(isAboutQuestion && !isInviting && partsOf(question!.text).heading !== question!.text)
+  /** So do answers with more characters than this. */
+  const MAX_OPTIONS_LENGTH_ABOVE_CLASS = 600
+  const fillsScreen = $derived(
+    hasDetails || (isAboutQuestion && !isInviting && question!.options.join('').length > MAX_OPTIONS_LENGTH_ABOVE_CLASS)
+  )
+  /** Changes whenever the teacher's own question takes another amount of space. */
+  const ownQuestionState = $derived(
+    isAboutQuestion && question?.about === null
+      ? String([question.id, showsResult, isInviting, board.paused !== null])
+      : ''
   )
   /** A question, its answers and the large QR code need the whole screen. */
   const showsApp = $derived(app !== undefined && !isInviting && !isAboutQuestion)
@@ -83,7 +100,10 @@
   )
 </script>
 
-<div class={['projector', { 'with-app': showsApp, 'with-result': showsApp && showsResult }]}>
+<div
+  class={['projector', { 'with-app': showsApp, 'with-result': showsApp && showsResult }]}
+  {@attach view => (ownQuestionState === '' ? undefined : fitToScreen(view))}
+>
   <header>
     <div>
       <h1 tabindex="-1" class={{ long: title.heading.length > MAX_LARGE_HEADING_LENGTH }}>{title.heading}</h1>
@@ -111,7 +131,7 @@
       {/await}
     </aside>
   {/if}
-  <main>
+  <main class={{ 'with-details': hasDetails }}>
     {#if board.paused}<p class="warning" role="status">
         <strong>{pauseText.heading}</strong>
         {pauseDetail(board.paused, board, board.namesHidden)}
@@ -119,10 +139,11 @@
         <strong>{c.readiness.running}</strong>
         {c.readiness.obstacles[experiment.obstacle]}
       </p>{/if}
+    {#if question && hasDetails}<QuestionDetails text={question.text} />{/if}
     {#if question && !showsResult && !isInviting && !showsApp}
       <ProjectedQuestion {board} {question} isCompact={experiment !== null} />
     {/if}
-    <div class="stage">
+    <div class="stage" hidden={fillsScreen && !showsResult}>
       {#if isInviting && !isEmpty}
         <div class="inviting">
           <JoinInstructions {board} {advertised} {isLost} size="hall" />
@@ -149,7 +170,7 @@
     {#if board.app?.waiting?.neither}<p class="outside">
         {classAppText.waitingOutside(board.app.waiting.neither)}
       </p>{/if}
-    {#if !experiment?.halves && !showsResult && !isEmpty && !isInviting && board.blocks.length > 0}
+    {#if !experiment?.halves && !showsResult && !isEmpty && !isInviting && !fillsScreen && board.blocks.length > 0}
       <LiveChain {board} isNarrow={showsApp} />
     {/if}
   </main>
@@ -168,7 +189,7 @@
     height: 100dvh;
     min-height: 45em;
     padding: 1.1em 2.4em 1.2em;
-    font-size: max(10px, min(1.25vw, 100vh / 45.1));
+    font-size: calc(var(--fit, 1) * max(10px, min(1.25vw, 100vh / 45.1)));
   }
   header {
     display: grid;
@@ -240,6 +261,9 @@
     grid-template: minmax(0, 1fr) / minmax(0, 1fr);
     min-height: 0;
   }
+  .stage[hidden] {
+    display: none;
+  }
   .empty {
     display: grid;
     place-content: center;
@@ -286,6 +310,25 @@
     .with-app header :global(section) {
       justify-content: space-between;
       text-align: start;
+    }
+    .with-details {
+      display: grid;
+      grid-template-columns: minmax(0, 1.2fr) minmax(0, 1fr);
+      align-content: start;
+      align-items: start;
+      column-gap: 2em;
+    }
+    .with-details .warning {
+      grid-column: 1 / -1;
+    }
+    .with-details :global(.question-details) {
+      font-size: 1.45em;
+    }
+    .with-details :global(.options li) {
+      min-width: 100%;
+    }
+    .with-details .stage {
+      font-size: 0.8em;
     }
     .with-result main {
       font-size: 0.8em;

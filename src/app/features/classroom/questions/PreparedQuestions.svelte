@@ -1,9 +1,11 @@
 <script lang="ts">
   import { tick } from 'svelte'
   import type { OwnQuestion, PreparedList } from '#bridge/classroom/classroom'
+  import { partsOf } from '#bridge/classroom/questionParts'
   import { questionText as q } from '#app/i18n/classroom/questions'
   import type { ClassClient } from '../classClient.svelte'
   import { letterOf } from './letterOf'
+  import QuestionDetails from './QuestionDetails.svelte'
   import QuestionEditor from './QuestionEditor.svelte'
   import { loadUnsaved } from './unsavedText'
 
@@ -55,12 +57,13 @@
         <li class={{ isAsked }}>
           <div>
             <p>
-              <strong>{i + 1}. <bdi>{text}</bdi></strong>{#if isAsked}
+              <strong>{i + 1}. <bdi>{partsOf(text).heading}</bdi></strong>{#if isAsked}
                 &ensp;<span class="small tag">
                   {p.asked}
                 </span>
               {/if}
             </p>
+            <QuestionDetails {text} />
             <p class="small muted options">
               {#each options as option, k (k)}
                 <span class={{ good: k === correct }}>

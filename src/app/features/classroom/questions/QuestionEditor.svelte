@@ -1,13 +1,16 @@
 <script lang="ts">
   import { untrack } from 'svelte'
-  import { MAX_PREPARED_QUESTIONS, questionsBeyond } from '#bridge/classroom/classQuestions'
+  import { SvelteMap } from 'svelte/reactivity'
+  import { fingerprintOf, MAX_PREPARED_QUESTIONS, questionsBeyond } from '#bridge/classroom/classQuestions'
   import type { OwnQuestion } from '#bridge/classroom/classroom'
   import { questionText as q } from '#app/i18n/classroom/questions'
   import { pickedFiles } from '#app/ui/pickedFiles'
   import type { ClassClient } from '../classClient.svelte'
-  import { formatQuestions, parseQuestions } from './parseQuestions'
+  import ColumnPicker from './ColumnPicker.svelte'
+  import { checkQuestions, formatQuestions } from './parseQuestions'
   import { readQuestionFile } from './questionFile'
   import QuestionPreview from './QuestionPreview.svelte'
+  import { isProblem } from './reading'
   import { loadUnsaved, storeUnsaved, type Base } from './unsavedText'
 
   interface Props {
@@ -23,8 +26,6 @@
   let { client, saved, replaces = false, onask, onclose }: Props = $props()
   const p = q.prepared
   const id = $props.id()
-  /** One mistake in the layout can cause a problem in every question, so only the first are listed. */
-  const MAX_PROBLEMS_SHOWN = 3
   const currentList = (): Base => ({ revision: client.prepared?.revision, questions: replaces ? [...saved] : [] })
   const start = untrack(
     () => loadUnsaved(replaces) ?? { text: replaces ? formatQuestions(saved) : '', base: currentList() }
@@ -36,9 +37,18 @@
   let failure = $state('')
   let caution = $state('')
   let isSaving = $state(false)
-  const { problems, questions, skipped } = $derived(parseQuestions(text))
+  const { entries, skipped, table } = $derived(checkQuestions(text))
+  const problems = $derived(entries.filter(isProblem))
+  const questions = $derived(entries.flatMap(entry => (isProblem(entry) ? [] : entry)))
+  const freePlaces = $derived(MAX_PREPARED_QUESTIONS - (replaces ? 0 : saved.length))
+  const countNew = (some: readonly OwnQuestion[]) => (replaces ? some : questionsBeyond(saved, some)).length
+  /** The teacher's ticks, by fingerprint. The others follow from whether all questions fit. */
+  const ticks = new SvelteMap<string, boolean>()
+  const doAllFit = $derived(countNew(questions) <= freePlaces)
+  const chosen = $derived(questions.filter(question => ticks.get(fingerprintOf(question)) ?? doAllFit))
+  const isAllChosen = $derived(chosen.length === entries.length)
   const isEmpty = $derived(text.trim() === '')
-  const offersAsking = $derived(onask !== undefined && questions.length + problems.length <= 1)
+  const offersAsking = $derived(onask !== undefined && entries.length <= 1)
 
   $effect(() => {
     const isChanged = text !== formatQuestions(base.questions)
@@ -48,6 +58,7 @@
   function close() {
     if (replaces) storeUnsaved(replaces, null)
     else text = caution = failure = ''
+    ticks.clear()
     onclose()
   }
 
@@ -64,8 +75,23 @@
     if (file === undefined) return
     const read = await readQuestionFile(file)
     failure = 'problem' in read ? p.fileProblem(file.name, read.problem) : ''
-    caution = 'text' in read && read.isLegacy ? p.legacy(file.name) : ''
-    if ('text' in read) text = read.text
+    caution = ''
+    if ('problem' in read) return
+    if (read.isLegacy) caution = p.legacy(file.name)
+    if (read.sheet !== undefined) caution = p.sheet(read.sheet)
+    text = read.text
+    ticks.clear()
+  }
+
+  function tick(some: readonly OwnQuestion[], isTicked: boolean) {
+    for (const question of some) ticks.set(fingerprintOf(question), isTicked)
+    failure = ''
+  }
+
+  /** The text stays, because the teacher may want to mend the other questions. */
+  function noteSaved() {
+    caution = p.partlySaved(chosen.length)
+    tick(chosen, false)
   }
 
   function selectLine(line: number) {
@@ -85,18 +111,17 @@
 
   async function save(event: SubmitEvent) {
     event.preventDefault()
-    if (problems[0] !== undefined) return selectLine(problems[0].line)
+    // An edit that left out a question with a mistake would delete it.
+    if (problems[0] !== undefined && (replaces || questions.length === 0)) return selectLine(problems[0].line)
     if (isSaving) return
-    const addedCount = questionsBeyond(saved, questions).length
-    if (!replaces && saved.length + addedCount > MAX_PREPARED_QUESTIONS) {
-      failure = p.noRoom(saved.length, addedCount)
-      return
-    }
-    failure = ''
+    failure = countNew(chosen) > freePlaces ? p.noRoom(freePlaces, countNew(chosen)) : ''
+    if (chosen.length === 0 && questions.length > 0) failure = p.noneTicked
+    if (failure !== '') return
     isSaving = true
-    const rejection = await client.saveQuestions(questions, replaces ? (base.revision ?? '') : undefined)
+    const rejection = await client.saveQuestions(chosen, replaces ? (base.revision ?? '') : undefined)
     isSaving = false
-    if (rejection === null) close()
+    if (rejection === null && (replaces || isAllChosen)) close()
+    else if (rejection === null) noteSaved()
     else if (rejection === '') failure = p.notSaved
     else if (replaces && client.prepared?.revision !== base.revision) takeInOtherChanges()
     else failure = rejection
@@ -121,31 +146,35 @@
     bind:value={text}
     oninput={() => (failure = '')}></textarea>
   <div class="stack" role="status">
-    {#each problems.slice(0, MAX_PROBLEMS_SHOWN) as problem, i (i)}
-      <p class="error">
-        {#if problem.code !== 'text-too-long'}
-          <button class="link" type="button" onclick={() => selectLine(problem.line)}>
-            {p.line(problem.line)}
-          </button>:
-        {/if}
-        {q.problem(problem)}
+    {#if !isEmpty && entries.length > 0 && (questions.length > 0 || table === undefined)}
+      <p>
+        <strong>{p.found(questions.length, questions.filter(({ correct }) => correct !== null).length)}</strong>
+        {#if problems.length > 0}<span class="error">{p.unusable(problems.length)}</span>{/if}
+        {#if !doAllFit}{p.choose(freePlaces)}{/if}
+        {#if skipped.length > 0}{p.skipped(skipped)}{/if}
       </p>
-    {:else}
-      {#if !isEmpty}<p>
-          <strong>{p.found(questions.length, questions.filter(({ correct }) => correct !== null).length)}</strong>
-          {#if skipped.length > 0}{p.skipped(skipped)}{/if}
-        </p>{/if}
-    {/each}
-    {#if problems.length > MAX_PROBLEMS_SHOWN}<p class="small muted">
-        {p.moreProblems(problems.length - MAX_PROBLEMS_SHOWN)}
-      </p>{/if}
+    {/if}
+  </div>
+  {#if table}{#key table}<ColumnPicker {table} onpick={picked => (text = picked)} />{/key}{/if}
+  {#if entries.length > 0 && (questions.length > 0 || table === undefined)}
+    <QuestionPreview
+      {entries}
+      ticked={entries.length > 1 && questions.length > 0 ? new Set(chosen.map(fingerprintOf)) : null}
+      ontick={tick}
+      onshowline={selectLine}
+    />
+  {/if}
+  <div role="status">
     {#if caution}<p class="caution">{caution}</p>{/if}
   </div>
-  {#if questions.length > 0}<QuestionPreview {questions} />{/if}
   {#if failure}<p class="error" role="alert">{failure}</p>{/if}
   <div class="actions">
     <button class="button primary" type="submit">
-      {#if isSaving}{p.saving}{:else}{isEmpty && replaces ? p.removeAll : p.save(questions.length)}{/if}
+      {#if isSaving}{p.saving}{:else}{isEmpty && replaces
+          ? p.removeAll
+          : isAllChosen || questions.length === 0
+            ? p.save(questions.length)
+            : p.saveSome(chosen.length, entries.length)}{/if}
     </button>
     {#if offersAsking}<button class="button" type="button" onclick={askNow}>{p.askNow}</button>{/if}
     <label class="button">

@@ -1,6 +1,7 @@
 /** Writes random questions in each accepted format, and reads them back. */
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
+import { withCode } from '#bridge/classroom/questionParts'
 import { letterOf } from './letterOf'
 import { formatQuestions, parseQuestions } from './parseQuestions'
 
@@ -16,6 +17,11 @@ const phrase = (pieces: string[]) =>
     .map(([parts, gap]) => parts.join(gap))
 const [plain, awkward] = [phrase(WORDS), phrase([...WORDS, ...SIGNS])]
 const asking = plain.map(text => `${text}?`)
+
+const codeLine = fc.tuple(fc.constantFrom('', '  ', '    '), awkward).map(parts => parts.join(''))
+const coded = fc
+  .tuple(asking, awkward, fc.array(codeLine, { maxLength: 5 }))
+  .map(([text, ...lines]) => withCode(text, lines.flat().join('\n')))
 
 function quiz(text, option, { isScored = false } = {}) {
   const options = fc.uniqueArray(option, { minLength: 2, maxLength: 6 })
@@ -39,16 +45,27 @@ const gift = gap =>
     `::Q${n}::${escaped(text)} {${options.map((option, i) => gap + (i === correct ? '=' : '~') + escaped(option)).join('')}}`
   ])
 const HEADER = [['Question', ...'A B C D E F'.split(' '), 'Correct']]
-const table = (separator, header) => questions => {
-  const cell = (text = '') =>
-    text.includes(separator) || text.includes('"') ? `"${text.replaceAll('"', '""')}"` : text
-  const rows = questions.map(({ text, options, correct }) => [
-    text,
-    ...Array.from({ length: 6 }, (_, i) => options[i]),
-    correct === null ? '' : letterOf(correct)
-  ])
-  return [...header, ...rows].map(row => row.map(cell).join(separator)).join('\r\n')
-}
+/** A quiz platform's template, with a title, a numbered column, spare rows, and the columns in reverse order. */
+const template = rows => [
+  ['', 'Week 4', '', ''],
+  ['', 'Fill in', 'one row', 'for each question.'],
+  ...rows.map((row, i) => [i === 0 ? '' : String(i), ...row.toReversed()]),
+  ['99', '', '']
+]
+const table =
+  (separator, header, arrange = rows => rows) =>
+  questions => {
+    const cell = (text = '') =>
+      text.includes(separator) || /["\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text
+    const rows = questions.map(({ text, options, correct }) => [
+      text,
+      ...Array.from({ length: 6 }, (_, i) => options[i]),
+      correct === null ? '' : letterOf(correct)
+    ])
+    return arrange([...header, ...rows])
+      .map(row => row.map(cell).join(separator))
+      .join('\r\n')
+  }
 
 it.each([
   ['plain lines', typed((option, isRight) => (isRight ? `* ${option}` : option)), quiz(asking, plain)],
@@ -61,10 +78,16 @@ it.each([
   ['pasted rows without a header', table('\t', []), quiz(plain, plain)],
   ['CSV', table(',', HEADER), quiz(awkward, awkward)],
   ['CSV with semicolons', table(';', HEADER), quiz(awkward, awkward)],
-  ['the editor’s own text', formatQuestions, quiz(awkward, awkward)]
-])('reads back %s', (_, write, quizzes) => {
+  ['a pasted template', table('\t', HEADER, template), quiz(awkward, awkward)],
+  ['a template as CSV', table(',', HEADER, template), quiz(awkward, awkward)],
+  ['code among plain lines', typed((option, isRight) => (isRight ? `* ${option}` : option)), quiz(coded, plain)],
+  ['code in Aiken', aiken, quiz(coded, plain, { isScored: true })],
+  ['code in cells', table(',', HEADER), quiz(coded, awkward)],
+  ['the editor’s own text', formatQuestions, quiz(fc.oneof(awkward, coded), awkward)]
+])('reads back %s', (name, write, quizzes) => {
+  const skipped = name.includes('template') ? [1, 2] : []
   const property = fc.property(quizzes, questions => {
-    expect(parseQuestions(write(questions))).toEqual({ questions, problems: [], skipped: [] })
+    expect(parseQuestions(write(questions))).toEqual({ questions, problems: [], skipped })
   })
   fc.assert(property, { numRuns: 200 })
 })

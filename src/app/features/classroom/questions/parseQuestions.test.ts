@@ -1,7 +1,9 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { MAX_OPTION_LENGTH, MAX_PREPARED_QUESTIONS, MAX_QUESTION_LENGTH } from '#bridge/classroom/classQuestions'
-import { formatQuestions, MAX_QUESTIONS_TEXT_LENGTH, parseQuestions } from './parseQuestions'
+import { MAX_CODE_LINES, MAX_OPTION_LENGTH, MAX_QUESTION_LENGTH } from '#bridge/classroom/classQuestions'
+import { checkQuestions, formatQuestions, parseQuestions } from './parseQuestions'
+import { MAX_LISTED_QUESTIONS, MAX_QUESTIONS_TEXT_LENGTH } from './questionLimits'
+import { suggestedRoles, withHeadings } from './tableColumns'
 
 const QUIZ = [
   { text: 'How many?', options: ['Two', 'Three', 'Four'], correct: 1 },
@@ -131,10 +133,67 @@ describe('parseQuestions', () => {
     ['Who?|*Lamport|A. Turing', 'Who?|<Lamport>|A. Turing'],
     ['Which?|a) *ptr|b) [x] y|c) **kwargs|Answer: a', 'Which?|<*ptr>|[x] y|**kwargs'],
     ['Which? {|~C#|=n = 3f|}', 'Which?|C#|<n = 3f>'],
+    ['How many? {~Three =Five|~Six ~Seven}', 'How many?|Three|<Five>|Six|Seven'],
+    ['How many? {=Five ~Six|~Seven}', 'How many?|<Five>|Six|Seven'],
+    ['[html]Safe?{|=Yes#See <img src\\="a.png">|~%50%Mostly|~No|}', 'Safe?|<Yes>|Mostly|No'],
+    ['[html]Is n &ge; 3f&#x2B;1 Lamport&rsquo;s?{T}', 'Is n ≥ 3f+1 Lamport’s?|<True>|False'],
+    ['Is a<b a List<T>? {=Yes ~No}', 'Is a<b a List<T>?|<Yes>|No'],
+    ['Which?|\tx = 1|\tx = 2', 'Which?|x = 1|x = 2'],
+    ['Which?|f(1)|f(2)|* f(3)', 'Which?|f(1)|f(2)|<f(3)>'],
+    ['Which is sorted?|one,two,three|three,two,one', 'Which is sorted?|one,two,three|three,two,one'],
+    [
+      'Which hold?|i. Safety|ii. Liveness|a) i only|*b) i and ii',
+      'Which hold?\ni. Safety\nii. Liveness|i only|<i and ii>'
+    ],
+    [
+      'Consider these:|I. Safety|II. Liveness|Which hold?|A. I|B. II',
+      'Consider these: Which hold?\nI. Safety\nII. Liveness|I|II'
+    ],
+    ['Question,B,A,Correct|Which?,PBFT,Raft,B', 'Which?|Raft|<PBFT>'],
+    ['Course:,CS 451,,|Quiz 3,Week 5,Spring,|Question:,A:,B:,Correct:|Which?,Raft,PBFT,B', 'Which?|Raft|<PBFT>'],
+    [
+      ',Week 4,,,||,Question - short,Answer 1,Answer 2,Correct answer(s)|1,How many?,2,1,1|2,,,,|3,,,,',
+      'How many?|<2>|1'
+    ],
+    ['[html]How many? {=n<sup>2</sup> ~log<sub>2</sub> 2<sup>n+1</sup>}', 'How many?|<n^2>|log_2 2^(n+1)'],
+    ['question_text,option_a,option_b,correct_answer|Which?,Raft,PBFT,b', 'Which?|Raft|<PBFT>'],
     ['Raft is BFT.{F}', 'Raft is BFT.|True|<False>'],
     ['A quorum is {~two =three} votes.', 'A quorum is _____ votes.|two|<three>']
   ])('reads %j as %j', (text, question) => {
     expect(read(text)).toEqual([question])
+  })
+
+  it.each([
+    ['fences', 'What is n?|```js|let n = 2 // own vote|if (n)|  a) = {~1}|```|2|*3', '  a) = {~1}'],
+    ['tildes and blank lines', '1. What is n?||~~~|let n = 2 // own vote|if (n)|\tn++|~~~||a) 2|*b) 3', '    n++'],
+    ['an indent', 'What is n?||    let n = 2 // own vote|    if (n)|      n++||A) 2|B) 3|ANSWER: B', '  n++'],
+    ['no mark', 'What is n?|let n = 2 // own vote|if (n)|// n = 9|A) 2|B) 3|ANSWER: B', '// n = 9'],
+    ['fences, before the question', '```|let n = 2 // own vote|if (n)|n++|```|What is n?|2|*3', 'n++'],
+    ['a cell', 'Question,A,B,Correct|"What is n?|let n = 2 // own vote|if (n)|  n += 1",2,3,B', '  n += 1'],
+    [
+      'GIFT’s pre',
+      '[html]<p>What is n?</p><pre>let n \\= 2 // own vote<br>if (n)\\n  n &lt;&lt;\\= 1</pre>{~2 =3}',
+      '  n <<= 1'
+    ]
+  ])('keeps code in %s', (_, text, lastLine) => {
+    expect(read(text)).toEqual([`What is n?\n\`\`\`\nlet n = 2 // own vote\nif (n)\n${lastLine}\n\`\`\`|2|<3>`])
+  })
+
+  it.each([
+    ['Frage;Antwort A;Antwort B;Richtig|Welches?;Raft;PBFT;B|Das älteste;Raft;Paxos;B', true],
+    ['Woche 4|Frage\tErste\tZweite\tRichtig|Welches?\tRaft\tPBFT\tB|Das älteste\tRaft\tPaxos\tB', true],
+    ['Welches?,Raft,PBFT,PBFT|Das älteste,Raft,Paxos,Paxos', false],
+    ['Welches?\tRaft\tPBFT\t2|Das älteste\tRaft\tPaxos\t2', false]
+  ])('asks for the columns of %j', (text, hasHeadings) => {
+    const { table } = checkQuestions(text.replaceAll('|', '\n'))
+    expect([parse(text).questions, table.hasHeadings]).toEqual([[], hasHeadings])
+    const picked = withHeadings(table.rows.slice(Number(hasHeadings)), ['question', 'answer', 'answer', 'key'])
+    expect(read(picked)).toEqual(['Welches?|Raft|<PBFT>', 'Das älteste|Raft|<Paxos>'])
+  })
+
+  it('sorts the answers if one column always holds the right one', () => {
+    const { rows } = checkQuestions('Question,Correct Answer,Incorrect 1,Incorrect 2\nWhat is 1+1?,2,10,1').table
+    expect(read(withHeadings(rows.slice(1), suggestedRoles(rows[0], 4)))).toEqual(['What is 1+1?|1|<2>|10'])
   })
 
   it('finds no questions in blank text', () => {
@@ -159,7 +218,12 @@ describe('parseQuestions', () => {
     ['gift-syntax', 3, 'Why? {=So ~No}||How? {=So ~No'],
     ['gift-type', 1, 'How many? {#3}'],
     ['gift-type', 1, 'Who? {=Lamport =Leslie}'],
-    ['gift-markup', 1, '[html]How many? {=n<sup>2</sup> ~n}'],
+    ['gift-markup', 1, '[html]How many? {=<img src\\="n.png"> ~n}'],
+    ['several-correct', 1, 'Why? {=So =Thus|~No}'],
+    ['several-correct', 2, 'Question,Answer 1,Answer 2,Correct|Why?,So,No,"1, 2"'],
+    ['code-too-long', 1, `Why?|~~~|${'x|'.repeat(MAX_CODE_LINES + 1)}~~~|So|No`],
+    ['code-in-answer', 3, 'Why?|a) So|```|x|y|```|b) No'],
+    ['answer-too-long', 7, `Why?|~~~|x||~~~|So|${'x'.repeat(MAX_OPTION_LENGTH + 1)}`],
     ['several-correct', 1, 'Why? {~%50%So ~%50%No}'],
     ['too-many-answers', 1, 'Why?|1|2|3|4|5|6|7'],
     ['question-too-long', 2, `|${'x'.repeat(MAX_QUESTION_LENGTH)}?|So|No`],
@@ -170,7 +234,7 @@ describe('parseQuestions', () => {
     ['unknown-key', 4, 'Why?|a) So|b) No|Answer: C'],
     ['unknown-key', 4, 'How many?|3|4|Answer: 2'],
     ['unknown-key', 4, 'How many?|1. 2|2. 3|Answer: 2'],
-    ['too-many-questions', 3 * MAX_PREPARED_QUESTIONS + 1, 'Why?|So|No|'.repeat(MAX_PREPARED_QUESTIONS + 1)],
+    ['too-many-questions', 3 * MAX_LISTED_QUESTIONS + 1, 'Why?|So|No|'.repeat(MAX_LISTED_QUESTIONS + 1)],
     ['line-too-long', 2, `Why?|${'* '.repeat(5000)}x`],
     ['text-too-long', 1, '|'.repeat(MAX_QUESTIONS_TEXT_LENGTH + 1)]
   ])('reports %s in line %i', (code, line, text) => {

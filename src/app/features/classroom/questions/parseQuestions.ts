@@ -1,60 +1,70 @@
 /** Reads multiple-choice questions in any of the accepted formats, and writes them back for editing. */
-import {
-  MAX_OPTION_LENGTH,
-  MAX_OPTIONS,
-  MAX_PREPARED_QUESTIONS,
-  MAX_QUESTION_LENGTH
-} from '#bridge/classroom/classQuestions'
+import { hasTooMuchCode, MAX_OPTION_LENGTH, MAX_OPTIONS, MAX_QUESTION_LENGTH } from '#bridge/classroom/classQuestions'
 import type { OwnQuestion } from '#bridge/classroom/classroom'
+import { partsOf, proseLength } from '#bridge/classroom/questionParts'
 import { readAiken } from './aiken'
+import { readAroundCode } from './codeBlocks'
 import { readGift } from './gift'
 import { letterOf } from './letterOf'
+import { MAX_LISTED_QUESTIONS, MAX_QUESTIONS_TEXT_LENGTH } from './questionLimits'
 import { isProblem, problem } from './reading'
 import type { QuestionProblem, Reading } from './reading'
-import { formatRows, readRows } from './spreadsheetRows'
+import { formatRows, readRows, readUnknownTable } from './spreadsheetRows'
 import { readTypedText } from './typedText'
 
-/** The longest text of questions that is read, in characters. The longest valid list has under 50,000. */
-export const MAX_QUESTIONS_TEXT_LENGTH = 100_000
-/** A longer line cannot be valid, and is refused before any pattern is tried on it. */
-const MAX_LINE_LENGTH = 2000
+/** Only GIFT, with its markup and feedback, can have a longer line. No other format's patterns are tried on one. */
+const MAX_LINE_LENGTH = 4000
 
-export interface ParsedQuestions {
-  /** Complete only if there are no problems. */
+export interface CheckedQuestions extends Omit<Reading, 'results'> {
+  /** Each question in order, or its problem. */
+  entries: (OwnQuestion | QuestionProblem)[]
+}
+
+function readAnyFormat(given: string): Reading {
+  const refusal = (reason: QuestionProblem): Reading => ({ results: [reason], skipped: [] })
+  if (given.length > MAX_QUESTIONS_TEXT_LENGTH) return refusal(problem('text-too-long', 1, '', given.length))
+  const text = given.replace(/^\ufeff/, '').replace(/\r\n?/g, '\n')
+  const lines = text.split('\n')
+  const long = lines.findIndex(({ length }) => length > MAX_LINE_LENGTH)
+  if (long >= 0) return readGift(text) ?? refusal(problem('line-too-long', long + 1, lines[long]))
+  // The strict formats come first, because typed text can be almost anything.
+  return (
+    readAiken(text) ??
+    readRows(text) ??
+    readGift(text) ??
+    readUnknownTable(text) ??
+    readAroundCode(text, rest => readAiken(rest) ?? readTypedText(rest))
+  )
+}
+
+export function checkQuestions(text: string): CheckedQuestions {
+  const { results, skipped, table } = readAnyFormat(text)
+  const entries = results.slice(0, MAX_LISTED_QUESTIONS).map(withinLimits)
+  const surplus = results[MAX_LISTED_QUESTIONS]
+  if (surplus !== undefined) entries.push(problem('too-many-questions', surplus.line, '', results.length))
+  return { entries, skipped: skipped.toSorted((a, b) => a - b), table }
+}
+
+/** Like `checkQuestions`, but with the usable questions and the problems apart. */
+export function parseQuestions(text: string): {
   questions: OwnQuestion[]
   problems: QuestionProblem[]
-  /** The numbers of the lines that were left out as headings or remarks. */
   skipped: number[]
-}
-
-function sizeProblem(text: string): QuestionProblem | null {
-  if (text.length > MAX_QUESTIONS_TEXT_LENGTH) return problem('text-too-long', 1, '', text.length)
-  const lines = text.split(/\r\n|[\r\n]/)
-  const long = lines.findIndex(({ length }) => length > MAX_LINE_LENGTH)
-  return long < 0 ? null : problem('line-too-long', long + 1, lines[long])
-}
-
-export function parseQuestions(given: string): ParsedQuestions {
-  const oversized = sizeProblem(given)
-  if (oversized !== null) return { questions: [], problems: [oversized], skipped: [] }
-  const text = given.replace(/^\ufeff/, '').replace(/\r\n?/g, '\n')
-  // The strict formats come first, because typed text can be almost anything.
-  const reading = readAiken(text) ?? readRows(text) ?? readGift(text) ?? readTypedText(text)
-  const results = reading.results.slice(0, MAX_PREPARED_QUESTIONS).map(withinLimits)
-  const surplus = reading.results[MAX_PREPARED_QUESTIONS]
-  if (surplus !== undefined) results.push(problem('too-many-questions', surplus.line, '', reading.results.length))
+} {
+  const { entries, skipped } = checkQuestions(text)
   return {
-    questions: results.flatMap(result => (isProblem(result) ? [] : result)),
-    problems: results.filter(isProblem),
-    skipped: reading.skipped.toSorted((a, b) => a - b)
+    questions: entries.flatMap(entry => (isProblem(entry) ? [] : entry)),
+    problems: entries.filter(isProblem),
+    skipped
   }
 }
 
 function withinLimits(read: Reading['results'][number]): OwnQuestion | QuestionProblem {
   if (isProblem(read)) return read
   const { answerLines, correct, line, options, text } = read
-  if (text === '') return problem('no-question', line)
-  if (text.length > MAX_QUESTION_LENGTH) return problem('question-too-long', line, text)
+  if (partsOf(text).heading === '') return problem('no-question', line)
+  if (proseLength(text) > MAX_QUESTION_LENGTH) return problem('question-too-long', line, text, proseLength(text))
+  if (hasTooMuchCode(text)) return problem('code-too-long', line, text)
   if (options.length < 2) return problem('too-few-answers', line, text, options.length)
   if (options.length > MAX_OPTIONS) return problem('too-many-answers', line, text, options.length)
   const long = options.findIndex(({ length }) => length > MAX_OPTION_LENGTH)

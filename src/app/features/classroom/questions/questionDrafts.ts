@@ -2,7 +2,7 @@
  * Decides which lines of a typed text are questions, and which are their answers. Such text has no grammar, so these
  * rules are guesses, which the teacher checks in the preview. A *block* is a group of lines between blank ones.
  */
-import { asks, isFirstLetter, isNumber, readAnswer, readAnswerKey, readQuestion } from './textLines'
+import { asks, isFirstLetter, isNumber, isStatement, readAnswer, readAnswerKey, readQuestion } from './textLines'
 import type { AnswerLine, TextLine } from './textLines'
 
 /** A question as it was typed, not yet checked. */
@@ -56,13 +56,14 @@ export function draftsOf(allLines: readonly TextLine[]): { drafts: Draft[]; rema
     const role = roleOf({ line, answer, draft, last, following, next })
     if (role === 'question') drafts.push(draftOf(line, answer, draft))
     else if (role === 'answer') addAnswer(draft, answer)
-    else if (last === undefined) extendQuestion(draft, line.text)
+    else if (last === undefined || role === 'closing') extendQuestion(draft, line.text)
     else Object.assign(last, continued(last, answer))
   }
   return { drafts, remarks: allLines.filter(isRemark).map(({ number }) => number) }
 }
 
-type Role = 'question' | 'answer' | 'continuation'
+/** A `closing` line is the sentence that asks about the statements above it. */
+type Role = 'question' | 'answer' | 'continuation' | 'closing'
 
 /** A line with its neighbours. */
 interface Surroundings {
@@ -92,6 +93,8 @@ function roleOf(surroundings: Surroundings): Role {
   // The line is plain, so only its place can tell.
   if (draft.text === '') return 'continuation'
   if (last === undefined) return roleBeforeAnswers(line, draft, isListed(next))
+  const endsStatements = isStatement(last.typed) && next?.label === 'a' && draft.answers.every(each => !isMarked(each))
+  if (endsStatements && !asks(draft.text)) return 'closing'
   if (line.startsBlock) return 'question'
   return isListed(last) ? roleBelowList(surroundings) : roleBelowPlainAnswers(surroundings)
 }
@@ -157,10 +160,12 @@ function draftOf(line: TextLine, answer: AnswerLine, previous: Draft | undefined
   return { line: line.number, text, isAnnounced, isCertain: isAnnounced || asks(text) || isStray || isKey, answers: [] }
 }
 
-/** The plain lines between a question and its first listed answer are the rest of the question. */
+/** The plain lines between a question and its first listed answer are the rest of the question, and so are its statements. */
 function addAnswer(draft: Draft, answer: Draft['answers'][number]): void {
   if (isListed(answer) && !draft.answers.some(each => isListed(each) || isMarked(each)))
     for (const { text } of draft.answers.splice(0)) extendQuestion(draft, text)
+  if (answer.label === 'a' && draft.answers.every(({ typed }) => isStatement(typed)))
+    for (const { typed } of draft.answers.splice(0)) draft.text += `\n${typed}`
   draft.answers.push(answer)
 }
 

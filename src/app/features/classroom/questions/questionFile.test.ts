@@ -1,5 +1,8 @@
+import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate'
 import { expect, it } from 'vitest'
-import { MAX_QUESTIONS_FILE_BYTES, readQuestionFile } from './questionFile'
+import { workbookOf } from '#app/testing/workbook'
+import { readQuestionFile } from './questionFile'
+import { MAX_QUESTIONS_FILE_BYTES, MAX_WORKBOOK_XML_BYTES } from './questionLimits'
 
 const read = (text: string, encoding: 'utf8' | 'utf16le' | 'latin1') =>
   readQuestionFile(new Blob([Buffer.from(text, encoding)]))
@@ -22,4 +25,46 @@ it.each([
   ['empty', ' \r\n']
 ])('refuses a file as %s', async (problem, bytes) => {
   expect(await read(bytes, 'latin1')).toEqual({ problem })
+})
+
+it('reads the sheet that has questions, with every cell as text', async () => {
+  const rows = [
+    ['Question', 'A', 'B', 'C'],
+    ['"Why"\n<b>?', '=1+1', 0.1 + 0.2, '007']
+  ]
+  const text = 'Question\tA\tB\tC\n"""Why""\n<b>?"\t=1+1\t0.3\t007'
+  const file = new Blob([workbookOf({ Notes: [['Read me']], Quiz: rows })])
+  expect(await readQuestionFile(file)).toEqual({ text, isLegacy: false, sheet: 'Quiz' })
+})
+
+it('skips a hidden sheet, and keeps a superscript', async () => {
+  const raised = '<r><t>2</t></r><r><rPr><vertAlign val="superscript"/><sz val="11"/></rPr><t>8</t></r>'
+  const edited = Object.entries(unzipSync(workbookOf({ Old: [['Old']], New: [['28']] }))).map(([name, part]) => [
+    name,
+    strToU8(strFromU8(part).replace('name="Old"', '$& state="hidden"').replace('<t>28</t>', raised))
+  ])
+  expect(await readQuestionFile(new Blob([zipSync(Object.fromEntries(edited))]))).toEqual({
+    text: '2^8',
+    isLegacy: false
+  })
+})
+
+function withFalseSizes(archive: Uint8Array): Buffer {
+  const bytes = Buffer.from(archive)
+  for (const [signature, offset] of [
+    ['PK\x03\x04', 22],
+    ['PK\x01\x02', 24]
+  ] as const)
+    for (let at = bytes.indexOf(signature); at >= 0; at = bytes.indexOf(signature, at + 1))
+      bytes.writeUInt32LE(9, at + offset)
+  return bytes
+}
+
+it.each([
+  ['workbook-too-large', () => withFalseSizes(workbookOf({ Quiz: [['x'.repeat(MAX_WORKBOOK_XML_BYTES)]] }))],
+  ['workbook-too-large', () => workbookOf({ Quiz: Object.assign([], { 1_000_000: ['far'] }) })],
+  ['bad-workbook', () => zipSync({ 'xl/workbook.xml': strToU8('<') })],
+  ['document', () => zipSync({ 'word/document.xml': strToU8('<a/>') })]
+])('refuses an archive as %s', async (problem, bytes) => {
+  expect(await readQuestionFile(new Blob([bytes()]))).toEqual({ problem })
 })

@@ -1,14 +1,38 @@
 /** Reads the text of a file of questions, or says what kind of file it is instead. */
 import { decodeTextFile, documentFormatOf } from '#bridge/text/fileText'
 import type { DocumentFormat } from '#bridge/text/fileText'
+import { MAX_QUESTIONS_FILE_BYTES } from './questionLimits'
+import { readRows } from './spreadsheetRows'
+import { formatTable } from './tableColumns'
 
-/** The largest file of questions that is opened, in bytes. It holds the longest valid list in any encoding. */
-export const MAX_QUESTIONS_FILE_BYTES = 200_000
+export type FileProblem =
+  | DocumentFormat
+  | 'not-text'
+  | 'too-large'
+  | 'empty'
+  | 'unreadable'
+  | 'workbook-too-large'
+  | 'bad-workbook'
+  | 'no-reader'
 
-export type FileProblem = DocumentFormat | 'not-text' | 'too-large' | 'empty' | 'unreadable'
+/**
+ * `isLegacy` means that the file is not Unicode, so that its encoding is a guess. `sheet` names the one that was read,
+ * if a workbook has several.
+ */
+export type QuestionFile = { text: string; isLegacy: boolean; sheet?: string } | { problem: FileProblem }
 
-/** `isLegacy` means that the file is not Unicode, so that its encoding is a guess. */
-export type QuestionFile = { text: string; isLegacy: boolean } | { problem: FileProblem }
+/** Takes the first sheet that has questions, or else the first that has anything. */
+async function readWorkbookFile(bytes: Uint8Array): Promise<QuestionFile> {
+  const reader = await import('./workbook').catch(() => null)
+  const sheets = (await reader?.readSheets(bytes)) ?? 'no-reader'
+  if (typeof sheets === 'string') return { problem: sheets }
+  const filled = sheets
+    .map(({ name, rows }) => ({ name, text: formatTable(rows).trimEnd() }))
+    .filter(({ text }) => text !== '')
+  const chosen = filled.find(({ text }) => readRows(text) !== null) ?? filled[0]
+  if (chosen === undefined) return { problem: 'empty' }
+  return { text: chosen.text, isLegacy: false, ...(filled.length > 1 && { sheet: chosen.name }) }
+}
 
 export async function readQuestionFile(file: Blob): Promise<QuestionFile> {
   const start = await file
@@ -17,8 +41,12 @@ export async function readQuestionFile(file: Blob): Promise<QuestionFile> {
     .catch(() => null)
   if (start === null) return { problem: 'unreadable' }
   const format = documentFormatOf(new Uint8Array(start))
+  const isTooLarge = file.size > MAX_QUESTIONS_FILE_BYTES
+  const isArchive = format === 'document' && new TextDecoder().decode(start.slice(0, 2)) === 'PK'
+  if (isArchive && !isTooLarge) return readWorkbookFile(new Uint8Array(start))
+  if (isArchive && file instanceof File && /\.xlsx$/i.test(file.name)) return { problem: 'too-large' }
   if (format !== null) return { problem: format }
-  if (file.size > MAX_QUESTIONS_FILE_BYTES) return { problem: 'too-large' }
+  if (isTooLarge) return { problem: 'too-large' }
   const unicode = decodeTextFile(start)
   // A guess is safe here, because the teacher sees the text before it is used.
   const text = unicode ?? new TextDecoder('windows-1252').decode(start).replace(/\r\n?/g, '\n')

@@ -8,6 +8,8 @@ export interface QuestionProblem {
     | 'too-many-questions'
     | 'no-question'
     | 'question-too-long'
+    | 'code-too-long'
+    | 'code-in-answer'
     | 'too-few-answers'
     | 'too-many-answers'
     | 'answer-too-long'
@@ -34,11 +36,19 @@ export interface ReadQuestion extends OwnQuestion {
   answerLines?: number[]
 }
 
+/** A table whose columns the teacher must assign. */
+export interface UnclearTable {
+  rows: string[][]
+  /** Whether the first row seems to hold headings. */
+  hasHeadings: boolean
+}
+
 export interface Reading {
   /** One for each question, in order. */
   results: (ReadQuestion | QuestionProblem)[]
   /** The numbers of the lines that were left out as headings or remarks. */
   skipped: number[]
+  table?: UnclearTable
 }
 
 export const problem = (

@@ -3,25 +3,20 @@ import { MAX_OPTIONS } from '#bridge/classroom/classQuestions'
 import type { OwnQuestion } from '#bridge/classroom/classroom'
 import { readTable } from '#bridge/text/csvReader'
 import type { Separator } from '#bridge/text/csvReader'
+import { questionTextOf } from './codeBlocks'
 import { letterOf } from './letterOf'
-import { problem } from './reading'
-import type { QuestionProblem, Reading, ReadQuestion } from './reading'
+import { isProblem, problem } from './reading'
+import type { QuestionProblem, Reading, ReadQuestion, UnclearTable } from './reading'
+import { areCounted, labelOf, rolesOf } from './tableColumns'
+import type { ColumnRole } from './tableColumns'
 import { asks, tidied } from './textLines'
 
 /** A question and two answers. */
 const MIN_CELLS = 3
 
-/** The headings of the columns. The first match counts. */
-const ROLES = [
-  [
-    'ignored',
-    /^(?:question )?(?:#$|(?:no|nr|number|id|type|points?|marks?|time|topic|explanation|feedback|notes?)\b)/i
-  ],
-  ['answer', /^(?:[a-j1-9][.)]?$|(?:answer|option|choice)[ _]?[a-j\d]\b)/i],
-  ['key', /^(?:(?:correct|right|solution|(?:answer )?key)(?![a-z])|answer$)/i],
-  ['question', /^(?:questions?|prompt|q)(?: text)?(?:$| [-(])/i]
-] as const
-type Role = (typeof ROLES)[number][0]
+const SEPARATORS = ['\t', ',', ';'] as const
+/** A title and instructions above a table take at most this many rows. */
+const MAX_ROWS_ABOVE = 30
 
 /** Word puts a tab after the number or letter of a list, and teachers put tabs between lettered answers. */
 const LIST_ITEM = /^\*?\(?[a-f][.)](?: |$)/i
@@ -30,33 +25,84 @@ interface Row {
   line: number
   /** Without the empty cells at the end. */
   cells: string[]
+  /** All cells as they were written, with their line breaks. */
+  raw: string[]
 }
 
 const isFull = ({ cells }: Row): boolean => cells.filter(cell => cell !== '').length >= MIN_CELLS
+const isNumbering = (cell = ''): boolean => /^(?:\d+[.)]?)?$/.test(cell)
+const linesOf = (rows: readonly Row[]): number[] => rows.map(({ line }) => line)
 
-/** @returns null if the text is not a table */
+function rowsOf(text: string, separator: Separator): Row[] {
+  return readTable(text, separator).map(({ line, cells }) => {
+    const raw = cells.map(cell => cell.text)
+    const texts = raw.map(tidied)
+    return { line, raw, cells: texts.slice(0, texts.findLastIndex(cell => cell !== '') + 1) }
+  })
+}
+
+/** @returns null unless the text is a table with known headings, or one that clearly needs none */
 export function readRows(text: string): Reading | null {
-  for (const separator of ['\t', ',', ';'] as const) {
-    const all = rowsOf(text, separator)
-    // A title may stand above the table.
+  const tables = SEPARATORS.map(separator => ({ separator, all: rowsOf(text, separator) }))
+  for (const { all } of tables) {
+    const firstFull = all.find(isFull)
+    // Among other text, a header must name an answer too.
+    const isHeader = (row: Row): boolean =>
+      isFull(row) && (rolesOf(row.cells)?.some(role => role === 'answer' || row === firstFull) ?? false)
+    const at = all.slice(0, MAX_ROWS_ABOVE).findIndex(isHeader)
+    const isBelowQuestions = all.slice(0, at).some(row => isFull(row) && asks(row.cells[0] ?? ''))
+    if (at >= 0 && !isBelowQuestions)
+      return { ...readBelowHeader(all[at]!, all.slice(at + 1)), skipped: linesOf(all.slice(0, at)) }
+  }
+  for (const { separator, all } of tables) {
     const start = all.findIndex(({ cells }) => cells.length > 1)
     const rows = all.slice(start)
-    const [first] = rows
-    if (first === undefined || !isFull(first)) continue
-    const skipped = all.slice(0, start).map(({ line }) => line)
-    const roles = rolesOf(first)
-    if (roles !== null) return { results: readBelowHeader(first, roles, rows.slice(1)), skipped }
-    if (isTableWithoutHeader(all, separator)) return { results: rows.map(readWithoutHeader), skipped }
+    if (start < 0 || !isFull(rows[0]!) || !isTableWithoutHeader(all, separator) || startsWithHeadings(rows)) continue
+    const results = rows.map(readWithoutHeader)
+    const unclear = results.find(result => isProblem(result) && result.code === 'needs-header')
+    const skipped = linesOf(all.slice(0, start))
+    return unclear === undefined ? { results, skipped } : { results: [unclear], skipped, table: tableOf(rows, false) }
   }
   return null
 }
 
-function rowsOf(text: string, separator: Separator): Row[] {
-  return readTable(text, separator).map(({ line, cells }) => {
-    const texts = cells.map(cell => tidied(cell.text))
-    return { line, cells: texts.slice(0, texts.findLastIndex(cell => cell !== '') + 1) }
-  })
+/** Recognises any other table by its shape, so that it is never read as typed text. */
+export function readUnknownTable(text: string): Reading | null {
+  for (const separator of SEPARATORS) {
+    const all = rowsOf(text, separator)
+    // People type a space after a comma, and spreadsheets do not.
+    const isRow = (row: Row): boolean =>
+      isFull(row) &&
+      !LIST_ITEM.test(row.cells[0] ?? '') &&
+      row.cells.some(cell => /\p{L}{2}/u.test(cell)) &&
+      !row.raw.slice(1).every(cell => cell.startsWith(' '))
+    const full = all.filter(isRow)
+    const width = full.at(-1)?.raw.length
+    const start = all.findIndex(row => isRow(row) && row.raw.length === width)
+    const rows = all.slice(start)
+    const alike = rows.filter(({ raw }) => raw.length === width)
+    const isBelowQuestion = all.slice(0, start).some(({ cells }) => cells.length === 1 && asks(cells[0] ?? ''))
+    if (start < 0 || isBelowQuestion || alike.filter(isRow).length < 2 || 3 * alike.length < 2 * rows.length) continue
+    const table = tableOf(rows, startsWithHeadings(rows))
+    return {
+      results: [
+        problem(
+          'unknown-column',
+          rows[0]!.line,
+          rows[0]!.cells.find(cell => cell !== '')
+        )
+      ],
+      skipped: linesOf(all.slice(0, start)),
+      table
+    }
+  }
+  return null
 }
+
+const tableOf = (rows: readonly Row[], hasHeadings: boolean): UnclearTable => ({
+  rows: rows.map(({ raw }) => raw),
+  hasHeadings
+})
 
 /** Typed text has commas too, so they need more evidence than tabs. */
 function isTableWithoutHeader(rows: Row[], separator: Separator): boolean {
@@ -66,35 +112,62 @@ function isTableWithoutHeader(rows: Row[], separator: Separator): boolean {
   return full.length === rows.length && rows.every(isQuestion)
 }
 
-/** @returns null if the row is not a header */
-function rolesOf({ cells }: Row): (Role | undefined)[] | null {
-  const roles = cells.map(cell => ROLES.find(([, heading]) => heading.test(cell))?.[0])
-  if (roles.includes('question')) return roles
-  // In another language, the letters of the answers give the header away, as in "Frage, A, B, Richtig".
-  const [first = '', ...others] = cells
-  const letters = others.slice(0, -1)
-  const isLettered = letters.length > 1 && letters.every((cell, i) => cell === letterOf(i))
-  const isHeader = isLettered && /^\p{L}+$/u.test(first) && roles.at(-1) !== 'answer'
-  return isHeader ? ['question', ...roles.slice(1, -1), 'key'] : null
+/** Whether the first row differs from the others as headings or a title would. */
+function startsWithHeadings([first, ...others]: readonly Row[]): boolean {
+  if (first === undefined || others.length === 0 || first.cells.some(asks)) return false
+  const isKey = (cell = ''): boolean => /^[A-F1-6]$/i.test(cell)
+  const headsKeys = first.cells.some((cell, i) => cell.length > 1 && others.every(({ cells }) => isKey(cells[i])))
+  const isShort = first.cells.every(cell => cell.split(' ').length <= 3)
+  const othersAsk = 2 * others.filter(({ cells }) => cells.some(asks)).length >= others.length
+  return (
+    (isShort && othersAsk) ||
+    (headsKeys && first.raw.length === others[0]!.raw.length) ||
+    first.cells.some((cell, i) => areCounted(cell, first.cells[i + 1]))
+  )
 }
 
-function readBelowHeader(header: Row, roles: (Role | undefined)[], rows: Row[]): Reading['results'] {
-  const unknown = header.cells.find((cell, i) => cell !== '' && roles[i] === undefined)
-  if (unknown !== undefined) return [problem('unknown-column', header.line, unknown)]
-  return rows.map(({ line, cells }) => {
-    const stray = cells.find((cell, i) => cell !== '' && roles[i] === undefined)
-    if (stray !== undefined) return problem('unknown-column', line, stray)
-    const cellsOf = (wanted: Role): string[] => roles.flatMap((role, i) => (role === wanted ? (cells[i] ?? '') : []))
-    return questionOf(line, cellsOf('question').join(' ').trim(), cellsOf('answer'), cellsOf('key')[0])
+function readBelowHeader(header: Row, rows: Row[]): Omit<Reading, 'skipped'> {
+  const roles = rolesOf(header.cells) ?? []
+  const width = rows.reduce((widest, { cells }) => Math.max(widest, cells.length), header.cells.length)
+  const columns = Array.from({ length: width }, (_, i) => i)
+  const columnsOf = (wanted: ColumnRole): number[] => columns.filter(i => roles[i] === wanted)
+  const [questions, [key]] = [columnsOf('question'), columnsOf('key')]
+  const headingOf = (column: number): string => header.cells[column] ?? ''
+  // The key names a column by its heading, wherever that stands.
+  const answers = columnsOf('answer').sort((a, b) => labelOf(headingOf(a)).localeCompare(labelOf(headingOf(b))))
+  const labels = answers.map(column => labelOf(headingOf(column)))
+
+  const isUnknown = (i: number): boolean =>
+    roles[i] === undefined &&
+    rows.some(({ cells }) => (headingOf(i) === '' && i < questions[0]! ? !isNumbering(cells[i]) : Boolean(cells[i])))
+  const unknown = columns.filter(isUnknown)
+  const headed = unknown.find(i => headingOf(i) !== '')
+  const table = tableOf([header, ...rows], true)
+  if (headed !== undefined) return { results: [problem('unknown-column', header.line, headingOf(headed))], table }
+
+  const filled = rows.filter(({ cells }) => [...questions, ...answers].some(i => cells[i]))
+  const results = filled.map(({ line, cells, raw }) => {
+    const stray = unknown.find(i => cells[i])
+    if (stray !== undefined) return problem('unknown-column', line, cells[stray])
+    const text = questionTextOf(questions.map(i => raw[i] ?? '').join('\n'))
+    return questionOf(
+      line,
+      text,
+      answers.map(i => cells[i] ?? ''),
+      key === undefined ? undefined : (cells[key] ?? ''),
+      labels
+    )
   })
+  return { results, ...(unknown.length > 0 && { table }) }
 }
 
 /** The question comes first. The last cell names the correct answer if it is its letter, or repeats it. */
-function readWithoutHeader({ line, cells }: Row): ReadQuestion | QuestionProblem {
-  const [text = '', ...rest] = cells
+function readWithoutHeader({ line, cells, raw }: Row): ReadQuestion | QuestionProblem {
+  const text = questionTextOf(raw[0] ?? '')
+  const rest = cells.slice(1)
   const last = rest.at(-1) ?? ''
   const before = rest.slice(0, -1)
-  if (/^\d+[.)]?$/.test(text)) return problem('needs-header', line, text)
+  if (isNumbering(text)) return problem('needs-header', line, text || last)
   if (before.length < 2) return questionOf(line, text, rest)
 
   const isLetter = (cell: string): boolean => /^[a-f]$/i.test(cell)
@@ -107,20 +180,29 @@ function readWithoutHeader({ line, cells }: Row): ReadQuestion | QuestionProblem
 /**
  * @param answers one for each column, so some may be empty
  * @param key the cell that names the correct answer. Without such a column, an asterisk marks it.
+ * @param labels the letters or digits in the headings of the answers
  */
-function questionOf(line: number, text: string, answers: string[], key?: string): ReadQuestion | QuestionProblem {
+function questionOf(
+  line: number,
+  text: string,
+  answers: string[],
+  key?: string,
+  labels = answers.map((_, i) => letterOf(i))
+): ReadQuestion | QuestionProblem {
   const filled = answers.flatMap((option, column) => (option === '' ? [] : { option, column }))
   const options = filled.map(({ option }) => option)
   if (key === undefined) return markedByAsterisk({ line, text, options, correct: null })
   if (key === '') return { line, text, options, correct: null }
 
-  const byLetter = filled.findIndex(({ column }) => letterOf(column) === key.toUpperCase())
+  const byLabel = filled.findIndex(({ column }) => labels[column] === key.toUpperCase())
+  const byLetter = byLabel >= 0 ? byLabel : filled.findIndex(({ column }) => letterOf(column) === key.toUpperCase())
   if (byLetter >= 0) return { line, text, options, correct: byLetter }
   const byPosition = filled.findIndex(({ column }) => String(column + 1) === key)
   const byText = options.findIndex(option => option.toLowerCase() === key.toLowerCase())
   const [correct, other] = new Set([byPosition, byText].filter(position => position >= 0))
   const isClear = correct !== undefined && other === undefined
-  return isClear ? { line, text, options, correct } : problem('unknown-key', line, key)
+  if (isClear) return { line, text, options, correct }
+  return /^\w(?: ?[,;] ?\w)+$/.test(key) ? problem('several-correct', line, text) : problem('unknown-key', line, key)
 }
 
 function markedByAsterisk(question: ReadQuestion): ReadQuestion | QuestionProblem {

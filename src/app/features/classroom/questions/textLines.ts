@@ -68,7 +68,7 @@ const LEADING_TICK = /^(?:[[(][x*✓✔][\])]|[✓✔✅☑☒\uf0fc]\ufe0f?|[[(
 const TRAILING_TICK =
   /(?:[✓✔✅☑\uf0fc]\ufe0f?|\[[x✓✔]\]| \([x*✓✔]\)|[[(](?:correct|right)(?: answer)?[\])]\.?|(?:<-+|←| [-–—]) ?correct(?: answer)?)$/iu
 /** Word corrects "(c)" to a copyright sign. */
-const LETTER = /^(?:[([]?(\p{L}|[ivx]{2,3})(?:[)\]）．]|[.:](?!\p{L}\.))|([A-F]) [-–—] |(©)) ?(?=\S)/u
+const LETTER = /^(?:[([]?(\p{L}|[ivx]{2,3}|[IVX]{2,3})(?:[)\]）．]|[.:](?!\p{L}\.))|([A-F]) [-–—] |(©)) ?(?=\S)/u
 /** The first letter of the Latin, Cyrillic, Greek, Hebrew and Arabic alphabets, and the Roman 1. */
 const FIRST_LETTERS = new Set(['a', 'а', 'α', 'א', 'أ', 'i'])
 const NUMBER = /^\(?(\d{1,3})(?:[)）．、]|[.:](?!\d)) ?(?=\S)/
@@ -80,6 +80,8 @@ const STARRED_NAME = /^\p{Lu}\*$/u
 /** An instruction in brackets may follow the question mark. */
 export const asks = (text: string): boolean => /[?？؟]["”’')*]*(?: \([^()]*\))?$/.test(text)
 export const isFirstLetter = (label: string | null): boolean => FIRST_LETTERS.has(label ?? '')
+/** Recognises a statement to which answers such as "i and ii" refer. */
+export const isStatement = (line: string): boolean => /^\(?(?:i{1,3}|iv|vi{0,3})[.)] \S/i.test(line)
 export const isNumber = (label: string | null): boolean => /^\d+$/.test(label ?? '')
 
 /** @param followsLetter whether the answer before has a letter. Otherwise "L. Lamport" keeps its initial. */

@@ -1,11 +1,13 @@
 <script lang="ts">
   import type { ClassBoard, ClassStudent } from '#bridge/classroom/classroom'
+  import { partsOf } from '#bridge/classroom/questionParts'
   import { useApp } from '#app/shell/appContext'
   import FailedPart from '#app/shell/FailedPart.svelte'
   import { answerText as a } from '#app/i18n/classroom/answers'
   import { answeredText, headline } from '../boardText'
   import { answerFeedback } from './predictionFeedback'
   import { letterOf } from '../questions/letterOf'
+  import QuestionDetails from '../questions/QuestionDetails.svelte'
   import type { StudentClient } from './studentClient.svelte'
   import ExperimentResult from '../experiments/ExperimentResult.svelte'
 
@@ -38,7 +40,8 @@
 </script>
 
 {#if isOpen && question}
-  <h2 class={{ isLong }}><bdi>{question.text}</bdi></h2>
+  <h2 class={{ isLong }}><bdi>{partsOf(question.text).heading}</bdi></h2>
+  <QuestionDetails text={question.text} />
   <ul class={['options', { isLong }]}>
     {#each question.options as option, i (i)}
       <li>
@@ -58,6 +61,7 @@
 {:else}
   <h2 class={{ isLong: isLong && !board.outcome }}><bdi>{headline(board).heading}</bdi></h2>
   {#if feedback}<p class={{ good: feedback.isRight }} role="status"><strong>{feedback.text}</strong></p>{/if}
+  {#if question}<QuestionDetails text={question.text} />{/if}
   {#if board.outcome}
     {#await import('../experiments/ResultExplanation.svelte') then { default: ResultExplanation }}
       <ResultExplanation outcome={board.outcome} {question} {chosen} />

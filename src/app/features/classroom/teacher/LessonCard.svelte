@@ -2,10 +2,12 @@
   import { tick } from 'svelte'
   import type { Snippet } from 'svelte'
   import type { ClassBoard, ExperimentName, OwnQuestion, PreparedList } from '#bridge/classroom/classroom'
+  import { partsOf } from '#bridge/classroom/questionParts'
   import { needsVolunteer } from '#core/classroom/readiness'
   import { classText as c } from '#app/i18n/classroom/classroom'
   import { questionText as q } from '#app/i18n/classroom/questions'
   import { simulatedText } from '#app/i18n/classroom/simulatedStudents'
+  import QuestionDetails from '../questions/QuestionDetails.svelte'
   import { answeredText, headline, resultText } from '../boardText'
   import type { SendCommand } from '../classClient.svelte'
   import { presentStudents } from '../presentStudents'
@@ -86,7 +88,8 @@
         <h2>{resultText(board.outcome).heading}</h2>
         <p class="muted">{resultText(board.outcome).more}</p>
       {:else if board.question}
-        <h2><bdi>{board.question.text}</bdi></h2>
+        <h2><bdi>{partsOf(board.question.text).heading}</bdi></h2>
+        <QuestionDetails text={board.question.text} />
         <p class="muted">
           {answeredText(board)}.
           {#if board.question.counts === null && unanswered.length > 0 && unanswered.length < 5}{c.stillThinking(
