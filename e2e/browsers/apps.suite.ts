@@ -176,7 +176,7 @@ describe.each(ENGINES)('an application in %s', engine => {
       port1.onmessage = () => { for (let i = 0; i < 20000; i++) port1.postMessage({ type: 'alert', text: 'Again' }) }
     </script>`
     await tab.until('the file field', chooseFile, flood)
-    await tab.waitForText(/thousands of messages in a second/)
+    await tab.waitForText(/thousands of messages within seconds/)
   })
 
   it('has reached no other address meanwhile', () => {

@@ -12,7 +12,7 @@ import type { FrameMessage } from './messages'
 import { RateLimit } from './rateLimit'
 
 /** Nobody can read more, and a loop of `alert` or `console.log` must not stall the page. */
-const MAX_NOTICES_PER_SECOND = 200
+const MAX_NOTICES_PER_SECOND = 100
 
 const { port1, port2 } = new MessageChannel()
 parent.postMessage('connect', '*', [port2])
@@ -20,7 +20,7 @@ const post = (message: FrameMessage): void => port1.postMessage(message)
 
 /** Each kind has its own limit, so that a talkative file's errors still arrive. */
 function limited(): typeof post {
-  const limit = new RateLimit(MAX_NOTICES_PER_SECOND)
+  const limit = new RateLimit(MAX_NOTICES_PER_SECOND, 1000)
   return message => {
     if (limit.take()) post(message)
   }

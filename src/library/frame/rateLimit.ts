@@ -1,14 +1,17 @@
-/** Limits events per second. It reads the clock and sets no timer, so it also works within an endless loop. */
+/** Limits the events in each period. It reads the clock and sets no timer, so it also works within an endless loop. */
 export class RateLimit {
   #left = 0
   #refillAt = 0
 
-  constructor(private readonly perSecond: number) {}
+  constructor(
+    private readonly count: number,
+    private readonly periodMs: number
+  ) {}
 
   /** Counts one event. @returns false if there have been too many */
   take(): boolean {
     const now = performance.now()
-    if (now >= this.#refillAt) [this.#left, this.#refillAt] = [this.perSecond, now + 1000]
+    if (now >= this.#refillAt) [this.#left, this.#refillAt] = [this.count, now + this.periodMs]
     return this.#left-- > 0
   }
 }

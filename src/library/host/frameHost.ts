@@ -16,8 +16,8 @@ import type { LaunchChannels } from './launchChannels'
 
 /** The most copies of applications in one frame. Each makes the node read its channel at every block. */
 const MAX_READERS = 16
-/** The most messages per second, besides one verdict for each action. No working application comes near it. */
-const MAX_MESSAGES_PER_SECOND = 5000
+/** The most messages in a period, besides one verdict for each action. The period is long, because a slow device reads few in a second. */
+const FLOOD = { messages: 5000, periodMs: 10_000 }
 
 const TOO_MANY_READERS: ApiFailure = {
   ok: false,
@@ -63,7 +63,7 @@ export class FrameHost {
   /** The frame's number for each of its open actions, by the key of the outbox's entry. */
   readonly #numbers = new Map<string, number>()
   readonly #subscriptions: (() => void)[] = []
-  readonly #rate = new RateLimit(MAX_MESSAGES_PER_SECOND)
+  readonly #rate = new RateLimit(FLOOD.messages, FLOOD.periodMs)
   #expectedVerdicts = 0
   #sentMembers = ''
   #isClosed = false

@@ -60,7 +60,7 @@ export const appText = {
       'This application has taken all the actions that it can hold. “Reset” on the teacher’s screen starts it again.',
     stopped: {
       frozen: 'The application stopped responding, so it was closed. It may be in an endless loop.',
-      flooded: 'The application sent the page thousands of messages in a second, so it was closed.',
+      flooded: 'The application sent the page thousands of messages within seconds, so it was closed.',
       navigated:
         'The application tried to go to another address, which the room forbids, and so has ended. To change its own view, it can set location.hash.',
       frozenBefore: 'This page did not close properly while the application ran. It may have an endless loop.',
