@@ -175,6 +175,7 @@ describe.each(ENGINES)('an application in %s', engine => {
       parent.postMessage('connect', '*', [port2])
       port1.onmessage = () => { for (let i = 0; i < 20000; i++) port1.postMessage({ type: 'alert', text: 'Again' }) }
     </script>`
+    await tab.open(`${staticHost.url}?flood#/apps`)
     await tab.until('the file field', chooseFile, flood)
     await tab.waitForText(/thousands of messages within seconds/)
   })
