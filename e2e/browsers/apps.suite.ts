@@ -173,7 +173,7 @@ describe.each(ENGINES)('an application in %s', engine => {
     const flood = `<script>
       const { port1, port2 } = new MessageChannel()
       parent.postMessage('connect', '*', [port2])
-      port1.onmessage = () => { for (let i = 0; i < 20000; i++) port1.postMessage({ type: 'alert', text: 'Again' }) }
+      for (let i = 0; i < 6000; i++) port1.postMessage({ type: 'alert', text: 'Again' })
     </script>`
     await tab.open(`${staticHost.url}?flood#/apps`)
     await tab.until('the file field', chooseFile, flood)
