@@ -18,13 +18,15 @@ const LAB_VIEW = /features\/lab\/\w+\//
 const WORKBENCH = /features\/lab\/workbench\//
 /** A lesson adds the player of its scene. */
 const LESSON = /LessonScreen\.svelte$/
+/** The editor of questions is measured together with the class's page, and holds the table of HTML's entities. */
+const QUESTION_EDITOR = /PreparedQuestions\.svelte$/
 /** The projector's application is measured together with the class's page, which loads before it. */
 const CLASS_APP = /features\/classroom\/apps\//
 /** @param {string} name */
 function budgetOf(name) {
   if (EDITOR.test(name)) return '170 kB'
   if (WORKBENCH.test(name)) return '140 kB'
-  if (LESSON.test(name)) return '115 kB'
+  if (LESSON.test(name) || QUESTION_EDITOR.test(name)) return '115 kB'
   if (LAB_VIEW.test(name)) return '110 kB'
   return CLASS_APP.test(name) ? '90 kB' : '80 kB'
 }

@@ -7,10 +7,10 @@ import { ADVERSARY_KINDS } from '#sim/engine/scenario'
 import { limitSeeds, planBatches, simulatorArgs } from './longRunPlan'
 import type { Batch, Selection } from './longRunPlan'
 
-/** Returns about as many batches as two cores run in an hour. */
+/** Returns about as many batches as two cores run in two hours. */
 function firstBatches(firstSeed: number, selection?: Selection): Batch[] {
   const batches = planBatches(firstSeed, selection)
-  return Array.from({ length: 450 }, () => batches.next().value)
+  return Array.from({ length: 900 }, () => batches.next().value)
 }
 
 const batches = firstBatches(1_000_000)

@@ -76,7 +76,7 @@ const lecture: Scenario['flags'] = random => ({
 /** The seed picks the size of three in four slow classes, which are small. */
 const slowClass: Scenario['flags'] = random => ({
   mix: 'wifi',
-  ...(random.chance(250) && { nodes: random.pick([31, 40]) }),
+  ...(random.chance(250) && { nodes: random.pick([33, 40]) }),
   minutes: 6
 })
 /** Founders take turns, so that invited rooms are crowded too. */

@@ -179,7 +179,7 @@ const Committee = objectOf<Class.ClassCommittee>({
   change: v.optional(v.object({ from: v.nullable(Text), to: Text }))
 })
 
-const App = objectOf<ShownApp>({
+const App = objectOf<Omit<ShownApp, 'replaces'>>({
   id: Text,
   title: Text,
   author: v.nullable(Text),

@@ -28,6 +28,10 @@
   const firstDifference = $derived(log.actions.find(copiesDiffer))
   const firstChange = $derived(log.actions.find(hasVerdictChanged))
   const replayed = $derived(log.actions.filter(({ before, verdicts }) => before && Object.keys(verdicts).length > 0))
+  const summary = $derived.by(() => {
+    if (log.actions.length > 0) return text.count(log.actions.length)
+    return log.replayed.length > 0 ? text.toReplay(log.replayed.length) : text.empty
+  })
   const rewindTo = (action: LoggedAction) => (rewoundTo = log.actions.indexOf(action) + 1)
   const matching = $derived(log.actions.filter(({ message }) => chosenSender === '' || message.sender === chosenSender))
   const senders = $derived.by(() => {
@@ -70,13 +74,7 @@
   {/if}
   <div class="flow apart">
     <h2>{text.heading}</h2>
-    <span class="small muted"
-      >{log.actions.length > 0
-        ? text.count(log.actions.length)
-        : log.replayed.length > 0
-          ? text.toReplay(log.replayed.length)
-          : text.empty}</span
-    >
+    <span class="small muted">{summary}</span>
   </div>
   {#if senders.length > 2}
     <select aria-label={text.sender} bind:value={chosenSender}>

@@ -69,9 +69,9 @@
     <p class="small"><strong>{text.before(action.before.refusal)}</strong></p>
   {/if}
   {#if onrewind}
-    <button class="link small" type="button" aria-label={text.rewindTo(message.index)} onclick={onrewind}
-      >{text.rewind}</button
-    >
+    <button class="link small" type="button" aria-label={text.rewindTo(message.index)} onclick={onrewind}>
+      {text.rewind}
+    </button>
   {/if}
 </li>
 

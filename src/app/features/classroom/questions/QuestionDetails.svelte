@@ -4,6 +4,7 @@
   /** Shows what follows a question's heading: its numbered statements and its code. Most questions have neither. */
   let { text }: { text: string } = $props()
   const { statements, code } = $derived(partsOf(text))
+  const columns = $derived(Math.max(...(code ?? '').split('\n').map(({ length }) => length)))
 </script>
 
 {#if statements.length > 0 || code !== null}
@@ -12,9 +13,7 @@
     {#if code !== null}
       <!-- A wrapped line would look like other code, so long lines make the type smaller, and at worst scroll. -->
       <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-      <pre dir="ltr" tabindex="0" style:--columns={Math.max(...code.split('\n').map(({ length }) => length))}><code
-          >{code}</code
-        ></pre>
+      <pre dir="ltr" tabindex="0" style:--columns={columns}><code>{code}</code></pre>
     {/if}
   </div>
 {/if}
