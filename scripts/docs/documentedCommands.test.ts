@@ -294,7 +294,7 @@ describe('a user who copies commands from the documentation', { tags: 'slow' }, 
     for (const name of ['protocol.js', 'submissions/ada.js']) writeFileSync(join(folder, name), protocol!.text)
     writeFileSync(
       join(folder, 'course.csv'),
-      'Student,ID,SIS Login ID,Section,Lab 1 (7)\n    Points Possible,,,,10.00\nAda Li,1,ada,A,\n'
+      'Student,ID,SIS Login ID,Section,Lab 1 (7)\n    Points Possible,,,,100.00\nAda Li,1,ada,A,\n'
     )
     writeFileSync(join(folder, 'grade.mjs'), grader!.text)
     // The guide's first script is Vite's configuration, which e2e/appFromVite.spec.ts uses.

@@ -119,7 +119,7 @@ describe('grading', { tags: 'slow', timeout: scaledTimeout(120_000) }, () => {
 
   it('fills in a gradebook for every member of a group, and never writes over it', async () => {
     const book = (grade = '') =>
-      `Student,ID,SIS Login ID,Section,Lab (7)\n    Points Possible,,,,10.00\nA,1,a@x.edu,S,${grade}\nB,2,b@x.edu,S,${grade}\n`
+      `Student,ID,SIS Login ID,Section,Lab (7)\n    Points Possible,,,,7.50\nA,1,a@x.edu,S,${grade}\nB,2,b@x.edu,S,${grade}\n`
     const at = folderWith({
       't.toml': STAGED,
       'book.csv': book(),
