@@ -12,6 +12,7 @@ import { appText } from '../../i18n/room/apps'
 import { declaredServer } from '../../session/declaredServer'
 import { newRequestId, repeatWhileLost } from '../../session/repeatRequest'
 
+/** The timeout of a request that carries no large file. */
 const REQUEST_TIMEOUT_MS = 30_000
 /** Long enough for the largest file while a whole class downloads it. */
 const FILE_TIMEOUT_MS = 120_000

@@ -11,6 +11,7 @@ import type { LoggedAction } from './actionLog.svelte'
 import { TrialNet } from './trialNet.svelte'
 
 const NAMES = appText.trial.players
+/** A trial starts with the fewest players that can disagree. */
 const FIRST_PLAYERS = 2
 
 /** One version of the file on fresh channels. */
