@@ -62,7 +62,7 @@ export function continuing(live: AppSource, recorded: readonly RecordedAction[],
   }
 }
 
-/** Returns a source that can only read, and stands still after the last of these actions. */
+/** Returns a read-only source that delivers these actions and no later ones. */
 export function frozenAfter(recorded: readonly RecordedAction[], { status, members, head }: RoomFacts): AppSource {
   const { height = 0, time: timestamp = 0 } = recorded.at(-1)?.message ?? {}
   return {
