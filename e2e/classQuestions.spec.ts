@@ -2,7 +2,7 @@
 import { zipSync } from 'fflate'
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { workbookOf } from '#app/testing/workbook'
+import { workbookOf } from '#scripts/test/workbook'
 import { audit } from './support/axe'
 import { INSECURE_HOST } from './support/chromium'
 import { Classroom, PHONE, press } from './support/classroom'

@@ -1,7 +1,6 @@
 /** Runs a hostile application in each engine, on a member's node and on the teacher's screen, and tries a faulty one. */
 import { readFileSync } from 'node:fs'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { CREDENTIAL_HEADER } from '#bridge/apps/apps'
 import { firstApplication } from '../support/libraryGuide'
 import { startServer } from '../support/server'
 import type { RunningServer } from '../support/server'
@@ -118,7 +117,7 @@ describe.each(ENGINES)('an application in %s', engine => {
     const game = `<title>Keys</title><p>Keys:<script>onkeydown = ({ key }) => document.body.append(key)</script>`
     const credential = (await teacherUrlOf(server)).split('teacher=')[1]!
     const command = async (body: object) => {
-      const init = { method: 'POST', headers: { [CREDENTIAL_HEADER]: credential }, body: JSON.stringify(body) }
+      const init = { method: 'POST', headers: { 'x-quorumble-credential': credential }, body: JSON.stringify(body) }
       return (await fetch(`${server.url}/api/class/apps`, init)).json()
     }
     const { hosted } = await command({ kind: 'add', file: { fileName: 'keys.html', html: game } })

@@ -1,6 +1,6 @@
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate'
 import { expect, it } from 'vitest'
-import { workbookOf } from '#app/testing/workbook'
+import { workbookOf } from '#scripts/test/workbook'
 import { readQuestionFile } from './questionFile'
 import { MAX_QUESTIONS_FILE_BYTES, MAX_WORKBOOK_XML_BYTES } from './questionLimits'
 
