@@ -5,7 +5,7 @@
  */
 
 /** Tests are never bundled, so they may import whatever they test. */
-const TESTS = '[.]test[.]ts$|/lessons/scenes/testing/'
+const TESTS = '[.]test[.]ts$|/lessons/testing/'
 /** The simulator's command-line entry points, which start threads and print output. */
 const SIM_DRIVERS =
   '^src/sim/(cli/main|cli/fuzz|testing/(countedRoom|defaultRoom|userRoom|randomRecoveries|recoverySchedules))[.]ts$'

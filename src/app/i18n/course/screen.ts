@@ -89,6 +89,8 @@ export const sceneText = {
   nodeNames: ['Moth', 'Fern', 'Otter', 'Wren', 'Quartz', 'Comet', 'Maple', 'Heron', 'Basil', 'Ember'],
   compare: 'Compare',
   run: (number: number, all: number, name: string) => `Run ${number} of ${all}: ${name}`,
+  failure: (name: string) => `The problem: ${name}`,
+  repair: (name: string) => `The repair: ${name}`,
   sideBySide: 'Side by side',
   yourTurn: 'Your turn',
   back: 'Back',

@@ -1,4 +1,13 @@
-/** The things that pictures of consensus are made of. Each is drawn around the given point. */
+/**
+ * The things that pictures of consensus are made of. Each is drawn around the given point. Lessons, levels and the
+ * class's results all follow these rules:
+ *
+ * 1. A seat, which is a dashed circle until a vote fills it, is a vote that a block needs. A full row is a quorum.
+ * 2. A vote has the colour of its block. Its shape says who cast it.
+ * 3. Red marks only a cheat: a node that breaks the rules on purpose, and what it has forged or gained.
+ *    Anything else that goes wrong, such as a crash, a timeout, a halt or a fork, is amber. Green is a success.
+ * 4. Different things look different, so no two messages share a signature.
+ */
 import { drawingText as text } from '../../i18n/ui/drawings'
 import type { Avatar } from '../avatars/avatars'
 import { between, box, COLOUR, disc, face, faded, group, label, line, moved, note, path, placeInGrid } from './marks'
@@ -13,7 +22,7 @@ export const RIVAL_COLOURS = ['#8fc1ff', '#ffb066'] as const
 export const solid = (fill: string): Paint => ({ fill, stroke: COLOUR.ink, width: 1.2 })
 export const tinted = (colour: string): Paint => ({ fill: colour, tint: 0.13, stroke: colour, width: 2 })
 
-export type Tone = 'good' | 'bad' | 'warn' | 'muted'
+export type Tone = 'good' | 'cheat' | 'warn' | 'muted'
 
 /** A verdict in a rounded frame. */
 export function tag(at: Point, words: string, tone: Tone): Marks {
@@ -25,8 +34,8 @@ export function tag(at: Point, words: string, tone: Tone): Marks {
 }
 
 export const tick = (at: Point, stroke = COLOUR.good): Marks => group(at, path('M-6 0l4 5 8-10', { stroke, width: 3 }))
-export const cross = (at: Point, scale = 1): Marks =>
-  group(at, path('M-5-5l10 10m0-10l-10 10', { stroke: COLOUR.bad, width: 2.8 / Math.sqrt(scale) }), { scale })
+export const cross = (at: Point, scale = 1, tone: Tone = 'warn'): Marks =>
+  group(at, path('M-5-5l10 10m0-10l-10 10', { stroke: COLOUR[tone], width: 2.8 / Math.sqrt(scale) }), { scale })
 
 export const block = (at: Point, colour: string, name = '', size = 24): Marks => [
   box(at, [size, size], solid(colour), size / 5),
@@ -53,7 +62,7 @@ export interface Member {
 /** A node without its name. A Byzantine one has horns. */
 export function portrait(at: Point, { avatar, fault }: Member, size = 38): Marks {
   const isDown = fault === 'crashed' || fault === 'cutOff'
-  const horns = path('M-7-11q-13-2-12-17 4 8 15 10zM7-11q13-2 12-17-4 8-15 10z', { fill: COLOUR.bad })
+  const horns = path('M-7-11q-13-2-12-17 4 8 15 10zM7-11q13-2 12-17-4 8-15 10z', { fill: COLOUR.cheat })
   return [
     fault === 'byzantine' && group(at, horns, { scale: size / 38 }),
     faded(isDown ? 0.5 : 1, face(at, avatar, size, isDown ? 'crossed' : 'open'))
@@ -64,27 +73,42 @@ export function portrait(at: Point, { avatar, fault }: Member, size = 38): Marks
 export const member = (at: Point, who: Member, size = 38): Marks => [
   portrait(at, who, size),
   label(moved(at, 0, size / 2 + 10), who.name, { isBold: true, size: 12.5 }),
-  who.fault && note(moved(at, 0, size / 2 + 24), text.faults[who.fault], { colour: COLOUR.bad })
+  who.fault &&
+    note(moved(at, 0, size / 2 + 24), text.faults[who.fault], {
+      colour: who.fault === 'byzantine' ? COLOUR.cheat : COLOUR.warn
+    })
 ]
 
-/** The votes for a block, followed by an empty seat for each that it still needs. */
-export function seats(at: Point, voters: readonly Avatar[], needed: number, size = 22): Marks {
-  const count = Math.max(needed, voters.length)
+/** A vote has the shape of its voter and the colour of its block. */
+export const vote = (at: Point, voter: Avatar, blockColour: string, size = 22): Marks =>
+  face(at, { ...voter, fill: blockColour }, size)
+
+export interface Tally {
+  /** The colour of the block that the votes are for. */
+  colour: string
+  voters: readonly Avatar[]
+  needed: number
+}
+
+/** One seat for each vote that a block needs. Votes beyond those are counted beside the row. */
+export function seats(at: Point, { colour, voters, needed }: Tally, size = 22): Marks {
   const pitch = size + 5
-  const frame = voters.length >= needed ? { ...CARD, stroke: COLOUR.good, width: 2 } : CARD
+  const width = needed * pitch + 8
+  const surplus = voters.length - needed
   return [
-    box(at, [count * pitch + 8, size + 12], frame, 10),
-    Array.from({ length: count }, (_, seat) => {
-      const place = placeInGrid(at, { count, pitch: [pitch, 0] }, seat)
+    box(at, [width, size + 12], surplus >= 0 ? { ...CARD, stroke: COLOUR.good, width: 2 } : CARD, 10),
+    Array.from({ length: needed }, (_, seat) => {
+      const place = placeInGrid(at, { count: needed, pitch: [pitch, 0] }, seat)
       const voter = voters[seat]
-      return voter === undefined ? disc(place, size / 2 - 1, EMPTY) : face(place, voter, size)
-    })
+      return voter === undefined ? disc(place, size / 2 - 1, EMPTY) : vote(place, voter, colour, size)
+    }),
+    surplus > 0 && note(moved(at, width / 2 + 3, 0), `+${surplus}`, { anchor: 'start' })
   ]
 }
 
-/** A stopwatch whose face fills up, and turns red when the timeout is over. */
+/** A stopwatch whose face fills up, and turns amber when the timeout is over. */
 export function stopwatch(at: Point, fraction: number, radius = 26): Marks {
-  const colour = fraction >= 1 ? COLOUR.bad : COLOUR.warn
+  const colour = fraction >= 1 ? COLOUR.warn : COLOUR.muted
   // An arc cannot be a whole circle.
   const angle = 2 * Math.PI * Math.min(fraction, 0.9999)
   const hand: Point = [radius * Math.sin(angle), -radius * Math.cos(angle)]
@@ -105,6 +129,12 @@ export interface SignedMessage {
   hash?: string | undefined
 }
 
+/** A signature depends on what is signed, so each version has its own. */
+const SIGNATURES = [
+  'M-14 38c10-20 14-18 6-2s8-14 12-8-2 12 8 2 4 8 14 2 6 2 18-2',
+  'M-14 26l5 15 5-13 5 11c16-26 26-6 10-2s-2-20 14-10 2 14 19 10'
+] as const
+
 /** A sheet of paper, 112 by 124 units, with a block on it and a signature below. */
 export function signedSheet(at: Point, { heading, version, signer, hash }: SignedMessage, scale = 1): Marks {
   const ink = { colour: COLOUR.ink }
@@ -114,18 +144,18 @@ export function signedSheet(at: Point, { heading, version, signer, hash }: Signe
     block([0, hash === undefined ? -10 : -17], RIVAL_COLOURS[version], 'AB'.charAt(version), 32),
     hash !== undefined && note([0, 9], `#${hash.slice(0, 6)}`, ink),
     face([-34, 38], signer.avatar, 26, 'open'),
-    path('M-14 38c10-20 14-18 6-2s8-14 12-8-2 12 8 2 4 8 14 2 6 2 18-2', { stroke: signer.avatar.deep, width: 2 }),
+    path(SIGNATURES[version], { stroke: signer.avatar.deep, width: 2 }),
     note([16, 51], text.signed, ink)
   ]
   return group(at, marks, { scale })
 }
 
-/** Two conflicting messages with the same signature, 300 by 170 units. */
+/** Two conflicting messages with the same signer, 300 by 170 units. */
 export const proofOfEquivocation = (at: Point, first: SignedMessage, second: SignedMessage): Marks => [
-  box(at, [300, 152], tinted(COLOUR.bad), 14),
+  box(at, [300, 152], tinted(COLOUR.cheat), 14),
   signedSheet(moved(at, -80, -2), first),
-  label(moved(at, 0, -14), text.differ, { size: 14, colour: COLOUR.bad, isBold: true }),
-  label(moved(at, 0, 36), text.same, { size: 14, colour: COLOUR.bad, isBold: true }),
+  label(moved(at, 0, -14), '≠', { size: 30, colour: COLOUR.cheat, isBold: true }),
+  text.oneSigner.map((word, row) => label(moved(at, 0, 29 + 15 * row), word, { colour: COLOUR.cheat, isBold: true })),
   signedSheet(moved(at, 80, -2), second),
-  tag(moved(at, 0, 77), text.proofOfCheating, 'bad')
+  tag(moved(at, 0, 77), text.proofOfCheating, 'cheat')
 ]

@@ -24,7 +24,7 @@ export const COLOUR = {
   accent: 'var(--accent)',
   good: 'var(--good)',
   warn: 'var(--warn)',
-  bad: 'var(--bad)',
+  cheat: 'var(--bad)',
   ink: 'var(--ink)',
   paper: 'var(--paper)'
 }

@@ -55,14 +55,14 @@ function twoSignedBlocks(signer: Member, { equivocation }: Outcome): Marks {
 
 const lostTurn = (slow: Member): Marks => [
   member([44, 56], { ...slow, fault: 'slow' }, 46),
-  line([204, 62], [204, 186], { ...EMPTY, stroke: COLOUR.bad }),
+  line([204, 62], [204, 186], { ...EMPTY, stroke: COLOUR.warn }),
   arrow([76, 76], [276, 76], EMPTY),
   label([138, 62], c.drawings.allWait),
   stopwatch([204, 32], 1, 22),
-  label([234, 24], drawingText.timeout, { anchor: 'start', colour: COLOUR.bad, isBold: true }),
+  label([234, 24], drawingText.timeout, { anchor: 'start', colour: COLOUR.warn, isBold: true }),
   block([298, 76], slow.avatar.fill, '', 30),
   cross([312, 90]),
-  tag([298, 110], c.drawings.tooLate, 'bad'),
+  tag([298, 110], c.drawings.tooLate, 'warn'),
   label([194, 156], c.drawings.nextBest, { anchor: 'end' }),
   block([228, 156], COLOUR.paper, '', 30),
   tag([276, 156], drawingText.final, 'good')
@@ -78,7 +78,7 @@ function crowd(centre: Point, [width, height]: Size, count: number): { places: P
 
 function seatsWithout(cutOff: Member[], voters: Avatar[], needed: number): Marks {
   const isQuorum = voters.length >= needed
-  const tone = isQuorum ? 'good' : 'bad'
+  const tone = isQuorum ? 'good' : 'warn'
   const seats = crowd([112, 96], [204, 128], Math.max(needed, voters.length))
   const outside = crowd([292, 92], [88, 128], cutOff.length)
   return [

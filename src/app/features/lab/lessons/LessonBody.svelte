@@ -25,7 +25,7 @@
   const next = $derived(LESSONS[LESSONS.indexOf(entry) + 1])
   const done = loadCourseProgress()
   $effect(() => {
-    if (transfer.outcome !== null) untrack(() => done.add(entry.storedName))
+    if (transfer.evidence.isWatched) untrack(() => done.add(entry.storedName))
   })
 
   function restart() {
@@ -55,7 +55,7 @@
   </section>
   <Question step="transfer" attempt={transfer} api={connection.api} {workerFailure} />
 {/if}
-{#if transfer.outcome !== null}
+{#if transfer.evidence.isWatched}
   <section class="prose stack wide">
     <h2>{text.inPractice}</h2>
     <p>{nonBreaking(lesson.text.inPractice)}</p>

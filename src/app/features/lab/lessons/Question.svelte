@@ -2,15 +2,15 @@
   import { tick } from 'svelte'
   import type { SimApi } from '#bridge/api'
   import { courseText as text } from '#app/i18n/course/screen'
-  import FigureView from './figures/FigureView.svelte'
   import type { Step } from './lesson'
   import { nonBreaking } from './nonBreaking'
   import type { Attempt, SceneState } from './lessonState.svelte'
   import LessonScene from './scenes/LessonScene.svelte'
+  import StoryPlayer from './scenes/StoryPlayer.svelte'
 
   /**
-   * One question of a lesson. The student chooses an answer, and a simulation then checks it. With a
-   * scene, the verdict waits until the student has watched the run.
+   * One question of a lesson. The student chooses an answer, and a simulation then checks it. The
+   * verdict waits until the student has watched the run: the scene, or else the question's own evidence.
    */
   let {
     step,
@@ -27,9 +27,9 @@
   let needsAnswer = $state(false)
   let resultHeading = $state<HTMLElement>()
   const { setup, question, answers, reason, moment } = $derived(attempt.text)
-  let sceneView = $state<LessonScene>()
+  let player = $state<{ focus(): void }>()
   const hasRun = $derived(attempt.outcome !== null)
-  const outcome = $derived(scene?.isWatched === false ? null : attempt.outcome)
+  const outcome = $derived((scene ?? attempt.evidence).isWatched ? attempt.outcome : null)
   const failure = $derived((scene === undefined ? workerFailure : null) ?? runFailure)
 
   /**
@@ -49,8 +49,7 @@
     scene?.start()
     // The button disappears, so the focus moves on.
     await tick()
-    if (scene === undefined) showResult()
-    else sceneView?.play()
+    player?.focus()
   }
 
   function showResult() {
@@ -63,7 +62,7 @@
   <p class="step small">{text.steps[step]}</p>
   {#if scene !== undefined}
     <div class="stage">
-      <LessonScene bind:this={sceneView} {scene} {api} {workerFailure} isLocked={!hasRun} onend={showResult} />
+      <LessonScene bind:this={player} {scene} {api} {workerFailure} isLocked={!hasRun} onend={showResult} />
     </div>
   {/if}
   <p class="setup">{nonBreaking(setup)}</p>
@@ -92,6 +91,14 @@
       {#if failure !== null}<p class="caution" role="alert">{text.failed(failure)}</p>{/if}
     {/if}
   </form>
+  {#if attempt.evidence.story !== null}
+    <StoryPlayer
+      bind:this={player}
+      story={attempt.evidence.story}
+      bind:index={attempt.evidence.index}
+      onend={showResult}
+    />
+  {/if}
   {#if outcome !== null}
     <div class="result stack wide">
       <h3 tabindex="-1" bind:this={resultHeading} aria-describedby="{id}-verdict">{text.happened}</h3>
@@ -104,11 +111,8 @@
           {#each outcome.facts as fact (fact)}<li>{nonBreaking(fact)}</li>{/each}
         </ul>
       {/if}
-      {#if scene === undefined}
-        <div class="stack wide">
-          {#each outcome.figures ?? [] as figure (figure)}<FigureView {figure} />{/each}
-        </div>
-        <p><a class="button moment" href={outcome.href}>{moment} ›</a></p>
+      {#if attempt.evidence.story !== null}
+        <p><a class="moment" href={attempt.evidence.story.href}>{moment}</a></p>
       {/if}
     </div>
   {/if}

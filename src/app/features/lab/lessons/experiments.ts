@@ -9,8 +9,12 @@ import { finalBlocks, type FinalBlock } from '../finalBlocks'
 import { FAULT_MS } from '../scriptedFaults'
 import { simulateUntil } from '../sideBySide'
 import type { Trace } from '../trace'
-import type { NamedRun } from './figures/figure'
-import type { Outcome } from './lesson'
+
+export interface NamedRun {
+  name: string
+  script: LabScript
+  trace: Trace
+}
 
 /** The virtual length of most runs, which is enough for seven blocks. */
 const RUN_MS = 15_500
@@ -35,16 +39,6 @@ export async function simulate(
 
 export const momentHref = ({ script }: Pick<NamedRun, 'script'>, at: number): string =>
   `#/lab?${formatLabLink({ script, at })}`
-
-/** Shows runs side by side, and links to a moment of one of them. */
-export const showRuns = (
-  runs: readonly NamedRun[],
-  linked: NamedRun,
-  at: number
-): Pick<Outcome, 'figures' | 'href'> => ({
-  figures: [{ kind: 'runs', runs, at }],
-  href: momentHref(linked, at)
-})
 
 /** Returns the first key whose condition holds, or null. */
 export const answerWhere = (conditions: Record<string, boolean>): string | null =>

@@ -3,13 +3,13 @@
  */
 import type { FlawedRuleReport, SimApi } from '#bridge/api'
 import type { LabScript } from '#bridge/lab/lab'
-import { runNames } from '#app/i18n/course/results'
 import { finalBlocks } from '../finalBlocks'
 import { TrialPlayback, runTrial, type TrialSide } from '../flawedRules/trialPlayback.svelte'
 import { forkOf, haltOf } from '../runStats'
 import type { Trace } from '../trace'
 import { valueOf } from './experiments'
-import type { Experiment } from './lesson'
+import type { Evidence, Experiment } from './lesson'
+import type { Story } from './scenes/story'
 
 /** The run of one rule. */
 interface Trial {
@@ -44,27 +44,17 @@ export async function trialRun(api: SimApi, id: string, option: string) {
   return { script, trace: traces[side], measured: report.measurements[side], samples, href: `#/lab/rule/${id}` }
 }
 
-/** Shows both runs of a trial, but reads the answer only from the run on `side`. */
+export type TrialRun = Awaited<ReturnType<typeof trialRun>>
+
 const trialOf =
   (side: TrialSide) =>
   (id: string, readAnswer: AnswerReader): Experiment =>
-  async api => {
-    const report = await reportOf(api, id)
-    const { traces, script, at } = new TrialPlayback(report)
-    const runs = [
-      { name: runNames.flawed, script, trace: traces.written },
-      { name: runNames.sound, script, trace: traces.sound }
-    ]
-    return {
-      answer: readAnswer({ script, trace: traces[side], measured: report.measurements[side] }),
-      facts: [],
-      figures: [
-        { kind: 'runs', runs, at },
-        { kind: 'flawedRule', report }
-      ],
-      href: `#/lab/rule/${id}`
-    }
-  }
+  async api => ({ answer: readAnswer(await trialRun(api, id, side)), facts: [] })
+
+/** Adds the story that a second question needs. */
+export const withStory =
+  (experiment: Experiment, tell: (api: SimApi) => Promise<Story>): Experiment<Evidence> =>
+  async api => ({ ...(await experiment(api)), tell: () => tell(api) })
 
 /** A question about the flawed rule with this id. */
 export const flawedRule = trialOf('written')

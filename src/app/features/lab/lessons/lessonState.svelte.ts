@@ -3,17 +3,40 @@ import type { SimApi } from '#bridge/api'
 import { messageOf } from '#bridge/text/errorMessage'
 import type { QuestionText } from '#app/i18n/course/lessonText'
 import { courseText } from '#app/i18n/course/screen'
-import type { Experiment, Lesson, Outcome, Step } from './lesson'
-import { COMPARE } from './scenes/comparison'
+import type { Evidence, Experiment, Lesson, Outcome, Step } from './lesson'
 import type { Scene, Story } from './scenes/story'
+
+/** A story, and how far the student has watched it. */
+class Viewing {
+  story = $state.raw<Story | null>(null)
+  /** Whether the student has reached the last step once. */
+  isWatched = $state(false)
+  #index = $state(0)
+
+  get index(): number {
+    return this.#index
+  }
+
+  set index(index: number) {
+    this.#index = index
+    if (index + 1 === this.story?.steps.length) this.isWatched = true
+  }
+
+  rewind(): void {
+    this.index = 0
+    this.isWatched = false
+  }
+}
 
 export class Attempt {
   guess = $state<string | null>(null)
   outcome = $state.raw<Outcome | null>(null)
+  /** The evidence of a second question, which the student watches before the verdict. */
+  readonly evidence = new Viewing()
 
   constructor(
     readonly text: QuestionText,
-    readonly experiment: Experiment
+    readonly experiment: Experiment<Outcome | Evidence>
   ) {}
 
   get isCorrect(): boolean {
@@ -25,6 +48,7 @@ export class Attempt {
     try {
       const outcome = await this.experiment(api)
       if (outcome.answer !== this.text.expected) return courseText.unexpected
+      if ('tell' in outcome) this.evidence.story = await outcome.tell()
       this.outcome = outcome
       return null
     } catch (error) {
@@ -35,27 +59,26 @@ export class Attempt {
   clear(): void {
     this.guess = null
     this.outcome = null
+    this.evidence.story = null
+    this.evidence.rewind()
   }
 }
 
-/** The option of a scene's control, its story, and how far the student has watched. */
-export class SceneState {
+/** The option of a scene's control, and its story. */
+export class SceneState extends Viewing {
   readonly control: Scene['control']
   readonly opening: Scene['opening']
   readonly activity: Scene['activity']
   option = $state('')
-  story = $state.raw<Story | null>(null)
   failure = $state<string | null>(null)
   /** Whether the story is that of the option. The previous story stays until the next one is ready. */
   isCurrent = $state(false)
-  /** Whether the student has reached the last step once. */
-  isWatched = $state(false)
-  #index = $state(0)
   readonly #scene: Scene
   /** The simulator plays one run at a time, so each story waits for the one before it. */
   #loading: { api: SimApi; done: Promise<void> } | null = null
 
   constructor(scene: Scene) {
+    super()
     this.#scene = scene
     this.control = scene.control
     this.opening = scene.opening
@@ -65,15 +88,6 @@ export class SceneState {
 
   get firstOption(): string {
     return Object.keys(this.control.options)[0]!
-  }
-
-  get index(): number {
-    return this.#index
-  }
-
-  set index(index: number) {
-    this.#index = index
-    if (index + 1 === this.story?.steps.length) this.isWatched = true
   }
 
   load(api: SimApi, option: string): Promise<void> {
@@ -90,7 +104,7 @@ export class SceneState {
     try {
       const story = await this.#scene.tell(api, option)
       if (option !== this.option) return
-      this.#index = 0
+      this.index = 0
       this.story = story
       this.isCurrent = true
     } catch (error) {
@@ -100,12 +114,11 @@ export class SceneState {
 
   /** The opening picture has shown the situation of a single run, but not that of the first among several. */
   start(): void {
-    this.index = this.option === COMPARE ? 0 : 1
+    this.index = this.#scene.opensWithAllRuns ? 0 : 1
   }
 
   clear(api: SimApi): void {
-    this.isWatched = false
-    this.#index = 0
+    this.rewind()
     void this.load(api, this.firstOption)
   }
 }

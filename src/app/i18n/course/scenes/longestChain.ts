@@ -85,18 +85,5 @@ export const attackScenes = {
       `By the end of this run it has found ${own} of ${all} blocks, and earned ${hits} of the ${total} rewards.`,
     rate: (percent: number, { hits, total }: Tally) =>
       `Over ${count(total)} blocks its ${share(percent / 100)} of the power earns ${share(hits / total)} of the rewards, so ${hits / total > percent / 100 ? 'wasting honest blocks outweighs the lost ties' : 'the lost ties cost more than it gains'}.`
-  },
-  sybil: {
-    control: {
-      label: 'Quartz’s keys, and what the lottery counts',
-      options: { many: '16 keys', few: '4 keys', byPower: '4 keys, by power' }
-    },
-    opening: (keys: number) =>
-      `Five people have one computer each, but Quartz has created ${keys} keys, each of which looks like a separate node.`,
-    first: 'One of the keys wins a block, and the others cannot tell that it belongs to Quartz.',
-    count: (byPower: boolean, keys: number, own: number, all: number) =>
-      `${byPower ? 'Chances now follow computing power, which Quartz’s keys must share' : `Each of the ${keys} keys has the same chance`}, and Quartz gets ${own} of the first ${all} blocks.`,
-    rate: (byPower: boolean, { hits, total }: Tally) =>
-      `Over ${count(total)} blocks one person gets ${share(hits / total)}, because the lottery counts ${byPower ? 'computers, and more keys add none' : 'keys, which are free, and not computers'}.`
   }
 }

@@ -1,5 +1,9 @@
 /** The sentences of the scenes of part 4. */
+import type { Tally } from '#bridge/lab/longestChainAttacks'
 import { seconds } from '#app/ui/format'
+
+const share = (rate: number) => `${Math.round(100 * rate)}\u00A0%`
+const count = (value: number) => value.toLocaleString('en-GB')
 
 export const proposersScenes = {
   share: (name: string, wins: number, blocks: number, nodes: number) =>
@@ -50,5 +54,18 @@ export const proposersScenes = {
     rejected: 'Wren did not register that value’s fingerprint before the challenge, so the others reject its block.',
     late: (ms: number, name: string) =>
       `No stored value is a close match and a disk cannot try again, but time moves on: after ${seconds(ms, 1)}, ${name}’s is good enough.`
+  },
+  sybil: {
+    control: {
+      label: 'Quartz’s keys, and what the lottery counts',
+      options: { many: '16 keys', few: '4 keys', byPower: '4 keys, by power' }
+    },
+    opening: (keys: number) =>
+      `Five people have one computer each, but Quartz has created ${keys} keys, each of which looks like a separate node.`,
+    first: 'One of the keys wins a block, and the others cannot tell that it belongs to Quartz.',
+    count: (byPower: boolean, keys: number, own: number, all: number) =>
+      `${byPower ? 'Chances now follow computing power, which Quartz’s keys must share' : `Each of the ${keys} keys has the same chance`}, and Quartz gets ${own} of the first ${all} blocks.`,
+    rate: (byPower: boolean, { hits, total }: Tally) =>
+      `Over ${count(total)} blocks one person gets ${share(hits / total)}, because the lottery counts ${byPower ? 'computers, and more keys add none' : 'keys, which are free, and not computers'}.`
   }
 }

@@ -16,7 +16,7 @@ import {
   simulate
 } from '../experiments'
 import { flawedRule, hasHalted, soundRule, type AnswerReader } from '../flawedRuleExperiment'
-import type { NamedRun } from '../figures/figure'
+import type { NamedRun } from '../experiments'
 import type { Experiment, Part } from '../lesson'
 import { faultThreshold, leaderFailure, leaderOrLottery, slowOrDeadScene, vetoScene } from '../scenes/liveness'
 

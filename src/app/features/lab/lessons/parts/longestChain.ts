@@ -14,7 +14,8 @@ import { chainStats, partitionStats, reorganisations } from '../../longestChain/
 import { answerWhere, valueOf } from '../experiments'
 import type { Experiment, Part } from '../lesson'
 import { PARTITIONED, SPLIT, forksScene, mineHonestly, splitMinersScene } from '../scenes/longestChain'
-import { confirmationsScene, repeatAttack, selfishScene } from '../scenes/miningAttacks'
+import { confirmationsScene, selfishScene } from '../scenes/miningAttacks'
+import { repeatAttack } from '../scenes/repeatAttack'
 
 /** The mean block intervals that the lesson on forks compares, in ms. */
 const [FAST_MS, SLOW_MS] = [500, 5000]

@@ -11,9 +11,10 @@ import { FERN, MOTH, OTTER, firstNodes, partition, slow } from '../../scriptedFa
 import type { Trace } from '../../trace'
 import { answerNear, answerWhere, showRuns, simulate, valueOf } from '../experiments'
 import { flawedRule, hasForked, hasHalted, shareOf, soundRule, type AnswerReader } from '../flawedRuleExperiment'
-import type { NamedRun } from '../figures/figure'
+import type { NamedRun } from '../experiments'
 import type { Experiment, Part } from '../lesson'
-import { repeatAttack, sybilScene } from '../scenes/miningAttacks'
+import { repeatAttack } from '../scenes/repeatAttack'
+import { sybilScene } from '../scenes/sybil'
 import { SHARE_RUN_MS, fairness, grinding, proofOfSpace, sameLeader } from '../scenes/proposers'
 
 /** Returns the proposers of block 3 by the rank that each of them claimed. */

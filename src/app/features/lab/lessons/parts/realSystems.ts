@@ -5,7 +5,7 @@ import { finalBlocks } from '../../finalBlocks'
 import { FAULT_MS, FERN, MOTH, WREN, crash, firstNodes, partition, slow } from '../../scriptedFaults'
 import { answerWhere, finalSinceFault, forkTime, hasProgress, showRuns, simulate } from '../experiments'
 import { flawedRule, hasForked, sidesFinalising, type AnswerReader } from '../flawedRuleExperiment'
-import type { NamedRun } from '../figures/figure'
+import type { NamedRun } from '../experiments'
 import type { Experiment, Part } from '../lesson'
 import { forcedRecoveryScene, lightClientsScene, merkleStory, messageDelaysScene } from '../scenes/realSystems'
 

@@ -13,7 +13,7 @@ import {
   soundRule,
   type AnswerReader
 } from '../flawedRuleExperiment'
-import type { NamedRun } from '../figures/figure'
+import type { NamedRun } from '../experiments'
 import type { Experiment, Part } from '../lesson'
 import {
   accountabilityScene,

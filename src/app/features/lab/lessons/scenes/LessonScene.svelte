@@ -21,7 +21,7 @@
   const failure = $derived(workerFailure ?? scene.failure)
   onMount(() => void (scene.isCurrent || scene.load(api, scene.option)))
 
-  export const play = () => player?.focus()
+  export const focus = () => player?.focus()
 </script>
 
 <div class="scene stack" aria-busy={!isLocked && !scene.isCurrent}>

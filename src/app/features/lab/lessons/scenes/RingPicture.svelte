@@ -44,20 +44,21 @@
       />
       <div class="about">
         <span>
-          <b>{name}</b>{#if role}<i>{role}</i>{/if}
+          <b>{name}</b>{#if role}<i class={{ cheat: role === text.roles.byzantine }}>{role}</i>{/if}
         </span>
         {#each chips as { block, text: words, tone, seats }, i (i)}
           <span class={['chip', tone, { worded: words }]}>
             {#if block}<b class="look" style:background={block.colour}>{block.name}</b>{/if}
             {words}
-            {#each { length: seats ? Math.max(seats.needed, seats.voters.length) : 0 }, seat}
+            {#each { length: seats?.needed ?? 0 }, seat}
               {@const voter = seats!.voters[seat]}
               {#if voter === undefined}
                 <span class="seat"></span>
               {:else}
-                <Avatar known={simulatedAvatarAt(voter)} size="1.05em" />
+                <Avatar known={{ ...simulatedAvatarAt(voter), fill: block!.colour }} size="1.05em" />
               {/if}
             {/each}
+            {#if seats && seats.voters.length > seats.needed}+{seats.voters.length - seats.needed}{/if}
           </span>
         {/each}
       </div>
@@ -112,7 +113,7 @@
   }
   .key.lost::before {
     border: 0;
-    color: var(--bad);
+    color: var(--warn);
     font-weight: 700;
     content: '✕';
   }
@@ -157,12 +158,17 @@
     font-weight: 550;
   }
   .chip.good,
-  .chip.bad {
+  .chip.warn,
+  .chip.cheat {
     border-color: currentColor;
     box-shadow: 0 0 0 0.5px;
     color: var(--good);
   }
-  .chip.bad {
+  .chip.warn {
+    color: var(--warn);
+  }
+  i.cheat,
+  .chip.cheat {
     color: var(--bad);
   }
   .look:not(:last-child),

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest'
 import { FERN, OTTER, WREN } from '../../scriptedFaults'
 import { loadLesson } from '../loadLesson'
-import { api, checkScene, checkStory, votingRun } from './testing/checkScene'
+import { api, checkScene, checkStory, votingRun } from '../testing/checkScene'
 
 const payment = (run, payee) => run.blockBy({ Bob: OTTER, Carol: WREN }[payee], 1)
 

@@ -17,7 +17,7 @@ export const memberOf = (node: number, fault?: Member['fault']): Member => ({
   fault
 })
 
-export const CRASHED: Chip = { text: sceneText.roles.down, tone: 'bad' }
+export const CRASHED: Chip = { text: sceneText.roles.down, tone: 'warn' }
 
 /** More than two thirds. */
 export const quorumOf = (nodes: number): number => Math.floor((2 * nodes) / 3) + 1

@@ -5,7 +5,7 @@ import type { Marks, Size } from '#app/ui/drawing/marks'
 import { drawnStep } from './story'
 import type { Scene, Story } from './story'
 
-/** The option that `comparing` puts first in a scene's control. */
+/** The option that `comparing` and `repairing` put first in a scene's control. */
 export const COMPARE = 'compare'
 
 /** Rows suit drawings that share an axis of time. */
@@ -30,7 +30,21 @@ export function panels(
 }
 
 /** @param options those that the question compares, in its order. Their stories need a summary. */
-export function comparing(scene: Scene, options: readonly string[], arrangement: Arrangement): Scene {
+export const comparing = (scene: Scene, options: readonly string[], arrangement: Arrangement): Scene => ({
+  ...inSequence(scene, options, arrangement, (run, name) => text.run(run + 1, options.length, name)),
+  opensWithAllRuns: true
+})
+
+/** Plays the option that fails, and then the one that repairs it. Both stories need a summary. */
+export const repairing = (
+  scene: Scene,
+  options: readonly [failure: string, repair: string],
+  arrangement: Arrangement
+): Scene => inSequence(scene, options, arrangement, (run, name) => (run === 0 ? text.failure(name) : text.repair(name)))
+
+type RunNamer = (run: number, name: string) => string
+
+function inSequence(scene: Scene, options: readonly string[], arrangement: Arrangement, runName: RunNamer): Scene {
   const names = options.map(option => scene.control.options[option] ?? option)
   return {
     ...scene,
@@ -39,14 +53,14 @@ export function comparing(scene: Scene, options: readonly string[], arrangement:
       if (chosen !== COMPARE) return scene.tell(api, chosen)
       const stories = []
       for (const option of options) stories.push(await scene.tell(api, option))
-      return joined(stories, names, arrangement)
+      return joined(stories, names, arrangement, runName)
     }
   }
 }
 
-function joined(stories: Story[], names: string[], arrangement: Arrangement): Story {
+function joined(stories: Story[], names: string[], arrangement: Arrangement, runName: RunNamer): Story {
   const steps = stories.flatMap((story, i) =>
-    story.steps.map(step => ({ ...step, runName: text.run(i + 1, stories.length, names[i] ?? '') }))
+    story.steps.map(step => ({ ...step, runName: runName(i, names[i] ?? '') }))
   )
   const summaries = stories.flatMap(({ summary }) => summary ?? [])
   const drawings = summaries.map((summary, i) => [names[i] ?? '', summary.frameAt(summary.to).marks] as const)

@@ -1,7 +1,7 @@
 /** @module-tag slow */
 import { expect } from 'vitest'
 import { FAULT_MS, FERN, MOTH } from '../../scriptedFaults'
-import { checkScene } from './testing/checkScene'
+import { checkScene } from '../testing/checkScene'
 
 const TIMEOUT_MS = 1200
 const inSeconds = ms => (ms / 1000).toFixed(1)

@@ -1,5 +1,5 @@
 /** The scenes of part 3: liveness. */
-import { pictureText } from '#app/i18n/course/pictures'
+import { pictureText } from '#app/i18n/course/pictures/liveness'
 import { livenessScenes } from '#app/i18n/course/scenes/liveness'
 import { EMPTY, member, portrait, stopwatch } from '#app/ui/drawing/figures'
 import { arrow, fractionOf, label, MIDDLE, placeInGrid } from '#app/ui/drawing/marks'
@@ -212,7 +212,7 @@ const silenceRuns = defineScene(
 )
 export const slowOrDeadScene = comparing(silenceRuns, ['crashed', 'slow'], 'rows')
 
-const stances = pictureText.ballot
+const { stances } = pictureText
 const dislikedBlock = ballot({
   candidates: [{ proposer: WREN, voters: [] }],
   says: node => (node === MOTH || node === FERN ? stances.critic : stances.loyal)

@@ -1,55 +1,9 @@
 /** @module-tag slow */
 import { expect } from 'vitest'
 import { confirmations } from '#bridge/lab/longestChain'
-import { parseChainLink } from '#bridge/lab/longestChainLink'
-import { parseRoute } from '#app/shell/routes'
 import { parseDoubleSpendLink, parseSelfishMiningLink } from '../../attacks/attackLinks'
-import { api, checkScene } from './testing/checkScene'
-
-/** Returns ways to ask about a trace at the end of a step. */
-const factsOf =
-  (trace, more = {}) =>
-  ({ to: at }) => {
-    const { blocks, names } = trace
-    const tipOf = (node, time = at) => trace.tips.findLast(each => each.node === node && each.at <= time)?.tip ?? 0
-    return {
-      ...trace,
-      ...more,
-      at,
-      tipOf,
-      mined: blocks.filter(({ id, minedAt }) => id > 0 && minedAt <= at),
-      nodes: text => names.flatMap((name, node) => (text.includes(name) ? node : [])),
-      chainOf: (node, time) => blocks.filter(({ id }) => id > 0 && confirmations(blocks, tipOf(node, time), id) > 0)
-    }
-  }
-
-async function chainRun({ href, steps }) {
-  const { script } = parseChainLink(parseRoute(href).query)
-  return factsOf((await api.runLongestChain(script, steps.at(-1).to)).value)
-}
-
-const attackRun =
-  (kind, parse) =>
-  async ({ href }) => {
-    const { seed, run, step: _, ...settings } = parse(parseRoute(href).query).settings
-    const attack = { kind, ...settings }
-    const { trace, events } = (await api.traceAttack(attack, seed, run)).value
-    return factsOf(trace, { events, attack })
-  }
-
-const sum = numbers => numbers.reduce((total, each) => total + each, 0)
-const powerOf = ({ script: { power } }, nodes) => (100 * sum(nodes.map(node => power[node]))) / sum(power)
-const by = (blocks, ...miners) => blocks.filter(({ miner }) => miners.includes(miner))
-
-async function measured(attack, count) {
-  const { value } = await api.runAttacks({ attack, seed: 1, first: 1, count })
-  return [sum(value.map(({ hits }) => hits)), sum(value.map(({ total }) => total))]
-}
-
-async function expectShare(attack, runs, blocks, percent) {
-  const [hits, total] = await measured(attack, runs)
-  expect([total, Math.round((100 * hits) / total)]).toEqual([+blocks.replace(',', ''), +percent])
-}
+import { api, checkScene } from '../testing/checkScene'
+import { attackRun, by, chainRun, expectShare, measured, powerOf } from '../testing/miningRuns'
 
 /** Returns the first two blocks of one height, and the next block. */
 function lettered({ blocks }, letter) {
@@ -239,33 +193,4 @@ checkScene(
     ]
   ],
   attackRun('selfishMining', parseSelfishMiningLink)
-)
-
-const keysOf = run => [...run.names.keys()].slice(4)
-const isByPower = run => powerOf(run, keysOf(run)) === powerOf(run, [0])
-
-checkScene(
-  'sybil',
-  [
-    [/Quartz has created (\d+) keys/, (run, keys) => expect(keysOf(run)).toHaveLength(+keys)],
-    [/^One of the keys wins a block/, run => expect(keysOf(run).slice(1)).toContain(run.mined.at(-1).miner)],
-    [
-      /^(?:Chances now follow|Each of the (\d+) keys).* gets (\d+) of the first (\d+) blocks/,
-      (run, keys, own, all) => {
-        if (keys === undefined) expect(isByPower(run)).toBe(true)
-        else expect(run.script.power).toEqual(Array(+keys).fill(1))
-        const chain = run.chainOf(run.mined.at(-1).miner)
-        expect([by(chain, ...keysOf(run)).length, chain.length]).toEqual([+own, +all])
-      }
-    ],
-    [
-      /^Over ([\d,]+) blocks one person gets (\d+)\s%, because the lottery counts (keys|computers)/,
-      async (run, blocks, percent, counted) => {
-        expect(isByPower(run)).toBe(counted === 'computers')
-        const chances = isByPower(run) ? 'hashPower' : 'identity'
-        await expectShare({ kind: 'sybil', identities: keysOf(run).length, chances }, 30, blocks, percent)
-      }
-    ]
-  ],
-  chainRun
 )

@@ -1,7 +1,7 @@
 /** The scenes of part 5 in which all miners are honest. */
 import type { SimApi } from '#bridge/api'
 import type { ChainScript, ChainTrace } from '#bridge/lab/longestChain'
-import { pictureText } from '#app/i18n/course/pictures'
+import { pictureText } from '#app/i18n/course/pictures/longestChain'
 import { longestChainScenes, miningText } from '#app/i18n/course/scenes/longestChain'
 import { sceneText } from '#app/i18n/course/screen'
 import { chainHref } from '../../longestChain/chainRuns'

@@ -1,34 +1,23 @@
 /** The scenes of attacks on mining. Each plays one run, and ends with the rate that many runs measure. */
 import type { SimApi } from '#bridge/api'
 import { confirmations } from '#bridge/lab/longestChain'
-import { ATTACKER, SYBIL_OTHERS } from '#bridge/lab/longestChainAttacks'
-import type { Attack, Tally } from '#bridge/lab/longestChainAttacks'
-import { pictureText } from '#app/i18n/course/pictures'
+import { ATTACKER } from '#bridge/lab/longestChainAttacks'
+import type { Attack } from '#bridge/lab/longestChainAttacks'
+import { pictureText } from '#app/i18n/course/pictures/longestChain'
 import { attackScenes, miningText } from '#app/i18n/course/scenes/longestChain'
-import { fractionOf } from '#app/ui/drawing/marks'
 import { doubleSpendHref, selfishMiningHref } from '../../attacks/attackLinks'
 import { sumOf } from '../../attacks/estimates'
-import { chainHref } from '../../longestChain/chainRuns'
 import { chainMomentAt, chainStats } from '../../longestChain/chainStats'
-import { firstNodes, QUARTZ } from '../../scriptedFaults'
 import { valueOf } from '../experiments'
-import { avatarOf, colourOf, memberOf, situation } from './cast'
+import { avatarOf, colourOf, situation } from './cast'
 import { earnings } from './drawings/branches'
-import { keysAlone, keysAndOwners, personOf } from './drawings/keys'
-import { manyCases, shareBars, winsByNode } from './drawings/shares'
+import { manyCases, shareBars } from './drawings/shares'
 import { GREY } from './drawings/things'
 import { miningSteps } from './mining'
+import { repeatAttack, SEED } from './repeatAttack'
 import { required, settingsFor } from './required'
 import { defineScene, drawnStep } from './story'
 import type { Chip, Frame } from './story'
-
-/** The seed that the attack screens start with. */
-const SEED = 1
-/** How many runs measure a rate. */
-const RUNS = { doubleSpend: 500, selfishMining: 90, sybil: 30 }
-
-export const repeatAttack = async (api: SimApi, attack: Attack): Promise<Tally[]> =>
-  valueOf(await api.runAttacks({ attack, seed: SEED, first: 1, count: RUNS[attack.kind] }))
 
 type Side = 'attacker' | 'honest'
 const SIDES: readonly Side[] = ['attacker', 'honest']
@@ -99,7 +88,7 @@ export const confirmationsScene = defineScene(
         ? [step(text.gaveUp(...lengths(end)), end, end, showing({ text: text.givesUp }))]
         : [
             step(text.ahead(...lengths(decidedAt)), deliveredAt, decidedAt, showing()),
-            step(text.undone, decidedAt, end, { ...showing({ text: text.hasCoin, tone: 'bad' }), send: () => true })
+            step(text.undone, decidedAt, end, { ...showing({ text: text.hasCoin, tone: 'warn' }), send: () => true })
           ]
     const steps = [
       step(text.opening(percent), 0, 0, showing()),
@@ -158,48 +147,5 @@ export const selfishScene = defineScene(
       )
     ]
     return { steps, href: selfishMiningHref({ percent, gammaPercent: 0, run }) }
-  }
-)
-
-/** The number of blocks that the Sybil attack shows. */
-const SYBIL_BLOCKS = 20
-/** A seed with which the shares of those blocks are typical. */
-const SYBIL_SEED = 583
-
-export const sybilScene = defineScene(
-  attackScenes.sybil,
-  { opening: { marks: keysAndOwners(16) } },
-  async (api, option, text) => {
-    const identities = option === 'many' ? 16 : 4
-    const byPower = option === 'byPower'
-    // Quartz is the fifth node, and every later node is another of its keys.
-    const keys = firstNodes(SYBIL_OTHERS + identities)
-    // Where hash power counts, each honest node has as much as all of Quartz's keys together.
-    const power = keys.map(key => (byPower && key < QUARTZ ? identities : 1))
-    const trace = valueOf(await api.runLongestChain({ seed: SYBIL_SEED, nodes: keys.length, power, acts: [] }, 80_000))
-    const attack = { kind: 'sybil', identities, chances: byPower ? 'hashPower' : 'identity' } as const
-    const rate = sumOf(await repeatAttack(api, attack))
-    const blocks = trace.blocks.slice(1, SYBIL_BLOCKS + 1)
-    const winners = blocks.map(({ miner }) => personOf(miner))
-    const own = blocks.filter(({ miner }) => personOf(miner) === QUARTZ)
-    const first = required(own[0], 'a block by Quartz')
-    const end = Math.max(...blocks.map(({ minedAt }) => minedAt))
-    const people = SYBIL_OTHERS + 1
-    const steps = [
-      drawnStep(text.opening(identities), 0, () => keysAndOwners(identities)),
-      drawnStep(text.first, first.minedAt, progress =>
-        keysAlone(identities, first.miner, fractionOf(progress, 0, 0.6))
-      ),
-      drawnStep(text.count(byPower, keys.length, own.length, SYBIL_BLOCKS), end, progress =>
-        winsByNode(people, winners, progress)
-      ),
-      drawnStep(text.rate(byPower, rate), end, () =>
-        shareBars(memberOf(QUARTZ), [
-          [pictureText.keys.computers, 1 / people],
-          [pictureText.keys.blocks(rate.total), rate.hits / rate.total]
-        ])
-      )
-    ]
-    return { steps, href: chainHref(trace.script, end) }
   }
 )

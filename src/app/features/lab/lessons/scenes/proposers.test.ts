@@ -1,7 +1,7 @@
 /** @module-tag slow */
 import { expect } from 'vitest'
 import { FERN, MOTH, OTTER, WREN } from '../../scriptedFaults'
-import { checkScene } from './testing/checkScene'
+import { checkScene } from '../testing/checkScene'
 
 const blocksAt = (run, height) => run.trace.blocks.filter(block => block.height === height)
 const blockOf = (run, name, height = 1) => run.blockBy(run.nodes(name)[0], height)

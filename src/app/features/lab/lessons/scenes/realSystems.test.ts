@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { FERN, MOTH, OTTER } from '../../scriptedFaults'
 import { messageRecords, simulate } from '../experiments'
 import { loadLesson } from '../loadLesson'
-import { api, checkScene, checkStory } from './testing/checkScene'
+import { api, checkScene, checkStory } from '../testing/checkScene'
 
 const number = text => Number(text.replace(',', ''))
 

@@ -1,6 +1,6 @@
 /** Finds the round in which the two sides of a run's partition first vote for different blocks. */
 import { byzantineAt } from '../../voters'
-import type { NamedRun } from '../figures/figure'
+import type { NamedRun } from '../experiments'
 import { required } from './required'
 import { Round } from './round'
 

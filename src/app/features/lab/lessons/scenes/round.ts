@@ -188,7 +188,7 @@ export class Round {
       const final = this.timeline.final.get(node)
       if (final === undefined || final.at > time) return [{ text: text.notFinal }]
       const isFork = this.finalisers(undefined, time).length > this.finalisers(final.block, time).length
-      return [{ block: this.look(final.block), text: text.final, tone: isFork ? 'bad' : 'good' }]
+      return [{ block: this.look(final.block), text: text.final, tone: isFork ? 'warn' : 'good' }]
     }
     const held = blocks
       .map(block => ({ block: this.look(block), voters: this.received(show, block, node, time) }))

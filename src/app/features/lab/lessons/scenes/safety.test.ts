@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest'
 import { QUARTZ } from '../../scriptedFaults'
 import { loadLesson } from '../loadLesson'
-import { api, checkScene, checkStory, votingRun } from './testing/checkScene'
+import { api, checkScene, checkStory, votingRun } from '../testing/checkScene'
 
 const sidesOf = ({ script: { acts, nodes } }) =>
   [true, false].map(isLeft => [...Array(nodes).keys()].filter(node => acts[0].left.includes(node) === isLeft))

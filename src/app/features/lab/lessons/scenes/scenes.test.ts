@@ -10,7 +10,7 @@ import { SceneState } from '../lessonState.svelte'
 import { loadLesson } from '../loadLesson'
 import { LESSONS } from '../outline'
 import { TIMEOUT_MS } from './cast'
-import { api } from './testing/checkScene'
+import { api } from '../testing/checkScene'
 
 const sceneOf = async slug => (await loadLesson(slug)).scene
 /** Returns the position after tapping the moves with these indices. */

@@ -24,8 +24,8 @@ export interface Flight extends BlockLook {
 export interface Chip {
   block?: BlockLook
   text?: string
-  tone?: 'good' | 'bad'
-  /** The votes that the creature holds, followed by an empty seat for each that it still needs. */
+  tone?: 'good' | 'warn' | 'cheat'
+  /** A seat for each vote that the block needs, and the votes for it that the creature holds. */
   seats?: { voters: readonly number[]; needed: number }
 }
 
@@ -117,10 +117,12 @@ export interface Move {
 export interface Scene {
   /** The situation of the question, which must not answer it. It needs no simulation, so it appears at once. */
   opening: Picture
-  /** The one thing that the learner can change. The first option is what the question asks about. */
+  /** The one thing that the learner can change. The main button plays the first option. */
   control: { label: string; options: Readonly<Record<string, string>> }
   /** Simulates one option of the control. It rejects if the simulator fails. */
   tell(api: SimApi, option: string): Promise<Story>
+  /** Whether the opening picture shows several runs, so that playing must start with the first one's situation. */
+  opensWithAllRuns?: boolean
   /** Starts what the learner can do in the picture after watching. */
   activity?: () => Position
 }

@@ -1,5 +1,5 @@
 /** Draws the candidate blocks with their seats, and below them what each of four nodes says and votes for. */
-import { pictureText } from '#app/i18n/course/pictures'
+import { pictureText } from '#app/i18n/course/pictures/agreement'
 import { drawingText } from '#app/i18n/ui/drawings'
 import { block, CARD, member, seats, tag } from '#app/ui/drawing/figures'
 import { arrow, between, box, label, MIDDLE, moved, note, path, placeInGrid } from '#app/ui/drawing/marks'
@@ -51,5 +51,5 @@ export function ballot({ candidates, says, ending }: Ballot, progress = 1): Mark
     const lines = says(node)
     return [member(placeOf(node), memberOf(node)), lines && speech(moved(placeOf(node), 0, 68), lines)]
   })
-  return [columns, nodes, ending?.isFinal === false && tag([MIDDLE, 155], text.stuck(ending.at), 'bad')]
+  return [columns, nodes, ending?.isFinal === false && tag([MIDDLE, 155], text.stuck(ending.at), 'warn')]
 }

@@ -1,5 +1,5 @@
 /** Draws two branches of a mined chain, which the learner extends, and what each side's blocks have earned. */
-import { pictureText } from '#app/i18n/course/pictures'
+import { pictureText } from '#app/i18n/course/pictures/longestChain'
 import { block, cross, portrait, RIVAL_COLOURS, tag, tear } from '#app/ui/drawing/figures'
 import { COLOUR, faded, label, MIDDLE, moved, path } from '#app/ui/drawing/marks'
 import type { Marks, Point } from '#app/ui/drawing/marks'

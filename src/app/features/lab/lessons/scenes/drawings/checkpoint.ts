@@ -1,5 +1,5 @@
 /** Draws the two sides of a room whose server is cut off, and the checkpoint with which it may remove the others. */
-import { pictureText } from '#app/i18n/course/pictures'
+import { pictureText } from '#app/i18n/course/pictures/realSystems'
 import { drawingText } from '#app/i18n/ui/drawings'
 import { block, member, RIVAL_COLOURS, seats, solid, tag, tear } from '#app/ui/drawing/figures'
 import { box, COLOUR, face, faded, label, line, MIDDLE, moved, note, placeInGrid } from '#app/ui/drawing/marks'
@@ -49,14 +49,14 @@ export function recovery({ five, two, hasCheckpoint = false, ending }: Recovery)
       member(placeInGrid([258, 64], { count: others.length, columns: 3, pitch: [52, 68] }, i), memberOf(node), 34)
     ),
     hasCheckpoint && checkpointSheet([83, 122]),
-    five && [branch(258, 0, five, QUORUM), tag([306, 226], drawingText.final, ending === 'fork' ? 'bad' : 'good')],
+    five && [branch(258, 0, five, QUORUM), tag([306, 226], drawingText.final, ending === 'fork' ? 'warn' : 'good')],
     two && branch(83, 1, two, hasCheckpoint ? two.length : QUORUM),
     block(shared, GREY, '', 28),
     note(moved(shared, 20, 6), text.shared, { anchor: 'start' }),
     ending === 'waits' && tag([34, 226], drawingText.waits, 'muted'),
     ending === 'fork' && [
-      tag([34, 226], drawingText.final, 'bad'),
-      label([MIDDLE, 236], text.fork, { colour: COLOUR.bad, isBold: true, size: 18 })
+      tag([34, 226], drawingText.final, 'warn'),
+      label([MIDDLE, 236], text.fork, { colour: COLOUR.warn, isBold: true, size: 18 })
     ]
   ]
 }

@@ -1,5 +1,5 @@
 /** Draws the messages of one block along an axis of time, as papers do, for a usual and a slower network. */
-import { pictureText } from '#app/i18n/course/pictures'
+import { pictureText } from '#app/i18n/course/pictures/realSystems'
 import { block, portrait, solid, tinted } from '#app/ui/drawing/figures'
 import { arrow, bar, between, COLOUR, face, group, label, line, MIDDLE, moved, note, path } from '#app/ui/drawing/marks'
 import type { Marks, Point } from '#app/ui/drawing/marks'

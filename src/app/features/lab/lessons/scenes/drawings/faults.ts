@@ -1,5 +1,5 @@
 /** Draws four validators, some of them faulty, and the seats that their votes must fill. */
-import { pictureText } from '#app/i18n/course/pictures'
+import { pictureText } from '#app/i18n/course/pictures/liveness'
 import { drawingText } from '#app/i18n/ui/drawings'
 import { block, member, portrait, RIVAL_COLOURS, seats, tag } from '#app/ui/drawing/figures'
 import type { Member } from '#app/ui/drawing/figures'
@@ -21,7 +21,7 @@ const placeOf = (node: number): Point => placeInGrid([MIDDLE, 234], { count: NOD
 const SEATS_AT: Point = [MIDDLE, 100]
 
 const verdict = (at: Point, isFinal: boolean): Marks =>
-  isFinal ? tag(at, drawingText.final, 'good') : tag(at, text.halts, 'bad')
+  isFinal ? tag(at, drawingText.final, 'good') : tag(at, text.halts, 'warn')
 
 /** @param progress how far the votes have travelled */
 function voting(faults: Faults, voters: readonly number[], progress: number): Marks {
@@ -70,8 +70,8 @@ export function chooseFaults(faults: Faults = NODES.map(() => undefined), hasMov
   const isSafe = liars < 2 * QUORUM - NODES.length
   return {
     marks: [
-      tag([96, 28], text.progress(isLive), isLive ? 'good' : 'bad'),
-      tag([250, 28], text.safety(isSafe), isSafe ? 'good' : 'bad'),
+      tag([96, 28], text.progress(isLive), isLive ? 'good' : 'warn'),
+      tag([250, 28], text.safety(isSafe), isSafe ? 'good' : 'warn'),
       voting(faults, honest, 1)
     ],
     sentence: hasMoved ? text.outcome(isLive, isSafe) : text.task,

@@ -1,5 +1,5 @@
 /** Draws five people with a computer each, and the keys by which the network knows them. */
-import { pictureText } from '#app/i18n/course/pictures'
+import { pictureText } from '#app/i18n/course/pictures/proposers'
 import { EMPTY, member, tag, tinted } from '#app/ui/drawing/figures'
 import { between, box, COLOUR, faded, label, line, MIDDLE, moved, note, placeInGrid } from '#app/ui/drawing/marks'
 import type { Marks, Point } from '#app/ui/drawing/marks'

@@ -1,5 +1,5 @@
 /** Draws Alice's coin, her two payments, and the copy of the ledger on each of five nodes. */
-import { pictureText } from '#app/i18n/course/pictures'
+import { pictureText } from '#app/i18n/course/pictures/agreement'
 import { CARD, cross, portrait, RIVAL_COLOURS, solid, tag, tick } from '#app/ui/drawing/figures'
 import { arrow, between, box, COLOUR, faded, group, label, line, MIDDLE, moved, note } from '#app/ui/drawing/marks'
 import type { Marks, Point } from '#app/ui/drawing/marks'
@@ -112,7 +112,7 @@ export function twoOwners(ownerAt: (node: number) => Owner, progress: number): M
       ])
     ]
   })
-  return [tag([MIDDLE, 22], text.spentTwice, 'bad'), columns]
+  return [tag([MIDDLE, 22], text.spentTwice, 'warn'), columns]
 }
 
 /** The list that all nodes have agreed on, between their ledgers. */

@@ -1,5 +1,5 @@
 /** Draws the lists of names from which nodes draw a leader with one shared number. */
-import { pictureText } from '#app/i18n/course/pictures'
+import { pictureText } from '#app/i18n/course/pictures/proposers'
 import { CARD, cross, tag, tick, tinted } from '#app/ui/drawing/figures'
 import { box, COLOUR, face, label, MIDDLE, moved, note, placeInGrid } from '#app/ui/drawing/marks'
 import type { Marks, Point } from '#app/ui/drawing/marks'
@@ -50,7 +50,7 @@ export function nameLists(isFromChain: boolean, draw?: Draw): Marks {
         label(moved(rowAt(position), -4, 0), nameOf(node), { anchor: 'start' })
       ]),
       draw?.voters &&
-        tag([x, 281], text.stance(accepts, nameOf(leaderFor(null, true, draw.number))), accepts ? 'good' : 'bad')
+        tag([x, 281], text.stance(accepts, nameOf(leaderFor(null, true, draw.number))), accepts ? 'good' : 'warn')
     ]
   })
   return [
@@ -75,6 +75,6 @@ export function repeatedDraws(isFromChain: boolean, numbers: readonly number[], 
         leaders[0] === leaders[1] ? tick(at) : cross(at)
       ]
     }),
-    tag([MIDDLE, 262], text.same(same, shown.length), same === shown.length ? 'good' : 'bad')
+    tag([MIDDLE, 262], text.same(same, shown.length), same === shown.length ? 'good' : 'warn')
   ]
 }

@@ -1,7 +1,7 @@
 /** Draws a Merkle tree, and the path from Alice's account to its root. */
 import { hashOf } from '#bridge/social/faces'
 import type { MerkleCheck } from '#bridge/api'
-import { pictureText } from '#app/i18n/course/pictures'
+import { pictureText } from '#app/i18n/course/pictures/realSystems'
 import { block, CARD, EMPTY, RIVAL_COLOURS, solid, tag } from '#app/ui/drawing/figures'
 import { arrow, box, COLOUR, group, label, line, MIDDLE, moved, note, placeInGrid } from '#app/ui/drawing/marks'
 import type { Marks, Point } from '#app/ui/drawing/marks'
@@ -105,7 +105,7 @@ export function wholePath({ claimedBalance, steps }: MerkleCheck, reached: numbe
     .slice(0, reached + 1)
     .map((step, level) => ({ ...step, at: onPath(level), below: onPath(level - 1) }))
   const { computed: result = '', genuine: root = '' } = steps.at(-1) ?? {}
-  const tone = result === root ? 'good' : 'bad'
+  const tone = result === root ? 'good' : 'warn'
   return [
     rungs.map(({ sibling, at, below }) => sibling !== null && [line(below, at), line(moved(below, -50, 0), at)]),
     rungs.map(({ accounts, sibling, computed, genuine, at, below }) => [
@@ -154,12 +154,12 @@ export function forgeBalances(forged: readonly number[] = [], hasMoved = false):
       ),
       note([MIDDLE, 42], text.root),
       phone([306, 52], hashAt(TRUE_BALANCES, DRAWN_LEVELS, 0)),
-      tag([232, 62], isRejected ? `≠ ${text.rejects}` : `= ${text.accepts}`, isRejected ? 'bad' : 'good'),
+      tag([232, 62], isRejected ? `≠ ${text.rejects}` : `= ${text.accepts}`, isRejected ? 'warn' : 'good'),
       balances.map((balance, leaf) => [
         coin(moved(accountAt(leaf), 0, -12)),
         label(moved(accountAt(leaf), 0, 12), String(balance), {
           isBold: true,
-          colour: forged.includes(leaf) ? COLOUR.bad : COLOUR.text
+          colour: forged.includes(leaf) ? COLOUR.warn : COLOUR.text
         })
       ])
     ],

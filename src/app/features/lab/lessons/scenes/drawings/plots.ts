@@ -1,5 +1,5 @@
 /** Draws a challenge as a target, on which each value lands as far from the centre as its score says. */
-import { pictureText } from '#app/i18n/course/pictures'
+import { pictureText } from '#app/i18n/course/pictures/proposers'
 import { CARD, cross, EMPTY, member, solid, tag } from '#app/ui/drawing/figures'
 import {
   between,
@@ -64,7 +64,7 @@ export function challenge(answers?: Answers): Marks {
   return [
     label([MIDDLE, 15], text.challenge, { isBold: true, size: 14 }),
     [1, 2 / 3, 1 / 3].map(share => disc(CENTRE, share * RADIUS, CARD)),
-    group(CENTRE, path('M-7 0h14M0-7v14', { stroke: COLOUR.bad, width: 2 })),
+    group(CENTRE, path('M-7 0h14M0-7v14', { stroke: COLOUR.warn, width: 2 })),
     firstNodes(4).map(node => [member(placeOf(node), memberOf(node), 32), diskOf(node)]),
     answers && valuesOf(answers)
   ]
@@ -76,7 +76,7 @@ function valuesOf({ scores, stored, invented, best }: Answers): Marks {
   const own = scores[best.node] ?? []
   const bestAt = onTarget(best.node, own.indexOf(Math.min(...own)), Math.min(...own))
   const hasLanded = (best.node === WREN ? invented : stored) === 1
-  const tone = best.node === WREN ? 'bad' : 'good'
+  const tone = best.node === WREN ? 'warn' : 'good'
   const tagAt = moved(placeOf(best.node), best.node % 2 === 0 ? 4 : -4, 90)
   return [
     invented > 0 && [

@@ -1,5 +1,5 @@
 /** Draws the voters for two conflicting blocks as two outlines, whose overlap holds those who voted for both. */
-import { pictureText } from '#app/i18n/course/pictures'
+import { pictureText } from '#app/i18n/course/pictures/safety'
 import { sceneText } from '#app/i18n/course/screen'
 import { drawingText } from '#app/i18n/ui/drawings'
 import { block, member, portrait, RIVAL_COLOURS, tag, tear, tinted } from '#app/ui/drawing/figures'
@@ -40,8 +40,8 @@ const members = (voters: Voters): Marks =>
 export const splitAroundLiars = (voters: Voters): Marks => [
   tear([MIDDLE, 8], [MIDDLE, 62]),
   tear([MIDDLE, 242], [MIDDLE, 292]),
-  arrow([134, 146], [92, 146], { stroke: COLOUR.bad, width: 2 }),
-  arrow([206, 146], [248, 146], { stroke: COLOUR.bad, width: 2 }),
+  arrow([134, 146], [92, 146], { stroke: COLOUR.warn, width: 2 }),
+  arrow([206, 146], [248, 146], { stroke: COLOUR.warn, width: 2 }),
   block([60, 28], RIVAL_COLOURS[0], 'A', 28),
   block([280, 28], RIVAL_COLOURS[1], 'B', 28),
   members(voters)
@@ -75,15 +75,15 @@ export function quorumOutlines(voters: Voters, { grown, marksOverlap = false, fi
   return [
     outlines,
     members(voters),
-    marksOverlap && tag([MIDDLE, 246], text.both, 'bad'),
-    isFork && label([MIDDLE, 276], text.conflict, { colour: COLOUR.bad, isBold: true, size: 16 })
+    marksOverlap && tag([MIDDLE, 246], text.both, 'warn'),
+    isFork && label([MIDDLE, 276], text.conflict, { colour: COLOUR.warn, isBold: true, size: 16 })
   ]
 }
 
 function verdict(at: Point, side: Side, finals: readonly boolean[]): Marks {
   const name = 'AB'.charAt(side)
   if (finals[side] !== true) return tag(at, text.notFinal(name), 'muted')
-  return tag(at, text.final(name), finals.every(Boolean) ? 'bad' : 'good')
+  return tag(at, text.final(name), finals.every(Boolean) ? 'warn' : 'good')
 }
 
 /** The same for a panel, from top to bottom. Without `finals`, nobody has voted yet. */
@@ -102,7 +102,7 @@ export function smallQuorums(voters: Voters, finals?: readonly boolean[]): Marks
       tear([-76, 0], [-46, 0]),
       tear([46, 0], [76, 0]),
       portraits,
-      note([0, 28], drawingText.faults.byzantine, { colour: COLOUR.bad })
+      note([0, 28], drawingText.faults.byzantine, { colour: COLOUR.warn })
     ]
   const outlines = SIDES.map(side => [
     box(
@@ -134,7 +134,7 @@ export function pickQuorums(regionOf: readonly number[] = [0, 0, 2, 2], hasMoved
   return {
     marks: [
       quorumOutlines(voters, { grown: [1, 1] }),
-      honestInBoth.length > 0 && tag([MIDDLE, 274], text.honestRefuses, 'bad')
+      honestInBoth.length > 0 && tag([MIDDLE, 274], text.honestRefuses, 'warn')
     ],
     sentence: hasMoved ? outcome : text.task,
     moves: regionOf.map((region, node) => ({

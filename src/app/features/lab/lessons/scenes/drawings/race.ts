@@ -1,5 +1,5 @@
 /** Draws five blocks that race to the validators, each in a lane. Otter's connection is slow. */
-import { pictureText } from '#app/i18n/course/pictures'
+import { pictureText } from '#app/i18n/course/pictures/proposers'
 import { drawingText } from '#app/i18n/ui/drawings'
 import { block, EMPTY, member, tag } from '#app/ui/drawing/figures'
 import { between, COLOUR, label, line, note } from '#app/ui/drawing/marks'
@@ -30,9 +30,9 @@ export function raceLanes(lanes: readonly Lane[], rule?: keyof typeof text.rules
       line([108, y], [finish, y], EMPTY),
       line([108, y], at, { width: 2.5 }),
       block(at, colourOf(node)),
-      node === OTTER && note([180, y + 18], drawingText.faults.slow, { colour: COLOUR.bad, isBold: true }),
+      node === OTTER && note([180, y + 18], drawingText.faults.slow, { colour: COLOUR.warn, isBold: true }),
       hasWon && tag([300, y], text.wins, 'good'),
-      hasWon === false && node === OTTER && tag([300, y], text.tooLate, 'bad')
+      hasWon === false && node === OTTER && tag([300, y], text.tooLate, 'warn')
     ]
   })
   return [

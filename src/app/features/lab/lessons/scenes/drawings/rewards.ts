@@ -1,5 +1,5 @@
 /** Draws a block that pays its proposer far too much, beside a usual one, and the nodes that vote on them. */
-import { pictureText } from '#app/i18n/course/pictures'
+import { pictureText } from '#app/i18n/course/pictures/agreement'
 import { drawingText } from '#app/i18n/ui/drawings'
 import { CARD, cross, seats, tag, tinted } from '#app/ui/drawing/figures'
 import { arrow, between, box, COLOUR, face, group, label, MIDDLE, moved, placeInGrid } from '#app/ui/drawing/marks'
@@ -52,7 +52,7 @@ export function rewardVote({ checks, greedy = [], usual = [], final }: RewardVot
   return [
     card(USUAL_AT, text.usual, 1, final === 'usual' ? tinted(COLOUR.good) : CARD),
     coin(USUAL_AT),
-    card(GREEDY_AT, text.of(nameOf(WREN)), INFLATION, final === 'greedy' ? tinted(COLOUR.bad) : CARD),
+    card(GREEDY_AT, text.of(nameOf(WREN)), INFLATION, final === 'greedy' ? tinted(COLOUR.warn) : CARD),
     votes(USUAL_AT, usual),
     votes(GREEDY_AT, greedy),
     NODES.map(node => [
@@ -62,12 +62,12 @@ export function rewardVote({ checks, greedy = [], usual = [], final }: RewardVot
     ]),
     heap(GREEDY_AT),
     checks === false && tag([88, 204], text.unchecked, 'warn'),
-    checks === true && [cross(GREEDY_AT, 5), tag(moved(GREEDY_AT, 0, -63), text.invalid, 'bad')],
+    checks === true && [cross(GREEDY_AT, 5), tag(moved(GREEDY_AT, 0, -63), text.invalid, 'warn')],
     final === 'usual' && tag(moved(USUAL_AT, 0, -63), drawingText.final, 'good'),
     final === 'greedy' && [
-      tag(moved(GREEDY_AT, 0, -63), text.invalidButFinal, 'bad'),
+      tag(moved(GREEDY_AT, 0, -63), text.invalidButFinal, 'warn'),
       group([316, 264], heap([0, 0]), { scale: 0.4 }),
-      tag([282, 212], text.keeps(nameOf(WREN)), 'bad')
+      tag([282, 212], text.keeps(nameOf(WREN)), 'warn')
     ]
   ]
 }

@@ -1,5 +1,5 @@
 /** Draws who gets how much. Every number in these pictures counts what is drawn beside it. */
-import { pictureText } from '#app/i18n/course/pictures'
+import { pictureText } from '#app/i18n/course/pictures/proposers'
 import { CARD, EMPTY, member, portrait, solid } from '#app/ui/drawing/figures'
 import type { Member } from '#app/ui/drawing/figures'
 import { bar, box, COLOUR, dots, face, label, line, MIDDLE, moved, note, placeInGrid } from '#app/ui/drawing/marks'
@@ -61,7 +61,7 @@ export function shareBars(who: Member, shares: readonly (readonly [heading: stri
       label(moved(start, 0, row === 0 ? -34 : 34), heading, { anchor: 'start', isBold: true }),
       bar(start, [300, 40], CARD),
       bar(start, [300 * share, 40], solid(who.avatar.fill)),
-      label(moved(start, 8, 0), pictureText.mining.percent(share), {
+      label(moved(start, 8, 0), text.percent(share), {
         anchor: 'start',
         colour: COLOUR.ink,
         isBold: true,
@@ -81,8 +81,8 @@ export function manyCases(heading: string, marked: readonly boolean[]): Marks {
       isMarked === wanted ? [[14 + gap * ((i % columns) + 0.5), 54 + gap * Math.floor(i / columns)]] : []
     )
   return [
-    label([MIDDLE, 24], heading, { isBold: true, size: 15, colour: COLOUR.bad }),
+    label([MIDDLE, 24], heading, { isBold: true, size: 15, colour: COLOUR.warn }),
     dots(where(false), 0.45 * gap, COLOUR.edge),
-    dots(where(true), 0.85 * gap, COLOUR.bad)
+    dots(where(true), 0.85 * gap, COLOUR.warn)
   ]
 }

@@ -1,5 +1,5 @@
 /** Draws the two sides of a partition, each with the votes that it has for a block of its own. */
-import { pictureText } from '#app/i18n/course/pictures'
+import { pictureText } from '#app/i18n/course/pictures/safety'
 import { drawingText } from '#app/i18n/ui/drawings'
 import { member, portrait, seats, tag, tear } from '#app/ui/drawing/figures'
 import { MIDDLE, moved, note, placeInGrid } from '#app/ui/drawing/marks'

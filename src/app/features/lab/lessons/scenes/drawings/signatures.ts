@@ -1,5 +1,5 @@
 /** Draws the messages that Quartz signs, and what another node can prove with them. */
-import { pictureText } from '#app/i18n/course/pictures'
+import { pictureText } from '#app/i18n/course/pictures/safety'
 import { drawingText } from '#app/i18n/ui/drawings'
 import {
   block,

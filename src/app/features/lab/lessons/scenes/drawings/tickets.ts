@@ -1,5 +1,5 @@
 /** Draws a lottery in which Moth makes a thousand attempts, and nine other nodes one each. */
-import { pictureText } from '#app/i18n/course/pictures'
+import { pictureText } from '#app/i18n/course/pictures/proposers'
 import { block, member, portrait, tag } from '#app/ui/drawing/figures'
 import {
   arrow,

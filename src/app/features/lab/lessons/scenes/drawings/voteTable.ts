@@ -1,5 +1,5 @@
 /** Draws who has voted for which block, with a column for each node and a row for each node's block. */
-import { pictureText } from '#app/i18n/course/pictures'
+import { pictureText } from '#app/i18n/course/pictures/safety'
 import { drawingText } from '#app/i18n/ui/drawings'
 import { block, CARD, EMPTY, member, seats, stopwatch, tag, tick, tinted } from '#app/ui/drawing/figures'
 import { box, COLOUR, disc, label, line, note } from '#app/ui/drawing/marks'
@@ -32,7 +32,7 @@ export function voteTable({ voters, finals = [], twice = [], commits }: VoteTabl
     const votes = voters[proposer] ?? []
     const y = cell(0, proposer)[1]
     const isFinal = finals.includes(proposer)
-    const finalTone = finals.length > 1 ? 'bad' : 'good'
+    const finalTone = finals.length > 1 ? 'warn' : 'good'
     const tone = isFinal ? finalTone : 'muted'
     const isQuorum = votes.length >= QUORUM
     return [
@@ -53,10 +53,10 @@ export function voteTable({ voters, finals = [], twice = [], commits }: VoteTabl
       : note([303, 58], text.needed(QUORUM)),
     rows,
     twice.map(node => [
-      box([cell(node, 0)[0], 121], [46, 230], tinted(COLOUR.bad), 12),
-      line([cell(node, 0)[0], 236], [160, 262], { stroke: COLOUR.bad })
+      box([cell(node, 0)[0], 121], [46, 230], tinted(COLOUR.warn), 12),
+      line([cell(node, 0)[0], 236], [160, 262], { stroke: COLOUR.warn })
     ]),
-    twice.length > 0 && tag([160, 270], text.twice, 'bad'),
+    twice.length > 0 && tag([160, 270], text.twice, 'warn'),
     commits && [
       label([160, 246], commits.senders.length === 0 ? text.noCommits : text.commits(commits.height)),
       seats([160, 276], commits.senders.map(avatarOf), QUORUM)

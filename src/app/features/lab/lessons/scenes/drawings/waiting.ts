@@ -1,5 +1,5 @@
 /** Draws how nodes wait for a block that may never come, and where their time goes. */
-import { pictureText } from '#app/i18n/course/pictures'
+import { pictureText } from '#app/i18n/course/pictures/liveness'
 import { drawingText } from '#app/i18n/ui/drawings'
 import { block, EMPTY, member, portrait, seats, solid, stopwatch, tag, tinted } from '#app/ui/drawing/figures'
 import type { Member } from '#app/ui/drawing/figures'

@@ -9,11 +9,11 @@ import { systemClock } from '#platform/systemClock'
 import { SimService } from '#sim/service/simService'
 import { parseRoute } from '#app/shell/routes'
 import { parseLabPath } from '#app/features/lab/labRoutes'
-import { messageRecords, simulate } from '../../experiments'
-import { trialRun } from '../../flawedRuleExperiment'
-import { loadLesson } from '../../loadLesson'
+import { messageRecords, simulate } from '../experiments'
+import { trialRun } from '../flawedRuleExperiment'
+import { loadLesson } from '../loadLesson'
 import { wordsOf } from '#app/ui/drawing/marks'
-import { COMPARE } from '../comparison'
+import { COMPARE } from '../scenes/comparison'
 
 export const api = new SimService(
   async () => ({ fastVerify: null, trustOwn: true, cache: new VerificationCache() }),
@@ -91,6 +91,15 @@ export async function checkStory(story, factsAt, claims) {
     }
     expect(expect.getState().assertionCalls, sentence).toBeGreaterThan(assertions)
   }
+}
+
+/** Checks the story that a lesson's second question shows. For a trial, `option` names the side that it tells. */
+export function checkEvidence(slug, claims, open = votingRun, option = 'written') {
+  it(`says only what happens in the second question of ${slug}`, async () => {
+    const story = await (await (await loadLesson(slug)).transfer(api)).tell()
+    expect(story.steps.length).toSatisfy(steps => steps >= 2 && steps <= 5)
+    await checkStory(story, await open(story, option), claims)
+  })
 }
 
 /** Checks a lesson's scene with every option of its control. */

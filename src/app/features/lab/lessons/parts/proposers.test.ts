@@ -1,0 +1,58 @@
+/**
+ * The verdicts of part 4's questions, and the moments that their links open.
+ * @module-tag slow
+ */
+import { expect, it } from 'vitest'
+import { powerShares } from '../../longestChain/chainStats'
+import { FERN, MOTH, OTTER, firstNodes } from '../../scriptedFaults'
+import { checkQuestions, expectHalt, inChain, inRun, inTrial, type Claim, type Scene } from '../testing/checkQuestions'
+
+/** Asserts that the node has just won a block, and nearly all of at least ten before it. */
+function expectStreak({ final, at }: Scene, node: number): void {
+  expect(final.at(-1)).toMatchObject({ proposer: node, finalAt: at })
+  expect(final.filter(({ proposer }) => proposer === node).length).toBeGreaterThanOrEqual(
+    Math.max(10, 0.9 * final.length)
+  )
+}
+
+/** The attacker of the lesson on Sybil attacks runs this many miners. */
+const IDENTITIES = 16
+
+const sybilShare = (share: number): Claim =>
+  inChain(({ trace, moment }) => {
+    const power = powerShares(trace!.script)
+    expect(power).toHaveLength(20)
+    expect(power.slice(0, IDENTITIES).reduce((sum, each) => sum + each)).toBeCloseTo(share)
+    const chain = trace!.blocks.filter(({ id, height }) => height > 0 && moment!.status[id] === 'main')
+    expect(chain.length).toBeGreaterThanOrEqual(10)
+    const mined = chain.filter(({ miner }) => miner < IDENTITIES).length
+    expect(Math.abs(mined / chain.length - share)).toBeLessThanOrEqual(0.1)
+  })
+
+const CLAIMS = {
+  'same-leader': inRun(({ partition, height, proposals }) => {
+    expect([partition, height]).toEqual([[MOTH, FERN], 3])
+    expect(proposals.map(({ proposer }) => proposer).toSorted()).toEqual(firstNodes(5))
+    expect(proposals.map(({ rank }) => rank).toSorted()).toEqual(firstNodes(5))
+  }),
+  grinding: inTrial(scene => expectStreak(scene, MOTH)),
+  fairness: inRun(({ proposals, final, at, height, inFlight }) => {
+    expect(proposals.find(({ rank }) => rank === 0)!.proposer).toBe(OTTER)
+    expect(final.at(-1)).toMatchObject({ height, rank: 1, finalAt: at })
+    expect(inFlight.filter(({ kind, from }) => kind === 'block' && from === OTTER)).toHaveLength(4)
+  }),
+  sybil: sybilShare(1 / 5),
+  'proof-of-space': inTrial(scene => {
+    expectHalt(scene, scene.height + 1)
+    expect([scene.trace.heights.has(scene.height + 1), scene.script.acts]).toEqual([false, []])
+  })
+}
+
+/** For each question about a trial, the answer that describes the other rule's run. */
+const CONTROLS = {
+  'same-leader': { prediction: 'always' },
+  grinding: { prediction: 'fair', transfer: 'always' },
+  'proof-of-space': { prediction: 'storers', transfer: 'halts' }
+}
+
+checkQuestions('proposers', CLAIMS, CONTROLS)

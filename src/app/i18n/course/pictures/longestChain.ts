@@ -1,0 +1,36 @@
+/** The words inside the drawings of part 5, and the sentences of its activities. */
+import { plural } from '../../en'
+
+const count = (value: number | string) => value.toLocaleString('en-GB')
+
+export const pictureText = {
+  mining: {
+    attacker: 'Attacker',
+    honest: 'Honest',
+    power: 'Its share of the hash power',
+    rewards: (blocks: number) => `Its share of ${count(blocks)} rewards, from many runs`,
+    found: (blocks: number, rewards: number) =>
+      `found ${plural(blocks, 'block')} in this run, and lost ${blocks - rewards}`,
+    stale: (stale: number, mined: number) => `${stale} of ${mined} blocks became stale`,
+    succeeded: (hits: number, attempts: number) => `${hits} of ${attempts} attacks succeeded`,
+    longest: 'longest chain',
+    shorter: 'stale',
+    full: 'full',
+    again: 'Start again',
+    extend: (branch: string) => `Mine a block on branch ${branch}`,
+    forkTask: 'You find the next blocks. Tap + to mine one. Block A is on the longest chain: can you undo it?',
+    forkOutcome: (winner: string | null, undone: number) => {
+      if (winner === null) return 'The branches are equally long, so each miner stays where it is.'
+      return undone > 0
+        ? `Branch ${winner} is now longer, so the miners switch and undo ${plural(undone, 'block')}.`
+        : `Branch ${winner} is ahead. Each further block makes it harder to undo, but never impossible.`
+    },
+    reconnect: 'Reconnect',
+    mineOn: (miners: number) => `Mine a block on the side of ${miners}`,
+    splitTask: 'Tap + to mine on either side, and then reconnect. Can the two miners undo the blocks of the three?',
+    splitGrowing: (two: number, three: number) =>
+      `The two have ${plural(two, 'block')} and the three have ${three}. Each side thinks that its own are confirmed.`,
+    splitOutcome: (losers: number, dropped: number) =>
+      `Only length counts, not the number of nodes: the ${losers} miners drop ${plural(dropped, 'block')}.`
+  }
+}

@@ -1,0 +1,47 @@
+/** The words inside the drawings of part 6, and the sentences of its activities. */
+import { plural } from '../../en'
+
+const count = (value: number | string) => value.toLocaleString('en-GB')
+
+export const pictureText = {
+  merkle: {
+    phone: 'Phone',
+    knows: 'knows',
+    root: 'root',
+    toRoot: 'up to the root',
+    sent: 'server sends',
+    computed: 'phone computes',
+    accepts: 'accepts',
+    rejects: 'rejects',
+    onServer: (accounts: number) => `${count(accounts)} accounts on the server`,
+    accounts: (accounts: number) => plural(accounts, 'account'),
+    hashesSent: (hashes: number) => `${hashes} hashes sent`,
+    balance: (coins: number | string) => `Alice: ${count(coins)}`,
+    task: 'You are a lying server with eight accounts. Tap a balance to change it. Can you keep the root that the phone knows?',
+    change: (account: number, coins: number) => `Account ${account} has ${coins} coins. Change it`,
+    outcome: (isRejected: boolean) =>
+      isRejected
+        ? 'Each hash above a changed balance changes too, up to the root, so the phone notices. Tap it again to undo the lie.'
+        : 'All balances are true again, and only these give the root that the phone knows.'
+  },
+  recovery: {
+    server: 'server',
+    checkpoint: 'Server’s checkpoint',
+    validators: 'new validators',
+    fork: 'fork',
+    shared: 'before the split'
+  },
+  delays: {
+    usual: 'Usual network',
+    slower: (ms: number) => `Each message ${ms} ms slower`,
+    hops: { block: 'block', vote: 'votes', final: 'commit votes' },
+    ms: (ms: number) => `${ms} ms`,
+    heading: 'Message delays from proposal to decision',
+    thisRun: 'This run',
+    protocols: {
+      PBFT: ['pre-prepare', 'prepare', 'commit'],
+      Tendermint: ['propose', 'prevote', 'precommit'],
+      'Raft (crashes only)': ['append', 'reply']
+    }
+  }
+}
