@@ -100,7 +100,7 @@
     background: var(--warn);
   }
   .forkedBar {
-    background: var(--bad);
+    background: repeating-linear-gradient(var(--warn) 0 3px, var(--text) 3px 6px);
   }
   .openBar {
     border: 1px solid var(--edge);
@@ -114,7 +114,7 @@
   }
   .halt {
     top: 0;
-    border: 1.5px dashed var(--bad);
-    background: var(--bad-soft);
+    border: 1.5px dashed var(--warn);
+    background: var(--warn-soft);
   }
 </style>

@@ -108,7 +108,7 @@
     for (let i = first; i < last; i++) {
       if (m.kind[i]! > FINAL_VOTE || !isSampled(i, MAX_MESSAGE_LINES / (last - first))) continue
       const isLost = m.fate[i] !== 0
-      context.strokeStyle = isLost ? palette.bad : palette.edge
+      context.strokeStyle = isLost ? palette.warn : palette.edge
       const share = isLost ? 0.5 : 1
       const [from, to] = [lane(m.from[i]!), lane(m.to[i]!)]
       stroke(

@@ -17,6 +17,8 @@ export interface NodeSnapshot {
   votes: readonly number[]
   /** The voters of the block that has the most votes at this node, which may be another block. */
   mostVotes: readonly number[]
+  /** That block, or null if this node has no vote. */
+  mostVotedBlock: number | null
   /**
    * The nodes whose commit votes for the leading block this node has received, including its own.
    */
@@ -108,10 +110,12 @@ class VoteTally {
     return voters
   }
 
-  /** Returns the voters of the block that has the most votes at this observer. */
-  mostAt(observer: number): number[] {
-    const counts = [...this.#known.keys()].map(block => this.of(block, observer))
-    return counts.reduce((most, voters) => (voters.length > most.length ? voters : most), [])
+  /** Returns the block that has the most votes at this observer, or null if it has none. */
+  mostVotedAt(observer: number): number | null {
+    let best: number | null = null
+    for (const block of this.#known.keys())
+      if (this.of(block, observer).length > this.of(best, observer).length) best = block
+    return best
   }
 
   /** Returns the block with the most received votes, summed over all nodes. */
@@ -177,10 +181,12 @@ export function momentAt(
   const leadingBlock = won?.block ?? votes.leadingBlock()
   const nodeStates = Array.from({ length: nodes }, (_, node): NodeSnapshot => {
     const isFinal = timeline !== null && reachedBy(timeline.final, node, time)
+    const mostVotedBlock = votes.mostVotedAt(node)
     return {
       isDown: outageAt(script, node, time) !== null,
       votes: votes.of(leadingBlock, node),
-      mostVotes: votes.mostAt(node),
+      mostVotes: votes.of(mostVotedBlock, node),
+      mostVotedBlock,
       finalVotes: finalVotes.of(leadingBlock, node),
       isNotarised: isFinal || (timeline !== null && reachedBy(timeline.notarised, node, time)),
       isFinal,

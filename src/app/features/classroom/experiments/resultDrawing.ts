@@ -12,13 +12,15 @@ import {
   member,
   portrait,
   proofOfEquivocation,
+  RIVAL_COLOURS,
   stopwatch,
   tag,
   tear,
-  tinted
+  tinted,
+  vote
 } from '#app/ui/drawing/figures'
 import type { Member, SignedMessage } from '#app/ui/drawing/figures'
-import { arrow, box, COLOUR, disc, face, label, line, MIDDLE, placeInGrid } from '#app/ui/drawing/marks'
+import { arrow, box, COLOUR, disc, label, line, MIDDLE, moved, placeInGrid } from '#app/ui/drawing/marks'
 import type { Marks, Point, Size } from '#app/ui/drawing/marks'
 
 /** A projector is wide, so these drawings are lower than a lesson's. */
@@ -53,20 +55,29 @@ function twoSignedBlocks(signer: Member, { equivocation }: Outcome): Marks {
   ]
 }
 
-const lostTurn = (slow: Member): Marks => [
-  member([44, 56], { ...slow, fault: 'slow' }, 46),
-  line([204, 62], [204, 186], { ...EMPTY, stroke: COLOUR.warn }),
-  arrow([76, 76], [276, 76], EMPTY),
-  label([138, 62], c.drawings.allWait),
-  stopwatch([204, 32], 1, 22),
-  label([234, 24], drawingText.timeout, { anchor: 'start', colour: COLOUR.warn, isBold: true }),
-  block([298, 76], slow.avatar.fill, '', 30),
-  cross([312, 90]),
-  tag([298, 110], c.drawings.tooLate, 'warn'),
-  label([194, 156], c.drawings.nextBest, { anchor: 'end' }),
-  block([228, 156], COLOUR.paper, '', 30),
-  tag([276, 156], drawingText.final, 'good')
-]
+/** Time runs to the right, past the timeout's line. The slow block takes the upper row, and the next best the lower. */
+const TURN = { left: 44, timeout: 204, right: 298, clock: 32, slow: 76, next: 156, bottom: 186, blockSize: 30 }
+
+function lostTurn(slow: Member): Marks {
+  const clockAt: Point = [TURN.timeout, TURN.clock]
+  const lateAt: Point = [TURN.right, TURN.slow]
+  const nextAt: Point = [TURN.timeout + 24, TURN.next]
+  const start: Point = [TURN.left + 32, TURN.slow]
+  return [
+    member([TURN.left, TURN.slow - 20], { ...slow, fault: 'slow' }, 46),
+    line(moved(clockAt, 0, 30), [TURN.timeout, TURN.bottom], { ...EMPTY, stroke: COLOUR.warn }),
+    arrow(start, moved(lateAt, -22, 0), EMPTY),
+    label(moved(start, 62, -14), c.drawings.allWait),
+    stopwatch(clockAt, 1, 22),
+    label(moved(clockAt, 30, -8), drawingText.timeout, { anchor: 'start', colour: COLOUR.warn, isBold: true }),
+    block(lateAt, slow.avatar.fill, '', TURN.blockSize),
+    cross(moved(lateAt, 14, 14)),
+    tag(moved(lateAt, 0, 34), c.drawings.tooLate, 'warn'),
+    label(moved(nextAt, -34, 0), c.drawings.nextBest, { anchor: 'end' }),
+    block(nextAt, COLOUR.paper, '', TURN.blockSize),
+    tag(moved(nextAt, 48, 0), drawingText.final, 'good')
+  ]
+}
 
 /** Returns places for this many faces in an area, and their size. */
 function crowd(centre: Point, [width, height]: Size, count: number): { places: Point[]; size: number } {
@@ -76,23 +87,32 @@ function crowd(centre: Point, [width, height]: Size, count: number): { places: P
   return { places, size: 0.82 * gap }
 }
 
+/** The seats are left of the partition, and the students who are cut off are right of it. */
+const SPLIT = { seats: 112, tear: 236, outside: 292, heading: 10, middle: 96, verdict: 177 }
+const SEATS_SIZE: Size = [204, 128]
+const OUTSIDE_SIZE: Size = [88, 128]
+
 function seatsWithout(cutOff: Member[], voters: Avatar[], needed: number): Marks {
   const isQuorum = voters.length >= needed
   const tone = isQuorum ? 'good' : 'warn'
-  const seats = crowd([112, 96], [204, 128], Math.max(needed, voters.length))
-  const outside = crowd([292, 92], [88, 128], cutOff.length)
+  const [blockColour] = RIVAL_COLOURS
+  const seatsAt: Point = [SPLIT.seats, SPLIT.middle]
+  const outsideAt: Point = [SPLIT.outside, SPLIT.middle]
+  const seats = crowd(seatsAt, SEATS_SIZE, needed)
+  const outside = crowd(outsideAt, OUTSIDE_SIZE, cutOff.length)
   return [
-    label([112, 10], drawingText.votes(voters.length, needed), { isBold: true }),
-    box([112, 100], [218, 152], { ...tinted(COLOUR[tone]), isDashed: !isQuorum }, 22),
+    block([16, SPLIT.heading], blockColour, '', 18),
+    label([SPLIT.seats, SPLIT.heading], drawingText.votes(voters.length, needed), { isBold: true }),
+    box(moved(seatsAt, 0, 4), [SEATS_SIZE[0] + 14, SEATS_SIZE[1] + 24], tinted(COLOUR[tone]), 22),
     seats.places.map((at, i) =>
-      voters[i] === undefined ? disc(at, seats.size / 2, EMPTY) : face(at, voters[i], seats.size, 'open')
+      voters[i] === undefined ? disc(at, seats.size / 2, EMPTY) : vote(at, voters[i], blockColour, seats.size)
     ),
-    tag([112, 177], isQuorum ? c.drawings.quorum : c.drawings.noQuorum, tone),
-    tear([236, 6], [236, 186]),
-    label([292, 10], drawingText.faults.cutOff, { isBold: true }),
+    tag([SPLIT.seats, SPLIT.verdict], isQuorum ? c.drawings.quorum : c.drawings.noQuorum, tone),
+    tear([SPLIT.tear, 6], [SPLIT.tear, RESULT_HEIGHT - 6]),
+    label([SPLIT.outside, SPLIT.heading], drawingText.faults.cutOff, { isBold: true }),
     cutOff.map((student, i) =>
-      portrait(outside.places[i] ?? [0, 0], { ...student, fault: 'cutOff' }, cutOff.length === 1 ? 46 : outside.size)
+      portrait(outside.places[i] ?? outsideAt, { ...student, fault: 'cutOff' }, cutOff.length === 1 ? 46 : outside.size)
     ),
-    cutOff.length === 1 && label([292, 130], cutOff[0]?.name ?? '', { isBold: true })
+    cutOff.length === 1 && label(moved(outsideAt, 0, 38), cutOff[0]?.name ?? '', { isBold: true })
   ]
 }

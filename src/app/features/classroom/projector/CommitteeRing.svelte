@@ -202,8 +202,8 @@
     animation: take-seat 1.1s ease-in-out;
   }
   .target .seat {
-    border-color: var(--bad);
-    background: var(--bad-soft);
+    border-color: var(--warn);
+    background: var(--warn-soft);
   }
   .label {
     position: absolute;
@@ -239,7 +239,7 @@
     color: var(--accent);
   }
   .target .label {
-    color: var(--bad);
+    color: var(--warn);
   }
   @keyframes appear {
     from {

@@ -92,7 +92,7 @@
     color: var(--good);
   }
   .cannot span {
-    color: var(--bad);
+    color: var(--warn);
   }
   .why {
     color: var(--muted);

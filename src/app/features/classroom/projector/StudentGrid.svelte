@@ -134,7 +134,7 @@
     font-weight: 650;
   }
   .target {
-    color: var(--bad);
+    color: var(--warn);
     font-weight: 700;
   }
   .faded > :global(svg) {

@@ -57,7 +57,7 @@
     stroke-linecap: round;
   }
   .lost {
-    stroke: var(--bad);
+    stroke: var(--warn);
     stroke-width: 2.4;
   }
   .notarised {

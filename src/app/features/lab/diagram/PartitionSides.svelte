@@ -48,7 +48,7 @@
     border: 1px solid var(--edge);
     border-radius: 99px;
     background: var(--card);
-    color: var(--bad);
+    color: var(--warn);
     font-size: var(--step-small);
     translate: 0 10px;
     pointer-events: none;

@@ -89,7 +89,8 @@
 
   function draw(context: CanvasRenderingContext2D, palette: Palette) {
     const { script, chosenMessage: chosen } = playback
-    paint(context, { trace, script, moment, layout, palette, avatars, chosen, hidesFuture, observer })
+    const quorum = showsQuorum ? trace.room.quorum : null
+    paint(context, { trace, script, moment, layout, palette, avatars, chosen, hidesFuture, observer, quorum })
   }
 
   const gazeFrom = ({ x, y }: Point): [number, number] => {
@@ -274,7 +275,7 @@
     pointer-events: none;
   }
   line {
-    stroke: var(--bad);
+    stroke: var(--warn);
     stroke-width: 3;
     stroke-dasharray: 8 8;
     stroke-linecap: round;

@@ -4,7 +4,7 @@ import { BLOCK, FINAL_VOTE, outageAt } from '../moment'
 import type { HeightTimeline } from '../trace'
 import { COMPACT_NODE_COUNT, dividerOf, pointOf, type Point } from './layout'
 import type { Palette } from './palette'
-import { isSampled, travelledFraction, type Scene } from './scene'
+import { blockColour, isSampled, travelledFraction, type Scene } from './scene'
 import { bead, cross, FULL_TURN, line, tick, zigzag } from './shapes'
 
 /**
@@ -174,7 +174,7 @@ function paintLaneMessage(
   i: number,
   hasBeads: boolean
 ): void {
-  const { trace, layout, moment, palette, avatars, chosen } = scene
+  const { trace, layout, moment, palette, chosen } = scene
   const { from, to, sentAt, arriveAt, kind, block } = trace.messages
   const a = layout.lanes[from[i]!]!
   const b = layout.lanes[to[i]!]!
@@ -189,7 +189,8 @@ function paintLaneMessage(
     kind[i] === BLOCK &&
     block[i] !== moment.leadingBlock &&
     trace.heights.get(trace.messages.height[i]!) === moment.timeline
-  const colour = i === chosen ? palette.accent : palette.isDark ? avatars[from[i]!]!.fill : palette.muted
+  const fill = blockColour(scene, block[i]!)
+  const colour = i === chosen ? palette.accent : palette.isDark ? fill : palette.muted
   context.globalAlpha = i === chosen ? 1 : (isPale ? 0.16 : palette.isDark ? 0.4 : 0.5) * (hasBeads ? 1 : 0.45)
   const width = i === chosen ? 3 : kind[i] === BLOCK && hasBeads ? 1.2 : 1
   const { at } = moment
@@ -213,7 +214,7 @@ function paintLaneMessage(
   const place = pointOf(layout, along(ends), across(ends))
   context.globalAlpha = i === chosen ? 1 : isPale ? 0.25 : ends <= at ? 1 : 0.85
   if (isLost) cross(context, place, palette, 3.5)
-  else if (kind[i] !== BLOCK) bead(context, place, kind[i]!, avatars[from[i]!]!.fill, palette, 4)
+  else if (kind[i] !== BLOCK) bead(context, place, kind[i]!, fill, palette, 4)
 }
 
 /** Marks the point at which a node reached a quorum. */

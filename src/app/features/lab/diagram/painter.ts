@@ -3,10 +3,11 @@
  * events are drawn on one side of the ring, and an outline of future events on the other. The nodes
  * themselves are HTML buttons placed over the canvas.
  */
-import { countsCommits, BLOCK } from '../moment'
+import { BLOCK } from '../moment'
+import { paintHalo } from './haloPainter'
 import { paintLanes } from './lanePainter'
 import { COMPACT_NODE_COUNT, CROWDED_NODE_COUNT, dividerOf, pointOf, type Point } from './layout'
-import { isSampled, travelledFraction, type Scene } from './scene'
+import { blockColour, isSampled, travelledFraction, type Scene } from './scene'
 import { bead, cross, FULL_TURN, interpolate, line, zigzag } from './shapes'
 
 /** The length of the tail behind a message in flight, as a fraction of its path. */
@@ -98,6 +99,7 @@ function paintRingMessage(context: CanvasRenderingContext2D, scene: Scene, index
   const { fraction, isStuck } = progressOf(scene, index)
   const place = interpolate(a, b, fraction)
   const isCompact = avatars.length >= COMPACT_NODE_COUNT
+  const fill = blockColour(scene, block[index]!)
   const isPale =
     chosen !== index &&
     (chosen !== null || (kind[index] === BLOCK && moment.leadingBlock !== null && block[index] !== moment.leadingBlock))
@@ -111,19 +113,11 @@ function paintRingMessage(context: CanvasRenderingContext2D, scene: Scene, index
     context,
     interpolate(a, b, Math.max(0, fraction - TAIL_FRACTION)),
     place,
-    palette.isDark ? avatars[from[index]!]!.fill : palette.edge,
+    palette.isDark ? fill : palette.edge,
     avatars.length >= CROWDED_NODE_COUNT ? 1 : 2
   )
   if (isStuck) cross(context, place, palette)
-  else
-    bead(
-      context,
-      place,
-      kind[index]!,
-      avatars[from[index]!]!.fill,
-      palette,
-      isCompact ? 3 : avatars.length >= CROWDED_NODE_COUNT ? 4 : 6
-    )
+  else bead(context, place, kind[index]!, fill, palette, isCompact ? 3 : avatars.length >= CROWDED_NODE_COUNT ? 4 : 6)
   if (chosen === index) {
     context.beginPath()
     context.arc(place.x, place.y, 14, 0, FULL_TURN)
@@ -132,66 +126,6 @@ function paintRingMessage(context: CanvasRenderingContext2D, scene: Scene, index
     context.stroke()
   }
   context.globalAlpha = 1
-}
-
-/**
- * Draws the votes that a node has counted as arcs around it. Votes have their voters' colours, and
- * commit votes are green.
- */
-function paintHalo(
-  context: CanvasRenderingContext2D,
-  { layout, moment, palette, avatars, observer }: Scene,
-  node: number
-): void {
-  const { x, y } = layout.nodes[node]!
-  const nodeState = moment.nodeStates[node]!
-  const radius = layout.avatarSize / 2 + (avatars.length >= COMPACT_NODE_COUNT ? 2 : 7)
-  context.beginPath()
-  context.arc(x, y, radius + (avatars.length >= COMPACT_NODE_COUNT ? 0 : 3), 0, FULL_TURN)
-  context.fillStyle = palette.card
-  context.fill()
-  if (nodeState.isDown || moment.timeline === null) return
-  const ring = (at: number, colour: string, width: number, begin = 0, end = FULL_TURN): void => {
-    context.beginPath()
-    context.arc(x, y, at, begin - Math.PI / 2, end - Math.PI / 2)
-    context.strokeStyle = colour
-    context.lineWidth = width
-    context.stroke()
-  }
-  if (nodeState.isFinal) {
-    for (const at of [radius - 1.5, radius + 2.5]) ring(at, palette.good, 1.8)
-    return
-  }
-  // When the diagram shows one node's knowledge, that node knows whether the others have voted. It
-  // does not know which votes they have counted.
-  if (observer !== null && observer !== node) {
-    if (nodeState.votes.length + nodeState.finalVotes.length > 0)
-      ring(
-        radius,
-        nodeState.finalVotes.length > 0 ? palette.good : palette.accent,
-        avatars.length >= COMPACT_NODE_COUNT ? 3 : 4
-      )
-    return
-  }
-  const isCommitting = countsCommits(nodeState, node)
-  const counted = isCommitting ? nodeState.finalVotes : nodeState.mostVotes
-  if (avatars.length >= CROWDED_NODE_COUNT) {
-    ring(radius, palette.edge, 1)
-    if (counted.length > 0)
-      ring(radius, isCommitting ? palette.good : palette.accent, 3, 0, (counted.length / avatars.length) * FULL_TURN)
-    return
-  }
-  context.lineCap = 'butt'
-  const step = FULL_TURN / avatars.length
-  const gap = 0.12
-  avatars.forEach(({ fill }, voter) => {
-    const begin = voter * step + gap
-    const end = (voter + 1) * step - gap
-    if (!counted.includes(voter)) return ring(radius, palette.edge, 1.3, begin, end)
-    if (!palette.isDark) ring(radius, palette.ink, 7.5, begin - 0.03, end + 0.03)
-    ring(radius, isCommitting ? palette.good : fill, 5, begin, end)
-  })
-  context.lineCap = 'round'
 }
 
 /** Draws a zigzag line between the sides of a partition, across the whole band if it can be straight. */

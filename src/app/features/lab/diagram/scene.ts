@@ -19,6 +19,14 @@ export interface Scene {
   hidesFuture: boolean
   /** The node whose knowledge is shown, or null to show the whole network. */
   observer: number | null
+  /** The votes that a block needs, or null if the diagram does not show that. */
+  quorum: number | null
+}
+
+/** A block has its proposer's colour, and so have the votes for it. A recording may lack the block of a vote. */
+export function blockColour({ trace, avatars, palette }: Scene, block: number | null): string {
+  const proposer = block === null ? undefined : trace.blocks[block]?.proposer
+  return avatars[proposer ?? -1]?.fill ?? palette.muted
 }
 
 /** The fraction of its path that a lost message is shown to travel. */

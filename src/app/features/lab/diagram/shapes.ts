@@ -19,10 +19,10 @@ export function line(context: CanvasRenderingContext2D, a: Point, b: Point, colo
   context.stroke()
 }
 
-export function cross(context: CanvasRenderingContext2D, { x, y }: Point, { bad, card }: Palette, size = 4.5): void {
+export function cross(context: CanvasRenderingContext2D, { x, y }: Point, { warn, card }: Palette, size = 4.5): void {
   for (const [colour, width] of [
     [card, 5],
-    [bad, 2.4]
+    [warn, 2.4]
   ] as const) {
     line(context, { x: x - size, y: y - size }, { x: x + size, y: y + size }, colour, width)
     line(context, { x: x + size, y: y - size }, { x: x - size, y: y + size }, colour, width)
@@ -46,7 +46,7 @@ export function tick(context: CanvasRenderingContext2D, { x, y }: Point, { good,
 }
 
 /**
- * Draws a message as a bead in its sender's colour: a square for a block, a disc for a vote and a
+ * Draws a message as a bead in its block's colour: a square for a block, a disc for a vote and a
  * disc with a dot for a commit vote.
  */
 export function bead(
