@@ -33,6 +33,10 @@ describe('the choice of how disputes are decided', () => {
 
       await showScreen(page, '#/testnet')
       await page.getByLabel('Number of nodes').selectOption('2')
+      expect(await page.locator('main').innerText()).not.toMatch(/Disputes|Midnight|Chaos/)
+      await press('Start 2 nodes')
+      await press('Start another testnet')
+      await page.getByLabel('Number of nodes').selectOption('2')
       await choose('by influence')
       await press('Start 2 nodes')
       await page.locator('[data-finality]', { hasText: 'Blocks are becoming final' }).waitFor()

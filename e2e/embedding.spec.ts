@@ -132,7 +132,7 @@ describe('the embedded view', () => {
     const tabs = page.getByRole('navigation', { name: 'Lab' })
     const level = page.locator('a[href="#/lab/level/fourth-vote"]').first()
     await level.click()
-    await page.locator('a[href="#/learn"]').first().click()
+    await page.getByRole('link', { name: 'All levels' }).first().click()
     await level.waitFor()
     await tabs.getByRole('link', { name: 'Write a protocol' }).click()
     await page.getByRole('button', { name: 'Attack', exact: true }).waitFor()

@@ -1,6 +1,6 @@
 /**
- * Opens every lesson of the course on a phone, and plays enough of them to draw every kind of figure.
- * The verdicts and links of all lessons are checked on the same simulator in lessons.test.ts.
+ * Opens every lesson of the course on a phone, and plays enough of them to draw every kind of picture.
+ * The verdicts and links of all lessons are checked on the same simulator, by the tests in the lessons' parts/ folder.
  */
 import { describe, expect, it } from 'vitest'
 import type { Page } from 'playwright-core'
@@ -14,12 +14,9 @@ const LABELS = LESSONS_PER_PART.flatMap((count, part) =>
 )
 /** The lessons to play, and what each adds to those before it. */
 const PLAYS: [label: string, by: Input, shows: string][] = [
-  ['1.1', 'by keyboard', 'every control'],
   ['1.1', 'by touch', 'payments'],
-  ['1.3', 'by touch', 'a flawed rule'],
-  ['2.3', 'by touch', 'overlapping quorums'],
+  ['1.3', 'by touch', 'a flawed rule and its repair'],
   ['4.4', 'by touch', 'a Sybil attack'],
-  ['5.2', 'by touch', 'a block tree and both protocols'],
   ['5.3', 'by touch', 'a double spend'],
   ['5.4', 'by touch', 'selfish mining'],
   ['6.1', 'by touch', 'a Merkle proof'],
@@ -37,9 +34,11 @@ async function answer(controls: Controls, index: number, isRight: boolean): Prom
   const choices = (await question.locator('label').allInnerTexts()).map(choice => choice.trim())
   await controls.press(isRight ? key : choices.find(choice => choice !== key)!, 'radio')
   await controls.press('Run the simulation')
-  if (index === 0) await watchScene(page, () => controls.press('Next'))
+  await watchScene(question, async () => {
+    expect(await question.getByText(/You were right|right answer/).count()).toBe(0)
+    await controls.press('Next')
+  })
   await question.getByText(isRight ? 'You were right.' : `Not quite. The right answer is “${key}”.`).waitFor()
-  await question.getByText('Loading').waitFor({ state: 'detached' })
   expect(await question.locator('a.moment').getAttribute('href')).toMatch(/^#\/(lab|proof)/)
 }
 
@@ -50,8 +49,8 @@ describe('the course', () => {
     report('every lesson', async () => {
       const controls = await visit('#/learn', 'by touch')
       const { page } = controls
-      await page.locator('main li a').first().waitFor()
-      expect(await page.locator('main li a[href^="#/lab/lesson/"]').count()).toBe(LABELS.length)
+      await page.getByText('The whole course').tap()
+      expect(await page.locator('details li a[href^="#/lab/lesson/"]').count()).toBe(LABELS.length)
       for (const label of LABELS) {
         await controls.press(new RegExp(`^${label} `), 'link')
         await page.locator('.scene').getByRole('img').waitFor()
@@ -60,11 +59,52 @@ describe('the course', () => {
       }
     }))
 
+  it('leads a newcomer by keyboard through the first hour, and into a testnet to split it', () =>
+    report('first hour', async () => {
+      const controls = await visit('#/learn', 'by keyboard')
+      const { page } = controls
+      await page.getByRole('heading', { name: 'The first hour' }).waitFor()
+      expect(await page.locator('main').getByRole('link').count()).toBe(8)
+      await controls.press('Start the course', 'link')
+      for (const [index, label] of ['1.1', '2.1', '2.3', '3.3', '5.1', '5.2'].entries()) {
+        await page.getByText(`The first hour: ${index + 1} of 6 · Lesson ${label}`).waitFor()
+        await answer(controls, 0, false)
+        await answer(controls, 1, true)
+        await controls.press(/^Next lesson|^Split a real network/, 'link')
+      }
+      await controls.press('Start 4 nodes')
+      await page.getByText('Blocks are becoming final:').waitFor()
+      await controls.press('Split in half')
+      await page.getByText('No block can become final:').waitFor()
+      expect(await audit(page, 'the end of the first hour')).toEqual([])
+      await controls.press('Reconnect')
+      await controls.press('See the whole course', 'link')
+      await page.getByRole('link', { name: /^Continue: 1\.2/ }).waitFor()
+      await page.getByRole('heading', { name: 'Real systems' }).waitFor()
+    }))
+
+  it('shows both ways in on the front page of a small phone, without scrolling', () =>
+    report('ways in', async () => {
+      const { page } = await visit('#/', 'by touch')
+      await page.setViewportSize({ width: 390, height: 664 })
+      const ways = [
+        page.getByRole('button', { name: 'Take part' }),
+        page.getByRole('link', { name: /^New to consensus/ })
+      ]
+      const bar = (await page.getByRole('navigation', { name: 'Screens' }).boundingBox())!
+      for (const way of ways) {
+        const { y, height } = (await way.boundingBox())!
+        expect(y + height).toBeLessThanOrEqual(bar.y)
+      }
+      await ways[1]!.tap()
+      await page.getByRole('heading', { name: 'The first hour' }).waitFor()
+    }))
+
   it.each(PLAYS)('gives the right verdicts in lesson %s, played %s, which shows %s', (label, by) =>
     report(`lesson ${label} ${by}`, async () => {
       const controls = await visit('#/learn', by)
       const { page } = controls
-      await page.locator('main li a').first().waitFor()
+      await page.getByText('The whole course').tap()
       await controls.press(new RegExp(`^${label} `), 'link')
       await answer(controls, 0, by === 'by touch')
       await answer(controls, 1, by !== 'by touch')

@@ -156,7 +156,7 @@ describe('the Testnet screen', () => {
       const users = new Set<string>()
       for (const [index, { family, mode }] of choices.entries()) {
         if (index > 0) await press(page, 'Start another testnet')
-        await page.getByRole('radio', { name: family }).check()
+        await page.locator(`input[type=radio][value=${family}]`).check()
         if (await page.getByLabel('Mode').isEnabled()) await page.getByLabel('Mode').selectOption(mode)
         const hasBots = index % 2 === 0
         await page.getByRole('checkbox', { name: 'The other nodes are bots' }).setChecked(hasBots)

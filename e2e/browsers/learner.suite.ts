@@ -1,4 +1,4 @@
-/** The learner's journey, on a phone of each engine: a lesson, a level, an exercise and the workbench. */
+/** The learner's journey, on a phone of each engine: the course's first lessons, a level, an exercise and the workbench. */
 import { readFile } from 'node:fs/promises'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { ENGINES } from './support/driver'
@@ -19,6 +19,9 @@ const LEADER_SOLUTION = [
   'export function receive(node, from, message) { node.decide(0, message.value) }'
 ].join(' ')
 
+/** The positions of a lesson's two questions among its sections. The explanation is between them. */
+const QUESTION_SECTIONS = [1, 3]
+
 let counterexample: string[]
 
 beforeAll(async () => {
@@ -26,7 +29,7 @@ beforeAll(async () => {
   counterexample = await counterexampleInNode(raft.replace(REMOVED_CHECK, ''))
 })
 
-/** Chooses the answer that the teacher's notes give for a question of the open lesson. */
+/** Chooses the answer that the teacher's notes give for a question of the open lesson, and watches its run. */
 async function answerCorrectly(tab: Tab, question: number): Promise<void> {
   const note = await tab.until(
     'the notes',
@@ -36,6 +39,10 @@ async function answerCorrectly(tab: Tab, question: number): Promise<void> {
   const choice = note.slice(0, -1).replaceAll(/\W/g, '\\$&')
   await tab.click(new RegExp(`^${choice}$`))
   await tab.click(/^Run the simulation/)
+  const card = `article > section.card:nth-of-type(${QUESTION_SECTIONS[question]})`
+  await tab.waitForElement(`${card} .steps .primary`)
+  while ((await tab.text(`${card} .steps .primary`)) === 'Next') await tab.click(/^Next$/, card)
+  expect(await tab.text(card)).toContain('You were right')
 }
 
 /** Runs in the page. The editor is in a shadow tree. */
@@ -49,18 +56,37 @@ function focusEditor(): boolean {
 describe.each(ENGINES)('a learner with a phone in %s', engine => {
   const room = useRoom([engine], INSECURE_HOST, { device: 'phone', reducesMotion: false })
 
-  it('plays a lesson to its end', async () => {
-    const tab = room.tabs[0]!
-    await tab.open(`${room.url}#/learn`)
-    await tab.click(/^2\.3\s/)
+  async function playLesson(tab: Tab, step: number): Promise<void> {
+    await tab.waitForText(new RegExp(`The first hour: ${step} of 6`))
     await answerCorrectly(tab, 0)
-    await tab.waitForElement('.scene .steps .primary')
-    while ((await tab.text('.scene .steps .primary')) === 'Next') await tab.click(/^Next$/)
-    await tab.waitForText(/You were right/)
     await answerCorrectly(tab, 1)
-    await tab.waitForText(/You were right[^]*You were right[^]*In real protocols/)
+    await tab.click(/^Next lesson|^Split a real network/)
+  }
+
+  it('finds the course on the front page, and plays its first lesson', async () => {
+    const tab = room.tabs[0]!
+    await tab.open(room.url)
+    await tab.click(/^New to consensus/)
+    await tab.click(/^Start the course/)
+    await playLesson(tab, 1)
     await tab.click(/^All lessons/)
     await tab.waitForText(/✓\sdone/)
+  })
+
+  // labLessons.spec.ts takes the same path in Chromium.
+  it.runIf(engine === 'WebKit')('continues through the first hour, and splits a testnet', async () => {
+    const tab = room.tabs[0]!
+    await tab.click(/^Continue: 2\.1/)
+    for (const step of [2, 3, 4, 5, 6]) await playLesson(tab, step)
+    await tab.click(/^Start 4 nodes/)
+    await tab.waitForText(/Blocks are becoming final:/)
+    await tab.click(/^Split in half/)
+    await tab.waitForText(/No block can become final:/)
+    await tab.click(/^Reconnect/)
+    await tab.waitForText(/completes the first hour[^]*Blocks are becoming final:/)
+    await tab.click(/^Leave the testnet/)
+    await tab.waitForText(/Your testnets/)
+    expect(await tab.errors()).toEqual([])
   })
 
   it('solves a level after a wrong attempt', async () => {

@@ -1,7 +1,10 @@
-import type { FrameLocator, Page } from 'playwright-core'
+import type { FrameLocator, Locator, Page } from 'playwright-core'
 
-/** Steps through a lesson's scene to its end, once its simulation has been started. */
-export async function watchScene(page: Page | FrameLocator, pressNext?: () => Promise<void>): Promise<void> {
-  const next = page.locator('.scene .steps .primary')
+/** Steps through the newest story of a lesson, or that of one question, once its simulation has been started. */
+export async function watchScene(
+  within: Page | FrameLocator | Locator,
+  pressNext?: () => Promise<void>
+): Promise<void> {
+  const next = within.locator('.player .steps .primary').last()
   while ((await next.textContent()) === 'Next') await (pressNext?.() ?? next.click())
 }

@@ -92,7 +92,9 @@ export const en = {
     join: 'Take part',
     watch: 'Just watch',
     play: 'Play',
-    joinNote: 'Join a room, a small blockchain network. Your tab becomes one of its computers, called nodes.',
+    joinNote: 'Join a room, a small blockchain network.',
+    joinDetail: 'Your tab becomes one of its computers, called nodes.',
+    toCourse: 'New to consensus? Learn it in an hour',
     name: 'Your name',
     nameIsFixed: '(stays with your account)',
     ways: {

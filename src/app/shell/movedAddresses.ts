@@ -6,7 +6,6 @@ const MOVED = new Map([
   ['experiment', '#/lab'],
   ['miner', '#/chain?open=turns'],
   ['lab/lessons', '#/learn'],
-  ['lab/levels', '#/learn'],
   ['learn/syllabus', '#/learn/teach'],
   ['alliances?open=drama', '#/alliances?open=alliances'],
   ['alliances?open=goals', '#/?open=goals'],

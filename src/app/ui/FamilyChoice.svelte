@@ -11,10 +11,12 @@
   let {
     families,
     rules,
+    hidesNames = false,
     onchoose
   }: {
     families: readonly { name: string; modes: readonly string[] }[]
     rules: FamilyRules
+    hidesNames?: boolean
     onchoose: (rules: FamilyRules) => void
   } = $props()
   const id = $props.id()
@@ -26,6 +28,7 @@
   function modeLabel(mode: string): string {
     const each = { family: rules.family, mode }
     const { summary } = familyText(each)
+    if (hidesNames) return summary
     const isRepeated = summary === familyText({ ...each, mode: '' }).summary
     return isRepeated ? capitalise(modeName(each)) : `${summary} (${modeName(each)})`
   }
@@ -44,7 +47,10 @@
           checked={family === rules.family}
           onchange={() => onchoose({ family, mode: firstMode(family) })}
         />
-        <span>{summary} <span class="small muted below">{t.picker.called(name)}</span></span>
+        <span>
+          {summary}
+          {#if !hidesNames}<span class="small muted below">{t.picker.called(name)}</span>{/if}
+        </span>
       </label>
     {/each}
   </fieldset>

@@ -60,9 +60,9 @@
       {#if page.show === 'room'}
         <RoomReplay />
       {:else if page.show === 'levels' || page.show === 'lessons'}
-        {@render lazy(import('./lessons/CourseMap.svelte'), {})}
+        {@render lazy(import('./lessons/CourseMap.svelte'), { listsLevels: page.show === 'levels' })}
       {:else if page.show === 'lesson'}
-        {@render lazy(import('./lessons/LessonScreen.svelte'), { slug: page.slug })}
+        {@render lazy(import('./lessons/LessonScreen.svelte'), { slug: page.slug, query })}
       {:else if page.show === 'chain'}
         {@render lazy(import('./longestChain/ChainWorkspace.svelte'), { query, withBft: page.withBft })}
       {:else if page.show === 'double-spend'}

@@ -4,6 +4,7 @@
   import { agentsOnRing, isHall, keepSeats, liveNodes, simulatedNodes, type RingNode } from './ringLayout'
   import { LAZY_COMPONENTS } from '../../shell/lazyComponents'
   import { repairHash } from '../../shell/repairHash'
+  import { TAB_HREFS } from '../../shell/sections'
   import { DEFAULT_SIMULATION } from '../../session/simulation/simState.svelte'
   import { joinUnderChosenName } from '../room/chosenName.svelte'
   import JoinPanel from '../room/JoinPanel.svelte'
@@ -111,8 +112,9 @@
     {#if Live}<Live.NextStep {onpick} onlist={() => (showsGoals = true)} />
     {:else if session.tab.phase === 'simulation'}
       <section class="card play" aria-label={t.now.play}>
-        <p><strong>{t.now.play}</strong> {t.now.joinNote}</p>
+        <p><strong>{t.now.play}</strong> {t.now.joinNote} <span class="detail">{t.now.joinDetail}</span></p>
         <JoinPanel />
+        <a class="course" href={TAB_HREFS.course}>{t.now.toCourse}</a>
       </section>
     {:else}<JoinPanel />{/if}
   </div>
@@ -245,6 +247,22 @@
     :global(:not(.visually-hidden)) ~ .live-screen .step {
       position: static;
       z-index: auto;
+    }
+  }
+  /* A phone shows the other ways in only after scrolling, so the course gets a line here. */
+  .course {
+    display: none;
+  }
+  @media (max-width: 719px) {
+    .course {
+      display: block;
+      flex-basis: 100%;
+      margin-bottom: calc(-1 * var(--gap-2));
+      padding-block: 0.375rem;
+      font-weight: 650;
+    }
+    .detail {
+      display: none;
     }
   }
   @media (max-width: 479px) {

@@ -63,7 +63,7 @@
 <div class="nodes"><TestnetTable {testnet} /></div>
 <div class="end">
   <ul class="muted small">
-    <li>{conflictRuleText.notes[plan.conflicts]}</li>
+    {#if plan.conflicts !== 'majority'}<li>{conflictRuleText.notes[plan.conflicts]}</li>{/if}
     {#each text.notes(TESTNET_HEARTBEAT_TTL) as note (note)}<li>{note}</li>{/each}
   </ul>
   <button class="button danger" type="button" aria-haspopup="dialog" onclick={onremove}>{text.remove}</button>

@@ -7,8 +7,11 @@
   import { familyText } from '../../ui/familyText'
   import { DEFAULT_TESTNET } from './testnetPlan'
 
-  /** Lets the user choose the rules, the size and the company of a new testnet, and start it. */
-  let { onstart }: { onstart: (choice: TestnetChoice) => void } = $props()
+  /**
+   * Lets the user choose the rules, the size and the company of a new testnet, and start it. The first form that a
+   * user sees leaves out what means nothing yet: the families' names, and how disputes are decided.
+   */
+  let { isFirst = false, onstart }: { isFirst?: boolean; onstart: (choice: TestnetChoice) => void } = $props()
   const text = testnetText.create
 
   const FAMILIES = Object.entries(t.families).map(([name, { modes = {} }]) => ({ name, modes: Object.keys(modes) }))
@@ -30,7 +33,7 @@
 <form class="stack" onsubmit={start}>
   <div class="stack">
     <h3>{text.rules}</h3>
-    <FamilyChoice families={FAMILIES} {rules} onchoose={chosen => (rules = chosen)} />
+    <FamilyChoice families={FAMILIES} {rules} hidesNames={isFirst} onchoose={chosen => (rules = chosen)} />
     <p class="muted small">{testnetText.proposers(familyText(rules).rule, isJudged)}</p>
   </div>
   <div class="flow">
@@ -42,7 +45,7 @@
     </label>
     <p class="tolerance muted small">{text.tolerance(size, needed)}</p>
   </div>
-  <ConflictRuleChoice bind:rule={conflicts} />
+  {#if !isFirst}<ConflictRuleChoice bind:rule={conflicts} />{/if}
   <label class="check">
     <input type="checkbox" bind:checked={hasBots} />
     <span>{text.bots} <span class="muted small below">{text.botsNote(isJudged)}</span></span>

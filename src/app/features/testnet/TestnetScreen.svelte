@@ -4,12 +4,15 @@
   import { t } from '../../i18n'
   import { testnetText as text } from '../../i18n/node/testnet'
   import { useApp } from '../../shell/appContext'
+  import { repairHash } from '../../shell/repairHash'
   import Dialog from '../../ui/Dialog.svelte'
   import { describeRules } from '../../ui/familyText'
+  import { FIRST_HOUR_QUERY } from '../lab/lessons/firstHourQuery'
   import RunningTestnet from './RunningTestnet.svelte'
+  import SplitGuide from './SplitGuide.svelte'
   import StartForm from './StartForm.svelte'
   import { openTestnet, type Testnet } from './testnet.svelte'
-  import type { TestnetPlan } from './testnetPlan'
+  import { DEFAULT_TESTNET, type TestnetPlan } from './testnetPlan'
 
   /** The Testnet screen, which starts and controls networks of real nodes in this browser. */
   const { session, router } = useApp()
@@ -17,6 +20,7 @@
   let isChoosing = $state(false)
   let toRemove = $state.raw<TestnetPlan | null>(null)
   let heading: HTMLElement
+  const endsFirstHour = repairHash(location.hash).query === FIRST_HOUR_QUERY
   queueMicrotask(() => (testnet = openTestnet(session)))
 
   /** Runs an operation that removes the focused button, and moves the focus to the heading. */
@@ -40,6 +44,9 @@
 {#if testnet !== null}
   {@const net = testnet}
   {@const stored = net.plans.filter(plan => plan !== net.plan)}
+  {#if endsFirstHour}
+    <SplitGuide plan={net.plan} onstart={net.task === null ? () => start(DEFAULT_TESTNET) : null} />
+  {/if}
   {#if net.problem !== ''}<p class="card error" role="alert">{net.problem}</p>{/if}
   {#if net.task !== null}
     <p class="card" role="status">{text.busy[net.task]}</p>
@@ -52,11 +59,13 @@
         onleave={() => leave(net)}
         onremove={() => (toRemove = net.plan)}
       />
+    {:else if endsFirstHour}
+      {#if session.live}<p class="muted small">{text.create.leavesRoom}</p>{/if}
     {:else}
       <section class="card stack" aria-labelledby="testnet-start">
         <h2 id="testnet-start">{text.create.heading}</h2>
         <p class="muted small">{text.create.note} {session.live ? text.create.leavesRoom : ''}</p>
-        <StartForm onstart={start} />
+        <StartForm isFirst onstart={start} />
       </section>
     {/if}
     {#if stored.length > 0}

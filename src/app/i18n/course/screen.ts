@@ -7,8 +7,17 @@ const duration = (minutes: number) => (minutes < 90 ? `${minutes} min` : `${Math
 
 export const courseText = {
   heading: 'A course in consensus',
-  lead: (minutes: number) =>
-    `How do computers agree when none of them is in charge? In each lesson, you predict what will happen and then run it. The lessons need no prior knowledge and take about ${duration(minutes)}. Some have levels, which are short puzzles that you can play in any order.`,
+  lead: 'How do computers agree when none of them is in charge? In each lesson, you predict what will happen and then run it. You need no prior knowledge.',
+  hour: {
+    heading: 'The first hour',
+    place: (step: number, steps: number, label: string, minutes: number) =>
+      `The first hour: ${step} of ${steps} · Lesson ${label} · about ${duration(minutes)}`,
+    end: 'Split a real network',
+    endTopic: 'Four real nodes, in this browser',
+    endNote: 'That was the last lesson of the first hour. So far you have watched simulations, and now it is your turn.'
+  },
+  whole: (lessons: number, exercises: number) => `The whole course: ${lessons} lessons and ${exercises} exercises`,
+  extent: (minutes: number) => `The lessons take about ${duration(minutes)}.`,
   complete: 'You have completed the course.',
   progress: (lessons: number, allLessons: number, exercises: number, allExercises: number) =>
     `${lessons} of ${plural(allLessons, 'lesson')} and ${exercises} of ${plural(allExercises, 'exercise')} done.`,
@@ -36,7 +45,8 @@ export const courseText = {
   failed: (cause: string) => `The simulation failed: ${cause} Try again, or reload the page.`,
   unexpected: 'The run did not end as this lesson describes.',
   why: 'Why',
-  terms: 'Terms',
+  terms: (terms: string[]) => `Terms: ${terms.join(', ')}`,
+  levels: 'Levels: short puzzles on this subject',
   inPractice: 'In real protocols',
   forPapers: 'For reading the papers',
   sources: 'Sources',

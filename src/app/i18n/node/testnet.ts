@@ -118,6 +118,19 @@ export const testnetText = {
   }
 }
 
+export const splitGuideText = {
+  heading: 'Split a real network',
+  stages: {
+    start:
+      'Start a testnet, a trial network in this browser. Its nodes sign real blocks and votes, and this tab is one of them.',
+    split: 'Wait until blocks are becoming final. Will either half carry on alone? Press “Split in half” to find out.',
+    watch:
+      'Watch “Final” on each node. It rises only on a side that has a quorum of the votes. Then press “Reconnect”.',
+    done: 'With a quorum again, the nodes continue one chain, and nothing final was undone. That completes the first hour.'
+  },
+  toCourse: 'See the whole course'
+}
+
 /** Text for the section that adds bots to a room. */
 export const tabBotsText = {
   heading: 'Bots in this tab',

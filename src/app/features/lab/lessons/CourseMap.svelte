@@ -5,13 +5,26 @@
   import ContinueCourse from '../../learn/ContinueCourse.svelte'
   import { LEVELS, levelHref, loadSolvedLevels } from '../levels/levels'
   import { loadCourseProgress, nextEntry } from './courseProgress'
-  import { COURSE, EXERCISE_PART, LESSONS, minutesOf, type CourseEntry } from './outline'
+  import EntryLink from './EntryLink.svelte'
+  import LevelLinks from './LevelLinks.svelte'
+  import {
+    COURSE,
+    EXERCISE_PART,
+    FIRST_HOUR,
+    FIRST_HOUR_END_HREF,
+    LESSONS,
+    minutesOf,
+    type CourseEntry
+  } from './outline'
   import PartEmblem from './PartEmblem.svelte'
 
-  /** The course page: the student's progress, and every part with its lessons, levels and exercises. */
+  /** The course page. It leads with the first hour, except at the address that lists every lesson's levels. */
+  let { listsLevels = false }: { listsLevels?: boolean } = $props()
+
   const done = loadCourseProgress()
   const solved = loadSolvedLevels()
   const next = nextEntry(done)
+  const isInFirstHour = FIRST_HOUR.some(entry => entry === next)
   const nextLevel = LEVELS.find(({ name }) => !solved.has(name))
   const countDone = (entries: readonly CourseEntry[]) => entries.filter(({ storedName }) => done.has(storedName)).length
 
@@ -31,72 +44,83 @@
   ]
 </script>
 
-<header class="top">
-  <div class="stack wide">
-    <h1 tabindex="-1">{text.heading}</h1>
-    <p>{text.lead(minutesOf(LESSONS))}</p>
-  </div>
-  <div class="card stack">
+<header class="stack wide">
+  <h1 tabindex="-1">{text.heading}</h1>
+  <p>{text.lead}</p>
+  <div class="flow">
     {#if next === null}<b class="is-done">{text.complete}</b>{:else}<ContinueCourse primary />{/if}
-    <Bar share={done.size / (LESSONS.length + exercises.length)} tone="good" />
-    <p class="small muted">
-      {text.progress(countDone(LESSONS), LESSONS.length, countDone(exercises), exercises.length)}
-    </p>
-    <p class="small muted flow apart">
-      {levelText.progress(solved.size, LEVELS.length)}
-      {#if nextLevel !== undefined}
-        <a class="button" href={levelHref(nextLevel)}>
-          {levelText.play(nextLevel.number)}
-        </a>
-      {/if}
-    </p>
   </div>
 </header>
 
-{#each parts as { name, title, summary, extent, entries }, index (name)}
-  <section class="card stack" aria-labelledby="part-{name}">
-    <header class="part">
-      <PartEmblem part={name} />
-      <div>
-        <p class="muted small">{text.part(index + 1)} · {extent}</p>
-        <h2 id="part-{name}">{title}</h2>
-        <p class="muted">{summary}</p>
-      </div>
-    </header>
-    <ol>
-      {#each entries as { href, label, title, topic, storedName, levels } (href)}
-        {@const isDone = done.has(storedName)}
+{#if !listsLevels}
+  <section class="card stack" aria-labelledby="first-hour">
+    <h2 id="first-hour">{text.hour.heading}</h2>
+    <ol class="hour">
+      {#each FIRST_HOUR as { href, title, topic, storedName }, index (href)}
         <li>
-          <a class={{ next: href === next?.href }} {href}>
-            <span class={['label', isDone && 'is-done']}>{label}</span>
-            <span>
-              <b>{title}</b>
-              {#if isDone}<span class="is-done small">✓&nbsp;{text.done}</span>{/if}
-              <span class="below muted small">{topic}</span>
-            </span>
-          </a>
-          {#each levels as level (level.name)}
-            {@const isSolved = solved.has(level.name)}
-            <a class={['level small', isSolved && 'done']} href={levelHref(level)}>
-              <span class="mark" aria-hidden="true">{isSolved ? '✓' : ''}</span>
-              {levelText.name(level)}
-              {#if isSolved}<span class="visually-hidden">{levelText.solvedLabel}</span>{/if}
-            </a>
-          {/each}
+          <EntryLink
+            {href}
+            label={String(index + 1)}
+            {title}
+            {topic}
+            isDone={done.has(storedName)}
+            isNext={href === next?.href}
+          />
         </li>
       {/each}
+      <li><EntryLink href={FIRST_HOUR_END_HREF} label="★" title={text.hour.end} topic={text.hour.endTopic} /></li>
     </ol>
   </section>
-{/each}
+{/if}
+
+<details open={listsLevels || !isInFirstHour}>
+  <summary>{text.whole(LESSONS.length, exercises.length)}</summary>
+  <div class="stack far">
+    <div class="card stack">
+      <Bar share={done.size / (LESSONS.length + exercises.length)} tone="good" />
+      <p class="small muted">
+        {text.progress(countDone(LESSONS), LESSONS.length, countDone(exercises), exercises.length)}
+        {text.extent(minutesOf(LESSONS))}
+      </p>
+      <p class="small muted flow apart">
+        <a href="#/lab/levels">{levelText.progress(solved.size, LEVELS.length)}</a>
+        {#if nextLevel !== undefined}
+          <a class="button" href={levelHref(nextLevel)}>
+            {levelText.play(nextLevel.number)}
+          </a>
+        {/if}
+      </p>
+    </div>
+    {#each parts as { name, title, summary, extent, entries }, index (name)}
+      <section class="card stack" aria-labelledby="part-{name}">
+        <header class="part">
+          <PartEmblem part={name} />
+          <div>
+            <p class="muted small">{text.part(index + 1)} · {extent}</p>
+            <h2 id="part-{name}">{title}</h2>
+            <p class="muted">{summary}</p>
+          </div>
+        </header>
+        <ol>
+          {#each entries as { href, label, title, topic, storedName, levels } (href)}
+            <li>
+              <EntryLink {href} {label} {title} {topic} isDone={done.has(storedName)} isNext={href === next?.href} />
+              {#if listsLevels}<LevelLinks {levels} />{/if}
+            </li>
+          {/each}
+        </ol>
+      </section>
+    {/each}
+  </div>
+</details>
 
 <style>
-  .top {
-    display: grid;
-    align-items: center;
-    gap: var(--gap-4) var(--gap-6);
-  }
-  .top p {
+  header > p {
     max-width: 46rem;
+  }
+  summary {
+    font-size: var(--step-1);
+    font-weight: 700;
   }
   .part {
     display: flex;
@@ -109,47 +133,10 @@
     gap: 0 var(--gap-2);
     margin-inline: calc(-1 * var(--gap-2));
   }
-  li a {
-    display: grid;
-    grid-template-columns: 2.1rem minmax(0, 1fr);
-    align-items: baseline;
-    gap: var(--gap-2);
-    min-height: var(--target);
-    padding: var(--gap-2);
-    border-radius: var(--radius-small);
-    color: var(--text);
-    line-height: 1.3;
-    text-decoration: none;
-  }
-  li a:hover,
-  .next {
-    background: var(--accent-soft);
-  }
-  li .level {
-    align-items: center;
-    color: var(--accent);
-    font-weight: 600;
-  }
-  .level:last-child {
-    margin-bottom: var(--gap-2);
-  }
-  .mark {
-    width: 1.25rem;
-    height: 1.25rem;
-    line-height: 1;
-  }
-  .label {
-    color: var(--accent);
-    font-weight: 700;
-    font-variant-numeric: tabular-nums;
+  .hour {
+    grid-template-columns: minmax(0, 40rem);
   }
   .is-done {
     color: var(--good);
-    font-weight: 700;
-  }
-  @media (min-width: 900px) {
-    .top {
-      grid-template-columns: minmax(0, 1fr) 26rem;
-    }
   }
 </style>

@@ -4,11 +4,13 @@
   import { GLOSSARY } from '#app/i18n/learn/glossary'
   import { useApp } from '#app/shell/appContext'
   import { PROTOCOLS_HREF, glossaryHref } from '../../learn/learnLinks'
+  import { LEVELS } from '../levels/levels'
   import { loadCourseProgress } from './courseProgress'
   import type { Lesson } from './lesson'
   import { attemptsAt } from './lessonState.svelte'
+  import LevelLinks from './LevelLinks.svelte'
   import { nonBreaking } from './nonBreaking'
-  import { EXERCISE_PART, LESSONS, type LessonEntry } from './outline'
+  import { EXERCISE_PART, FIRST_HOUR_END_HREF, lessonAfter, type LessonEntry } from './outline'
   import Question from './Question.svelte'
   import SourceList from './SourceList.svelte'
   import TeacherNotes from './TeacherNotes.svelte'
@@ -22,7 +24,8 @@
   connection.onFailure(message => (workerFailure = message))
 
   const { prediction, transfer, scene } = untrack(() => attemptsAt(lesson))
-  const next = $derived(LESSONS[LESSONS.indexOf(entry) + 1])
+  const next = $derived(lessonAfter(entry))
+  const levels = $derived(LEVELS.filter(level => level.lesson === entry.slug))
   const done = loadCourseProgress()
   $effect(() => {
     if (transfer.evidence.isWatched) untrack(() => done.add(entry.storedName))
@@ -42,8 +45,8 @@
     <h2>{text.why}</h2>
     {#each lesson.text.explanation as paragraph (paragraph)}<p>{nonBreaking(paragraph)}</p>{/each}
   </section>
-  <section class="prose stack wide">
-    <h2>{text.terms}</h2>
+  <details class="prose">
+    <summary>{text.terms(lesson.text.terms.map(id => GLOSSARY[id].term))}</summary>
     <dl>
       {#each lesson.text.terms as id (id)}
         <div>
@@ -52,7 +55,7 @@
         </div>
       {/each}
     </dl>
-  </section>
+  </details>
   <Question step="transfer" attempt={transfer} api={connection.api} {workerFailure} />
 {/if}
 {#if transfer.evidence.isWatched}
@@ -71,14 +74,23 @@
     <SourceList ids={lesson.text.sources} />
   </section>
   <p class="done"><span aria-hidden="true">✓</span> {text.lessonDone(entry.label)}</p>
+  {#if entry.isInFirstHour && next === undefined}<p>{text.hour.endNote}</p>{/if}
   <div class="actions">
-    {#if next === undefined}
+    {#if entry.isInFirstHour && next === undefined}
+      <a class="button primary" href={FIRST_HOUR_END_HREF}>{text.hour.end}</a>
+    {:else if next === undefined}
       {@const { href, title } = EXERCISE_PART.exercises[0]!}
       <a class="button primary" {href}>{text.exercise.next(title)}</a>
       <a class="button" href={PROTOCOLS_HREF}>{text.protocols}</a>
     {:else}<a class="button primary" href={next.href}>{text.next(next.title)}</a>{/if}
     <button class="button" type="button" onclick={restart}>{text.restart}</button>
   </div>
+{/if}
+{#if levels.length > 0}
+  <section class="prose levels">
+    <h2>{text.levels}</h2>
+    <LevelLinks {levels} />
+  </section>
 {/if}
 <TeacherNotes lessonText={lesson.text} minutes={entry.minutes} />
 
@@ -90,6 +102,10 @@
     max-width: 46rem;
     font-size: 1.0625rem;
     line-height: 1.6;
+  }
+  .levels h2 {
+    color: var(--muted);
+    font-size: var(--step-0);
   }
   .done {
     color: var(--good);
@@ -117,8 +133,12 @@
     }
   }
   @media print {
-    .done {
+    .done,
+    .levels {
       display: none;
+    }
+    details::details-content {
+      content-visibility: visible;
     }
   }
 </style>

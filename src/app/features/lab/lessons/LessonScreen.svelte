@@ -9,12 +9,15 @@
   import { saveLatestLesson } from './courseProgress'
   import LessonBody from './LessonBody.svelte'
   import { loadLesson } from './loadLesson'
-  import { lessonEntry, type LessonSlug } from './outline'
+  import { FIRST_HOUR, lessonAt, type LessonSlug } from './outline'
 
   /** A lesson's heading, and its content once that has loaded. */
-  let { slug }: { slug: LessonSlug } = $props()
+  let { slug, query }: { slug: LessonSlug; query: string } = $props()
 
-  const entry = untrack(() => lessonEntry(slug))
+  const entry = untrack(() => lessonAt(slug, query))
+  const place = entry.isInFirstHour
+    ? text.hour.place(FIRST_HOUR.indexOf(entry) + 1, FIRST_HOUR.length, entry.label, entry.minutes)
+    : text.place(entry.label, outlineText.parts[entry.part].title, entry.minutes)
   const frame = useFrame()
   let isPrintBlocked = $state(false)
   saveLatestLesson(entry)
@@ -37,7 +40,7 @@
 <article class="stack far">
   <header class="flow apart">
     <div>
-      <p class="muted small">{text.place(entry.label, outlineText.parts[entry.part].title, entry.minutes)}</p>
+      <p class="muted small">{place}</p>
       <h1 tabindex="-1">{entry.title}</h1>
     </div>
     <div class="actions">

@@ -6,7 +6,7 @@ import { nextEntry } from './courseProgress'
 import { STEPS } from './lesson'
 import { Attempt } from './lessonState.svelte'
 import { loadLesson } from './loadLesson'
-import { EXERCISE_PART, LESSONS, findLesson, lessonEntry } from './outline'
+import { EXERCISE_PART, LESSONS, findLesson, lessonAfter, lessonAt, lessonEntry, minutesOf } from './outline'
 
 const lessons = await Promise.all(LESSONS.map(async entry => ({ ...entry, ...(await loadLesson(entry.slug)) })))
 const questions = lessons.flatMap(({ text }) => STEPS.map(step => text[step]))
@@ -21,10 +21,26 @@ const FREQUENT = 8
 /** The estimate that docs/TEACHING.md describes. */
 const [WORDS_PER_MINUTE, MINUTES_PER_QUESTION] = [150, 3]
 
+const after = (done, latest?) => nextEntry(new Set(done.map(each => each.storedName)), latest)
+
 describe('the course', () => {
+  it('offers a newcomer the first hour, and stays on that path until its end', () => {
+    const taken = []
+    for (let entry = after([]); entry.isInFirstHour; entry = after(taken, entry)) taken.push(entry)
+    expect(taken.map(({ label }) => label)).toEqual(['1.1', '2.1', '2.3', '3.3', '5.1', '5.2'])
+    expect(minutesOf(taken)).toBeLessThanOrEqual(60)
+    expect(taken.map(lessonAfter)).toEqual([...taken.slice(1), undefined])
+    expect(taken.map(({ slug, href }) => lessonAt(slug, href.split('?')[1]))).toEqual(taken)
+    expect(after(taken, taken.at(-1)).href).toBe('#/lab/lesson/own-block')
+  })
+
+  it('follows the whole course from a lesson’s released address', () => {
+    expect(lessonAfter(lessonAt('double-spending', '')).href).toBe('#/lab/lesson/own-block')
+    expect(lessonAfter(lessonAt('own-block', 'path=hour')).href).toBe('#/lab/lesson/validity')
+  })
+
   it('continues with the first lesson that is not done, and then with the exercises', () => {
-    const after = (done: readonly { storedName: string }[]) => nextEntry(new Set(done.map(each => each.storedName)))
-    expect(after([])?.href).toBe('#/lab/lesson/double-spending')
+    expect(after([], lessonEntry('double-spending'))?.href).toBe('#/lab/lesson/double-spending')
     expect(after([lessonEntry('double-spending'), lessonEntry('forks')])?.label).toBe('1.2')
     expect(after(LESSONS)?.href).toBe('#/lab/exercise/leader')
     expect(after([...LESSONS, ...EXERCISE_PART.exercises])).toBeNull()
@@ -47,13 +63,15 @@ describe('the course', () => {
     )
   })
 
-  it('has a test of every lesson’s scene', () => {
+  it('has a test of every lesson’s scene and second question', () => {
     const folder = 'src/app/features/lab/lessons/scenes/'
     const tests = readdirSync(folder).flatMap(name =>
       name.endsWith('.test.ts') ? readFileSync(folder + name, 'utf8') : []
     )
-    const checked = [...tests.join().matchAll(/checkScene\(\s*'([\w-]+)'/g)].map(([, slug]) => slug)
-    expect(new Set(checked)).toEqual(new Set(LESSONS.map(({ slug }) => slug)))
+    for (const check of ['checkScene', 'checkEvidence']) {
+      const checked = [...tests.join().matchAll(new RegExp(`${check}\\(\\s*'([\\w-]+)'`, 'g'))].map(([, slug]) => slug)
+      expect(new Set(checked), check).toEqual(new Set(LESSONS.map(({ slug }) => slug)))
+    }
   })
 
   it('introduces every term of the glossary in a lesson', () => {

@@ -1,7 +1,7 @@
 /** Which lessons and exercises the student has done in this browser, and which comes next. */
 import { browserStorage, loadFields, saveFields } from '#app/session/browserStorage'
 import { Progress } from '../progress.svelte'
-import { EXERCISE_PART, LESSONS, type CourseEntry } from './outline'
+import { EXERCISE_PART, FIRST_HOUR, LESSONS, type CourseEntry, type LessonEntry } from './outline'
 
 const LESSONS_KEY = 'quorumble.lessons'
 const ENTRIES: readonly CourseEntry[] = [...LESSONS, ...EXERCISE_PART.exercises]
@@ -12,15 +12,21 @@ export const loadCourseProgress = (): Progress =>
     ENTRIES.map(({ storedName }) => storedName)
   )
 
-export const saveLatestLesson = ({ storedName }: CourseEntry): void =>
-  saveFields(browserStorage(), LESSONS_KEY, { latest: storedName })
+export const saveLatestLesson = ({ storedName, isInFirstHour }: LessonEntry): void =>
+  saveFields(browserStorage(), LESSONS_KEY, { latest: storedName, isInFirstHour })
 
-/** Returns the lesson that the student opened last, if any. */
-export function latestLesson(): CourseEntry | undefined {
-  const { latest } = loadFields(browserStorage(), LESSONS_KEY)
-  return LESSONS.find(({ storedName }) => storedName === latest)
+/** Returns the lesson that the student opened last, if any, on the path that they opened it from. */
+export function latestLesson(): LessonEntry | undefined {
+  const { latest, isInFirstHour } = loadFields(browserStorage(), LESSONS_KEY)
+  return (isInFirstHour === true ? FIRST_HOUR : LESSONS).find(({ storedName }) => storedName === latest)
 }
 
-/** Returns the latest lesson if it is unfinished, or else the first entry that is. Null if the course is complete. */
-export const nextEntry = (done: Pick<Progress, 'has'>): CourseEntry | null =>
-  [latestLesson(), ...ENTRIES].find(entry => entry !== undefined && !done.has(entry.storedName)) ?? null
+/**
+ * Returns the latest lesson if it is unfinished, or else the first entry that is. A newcomer finishes the first hour
+ * before the rest. Null if the course is complete.
+ */
+export function nextEntry(done: Pick<Progress, 'has' | 'size'>, latest = latestLesson()): CourseEntry | null {
+  const takesFirstHour = latest?.isInFirstHour ?? done.size === 0
+  const candidates = [latest, ...(takesFirstHour ? FIRST_HOUR : []), ...ENTRIES]
+  return candidates.find(entry => entry !== undefined && !done.has(entry.storedName)) ?? null
+}

@@ -1,6 +1,7 @@
 /** The order of the course, and the addresses and stored names of its lessons and exercises. */
 import { EXERCISES, type ExerciseId } from '#bridge/workbench/exercises'
 import { outlineText } from '#app/i18n/course/outline'
+import { FIRST_HOUR_QUERY } from './firstHourQuery'
 
 export type LessonSlug = keyof typeof outlineText.lessons
 export type PartName = keyof typeof outlineText.parts
@@ -22,6 +23,8 @@ export interface LessonEntry extends CourseEntry {
   part: PartName
   /** The estimated time for a student who works alone. docs/TEACHING.md gives the method. */
   minutes: number
+  /** Whether the lesson is taken as a step of the first hour, whose order differs from the whole course's. */
+  isInFirstHour: boolean
 }
 
 export const lessonHref = (slug: LessonSlug): string => `#/lab/lesson/${slug}`
@@ -68,6 +71,7 @@ export const COURSE: readonly { name: PartName; title: string; summary: string; 
     label: `${partIndex + 1}.${index + 1}`,
     ...outlineText.lessons[slug],
     minutes,
+    isInFirstHour: false,
     storedName: STORED_NAMES.get(slug) ?? slug
   }))
 }))
@@ -95,6 +99,37 @@ export const minutesOf = (lessons: readonly LessonEntry[]): number =>
   lessons.reduce((sum, { minutes }) => sum + minutes, 0)
 
 export const lessonEntry = (slug: LessonSlug): LessonEntry => LESSONS.find(lesson => lesson.slug === slug)!
+
+/** The first hour ends in a testnet, which the learner splits. */
+export const FIRST_HOUR_END_HREF = `#/testnet?${FIRST_HOUR_QUERY}`
+
+const FIRST_HOUR_SLUGS: readonly LessonSlug[] = [
+  'double-spending',
+  'partition',
+  'quorum-overlap',
+  'fault-threshold',
+  'forks',
+  'longest-chain-partition'
+]
+
+/** The lessons that a newcomer is offered first. */
+export const FIRST_HOUR: readonly LessonEntry[] = FIRST_HOUR_SLUGS.map(slug => ({
+  ...lessonEntry(slug),
+  href: `${lessonHref(slug)}?${FIRST_HOUR_QUERY}`,
+  isInFirstHour: true
+}))
+
+/** Returns the lesson as its address opens it: on the path of the first hour, or in the whole course. */
+export function lessonAt(slug: LessonSlug, query: string): LessonEntry {
+  const step = query.split('&').includes(FIRST_HOUR_QUERY) ? FIRST_HOUR.find(each => each.slug === slug) : undefined
+  return step ?? lessonEntry(slug)
+}
+
+/** @returns undefined at the end of the lesson's path */
+export function lessonAfter(entry: LessonEntry): LessonEntry | undefined {
+  const path = entry.isInFirstHour ? FIRST_HOUR : LESSONS
+  return path[path.indexOf(entry) + 1]
+}
 
 /** @param id the last part of a lesson's address: its slug, or one of the released numbers */
 export function findLesson(id: string): LessonSlug | null {

@@ -37,7 +37,7 @@
   <div class="actions">
     {#if !isPhone.current}{@render hintButton('button')}{/if}
     <button class="button" type="button" onclick={() => run.restart()}>{levelText.restart}</button>
-    <a class="button" href="#/learn">{levelText.all}</a>
+    <a class="button" href="#/lab/levels">{levelText.all}</a>
   </div>
 </header>
 

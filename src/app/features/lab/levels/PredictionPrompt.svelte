@@ -34,7 +34,7 @@
 <section class="level-panel" aria-labelledby="ask">
   <div class="flow apart">
     <p class="eyebrow">{levelText.predictFirst}</p>
-    <a class="exit" href="#/learn">{levelText.all}</a>
+    <a class="exit" href="#/lab/levels">{levelText.all}</a>
   </div>
   <h2 id="ask">{question}</h2>
   {#each answers as text, i (i)}
