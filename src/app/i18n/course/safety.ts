@@ -162,7 +162,7 @@ export const safetyText = {
       },
       expected: 'halts',
       reason:
-        'Two of four nodes are no quorum, so finality pauses. After the restart, the two read their earlier votes and refuse to commit to the rival. The flawed rule below keeps votes only in memory. There the two forget and commit, which to the other nodes is the same as lying.',
+        'Two of four nodes are no quorum, so finality pauses. After the restart, the two read their earlier votes and refuse to commit to the rival. If they kept votes only in memory, the two would forget and commit, which to the other nodes is the same as lying.',
       moment: 'Compare: see forgetful nodes cause a fork'
     },
     inPractice:

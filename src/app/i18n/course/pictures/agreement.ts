@@ -12,7 +12,9 @@ export const pictureText = {
     second: '2.',
     off: 'switched off',
     spentTwice: 'one coin, two owners',
-    agreedOrder: 'Agreed order',
+    stages: { proposed: '1. Propose', voted: '2. Vote', final: '3. Finalise', applied: 'One coin, one owner' },
+    blockOf: (node: string) => `${node}’s block`,
+    refused: 'refused',
     task: 'You are the network. Tap a node to swap the order in which the payments reach it. Can you make all five ledgers match?',
     swap: (node: string, payee: string) => `${node} gets ${payee}’s payment first. Swap the order`,
     outcome: (bob: number, carol: number) =>
@@ -25,15 +27,23 @@ export const pictureText = {
     stuck: (ms: number) => `still stuck after ${seconds(ms, 0)}`,
     mine: ['I built it,', 'so I vote'],
     notMine: ['Not mine,', 'so no vote'],
-    valid: ['It is valid,', 'so I vote']
+    valid: ['Not mine, but', 'valid: I vote'],
+    never: 'never final',
+    voteFor: 'I vote for',
+    counts: (node: string) => `${node}’s count`,
+    anyVotes: (needed: number) => `any ${needed} votes will do`,
+    twoFinal: 'two different blocks are final'
   },
   rewards: {
     usual: 'A usual block',
     of: (node: string) => `${node}’s block`,
     pays: (times: number) => `pays ${count(times)}× the reward`,
     unchecked: 'nobody checks',
+    checked: 'every node checks',
     invalid: 'invalid',
+    rejected: 'rejected',
     invalidButFinal: 'invalid, but final',
-    keeps: (node: string) => `${node} keeps it`
+    keeps: (node: string) => `${node} keeps it`,
+    voteFates: { damaged: 'damaged vote', discarded: 'discarded', replaced: 'a valid copy from its peers' }
   }
 }

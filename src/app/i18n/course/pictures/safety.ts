@@ -1,8 +1,12 @@
 /** The words inside the drawings of part 2, and the sentences of its activities. */
+import { seconds } from '#app/ui/format'
 import { listed } from '../../en'
 
 export const pictureText = {
   sides: {
+    fork: 'fork',
+    ofArrived: 'rule: count only the votes that arrived',
+    ofAll: (quorum: number, all: number) => `rule: ${quorum} of all ${all} validators must vote`,
     task: 'Tap a node to move it across the split. Can you make both sides finalise a block?',
     move: (node: string, isLeft: boolean) => `${node} is on the ${isLeft ? 'left' : 'right'}. Move it`,
     outcome: (larger: number, quorum: number, all: number) =>
@@ -26,16 +30,30 @@ export const pictureText = {
       `Two quorums, but only with ${nodes} in both. Any two share an honest node, so one Byzantine node cannot win.`
   },
   voteTable: {
-    voteFor: 'Votes',
-    needed: (votes: number) => `${votes} needed`,
-    quorum: 'quorum',
-    twice: 'voted for both',
-    noCommits: 'No commit votes: each voted twice',
-    commits: (height: number) => `Commit votes for block ${height}`
+    onlyPhase: 'Votes',
+    firstPhase: '1. Votes',
+    secondPhase: '2. Commit votes',
+    notFinal: 'not final',
+    dropped: 'dropped',
+    voteAgain: 'timeout: vote again',
+    split: (quorum: number) => `no block has ${quorum} votes`,
+    fork: (nodes: string) => `fork: ${nodes} voted for both`,
+    oneEach: 'each node has only one commit vote',
+    forfeited: 'a node that voted twice may not commit',
+    votedOnce: 'a later block: each node votes once',
+    tooFew: (commits: number, seats: number) => `${commits} commit votes cannot fill ${seats} seats`,
+    oneChain: 'one final chain',
+    stored: 'each vote is written to disk',
+    remembered: (block: string) => `their disks remember voting for ${block}`,
+    paused: (ms: number) => `final, after a pause of ${seconds(ms, 0)}`
   },
   signatures: {
     vote: (height: number) => `Vote, block ${height}`,
     holds: (node: string) => `${node} holds`,
-    noProof: 'no proof'
+    noProof: 'no proof',
+    missing: ['no block', 'no vote'],
+    silent: 'silent on purpose',
+    hearsNothing: 'hears nothing',
+    causes: { cheat: 'Silent on purpose', cutOff: 'Honest, but cut off' }
   }
 }

@@ -11,19 +11,23 @@ export const agreementScenes = {
       `The payment ${arrivals
         .flatMap(([payee, nodes]) => (nodes === '' ? [] : `to ${payee} reaches ${nodes} first`))
         .join(', but the one ')}.`,
-    firstCounts: 'Each node accepts the payment that came first, and refuses the second because the coin is gone.',
     spentTwice: (bob: number, carol: number) =>
-      `Now Bob owns the coin on ${plural(bob, 'node')} and Carol on ${carol}: Alice has spent it twice.`,
-    agreed: (nodes: number, payee: string) =>
-      `If the nodes agree on one order before they act, all ${nodes} ledgers say that ${payee} owns the coin, and that is consensus.`,
+      `Each node accepts only the first, so Bob owns the coin on ${plural(bob, 'node')} and Carol on ${carol}: Alice has spent it twice.`,
+    proposed: (proposer: string, payee: string) =>
+      `Start again, but let the nodes agree before they act: ${proposer} proposes a block that carries the payment to ${payee}.`,
+    voted: (quorum: number) =>
+      `The nodes vote for the block, which has a seat for each of the ${quorum} votes that it needs.`,
+    final: 'With every seat filled, the block becomes final, which means that it will never be undone.',
+    applied: (nodes: number, payee: string) =>
+      `Every node applies the final block, so all ${nodes} ledgers say that ${payee} owns the coin, and that is consensus.`,
     missed: 'Fern is switched off, so neither payment reaches it.',
-    agreedWithout: (nodes: number, payee: string) => `The other ${nodes} nodes agree on an order that pays ${payee}.`,
-    caughtUp: (payee: string) => `Fern restarts and downloads the agreed order, so its ledger also says ${payee}.`
+    agreedWithout: (nodes: number, payee: string) => `The other ${nodes} nodes finalise a block that pays ${payee}.`,
+    caughtUp: (payee: string) => `Fern restarts and downloads the final block, so its ledger also says ${payee}.`
   },
   'own-block': {
     control: {
-      label: 'A node votes for the best block',
-      options: { written: 'Only its own', sound: 'From any proposer' }
+      label: 'A node may vote for',
+      options: { written: 'Its own block only', sound: 'Any valid block' }
     },
     own: 'own block',
     opening: (quorum: number) =>
@@ -31,11 +35,22 @@ export const agreementScenes = {
     best: (proposer: string) => `${proposer}’s block is ranked first, and it reaches every node.`,
     loneVote: (voter: string, quorum: number) =>
       `Only ${voter} votes for it, because the others did not build it, so no node gets the ${quorum} votes that it needs.`,
-    votes: (votes: number) => `Each node checks the block for itself, and all ${votes} vote for this same block.`,
+    newRule: (proposer: string) =>
+      `Now a node votes for the best-ranked block whoever built it, so each checks ${proposer}’s block for itself.`,
+    votes: (votes: number) => `The block is valid, so all ${votes} vote for this same block.`,
     halted: (at: number) =>
       `After ${seconds(at, 0)}, no two nodes have finalised different blocks, which is safety, but nothing is final at all, so there is no liveness.`,
     agreed: (more: number) =>
-      `All nodes finalise the same block, which is safety, and ${more} more blocks follow it, which is liveness.`
+      `All nodes finalise the same block, which is safety, and ${more} more blocks follow it, which is liveness.`,
+    summary: (isFinal: boolean) =>
+      isFinal
+        ? 'Nodes that vote for each other’s blocks do.'
+        : 'Nodes that vote only for their own blocks never reach a quorum.',
+    slowProposals: (blocks: number) => `Proposals are slow, so the four nodes vote for ${blocks} different blocks.`,
+    firstCount: (node: string, votes: number, proposer: string) =>
+      `${node} adds up ${votes} votes, although they are for different blocks, and finalises its own choice, ${proposer}’s block.`,
+    secondCount: (node: string, votes: number, proposer: string) =>
+      `${node} also adds up ${votes} votes, but finalises ${proposer}’s block, so two conflicting blocks are final.`
   },
   validity: {
     control: {
@@ -45,9 +60,15 @@ export const agreementScenes = {
     opening: 'Wren proposes a block in which it pays itself a thousand times the usual reward.',
     trusted: 'No node checks the balances that Wren’s block claims, so all four vote for it.',
     invalidFinal: 'The block becomes final on all four nodes, so they agree perfectly that Wren keeps the money.',
-    checked: 'The others check the block against fixed rules and discard it, so it gets no vote but Wren’s.',
-    validVotes: (proposer: string) =>
-      `They vote for ${proposer}’s valid block instead, and check the votes too: a vote counts only if its signature is correct.`,
-    validFinal: (proposer: string) => `${proposer}’s block becomes final on all four nodes, and Wren’s on none.`
+    checked: 'Now the others check Wren’s block against fixed rules and discard it, so it gets no vote but Wren’s.',
+    validVotes: (proposer: string) => `They vote for ${proposer}’s valid block instead.`,
+    validFinal: (proposer: string) => `${proposer}’s block becomes final on all four nodes, and Wren’s on none.`,
+    summary: (checks: boolean) =>
+      checks ? 'Nodes that check it first reject it.' : 'Nodes that trust an invalid block make it final.',
+    damaged: 'Wren is offline, so Moth needs the votes of both Otter and Fern, but Fern’s is damaged on its way.',
+    discarded: (votes: number) =>
+      `The signature does not match, so Moth discards that vote, and is left waiting with ${votes} votes.`,
+    replaced: (ms: number) =>
+      `About ${seconds(ms, 0)} later, Moth has a valid copy from its peers, and finalises the same block as they do.`
   }
 }

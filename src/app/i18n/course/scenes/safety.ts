@@ -1,4 +1,5 @@
 /** The sentences of the scenes of part 2. */
+import { seconds } from '#app/ui/format'
 import { plural } from '../../en'
 
 export const safetyScenes = {
@@ -18,28 +19,43 @@ export const safetyScenes = {
       `A side of ${nodes} ${isFinal ? 'is a quorum, and carries on' : 'is no quorum, and must wait'}.`,
     bothWait: 'Neither side finalises a block while the split lasts, so the two cannot contradict each other.',
     oneSide: (nodes: number, cutOff: string) =>
-      `The side of ${nodes} finalises its block, while ${cutOff} waits and contradicts nobody.`
+      `The side of ${nodes} finalises its block, while ${cutOff} waits and contradicts nobody.`,
+    twoThirds: (votes: number) =>
+      `The larger side has ${votes} votes, which is exactly two thirds and so one too few, and neither side finalises a block.`,
+    resumed: (nodes: number) =>
+      `After the network is repaired, the missing votes arrive, and all ${nodes} nodes finalise the same block.`
   },
   'two-phases': {
     control: { label: 'Phases of voting', options: { written: 'One phase', sound: 'Two phases' } },
-    opening: (quorum: number, isSound: boolean) =>
-      `Four honest nodes have each proposed a block, and ${quorum} votes are a quorum${isSound ? ', but now finality takes a second phase, of commit votes' : ''}.`,
+    opening: (quorum: number) =>
+      `Four honest nodes have each proposed a block, and ${quorum} votes make a block final.`,
     splitVote: (quorum: number) =>
       `Each node votes for its own block, which it saw first, so no block gets ${quorum} votes.`,
     firstQuorum: (voters: string, block: string, node: string) =>
       `Time runs out, so ${voters} vote again, for ${block}, and with the proposer’s earlier vote ${node} counts a quorum and finalises ${block}.`,
-    secondQuorum: (voters: string, block: string, node: string) =>
-      `Before those votes arrive, ${voters} vote again too, for ${block}, so ${node} counts a quorum and finalises ${block}.`,
-    fork: (first: string, second: string, both: string) =>
-      `${first} and ${second} are both final, because ${both} were allowed to count towards both.`,
-    notarised: (blocks: readonly string[]) =>
-      `Time runs out and they vote again, so ${blocks.join(' and ')} both get a quorum, but that makes neither final.`,
-    noCommit:
-      'A commit vote is a promise to support no other block, so a node that remembers voting for two blocks sends none.',
-    laterBlock: (height: number, block: string) =>
-      `The next blocks happen to be built on top of ${block}, and at block ${height} every node votes only once and so sends a commit vote.`,
-    agreed: (block: string, nodes: number) =>
-      `A final block settles those under it, which makes ${block} final too, on all ${nodes} nodes, and its rival on none.`
+    fork: (voters: string, block: string, both: string) =>
+      `Meanwhile ${voters} vote again too, for ${block}, which also becomes final, because ${both} count towards both blocks.`,
+    secondPhase: (quorum: number) =>
+      `Now a block also needs ${quorum} commit votes, and a node may cast one only if it has voted for no other block.`,
+    noCommit: (blocks: readonly string[]) =>
+      `Again ${blocks.join(' and ')} both get a quorum, but every node has voted twice, so none casts a commit vote and neither block is final.`,
+    laterBlock: (parent: string, block: string) =>
+      `The chain happens to grow on ${parent}, and at a later block, ${block}, every node votes only once.`,
+    commits: (block: string, rival: string, quorum: number) =>
+      `Each node casts its one commit vote for ${block}, so no rival such as ${rival} can get ${quorum} commit votes as well.`,
+    agreed: (block: string, parent: string, rival: string) =>
+      `The commit votes make ${block} final on all four nodes, and with it the blocks before it, so ${parent} is final and ${rival} is dropped.`,
+    summary: (isFork: boolean) =>
+      isFork
+        ? 'With votes alone, two rival blocks can both become final.'
+        : 'Only one of them can get enough commit votes.',
+    stored: (voters: string, block: string, node: string) =>
+      `In the partition, ${voters} vote for ${block}, but only ${node} sees that quorum and casts its commit vote.`,
+    crashed: (nodes: string) => `${nodes} crash, and lose everything that is not on their disks.`,
+    remembered: (rival: string, block: string) =>
+      `They restart on the other side and vote for ${rival}, but their disks show a vote for ${block}, so they cast no commit vote.`,
+    paused: (ms: number, block: string) =>
+      `Nothing is final for ${seconds(ms, 0)}, until a later block gets its commit votes and makes ${block} final too.`
   },
   'quorum-size': {
     control: {
@@ -51,9 +67,20 @@ export const safetyScenes = {
       `${pair} vote for block A and hear nothing from the other two, exactly as if those had crashed.`,
     running: (pair: string) => `But ${pair} are running, hear the same silence, and vote for block B.`,
     fork: 'Each pair has 2 of the 2 votes that arrived, so both A and B become final: the chain has forked.',
+    newRule: (quorum: number) =>
+      `Now a quorum is counted out of all four validators, so a block needs ${quorum} votes, however few arrive.`,
     waiting: (quorum: number) =>
-      `Neither pair has ${quorum} of all 4 votes, and no timeout can tell a crash from a partition, so both keep waiting.`,
-    reconnected: (block: string) => `Only after they reconnect does ${block} get a quorum, and all four finalise it.`
+      `Each pair votes for its own block, but neither has ${quorum} of all 4 votes, so both wait.`,
+    reconnected: (block: string) => `Only after they reconnect does ${block} get a quorum, and all four finalise it.`,
+    summary: (isFork: boolean) =>
+      isFork
+        ? 'Counting the votes that arrived, both pairs finalise.'
+        : 'Counting all validators, both wait, and nothing conflicts.',
+    crashed: (nodes: string, quorum: number) =>
+      `${nodes} have crashed, but a block still needs ${quorum} of all five votes.`,
+    oneShort: (votes: number) => `The other ${votes} all vote for the same block, and are one vote short.`,
+    stillWaiting: (ms: number) =>
+      `After ${seconds(ms, 0)} they are still waiting, because no timeout can tell a crash from a partition.`
   },
   'quorum-overlap': {
     control: { label: 'The four nodes', options: { one: 'One Byzantine', two: 'Two Byzantine' } },
@@ -74,6 +101,8 @@ export const safetyScenes = {
     votes: (witness: string) => `Meanwhile it signs a commit vote for each block, and both of those reach ${witness}.`,
     proof: (witness: string) =>
       `Only Quartz can make its signature, and no honest node signs both, so ${witness} can show the pair to anyone as proof.`,
+    quiet: 'Quartz stays online, but sends no block and no vote.',
+    alike: 'To the other nodes, that looks exactly like an honest node whose connection has failed.',
     honest: 'This time Quartz is honest and signs one block, but its connection has failed.',
     lost: 'Its block reaches no other node.',
     silence: 'Its vote is lost too, so the others notice only silence, which does not tell them why.',

@@ -1,11 +1,12 @@
 /** The experiments of part 1: what consensus is for. */
 import { agreementText as text } from '#app/i18n/course/agreement'
-import { facts, runNames } from '#app/i18n/course/results'
-import { FERN, MOTH, WREN } from '../../scriptedFaults'
-import { answerWhere, messageRecords, momentHref, showRuns, simulate } from '../experiments'
-import { flawedRule, hasForked, hasHalted, type AnswerReader } from '../flawedRuleExperiment'
-import type { Experiment, Part } from '../lesson'
-import { doubleSpending, lateReplicaStory, ownBlockScene, twoPayments, validityScene } from '../scenes/agreement'
+import { crash, FERN, MOTH, WREN } from '../../scriptedFaults'
+import { answerWhere, messageRecords, simulate } from '../experiments'
+import { flawedRule, hasForked, hasHalted, withStory, type AnswerReader } from '../flawedRuleExperiment'
+import type { Evidence, Experiment, Part } from '../lesson'
+import { doubleSpending, ownBlockScene, twoPayments, validityScene } from '../scenes/agreement'
+import { damagedVoteStory, lateReplicaStory, mixedVotesStory } from '../scenes/agreementEvidence'
+import { Round } from '../scenes/round'
 
 const raceOfPayments: Experiment = async api => {
   const { round, firstAt } = await twoPayments(api, [])
@@ -13,26 +14,22 @@ const raceOfPayments: Experiment = async api => {
   return { answer: owners.size > 1 ? 'disagree' : 'same', facts: [] }
 }
 
-const lateReplica: Experiment = async api => {
+const lateReplica: Experiment<Evidence> = async api => {
   const payments = await twoPayments(api, [{ do: 'forget', node: FERN, at: 1000, until: 9000 }], 11_000)
-  const { round, winner } = payments
+  const { round } = payments
   return {
-    answer: round.finalisers(winner).includes(FERN) ? 'same' : 'disagree',
+    answer: round.finalisers(round.winner).includes(FERN) ? 'same' : 'disagree',
     facts: [],
-    figures: [{ kind: 'story', story: lateReplicaStory(payments) }],
-    href: momentHref(round, round.settledAt)
+    tell: () => lateReplicaStory(payments)
   }
 }
 
-const damagedVote: Experiment = async api => {
+const damagedVote: Experiment<Evidence> = async api => {
   const message = { kind: 'vote', height: 2, from: FERN, to: MOTH, nth: 0 } as const
-  const acts = [{ do: 'off', node: WREN, at: 0, until: null } as const, { do: 'change', message } as const]
-  const run = await simulate(api, runNames.damagedVote, { nodes: 4, acts }, 9500)
-  const votes = messageRecords(run.trace).filter(
-    ({ kind, height, to, nth }) => kind === 'vote' && height === message.height && to === MOTH && nth === 0
-  )
-  const arrivedAt = Math.max(...votes.map(({ arriveAt }) => arriveAt))
-  const { notarised, final } = run.trace.heights.get(message.height)!
+  const run = await simulate(api, '', { nodes: 4, acts: [crash(WREN, 0), { do: 'change', message }] }, 9500)
+  const round = new Round(run, message.height)
+  const arrivedAt = round.arrivalOf({ kind: 'vote', to: MOTH, where: ({ nth }) => nth === 0 })
+  const { notarised, final } = round.timeline
   const quorumAt = notarised.get(MOTH)?.at ?? Infinity
   return {
     answer: answerWhere({
@@ -40,8 +37,8 @@ const damagedVote: Experiment = async api => {
       discards: quorumAt > arrivedAt + run.trace.room.wayMs,
       counts: true
     }),
-    facts: [facts.damagedVote(run.trace.room.names[MOTH]!, arrivedAt, quorumAt)],
-    ...showRuns([run], run, arrivedAt + run.trace.room.wayMs)
+    facts: [],
+    tell: () => damagedVoteStory(round, arrivedAt)
   }
 }
 
@@ -69,7 +66,7 @@ export const lessons: Part = {
     text: text['own-block'],
     scene: ownBlockScene,
     prediction: flawedRule('own-block-only', votesForBestBlock),
-    transfer: flawedRule('tally-all-hashes', brokenPromise)
+    transfer: withStory(flawedRule('tally-all-hashes', brokenPromise), mixedVotesStory)
   },
   validity: {
     text: text.validity,

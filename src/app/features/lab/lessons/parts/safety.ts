@@ -3,30 +3,30 @@ import { facts, runNames } from '#app/i18n/course/results'
 import { safetyText as text } from '#app/i18n/course/safety'
 import { finalBlocks } from '../../finalBlocks'
 import { outageAt } from '../../moment'
-import { FAULT_MS, FERN, MOTH, OTTER, QUARTZ, WREN, crash, partition } from '../../scriptedFaults'
-import { answerWhere, finalSinceFault, forkTime, hasProgress, progressFact, showRuns, simulate } from '../experiments'
+import { FAULT_MS, FERN, MOTH, OTTER, QUARTZ, WREN, crash, equivocate, partition } from '../../scriptedFaults'
+import { answerWhere, finalSinceFault, forkTime, hasProgress, progressFact, simulate } from '../experiments'
 import {
   flawedRule,
   hasForked,
   hasHalted,
   sidesFinalising,
   soundRule,
+  withStory,
   type AnswerReader
 } from '../flawedRuleExperiment'
 import type { NamedRun } from '../experiments'
-import type { Experiment, Part } from '../lesson'
+import type { Evidence, Experiment, Part } from '../lesson'
+import { nameOf } from '../scenes/cast'
 import {
   accountabilityScene,
   attack,
   overlapStory,
   partitionScene,
   quorumOverlapScene,
-  quorumSizeScene,
-  twoPhasesScene
+  quorumSizeScene
 } from '../scenes/safety'
-
-/** A time at which all votes for block 3 that can arrive have arrived. */
-const VOTES_ARRIVED_MS = 6400
+import { crashedStory, silenceStory, twoThirdsStory } from '../scenes/safetyEvidence'
+import { storedVotesStory, twoPhasesScene } from '../scenes/twoPhases'
 
 const twoPartitions: Experiment = async api => {
   const first = await simulate(api, runNames.split(2, 3), { acts: [partition([MOTH, FERN])] })
@@ -39,29 +39,26 @@ const twoPartitions: Experiment = async api => {
   }
 }
 
-const exactlyTwoThirds: Experiment = async api => {
+const exactlyTwoThirds: Experiment<Evidence> = async api => {
   const repairedAt = 10_000
-  const run = await simulate(
-    api,
-    runNames.split(2, 4),
-    { nodes: 6, acts: [partition([MOTH, FERN], FAULT_MS, repairedAt)] },
-    21_500
-  )
+  const left = [MOTH, FERN]
+  const run = await simulate(api, '', { nodes: 6, acts: [partition(left, FAULT_MS, repairedAt)] }, 21_500)
   const finalAt = finalSinceFault(run.trace)[0]?.finalAt ?? Infinity
   return {
     answer: answerWhere({ continues: finalAt < repairedAt, resumes: finalAt < Infinity, halts: true }),
-    facts: [facts.resumed(repairedAt, finalAt)],
-    ...showRuns([run], run, VOTES_ARRIVED_MS)
+    facts: [],
+    tell: () => twoThirdsStory(run, left)
   }
 }
 
-const reallyCrashed: Experiment = async api => {
-  const run = await simulate(api, runNames.crashed(2, 5), { acts: [crash(FERN), crash(WREN)] }, 25_500)
+const reallyCrashed: Experiment<Evidence> = async api => {
+  const crashed = [FERN, WREN]
+  const run = await simulate(api, '', { acts: crashed.map(node => crash(node)) }, 25_000)
   const waitMs = finalSinceFault(run.trace)[0]?.waitMs ?? Infinity
   return {
     answer: answerWhere({ atOnce: waitMs < run.trace.room.intervalMs, later: waitMs < Infinity, never: true }),
-    facts: [progressFact(run)],
-    ...showRuns([run], run, 14_000)
+    facts: [],
+    tell: () => crashedStory(run, crashed)
   }
 }
 
@@ -76,32 +73,31 @@ const overlapOfFour: Experiment = async api => {
   }
 }
 
-const overlapOfSeven: Experiment = async api => {
+const overlapOfSeven: Experiment<Evidence> = async api => {
   const two = await attack(api, 7, 2)
   const three = await attack(api, 7, 3)
-  const story = overlapStory(three)
   return {
     answer: answerWhere({ two: forkTime(two) !== null, three: forkTime(three) !== null, more: true }),
-    facts: [two, three].map(forkFact),
-    figures: [{ kind: 'story', story }],
-    href: story.href
+    facts: [forkFact(two)],
+    tell: () => overlapStory(three)
   }
 }
 
-const misbehaviour =
-  (how: 'two' | 'quiet'): Experiment =>
-  async api => {
-    const runName = how === 'two' ? runNames.equivocation : runNames.silence
-    const run = await simulate(api, runName, { acts: [{ do: 'lie', node: QUARTZ, at: FAULT_MS, how }] })
-    const { convicted, room } = run.trace
-    const name = room.names[QUARTZ]!
-    const evidenceAt = convicted.get(QUARTZ)
-    return {
-      answer: answerWhere({ nothing: convicted.size === 0, culprit: convicted.size === 1 && evidenceAt !== undefined }),
-      facts: [evidenceAt === undefined ? facts.noEvidence : facts.evidence(name, evidenceAt), progressFact(run)],
-      ...showRuns([run], run, evidenceAt ?? finalSinceFault(run.trace)[0]!.lastFinalAt)
-    }
-  }
+function culpritIn({ trace: { convicted } }: NamedRun): string | null {
+  return answerWhere({ nothing: convicted.size === 0, culprit: convicted.size === 1 && convicted.has(QUARTZ) })
+}
+
+const equivocation: Experiment = async api => {
+  const run = await simulate(api, runNames.equivocation, { acts: [equivocate(QUARTZ)] })
+  const evidenceAt = run.trace.convicted.get(QUARTZ)
+  const evidence = evidenceAt === undefined ? facts.noEvidence : facts.evidence(nameOf(QUARTZ), evidenceAt)
+  return { answer: culpritIn(run), facts: [evidence, progressFact(run)] }
+}
+
+const deliberateSilence: Experiment<Evidence> = async api => {
+  const run = await simulate(api, '', { acts: [{ do: 'lie', node: QUARTZ, at: FAULT_MS, how: 'quiet' }] })
+  return { answer: culpritIn(run), facts: [], tell: () => silenceStory(run) }
+}
 
 const pairsInPartition: AnswerReader = trial => {
   const { left, right } = sidesFinalising(trial)
@@ -135,12 +131,12 @@ export const lessons: Part = {
     text: text['two-phases'],
     scene: twoPhasesScene,
     prediction: flawedRule('revote-without-lock', safetyOfOnePhase),
-    transfer: soundRule('votes-not-persisted', worstOfRestarts)
+    transfer: withStory(soundRule('votes-not-persisted', worstOfRestarts), storedVotesStory)
   },
   accountability: {
     text: text.accountability,
     scene: accountabilityScene,
-    prediction: misbehaviour('two'),
-    transfer: misbehaviour('quiet')
+    prediction: equivocation,
+    transfer: deliberateSilence
   }
 }

@@ -1,21 +1,22 @@
 /** @module-tag slow */
-import { expect, it } from 'vitest'
+import { expect } from 'vitest'
 import { QUARTZ } from '../../scriptedFaults'
-import { loadLesson } from '../loadLesson'
-import { api, checkScene, checkStory, votingRun } from '../testing/checkScene'
+import { checkEvidence, checkScene, votingRun } from '../testing/checkScene'
 
 const sidesOf = ({ script: { acts, nodes } }) =>
   [true, false].map(isLeft => [...Array(nodes).keys()].filter(node => acts[0].left.includes(node) === isLeft))
 const votesAt = (run, node) => run.heldBy(node, { kind: 'vote', height: 3 })
 
+const splitClaim = [
+  /split into (\d) and (\d), .* the (\d) votes/,
+  (run, ...numbers) => {
+    expect(run.script.acts[0].at).toBeLessThan(run.at)
+    expect([...sidesOf(run).map(side => side.length), run.trace.room.quorum]).toEqual(numbers.map(Number))
+  }
+]
+
 checkScene('partition', [
-  [
-    /split into (\d) and (\d), .* the (\d) votes/,
-    (run, ...numbers) => {
-      expect(run.script.acts[0].at).toBeLessThan(run.at)
-      expect([...sidesOf(run).map(side => side.length), run.trace.room.quorum]).toEqual(numbers.map(Number))
-    }
-  ],
+  splitClaim,
   [
     /^(\w+) proposes a block, which never reaches (.+)\./,
     (run, proposer, cutOff) => {
@@ -58,8 +59,32 @@ checkScene('partition', [
   ]
 ])
 
+checkEvidence('partition', [
+  splitClaim,
+  [
+    /larger side has (\d) votes, which is exactly two thirds/,
+    (run, votes) => {
+      for (const node of sidesOf(run)[1]) expect(votesAt(run, node)).toHaveLength(+votes)
+      expect([(3 * votes) / 2, +votes + 1, run.finalisers(3)]).toEqual([run.trace.nodes, run.trace.room.quorum, []])
+    }
+  ],
+  [
+    /^After the network is repaired, .* all (\d) nodes/,
+    (run, nodes) => {
+      const { final, notarised } = run.trace.heights.get(3)
+      expect(run.finalisers(3, final.get(0).block)).toHaveLength(+nodes)
+      for (const { at } of notarised.values()) expect(at).toBeGreaterThan(run.script.acts[0].until)
+    }
+  ]
+])
+
+/** The height of the block that the scene calls E. */
+const COMMITTED_HEIGHT = 3
+const blocksOf = (run, fields) => new Set(run.sent(fields).map(({ block }) => block))
 const lettered = (run, letter) => run.blockBy('ABCD'.indexOf(letter), 1)
 const votersFor = (run, letter) => run.senders({ kind: 'vote', block: lettered(run, letter) })
+const secondVoters = (run, letter) => votersFor(run, letter).filter(voter => voter !== 'ABCD'.indexOf(letter))
+const finalLetters = run => ['A', 'B', 'C', 'D'].filter(letter => run.finalisers(1, lettered(run, letter)).length > 0)
 
 checkScene('two-phases', [
   [
@@ -76,51 +101,93 @@ checkScene('two-phases', [
     run => expect(['A', 'B', 'C', 'D'].map(each => votersFor(run, each))).toEqual([[0], [1], [2], [3]])
   ],
   [
-    /^(?:Time runs out, so (.+) vote|Before those votes arrive, (.+) vote) again.*, for (\w), .* (\w+) counts a quorum/,
-    (run, first, second, letter, name) => {
+    /^Time runs out, so (.+) vote again, for (\w), .* (\w+) counts a quorum/,
+    (run, names, letter, name) => {
       const [block, [node]] = [lettered(run, letter), run.nodes(name)]
-      expect(votersFor(run, letter).filter(voter => voter !== 'ABCD'.indexOf(letter))).toEqual(
-        run.nodes(first ?? second)
-      )
-      expect(run.heldBy(node, { kind: 'final', block })).toHaveLength(3)
-      const { final } = run.trace.heights.get(1)
-      expect(final.get(node).block).toBe(block)
-      const firstFinalAt = Math.min(...[...final.values()].map(({ at }) => at))
-      expect(run.sent({ kind: 'vote', block }).filter(({ sentAt }) => sentAt >= firstFinalAt)).toEqual([])
+      expect(secondVoters(run, letter)).toEqual(run.nodes(names))
+      expect([run.heldBy(node, { kind: 'final', block }).length, run.finalisers(1, block)]).toEqual([3, [node]])
     }
   ],
   [
-    /^(\w) and (\w) are both final, because (.+) were allowed/,
-    (run, a, b, both) => {
-      for (const letter of [a, b]) expect(run.finalisers(1, lettered(run, letter))).not.toEqual([])
+    /^Meanwhile (.+) vote again too, for (\w), which also becomes final, because (.+) count towards both/,
+    (run, names, letter, both) => {
+      expect(secondVoters(run, letter)).toEqual(run.nodes(names))
+      const [a, b] = finalLetters(run)
+      expect([a, b]).toContain(letter)
       expect(votersFor(run, a).filter(node => votersFor(run, b).includes(node))).toEqual(run.nodes(both))
     }
   ],
+  [/two rival blocks can both become final/, run => expect(finalLetters(run)).toHaveLength(2)],
+  [/^Now a block also needs (\d) commit votes/, (run, quorum) => expect(run.trace.room.quorum).toBe(+quorum)],
   [
-    /so (\w) and (\w) both get a quorum, but that makes neither final/,
-    (run, ...letters) =>
+    /^Again (\w) and (\w) both get a quorum, but every node has voted twice/,
+    (run, ...letters) => {
       expect([...letters.map(each => votersFor(run, each).length), run.finalisers(1)]).toEqual([3, 3, []])
-  ],
-  [
-    /a node that remembers voting for two blocks sends none/,
-    run => {
-      for (const from of [0, 1, 2, 3]) expect(new Set(run.sent({ kind: 'vote', from }).map(m => m.block)).size).toBe(2)
+      for (const from of [0, 1, 2, 3]) expect(blocksOf(run, { kind: 'vote', from }).size).toBe(2)
       expect(run.sent({ kind: 'final', height: 1 })).toEqual([])
     }
   ],
   [
-    /on top of (\w), and at block (\d) every node votes only once and so sends a commit vote/,
-    (run, letter, height) => {
-      expect(new Set(run.sent({ kind: 'vote', height: +height }).map(m => m.block)).size).toBe(1)
-      expect(run.senders({ kind: 'final', height: +height })).toHaveLength(4)
+    /to grow on (\w), and at a later block, E, every node votes only once/,
+    (run, letter) => {
+      const votes = { kind: 'vote', height: COMMITTED_HEIGHT }
+      expect([blocksOf(run, votes).size, run.senders(votes).length]).toEqual([1, 4])
       expect(run.trace.heights.get(1).final.get(0).block).toBe(lettered(run, letter))
     }
   ],
   [
-    /makes (\w) final too, on all 4 nodes/,
-    (run, letter) => expect(run.finalisers(1, lettered(run, letter))).toHaveLength(4)
+    /casts its one commit vote for E|Only one of them can get enough commit votes/,
+    run => {
+      const commits = { kind: 'final', height: COMMITTED_HEIGHT }
+      expect([blocksOf(run, commits).size, run.senders(commits).length]).toEqual([1, 4])
+      expect(run.trace.heights.get(COMMITTED_HEIGHT).blocks.length).toBeGreaterThan(1)
+    }
+  ],
+  [
+    /make E final on all four nodes, .* so (\w) is final/,
+    (run, letter) => {
+      expect([run.finalisers(COMMITTED_HEIGHT).length, run.finalisers(1).length]).toEqual([4, 4])
+      expect(finalLetters(run)).toEqual([letter])
+    }
   ]
 ])
+
+const storedVoteClaims = [
+  [
+    /^In the partition, (.+) vote for (\w), but only (\w+) sees that quorum/,
+    (run, names, letter, name) => {
+      const block = lettered(run, letter)
+      const sees = [0, 1, 2, 3].filter(node => run.heldBy(node, { kind: 'vote', block }).length >= 3)
+      expect(votersFor(run, letter)).toEqual(run.nodes(names))
+      expect([sees, run.senders({ kind: 'final' })]).toEqual([run.nodes(name), run.nodes(name)])
+    }
+  ],
+  [
+    /^(.+) crash, and lose/,
+    (run, names) =>
+      expect(run.script.acts.flatMap(act => (act.do === 'off' && act.at === run.at ? act.node : []))).toEqual(
+        run.nodes(names)
+      )
+  ],
+  [
+    /vote for (\w), but their disks show a vote for (\w)/,
+    (run, rival, letter) => {
+      expect(votersFor(run, rival).filter(node => votersFor(run, letter).includes(node))).toEqual([2, 3])
+      expect(run.senders({ kind: 'final' })).toEqual([0, 1])
+    }
+  ],
+  [
+    /^Nothing is final for (\d+).s, .* makes (\w) final too/,
+    (run, time, letter) => {
+      const { final, proposedAt } = run.trace.heights.get(1)
+      for (const { at } of final.values()) expect(Math.round((at - proposedAt) / 1000)).toBe(+time)
+      expect(finalLetters(run)).toEqual([letter])
+      expect([1, 2].map(height => run.senders({ kind: 'final', height }).length)).toEqual([2, 3])
+    }
+  ]
+]
+
+checkEvidence('two-phases', storedVoteClaims, votingRun, 'sound')
 
 /** The first height of the partition between the pairs. */
 const PAIRS_HEIGHT = 10
@@ -143,13 +210,17 @@ checkScene('quorum-size', [
     }
   ],
   [
-    /both A and B become final/,
+    /both A and B become final|both pairs finalise/,
     run =>
       expect([0, 2].map(node => run.finalisers(PAIRS_HEIGHT, pairsBlock(run, node)).join())).toEqual(['0,1', '2,3'])
   ],
+  [/so a block needs (\d) votes, however few/, (run, quorum) => expect(run.trace.room.quorum).toBe(+quorum)],
   [
-    /^Neither pair has (\d) of all 4/,
-    (run, quorum) => expect([run.trace.room.quorum, run.finalisers(PAIRS_HEIGHT)]).toEqual([+quorum, []])
+    /^Each pair votes for its own block, but neither has 3|both wait, and nothing conflicts/,
+    run => {
+      const voters = [0, 2].map(node => run.senders({ kind: 'vote', block: pairsBlock(run, node) }).join())
+      expect([voters, run.trace.room.quorum, run.finalisers(PAIRS_HEIGHT)]).toEqual([['0,1', '2,3'], 3, []])
+    }
   ],
   [
     /^Only after they reconnect does A/,
@@ -158,6 +229,25 @@ checkScene('quorum-size', [
       for (const { at } of run.trace.heights.get(PAIRS_HEIGHT).notarised.values())
         expect(at).toBeGreaterThan(run.script.acts[0].until)
     }
+  ]
+])
+
+checkEvidence('quorum-size', [
+  [
+    /^(.+) have crashed, but a block still needs (\d)/,
+    (run, names, quorum) =>
+      expect([run.script.acts.map(({ node }) => node), run.trace.room.quorum]).toEqual([run.nodes(names), +quorum])
+  ],
+  [
+    /^The other (\d) all vote for the same block/,
+    (run, votes) => {
+      expect(blocksOf(run, { kind: 'vote', height: 3 }).size).toBe(1)
+      expect([votesAt(run, 0).length, run.trace.room.quorum]).toEqual([+votes, +votes + 1])
+    }
+  ],
+  [
+    /^After (\d+).s they are still waiting/,
+    (run, time) => expect([run.at, run.finalisers(3)]).toEqual([1000 * time, []])
   ]
 ])
 
@@ -212,14 +302,16 @@ const overlapClaims = [
 
 checkScene('quorum-overlap', overlapClaims)
 
-it('says only what happens with three Byzantine nodes of seven', async () => {
-  const [{ story }] = (await (await loadLesson('quorum-overlap')).transfer(api)).figures
-  await checkStory(story, await votingRun(story), overlapClaims)
-})
+checkEvidence('quorum-overlap', overlapClaims)
 
 const byQuartz = run => run.trace.heights.get(3).blocks.filter(block => run.trace.blocks[block].proposer === QUARTZ)
 const expectUnheard = (run, kind) =>
   expect([...new Set(run.sent({ kind, height: 3, from: QUARTZ }).map(({ fate }) => fate))]).toEqual(['cut'])
+
+const noProofClaim = [
+  /without Quartz, and hold no signed/,
+  run => expect([honest(run, run.finalisers(3)), run.trace.convicted.size]).toEqual([[0, 1, 2, 3], 0])
+]
 
 checkScene('accountability', [
   [/^Quartz signs two different blocks/, run => expect(byQuartz(run)).toHaveLength(2)],
@@ -241,8 +333,16 @@ checkScene('accountability', [
   [/Quartz is honest and signs one block/, run => expect([liars(run), byQuartz(run).length]).toEqual([[], 1])],
   [/^Its block reaches no other/, run => expectUnheard(run, 'block')],
   [/^Its vote is lost too/, run => expectUnheard(run, 'vote')],
+  noProofClaim
+])
+
+checkEvidence('accountability', [
   [
-    /without Quartz, and hold no signed/,
-    run => expect([run.finalisers(3), run.trace.convicted.size]).toEqual([[0, 1, 2, 3], 0])
-  ]
+    /^Quartz stays online, but sends no|looks exactly like an honest node/,
+    run => {
+      expect(run.script.acts).toMatchObject([{ do: 'lie', node: QUARTZ, how: 'quiet' }])
+      expect(run.sent({ height: 3, from: QUARTZ, fate: 'arrived' })).toEqual([])
+    }
+  ],
+  noProofClaim
 ])

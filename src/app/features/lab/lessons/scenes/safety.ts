@@ -1,21 +1,20 @@
 /** The scenes of part 2: safety. */
 import type { SimApi } from '#bridge/api'
+import { pictureText } from '#app/i18n/course/pictures/safety'
 import { runNames } from '#app/i18n/course/results'
 import { safetyScenes } from '#app/i18n/course/scenes/safety'
 import { fractionOf } from '#app/ui/drawing/marks'
-import { finalBlocks, inOrder } from '../../finalBlocks'
+import { inOrder } from '../../finalBlocks'
 import { equivocate, FERN, firstNodes, MOTH, OTTER, partition, QUARTZ, WREN } from '../../scriptedFaults'
 import { forkTime, momentHref, simulate } from '../experiments'
 import type { NamedRun } from '../experiments'
 import { trialRun } from '../flawedRuleExperiment'
 import { situation } from './cast'
-import { comparing, panels } from './comparison'
+import { comparing, panels, repairing } from './comparison'
 import { pickQuorums, quorumOutlines, smallQuorums, splitAroundLiars } from './drawings/quorums'
 import type { Voters } from './drawings/quorums'
-import { moveAcross, smallSides } from './drawings/sides'
+import { moveAcross, ruleBelowRing, smallSides, smallSplit } from './drawings/sides'
 import { evidenceOf, signing } from './drawings/signatures'
-import { letterOf, voteTable } from './drawings/voteTable'
-import type { VoteTable } from './drawings/voteTable'
 import { required, settingsFor } from './required'
 import { rivals } from './rivals'
 import type { Side } from './rivals'
@@ -25,8 +24,8 @@ import type { Story, StoryStep } from './story'
 
 const splitOptions = safetyScenes.partition.control.options
 const twoSplits = panels('columns', [
-  [splitOptions.twoAndThree, smallSides([MOTH, FERN])],
-  [splitOptions.oneAndFour, smallSides([MOTH])]
+  [splitOptions.twoAndThree, smallSplit([MOTH, FERN])],
+  [splitOptions.oneAndFour, smallSplit([MOTH])]
 ])
 
 const partitionRuns = defineScene(
@@ -63,15 +62,25 @@ const partitionRuns = defineScene(
         run.trace.until
       )
     ]
+    const sides = [
+      { ...round.look(leftBlock), voters: left },
+      { ...round.look(rightBlock), voters: right }
+    ]
     const summary = drawnStep(text.summary(right.length, winners.length > 0), run.trace.until, () =>
-      smallSides(left, winners)
+      smallSides(sides, round.quorum)
     )
     return { steps, summary, href: momentHref(run, largerSideVotes.to) }
   }
 )
 export const partitionScene = comparing(partitionRuns, ['twoAndThree', 'oneAndFour'], 'columns')
 
-export const quorumSizeScene = defineScene(
+/** Adds the rule to a step that shows a ring. */
+export const underRule = (rule: string, step: StoryStep): StoryStep => ({
+  ...step,
+  frameAt: time => ({ ...step.frameAt(time), marks: ruleBelowRing(rule) })
+})
+
+const quorumSizeRuns = defineScene(
   safetyScenes['quorum-size'],
   { opening: situation(4, () => ({}), [MOTH, FERN]) },
   async (api, option, text) => {
@@ -79,24 +88,30 @@ export const quorumSizeScene = defineScene(
     const { round, sides, split } = rivals(run)
     const isFork = round.winners.length > 1
     if (isFork) round.options.quorum = split.left.length
-    const votes = sides.map(({ nodes, block }, i) =>
-      round.step((i === 0 ? text.silence : text.running)(round.name(nodes)), {
-        send: { kind: 'vote', block, where: ({ nth }) => nth === 0 },
-        show: 'vote'
-      })
-    )
-    const ending = isFork
-      ? [round.finalStep(text.fork)]
-      : [
-          round.finalStep(
-            text.waiting(round.quorum),
-            required(split.until ?? undefined, 'an end of the partition') - 1
-          ),
-          round.finalStep(text.reconnected(round.winner === sides[0].block ? 'A' : 'B'))
+    const { quorum, nodes, timeline } = round
+    const voteStep = (sentence: string, ...blocks: number[]): StoryStep =>
+      round.step(sentence, { send: { kind: 'vote', block: blocks, where: ({ nth }) => nth === 0 }, show: 'vote' })
+    const [a, b] = sides
+    const steps = isFork
+      ? [
+          round.step(text.opening, { at: timeline.proposedAt }),
+          voteStep(text.silence(round.name(a.nodes)), a.block),
+          voteStep(text.running(round.name(b.nodes)), b.block),
+          round.finalStep(text.fork)
         ]
-    return { steps: [round.step(text.opening, { at: round.timeline.proposedAt }), ...votes, ...ending], href: run.href }
+      : [
+          round.step(text.newRule(quorum), { at: timeline.proposedAt, show: 'vote' }),
+          voteStep(text.waiting(quorum), a.block, b.block),
+          round.finalStep(text.reconnected(round.winner === a.block ? 'A' : 'B'))
+        ]
+    const rule = isFork ? pictureText.sides.ofArrived : pictureText.sides.ofAll(quorum, nodes.length)
+    const votes = sides.map(side => ({ ...round.look(side.block), voters: side.nodes }))
+    const repairedAt = required(split.until ?? undefined, 'an end of the partition')
+    const summary = drawnStep(text.summary(isFork), repairedAt - 1, () => smallSides(votes, quorum))
+    return { steps: steps.map(step => underRule(rule, step)), summary, href: run.href }
   }
 )
+export const quorumSizeScene = repairing(quorumSizeRuns, ['written', 'sound'], 'columns')
 
 /**
  * Splits the honest nodes while the last `byzantine` nodes equivocate and reach both sides. With these
@@ -165,81 +180,6 @@ const overlapRuns = defineScene(
   async (api, option) => overlapStory(await attack(api, 4, option === 'one' ? 1 : 2))
 )
 export const quorumOverlapScene = comparing(overlapRuns, ['one', 'two'], 'columns')
-
-export const twoPhasesScene = defineScene(
-  safetyScenes['two-phases'],
-  { opening: { marks: voteTable({ voters: [] }) } },
-  async (api, option, text) => {
-    const run = await trialRun(api, 'revote-without-lock', option)
-    const round = new Round(run, 1)
-    const letter = (block: number): string => letterOf(round.proposerOf(block))
-    const votersFor = (block: number): number[] => round.senders({ kind: 'vote', block })
-    /** Each node's first vote is for its own block. The table adds the second votes for these blocks. */
-    const table = (revoted: number[], finals: number[], more: Partial<VoteTable> = {}) => {
-      const voters = round.nodes.map(node =>
-        revoted.includes(round.blockBy(node)) ? votersFor(round.blockBy(node)) : [node]
-      )
-      return () => voteTable({ voters, finals: finals.map(round.proposerOf), ...more })
-    }
-    const splitAt = round.arrivalOf({ kind: 'vote', where: ({ from, block }) => block === round.blockBy(from) })
-    const steps = [
-      drawnStep(text.opening(round.quorum, option === 'sound'), round.timeline.proposedAt, () =>
-        voteTable({ voters: [] })
-      ),
-      drawnStep(text.splitVote(round.quorum), splitAt, table([], []))
-    ]
-
-    const { winner, winners } = round
-    // A second final block means that the flawed rule has forked.
-    const rival = winners[1]
-    if (rival !== undefined) {
-      for (const [i, block] of winners.entries()) {
-        const decider = required(
-          inOrder(round.timeline.final).find(each => each.block === block),
-          'a finalising node'
-        )
-        const again = votersFor(block).filter(node => node !== round.proposerOf(block))
-        const say = i === 0 ? text.firstQuorum : text.secondQuorum
-        const decided = winners.slice(0, i + 1)
-        steps.push(
-          drawnStep(
-            say(round.name(again), letter(block), round.name(decider.node)),
-            decider.at,
-            table(decided, decided)
-          )
-        )
-      }
-      const twice = votersFor(winner).filter(node => votersFor(rival).includes(node))
-      steps.push(
-        drawnStep(
-          text.fork(letter(winner), letter(rival), round.name(twice)),
-          round.settledAt,
-          table(winners, winners, { twice })
-        )
-      )
-      return { steps, href: run.href }
-    }
-
-    const notarised = [...new Set(inOrder(round.timeline.notarised).map(({ block }) => block))]
-    const revotedAt = round.arrivalOf({ kind: 'vote', block: notarised })
-    // The first block becomes final together with a descendant, which is the one that gets the commit votes.
-    const { finalAt } = required(finalBlocks(run.trace)[0], 'a final block')
-    const descendant = required(finalBlocks(run.trace, { until: finalAt }).at(-1), 'a final descendant')
-    const later = new Round(run, descendant.height)
-    const commitsOf = (each: Round) => ({ commits: { senders: each.senders({ kind: 'final' }), height: each.height } })
-    steps.push(
-      drawnStep(text.notarised(notarised.map(letter).sort()), revotedAt, table(notarised, [])),
-      drawnStep(text.noCommit, revotedAt, table(notarised, [], commitsOf(round))),
-      drawnStep(text.laterBlock(later.height, letter(winner)), later.settledAt, table(notarised, [], commitsOf(later))),
-      drawnStep(
-        text.agreed(letter(winner), round.finalisers(winner).length),
-        round.settledAt,
-        table(notarised, winners, commitsOf(later))
-      )
-    )
-    return { steps, href: run.href }
-  }
-)
 
 export const accountabilityScene = defineScene(
   safetyScenes.accountability,

@@ -27,23 +27,95 @@ const votesFor = ({ regions }: Voters, side: Side): number => regions[1].length 
 const memberIn = ({ byzantine }: Voters, node: number): Member =>
   memberOf(node, byzantine.includes(node) ? 'byzantine' : undefined)
 
+const REGIONS = { centre: [MIDDLE, 142], pitch: [110, 0], nodePitch: [56, 84], nodeSize: 34 } as const
+const SPLIT = {
+  tears: [
+    [
+      [MIDDLE, 8],
+      [MIDDLE, 62]
+    ],
+    [
+      [MIDDLE, 242],
+      [MIDDLE, 292]
+    ]
+  ],
+  arrows: [
+    [
+      [134, 146],
+      [92, 146]
+    ],
+    [
+      [206, 146],
+      [248, 146]
+    ]
+  ],
+  blocks: [
+    [60, 28],
+    [280, 28]
+  ]
+} as const
+/** An outline grows from the edge of the picture. Its heading's places count from its block. */
+const OUTLINE = {
+  margin: 4,
+  startWidth: 110,
+  growth: 114,
+  height: 190,
+  middles: [150, 154],
+  blocks: [
+    [24, 28],
+    [200, 28]
+  ],
+  blockSize: 28,
+  heading: [20, -8],
+  count: [20, 9],
+  verdicts: [
+    [62, 274],
+    [278, 274]
+  ]
+} as const
+const OVERLAP_AT: Point = [MIDDLE, 246]
+const CONCLUSION_AT: Point = [MIDDLE, 275]
+const PANEL = {
+  regionPitch: 66,
+  nodePitch: [44, 0],
+  tears: [
+    [
+      [-76, 0],
+      [-46, 0]
+    ],
+    [
+      [46, 0],
+      [76, 0]
+    ]
+  ],
+  fault: [0, 28],
+  outlines: [
+    [-4, -37],
+    [4, 33]
+  ],
+  outlineSize: [126, 130],
+  verdicts: [
+    [0, -105],
+    [0, 103]
+  ]
+} as const
+const BUTTON = { below: 11, size: [68, 82], crowdedSize: [56, 82] } as const
+
 function placeInRegion(region: number, count: number, index: number): Point {
-  return placeInGrid([60 + 110 * region, 142], { count, columns: count > 2 ? 2 : 1, pitch: [56, 84] }, index)
+  const centre = placeInGrid(REGIONS.centre, { count: 3, pitch: REGIONS.pitch }, region)
+  return placeInGrid(centre, { count, columns: count > 2 ? 2 : 1, pitch: REGIONS.nodePitch }, index)
 }
 
 const members = (voters: Voters): Marks =>
   voters.regions.map((nodes, region) =>
-    nodes.map((node, i) => member(placeInRegion(region, nodes.length, i), memberIn(voters, node), 34))
+    nodes.map((node, i) => member(placeInRegion(region, nodes.length, i), memberIn(voters, node), REGIONS.nodeSize))
   )
 
 /** The honest nodes are split, and the Byzantine ones reach both sides. */
 export const splitAroundLiars = (voters: Voters): Marks => [
-  tear([MIDDLE, 8], [MIDDLE, 62]),
-  tear([MIDDLE, 242], [MIDDLE, 292]),
-  arrow([134, 146], [92, 146], { stroke: COLOUR.warn, width: 2 }),
-  arrow([206, 146], [248, 146], { stroke: COLOUR.warn, width: 2 }),
-  block([60, 28], RIVAL_COLOURS[0], 'A', 28),
-  block([280, 28], RIVAL_COLOURS[1], 'B', 28),
+  SPLIT.tears.map(([from, to]) => tear(from, to)),
+  SPLIT.arrows.map(([from, to]) => arrow(from, to, { stroke: COLOUR.cheat, width: 2 })),
+  SIDES.map(side => block(SPLIT.blocks[side], RIVAL_COLOURS[side], 'AB'.charAt(side), OUTLINE.blockSize)),
   members(voters)
 ]
 
@@ -60,23 +132,25 @@ export function quorumOutlines(voters: Voters, { grown, marksOverlap = false, fi
     if (grown[side] === 0) return false
     const votes = votesFor(voters, side)
     const isQuorum = votes >= voters.quorum
-    const width = 110 + 114 * grown[side]
-    const centre: Point = side === 0 ? [4 + width / 2, 150] : [WIDTH - 4 - width / 2, 154]
-    const x = 82 + 176 * side
+    const width = OUTLINE.startWidth + OUTLINE.growth * grown[side]
+    const fromEdge = OUTLINE.margin + width / 2
+    const centre: Point = [side === 0 ? fromEdge : WIDTH - fromEdge, OUTLINE.middles[side]]
+    const blockAt = OUTLINE.blocks[side]
+    const heading = isQuorum ? text.quorum : text.noQuorum
     return [
-      box(centre, [width, 190], { ...tinted(OUTLINE_COLOURS[side]), width: 3, isDashed: !isQuorum }, 34),
-      block([x - 58, 28], RIVAL_COLOURS[side], 'AB'.charAt(side), 28),
-      label([x - 38, 20], isQuorum ? text.quorum : text.noQuorum, { isBold: true, anchor: 'start', size: 14 }),
-      note([x - 38, 37], drawingText.votes(votes, voters.quorum), { anchor: 'start' }),
-      finals !== undefined && verdict([62 + 216 * side, 274], side, finals)
+      box(centre, [width, OUTLINE.height], { ...tinted(OUTLINE_COLOURS[side]), width: 3, isDashed: !isQuorum }, 34),
+      block(blockAt, RIVAL_COLOURS[side], 'AB'.charAt(side), OUTLINE.blockSize),
+      label(moved(blockAt, ...OUTLINE.heading), heading, { isBold: true, anchor: 'start', size: 14 }),
+      note(moved(blockAt, ...OUTLINE.count), drawingText.votes(votes, voters.quorum), { anchor: 'start' }),
+      finals !== undefined && verdict(OUTLINE.verdicts[side], side, finals)
     ]
   })
   const isFork = finals?.every(Boolean) === true
   return [
     outlines,
     members(voters),
-    marksOverlap && tag([MIDDLE, 246], text.both, 'warn'),
-    isFork && label([MIDDLE, 276], text.conflict, { colour: COLOUR.warn, isBold: true, size: 16 })
+    marksOverlap && tag(OVERLAP_AT, text.both, 'cheat'),
+    isFork && label(CONCLUSION_AT, text.conflict, { colour: COLOUR.warn, isBold: true, size: 16 })
   ]
 }
 
@@ -88,31 +162,21 @@ function verdict(at: Point, side: Side, finals: readonly boolean[]): Marks {
 
 /** The same for a panel, from top to bottom. Without `finals`, nobody has voted yet. */
 export function smallQuorums(voters: Voters, finals?: readonly boolean[]): Marks {
-  const portraits = voters.regions.map((nodes, region) =>
-    nodes.map((node, i) =>
-      portrait(
-        placeInGrid([0, 66 * (region - 1)], { count: nodes.length, pitch: [44, 0] }, i),
-        memberIn(voters, node),
-        34
-      )
-    )
-  )
+  const portraits = voters.regions.map((nodes, region) => {
+    const centre: Point = [0, PANEL.regionPitch * (region - 1)]
+    const grid = { count: nodes.length, pitch: PANEL.nodePitch }
+    return nodes.map((node, i) => portrait(placeInGrid(centre, grid, i), memberIn(voters, node), REGIONS.nodeSize))
+  })
   if (finals === undefined)
     return [
-      tear([-76, 0], [-46, 0]),
-      tear([46, 0], [76, 0]),
+      PANEL.tears.map(([from, to]) => tear(from, to)),
       portraits,
-      note([0, 28], drawingText.faults.byzantine, { colour: COLOUR.warn })
+      note(PANEL.fault, drawingText.faults.byzantine, { colour: COLOUR.cheat })
     ]
-  const outlines = SIDES.map(side => [
-    box(
-      [8 * side - 4, 70 * side - 37],
-      [126, 130],
-      { ...tinted(OUTLINE_COLOURS[side]), width: 3, isDashed: votesFor(voters, side) < voters.quorum },
-      24
-    ),
-    verdict([0, 208 * side - 105], side, finals)
-  ])
+  const outlines = SIDES.map(side => {
+    const paint = { ...tinted(OUTLINE_COLOURS[side]), width: 3, isDashed: votesFor(voters, side) < voters.quorum }
+    return [box(PANEL.outlines[side], PANEL.outlineSize, paint, 24), verdict(PANEL.verdicts[side], side, finals)]
+  })
   return [outlines, portraits]
 }
 
@@ -134,13 +198,13 @@ export function pickQuorums(regionOf: readonly number[] = [0, 0, 2, 2], hasMoved
   return {
     marks: [
       quorumOutlines(voters, { grown: [1, 1] }),
-      honestInBoth.length > 0 && tag([MIDDLE, 274], text.honestRefuses, 'warn')
+      honestInBoth.length > 0 && tag(CONCLUSION_AT, text.honestRefuses, 'warn')
     ],
     sentence: hasMoved ? outcome : text.task,
     moves: regionOf.map((region, node) => ({
       label: text.move(nameOf(node), region),
-      at: moved(placeInRegion(region, nodesIn(region).length, nodesIn(region).indexOf(node)), 0, 11),
-      size: [nodesIn(region).length > 2 ? 56 : 68, 82],
+      at: moved(placeInRegion(region, nodesIn(region).length, nodesIn(region).indexOf(node)), 0, BUTTON.below),
+      size: nodesIn(region).length > 2 ? BUTTON.crowdedSize : BUTTON.size,
       play: () => pickQuorums(regionOf.with(node, (region + 1) % voters.regions.length), true)
     }))
   }

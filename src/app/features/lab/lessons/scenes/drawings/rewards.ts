@@ -1,26 +1,80 @@
-/** Draws a block that pays its proposer far too much, beside a usual one, and the nodes that vote on them. */
+/** Draws a block that pays its proposer far too much, beside a usual one, and the nodes that check and vote. */
 import { pictureText } from '#app/i18n/course/pictures/agreement'
 import { drawingText } from '#app/i18n/ui/drawings'
-import { CARD, cross, seats, tag, tinted } from '#app/ui/drawing/figures'
+import { block, CARD, cross, member, portrait, seats, tag, tinted, vote } from '#app/ui/drawing/figures'
 import { arrow, between, box, COLOUR, face, group, label, MIDDLE, moved, placeInGrid } from '#app/ui/drawing/marks'
 import type { Marks, Paint, Point } from '#app/ui/drawing/marks'
-import { firstNodes, WREN } from '#app/features/lab/scriptedFaults'
-import { avatarOf, nameOf, quorumOf } from '../cast'
-import { coin, magnifier } from './things'
+import { FERN, firstNodes, MOTH, WREN } from '#app/features/lab/scriptedFaults'
+import { avatarOf, colourOf, memberOf, nameOf, quorumOf } from '../cast'
+import { tallyOf } from './seating'
+import { coin, GREY, magnifier } from './things'
 
 const text = pictureText.rewards
 
 /** How many times the usual reward the greedy block pays. */
 const INFLATION = 1000
 const NODES = firstNodes(4)
+const QUORUM = quorumOf(NODES.length)
+
 const USUAL_AT: Point = [88, 76]
 const GREEDY_AT: Point = [252, 76]
-const placeOf = (node: number): Point => placeInGrid([MIDDLE, 250], { count: NODES.length, pitch: [80, 0] }, node)
+/** Places that count from the centre of a block's card. */
+const BLOCK_CARD = {
+  size: [150, 124],
+  verdict: [0, -63],
+  swatch: [-54, -40],
+  heading: [12, -40],
+  pays: [0, 48],
+  seats: [0, 86],
+  arrowsEnd: [0, 108],
+  arrowPitch: 12
+} as const
+const VOTERS = {
+  centre: [MIDDLE, 250],
+  pitch: 80,
+  size: 38,
+  arrowAbove: 24,
+  name: [0, 29],
+  magnifier: [22, -6]
+} as const
+const RULE_AT: Point = [88, 204]
+const LOOT = { at: [318, 264], scale: 0.4, caption: [282, 208] } as const
+const HEAP = { rows: [7, 6, 5, 4, 3, 2], bottom: 24, rise: 8, pitch: 15 }
+
+const placeOf = (node: number): Point =>
+  placeInGrid(VOTERS.centre, { count: NODES.length, pitch: [VOTERS.pitch, 0] }, node)
 
 const heap = (at: Point): Marks =>
-  [7, 6, 5, 4, 3, 2].map((count, row) =>
-    firstNodes(count).map(i => coin(placeInGrid(moved(at, 0, 22 - 9 * row), { count, pitch: [15, 0] }, i)))
-  )
+  HEAP.rows.map((count, row) => {
+    const centre = moved(at, 0, HEAP.bottom - HEAP.rise * row)
+    return firstNodes(count).map(i => coin(placeInGrid(centre, { count, pitch: [HEAP.pitch, 0] }, i)))
+  })
+
+/** Without a proposer, the card stands for any usual block. */
+function card(at: Point, proposer: number | undefined, paint: Paint, voters: readonly number[]): Marks {
+  const colour = proposer === undefined ? GREY : colourOf(proposer)
+  const heading = proposer === undefined ? text.usual : text.of(nameOf(proposer))
+  return group(at, [
+    box([0, 0], BLOCK_CARD.size, paint, 12),
+    block(BLOCK_CARD.swatch, colour, '', 20),
+    label(BLOCK_CARD.heading, heading, { isBold: true, size: 14 }),
+    proposer === WREN ? heap([0, 0]) : coin([0, 0]),
+    label(BLOCK_CARD.pays, text.pays(proposer === WREN ? INFLATION : 1)),
+    seats(BLOCK_CARD.seats, tallyOf(colour, voters, QUORUM))
+  ])
+}
+
+function voteArrow(node: number, cardAt: Point, progress = 1): Marks {
+  const start = moved(placeOf(node), 0, -VOTERS.arrowAbove)
+  const ends = { count: NODES.length, pitch: [BLOCK_CARD.arrowPitch, 0] } as const
+  return arrow(start, between(start, placeInGrid(moved(cardAt, ...BLOCK_CARD.arrowsEnd), ends, node), progress))
+}
+
+/** An honest node either examines what it gets, or shuts its eyes. */
+const examiner = (at: Point, node: number, checks: boolean | undefined): Marks => [
+  face(at, avatarOf(node), VOTERS.size, checks === false ? 'closed' : 'open'),
+  checks === true && magnifier(moved(at, ...VOTERS.magnifier))
+]
 
 export interface RewardVote {
   /** Whether the nodes check a block, once the story has said so. */
@@ -28,46 +82,73 @@ export interface RewardVote {
   /** The voters for each block. */
   greedy?: readonly number[]
   usual?: readonly number[]
-  final?: 'greedy' | 'usual'
+  /** The proposer of the usual block, if it matters. */
+  proposer?: number
+  /** Whether the voting is over. The greedy block wins unless the nodes check it. */
+  isFinal?: boolean
 }
 
-export function rewardVote({ checks, greedy = [], usual = [], final }: RewardVote, progress = 1): Marks {
-  const card = (at: Point, heading: string, times: number, paint: Paint): Marks => [
-    box(at, [150, 124], paint, 12),
-    label(moved(at, 0, -44), heading, { isBold: true, size: 14 }),
-    label(moved(at, 0, 48), text.pays(times))
-  ]
-  const votes = (at: Point, voters: readonly number[]): Marks => {
-    const ways = voters.map(node =>
-      arrow(
-        moved(placeOf(node), 0, -24),
-        between(moved(placeOf(node), 0, -24), moved(at, 12 * node - 18, 108), progress)
-      )
-    )
-    return [
-      final === undefined && ways,
-      seats(moved(at, 0, 86), progress < 1 ? [] : voters.map(avatarOf), quorumOf(NODES.length))
-    ]
-  }
+export function rewardVote({ checks, greedy = [], usual = [], proposer, isFinal }: RewardVote, progress = 1): Marks {
+  const usualWins = isFinal === true && checks === true
+  const greedyWins = isFinal === true && checks === false
+  const greedyVerdictAt = moved(GREEDY_AT, ...BLOCK_CARD.verdict)
   return [
-    card(USUAL_AT, text.usual, 1, final === 'usual' ? tinted(COLOUR.good) : CARD),
-    coin(USUAL_AT),
-    card(GREEDY_AT, text.of(nameOf(WREN)), INFLATION, final === 'greedy' ? tinted(COLOUR.warn) : CARD),
-    votes(USUAL_AT, usual),
-    votes(GREEDY_AT, greedy),
+    !isFinal && [
+      usual.map(node => voteArrow(node, USUAL_AT)),
+      greedy.map(node => voteArrow(node, GREEDY_AT, progress))
+    ],
+    card(USUAL_AT, proposer, usualWins ? tinted(COLOUR.good) : CARD, usual),
+    card(GREEDY_AT, WREN, greedyWins ? tinted(COLOUR.cheat) : CARD, progress < 1 ? [] : greedy),
     NODES.map(node => [
-      face(placeOf(node), avatarOf(node), 38, checks === false && node !== WREN ? 'closed' : 'open'),
-      label(moved(placeOf(node), 0, 30), nameOf(node), { isBold: true }),
-      checks === true && node !== WREN && magnifier(moved(placeOf(node), 22, -6))
+      node === WREN ? portrait(placeOf(node), memberOf(node, 'byzantine')) : examiner(placeOf(node), node, checks),
+      label(moved(placeOf(node), ...VOTERS.name), nameOf(node), { isBold: true })
     ]),
-    heap(GREEDY_AT),
-    checks === false && tag([88, 204], text.unchecked, 'warn'),
-    checks === true && [cross(GREEDY_AT, 5), tag(moved(GREEDY_AT, 0, -63), text.invalid, 'warn')],
-    final === 'usual' && tag(moved(USUAL_AT, 0, -63), drawingText.final, 'good'),
-    final === 'greedy' && [
-      tag(moved(GREEDY_AT, 0, -63), text.invalidButFinal, 'warn'),
-      group([316, 264], heap([0, 0]), { scale: 0.4 }),
-      tag([282, 212], text.keeps(nameOf(WREN)), 'warn')
+    checks === false && tag(RULE_AT, text.unchecked, 'warn'),
+    checks === true && (usual.length === 0 || usualWins) && tag(RULE_AT, text.checked, 'good'),
+    checks === true && [cross(GREEDY_AT, 5, 'cheat'), tag(greedyVerdictAt, text.invalid, 'cheat')],
+    usualWins && tag(moved(USUAL_AT, ...BLOCK_CARD.verdict), drawingText.final, 'good'),
+    greedyWins && [
+      tag(greedyVerdictAt, text.invalidButFinal, 'cheat'),
+      group(LOOT.at, heap([0, 0]), { scale: LOOT.scale }),
+      tag(LOOT.caption, text.keeps(nameOf(WREN)), 'cheat')
     ]
+  ]
+}
+
+const PANEL = { card: [0, -42], scale: 0.92, verdict: [0, -100], examiners: [-3, 92], pitch: 48 } as const
+
+/** The fate of the greedy block, for a panel. */
+export function smallRewardVote(checks: boolean, voters: readonly number[]): Marks {
+  const honest = NODES.filter(node => node !== WREN)
+  const grid = { count: honest.length, pitch: [PANEL.pitch, 0] } as const
+  return [
+    group(PANEL.card, card([0, 0], WREN, checks ? CARD : tinted(COLOUR.cheat), voters), { scale: PANEL.scale }),
+    checks && cross(PANEL.card, 5, 'cheat'),
+    checks ? tag(PANEL.verdict, text.rejected, 'good') : tag(PANEL.verdict, text.invalidButFinal, 'cheat'),
+    honest.map((node, i) => examiner(placeInGrid(PANEL.examiners, grid, i), node, checks))
+  ]
+}
+
+const DAMAGE = { card: [MIDDLE, 76], vote: [130, 204], mark: [22, 0], caption: [60, 204], copy: [MIDDLE, 204] } as const
+
+/** Moth counts the votes for its block, while Wren is offline and Fern's vote is damaged. */
+export function damagedVote(fate: keyof typeof text.voteFates, counted: readonly number[]): Marks {
+  const isFinal = fate === 'replaced'
+  return [
+    card(DAMAGE.card, MOTH, isFinal ? tinted(COLOUR.good) : CARD, counted),
+    NODES.map(node => member(placeOf(node), memberOf(node, node === WREN ? 'crashed' : undefined))),
+    magnifier(moved(placeOf(MOTH), ...VOTERS.magnifier)),
+    isFinal
+      ? [
+          tag(moved(DAMAGE.card, ...BLOCK_CARD.verdict), drawingText.final, 'good'),
+          tag(DAMAGE.copy, text.voteFates.replaced, 'good')
+        ]
+      : [
+          vote(DAMAGE.vote, avatarOf(FERN), colourOf(MOTH), 28),
+          fate === 'discarded'
+            ? cross(DAMAGE.vote, 2.4)
+            : label(moved(DAMAGE.vote, ...DAMAGE.mark), '?', { isBold: true, size: 20, colour: COLOUR.warn }),
+          tag(DAMAGE.caption, text.voteFates[fate], 'warn')
+        ]
   ]
 }

@@ -1,63 +1,96 @@
 /** Draws the two sides of a partition, each with the votes that it has for a block of its own. */
 import { pictureText } from '#app/i18n/course/pictures/safety'
 import { drawingText } from '#app/i18n/ui/drawings'
-import { member, portrait, seats, tag, tear } from '#app/ui/drawing/figures'
-import { MIDDLE, moved, note, placeInGrid } from '#app/ui/drawing/marks'
+import { block, member, portrait, RIVAL_COLOURS, seats, tag, tear } from '#app/ui/drawing/figures'
+import { group, MIDDLE, moved, note, placeInGrid } from '#app/ui/drawing/marks'
 import type { Marks, Point } from '#app/ui/drawing/marks'
 import { FERN, firstNodes, MOTH } from '#app/features/lab/scriptedFaults'
-import { avatarOf, memberOf, nameOf, quorumOf, toggled } from '../cast'
-import type { Position } from '../story'
+import { memberOf, nameOf, quorumOf, toggled } from '../cast'
+import type { BlockLook, Position } from '../story'
+import { tallyOf } from './seating'
 
 const text = pictureText.sides
 
 const NODES = firstNodes(5)
 const QUORUM = quorumOf(NODES.length)
 
-const verdict = (at: Point, isFinal: boolean): Marks =>
-  isFinal ? tag(at, drawingText.final, 'good') : tag(at, drawingText.waits, 'muted')
+/** One side's block, and the nodes there that vote for it. */
+export interface SideVote extends BlockLook {
+  voters: readonly number[]
+}
+
+/** Places that count from the centre of one side's tally. */
+const TALLY = { block: [0, -39], seats: [0, -7], count: [0, 21], verdict: [0, 41] } as const
+/** In a panel, one side lies above the other. */
+const PANEL = { tearFrom: [-74, 0], tearTo: [74, 0], sidePitch: [0, 128], nodePitch: [52, 48] } as const
+
 const sidesOf = (left: readonly number[]): number[][] =>
   [true, false].map(isLeft => NODES.filter(node => left.includes(node) === isLeft))
+const placeInPanel = (side: number): Point =>
+  placeInGrid([0, 0], { count: 2, columns: 1, pitch: PANEL.sidePitch }, side)
 
-/**
- * One run in a panel.
- * @param finalisers the nodes that have finalised a block. Without them, only the split is drawn.
- */
-export function smallSides(left: readonly number[], finalisers?: readonly number[]): Marks {
-  const sides = sidesOf(left).map((nodes, side) => {
-    const centre: Point = [0, 128 * side - 64]
-    if (finalisers === undefined)
-      return nodes.map((node, i) =>
-        portrait(placeInGrid(centre, { count: nodes.length, columns: 2, pitch: [52, 48] }, i), memberOf(node))
-      )
-    return [
-      seats(moved(centre, 0, -22), nodes.map(avatarOf), QUORUM, 27),
-      note(moved(centre, 0, 10), drawingText.votes(nodes.length, QUORUM)),
-      verdict(
-        moved(centre, 0, 34),
-        nodes.some(node => finalisers.includes(node))
-      )
-    ]
-  })
-  return [tear([-74, 0], [74, 0]), sides]
+function tally(at: Point, { colour, name, voters }: SideVote, needed: number, isFork = false): Marks {
+  return group(at, [
+    block(TALLY.block, colour, name, 22),
+    seats(TALLY.seats, tallyOf(colour, voters, needed)),
+    note(TALLY.count, drawingText.votes(voters.length, needed)),
+    voters.length >= needed
+      ? tag(TALLY.verdict, drawingText.final, isFork ? 'warn' : 'good')
+      : tag(TALLY.verdict, drawingText.waits, 'muted')
+  ])
 }
+
+/** A partition in a panel, before anyone has voted. */
+export const smallSplit = (left: readonly number[]): Marks => [
+  tear(PANEL.tearFrom, PANEL.tearTo),
+  sidesOf(left).map((nodes, side) => {
+    const grid = { count: nodes.length, columns: 2, pitch: PANEL.nodePitch }
+    return nodes.map((node, i) => portrait(placeInGrid(placeInPanel(side), grid, i), memberOf(node)))
+  })
+]
+
+/** The votes on both sides of a partition, in a panel. */
+export function smallSides(sides: readonly SideVote[], needed: number): Marks {
+  const isFork = sides.every(({ voters }) => voters.length >= needed)
+  return [
+    tear(PANEL.tearFrom, PANEL.tearTo),
+    sides.map((side, i) => tally(placeInPanel(i), side, needed, isFork)),
+    isFork && tag([0, 0], text.fork, 'warn')
+  ]
+}
+
+const BELOW_RING: Point = [MIDDLE, 316]
+
+/** Names the rule below a ring of nodes. */
+export const ruleBelowRing = (rule: string): Marks => tag(BELOW_RING, rule, 'muted')
+
+const BOARD = {
+  tearFrom: [MIDDLE, 8],
+  tearTo: [MIDDLE, 292],
+  tallies: { left: [84, 60], right: [256, 60] },
+  nodes: { left: [84, 204], right: [256, 204] },
+  nodePitch: [50, 78],
+  buttonBelow: 8,
+  buttonSize: [48, 66]
+} as const
 
 /** The learner moves nodes across the split. */
 export function moveAcross(left: readonly number[] = [MOTH, FERN], hasMoved = false): Position {
-  const placeOf = (node: number): Point =>
-    placeInGrid([left.includes(node) ? 84 : 256, 192], { count: NODES.length, columns: 3, pitch: [50, 78] }, node)
-  const tallies = sidesOf(left).map((nodes, side) => [
-    seats([84 + 172 * side, 34], nodes.map(avatarOf), QUORUM),
-    note([84 + 172 * side, 64], drawingText.votes(nodes.length, QUORUM)),
-    verdict([84 + 172 * side, 88], nodes.length >= QUORUM)
-  ])
-  const larger = Math.max(left.length, NODES.length - left.length)
+  const right = NODES.filter(node => !left.includes(node))
+  const grid = { count: NODES.length, columns: 3, pitch: BOARD.nodePitch }
+  const placeOf = (node: number): Point => placeInGrid(BOARD.nodes[left.includes(node) ? 'left' : 'right'], grid, node)
   return {
-    marks: [tear([MIDDLE, 8], [MIDDLE, 292]), tallies, NODES.map(node => member(placeOf(node), memberOf(node), 34))],
-    sentence: hasMoved ? text.outcome(larger, QUORUM, NODES.length) : text.task,
+    marks: [
+      tear(BOARD.tearFrom, BOARD.tearTo),
+      tally(BOARD.tallies.left, { colour: RIVAL_COLOURS[0], voters: left }, QUORUM),
+      tally(BOARD.tallies.right, { colour: RIVAL_COLOURS[1], voters: right }, QUORUM),
+      NODES.map(node => member(placeOf(node), memberOf(node), 34))
+    ],
+    sentence: hasMoved ? text.outcome(Math.max(left.length, right.length), QUORUM, NODES.length) : text.task,
     moves: NODES.map(node => ({
       label: text.move(nameOf(node), left.includes(node)),
-      at: moved(placeOf(node), 0, 8),
-      size: [48, 66],
+      at: moved(placeOf(node), 0, BOARD.buttonBelow),
+      size: BOARD.buttonSize,
       play: () => moveAcross(toggled(left, node), true)
     }))
   }

@@ -1,0 +1,179 @@
+/** The scene and the second question's story of the lesson about commit votes. */
+import type { SimApi } from '#bridge/api'
+import { pictureText } from '#app/i18n/course/pictures/safety'
+import { safetyScenes } from '#app/i18n/course/scenes/safety'
+import { RIVAL_COLOURS } from '#app/ui/drawing/figures'
+import { finalBlocks, inOrder } from '../../finalBlocks'
+import { firstNodes } from '../../scriptedFaults'
+import { trialRun } from '../flawedRuleExperiment'
+import { colourOf } from './cast'
+import { repairing } from './comparison'
+import { smallVoteTable, voteTable } from './drawings/voteTable'
+import type { Row, VoteTable } from './drawings/voteTable'
+import { required } from './required'
+import { Round } from './round'
+import { defineScene, drawnStep } from './story'
+import type { Story, StoryStep } from './story'
+
+const text = safetyScenes['two-phases']
+const captions = pictureText.voteTable
+
+/** A block at the first height is named after the number of its proposer. */
+const lookOf = (proposer: number) => ({ colour: colourOf(proposer), name: 'ABCD'.charAt(proposer) })
+/** The later block that gets the commit votes, and one of its rivals. */
+const LATER = { colour: RIVAL_COLOURS[0], name: 'E' }
+const LATER_RIVAL = { colour: RIVAL_COLOURS[1], name: 'F' }
+
+const emptyRows: Row[] = firstNodes(4).map(node => ({ ...lookOf(node), voters: [] }))
+const lookIn = (round: Round, block: number) => lookOf(round.proposerOf(block))
+const tableStep = (sentence: string, at: number, table: VoteTable): StoryStep =>
+  drawnStep(sentence, at, () => voteTable(table))
+
+/** The nodes that have cast a vote of this kind for the block by this time, earliest first. */
+function castBy(round: Round, kind: 'vote' | 'final', block: number, time = Infinity): number[] {
+  const sent = round.messages({ kind, block, where: ({ sentAt }) => sentAt <= time })
+  return [...new Set(sent.map(({ from }) => from))]
+}
+
+const bothPhases = (round: Round, block: number, time: number): Row => ({
+  ...lookIn(round, block),
+  voters: castBy(round, 'vote', block, time),
+  committers: castBy(round, 'final', block, time)
+})
+
+const votedTwice = (round: Round, rows: readonly Row[]): number[] =>
+  round.nodes.filter(node => rows.filter(({ voters }) => voters.includes(node)).length > 1)
+
+function onePhase(round: Round): Omit<Story, 'href'> {
+  const { winner, winners, quorum, settledAt } = round
+  const rival = required(winners[1], 'a second final block')
+  /** Each node's first vote is for its own block. Only the final blocks have second votes too. */
+  const rowsWith = (finals: readonly number[]): Row[] =>
+    round.nodes.map(node => {
+      const block = round.blockBy(node)
+      if (!finals.includes(block)) return { ...lookOf(node), voters: [node] }
+      return { ...lookOf(node), voters: castBy(round, 'vote', block), isFinal: true }
+    })
+  const secondVoters = (block: number): string =>
+    round.name(round.senders({ kind: 'vote', block }).filter(node => node !== round.proposerOf(block)))
+  const splitAt = round.arrivalOf({ kind: 'vote', where: ({ from, block }) => block === round.blockBy(from) })
+  const decider = required(inOrder(round.timeline.final)[0], 'a finalising node')
+  const finalRows = rowsWith(winners).filter(({ isFinal }) => isFinal)
+  const twice = votedTwice(round, finalRows)
+  const steps = [
+    tableStep(text.opening(quorum), round.timeline.proposedAt, { rows: emptyRows }),
+    tableStep(text.splitVote(quorum), splitAt, { rows: rowsWith([]), caption: [captions.split(quorum), 'muted'] }),
+    tableStep(
+      text.firstQuorum(secondVoters(winner), lookIn(round, winner).name, round.name(decider.node)),
+      decider.at,
+      {
+        rows: rowsWith([winner]),
+        hasTimedOut: true
+      }
+    ),
+    tableStep(text.fork(secondVoters(rival), lookIn(round, rival).name, round.name(twice)), settledAt, {
+      rows: rowsWith(winners),
+      hasTimedOut: true,
+      twice,
+      caption: [captions.fork(round.name(twice)), 'warn']
+    })
+  ]
+  return { steps, summary: drawnStep(text.summary(true), settledAt, () => smallVoteTable({ rows: finalRows, twice })) }
+}
+
+/** The first height gets too few commit votes, so its block becomes final together with a descendant that has them. */
+function settlement(round: Round) {
+  const { finalAt } = required(finalBlocks(round.trace)[0], 'a final block')
+  const descendant = required(finalBlocks(round.trace, { until: finalAt }).at(-1), 'a final descendant')
+  const later = new Round(round, descendant.height)
+  const loser = inOrder(round.timeline.notarised).find(({ block }) => block !== round.winner)
+  const parent = lookIn(round, round.winner)
+  const rival = lookIn(round, required(loser, 'a second notarised block').block)
+  const unnamed = Array.from({ length: later.height - round.height - 1 }, () => undefined)
+  const row: Row = { ...bothPhases(later, later.winner, later.settledAt), ...LATER }
+  return { later, row, parent, rival, chain: { blocks: [parent, ...unnamed, LATER], rival } }
+}
+
+function twoPhases(round: Round): Omit<Story, 'href'> {
+  const { quorum, nodes } = round
+  const { later, row, parent, rival, chain } = settlement(round)
+  const revotedAt = Math.max(...inOrder(round.timeline.notarised).map(({ at }) => at))
+  const revoted = nodes.map(node => bothPhases(round, round.blockBy(node), revotedAt))
+  const rivalRow: Row = { ...LATER_RIVAL, voters: [], committers: [] }
+  const decided = [
+    { ...row, isFinal: true },
+    { ...rivalRow, isFinal: false }
+  ]
+  const steps = [
+    tableStep(text.secondPhase(quorum), round.timeline.proposedAt, {
+      rows: emptyRows.map(empty => ({ ...empty, committers: [] })),
+      caption: [captions.oneEach, 'muted']
+    }),
+    tableStep(text.noCommit([parent.name, rival.name].sort()), revotedAt, {
+      rows: revoted.map(each => (each.voters.length >= quorum ? { ...each, isFinal: false } : each)),
+      twice: votedTwice(round, revoted),
+      caption: [captions.forfeited, 'warn']
+    }),
+    tableStep(text.laterBlock(parent.name, LATER.name), later.arrivalOf({ kind: 'vote' }), {
+      rows: [{ ...row, committers: [] }, rivalRow],
+      chain,
+      caption: [captions.votedOnce, 'muted']
+    }),
+    tableStep(text.commits(LATER.name, LATER_RIVAL.name, quorum), later.settledAt, {
+      rows: [row, rivalRow],
+      chain,
+      caption: [captions.tooFew(nodes.length, 2 * quorum), 'good']
+    }),
+    tableStep(text.agreed(LATER.name, parent.name, rival.name), later.settledAt, {
+      rows: decided,
+      chain,
+      caption: [captions.oneChain, 'good']
+    })
+  ]
+  return { steps, summary: drawnStep(text.summary(false), later.settledAt, () => smallVoteTable({ rows: decided })) }
+}
+
+const phaseRuns = defineScene(text, { opening: { marks: voteTable({ rows: emptyRows }) } }, async (api, option) => {
+  const run = await trialRun(api, 'revote-without-lock', option)
+  const round = new Round(run, 1)
+  return { ...(option === 'sound' ? twoPhases(round) : onePhase(round)), href: run.href }
+})
+export const twoPhasesScene = repairing(phaseRuns, ['written', 'sound'], 'columns')
+
+/** Tells how two nodes that restart remember their votes, and so keep a rival block from becoming final. */
+export async function storedVotesStory(api: SimApi): Promise<Story> {
+  const run = await trialRun(api, 'votes-not-persisted', 'sound')
+  const round = new Round(run, 1)
+  const { winner, settledAt } = round
+  const { row, parent, rival, chain } = settlement(round)
+  const rowsAt = (time: number): Row[] => round.ranking.map(block => bothPhases(round, block, time))
+  const outages = run.script.acts.filter(act => act.do === 'off')
+  const crashedAt = Math.min(...outages.map(({ at }) => at))
+  const crashed = outages.flatMap(({ at, node }) => (at === crashedAt ? node : []))
+  const commit = round.firstMessage({ kind: 'final', block: winner })
+  const rivalCommit = round.firstMessage({ kind: 'final', where: ({ block }) => block !== winner })
+  const voters = round.name(castBy(round, 'vote', winner, commit.sentAt))
+  const pauseMs = settledAt - round.timeline.proposedAt
+  const steps = [
+    tableStep(text.stored(voters, parent.name, round.name(commit.from)), commit.sentAt, {
+      rows: rowsAt(commit.sentAt),
+      caption: [captions.stored, 'muted']
+    }),
+    tableStep(text.crashed(round.name(crashed)), crashedAt, {
+      rows: rowsAt(crashedAt),
+      crashed,
+      caption: [captions.stored, 'muted']
+    }),
+    tableStep(text.remembered(rival.name, parent.name), rivalCommit.sentAt, {
+      rows: rowsAt(rivalCommit.sentAt).map(each => ({ ...each, isFinal: false })),
+      twice: crashed,
+      caption: [captions.remembered(parent.name), 'good']
+    }),
+    tableStep(text.paused(pauseMs, parent.name), settledAt, {
+      rows: [{ ...row, isFinal: true }],
+      chain,
+      caption: [captions.paused(pauseMs), 'warn']
+    })
+  ]
+  return { steps, href: run.href }
+}
