@@ -54,7 +54,10 @@
   async function startActivity() {
     position = activity?.() ?? null
     await tick()
-    player.querySelector<HTMLElement>('.move')?.focus({ preventScroll: true })
+    const control = player.querySelector<HTMLElement>('.slider input') ?? player.querySelector<HTMLElement>('.move')
+    control?.focus({ preventScroll: true })
+    // A slider makes the player taller.
+    player.scrollIntoView({ block: 'nearest' })
   }
 
   function back() {
@@ -71,7 +74,7 @@
 </script>
 
 <div class="player" bind:this={player}>
-  <div class="picture">
+  <div class="picture" class:sliding={position?.slider !== undefined}>
     <ScenePicture
       picture={position ?? step.frameAt(time)}
       flights={step.flights}
@@ -80,6 +83,20 @@
       moves={position?.moves ?? []}
       onmove={move => (position = move.play())}
     />
+    {#if position?.slider}
+      {@const { label, valueText, min, max, value, slide } = position.slider}
+      <label class="slider">
+        <input
+          type="range"
+          {min}
+          {max}
+          {value}
+          aria-valuetext={valueText}
+          oninput={event => (position = slide(event.currentTarget.valueAsNumber))}
+        />
+        <span class="small">{label} <strong aria-hidden="true">{valueText}</strong></span>
+      </label>
+    {/if}
   </div>
   <div class="caption">
     <p aria-live="polite">
@@ -114,13 +131,34 @@
 <style>
   .player {
     /* In a low window or frame, the picture shrinks so that its sentence and buttons stay in view. */
-    --picture-height: max(13rem, 100dvh - 16.5rem);
+    --room: max(13rem, 100dvh - 16.5rem);
+    --picture-height: var(--room);
     display: grid;
     gap: var(--gap-2) var(--gap-3);
     width: 100%;
     max-width: 27rem;
     margin-inline: auto;
     scroll-margin-block: var(--gap-2) calc(var(--bottom-bar) + var(--gap-2));
+  }
+  /* The picture gives up the room that its slider needs. */
+  .sliding > :global(.frame) {
+    --picture-height: max(12rem, var(--room) - 4rem);
+  }
+  .slider {
+    display: grid;
+    padding-inline: 4%;
+    text-align: center;
+  }
+  .slider input {
+    width: 100%;
+    height: 2.75rem;
+    min-height: 0;
+    margin: 0;
+    padding: 0;
+    accent-color: var(--accent);
+    outline-offset: -4px;
+    cursor: pointer;
+    touch-action: pan-y;
   }
   .caption {
     display: grid;
@@ -151,7 +189,7 @@
   /* A zoomed laptop or a phone on its side has room only beside the picture. */
   @media (max-height: 520px) and (min-width: 560px) {
     .player {
-      --picture-height: calc(100dvh - var(--bottom-bar) - 1.25rem);
+      --room: calc(100dvh - var(--bottom-bar) - 1.25rem);
       grid-template: 1fr auto / minmax(0, 1fr) minmax(16rem, 0.8fr);
       max-width: none;
     }

@@ -104,6 +104,19 @@ export interface Position {
   sentence: string
   /** A move keeps its index from one position to the next, so that it keeps the keyboard's focus. */
   moves: readonly Move[]
+  /** Either all positions of an activity have a slider, or none has. */
+  slider?: Slider
+}
+
+/** A whole number that the learner sets below the picture. */
+export interface Slider {
+  label: string
+  /** The value in words, which is shown beside the label and which a screen reader says. */
+  valueText: string
+  min: number
+  max: number
+  value: number
+  slide(value: number): Position
 }
 
 /** A part of the picture that can be tapped. */
