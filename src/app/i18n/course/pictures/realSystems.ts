@@ -26,9 +26,14 @@ export const pictureText = {
   },
   recovery: {
     server: 'server',
-    checkpoint: 'Server’s checkpoint',
-    validators: 'new validators',
+    sheets: {
+      checkpoint: ['Server’s checkpoint', 'removes the five'],
+      rule: ['Rule: remove nobody', 'without their consent']
+    } as const,
     fork: 'fork',
+    noFork: 'no fork',
+    missed: 'missed blocks',
+    finalBlocks: (blocks: number) => plural(blocks, 'final block'),
     shared: 'before the split'
   },
   delays: {

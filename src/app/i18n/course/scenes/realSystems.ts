@@ -20,7 +20,7 @@ export const realSystemsScenes = {
       `All ${wrong} results differ from the true ones, so the last is not the root, and the phone rejects the balance.`
   },
   'forced-recovery': {
-    control: { label: 'After a long pause, the server', options: { written: 'Carries on', sound: 'Keeps waiting' } },
+    control: { label: 'After a long pause', options: { written: 'Server carries on', sound: 'Server waits' } },
     opening: (quorum: number) =>
       `The server, Moth, is cut off together with Fern, and ${quorum} of the 7 votes are a quorum.`,
     five: 'The other five are a quorum, so they finalise block A.',
@@ -28,11 +28,17 @@ export const realSystemsScenes = {
       `The server’s side has only ${votes} votes for block B, and cannot tell whether the five have left or are cut off.`,
     checkpoint: 'After a long pause, the server signs a checkpoint that removes the five from the validators.',
     fork: 'The checkpoint declares B final, although A is final already: the chain has forked.',
-    waiting: (blocks: number) =>
-      `The five finalise ${blocks} blocks and the two none, so the two are behind, but have nothing to undo.`
+    rule: 'The split is the same, but now the server may not remove validators that have not promised to stop voting.',
+    waiting: 'So B still needs 5 votes and the two wait, which leaves A as the only final block at its height.',
+    summary: (isFork: boolean) =>
+      isFork ? 'Removing the five forks the chain.' : 'Keeping them only pauses the server’s side.',
+    split: (blocks: number) => `Both sides have the same ${blocks} final blocks when the connection breaks.`,
+    behind: (blocks: number) => `The five finalise ${blocks} more blocks, while the two wait and finalise none.`,
+    caughtUp: (blocks: number) =>
+      `When the connection returns, the two add those ${blocks} blocks to their chain, and have nothing to undo.`
   },
   'real-protocols': {
-    control: { label: 'The network', options: { slower: '+100 ms', slowest: '+250 ms', offline: 'Three nodes off' } },
+    control: { label: 'The network', options: { slower: '+100 ms', slowest: '+250 ms' } },
     opening: (ms: number) =>
       `Otter proposes the best block, on a network where every message takes ${ms} ms longer than usual.`,
     hops: {
@@ -44,11 +50,10 @@ export const realSystemsScenes = {
     },
     published:
       'PBFT and Tendermint take the same three steps under other names, while Raft, which trusts its leader, takes two.',
-    offline: 'Otter proposes the best block while three of the five nodes are off.',
-    reached: 'The block reaches only Moth.',
-    noQuorum: (votes: number) => `It gets ${votes} votes, which are no quorum, so no commit vote follows.`,
+    offline: (blocks: number) => `Fern and Wren go offline when ${blocks} blocks are final.`,
+    noQuorum: (votes: number) => `The next block gets ${votes} votes, which are no quorum, so no commit vote follows.`,
     tentative: (blocks: number) =>
-      `Building needs no quorum, so after a wait the two add ${blocks} tentative blocks, but none of them becomes final.`,
-    chains: (tentative: number) => [`${tentative} tentative`, 'none final']
+      `Building needs no quorum, so the three extend the chain by ${blocks} tentative blocks, but none of them becomes final.`,
+    chain: (final: number, tentative: number) => `${final} final blocks, ${tentative} tentative`
   }
 }

@@ -3,11 +3,18 @@ import { realSystemsText as text } from '#app/i18n/course/realSystems'
 import { facts, runNames } from '#app/i18n/course/results'
 import { finalBlocks } from '../../finalBlocks'
 import { FAULT_MS, FERN, MOTH, WREN, crash, firstNodes, partition, slow } from '../../scriptedFaults'
-import { answerWhere, finalSinceFault, forkTime, hasProgress, showRuns, simulate } from '../experiments'
+import { answerWhere, finalSinceFault, forkTime, hasProgress, simulate } from '../experiments'
 import { flawedRule, hasForked, sidesFinalising, type AnswerReader } from '../flawedRuleExperiment'
 import type { NamedRun } from '../experiments'
-import type { Experiment, Part } from '../lesson'
-import { forcedRecoveryScene, lightClientsScene, merkleStory, messageDelaysScene } from '../scenes/realSystems'
+import type { Evidence, Experiment, Part } from '../lesson'
+import {
+  catchingUpStory,
+  forcedRecoveryScene,
+  forgedProofStory,
+  lightClientsScene,
+  messageDelaysScene,
+  tentativeStory
+} from '../scenes/realSystems'
 
 const proofSize: Experiment = async api => {
   const check = await api.checkMerkleProof({ balance: 25, claimedBalance: 25 })
@@ -19,9 +26,8 @@ const proofSize: Experiment = async api => {
   }
 }
 
-const forgedBalance: Experiment = async api => {
+const forgedBalance: Experiment<Evidence> = async api => {
   const check = await api.checkMerkleProof({ balance: 25, claimedBalance: 2500 })
-  const story = merkleStory(check)
   const different = check.steps.filter(({ computed, genuine }) => computed !== genuine).length
   return {
     answer: answerWhere({
@@ -29,13 +35,12 @@ const forgedBalance: Experiment = async api => {
       oneStep: different === 1,
       rejected: different === check.steps.length
     }),
-    facts: [facts.forgedProof(different, check.steps.length)],
-    figures: [{ kind: 'story', story }],
-    href: story.href
+    facts: [],
+    tell: () => forgedProofStory(check)
   }
 }
 
-const waitingItOut: Experiment = async api => {
+const waitingItOut: Experiment<Evidence> = async api => {
   const repairedAt = FAULT_MS + 8000
   const run = await simulate(
     api,
@@ -53,8 +58,8 @@ const waitingItOut: Experiment = async api => {
       excluded: caughtUpAt === Infinity,
       time: missed.length > 0
     }),
-    facts: [facts.caughtUpAfterPartition(missed.length)],
-    ...showRuns([run], run, caughtUpAt)
+    facts: [],
+    tell: () => catchingUpStory(run, repairedAt, caughtUpAt)
   }
 }
 
@@ -79,13 +84,13 @@ const messageDelays: Experiment = async api => {
   }
 }
 
-const tentativeChain: Experiment = async api => {
+const tentativeChain: Experiment<Evidence> = async api => {
   const run = await simulate(api, runNames.crashed(2, 5), { acts: [crash(FERN), crash(WREN)] }, 21_500)
   const heights = run.trace.timelines.filter(({ proposedAt }) => proposedAt > FAULT_MS).length
   return {
     answer: answerWhere({ final: hasProgress(run), tentative: heights > 1, nothing: true }),
-    facts: [facts.tentative(heights)],
-    ...showRuns([run], run, 18_500)
+    facts: [],
+    tell: () => tentativeStory(run)
   }
 }
 

@@ -1,9 +1,8 @@
 /** @module-tag slow */
-import { expect, it } from 'vitest'
-import { FERN, MOTH, OTTER } from '../../scriptedFaults'
+import { expect } from 'vitest'
+import { FERN, MOTH, OTTER, WREN } from '../../scriptedFaults'
 import { messageRecords, simulate } from '../experiments'
-import { loadLesson } from '../loadLesson'
-import { api, checkScene, checkStory } from '../testing/checkScene'
+import { api, checkEvidence, checkScene } from '../testing/checkScene'
 
 const number = text => Number(text.replace(',', ''))
 
@@ -47,10 +46,7 @@ const proofClaims = [
 
 checkScene('light-clients', proofClaims, (_, option) => proofOf(25, { large: 1024, medium: 64, small: 8 }[option]))
 
-it('says only what happens to a forged balance', async () => {
-  const [{ story }] = (await (await loadLesson('light-clients')).transfer(api)).figures
-  await checkStory(story, await proofOf(2500, 1024), proofClaims)
-})
+checkEvidence('light-clients', proofClaims, () => proofOf(2500, 1024))
 
 const FIVE = [2, 3, 4, 5, 6]
 const votedBy = (run, from) => run.sent({ kind: 'vote', height: 3, from })[0].block
@@ -79,11 +75,44 @@ checkScene('forced-recovery', [
     run => expect([MOTH, OTTER].map(node => run.finalisers(3, votedBy(run, node)))).toEqual([[MOTH], FIVE])
   ],
   [
-    /^The five finalise (\d+) blocks and the two none/,
-    (run, blocks) =>
-      expect(run.trace.timelines.slice(2).map(({ height }) => run.finalisers(height))).toEqual(
-        Array(+blocks).fill(FIVE)
-      )
+    /^The split is the same, but now the server may not remove/,
+    run => {
+      expect([run.script.acts[0].left, run.trace.broken]).toEqual([[MOTH, FERN], null])
+      expect(run.at - run.trace.heights.get(3).proposedAt).toBeGreaterThan(10_000)
+    }
+  ],
+  [
+    /^So B still needs (\d) votes and the two wait/,
+    (run, quorum) => {
+      expect([run.finalisers(3), run.finalisers(3, votedBy(run, OTTER))]).toEqual([FIVE, FIVE])
+      expect(run.trace.room.quorum).toBe(+quorum)
+    }
+  ],
+  [/^(Removing|Keeping)/, (run, verb) => expect(run.finalisers(3).includes(MOTH)).toBe(verb === 'Removing')]
+])
+
+/** The number of blocks that each of these nodes has finalised. */
+const chainLengths = (run, nodes) =>
+  nodes.map(node => run.trace.timelines.filter(({ height }) => run.finalisers(height).includes(node)).length)
+
+checkEvidence('forced-recovery', [
+  [
+    /have the same (\d) final blocks when the connection breaks/,
+    (run, blocks) => {
+      expect(chainLengths(run, [MOTH, FERN, OTTER])).toEqual([+blocks, +blocks, +blocks])
+      expect(run.script.acts).toMatchObject([{ do: 'split', at: run.at }])
+    }
+  ],
+  [
+    /^The five finalise (\d) more blocks/,
+    (run, blocks) => expect(chainLengths(run, [MOTH, FERN, OTTER])).toEqual([2, 2, 2 + +blocks])
+  ],
+  [
+    /the two add those (\d) blocks/,
+    (run, blocks) => {
+      expect([run.finalisers(2 + +blocks).length, run.trace.broken]).toEqual([7, null])
+      expect(run.words.filter(word => word === `${2 + +blocks} final blocks`)).toHaveLength(2)
+    }
   ]
 ])
 
@@ -102,10 +131,10 @@ const ottersBlock = run => run.blockBy(OTTER, 1)
 
 checkScene('real-protocols', [
   [
-    /^Otter proposes the best block(?:.* takes (\d+) ms| while three)/,
+    /^Otter proposes the best block.* takes (\d+)\sms/,
     (run, ms) => {
       expect(run.trace.blocks[ottersBlock(run)].rank).toBe(0)
-      expect(run.script.acts).toMatchObject(ms ? Array(5).fill({ do: 'slow', ms: +ms }) : Array(3).fill({ do: 'off' }))
+      expect(run.script.acts).toMatchObject(Array(5).fill({ do: 'slow', ms: +ms }))
     }
   ],
   [
@@ -123,25 +152,29 @@ checkScene('real-protocols', [
         'vote',
         'final'
       ])
+  ]
+])
+
+checkEvidence('real-protocols', [
+  [
+    /^Fern and Wren go offline when (\d) blocks/,
+    (run, blocks) => {
+      expect(run.script.acts).toMatchObject([FERN, WREN].map(node => ({ do: 'off', node, at: run.at })))
+      expect(chainLengths(run, [MOTH])).toEqual([+blocks])
+    }
   ],
   [
-    /reaches only Moth/,
-    run =>
-      expect(run.sent({ kind: 'block', block: ottersBlock(run), fate: 'arrived' }).map(({ to }) => to)).toEqual([MOTH])
+    /^The next block gets (\d) votes/,
+    (run, votes) => {
+      expect(run.senders({ kind: 'vote', height: 3 })).toHaveLength(+votes)
+      expect(messageRecords(run.trace).filter(({ kind, height }) => kind === 'final' && height >= 3)).toEqual([])
+    }
   ],
   [
-    /^It gets (\d) votes/,
-    (run, votes) =>
-      expect([run.senders({ kind: 'vote', block: ottersBlock(run) }).length, run.sent({ kind: 'final' })]).toEqual([
-        +votes,
-        []
-      ])
-  ],
-  [
-    /the two add (\d+) tentative blocks/,
+    /extend the chain by (\d+) tentative blocks/,
     (run, blocks) => {
       expect(+blocks).toBeGreaterThan(1)
-      expect(run.trace.timelines.slice(1).map(({ final }) => final.size)).toEqual(Array(+blocks).fill(0))
+      expect(run.trace.timelines.slice(2).map(({ final }) => final.size)).toEqual(Array(+blocks).fill(0))
     }
   ]
 ])

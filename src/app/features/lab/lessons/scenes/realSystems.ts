@@ -2,19 +2,23 @@
 import type { MerkleCheck, SimApi } from '#bridge/api'
 import { realSystemsScenes } from '#app/i18n/course/scenes/realSystems'
 import { finalBlocks, inOrder } from '../../finalBlocks'
-import { crash, FERN, firstNodes, OTTER, QUARTZ, slow, WREN } from '../../scriptedFaults'
+import { FAULT_MS, firstNodes, MOTH, OTTER, slow } from '../../scriptedFaults'
 import { momentHref, simulate } from '../experiments'
+import type { NamedRun } from '../experiments'
 import { trialRun } from '../flawedRuleExperiment'
-import { recovery } from './drawings/checkpoint'
+import { repairing } from './comparison'
+import { finalChains, recovery, smallRecovery } from './drawings/checkpoint'
 import { HOPS, oneMessage, protocolSteps, twoNetworks } from './drawings/delays'
 import { aliceCorner, DRAWN_LEVELS, forgeBalances, ledgerAndPhone, wholePath } from './drawings/merkleTree'
+import { GREY } from './drawings/things'
+import { settingsFor } from './required'
 import { rivals } from './rivals'
-import { Round } from './round'
+import { FAULTY_HEIGHT, Round } from './round'
 import { defineScene, drawnStep } from './story'
-import type { Story } from './story'
+import type { ChainLink, Story, StoryStep } from './story'
 
 /** Tells how a phone checks a Merkle proof. A proof has no clock, so every step is at time 0. */
-export function merkleStory(check: MerkleCheck): Story {
+function merkleStory(check: MerkleCheck): Story {
   const text = realSystemsScenes['light-clients']
   const { accounts, computed: result, genuine: root } = check.steps.at(-1)!
   const hashes = check.steps.length - 1
@@ -35,6 +39,12 @@ export function merkleStory(check: MerkleCheck): Story {
   return { steps, href: '#/proof/example', hrefLabel: text.realProof }
 }
 
+/** The learner has seen how a proof is built, so this keeps only the claim, the climb and the verdict. */
+export function forgedProofStory(check: MerkleCheck): Story {
+  const { steps, href } = merkleStory(check)
+  return { steps: [...steps.slice(1, 2), ...steps.slice(-2)], href }
+}
+
 export const lightClientsScene = defineScene(
   realSystemsScenes['light-clients'],
   { opening: { marks: ledgerAndPhone(1024) }, activity: forgeBalances },
@@ -46,35 +56,54 @@ export const lightClientsScene = defineScene(
   }
 )
 
-export const forcedRecoveryScene = defineScene(
+const recoveryRuns = defineScene(
   realSystemsScenes['forced-recovery'],
   { opening: { marks: recovery({}) } },
   async (api, option, text) => {
     const run = await trialRun(api, 'forced-restart', option)
-    const { round, sides, split } = rivals(run)
+    const { round, sides } = rivals(run)
     const five = round.senders({ kind: 'vote', block: sides[0].block })
     const two = round.senders({ kind: 'vote', block: sides[1].block })
     const end = run.trace.until
     const fiveDoneAt = Math.max(...five.map(node => round.timeline.final.get(node)?.at ?? end))
-    const steps = [
+    const twoVotedAt = round.arrivalOf({ kind: 'vote', block: sides[1].block })
+    const forking = [
       drawnStep(text.opening(round.quorum), round.timeline.proposedAt, () => recovery({})),
       drawnStep(text.five, fiveDoneAt, () => recovery({ five })),
-      drawnStep(text.two(two.length), round.arrivalOf({ kind: 'vote', block: sides[1].block }), () =>
-        recovery({ five, two })
-      )
+      drawnStep(text.two(two.length), twoVotedAt, () => recovery({ five, two })),
+      drawnStep(text.checkpoint, end, () => recovery({ five, two, sheet: 'checkpoint' })),
+      drawnStep(text.fork, end, () => recovery({ five, two, sheet: 'checkpoint', ending: 'fork' }))
     ]
-    if (round.winners.length > 1)
-      steps.push(
-        drawnStep(text.checkpoint, end, () => recovery({ five, two, hasCheckpoint: true })),
-        drawnStep(text.fork, end, () => recovery({ five, two, hasCheckpoint: true, ending: 'fork' }))
-      )
-    else {
-      const missed = finalBlocks(run.trace, { since: split.at }).length
-      steps.push(drawnStep(text.waiting(missed), end, () => recovery({ five, two, ending: 'waits' })))
-    }
-    return { steps, href: run.href }
+    const waiting = [
+      drawnStep(text.rule, end, () => recovery({ five, two, sheet: 'rule' })),
+      drawnStep(text.waiting, end, () => recovery({ five, two, sheet: 'rule', ending: 'waits' }))
+    ]
+    const isFork = round.winners.length > 1
+    const summary = drawnStep(text.summary(isFork), end, () => smallRecovery(isFork))
+    return { steps: isFork ? forking : waiting, summary, href: run.href }
   }
 )
+export const forcedRecoveryScene = repairing(recoveryRuns, ['written', 'sound'], 'columns')
+
+/** Tells a run in which Moth's side is cut off from Otter's, from the fault until `repairedAt`. */
+export function catchingUpStory(run: NamedRun, repairedAt: number, caughtUpAt: number): Story {
+  const text = realSystemsScenes['forced-recovery']
+  const before = finalBlocks(run.trace, { until: repairedAt })
+  const heightsOf = (node: number, time: number): number[] =>
+    before.filter(({ timeline }) => (timeline.final.get(node)?.at ?? Infinity) <= time).map(({ height }) => height)
+  const shared = heightsOf(MOTH, FAULT_MS).length
+  const missed = before.length - shared
+  const step = (sentence: string, at: number): StoryStep =>
+    drawnStep(sentence, at, () =>
+      finalChains({ two: heightsOf(MOTH, at), five: heightsOf(OTTER, at) }, shared, at <= repairedAt)
+    )
+  const steps = [
+    step(text.split(shared), FAULT_MS),
+    step(text.behind(missed), repairedAt),
+    step(text.caughtUp(missed), caughtUpAt)
+  ]
+  return { steps, href: momentHref(run, caughtUpAt) }
+}
 
 /** Runs the first block with every message delayed by `extraMs`. */
 async function hopsWith(api: SimApi, extraMs: number) {
@@ -96,30 +125,35 @@ async function hopsWith(api: SimApi, extraMs: number) {
   return { hops, doneAt, start, href: momentHref(round, start) }
 }
 
-async function offlineStory(api: SimApi): Promise<Story> {
+/** Tells a run in which too few nodes are left after the fault for a quorum. */
+export function tentativeStory(run: NamedRun): Story {
   const text = realSystemsScenes['real-protocols']
-  const run = await simulate(api, '', { acts: [FERN, WREN, QUARTZ].map(node => crash(node, 0)) })
-  const round = new Round(run, 1)
-  const block = round.blockBy(OTTER)
-  const built = run.trace.timelines.length - 1
-  const steps = [
-    round.step(text.offline, { at: round.timeline.proposedAt, show: 'block', blocks: [block] }),
-    round.blockStep(text.reached, block),
-    round.voteStep(text.noQuorum(round.senders({ kind: 'vote', block }).length), block),
-    round.step(text.tentative(built), {
-      at: run.trace.until,
-      show: () => text.chains(built).map(each => ({ text: each }))
+  const { timelines, until } = run.trace
+  const round = new Round(run, FAULTY_HEIGHT)
+  const final = finalBlocks(run.trace).length
+  function withChain(step: StoryStep): StoryStep {
+    const built = timelines.filter(({ proposedAt }) => proposedAt <= step.to)
+    const links = built.map(({ height }, column): ChainLink => {
+      const colour = height === round.height ? round.look(round.bestBlock).colour : GREY
+      return { column, row: 0, colour, name: String(height), ...(height > final && { state: 'secret' }) }
     })
+    const chain = { caption: text.chain(final, built.length - final), columns: timelines.length, links }
+    return { ...step, frameAt: time => ({ ...step.frameAt(time), chain }) }
+  }
+  const block = round.bestBlock
+  const steps = [
+    round.step(text.offline(final), { at: FAULT_MS }),
+    round.voteStep(text.noQuorum(round.senders({ kind: 'vote', block }).length), block),
+    round.step(text.tentative(timelines.length - final), { at: until, show: 'vote', blocks: [block] })
   ]
-  return { steps, href: momentHref(run, run.trace.until) }
+  return { steps: steps.map(withChain), href: momentHref(run, until) }
 }
 
 export const messageDelaysScene = defineScene(
   realSystemsScenes['real-protocols'],
   { opening: { marks: oneMessage(100) } },
   async (api, option, text) => {
-    const extraMs = { slower: 100, slowest: 250 }[option]
-    if (extraMs === undefined) return offlineStory(api)
+    const extraMs = settingsFor(option, { slower: 100, slowest: 250 })
     const usual = await hopsWith(api, 0)
     const slower = await hopsWith(api, extraMs)
     const hops = HOPS.map((kind, i) =>

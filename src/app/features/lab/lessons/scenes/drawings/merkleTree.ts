@@ -3,8 +3,9 @@ import { hashOf } from '#bridge/social/faces'
 import type { MerkleCheck } from '#bridge/api'
 import { pictureText } from '#app/i18n/course/pictures/realSystems'
 import { block, CARD, EMPTY, RIVAL_COLOURS, solid, tag } from '#app/ui/drawing/figures'
+import type { Tone } from '#app/ui/drawing/figures'
 import { arrow, box, COLOUR, group, label, line, MIDDLE, moved, note, placeInGrid } from '#app/ui/drawing/marks'
-import type { Marks, Point } from '#app/ui/drawing/marks'
+import type { Marks, Point, Size } from '#app/ui/drawing/marks'
 import { firstNodes } from '#app/features/lab/scriptedFaults'
 import { toggled } from '../cast'
 import type { Position } from '../story'
@@ -17,14 +18,23 @@ const FILLS = { computed: RIVAL_COLOURS[0], sent: RIVAL_COLOURS[1], wrong: '#ff9
 export const DRAWN_LEVELS = 3
 const LEAVES = firstNodes(2 ** DRAWN_LEVELS)
 
+const HASH_BOX: Size = [39, 19]
+const TREE = { left: 4, leafPitch: 41.5, leavesY: 212, levelPitch: 50 }
+/** The offsets of a phone's parts from its centre. */
+const PHONE = { size: [58, 84] as Size, buttonY: 35, buttonReach: 8, titleY: -28, knowsY: -11, rootY: 10 }
+const LEGEND = { pitch: 18, swatch: 11 }
+
 const hashBox = (at: Point, hash: string, kind: keyof typeof FILLS): Marks => [
-  box(at, [39, 19], solid(FILLS[kind]), 4),
+  box(at, HASH_BOX, solid(FILLS[kind]), 4),
   label(at, `#${hash.slice(0, 4)}`, { colour: COLOUR.ink, size: 11.5 })
 ]
-const unknownHash = (at: Point): Marks => [box(at, [39, 19], CARD, 4), note(at, '#')]
+const unknownHash = (at: Point): Marks => [box(at, HASH_BOX, CARD, 4), note(at, '#')]
 
 /** Level 0 has the hashes of the accounts. */
-const placeOf = (level: number, index: number): Point => [4 + 41.5 * 2 ** level * (index + 0.5), 212 - 50 * level]
+const placeOf = (level: number, index: number): Point => [
+  TREE.left + TREE.leafPitch * 2 ** level * (index + 0.5),
+  TREE.leavesY - TREE.levelPitch * level
+]
 
 function wholeTree(
   drawHash: (level: number, index: number) => Marks,
@@ -41,39 +51,50 @@ function wholeTree(
 }
 
 const phone = (at: Point, root?: string): Marks => [
-  box(at, [58, 84], { ...CARD, stroke: COLOUR.text, width: 2.5 }, 10),
-  line(moved(at, -8, 35), moved(at, 8, 35), { width: 2.5 }),
-  label(moved(at, 0, -28), text.phone, { isBold: true }),
-  note(moved(at, 0, -11), text.knows),
-  root === undefined ? tag(moved(at, 0, 10), text.root, 'muted') : hashBox(moved(at, 0, 10), root, 'other')
+  box(at, PHONE.size, { ...CARD, stroke: COLOUR.text, width: 2.5 }, 10),
+  line(moved(at, -PHONE.buttonReach, PHONE.buttonY), moved(at, PHONE.buttonReach, PHONE.buttonY), { width: 2.5 }),
+  label(moved(at, 0, PHONE.titleY), text.phone, { isBold: true }),
+  note(moved(at, 0, PHONE.knowsY), text.knows),
+  root === undefined
+    ? tag(moved(at, 0, PHONE.rootY), text.root, 'muted')
+    : hashBox(moved(at, 0, PHONE.rootY), root, 'other')
 ]
 
 const legend = (at: Point): Marks =>
   (['sent', 'computed'] as const).map((kind, row) => [
-    block(moved(at, 0, 18 * row), FILLS[kind], '', 11),
-    note(moved(at, 11, 18 * row), text[kind], { anchor: 'start' })
+    block(moved(at, 0, LEGEND.pitch * row), FILLS[kind], '', LEGEND.swatch),
+    note(moved(at, LEGEND.swatch, LEGEND.pitch * row), text[kind], { anchor: 'start' })
   ])
+
+const LEDGER = { treeAt: [0, -16] as Point, stub: 20, phoneAt: [306, 48] as Point, captionAt: [10, 280] as Point }
+const ACCOUNTS = { centre: [MIDDLE, 246] as Point, width: 332, mostDrawn: 24, tagOffset: 24 }
 
 /** Shows only the top of the tree, because its height would answer the question. */
 export function ledgerAndPhone(accounts: number): Marks {
   const top = (level: number, index: number): Marks =>
     level === DRAWN_LEVELS ? tag(placeOf(level, index), text.root, 'muted') : unknownHash(placeOf(level, index))
-  const shown = firstNodes(Math.min(accounts, 24))
+  const shown = firstNodes(Math.min(accounts, ACCOUNTS.mostDrawn))
   const placeOfAccount = (i: number): Point =>
-    placeInGrid([MIDDLE, 246], { count: shown.length, pitch: [332 / shown.length, 0] }, i)
+    placeInGrid(ACCOUNTS.centre, { count: shown.length, pitch: [ACCOUNTS.width / shown.length, 0] }, i)
   const alice = Math.floor(0.66 * shown.length)
   return [
     group(
-      [0, -16],
+      LEDGER.treeAt,
       wholeTree(top, () => false)
     ),
-    LEAVES.map(leaf => line(placeOf(0, leaf), moved(placeOf(0, leaf), 0, 20), EMPTY)),
+    LEAVES.map(leaf => line(placeOf(0, leaf), moved(placeOf(0, leaf), 0, LEDGER.stub), EMPTY)),
     shown.map(i => person(placeOfAccount(i), i === alice ? FILLS.computed : GREY, 0.42)),
-    label([10, 280], text.onServer(accounts), { anchor: 'start', isBold: true }),
-    tag(moved(placeOfAccount(alice), 0, 24), text.balance('?'), 'warn'),
-    phone([306, 48])
+    label(LEDGER.captionAt, text.onServer(accounts), { anchor: 'start', isBold: true }),
+    tag(moved(placeOfAccount(alice), 0, ACCOUNTS.tagOffset), text.balance('?'), 'muted'),
+    phone(LEDGER.phoneAt)
   ]
 }
+
+const CORNER = { legendAt: [14, 16] as Point, personOffset: 32, tagOffset: 64 }
+const TO_ROOT = { from: [MIDDLE, 52] as Point, to: [210, 20] as Point, noteAt: [216, 16] as Point }
+
+/** A forged balance gives another first hash than the true one. */
+const toneOfClaim = ([first]: MerkleCheck['steps']): Tone => (first?.computed === first?.genuine ? 'muted' : 'cheat')
 
 /**
  * The eight accounts around Alice's.
@@ -89,40 +110,57 @@ export function aliceCorner({ account, claimedBalance, steps }: MerkleCheck, rea
   }
   const isPart = steps.length > DRAWN_LEVELS + 1
   return [
-    legend([14, 16]),
-    isPart && [arrow([MIDDLE, 52], [210, 20], EMPTY), note([216, 16], text.toRoot, { anchor: 'start' })],
+    legend(CORNER.legendAt),
+    isPart && [arrow(TO_ROOT.from, TO_ROOT.to, EMPTY), note(TO_ROOT.noteAt, text.toRoot, { anchor: 'start' })],
     wholeTree(drawHash, isInput),
-    LEAVES.map(leaf => person(moved(placeOf(0, leaf), 0, 32), leaf === alice ? FILLS.computed : GREY, 0.7)),
-    tag(moved(placeOf(0, alice), 0, 64), text.balance(claimedBalance), 'warn')
+    LEAVES.map(leaf =>
+      person(moved(placeOf(0, leaf), 0, CORNER.personOffset), leaf === alice ? FILLS.computed : GREY, 0.7)
+    ),
+    tag(moved(placeOf(0, alice), 0, CORNER.tagOffset), text.balance(claimedBalance), toneOfClaim(steps))
   ]
 }
+
+/** The offsets are those of a sibling's line, hash and note from the path. */
+const PATH = { x: 186, bottom: 282, height: 258, lineOffset: -50, hashOffset: -64, noteOffset: -90 }
+const BESIDE_PATH = {
+  count: [142, 24],
+  balance: [256, 282],
+  legend: [226, 190],
+  phone: [300, 50],
+  result: [208, 26],
+  root: [278, 58],
+  comparison: [240, 41],
+  verdict: [296, 112]
+} satisfies Record<string, Point>
 
 /** The whole path. Each hash that the server sends stands for all the accounts below it. */
 export function wholePath({ claimedBalance, steps }: MerkleCheck, reached: number, isChecked: boolean): Marks {
   const levels = steps.length - 1
-  const onPath = (level: number): Point => [186, 282 - (258 * level) / levels]
+  const onPath = (level: number): Point => [PATH.x, PATH.bottom - (PATH.height * level) / levels]
   const rungs = steps
     .slice(0, reached + 1)
     .map((step, level) => ({ ...step, at: onPath(level), below: onPath(level - 1) }))
   const { computed: result = '', genuine: root = '' } = steps.at(-1) ?? {}
   const tone = result === root ? 'good' : 'warn'
   return [
-    rungs.map(({ sibling, at, below }) => sibling !== null && [line(below, at), line(moved(below, -50, 0), at)]),
+    rungs.map(
+      ({ sibling, at, below }) => sibling !== null && [line(below, at), line(moved(below, PATH.lineOffset, 0), at)]
+    ),
     rungs.map(({ accounts, sibling, computed, genuine, at, below }) => [
       sibling !== null && [
-        note(moved(below, -90, 0), text.accounts(accounts / 2), { anchor: 'end' }),
-        hashBox(moved(below, -64, 0), sibling, 'sent')
+        note(moved(below, PATH.noteOffset, 0), text.accounts(accounts / 2), { anchor: 'end' }),
+        hashBox(moved(below, PATH.hashOffset, 0), sibling, 'sent')
       ],
       hashBox(at, computed, isChecked && computed !== genuine ? 'wrong' : 'computed')
     ]),
-    label([142, 24], text.hashesSent(reached), { isBold: true, anchor: 'end' }),
-    tag([256, 282], text.balance(claimedBalance), isChecked ? tone : 'warn'),
-    legend([226, 190]),
-    phone([300, 50], root),
+    label(BESIDE_PATH.count, text.hashesSent(reached), { isBold: true, anchor: 'end' }),
+    tag(BESIDE_PATH.balance, text.balance(claimedBalance), isChecked && result === root ? 'good' : toneOfClaim(steps)),
+    legend(BESIDE_PATH.legend),
+    phone(BESIDE_PATH.phone, root),
     isChecked && [
-      line([208, 26], [278, 58], { stroke: COLOUR[tone], width: 2 }),
-      tag([240, 41], result === root ? '=' : '≠', tone),
-      tag([296, 112], result === root ? text.accepts : text.rejects, tone)
+      line(BESIDE_PATH.result, BESIDE_PATH.root, { stroke: COLOUR[tone], width: 2 }),
+      tag(BESIDE_PATH.comparison, result === root ? '=' : '≠', tone),
+      tag(BESIDE_PATH.verdict, result === root ? text.accepts : text.rejects, tone)
     ]
   ]
 }
@@ -138,13 +176,17 @@ function hashAt(balances: readonly number[], level: number, index: number): stri
   return hashOf(content).toString(16).padStart(8, '0')
 }
 
+const FORGERY = { rootAt: [MIDDLE, 42] as Point, phoneAt: [306, 52] as Point, verdictAt: [232, 62] as Point }
+/** A balance lies below its hash, with its coin above the middle and its number below. */
+const BALANCE = { offset: 48, lineOffset: 12, size: [40, 60] as Size }
+
 /** The learner changes balances, and every hash is computed again. */
 export function forgeBalances(forged: readonly number[] = [], hasMoved = false): Position {
   const balances = TRUE_BALANCES.map((balance, leaf) => balance + (forged.includes(leaf) ? FORGED_AMOUNT : 0))
   const isChanged = (level: number, index: number): boolean =>
     hashAt(balances, level, index) !== hashAt(TRUE_BALANCES, level, index)
   const isRejected = isChanged(DRAWN_LEVELS, 0)
-  const accountAt = (leaf: number): Point => moved(placeOf(0, leaf), 0, 48)
+  const accountAt = (leaf: number): Point => moved(placeOf(0, leaf), 0, BALANCE.offset)
   return {
     marks: [
       wholeTree(
@@ -152,14 +194,14 @@ export function forgeBalances(forged: readonly number[] = [], hasMoved = false):
           hashBox(placeOf(level, index), hashAt(balances, level, index), isChanged(level, index) ? 'wrong' : 'other'),
         isChanged
       ),
-      note([MIDDLE, 42], text.root),
-      phone([306, 52], hashAt(TRUE_BALANCES, DRAWN_LEVELS, 0)),
-      tag([232, 62], isRejected ? `≠ ${text.rejects}` : `= ${text.accepts}`, isRejected ? 'warn' : 'good'),
+      note(FORGERY.rootAt, text.root),
+      phone(FORGERY.phoneAt, hashAt(TRUE_BALANCES, DRAWN_LEVELS, 0)),
+      tag(FORGERY.verdictAt, isRejected ? `≠ ${text.rejects}` : `= ${text.accepts}`, isRejected ? 'warn' : 'good'),
       balances.map((balance, leaf) => [
-        coin(moved(accountAt(leaf), 0, -12)),
-        label(moved(accountAt(leaf), 0, 12), String(balance), {
+        coin(moved(accountAt(leaf), 0, -BALANCE.lineOffset)),
+        label(moved(accountAt(leaf), 0, BALANCE.lineOffset), String(balance), {
           isBold: true,
-          colour: forged.includes(leaf) ? COLOUR.warn : COLOUR.text
+          colour: forged.includes(leaf) ? COLOUR.cheat : COLOUR.text
         })
       ])
     ],
@@ -167,7 +209,7 @@ export function forgeBalances(forged: readonly number[] = [], hasMoved = false):
     moves: balances.map((balance, leaf) => ({
       label: text.change(leaf + 1, balance),
       at: accountAt(leaf),
-      size: [40, 60],
+      size: BALANCE.size,
       play: () => forgeBalances(toggled(forged, leaf), true)
     }))
   }
