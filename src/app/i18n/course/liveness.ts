@@ -116,13 +116,13 @@ export const livenessText = {
     terms: ['crash-fault', 'byzantine-fault', 'fault-threshold', 'bft'],
     transfer: {
       setup:
-        'You are planning a network with this protocol, and it must keep finalising blocks when two validators fail. Three sizes are simulated, each with two crashed nodes.',
+        'You are planning a network with this protocol, and it must keep finalising blocks when three validators fail. Several sizes are simulated, each with three crashed nodes.',
       question: 'What is the smallest network that does the job?',
-      answers: { five: 'Five validators', six: 'Six validators', seven: 'Seven validators' },
-      expected: 'seven',
+      answers: { seven: 'Seven validators', nine: 'Nine validators', ten: 'Ten validators' },
+      expected: 'ten',
       reason:
-        'With f = 2, the formula gives 3 × 2 + 1 = 7. Five validators need four votes and six need five, so both tolerate only one fault, just as four do.',
-      moment: 'See five of seven finalise a block'
+        'With f = 3, the formula gives 3 × 3 + 1 = 10. Seven validators need five votes and nine need seven, so both tolerate only two faults.',
+      moment: 'See seven of ten finalise a block'
     },
     inPractice:
       'PBFT, Tendermint and HotStuff all need 3f + 1 nodes, or, if votes have weights, honest validators with more than two thirds of the weight. Raft and Paxos tolerate two crashes with only five servers, but one lying server can break them. Byzantine faults are named after a 1982 paper by Lamport, Shostak and Pease about disloyal generals.',
@@ -212,17 +212,17 @@ export const livenessText = {
     terms: ['liveness', 'censorship', 'timeout'],
     transfer: {
       setup:
-        'The same two validators dislike the same proposer, but now they may hold back a vote for at most seven timeouts. The other two still vote only for the best-ranked block.',
-      question: 'What happens now when the disliked proposer is ranked first?',
+        'The limit is now part of the rules, but Moth ignores it and never votes at all. The other three validators follow the ranking, and one of them has the best-ranked block.',
+      question: 'What happens to that block?',
       answers: {
-        halts: 'No block becomes final, then or afterwards',
-        delayed: 'The second-ranked block becomes final instead',
-        outvoted: 'Its block becomes final, but late'
+        halts: 'It never gets a quorum',
+        late: 'It becomes final when the limit runs out',
+        onTime: 'It becomes final without delay'
       },
-      expected: 'outvoted',
+      expected: 'onTime',
       reason:
-        'A worse block can get only the two critics’ votes, which are no quorum. When their limit runs out, they must vote for the best block. Their opinion costs time, but no longer decides anything.',
-      moment: 'Open the deadlock in the lab, and switch to the sound rule'
+        'Three of four votes are a quorum, so nobody waits for the fourth. A veto takes a third of the validators. The limit matters only when so many refuse that the rest are no quorum.',
+      moment: 'See three of four finalise the block'
     },
     inPractice:
       'A third of the voting power can halt a Tendermint chain, and can censor a transaction by refusing every block that contains it. Ethereum responds to a long loss of finality with an inactivity leak, which drains the stake of validators that do not vote until the rest hold two thirds again.',

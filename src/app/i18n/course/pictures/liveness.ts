@@ -1,34 +1,68 @@
 /** The words inside the drawings of part 3, and the sentences of its activities. */
 import { seconds } from '#app/ui/format'
+import { plural } from '../../en'
+
+const time = (ms: number) => seconds(ms, 1)
 
 export const pictureText = {
   waiting: {
     places: ['1st', '2nd'],
-    voting: 'votes',
-    messages: (messages: number) => `${messages} messages with blocks`,
-    finalAfter: (ms: number) => `final after ${seconds(ms, 1)}`,
-    elapsed: (ms: number) => seconds(ms, 1),
+    factor: (factor: number) => `${factor} × the messages`,
+    messages: 'messages',
+    finalAfter: (ms: number) => `final after ${seconds(ms, 2)}`,
+    elapsed: time,
+    product: (nodes: number, messages: number) => `${nodes} × ${nodes - 1} = ${messages}`,
+    votesFor: 'votes for'
+  },
+  silence: {
     fromOthers: 'from others',
     from: (node: string) => `from ${node}`,
-    receives: (node: string) => `${node} receives`,
-    silence: 'silence'
+    doubt: 'slow or dead?',
+    onlySlow: 'only slow',
+    finalBlocks: 'final blocks',
+    waits: 'How long each block takes',
+    elapsed: time,
+    slowNetwork: ['slow', 'network']
   },
   faults: {
     halts: 'halts',
-    progress: (isLive: boolean) => (isLive ? 'blocks become final' : 'can halt'),
-    safety: (isSafe: boolean) => (isSafe ? 'cannot fork' : 'can fork'),
-    task: 'Tap a node to crash it, and again to make it Byzantine. Can you halt the chain? Can you fork it?',
-    change: (node: string, fault = 'honest') => `${node} is ${fault}. Change it`,
-    outcome: (isLive: boolean, isSafe: boolean) => {
-      if (isLive) return 'Three honest nodes are a quorum, whatever the fourth does.'
-      return isSafe
-        ? 'The honest nodes are no quorum, so the chain can halt. But crashes never fork it, and nor does one Byzantine node.'
-        : 'Two Byzantine nodes fill the overlap of two quorums. A quorum is so large only because nodes may lie.'
-    }
+    nodes: (nodes: number) => `${nodes} nodes`,
+    formula: (nodes: number) => `${nodes} nodes = 3f + 1`
   },
-  stances: {
-    loyal: ['I follow', 'the ranking'],
-    critic: ['I dislike the', 'best block'],
-    givesIn: ['Time is up:', 'I give in']
+  quorumSlider: {
+    liars: (liars: number) => plural(liars, 'liar'),
+    ifSilent: (liars: number) => (liars === 1 ? 'If the liar stays silent' : 'If the liars stay silent'),
+    ifTwoFaced: (liars: number) => `If the ${liars === 1 ? 'liar votes' : 'liars vote'} for two blocks`,
+    fork: 'fork',
+    notFinal: 'not final',
+    sizes: 'Size of the quorum',
+    outcomes: { untried: '?', halts: 'halts', forks: 'forks', works: 'works' },
+    slider: 'Quorum:',
+    quorum: (quorum: number, nodes: number) => `${quorum} of ${nodes} votes`,
+    fewer: 'Remove a node',
+    more: 'Add a node',
+    changeLiars: (liars: number) => `Change to ${plural(liars, 'liar')}`,
+    task: 'One of these 3 nodes is a Byzantine liar. Slide the quorum’s size. Is there one that neither halts nor forks?',
+    halts: (quorum: number, honest: number) =>
+      `With a quorum of ${quorum}, the chain can halt: only ${honest} nodes are sure to vote.`,
+    forks: (quorum: number, liars: number) =>
+      `With a quorum of ${quorum}, the chain can fork: two quorums may share only ${liars === 1 ? 'the liar' : 'liars'}.`,
+    hopeless: (nodes: number) => `No size works with ${nodes} nodes, so add one with +.`,
+    found: (quorum: number, nodes: number, liars: number) =>
+      `Only a quorum of ${quorum} works, and with fewer nodes none does. So f = ${plural(liars, 'liar')} ${liars === 1 ? 'needs' : 'need'} 3f + 1 = ${nodes} nodes.`,
+    spare: (quorum: number) => `A quorum of ${quorum} neither halts nor forks. Would fewer nodes do?`
+  },
+  veto: {
+    stances: {
+      loyal: ['I follow', 'the ranking'],
+      critic: ['I dislike the', 'best block'],
+      limited: ['I refuse', 'for a while'],
+      givesIn: ['Time is up:', 'I give in'],
+      never: ['I will never', 'vote']
+    },
+    limit: (ms: number) => `new rule: refuse for at most ${time(ms)}`,
+    ignoresLimit: 'ignores the limit',
+    never: 'never give in',
+    giveIn: (ms: number) => `give in after ${time(ms)}`
   }
 }

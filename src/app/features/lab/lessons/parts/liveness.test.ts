@@ -4,8 +4,8 @@
  */
 import { expect } from 'vitest'
 import { finalBlockAt } from '../../finalBlocks'
-import { FAULT_MS, MOTH, WREN } from '../../scriptedFaults'
-import { checkQuestions, expectHalt, inRun, inTrial, type Scene } from '../testing/checkQuestions'
+import { FAULT_MS, MOTH } from '../../scriptedFaults'
+import { checkQuestions, inRun, type Scene } from '../testing/checkQuestions'
 
 const CLAIMS = {
   'leader-failure': inRun(({ trace, at, height, inFlight, proposals }) => {
@@ -20,8 +20,8 @@ const CLAIMS = {
     expect(new Set(inFlight.filter(isVote).map(({ from }) => from)).size).toBeGreaterThan(5)
   }),
   'fault-threshold': inRun(({ trace, nodesWhere, proposals }) => {
-    expect([trace.nodes, nodesWhere(({ isDown }) => isDown).length]).toEqual([7, 2])
-    expect(nodesWhere(({ isFinal }) => isFinal)).toHaveLength(5)
+    expect([trace.nodes, nodesWhere(({ isDown }) => isDown).length]).toEqual([10, 3])
+    expect(nodesWhere(({ isFinal }) => isFinal)).toHaveLength(7)
     expect(proposals[0]!.madeAt).toBeGreaterThan(FAULT_MS)
   }),
   'slow-or-dead': inRun(({ inFlight, nodesWhere }) => {
@@ -30,16 +30,14 @@ const CLAIMS = {
     expect(Math.min(...votes.map(({ sentAt, arriveAt }) => arriveAt - sentAt))).toBeGreaterThan(1500)
     expect(nodesWhere(({ isNotarised }) => isNotarised)).toEqual([])
   }),
-  veto: inTrial((scene, { traces }) => {
-    const { height } = scene
-    expectHalt(scene, height)
-    const { proposer, rank, waitMs } = finalBlockAt(traces.sound, height)!
-    expect([proposer, rank]).toEqual([WREN, 0])
-    expect(waitMs).toBeGreaterThan(traces.sound.room.intervalMs)
+  veto: inRun(({ trace, height, messages, finalised }) => {
+    const votes = messages.filter(m => m.kind === 'vote' && m.height === height && m.fate === 'arrived')
+    expect([trace.nodes, [...new Set(votes.map(({ from }) => from))].toSorted()]).toEqual([4, [1, 2, 3]])
+    expect(finalised.length).toBeGreaterThanOrEqual(3)
   })
 }
 
 /** For each question about a trial, the answer that describes the other rule's run. */
-const CONTROLS = { veto: { prediction: 'outvoted', transfer: 'halts' } }
+const CONTROLS = { veto: { prediction: 'outvoted' } }
 
 checkQuestions('liveness', CLAIMS, CONTROLS)

@@ -12,13 +12,17 @@ import {
   hasProgress,
   messageRecords,
   progressFact,
-  showRuns,
   simulate
 } from '../experiments'
-import { flawedRule, hasHalted, soundRule, type AnswerReader } from '../flawedRuleExperiment'
+import { flawedRule, hasHalted, type AnswerReader } from '../flawedRuleExperiment'
 import type { NamedRun } from '../experiments'
-import type { Experiment, Part } from '../lesson'
-import { faultThreshold, leaderFailure, leaderOrLottery, slowOrDeadScene, vetoScene } from '../scenes/liveness'
+import type { Evidence, Experiment, Part } from '../lesson'
+import { TIMEOUT_MS } from '../scenes/cast'
+import { faultThreshold, sizingStory } from '../scenes/faultThreshold'
+import { growthStory, lateLeaderStory, leaderFailure, leaderOrLottery } from '../scenes/liveness'
+import { required } from '../scenes/required'
+import { slowNetworkStory, slowOrDeadScene } from '../scenes/slowOrDead'
+import { loneCriticStory, vetoScene } from '../scenes/veto'
 
 /** The rules under which a leader proposes, and backups follow one slot after another. */
 const WITH_BACKUPS = { mode: 'leader' }
@@ -36,15 +40,15 @@ const crashedLeader: Experiment = async api => {
   }
 }
 
-const slowLeader: Experiment = async api => {
+const slowLeader: Experiment<Evidence> = async api => {
   const run = await simulate(api, runNames.slowNode, { ...WITH_BACKUPS, acts: [slow(MOTH, 2000)] })
-  const { blocks, room } = run.trace
-  const { proposer, height, finalAt, timeline } = firstByBackup(run)!
+  const { blocks } = run.trace
+  const { timeline } = firstByBackup(run)!
   const hasLeaderProposed = timeline.blocks.some(block => blocks[block]!.proposer === MOTH && blocks[block]!.rank === 0)
   return {
     answer: answerWhere({ fork: forkTime(run) !== null, backup: hasLeaderProposed }),
-    facts: [facts.twoProposals(height, room.names[MOTH]!, room.names[proposer]!)],
-    ...showRuns([run], run, finalAt)
+    facts: [],
+    tell: () => lateLeaderStory(run)
   }
 }
 
@@ -67,7 +71,7 @@ const leaderOrAll: Experiment = async api => {
   }
 }
 
-const messageGrowth: Experiment = async api => {
+const messageGrowth: Experiment<Evidence> = async api => {
   const small = await simulate(api, runNames.nodes(5), { nodes: 5 }, 7500)
   const large = await simulate(api, runNames.nodes(10), { nodes: 10 }, 7500)
   const messages = ({ trace }: NamedRun): number => outcomeOf(trace, trace.heights.get(3)).messages
@@ -75,7 +79,7 @@ const messageGrowth: Experiment = async api => {
   return {
     answer: answerWhere({ same: growth < 1.5, double: growth < 3, square: growth >= 4 && growth <= 5 }),
     facts: [small, large].map(run => facts.messages(run.name, messages(run))),
-    ...showRuns([small, large], large, 6120)
+    tell: () => growthStory(small, large)
   }
 }
 
@@ -93,16 +97,16 @@ const kindsOfFault: Experiment = async api => {
   }
 }
 
-const sizeForTwoFaults: Experiment = async api => {
-  const withTwoCrashes = (nodes: number) =>
-    simulate(api, runNames.crashed(2, nodes), { nodes, acts: [crash(FERN), crash(WREN)] })
-  const five = await withTwoCrashes(5)
-  const six = await withTwoCrashes(6)
-  const seven = await withTwoCrashes(7)
+const sizeForThreeFaults: Experiment<Evidence> = async api => {
+  const faulty = firstNodes(3)
+  const withCrashes = (nodes: number) => simulate(api, '', { nodes, acts: faulty.map(node => crash(node)) }, 11_500)
+  const seven = await withCrashes(7)
+  const nine = await withCrashes(9)
+  const ten = await withCrashes(10)
   return {
-    answer: answerWhere({ five: hasProgress(five), six: hasProgress(six), seven: hasProgress(seven) }),
-    facts: [five, six, seven].map(progressFact),
-    ...showRuns([five, six, seven], seven, finalSinceFault(seven.trace)[0]!.lastFinalAt)
+    answer: answerWhere({ seven: hasProgress(seven), nine: hasProgress(nine), ten: hasProgress(ten) }),
+    facts: [],
+    tell: () => sizingStory([seven, nine, ten], faulty)
   }
 }
 
@@ -126,7 +130,7 @@ const slowOrDead: Experiment = async api => {
   }
 }
 
-const slowNetwork: Experiment = async api => {
+const slowNetwork: Experiment<Evidence> = async api => {
   const extraMs = 1500
   const recoversAt = 14_000
   const acts = firstNodes(5).map(node => slow(node, extraMs, FAULT_MS, recoversAt))
@@ -139,8 +143,8 @@ const slowNetwork: Experiment = async api => {
       halts: last.finalAt < recoversAt,
       late: last.waitMs < extraMs
     }),
-    facts: [facts.delayed(Math.max(...blocks.map(({ waitMs }) => waitMs)), last.waitMs)],
-    ...showRuns([run], run, 8300)
+    facts: [],
+    tell: () => slowNetworkStory(run, extraMs, recoversAt)
   }
 }
 
@@ -148,6 +152,17 @@ const turnOfDislikedProposer: AnswerReader = ({ trace }) => {
   const { height } = trace.blocks.find(({ proposer, rank }) => proposer === LAST_OF_FOUR && rank === 0)!
   const winner = finalBlockAt(trace, height)?.proposer
   return answerWhere({ outvoted: winner === LAST_OF_FOUR, delayed: winner !== undefined, halts: hasHalted(trace) })
+}
+
+const loneCritic: Experiment<Evidence> = async api => {
+  const run = await simulate(api, '', { nodes: 4, acts: [{ do: 'lie', node: MOTH, at: FAULT_MS, how: 'quiet' }] })
+  const best = finalSinceFault(run.trace).find(({ rank, proposer }) => rank === 0 && proposer !== MOTH)
+  const waitMs = best?.waitMs ?? Infinity
+  return {
+    answer: answerWhere({ onTime: waitMs < TIMEOUT_MS, late: best !== undefined, halts: true }),
+    facts: [],
+    tell: () => loneCriticStory(run, required(best, 'a final block'))
+  }
 }
 
 export const lessons: Part = {
@@ -167,13 +182,13 @@ export const lessons: Part = {
     text: text['fault-threshold'],
     scene: faultThreshold,
     prediction: kindsOfFault,
-    transfer: sizeForTwoFaults
+    transfer: sizeForThreeFaults
   },
   'slow-or-dead': { text: text['slow-or-dead'], scene: slowOrDeadScene, prediction: slowOrDead, transfer: slowNetwork },
   veto: {
     text: text.veto,
     scene: vetoScene,
     prediction: flawedRule('veto-for-ever', turnOfDislikedProposer),
-    transfer: soundRule('veto-for-ever', turnOfDislikedProposer)
+    transfer: loneCritic
   }
 }

@@ -1,44 +1,49 @@
-/** The scenes of part 3: liveness. */
-import { pictureText } from '#app/i18n/course/pictures/liveness'
+/** The scenes of part 3 that are about a missing leader. Its other lessons have a file each. */
+import type { SimApi } from '#bridge/api'
 import { livenessScenes } from '#app/i18n/course/scenes/liveness'
-import { EMPTY, member, portrait, stopwatch } from '#app/ui/drawing/figures'
-import { arrow, fractionOf, label, MIDDLE, placeInGrid } from '#app/ui/drawing/marks'
-import type { Marks } from '#app/ui/drawing/marks'
+import { stopwatch } from '#app/ui/drawing/figures'
+import { label, MIDDLE } from '#app/ui/drawing/marks'
+import type { Marks, Point } from '#app/ui/drawing/marks'
+import { finalBlockAt } from '../../finalBlocks'
 import { dueAt } from '../../runDifference'
-import { crash, equivocate, FERN, MOTH, OTTER, QUARTZ, slow, WREN } from '../../scriptedFaults'
-import { finalSinceFault, messageRecords, momentHref, simulate } from '../experiments'
-import { trialRun } from '../flawedRuleExperiment'
-import { CRASHED, memberOf, situation, TIMEOUT_MS } from './cast'
-import { comparing, panels } from './comparison'
-import { ballot } from './drawings/ballot'
-import type { Ballot } from './drawings/ballot'
-import { chooseFaults, faultyVote, smallFaults } from './drawings/faults'
-import type { Faults } from './drawings/faults'
-import { inbox, smallWait, waitForBlock } from './drawings/waiting'
-import type { Wait } from './drawings/waiting'
+import { crash, FERN, MOTH, OTTER, slow, WREN } from '../../scriptedFaults'
+import { finalSinceFault, momentHref, simulate } from '../experiments'
+import type { NamedRun } from '../experiments'
+import { CRASHED, situation, TIMEOUT_MS } from './cast'
+import { panels } from './comparison'
+import { extraMessages, votesToAll, waitForBlock } from './drawings/waiting'
 import { required } from './required'
 import { FAULTY_HEIGHT, Round } from './round'
+import type { StepOptions } from './round'
 import { defineScene, drawnStep } from './story'
-import type { StoryStep } from './story'
+import type { Story, StoryStep } from './story'
 
 const { roles } = livenessScenes
 
-/** Shows a stopwatch in the ring, which runs from when the round's block was due. */
-function waitStep(round: Round, at: number, say: (ms: number) => string): StoryStep {
-  const from = dueAt(round.trace, round.timeline)
-  const step = round.step(say(at - from), { from, at })
-  const watch = (waited: number): Marks => [
-    stopwatch([MIDDLE, 176], waited / TIMEOUT_MS, 28),
-    label([MIDDLE, 217], livenessScenes.waited(waited, waited >= TIMEOUT_MS), { isBold: true })
-  ]
-  return { ...step, frameAt: time => ({ ...step.frameAt(time), marks: watch(time - from) }) }
-}
+const WATCH = { at: [MIDDLE, 176] as Point, radius: 28, captionAt: [MIDDLE, 217] as Point }
 
-const firstVoteAt = (round: Round, block: number): number => round.firstMessage({ kind: 'vote', block }).sentAt
+/** Shows a stopwatch in the ring, which runs from when the round's block was due until the timeout. */
+export function waitStep(round: Round, sentence: string, options: StepOptions): StoryStep {
+  const from = dueAt(round.trace, round.timeline)
+  const step = round.step(sentence, { ...options, from })
+  const watch = (waited: number): Marks => [
+    stopwatch(WATCH.at, waited / TIMEOUT_MS, WATCH.radius),
+    label(WATCH.captionAt, livenessScenes.waited(waited, waited >= TIMEOUT_MS), { isBold: true })
+  ]
+  return { ...step, frameAt: time => ({ ...step.frameAt(time), marks: watch(Math.min(time - from, TIMEOUT_MS)) }) }
+}
 
 const crashedLeader = situation(5, node =>
   node === MOTH ? { role: roles.leader, isDown: true, chips: [CRASHED] } : {}
 )
+
+/** The round that Moth should lead, before and after a backup has shown itself. */
+function mothsRound(run: NamedRun) {
+  const round = new Round(run, FAULTY_HEIGHT, { roles: { [MOTH]: roles.leader } })
+  const proposer = round.proposerOf(round.winner)
+  const later = new Round(run, FAULTY_HEIGHT, { roles: { [proposer]: roles.backup, [MOTH]: roles.leader } })
+  return { round, later, proposer, name: round.name(proposer), due: dueAt(run.trace, round.timeline) }
+}
 
 export const leaderFailure = defineScene(
   livenessScenes['leader-failure'],
@@ -46,15 +51,12 @@ export const leaderFailure = defineScene(
   async (api, option, text) => {
     const hasCrashed = option === 'crashed'
     const run = await simulate(api, '', { mode: 'leader', acts: [hasCrashed ? crash(MOTH) : slow(MOTH, 600)] }, 8500)
-    const round = new Round(run, FAULTY_HEIGHT, { roles: { [MOTH]: roles.leader } })
-    const due = dueAt(run.trace, round.timeline)
-    const proposer = round.proposerOf(round.winner)
-    const name = round.name(proposer)
-    const later = new Round(run, FAULTY_HEIGHT, { roles: { [proposer]: roles.backup, [MOTH]: roles.leader } })
+    const { round, later, proposer, name, due } = mothsRound(run)
     const proposal = later.blockStep(text.backup(name), round.winner)
+    const silentUntil = hasCrashed ? proposal.from : (proposal.from + proposal.to) / 2
     const steps = [
       round.step(text.opening(round.height, hasCrashed), { at: due }),
-      waitStep(round, hasCrashed ? proposal.from : (proposal.from + proposal.to) / 2, text.silence),
+      waitStep(round, text.silence(silentUntil - due), { at: silentUntil }),
       proposer === MOTH ? { ...proposal, sentence: text.inTime(proposal.to - due) } : proposal,
       later.voteStep(text.quorum(name, round.quorum), round.winner),
       later.finalStep(text.final(name))
@@ -63,206 +65,110 @@ export const leaderFailure = defineScene(
   }
 )
 
-const protocolNames = livenessScenes['leader-or-lottery'].control.options
-const withoutFern = { order: [FERN, MOTH, OTTER, WREN], hasCrashed: true }
-const twoProtocols = panels('rows', [
-  [protocolNames.leader, smallWait({ ...withoutFern, proposers: [] })],
-  [protocolNames.all, smallWait({ ...withoutFern, proposers: [MOTH, OTTER, WREN] })]
-])
-
-const proposalRuns = defineScene(
-  livenessScenes['leader-or-lottery'],
-  { opening: { marks: twoProtocols } },
-  async (api, option, text) => {
-    const hasCrashed = option !== 'healthy'
-    const hasLeader = option === 'leader'
-    const mode = hasLeader ? 'leader' : 'lowestHash'
-    const run = await simulate(api, '', { nodes: 4, mode, acts: hasCrashed ? [crash(FERN)] : [] }, 20_000)
-    // A backup's block wins only at a height where the crashed node was ranked first.
-    const shown = finalSinceFault(run.trace).find(({ rank }) => (hasCrashed ? rank > 0 : rank === 0))
-    const { height, proposer, waitMs } = required(shown, 'a final block after the fault')
-    const round = new Round(run, height)
-    const first = hasCrashed ? FERN : proposer
-    const due = dueAt(run.trace, round.timeline)
-    const timeout = hasCrashed ? TIMEOUT_MS : 0
-    const proposers = round.ranking.map(round.proposerOf)
-    const atEnd = { order: [...new Set([first, ...proposers, ...round.nodes])], hasCrashed, proposers }
-    const atStart = hasLeader ? { ...atEnd, proposers: [] } : atEnd
-    const after = (elapsed: number): Wait => ({ elapsed, timeout, final: waitMs })
-    const votes = { proposer, voters: round.senders({ kind: 'vote', block: round.blockBy(proposer) }) }
-
-    const proposing = drawnStep(
-      text.propose(proposers.length, round.nodes.length - 1),
-      round.arrivalOf({ kind: 'block' }),
-      () => waitForBlock(atEnd, after(hasLeader ? timeout : 0))
-    )
-    const waiting = drawnStep(text.wait(timeout, !hasLeader), firstVoteAt(round, round.blockBy(proposer)), progress =>
-      waitForBlock(atStart, after(progress * timeout))
-    )
-    const inTurn = hasLeader ? [waiting, proposing] : [proposing, waiting]
-    const steps = [
-      drawnStep(text.opening(round.name(first), height, hasCrashed), due, () =>
-        waitForBlock({ ...atEnd, proposers: [] }, after(0))
-      ),
-      ...(hasCrashed ? inTurn : [proposing]),
-      drawnStep(text.final(waitMs, hasCrashed), round.settledAt, progress =>
-        waitForBlock(atEnd, after(timeout + fractionOf(progress, 0, 0.3) * (waitMs - timeout)), votes)
-      )
-    ]
-    const summary = drawnStep(text.summary(hasLeader, waitMs), round.settledAt, () => smallWait(atEnd, after(waitMs)))
-    return { steps, summary, href: momentHref(run, waiting.to) }
-  }
-)
-export const leaderOrLottery = comparing(proposalRuns, ['leader', 'all'], 'rows')
-
-/** For each option, the fault of each node by its number. */
-const FAULTS: Record<string, Faults> = {
-  one: [undefined, 'crashed'],
-  byzantine: [undefined, 'byzantine'],
-  two: [undefined, 'crashed', undefined, 'crashed']
-}
-const faultNames = Object.entries(livenessScenes['fault-threshold'].control.options)
-const threeNetworks = panels(
-  'columns',
-  faultNames.map(([option, name]) => [name, smallFaults(FAULTS[option] ?? [])])
-)
-
-const faultRuns = defineScene(
-  livenessScenes['fault-threshold'],
-  { opening: { marks: threeNetworks }, activity: chooseFaults },
-  async (api, option, text) => {
-    const faults = FAULTS[option] ?? []
-    const isByzantine = faults.includes('byzantine')
-    const faulty = faults.flatMap((fault, node) => (fault === undefined ? [] : node))
-    const run = await simulate(api, '', {
-      nodes: 4,
-      acts: faulty.map(node => (isByzantine ? equivocate(node) : crash(node)))
+/** Tells a run in which Moth's block takes longer than the timeout. */
+export function lateLeaderStory(run: NamedRun): Story {
+  const text = livenessScenes['leader-failure']
+  const { round, later, name, due } = mothsRound(run)
+  const { winner, quorum } = round
+  const late = round.blockBy(MOTH)
+  const others = round.nodes.filter(node => node !== MOTH)
+  const lateBlock = { kind: 'block', block: late } as const
+  const steps = [
+    round.step(text.lateOpening, { at: due, show: 'block', blocks: [late] }),
+    waitStep(round, text.silence(TIMEOUT_MS), { at: round.recordOf(winner).madeAt }),
+    later.step(text.backup(name), { send: { kind: 'block', block: winner, to: others }, show: 'block' }),
+    later.step(text.quorum(name, quorum), {
+      send: { kind: 'vote', block: winner, from: others, to: others },
+      show: 'vote',
+      blocks: [winner],
+      nodes: others
+    }),
+    later.step(text.tooLate(round.arrivalOf(lateBlock) - due, name), {
+      send: lateBlock,
+      show: (node, time) => [
+        ...round.chips(node, time, { show: 'finalised' }),
+        ...round.received('block', late, node, time).map(() => ({ block: round.look(late), text: text.ignored }))
+      ],
+      nodes: others
     })
-    const round = new Round(run, FAULTY_HEIGHT)
-    const honest = round.nodes.filter(node => !faulty.includes(node))
-    const votes = { kind: 'vote', block: round.bestBlock, from: honest, to: honest } as const
-    const voters = round.senders(votes)
-    const isFinal = round.winners.length > 0
-    const steps = [
-      drawnStep(text.opening(round.name(faulty), isByzantine, round.quorum), round.timeline.proposedAt, () =>
-        faultyVote(faults, [], 1)
-      ),
-      drawnStep(text.result(voters.length, isFinal, isByzantine), round.settledAt, progress =>
-        faultyVote(faults, voters, fractionOf(progress, 0, 0.7), progress < 1 ? undefined : isFinal)
-      )
-    ]
-    const summary = drawnStep(text.summary(faulty.length, isByzantine, isFinal), round.settledAt, () =>
-      smallFaults(faults, { voters, isFinal })
-    )
-    return { steps, summary, href: momentHref(run, round.arrivalOf(votes)) }
+  ]
+  const { finalAt } = required(finalBlockAt(run.trace, round.height), 'a final block')
+  return { steps, href: momentHref(run, finalAt) }
+}
+
+const { protocols } = livenessScenes['leader-or-lottery']
+const bothProtocols = (leader: Marks, all: Marks): Marks =>
+  panels('rows', [
+    [protocols.leader, leader],
+    [protocols.all, all]
+  ])
+const withoutFern = (...others: number[]): Marks =>
+  waitForBlock({ order: [FERN, ...others], hasCrashed: true, proposers: [] })
+
+/** Runs one protocol, and finds a height at which the first-ranked node has crashed, if any has. */
+async function proposalRun(api: SimApi, mode: string, hasCrashed: boolean) {
+  const run = await simulate(api, '', { nodes: 4, mode, acts: hasCrashed ? [crash(FERN)] : [] }, 20_000)
+  // A backup's block wins only at a height where the crashed node was ranked first.
+  const shown = finalSinceFault(run.trace).find(({ rank }) => (hasCrashed ? rank > 0 : rank === 0))
+  const { height, proposer, waitMs } = required(shown, 'a final block after the fault')
+  const round = new Round(run, height)
+  const due = dueAt(run.trace, round.timeline)
+  const order = [...new Set([hasCrashed ? FERN : proposer, proposer, ...round.nodes])]
+  const timeout = hasCrashed ? TIMEOUT_MS : 0
+
+  /** Draws the round as it was just before this much time had passed, or at its end. */
+  function draw(time: number): Marks {
+    const proposers = round.ranking.filter(block => round.recordOf(block).madeAt < due + time).map(round.proposerOf)
+    return waitForBlock({ order, hasCrashed, proposers }, { elapsed: Math.min(time, waitMs), timeout, final: waitMs })
   }
-)
-export const faultThreshold = comparing(faultRuns, Object.keys(FAULTS), 'columns')
+  return { draw, waitMs, messages: round.messages({ kind: 'block' }).length, href: momentHref(run, due + timeout) }
+}
 
-/** The period in which the two runs of "Slow or dead?" are compared. It ends after Fern's first late messages. */
-const COMPARED_MS = { from: 4000, to: 12_500 }
-const fernNames = livenessScenes['slow-or-dead'].control.options
-const fernAmongOthers = (fault: 'crashed' | 'slow'): Marks => [
-  member([0, -76], memberOf(FERN, fault), 46),
-  arrow([0, -14], [0, 24], EMPTY),
-  [MOTH, OTTER, WREN, QUARTZ].map((node, i) =>
-    portrait(placeInGrid([0, 74], { count: 4, columns: 2, pitch: [50, 46] }, i), memberOf(node), 34)
-  )
-]
-const twoFerns = panels('columns', [
-  [fernNames.crashed, fernAmongOthers('crashed')],
-  [fernNames.slow, fernAmongOthers('slow')]
-])
+/** By this time every node that proposes at once has done so. */
+const AT_ONCE_MS = 50
 
-const silenceRuns = defineScene(
-  livenessScenes['slow-or-dead'],
-  { opening: { marks: twoFerns } },
+export const leaderOrLottery = defineScene(
+  livenessScenes['leader-or-lottery'],
+  { opening: { marks: bothProtocols(withoutFern(MOTH, OTTER, WREN), withoutFern(OTTER, MOTH, WREN)) } },
   async (api, option, text) => {
     const hasCrashed = option === 'crashed'
-    const run = await simulate(api, '', { acts: [hasCrashed ? crash(FERN) : slow(FERN, 6000)] })
-    const round = new Round(run, FAULTY_HEIGHT, { hasClock: true })
-    const turn = new Round(run, FAULTY_HEIGHT + 1, { hasClock: true })
-    const nodes = round.nodes.filter(node => node !== FERN)
-    const late = round.messages({ kind: 'block', from: FERN })
-    const endAt = late.length > 0 ? Math.max(...late.map(({ arriveAt }) => arriveAt)) : run.trace.until
-    const steps = [
-      round.step(text.opening(hasCrashed), { at: round.timeline.proposedAt }),
-      round.step(text.missing(round.height), {
-        send: { kind: 'vote', from: nodes, to: nodes },
-        show: (node, time) => [
-          { seats: { voters: round.received('vote', round.winner, node, time), needed: round.nodes.length } }
-        ],
-        nodes
-      }),
-      waitStep(turn, firstVoteAt(turn, turn.winner), ms => text.timeout(turn.height, ms)),
-      round.step((late.length > 0 ? text.alive : text.unknown)(endAt), {
-        send: { kind: 'block', from: FERN },
-        at: endAt,
-        show: (node, time) => [{ text: text.verdict(late.some(m => m.to === node && m.arriveAt <= time)) }],
-        nodes
+    const leader = await proposalRun(api, 'leader', hasCrashed)
+    const all = await proposalRun(api, 'lowestHash', hasCrashed)
+    const period = (sentence: string, from: number, to: number): StoryStep =>
+      drawnStep(sentence, 0, progress => {
+        const time = from + progress * (to - from)
+        const cost = time >= all.waitMs && extraMessages(all.messages / leader.messages)
+        return bothProtocols(leader.draw(time), [all.draw(time), cost])
       })
-    ]
-    const { from, to } = COMPARED_MS
-    const received = messageRecords(run.trace).filter(
-      m => m.to === MOTH && m.fate === 'arrived' && m.arriveAt >= from && m.arriveAt <= to
-    )
-    const summary = drawnStep(text.summary(late.length > 0), endAt, () => inbox(received, from, to))
-    return { steps, summary, href: momentHref(run, endAt) }
-  }
-)
-export const slowOrDeadScene = comparing(silenceRuns, ['crashed', 'slow'], 'rows')
-
-const { stances } = pictureText
-const dislikedBlock = ballot({
-  candidates: [{ proposer: WREN, voters: [] }],
-  says: node => (node === MOTH || node === FERN ? stances.critic : stances.loyal)
-})
-
-export const vetoScene = defineScene(
-  livenessScenes.veto,
-  { opening: { marks: dislikedBlock } },
-  async (api, option, text) => {
-    const run = await trialRun(api, 'veto-for-ever', option)
-    const round = new Round(run, 1)
-    const best = round.bestBlock
-    const second = required(round.ranking[1], 'a second proposal')
-    const name = round.name(round.proposerOf(best))
-    const critics = round.senders({ kind: 'vote', block: second })
-    const loyal = round.nodes.filter(node => !critics.includes(node))
-
-    function ballotAt(time: number): Ballot {
-      const votersFor = (block: number) => round.senders({ kind: 'vote', block, where: ({ sentAt }) => sentAt <= time })
-      const shown = votersFor(second).length > 0 ? [best, second] : [best]
-      return {
-        candidates: shown.map(block => ({ proposer: round.proposerOf(block), voters: votersFor(block) })),
-        says(node) {
-          if (loyal.includes(node)) return stances.loyal
-          return votersFor(best).includes(node) ? stances.givesIn : stances.critic
-        }
-      }
-    }
-    function votes(sentence: string, block: number, from: number[]): StoryStep {
-      const at = round.arrivalOf({ kind: 'vote', block, from })
-      return drawnStep(sentence, at, progress => ballot(ballotAt(at), fractionOf(progress, 0, 0.6)))
-    }
-
-    const opening = round.blockStep(text.opening(name, round.name(critics)), best)
+    const waitedMs = hasCrashed ? TIMEOUT_MS : AT_ONCE_MS
+    const ending = text.result(leader.waitMs, all.waitMs, leader.messages, all.messages)
     const steps = [
-      drawnStep(opening.sentence, opening.to, () => ballot(ballotAt(0))),
-      votes(text.loyal(round.name(loyal), round.quorum), best, loyal),
-      votes(text.critics(round.name(critics), round.name(round.proposerOf(second))), second, critics)
+      period(text.opening(hasCrashed), 0, 0),
+      period(hasCrashed ? text.wait(TIMEOUT_MS) : text.atOnce, 0, waitedMs),
+      period(ending, waitedMs, Math.max(leader.waitMs, all.waitMs))
     ]
-    const lateVotes = { kind: 'vote', block: best, from: critics } as const
-    const [givingIn] = round.messages(lateVotes)
-    if (givingIn) {
-      const at = round.arrivalOf(lateVotes)
-      steps.push(
-        drawnStep(text.limit(givingIn.sentAt - opening.from, round.name(critics)), at, () => ballot(ballotAt(at)))
-      )
-    }
-    const ending = { isFinal: round.winners.length > 0, at: round.settledAt }
-    const verdict = ending.isFinal ? text.final(name) : text.deadlock(ending.at)
-    steps.push(drawnStep(verdict, ending.at, () => ballot({ ...ballotAt(ending.at), ending })))
-    return { steps, href: run.href }
+    return { steps, href: all.href }
   }
 )
+
+/** At this time most of the larger network's votes are on their way. */
+const VOTING_AT_MS = 6120
+
+/** Counts the votes for one block in two networks. */
+export function growthStory(small: NamedRun, large: NamedRun): Story {
+  const text = livenessScenes['leader-or-lottery']
+  const [few, many] = [new Round(small, FAULTY_HEIGHT), new Round(large, FAULTY_HEIGHT)]
+  const votesIn = (round: Round) => round.messages({ kind: 'vote', block: round.winner })
+  const panel = (round: Round, hasVoted: boolean): [string, Marks] => {
+    const senders = hasVoted ? votesIn(round).map(({ from }) => from) : undefined
+    return [text.nodes(round.nodes.length), votesToAll(round.nodes.length, round.look(round.winner).colour, senders)]
+  }
+  const step = (sentence: string, voted: number): StoryStep =>
+    drawnStep(sentence, many.settledAt, () => panels('columns', [panel(few, voted > 0), panel(many, voted > 1)]))
+  const steps = [
+    step(text.everyoneToAll, 0),
+    step(text.votes(few.nodes.length, votesIn(few).length), 1),
+    step(text.votes(many.nodes.length, votesIn(many).length), 2)
+  ]
+  return { steps, href: momentHref(large, VOTING_AT_MS) }
+}

@@ -4,7 +4,7 @@ import { nameAt } from '#agent/names'
 import { TIMING } from '#sim/lab/labRun'
 import { sceneText } from '#app/i18n/course/screen'
 import { HEIGHT, WIDTH, wordsOf } from '#app/ui/drawing/marks'
-import { crash, firstNodes, partition } from '../../scriptedFaults'
+import { firstNodes, partition } from '../../scriptedFaults'
 import { hasProgress, simulate } from '../experiments'
 import { SceneState } from '../lessonState.svelte'
 import { loadLesson } from '../loadLesson'
@@ -33,9 +33,9 @@ describe('a lesson that compares runs', { tags: 'slow' }, () => {
   it.each([
     ['partition', 2],
     ['quorum-overlap', 2],
-    ['leader-or-lottery', 2],
-    ['fault-threshold', 3],
-    ['slow-or-dead', 2],
+    ['fault-threshold', 4],
+    ['veto', 2],
+    ['forced-recovery', 2],
     ['fairness', 2]
   ])('plays all runs of %s before its verdict, and ends with them together', async (slug, runs) => {
     const state = new SceneState(await sceneOf(slug))
@@ -54,8 +54,7 @@ describe('an activity', () => {
     ['partition', [1], /One side has a quorum/],
     ['quorum-overlap', [3, 3], /^B has no quorum/],
     ['quorum-overlap', [3, 3, 1], /only with Fern in both/],
-    ['fault-threshold', [0, 1, 1], /can halt. But crashes never fork/],
-    ['fault-threshold', [0, 0, 1, 1], /Two Byzantine nodes fill/],
+    ['fault-threshold', [1], /^With a quorum of 4, the chain can halt/],
     ['forks', [1], /equally long/],
     ['forks', [1, 1], /Branch B is now longer.* undo 2 blocks/],
     ['longest-chain-partition', [0, 0, 2], /the 3 miners drop 2 blocks/],
@@ -94,18 +93,11 @@ describe('an activity', () => {
     }
   })
 
-  it.each([1, 2, 3])(
-    'agrees with the simulator about %i nodes that are cut off or crashed',
-    { tags: 'slow' },
-    async count => {
-      const nodes = firstNodes(count)
-      const split = await after('partition', [0, 1, ...nodes])
-      expect(wordsOf(split.marks).includes('final')).toBe(
-        hasProgress(await simulate(api, '', { acts: [partition(nodes)] }))
-      )
-      const crashed = await after('fault-threshold', nodes)
-      const run = await simulate(api, '', { nodes: 4, acts: nodes.map(node => crash(node)) })
-      expect(wordsOf(crashed.marks).includes('can halt')).toBe(!hasProgress(run))
-    }
-  )
+  it.each([1, 2, 3])('agrees with the simulator about %i nodes that are cut off', { tags: 'slow' }, async count => {
+    const nodes = firstNodes(count)
+    const split = await after('partition', [0, 1, ...nodes])
+    expect(wordsOf(split.marks).includes('final')).toBe(
+      hasProgress(await simulate(api, '', { acts: [partition(nodes)] }))
+    )
+  })
 })

@@ -1,85 +1,118 @@
-/** Draws four validators, some of them faulty, and the seats that their votes must fill. */
+/** Draws validators, some of them faulty, and the seats that their votes must fill. */
 import { pictureText } from '#app/i18n/course/pictures/liveness'
 import { drawingText } from '#app/i18n/ui/drawings'
-import { block, member, portrait, RIVAL_COLOURS, seats, tag } from '#app/ui/drawing/figures'
+import { block, member, portrait, RIVAL_COLOURS, seats, tag, vote } from '#app/ui/drawing/figures'
 import type { Member } from '#app/ui/drawing/figures'
-import { between, face, line, MIDDLE, moved, note, placeInGrid } from '#app/ui/drawing/marks'
-import type { Marks, Point } from '#app/ui/drawing/marks'
-import { firstNodes } from '#app/features/lab/scriptedFaults'
-import { avatarOf, memberOf, nameOf, quorumOf } from '../cast'
-import type { Position } from '../story'
-import { GREY } from './things'
+import { between, COLOUR, label, line, MIDDLE, moved, note, path, placeInGrid } from '#app/ui/drawing/marks'
+import type { Marks, Point, Size } from '#app/ui/drawing/marks'
+import { avatarOf, memberOf, quorumOf } from '../cast'
 
 const text = pictureText.faults
 
-/** The fault of each node, if it has one. */
+/** One entry for each node, with its fault if it has one. */
 export type Faults = readonly Member['fault'][]
 
-const NODES = firstNodes(4)
-const QUORUM = quorumOf(NODES.length)
-const placeOf = (node: number): Point => placeInGrid([MIDDLE, 234], { count: NODES.length, pitch: [82, 0] }, node)
-const SEATS_AT: Point = [MIDDLE, 100]
+export interface Voting {
+  /** The colour of the block. */
+  colour: string
+  voters: readonly number[]
+  /** Undefined while the result is open. */
+  isFinal?: boolean | undefined
+}
 
-const verdict = (at: Point, isFinal: boolean): Marks =>
+export const verdict = (at: Point, isFinal: boolean): Marks =>
   isFinal ? tag(at, drawingText.final, 'good') : tag(at, text.halts, 'warn')
 
+const BRACKET = { depth: 5, gap: 3, labelOffset: 15 }
+
+/** Divides a row of 3f + 1 nodes into three groups of f and one more. */
+export function threeGroupsAndOne(centre: Point, faults: number, pitch: number, nameOfGroup: string): Marks {
+  const left = centre[0] - (pitch * (3 * faults + 1)) / 2
+  return [faults, faults, faults, 1].map((size, i) => {
+    const start: Point = [left + i * faults * pitch + BRACKET.gap, centre[1]]
+    const width = size * pitch - 2 * BRACKET.gap
+    return [
+      path(`M${start.join()}v${BRACKET.depth}h${width}v${-BRACKET.depth}`, { stroke: COLOUR.accent, width: 2 }),
+      label(moved(start, width / 2, BRACKET.labelOffset), i < 3 ? nameOfGroup : '+ 1', {
+        isBold: true,
+        colour: COLOUR.accent
+      })
+    ]
+  })
+}
+
+const BLOCK = { at: [MIDDLE, 32] as Point, size: 36, verdictAt: [222, 32] as Point, headingAt: [12, 32] as Point }
+const SEATS = { at: [MIDDLE, 100] as Point, size: 34, pitch: [39, 0] as Size, countAt: [MIDDLE, 66] as Point }
+/** The nodes share the row's width. Their names fit only if there are at most `mostNamed`. */
+const ROW = { y: 228, width: 328, size: 38, gap: 4, mostNamed: 7, lineOffset: -26, groupsY: 250, sumY: 287 }
+const TWO_BLOCKS = { offset: -48, pitch: [22, 0] as Size, size: 18 }
+
 /** @param progress how far the votes have travelled */
-function voting(faults: Faults, voters: readonly number[], progress: number): Marks {
-  const seatOf = (i: number): Point =>
-    placeInGrid(SEATS_AT, { count: Math.max(QUORUM, voters.length), pitch: [39, 0] }, i)
+export function faultyVote(faults: Faults, { colour, voters, isFinal }: Voting, progress = 1): Marks {
+  const needed = quorumOf(faults.length)
+  const pitch = ROW.width / faults.length
+  const placeOf = (node: number): Point =>
+    placeInGrid([MIDDLE, ROW.y], { count: faults.length, pitch: [pitch, 0] }, node)
+  const seatOf = (seat: number): Point => placeInGrid(SEATS.at, { count: needed, pitch: SEATS.pitch }, seat)
   const seated = progress < 1 ? [] : voters
+  const journeys = voters.map((node, seat) => {
+    const start = moved(placeOf(node), 0, ROW.lineOffset)
+    return { node, start, end: between(start, seatOf(seat), progress) }
+  })
+  const drawNode = faults.length <= ROW.mostNamed ? member : portrait
+  const nodes = faults.map((fault, node) => [
+    drawNode(placeOf(node), memberOf(node, fault), Math.min(ROW.size, pitch - ROW.gap)),
+    fault === 'byzantine' &&
+      RIVAL_COLOURS.map((rival, i) => {
+        const at = placeInGrid(moved(placeOf(node), 0, TWO_BLOCKS.offset), { count: 2, pitch: TWO_BLOCKS.pitch }, i)
+        return block(at, rival, 'AB'.charAt(i), TWO_BLOCKS.size)
+      })
+  ])
   return [
-    voters.map((node, i) =>
-      line(moved(placeOf(node), 0, -26), between(moved(placeOf(node), 0, -26), seatOf(i), progress))
-    ),
-    seats(SEATS_AT, seated.map(avatarOf), QUORUM, 34),
-    note([MIDDLE, 66], drawingText.votes(seated.length, QUORUM)),
-    progress < 1 && voters.map((node, i) => face(between(placeOf(node), seatOf(i), progress), avatarOf(node), 24)),
-    NODES.map(node => [
-      member(placeOf(node), memberOf(node, faults[node])),
-      faults[node] === 'byzantine' &&
-        RIVAL_COLOURS.map((colour, i) => block(moved(placeOf(node), 22 * i - 11, -48), colour, 'AB'.charAt(i), 18))
-    ])
+    label(BLOCK.headingAt, text.nodes(faults.length), { anchor: 'start', isBold: true, size: 18 }),
+    block(BLOCK.at, colour, '', BLOCK.size),
+    isFinal !== undefined && verdict(BLOCK.verdictAt, isFinal),
+    journeys.map(({ start, end }) => line(start, end)),
+    seats(SEATS.at, { colour, voters: seated.map(avatarOf), needed }, SEATS.size),
+    note(SEATS.countAt, drawingText.votes(seated.length, needed)),
+    progress < 1 && journeys.map(({ node, end }) => vote(end, avatarOf(node), colour)),
+    nodes
   ]
 }
 
-export const faultyVote = (faults: Faults, voters: readonly number[], progress: number, isFinal?: boolean): Marks => [
-  block([MIDDLE, 32], GREY, '', 36),
-  voting(faults, voters, progress),
-  isFinal !== undefined && verdict([222, 32], isFinal)
+/** Goes below the nameless nodes of `faultyVote`, if they are just enough for this many faults. */
+export const justEnough = (faults: number): Marks => [
+  threeGroupsAndOne([MIDDLE, ROW.groupsY], faults, ROW.width / (3 * faults + 1), `f = ${faults}`),
+  label([MIDDLE, ROW.sumY], text.formula(3 * faults + 1), { isBold: true, size: 16, colour: COLOUR.accent })
 ]
 
-/** One run in a panel, with its result once that is known. */
-export const smallFaults = (faults: Faults, result?: { voters: readonly number[]; isFinal: boolean }): Marks => [
-  NODES.map(node =>
-    portrait(
-      placeInGrid([0, result ? -48 : -12], { count: NODES.length, columns: 2, pitch: [46, 58] }, node),
-      memberOf(node, faults[node])
-    )
-  ),
-  result && [seats([0, 46], result.voters.map(avatarOf), QUORUM), verdict([0, 88], result.isFinal)]
-]
+const PANEL = {
+  before: { centre: [0, 0] as Point, pitch: 56, size: 38 },
+  after: { centre: [-89, 2] as Point, pitch: 19.5, size: 20 },
+  seatsAt: [53, 2] as Point,
+  seatSize: 14,
+  seatPitch: 19,
+  blockGap: 14,
+  verdictAt: [132, 2] as Point
+}
 
-/** The learner chooses each node's fault, and sees which of the two promises still holds. */
-export function chooseFaults(faults: Faults = NODES.map(() => undefined), hasMoved = false): Position {
-  const cycle: Faults = [undefined, 'crashed', 'byzantine']
-  const honest = NODES.filter(node => faults[node] === undefined)
-  const liars = faults.filter(fault => fault === 'byzantine').length
-  const isLive = honest.length >= QUORUM
-  // A crashed node may have voted before it stopped, so only the overlap matters.
-  const isSafe = liars < 2 * QUORUM - NODES.length
-  return {
-    marks: [
-      tag([96, 28], text.progress(isLive), isLive ? 'good' : 'warn'),
-      tag([250, 28], text.safety(isSafe), isSafe ? 'good' : 'warn'),
-      voting(faults, honest, 1)
-    ],
-    sentence: hasMoved ? text.outcome(isLive, isSafe) : text.task,
-    moves: NODES.map(node => ({
-      label: text.change(nameOf(node), faults[node]),
-      at: moved(placeOf(node), 0, 11),
-      size: [74, 88],
-      play: () => chooseFaults(faults.with(node, cycle[(cycle.indexOf(faults[node]) + 1) % cycle.length]), true)
-    }))
-  }
+/** One run in a row panel, with its result once that is known. */
+export function smallFaults(faults: Faults, result?: Voting): Marks {
+  const { centre, pitch, size } = result ? PANEL.after : PANEL.before
+  const needed = quorumOf(faults.length)
+  return [
+    faults.map((fault, node) =>
+      portrait(placeInGrid(centre, { count: faults.length, pitch: [pitch, 0] }, node), memberOf(node, fault), size)
+    ),
+    result && [
+      block(
+        moved(PANEL.seatsAt, -PANEL.blockGap - (needed * PANEL.seatPitch) / 2, 0),
+        result.colour,
+        '',
+        PANEL.seatSize
+      ),
+      seats(PANEL.seatsAt, { colour: result.colour, voters: result.voters.map(avatarOf), needed }, PANEL.seatSize),
+      verdict(PANEL.verdictAt, result.isFinal === true)
+    ]
+  ]
 }

@@ -1,30 +1,22 @@
-/** Draws how nodes wait for a block that may never come, and where their time goes. */
+/** Draws how nodes wait for a block that may never come, and what they spend on it in time and messages. */
 import { pictureText } from '#app/i18n/course/pictures/liveness'
 import { drawingText } from '#app/i18n/ui/drawings'
-import { block, EMPTY, member, portrait, seats, solid, stopwatch, tag, tinted } from '#app/ui/drawing/figures'
-import type { Member } from '#app/ui/drawing/figures'
-import {
-  arrow,
-  bar,
-  box,
-  COLOUR,
-  disc,
-  fractionOf,
-  label,
-  MIDDLE,
-  moved,
-  note,
-  placeInGrid
-} from '#app/ui/drawing/marks'
-import type { Marks, Point } from '#app/ui/drawing/marks'
-import { FERN, MOTH } from '#app/features/lab/scriptedFaults'
-import { avatarOf, colourOf, memberOf, nameOf, quorumOf, TIMEOUT_MS } from '../cast'
+import { block, portrait, tinted, vote } from '#app/ui/drawing/figures'
+import { bar, COLOUR, label, moved, note, placeInGrid } from '#app/ui/drawing/marks'
+import type { Marks, Point, Size } from '#app/ui/drawing/marks'
+import { firstNodes } from '#app/features/lab/scriptedFaults'
+import { avatarOf, colourOf, memberOf, TIMEOUT_MS } from '../cast'
 import { GREY, ticket } from './things'
 
 const text = pictureText.waiting
 
-/** The time that the whole width of a time bar stands for. */
-const BAR_MS = 1600
+/** The whole width of the bar stands for `ms`. */
+const TIME_BAR = { left: -150, y: 24, width: 300, height: 22, ms: 1600, captionY: 46 }
+const SENDERS = { centre: [-40, -32] as Point, pitch: [60, 0] as Size, size: 30 }
+const TICKET = { offset: -29, scale: 0.85 }
+/** A sender has one copy of its block below it for each receiver. */
+const COPIES = { offset: 28, pitch: [17, 0] as Size, size: 14 }
+const TOTAL = { number: [116, -30] as Point, unit: [116, -6] as Point }
 
 /** Times in ms since the block was due. */
 export interface Wait {
@@ -34,90 +26,86 @@ export interface Wait {
   final: number
 }
 
-function timeBar(centre: Point, { elapsed, timeout, final }: Wait): Marks {
-  const widthOf = (ms: number): number => (300 * ms) / BAR_MS
-  const at = (ms: number): Point => moved(centre, widthOf(ms) - 150, 0)
+function timeBar({ elapsed, timeout, final }: Wait): Marks {
+  const { left, y, width, height, ms, captionY } = TIME_BAR
+  const widthOf = (time: number): number => (width * time) / ms
+  const at = (time: number): Point => [left + widthOf(time), y]
   const waited = Math.min(elapsed, timeout)
   return [
-    bar(at(0), [widthOf(BAR_MS), 24], { stroke: COLOUR.line }),
-    waited > 0 && bar(at(0), [widthOf(waited), 24], tinted(COLOUR.warn)),
+    bar(at(0), [width, height], { stroke: COLOUR.line }),
+    waited > 0 && bar(at(0), [widthOf(waited), height], tinted(COLOUR.warn)),
     waited > TIMEOUT_MS / 2 &&
       label(at(waited / 2), `${drawingText.timeout} ${text.elapsed(waited)}`, { colour: COLOUR.warn, isBold: true }),
-    elapsed > timeout && bar(at(timeout), [widthOf(elapsed - timeout), 24], tinted(COLOUR.good)),
-    elapsed >= final && [
-      note(at((timeout + final) / 2), text.voting, { colour: COLOUR.good }),
-      label(moved(at(BAR_MS), 0, 24), text.finalAfter(final), { anchor: 'end', isBold: true, colour: COLOUR.good })
-    ]
+    elapsed > timeout && bar(at(timeout), [widthOf(elapsed - timeout), height], tinted(COLOUR.good)),
+    elapsed >= final &&
+      label([left + width, captionY], text.finalAfter(final), { anchor: 'end', isBold: true, colour: COLOUR.good })
   ]
 }
 
 export interface Proposals {
-  /** The nodes, beginning with the two that are ranked best. */
+  /** The nodes, beginning with the one that is ranked first and, if that has crashed, the second. */
   order: readonly number[]
   hasCrashed: boolean
   /** Those that have proposed a block so far. */
   proposers: readonly number[]
 }
 
-function proposalOf(at: Point, node: number, { order, proposers }: Proposals, size: number): Marks {
-  if (proposers.includes(node)) return block(at, colourOf(node), '', size)
-  return node === order[0] && [box(at, [size, size], EMPTY), note(at, '?', { size: 16 })]
-}
-
-const messagesOf = ({ proposers, order }: Proposals): number => proposers.length * (order.length - 1)
-
-const memberAt = ({ hasCrashed }: Proposals, node: number, place: number): Member =>
-  memberOf(node, hasCrashed && place === 0 ? 'crashed' : undefined)
-
-/** @param votes those for the block that wins, once they are cast */
-export function waitForBlock(
-  proposals: Proposals,
-  wait: Wait,
-  votes?: { proposer: number; voters: readonly number[] }
-): Marks {
-  const { order } = proposals
-  const columns = order.map((node, place) => {
-    const at = placeInGrid([MIDDLE, 54], { count: order.length, pitch: [80, 0] }, place)
+/** One protocol in a row panel: the blocks that have been sent, and how long the wait has been. */
+export function waitForBlock({ order, hasCrashed, proposers }: Proposals, wait?: Wait): Marks {
+  const receivers = order.length - 1
+  const ranked = hasCrashed ? 2 : 1
+  const senders = order.map((node, rank) => {
+    const at = placeInGrid(SENDERS.centre, { count: order.length, pitch: SENDERS.pitch }, rank)
+    const below = moved(at, 0, COPIES.offset)
+    const isMissing = hasCrashed && rank === 0
+    const copies = firstNodes(receivers).map(i =>
+      block(placeInGrid(below, { count: receivers, pitch: COPIES.pitch }, i), colourOf(node), '', COPIES.size)
+    )
     return [
-      place < 2 && ticket(moved(at, 0, -38), GREY, text.places[place] ?? ''),
-      member(at, memberAt(proposals, node, place)),
-      proposalOf(moved(at, 0, 76), node, proposals, 32),
-      place === 0 && wait.timeout > 0 && stopwatch(moved(at, 0, 138), wait.elapsed / wait.timeout),
-      votes?.proposer === node && seats(moved(at, 0, 116), votes.voters.map(avatarOf), quorumOf(order.length), 16)
+      rank < ranked && ticket(moved(at, 0, TICKET.offset), GREY, text.places[rank] ?? '', TICKET.scale),
+      portrait(at, memberOf(node, isMissing ? 'crashed' : undefined), SENDERS.size),
+      isMissing && note(below, drawingText.faults.crashed, { colour: COLOUR.warn }),
+      proposers.includes(node) && copies
     ]
   })
-  const messages = messagesOf(proposals)
-  return [columns, messages > 0 && note([212, 208], text.messages(messages)), timeBar([MIDDLE, 252], wait)]
-}
-
-/** One protocol in a panel: the blocks that were proposed, and how long the wait was. */
-export function smallWait(proposals: Proposals, wait?: Wait): Marks {
-  const nodes = proposals.order.map((node, place) => {
-    const at = placeInGrid([-14, wait ? -26 : -4], { count: proposals.order.length, pitch: [78, 0] }, place)
-    const who = memberAt(proposals, node, place)
-    return [wait ? portrait(at, who, 30) : member(at, who, 34), proposalOf(moved(at, 32, 0), node, proposals, 20)]
-  })
+  const messages = proposers.length * receivers
   return [
-    nodes,
-    wait && [timeBar([0, 16], wait), label([-150, 40], text.messages(messagesOf(proposals)), { anchor: 'start' })]
+    senders,
+    wait && [
+      label(TOTAL.number, String(messages), { isBold: true, size: 26 }),
+      label(TOTAL.unit, text.messages),
+      timeBar(wait)
+    ]
   ]
 }
 
-/** The times at which one node has received messages, from Fern and from everyone else. */
-export function inbox(messages: readonly { from: number; arriveAt: number }[], start: number, end: number): Marks {
-  const xOf = (time: number): number => -70 + 215 * fractionOf(time, start, end)
-  const lanes = [false, true].map(isFern => {
-    const y = isFern ? 30 : 0
-    const times = messages.filter(({ from }) => (from === FERN) === isFern).map(({ arriveAt }) => arriveAt)
+/** Goes below the time bar of the protocol that sends more messages. */
+export const extraMessages = (factor: number): Marks =>
+  label([TIME_BAR.left, TIME_BAR.captionY], text.factor(factor), { anchor: 'start', isBold: true, colour: COLOUR.warn })
+
+const VOTE_GRID = { sendersY: -92, firstY: -68, pitch: 15.4, senderSize: 16, voteSize: 13, totalY: 80 }
+const VOTED_BLOCK = { at: [34, 104] as Point, size: 16, caption: [20, 104] as Point }
+
+/**
+ * One network in a column panel. Below each node is one copy of its vote for each receiver.
+ * @param votes the senders of all the messages, once they have voted for the block of this colour
+ */
+export function votesToAll(nodes: number, colour: string, votes?: readonly number[]): Marks {
+  const { sendersY, firstY, pitch, senderSize, voteSize, totalY } = VOTE_GRID
+  const columns = firstNodes(nodes).map(node => {
+    const at = placeInGrid([0, sendersY], { count: nodes, pitch: [pitch, 0] }, node)
+    const sent = votes?.filter(sender => sender === node) ?? []
     return [
-      label([-152, y], isFern ? text.from(nameOf(FERN)) : text.fromOthers, { anchor: 'start' }),
-      arrow([-76, y], [158, y]),
-      times.map(time => disc([xOf(time), y], 6, solid(isFern ? colourOf(FERN) : GREY)))
+      portrait(at, memberOf(node), senderSize),
+      sent.map((_, row) => vote([at[0], firstY + row * pitch], avatarOf(node), colour, voteSize))
     ]
   })
   return [
-    note([-152, -26], text.receives(nameOf(MOTH)), { anchor: 'start' }),
-    lanes,
-    tag([40, 30], text.silence, 'muted')
+    columns,
+    votes && [
+      label([0, totalY], text.product(nodes, votes.length), { isBold: true, size: 18 }),
+      block(VOTED_BLOCK.at, colour, '', VOTED_BLOCK.size),
+      label(VOTED_BLOCK.caption, text.votesFor, { anchor: 'end' })
+    ]
   ]
 }
