@@ -15,7 +15,7 @@ export const pictureText = {
     stages: { proposed: '1. Propose', voted: '2. Vote', final: '3. Finalise', applied: 'One coin, one owner' },
     blockOf: (node: string) => `${node}’s block`,
     refused: 'refused',
-    task: 'You are the network. Tap a node to swap the order in which the payments reach it. Can you make all five ledgers match?',
+    task: 'Without voting, the first payment counts. Tap a node to swap the order in which they reach it. Can you make all five ledgers match?',
     swap: (node: string, payee: string) => `${node} gets ${payee}’s payment first. Swap the order`,
     outcome: (bob: number, carol: number) =>
       Math.min(bob, carol) > 1

@@ -27,7 +27,7 @@ export const agreementScenes = {
   'own-block': {
     control: {
       label: 'A node may vote for',
-      options: { written: 'Its own block only', sound: 'Any valid block' }
+      options: { written: 'Own block only', sound: 'Any valid block' }
     },
     own: 'own block',
     opening: (quorum: number) =>

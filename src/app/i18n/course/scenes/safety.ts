@@ -77,7 +77,7 @@ export const safetyScenes = {
         ? 'Counting the votes that arrived, both pairs finalise.'
         : 'Counting all validators, both wait, and nothing conflicts.',
     crashed: (nodes: string, quorum: number) =>
-      `${nodes} have crashed, but a block still needs ${quorum} of all five votes.`,
+      `${nodes} have crashed, but a block still needs ${quorum} of all 5 votes.`,
     oneShort: (votes: number) => `The other ${votes} all vote for the same block, and are one vote short.`,
     stillWaiting: (ms: number) =>
       `After ${seconds(ms, 0)} they are still waiting, because no timeout can tell a crash from a partition.`

@@ -21,11 +21,10 @@ export function twoThirdsStory(run: NamedRun, left: readonly number[]): Story {
   const text = safetyScenes.partition
   const round = new Round(run, FAULTY_HEIGHT)
   const right = round.nodes.filter(node => !left.includes(node))
-  const { block } = round.firstMessage({ kind: 'vote', from: right })
   const steps = [
     round.step(text.opening(left.length, right.length, round.quorum), { at: round.timeline.proposedAt, show: 'vote' }),
     round.step(text.twoThirds(right.length), {
-      send: { kind: 'vote', block, to: right },
+      from: round.timeline.proposedAt,
       at: VOTES_ARRIVED_MS,
       show: 'vote'
     }),

@@ -8,7 +8,7 @@ import { firstNodes } from '../../scriptedFaults'
 import { trialRun } from '../flawedRuleExperiment'
 import { colourOf } from './cast'
 import { repairing } from './comparison'
-import { smallVoteTable, voteTable } from './drawings/voteTable'
+import { inTwoQuorums, smallVoteTable, voteTable } from './drawings/voteTable'
 import type { Row, VoteTable } from './drawings/voteTable'
 import { required } from './required'
 import { Round } from './round'
@@ -41,9 +41,6 @@ const bothPhases = (round: Round, block: number, time: number): Row => ({
   committers: castBy(round, 'final', block, time)
 })
 
-const votedTwice = (round: Round, rows: readonly Row[]): number[] =>
-  round.nodes.filter(node => rows.filter(({ voters }) => voters.includes(node)).length > 1)
-
 function onePhase(round: Round): Omit<Story, 'href'> {
   const { winner, winners, quorum, settledAt } = round
   const rival = required(winners[1], 'a second final block')
@@ -59,7 +56,7 @@ function onePhase(round: Round): Omit<Story, 'href'> {
   const splitAt = round.arrivalOf({ kind: 'vote', where: ({ from, block }) => block === round.blockBy(from) })
   const decider = required(inOrder(round.timeline.final)[0], 'a finalising node')
   const finalRows = rowsWith(winners).filter(({ isFinal }) => isFinal)
-  const twice = votedTwice(round, finalRows)
+  const twice = inTwoQuorums(finalRows)
   const steps = [
     tableStep(text.opening(quorum), round.timeline.proposedAt, { rows: emptyRows }),
     tableStep(text.splitVote(quorum), splitAt, { rows: rowsWith([]), caption: [captions.split(quorum), 'muted'] }),
@@ -68,17 +65,17 @@ function onePhase(round: Round): Omit<Story, 'href'> {
       decider.at,
       {
         rows: rowsWith([winner]),
-        hasTimedOut: true
+        hasTimedOut: true,
+        caption: [captions.onePhaseRule(quorum), 'muted']
       }
     ),
     tableStep(text.fork(secondVoters(rival), lookIn(round, rival).name, round.name(twice)), settledAt, {
       rows: rowsWith(winners),
       hasTimedOut: true,
-      twice,
       caption: [captions.fork(round.name(twice)), 'warn']
     })
   ]
-  return { steps, summary: drawnStep(text.summary(true), settledAt, () => smallVoteTable({ rows: finalRows, twice })) }
+  return { steps, summary: drawnStep(text.summary(true), settledAt, () => smallVoteTable(finalRows)) }
 }
 
 /** The first height gets too few commit votes, so its block becomes final together with a descendant that has them. */
@@ -111,7 +108,6 @@ function twoPhases(round: Round): Omit<Story, 'href'> {
     }),
     tableStep(text.noCommit([parent.name, rival.name].sort()), revotedAt, {
       rows: revoted.map(each => (each.voters.length >= quorum ? { ...each, isFinal: false } : each)),
-      twice: votedTwice(round, revoted),
       caption: [captions.forfeited, 'warn']
     }),
     tableStep(text.laterBlock(parent.name, LATER.name), later.arrivalOf({ kind: 'vote' }), {
@@ -120,7 +116,7 @@ function twoPhases(round: Round): Omit<Story, 'href'> {
       caption: [captions.votedOnce, 'muted']
     }),
     tableStep(text.commits(LATER.name, LATER_RIVAL.name, quorum), later.settledAt, {
-      rows: [row, rivalRow],
+      rows: [row, { ...rivalRow, obstacle: captions.noneLeft }],
       chain,
       caption: [captions.tooFew(nodes.length, 2 * quorum), 'good']
     }),
@@ -130,7 +126,7 @@ function twoPhases(round: Round): Omit<Story, 'href'> {
       caption: [captions.oneChain, 'good']
     })
   ]
-  return { steps, summary: drawnStep(text.summary(false), later.settledAt, () => smallVoteTable({ rows: decided })) }
+  return { steps, summary: drawnStep(text.summary(false), later.settledAt, () => smallVoteTable(decided)) }
 }
 
 const phaseRuns = defineScene(text, { opening: { marks: voteTable({ rows: emptyRows }) } }, async (api, option) => {
@@ -147,12 +143,12 @@ export async function storedVotesStory(api: SimApi): Promise<Story> {
   const { winner, settledAt } = round
   const { row, parent, rival, chain } = settlement(round)
   const rowsAt = (time: number): Row[] => round.ranking.map(block => bothPhases(round, block, time))
-  const outages = run.script.acts.filter(act => act.do === 'off')
+  const outages = run.script.acts.flatMap(act => (act.do === 'off' ? act : []))
   const crashedAt = Math.min(...outages.map(({ at }) => at))
   const crashed = outages.flatMap(({ at, node }) => (at === crashedAt ? node : []))
   const commit = round.firstMessage({ kind: 'final', block: winner })
   const rivalCommit = round.firstMessage({ kind: 'final', where: ({ block }) => block !== winner })
-  const voters = round.name(castBy(round, 'vote', winner, commit.sentAt))
+  const voters = round.name(round.senders({ kind: 'vote', block: winner }))
   const pauseMs = settledAt - round.timeline.proposedAt
   const steps = [
     tableStep(text.stored(voters, parent.name, round.name(commit.from)), commit.sentAt, {
@@ -166,7 +162,6 @@ export async function storedVotesStory(api: SimApi): Promise<Story> {
     }),
     tableStep(text.remembered(rival.name, parent.name), rivalCommit.sentAt, {
       rows: rowsAt(rivalCommit.sentAt).map(each => ({ ...each, isFinal: false })),
-      twice: crashed,
       caption: [captions.remembered(parent.name), 'good']
     }),
     tableStep(text.paused(pauseMs, parent.name), settledAt, {

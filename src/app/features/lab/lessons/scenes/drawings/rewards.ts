@@ -30,15 +30,15 @@ const BLOCK_CARD = {
   arrowPitch: 12
 } as const
 const VOTERS = {
-  centre: [MIDDLE, 250],
+  centre: [MIDDLE, 248],
   pitch: 80,
   size: 38,
   arrowAbove: 24,
   name: [0, 29],
   magnifier: [22, -6]
 } as const
-const RULE_AT: Point = [88, 204]
-const LOOT = { at: [318, 264], scale: 0.4, caption: [282, 208] } as const
+const RULE_AT: Point = [66, 196]
+const LOOT = { at: [318, 252], scale: 0.36, caption: [282, 204] } as const
 const HEAP = { rows: [7, 6, 5, 4, 3, 2], bottom: 24, rise: 8, pitch: 15 }
 
 const placeOf = (node: number): Point =>
@@ -115,7 +115,14 @@ export function rewardVote({ checks, greedy = [], usual = [], proposer, isFinal 
   ]
 }
 
-const PANEL = { card: [0, -42], scale: 0.92, verdict: [0, -100], examiners: [-3, 92], pitch: 48 } as const
+const PANEL = {
+  card: [0, -42],
+  scale: 0.92,
+  verdict: [0, -100],
+  examiners: [-3, 92],
+  examinerScale: 0.8,
+  pitch: 60
+} as const
 
 /** The fate of the greedy block, for a panel. */
 export function smallRewardVote(checks: boolean, voters: readonly number[]): Marks {
@@ -125,11 +132,15 @@ export function smallRewardVote(checks: boolean, voters: readonly number[]): Mar
     group(PANEL.card, card([0, 0], WREN, checks ? CARD : tinted(COLOUR.cheat), voters), { scale: PANEL.scale }),
     checks && cross(PANEL.card, 5, 'cheat'),
     checks ? tag(PANEL.verdict, text.rejected, 'good') : tag(PANEL.verdict, text.invalidButFinal, 'cheat'),
-    honest.map((node, i) => examiner(placeInGrid(PANEL.examiners, grid, i), node, checks))
+    group(
+      PANEL.examiners,
+      honest.map((node, i) => examiner(placeInGrid([0, 0], grid, i), node, checks)),
+      { scale: PANEL.examinerScale }
+    )
   ]
 }
 
-const DAMAGE = { card: [MIDDLE, 76], vote: [130, 204], mark: [22, 0], caption: [60, 204], copy: [MIDDLE, 204] } as const
+const DAMAGE = { card: [MIDDLE, 76], vote: [130, 204], mark: [24, 0], caption: [60, 204], copy: [MIDDLE, 204] } as const
 
 /** Moth counts the votes for its block, while Wren is offline and Fern's vote is damaged. */
 export function damagedVote(fate: keyof typeof text.voteFates, counted: readonly number[]): Marks {
@@ -146,7 +157,7 @@ export function damagedVote(fate: keyof typeof text.voteFates, counted: readonly
       : [
           vote(DAMAGE.vote, avatarOf(FERN), colourOf(MOTH), 28),
           fate === 'discarded'
-            ? cross(DAMAGE.vote, 2.4)
+            ? cross(moved(DAMAGE.vote, ...DAMAGE.mark), 1.4)
             : label(moved(DAMAGE.vote, ...DAMAGE.mark), '?', { isBold: true, size: 20, colour: COLOUR.warn }),
           tag(DAMAGE.caption, text.voteFates[fate], 'warn')
         ]

@@ -22,7 +22,7 @@ export interface SideVote extends BlockLook {
 /** Places that count from the centre of one side's tally. */
 const TALLY = { block: [0, -39], seats: [0, -7], count: [0, 21], verdict: [0, 41] } as const
 /** In a panel, one side lies above the other. */
-const PANEL = { tearFrom: [-74, 0], tearTo: [74, 0], sidePitch: [0, 128], nodePitch: [52, 48] } as const
+const PANEL = { tearFrom: [-74, 0], tearTo: [74, 0], fork: [52, 0], sidePitch: [0, 128], nodePitch: [52, 48] } as const
 
 const sidesOf = (left: readonly number[]): number[][] =>
   [true, false].map(isLeft => NODES.filter(node => left.includes(node) === isLeft))
@@ -55,7 +55,7 @@ export function smallSides(sides: readonly SideVote[], needed: number): Marks {
   return [
     tear(PANEL.tearFrom, PANEL.tearTo),
     sides.map((side, i) => tally(placeInPanel(i), side, needed, isFork)),
-    isFork && tag([0, 0], text.fork, 'warn')
+    isFork && tag(PANEL.fork, text.fork, 'warn')
   ]
 }
 

@@ -29,19 +29,21 @@ const text = pictureText.voteTable
 const NODES = firstNodes(4)
 const QUORUM = quorumOf(NODES.length)
 
-const VOTERS = { centre: [MIDDLE - 6, 26], pitch: [80, 0], size: 34, ring: 22, padlock: [33, 2] } as const
-const HEADINGS = { votes: [88, 88], commits: [212, 88] } as const
+const VOTERS = { centre: [MIDDLE - 6, 26], pitch: [80, 0], size: 34, remark: [0, 41], padlock: [30, 2] } as const
+const HEADINGS = { votes: [86, 88], commits: [208, 88] } as const
+/** A table with one phase is narrower, and so starts further to the right. */
+const ONE_PHASE_ORIGIN: Point = [30, 0]
 /** A row's places count from its left end. */
 const ROW = {
   first: [0, 118],
   pitch: 40,
   block: [21, 0],
-  votes: [88, 0],
-  commits: [212, 0],
-  verdict: { onePhase: [176, 0], twoPhases: [303, 0] }
+  votes: [86, 0],
+  commits: [208, 0],
+  verdict: { onePhase: [168, 0], twoPhases: [298, 0] }
 } as const
 const SEAT = { size: 24, ring: 15, padlock: [8, 7], padlockScale: 0.62 } as const
-const TIMEOUT = { watch: [278, 166], caption: [278, 206] } as const
+const TIMEOUT = { watch: [282, 162], caption: [282, 200] } as const
 const CHAIN = { first: [MIDDLE - 60, 208], pitch: 60, rivalBelow: 38, tick: [22, -14] } as const
 const CAPTION_AT: Point = [MIDDLE, 282]
 
@@ -50,12 +52,12 @@ export interface Row extends BlockLook {
   /** The senders of commit votes. A protocol with one phase has none, and no seats for them. */
   committers?: readonly number[]
   isFinal?: boolean
+  /** Stands in place of the verdict. */
+  obstacle?: string
 }
 
 export interface VoteTable {
   rows: readonly Row[]
-  /** The nodes that are marked as having voted for two blocks. */
-  twice?: readonly number[]
   crashed?: readonly number[]
   hasTimedOut?: boolean
   /** The blocks that lead to the first row's block, which ends the list, and the rival of the earliest. */
@@ -75,14 +77,25 @@ function padlock(at: Point, scale = 1): Marks {
   return group(at, marks, { scale })
 }
 
-const ring = (at: Point, radius: number): Marks => disc(at, radius, { stroke: COLOUR.warn, width: 2 })
+const votesOf = (node: number, rows: readonly Row[]): number =>
+  rows.filter(({ voters }) => voters.includes(node)).length
 
-const firstVotes = (at: Point, { colour, voters }: Row, twice: readonly number[]): Marks => [
-  seats(at, tallyOf(colour, voters, QUORUM), SEAT.size),
-  voters
-    .slice(0, QUORUM)
-    .map((node, seat) => twice.includes(node) && ring(seatPlace(at, QUORUM, SEAT.size, seat), SEAT.ring))
-]
+/** The nodes whose votes count towards two quorums. */
+export function inTwoQuorums(rows: readonly Row[]): number[] {
+  const quorums = rows.filter(({ voters }) => voters.length >= QUORUM)
+  return NODES.filter(node => votesOf(node, quorums) > 1)
+}
+
+/** A vote is ringed if its voter counts towards two quorums. */
+function firstVotes(at: Point, { colour, voters }: Row, rows: readonly Row[]): Marks {
+  const ringed = voters.length >= QUORUM ? inTwoQuorums(rows) : []
+  const ring = (seat: number): Marks =>
+    disc(seatPlace(at, QUORUM, SEAT.size, seat), SEAT.ring, { stroke: COLOUR.warn, width: 2 })
+  return [
+    seats(at, tallyOf(colour, voters, QUORUM), SEAT.size),
+    voters.slice(0, QUORUM).map((node, seat) => ringed.includes(node) && ring(seat))
+  ]
+}
 
 const commitVotes = (at: Point, colour: string, committers: readonly number[]): Marks => [
   seats(at, tallyOf(colour, committers, QUORUM), SEAT.size),
@@ -91,7 +104,8 @@ const commitVotes = (at: Point, colour: string, committers: readonly number[]): 
     .map((_, seat) => padlock(moved(seatPlace(at, QUORUM, SEAT.size, seat), ...SEAT.padlock), SEAT.padlockScale))
 ]
 
-function verdict(at: Point, { isFinal }: Row, rows: readonly Row[]): Marks {
+function verdict(at: Point, { isFinal, obstacle }: Row, rows: readonly Row[]): Marks {
+  if (obstacle !== undefined) return tag(at, obstacle, 'muted')
   if (isFinal === undefined) return false
   if (!isFinal) return tag(at, text.notFinal, 'muted')
   const isFork = rows.filter(row => row.isFinal).length > 1
@@ -99,15 +113,18 @@ function verdict(at: Point, { isFinal }: Row, rows: readonly Row[]): Marks {
 }
 
 /** With two phases, a node holds its commit vote until it casts it, or loses it by voting twice. */
-function voter(node: number, { rows, twice = [], crashed = [] }: VoteTable): Marks {
+function voter(node: number, { rows, crashed = [] }: VoteTable): Marks {
   const at = placeInGrid(VOTERS.centre, { count: NODES.length, pitch: VOTERS.pitch }, node)
   const padlockAt = moved(at, ...VOTERS.padlock)
   const holdsCommit = rows.every(({ committers }) => committers?.includes(node) === false)
+  const forfeited = [
+    faded(0.35, padlock(padlockAt)),
+    cross(padlockAt, 1.5),
+    note(moved(at, ...VOTERS.remark), text.votedTwice, { colour: COLOUR.warn })
+  ]
   return [
-    twice.includes(node) && ring(at, VOTERS.ring),
     member(at, memberOf(node, crashed.includes(node) ? 'crashed' : undefined), VOTERS.size),
-    holdsCommit &&
-      (twice.includes(node) ? [faded(0.35, padlock(padlockAt)), cross(padlockAt, 1.7)] : padlock(padlockAt))
+    holdsCommit && (votesOf(node, rows) > 1 ? forfeited : padlock(padlockAt))
   ]
 }
 
@@ -126,20 +143,23 @@ function chainOf({ blocks, rival }: NonNullable<VoteTable['chain']>, isFinal: bo
 }
 
 export function voteTable(table: VoteTable): Marks {
-  const { rows, twice = [], hasTimedOut, chain, caption } = table
+  const { rows, hasTimedOut, chain, caption } = table
   const hasTwoPhases = rows.some(({ committers }) => committers !== undefined)
-  return [
-    NODES.map(node => voter(node, table)),
+  const columns = [
     label(HEADINGS.votes, hasTwoPhases ? text.firstPhase : text.onlyPhase, { isBold: true }),
     hasTwoPhases && label(HEADINGS.commits, text.secondPhase, { isBold: true }),
     rows.map((row, index) =>
       group(moved(ROW.first, 0, ROW.pitch * index), [
         block(ROW.block, row.colour, row.name),
-        firstVotes(ROW.votes, row, twice),
+        firstVotes(ROW.votes, row, rows),
         row.committers && commitVotes(ROW.commits, row.colour, row.committers),
         verdict(ROW.verdict[hasTwoPhases ? 'twoPhases' : 'onePhase'], row, rows)
       ])
-    ),
+    )
+  ]
+  return [
+    NODES.map(node => voter(node, table)),
+    group(hasTwoPhases ? [0, 0] : ONE_PHASE_ORIGIN, columns),
     hasTimedOut && [stopwatch(TIMEOUT.watch, 1), note(TIMEOUT.caption, text.voteAgain)],
     chain && chainOf(chain, rows[0]?.isFinal === true),
     caption && tag(CAPTION_AT, ...caption)
@@ -153,16 +173,19 @@ const PANEL = {
   votes: [6, -36],
   padlock: [-58, 4],
   commits: [6, 4],
-  verdict: { onePhase: [6, 0], twoPhases: [6, 38] }
+  verdict: { onePhase: [6, 0], twoPhases: [6, 38] },
+  overlap: [0, 100]
 } as const
 
 /** Two rival blocks, for a panel. */
-export const smallVoteTable = ({ rows, twice = [] }: VoteTable): Marks =>
+export const smallVoteTable = (rows: readonly Row[]): Marks => [
   rows.map((row, index) =>
     group(placeInGrid([0, 0], { count: rows.length, columns: 1, pitch: PANEL.pitch }, index), [
       block(PANEL.block, row.colour, row.name),
-      firstVotes(PANEL.votes, row, twice),
+      firstVotes(PANEL.votes, row, rows),
       row.committers && [padlock(PANEL.padlock), commitVotes(PANEL.commits, row.colour, row.committers)],
       verdict(PANEL.verdict[row.committers ? 'twoPhases' : 'onePhase'], row, rows)
     ])
-  )
+  ),
+  inTwoQuorums(rows).length > 0 && label(PANEL.overlap, text.twoFinal, { colour: COLOUR.warn, isBold: true })
+]
