@@ -57,7 +57,7 @@ export const longestChainText = {
   'longest-chain-partition': {
     prediction: {
       setup:
-        'Five nodes split into two and three for twenty seconds, and then reconnect. You know that BFT voting finalises nothing during this partition. This time, the nodes are miners.',
+        'Five nodes split into two and three for twenty seconds, and then reconnect. You will see this partition twice: first among miners, and then under BFT voting, where a block needs a quorum.',
       question: 'What does longest chain do?',
       answers: {
         drops: 'Both sides continue, and one side’s blocks are dropped afterwards',
@@ -118,7 +118,7 @@ export const longestChainText = {
     },
     explanation: [
       'The race is a random walk that drifts against the attacker. Each further confirmation cuts its chance by roughly a constant factor, so the risk falls exponentially but never reaches zero. This is probabilistic finality: the recipient chooses how much risk to accept.',
-      'Two formulas predict the risk, and the next question’s chart shows both. Section 11 of the Bitcoin paper assumes that the honest blocks take exactly their average time, which is an approximation. Rosenfeld’s formula allows for their randomness too.'
+      'Two formulas predict the risk, and the lab’s page on double spending shows both. Section 11 of the Bitcoin paper assumes that the honest blocks take exactly their average time, which is an approximation. Rosenfeld’s formula allows for their randomness too.'
     ],
     terms: ['double-spend', 'hash-power', 'confirmation-depth', 'probabilistic-finality', 'majority-attack'],
     transfer: {
@@ -170,7 +170,7 @@ export const longestChainText = {
     terms: ['selfish-mining', 'stale-block', 'fairness'],
     transfer: {
       setup:
-        'A miner with 20 % loses by this strategy if the honest miners stay on their own branch in a tie. But this one is so well connected that, whenever the branches are equally long, every honest miner receives its block first and builds on it (the chart will call this γ = 100 %).',
+        'A miner with 20 % loses by this strategy if the honest miners stay on their own branch in a tie. But this one is so well connected that, whenever the branches are equally long, every honest miner receives its block first and builds on it (the lab calls this γ = 100 %).',
       question: 'What share of the chain’s blocks does it get?',
       answers: { less: 'Still less than 20 %', same: 'Exactly its 20 %', more: 'More than 20 %' },
       expected: 'more',

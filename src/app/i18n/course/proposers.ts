@@ -72,7 +72,7 @@ export const proposersText = {
       answers: { fair: 'About one in five', half: 'About half', always: 'Nearly all' },
       expected: 'fair',
       reason:
-        'All hundred versions contain the same VRF output, so they all lead to the same draw. The flawed rule below uses the previous block’s hash instead. There the node picks a version that makes it win the next draw, and repeats the trick with that block.',
+        'All hundred versions contain the same VRF output, so they all lead to the same draw. A flawed rule uses the previous block’s hash instead. There the node picks a version that makes it win the next draw, and repeats the trick with that block.',
       moment: 'Compare: see the winning streak under the flawed rule'
     },
     inPractice:
@@ -124,7 +124,7 @@ export const proposersText = {
     teacher: {
       goal: 'explain how the selection rule and the timeout decide who can take part.',
       misconception:
-        '“First come, first served” sounds fair. In a network, it measures distance and money. A run this short also shows luck: a fair share is not an exact one.',
+        '“First come, first served” sounds fair. In a network, it measures distance and money. The run shown is close to the mean, and other runs this short are less even: a fair share is not an exact one.',
       activity:
         'Students put a slip on your desk, and the first slip wins. Play three rounds and note where the winners sit. Then wait ten seconds and draw a slip at random.',
       discussion: [
@@ -150,13 +150,13 @@ export const proposersText = {
     terms: ['sybil-attack', 'proof-of-work', 'proof-of-stake', 'proof-of-space'],
     transfer: {
       setup:
-        'Now the chance to propose is proportional to computing power. The five people have equally fast computers, and the attacker runs all sixteen keys on one of them.',
-      question: 'What share of the blocks does the attacker get?',
-      answers: { most: 'Still about four fifths', half: 'About half', fifth: 'About a fifth' },
-      expected: 'fifth',
+        'Chances still follow computing power. The attacker goes back to a single key, and buys three more computers. The other four people keep one computer each, and all computers are equally fast.',
+      question: 'What share of the blocks does that person get now?',
+      answers: { fifth: 'A fifth, as one of five keys', half: 'About half', most: 'About four fifths' },
+      expected: 'half',
       reason:
-        'Sixteen keys share one computer, so each has a sixteenth of its power. Extra identities gain nothing. Buying more computers would: the rule limits influence by wealth, not by person.',
-      moment: 'Watch sixteen miners share one computer, beside the four whose names end in 2'
+        'It owns four of the eight computers. The rule makes extra keys worthless, but it does not give each person one vote: it limits influence by wealth.',
+      moment: 'Watch one miner with half of the computing power'
     },
     inPractice:
       'Bitcoin combines proof of work with the longest chain. Cosmos combines proof of stake with Tendermint. PBFT and Raft assume a known list of members. A Quorumble network, called a room, gives every key a vote by default, which suits only people who trust each other. A room can also require an invitation, stake or space.',
@@ -203,8 +203,8 @@ export const proposersText = {
       },
       expected: 'late',
       reason:
-        'A disk cannot try again as a processor can, so that challenge has no winner. But time brings another one. Under the flawed rule below, only a new block brings a new challenge, so one unlucky challenge halts the chain permanently.',
-      moment: 'Compare: see the flawed rule wait for an answer'
+        'A disk cannot try again as a processor can, so that challenge has no winner. But time brings another one. If only a new block brought a new challenge, one unlucky challenge would halt the chain permanently.',
+      moment: 'Compare: see a chain halt without the clock'
     },
     inPractice:
       'Chia combines proofs of space with a verifiable delay function, which keeps producing challenges as time passes. Filecoin’s storage providers commit to their data on the chain and answer challenges about it. Quorumble’s own proof of space uses real plots, which your own node can create.',

@@ -13,9 +13,12 @@ export const pictureText = {
       `found ${plural(blocks, 'block')} in this run, and lost ${blocks - rewards}`,
     stale: (stale: number, mined: number) => `${stale} of ${mined} blocks became stale`,
     succeeded: (hits: number, attempts: number) => `${hits} of ${attempts} attacks succeeded`,
+    staleShares: 'Blocks that became stale',
+    interval: (ms: number) => `A block every ${ms / 1000} s`,
+    risk: 'Attacks that succeed, if the merchant…',
+    waitingFor: (confirmations: number) => `waits for ${plural(confirmations, 'confirmation')}`,
     longest: 'longest chain',
     shorter: 'stale',
-    full: 'full',
     again: 'Start again',
     extend: (branch: string) => `Mine a block on branch ${branch}`,
     forkTask: 'You find the next blocks. Tap + to mine one. Block A is on the longest chain: can you undo it?',
@@ -32,5 +35,10 @@ export const pictureText = {
       `The two have ${plural(two, 'block')} and the three have ${three}. Each side thinks that its own are confirmed.`,
     splitOutcome: (losers: number, dropped: number) =>
       `Only length counts, not the number of nodes: the ${losers} miners drop ${plural(dropped, 'block')}.`
+  },
+  protocols: {
+    keepsGoing: 'both sides keep going',
+    waits: 'both sides wait',
+    undone: (blocks: number) => (blocks === 0 ? 'nothing undone' : `${plural(blocks, 'block')} undone`)
   }
 }

@@ -11,9 +11,17 @@ export const pictureText = {
     names: (names: number) => `${names} names`,
     stance: (accepts: boolean, leader: string) => `${accepts ? 'votes for' : 'rejects'} ${leader}`,
     leaders: (draws: number) => `The leaders of ${draws} draws`,
-    byList: (node: string) => `By ${node}’s list`,
+    byList: (node: string, isFromChain: boolean) =>
+      `By ${node}’s list, from ${isFromChain ? 'the chain' : 'its own links'}`,
     byFullList: 'By the list of the other six',
-    same: (same: number, draws: number) => `the same in ${same} of ${draws}`
+    same: (same: number, draws: number) => `the same leader in ${same} of ${draws}`,
+    fromLinks: 'Each node lists only those that it has a link to',
+    fromChain: 'from the chain',
+    onChain: 'List and random number are on the chain',
+    side: (nodes: number) => `Side of ${nodes}`,
+    noPartition: 'No partition',
+    ranking: 'ranking',
+    sameOrder: 'the same order'
   },
   lottery: {
     tries: (versions: number) => `${count(versions)} versions of its block`,
@@ -21,11 +29,17 @@ export const pictureText = {
     oneEach: 'one block each',
     smallest: 'smallest hash wins',
     large: 'large hash',
-    oneTicket: 'one ticket for all versions',
+    oneTicketEach: 'one ticket each',
+    perKey: 'one ticket for all versions',
+    sameOutput: 'all have the same VRF output',
+    captions: {
+      manyTries: ['every version', 'counts'],
+      oneTicket: ['only one', 'ticket counts'],
+      slowWins: (wins: number) => ['slow Otter', `wins ${wins}`]
+    },
     wins: 'wins',
     won: (blocks: number) => `Who won ${blocks} blocks`,
     equalShare: 'equal share',
-    share: (node: string, wins: number, blocks: number) => `${node} wins ${wins} of ${blocks}`,
     arrived: 'arrived',
     rules: { ticket: 'The smallest ticket wins', speed: 'The first to arrive wins' },
     tooLate: 'too late'
@@ -34,15 +48,27 @@ export const pictureText = {
     keys: (keys: number) => plural(keys, 'key'),
     seen: (keys: number) => `The network sees ${keys} nodes`,
     unseen: 'It cannot see who owns them',
+    perKey: 'One chance for each key',
+    perComputer: 'One chance for each computer',
+    chance: (computers: number) => `1/${computers}`,
+    captions: { keys: ['keys', 'are free'], computers: ['computers', 'cost money'] },
     computers: 'Its share of the computers',
-    blocks: (blocks: number) => `Its share of ${count(blocks)} blocks, from many runs`
+    blocks: (blocks: number) => `Its share of ${count(blocks)} blocks`
   },
   plots: {
     challenge: 'Challenge: the closest value wins',
     wins: 'wins',
     noDisk: 'no disk',
-    invents: (values: number) => `invents ${count(values)}`,
+    invents: (node: string, values: number) => `${node} invents ${count(values)} values`,
     closest: 'closest',
-    rejected: 'unregistered'
+    rejected: 'rejected',
+    before: 'First, each disk is registered',
+    noChallenge: 'no challenge yet',
+    registered: 'fingerprints on the chain',
+    forged: 'fingerprint made afterwards',
+    captions: { after: ['made after', 'the challenge'], before: ['fixed before', 'the challenge'] },
+    numbered: (number: number) => `Challenge ${number}`,
+    closeEnough: 'close enough',
+    noWinner: 'no winner'
   }
 }

@@ -4,6 +4,7 @@ import { plural } from '../../en'
 
 const share = (rate: number) => `${Math.round(100 * rate)}\u00A0%`
 const count = (value: number) => value.toLocaleString('en-GB')
+const list = (items: readonly string[]) => new Intl.ListFormat('en-GB').format(items)
 
 export const miningText = {
   tree: 'Blocks in their miners’ colours',
@@ -29,14 +30,16 @@ export const longestChainScenes = {
     undone: (miners: string, block: string) =>
       `The longer branch wins, so ${miners} must undo ${block}, which is now stale.`,
     rate: (ms: number, stale: number, mined: number) =>
-      `A fork needs a second block while the first is still travelling, and with one every ${ms / 1000} s, ${share(stale / mined)} of ${mined} blocks become stale.`
+      `A fork needs a second block while the first is still travelling, and with one every ${ms / 1000} s, ${share(stale / mined)} of ${mined} blocks become stale.`,
+    harder: (ms: number) =>
+      `The same five miners now find a block only about every ${ms / 1000} s, and messages are as fast as before.`,
+    stillPossible: 'Two miners can still find blocks A and B at almost the same moment, so forks remain possible.',
+    compared: (before: number, after: number) =>
+      `With ten times as long between blocks, the stale share falls from ${share(before)} to ${share(after)}.`
   },
   partition: {
-    control: {
-      label: 'Computing power of Moth and Fern',
-      options: { equal: '40 %', weak: '10 %', strong: '60 %' }
-    },
-    caption: 'Each side extends its own branch',
+    control: { label: 'The protocol', options: { mining: 'Longest chain', voting: 'Quorum voting' } },
+    caption: 'Longest chain: each side extends its own branch',
     opening: (power: number) =>
       `The network has just split into two miners with ${share(power)} of the computing power, and three with the rest.`,
     alone: (miner: string) => `${miner} finds a block, which needs no votes, so its side accepts it without the other.`,
@@ -45,7 +48,18 @@ export const longestChainScenes = {
     repaired: (miners: string) =>
       `The network is repaired, and ${miners} hear of a chain that is longer than their own.`,
     dropped: (blocks: number, confirmations: number) =>
-      `Only length counts, so they switch and drop ${plural(blocks, 'block')} that had up to ${plural(confirmations, 'confirmation')}.`
+      `Only length counts, so they switch and drop ${plural(blocks, 'block')} that had up to ${plural(confirmations, 'confirmation')}.`,
+    summary: (blocks: number) => `Longest chain keeps going, and then undoes ${plural(blocks, 'block')}.`,
+    voting: {
+      caption: 'Quorum voting: only final blocks join the chain',
+      opening: (quorum: number) =>
+        `The same five nodes are split in the same way, but now a block needs ${quorum} votes.`,
+      short: (two: number, three: number) =>
+        `One side collects ${two} votes and the other ${three}, so neither has a quorum.`,
+      waiting: 'For as long as the partition lasts, no block becomes final on either side.',
+      resumed: 'After the repair the votes get through and the chain grows again, without undoing any final block.',
+      summary: 'Quorum voting waits, and undoes nothing.'
+    }
   }
 }
 
@@ -67,7 +81,13 @@ export const attackScenes = {
       `The attacker keeps mining while it has any real chance, gets ahead by ${secret} blocks to ${honest}, and publishes its branch.`,
     undone: 'The honest miners switch to the longer branch, so P is undone and the attacker has both goods and coin.',
     rate: (percent: number, { hits, total }: Tally) =>
-      `With ${share(percent / 100)} it is the slower side and needs luck, though it must lead only once: it succeeds in ${hits} of ${total} attempts.`
+      `With ${share(percent / 100)} it is the slower side and needs luck, though it must lead only once: it succeeds in ${hits} of ${total} attempts.`,
+    byDepth: (risks: readonly (readonly [depth: number, rate: number])[]) => {
+      const depths = list(risks.map(([depth]) => String(depth)))
+      return risks.every(([, rate]) => rate === 1)
+        ? `Against a majority, waiting does not help: with ${depths} confirmations alike, every attack succeeds.`
+        : `Waiting longer helps: ${depths} confirmations let ${list(risks.map(([, rate]) => share(rate)))} of the attacks succeed.`
+    }
   },
   selfish: {
     control: { label: 'The attacker’s hash power', options: { usual: '40 %', weak: '25 %' } },
@@ -80,10 +100,16 @@ export const attackScenes = {
     overrode: (blocks: number) =>
       `When they find one, it publishes its ${blocks}, and the longer branch makes their block stale.`,
     lostTie:
-      'Its only risk is a tie: with one secret block it just draws level, the honest miners extend their own, and its block is lost.',
+      'A single secret block only ties, and whoever finds the next block wins: this time the honest miners do, so its block is lost.',
     total: (own: number, all: number, { hits, total }: Tally) =>
       `By the end of this run it has found ${own} of ${all} blocks, and earned ${hits} of the ${total} rewards.`,
     rate: (percent: number, { hits, total }: Tally) =>
-      `Over ${count(total)} blocks its ${share(percent / 100)} of the power earns ${share(hits / total)} of the rewards, so ${hits / total > percent / 100 ? 'wasting honest blocks outweighs the lost ties' : 'the lost ties cost more than it gains'}.`
+      `Over ${count(total)} blocks its ${share(percent / 100)} of the power earns ${share(hits / total)} of the rewards, because it wastes ${hits / total > percent / 100 ? 'more of the honest miners’ work than of its own' : 'too many of its own blocks in ties'}.`,
+    connected: {
+      opening: (percent: number) =>
+        `A well-connected attacker with ${share(percent / 100)} of the hash power has found a block, and keeps it secret.`,
+      tied: 'As soon as the honest miners find a block, it publishes its own, and the branches are equally long.',
+      wonTie: 'The honest miners build on the attacker’s block, so it wins the tie and their own block becomes stale.'
+    }
   }
 }

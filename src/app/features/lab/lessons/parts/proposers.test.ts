@@ -2,9 +2,9 @@
  * The verdicts of part 4's questions, and the moments that their links open.
  * @module-tag slow
  */
-import { expect, it } from 'vitest'
+import { expect } from 'vitest'
 import { powerShares } from '../../longestChain/chainStats'
-import { FERN, MOTH, OTTER, firstNodes } from '../../scriptedFaults'
+import { FERN, MOTH, OTTER, QUARTZ, firstNodes } from '../../scriptedFaults'
 import { checkQuestions, expectHalt, inChain, inRun, inTrial, type Claim, type Scene } from '../testing/checkQuestions'
 
 /** Asserts that the node has just won a block, and nearly all of at least ten before it. */
@@ -15,19 +15,11 @@ function expectStreak({ final, at }: Scene, node: number): void {
   )
 }
 
-/** The attacker of the lesson on Sybil attacks runs this many miners. */
-const IDENTITIES = 16
-
-const sybilShare = (share: number): Claim =>
-  inChain(({ trace, moment }) => {
-    const power = powerShares(trace!.script)
-    expect(power).toHaveLength(20)
-    expect(power.slice(0, IDENTITIES).reduce((sum, each) => sum + each)).toBeCloseTo(share)
-    const chain = trace!.blocks.filter(({ id, height }) => height > 0 && moment!.status[id] === 'main')
-    expect(chain.length).toBeGreaterThanOrEqual(10)
-    const mined = chain.filter(({ miner }) => miner < IDENTITIES).length
-    expect(Math.abs(mined / chain.length - share)).toBeLessThanOrEqual(0.1)
-  })
+const halfOfTheChain: Claim = inChain(({ trace, moment }) => {
+  expect(powerShares(trace!.script)[QUARTZ]).toBe(1 / 2)
+  const chain = trace!.blocks.filter(({ id, height }) => height > 0 && moment!.status[id] === 'main')
+  expect([chain.filter(({ miner }) => miner === QUARTZ).length, chain.length]).toEqual([10, 20])
+})
 
 const CLAIMS = {
   'same-leader': inRun(({ partition, height, proposals }) => {
@@ -41,7 +33,7 @@ const CLAIMS = {
     expect(final.at(-1)).toMatchObject({ height, rank: 1, finalAt: at })
     expect(inFlight.filter(({ kind, from }) => kind === 'block' && from === OTTER)).toHaveLength(4)
   }),
-  sybil: sybilShare(1 / 5),
+  sybil: halfOfTheChain,
   'proof-of-space': inTrial(scene => {
     expectHalt(scene, scene.height + 1)
     expect([scene.trace.heights.has(scene.height + 1), scene.script.acts]).toEqual([false, []])

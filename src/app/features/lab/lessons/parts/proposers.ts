@@ -3,84 +3,72 @@ import type { Tally } from '#bridge/lab/longestChainAttacks'
 import { proposersText as text } from '#app/i18n/course/proposers'
 import { facts, runNames } from '#app/i18n/course/results'
 import { sumOf } from '../../attacks/estimates'
-import { measureSybil } from '../../attacks/measurements'
-import { chainHref } from '../../longestChain/chainRuns'
-import { finalBlockAt, finalBlocks } from '../../finalBlocks'
+import { finalBlocks } from '../../finalBlocks'
 import { GRINDER, LAST_OF_FOUR } from '../../flawedRules/flaws'
-import { FERN, MOTH, OTTER, firstNodes, partition, slow } from '../../scriptedFaults'
+import { FERN, MOTH, OTTER, partition } from '../../scriptedFaults'
 import type { Trace } from '../../trace'
-import { answerNear, answerWhere, showRuns, simulate, valueOf } from '../experiments'
-import { flawedRule, hasForked, hasHalted, shareOf, soundRule, type AnswerReader } from '../flawedRuleExperiment'
+import { answerNear, answerWhere, simulate } from '../experiments'
 import type { NamedRun } from '../experiments'
-import type { Experiment, Part } from '../lesson'
+import { flawedRule, hasForked, hasHalted, shareOf, soundRule, withStory } from '../flawedRuleExperiment'
+import type { AnswerReader } from '../flawedRuleExperiment'
+import type { Evidence, Experiment, Part } from '../lesson'
+import { nameOf } from '../scenes/cast'
+import { SLOWNESS, fairness, runWithSlowOtter, tooSlowStory } from '../scenes/fairness'
+import { proofOfSpace, unansweredStory } from '../scenes/proofOfSpace'
+import { grinding, rankingIn, sameLeader, splitRankingStory, vrfStory } from '../scenes/proposers'
 import { repeatAttack } from '../scenes/repeatAttack'
-import { sybilScene } from '../scenes/sybil'
-import { SHARE_RUN_MS, fairness, grinding, proofOfSpace, sameLeader } from '../scenes/proposers'
+import { MANY_KEYS, moreComputers, sybilScene } from '../scenes/sybil'
 
-/** Returns the proposers of block 3 by the rank that each of them claimed. */
-function ranking({ trace }: NamedRun): string[] {
-  const blocks = trace.heights.get(3)!.blocks.map(block => trace.blocks[block]!)
-  return blocks.sort((a, b) => a.rank - b.rank).map(({ proposer }) => trace.room.names[proposer]!)
-}
-
-const rankingInPartition: Experiment = async api => {
-  const whole = await simulate(api, runNames.usual, {})
-  const split = await simulate(api, runNames.split(2, 3), { acts: [partition([MOTH, FERN])] })
+const rankingInPartition: Experiment<Evidence> = async api => {
+  const left = [MOTH, FERN]
+  const whole = await simulate(api, '', {})
+  const split = await simulate(api, '', { acts: [partition(left)] })
   return {
-    answer: ranking(split).join() === ranking(whole).join() ? 'same' : 'different',
-    facts: [facts.ranking(ranking(split))],
-    ...showRuns([whole, split], split, 6030)
+    answer: rankingIn(split).join() === rankingIn(whole).join() ? 'same' : 'different',
+    facts: [],
+    tell: () => splitRankingStory(whole, split, left)
   }
 }
 
 const blocksOfOtter = ({ trace }: NamedRun): number =>
   finalBlocks(trace).filter(({ proposer }) => proposer === OTTER).length
 const shareFact = (run: NamedRun): string =>
-  facts.share(run.name, run.trace.room.names[OTTER]!, blocksOfOtter(run), finalBlocks(run.trace).length)
+  facts.share(run.name, nameOf(OTTER), blocksOfOtter(run), finalBlocks(run.trace).length)
 
 const lotteryOrRace: Experiment = async api => {
-  const acts = [slow(OTTER, 400, 0)]
-  const lottery = await simulate(api, runNames.smallestTicket, { acts }, SHARE_RUN_MS)
-  const race = await simulate(api, runNames.orderOfArrival, { acts, mode: 'firstToQuorum' }, SHARE_RUN_MS)
+  const lottery = await runWithSlowOtter(api, 'lowestHash', SLOWNESS.slow, runNames.smallestTicket)
+  const race = await runWithSlowOtter(api, 'firstToQuorum', SLOWNESS.slow, runNames.orderOfArrival)
   const byTicket = blocksOfOtter(lottery)
   const byArrival = blocksOfOtter(race)
   return {
     answer: answerWhere({ arrival: 2 * byArrival < byTicket, ticket: 2 * byTicket < byArrival, neither: true }),
-    facts: [lottery, race].map(shareFact)
+    facts: [race, lottery].map(shareFact)
   }
 }
 
-const beyondTheTimeout: Experiment = async api => {
-  const run = await simulate(api, runNames.smallestTicket, { acts: [slow(OTTER, 1500, 0)] }, SHARE_RUN_MS)
+const beyondTheTimeout: Experiment<Evidence> = async api => {
+  const run = await runWithSlowOtter(api, 'lowestHash', SLOWNESS.tooSlow)
   const bestTickets = run.trace.blocks.filter(({ proposer, rank }) => proposer === OTTER && rank === 0)
   const won = blocksOfOtter(run)
   return {
     answer: answerWhere({ keeps: won >= bestTickets.length, shrinks: won > 0, none: true }),
-    facts: [facts.bestTickets(run.trace.room.names[OTTER]!, bestTickets.length), shareFact(run)],
-    ...showRuns([run], run, finalBlockAt(run.trace, bestTickets[0]!.height)!.finalAt)
+    facts: [facts.bestTickets(nameOf(OTTER), bestTickets.length)],
+    tell: () => tooSlowStory(run)
   }
 }
 
-/** The linked run shows about fifty blocks, so that the attacker's share is close to its mean. */
-const SYBIL_RUN_MS = 100_000
+const shareOfQuartz = ({ hits, total }: Tally): string | null =>
+  answerNear(hits / total, { fifth: 1 / 5, half: 1 / 2, most: 4 / 5 })
 
-const sybilOutcome = (identities: number, { hits, total }: Tally) => ({
-  answer: answerNear(hits / total, { fifth: 1 / 5, half: 1 / 2, most: 4 / 5 }),
-  facts: [facts.identities(identities, hits / total, total)]
-})
+const chancePerKey: Experiment = async api => {
+  const { keys } = MANY_KEYS
+  const rate = sumOf(await repeatAttack(api, { kind: 'sybil', identities: keys, chances: 'identity' }))
+  return { answer: shareOfQuartz(rate), facts: [facts.identities(keys, rate.hits / rate.total, rate.total)] }
+}
 
-const chancePerKey: Experiment = async api =>
-  sybilOutcome(16, sumOf(await repeatAttack(api, { kind: 'sybil', identities: 16, chances: 'identity' })))
-
-const chanceByPower: Experiment = async api => {
-  const results = valueOf(await measureSybil(api))
-  const { identities, byHashPower } = results.points.at(-1)!
-  const power = firstNodes(identities + results.others).map(node => (node < identities ? 1 : identities))
-  return {
-    ...sybilOutcome(identities, byHashPower),
-    figures: [{ kind: 'sybil', results }],
-    href: chainHref({ seed: 7, nodes: power.length, power, acts: [] }, SYBIL_RUN_MS)
-  }
+const chanceByComputer: Experiment<Evidence> = async api => {
+  const { rate, story } = await moreComputers(api)
+  return { answer: shareOfQuartz(rate), facts: [], tell: () => story }
 }
 
 const agreementOnLeader: AnswerReader = ({ trace: { nodes }, measured }) =>
@@ -113,14 +101,14 @@ export const lessons: Part = {
     text: text.grinding,
     scene: grinding,
     prediction: flawedRule('lowest-block-hash', winsOfGrinder),
-    transfer: soundRule('challenge-is-block-hash', winsAfterFirst)
+    transfer: withStory(soundRule('challenge-is-block-hash', winsAfterFirst), vrfStory)
   },
   fairness: { text: text.fairness, scene: fairness, prediction: lotteryOrRace, transfer: beyondTheTimeout },
-  sybil: { text: text.sybil, scene: sybilScene, prediction: chancePerKey, transfer: chanceByPower },
+  sybil: { text: text.sybil, scene: sybilScene, prediction: chancePerKey, transfer: chanceByComputer },
   'proof-of-space': {
     text: text['proof-of-space'],
     scene: proofOfSpace,
     prediction: flawedRule('plot-not-bound', winsWithoutDisk),
-    transfer: soundRule('challenge-only-from-blocks', fateOfChain)
+    transfer: withStory(soundRule('challenge-only-from-blocks', fateOfChain), unansweredStory)
   }
 }

@@ -1,6 +1,7 @@
 /** Turns a longest-chain run into the steps of a story. Everything that it draws comes from the trace. */
 import type { ChainMessage, ChainTrace } from '#bridge/lab/longestChain'
 import { miningText as text } from '#app/i18n/course/scenes/longestChain'
+import { sceneText } from '#app/i18n/course/screen'
 import { UNKNOWN_AVATAR, simulatedAvatarAt } from '#app/ui/avatars/avatars'
 import { chainMomentAt } from '../../longestChain/chainStats'
 import { treeRows } from '../../longestChain/treeLayout'
@@ -35,6 +36,12 @@ const ROWS = 3
 /** A block's id is its index in the trace. The ids follow the order of mining, and 0 is the genesis. */
 export const blockOf = ({ blocks }: ChainTrace, id: number): ChainTrace['blocks'][number] =>
   required(blocks[id], `block ${id}`)
+
+export const namesOf = ({ names }: ChainTrace, nodes: readonly number[]): string =>
+  sceneText.list(names.filter((_, node) => nodes.includes(node)))
+
+/** Describes a miner in an opening picture. */
+export const searching = () => ({ chips: [{ text: text.searching }] })
 
 /** Returns a function that makes one step, which plays from `from` to `to` and may override what is shown. */
 export function miningSteps(trace: ChainTrace, defaults: MiningOptions) {

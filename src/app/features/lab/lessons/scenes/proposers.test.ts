@@ -1,23 +1,37 @@
 /** @module-tag slow */
-import { expect } from 'vitest'
-import { FERN, MOTH, OTTER, WREN } from '../../scriptedFaults'
-import { checkScene } from '../testing/checkScene'
+import { expect, it } from 'vitest'
+import { FERN, firstNodes, MOTH, OTTER, WREN } from '../../scriptedFaults'
+import { simulate } from '../experiments'
+import { api, checkEvidence, checkScene, votingRun } from '../testing/checkScene'
+import { SLOWNESS, runWithSlowOtter } from './fairness'
 
 const blocksAt = (run, height) => run.trace.blocks.filter(block => block.height === height)
 const blockOf = (run, name, height = 1) => run.blockBy(run.nodes(name)[0], height)
 const votersFor = (run, name, height) => run.senders({ kind: 'vote', block: blockOf(run, name, height) })
 
+/** The proposers of the blocks that are final by now, from this height on. */
+const winnersFrom = (run, height) =>
+  run.trace.timelines
+    .slice(height - 1)
+    .flatMap(({ final }) => [...final.values()].slice(0, 1))
+    .flatMap(({ block, at }) => (at <= run.at ? run.trace.blocks[block].proposer : []))
+const winsOf = (node, winners) => winners.filter(each => each === node).length
+
 const shareFrom = height => [
   /^(\w+) wins (\w+) of these (\d+) blocks, where an equal share would be about (\d+)/,
   (run, name, wins, blocks, equal) => {
-    const proposers = run.trace.timelines.slice(height - 1, height - 1 + Number(blocks)).map(({ final }) => {
-      const [{ block, at }] = final.values()
-      expect(at).toBeLessThanOrEqual(run.at)
-      return run.trace.blocks[block].proposer
-    })
-    expect(proposers.filter(node => node === run.nodes(name)[0])).toHaveLength(wins === 'none' ? 0 : +wins)
+    const winners = winnersFrom(run, height)
+    expect([winsOf(run.nodes(name)[0], winners), winners.length]).toEqual([wins === 'none' ? 0 : +wins, +blocks])
     expect(run.words[0]).toBe(`Who won ${blocks} blocks`)
-    expect(Math.round(proposers.length / run.trace.nodes)).toBe(+equal)
+    expect(Math.round(winners.length / run.trace.nodes)).toBe(+equal)
+  }
+]
+
+const summaryFrom = height => [
+  /^(?:With|By|If) .*, (\w+) wins (\d+) of (\d+) blocks/,
+  (run, name, wins, blocks) => {
+    const winners = winnersFrom(run, height)
+    expect([winsOf(run.nodes(name)[0], winners), winners.length]).toEqual([+wins, +blocks])
   }
 ]
 
@@ -27,7 +41,7 @@ checkScene('same-leader', [
     (run, names, rule) => expect([run.nodes(names), run.measured.agree === 100]).toEqual([[MOTH, FERN], rule === 'but'])
   ],
   [
-    /(\d) nodes draw (\w+) as the leader/,
+    /(\d) nodes draw (\w+) (?:as the leader|and vote)/,
     (run, nodes, name) =>
       expect([run.trace.blocks[blockOf(run, name)].rank, run.trace.heights.get(1).final.size]).toEqual([0, +nodes])
   ],
@@ -39,7 +53,10 @@ checkScene('same-leader', [
         expect([run.heldBy(from, { kind: 'block' }).length, run.sent({ kind: 'vote', from })]).toEqual([1, []])
     }
   ],
-  [/^All (\d) vote for it/, (run, nodes) => expect(run.senders({ kind: 'vote', block: 0 })).toHaveLength(+nodes)],
+  [
+    /^With (lists of their own|the list on the chain),/,
+    (run, source) => expect(run.measured.agree === 100).toBe(source.includes('chain'))
+  ],
   [
     /same leader in (\d+) of these (\d+) draws, and in (\d+)\s%/,
     (run, same, draws, percent) => {
@@ -55,6 +72,23 @@ checkScene('same-leader', [
       ]).toEqual([+same, +percent])
     }
   ]
+])
+
+const rankingOf = run =>
+  blocksAt(run, 3)
+    .toSorted((a, b) => a.rank - b.rank)
+    .map(({ proposer, rank }) => [proposer, rank])
+
+checkEvidence('same-leader', [
+  [/^A partition cuts (.+) off/, (run, names) => expect(run.script.acts).toMatchObject([{ left: run.nodes(names) }])],
+  [
+    /ranks all five, .* both put (\w+) first/,
+    (run, name) => {
+      expect(rankingOf(run).map(([, rank]) => rank)).toEqual([0, 1, 2, 3, 4])
+      expect(rankingOf(run)[0]).toEqual([run.nodes(name)[0], 0])
+    }
+  ],
+  [/exactly the same order/, async run => expect(rankingOf(await simulate(api, '', {}))).toEqual(rankingOf(run))]
 ])
 
 const smallestHash = run => blocksAt(run, 1).toSorted((a, b) => (a.hash < b.hash ? -1 : 1))[0]
@@ -77,8 +111,20 @@ checkScene('grinding', [
       expect([[best.proposer], run.finalisers(1, blockOf(run, name)).length]).toEqual([run.nodes(name), 10])
     }
   ],
-  shareFrom(1)
+  shareFrom(1),
+  summaryFrom(1)
 ])
+
+checkEvidence(
+  'grinding',
+  [
+    [/^Moth has won a block/, run => expect([winnersFrom(run, 1), run.trace.nodes]).toEqual([[MOTH], 5])],
+    [/Moth has one ticket like the others/, run => expect(run.measured.share).toBeCloseTo(20, -1)],
+    shareFrom(2)
+  ],
+  votingRun,
+  'sound'
+)
 
 checkScene('fairness', [
   [
@@ -101,15 +147,33 @@ checkScene('fairness', [
       expect(run.sent({ kind: 'vote' }).map(({ block }) => block)).toEqual(Array(20).fill(blockOf(run, 'Otter')))
     }
   ],
+  shareFrom(1),
+  summaryFrom(1)
+])
+
+it.each([
+  ['slow', firstNodes(5), 1],
+  ['tooSlow', [0, 1, 3, 4], 1.5]
+])('shows a typical run of the lottery when Otter is %s', async (slowness, nodes, tolerance) => {
+  const { trace } = await runWithSlowOtter(api, 'lowestHash', SLOWNESS[slowness])
+  const winners = winnersFrom({ trace, at: Infinity }, 1)
+  const mean = winners.length / nodes.length
+  for (const node of nodes) expect(Math.abs(winsOf(node, winners) - mean)).toBeLessThan(tolerance)
+})
+
+checkEvidence('fairness', [
   [
-    /^By (ticket|order of arrival), Otter wins (\d+) of (\d+)/,
-    (run, rule, wins, blocks) => {
-      const winners = run.trace.timelines
-        .flatMap(({ final }) => [...final.values()].slice(0, 1))
-        .map(({ block }) => run.trace.blocks[block].proposer)
-      expect([run.script.mode === 'lowestHash', winners.filter(node => node === OTTER).length, winners.length]).toEqual(
-        [rule === 'ticket', +wins, +blocks]
-      )
+    /^Otter has the smallest ticket, but/,
+    run => {
+      expect(run.trace.blocks[blockOf(run, 'Otter')].rank).toBe(0)
+      for (const node of [0, 1, 3, 4]) expect(run.heldBy(node, { kind: 'block' })).toEqual([0, 1, 3, 4])
+    }
+  ],
+  [
+    /so the others vote for (\w+)’s, which has the next ticket/,
+    (run, name) => {
+      expect([run.trace.blocks[blockOf(run, name)].rank, votersFor(run, name)]).toEqual([1, [0, 1, 3, 4]])
+      expect(run.heldBy(MOTH, { kind: 'block' })).not.toContain(OTTER)
     }
   ],
   shareFrom(1)
@@ -145,12 +209,46 @@ checkScene('proof-of-space', [
     run => expect([votersFor(run, 'Wren', 2), run.measured.share]).toEqual([[WREN], 0])
   ],
   [
-    /^No stored value is a close match .* after (\S+)\ss, (\w+)’s is good enough/,
-    (run, time, name) => {
-      const block = blockOf(run, name, 2)
-      const [{ rank, madeAt }, [{ sentAt }]] = [run.trace.blocks[block], run.sent({ kind: 'vote', block })]
-      expect([rank, ((sentAt - madeAt) / 1000).toFixed(1), votersFor(run, name, 2).length]).toEqual([1, time, 3])
+    /^Before the challenge is known, (.+) put their disks/,
+    (run, names) => expect([run.nodes(names), run.measured.share]).toEqual([[MOTH, FERN, OTTER], 0])
+  ],
+  [
+    /from a registered disk is (\w+)’s, so its block wins/,
+    (run, name) => {
+      expect(run.samples[run.nodes(name)[0]]).toContain(Math.min(...[0, 1, 2].flatMap(node => run.samples[node])))
+      expect(votersFor(run, name, 2)).toEqual([MOTH, FERN, OTTER])
     }
   ],
-  shareFrom(2)
+  [
+    /^All of these (\d+) blocks go to the nodes that really store/,
+    (run, blocks) => expect([winnersFrom(run, 2).length, winsOf(WREN, winnersFrom(run, 2))]).toEqual([+blocks, 0])
+  ],
+  shareFrom(2),
+  summaryFrom(2)
 ])
+
+/** The trial numbers the winners of a block's second challenge from this rank. */
+const SECOND_CHALLENGE = 256
+const firstLateBlock = run => run.trace.blocks.find(({ rank }) => rank >= SECOND_CHALLENGE)
+
+checkEvidence(
+  'proof-of-space',
+  [
+    [/^Four honest nodes/, run => expect([run.trace.nodes, run.script.acts]).toEqual([4, []])],
+    [
+      /so nobody proposes a block/,
+      run => expect(blocksAt(run, firstLateBlock(run).height).filter(({ madeAt }) => madeAt <= run.at)).toEqual([])
+    ],
+    [
+      /^After (\S+)\ss the clock brings a new challenge, which (\w+) can answer/,
+      (run, time, name) => {
+        const { height, proposer, rank, madeAt } = firstLateBlock(run)
+        const lateMs = madeAt - blocksAt(run, height - 1)[0].madeAt - run.trace.room.intervalMs
+        expect([[proposer], rank, (lateMs / 1000).toFixed(1)]).toEqual([run.nodes(name), SECOND_CHALLENGE, time])
+        expect(winnersFrom(run, height)).toEqual([proposer])
+      }
+    ]
+  ],
+  votingRun,
+  'sound'
+)

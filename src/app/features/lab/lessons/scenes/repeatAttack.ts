@@ -1,12 +1,19 @@
 /** Measures an attack on mining over many runs. */
 import type { SimApi } from '#bridge/api'
+import { ATTACK_LIMITS } from '#bridge/lab/longestChainAttacks'
 import type { Attack, Tally } from '#bridge/lab/longestChainAttacks'
 import { valueOf } from '../experiments'
 
 /** The seed that the attack screens start with. */
 export const SEED = 1
-/** How many runs measure a rate. */
-const RUNS = { doubleSpend: 500, selfishMining: 90, sybil: 30 }
+/** How many runs measure a rate. A selfish miner wins in streaks, so its share needs the most to settle. */
+const RUNS = { doubleSpend: 500, selfishMining: 1500, sybil: 30 }
 
-export const repeatAttack = async (api: SimApi, attack: Attack): Promise<Tally[]> =>
-  valueOf(await api.runAttacks({ attack, seed: SEED, first: 1, count: RUNS[attack.kind] }))
+export async function repeatAttack(api: SimApi, attack: Attack): Promise<Tally[]> {
+  const tallies: Tally[] = []
+  while (tallies.length < RUNS[attack.kind]) {
+    const count = Math.min(ATTACK_LIMITS.batch.max, RUNS[attack.kind] - tallies.length)
+    tallies.push(...valueOf(await api.runAttacks({ attack, seed: SEED, first: tallies.length + 1, count })))
+  }
+  return tallies
+}

@@ -1,58 +1,113 @@
 /** The scene of the Sybil attack. It plays one run, and ends with the rate that many runs measure. */
+import type { SimApi } from '#bridge/api'
+import type { ChainTrace } from '#bridge/lab/longestChain'
 import { SYBIL_OTHERS } from '#bridge/lab/longestChainAttacks'
+import type { Tally } from '#bridge/lab/longestChainAttacks'
 import { pictureText } from '#app/i18n/course/pictures/proposers'
 import { proposersScenes } from '#app/i18n/course/scenes/proposers'
 import { fractionOf } from '#app/ui/drawing/marks'
+import type { Marks } from '#app/ui/drawing/marks'
 import { sumOf } from '../../attacks/estimates'
 import { chainHref } from '../../longestChain/chainRuns'
+import { chainMomentAt } from '../../longestChain/chainStats'
 import { firstNodes, QUARTZ } from '../../scriptedFaults'
 import { valueOf } from '../experiments'
 import { memberOf } from './cast'
-import { keysAlone, keysAndOwners, personOf } from './drawings/keys'
-import { shareBars, winsByNode } from './drawings/shares'
+import { repairing } from './comparison'
+import { chancesByComputer, keysAlone, keysAndOwners, personOf } from './drawings/keys'
+import type { Belongings } from './drawings/keys'
+import { shareBars, winsByNode, winsInPanel } from './drawings/shares'
+import { GREY, key, laptop } from './drawings/things'
 import { repeatAttack } from './repeatAttack'
 import { required } from './required'
 import { defineScene, drawnStep } from './story'
+import type { Story } from './story'
 
-/** The number of blocks that the Sybil attack shows. */
-const SYBIL_BLOCKS = 20
-/** A seed with which the shares of those blocks are typical. */
-const SYBIL_SEED = 583
+const text = proposersScenes.sybil
+const words = pictureText.keys
 
-export const sybilScene = defineScene(
-  proposersScenes.sybil,
-  { opening: { marks: keysAndOwners(16) } },
-  async (api, option, text) => {
-    const identities = option === 'many' ? 16 : 4
+export const MANY_KEYS: Belongings = { keys: 16, computers: 1 }
+const MANY_COMPUTERS: Belongings = { keys: 1, computers: 4 }
+const PEOPLE = SYBIL_OTHERS + 1
+/** The number of blocks that are stacked. */
+const SHOWN_BLOCKS = 20
+/** With these seeds Quartz gets exactly its mean share of those blocks. */
+const TYPICAL_SEEDS = { byKey: 583, byComputer: 97, moreComputers: 76 }
+/** Enough time for the stacked blocks, and for about 600. */
+const RUN_MS = { shown: 80_000, measured: 1_200_000 }
+
+const mine = async (api: SimApi, seed: number, power: number[], until: number): Promise<ChainTrace> =>
+  valueOf(await api.runLongestChain({ seed, nodes: power.length, power, acts: [] }, until))
+
+function firstBlocks(trace: ChainTrace, cheat?: number) {
+  const blocks = trace.blocks.slice(1, SHOWN_BLOCKS + 1)
+  const contest = { nodes: PEOPLE, winners: blocks.map(({ miner }) => personOf(miner)), cheat }
+  const own = blocks.filter(({ miner }) => personOf(miner) === QUARTZ)
+  return { contest, own, end: Math.max(...blocks.map(({ minedAt }) => minedAt)) }
+}
+
+const computersAndBlocks = ({ keys, computers }: Belongings, { hits, total }: Tally): Marks =>
+  shareBars(memberOf(QUARTZ, keys > 1 ? 'byzantine' : undefined), [
+    [words.computers, computers / (SYBIL_OTHERS + computers)],
+    [words.blocks(total), hits / total]
+  ])
+
+const sybilRuns = defineScene(
+  text,
+  { opening: { marks: keysAndOwners(MANY_KEYS, words.perKey) } },
+  async (api, option) => {
     const byPower = option === 'byPower'
-    // Quartz is the fifth node, and every later node is another of its keys.
-    const keys = firstNodes(SYBIL_OTHERS + identities)
-    // Where hash power counts, each honest node has as much as all of Quartz's keys together.
-    const power = keys.map(key => (byPower && key < QUARTZ ? identities : 1))
-    const trace = valueOf(await api.runLongestChain({ seed: SYBIL_SEED, nodes: keys.length, power, acts: [] }, 80_000))
-    const attack = { kind: 'sybil', identities, chances: byPower ? 'hashPower' : 'identity' } as const
+    const { keys } = MANY_KEYS
+    // Quartz is the fifth node, and every later node is another of its keys. Where computing power counts, each
+    // honest node has as much as all of those together.
+    const power = firstNodes(SYBIL_OTHERS + keys).map(node => (byPower && node < QUARTZ ? keys : 1))
+    const trace = await mine(api, byPower ? TYPICAL_SEEDS.byComputer : TYPICAL_SEEDS.byKey, power, RUN_MS.shown)
+    const attack = { kind: 'sybil', identities: keys, chances: byPower ? 'hashPower' : 'identity' } as const
     const rate = sumOf(await repeatAttack(api, attack))
-    const blocks = trace.blocks.slice(1, SYBIL_BLOCKS + 1)
-    const winners = blocks.map(({ miner }) => personOf(miner))
-    const own = blocks.filter(({ miner }) => personOf(miner) === QUARTZ)
+    const { contest, own, end } = firstBlocks(trace, QUARTZ)
     const first = required(own[0], 'a block by Quartz')
-    const end = Math.max(...blocks.map(({ minedAt }) => minedAt))
-    const people = SYBIL_OTHERS + 1
+    const start = byPower
+      ? [drawnStep(text.shared(keys), 0, progress => chancesByComputer(MANY_KEYS, progress))]
+      : [
+          drawnStep(text.opening(keys), 0, () => keysAndOwners(MANY_KEYS, words.perKey)),
+          drawnStep(text.first, first.minedAt, progress =>
+            keysAlone(MANY_KEYS, first.miner, fractionOf(progress, 0, 0.6))
+          )
+        ]
     const steps = [
-      drawnStep(text.opening(identities), 0, () => keysAndOwners(identities)),
-      drawnStep(text.first, first.minedAt, progress =>
-        keysAlone(identities, first.miner, fractionOf(progress, 0, 0.6))
+      ...start,
+      drawnStep(text.count(byPower, power.length, own.length, SHOWN_BLOCKS), end, progress =>
+        winsByNode(contest, progress)
       ),
-      drawnStep(text.count(byPower, keys.length, own.length, SYBIL_BLOCKS), end, progress =>
-        winsByNode(people, winners, progress)
-      ),
-      drawnStep(text.rate(byPower, rate), end, () =>
-        shareBars(memberOf(QUARTZ), [
-          [pictureText.keys.computers, 1 / people],
-          [pictureText.keys.blocks(rate.total), rate.hits / rate.total]
-        ])
-      )
+      drawnStep(text.rate(byPower, rate), end, () => computersAndBlocks(MANY_KEYS, rate))
     ]
-    return { steps, href: chainHref(trace.script, end) }
+    const summary = drawnStep(text.summary(byPower, own.length, SHOWN_BLOCKS), end, () =>
+      byPower
+        ? winsInPanel(contest, laptop([0, 0]), words.captions.computers)
+        : winsInPanel(contest, key([0, 0], GREY), words.captions.keys)
+    )
+    return { steps, summary, href: chainHref(trace.script, end) }
   }
 )
+export const sybilScene = repairing(sybilRuns, ['many', 'byPower'], 'rows')
+
+/** Runs a network in which Quartz has bought more computers. `rate` is its share of the chain. */
+export async function moreComputers(api: SimApi): Promise<{ rate: Tally; story: Story }> {
+  const { computers } = MANY_COMPUTERS
+  const power = firstNodes(PEOPLE).map(node => (node === QUARTZ ? computers : 1))
+  const trace = await mine(api, TYPICAL_SEEDS.moreComputers, power, RUN_MS.measured)
+  const { status } = chainMomentAt(trace, trace.until)
+  const chain = trace.blocks.slice(1).filter(({ id }) => status[id] === 'main')
+  const rate = { hits: chain.filter(({ miner }) => miner === QUARTZ).length, total: chain.length }
+  const { contest, own, end } = firstBlocks(trace)
+  const { bought } = text
+  const steps = [
+    drawnStep(bought.opening(computers), 0, () => keysAndOwners(MANY_COMPUTERS, words.perComputer)),
+    drawnStep(bought.chances(computers, SYBIL_OTHERS + computers), 0, progress =>
+      chancesByComputer(MANY_COMPUTERS, progress)
+    ),
+    drawnStep(bought.count(own.length, SHOWN_BLOCKS), end, progress => winsByNode(contest, progress)),
+    drawnStep(bought.rate(rate), trace.until, () => computersAndBlocks(MANY_COMPUTERS, rate))
+  ]
+  return { rate, story: { steps, href: chainHref(trace.script, end) } }
+}

@@ -3,6 +3,8 @@ import { expect } from 'vitest'
 import { confirmations } from '#bridge/lab/longestChain'
 import { parseChainLink } from '#bridge/lab/longestChainLink'
 import { parseRoute } from '#app/shell/routes'
+import { powerShares } from '../../longestChain/chainStats'
+import { repeatAttack } from '../scenes/repeatAttack'
 import { api } from './checkScene'
 
 /** Returns ways to ask about a trace at the end of a step. */
@@ -37,15 +39,15 @@ export const attackRun =
   }
 
 export const sum = numbers => numbers.reduce((total, each) => total + each, 0)
-export const powerOf = ({ script: { power } }, nodes) => (100 * sum(nodes.map(node => power[node]))) / sum(power)
+export const powerOf = ({ script }, nodes) => Math.round(100 * sum(nodes.map(node => powerShares(script)[node])))
 export const by = (blocks, ...miners) => blocks.filter(({ miner }) => miners.includes(miner))
 
-export async function measured(attack, count) {
-  const { value } = await api.runAttacks({ attack, seed: 1, first: 1, count })
-  return [sum(value.map(({ hits }) => hits)), sum(value.map(({ total }) => total))]
+export async function measured(attack) {
+  const tallies = await repeatAttack(api, attack)
+  return [sum(tallies.map(({ hits }) => hits)), sum(tallies.map(({ total }) => total))]
 }
 
-export async function expectShare(attack, runs, blocks, percent) {
-  const [hits, total] = await measured(attack, runs)
+export async function expectShare(attack, blocks, percent) {
+  const [hits, total] = await measured(attack)
   expect([total, Math.round((100 * hits) / total)]).toEqual([+blocks.replace(',', ''), +percent])
 }

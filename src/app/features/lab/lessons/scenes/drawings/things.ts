@@ -1,5 +1,6 @@
 /** Everyday objects for the lessons' drawings. Each is drawn around the given point. */
-import { solid } from '#app/ui/drawing/figures'
+import { portrait, solid } from '#app/ui/drawing/figures'
+import type { Member } from '#app/ui/drawing/figures'
 import { box, COLOUR, disc, group, label, line, moved, path } from '#app/ui/drawing/marks'
 import type { Marks, Point } from '#app/ui/drawing/marks'
 
@@ -50,4 +51,13 @@ export const ticket = (at: Point, colour: string, words: string, scale = 1): Mar
 export const magnifier = (at: Point): Marks => [
   line(moved(at, 5, 5), moved(at, 12, 12), { stroke: COLOUR.text, width: 3.5 }),
   disc(at, 7, { fill: COLOUR.card, stroke: COLOUR.text, width: 2 })
+]
+
+/** How far a name lies below its portrait. */
+const NAME_DROP = 10
+
+/** A node with its name. Unlike `member`, it leaves the room below the name free, so only the horns mark a cheat. */
+export const namedPortrait = (at: Point, who: Member, size: number): Marks => [
+  portrait(at, who, size),
+  label(moved(at, 0, size / 2 + NAME_DROP), who.name, { isBold: true, size: 12.5 })
 ]
