@@ -292,14 +292,20 @@ describe('the auction', () => {
 })
 
 describe('the dice', () => {
-  it('say that a reload has lost the secret', async () => {
+  it('keep the secret across a reload, and say so if the device has lost it', async () => {
     const server = await serve()
     const page = await enter(`${server.url}/examples/dice.html`, 'Ada', /two players/)
     await press(page, 'Commit')
     await page.getByText('secret hidden').waitFor()
     await says(page, /two players/)
     await page.reload()
-    await says(page, /cannot reveal your secret/)
+    await page.getByText('secret hidden').waitFor()
+    await says(page, /two players/)
+    await page.evaluate(() => {
+      for (const key of Object.keys(localStorage)) if (key.startsWith('dice-1 ')) localStorage.removeItem(key)
+    })
+    await page.reload()
+    await says(page, /does not have your secret/)
   })
 })
 
