@@ -6,4 +6,5 @@
 import { register } from 'tsx/esm/api'
 
 register()
-await import(new URL('./workbenchService.ts', import.meta.url).href)
+// No top-level await, because Node 20 can abort if a thread is terminated as such a module starts.
+void import(new URL('./workbenchService.ts', import.meta.url).href)

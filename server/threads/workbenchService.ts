@@ -2,5 +2,5 @@
 import { parentPort } from 'node:worker_threads'
 import { serveWorkbench } from '#platform/sandbox/serveWorkbench'
 
-// The port queues jobs until it has a listener.
-parentPort?.on('message', await serveWorkbench(note => parentPort?.postMessage(note)))
+// The port queues jobs until it has a listener. workbenchEntry.mjs says why this is not awaited.
+void serveWorkbench(note => parentPort?.postMessage(note)).then(serve => parentPort?.on('message', serve))
