@@ -91,11 +91,12 @@ export class EarlierRecording {
   }
 
   /**
-   * Compares the effects of one step, apart from its wake-up and the journal, which earlier releases lack.
+   * Compares the effects of one step, apart from its wake-up, and from the journal if the release had none.
    * @returns the index of the first effect that differs, or -1
    */
   compare(allEffects: readonly Effect[], recorded: readonly string[]): number {
-    const effects = allEffects.filter(({ type }) => type !== 'wake' && type !== 'keepJournal')
+    const isNewJournal = (effect: Effect) => effect.type === 'keepJournal' && !recorded.includes(this.#hashOf(effect))
+    const effects = allEffects.filter(effect => effect.type !== 'wake' && !isNewJournal(effect))
     const hashes = effects.map(this.#hashOf)
     for (const hash of recorded) if (!hashes.includes(hash)) this.#unmatched.add(hash)
     effects.forEach((effect, i) => {
