@@ -13,7 +13,7 @@ import { waitForPlots } from './support/plots'
 import { withReport } from './support/report'
 import { startServer } from './support/server'
 import { startStaticServer, type StaticServer } from './support/staticServer'
-import { scaleTimeout } from './support/wait'
+import { scaleTimeout, waitFor } from './support/wait'
 
 /** Browser storage is tied to an origin, so the page must be served at its original address. */
 const ORIGINAL_HOST = '127.0.0.1:8320'
@@ -31,8 +31,8 @@ async function unpack(archive: string): Promise<string> {
 const remove = (folder: string) => rm(folder, { recursive: true, force: true, maxRetries: 5 })
 
 /** Starts a browser in which the original address leads to this port. */
-async function openProfile(profile: string, port: number): Promise<BrowserContext> {
-  const options = await launchOptions([`--host-resolver-rules=MAP ${ORIGINAL_HOST} 127.0.0.1:${port}`])
+async function openProfile(profile: string, port: number, original = ORIGINAL_HOST): Promise<BrowserContext> {
+  const options = await launchOptions([`--host-resolver-rules=MAP ${original} 127.0.0.1:${port}`])
   const context = await chromium.launchPersistentContext(profile, options)
   context.setDefaultTimeout(scaleTimeout(START_MS))
   return context
@@ -345,5 +345,40 @@ describe('browser data from release b312a0f4', () => {
     await tab.getByText('Replay: the class as it was').waitFor()
     await tab.getByRole('slider').press('End')
     await tab.getByText('Café or <b>tea</b>?').first().waitFor()
+  })
+})
+
+describe('browser data from release 7d81f30b', () => {
+  const HOST = '127.0.0.1:8330'
+
+  async function openRoom() {
+    const folder = await unpack('7d81f30b/server/midnight-outbox.tar.gz')
+    onTestFinished(() => remove(folder))
+    const profile = await unpack('7d81f30b/browser/profile-outbox-8330.tar.gz')
+    onTestFinished(() => remove(profile))
+    const server = await startServer({ dataDir: join(folder, 'data') })
+    onTestFinished(() => server.stop())
+    const context = await openProfile(profile, server.port, HOST)
+    onTestFinished(() => context.close())
+    return { server, context }
+  }
+
+  it('sends each action of the pixel wall’s outbox once and in order', async () => {
+    const { server, context } = await openRoom()
+    await openPage(context, `http://${HOST}/examples/pixels.html`)
+    const painted = async (): Promise<number[]> => {
+      const { messages } = await (await fetch(`${server.url}/api/channels/pixels-1`)).json()
+      return messages.slice(1).flatMap(({ text }: { text: string }) => JSON.parse(text).pixels)
+    }
+    const pixels = await waitFor('the stored actions', painted, all => all.length >= 16, START_MS)
+    expect(pixels).toEqual(Array.from({ length: 16 }, (_, i) => i + 1))
+  })
+
+  it('opens the saved class', async () => {
+    const tab = await openPage((await openRoom()).context, `http://${HOST}/#/class/past`)
+    await tab.getByLabel('Open a saved class').setInputFiles(sample('7d81f30b/class/quorumble-class.json'))
+    await tab.getByText('Replay: the class as it was').waitFor()
+    await tab.getByRole('slider').press('End')
+    await tab.getByText('#49').first().waitFor()
   })
 })

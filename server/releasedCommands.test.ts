@@ -2,7 +2,7 @@
  * Checks that `check` and `try` accept the files of earlier releases, and print what those printed.
  * @module-tag slow
  */
-import { readdirSync, readFileSync } from 'node:fs'
+import { copyFileSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it, vi } from 'vitest'
 import { runCheckCommand } from './cli/check/checkCommand'
@@ -11,6 +11,7 @@ import { verifyProofFile } from './cli/verifyCommand'
 import { checkProtocol } from './library/library'
 import {
   fieldsOf,
+  RELEASE_7D81F30B,
   RELEASE_83BDF80B as samples,
   RELEASE_A177DE3B,
   RELEASE_B312A0F4,
@@ -152,6 +153,38 @@ describe('quorumble check, given the files of b312a0f4,', () => {
     expect(readdirSync(feedback).sort()).toEqual(readdirSync(released).sort())
     const { out } = await check(join(released, '002-Ben-Okafor-102.js'), 'assignment.toml', '--json')
     expect(JSON.parse(out)).toMatchObject({ violation: 'agreement', replayed: 'failed' })
+  })
+})
+
+describe('quorumble check, given the files of 7d81f30b,', () => {
+  const path = name => RELEASE_7D81F30B.path(`workbench/${name}`)
+  const text = name => RELEASE_7D81F30B.text(`workbench/${name}`)
+  const check = (name, ...flags) =>
+    capture(() => runCheckCommand([path(name), '--assignment', path('assignment.toml'), '--runs', '100', ...flags]))
+
+  async function gradebookOf(platform, ...flags) {
+    const folder = scratchFolder()
+    copyFileSync(path(`${platform}.csv`), join(folder, 'course.csv'))
+    expect((await check(`${platform}.zip`, '--gradebook', join(folder, 'course.csv'), ...flags)).result).toBe(1)
+    return readFileSync(join(folder, 'course-graded.csv'), 'utf8')
+  }
+
+  it('writes the same results for Gradescope', async () => {
+    const file = join(scratchFolder(), 'results.json')
+    await check('protocol.js', '--gradescope', file)
+    const { score, tests, extra_data } = JSON.parse(text('results.json'))
+    expect(JSON.parse(readFileSync(file, 'utf8'))).toMatchObject({ score, tests, extra_data })
+  })
+
+  it('writes the same worksheet for Moodle', async () => {
+    expect(await gradebookOf('moodle')).toBe(text('moodle-graded.csv'))
+  })
+
+  it('writes the same grades for Canvas, and nothing that an upload would restore', async () => {
+    const graded = await gradebookOf('canvas', '--column', '72')
+    expect(graded).toMatch(/Zoë.*,20\.00\r?$/m)
+    expect(graded).toMatch(/Ben.*,4\.00\r?$/m)
+    expect(graded.match(/\(\d+\)/g)).toEqual(['(72)'])
   })
 })
 
