@@ -21,6 +21,16 @@ export const FEATURES = {
     specs: ['node', 'committee', 'timeout'],
     slowTests: ['src/sim/scenarios/']
   },
+  'full node': {
+    sources: ['src/node/full/', 'src/node/base/', 'src/node/runtime/driver/', 'src/node/runtime/nodeRuntime.'],
+    specs: ['node', 'serverRestart', 'stateSync', 'transactions', 'committee'],
+    slowTests: ['src/sim/scenarios/', 'server/testnet/']
+  },
+  state: {
+    sources: ['src/core/state/'],
+    specs: ['transactions', 'light', 'stateSync', 'released'],
+    slowTests: ['src/core/transactions/', 'src/sim/scenarios/', 'server/released']
+  },
   families: {
     sources: ['src/core/families/', `${PAGE}/live/`, `${PAGE}/why/`],
     specs: ['turns', 'families', 'firstWin']
@@ -94,6 +104,11 @@ export const FEATURES = {
     specs: ['serverRestart', 'reverseProxy', 'classAddress', 'emptyRoom']
   },
   package: { sources: ['scripts/build/', 'server/cli/'], specs: ['installed', 'installedTestnet'] },
+  grading: {
+    sources: ['server/cli/check/', 'deploy/gradescope/'],
+    specs: ['installed'],
+    slowTests: ['server/cli/check/gradescope.']
+  },
   testnet: {
     sources: [`${PAGE}/testnet/`, 'server/testnet/', 'src/node/testnet/'],
     specs: ['testnet', 'testnetCommand', 'installedTestnet']

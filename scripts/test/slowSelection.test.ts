@@ -36,6 +36,16 @@ describe('the slow tests of a change', () => {
     expect(unknown).toEqual([])
   })
 
+  it.each([
+    ['src/node/full/nodeCore.ts', specFile('serverRestart')],
+    ['src/core/state/worldState.ts', 'src/core/state/witness.test.ts'],
+    ['deploy/gradescope/run_autograder', 'server/cli/check/gradescope.test.ts']
+  ])('to %s include %s, whichever shard the commit would get', (path, test) => {
+    const { tests, unknown } = selectSlowTests([path])
+    expect(takeWithin(tests, 15 * 60, secondsIn('all')).taken).toContain(test)
+    expect(unknown).toEqual([])
+  })
+
   it('cannot be told for configuration, or for source that most features import', () => {
     const changed = ['vite.config.ts', 'src/core/result.ts']
     expect(selectSlowTests([...changed, 'CHANGELOG.md']).unknown).toEqual(changed)
