@@ -16,6 +16,7 @@ import { newKey, signTransaction, startNode } from '#server/library/library'
 import { openNode } from '#server/node/openNode'
 import { readOptions } from '#server/cli/options/options'
 import { startServer } from '#server/server'
+import { keepExamples } from './keptExamples'
 
 export interface ApiExample {
   endpoint: Endpoint
@@ -191,12 +192,14 @@ function renderRequest({ endpoint, command, type, body }: ApiExample): string {
 export const renderEndpointIntro = ({ method, path, description }: Endpoint): string =>
   `## ${method} ${path.replace(/[<>]/g, '\\$&')}\n\n${description}\n`
 
-export async function renderApiPage(examples: readonly ApiExample[]): Promise<string> {
+/** @param previous the page as it is, whose examples are kept unless their form has changed */
+export async function renderApiPage(examples: readonly ApiExample[], previous = ''): Promise<string> {
   const sections: string[] = []
-  for (const apiExample of examples)
-    sections.push(
-      `${renderEndpointIntro(apiExample.endpoint)}${renderRequest(apiExample)}${showsResponse(apiExample.endpoint) ? `\n${await renderResponse(apiExample)}\n` : ''}`
-    )
+  for (const example of examples) {
+    const intro = renderEndpointIntro(example.endpoint)
+    const response = showsResponse(example.endpoint) ? `\n${await renderResponse(example)}\n` : ''
+    sections.push(keepExamples(`${intro}${renderRequest(example)}${response}`, previous))
+  }
   return `# HTTP API
 
 The server provides this API on the same port as the web page (see [Hosting](../HOSTING.md)). Every endpoint under \`/api\` returns JSON, or a stream of it. [\`openapi.json\`](../openapi.json) describes the parameters, responses and error codes in OpenAPI 3.1.

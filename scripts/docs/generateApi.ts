@@ -3,7 +3,7 @@
  * the page, or with `--write` writes it to docs/reference/API.md and the OpenAPI description to
  * docs/openapi.json.
  */
-import { writeFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { collectApiExamples, renderApiPage } from './apiPage'
 import { buildOpenApi } from './openApi'
 import { parseFlags } from '../build/parseFlags.mjs'
@@ -12,7 +12,8 @@ const { values } = parseFlags({ options: { write: { type: 'boolean', default: fa
 // The server that supplies the examples reads this file.
 if (values.write)
   writeFileSync(new URL('../../docs/openapi.json', import.meta.url), `${JSON.stringify(buildOpenApi(), null, 2)}\n`)
-const page = await renderApiPage(await collectApiExamples())
-if (values.write) writeFileSync(new URL('../../docs/reference/API.md', import.meta.url), page)
+const pageFile = new URL('../../docs/reference/API.md', import.meta.url)
+const page = await renderApiPage(await collectApiExamples(), readFileSync(pageFile, 'utf8'))
+if (values.write) writeFileSync(pageFile, page)
 else console.log(page)
 process.exit(0)
