@@ -90,15 +90,20 @@ export interface Tally {
   needed: number
 }
 
+/** The space between two seats. */
+const SEAT_GAP = 5
+
+export const seatPlace = (row: Point, needed: number, size: number, seat: number): Point =>
+  placeInGrid(row, { count: needed, pitch: [size + SEAT_GAP, 0] }, seat)
+
 /** One seat for each vote that a block needs. Votes beyond those are counted beside the row. */
 export function seats(at: Point, { colour, voters, needed }: Tally, size = 22): Marks {
-  const pitch = size + 5
-  const width = needed * pitch + 8
+  const width = needed * (size + SEAT_GAP) + 8
   const surplus = voters.length - needed
   return [
     box(at, [width, size + 12], surplus >= 0 ? { ...CARD, stroke: COLOUR.good, width: 2 } : CARD, 10),
     Array.from({ length: needed }, (_, seat) => {
-      const place = placeInGrid(at, { count: needed, pitch: [pitch, 0] }, seat)
+      const place = seatPlace(at, needed, size, seat)
       const voter = voters[seat]
       return voter === undefined ? disc(place, size / 2 - 1, EMPTY) : vote(place, voter, colour, size)
     }),

@@ -44,7 +44,9 @@
       />
       <div class="about">
         <span>
-          <b>{name}</b>{#if role}<i class={{ cheat: role === text.roles.byzantine }}>{role}</i>{/if}
+          <b>{name}</b>{#if role}<i
+              class={{ warn: isDown || role === text.roles.slow, cheat: role === text.roles.byzantine }}>{role}</i
+            >{/if}
         </span>
         {#each chips as { block, text: words, tone, seats }, i (i)}
           <span class={['chip', tone, { worded: words }]}>
@@ -141,7 +143,7 @@
   }
   i {
     margin-inline-start: 0.3em;
-    color: var(--warn);
+    color: var(--muted);
     font-size: 0.9em;
     font-style: normal;
     font-weight: 600;
@@ -164,6 +166,7 @@
     box-shadow: 0 0 0 0.5px;
     color: var(--good);
   }
+  i.warn,
   .chip.warn {
     color: var(--warn);
   }

@@ -34,7 +34,17 @@ describe('a lesson that compares runs', { tags: 'slow' }, () => {
     ['partition', 2],
     ['quorum-overlap', 2],
     ['fault-threshold', 4],
+    ['longest-chain-partition', 2],
+    // A flawed rule and its repair.
+    ['own-block', 2],
+    ['validity', 2],
+    ['quorum-size', 2],
+    ['two-phases', 2],
     ['veto', 2],
+    ['same-leader', 2],
+    ['grinding', 2],
+    ['sybil', 2],
+    ['proof-of-space', 2],
     ['forced-recovery', 2],
     ['fairness', 2]
   ])('plays all runs of %s before its verdict, and ends with them together', async (slug, runs) => {

@@ -1,12 +1,12 @@
 /** Draws the candidate blocks with their seats, and below them what each of four nodes says and votes for. */
 import { pictureText } from '#app/i18n/course/pictures/agreement'
 import { drawingText } from '#app/i18n/ui/drawings'
-import { block, CARD, member, portrait, seats, tag, vote } from '#app/ui/drawing/figures'
+import { block, CARD, member, portrait, seats, tag, vote, seatPlace } from '#app/ui/drawing/figures'
 import { arrow, between, box, group, label, MIDDLE, moved, note, path, placeInGrid } from '#app/ui/drawing/marks'
 import type { Marks, Point } from '#app/ui/drawing/marks'
 import { firstNodes } from '#app/features/lab/scriptedFaults'
 import { avatarOf, colourOf, memberOf, nameOf, quorumOf } from '../cast'
-import { seatPlace, tallyOf } from './seating'
+import { tallyOf } from './seating'
 
 const text = pictureText.ballot
 

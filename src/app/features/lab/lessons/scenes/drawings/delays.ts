@@ -1,6 +1,6 @@
 /** Draws the messages of one block along an axis of time, as papers do, for a usual and a slower network. */
 import { pictureText } from '#app/i18n/course/pictures/realSystems'
-import { block, portrait, solid, tinted } from '#app/ui/drawing/figures'
+import { portrait, solid, tinted } from '#app/ui/drawing/figures'
 import { arrow, bar, between, COLOUR, face, group, label, line, MIDDLE, moved, note, path } from '#app/ui/drawing/marks'
 import type { Marks, Point } from '#app/ui/drawing/marks'
 import { firstNodes, MOTH, OTTER } from '#app/features/lab/scriptedFaults'
@@ -9,8 +9,17 @@ import { avatarOf, memberOf } from '../cast'
 const text = pictureText.delays
 
 export const HOPS = ['block', 'vote', 'final'] as const
-const HOP_COLOURS = ['#3d8bee', '#e8801a', '#2fa36b']
+/** Every message is about one block, so all have its colour. It is dark enough for a thin line. */
+const BLOCK_COLOUR = '#3d8bee'
 const NODES = firstNodes(5)
+/** The heading of each network's diagram. */
+const DIAGRAM_TOP = { usual: 16, slower: 150 }
+/** The nodes' lines of time, below a heading. The hops' bars take one more row. */
+const LANES = { left: 32, width: 290, top: 22, pitch: 15, barRow: 5.2 }
+const HEADING = { left: 10, right: 330 }
+const LEGEND_AT: Point = [32, 284]
+/** The width of one entry of the legend. */
+const LEGEND_PITCH = 86
 
 /** The messages of one kind, and when the last node has what it needs of them. Times count from the proposal. */
 export interface Hop {
@@ -19,24 +28,29 @@ export interface Hop {
 }
 
 function diagram(top: number, heading: string, hops: readonly Hop[], axisMs: number, progress: number): Marks {
-  const at = (node: number, time: number): Point => [32 + (290 * time) / axisMs, top + 22 + 15 * node]
+  const at = (node: number, time: number): Point => [
+    LANES.left + (LANES.width * time) / axisMs,
+    top + LANES.top + LANES.pitch * node
+  ]
   const drawn = hops.map(({ messages, doneAt }, i) => {
-    const colour = HOP_COLOURS[i] ?? ''
     const grown = i === hops.length - 1 ? progress : 1
-    const start = at(5.2, hops[i - 1]?.doneAt ?? 0)
-    const end = at(5.2, doneAt)
+    const start = at(LANES.barRow, hops[i - 1]?.doneAt ?? 0)
+    const end = at(LANES.barRow, doneAt)
     return [
       messages.map(({ from, to, sentAt, arriveAt }) =>
-        line(at(from, sentAt), between(at(from, sentAt), at(to, arriveAt), grown), { stroke: colour, width: 1.1 })
+        line(at(from, sentAt), between(at(from, sentAt), at(to, arriveAt), grown), {
+          stroke: BLOCK_COLOUR,
+          width: HOPS[i] === 'block' ? 2.2 : 1
+        })
       ),
-      bar(start, [grown * (end[0] - start[0]), 16], tinted(colour)),
+      bar(start, [grown * (end[0] - start[0]), 16], tinted(BLOCK_COLOUR)),
       grown === 1 && label(between(start, end, 0.5), String(i + 1), { isBold: true })
     ]
   })
   const last = hops.at(-1)
   return [
-    label([10, top], heading, { anchor: 'start', isBold: true }),
-    last && progress === 1 && label([330, top], text.ms(last.doneAt), { anchor: 'end', isBold: true }),
+    label([HEADING.left, top], heading, { anchor: 'start', isBold: true }),
+    last && progress === 1 && label([HEADING.right, top], text.ms(last.doneAt), { anchor: 'end', isBold: true }),
     NODES.map(node => [
       face(moved(at(node, 0), -14, 0), avatarOf(node), 14),
       line(at(node, 0), at(node, axisMs), { stroke: COLOUR.line })
@@ -54,13 +68,12 @@ export function twoNetworks(
   progress = 1
 ): Marks {
   const axisMs = Math.max(1, ...slower.flatMap(({ messages }) => messages.map(({ arriveAt }) => arriveAt)))
-  const legend = HOPS.slice(0, count).map((kind, i) => [
-    block([36 + 86 * i, 284], HOP_COLOURS[i] ?? '', String(i + 1), 17),
-    label([50 + 86 * i, 284], text.hops[kind], { anchor: 'start' })
-  ])
+  const legend = HOPS.slice(0, count).map((kind, i) =>
+    label(moved(LEGEND_AT, LEGEND_PITCH * i, 0), `${i + 1}. ${text.hops[kind]}`, { anchor: 'start' })
+  )
   return [
-    diagram(16, text.usual, usual.slice(0, count), axisMs, progress),
-    diagram(150, text.slower(extraMs), slower.slice(0, count), axisMs, progress),
+    diagram(DIAGRAM_TOP.usual, text.usual, usual.slice(0, count), axisMs, progress),
+    diagram(DIAGRAM_TOP.slower, text.slower(extraMs), slower.slice(0, count), axisMs, progress),
     legend
   ]
 }
@@ -87,7 +100,7 @@ export function protocolSteps(): Marks {
       steps.map((step, i) =>
         group(
           [62 + 107 * i, 76 + 62 * row],
-          [path('M-50-14H42l11 14-11 14H-50z', tinted(HOP_COLOURS[i] ?? '')), label([-2, 0], step)]
+          [path('M-50-14H42l11 14-11 14H-50z', tinted(BLOCK_COLOUR)), label([-2, 0], step)]
         )
       )
     ]

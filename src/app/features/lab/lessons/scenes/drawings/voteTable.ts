@@ -1,7 +1,7 @@
 /** Draws a row for each block, with seats for its first votes and, if there is a second phase, for its commit votes. */
 import { pictureText } from '#app/i18n/course/pictures/safety'
 import { drawingText } from '#app/i18n/ui/drawings'
-import { block, cross, member, seats, stopwatch, tag, tick } from '#app/ui/drawing/figures'
+import { block, cross, member, seats, stopwatch, tag, tick, seatPlace } from '#app/ui/drawing/figures'
 import type { Tone } from '#app/ui/drawing/figures'
 import {
   box,
@@ -21,7 +21,7 @@ import type { Marks, Point } from '#app/ui/drawing/marks'
 import { firstNodes } from '#app/features/lab/scriptedFaults'
 import { memberOf, quorumOf } from '../cast'
 import type { BlockLook } from '../story'
-import { seatPlace, tallyOf } from './seating'
+import { tallyOf } from './seating'
 import { GREY } from './things'
 
 const text = pictureText.voteTable
