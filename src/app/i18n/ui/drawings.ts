@@ -2,6 +2,7 @@
 export const drawingText = {
   faults: { crashed: 'crashed', byzantine: 'Byzantine', slow: 'slow', cutOff: 'cut off' },
   final: 'final',
+  fork: 'fork',
   waits: 'waits',
   signed: 'signed',
   oneSigner: ['one', 'signer'],

@@ -5,7 +5,8 @@
  * 1. A seat, which is a dashed circle until a vote fills it, is a vote that a block needs. A full row is a quorum.
  * 2. A vote has the colour of its block. Its shape says who cast it.
  * 3. Red marks only a cheat: a node that breaks the rules on purpose, and what it has forged or gained.
- *    Anything else that goes wrong, such as a crash, a timeout, a halt or a fork, is amber. Green is a success.
+ *    Anything else that goes wrong, such as a crash, a timeout, a halt or a fork, is amber. Green is a success, also
+ *    that of a defence.
  * 4. Different things look different, so no two messages share a signature.
  */
 import { drawingText as text } from '../../i18n/ui/drawings'
@@ -32,6 +33,12 @@ export function tag(at: Point, words: string, tone: Tone): Marks {
     label(at, words, { colour, isBold: true, size: 12.5 })
   ]
 }
+
+/** A fork is the worst outcome, so its verdict is the only one that is filled. */
+export const forkTag = (at: Point, words = text.fork): Marks => [
+  box(at, [22 + 6.6 * words.length, 24], { fill: COLOUR.warn }, 8),
+  label(at, words, { colour: COLOUR.card, isBold: true, size: 14 })
+]
 
 export const tick = (at: Point, stroke = COLOUR.good): Marks => group(at, path('M-6 0l4 5 8-10', { stroke, width: 3 }))
 export const cross = (at: Point, scale = 1, tone: Tone = 'warn'): Marks =>
