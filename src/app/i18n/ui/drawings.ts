@@ -5,7 +5,7 @@ export const drawingText = {
   fork: 'fork',
   waits: 'waits',
   signed: 'signed',
-  oneSigner: ['one', 'signer'],
+  bothVerify: ['both', 'verify'],
   timeout: 'timeout',
   block: (name: string | number) => `Block ${name}`,
   votes: (votes: number, needed: number) => `${votes} ${votes === 1 ? 'vote' : 'votes'}, ${needed} needed`,

@@ -167,7 +167,7 @@ export const proofOfEquivocation = (at: Point, first: SignedMessage, second: Sig
   box(at, [300, 152], tinted(COLOUR.cheat), 14),
   signedSheet(moved(at, -80, -2), first),
   label(moved(at, 0, -14), '≠', { size: 30, colour: COLOUR.cheat, isBold: true }),
-  text.oneSigner.map((word, row) => label(moved(at, 0, 29 + 15 * row), word, { colour: COLOUR.cheat, isBold: true })),
+  text.bothVerify.map((word, row) => label(moved(at, 0, 29 + 15 * row), word, { colour: COLOUR.good, isBold: true })),
   signedSheet(moved(at, 80, -2), second),
   tag(moved(at, 0, 77), text.proofOfCheating, 'cheat')
 ]

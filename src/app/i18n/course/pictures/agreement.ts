@@ -32,7 +32,7 @@ export const pictureText = {
     voteFor: 'I vote for',
     counts: (node: string) => `${node}’s count`,
     anyVotes: (needed: number) => `any ${needed} votes will do`,
-    twoFinal: 'two different blocks are final'
+    twoFinal: 'fork: two different blocks are final'
   },
   rewards: {
     usual: 'A usual block',

@@ -6,15 +6,21 @@ const time = (ms: number) => seconds(ms, 1)
 
 export const pictureText = {
   waiting: {
-    places: ['1st', '2nd'],
-    factor: (factor: number) => `${factor} × the messages`,
+    first: '1st',
+    mayStillCome: (ms: number) => `wait ${time(ms)}: the 1st may still come`,
     messages: 'messages',
     finalAfter: (ms: number) => `final after ${seconds(ms, 2)}`,
-    elapsed: time,
     product: (nodes: number, messages: number) => `${nodes} × ${nodes - 1} = ${messages}`,
     votesFor: 'votes for'
   },
+  tradeOff: {
+    time: 'Time until a block is final',
+    sameWait: 'about the same wait either way',
+    messages: 'Messages that carry proposals',
+    fewer: (factor: number) => `a leader needs only 1/${factor} of the messages`
+  },
   silence: {
+    time: 'time',
     fromOthers: 'from others',
     from: (node: string) => `from ${node}`,
     doubt: 'slow or dead?',
@@ -27,16 +33,18 @@ export const pictureText = {
   faults: {
     halts: 'halts',
     nodes: (nodes: number) => `${nodes} nodes`,
+    crashed: (nodes: number) => `${nodes} crashed`,
+    enough: (faults: number) => `f = ${faults} faults need 3f + 1 = ${3 * faults + 1} nodes`,
     formula: (nodes: number) => `${nodes} nodes = 3f + 1`
   },
   quorumSlider: {
     liars: (liars: number) => plural(liars, 'liar'),
     ifSilent: (liars: number) => (liars === 1 ? 'If the liar stays silent' : 'If the liars stay silent'),
     ifTwoFaced: (liars: number) => `If the ${liars === 1 ? 'liar votes' : 'liars vote'} for two blocks`,
-    fork: 'fork',
+    bothFinal: 'both final',
     notFinal: 'not final',
-    sizes: 'Size of the quorum',
-    outcomes: { untried: '?', halts: 'halts', forks: 'forks', works: 'works' },
+    sizes: 'Votes in a quorum',
+    outcomes: { untried: 'untried', halts: 'halts', forks: 'forks', works: 'works' },
     slider: 'Quorum:',
     quorum: (quorum: number, nodes: number) => `${quorum} of ${nodes} votes`,
     fewer: 'Remove a node',

@@ -4,7 +4,7 @@ import { seconds } from '#app/ui/format'
 const time = (ms: number) => seconds(ms, 1)
 
 export const livenessScenes = {
-  roles: { leader: 'leader', backup: 'backup', silent: 'silent' },
+  roles: { leader: 'leader', slowLeader: 'slow leader', backup: 'backup', silent: 'silent' },
   waited: (ms: number, isOver: boolean) => `${isOver ? 'timeout' : 'waited'} ${time(ms)}`,
   'leader-failure': {
     control: { label: 'The leader', options: { crashed: 'Has crashed', slow: 'Is 0.6 s slow' } },
@@ -32,6 +32,8 @@ export const livenessScenes = {
     atOnce: 'The best block is sent at once in both, so there is no timeout, and the spare blocks are not needed.',
     result: (leaderMs: number, allMs: number, leaderMessages: number, allMessages: number) =>
       `If all propose, a block is final after ${seconds(allMs, 2)} instead of ${seconds(leaderMs, 2)}, but the proposals take ${allMessages} messages instead of ${leaderMessages}.`,
+    tradeOff:
+      'It is a trade-off: spare proposals save very little time, and a single leader saves most of their messages.',
     nodes: (nodes: number) => `${nodes} nodes`,
     everyoneToAll: 'In both networks, every node sends its vote to every other node.',
     votes: (nodes: number, messages: number) =>
@@ -69,6 +71,7 @@ export const livenessScenes = {
       `So the others never wait to find out: their ${quorum} votes are a quorum without Fern’s.`,
     timeout: (height: number, ms: number) =>
       `When Fern is ranked first, for block ${height}, they wait only ${time(ms)} and then finalise the next-best block.`,
+    missing: (height: number) => `no block ${height}`,
     either: 'The same blocks become final in both runs, and nobody had to know whether Fern was slow or dead.',
     slowNetwork: (ms: number) =>
       `Two blocks become final on time, and then every message starts to take ${time(ms)} longer.`,

@@ -17,9 +17,10 @@ export const safetyScenes = {
       `After a timeout, another block gets ${plural(votes, 'vote')} from ${nodes}, which is ${quorum - votes} too few.`,
     summary: (nodes: number, isFinal: boolean) =>
       `A side of ${nodes} ${isFinal ? 'is a quorum, and carries on' : 'is no quorum, and must wait'}.`,
-    bothWait: 'Neither side finalises a block while the split lasts, so the two cannot contradict each other.',
+    bothWait:
+      'Neither side finalises a block while the split lasts, and that waiting protects them from a fork: two final blocks that conflict.',
     oneSide: (nodes: number, cutOff: string) =>
-      `The side of ${nodes} finalises its block, while ${cutOff} waits and contradicts nobody.`,
+      `The side of ${nodes} finalises its block, while ${cutOff} waits, because five nodes are too few for two quorums.`,
     twoThirds: (votes: number) =>
       `The larger side has ${votes} votes, which is exactly two thirds and so one too few, and neither side finalises a block.`,
     resumed: (nodes: number) =>
@@ -41,14 +42,12 @@ export const safetyScenes = {
       `Again ${blocks.join(' and ')} both get a quorum, but every node has voted twice, so none casts a commit vote and neither block is final.`,
     laterBlock: (parent: string, block: string) =>
       `The chain happens to grow on ${parent}, and at a later block, ${block}, every node votes only once.`,
-    commits: (block: string, rival: string, quorum: number) =>
-      `Each node casts its one commit vote for ${block}, so no rival such as ${rival} can get ${quorum} commit votes as well.`,
     agreed: (block: string, parent: string, rival: string) =>
-      `The commit votes make ${block} final on all four nodes, and with it the blocks before it, so ${parent} is final and ${rival} is dropped.`,
+      `All four cast a commit vote, which makes ${block} final, and with it the blocks before it, so ${parent} is final and ${rival} is dropped.`,
     summary: (isFork: boolean) =>
       isFork
         ? 'With votes alone, two rival blocks can both become final.'
-        : 'Only one of them can get enough commit votes.',
+        : 'With commit votes, both wait until a later block decides.',
     stored: (voters: string, block: string, node: string) =>
       `In the partition, ${voters} vote for ${block}, but only ${node} sees that quorum and casts its commit vote.`,
     crashed: (nodes: string) => `${nodes} crash, and lose everything that is not on their disks.`,
@@ -89,7 +88,7 @@ export const safetyScenes = {
     count: (node: string, block: string, voters: string, isQuorum: boolean) =>
       `${node} counts votes for block ${block} from ${voters}, which is ${isQuorum ? 'a' : 'no'} quorum.`,
     safe: (shared: number, both: string, block: string) =>
-      `Two quorums would have to share ${shared} nodes, but only ${both} votes twice, so only ${block} becomes final.`,
+      `Two quorums would have to share ${shared} nodes, but no honest node joins ${both} in voting twice, so only ${block} becomes final.`,
     fork: (both: string) => `${both} fill the whole overlap, so one honest node finalises A, and another finalises B.`,
     summary: (byzantine: number, isFork: boolean) =>
       `With ${plural(byzantine, 'Byzantine node')}, ${isFork ? 'two conflicting blocks are' : 'one block is'} final.`

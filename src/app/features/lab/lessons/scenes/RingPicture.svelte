@@ -45,7 +45,7 @@
       <div class="about">
         <span>
           <b>{name}</b>{#if role}<i
-              class={{ warn: isDown || role === text.roles.slow, cheat: role === text.roles.byzantine }}>{role}</i
+              class={{ warn: isDown || role.startsWith(text.roles.slow), cheat: role === text.roles.byzantine }}>{role}</i
             >{/if}
         </span>
         {#each chips as { block, text: words, tone, seats }, i (i)}

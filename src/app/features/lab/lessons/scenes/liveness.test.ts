@@ -113,6 +113,16 @@ checkScene(
       /both wait for the timeout of (\S+)\ss/,
       ({ each }, time) => expect(each('votedAfter').map(inSeconds)).toEqual([time, time])
     ],
+    [
+      /^It is a trade-off/,
+      ({ each, words }) => {
+        const [leaderTime, allTime] = each('finalAfter')
+        const [leaderMessages, allMessages] = each('messages')
+        expect(Math.abs(leaderTime - allTime)).toBeLessThan(0.1)
+        expect(allMessages / leaderMessages).toBeGreaterThan(2)
+        expect(words).toContain(`a leader needs only 1/${allMessages / leaderMessages} of the messages`)
+      }
+    ],
     [/there is no timeout/, ({ each }) => expect(Math.max(...each('votedAfter'))).toBeLessThan(TIMEOUT_MS / 4)],
     [
       /after (\S+)\ss instead of (\S+)\ss, but the proposals take (\d+) messages instead of (\d+)/,
@@ -197,7 +207,7 @@ checkEvidence(
       ({ networks, words }, nodes, quorum, voters, result) => {
         const isFinal = result !== 'chain halts'
         expect(networks[nodes]).toMatchObject({ quorum: +quorum, voters: +voters, isFinal })
-        expect(words.includes(`${nodes} nodes = 3f + 1`)).toBe(isFinal)
+        expect(words.includes(`f = 3 faults need 3f + 1 = ${nodes} nodes`)).toBe(isFinal)
       }
     ]
   ],

@@ -1,9 +1,11 @@
 /** The scenes of part 3 that are about a missing leader. Its other lessons have a file each. */
 import type { SimApi } from '#bridge/api'
+import { pictureText } from '#app/i18n/course/pictures/liveness'
 import { livenessScenes } from '#app/i18n/course/scenes/liveness'
 import { stopwatch } from '#app/ui/drawing/figures'
 import { label, MIDDLE } from '#app/ui/drawing/marks'
 import type { Marks, Point } from '#app/ui/drawing/marks'
+import { seconds } from '#app/ui/format'
 import { finalBlockAt } from '../../finalBlocks'
 import { dueAt } from '../../runDifference'
 import { crash, FERN, MOTH, OTTER, slow, WREN } from '../../scriptedFaults'
@@ -11,7 +13,7 @@ import { finalSinceFault, momentHref, simulate } from '../experiments'
 import type { NamedRun } from '../experiments'
 import { CRASHED, situation, TIMEOUT_MS } from './cast'
 import { panels } from './comparison'
-import { extraMessages, votesToAll, waitForBlock } from './drawings/waiting'
+import { costs, votesToAll, waitForBlock } from './drawings/waiting'
 import { required } from './required'
 import { FAULTY_HEIGHT, Round } from './round'
 import type { StepOptions } from './round'
@@ -39,9 +41,10 @@ const crashedLeader = situation(5, node =>
 
 /** The round that Moth should lead, before and after a backup has shown itself. */
 function mothsRound(run: NamedRun) {
-  const round = new Round(run, FAULTY_HEIGHT, { roles: { [MOTH]: roles.leader } })
+  const leader = run.script.acts.some(act => act.do === 'slow') ? roles.slowLeader : roles.leader
+  const round = new Round(run, FAULTY_HEIGHT, { roles: { [MOTH]: leader } })
   const proposer = round.proposerOf(round.winner)
-  const later = new Round(run, FAULTY_HEIGHT, { roles: { [proposer]: roles.backup, [MOTH]: roles.leader } })
+  const later = new Round(run, FAULTY_HEIGHT, { roles: { [proposer]: roles.backup, [MOTH]: leader } })
   return { round, later, proposer, name: round.name(proposer), due: dueAt(run.trace, round.timeline) }
 }
 
@@ -102,8 +105,7 @@ const bothProtocols = (leader: Marks, all: Marks): Marks =>
     [protocols.leader, leader],
     [protocols.all, all]
   ])
-const withoutFern = (...others: number[]): Marks =>
-  waitForBlock({ order: [FERN, ...others], hasCrashed: true, proposers: [] })
+const withoutFern = waitForBlock({ order: [FERN, MOTH, OTTER, WREN], hasCrashed: true, proposers: [] })
 
 /** Runs one protocol, and finds a height at which the first-ranked node has crashed, if any has. */
 async function proposalRun(api: SimApi, mode: string, hasCrashed: boolean) {
@@ -113,7 +115,7 @@ async function proposalRun(api: SimApi, mode: string, hasCrashed: boolean) {
   const { height, proposer, waitMs } = required(shown, 'a final block after the fault')
   const round = new Round(run, height)
   const due = dueAt(run.trace, round.timeline)
-  const order = [...new Set([hasCrashed ? FERN : proposer, proposer, ...round.nodes])]
+  const order = [...new Set([hasCrashed ? FERN : proposer, ...round.nodes])]
   const timeout = hasCrashed ? TIMEOUT_MS : 0
 
   /** Draws the round as it was just before this much time had passed, or at its end. */
@@ -124,12 +126,27 @@ async function proposalRun(api: SimApi, mode: string, hasCrashed: boolean) {
   return { draw, waitMs, messages: round.messages({ kind: 'block' }).length, href: momentHref(run, due + timeout) }
 }
 
+type Costs = Record<'waitMs' | 'messages', number>
+
+function tradeOff(leader: Costs, all: Costs): Marks {
+  const text = pictureText.tradeOff
+  const both = (cost: keyof Costs) =>
+    [
+      [protocols.leader, leader[cost]],
+      [protocols.all, all[cost]]
+    ] as const
+  return panels('rows', [
+    [text.time, costs(both('waitMs'), ms => seconds(ms, 2), [text.sameWait, 'muted'])],
+    [text.messages, costs(both('messages'), String, [text.fewer(all.messages / leader.messages), 'good'])]
+  ])
+}
+
 /** By this time every node that proposes at once has done so. */
 const AT_ONCE_MS = 50
 
 export const leaderOrLottery = defineScene(
   livenessScenes['leader-or-lottery'],
-  { opening: { marks: bothProtocols(withoutFern(MOTH, OTTER, WREN), withoutFern(OTTER, MOTH, WREN)) } },
+  { opening: { marks: bothProtocols(withoutFern, withoutFern) } },
   async (api, option, text) => {
     const hasCrashed = option === 'crashed'
     const leader = await proposalRun(api, 'leader', hasCrashed)
@@ -137,15 +154,15 @@ export const leaderOrLottery = defineScene(
     const period = (sentence: string, from: number, to: number): StoryStep =>
       drawnStep(sentence, 0, progress => {
         const time = from + progress * (to - from)
-        const cost = time >= all.waitMs && extraMessages(all.messages / leader.messages)
-        return bothProtocols(leader.draw(time), [all.draw(time), cost])
+        return bothProtocols(leader.draw(time), all.draw(time))
       })
     const waitedMs = hasCrashed ? TIMEOUT_MS : AT_ONCE_MS
     const ending = text.result(leader.waitMs, all.waitMs, leader.messages, all.messages)
     const steps = [
       period(text.opening(hasCrashed), 0, 0),
       period(hasCrashed ? text.wait(TIMEOUT_MS) : text.atOnce, 0, waitedMs),
-      period(ending, waitedMs, Math.max(leader.waitMs, all.waitMs))
+      period(ending, waitedMs, Math.max(leader.waitMs, all.waitMs)),
+      drawnStep(text.tradeOff, 0, () => tradeOff(leader, all))
     ]
     return { steps, href: all.href }
   }
@@ -159,9 +176,11 @@ export function growthStory(small: NamedRun, large: NamedRun): Story {
   const text = livenessScenes['leader-or-lottery']
   const [few, many] = [new Round(small, FAULTY_HEIGHT), new Round(large, FAULTY_HEIGHT)]
   const votesIn = (round: Round) => round.messages({ kind: 'vote', block: round.winner })
+  // The two blocks play the same part, so they share a colour.
+  const { colour } = few.look(few.winner)
   const panel = (round: Round, hasVoted: boolean): [string, Marks] => {
     const senders = hasVoted ? votesIn(round).map(({ from }) => from) : undefined
-    return [text.nodes(round.nodes.length), votesToAll(round.nodes.length, round.look(round.winner).colour, senders)]
+    return [text.nodes(round.nodes.length), votesToAll(round.nodes.length, colour, senders)]
   }
   const step = (sentence: string, voted: number): StoryStep =>
     drawnStep(sentence, many.settledAt, () => panels('columns', [panel(few, voted > 0), panel(many, voted > 1)]))

@@ -117,7 +117,7 @@ describe('the slider of the quorum’s size', () => {
     for (const { nodes, liars, quorum, words } of positions) {
       const cells = words.slice(-2 * nodes)
       for (const size of sizesUpTo(nodes)) {
-        const allowed = [bruteForce(nodes, liars, size), ...(size === quorum ? [] : ['?'])]
+        const allowed = [bruteForce(nodes, liars, size), ...(size === quorum ? [] : ['untried'])]
         expect(allowed).toContain(cells[cells.indexOf(String(size)) + 1])
       }
     }

@@ -2,6 +2,7 @@
 import type { LabMessageKind, LabScript } from '#bridge/lab/lab'
 import { sceneText as text } from '#app/i18n/course/screen'
 import { simulatedAvatarAt } from '#app/ui/avatars/avatars'
+import type { Marks } from '#app/ui/drawing/marks'
 import { inOrder } from '../../finalBlocks'
 import { isActiveAt, outageAt, partitionAt } from '../../moment'
 import { firstNodes } from '../../scriptedFaults'
@@ -56,6 +57,15 @@ const isIn = (value: number, set?: number | readonly number[]): boolean =>
   set === undefined || (typeof set === 'number' ? set === value : set.includes(value))
 
 const isSameDelivery = (a: Message, b: Message): boolean => a.from === b.from && a.to === b.to && a.block === b.block
+
+/** Draws further marks over the picture of a step. */
+export const withMarks = (step: StoryStep, marks: Marks): StoryStep => ({
+  ...step,
+  frameAt(time) {
+    const frame = step.frameAt(time)
+    return { ...frame, marks: [frame.marks, marks] }
+  }
+})
 
 /** A node is named by its number, and a block by its index in the trace. */
 export class Round {

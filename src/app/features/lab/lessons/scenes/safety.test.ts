@@ -136,16 +136,14 @@ checkScene('two-phases', [
     }
   ],
   [
-    /casts its one commit vote for E|Only one of them can get enough commit votes/,
-    run => {
-      const commits = { kind: 'final', height: COMMITTED_HEIGHT }
-      expect([blocksOf(run, commits).size, run.senders(commits).length]).toEqual([1, 4])
-      expect(run.trace.heights.get(COMMITTED_HEIGHT).blocks.length).toBeGreaterThan(1)
-    }
+    /both wait until a later block decides/,
+    run => expect([run.finalisers(1), run.words]).toEqual([[], ['B', 'not final', 'D', 'not final', 'no fork']])
   ],
   [
-    /make E final on all four nodes, .* so (\w) is final/,
+    /^All four cast a commit vote, which makes E final, .* so (\w) is final/,
     (run, letter) => {
+      const commits = { kind: 'final', height: COMMITTED_HEIGHT }
+      expect([blocksOf(run, commits).size, run.senders(commits).length]).toEqual([1, 4])
       expect([run.finalisers(COMMITTED_HEIGHT).length, run.finalisers(1).length]).toEqual([4, 4])
       expect(finalLetters(run)).toEqual([letter])
     }
@@ -279,7 +277,7 @@ const overlapClaims = [
     }
   ],
   [
-    /share (\d) nodes, but only (.+) votes twice, so only (\w) becomes final/,
+    /share (\d) nodes, but no honest node joins (.+) in voting twice, so only (\w) becomes final/,
     (run, shared, names, letter) => {
       expect([votedTwice(run), +shared]).toEqual([run.nodes(names), 2 * run.trace.room.quorum - run.trace.nodes])
       expect(finalAtThree(run)).toEqual(new Set([rival(run, letter)]))

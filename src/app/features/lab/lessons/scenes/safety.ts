@@ -13,12 +13,20 @@ import { situation } from './cast'
 import { comparing, panels, repairing } from './comparison'
 import { pickQuorums, quorumOutlines, smallQuorums, splitAroundLiars } from './drawings/quorums'
 import type { Voters } from './drawings/quorums'
-import { moveAcross, ruleBelowRing, smallSides, smallSplit } from './drawings/sides'
+import {
+  forkInRing,
+  moveAcross,
+  reconnectedInRing,
+  ruleBelowRing,
+  smallSides,
+  smallSplit,
+  whyNoFork
+} from './drawings/sides'
 import { evidenceOf, signing } from './drawings/signatures'
 import { required, settingsFor } from './required'
 import { rivals } from './rivals'
 import type { Side } from './rivals'
-import { FAULTY_HEIGHT, Round } from './round'
+import { FAULTY_HEIGHT, Round, withMarks } from './round'
 import { defineScene, drawnStep } from './story'
 import type { Story, StoryStep } from './story'
 
@@ -46,7 +54,7 @@ const partitionRuns = defineScene(
       show: 'vote'
     })
     const winners = round.finalisers()
-    const steps = [
+    const voting = [
       round.step(text.opening(left.length, right.length, round.quorum), {
         at: round.timeline.proposedAt,
         show: 'vote'
@@ -56,15 +64,17 @@ const partitionRuns = defineScene(
       round.step(text.smaller(round.name(left), votes(leftBlock, left), round.quorum), {
         send: { kind: 'vote', block: leftBlock, where: ({ nth }) => nth === 0 },
         show: 'vote'
-      }),
-      round.finalStep(
-        winners.length === 0 ? text.bothWait : text.oneSide(winners.length, round.name(left)),
-        run.trace.until
-      )
+      })
     ]
     const sides = [
       { ...round.look(leftBlock), voters: left },
       { ...round.look(rightBlock), voters: right }
+    ]
+    const rule = ruleBelowRing(pictureText.sides.twoThirds(round.quorum, round.nodes.length))
+    const outcome = winners.length === 0 ? text.bothWait : text.oneSide(winners.length, round.name(left))
+    const steps = [
+      ...voting.map(step => withMarks(step, rule)),
+      drawnStep(outcome, run.trace.until, () => whyNoFork(sides))
     ]
     const summary = drawnStep(text.summary(right.length, winners.length > 0), run.trace.until, () =>
       smallSides(sides, round.quorum)
@@ -73,12 +83,6 @@ const partitionRuns = defineScene(
   }
 )
 export const partitionScene = comparing(partitionRuns, ['twoAndThree', 'oneAndFour'], 'columns')
-
-/** Adds the rule to a step that shows a ring. */
-export const underRule = (rule: string, step: StoryStep): StoryStep => ({
-  ...step,
-  frameAt: time => ({ ...step.frameAt(time), marks: ruleBelowRing(rule) })
-})
 
 const quorumSizeRuns = defineScene(
   safetyScenes['quorum-size'],
@@ -97,18 +101,18 @@ const quorumSizeRuns = defineScene(
           round.step(text.opening, { at: timeline.proposedAt }),
           voteStep(text.silence(round.name(a.nodes)), a.block),
           voteStep(text.running(round.name(b.nodes)), b.block),
-          round.finalStep(text.fork)
+          withMarks(round.finalStep(text.fork), forkInRing)
         ]
       : [
           round.step(text.newRule(quorum), { at: timeline.proposedAt, show: 'vote' }),
           voteStep(text.waiting(quorum), a.block, b.block),
-          round.finalStep(text.reconnected(round.winner === a.block ? 'A' : 'B'))
+          withMarks(round.finalStep(text.reconnected(round.winner === a.block ? 'A' : 'B')), reconnectedInRing)
         ]
     const rule = isFork ? pictureText.sides.ofArrived : pictureText.sides.ofAll(quorum, nodes.length)
     const votes = sides.map(side => ({ ...round.look(side.block), voters: side.nodes }))
     const repairedAt = required(split.until ?? undefined, 'an end of the partition')
     const summary = drawnStep(text.summary(isFork), repairedAt - 1, () => smallSides(votes, quorum))
-    return { steps: steps.map(step => underRule(rule, step)), summary, href: run.href }
+    return { steps: steps.map(step => withMarks(step, ruleBelowRing(rule))), summary, href: run.href }
   }
 )
 export const quorumSizeScene = repairing(quorumSizeRuns, ['written', 'sound'], 'columns')

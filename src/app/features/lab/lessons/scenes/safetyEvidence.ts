@@ -5,9 +5,9 @@ import { MOTH } from '../../scriptedFaults'
 import { momentHref } from '../experiments'
 import type { NamedRun } from '../experiments'
 import { panels } from './comparison'
+import { reconnectedInRing, ruleBelowRing } from './drawings/sides'
 import { evidenceOf, silence, smallSilence } from './drawings/signatures'
-import { FAULTY_HEIGHT, Round } from './round'
-import { underRule } from './safety'
+import { FAULTY_HEIGHT, Round, withMarks } from './round'
 import { drawnStep } from './story'
 import type { Story } from './story'
 
@@ -28,9 +28,10 @@ export function twoThirdsStory(run: NamedRun, left: readonly number[]): Story {
       at: VOTES_ARRIVED_MS,
       show: 'vote'
     }),
-    round.finalStep(text.resumed(round.finalisers().length))
+    withMarks(round.finalStep(text.resumed(round.finalisers().length)), reconnectedInRing)
   ]
-  return { steps, href: momentHref(run, VOTES_ARRIVED_MS) }
+  const rule = ruleBelowRing(pictureText.sides.twoThirds(round.quorum, round.nodes.length))
+  return { steps: steps.map(step => withMarks(step, rule)), href: momentHref(run, VOTES_ARRIVED_MS) }
 }
 
 /** Tells how the nodes that still run wait for the votes of those that have crashed. */
@@ -44,8 +45,8 @@ export function crashedStory(run: NamedRun, crashed: readonly number[]): Story {
     round.voteStep(text.oneShort(nodes.length - crashed.length), round.bestBlock),
     round.finalStep(text.stillWaiting(end), end)
   ]
-  const rule = pictureText.sides.ofAll(quorum, nodes.length)
-  return { steps: steps.map(step => underRule(rule, step)), href: momentHref(run, TIMED_OUT_MS) }
+  const rule = ruleBelowRing(pictureText.sides.ofAll(quorum, nodes.length))
+  return { steps: steps.map(step => withMarks(step, rule)), href: momentHref(run, TIMED_OUT_MS) }
 }
 
 /** Tells how Quartz's silence leaves no evidence. */

@@ -12,7 +12,7 @@ import { panels } from './comparison'
 import { fernAmongOthers, inbox, waitsForFinality } from './drawings/silence'
 import { waitStep } from './liveness'
 import { required, settingsFor } from './required'
-import { FAULTY_HEIGHT, Round } from './round'
+import { FAULTY_HEIGHT, Round, withMarks } from './round'
 import { defineScene, drawnStep } from './story'
 import type { Story, StoryStep } from './story'
 
@@ -32,19 +32,16 @@ const receivedByMoth = ({ trace }: NamedRun) =>
   messageRecords(trace).filter(({ to, fate }) => to === MOTH && fate === 'arrived')
 
 /** Writes the rule that a step follows above its ring. */
-const withRule = (rule: string, step: StoryStep): StoryStep => ({
-  ...step,
-  frameAt(time) {
-    const frame = step.frameAt(time)
-    return { ...frame, marks: [frame.marks, tag(RULE_AT, rule, 'good')] }
-  }
-})
+const withRule = (rule: string, step: StoryStep): StoryStep => withMarks(step, tag(RULE_AT, rule, 'good'))
 
 /** Shows the two ways in which the others go on without Fern. Both runs are the same here. */
 function goingOn(run: NamedRun): StoryStep[] {
-  const options = { roles: { [FERN]: livenessScenes.roles.silent } }
-  const round = new Round(run, FAULTY_HEIGHT, options)
-  const turn = new Round(run, FAULTY_HEIGHT + 1, options)
+  function roundAt(height: number, fernsRole: string): Round {
+    const names = { [new Round(run, height).winner]: String(height) }
+    return new Round(run, height, { names, roles: { [FERN]: fernsRole } })
+  }
+  const round = roundAt(FAULTY_HEIGHT, livenessScenes.roles.silent)
+  const turn = roundAt(FAULTY_HEIGHT + 1, livenessScenes.roles.leader)
   const nodes = round.nodes.filter(node => node !== FERN)
   const votes = round.step(text.quorum(round.quorum), {
     send: { kind: 'vote', block: round.winner, from: nodes, to: nodes },
@@ -53,7 +50,13 @@ function goingOn(run: NamedRun): StoryStep[] {
     nodes
   })
   const finalAt = Math.max(...nodes.map(node => required(turn.timeline.final.get(node), 'a final block').at))
-  const timeout = waitStep(turn, text.timeout(turn.height, TIMEOUT_MS), { at: finalAt, show: 'finalised', nodes })
+  const timeout = waitStep(turn, text.timeout(turn.height, TIMEOUT_MS), {
+    at: finalAt,
+    show: (node, time) =>
+      node === FERN
+        ? [{ text: text.missing(turn.height), tone: 'warn' }]
+        : turn.chips(node, time, { show: 'finalised' })
+  })
   return [withRule(text.rules.quorum, votes), withRule(text.rules.timeout, timeout)]
 }
 

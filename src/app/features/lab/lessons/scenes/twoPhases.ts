@@ -20,9 +20,8 @@ const captions = pictureText.voteTable
 
 /** A block at the first height is named after the number of its proposer. */
 const lookOf = (proposer: number) => ({ colour: colourOf(proposer), name: 'ABCD'.charAt(proposer) })
-/** The later block that gets the commit votes, and one of its rivals. */
+/** The later block that gets the commit votes. */
 const LATER = { colour: RIVAL_COLOURS[0], name: 'E' }
-const LATER_RIVAL = { colour: RIVAL_COLOURS[1], name: 'F' }
 
 const emptyRows: Row[] = firstNodes(4).map(node => ({ ...lookOf(node), voters: [] }))
 const lookIn = (round: Round, block: number) => lookOf(round.proposerOf(block))
@@ -72,7 +71,7 @@ function onePhase(round: Round): Omit<Story, 'href'> {
     tableStep(text.fork(secondVoters(rival), lookIn(round, rival).name, round.name(twice)), settledAt, {
       rows: rowsWith(winners),
       hasTimedOut: true,
-      caption: [captions.fork(round.name(twice)), 'warn']
+      caption: [captions.fork(round.name(twice)), 'fork']
     })
   ]
   return { steps, summary: drawnStep(text.summary(true), settledAt, () => smallVoteTable(finalRows)) }
@@ -86,47 +85,39 @@ function settlement(round: Round) {
   const loser = inOrder(round.timeline.notarised).find(({ block }) => block !== round.winner)
   const parent = lookIn(round, round.winner)
   const rival = lookIn(round, required(loser, 'a second notarised block').block)
-  const unnamed = Array.from({ length: later.height - round.height - 1 }, () => undefined)
   const row: Row = { ...bothPhases(later, later.winner, later.settledAt), ...LATER }
-  return { later, row, parent, rival, chain: { blocks: [parent, ...unnamed, LATER], rival } }
+  return { later, row, parent, rival, chain: { parent, rival } }
 }
 
 function twoPhases(round: Round): Omit<Story, 'href'> {
   const { quorum, nodes } = round
   const { later, row, parent, rival, chain } = settlement(round)
   const revotedAt = Math.max(...inOrder(round.timeline.notarised).map(({ at }) => at))
-  const revoted = nodes.map(node => bothPhases(round, round.blockBy(node), revotedAt))
-  const rivalRow: Row = { ...LATER_RIVAL, voters: [], committers: [] }
-  const decided = [
-    { ...row, isFinal: true },
-    { ...rivalRow, isFinal: false }
-  ]
+  const revoted = nodes
+    .map(node => bothPhases(round, round.blockBy(node), revotedAt))
+    .map((each): Row => (each.voters.length >= quorum ? { ...each, isFinal: false } : each))
+  const rivals = revoted.filter(({ isFinal }) => isFinal === false)
   const steps = [
     tableStep(text.secondPhase(quorum), round.timeline.proposedAt, {
       rows: emptyRows.map(empty => ({ ...empty, committers: [] })),
-      caption: [captions.oneEach, 'muted']
+      caption: [captions.commitRule(quorum), 'muted']
     }),
     tableStep(text.noCommit([parent.name, rival.name].sort()), revotedAt, {
-      rows: revoted.map(each => (each.voters.length >= quorum ? { ...each, isFinal: false } : each)),
-      caption: [captions.forfeited, 'warn']
+      rows: revoted,
+      caption: [captions.forfeited, 'good']
     }),
     tableStep(text.laterBlock(parent.name, LATER.name), later.arrivalOf({ kind: 'vote' }), {
-      rows: [{ ...row, committers: [] }, rivalRow],
+      rows: [{ ...row, committers: [] }],
       chain,
-      caption: [captions.votedOnce, 'muted']
-    }),
-    tableStep(text.commits(LATER.name, LATER_RIVAL.name, quorum), later.settledAt, {
-      rows: [row, { ...rivalRow, obstacle: captions.noneLeft }],
-      chain,
-      caption: [captions.tooFew(nodes.length, 2 * quorum), 'good']
+      caption: [captions.eitherParent(parent.name, rival.name), 'muted']
     }),
     tableStep(text.agreed(LATER.name, parent.name, rival.name), later.settledAt, {
-      rows: decided,
+      rows: [{ ...row, isFinal: true }],
       chain,
       caption: [captions.oneChain, 'good']
     })
   ]
-  return { steps, summary: drawnStep(text.summary(false), later.settledAt, () => smallVoteTable(decided)) }
+  return { steps, summary: drawnStep(text.summary(false), revotedAt, () => smallVoteTable(rivals)) }
 }
 
 const phaseRuns = defineScene(text, { opening: { marks: voteTable({ rows: emptyRows }) } }, async (api, option) => {

@@ -10,7 +10,7 @@ import { trialRun } from '../flawedRuleExperiment'
 import { repairing } from './comparison'
 import { ballot } from './drawings/ballot'
 import type { Ballot } from './drawings/ballot'
-import { ignoresLimit, limitRule, limitWatch, smallVeto } from './drawings/limitedVeto'
+import { ignoresLimit, limitWatch, smallVeto } from './drawings/limitedVeto'
 import { required } from './required'
 import { Round } from './round'
 import type { Selection } from './round'
@@ -93,9 +93,8 @@ function limitSteps(standoff: Standoff, limitMs: number): StoryStep[] {
   const ending = { isFinal: true, at: round.settledAt }
   return [
     drawnStep(text.sameSplit(limitMs), splitAt, () => [
-      ballot(standoff.ballotAt(splitAt)),
-      limitWatch(elapsed),
-      limitRule(limitMs)
+      ballot({ ...standoff.ballotAt(splitAt), rule: pictureText.veto.limit(limitMs) }),
+      limitWatch(elapsed)
     ]),
     drawnStep(text.limit(limitMs, round.name(critics)), givenInAt, progress => {
       const fraction = elapsed + (1 - elapsed) * fractionOf(progress, 0, TRAVEL)
@@ -128,6 +127,7 @@ export function loneCriticStory(run: NamedRun, { height, proposer, waitMs, lastF
   const voters = round.senders(votes)
   const withVotes = (cast: readonly number[]): Ballot => ({
     candidates: [{ proposer, voters: cast }],
+    cheat: MOTH,
     says: node => (node === MOTH ? stances.never : stances.loyal)
   })
   const steps = [

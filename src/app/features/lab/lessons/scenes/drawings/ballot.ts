@@ -1,19 +1,20 @@
 /** Draws the candidate blocks with their seats, and below them what each of four nodes says and votes for. */
 import { pictureText } from '#app/i18n/course/pictures/agreement'
 import { drawingText } from '#app/i18n/ui/drawings'
-import { block, CARD, member, portrait, seats, tag, vote, seatPlace } from '#app/ui/drawing/figures'
+import { block, CARD, forkTag, member, portrait, seats, tag, vote, seatPlace } from '#app/ui/drawing/figures'
 import { arrow, between, box, group, label, MIDDLE, moved, note, path, placeInGrid } from '#app/ui/drawing/marks'
 import type { Marks, Point } from '#app/ui/drawing/marks'
 import { firstNodes } from '#app/features/lab/scriptedFaults'
 import { avatarOf, colourOf, memberOf, nameOf, quorumOf } from '../cast'
 import { tallyOf } from './seating'
+import { namedPortrait } from './things'
 
 const text = pictureText.ballot
 
 const NODES = firstNodes(4)
 const QUORUM = quorumOf(NODES.length)
 
-const VOTERS = { centre: [MIDDLE, 198], pitch: 83, speechBelow: 68, arrowAbove: 24 } as const
+const VOTERS = { centre: [MIDDLE, 198], pitch: 83, speechBelow: 68, arrowAbove: 24, size: 38 } as const
 /** A column's places count from its row of seats. */
 const COLUMN = {
   centre: [MIDDLE, 110],
@@ -27,7 +28,7 @@ const COLUMN = {
   arrowsEnd: [0, 24],
   arrowPitch: 14
 } as const
-const FAILURE_AT: Point = [MIDDLE, 155]
+const CAPTION_AT: Point = [MIDDLE, 155]
 const SPEECH = { size: [79, 40], tail: 'M-6-19.5l6-8 6 8', lineHeight: 15, secondLine: [0, 8], blockSize: 16 } as const
 
 const placeOf = (node: number): Point =>
@@ -41,6 +42,10 @@ export interface Ballot {
   says: (node: number) => readonly string[] | undefined
   /** Whether the best-ranked block is final at this time. */
   ending?: { isFinal: boolean; at: number }
+  /** A new rule, which takes the place of the votes' arrows. */
+  rule?: string
+  /** A node that breaks the rules. */
+  cheat?: number
 }
 
 const speech = (at: Point, lines: readonly string[]): Marks =>
@@ -57,13 +62,13 @@ function voteArrow(node: number, column: Point, progress: number): Marks {
 }
 
 /** @param progress how far the votes for the last candidate have travelled */
-export function ballot({ candidates, says, ending }: Ballot, progress = 1): Marks {
+export function ballot({ candidates, says, ending, rule, cheat }: Ballot, progress = 1): Marks {
   const columns = candidates.map(({ proposer, voters }, rank) => {
     const at = placeInGrid(COLUMN.centre, { count: candidates.length, pitch: [-COLUMN.pitch, 0] }, rank)
     const travelled = rank === candidates.length - 1 ? progress : 1
     const seated = travelled === 1 ? voters : []
     return [
-      ending === undefined && voters.map(node => voteArrow(node, at, travelled)),
+      ending === undefined && rule === undefined && voters.map(node => voteArrow(node, at, travelled)),
       group(at, [
         label(COLUMN.heading, text.ranked(nameOf(proposer), rank), { isBold: true }),
         block(COLUMN.block, colourOf(proposer), '', COLUMN.blockSize),
@@ -75,9 +80,15 @@ export function ballot({ candidates, says, ending }: Ballot, progress = 1): Mark
   })
   const nodes = NODES.map(node => {
     const lines = says(node)
-    return [member(placeOf(node), memberOf(node)), lines && speech(speechPlace(node), lines)]
+    const who = memberOf(node, node === cheat ? 'byzantine' : undefined)
+    return [namedPortrait(placeOf(node), who, VOTERS.size), lines && speech(speechPlace(node), lines)]
   })
-  return [columns, nodes, ending?.isFinal === false && tag(FAILURE_AT, text.stuck(ending.at), 'warn')]
+  return [
+    columns,
+    nodes,
+    rule !== undefined && tag(CAPTION_AT, rule, 'good'),
+    ending?.isFinal === false && tag(CAPTION_AT, text.stuck(ending.at), 'warn')
+  ]
 }
 
 const PANEL = {
@@ -131,5 +142,5 @@ export function mixedBallot(
     speech(speechPlace(node), [text.voteFor, '']),
     block(moved(speechPlace(node), ...SPEECH.secondLine), colourChosenBy(node), '', SPEECH.blockSize)
   ])
-  return [columns, nodes, isFork && tag(FAILURE_AT, text.twoFinal, 'warn')]
+  return [columns, nodes, isFork && forkTag(CAPTION_AT, text.twoFinal)]
 }

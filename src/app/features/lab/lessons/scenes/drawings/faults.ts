@@ -41,9 +41,15 @@ export function threeGroupsAndOne(centre: Point, faults: number, pitch: number, 
   })
 }
 
-const BLOCK = { at: [MIDDLE, 32] as Point, size: 36, verdictAt: [222, 32] as Point, headingAt: [12, 32] as Point }
+const BLOCK = {
+  at: [MIDDLE, 32] as Point,
+  size: 36,
+  verdictAt: [222, 32] as Point,
+  headingAt: [12, 32] as Point,
+  crashesAt: [12, 52] as Point
+}
 const SEATS = { at: [MIDDLE, 100] as Point, size: 34, pitch: [39, 0] as Size, countAt: [MIDDLE, 66] as Point }
-/** The nodes share the row's width. Their names fit only if there are at most `mostNamed`. */
+/** The nodes share the row's width. Their names fit only if there are at most `mostNamed`, and no two faulty neighbours. */
 const ROW = { y: 228, width: 328, size: 38, gap: 4, mostNamed: 7, lineOffset: -26, groupsY: 250, sumY: 287 }
 const TWO_BLOCKS = { offset: -48, pitch: [22, 0] as Size, size: 18 }
 
@@ -59,7 +65,9 @@ export function faultyVote(faults: Faults, { colour, voters, isFinal }: Voting, 
     const start = moved(placeOf(node), 0, ROW.lineOffset)
     return { node, start, end: between(start, seatOf(seat), progress) }
   })
-  const drawNode = faults.length <= ROW.mostNamed ? member : portrait
+  const crashes = faults.filter(fault => fault === 'crashed').length
+  const isCrowded = faults.length > ROW.mostNamed || faults.some((fault, node) => fault && faults[node + 1])
+  const drawNode = isCrowded ? portrait : member
   const nodes = faults.map((fault, node) => [
     drawNode(placeOf(node), memberOf(node, fault), Math.min(ROW.size, pitch - ROW.gap)),
     fault === 'byzantine' &&
@@ -70,6 +78,7 @@ export function faultyVote(faults: Faults, { colour, voters, isFinal }: Voting, 
   ])
   return [
     label(BLOCK.headingAt, text.nodes(faults.length), { anchor: 'start', isBold: true, size: 18 }),
+    isCrowded && label(BLOCK.crashesAt, text.crashed(crashes), { anchor: 'start', colour: COLOUR.warn }),
     block(BLOCK.at, colour, '', BLOCK.size),
     isFinal !== undefined && verdict(BLOCK.verdictAt, isFinal),
     journeys.map(({ start, end }) => line(start, end)),
@@ -83,7 +92,7 @@ export function faultyVote(faults: Faults, { colour, voters, isFinal }: Voting, 
 /** Goes below the nameless nodes of `faultyVote`, if they are just enough for this many faults. */
 export const justEnough = (faults: number): Marks => [
   threeGroupsAndOne([MIDDLE, ROW.groupsY], faults, ROW.width / (3 * faults + 1), `f = ${faults}`),
-  label([MIDDLE, ROW.sumY], text.formula(3 * faults + 1), { isBold: true, size: 16, colour: COLOUR.accent })
+  label([MIDDLE, ROW.sumY], text.enough(faults), { isBold: true, size: 16, colour: COLOUR.accent })
 ]
 
 const PANEL = {

@@ -205,7 +205,7 @@ export function agreement(stage: Stage, payee: Payee, voters: readonly number[],
     stage !== 'voted' && [
       payment(rivalAt, rival, PAYMENT.smallScale),
       note(moved(rivalAt, 0, AGREEMENT.fateBelow), stage === 'applied' ? text.refused : drawingText.waits, {
-        colour: stage === 'applied' ? COLOUR.warn : COLOUR.muted
+        colour: stage === 'applied' ? COLOUR.good : COLOUR.muted
       })
     ]
   ]

@@ -8,12 +8,11 @@ import { verdict } from './faults'
 
 const text = pictureText.veto
 
-const LIMIT = { watchAt: [MIDDLE, 54] as Point, radius: 18, tagAt: [MIDDLE, 152] as Point }
-const ABOVE_MOTH: Point = [62, 160]
+const LIMIT = { watchAt: [MIDDLE, 54] as Point, radius: 18 }
+const ABOVE_MOTH: Point = [62, 154]
 
 /** Goes between the two candidates of a ballot. */
 export const limitWatch = (fraction: number): Marks => stopwatch(LIMIT.watchAt, fraction, LIMIT.radius)
-export const limitRule = (limitMs: number): Marks => tag(LIMIT.tagAt, text.limit(limitMs), 'good')
 export const ignoresLimit = tag(ABOVE_MOTH, text.ignoresLimit, 'cheat')
 
 const SMALL = {

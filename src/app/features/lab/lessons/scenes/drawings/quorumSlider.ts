@@ -1,7 +1,7 @@
 /** The learner slides the size of a quorum between halting and forking, and finds how many nodes leave room for one. */
 import { pictureText } from '#app/i18n/course/pictures/liveness'
 import { drawingText } from '#app/i18n/ui/drawings'
-import { block, CARD, portrait, RIVAL_COLOURS, seats, tag, tinted } from '#app/ui/drawing/figures'
+import { block, CARD, forkTag, portrait, RIVAL_COLOURS, seats, tag, tinted } from '#app/ui/drawing/figures'
 import { box, COLOUR, faded, label, line, MIDDLE, moved, note, placeInGrid } from '#app/ui/drawing/marks'
 import type { Marks, Point, Size } from '#app/ui/drawing/marks'
 import { firstNodes } from '#app/features/lab/scriptedFaults'
@@ -109,13 +109,12 @@ function twoFacedLiars({ nodes, liars, quorum }: Network): Marks {
     tally(rowsY[0], parentY, 0, all.slice(0, votesForA), quorum),
     tally(rowsY[1], parentY, 1, forB, quorum),
     box([liarsX, parentY], [liarsWidth, outlineHeight], { stroke: COLOUR.cheat, width: 2 }, 10),
-    tag([ROW.verdictX, rowsY[0]], drawingText.final, isFork ? 'warn' : 'good'),
     isFork
-      ? [
-          tag([ROW.verdictX, rowsY[1]], drawingText.final, 'warn'),
-          label([ROW.verdictX, parentY], text.fork, { isBold: true, size: 15, colour: COLOUR.warn })
+      ? [note([ROW.verdictX, rowsY[0]], text.bothFinal), forkTag([ROW.verdictX, parentY])]
+      : [
+          tag([ROW.verdictX, rowsY[0]], drawingText.final, 'good'),
+          tag([ROW.verdictX, rowsY[1]], text.notFinal, 'muted')
         ]
-      : tag([ROW.verdictX, rowsY[1]], text.notFinal, 'muted')
   ]
 }
 

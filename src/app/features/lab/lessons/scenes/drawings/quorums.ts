@@ -2,13 +2,15 @@
 import { pictureText } from '#app/i18n/course/pictures/safety'
 import { sceneText } from '#app/i18n/course/screen'
 import { drawingText } from '#app/i18n/ui/drawings'
-import { block, member, portrait, RIVAL_COLOURS, tag, tear, tinted } from '#app/ui/drawing/figures'
+import { block, EMPTY, member, portrait, RIVAL_COLOURS, tag, tear, tinted } from '#app/ui/drawing/figures'
 import type { Member } from '#app/ui/drawing/figures'
-import { arrow, box, COLOUR, label, MIDDLE, moved, note, placeInGrid, WIDTH } from '#app/ui/drawing/marks'
+import { arrow, box, COLOUR, disc, group, label, MIDDLE, moved, note, placeInGrid, WIDTH } from '#app/ui/drawing/marks'
 import type { Marks, Point } from '#app/ui/drawing/marks'
 import { WREN } from '#app/features/lab/scriptedFaults'
 import { memberOf, nameOf, quorumOf } from '../cast'
 import type { Position } from '../story'
+import { forkOrNot } from './sides'
+import { namedPortrait } from './things'
 
 const text = pictureText.quorums
 
@@ -75,8 +77,10 @@ const OUTLINE = {
 } as const
 const OVERLAP_AT: Point = [MIDDLE, 246]
 const CONCLUSION_AT: Point = [MIDDLE, 275]
+/** The places of its caption's lines count from the seat. */
+const VACANCY = { radius: 15, caption: [0, 32], linePitch: [0, 14] } as const
 const PANEL = {
-  regionPitch: 66,
+  regionPitch: 56,
   nodePitch: [44, 0],
   tears: [
     [
@@ -90,14 +94,17 @@ const PANEL = {
   ],
   fault: [0, 28],
   outlines: [
-    [-4, -37],
-    [4, 33]
+    [-4, -29],
+    [4, 26]
   ],
-  outlineSize: [126, 130],
+  outlineSize: [126, 114],
   verdicts: [
-    [0, -105],
-    [0, 103]
-  ]
+    [0, -88],
+    [0, 86]
+  ],
+  afterVoting: [0, -20],
+  share: [0, 93],
+  conclusion: [0, 115]
 } as const
 const BUTTON = { below: 11, size: [68, 82], crowdedSize: [56, 82] } as const
 
@@ -106,10 +113,26 @@ function placeInRegion(region: number, count: number, index: number): Point {
   return placeInGrid(centre, { count, columns: count > 2 ? 2 : 1, pitch: REGIONS.nodePitch }, index)
 }
 
-const members = (voters: Voters): Marks =>
-  voters.regions.map((nodes, region) =>
-    nodes.map((node, i) => member(placeInRegion(region, nodes.length, i), memberIn(voters, node), REGIONS.nodeSize))
-  )
+/** @param vacancies how many places the overlap leaves free below its nodes */
+const members = (voters: Voters, vacancies = 0): Marks =>
+  voters.regions.map((nodes, region) => {
+    const places = nodes.length + (region === 1 ? vacancies : 0)
+    // Neighbours have no room for the names of their faults.
+    const draw = places > 2 ? namedPortrait : member
+    return nodes.map((node, i) => draw(placeInRegion(region, places, i), memberIn(voters, node), REGIONS.nodeSize))
+  })
+
+/** The seat in the overlap that a second quorum needs, and that no honest node takes. */
+function vacancy({ regions: [, both] }: Voters): Marks {
+  const at = placeInRegion(1, both.length + 1, both.length)
+  const lines = { count: text.vacancy.length, columns: 1, pitch: VACANCY.linePitch }
+  return [
+    disc(at, VACANCY.radius, { ...EMPTY, fill: COLOUR.card }),
+    text.vacancy.map((words, i) =>
+      label(placeInGrid(moved(at, ...VACANCY.caption), lines, i), words, { colour: COLOUR.good, isBold: true })
+    )
+  ]
+}
 
 /** The honest nodes are split, and the Byzantine ones reach both sides. */
 export const splitAroundLiars = (voters: Voters): Marks => [
@@ -145,12 +168,13 @@ export function quorumOutlines(voters: Voters, { grown, marksOverlap = false, fi
       finals !== undefined && verdict(OUTLINE.verdicts[side], side, finals)
     ]
   })
-  const isFork = finals?.every(Boolean) === true
+  const isSafe = finals?.includes(false) === true
   return [
     outlines,
-    members(voters),
-    marksOverlap && tag(OVERLAP_AT, text.both, 'cheat'),
-    isFork && label(CONCLUSION_AT, text.conflict, { colour: COLOUR.warn, isBold: true, size: 16 })
+    members(voters, Number(isSafe)),
+    isSafe && [vacancy(voters), tag(OVERLAP_AT, text.mustShare, 'good')],
+    !isSafe && marksOverlap && tag(OVERLAP_AT, text.both, 'cheat'),
+    finals && forkOrNot(CONCLUSION_AT, !isSafe)
   ]
 }
 
@@ -177,7 +201,12 @@ export function smallQuorums(voters: Voters, finals?: readonly boolean[]): Marks
     const paint = { ...tinted(OUTLINE_COLOURS[side]), width: 3, isDashed: votesFor(voters, side) < voters.quorum }
     return [box(PANEL.outlines[side], PANEL.outlineSize, paint, 24), verdict(PANEL.verdicts[side], side, finals)]
   })
-  return [outlines, portraits]
+  const isFork = finals.every(Boolean)
+  return [
+    group(PANEL.afterVoting, [outlines, portraits]),
+    label(PANEL.share, text.share(isFork), { colour: isFork ? COLOUR.cheat : COLOUR.good, isBold: true }),
+    forkOrNot(PANEL.conclusion, isFork)
+  ]
 }
 
 /**
@@ -198,7 +227,7 @@ export function pickQuorums(regionOf: readonly number[] = [0, 0, 2, 2], hasMoved
   return {
     marks: [
       quorumOutlines(voters, { grown: [1, 1] }),
-      honestInBoth.length > 0 && tag(CONCLUSION_AT, text.honestRefuses, 'warn')
+      honestInBoth.length > 0 && tag(CONCLUSION_AT, text.honestRefuses, 'good')
     ],
     sentence: hasMoved ? outcome : text.task,
     moves: regionOf.map((region, node) => ({

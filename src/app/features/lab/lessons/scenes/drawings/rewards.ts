@@ -1,8 +1,20 @@
 /** Draws a block that pays its proposer far too much, beside a usual one, and the nodes that check and vote. */
 import { pictureText } from '#app/i18n/course/pictures/agreement'
 import { drawingText } from '#app/i18n/ui/drawings'
-import { block, CARD, cross, member, portrait, seats, tag, tinted, vote } from '#app/ui/drawing/figures'
-import { arrow, between, box, COLOUR, face, group, label, MIDDLE, moved, placeInGrid } from '#app/ui/drawing/marks'
+import { block, CARD, cross, member, portrait, seats, tag, tear, tinted, vote } from '#app/ui/drawing/figures'
+import {
+  arrow,
+  between,
+  box,
+  COLOUR,
+  face,
+  faded,
+  group,
+  label,
+  MIDDLE,
+  moved,
+  placeInGrid
+} from '#app/ui/drawing/marks'
 import type { Marks, Paint, Point } from '#app/ui/drawing/marks'
 import { FERN, firstNodes, MOTH, WREN } from '#app/features/lab/scriptedFaults'
 import { avatarOf, colourOf, memberOf, nameOf, quorumOf } from '../cast'
@@ -140,7 +152,15 @@ export function smallRewardVote(checks: boolean, voters: readonly number[]): Mar
   ]
 }
 
-const DAMAGE = { card: [MIDDLE, 76], vote: [130, 204], mark: [24, 0], caption: [60, 204], copy: [MIDDLE, 204] } as const
+const DAMAGE = {
+  card: [MIDDLE, 76],
+  vote: [134, 204],
+  crackFrom: [120, 188],
+  crackTo: [148, 220],
+  mark: [28, 0],
+  caption: [60, 204],
+  copy: [MIDDLE, 204]
+} as const
 
 /** Moth counts the votes for its block, while Wren is offline and Fern's vote is damaged. */
 export function damagedVote(fate: keyof typeof text.voteFates, counted: readonly number[]): Marks {
@@ -155,11 +175,10 @@ export function damagedVote(fate: keyof typeof text.voteFates, counted: readonly
           tag(DAMAGE.copy, text.voteFates.replaced, 'good')
         ]
       : [
-          vote(DAMAGE.vote, avatarOf(FERN), colourOf(MOTH), 28),
-          fate === 'discarded'
-            ? cross(moved(DAMAGE.vote, ...DAMAGE.mark), 1.4)
-            : label(moved(DAMAGE.vote, ...DAMAGE.mark), '?', { isBold: true, size: 20, colour: COLOUR.warn }),
-          tag(DAMAGE.caption, text.voteFates[fate], 'warn')
+          faded(0.5, vote(DAMAGE.vote, avatarOf(FERN), colourOf(MOTH), 32)),
+          tear(DAMAGE.crackFrom, DAMAGE.crackTo),
+          fate === 'discarded' && cross(moved(DAMAGE.vote, ...DAMAGE.mark), 1.4, 'good'),
+          tag(DAMAGE.caption, text.voteFates[fate], fate === 'discarded' ? 'good' : 'warn')
         ]
   ]
 }

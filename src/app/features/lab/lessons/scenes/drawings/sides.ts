@@ -1,8 +1,8 @@
 /** Draws the two sides of a partition, each with the votes that it has for a block of its own. */
 import { pictureText } from '#app/i18n/course/pictures/safety'
 import { drawingText } from '#app/i18n/ui/drawings'
-import { block, member, portrait, RIVAL_COLOURS, seats, tag, tear } from '#app/ui/drawing/figures'
-import { group, MIDDLE, moved, note, placeInGrid } from '#app/ui/drawing/marks'
+import { block, forkTag, member, portrait, RIVAL_COLOURS, seats, tag, tear } from '#app/ui/drawing/figures'
+import { group, label, MIDDLE, moved, note, placeInGrid } from '#app/ui/drawing/marks'
 import type { Marks, Point } from '#app/ui/drawing/marks'
 import { FERN, firstNodes, MOTH } from '#app/features/lab/scriptedFaults'
 import { memberOf, nameOf, quorumOf, toggled } from '../cast'
@@ -22,12 +22,14 @@ export interface SideVote extends BlockLook {
 /** Places that count from the centre of one side's tally. */
 const TALLY = { block: [0, -39], seats: [0, -7], count: [0, 21], verdict: [0, 41] } as const
 /** In a panel, one side lies above the other. */
-const PANEL = { tearFrom: [-74, 0], tearTo: [74, 0], fork: [52, 0], sidePitch: [0, 128], nodePitch: [52, 48] } as const
+const PANEL = { tearFrom: [-74, 0], tearTo: [74, 0], fork: [46, 0], sidePitch: [0, 128], nodePitch: [52, 48] } as const
 
 const sidesOf = (left: readonly number[]): number[][] =>
   [true, false].map(isLeft => NODES.filter(node => left.includes(node) === isLeft))
 const placeInPanel = (side: number): Point =>
   placeInGrid([0, 0], { count: 2, columns: 1, pitch: PANEL.sidePitch }, side)
+
+export const forkOrNot = (at: Point, isFork: boolean): Marks => (isFork ? forkTag(at) : tag(at, text.noFork, 'good'))
 
 function tally(at: Point, { colour, name, voters }: SideVote, needed: number, isFork = false): Marks {
   return group(at, [
@@ -54,15 +56,48 @@ export function smallSides(sides: readonly SideVote[], needed: number): Marks {
   const isFork = sides.every(({ voters }) => voters.length >= needed)
   return [
     tear(PANEL.tearFrom, PANEL.tearTo),
-    sides.map((side, i) => tally(placeInPanel(i), side, needed, isFork)),
-    isFork && tag(PANEL.fork, text.fork, 'warn')
+    forkOrNot(PANEL.fork, isFork),
+    sides.map((side, i) => tally(placeInPanel(i), side, needed, isFork))
   ]
 }
 
-const BELOW_RING: Point = [MIDDLE, 316]
+const RING = { centre: [MIDDLE, 174], below: [MIDDLE, 316] } as const
 
 /** Names the rule below a ring of nodes. */
-export const ruleBelowRing = (rule: string): Marks => tag(BELOW_RING, rule, 'muted')
+export const ruleBelowRing = (rule: string): Marks => tag(RING.below, rule, 'muted')
+export const forkInRing = forkTag(RING.centre)
+export const reconnectedInRing = tag(RING.centre, text.reconnected, 'good')
+
+/** Two sides stand next to each other, with the argument below them. */
+const ARGUMENT = {
+  tearFrom: [MIDDLE, 8],
+  tearTo: [MIDDLE, 170],
+  tallies: [MIDDLE, 114],
+  sidePitch: [172, 0],
+  nodesAbove: 82,
+  nodePitch: [38, 0],
+  nodeSize: 32,
+  danger: [MIDDLE, 202],
+  count: [MIDDLE, 238],
+  protection: [MIDDLE, 274]
+} as const
+
+/** Shows why the two sides can never both finalise a block. */
+export const whyNoFork = (sides: readonly SideVote[]): Marks => [
+  tear(ARGUMENT.tearFrom, ARGUMENT.tearTo),
+  sides.map((side, index) => {
+    const at = placeInGrid(ARGUMENT.tallies, { count: sides.length, pitch: ARGUMENT.sidePitch }, index)
+    const row = moved(at, 0, -ARGUMENT.nodesAbove)
+    const grid = { count: side.voters.length, pitch: ARGUMENT.nodePitch }
+    return [
+      side.voters.map((node, i) => portrait(placeInGrid(row, grid, i), memberOf(node), ARGUMENT.nodeSize)),
+      tally(at, side, QUORUM)
+    ]
+  }),
+  forkTag(ARGUMENT.danger, text.danger),
+  label(ARGUMENT.count, text.tooFew(QUORUM, NODES.length), { isBold: true, size: 14 }),
+  tag(ARGUMENT.protection, text.protection, 'good')
+]
 
 const BOARD = {
   tearFrom: [MIDDLE, 8],

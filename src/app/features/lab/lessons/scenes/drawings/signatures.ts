@@ -18,8 +18,9 @@ import type { SignedMessage } from '#app/ui/drawing/figures'
 import { between, box, COLOUR, face, group, label, line, MIDDLE, moved, note, placeInGrid } from '#app/ui/drawing/marks'
 import type { Marks, Point } from '#app/ui/drawing/marks'
 import { firstNodes, QUARTZ } from '#app/features/lab/scriptedFaults'
-import { avatarOf, memberOf, nameOf } from '../cast'
+import { avatarOf, colourOf, memberOf, nameOf } from '../cast'
 import { FAULTY_HEIGHT } from '../round'
+import { key } from './things'
 
 const text = pictureText.signatures
 
@@ -31,11 +32,14 @@ const COPY = { size: [34, 40], block: [0, -6], signer: [0, 12], above: 48, lostA
 const TEAR = { from: [8, 186], to: [332, 186] } as const
 const SILENCE_AT: Point = [MIDDLE, 186]
 const EVIDENCE = {
-  witness: [128, 44],
-  heading: [158, 46],
-  centre: [MIDDLE, 166],
+  witness: [128, 30],
+  heading: [158, 32],
+  centre: [MIDDLE, 138],
   pitch: [160, 0],
-  verdict: [MIDDLE, 250]
+  verdict: [MIDDLE, 230],
+  key: [38, 248],
+  verified: [58, 248],
+  consequence: [MIDDLE, 278]
 } as const
 const PANEL = { signer: [0, -80], tearFrom: [-70, -10], tearTo: [70, -10], witness: [0, 46], heard: [0, 100] } as const
 
@@ -104,7 +108,12 @@ export const evidenceOf = (witness: number, hasProof: boolean): Marks => [
   portrait(EVIDENCE.witness, memberOf(witness), SIGNER.size),
   label(EVIDENCE.heading, text.holds(nameOf(witness)), { anchor: 'start', isBold: true, size: 15 }),
   hasProof
-    ? proofOfEquivocation(EVIDENCE.centre, sheetOf('vote', 0), sheetOf('vote', 1))
+    ? [
+        proofOfEquivocation(EVIDENCE.centre, sheetOf('vote', 0), sheetOf('vote', 1)),
+        key(EVIDENCE.key, colourOf(QUARTZ)),
+        label(EVIDENCE.verified, text.verified(nameOf(QUARTZ)), { anchor: 'start', isBold: true }),
+        tag(EVIDENCE.consequence, text.caught(nameOf(QUARTZ)), 'good')
+      ]
     : [
         text.missing.map((words, i) =>
           missingSheet(placeInGrid(EVIDENCE.centre, { count: 2, pitch: EVIDENCE.pitch }, i), words)

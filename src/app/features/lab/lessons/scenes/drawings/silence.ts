@@ -36,7 +36,7 @@ export const fernAmongOthers = (fault: 'crashed' | 'slow'): Marks => [
 ]
 
 const LANES = { labelX: -154, left: -78, right: 158, firstX: -68, lastX: 144, others: -32, fern: 0, final: 36 }
-const INBOX = { messageRadius: 6, blockSize: 22, doubtX: 38 }
+const INBOX = { messageRadius: 6, blockSize: 22, doubtX: 38, axisName: [156, -47] as Point }
 
 export interface Inbox {
   /** What one node has received, and the blocks that it has finalised. */
@@ -63,6 +63,7 @@ export function inbox({ messages, finals, start, end, now }: Inbox): Marks {
     })
   const isBack = messages.some(({ from, arriveAt }) => from === FERN && arriveAt > (start + end) / 2 && arriveAt <= now)
   return [
+    note(INBOX.axisName, text.time, { anchor: 'end' }),
     lane(LANES.others, text.fromOthers),
     lane(LANES.fern, text.from(nameOf(FERN))),
     arrivals,

@@ -1,16 +1,17 @@
 /** Draws a row for each block, with seats for its first votes and, if there is a second phase, for its commit votes. */
 import { pictureText } from '#app/i18n/course/pictures/safety'
 import { drawingText } from '#app/i18n/ui/drawings'
-import { block, cross, member, seats, stopwatch, tag, tick, seatPlace } from '#app/ui/drawing/figures'
+import { block, cross, forkTag, member, seats, stopwatch, tag, tick, seatPlace } from '#app/ui/drawing/figures'
 import type { Tone } from '#app/ui/drawing/figures'
 import {
+  arrow,
+  between,
   box,
   COLOUR,
   disc,
   faded,
   group,
   label,
-  line,
   MIDDLE,
   moved,
   note,
@@ -22,7 +23,7 @@ import { firstNodes } from '#app/features/lab/scriptedFaults'
 import { memberOf, quorumOf } from '../cast'
 import type { BlockLook } from '../story'
 import { tallyOf } from './seating'
-import { GREY } from './things'
+import { forkOrNot } from './sides'
 
 const text = pictureText.voteTable
 
@@ -30,7 +31,7 @@ const NODES = firstNodes(4)
 const QUORUM = quorumOf(NODES.length)
 
 const VOTERS = { centre: [MIDDLE - 6, 26], pitch: [80, 0], size: 34, remark: [0, 41], padlock: [30, 2] } as const
-const HEADINGS = { votes: [86, 88], commits: [208, 88] } as const
+const HEADINGS = { votes: [86, 88], commits: [208, 88], padlock: [270, 89] } as const
 /** A table with one phase is narrower, and so starts further to the right. */
 const ONE_PHASE_ORIGIN: Point = [30, 0]
 /** A row's places count from its left end. */
@@ -42,9 +43,19 @@ const ROW = {
   commits: [208, 0],
   verdict: { onePhase: [168, 0], twoPhases: [298, 0] }
 } as const
-const SEAT = { size: 24, ring: 15, padlock: [8, 7], padlockScale: 0.62 } as const
+const SEAT = { size: 24, ring: 15 } as const
 const TIMEOUT = { watch: [282, 162], caption: [282, 200] } as const
-const CHAIN = { first: [MIDDLE - 60, 208], pitch: 60, rivalBelow: 38, tick: [22, -14] } as const
+const CHAIN = {
+  parent: [86, 188],
+  rival: [86, 232],
+  later: [238, 188],
+  /** The part of the way from the later block to its parent that the arrow covers. */
+  arrow: [0.12, 0.88],
+  link: [162, 176],
+  laterCaption: [238, 212],
+  fate: [-18, 0],
+  tick: [22, -16]
+} as const
 const CAPTION_AT: Point = [MIDDLE, 282]
 
 export interface Row extends BlockLook {
@@ -52,43 +63,41 @@ export interface Row extends BlockLook {
   /** The senders of commit votes. A protocol with one phase has none, and no seats for them. */
   committers?: readonly number[]
   isFinal?: boolean
-  /** Stands in place of the verdict. */
-  obstacle?: string
 }
 
 export interface VoteTable {
   rows: readonly Row[]
   crashed?: readonly number[]
   hasTimedOut?: boolean
-  /** The blocks that lead to the first row's block, which ends the list, and the rival of the earliest. */
-  chain?: { blocks: readonly (BlockLook | undefined)[]; rival: BlockLook }
-  caption?: readonly [words: string, tone: Tone]
+  /** The first row's block is a later one, which builds on `parent` and not on `rival`. */
+  chain?: { parent: BlockLook; rival: BlockLook }
+  caption?: readonly [words: string, tone: Tone | 'fork']
 }
 
 const PADLOCK = { shackle: 'M-4.5-2v-4a4.5 4.5 0 0 1 9 0v4', body: [0, 3.5], size: [17, 13], keyhole: 2 } as const
 
 /** A commit vote is a promise, and is drawn with a padlock. */
-function padlock(at: Point, scale = 1): Marks {
+function padlock(at: Point): Marks {
   const marks = [
     path(PADLOCK.shackle, { stroke: COLOUR.text, width: 2.6 }),
     box(PADLOCK.body, PADLOCK.size, { fill: COLOUR.text, stroke: COLOUR.card, width: 1 }, 3),
     disc(PADLOCK.body, PADLOCK.keyhole, { fill: COLOUR.card })
   ]
-  return group(at, marks, { scale })
+  return group(at, marks)
 }
 
 const votesOf = (node: number, rows: readonly Row[]): number =>
   rows.filter(({ voters }) => voters.includes(node)).length
 
-/** The nodes whose votes count towards two quorums. */
+/** The nodes whose votes count towards two final blocks. */
 export function inTwoQuorums(rows: readonly Row[]): number[] {
-  const quorums = rows.filter(({ voters }) => voters.length >= QUORUM)
-  return NODES.filter(node => votesOf(node, quorums) > 1)
+  const finals = rows.filter(({ isFinal }) => isFinal)
+  return NODES.filter(node => votesOf(node, finals) > 1)
 }
 
-/** A vote is ringed if its voter counts towards two quorums. */
-function firstVotes(at: Point, { colour, voters }: Row, rows: readonly Row[]): Marks {
-  const ringed = voters.length >= QUORUM ? inTwoQuorums(rows) : []
+/** A vote is ringed if its voter counts towards both blocks of a fork. */
+function firstVotes(at: Point, { colour, voters, isFinal }: Row, rows: readonly Row[]): Marks {
+  const ringed = isFinal ? inTwoQuorums(rows) : []
   const ring = (seat: number): Marks =>
     disc(seatPlace(at, QUORUM, SEAT.size, seat), SEAT.ring, { stroke: COLOUR.warn, width: 2 })
   return [
@@ -97,15 +106,10 @@ function firstVotes(at: Point, { colour, voters }: Row, rows: readonly Row[]): M
   ]
 }
 
-const commitVotes = (at: Point, colour: string, committers: readonly number[]): Marks => [
-  seats(at, tallyOf(colour, committers, QUORUM), SEAT.size),
-  committers
-    .slice(0, QUORUM)
-    .map((_, seat) => padlock(moved(seatPlace(at, QUORUM, SEAT.size, seat), ...SEAT.padlock), SEAT.padlockScale))
-]
+const commitVotes = (at: Point, colour: string, committers: readonly number[]): Marks =>
+  seats(at, tallyOf(colour, committers, QUORUM), SEAT.size)
 
-function verdict(at: Point, { isFinal, obstacle }: Row, rows: readonly Row[]): Marks {
-  if (obstacle !== undefined) return tag(at, obstacle, 'muted')
+function verdict(at: Point, { isFinal }: Row, rows: readonly Row[]): Marks {
   if (isFinal === undefined) return false
   if (!isFinal) return tag(at, text.notFinal, 'muted')
   const isFork = rows.filter(row => row.isFinal).length > 1
@@ -119,8 +123,8 @@ function voter(node: number, { rows, crashed = [] }: VoteTable): Marks {
   const holdsCommit = rows.every(({ committers }) => committers?.includes(node) === false)
   const forfeited = [
     faded(0.35, padlock(padlockAt)),
-    cross(padlockAt, 1.5),
-    note(moved(at, ...VOTERS.remark), text.votedTwice, { colour: COLOUR.warn })
+    cross(padlockAt, 1.5, 'good'),
+    note(moved(at, ...VOTERS.remark), text.votedTwice)
   ]
   return [
     member(at, memberOf(node, crashed.includes(node) ? 'crashed' : undefined), VOTERS.size),
@@ -128,26 +132,32 @@ function voter(node: number, { rows, crashed = [] }: VoteTable): Marks {
   ]
 }
 
-function chainOf({ blocks, rival }: NonNullable<VoteTable['chain']>, isFinal: boolean): Marks {
-  const placeOf = (index: number): Point => moved(CHAIN.first, CHAIN.pitch * index, 0)
-  const rivalAt = moved(CHAIN.first, 0, CHAIN.rivalBelow)
+function chainOf({ parent, rival }: NonNullable<VoteTable['chain']>, { colour, name, isFinal }: Row): Marks {
+  const along = (fraction: number): Point => between(CHAIN.later, CHAIN.parent, fraction)
   return [
-    line(CHAIN.first, placeOf(blocks.length - 1), { stroke: isFinal ? COLOUR.good : COLOUR.edge, width: 3 }),
-    blocks.map((look, index) => [
-      block(placeOf(index), look?.colour ?? GREY, look?.name),
-      isFinal && tick(moved(placeOf(index), ...CHAIN.tick))
-    ]),
-    faded(isFinal ? 0.45 : 1, block(rivalAt, rival.colour, rival.name)),
-    isFinal && note(moved(rivalAt, CHAIN.tick[0], 0), text.dropped, { anchor: 'start' })
+    block(CHAIN.parent, parent.colour, parent.name),
+    faded(isFinal ? 0.45 : 1, block(CHAIN.rival, rival.colour, rival.name)),
+    block(CHAIN.later, colour, name),
+    note(CHAIN.laterCaption, text.later),
+    arrow(along(CHAIN.arrow[0]), along(CHAIN.arrow[1]), { stroke: isFinal ? COLOUR.good : COLOUR.edge, width: 2 }),
+    note(CHAIN.link, text.buildsOn),
+    isFinal && [
+      tick(moved(CHAIN.later, ...CHAIN.tick)),
+      label(moved(CHAIN.parent, ...CHAIN.fate), text.finalToo, { anchor: 'end', colour: COLOUR.good, isBold: true }),
+      note(moved(CHAIN.rival, ...CHAIN.fate), text.dropped, { anchor: 'end' })
+    ]
   ]
 }
+
+const captionOf = ([words, tone]: NonNullable<VoteTable['caption']>): Marks =>
+  tone === 'fork' ? forkTag(CAPTION_AT, words) : tag(CAPTION_AT, words, tone)
 
 export function voteTable(table: VoteTable): Marks {
   const { rows, hasTimedOut, chain, caption } = table
   const hasTwoPhases = rows.some(({ committers }) => committers !== undefined)
   const columns = [
     label(HEADINGS.votes, hasTwoPhases ? text.firstPhase : text.onlyPhase, { isBold: true }),
-    hasTwoPhases && label(HEADINGS.commits, text.secondPhase, { isBold: true }),
+    hasTwoPhases && [label(HEADINGS.commits, text.secondPhase, { isBold: true }), padlock(HEADINGS.padlock)],
     rows.map((row, index) =>
       group(moved(ROW.first, 0, ROW.pitch * index), [
         block(ROW.block, row.colour, row.name),
@@ -161,20 +171,20 @@ export function voteTable(table: VoteTable): Marks {
     NODES.map(node => voter(node, table)),
     group(hasTwoPhases ? [0, 0] : ONE_PHASE_ORIGIN, columns),
     hasTimedOut && [stopwatch(TIMEOUT.watch, 1), note(TIMEOUT.caption, text.voteAgain)],
-    chain && chainOf(chain, rows[0]?.isFinal === true),
-    caption && tag(CAPTION_AT, ...caption)
+    chain && rows[0] && chainOf(chain, rows[0]),
+    caption && captionOf(caption)
   ]
 }
 
 /** In a panel, the places of a block's rows count from the centre of its half. */
 const PANEL = {
-  pitch: [0, 122],
-  block: [-58, -36],
-  votes: [6, -36],
-  padlock: [-58, 4],
-  commits: [6, 4],
-  verdict: { onePhase: [6, 0], twoPhases: [6, 38] },
-  overlap: [0, 100]
+  pitch: [0, 114],
+  block: [-58, -42],
+  votes: [6, -42],
+  padlock: [-58, -3],
+  commits: [6, -3],
+  verdict: { onePhase: [6, -8], twoPhases: [6, 29] },
+  conclusion: [6, 115]
 } as const
 
 /** Two rival blocks, for a panel. */
@@ -187,5 +197,5 @@ export const smallVoteTable = (rows: readonly Row[]): Marks => [
       verdict(PANEL.verdict[row.committers ? 'twoPhases' : 'onePhase'], row, rows)
     ])
   ),
-  inTwoQuorums(rows).length > 0 && label(PANEL.overlap, text.twoFinal, { colour: COLOUR.warn, isBold: true })
+  forkOrNot(PANEL.conclusion, inTwoQuorums(rows).length > 0)
 ]

@@ -1,7 +1,8 @@
 /** Draws how nodes wait for a block that may never come, and what they spend on it in time and messages. */
 import { pictureText } from '#app/i18n/course/pictures/liveness'
 import { drawingText } from '#app/i18n/ui/drawings'
-import { block, portrait, tinted, vote } from '#app/ui/drawing/figures'
+import { block, portrait, tag, tinted, vote } from '#app/ui/drawing/figures'
+import type { Tone } from '#app/ui/drawing/figures'
 import { bar, COLOUR, label, moved, note, placeInGrid } from '#app/ui/drawing/marks'
 import type { Marks, Point, Size } from '#app/ui/drawing/marks'
 import { firstNodes } from '#app/features/lab/scriptedFaults'
@@ -34,8 +35,7 @@ function timeBar({ elapsed, timeout, final }: Wait): Marks {
   return [
     bar(at(0), [width, height], { stroke: COLOUR.line }),
     waited > 0 && bar(at(0), [widthOf(waited), height], tinted(COLOUR.warn)),
-    waited > TIMEOUT_MS / 2 &&
-      label(at(waited / 2), `${drawingText.timeout} ${text.elapsed(waited)}`, { colour: COLOUR.warn, isBold: true }),
+    waited >= TIMEOUT_MS && label(at(waited / 2), text.mayStillCome(waited), { colour: COLOUR.warn, isBold: true }),
     elapsed > timeout && bar(at(timeout), [widthOf(elapsed - timeout), height], tinted(COLOUR.good)),
     elapsed >= final &&
       label([left + width, captionY], text.finalAfter(final), { anchor: 'end', isBold: true, colour: COLOUR.good })
@@ -43,7 +43,7 @@ function timeBar({ elapsed, timeout, final }: Wait): Marks {
 }
 
 export interface Proposals {
-  /** The nodes, beginning with the one that is ranked first and, if that has crashed, the second. */
+  /** The nodes, beginning with the one that is ranked first. */
   order: readonly number[]
   hasCrashed: boolean
   /** Those that have proposed a block so far. */
@@ -53,7 +53,6 @@ export interface Proposals {
 /** One protocol in a row panel: the blocks that have been sent, and how long the wait has been. */
 export function waitForBlock({ order, hasCrashed, proposers }: Proposals, wait?: Wait): Marks {
   const receivers = order.length - 1
-  const ranked = hasCrashed ? 2 : 1
   const senders = order.map((node, rank) => {
     const at = placeInGrid(SENDERS.centre, { count: order.length, pitch: SENDERS.pitch }, rank)
     const below = moved(at, 0, COPIES.offset)
@@ -62,7 +61,7 @@ export function waitForBlock({ order, hasCrashed, proposers }: Proposals, wait?:
       block(placeInGrid(below, { count: receivers, pitch: COPIES.pitch }, i), colourOf(node), '', COPIES.size)
     )
     return [
-      rank < ranked && ticket(moved(at, 0, TICKET.offset), GREY, text.places[rank] ?? '', TICKET.scale),
+      rank === 0 && ticket(moved(at, 0, TICKET.offset), GREY, text.first, TICKET.scale),
       portrait(at, memberOf(node, isMissing ? 'crashed' : undefined), SENDERS.size),
       isMissing && note(below, drawingText.faults.crashed, { colour: COLOUR.warn }),
       proposers.includes(node) && copies
@@ -79,9 +78,35 @@ export function waitForBlock({ order, hasCrashed, proposers }: Proposals, wait?:
   ]
 }
 
-/** Goes below the time bar of the protocol that sends more messages. */
-export const extraMessages = (factor: number): Marks =>
-  label([TIME_BAR.left, TIME_BAR.captionY], text.factor(factor), { anchor: 'start', isBold: true, colour: COLOUR.warn })
+const COST = {
+  nameX: -150,
+  barX: -70,
+  longest: 170,
+  height: 18,
+  firstY: -28,
+  pitch: 26,
+  gap: 6,
+  verdict: [0, 36] as Point
+}
+
+/** Compares one cost of the protocols in a row panel. */
+export function costs(
+  byProtocol: readonly (readonly [name: string, cost: number])[],
+  write: (cost: number) => string,
+  verdict: readonly [words: string, tone: Tone]
+): Marks {
+  const highest = Math.max(...byProtocol.map(([, cost]) => cost))
+  const bars = byProtocol.map(([name, cost], row) => {
+    const y = COST.firstY + COST.pitch * row
+    const length = (COST.longest * cost) / highest
+    return [
+      label([COST.nameX, y], name, { anchor: 'start' }),
+      bar([COST.barX, y], [length, COST.height], tinted(COLOUR.muted)),
+      label([COST.barX + length + COST.gap, y], write(cost), { anchor: 'start', isBold: true })
+    ]
+  })
+  return [bars, tag(COST.verdict, ...verdict)]
+}
 
 const VOTE_GRID = { sendersY: -92, firstY: -68, pitch: 15.4, senderSize: 16, voteSize: 13, totalY: 80 }
 const VOTED_BLOCK = { at: [34, 104] as Point, size: 16, caption: [20, 104] as Point }
