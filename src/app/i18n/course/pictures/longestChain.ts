@@ -2,6 +2,7 @@
 import { plural } from '../../en'
 
 const count = (value: number | string) => value.toLocaleString('en-GB')
+const share = (rate: number) => `${Math.round(100 * rate)}\u00A0%`
 
 export const pictureText = {
   mining: {
@@ -13,10 +14,15 @@ export const pictureText = {
       `found ${plural(blocks, 'block')} in this run, and lost ${blocks - rewards}`,
     stale: (stale: number, mined: number) => `${stale} of ${mined} blocks became stale`,
     succeeded: (hits: number, attempts: number) => `${hits} of ${attempts} attacks succeeded`,
-    staleShares: 'Blocks that became stale',
+    staleShares: 'The time between blocks',
+    areStale: 'of blocks are stale',
     interval: (ms: number) => `A block every ${ms / 1000} s`,
-    risk: 'Attacks that succeed, if the merchant…',
-    waitingFor: (confirmations: number) => `waits for ${plural(confirmations, 'confirmation')}`,
+    slower: (ms: number, before: number) => `A block every ${ms / 1000} s, instead of ${before / 1000} s`,
+    travelling: 'A is on its way',
+    tie: 'two rival blocks',
+    risk: 'How long the merchant waits',
+    succeed: 'of attacks succeed',
+    waitingFor: (confirmations: number) => plural(confirmations, 'confirmation'),
     longest: 'longest chain',
     shorter: 'stale',
     again: 'Start again',
@@ -35,6 +41,15 @@ export const pictureText = {
       `The two have ${plural(two, 'block')} and the three have ${three}. Each side thinks that its own are confirmed.`,
     splitOutcome: (losers: number, dropped: number) =>
       `Only length counts, not the number of nodes: the ${losers} miners drop ${plural(dropped, 'block')}.`
+  },
+  payoffs: {
+    title: 'The defence: keep every miner below a third',
+    condition: 'if honest miners stay on their own block in a tie',
+    threshold: 'a third of the hash power',
+    power: (power: number) => `${share(power)} of power`,
+    rewards: (rewards: number) => `${share(rewards)} rewards`,
+    gains: 'hiding pays',
+    loses: 'hiding loses'
   },
   protocols: {
     keepsGoing: 'both sides keep going',

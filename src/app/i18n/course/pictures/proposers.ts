@@ -16,7 +16,7 @@ export const pictureText = {
     byFullList: 'By the list of the other six',
     same: (same: number, draws: number) => `the same leader in ${same} of ${draws}`,
     fromLinks: 'Each node lists only those that it has a link to',
-    fromChain: 'from the chain',
+    fromChain: 'Every node reads the list from the chain',
     onChain: 'List and random number are on the chain',
     side: (nodes: number) => `Side of ${nodes}`,
     noPartition: 'No partition',
@@ -31,7 +31,7 @@ export const pictureText = {
     large: 'large hash',
     oneTicketEach: 'one ticket each',
     perKey: 'one ticket for all versions',
-    sameOutput: 'all have the same VRF output',
+    sameOutput: 'all contain the same random number',
     captions: {
       manyTries: ['every version', 'counts'],
       oneTicket: ['only one', 'ticket counts'],
@@ -41,7 +41,8 @@ export const pictureText = {
     won: (blocks: number) => `Who won ${blocks} blocks`,
     equalShare: 'equal share',
     arrived: 'arrived',
-    rules: { ticket: 'The smallest ticket wins', speed: 'The first to arrive wins' },
+    quorum: 'gets a quorum of votes',
+    rules: { ticket: 'The smallest ticket wins', speed: 'Votes go to early blocks' },
     tooLate: 'too late'
   },
   keys: {

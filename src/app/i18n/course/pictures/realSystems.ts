@@ -9,7 +9,14 @@ export const pictureText = {
     knows: 'knows',
     root: 'root',
     toRoot: 'up to the root',
-    sent: 'server sends',
+    server: 'Server',
+    noProof: 'Without a proof',
+    holds: (accounts: number) => `has ${count(accounts)} accounts`,
+    noRoom: 'has no room for them',
+    cannotTell: 'the phone cannot tell that this is a lie',
+    sent: 'server’s proof',
+    wrong: 'changed by a lie',
+    caught: 'lie rejected',
     computed: 'phone computes',
     accepts: 'accepts',
     rejects: 'rejects',
@@ -30,7 +37,6 @@ export const pictureText = {
       checkpoint: ['Server’s checkpoint', 'removes the five'],
       rule: ['Rule: remove nobody', 'without their consent']
     } as const,
-    fork: 'fork',
     noFork: 'no fork',
     missed: 'missed blocks',
     finalBlocks: (blocks: number) => plural(blocks, 'final block'),
@@ -41,12 +47,16 @@ export const pictureText = {
     slower: (ms: number) => `Each message ${ms} ms slower`,
     hops: { block: 'block', vote: 'votes', final: 'commit votes' },
     ms: (ms: number) => `${ms} ms`,
-    heading: 'Message delays from proposal to decision',
-    thisRun: 'This run',
-    protocols: {
-      PBFT: ['pre-prepare', 'prepare', 'commit'],
-      Tendermint: ['propose', 'prevote', 'precommit'],
-      'Raft (crashes only)': ['append', 'reply']
-    }
+    gains: {
+      block: ['every node', 'can check it'],
+      vote: ['a lying leader', 'cannot get two', 'blocks through'],
+      final: ['no later leader', 'can replace it']
+    },
+    onlyMoth: 'All five vote, but only Moth’s votes are drawn.',
+    liars: { heading: 'If nodes may lie: 3 delays', names: 'this run, and the protocols PBFT and Tendermint' },
+    trusting: { heading: 'If nodes only crash: 2 delays', names: 'the protocol Raft' },
+    skipped: 'skipped',
+    replies: 'replies',
+    risk: 'faster, but one liar can fork the chain'
   }
 }

@@ -7,8 +7,8 @@ const count = (value: number) => value.toLocaleString('en-GB')
 const list = (items: readonly string[]) => new Intl.ListFormat('en-GB').format(items)
 
 export const miningText = {
-  tree: 'Blocks in their miners’ colours',
-  race: 'The two branches (dashed blocks are secret)',
+  secret: 'The dashed block is secret',
+  newBlocks: (blocks: number) => plural(blocks, 'new block'),
   blocks: (blocks: number) => plural(blocks, 'block'),
   share,
   searching: 'mining',
@@ -21,7 +21,6 @@ export const miningText = {
 export const longestChainScenes = {
   forks: {
     control: { label: 'Average time between blocks', options: { usual: '0.5 s', faster: '0.2 s', slower: '1 s' } },
-    latest: 'latest block',
     opening: 'Five honest miners each search for a block to put on top of the longest chain that they know.',
     found: (miner: string) => `${miner} finds block A and sends it to the others, which takes a moment.`,
     rival: (miner: string, ms: number) =>
@@ -39,7 +38,8 @@ export const longestChainScenes = {
   },
   partition: {
     control: { label: 'The protocol', options: { mining: 'Longest chain', voting: 'Quorum voting' } },
-    caption: 'Longest chain: each side extends its own branch',
+    rule: 'Longest chain: a block needs no votes',
+    caption: 'Percentages are shares of the computing power',
     opening: (power: number) =>
       `The network has just split into two miners with ${share(power)} of the computing power, and three with the rest.`,
     alone: (miner: string) => `${miner} finds a block, which needs no votes, so its side accepts it without the other.`,
@@ -51,7 +51,8 @@ export const longestChainScenes = {
       `Only length counts, so they switch and drop ${plural(blocks, 'block')} that had up to ${plural(confirmations, 'confirmation')}.`,
     summary: (blocks: number) => `Longest chain keeps going, and then undoes ${plural(blocks, 'block')}.`,
     voting: {
-      caption: 'Quorum voting: only final blocks join the chain',
+      rule: (quorum: number) => `Quorum voting: a block needs ${quorum} votes`,
+      caption: 'Only final blocks join the chain',
       opening: (quorum: number) =>
         `The same five nodes are split in the same way, but now a block needs ${quorum} votes.`,
       short: (two: number, three: number) =>
@@ -91,21 +92,26 @@ export const attackScenes = {
   },
   selfish: {
     control: { label: 'The attacker’s hash power', options: { usual: '40 %', weak: '25 %' } },
+    legend: 'Each block that stays on the chain earns a reward.',
+    tieLegend: 'In a tie, the honest miners stay on their own block.',
     rewards: (blocks: number) => plural(blocks, 'reward'),
     secret: (blocks: number) => `${blocks} secret`,
     opening: (percent: number) =>
       `A selfish attacker has ${share(percent / 100)} of the hash power, and each block that stays on the chain earns a reward.`,
     hidden: (blocks: number) =>
-      `The attacker finds ${blocks} blocks and keeps them secret, so the honest miners go on building on an old block.`,
-    overrode: (blocks: number) =>
-      `When they find one, it publishes its ${blocks}, and the longer branch makes their block stale.`,
+      `The attacker keeps ${blocks} blocks secret, so the honest miners build their next block on an old one.`,
+    overrode: (blocks: number) => `It then publishes its ${blocks}, and the longer branch makes their block stale.`,
     lostTie:
       'A single secret block only ties, and whoever finds the next block wins: this time the honest miners do, so its block is lost.',
     total: (own: number, all: number, { hits, total }: Tally) =>
       `By the end of this run it has found ${own} of ${all} blocks, and earned ${hits} of the ${total} rewards.`,
     rate: (percent: number, { hits, total }: Tally) =>
       `Over ${count(total)} blocks its ${share(percent / 100)} of the power earns ${share(hits / total)} of the rewards, because it wastes ${hits / total > percent / 100 ? 'more of the honest miners’ work than of its own' : 'too many of its own blocks in ties'}.`,
+    limit: (shares: readonly { power: number; rewards: number }[]) =>
+      `While honest miners stay on their branch in a tie, this pays only above a third of the power: ${list(shares.map(({ power, rewards }) => `${share(power)} earns ${share(rewards)}`))}.`,
     connected: {
+      tiedLegend: 'A tie, but the attacker’s block reaches all miners first.',
+      wonLegend: 'Miners build on the block that reached them first.',
       opening: (percent: number) =>
         `A well-connected attacker with ${share(percent / 100)} of the hash power has found a block, and keeps it secret.`,
       tied: 'As soon as the honest miners find a block, it publishes its own, and the branches are equally long.',

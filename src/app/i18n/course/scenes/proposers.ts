@@ -49,7 +49,7 @@ export const proposersScenes = {
       opening: (versions: number) =>
         `Moth has won a block, and builds ${versions} versions of it in the hope that one makes it win the next draw too.`,
       sameOutput:
-        'A VRF has only one valid output, so every version leads to the same draw, in which Moth has one ticket like the others.'
+        'Only one random number is valid, so every version leads to the same draw, in which Moth has one ticket like the others.'
     }
   },
   fairness: {

@@ -7,6 +7,8 @@ export const realSystemsScenes = {
     realProof: 'See a real proof of an account',
     opening: (accounts: number) =>
       `The server has all ${count(accounts)} accounts, while the phone knows only their root and asks for Alice’s balance.`,
+    problem: (lie: number) =>
+      `A lying server could say ${count(lie)}, and the phone has no room for all accounts to check that, so it needs a short proof.`,
     claim: (balance: number) =>
       `The server says ${count(balance)}, and the phone computes a hash of that, a fingerprint that any other balance would change.`,
     neighbour:
@@ -49,7 +51,7 @@ export const realSystemsScenes = {
         `The commit votes must wait for that quorum, so the last node finalises the block ${ms} ms later than usual.`
     },
     published:
-      'PBFT and Tendermint take the same three steps under other names, while Raft, which trusts its leader, takes two.',
+      'The protocols PBFT and Tendermint take the same three steps, while Raft saves one only by trusting that no node lies.',
     offline: (blocks: number) => `Fern and Wren go offline when ${blocks} blocks are final.`,
     noQuorum: (votes: number) => `The next block gets ${votes} votes, which are no quorum, so no commit vote follows.`,
     tentative: (blocks: number) =>

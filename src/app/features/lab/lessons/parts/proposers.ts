@@ -13,7 +13,7 @@ import { flawedRule, hasForked, hasHalted, shareOf, soundRule, withStory } from 
 import type { AnswerReader } from '../flawedRuleExperiment'
 import type { Evidence, Experiment, Part } from '../lesson'
 import { nameOf } from '../scenes/cast'
-import { SLOWNESS, fairness, runWithSlowOtter, tooSlowStory } from '../scenes/fairness'
+import { COMPARED_BLOCKS, SLOWNESS, fairness, runWithSlowOtter, tooSlowStory } from '../scenes/fairness'
 import { proofOfSpace, unansweredStory } from '../scenes/proofOfSpace'
 import { grinding, rankingIn, sameLeader, splitRankingStory, vrfStory } from '../scenes/proposers'
 import { repeatAttack } from '../scenes/repeatAttack'
@@ -30,10 +30,12 @@ const rankingInPartition: Experiment<Evidence> = async api => {
   }
 }
 
-const blocksOfOtter = ({ trace }: NamedRun): number =>
-  finalBlocks(trace).filter(({ proposer }) => proposer === OTTER).length
+const blocksOfOtter = ({ trace }: NamedRun, among = Infinity): number =>
+  finalBlocks(trace)
+    .slice(0, among)
+    .filter(({ proposer }) => proposer === OTTER).length
 const shareFact = (run: NamedRun): string =>
-  facts.share(run.name, nameOf(OTTER), blocksOfOtter(run), finalBlocks(run.trace).length)
+  facts.share(run.name, nameOf(OTTER), blocksOfOtter(run, COMPARED_BLOCKS), COMPARED_BLOCKS)
 
 const lotteryOrRace: Experiment = async api => {
   const lottery = await runWithSlowOtter(api, 'lowestHash', SLOWNESS.slow, runNames.smallestTicket)

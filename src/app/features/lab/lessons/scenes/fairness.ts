@@ -66,6 +66,8 @@ function firstRace(run: NamedRun) {
   return { round, hasTickets, winner, start, othersAt, otterAt: Math.max(...arrivals), votedAt, play }
 }
 
+/** Both rules are compared over this many blocks, which is as many as the slower one finalises. */
+export const COMPARED_BLOCKS = 19
 /** No node wins more blocks than this under either rule. */
 const MOST_WINS = 9
 
@@ -74,7 +76,7 @@ const startOfRace = raceLanes(firstNodes(5).map(() => ({ fraction: 0 })))
 const fairnessRuns = defineScene(text, { opening: { marks: startOfRace } }, async (api, mode) => {
   const run = await runWithSlowOtter(api, mode, SLOWNESS.slow)
   const { round, hasTickets, winner, start, othersAt, otterAt, play } = firstRace(run)
-  const { contest, wins, step: shares } = countWins(round, OTTER, false)
+  const { contest, wins, step: shares } = countWins(round, OTTER, false, COMPARED_BLOCKS)
   const outcome = winner === OTTER ? text.awaited(otterAt - start) : text.tooLate(round.name(winner))
   const votedAt = round.arrivalOf({ kind: 'vote', block: round.winner })
   const steps = [
@@ -83,7 +85,7 @@ const fairnessRuns = defineScene(text, { opening: { marks: startOfRace } }, asyn
     shares
   ]
   const icon = hasTickets ? ticket([0, 0], GREY, '1') : block([0, 0], GREY)
-  const summary = drawnStep(text.summary(hasTickets, wins, contest.winners.length), run.trace.until, () =>
+  const summary = drawnStep(text.summary(hasTickets, wins, contest.winners.length), shares.to, () =>
     winsInPanel(contest, icon, pictureText.lottery.captions.slowWins(wins), MOST_WINS)
   )
   return { steps, summary, href: momentHref(run, otterAt) }

@@ -29,7 +29,7 @@ checkScene(
       /^(\w+) finds block A and sends/,
       (run, miner) => {
         expect(run.mined.at(-1)).toEqual({ ...lettered(run, 'A'), miner: run.nodes(miner)[0] })
-        expect(run.step.flights).toHaveLength(4)
+        expect(run.messages.filter(m => m.block === lettered(run, 'A').id && m.sentAt <= run.at)).not.toEqual([])
       }
     ],
     [

@@ -7,14 +7,14 @@ import { longestChainScenes } from '#app/i18n/course/scenes/longestChain'
 import { chainHref } from '../../longestChain/chainRuns'
 import { chainMomentAt, chainStats, reorganisations } from '../../longestChain/chainStats'
 import { valueOf } from '../experiments'
-import { colourOf, situation } from './cast'
 import { mineOnFork } from './drawings/branches'
+import { minersOnFork } from './drawings/fork'
+import type { ForkBlock } from './drawings/fork'
 import { manyCases, rateBars } from './drawings/shares'
-import { GREY } from './drawings/things'
-import { blockOf, miningSteps, namesOf, searching } from './mining'
+import { blockOf, namesOf } from './mining'
 import { required, settingsFor } from './required'
 import { defineScene, drawnStep } from './story'
-import type { Chip, Story, StoryStep } from './story'
+import type { Story, StoryStep } from './story'
 
 const text = longestChainScenes.forks
 
@@ -29,7 +29,7 @@ export const mineHonestly = async (api: SimApi, pace: number, seed = 7): Promise
   valueOf(await api.runLongestChain({ seed, nodes: 5, pace, acts: [] }, pace * MEASURED_INTERVALS))
 
 /** Returns the steps of a run's first fork, and when the first miner switches branch. */
-function firstFork(trace: ChainTrace) {
+function firstFork(trace: ChainTrace, title: string) {
   // A and B are rivals at one height, in the order of mining. C extends one of them, so `nodes` drop the other.
   const { nodes, previous, tip, at } = required(reorganisations(trace)[0], 'a reorganisation')
   const c = blockOf(trace, tip)
@@ -37,29 +37,24 @@ function firstFork(trace: ChainTrace) {
   const b = blockOf(trace, Math.max(previous, c.parent))
   const names = { [a.id]: 'A', [b.id]: 'B', [c.id]: 'C' }
   const letterOf = (block: number): string => names[block] ?? ''
-  // The rivals lie equally far from their parent, so the picture does not say which will win.
-  const rows = Object.fromEntries(trace.blocks.slice(0, a.id).map(({ id }) => [id, 0.5]))
-  Object.assign(rows, { [a.id]: 0, [b.id]: 1, [c.id]: c.parent === a.id ? 0 : 1 })
-  const show = (_: number, last: number): Chip[] => [
-    {
-      block: { colour: last === 0 ? GREY : colourOf(blockOf(trace, last).miner), name: letterOf(last) },
-      text: text.latest
-    }
-  ]
-  const step = miningSteps(trace, { heights: [Math.max(0, a.height - 4), a.height + 3], names, rows, show })
+  const drawn = [a, b, c].map(({ id, parent, miner, minedAt }) => {
+    const branch: ForkBlock['branch'] = id === a.id || parent === a.id ? 'A' : 'B'
+    return { name: letterOf(id), miner, branch, minedAt }
+  })
+  const frameAt = (time: number) => {
+    const blocks = drawn.filter(({ minedAt }) => minedAt <= time)
+    return { marks: minersOnFork(title, blocks, chainMomentAt(trace, time).tips.map(letterOf)) }
+  }
+  const step = (sentence: string, from: number, to: number): StoryStep => ({ sentence, from, to, flights: [], frameAt })
   const minerOf = ({ miner }: { miner: number }): string => namesOf(trace, [miner])
   const arrival = (id: number) => Math.max(...trace.messages.flatMap(m => (m.block === id ? m.arriveAt : [])))
   return {
     switchedAt: at,
     opening: step(text.opening, a.minedAt - 1, a.minedAt - 1),
-    found: step(text.found(minerOf(a)), a.minedAt, b.minedAt - 1, { send: m => m.block === a.id }),
-    rival: step(text.rival(minerOf(b), b.minedAt - a.minedAt), b.minedAt, arrival(b.id), {
-      send: m => m.block === b.id
-    }),
+    found: step(text.found(minerOf(a)), a.minedAt, b.minedAt - 1),
+    rival: step(text.rival(minerOf(b), b.minedAt - a.minedAt), b.minedAt, arrival(b.id)),
     longer: step(text.longer(minerOf(c), letterOf(c.parent)), c.minedAt - 1, c.minedAt),
-    undone: step(text.undone(namesOf(trace, nodes), letterOf(previous)), c.minedAt, arrival(tip), {
-      send: m => m.block === tip
-    })
+    undone: step(text.undone(namesOf(trace, nodes), letterOf(previous)), c.minedAt, arrival(tip))
   }
 }
 
@@ -73,13 +68,15 @@ function staleStep(trace: ChainTrace, pace: number): StoryStep {
   )
 }
 
+const beforeFork = minersOnFork(pictureText.mining.interval(PACE_MS.fast), [], ['', '', '', '', ''])
+
 export const forksScene = defineScene(
   text,
-  { opening: situation(5, searching), activity: mineOnFork },
+  { opening: { marks: beforeFork }, activity: mineOnFork },
   async (api, option) => {
     const pace = settingsFor(option, { usual: PACE_MS.fast, faster: 200, slower: 1000 })
     const trace = await mineHonestly(api, pace)
-    const { opening, found, rival, longer, undone } = firstFork(trace)
+    const { opening, found, rival, longer, undone } = firstFork(trace, pictureText.mining.interval(pace))
     const steps = [opening, found, rival, longer, undone, staleStep(trace, pace)]
     return { steps, href: chainHref(trace.script, undone.to) }
   }
@@ -93,8 +90,8 @@ export function staleShare(trace: ChainTrace): number {
 /** Shows that the long interval still has forks, and compares how many the two measured runs have. */
 export async function slowerBlocksStory(api: SimApi, fast: ChainTrace, slow: ChainTrace): Promise<Story> {
   const trace = valueOf(await api.runLongestChain(EARLY_FORK, chainHorizonMs(EARLY_FORK)))
-  const { opening, rival, switchedAt } = firstFork(trace)
-  const { interval, staleShares } = pictureText.mining
+  const { interval, slower, staleShares, areStale } = pictureText.mining
+  const { opening, rival, switchedAt } = firstFork(trace, slower(PACE_MS.slow, PACE_MS.fast))
   const rates = [
     [interval(PACE_MS.fast), staleShare(fast)],
     [interval(PACE_MS.slow), staleShare(slow)]
@@ -103,7 +100,9 @@ export async function slowerBlocksStory(api: SimApi, fast: ChainTrace, slow: Cha
     { ...opening, sentence: text.harder(PACE_MS.slow) },
     { ...rival, sentence: text.stillPossible },
     staleStep(slow, PACE_MS.slow),
-    drawnStep(text.compared(staleShare(fast), staleShare(slow)), slow.until, () => rateBars(staleShares, rates, 'warn'))
+    drawnStep(text.compared(staleShare(fast), staleShare(slow)), slow.until, () =>
+      rateBars(staleShares, rates, areStale, 'warn')
+    )
   ]
   return { steps, href: chainHref(EARLY_FORK, switchedAt) }
 }

@@ -6,14 +6,14 @@ import type { Contest } from './drawings/shares'
 import type { Round } from './round'
 import { drawnStep } from './story'
 
-/** The most blocks that are counted. Fewer would show mostly luck, and more would not fit in one stack. */
+/** The blocks that are usually counted. Fewer would show mostly luck, and more would not fit in a cheat's stack. */
 const COUNTED_BLOCKS = 40
 
 /** Counts from this round's block. The sentence is about `node`. */
-export function countWins(round: Round, node: number, isCheat: boolean) {
+export function countWins(round: Round, node: number, isCheat: boolean, count = COUNTED_BLOCKS) {
   const blocks = finalBlocks(round.trace)
     .filter(({ height }) => height >= round.height)
-    .slice(0, COUNTED_BLOCKS)
+    .slice(0, count)
   const winners = blocks.map(({ proposer }) => proposer)
   const contest: Contest = { nodes: round.nodes.length, winners, cheat: isCheat ? node : undefined }
   const wins = winsOf(node, winners)

@@ -3,6 +3,7 @@ import type { ChainMessage, ChainTrace } from '#bridge/lab/longestChain'
 import { miningText as text } from '#app/i18n/course/scenes/longestChain'
 import { sceneText } from '#app/i18n/course/screen'
 import { UNKNOWN_AVATAR, simulatedAvatarAt } from '#app/ui/avatars/avatars'
+import type { Marks } from '#app/ui/drawing/marks'
 import { chainMomentAt } from '../../longestChain/chainStats'
 import { treeRows } from '../../longestChain/treeLayout'
 import { partitionAt } from '../../moment'
@@ -19,16 +20,18 @@ export interface MiningOptions {
   names?: Readonly<Record<number, string>>
   /** Gives each creature's blocks a row. By default the chain that wins in the end is the first row. */
   hasRowEach?: boolean
-  caption?: string
+  caption: string
+  /** Drawn over the ring. */
+  marks?: Marks
   /** The rows of some blocks, by id, where the default would reveal the winner. */
   rows?: Readonly<Record<number, number>>
   /** Selects the messages to draw, among those that are sent during the step. */
   send?: (message: ChainMessage) => boolean
-  /** What each creature knows. The default is the last block of its chain, and the chain's length. */
+  /** What each creature knows. The default is the last block of its chain, and how many follow the first height. */
   show?: (creature: number, tip: number, time: number) => Chip[]
 }
 
-type StepChanges = Partial<Pick<MiningOptions, 'send' | 'show' | 'heights'>>
+type StepChanges = Partial<Pick<MiningOptions, 'send' | 'show' | 'heights' | 'caption'>>
 
 /** The rows of the picture. A branch above the first row is drawn in the last. */
 const ROWS = 3
@@ -56,11 +59,11 @@ export function miningSteps(trace: ChainTrace, defaults: MiningOptions) {
     ...(block in names && { name: names[block] })
   })
   const showTip = (_: number, tip: number): Chip[] => [
-    { block: look(tip), text: text.blocks(blockOf(trace, tip).height) }
+    { block: look(tip), text: text.newBlocks(blockOf(trace, tip).height - defaults.heights[0]) }
   ]
 
   function frameAt(time: number, options: MiningOptions): Frame {
-    const { heights, caption = text.tree, show = showTip } = options
+    const { heights, caption, marks, show = showTip } = options
     const { tips, best, status } = chainMomentAt(trace, time)
     const links = status.flatMap((now, id): ChainLink[] => {
       const { height, parent } = blockOf(trace, id)
@@ -75,6 +78,7 @@ export function miningSteps(trace: ChainTrace, defaults: MiningOptions) {
     return {
       creatures: creatures.map((each, i) => ({ ...each, isDown: false, chips: show(i, tips[i] ?? 0, time) })),
       sides: left === undefined ? null : [left, firstNodes(creatures.length).filter(node => !left.includes(node))],
+      marks,
       chain: { caption, columns: heights[1] - heights[0] + 1, links }
     }
   }

@@ -86,11 +86,12 @@ const formulaFor = ({ percent, gammaPercent }) => selfishShare(percent / 100, ga
 const SELFISH_MINING = [
   [/^A selfish attacker has (\d+)\s%/, (run, percent) => expect(powerOf(run, [0])).toBe(+percent)],
   [
-    /^The attacker finds (\d) blocks and keeps them secret/,
-    (run, blocks) => expect([secretOf(run).length, secretOf(run)[0].parent]).toEqual([+blocks, run.tipOf(1)])
+    /^The attacker keeps (\d) blocks secret, so the honest miners build/,
+    (run, blocks) =>
+      expect([secretOf(run).length, secretOf(run)[0].parent]).toEqual([+blocks, by(run.mined, 1, 2).at(-1).parent])
   ],
   [
-    /it publishes its (\d), .* makes their block stale/,
+    /^It then publishes its (\d), .* makes their block stale/,
     (run, blocks) => {
       expect(by(run.chainOf(1), 0)).toHaveLength(+blocks)
       expect(run.mined.filter(block => !run.chainOf(1).includes(block))).toEqual([by(run.mined, 1).at(-1)])
@@ -119,6 +120,15 @@ const SELFISH_MINING = [
       expect([run.attack.percent, +percent > +power]).toEqual([+power, verdict === 'more'])
       expect(Math.abs(percent / 100 - formulaFor(run.attack))).toBeLessThan(0.007)
       await expectShare(run.attack, blocks, percent)
+    }
+  ],
+  [
+    /only above a third of the power: (\d+)\s% earns (\d+)\s% and (\d+)\s% earns (\d+)\s%/,
+    ({ attack }, weak, less, strong, more) => {
+      expect(selfishShare(1 / 3, attack.gammaPercent)).toBeCloseTo(1 / 3)
+      expect([+less < +weak, +more > +strong]).toEqual([true, true])
+      expect(Math.abs(less / 100 - formulaFor({ ...attack, percent: weak }))).toBeLessThan(0.01)
+      expect(Math.abs(more / 100 - formulaFor({ ...attack, percent: strong }))).toBeLessThan(0.01)
     }
   ],
   [

@@ -5,6 +5,8 @@ import { ATTACKER } from '#bridge/lab/longestChainAttacks'
 import type { Attack, Tally } from '#bridge/lab/longestChainAttacks'
 import { pictureText } from '#app/i18n/course/pictures/longestChain'
 import { attackScenes, miningText } from '#app/i18n/course/scenes/longestChain'
+import { portrait } from '#app/ui/drawing/figures'
+import type { Member } from '#app/ui/drawing/figures'
 import { doubleSpendHref, selfishMiningHref } from '../../attacks/attackLinks'
 import { sumOf } from '../../attacks/estimates'
 import { chainMomentAt, chainStats } from '../../longestChain/chainStats'
@@ -12,16 +14,24 @@ import { valueOf } from '../experiments'
 import { avatarOf, colourOf, situation } from './cast'
 import { earnings } from './drawings/branches'
 import { manyCases, rateBars, shareBars } from './drawings/shares'
+import { payoffs } from './drawings/payoffs'
+import type { Payoff } from './drawings/payoffs'
 import { GREY } from './drawings/things'
 import { miningSteps } from './mining'
+import { placeOf } from './paintScene'
 import { repeatAttack, SEED } from './repeatAttack'
 import { required, settingsFor } from './required'
 import { defineScene, drawnStep } from './story'
-import type { Chip, Frame, Story } from './story'
+import type { Chip, Frame, Story, StoryStep } from './story'
 
 type Side = 'attacker' | 'honest'
 const SIDES: readonly Side[] = ['attacker', 'honest']
 const sideOf = (miner: number): Side => (miner === ATTACKER ? 'attacker' : 'honest')
+
+const CHEAT: Member = { avatar: avatarOf(ATTACKER), name: pictureText.mining.attacker, fault: 'byzantine' }
+/** A ring draws no horns, so this portrait covers the attacker's. */
+const HORNED = { ...placeOf(ATTACKER, [...SIDES.keys()]), size: 40 }
+const horns = portrait([HORNED.x, HORNED.y], CHEAT, HORNED.size)
 
 /** Plays one run as a race between the attacker and all honest miners. `tally` is that run's result. */
 async function race(api: SimApi, attack: Attack & { percent: number }, run: number, names = {}) {
@@ -30,7 +40,8 @@ async function race(api: SimApi, attack: Attack & { percent: number }, run: numb
     heights: [0, chainStats(trace).height],
     creatures: miningText.racers(attack.percent),
     hasRowEach: true,
-    caption: attack.kind === 'doubleSpend' ? attackScenes.confirmations.legend : miningText.race,
+    caption: attack.kind === 'doubleSpend' ? attackScenes.confirmations.legend : attackScenes.selfish.legend,
+    marks: horns,
     names
   })
   const mined = trace.blocks.slice(1)
@@ -45,8 +56,9 @@ const START_COLUMNS = 8
 /** The attacker beside the honest miners, with a first secret block. */
 const startOfAttack = (percent: number, name = ''): Frame => ({
   ...situation(2, side => miningText.racers(percent)[side] ?? {}),
+  marks: horns,
   chain: {
-    caption: miningText.race,
+    caption: miningText.secret,
     columns: START_COLUMNS,
     links: [
       { column: 0, row: 0, colour: GREY },
@@ -91,7 +103,9 @@ async function doubleSpend(api: SimApi, percent: number, depth: number, run: num
     gaveUp: step(text.gaveUp(...lengths(end)), end, end, showing({ text: text.givesUp })),
     ahead: step(text.ahead(...lengths(decidedAt)), deliveredAt, decidedAt, showing()),
     undone: step(text.undone, decidedAt, end, { ...showing({ text: text.hasCoin, tone: 'cheat' }), send: () => true }),
-    byDepth: drawnStep(text.byDepth(risks), end, () => rateBars(pictureText.mining.risk, bars, 'cheat'))
+    byDepth: drawnStep(text.byDepth(risks), end, () =>
+      rateBars(pictureText.mining.risk, bars, pictureText.mining.succeed, 'cheat')
+    )
   }
 }
 
@@ -154,7 +168,7 @@ async function selfishMining(api: SimApi, attack: SelfishAttack, run: number, ra
   const ending = [
     drawnStep(text.total(minedBy('attacker').length, trace.blocks.length - 1, tally), end, () => earnings(kept)),
     drawnStep(text.rate(percent, rate), end, () =>
-      shareBars({ avatar: avatarOf(ATTACKER), name: pictureText.mining.attacker, fault: 'byzantine' }, [
+      shareBars(CHEAT, [
         [pictureText.mining.power, percent / 100],
         [pictureText.mining.rewards(rate.total), rate.hits / rate.total]
       ])
@@ -174,6 +188,19 @@ async function selfishMining(api: SimApi, attack: SelfishAttack, run: number, ra
   }
 }
 
+/** Powers on either side of a third, from which selfish mining pays even if the attacker gets no help in ties. */
+const AROUND_A_THIRD = [25, 40]
+
+/** @param rate the share of the rewards that has already been measured for `attack` */
+async function limitStep(api: SimApi, attack: SelfishAttack, rate: Tally, at: number): Promise<StoryStep> {
+  const shares: Payoff[] = []
+  for (const percent of AROUND_A_THIRD) {
+    const { hits, total } = percent === attack.percent ? rate : sumOf(await repeatAttack(api, { ...attack, percent }))
+    shares.push({ power: percent / 100, rewards: hits / total })
+  }
+  return drawnStep(attackScenes.selfish.limit(shares), at, () => payoffs(shares))
+}
+
 export const selfishScene = defineScene(
   attackScenes.selfish,
   { opening: startOfAttack(40) },
@@ -186,17 +213,18 @@ export const selfishScene = defineScene(
     const { events, minedBy, latency, step, ending, href } = await selfishMining(api, attack, run, rate)
     const override = events.findIndex(({ kind }) => kind === 'overrode')
     const loss = events.findIndex(({ kind }, i) => kind === 'adopted' && events[i - 1]?.kind === 'tied')
-    const hiddenAt = required(events[override - 1], 'a secret lead').at
     const overrideAt = required(events[override], 'the publication of that lead').at
     const lostAt = required(events[loss], 'a lost tie').at
     const wonAt = overrideAt + latency
-    const lead = minedBy('attacker', hiddenAt).length
+    const rivalAt = required(minedBy('honest', overrideAt).at(-1), 'an honest block').minedAt
+    const lead = minedBy('attacker', rivalAt).length
     const steps = [
       step(text.opening(percent), 0, 0),
-      step(text.hidden(lead), 0, hiddenAt),
+      step(text.hidden(lead), 0, rivalAt),
       step(text.overrode(lead), overrideAt, wonAt, { send: m => m.from === ATTACKER }),
-      step(text.lostTie, wonAt, lostAt),
-      ...ending
+      step(text.lostTie, wonAt, lostAt, { caption: text.tieLegend }),
+      ...ending,
+      await limitStep(api, attack, rate, lostAt)
     ]
     return { steps, href }
   }
@@ -215,8 +243,8 @@ export async function winningTiesStory(api: SimApi, rate: Tally): Promise<Story>
   const decidedAt = required(events[2], 'the block that decides the tie').at
   const steps = [
     step(text.opening(WELL_CONNECTED.percent), hiddenAt, hiddenAt),
-    step(text.tied, tiedAt, tiedAt + latency, { send: m => m.from === ATTACKER }),
-    step(text.wonTie, tiedAt + latency, decidedAt + latency),
+    step(text.tied, tiedAt, tiedAt + latency, { send: m => m.from === ATTACKER, caption: text.tiedLegend }),
+    step(text.wonTie, tiedAt + latency, decidedAt + latency, { caption: text.wonLegend }),
     ...ending
   ]
   return { steps, href }

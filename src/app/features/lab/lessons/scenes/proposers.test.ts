@@ -2,6 +2,8 @@
 import { expect, it } from 'vitest'
 import { FERN, firstNodes, MOTH, OTTER, WREN } from '../../scriptedFaults'
 import { simulate } from '../experiments'
+import { trialRun } from '../flawedRuleExperiment'
+import { loadLesson } from '../loadLesson'
 import { api, checkEvidence, checkScene, votingRun } from '../testing/checkScene'
 import { SLOWNESS, runWithSlowOtter } from './fairness'
 
@@ -73,6 +75,16 @@ checkScene('same-leader', [
     }
   ]
 ])
+
+it('compares both lists of same-leader on the same numbers', async () => {
+  const { scene } = await loadLesson('same-leader')
+  const numbers = []
+  for (const option of ['written', 'sound']) {
+    const [, shown] = /these (\d+) draws/.exec((await scene.tell(api, option)).steps.at(-1).sentence)
+    numbers.push((await trialRun(api, 'local-pool', option)).samples.draws.slice(0, +shown))
+  }
+  expect(numbers[0]).toEqual(numbers[1])
+})
 
 const rankingOf = run =>
   blocksAt(run, 3)

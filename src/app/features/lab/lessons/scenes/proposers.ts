@@ -17,8 +17,8 @@ import { FAULTY_HEIGHT, Round } from './round'
 import { defineScene, drawnStep } from './story'
 import type { Story } from './story'
 
-/** The draws of a leader that fit beside each other. */
-const SHOWN_DRAWS = 10
+/** Both runs draw the same numbers this often. Then a backup proposes in one of them, which changes the later ones. */
+const SHOWN_DRAWS = 6
 
 const sameLeaderRuns = defineScene(
   proposersScenes['same-leader'],
@@ -132,7 +132,8 @@ export async function vrfStory(api: SimApi): Promise<Story> {
   const steps = [
     drawnStep(text.opening(VRF_LOTTERY.versions), settledAt, () => attempts(VRF_LOTTERY)),
     drawnStep(text.sameOutput, settledAt, () => attempts(VRF_LOTTERY, { rule: pictureText.lottery.sameOutput })),
-    countWins(new Round(run, 2), MOTH, true).step
+    // The whole run is counted, so that no stretch of it has been picked.
+    countWins(new Round(run, 2), MOTH, true, Infinity).step
   ]
   return { steps, href: run.href }
 }

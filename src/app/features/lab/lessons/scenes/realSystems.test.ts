@@ -15,6 +15,11 @@ async function proofOf(claimedBalance, size) {
 const proofClaims = [
   [/^The server has all ([\d,]+) accounts/, ({ top }, accounts) => expect(top.accounts).toBe(number(accounts))],
   [
+    /^A lying server could say ([\d,]+),/,
+    ({ words, claimedBalance }, lie) =>
+      expect(words).toEqual(expect.arrayContaining([`Alice: ${lie}`, `Alice: ${claimedBalance}`]))
+  ],
+  [
     /^The server says ([\d,]+), and/,
     async ({ claimedBalance, path }, balance) => {
       expect(claimedBalance).toBe(number(balance))

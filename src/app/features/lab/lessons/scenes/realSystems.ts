@@ -9,13 +9,16 @@ import { trialRun } from '../flawedRuleExperiment'
 import { repairing } from './comparison'
 import { finalChains, recovery, smallRecovery } from './drawings/checkpoint'
 import { HOPS, oneMessage, protocolSteps, twoNetworks } from './drawings/delays'
-import { aliceCorner, DRAWN_LEVELS, forgeBalances, ledgerAndPhone, wholePath } from './drawings/merkleTree'
+import { aliceCorner, bareClaim, DRAWN_LEVELS, forgeBalances, ledgerAndPhone, wholePath } from './drawings/merkleTree'
 import { GREY } from './drawings/things'
 import { settingsFor } from './required'
 import { rivals } from './rivals'
 import { FAULTY_HEIGHT, Round } from './round'
 import { defineScene, drawnStep } from './story'
 import type { ChainLink, Story, StoryStep } from './story'
+
+/** Alice's true balance, and what a lying server claims. */
+const BALANCE = { actual: 25, forged: 2500 }
 
 /** Tells how a phone checks a Merkle proof. A proof has no clock, so every step is at time 0. */
 function merkleStory(check: MerkleCheck): Story {
@@ -26,6 +29,7 @@ function merkleStory(check: MerkleCheck): Story {
   const climbing = (from: number, to: number, progress: number): number => Math.round(from + (to - from) * progress)
   const steps = [
     drawnStep(text.opening(accounts), 0, () => ledgerAndPhone(accounts)),
+    drawnStep(text.problem(BALANCE.forged), 0, () => bareClaim(accounts, BALANCE.actual, BALANCE.forged)),
     drawnStep(text.claim(check.claimedBalance), 0, () => aliceCorner(check, 0)),
     drawnStep(text.neighbour, 0, () => aliceCorner(check, 1)),
     drawnStep(text.doubling(DRAWN_LEVELS, 2 ** DRAWN_LEVELS), 0, progress =>
@@ -42,14 +46,14 @@ function merkleStory(check: MerkleCheck): Story {
 /** The learner has seen how a proof is built, so this keeps only the claim, the climb and the verdict. */
 export function forgedProofStory(check: MerkleCheck): Story {
   const { steps, href } = merkleStory(check)
-  return { steps: [...steps.slice(1, 2), ...steps.slice(-2)], href }
+  return { steps: [...steps.slice(2, 3), ...steps.slice(-2)], href }
 }
 
 export const lightClientsScene = defineScene(
   realSystemsScenes['light-clients'],
   { opening: { marks: ledgerAndPhone(1024) }, activity: forgeBalances },
   async (api, option) => {
-    const check = await api.checkMerkleProof({ balance: 25, claimedBalance: 25 })
+    const check = await api.checkMerkleProof({ balance: BALANCE.actual, claimedBalance: BALANCE.actual })
     // The start of a proof is the whole proof for a smaller ledger.
     const size = { large: Infinity, medium: 64, small: 8 }[option]!
     return merkleStory({ ...check, steps: check.steps.filter(({ accounts }) => accounts <= size) })
@@ -116,9 +120,10 @@ async function hopsWith(api: SimApi, extraMs: number) {
     vote: Math.max(...inOrder(round.timeline.notarised).map(({ at }) => at)),
     final: round.settledAt
   }
+  // Every node sends both kinds of vote to all others. Drawing them all would hide the steps.
   const hops = HOPS.map(kind => ({
     messages: round
-      .messages({ kind, block })
+      .messages({ kind, block, from: kind === 'block' ? OTTER : MOTH })
       .map(m => ({ ...m, sentAt: m.sentAt - start, arriveAt: m.arriveAt - start })),
     doneAt: doneAt[kind] - start
   }))

@@ -3,6 +3,8 @@ import type { SimApi } from '#bridge/api'
 import type { ChainScript, ChainTrace } from '#bridge/lab/longestChain'
 import { withBftRules } from '#bridge/lab/longestChainLink'
 import { longestChainScenes, miningText } from '#app/i18n/course/scenes/longestChain'
+import { COLOUR, label, MIDDLE } from '#app/ui/drawing/marks'
+import type { Marks, Point } from '#app/ui/drawing/marks'
 import { finalBlocks } from '../../finalBlocks'
 import { chainHref } from '../../longestChain/chainRuns'
 import { chainStats, partitionStats, powerShares, reorganisations } from '../../longestChain/chainStats'
@@ -37,6 +39,9 @@ export async function mineInSplit(api: SimApi, power?: number[]): Promise<ChainT
 
 const sideOf = (miner: number): number => (SPLIT.left.includes(miner) ? 0 : 1)
 
+const HEADING_AT: Point = [MIDDLE, 32]
+const heading = (rule: string): Marks => label(HEADING_AT, rule, { isBold: true, size: 16, colour: COLOUR.accent })
+
 export function minersStory(trace: ChainTrace): Story {
   const shareOf = (node: number): number => powerShares(trace.script)[node] ?? 0
   const creatures = trace.names.map((name, node) => ({ name, role: miningText.share(shareOf(node)) }))
@@ -49,7 +54,8 @@ export function minersStory(trace: ChainTrace): Story {
     if (minedAt <= FAULT_MS) rows[id] = 0.5
     else rows[id] = minedAt < REPAIR_MS ? sideOf(miner) : (rows[parent] ?? 0)
   }
-  const step = miningSteps(trace, { heights: [0, chainStats(trace).height], creatures, rows, caption: text.caption })
+  const heights = [first.height - 1, chainStats(trace).height] as const
+  const step = miningSteps(trace, { heights, creatures, rows, caption: text.caption, marks: heading(text.rule) })
   const { left, right, dropped, lostConfirmations } = partitionStats(trace, SPLIT)
   const { nodes, at } = required(reorganisations(trace).at(-1), 'a reorganisation after the repair')
   const steps = [
@@ -69,16 +75,17 @@ export function minersStory(trace: ChainTrace): Story {
 }
 
 /** The heights that the validators' chain has room for, which is as many as the miners' has. */
-const CHAIN_COLUMNS = 11
+const CHAIN_COLUMNS = 7
 
-/** Adds the chain of final blocks below the ring of a step. */
+/** Adds the rule above the ring of a step, and the chain of final blocks below it. */
 function withChain(round: Round, step: StoryStep): StoryStep {
   const chainAt = (until: number) => {
     const colours = [GREY, ...finalBlocks(round.trace, { until }).map(({ proposer }) => colourOf(proposer))]
     const links = colours.map((colour, column) => ({ colour, column, row: 0.5 }))
     return { caption: text.voting.caption, columns: CHAIN_COLUMNS, links }
   }
-  return { ...step, frameAt: time => ({ ...step.frameAt(time), chain: chainAt(time) }) }
+  const marks = heading(text.voting.rule(round.quorum))
+  return { ...step, frameAt: time => ({ ...step.frameAt(time), marks, chain: chainAt(time) }) }
 }
 
 async function validatorsStory(api: SimApi): Promise<Story> {
@@ -93,7 +100,11 @@ async function validatorsStory(api: SimApi): Promise<Story> {
     return { colour: round.look(block).colour, voters, needed: quorum }
   })
   const [two = 0, three = 0] = tallies.map(({ voters }) => voters.length)
-  const firstVotes = { kind: 'vote', where: ({ nth, sentAt }) => nth === 0 && sentAt < REPAIR_MS } satisfies Selection
+  // The votes that the partition stops are left out, because their lines would hide the others.
+  const firstVotes: Selection = {
+    kind: 'vote',
+    where: ({ nth, sentAt, from, to }) => nth === 0 && sentAt < REPAIR_MS && sideOf(from) === sideOf(to)
+  }
   const steps = [
     round.step(voting.opening(quorum), { at: FAULT_MS, show: 'vote' }),
     round.step(voting.short(two, three), { send: firstVotes, show: 'vote' }),

@@ -1,7 +1,7 @@
 /** Draws the two sides of a room whose server is cut off, and the checkpoint with which it may remove the others. */
 import { pictureText } from '#app/i18n/course/pictures/realSystems'
 import { drawingText } from '#app/i18n/ui/drawings'
-import { block, member, RIVAL_COLOURS, seats, solid, tag, tear } from '#app/ui/drawing/figures'
+import { block, forkTag, member, RIVAL_COLOURS, seats, solid, tag, tear } from '#app/ui/drawing/figures'
 import {
   arrow,
   box,
@@ -105,10 +105,7 @@ export function recovery({ five, two, sheet, ending }: Recovery): Marks {
     block(SHARED.at, GREY, '', SHARED.size),
     note(SHARED.noteAt, text.shared, { anchor: 'start' }),
     ending === 'waits' && [tag(verdictOfTwo, drawingText.waits, 'muted'), tag(FORK_AT, text.noFork, 'good')],
-    ending === 'fork' && [
-      tag(verdictOfTwo, drawingText.final, 'warn'),
-      label(FORK_AT, text.fork, { colour: COLOUR.warn, isBold: true, size: 18 })
-    ]
+    ending === 'fork' && [tag(verdictOfTwo, drawingText.final, 'warn'), forkTag(FORK_AT)]
   ]
 }
 
@@ -126,7 +123,7 @@ export function smallRecovery(isFork: boolean): Marks {
     block(SMALL_PARENT.at, GREY),
     tag([-x, verdictY], isFork ? drawingText.final : drawingText.waits, isFork ? 'warn' : 'muted'),
     tag([x, verdictY], drawingText.final, tone),
-    label(SMALL_PARENT.endingAt, isFork ? text.fork : text.noFork, { colour: COLOUR[tone], isBold: true, size: 18 })
+    isFork ? forkTag(SMALL_PARENT.endingAt) : tag(SMALL_PARENT.endingAt, text.noFork, 'good')
   ]
 }
 

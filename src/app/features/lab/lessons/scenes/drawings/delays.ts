@@ -1,6 +1,6 @@
 /** Draws the messages of one block along an axis of time, as papers do, for a usual and a slower network. */
 import { pictureText } from '#app/i18n/course/pictures/realSystems'
-import { portrait, solid, tinted } from '#app/ui/drawing/figures'
+import { EMPTY, portrait, solid, tag, tinted } from '#app/ui/drawing/figures'
 import { arrow, bar, between, COLOUR, face, group, label, line, MIDDLE, moved, note, path } from '#app/ui/drawing/marks'
 import type { Marks, Point } from '#app/ui/drawing/marks'
 import { firstNodes, MOTH, OTTER } from '#app/features/lab/scriptedFaults'
@@ -17,9 +17,7 @@ const DIAGRAM_TOP = { usual: 16, slower: 150 }
 /** The nodes' lines of time, below a heading. The hops' bars take one more row. */
 const LANES = { left: 32, width: 290, top: 22, pitch: 15, barRow: 5.2 }
 const HEADING = { left: 10, right: 330 }
-const LEGEND_AT: Point = [32, 284]
-/** The width of one entry of the legend. */
-const LEGEND_PITCH = 86
+const LEGEND = { at: [MIDDLE, 273] as Point, noteDrop: 18 }
 
 /** The messages of one kind, and when the last node has what it needs of them. Times count from the proposal. */
 export interface Hop {
@@ -40,7 +38,7 @@ function diagram(top: number, heading: string, hops: readonly Hop[], axisMs: num
       messages.map(({ from, to, sentAt, arriveAt }) =>
         line(at(from, sentAt), between(at(from, sentAt), at(to, arriveAt), grown), {
           stroke: BLOCK_COLOUR,
-          width: HOPS[i] === 'block' ? 2.2 : 1
+          width: 1.6
         })
       ),
       bar(start, [grown * (end[0] - start[0]), 16], tinted(BLOCK_COLOUR)),
@@ -68,9 +66,14 @@ export function twoNetworks(
   progress = 1
 ): Marks {
   const axisMs = Math.max(1, ...slower.flatMap(({ messages }) => messages.map(({ arriveAt }) => arriveAt)))
-  const legend = HOPS.slice(0, count).map((kind, i) =>
-    label(moved(LEGEND_AT, LEGEND_PITCH * i, 0), `${i + 1}. ${text.hops[kind]}`, { anchor: 'start' })
-  )
+  const kind = HOPS[count - 1] ?? 'block'
+  const legend = [
+    label(LEGEND.at, `${count}. ${text.hops[kind]}: ${text.gains[kind].join(' ')}`, {
+      isBold: true,
+      colour: COLOUR.good
+    }),
+    kind !== 'block' && note(moved(LEGEND.at, 0, LEGEND.noteDrop), text.onlyMoth)
+  ]
   return [
     diagram(DIAGRAM_TOP.usual, text.usual, usual.slice(0, count), axisMs, progress),
     diagram(DIAGRAM_TOP.slower, text.slower(extraMs), slower.slice(0, count), axisMs, progress),
@@ -92,18 +95,33 @@ export const oneMessage = (extraMs: number): Marks =>
     ]
   })
 
-/** The steps of this run above those of published protocols. */
+const STEP_ARROW = 'M-50-14H42l11 14-11 14H-50z'
+/** The parts of a family's row lie this far below its heading. */
+const FAMILY = { left: 12, liarsY: 18, trustingY: 176, namesY: 18, stepsY: 48, gainsY: 76, lineHeight: 15, riskY: 86 }
+const STEPS = { firstX: 62, pitch: 107 }
+
+/** Says what each delay buys, and which one a protocol saves if it trusts every node. */
 export function protocolSteps(): Marks {
-  const rows = Object.entries({ [text.thisRun]: Object.values(text.hops), ...text.protocols }).map(
-    ([name, steps], row) => [
-      label([12, 50 + 62 * row], name, { anchor: 'start', isBold: true }),
-      steps.map((step, i) =>
-        group(
-          [62 + 107 * i, 76 + 62 * row],
-          [path('M-50-14H42l11 14-11 14H-50z', tinted(BLOCK_COLOUR)), label([-2, 0], step)]
-        )
-      )
-    ]
+  const placeOf = (top: number, hop: number, drop: number): Point => [STEPS.firstX + STEPS.pitch * hop, top + drop]
+  const family = (top: number, { heading, names }: typeof text.liars, steps: readonly (string | null)[]): Marks => [
+    label([FAMILY.left, top], heading, { anchor: 'start', isBold: true, size: 15 }),
+    note([FAMILY.left, top + FAMILY.namesY], names, { anchor: 'start' }),
+    steps.map((step, hop) =>
+      group(placeOf(top, hop, FAMILY.stepsY), [
+        path(STEP_ARROW, step === null ? EMPTY : tinted(BLOCK_COLOUR)),
+        step === null ? note([0, 0], text.skipped) : label([0, 0], step)
+      ])
+    )
+  ]
+  const gains = HOPS.map((kind, hop) =>
+    text.gains[kind].map((words, row) =>
+      note(placeOf(FAMILY.liarsY, hop, FAMILY.gainsY + FAMILY.lineHeight * row), words, { colour: COLOUR.good })
+    )
   )
-  return [note([MIDDLE, 18], text.heading, { size: 13 }), rows]
+  return [
+    family(FAMILY.liarsY, text.liars, Object.values(text.hops)),
+    gains,
+    family(FAMILY.trustingY, text.trusting, [text.hops.block, null, text.replies]),
+    tag([MIDDLE, FAMILY.trustingY + FAMILY.riskY], text.risk, 'warn')
+  ]
 }

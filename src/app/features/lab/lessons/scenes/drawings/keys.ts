@@ -35,7 +35,7 @@ export interface Belongings {
 const TITLE_AT: Point = [MIDDLE, 20]
 /** The rows of the picture, from the bottom. Several keys are stacked upwards from `keys`. */
 const ROW_Y = { people: 254, computers: 208, counts: 180, keys: 154, tickets: 62 }
-const COLUMN = { firstX: 28, pitch: 48, quartzX: 266 }
+const COLUMN = { firstX: 24, pitch: 43, quartzX: 266 }
 const KEY_GRID = { columns: 4, pitch: [32, 30] } as const
 /** Several computers, and their tickets, stand this close and are drawn smaller. */
 const CROWD = { pitch: 34, scale: 0.85 }

@@ -79,8 +79,7 @@ function chainAsSource(): Marks {
   return [
     line([columnX(0, OWNERS.length) - CHAIN.pitch, CHAIN.y], [columnX(2, OWNERS.length) + CHAIN.pitch, CHAIN.y]),
     places.map(at => block(at, GREY, '', CHAIN.blockSize)),
-    arrows,
-    tag([MIDDLE, CHAIN.y], text.fromChain, 'good')
+    arrows
   ]
 }
 
@@ -100,17 +99,18 @@ export function nameLists(isFromChain: boolean, draw?: Draw): Marks {
     // The pointer goes once round the list before it stops.
     const pointer = Math.round((draw?.progress ?? 0) * (list.length + remainder)) % list.length
     const accepts = owner === null || draw?.voters?.includes(owner) === true
-    const heading = owner === null ? text.others : nameOf(owner)
+    const name = owner === null ? text.others : nameOf(owner)
     const leader = nameOf(leaderFor(null, true, draw?.number ?? 0))
     return [
-      listCard(x, heading, draw ? text.leaves(list.length, remainder) : text.names(list.length), list.length),
+      listCard(x, name, draw ? text.leaves(list.length, remainder) : text.names(list.length), list.length),
       draw && box(rowAt(x, pointer), [COLUMN.width + MARGIN.pointer, ROW.pitch], tinted(COLOUR.accent)),
       list.map((node, position) => nameRow(rowAt(x, position), String(position), node)),
       draw?.voters && tag([x, COLUMN.footY], text.stance(accepts, leader), accepts ? 'good' : 'warn')
     ]
   })
   const source = isFromChain ? chainAsSource() : note([MIDDLE, COLUMN.footY], text.fromLinks)
-  return [title(text.number(draw?.number ?? '?')), columns, brokenLink, draw?.voters === undefined && source]
+  const heading = isFromChain && draw === undefined ? text.fromChain : text.number(draw?.number ?? '?')
+  return [title(heading), columns, brokenLink, draw?.voters === undefined && source]
 }
 
 /** The pairs of leaders lie around the origin, with their verdict below. */
@@ -142,8 +142,8 @@ function leaderPairs(isFromChain: boolean, numbers: readonly number[], progress:
   ]
 }
 
-const DRAWS = { titleY: 30, middleY: 146, captionY: 70, pitch: 32, faceSize: 28, rowY: 38, verdictY: 116 }
-const DRAWS_IN_PANEL = { middleY: -14, pitch: 30, faceSize: 21, rowY: 21, verdictY: 54 }
+const DRAWS = { titleY: 30, middleY: 146, captionY: 70, pitch: 48, faceSize: 32, rowY: 38, verdictY: 116 }
+const DRAWS_IN_PANEL = { middleY: -14, pitch: 42, faceSize: 21, rowY: 21, verdictY: 54 }
 
 export const repeatedDraws = (isFromChain: boolean, numbers: readonly number[], progress: number): Marks => [
   label([MIDDLE, DRAWS.titleY], text.leaders(numbers.length), { isBold: true, size: 15 }),

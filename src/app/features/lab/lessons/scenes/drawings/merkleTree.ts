@@ -6,10 +6,10 @@ import { block, CARD, EMPTY, RIVAL_COLOURS, solid, tag } from '#app/ui/drawing/f
 import type { Tone } from '#app/ui/drawing/figures'
 import { arrow, box, COLOUR, group, label, line, MIDDLE, moved, note, placeInGrid } from '#app/ui/drawing/marks'
 import type { Marks, Point, Size } from '#app/ui/drawing/marks'
-import { firstNodes } from '#app/features/lab/scriptedFaults'
-import { toggled } from '../cast'
+import { firstNodes, MOTH } from '#app/features/lab/scriptedFaults'
+import { memberOf, toggled } from '../cast'
 import type { Position } from '../story'
-import { coin, GREY, person } from './things'
+import { coin, GREY, namedPortrait, person } from './things'
 
 const text = pictureText.merkle
 
@@ -60,8 +60,8 @@ const phone = (at: Point, root?: string): Marks => [
     : hashBox(moved(at, 0, PHONE.rootY), root, 'other')
 ]
 
-const legend = (at: Point): Marks =>
-  (['sent', 'computed'] as const).map((kind, row) => [
+const legend = (at: Point, kinds: readonly ('sent' | 'computed' | 'wrong')[]): Marks =>
+  kinds.map((kind, row) => [
     block(moved(at, 0, LEGEND.pitch * row), FILLS[kind], '', LEGEND.swatch),
     note(moved(at, LEGEND.swatch, LEGEND.pitch * row), text[kind], { anchor: 'start' })
   ])
@@ -90,6 +90,33 @@ export function ledgerAndPhone(accounts: number): Marks {
   ]
 }
 
+const LIE = {
+  title: [MIDDLE, 24],
+  server: [66, 130],
+  from: [104, 130],
+  to: [238, 130],
+  claim: [MIDDLE, 110],
+  phone: [274, 130],
+  holds: [66, 196],
+  lacks: [274, 196],
+  truth: [66, 220],
+  verdict: [MIDDLE, 266]
+} satisfies Record<string, Point>
+const SERVER_SIZE = 56
+
+/** A server claims a false balance, and sends nothing that the phone could check. */
+export const bareClaim = (accounts: number, balance: number, claimed: number): Marks => [
+  label(LIE.title, text.noProof, { isBold: true, size: 15 }),
+  namedPortrait(LIE.server, { ...memberOf(MOTH, 'byzantine'), name: text.server }, SERVER_SIZE),
+  note(LIE.holds, text.holds(accounts)),
+  tag(LIE.truth, text.balance(balance), 'muted'),
+  arrow(LIE.from, LIE.to, { stroke: COLOUR.cheat, width: 2.5 }),
+  tag(LIE.claim, text.balance(claimed), 'cheat'),
+  phone(LIE.phone),
+  note(LIE.lacks, text.noRoom),
+  tag(LIE.verdict, text.cannotTell, 'warn')
+]
+
 const CORNER = { legendAt: [14, 16] as Point, personOffset: 32, tagOffset: 64 }
 const TO_ROOT = { from: [MIDDLE, 52] as Point, to: [210, 20] as Point, noteAt: [216, 16] as Point }
 
@@ -110,7 +137,7 @@ export function aliceCorner({ account, claimedBalance, steps }: MerkleCheck, rea
   }
   const isPart = steps.length > DRAWN_LEVELS + 1
   return [
-    legend(CORNER.legendAt),
+    legend(CORNER.legendAt, ['sent', 'computed']),
     isPart && [arrow(TO_ROOT.from, TO_ROOT.to, EMPTY), note(TO_ROOT.noteAt, text.toRoot, { anchor: 'start' })],
     wholeTree(drawHash, isInput),
     LEAVES.map(leaf =>
@@ -130,7 +157,7 @@ const BESIDE_PATH = {
   result: [208, 26],
   root: [278, 58],
   comparison: [240, 41],
-  verdict: [296, 112]
+  verdict: [288, 112]
 } satisfies Record<string, Point>
 
 /** The whole path. Each hash that the server sends stands for all the accounts below it. */
@@ -141,7 +168,6 @@ export function wholePath({ claimedBalance, steps }: MerkleCheck, reached: numbe
     .slice(0, reached + 1)
     .map((step, level) => ({ ...step, at: onPath(level), below: onPath(level - 1) }))
   const { computed: result = '', genuine: root = '' } = steps.at(-1) ?? {}
-  const tone = result === root ? 'good' : 'warn'
   return [
     rungs.map(
       ({ sibling, at, below }) => sibling !== null && [line(below, at), line(moved(below, PATH.lineOffset, 0), at)]
@@ -155,12 +181,12 @@ export function wholePath({ claimedBalance, steps }: MerkleCheck, reached: numbe
     ]),
     label(BESIDE_PATH.count, text.hashesSent(reached), { isBold: true, anchor: 'end' }),
     tag(BESIDE_PATH.balance, text.balance(claimedBalance), isChecked && result === root ? 'good' : toneOfClaim(steps)),
-    legend(BESIDE_PATH.legend),
+    legend(BESIDE_PATH.legend, ['sent', isChecked && result !== root ? 'wrong' : 'computed']),
     phone(BESIDE_PATH.phone, root),
     isChecked && [
-      line(BESIDE_PATH.result, BESIDE_PATH.root, { stroke: COLOUR[tone], width: 2 }),
-      tag(BESIDE_PATH.comparison, result === root ? '=' : '≠', tone),
-      tag(BESIDE_PATH.verdict, result === root ? text.accepts : text.rejects, tone)
+      line(BESIDE_PATH.result, BESIDE_PATH.root, { stroke: COLOUR.good, width: 2 }),
+      tag(BESIDE_PATH.comparison, result === root ? '=' : '≠', 'good'),
+      tag(BESIDE_PATH.verdict, result === root ? text.accepts : text.caught, 'good')
     ]
   ]
 }
@@ -196,7 +222,8 @@ export function forgeBalances(forged: readonly number[] = [], hasMoved = false):
       ),
       note(FORGERY.rootAt, text.root),
       phone(FORGERY.phoneAt, hashAt(TRUE_BALANCES, DRAWN_LEVELS, 0)),
-      tag(FORGERY.verdictAt, isRejected ? `≠ ${text.rejects}` : `= ${text.accepts}`, isRejected ? 'warn' : 'good'),
+      tag(FORGERY.verdictAt, isRejected ? `≠ ${text.rejects}` : `= ${text.accepts}`, 'good'),
+      isRejected && legend(CORNER.legendAt, ['wrong']),
       balances.map((balance, leaf) => [
         coin(moved(accountAt(leaf), 0, -BALANCE.lineOffset)),
         label(moved(accountAt(leaf), 0, BALANCE.lineOffset), String(balance), {

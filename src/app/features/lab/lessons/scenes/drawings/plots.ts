@@ -1,6 +1,6 @@
 /** Draws a challenge as a target, on which each value lands as far from the centre as its score says. */
 import { pictureText } from '#app/i18n/course/pictures/proposers'
-import { CARD, cross, EMPTY, solid, stopwatch, tag, tinted } from '#app/ui/drawing/figures'
+import { CARD, EMPTY, solid, stopwatch, tag, tinted } from '#app/ui/drawing/figures'
 import type { Tone } from '#app/ui/drawing/figures'
 import {
   between,
@@ -20,7 +20,7 @@ import {
 } from '#app/ui/drawing/marks'
 import type { Marks, Point } from '#app/ui/drawing/marks'
 import { firstNodes, WREN } from '#app/features/lab/scriptedFaults'
-import { colourOf, memberOf, nameOf } from '../cast'
+import { avatarOf, colourOf, memberOf, nameOf } from '../cast'
 import { namedPortrait } from './things'
 
 const text = pictureText.plots
@@ -38,16 +38,18 @@ const TARGET = { centre: [MIDDLE, 178] as Point, radius: 84, rings: [1, 2 / 3, 1
 const CORNERS = { centre: [MIDDLE, 122], count: 4, columns: 2, pitch: [256, 134] } as const
 /** What belongs to a node lies this far below it. Its tag is moved inwards, so that a long one fits. */
 const BELOW = { disk: 56, values: 61, tag: 90, tagInwards: 8 }
-const VALUE = { columns: 4, pitch: [11, 11], radius: 4, bestRadius: 7, inventedSize: 2.5, crossScale: 2.5 } as const
+const VALUE = { columns: 4, pitch: [11, 11], radius: 4, bestRadius: 7, inventedSize: 2 } as const
 /** The fingerprints that the other nodes accept. */
 const REGISTER = { centre: [MIDDLE, 58], size: [172, 54], captionY: 43, y: 68, pitch: [38, 0] } as const
 const PORTRAIT_SIZE = 32
-/** Invented values turn pale when they no longer count. */
-const REJECTED_OPACITY = 0.2
+/** Invented values are pale, so that the stored ones stand out, and paler when they no longer count. */
+const INVENTED_OPACITY = { counted: 0.45, rejected: 0.15 }
 
 const placeOf = (node: number): Point => placeInGrid(CORNERS.centre, CORNERS, node)
 const onDisk = (node: number, index: number): Point =>
   placeInGrid(moved(placeOf(node), 0, BELOW.values), { ...VALUE, count: STORED_VALUES }, index % STORED_VALUES)
+const slotOf = (node: number): Point =>
+  placeInGrid([MIDDLE, REGISTER.y], { count: NODES.length, pitch: REGISTER.pitch }, node)
 const value = (at: Point, node: number): Marks => disc(at, VALUE.radius, solid(colourOf(node)))
 const title = (words: string): Marks => label(TITLE_AT, words, { isBold: true, size: 14 })
 
@@ -95,8 +97,6 @@ const registerFrame = (caption: string, tone: Tone): Marks => [
 
 /** The fingerprint of each disk goes on to the chain. Wren has none to send. */
 export function registeredFingerprints(progress = 1): Marks {
-  const slotOf = (node: number): Point =>
-    placeInGrid([MIDDLE, REGISTER.y], { count: NODES.length, pitch: REGISTER.pitch }, node)
   return [
     registerFrame(text.registered, 'good'),
     box(slotOf(WREN), FINGERPRINT_SIZE, EMPTY),
@@ -104,15 +104,17 @@ export function registeredFingerprints(progress = 1): Marks {
   ]
 }
 
-export const forgedFingerprint: Marks = [
-  registerFrame(text.forged, 'cheat'),
-  fingerprint([MIDDLE, REGISTER.y], colourOf(WREN))
-]
+export const forgedFingerprint: Marks = [registerFrame(text.forged, 'cheat'), fingerprint(slotOf(WREN), colourOf(WREN))]
+
+/** Joins a node's values to the place of the fingerprint that vouches for them. */
+const toFingerprint = (from: Point, node: number): Marks =>
+  line(from, moved(slotOf(node), 0, FINGERPRINT_SIZE[1] / 2), { stroke: avatarOf(node).deep, width: 2, isDashed: true })
 
 /** The nodes register their disks while there is no target yet. */
 export const beforeChallenge = (progress: number): Marks => [
   title(text.before),
   note(TARGET.centre, text.noChallenge),
+  STORERS.map(node => toFingerprint(onDisk(node, VALUE.columns - 1), node)),
   storersAndCheat,
   registeredFingerprints(progress)
 ]
@@ -140,18 +142,19 @@ function valuesOf({ scores, stored, invented, best }: Answers): Marks {
     (scores[node] ?? []).map((score, i) => between(onDisk(node, i), onTarget(node, i, score), progress))
   const own = scores[best.node] ?? []
   const bestAt = onTarget(best.node, own.indexOf(Math.min(...own)), Math.min(...own))
+  const isGain = best.node === WREN && best.fate !== 'rejected'
   const hasLanded = (best.node === WREN ? invented : stored) === 1
   return [
     invented > 0 && [
       faded(
-        best.fate === 'rejected' ? REJECTED_OPACITY : 1,
+        best.fate === 'rejected' ? INVENTED_OPACITY.rejected : INVENTED_OPACITY.counted,
         dots(placesOf(WREN, invented), VALUE.inventedSize, COLOUR.cheat)
       ),
       label(CAPTION_AT, text.invents(nameOf(WREN), scores[WREN]?.length ?? 0), { isBold: true, colour: COLOUR.cheat })
     ],
     STORERS.map(node => placesOf(node, stored).map(at => value(at, node))),
-    hasLanded && markedValue(bestAt, best.node, text[best.fate], best.node === WREN ? 'cheat' : 'good'),
-    best.fate === 'rejected' && cross(bestAt, VALUE.crossScale, 'cheat')
+    best.fate !== 'closest' && toFingerprint(bestAt, best.node),
+    hasLanded && markedValue(bestAt, best.node, text[best.fate], isGain ? 'cheat' : 'good')
   ]
 }
 

@@ -11,11 +11,11 @@ import { GREY, ticket } from './things'
 const text = pictureText.lottery
 
 /** What lies along a lane, from the left. A block starts at `block`, a little after the track begins. */
-const X = { node: 30, ticket: 78, track: 108, block: 122, slow: 180, finish: 244, verdict: 300 }
-const LANE = { firstY: 58, pitch: 51, nodeRise: 6, nodeSize: 28, slowDrop: 20 }
+const X = { node: 30, ticket: 78, track: 108, block: 122, reason: 162, finish: 244, verdict: 300 }
+const LANE = { firstY: 58, pitch: 51, nodeRise: 6, nodeSize: 28, reasonRise: 12 }
 const HEADER = { ruleX: 10, y: 16 }
 const FINISH = { top: 28, bottom: 288 }
-const CLOCK = { at: [X.verdict, 20] as Point, radius: 11, captionDrop: 19 }
+const CLOCK = { at: [X.verdict, 22] as Point, radius: 9, captionDrop: 18 }
 
 export interface Lane {
   /** How much of its way the block has come. */
@@ -37,8 +37,10 @@ export function raceLanes(lanes: readonly Lane[], rule?: keyof typeof text.rules
       line([X.track, y], [X.finish, y], EMPTY),
       line([X.track, y], at, { width: 2.5 }),
       block(at, colourOf(node)),
-      node === OTTER &&
-        note([X.slow, y + LANE.slowDrop], drawingText.faults.slow, { colour: COLOUR.warn, isBold: true }),
+      hasWon &&
+        rule === 'speed' &&
+        note([X.reason, y - LANE.reasonRise], text.quorum, { colour: COLOUR.good, isBold: true }),
+      hasWon === undefined && node === OTTER && tag([X.verdict, y], drawingText.faults.slow, 'warn'),
       hasWon && tag([X.verdict, y], text.wins, 'good'),
       hasWon === false && node === OTTER && tag([X.verdict, y], text.tooLate, 'warn')
     ]

@@ -157,18 +157,22 @@ export function shareBars(who: Member, shares: readonly (readonly [heading: stri
 const TITLE_AT: Point = [MIDDLE, 24]
 const RATES = { centre: [BAR.left, 182] as Point, pitch: [0, 78] as Size, height: 26, headingY: -28 }
 
-/** Compares how often something goes wrong under several settings. */
+/**
+ * Compares how often something goes wrong under several settings.
+ * @param outcome follows each percentage, and says what it counts
+ */
 export function rateBars(
   title: string,
   rates: readonly (readonly [setting: string, rate: number])[],
+  outcome: string,
   tone: Tone
 ): Marks {
   const rows = rates.map(([setting, rate], row) => {
     const start = placeInGrid(RATES.centre, { count: rates.length, columns: 1, pitch: RATES.pitch }, row)
-    const number = { anchor: 'end', isBold: true, size: 17, colour: COLOUR[tone] } as const
+    const number = { anchor: 'end', isBold: true, size: 14, colour: COLOUR[tone] } as const
     return [
       label(moved(start, 0, RATES.headingY), setting, { anchor: 'start', isBold: true }),
-      label(moved(start, BAR.width, RATES.headingY), text.percent(rate), number),
+      label(moved(start, BAR.width, RATES.headingY), `${text.percent(rate)} ${outcome}`, number),
       bar(start, [BAR.width, RATES.height], CARD),
       bar(start, [BAR.width * rate, RATES.height], { fill: COLOUR[tone] })
     ]
