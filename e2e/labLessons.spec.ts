@@ -145,13 +145,13 @@ describe('the course', () => {
         })
         await page.getByText('Not quite.').waitFor()
         expect(await picture.getAttribute('aria-label')).toMatch(
-          /^Two and three.*waits.*waits, One and four.*waits.*final$/
+          /^Two and three.*waits.*waits.*One and four.*waits.*final/
         )
 
         await controls.press('One and four', 'radio')
         await page.locator('.caption [aria-live]', { hasText: 'split into 1 and 4' }).waitFor()
         await watchScene(page)
-        expect((await picture.getAttribute('aria-label'))!.match(/final/g)).toHaveLength(4)
+        expect(await picture.getAttribute('aria-label')).toMatch(/1 vote, 4 needed, waits.*4 votes, 4 needed, final/)
       })
   )
 
@@ -181,10 +181,10 @@ describe('the course', () => {
       expect(await printedPictures()).toBe(1)
       await controls.press('The same person on all five nodes', 'radio')
       await controls.press('Run the simulation')
-      await page.getByText('Step 1 of 4').waitFor()
+      await page.getByText('Step 1 of 6').waitFor()
       for (const key of ['ArrowRight', 'ArrowRight', 'ArrowLeft']) await page.keyboard.press(key)
-      await page.getByText('Step 2 of 4').waitFor()
-      expect(await printedPictures()).toBe(5)
+      await page.getByText('Step 2 of 6').waitFor()
+      expect(await printedPictures()).toBe(7)
     }))
 
   it('leads from the lesson on light clients to a real proof, without a node', () =>

@@ -41,6 +41,8 @@ export const pictureText = {
     firstPhase: '1. Votes',
     secondPhase: '2. Commit votes',
     notFinal: 'not final',
+    commit: 'commit',
+    votedOnce: 'voted once',
     votedTwice: 'voted twice',
     onePhaseRule: (quorum: number) => `rule: ${quorum} votes make a block final`,
     later: 'a later block',
@@ -52,8 +54,7 @@ export const pictureText = {
     fork: (nodes: string) => `fork: ${nodes} voted for both`,
     commitRule: (quorum: number) => `new rule: only ${quorum} commit votes make a block final`,
     forfeited: 'no fork: a node that voted twice may not commit',
-    eitherParent: (parent: string, rival: string) =>
-      `${parent} or ${rival} would do: the chain happens to grow on ${parent}`,
+    eitherParent: (parent: string, rival: string) => `a new round, which happens to follow ${parent}, not ${rival}`,
     oneChain: 'all voted once, so all commit: one final chain',
     stored: 'each vote is written to disk',
     remembered: (block: string) => `they may vote again, but not commit: ${block} is on disk`,

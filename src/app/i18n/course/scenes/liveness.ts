@@ -91,7 +91,8 @@ export const livenessScenes = {
       `The votes split in the same way, but now a critic may refuse the best block for at most ${time(ms)}.`,
     limit: (ms: number, critics: string) =>
       `After ${time(ms)} their limit runs out, and ${critics} must vote for the best-ranked block too.`,
-    final: (name: string) => `${name}’s block becomes final, so the critics could delay it but not stop it.`,
+    final: (name: string) =>
+      `${name}’s block becomes final once a later block has its commit votes, so the critics could delay it but not stop it.`,
     summary: (hasLimit: boolean) =>
       hasLimit ? 'With a limit, they only delay one block.' : 'Without a limit, two critics halt the chain.',
     loneCritic: (name: string) => `${name}’s block is ranked first, and Moth will never vote for it.`,

@@ -18,6 +18,10 @@
   const scale = $derived(shownWidth / WIDTH || 1.5)
   const kinds = $derived([...new Set(flights.flatMap(({ kind, isLost }) => (isLost ? [kind, 'lost' as const] : kind)))])
   const units = (value: number) => `${(100 * value) / WIDTH}cqw`
+  const toneOf = (role: string, isDown: boolean) => ({
+    warn: isDown || role.startsWith(text.roles.slow),
+    cheat: role === text.roles.byzantine
+  })
 </script>
 
 <div class="picture" style:aspect-ratio={WIDTH / height} bind:clientWidth={shownWidth}>
@@ -44,9 +48,7 @@
       />
       <div class="about">
         <span>
-          <b>{name}</b>{#if role}<i
-              class={{ warn: isDown || role.startsWith(text.roles.slow), cheat: role === text.roles.byzantine }}>{role}</i
-            >{/if}
+          <b>{name}</b>{#if role}<i class={toneOf(role, isDown)}>{role}</i>{/if}
         </span>
         {#each chips as { block, text: words, tone, seats }, i (i)}
           <span class={['chip', tone, { worded: words }]}>

@@ -342,7 +342,13 @@ checkScene('veto', [
       expect(inSeconds(messageRecords(run.trace).find(isGivingIn).sentAt - dueAt(run, 1))).toBe(time)
     }
   ],
-  [/^(\w+)’s block becomes final/, (run, name) => expect(run.finalisers(1, blockOf(run, name, 1))).toHaveLength(4)],
+  [
+    /^(\w+)’s block becomes final once a later block/,
+    (run, name) => {
+      expect(run.finalisers(1, blockOf(run, name, 1))).toHaveLength(4)
+      expect(run.senders({ kind: 'final', height: 1 }).length).toBeLessThan(run.trace.room.quorum)
+    }
+  ],
   [/^(With|Without) a limit/, (run, word) => expect(run.finalisers(1)).toHaveLength(word === 'With' ? 4 : 0)]
 ])
 

@@ -66,7 +66,7 @@ export async function votingRun(story, option) {
  * @param claims pairs of a pattern and a check, which gets the facts at the step's end, with the `words` of its
  *   drawing, and the pattern's groups. Each sentence must match exactly one pattern, and each check must assert something.
  */
-export async function checkStory(story, factsAt, claims) {
+async function checkStory(story, factsAt, claims) {
   for (const step of stepsOf(story)) {
     const { sentence, from, to } = step
     expect(sentence).toMatch(/^\P{Ll}(?:(?![.?!] ).)*\.$/u)

@@ -38,7 +38,7 @@ export const attackRun =
     return factsOf(trace, { events, attack })
   }
 
-export const sum = numbers => numbers.reduce((total, each) => total + each, 0)
+const sum = numbers => numbers.reduce((total, each) => total + each, 0)
 export const powerOf = ({ script }, nodes) => Math.round(100 * sum(nodes.map(node => powerShares(script)[node])))
 export const by = (blocks, ...miners) => blocks.filter(({ miner }) => miners.includes(miner))
 

@@ -1,12 +1,11 @@
 /** Draws a row for each block, with seats for its first votes and, if there is a second phase, for its commit votes. */
 import { pictureText } from '#app/i18n/course/pictures/safety'
 import { drawingText } from '#app/i18n/ui/drawings'
-import { block, cross, forkTag, member, seats, stopwatch, tag, tick, seatPlace } from '#app/ui/drawing/figures'
+import { block, forkTag, member, seats, stopwatch, tag, tick, seatPlace } from '#app/ui/drawing/figures'
 import type { Tone } from '#app/ui/drawing/figures'
 import {
   arrow,
   between,
-  box,
   COLOUR,
   disc,
   faded,
@@ -15,7 +14,6 @@ import {
   MIDDLE,
   moved,
   note,
-  path,
   placeInGrid
 } from '#app/ui/drawing/marks'
 import type { Marks, Point } from '#app/ui/drawing/marks'
@@ -30,8 +28,8 @@ const text = pictureText.voteTable
 const NODES = firstNodes(4)
 const QUORUM = quorumOf(NODES.length)
 
-const VOTERS = { centre: [MIDDLE - 6, 26], pitch: [80, 0], size: 34, remark: [0, 41], padlock: [30, 2] } as const
-const HEADINGS = { votes: [86, 88], commits: [208, 88], padlock: [270, 89] } as const
+const VOTERS = { centre: [MIDDLE - 6, 26], pitch: [80, 0], size: 34, remark: [0, 41] } as const
+const HEADINGS = { votes: [86, 88], commits: [198, 88] } as const
 /** A table with one phase is narrower, and so starts further to the right. */
 const ONE_PHASE_ORIGIN: Point = [30, 0]
 /** A row's places count from its left end. */
@@ -40,7 +38,7 @@ const ROW = {
   pitch: 40,
   block: [21, 0],
   votes: [86, 0],
-  commits: [208, 0],
+  commits: [198, 0],
   verdict: { onePhase: [168, 0], twoPhases: [298, 0] }
 } as const
 const SEAT = { size: 24, ring: 15 } as const
@@ -74,18 +72,6 @@ export interface VoteTable {
   caption?: readonly [words: string, tone: Tone | 'fork']
 }
 
-const PADLOCK = { shackle: 'M-4.5-2v-4a4.5 4.5 0 0 1 9 0v4', body: [0, 3.5], size: [17, 13], keyhole: 2 } as const
-
-/** A commit vote is a promise, and is drawn with a padlock. */
-function padlock(at: Point): Marks {
-  const marks = [
-    path(PADLOCK.shackle, { stroke: COLOUR.text, width: 2.6 }),
-    box(PADLOCK.body, PADLOCK.size, { fill: COLOUR.text, stroke: COLOUR.card, width: 1 }, 3),
-    disc(PADLOCK.body, PADLOCK.keyhole, { fill: COLOUR.card })
-  ]
-  return group(at, marks)
-}
-
 const votesOf = (node: number, rows: readonly Row[]): number =>
   rows.filter(({ voters }) => voters.includes(node)).length
 
@@ -116,19 +102,16 @@ function verdict(at: Point, { isFinal }: Row, rows: readonly Row[]): Marks {
   return tag(at, drawingText.final, isFork ? 'warn' : 'good')
 }
 
-/** With two phases, a node holds its commit vote until it casts it, or loses it by voting twice. */
+/** With two phases, it matters how often a node has voted: only one that has voted once may commit. */
 function voter(node: number, { rows, crashed = [] }: VoteTable): Marks {
   const at = placeInGrid(VOTERS.centre, { count: NODES.length, pitch: VOTERS.pitch }, node)
-  const padlockAt = moved(at, ...VOTERS.padlock)
-  const holdsCommit = rows.every(({ committers }) => committers?.includes(node) === false)
-  const forfeited = [
-    faded(0.35, padlock(padlockAt)),
-    cross(padlockAt, 1.5, 'good'),
-    note(moved(at, ...VOTERS.remark), text.votedTwice)
-  ]
+  const isDown = crashed.includes(node)
+  const votes = votesOf(node, rows)
+  const isCounted = !isDown && votes > 0 && rows.some(({ committers }) => committers !== undefined)
+  const [words, colour] = votes === 1 ? [text.votedOnce, COLOUR.good] : [text.votedTwice, COLOUR.warn]
   return [
-    member(at, memberOf(node, crashed.includes(node) ? 'crashed' : undefined), VOTERS.size),
-    holdsCommit && (votesOf(node, rows) > 1 ? forfeited : padlock(padlockAt))
+    member(at, memberOf(node, isDown ? 'crashed' : undefined), VOTERS.size),
+    isCounted && note(moved(at, ...VOTERS.remark), words, { colour })
   ]
 }
 
@@ -157,7 +140,7 @@ export function voteTable(table: VoteTable): Marks {
   const hasTwoPhases = rows.some(({ committers }) => committers !== undefined)
   const columns = [
     label(HEADINGS.votes, hasTwoPhases ? text.firstPhase : text.onlyPhase, { isBold: true }),
-    hasTwoPhases && [label(HEADINGS.commits, text.secondPhase, { isBold: true }), padlock(HEADINGS.padlock)],
+    hasTwoPhases && label(HEADINGS.commits, text.secondPhase, { isBold: true }),
     rows.map((row, index) =>
       group(moved(ROW.first, 0, ROW.pitch * index), [
         block(ROW.block, row.colour, row.name),
@@ -180,11 +163,11 @@ export function voteTable(table: VoteTable): Marks {
 const PANEL = {
   pitch: [0, 114],
   block: [-58, -42],
-  votes: [6, -42],
-  padlock: [-58, -3],
-  commits: [6, -3],
-  verdict: { onePhase: [6, -8], twoPhases: [6, 29] },
-  conclusion: [6, 115]
+  votes: [14, -42],
+  commitsLabel: [-56, -3],
+  commits: [14, -3],
+  verdict: { onePhase: [14, -8], twoPhases: [14, 29] },
+  conclusion: [14, 115]
 } as const
 
 /** Two rival blocks, for a panel. */
@@ -193,7 +176,10 @@ export const smallVoteTable = (rows: readonly Row[]): Marks => [
     group(placeInGrid([0, 0], { count: rows.length, columns: 1, pitch: PANEL.pitch }, index), [
       block(PANEL.block, row.colour, row.name),
       firstVotes(PANEL.votes, row, rows),
-      row.committers && [padlock(PANEL.padlock), commitVotes(PANEL.commits, row.colour, row.committers)],
+      row.committers && [
+        note(PANEL.commitsLabel, text.commit, { size: 11 }),
+        commitVotes(PANEL.commits, row.colour, row.committers)
+      ],
       verdict(PANEL.verdict[row.committers ? 'twoPhases' : 'onePhase'], row, rows)
     ])
   ),
