@@ -81,6 +81,45 @@ describe('the course', () => {
       await controls.press('See the whole course', 'link')
       await page.getByRole('link', { name: /^Continue: 1\.2/ }).waitFor()
       await page.getByRole('heading', { name: 'Real systems' }).waitFor()
+      expect(
+        await page
+          .getByRole('region', { name: 'The first hour' })
+          .getByText(/✓\sdone/)
+          .count()
+      ).toBe(7)
+    }))
+
+  it('keeps the last picture of a second question on a phone’s screen, and the first hour after a detour', () =>
+    report('second question', async () => {
+      const controls = await visit('#/lab/lesson/double-spending?path=hour', 'by touch')
+      const { page } = controls
+      await page.setViewportSize({ width: 390, height: 664 })
+      await answer(controls, 0, true)
+      await answer(controls, 1, false)
+      await page.getByText('You have completed lesson 1.1').waitFor()
+      expect((await questionAt(page, 1).locator('.player').getByRole('img').boundingBox())!.y).toBeGreaterThanOrEqual(0)
+
+      await page.reload()
+      await page.getByRole('link', { name: 'Next lesson: A network partition' }).waitFor()
+      await page.evaluate(() => (location.hash = '#/lab/lesson/double-spending'))
+      await page.getByRole('link', { name: 'Next lesson: Voting for your own block' }).waitFor()
+      await controls.press('All lessons', 'link')
+      await page.getByRole('link', { name: /^Continue: 2\.1/ }).waitFor()
+    }))
+
+  it('lets the learner find 3f + 1 with the slider’s cells and with its keys', () =>
+    report('quorum slider', async () => {
+      const controls = await visit('#/lab/lesson/fault-threshold', 'by touch')
+      const { page } = controls
+      await answer(controls, 0, true)
+      await controls.press('Your turn')
+      const picture = page.locator('.scene .player').getByRole('img')
+      await controls.press(/2 of 3 votes/)
+      expect(await picture.getAttribute('aria-label')).toMatch(/both.* fork/)
+      await page.locator('.move').nth(1).tap()
+      await page.getByRole('slider').press('ArrowLeft')
+      expect(await picture.getAttribute('aria-label')).toContain('4 nodes = 3f')
+      expect(await audit(page, 'the slider')).toEqual([])
     }))
 
   it('shows both ways in on the front page of a small phone, without scrolling', () =>
@@ -161,7 +200,7 @@ describe('the course', () => {
       await answer(controls, 0, true)
       await controls.press('Your turn')
       for (const move of [/^Wren votes for B/, /^Wren votes for A/, /^Fern votes for A/]) await controls.press(move)
-      await controls.page.getByText('Two quorums, but only with Fern in both.').waitFor()
+      await controls.page.getByText('Two quorums, but only if Fern voted twice.').waitFor()
       if (by === 'by touch') expect(await audit(controls.page, 'an activity')).toEqual([])
       else expect(await controls.page.locator(':focus').getAttribute('aria-label')).toMatch(/^Fern votes for both/)
     })

@@ -11,15 +11,22 @@
   import type { TestnetPlan } from './testnetPlan'
   import TestnetTable from './TestnetTable.svelte'
 
-  /** The testnet that this tab is in: its rules, its summary, its controls and its nodes. */
+  /** The testnet that this tab is in: its rules, its summary, its controls and its nodes. Below a guide, the nodes come first. */
   let {
     testnet,
     plan,
+    isGuided,
     onanother,
     onleave,
     onremove
-  }: { testnet: Testnet; plan: TestnetPlan; onanother: () => void; onleave: () => void; onremove: () => void } =
-    $props()
+  }: {
+    testnet: Testnet
+    plan: TestnetPlan
+    isGuided: boolean
+    onanother: () => void
+    onleave: () => void
+    onremove: () => void
+  } = $props()
   const { session } = useApp()
 
   /** How often the table is refreshed, which is twice per block. */
@@ -37,19 +44,23 @@
   })
 </script>
 
-<section class="flow apart" aria-labelledby="testnet-rules">
-  <div class="rules">
-    <h2 id="testnet-rules">{describeRules(rules)}</h2>
-    <p class="muted small">{text.proposers(familyText(rules).rule, rules.family === 'chaos')}</p>
-  </div>
-  <div class="actions toolbar">
-    <a class="button" href="#/">{text.watch}</a>
-    <button class="button" type="button" aria-haspopup="dialog" onclick={onanother}>{text.another}</button>
-    <button class="button" type="button" onclick={onleave}>
-      {text.leave(session.settings.beforeTestnet?.wasNode === true)}
-    </button>
-  </div>
-</section>
+{#snippet rulesAndWaysOut()}
+  <section class="flow apart" aria-labelledby="testnet-rules">
+    <div class="rules">
+      <h2 id="testnet-rules">{describeRules(rules)}</h2>
+      <p class="muted small">{text.proposers(familyText(rules).rule, rules.family === 'chaos')}</p>
+    </div>
+    <div class="actions toolbar">
+      <a class="button" href="#/">{text.watch}</a>
+      <button class="button" type="button" aria-haspopup="dialog" onclick={onanother}>{text.another}</button>
+      <button class="button" type="button" onclick={onleave}>
+        {text.leave(session.settings.beforeTestnet?.wasNode === true)}
+      </button>
+    </div>
+  </section>
+{/snippet}
+
+{#if !isGuided}{@render rulesAndWaysOut()}{/if}
 <FinalityLine rows={testnet.rows} />
 <div class="actions toolbar">
   <button class="button primary" type="button" onclick={() => (isPartitioned ? testnet.heal() : testnet.splitInHalf())}>
@@ -61,6 +72,7 @@
 {#if isFull}<p class="muted small">{text.full}</p>{/if}
 {#if session.tab.phase === 'failed'}<JoinPanel />{/if}
 <div class="nodes"><TestnetTable {testnet} /></div>
+{#if isGuided}{@render rulesAndWaysOut()}{/if}
 <div class="end">
   <ul class="muted small">
     {#if plan.conflicts !== 'majority'}<li>{conflictRuleText.notes[plan.conflicts]}</li>{/if}

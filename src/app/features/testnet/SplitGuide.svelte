@@ -1,5 +1,6 @@
 <script lang="ts">
   import { splitGuideText as text, testnetText } from '../../i18n/node/testnet'
+  import { saveFirstHourEnd } from '../lab/lessons/courseProgress'
   import { DEFAULT_TESTNET, type TestnetPlan } from './testnetPlan'
 
   /** Tells a learner who has finished the course's first hour what to do next with a testnet. */
@@ -13,6 +14,9 @@
     if (plan === null) return 'start'
     if (plan.partition !== null) return 'watch'
     return hasSplit ? 'done' : 'split'
+  })
+  $effect(() => {
+    if (stage === 'done') saveFirstHourEnd()
   })
 </script>
 

@@ -55,6 +55,7 @@
       <RunningTestnet
         testnet={net}
         plan={net.plan}
+        isGuided={endsFirstHour}
         onanother={() => (isChoosing = true)}
         onleave={() => leave(net)}
         onremove={() => (toRemove = net.plan)}

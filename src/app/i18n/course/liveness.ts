@@ -97,7 +97,7 @@ export const livenessText = {
   'fault-threshold': {
     prediction: {
       setup:
-        'A network of four validators is simulated three times. In the first run, one node crashes. In the second, one node is Byzantine and signs conflicting messages. In the third, two nodes crash.',
+        'A network of four validators meets three faults. In the first run, one node crashes. In the second, one node is Byzantine and signs conflicting messages. In the third, two nodes crash.',
       question: 'In which runs do blocks keep becoming final?',
       answers: {
         crashOnly: 'Only with one crashed node',

@@ -18,7 +18,7 @@ export const longestChainText = {
     },
     explanation: [
       'This is longest-chain consensus, also called Nakamoto consensus. Its fork-choice rule takes the place of voting: a miner supports a block by building on it. No miner needs to know who the others are, or how many.',
-      'In exchange, no block is ever final. A switch to another branch is a reorganisation, and the abandoned blocks are stale. A block only becomes harder to replace with each block on top of it, so recipients wait for several confirmations.'
+      'In exchange, no block is ever final, so forks are routine here and soon end. A switch to another branch is a reorganisation, and the abandoned blocks are stale. A block only becomes harder to replace with each block on top of it, so recipients wait for several confirmations.'
     ],
     terms: ['longest-chain', 'proof-of-work', 'fork-choice', 'reorganisation', 'stale-block'],
     transfer: {

@@ -5,7 +5,7 @@ export const safetyText = {
   partition: {
     prediction: {
       setup:
-        'A block needs the votes of more than two thirds of all validators. A network of five splits into two sides that cannot communicate. In the first run the sides have two and three nodes, and in the second they have one and four.',
+        'A block needs the votes of more than two thirds of all validators, the nodes that vote. A network of five splits into two sides that cannot communicate. In the first run the sides have two and three nodes, and in the second they have one and four.',
       question: 'In which run can one side still finalise blocks?',
       answers: { first: 'Two and three', second: 'One and four', both: 'In both', neither: 'In neither' },
       expected: 'second',
@@ -14,7 +14,7 @@ export const safetyText = {
     },
     explanation: [
       'During a partition, a node can either answer without knowing what the other side is doing, or wait. If both sides answer, they may contradict each other. If one waits, its users are not served. No protocol avoids this choice, which is the CAP theorem.',
-      'This protocol belongs to the family called BFT (Byzantine fault tolerant), which chooses consistency. At most one side can hold more than two thirds of the votes, so at most one side finalises blocks. It gives up liveness for a while in order to keep safety.'
+      'This protocol chooses consistency, like all of the family called BFT (Byzantine fault tolerant, which means that some nodes may lie). At most one side can hold more than two thirds of the votes, so at most one side finalises blocks. It gives up progress (liveness) for a while, so that final blocks never conflict (safety).'
     ],
     terms: ['partition', 'cap-theorem', 'quorum', 'fork'],
     transfer: {

@@ -4,7 +4,7 @@
   import Bar from '#app/ui/Bar.svelte'
   import ContinueCourse from '../../learn/ContinueCourse.svelte'
   import { LEVELS, levelHref, loadSolvedLevels } from '../levels/levels'
-  import { loadCourseProgress, nextEntry } from './courseProgress'
+  import { hasEndedFirstHour, latestLesson, loadCourseProgress, nextEntry } from './courseProgress'
   import EntryLink from './EntryLink.svelte'
   import LevelLinks from './LevelLinks.svelte'
   import {
@@ -24,7 +24,7 @@
   const done = loadCourseProgress()
   const solved = loadSolvedLevels()
   const next = nextEntry(done)
-  const isInFirstHour = FIRST_HOUR.some(entry => entry === next)
+  const isInFirstHour = FIRST_HOUR.some(entry => entry === next) && latestLesson()?.isInFirstHour !== false
   const nextLevel = LEVELS.find(({ name }) => !solved.has(name))
   const countDone = (entries: readonly CourseEntry[]) => entries.filter(({ storedName }) => done.has(storedName)).length
 
@@ -68,7 +68,15 @@
           />
         </li>
       {/each}
-      <li><EntryLink href={FIRST_HOUR_END_HREF} label="★" title={text.hour.end} topic={text.hour.endTopic} /></li>
+      <li>
+        <EntryLink
+          href={FIRST_HOUR_END_HREF}
+          label="★"
+          title={text.hour.end}
+          topic={text.hour.endTopic}
+          isDone={hasEndedFirstHour()}
+        />
+      </li>
     </ol>
   </section>
 {/if}

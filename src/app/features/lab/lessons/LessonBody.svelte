@@ -73,6 +73,8 @@
     <h2>{text.sources}</h2>
     <SourceList ids={lesson.text.sources} />
   </section>
+{/if}
+{#if done.has(entry.storedName)}
   <p class="done"><span aria-hidden="true">✓</span> {text.lessonDone(entry.label)}</p>
   {#if entry.isInFirstHour && next === undefined}<p>{text.hour.endNote}</p>{/if}
   <div class="actions">
@@ -83,7 +85,7 @@
       <a class="button primary" {href}>{text.exercise.next(title)}</a>
       <a class="button" href={PROTOCOLS_HREF}>{text.protocols}</a>
     {:else}<a class="button primary" href={next.href}>{text.next(next.title)}</a>{/if}
-    <button class="button" type="button" onclick={restart}>{text.restart}</button>
+    {#if prediction.outcome !== null}<button class="button" type="button" onclick={restart}>{text.restart}</button>{/if}
   </div>
 {/if}
 {#if levels.length > 0}

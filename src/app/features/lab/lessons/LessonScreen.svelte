@@ -64,6 +64,8 @@
     width: 100%;
     max-width: 58rem;
     margin-inline: auto;
+    /* A verdict adds sections below the picture. The browser must not follow what they push down. */
+    overflow-anchor: none;
   }
   /* Print and Embed are for teachers, and must not compete with the lesson's own buttons. */
   .actions > :global(button) {

@@ -29,7 +29,7 @@ export const pictureText = {
     extend: (branch: string) => `Mine a block on branch ${branch}`,
     forkTask: 'You find the next blocks. Tap + to mine one. Block A is on the longest chain: can you undo it?',
     forkOutcome: (winner: string | null, undone: number) => {
-      if (winner === null) return 'The branches are equally long, so each miner stays where it is.'
+      if (winner === null) return 'The branches are equally long, so neither wins until the next block.'
       return undone > 0
         ? `Branch ${winner} is now longer, so the miners switch and undo ${plural(undone, 'block')}.`
         : `Branch ${winner} is ahead. Each further block makes it harder to undo, but never impossible.`

@@ -28,13 +28,13 @@ export const pictureText = {
     share: (isFork: boolean) => (isFork ? 'over a third are liars' : 'keep liars below a third'),
     final: (block: string) => `${block} is final`,
     notFinal: (block: string) => `${block} is not final`,
-    honestRefuses: 'an honest node will not vote for both',
+    honestRefuses: 'impossible: an honest node never votes for both',
     task: 'You are the attacker. Tap the nodes to move them. Can you give both blocks 3 votes, with only Wren voting twice?',
     move: (node: string, region: number) => `${node} votes for ${['A', 'both blocks', 'B'][region]}. Move it`,
     lacking: (blocks: string[]) =>
       `${listed(blocks, 0)} ${blocks.length === 1 ? 'has' : 'have'} no quorum, so there is no conflict. Keep trying.`,
     refused: (nodes: string) =>
-      `Two quorums, but only with ${nodes} in both. Any two share an honest node, so one Byzantine node cannot win.`
+      `Two quorums, but only if ${nodes} voted twice. Any two share an honest node, so one Byzantine node cannot win.`
   },
   voteTable: {
     onlyPhase: 'Votes',

@@ -137,7 +137,11 @@ checkScene('two-phases', [
   ],
   [
     /both wait until a later block decides/,
-    run => expect([run.finalisers(1), run.words]).toEqual([[], ['B', 'not final', 'D', 'not final', 'no fork']])
+    run =>
+      expect([run.finalisers(1), run.words]).toEqual([
+        [],
+        ['B', 'commit', 'not final', 'D', 'commit', 'not final', 'no fork']
+      ])
   ],
   [
     /^All four cast a commit vote, which makes E final, .* so (\w) is final/,

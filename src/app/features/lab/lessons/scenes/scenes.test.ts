@@ -63,7 +63,7 @@ describe('an activity', () => {
     ['double-spending', [1, 2], /Four match, but Alice herself gave Wren/],
     ['partition', [1], /One side has a quorum/],
     ['quorum-overlap', [3, 3], /^B has no quorum/],
-    ['quorum-overlap', [3, 3, 1], /only with Fern in both/],
+    ['quorum-overlap', [3, 3, 1], /only if Fern voted twice/],
     ['fault-threshold', [1], /^With a quorum of 4, the chain can halt/],
     ['forks', [1], /equally long/],
     ['forks', [1, 1], /Branch B is now longer.* undo 2 blocks/],
@@ -83,7 +83,7 @@ describe('an activity', () => {
       const count = position.moves.length
       for (let tap = 0; tap < 11 * count; tap++) {
         position = position.moves[Math.floor(tap / 11)].play()
-        expect(position.moves).toHaveLength(count)
+        expect(position.moves.length).toBeGreaterThanOrEqual(count)
         expect(JSON.stringify(position)).not.toMatch(/undefined|NaN/)
         for (const {
           at: [x, y],

@@ -121,10 +121,13 @@ function twoFacedLiars({ nodes, liars, quorum }: Network): Marks {
 /** The cells lie above the slider's stops. */
 const SCALE = { headingY: 240, y: 274, span: 288, cell: [44, 42] as Size, lineOffset: 9 }
 
+const cellAt = (nodes: number, size: number): Point =>
+  placeInGrid([MIDDLE, SCALE.y], { count: nodes, pitch: [SCALE.span / (nodes - 1), 0] }, size - 1)
+
 function scale(network: Network): Marks {
   const { nodes, quorum } = network
-  const cells = sizesOf(network).map((size, i) => {
-    const at = placeInGrid([MIDDLE, SCALE.y], { count: nodes, pitch: [SCALE.span / (nodes - 1), 0] }, i)
+  const cells = sizesOf(network).map(size => {
+    const at = cellAt(nodes, size)
     const outcome = isKnown(network, size) ? outcomeOf(network, size) : 'untried'
     const colour = { untried: COLOUR.muted, works: COLOUR.good, forks: COLOUR.warn, halts: COLOUR.warn }[outcome]
     const paint = outcome === 'untried' ? CARD : { ...tinted(colour), width: 1 }
@@ -164,6 +167,7 @@ function positionOf(network: Network): Position {
     // Waiting for everyone always halts, which leaves the search to the learner.
     return positionOf({ nodes: count, liars: newLiars, quorum: count, tried: [count] })
   }
+  const slide = (size: number) => positionOf({ ...network, quorum: size, tried: [...new Set([...tried, size])] })
   const otherLiars = liars === 1 ? 2 : 1
   return {
     marks: [nodeRow(network), silentLiars(network), twoFacedLiars(network), scale(network)],
@@ -174,12 +178,18 @@ function positionOf(network: Network): Position {
       min: 1,
       max: nodes,
       value: quorum,
-      slide: size => positionOf({ ...network, quorum: size, tried: [...new Set([...tried, size])] })
+      slide
     },
     moves: [
       { ...BUTTONS.fewer, label: text.fewer, play: () => resized(nodes - 1, liars) },
       { ...BUTTONS.more, label: text.more, play: () => resized(nodes + 1, liars) },
-      { ...BUTTONS.liars, label: text.changeLiars(otherLiars), play: () => resized(nodes, otherLiars) }
+      { ...BUTTONS.liars, label: text.changeLiars(otherLiars), play: () => resized(nodes, otherLiars) },
+      ...sizesOf(network).map(size => ({
+        at: cellAt(nodes, size),
+        size: SCALE.cell,
+        label: text.quorum(size, nodes),
+        play: () => slide(size)
+      }))
     ]
   }
 }
