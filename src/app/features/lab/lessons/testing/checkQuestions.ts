@@ -146,10 +146,11 @@ export function checkQuestions(part, claims, controls = {}) {
     // An outcome holds whole traces.
     afterAll(() => void (experiment = undefined))
 
-    it.runIf(step === 'transfer')('links to a moment that shows the answer', async () => {
-      expect.hasAssertions()
-      await claims[slug]((await (await runOnce()).tell()).href)
-    })
+    if (step === 'transfer')
+      it('links to a moment that shows the answer', async () => {
+        expect.hasAssertions()
+        await claims[slug]((await (await runOnce()).tell()).href)
+      })
 
     it('accepts only the answer that the run shows', async () => {
       const { text } = await loadLesson(slug)
@@ -170,13 +171,14 @@ export function checkQuestions(part, claims, controls = {}) {
     })
 
     const control = controls[slug]?.[step]
-    it.runIf(control !== undefined)('has another of its answers under the other rule', async () => {
-      const lesson = await loadLesson(slug)
-      const { answers, expected } = lesson.text[step]
-      const swapped = withSidesSwapped()
-      expect((await lesson[step](swapped)).answer).toBe(control)
-      expect(swapped.trials).toBe(1)
-      expect(Object.keys(answers).filter(key => key !== expected)).toContain(control)
-    })
+    if (control !== undefined)
+      it('has another of its answers under the other rule', async () => {
+        const lesson = await loadLesson(slug)
+        const { answers, expected } = lesson.text[step]
+        const swapped = withSidesSwapped()
+        expect((await lesson[step](swapped)).answer).toBe(control)
+        expect(swapped.trials).toBe(1)
+        expect(Object.keys(answers).filter(key => key !== expected)).toContain(control)
+      })
   })
 }
