@@ -110,6 +110,8 @@ describe('the embedded view', () => {
     await watchScene(frame)
     await frame.getByRole('radio', { name: /^Every hash/ }).check()
     await page.keyboard.press('Enter')
+    await frame.locator('.player').nth(1).waitFor()
+    await watchScene(frame)
     await frame.getByRole('heading', { name: 'Sources' }).waitFor()
     expect(consoleOf(page).filter(line => line.startsWith('error') || line.startsWith('uncaught'))).toEqual([])
     await frame.getByRole('button', { name: 'Print' }).click()
@@ -139,7 +141,7 @@ describe('the embedded view', () => {
     await tabs.getByRole('link', { name: 'Simulator' }).click()
     await page.getByRole('button', { name: 'Split' }).waitFor()
     await tabs.getByRole('link', { name: 'Course' }).click()
-    await level.waitFor()
+    await page.getByRole('heading', { name: 'The first hour' }).waitFor()
   })
 
   it('lets the user type over highlighted code without violating the content security policy', async () => {
