@@ -73,24 +73,6 @@ export function animatedWebp(width: number, height: number, frames: readonly Fra
   return Buffer.concat([Buffer.from('RIFF'), littleEndian([body.length, 4]), body])
 }
 
-/** Takes PNG screenshots of the page at regular intervals until `scenario` finishes. */
-export async function recordFrames(
-  page: Page,
-  frameMs: number,
-  scenario: () => Promise<void>
-): Promise<{ png: string; durationMs: number }[]> {
-  const shots: { png: string; at: number }[] = []
-  const playback = { ended: false }
-  const playing = scenario().finally(() => (playback.ended = true))
-  while (!playback.ended) {
-    const at = Date.now()
-    shots.push({ png: (await page.screenshot({ scale: 'device' })).toString('base64'), at })
-    await page.waitForTimeout(Math.max(0, frameMs - (Date.now() - at)))
-  }
-  await playing
-  return shots.map(({ png, at }, i) => ({ png, durationMs: (shots[i + 1]?.at ?? at + frameMs) - at }))
-}
-
 /**
  * Encodes the screenshots as an animation. `page` is a blank page that provides the browser's image
  * decoder and encoder.

@@ -10,7 +10,7 @@
  * - `--drawings <folder>` adds the design drawings in that folder to the overview, each next to the
  *   states whose names start with the same word.
  */
-import { copyFile, mkdir, readdir, readFile, stat, writeFile } from 'node:fs/promises'
+import { copyFile, mkdir, readdir, readFile, stat } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import type { Browser, BrowserContext, BrowserContextOptions, Page } from 'playwright-core'
@@ -22,8 +22,8 @@ import type { RunningServer } from '#e2e/support/server'
 import { waitFor } from '#e2e/support/wait'
 import { Camera } from './camera'
 import { captureClass } from './classScreenshots'
+import { recordClassAnimation } from './classAnimation'
 import { captureLab } from './labScreenshots'
-import { encodeAnimation, recordFrames } from './animation'
 import { parseFlags } from '../../build/parseFlags.mjs'
 
 const root = fileURLToPath(new URL('../../..', import.meta.url))
@@ -57,20 +57,8 @@ const MAX_SCREENSHOT_BYTES = 300 * 1024
  */
 const QUIET_SETTINGS = JSON.stringify({ announcements: false })
 
-/**
- * Browser settings for the README's animation, which shows the simulated room at two thirds of its
- * on-screen size.
- */
-const ANIMATION_CONTEXT = {
-  viewport: { width: 1280, height: 800 },
-  deviceScaleFactor: 2 / 3,
-  colorScheme: 'dark'
-} as const
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true } as const
 const LATEST_BLOCK = '[aria-label="Latest block"]'
-const FRAME_MS = 150
-const ANIMATION_QUALITY = 0.6
-const MAX_ANIMATION_BYTES = 400 * 1024
 
 /**
  * The parts of `window.quorumble` that this script needs in addition to those the end-to-end tests
@@ -155,28 +143,6 @@ async function captureVisitor(camera: Camera, browser: Browser, url: string): Pr
   await camera.take(page, 'protocols', '#protocols-compare')
   await goTo(page, '#/learn/teach')
   await camera.take(page, 'teach', '#syllabus-heading')
-  await context.close()
-}
-
-/**
- * Records the README's animation, in which blocks become final, one node goes offline and the
- * others continue.
- */
-async function recordAnimation(browser: Browser, url: string): Promise<void> {
-  const context = await newContext(browser, url, ANIMATION_CONTEXT)
-  const page = await openPage(context, `${url}/?seed=${SIMULATION_SEED}`)
-  await page.locator('.strip a[data-status="final"]').nth(4).waitFor({ timeout: TIMEOUT_MS })
-  const shots = await recordFrames(page, FRAME_MS, async () => {
-    await page.waitForTimeout(5000)
-    await page.getByRole('button', { name: /^Wren, / }).click()
-    await page.getByRole('button', { name: 'Knock it offline' }).click()
-    await page.waitForTimeout(7000)
-  })
-  const { webp } = await encodeAnimation(await browser.newPage(), shots, ANIMATION_QUALITY)
-  if (webp.length > MAX_ANIMATION_BYTES)
-    throw new Error(`now.webp would be ${webp.length} bytes, which exceeds the limit of ${MAX_ANIMATION_BYTES}.`)
-  await writeFile(join(docsFolder, 'now.webp'), webp)
-  console.log(`now.webp  ${shots.length} frames, ${Math.ceil(webp.length / 1024)} kB`)
   await context.close()
 }
 
@@ -400,7 +366,7 @@ const server = await startServer({
 let browser: Browser | null = null
 try {
   browser = await launchBrowser()
-  if (values.only === undefined) await recordAnimation(browser, server.url)
+  if (values.only === undefined) await recordClassAnimation(join(docsFolder, 'class.webp'))
   if (!values.moving) await captureAll(camera, browser, server)
 } finally {
   if (camera.taken.length > 0) {
