@@ -34,7 +34,7 @@ function filesUnder(folder: string): string[] {
 
 const sources = SOURCE_FOLDERS.flatMap(filesUnder).filter(path => SOURCE_EXTENSIONS.includes(extname(path)))
 /** Matches tests and test-only helpers. */
-const TESTS = /\.test\.ts$|^e2e\/|^src\/platform\/(contract|sandbox\/testing)\/|\/scenes\/testing\//
+const TESTS = /\.test\.ts$|^e2e\/|^src\/platform\/(contract|sandbox\/testing)\/|\/lessons\/testing\//
 
 describe('the per-runtime tsconfig files', () => {
   const solution = ts.parseConfigFileTextToJson('tsconfig.json', read('tsconfig.json')).config as {

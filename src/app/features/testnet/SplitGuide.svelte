@@ -25,9 +25,9 @@
   <p aria-live="polite">{text.stages[stage]}</p>
   {#if stage === 'start' && onstart !== null}
     <p>
-      <button class="button primary" type="button" onclick={onstart}
-        >{testnetText.create.start(DEFAULT_TESTNET.size)}</button
-      >
+      <button class="button primary" type="button" onclick={onstart}>
+        {testnetText.create.start(DEFAULT_TESTNET.size)}
+      </button>
     </p>
   {:else if stage === 'done'}
     <p><a class="button" href="#/learn">{text.toCourse}</a></p>

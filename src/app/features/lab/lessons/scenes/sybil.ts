@@ -26,6 +26,7 @@ import type { Story } from './story'
 const text = proposersScenes.sybil
 const words = pictureText.keys
 
+/** What Quartz owns in the scene and in the second question. Each of the other people has one key and one computer. */
 export const MANY_KEYS: Belongings = { keys: 16, computers: 1 }
 const MANY_COMPUTERS: Belongings = { keys: 1, computers: 4 }
 const PEOPLE = SYBIL_OTHERS + 1

@@ -24,6 +24,7 @@ import type { Story, StoryStep } from './story'
 
 const text = longestChainScenes.partition
 
+/** The partition lasts long enough for each side to mine several blocks. */
 const REPAIR_MS = FAULT_MS + 20_000
 export const SPLIT = partition([MOTH, FERN], FAULT_MS, REPAIR_MS)
 /** With this seed, each of the equal miners' sides finds exactly its mean number of blocks during the partition. */

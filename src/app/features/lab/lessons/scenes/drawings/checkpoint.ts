@@ -127,6 +127,7 @@ export function smallRecovery(isFork: boolean): Marks {
   ]
 }
 
+/** Each side's row of blocks, with its caption. */
 const CHAIN = { y: 236, pitch: 23, size: 20, width: 138, captionOffset: 30 }
 const HANDOVER = { from: [200, 190] as Point, to: [136, 190] as Point, noteAt: [MIDDLE, 174] as Point }
 

@@ -23,6 +23,7 @@ export interface Voting {
 export const verdict = (at: Point, isFinal: boolean): Marks =>
   isFinal ? tag(at, drawingText.final, 'good') : tag(at, text.halts, 'warn')
 
+/** The bracket under a group of nodes, and its label. */
 const BRACKET = { depth: 5, gap: 3, labelOffset: 15 }
 
 /** Divides a row of 3f + 1 nodes into three groups of f and one more. */

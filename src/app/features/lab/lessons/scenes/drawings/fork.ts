@@ -9,6 +9,7 @@ import { GREY, namedPortrait } from './things'
 const text = pictureText.mining
 
 const TITLE_AT: Point = [MIDDLE, 12]
+/** The height at which the chain runs before it forks. */
 const AXIS_Y = 161
 /** The rivals lie equally far from their parent, so the picture does not say which will win. */
 const BRANCH_Y = { A: AXIS_Y - 32, B: AXIS_Y + 32 }

@@ -27,6 +27,7 @@ const ALL = firstNodes(8)
 const OWNERS = [null, MOTH, FERN]
 
 const TITLE_AT: Point = [MIDDLE, 18]
+/** One list of names, with its heading above and its verdict below. */
 const COLUMN = { pitch: 112, width: 100, headingY: 47, noteY: 64, footY: 281 }
 /** The parts of a row lie this far from the middle of its column. */
 const ROW = { firstY: 90, pitch: 22.5, position: -38, face: -18, name: -4, faceSize: 17 }
@@ -65,6 +66,7 @@ export function leaderFor(owner: number | null, isFromChain: boolean, number: nu
 const LINK = { at: [MIDDLE + COLUMN.pitch / 2, COLUMN.headingY] as Point, reach: 34 }
 const brokenLink: Marks = [line(moved(LINK.at, -LINK.reach, 0), moved(LINK.at, LINK.reach, 0), EMPTY), cross(LINK.at)]
 
+/** The chain below the lists, and the arrows that lead up from it. */
 const CHAIN = { y: 285, blocks: 11, pitch: 28, blockSize: 18, arrowFromY: 275, arrowToY: 262 }
 
 /** The chain lies below the lists, with an arrow to each. */
@@ -142,6 +144,7 @@ function leaderPairs(isFromChain: boolean, numbers: readonly number[], progress:
   ]
 }
 
+/** Two rows of drawn leaders around a middle line: in the whole picture, and in a panel. */
 const DRAWS = { titleY: 30, middleY: 146, captionY: 70, pitch: 48, faceSize: 32, rowY: 38, verdictY: 116 }
 const DRAWS_IN_PANEL = { middleY: -14, pitch: 42, faceSize: 21, rowY: 21, verdictY: 54 }
 
@@ -161,6 +164,7 @@ export interface Ranking {
   order: readonly number[]
 }
 
+/** The nodes on each side of a partition, and the line between them. */
 const SIDES = { y: 226, pitch: 30, columns: 3, faceSize: 26, tearTop: 38, tearBottom: 258, unreachableOpacity: 0.6 }
 
 /**

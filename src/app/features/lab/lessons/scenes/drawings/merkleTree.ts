@@ -19,6 +19,7 @@ export const DRAWN_LEVELS = 3
 const LEAVES = firstNodes(2 ** DRAWN_LEVELS)
 
 const HASH_BOX: Size = [39, 19]
+/** The small tree, measured from its leftmost leaf upwards. */
 const TREE = { left: 4, leafPitch: 41.5, leavesY: 212, levelPitch: 50 }
 /** The offsets of a phone's parts from its centre. */
 const PHONE = { size: [58, 84] as Size, buttonY: 35, buttonReach: 8, titleY: -28, knowsY: -11, rootY: 10 }
@@ -102,6 +103,7 @@ const LIE = {
   truth: [66, 220],
   verdict: [MIDDLE, 266]
 } satisfies Record<string, Point>
+/** The server is drawn larger than a node. */
 const SERVER_SIZE = 56
 
 /** A server claims a false balance, and sends nothing that the phone could check. */

@@ -41,6 +41,7 @@ function winCount(at: Point, node: number, wins: number, { nodes, winners, cheat
   return label(at, String(wins), { isBold: true, colour: hasGained ? COLOUR.cheat : COLOUR.text })
 }
 
+/** The area in which each node's blocks are stacked. Many blocks are drawn flat, so that they fit. */
 const STACKS = { floorY: 238, width: 320, height: 180, blockSize: 24, flatBelow: 8, rounding: 3, inset: 8 }
 /** The count above a stack covers the line of the equal share. */
 const COUNT = { rise: 9, cover: [20, 15] as Size }
@@ -118,6 +119,7 @@ export function winsInPanel(
   return [group(RULE.iconAt, icon), lines, stacks]
 }
 
+/** A horizontal bar, whose full width stands for 100 %. */
 const BAR = { left: 20, width: 300 }
 const SHARES = {
   ownerAt: [MIDDLE, 44] as Point,

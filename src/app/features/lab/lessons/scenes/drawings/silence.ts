@@ -35,6 +35,7 @@ export const fernAmongOthers = (fault: 'crashed' | 'slow'): Marks => [
   )
 ]
 
+/** A node's inbox has a lane for the others' messages, one for Fern's, and one for its final blocks. */
 const LANES = { labelX: -154, left: -78, right: 158, firstX: -68, lastX: 144, others: -32, fern: 0, final: 36 }
 const INBOX = { messageRadius: 6, blockSize: 22, doubtX: 38, axisName: [156, -47] as Point }
 
@@ -79,6 +80,7 @@ export function inbox({ messages, finals, start, end, now }: Inbox): Marks {
   ]
 }
 
+/** One row for each block, with a bar as long as its wait, and a band behind the rows of the slow period. */
 const WAITS = { headingY: 14, firstY: 42, pitch: 26, blockX: 24, blockSize: 20, barX: 42, barHeight: 16, longest: 170 }
 const SLOW_BAND = { width: 328, captionX: 326, gap: 6 }
 

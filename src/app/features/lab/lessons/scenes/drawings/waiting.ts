@@ -108,6 +108,7 @@ export function costs(
   return [bars, tag(COST.verdict, ...verdict)]
 }
 
+/** A grid with a column for each sender, in which every cell is one vote. */
 const VOTE_GRID = { sendersY: -92, firstY: -68, pitch: 15.4, senderSize: 16, voteSize: 13, totalY: 80 }
 const VOTED_BLOCK = { at: [34, 104] as Point, size: 16, caption: [20, 104] as Point }
 
