@@ -41,7 +41,7 @@ function winCount(at: Point, node: number, wins: number, { nodes, winners, cheat
   return label(at, String(wins), { isBold: true, colour: hasGained ? COLOUR.cheat : COLOUR.text })
 }
 
-/** The area in which each node's blocks are stacked. Many blocks are drawn flat, so that they fit. */
+/** The area in which each node's blocks are stacked. A block that is lower than `flatBelow` gets a thin outline. */
 const STACKS = { floorY: 238, width: 320, height: 180, blockSize: 24, flatBelow: 8, rounding: 3, inset: 8 }
 /** The count above a stack covers the line of the equal share. */
 const COUNT = { rise: 9, cover: [20, 15] as Size }
