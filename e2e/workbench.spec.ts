@@ -156,6 +156,7 @@ describe('the protocol workbench', () => {
       await ownHost.stop()
     }
     await page.reload()
+    await page.getByText('The whole course').click()
     await page.locator('a[href="#/lab/exercise/leader"]').first().click()
     await button(page, 'Attack').click()
     await page.getByText('It fails without any fault.').waitFor()
