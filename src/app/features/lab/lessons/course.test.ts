@@ -7,6 +7,7 @@ import { STEPS } from './lesson'
 import { Attempt } from './lessonState.svelte'
 import { loadLesson } from './loadLesson'
 import { EXERCISE_PART, LESSONS, findLesson, lessonAfter, lessonAt, lessonEntry, minutesOf } from './outline'
+import { ABOUT_FLAWED_RULE } from './testing/controls'
 
 const lessons = await Promise.all(LESSONS.map(async entry => ({ ...entry, ...(await loadLesson(entry.slug)) })))
 const questions = lessons.flatMap(({ text }) => STEPS.map(step => text[step]))
@@ -44,6 +45,11 @@ describe('the course', () => {
     expect(after([lessonEntry('double-spending'), lessonEntry('forks')])?.label).toBe('1.2')
     expect(after(LESSONS)?.href).toBe('#/lab/exercise/leader')
     expect(after([...LESSONS, ...EXERCISE_PART.exercises])).toBeNull()
+  })
+
+  it('runs the flawed rule in at most three fifths of its lessons’ questions, so that a failure is not always the answer', () => {
+    const steps = Object.values(ABOUT_FLAWED_RULE).map(controls => Object.keys(controls))
+    expect(steps.flat().length / (steps.length * STEPS.length)).toBeLessThanOrEqual(3 / 5)
   })
 
   it('states each lesson’s duration from the length of its text', () => {

@@ -25,7 +25,4 @@ const CLAIMS = {
   })
 }
 
-/** For each question about a trial, the answer that describes the other rule's run. */
-const CONTROLS = { 'own-block': { prediction: 'all', transfer: 'neither' }, validity: { prediction: 'rejected' } }
-
-checkQuestions('agreement', CLAIMS, CONTROLS)
+checkQuestions('agreement', CLAIMS)

@@ -37,7 +37,4 @@ const CLAIMS = {
   })
 }
 
-/** For each question about a trial, the answer that describes the other rule's run. */
-const CONTROLS = { veto: { prediction: 'outvoted' } }
-
-checkQuestions('liveness', CLAIMS, CONTROLS)
+checkQuestions('liveness', CLAIMS)

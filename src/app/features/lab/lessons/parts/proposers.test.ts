@@ -40,11 +40,4 @@ const CLAIMS = {
   })
 }
 
-/** For each question about a trial, the answer that describes the other rule's run. */
-const CONTROLS = {
-  'same-leader': { prediction: 'always' },
-  grinding: { prediction: 'fair', transfer: 'always' },
-  'proof-of-space': { prediction: 'storers', transfer: 'halts' }
-}
-
-checkQuestions('proposers', CLAIMS, CONTROLS)
+checkQuestions('proposers', CLAIMS)

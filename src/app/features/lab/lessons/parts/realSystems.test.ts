@@ -33,7 +33,4 @@ const CLAIMS = {
   })
 }
 
-/** For each question about a trial, the answer that describes the other rule's run. */
-const CONTROLS = { 'forced-recovery': { prediction: 'majority' } }
-
-checkQuestions('realSystems', CLAIMS, CONTROLS)
+checkQuestions('realSystems', CLAIMS)

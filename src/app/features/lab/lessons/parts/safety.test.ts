@@ -55,7 +55,4 @@ const CLAIMS = {
   })
 }
 
-/** For each question about a trial, the answer that describes the other rule's run. */
-const CONTROLS = { 'quorum-size': { prediction: 'halts' }, 'two-phases': { prediction: 'safe', transfer: 'fork' } }
-
-checkQuestions('safety', CLAIMS, CONTROLS)
+checkQuestions('safety', CLAIMS)

@@ -20,6 +20,7 @@ import { Attempt } from '../lessonState.svelte'
 import { loadLesson } from '../loadLesson'
 import { LESSONS } from '../outline'
 import { api } from './checkScene'
+import { ABOUT_FLAWED_RULE, ABOUT_SOUND_RULE } from './controls'
 
 const connection = { api, onFailure() {}, close() {} }
 
@@ -136,7 +137,7 @@ function withSidesSwapped() {
   return swapped
 }
 
-export function checkQuestions(part, claims, controls = {}) {
+export function checkQuestions(part, claims) {
   const questions = LESSONS.filter(lesson => lesson.part === part).flatMap(({ slug }) =>
     STEPS.map(step => [slug, step])
   )
@@ -170,7 +171,7 @@ export function checkQuestions(part, claims, controls = {}) {
       expect(accepted).toEqual([text[step].expected])
     })
 
-    const control = controls[slug]?.[step]
+    const control = ABOUT_FLAWED_RULE[slug]?.[step] ?? ABOUT_SOUND_RULE[slug]?.[step]
     if (control !== undefined)
       it('has another of its answers under the other rule', async () => {
         const lesson = await loadLesson(slug)
