@@ -9,13 +9,13 @@
  * runs with that release's server and voters. The voters of one process share their signature checks.
  */
 import { fileURLToPath } from 'node:url'
+import { findRelease } from '#e2e/support/release'
+import type { Release } from '#e2e/support/release'
 import { programFile } from '#scripts/build/testPrograms.mjs'
 import { hasNamespaces, runInNamespace } from '../namespace'
 import { formatDuration, formatNumber, formatRatio } from '../report'
 import type { Report, Row } from '../report'
 import type { RoomPlan, RoomResult } from './measureRoom'
-import { findRelease } from '../release'
-import type { Release } from '../release'
 import { simulateTraffic } from './simulatedRoom'
 
 const DEFAULT_ROOMS =

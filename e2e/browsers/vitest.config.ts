@@ -16,8 +16,8 @@ const suites = (names: string) => [`e2e/browsers/${names}.suite.ts`]
 /** These run three to six browsers, whose validators would starve beside another suite. */
 const ROOMS = '{student,player}'
 const STORAGE = 'storage'
-/** A whole lesson takes long, so it runs only with `--all` or by name. */
-const LESSON = 'phoneLesson'
+/** A whole lesson and the checks of a release take long, so they run only with `--all` or by name. */
+const LONG = '{phoneLesson,installed,upgrade}'
 
 export const SUITE_OPTIONS = {
   environment: 'node',
@@ -45,9 +45,9 @@ export default defineConfig({
     projects: [
       // Within a group, Vitest starts the projects by name. The longest suite would leave a core idle if it came last.
       project('indexeddb', 1, PARALLEL_SUITES, suites(STORAGE)),
-      project('single', 1, PARALLEL_SUITES, suites('*'), [ROOMS, STORAGE, LESSON].flatMap(suites)),
+      project('single', 1, PARALLEL_SUITES, suites('*'), [ROOMS, STORAGE, LONG].flatMap(suites)),
       project('rooms', 2, 1, suites(ROOMS)),
-      project('lesson', 3, 1, suites(LESSON))
+      project('long', 3, 1, suites(LONG))
     ]
   }
 })

@@ -51,6 +51,8 @@ export async function npm(cwd: string, ...args: string[]): Promise<void> {
 export interface Installed {
   /** The folder that the package was installed into. */
   folder: string
+  /** The path of the installed `quorumble` program. */
+  program: string
   /** The names of all installed packages. */
   packages: string[]
   /**
@@ -127,6 +129,7 @@ export async function install(source: Source): Promise<Installed> {
   )
   return {
     folder,
+    program,
     packages,
     remove,
     node,

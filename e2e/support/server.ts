@@ -3,7 +3,7 @@ import { spawn, type ChildProcess } from 'node:child_process'
 import { mkdtemp, rm } from 'node:fs/promises'
 import { createServer, type AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { AS_TREE, signalTree } from '#scripts/build/processTree.mjs'
 import { programFile } from '#scripts/build/testPrograms.mjs'
@@ -43,6 +43,8 @@ export interface ServerOptions {
    * - `faultyServer` misbehaves towards peers that sync the state.
    */
   by?: 'npm start' | 'server' | 'changingServer' | 'faultyServer'
+  /** The `quorumble` program of another installation, which then runs in its own folder instead of `by`. */
+  program?: string
 }
 
 export interface RunningServer {
@@ -96,26 +98,27 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
   const port = await probePort(options.port ?? 0)
   const dataDir = options.dataDir ?? (await mkdtemp(join(tmpdir(), 'quorumble-e2e-')))
   const url = `http://127.0.0.1:${port}`
-  const { by = 'server' } = options
+  const { by = 'server', program, args = [] } = options
   const intervalMs = options.intervalMs === undefined ? null : scaleBlockInterval(options.intervalMs)
-  const child = spawn(
-    process.execPath,
-    [by === 'npm start' ? 'scripts/build/start.mjs' : await programFile(by), ...(options.args ?? [])],
-    {
-      cwd: root,
-      env: {
-        ...process.env,
-        PORT: String(port),
-        QUORUMBLE_DATA: dataDir,
-        QUORUMBLE_BLOCK_INTERVAL: intervalMs === null ? '' : String(intervalMs),
-        ...options.env
-      },
-      // The IPC channel closes if this process is killed, which lets the server notice.
-      stdio: ['ignore', 'pipe', 'pipe', 'ipc'],
-      // Use a separate process group, so that SIGKILL also reaches the child processes.
-      ...AS_TREE
-    }
-  )
+  // The testnet command reads no environment variable.
+  const command =
+    program === undefined
+      ? [by === 'npm start' ? 'scripts/build/start.mjs' : await programFile(by), ...args]
+      : [program, ...args, '--port', String(port)]
+  const child = spawn(process.execPath, command, {
+    cwd: program === undefined ? root : dirname(program),
+    env: {
+      ...process.env,
+      PORT: String(port),
+      QUORUMBLE_DATA: dataDir,
+      QUORUMBLE_BLOCK_INTERVAL: intervalMs === null ? '' : String(intervalMs),
+      ...options.env
+    },
+    // The IPC channel closes if this process is killed, which lets the server notice.
+    stdio: ['ignore', 'pipe', 'pipe', 'ipc'],
+    // Use a separate process group, so that SIGKILL also reaches the child processes.
+    ...AS_TREE
+  })
   const output = collectOutput(child)
   const exit = new Promise<void>(resolve => child.once('exit', () => resolve()))
   const kill = async (signal: NodeJS.Signals = 'SIGKILL') => {

@@ -36,7 +36,7 @@ const TIMEOUT_MS = {
   unit: 60 * MINUTE_MS,
   sim: 10 * MINUTE_MS,
   e2e: 90 * MINUTE_MS,
-  browsers: 45 * MINUTE_MS,
+  browsers: 65 * MINUTE_MS,
   networks: 45 * MINUTE_MS,
   model: 10 * MINUTE_MS
 }

@@ -15,9 +15,9 @@ import { ensureInstalled } from '../build/setup.mjs'
 import { root } from '../build/runCommand.mjs'
 
 /** The timeout for the whole cross-browser run, which is about twice what it needs. */
-const TIMEOUT_MS = 40 * 60_000
+const TIMEOUT_MS = 60 * 60_000
 /** The Vitest project with the long suites. */
-const LONG_PROJECT = 'lesson'
+const LONG_PROJECT = 'long'
 const OWN_FLAGS = ['--screenshots', '--all']
 
 async function runSuite() {

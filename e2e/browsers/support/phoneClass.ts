@@ -4,7 +4,7 @@
  */
 import { join } from 'node:path'
 import { afterAll, afterEach, beforeAll } from 'vitest'
-import { startServer, type RunningServer } from '../../support/server'
+import { startServer, type RunningServer, type ServerOptions } from '../../support/server'
 import { teacherUrlOf } from '../../support/teacherUrl'
 import { waitFor } from '../../support/wait'
 import { Browser } from './browser'
@@ -44,9 +44,10 @@ export class PhoneClass {
   /**
    * Registers the test hooks that start and stop the class. Each phone then shows the join page.
    * @param engines the engine of each student's phone, by the student's name
+   * @param serverOptions is called after the earlier hooks have run
    */
-  constructor(engines: Record<string, Engine>) {
-    beforeAll(() => this.#start(engines))
+  constructor(engines: Record<string, Engine>, serverOptions = (): ServerOptions => ({ by: 'npm start' })) {
+    beforeAll(() => this.#start(engines, serverOptions()))
     afterEach(({ task }) => reportFailure(task, this.server, this.#screens))
     afterAll(() => this.#stop())
   }
@@ -60,8 +61,8 @@ export class PhoneClass {
     return { teacher: this.teacher, projector: this.projector, ...Object.fromEntries(phones) }
   }
 
-  async #start(engines: Record<string, Engine>): Promise<void> {
-    this.server = await startServer({ by: 'npm start' })
+  async #start(engines: Record<string, Engine>, serverOptions: ServerOptions): Promise<void> {
+    this.server = await startServer(serverOptions)
     this.#proxy = await startProxy(this.server.port)
     const url = `http://${INSECURE_HOST}:${this.server.port}/`
     const { hash } = new URL(await teacherUrlOf(this.server))

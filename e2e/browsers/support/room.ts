@@ -1,6 +1,6 @@
 /** Sets up a server and one tab per engine, shared by the tests of a `describe` block. */
 import { afterAll, afterEach, beforeAll } from 'vitest'
-import { startServer, type RunningServer } from '../../support/server'
+import { startServer, type RunningServer, type ServerOptions } from '../../support/server'
 import { Browser, type BrowserOptions } from './browser'
 import type { Engine } from './driver'
 import { reportFailure } from './failureReport'
@@ -18,6 +18,8 @@ export interface Room {
 
 interface RoomOptions extends BrowserOptions {
   intervalMs?: number
+  /** Is called after the earlier hooks have run. */
+  serverOptions?: () => ServerOptions
 }
 
 /**
@@ -25,12 +27,12 @@ interface RoomOptions extends BrowserOptions {
  * only once the tests run.
  */
 export function useRoom(engines: readonly Engine[], host: string, options: RoomOptions = {}): Room {
-  const { intervalMs, ...browserOptions } = options
+  const { intervalMs, serverOptions, ...browserOptions } = options
   const room = { browsers: [] as Browser[], tabs: [] as Tab[] } as Room
   let proxy: Proxy | undefined
 
   beforeAll(async () => {
-    room.server = await startServer({ intervalMs })
+    room.server = await startServer({ intervalMs, ...serverOptions?.() })
     room.url = `http://${host}:${room.server.port}/`
     proxy = await startProxy(room.server.port)
     for (const engine of engines) {

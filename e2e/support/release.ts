@@ -1,4 +1,4 @@
-/** Finds the earlier release with which a benchmark compares the current code. */
+/** Finds the earlier release that a benchmark compares with the current code, or that a test upgrades. */
 import { existsSync, readFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 

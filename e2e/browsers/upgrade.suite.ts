@@ -1,0 +1,149 @@
+/**
+ * Replaces the server of an earlier release with the current one, while that release's pages hold pending actions and
+ * payments. `QUORUMBLE_RELEASE` names the built release, without which the suite is skipped.
+ */
+import { mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { BURST, LIST } from '../support/apps'
+import { serverStatus } from '../support/node'
+import { findRelease } from '../support/release'
+import { startServer, type RunningServer } from '../support/server'
+import { waitFor } from '../support/wait'
+import { ENGINES } from './support/driver'
+import { CLASS_MS, PhoneClass } from './support/phoneClass'
+import { INSECURE_HOST } from './support/proxy'
+import { useRoom } from './support/room'
+import type { Tab } from './support/tab'
+
+const release = findRelease()
+
+let folder: string
+beforeAll(async () => {
+  folder = await mkdtemp(join(tmpdir(), 'quorumble-upgrade-'))
+  await writeFile(join(folder, 'list.html'), LIST)
+})
+afterAll(() => rm(folder, { recursive: true, force: true }))
+
+const releasedServer = (name: string) => () => ({
+  program: release!.serverProgram,
+  dataDir: join(folder, name),
+  args: ['--app', join(folder, 'list.html')]
+})
+
+const get = async ({ url }: RunningServer, path: string) => (await fetch(`${url}/api/${path}`)).json()
+
+async function finalActions(server: RunningServer): Promise<{ sender: string; text: string }[]> {
+  const { launch } = (await get(server, 'apps')).items[0]
+  const actions = []
+  for (;;) {
+    const { messages, length } = await get(server, `channels/${launch}.list?from=${actions.length}`)
+    actions.push(...messages)
+    if (actions.length === length) return actions
+  }
+}
+
+async function finalPayers(server: RunningServer): Promise<string[]> {
+  const payers = []
+  for (let height = (await serverStatus(server.url)).finalHeight; height > 0; height--) {
+    const { transactionList } = await get(server, `blocks/${height}`)
+    payers.push(...transactionList.filter(({ kind }) => kind === 'transfer').map(({ sender }) => sender))
+  }
+  return payers
+}
+
+/** Runs in the page. Returns whether its outbox has stored this many open entries. */
+async function hasStored(count: number): Promise<boolean> {
+  const resultOf = (request: IDBRequest) => new Promise(resolve => (request.onsuccess = () => resolve(request.result)))
+  const { name } = (await indexedDB.databases()).find(each => each.name!.startsWith('quorumble-outbox/'))!
+  const database = (await resultOf(indexedDB.open(name!))) as IDBDatabase
+  const stored = await resultOf(database.transaction('entries').objectStore('entries').index('open').count())
+  database.close()
+  return Number(stored) >= count
+}
+
+/** Registers the tests. The second continues from the first, so its pages are still those of the earlier release. */
+function checkUpgrade(room: { server: RunningServer }, phonesOf: () => Tab[]): void {
+  const everyone = <T>(act: (phone: Tab) => Promise<T>) => Promise.all(phonesOf().map(act))
+  const versions = () => everyone(async phone => (await phone.status()).version)
+
+  async function stopServerAndSend(): Promise<void> {
+    const to = (await get(room.server, 'status')).publicKey
+    await room.server.stop()
+    await everyone(async phone => {
+      const payment = await phone.run(intent => window.quorumble!.submit(intent), { kind: 'transfer', to, amount: '1' })
+      expect(payment, phone.engine).toMatchObject({ ok: true })
+      // The notice about the lost connection moves the frame, so a real tap could miss it.
+      await phone.app.run(() => document.querySelector('button')!.click())
+      await phone.app.waitForText(new RegExp(`, ${BURST} pending`))
+    })
+  }
+
+  async function startCurrentServer(): Promise<void> {
+    room.server = await startServer({ port: room.server.port, dataDir: room.server.dataDir })
+  }
+
+  async function expectEverythingOnce(rounds: number): Promise<void> {
+    const total = rounds * BURST * phonesOf().length
+    await everyone(phone => phone.app.waitForText(new RegExp(`${total} final, 0 pending`), CLASS_MS))
+    const messages = await finalActions(room.server)
+    const allPaid = (payers: string[]) => payers.length >= rounds * phonesOf().length
+    const payers = await waitFor('the payments', () => finalPayers(room.server), allPaid, CLASS_MS)
+    for (const phone of phonesOf()) {
+      const { publicKey } = await phone.status()
+      const items = messages.filter(({ sender }) => sender === publicKey).map(({ text }) => Number(text))
+      expect(items, phone.engine).toEqual(Array.from({ length: rounds * BURST }, (_, i) => i % BURST))
+      expect(payers.filter(payer => payer === publicKey).length, phone.engine).toBe(rounds)
+    }
+  }
+
+  it('lets the open pages deliver their pending work to the new server', async () => {
+    await stopServerAndSend()
+    await startCurrentServer()
+    await expectEverythingOnce(1)
+    expect(new Set(await versions())).toEqual(new Set([release!.version]))
+  })
+
+  it('lets the new page deliver what the old one has stored', async () => {
+    const addresses = await everyone(phone => phone.run(() => location.href))
+    await stopServerAndSend()
+    // A page of 0.7.0 shows an action as pending a moment before it has stored it.
+    await everyone(phone => phone.until('the stored actions', hasStored, BURST))
+    await everyone(phone => phone.open('about:blank'))
+    await startCurrentServer()
+    await everyone(phone => phone.open(addresses[phonesOf().indexOf(phone)]!))
+    await expectEverythingOnce(2)
+    expect(new Set(await versions())).toEqual(new Set([(await get(room.server, 'status')).version]))
+  })
+}
+
+describe.runIf(release)('an upgrade during a class, whose phones vote', () => {
+  const room = new PhoneClass({ Wendy: 'WebKit', Finn: 'Firefox', Chen: 'Chromium' }, releasedServer('class'))
+
+  beforeAll(async () => {
+    await room.join()
+    await room.waitForAllVotes()
+    await room.teacher.click(/^Show: List/)
+    await room.everyone(({ phone }) => phone.app.waitForText(/0 final/))
+  })
+  checkUpgrade(room, () => room.phones)
+})
+
+describe.runIf(release)('an upgrade of a room, whose phones run light nodes', () => {
+  const room = useRoom(ENGINES, INSECURE_HOST, { device: 'phone', serverOptions: releasedServer('room') })
+
+  beforeAll(async () => {
+    for (const phone of room.tabs) {
+      await phone.open(`${room.url}#/apps`)
+      await phone.click(/^Open: List/)
+      await phone.click(/^Take part$/)
+      await phone.app.waitForText(/0 final/)
+      await phone.until(
+        'its account',
+        async () => (await window.quorumble!.status())?.registration.registeredAt != null
+      )
+    }
+  })
+  checkUpgrade(room, () => room.tabs)
+})
