@@ -136,6 +136,8 @@ it('replays the game after an edit, marks the first changed verdict, steps back 
     await ada.getByRole('button').click()
     await copyOf('Projector').getByText('3 from Ada').waitFor()
     expect(await page.getByText('The application says').count()).toBe(0)
+    await click('Show this moment, after action 0')
+    await page.getByText('Projector, which does not step back').waitFor()
   }))
 
 it('takes a stroke off the pixel wall if the page around the frame refuses it', () =>

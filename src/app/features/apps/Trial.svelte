@@ -64,7 +64,7 @@
       <div class="beside">
         {#if showsProjector && players[0]?.source}
           <section class="projector" aria-label={text.projector}>
-            <strong>{text.projector}</strong>
+            <strong>{rewoundTo === null ? text.projector : text.projectorNow}</strong>
             <ProjectorScale>
               <AppFrame
                 title={text.projector}

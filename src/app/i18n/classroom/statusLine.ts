@@ -13,7 +13,8 @@ export const statusLineText = {
   /** An application may be a poll, so these say which vote is meant. */
   vote: {
     votes: 'You vote on blocks',
-    soon: 'You will vote on blocks soon',
+    /** It promises no time, because a room of fewer than four members waits for more. */
+    soon: 'You do not vote on blocks yet',
     waits: 'You wait for a committee seat',
     watches: 'You check blocks',
     not: 'You do not vote on blocks'

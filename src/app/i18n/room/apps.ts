@@ -79,6 +79,7 @@ export const appText = {
     reset: 'Reset',
     addPlayer: 'Add a player',
     projector: 'Projector',
+    projectorNow: 'Projector, which does not step back',
     showProjector: 'Show the projector',
     hideProjector: 'Hide the projector',
     connected: (players: number) => `${players} players share a testnet on this device. The room sees none of it.`,

@@ -31,6 +31,7 @@ describe('the line above an application', () => {
     ['You vote on blocks', {}],
     ['You vote: keep the screen on', { mayLock: true }],
     ['You do not vote on blocks', { mayLock: true, vote: { state: 'not', why: '' } }],
+    ['You do not vote on blocks yet', { vote: { state: 'soon', why: '' } }],
     ['Left half: has a quorum', inSplit('left')],
     ['Left half: no quorum', inSplit('left', 'asleep')],
     ['Right half: no quorum', inSplit('right')],
