@@ -174,6 +174,20 @@ it('keeps the teacher’s staged file private, and replaces a file of the same n
   expect([await titles(), (await shown()).title]).toEqual([['Second', 'Third'], 'Third'])
 })
 
+it('numbers an author’s files that share a title, and keeps a number through a new version', async () => {
+  const { teacher, files, shown } = await serve()
+  const titles = async () => (await files()).map(({ title }) => title)
+  const stage = async (fileName: string, version: number) =>
+    (await teacher({ kind: 'stage', file: { fileName, html: `${fileOf('Quiz').html}<p>${version}` } })).offers.at(-1)
+  await teacher({ kind: 'accept', id: (await stage('quiz.html', 1)).id })
+  await teacher({ kind: 'show', id: (await stage('quiz.html', 2)).id, keepsEarlier: true })
+  expect([await titles(), (await shown()).title]).toEqual([['Quiz (2)', 'Quiz'], 'Quiz (2)'])
+  await teacher({ kind: 'accept', id: (await stage('quiz-for-monday.html', 3)).id })
+  const update = await stage('quiz.html', 4)
+  await teacher({ kind: 'accept', id: update.id })
+  expect([update.replaces, await titles()]).toEqual(['Quiz (2)', ['Quiz (2)', 'Quiz (3)', 'Quiz']])
+})
+
 it('takes a path with a comma as one file if it exists, and as a list otherwise', async () => {
   const folder = scratchFolder()
   const paths = ['Smith, Ada.html', 'b.html', 'c.html'].map(name => join(folder, name))

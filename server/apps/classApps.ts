@@ -71,7 +71,8 @@ export class ClassAppCommands {
     const offers = this.#offers.map(offer => {
       const { id, title, author } = offer
       const earlier = this.hosted.earlierVersionOf(offer)
-      return { id, title, author, ...(earlier && earlier.html !== offer.html && { replaces: earlier.title }) }
+      if (earlier === undefined || earlier.html === offer.html) return { id, title, author }
+      return { id, title, author, replaces: this.hosted.listedTitleOf(earlier) }
     })
     return { hosted: this.hosted.list(), offers }
   }

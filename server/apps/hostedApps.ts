@@ -42,6 +42,10 @@ const stemOf = (fileName: string): string => fileName.replace(/(?: \(\d+\))?\.ht
 const isVersionOf = (app: HostedApp) => (other: HostedApp) =>
   other.authorKey === app.authorKey && other.fileName === app.fileName
 
+/** Shorter names come first, which puts a numbered copy after its original. */
+const byFileName = ({ fileName: a }: HostedApp, { fileName: b }: HostedApp): number =>
+  a.length - b.length || (a < b ? -1 : 1)
+
 export class HostedApps {
   #record = NO_APPS
   /** Resolves when the latest change has ended. It never rejects. */
@@ -58,9 +62,18 @@ export class HostedApps {
   list(): RoomApp[] {
     const { apps, exampleLaunches } = this.#record
     return [
-      ...apps.map(({ id, title, author, launch }) => ({ id, title, author, launch })),
+      ...apps.map(app => ({ id: app.id, title: this.listedTitleOf(app), author: app.author, launch: app.launch })),
       ...EXAMPLE_APPS.map(example => ({ ...example, launch: exampleLaunches[example.id] ?? example.launch }))
     ]
+  }
+
+  /** Numbers an author's files that share a title. Their names decide the order, so a new version keeps its number. */
+  listedTitleOf(app: HostedApp): string {
+    const namesakes = this.#record.apps
+      .filter(({ authorKey, title }) => authorKey === app.authorKey && title === app.title)
+      .toSorted(byFileName)
+    const number = namesakes.indexOf(app) + 1
+    return number > 1 ? `${app.title} (${number})` : app.title
   }
 
   file(id: string): ApiResult<AppFile> {
