@@ -47,9 +47,10 @@ describe('the course', () => {
     expect(after([...LESSONS, ...EXERCISE_PART.exercises])).toBeNull()
   })
 
-  it('runs the flawed rule in at most three fifths of its lessons’ questions, so that a failure is not always the answer', () => {
-    const steps = Object.values(ABOUT_FLAWED_RULE).map(controls => Object.keys(controls))
-    expect(steps.flat().length / (steps.length * STEPS.length)).toBeLessThanOrEqual(3 / 5)
+  it('follows a flawed rule with a question about a sound one, so that a failure is not always the answer', () => {
+    const flawedTwice = Object.keys(ABOUT_FLAWED_RULE).filter(slug => 'transfer' in ABOUT_FLAWED_RULE[slug])
+    // This lesson introduces safety and liveness, and breaks one in each question.
+    expect(flawedTwice).toEqual(['own-block'])
   })
 
   it('states each lesson’s duration from the length of its text', () => {

@@ -143,7 +143,20 @@ export function checkQuestions(part, claims) {
   )
   describe.each(questions)('the lesson %s, in its %s question,', (slug, step) => {
     let experiment
-    const runOnce = () => (experiment ??= loadLesson(slug).then(lesson => lesson[step](api)))
+    let ranTrial = false
+    async function run() {
+      const lesson = await loadLesson(slug)
+      // A new object has no cached trial.
+      const watched = new Proxy(api, {
+        get(target, name) {
+          if (name === 'asWritten') ranTrial = true
+          return target[name].bind(target)
+        }
+      })
+      return lesson[step](watched)
+    }
+    const runOnce = () => (experiment ??= run())
+    const control = ABOUT_FLAWED_RULE[slug]?.[step] ?? ABOUT_SOUND_RULE[slug]?.[step]
     // An outcome holds whole traces.
     afterAll(() => void (experiment = undefined))
 
@@ -157,6 +170,7 @@ export function checkQuestions(part, claims) {
       const { text } = await loadLesson(slug)
       const outcome = await runOnce()
       expect(outcome.answer, outcome.facts.join(' ')).toBe(text[step].expected)
+      expect(ranTrial, 'controls.ts lists exactly the questions that run a trial').toBe(control !== undefined)
       expect(outcome.facts.join()).not.toMatch(/undefined|NaN|Infinity/)
       // The screen uses the facts as the keys of a list, and cannot draw a list with a repeated key.
       expect(new Set(outcome.facts).size).toBe(outcome.facts.length)
@@ -171,7 +185,6 @@ export function checkQuestions(part, claims) {
       expect(accepted).toEqual([text[step].expected])
     })
 
-    const control = ABOUT_FLAWED_RULE[slug]?.[step] ?? ABOUT_SOUND_RULE[slug]?.[step]
     if (control !== undefined)
       it('has another of its answers under the other rule', async () => {
         const lesson = await loadLesson(slug)
