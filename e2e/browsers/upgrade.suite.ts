@@ -10,12 +10,14 @@ import { BURST, LIST } from '../support/apps'
 import { serverStatus } from '../support/node'
 import { findRelease } from '../support/release'
 import { startServer, type RunningServer } from '../support/server'
+import { startUserSite, type UserSite } from '../support/userSite'
 import { waitFor } from '../support/wait'
 import { ENGINES } from './support/driver'
 import { CLASS_MS, PhoneClass } from './support/phoneClass'
 import { INSECURE_HOST } from './support/proxy'
 import { useRoom } from './support/room'
 import type { Tab } from './support/tab'
+import type { View } from './support/view'
 
 const release = findRelease()
 
@@ -34,11 +36,13 @@ const releasedServer = (name: string) => () => ({
 
 const get = async ({ url }: RunningServer, path: string) => (await fetch(`${url}/api/${path}`)).json()
 
+const channelOfList = async (server: RunningServer) => `${(await get(server, 'apps')).items[0].launch}.list`
+
 async function finalActions(server: RunningServer): Promise<{ sender: string; text: string }[]> {
-  const { launch } = (await get(server, 'apps')).items[0]
+  const channel = await channelOfList(server)
   const actions = []
   for (;;) {
-    const { messages, length } = await get(server, `channels/${launch}.list?from=${actions.length}`)
+    const { messages, length } = await get(server, `channels/${channel}?from=${actions.length}`)
     actions.push(...messages)
     if (actions.length === length) return actions
   }
@@ -63,8 +67,20 @@ async function hasStored(count: number): Promise<boolean> {
   return Number(stored) >= count
 }
 
-/** Registers the tests. The second continues from the first, so its pages are still those of the earlier release. */
-function checkUpgrade(room: { server: RunningServer }, phonesOf: () => Tab[]): void {
+const waitForAccount = (phone: Tab) =>
+  phone.until('its account', async () => (await window.quorumble!.status())?.registration.registeredAt != null)
+
+interface Setting {
+  phonesOf: () => Tab[]
+  /** Returns the document in which the application runs. */
+  listOn?: (phone: Tab) => View
+  /** Registers tests for the time between the server's upgrade and the pages' reload. */
+  checkOldPages?: () => void
+}
+
+/** Registers the tests. Each continues from the previous one, and only the last reloads the pages. */
+function checkUpgrade(room: { server: RunningServer }, setting: Setting): void {
+  const { phonesOf, listOn = phone => phone.app, checkOldPages } = setting
   const everyone = <T>(act: (phone: Tab) => Promise<T>) => Promise.all(phonesOf().map(act))
   const versions = () => everyone(async phone => (await phone.status()).version)
 
@@ -75,8 +91,8 @@ function checkUpgrade(room: { server: RunningServer }, phonesOf: () => Tab[]): v
       const payment = await phone.run(intent => window.quorumble!.submit(intent), { kind: 'transfer', to, amount: '1' })
       expect(payment, phone.engine).toMatchObject({ ok: true })
       // The notice about the lost connection moves the frame, so a real tap could miss it.
-      await phone.app.run(() => document.querySelector('button')!.click())
-      await phone.app.waitForText(new RegExp(`, ${BURST} pending`))
+      await listOn(phone).run(() => document.querySelector('button')!.click())
+      await listOn(phone).waitForText(new RegExp(`, ${BURST} pending`))
     })
   }
 
@@ -86,7 +102,7 @@ function checkUpgrade(room: { server: RunningServer }, phonesOf: () => Tab[]): v
 
   async function expectEverythingOnce(rounds: number): Promise<void> {
     const total = rounds * BURST * phonesOf().length
-    await everyone(phone => phone.app.waitForText(new RegExp(`${total} final, 0 pending`), CLASS_MS))
+    await everyone(phone => listOn(phone).waitForText(new RegExp(`${total} final, 0 pending`), CLASS_MS))
     const messages = await finalActions(room.server)
     const allPaid = (payers: string[]) => payers.length >= rounds * phonesOf().length
     const payers = await waitFor('the payments', () => finalPayers(room.server), allPaid, CLASS_MS)
@@ -104,6 +120,8 @@ function checkUpgrade(room: { server: RunningServer }, phonesOf: () => Tab[]): v
     await expectEverythingOnce(1)
     expect(new Set(await versions())).toEqual(new Set([release!.version]))
   })
+
+  checkOldPages?.()
 
   it('lets the new page deliver what the old one has stored', async () => {
     const addresses = await everyone(phone => phone.run(() => location.href))
@@ -127,7 +145,22 @@ describe.runIf(release)('an upgrade during a class, whose phones vote', () => {
     await room.teacher.click(/^Show: List/)
     await room.everyone(({ phone }) => phone.app.waitForText(/0 final/))
   })
-  checkUpgrade(room, () => room.phones)
+
+  const checkOldPages = () =>
+    it('lets the open pages take part in a split', async () => {
+      const { teacher, projector } = room
+      await room.waitForAllVotes()
+      await teacher.click(/^Split the room/)
+      await teacher.click(/^Run it now/)
+      await room.waitForBoard('a result, and blocks in both halves', ({ experiment }) =>
+        Boolean(experiment?.hasResult && experiment.halves?.every(({ blocks }) => blocks.length > 0))
+      )
+      await teacher.click(/^Back to normal/)
+      await projector.waitForText(/Neither half finalised a block/, CLASS_MS)
+      await teacher.click(/^Done$/)
+      await room.waitForAllVotes()
+    })
+  checkUpgrade(room, { phonesOf: () => room.phones, checkOldPages })
 })
 
 describe.runIf(release)('an upgrade of a room, whose phones run light nodes', () => {
@@ -139,11 +172,35 @@ describe.runIf(release)('an upgrade of a room, whose phones run light nodes', ()
       await phone.click(/^Open: List/)
       await phone.click(/^Take part$/)
       await phone.app.waitForText(/0 final/)
-      await phone.until(
-        'its account',
-        async () => (await window.quorumble!.status())?.registration.registeredAt != null
-      )
+      await waitForAccount(phone)
     }
   })
-  checkUpgrade(room, () => room.tabs)
+  checkUpgrade(room, { phonesOf: () => room.tabs })
+})
+
+describe.runIf(release)('an upgrade of the server from which another site loads the library', () => {
+  let site: UserSite
+  beforeAll(async () => {
+    site = await startUserSite()
+  })
+  afterAll(() => site?.stop())
+  const room = useRoom(ENGINES, INSECURE_HOST, {
+    device: 'phone',
+    serverOptions: releasedServer('site'),
+    otherPorts: () => [site.port]
+  })
+
+  beforeAll(async () => {
+    // The tests reach the node under the name that the room's page gives it.
+    const text = LIST.replace('/quorumble.js', `${room.url}quorumble.js`)
+      .replace('await startNode()', `window.quorumble = await startNode({ join: '${room.url}' })`)
+      .replace("'list'", `'${await channelOfList(room.server)}'`)
+    site.files.set('/list', { text: `<!doctype html>${text}` })
+    for (const phone of room.tabs) {
+      await phone.open(`http://${INSECURE_HOST}:${site.port}/list`)
+      await phone.waitForText(/0 final/)
+      await waitForAccount(phone)
+    }
+  })
+  checkUpgrade(room, { phonesOf: () => room.tabs, listOn: phone => phone })
 })

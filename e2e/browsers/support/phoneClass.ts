@@ -24,7 +24,7 @@ interface ClassBoard {
   pupils: { name: string; state: string; part: string | null; voted?: boolean }[]
   tally?: { status: string }
   question: { answers: number } | null
-  experiment: { hasResult?: boolean } | null
+  experiment: { hasResult?: boolean; halves: { blocks: unknown[] }[] | null } | null
 }
 
 export interface Student {

@@ -20,6 +20,8 @@ interface RoomOptions extends BrowserOptions {
   intervalMs?: number
   /** Is called after the earlier hooks have run. */
   serverOptions?: () => ServerOptions
+  /** Returns the ports of the test's other servers, which the browsers may also reach. */
+  otherPorts?: () => number[]
 }
 
 /**
@@ -27,14 +29,14 @@ interface RoomOptions extends BrowserOptions {
  * only once the tests run.
  */
 export function useRoom(engines: readonly Engine[], host: string, options: RoomOptions = {}): Room {
-  const { intervalMs, serverOptions, ...browserOptions } = options
+  const { intervalMs, serverOptions, otherPorts = () => [], ...browserOptions } = options
   const room = { browsers: [] as Browser[], tabs: [] as Tab[] } as Room
   let proxy: Proxy | undefined
 
   beforeAll(async () => {
     room.server = await startServer({ intervalMs, ...serverOptions?.() })
     room.url = `http://${host}:${room.server.port}/`
-    proxy = await startProxy(room.server.port)
+    proxy = await startProxy(room.server.port, ...otherPorts())
     for (const engine of engines) {
       const browser = await Browser.launch(engine, proxy.port, browserOptions)
       room.browsers.push(browser)
