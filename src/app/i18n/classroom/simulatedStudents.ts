@@ -14,7 +14,8 @@ const obstacles: Record<NonNullable<SimulationView['obstacle']>, string> = {
 
 export const simulatedText = {
   title: 'Simulated students',
-  about: 'Real nodes that run on your server. They vote and take part in experiments, but answer no questions.',
+  about:
+    'Real nodes that run on your server until it stops. They vote and take part in experiments, but answer no questions.',
   howMany: 'Number of simulated students to add',
   add: 'Add',
   addCount: (count: number) => `Add ${students(count)}`,
