@@ -160,9 +160,21 @@ describe('a lesson with phones only', () => {
     await waitFor('a block by the new rules', readPhone, each => each.finalHeight > finalHeight, RESULT_MS)
   })
 
-  it('gives each student a summary', async () => {
+  it('gives each student a summary, which leaves out the blocks after the class', async () => {
+    const student = lesson.phones[0]!
     await teach(/^End the class/)
-    await lesson.phones[0]!.waitForText(/I answered 5 of 5 scored questions correctly/)
+    await student.waitForText(/I answered 5 of 5 scored questions correctly/)
+    await student.waitForText(/I proposed/)
+    const inSummary = async () => Number(/I proposed (\d+)/.exec(await student.text())?.[1])
+    const atEnd = await inSummary()
+    const { publicKey } = await student.status()
+    const agent = async () => (await fetch(`${lesson.server.url}/api/agents/${publicKey}`)).json()
+    await waitFor('two more of the student’s blocks', agent, each => each.blocksFinal > atEnd + 1, CLASS_MS)
+    expect(await inSummary()).toBe(atEnd)
+    await lesson.photograph('summary')
+    await student.reload()
+    await student.waitForText(/I proposed/)
+    expect(await inSummary()).toBe(atEnd)
     for (const phone of lesson.phones) expect(await phone.errors(), phone.engine).toEqual([])
   })
 })

@@ -113,7 +113,7 @@
     {#if !isVoteBelow}{@render voteStatus()}{/if}
     {#if board.isOver}
       {#await import('../teacher/StudentSummary.svelte') then { default: StudentSummary }}
-        <StudentSummary {board} score={client.score} />
+        <StudentSummary {board} score={client.score} blocks={student.blocksAtEnd} />
       {/await}
     {:else if needsName}
       <StudentName {student} {board} {me} />

@@ -4,6 +4,7 @@ import { keepsSeat, VOLUNTEER_BLOCKS } from '#core/classroom/hall'
 import { needsVolunteer } from '#core/classroom/readiness'
 import { serverLinkText } from '#app/i18n/classroom/serverLink'
 import { studentText } from '#app/i18n/classroom/student'
+import { browserStorage } from '#app/session/browserStorage'
 import type { Session } from '#app/session/session.svelte.js'
 import type { App } from '#app/shell/appContext'
 import { allowAwakeVideoOnTap } from '#app/ui/awakeVideo'
@@ -14,6 +15,7 @@ import { followShownApp } from '../apps/followShownApp.svelte'
 import { keepsPace } from '../boardText'
 import { getNamedRoom } from '../joining/namedRoom'
 import { openClass } from '../openClass.svelte'
+import { BlocksAtEnd } from './blocksAtEnd'
 import { ownVote } from './ownVote'
 import type { OwnVote } from './ownVote'
 import { StudentClient } from './studentClient.svelte'
@@ -28,6 +30,8 @@ export class Student {
   /** Each student is asked for a name once per room, regardless of how they joined. */
   namedRoomId = $state(getNamedRoom())
   isRenaming = $state(false)
+  /** The final blocks that the node had proposed when the class ended, or null before that. */
+  blocksAtEnd = $state<number | null>(null)
   #dismissed = $state<string | null>(null)
 
   readonly board = $derived.by(() => this.client.board)
@@ -94,6 +98,7 @@ export class Student {
     followShownApp(router, () => this.me && this.board)
     this.#shareWithScreens()
     this.#attend()
+    this.#countBlocksAtEnd()
   }
 
   /** Call this when the student has seen the class panel on another screen, and leaves it for the application. */
@@ -122,6 +127,19 @@ export class Student {
       classModeration.studioLocked = board?.studioLocked ?? false
     })
     onDestroy(() => (openClass.isRemoved = false))
+  }
+
+  #countBlocksAtEnd(): void {
+    const memory = new BlocksAtEnd(browserStorage('sessionStorage'))
+    $effect(() => {
+      const { board } = this
+      const { me } = this.#session.node
+      if (board?.isOver === false) memory.forget()
+      this.blocksAtEnd =
+        board?.isOver === true && me !== null
+          ? memory.settle({ networkId: board.networkId, publicKey: me.publicKey, blocks: me.blocksFinal })
+          : null
+    })
   }
 
   /** Keeps the node voting and the screen on, from joining until the end of the class. */

@@ -8,8 +8,14 @@
   import MemeImage from '../../memes/MemeImage.svelte'
   import { totalsOfStudent, type AgentTotals } from './studentTotals'
 
+  interface Props {
+    board: ClassBoard
+    score: ClassScore
+    /** The final blocks that the current key had proposed by the end of the class, or null if that is not known yet. */
+    blocks: number | null
+  }
   /** A printable summary of what the student did in class. */
-  let { board, score }: { board: ClassBoard; score: ClassScore } = $props()
+  let { board, score, blocks }: Props = $props()
   const { session } = useApp()
   /** This many memes fit into two rows on a printed page. */
   const MAX_MEMES_SHOWN = 8
@@ -29,7 +35,7 @@
 
   let totals = $state.raw<AgentTotals | null>(null)
   /** The views are replaced with every block, but the totals need a new lookup only if this text changes. */
-  const totalsInput = $derived([me?.registeredAt, me?.blocksFinal, ...otherKeys].join())
+  const totalsInput = $derived([me?.registeredAt, blocks, ...otherKeys].join())
   $effect(() => {
     void totalsInput
     let isCurrent = true
@@ -40,7 +46,9 @@
   })
 
   async function lookUpTotals(): Promise<AgentTotals | null> {
-    return me === null ? null : totalsOfStudent(me, otherKeys, key => session.tab.ask(api => api.account(key)))
+    if (me === null || blocks === null) return null
+    const current = { registeredAt: me.registeredAt, blocksFinal: blocks }
+    return totalsOfStudent(current, otherKeys, key => session.tab.ask(api => api.account(key)))
   }
 
   async function loadMemes(): Promise<void> {
