@@ -32,6 +32,13 @@ it('asks for exactly as many voters as it takes to outweigh those who are asleep
   expect(readinessOf('out', classOf(7, asleep, asleep))).toBeNull()
 })
 
+it.each(FAULTS)('%s asks for no voters to outweigh validators that have left the class', name => {
+  const withDeparted = (room, departed) => ({ ...room, voters: room.voters + departed })
+  expect(readinessOf(name, withDeparted(classOf(2), 1))).toEqual({ obstacle: 'too-few-voters', missingVoters: 1 })
+  expect(readinessOf(name, withDeparted(classOf(2), 3))).toEqual({ obstacle: 'too-few-voters', missingVoters: 1 })
+  expect(readinessOf(name, withDeparted(classOf(3), 6))).toEqual({ obstacle: 'voters-joining', missingVoters: 0 })
+})
+
 it.each([
   ['out', ['s6'], 'no-vote'],
   ['out', ['s0', 's1', 's2'], 'quorum-lost'],

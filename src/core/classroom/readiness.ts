@@ -87,13 +87,13 @@ export function readinessOf(name: ExperimentName, room: Electorate, chosen: read
   if (name === 'pause') return null
   const present = room.pupils.filter(({ state }) => state === 'here')
   const weights = present.map(weightOf).filter(weight => weight > 0)
-  const isEnoughWith = (extra: number): boolean =>
-    hasEnoughVoters(name, [...weights, ...new Array<number>(extra).fill(1)], room.otherVotes ?? 0, room.voters + extra)
-  if (!isEnoughWith(0)) {
+  const isEnoughWith = (extra: number, total: number): boolean =>
+    hasEnoughVoters(name, [...weights, ...new Array<number>(extra).fill(1)], room.otherVotes ?? 0, total + extra)
+  if (!isEnoughWith(0, room.voters)) {
     if (room.committee !== undefined) return blocked('seats-absent')
     const joining = present.filter(({ votesSoon }) => votesSoon === true).length
     for (let missingVoters = 0; missingVoters <= MAX_MISSING_VOTERS; missingVoters++)
-      if (isEnoughWith(joining + missingVoters))
+      if (isEnoughWith(joining + missingVoters, lastingVotes(room)))
         return { obstacle: missingVoters === 0 ? 'voters-joining' : 'too-few-voters', missingVoters }
     return blocked('too-few-voters')
   }
@@ -103,6 +103,13 @@ export function readinessOf(name: ExperimentName, room: Electorate, chosen: read
   const isRandom = targets.length === 0 || name === 'lie' || (name === 'split' && targets.length === present.length)
   return isRandom ? null : blocked(obstacleOfChoice(name, targets.map(weightOf), sum(weights), room))
 }
+
+/**
+ * Returns the total weight without the validators that are offline and not in the class, such as dismissed simulated
+ * students. A set keeps them only until enough others can replace them, so nobody has to outvote them.
+ */
+const lastingVotes = ({ otherVotes, pupils, voters }: Electorate): number =>
+  otherVotes === undefined ? voters : Math.min(voters, otherVotes + sum(pupils.map(weightOf)))
 
 function hasEnoughVoters(name: ExperimentName, weights: number[], otherVotes: number, total: number): boolean {
   if (weights.length < MIN_VOTING_STUDENTS) return false

@@ -72,7 +72,7 @@ const experiments: Readonly<
 const reasons: Readonly<Record<InconclusiveReason, string>> = {
   paused: 'The room was already paused, so the experiment could not change anything.',
   'too-few-voters': 'Too few devices were voting for this experiment to show its point.',
-  'voters-joining': 'Too few students had become validators yet. Try again in a few seconds.',
+  'voters-joining': 'The validator set was still changing. Try again in a few seconds.',
   'seats-absent': 'Too many on the committee were absent. Try again once their seats are refilled.',
   'no-turns': 'The room’s rules name no first proposer, so no node waits for another’s turn.',
   'no-vote': 'The chosen student had no vote, so the room did not depend on that node.',
@@ -138,7 +138,7 @@ const explanations: Readonly<Record<Finding, (votes: VoteCount) => string>> = {
 const obstacles: Readonly<Record<Obstacle, string>> = {
   paused: 'The room is paused, so an experiment would change nothing.',
   'too-few-voters': 'Too few devices vote for this experiment to show its point.',
-  'voters-joining': 'Enough students have joined, and their devices will vote within a few blocks.',
+  'voters-joining': 'Enough students have joined, but the validator set is still changing. Wait a few blocks.',
   'seats-absent': 'Too many on the committee are absent. Their seats will go to students who are waiting.',
   'no-turns': 'The room’s rules name no first proposer, so no node would wait for a slow one.',
   'no-vote': 'The selected student has no vote, so the room would not notice.',

@@ -15,14 +15,14 @@ const obstacles: Record<NonNullable<SimulationView['obstacle']>, string> = {
 export const simulatedText = {
   title: 'Simulated students',
   about:
-    'Real nodes that run on your server until it stops. They vote and take part in experiments, but answer no questions.',
+    'Real nodes that run on your server until it stops or the class ends. They vote and take part in experiments, but answer no questions.',
   howMany: 'Number of simulated students to add',
   add: 'Add',
   addCount: (count: number) => `Add ${students(count)}`,
   sociable: 'Let them publish memes, react and form alliances',
   removeAll: 'Remove all',
   joining: (voting: number, count: number) =>
-    `Joining: ${voting} of ${students(count)} ${voting === 1 ? 'votes' : 'vote'}.`,
+    `Joining: ${voting} of ${students(count)} ${voting === 1 || count === 1 ? 'votes' : 'vote'}.`,
   joiningMore: 'They start one by one, more slowly while your server is busy.',
   waiting: 'The server decides alone until three students can vote.',
   voting: (count: number) => `${students(count)} ${count === 1 ? 'votes' : 'vote'}.`,
