@@ -55,7 +55,7 @@ describe('phones in a class', () => {
       await waitForStatus(early, 'a light node', each => each.role === 'light' && each.finalHeight > 0, VOTES_MS)
       const { agentId } = await status(early)
       room = await Classroom.open(server)
-      await panelOf(early).getByText('This device will vote soon.').waitFor()
+      await panelOf(early).getByText('This device is waiting to vote.').waitFor()
       expect(await status(early)).toMatchObject({ role: 'full', agentId })
       await early.getByLabel(NAME_FIELD).fill('Priya')
       await press(early, 'That’s me')

@@ -19,7 +19,7 @@ export const classAppText = {
   accept: 'Add to the list',
   ownFile: 'From your device',
   sameName: (title: string) =>
-    `${isolate(title)} has the same file name. If this is its new version, replace it, also on every device that has it open.`,
+    `${isolate(title)} has the same file name. If this is its new version, replace it. It then starts again from an empty state, also on every device that has it open.`,
   replace: 'Replace it',
   keepBoth: 'Keep both',
   errors: (devices: number) => `An error on ${devices} ${devices === 1 ? 'device' : 'devices'}. The first was:`,

@@ -15,7 +15,8 @@ export const studentText = {
   watchChoiceMore: 'This uses less data and battery. You can still answer questions, and change your mind later.',
   vote: {
     votes: 'This device votes on blocks.',
-    soon: 'This device will vote soon.',
+    /** It promises no time, because a room of fewer than four members waits for more. */
+    soon: 'This device is waiting to vote.',
     waits: 'This device is joining the queue for the committee.',
     watches: 'This device only watches.',
     not: 'This device does not vote.'
