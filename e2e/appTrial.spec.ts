@@ -138,6 +138,8 @@ it('replays the game after an edit, marks the first changed verdict, steps back 
     expect(await page.getByText('The application says').count()).toBe(0)
     await click('Show this moment, after action 0')
     await page.getByText('Projector, which does not step back').waitFor()
+    const stepBack = await page.getByRole('button', { name: 'Step back' }).boundingBox()
+    expect(stepBack.y, 'the page scrolls up from the list of actions').toBeGreaterThanOrEqual(0)
   }))
 
 it('takes a stroke off the pixel wall if the page around the frame refuses it', () =>

@@ -26,6 +26,11 @@
   const { net, run, players, rewoundTo } = $derived(game)
   const isReady = $derived(net.players.length > 0)
   let showsProjector = $state(false)
+
+  /** The chosen action can be far below the players, which show its moment. */
+  function reveal(banner: HTMLElement): void {
+    if (rewoundTo !== null) banner.scrollIntoView({ block: 'nearest' })
+  }
 </script>
 
 {#snippet button(label: string, onclick: () => void, disabled = false)}
@@ -48,7 +53,7 @@
     </p>
   {:else}
     {@const total = run.log.actions.length}
-    <div class="past flow">
+    <div class="past flow" {@attach reveal}>
       <p role="status">{text.past(run.log.actions[rewoundTo - 1]?.message.index, total - rewoundTo)}</p>
       {@render button(text.earlier, () => (game.rewoundTo = Math.max(0, rewoundTo - 1)))}
       {@render button(text.later, () => (game.rewoundTo = Math.min(total, rewoundTo + 1)))}
