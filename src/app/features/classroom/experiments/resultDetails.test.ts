@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { classText as c } from '#app/i18n/classroom/classroom'
 import { outlineText } from '#app/i18n/course/outline'
 import { headline, resultText } from '../boardText'
-import { resultFacts, voteLanes } from './resultDetails'
+import { discardedBlocksOf, resultFacts, voteLanes } from './resultDetails'
 
 const conclusive = finding => ({ state: 'conclusive', finding, answer: 0 })
 const times = { finals: 3, lastedMs: 20_000, usualMs: 2000, longestMs: 10_000, afterMs: 3000, convicted: 0 }
@@ -42,6 +42,17 @@ describe.each([
       'The room discarded the 3 tentative blocks of the left half.',
       'The room discarded 2 of the 3 tentative blocks of the right half, and kept the rest.'
     ])
+  })
+
+  it.each([
+    [null, [0, 0]],
+    [0, [0, 0]],
+    [1, [0, 1]],
+    [3, [2, 1]]
+  ])('divides a half’s %s discarded blocks among their proposers', (dropped, counts) => {
+    const blocks = ['ada', 'ada', 'ben'].map(maker => ({ maker, final: false }))
+    const observed = split({ halves: [half, { ...half, blocks, dropped }] })
+    expect(['ada', 'ben'].map(key => discardedBlocksOf(observed, key))).toEqual(counts)
   })
 
   it('says who still votes after a recovery, and why the course has another answer', () => {

@@ -1,5 +1,6 @@
 /** Derives the bars and the facts under "What happened" from an experiment's outcome. */
 import type { Outcome } from '#bridge/classroom/classroom'
+import type { Hex } from '#bridge/hex'
 import { classText as c } from '#app/i18n/classroom/classroom'
 import { hallText } from '#app/i18n/classroom/hall'
 
@@ -41,6 +42,12 @@ export function voteLanes(outcome: Outcome): Lane[] {
   }))
   const reconnection = reconnectionLane(outcome)
   return reconnection === null ? lanes : [...lanes, reconnection]
+}
+
+/** Counts one proposer's share of the discarded blocks. A half's blocks form a chain, so those are its newest. */
+export function discardedBlocksOf({ halves }: Outcome, proposer: Hex): number {
+  const discarded = (halves ?? []).flatMap(({ blocks, dropped }) => (dropped ? blocks.slice(-dropped) : []))
+  return discarded.filter(({ maker }) => maker === proposer).length
 }
 
 function resumptionFact({ afterMs, resumedByCheckpoint }: Outcome): string {

@@ -1,7 +1,6 @@
 <script lang="ts">
   import type { ClassBoard, ClassStudent } from '#bridge/classroom/classroom'
   import { partsOf } from '#bridge/classroom/questionParts'
-  import { useApp } from '#app/shell/appContext'
   import FailedPart from '#app/shell/FailedPart.svelte'
   import { answerText as a } from '#app/i18n/classroom/answers'
   import { answeredText, headline } from '../boardText'
@@ -10,11 +9,11 @@
   import QuestionDetails from '../questions/QuestionDetails.svelte'
   import type { StudentClient } from './studentClient.svelte'
   import ExperimentResult from '../experiments/ExperimentResult.svelte'
+  import { discardedBlocksOf } from '../experiments/resultDetails'
 
   /** The open question on a student's page, and then the result of the question or experiment. */
   let { client, board, me, isOpen }: { client: StudentClient; board: ClassBoard; me: ClassStudent; isOpen: boolean } =
     $props()
-  const { session } = useApp()
   const question = $derived(board.question)
   /** A question with more characters, including its options, is set in smaller type to fit a phone. */
   const MAX_LARGE_LENGTH = 200
@@ -30,13 +29,7 @@
   const feedback = $derived(
     question?.about === null && question.counts !== null ? answerFeedback(question, chosen) : null
   )
-  const dropped = $derived.by(() => {
-    const own =
-      board.outcome?.halves?.flatMap(({ blocks }) =>
-        blocks.filter(({ maker: proposer }) => proposer === me.publicKey)
-      ) ?? []
-    return own.filter(({ hash }) => session.node.blocks.get(hash)?.status === 'stale').length
-  })
+  const dropped = $derived(board.outcome === null ? 0 : discardedBlocksOf(board.outcome, me.publicKey))
 </script>
 
 {#if isOpen && question}
