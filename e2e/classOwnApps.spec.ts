@@ -138,6 +138,26 @@ it('keeps a second index.html private, and asks before it replaces the first', a
   expect((await hosted()).filter(title => /^Co(nnect|in)/.test(title))).toEqual(['Connect Five', 'Coin chase'])
 })
 
+it('continues the teacher’s trial with an edited file, and shows that version', async () => {
+  const counterOf = (step: number) => `<button hidden>Count</button><script type="module">
+    const { startNode } = await import('/quorumble.js')
+    const node = await startNode()
+    const app = await node.app({ channel: 'tally', initial: 0, apply: count => count + ${step} })
+    app.subscribe(count => (document.querySelector('output').value = count + ' in steps of ${step}'))
+    Object.assign(document.querySelector('button'), { hidden: false, onclick: () => app.send('click') })
+  </script>`
+  const player = appIn(room.teacher.locator('.players > *').first())
+  await addFile('Tally', counterOf(1))
+  await teach('Try: Tally')
+  await player.getByRole('button').click()
+  await room.teacher.getByText('1 final').waitFor()
+  await addFile('Tally', counterOf(5))
+  await player.getByText('5 in steps of 5').waitFor()
+  expect(await room.teacher.getByRole('button', { name: 'Show: Tally' }).count()).toBe(1)
+  await teach('Show: Tally')
+  await appIn(student).getByText('0 in steps of 5').waitFor()
+})
+
 it('closes a tried loop of dialogs, and brings back the projector’s application in the same browser', async () => {
   await teach('Show: Pixel wall')
   const [projector] = await Promise.all([

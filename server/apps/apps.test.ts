@@ -174,6 +174,19 @@ it('keeps the teacher’s staged file private, and replaces a file of the same n
   expect([await titles(), (await shown()).title]).toEqual([['Second', 'Third'], 'Third'])
 })
 
+it('keeps only the newest version of a staged file, and tells others apart by title or file name', async () => {
+  const { teacher } = await serve()
+  const stage = async (title: string, fileName: string, body = '') =>
+    (await teacher({ kind: 'stage', file: { fileName, html: fileOf(title).html + body } })).offers
+  await stage('Quiz', 'index.html')
+  const offers = await stage('Quiz', 'index.html', '<p>Edited')
+  expect(offers).toHaveLength(1)
+  expect((await teacher({ kind: 'read', id: offers[0].id })).file.html).toContain('Edited')
+  await stage('Maze', 'index.html')
+  const titles = (await stage('Quiz', 'monday.html')).map(({ title }) => title)
+  expect(titles).toEqual(['Quiz (index.html)', 'Maze', 'Quiz (monday.html)'])
+})
+
 it('numbers an author’s files that share a title, and keeps a number through a new version', async () => {
   const { teacher, files, shown } = await serve()
   const titles = async () => (await files()).map(({ title }) => title)

@@ -7,6 +7,7 @@ import type { Status } from '#bridge/views/status'
 import { featuresOf } from '#core/state/version'
 import { HandledRequests } from '#node/classroom/handledRequests'
 import type { HostedApp } from './appsFile'
+import { titleOf } from './appTitle'
 import { newApp, UNKNOWN_APP } from './hostedApps'
 import type { Author, HostedApps } from './hostedApps'
 
@@ -41,6 +42,17 @@ export class ClassAppCommands {
     return this.#addOffer(file, student, others) ?? { ok: true, value: { hosted: [], offers: [] } }
   }
 
+  /** An edited file replaces its waiting version, so that the teacher cannot accept the old one by mistake. */
+  #stage(file: AppFile): ApiFailure | null {
+    const earlier = this.#stagedWithTitle(titleOf(file)).find(({ fileName }) => fileName === file.fileName)
+    const others = this.#offers.filter(offer => offer !== earlier)
+    return this.#addOffer(file, null, others)
+  }
+
+  #stagedWithTitle(title: string): HostedApp[] {
+    return this.#offers.filter(offer => offer.authorKey === null && offer.title === title)
+  }
+
   #addOffer(file: AppFile, author: Author | null, others: readonly HostedApp[]): ApiFailure | null {
     const unusable = checkAppFile(file)
     if (unusable !== null) return unusable
@@ -69,7 +81,9 @@ export class ClassAppCommands {
 
   #lists(): ClassApps {
     const offers = this.#offers.map(offer => {
-      const { id, title, author } = offer
+      const { id, author } = offer
+      const isAmbiguous = author === null && this.#stagedWithTitle(offer.title).length > 1
+      const title = isAmbiguous ? `${offer.title} (${offer.fileName})` : offer.title
       const earlier = this.hosted.earlierVersionOf(offer)
       if (earlier === undefined || earlier.html === offer.html) return { id, title, author }
       return { id, title, author, replaces: this.hosted.listedTitleOf(earlier) }
@@ -97,7 +111,7 @@ export class ClassAppCommands {
       case 'offer':
         return checkAppFile(command.file) ?? this.hosted.add(newApp(command.file, null))
       case 'stage':
-        return this.#addOffer(command.file, null, this.#offers)
+        return this.#stage(command.file)
       case 'accept':
       case 'show':
         return this.#accept(command, room)

@@ -57,7 +57,7 @@
       <p role="status">{text.past(run.log.actions[rewoundTo - 1]?.message.index, total - rewoundTo)}</p>
       {@render button(text.earlier, () => (game.rewoundTo = Math.max(0, rewoundTo - 1)))}
       {@render button(text.later, () => (game.rewoundTo = Math.min(total, rewoundTo + 1)))}
-      {@render button(text.continueHere, () => game.continueFromHere())}
+      {@render button(text.continueHere, () => game.continueFromHere(), rewoundTo >= total)}
       <button class="button primary" type="button" onclick={() => (game.rewoundTo = null)}>{text.present}</button>
     </div>
   {/if}

@@ -30,6 +30,8 @@
   let apps = $state.raw<ClassApps>({ hosted: [], offers: [] })
   /** The application below the list. It is tried if it has a file, and otherwise watched. */
   let opened = $state.raw<{ app: AppSummary; file: AppFile | null } | null>(null)
+  /** The application with which the trial began. Its edits have other ids, but continue its game. */
+  let trialId = $state('')
   const watched = $derived(opened?.file === null ? apps.hosted.find(({ id }) => id === opened?.app.id) : undefined)
 
   let offersHeading = $state<HTMLElement>()
@@ -56,13 +58,23 @@
     const file = isExampleApp(app.id)
       ? valueOf(await fetchAppFile(app.id))
       : valueOf(await sendAppCommand(secret, { kind: 'read', id: app.id }))?.file
-    if (file !== undefined) opened = { app, file }
+    if (file === undefined) return
+    if (app.id !== opened?.app.id || opened.file === null) trialId = app.id
+    opened = { app, file }
+  }
+
+  function isEditOfTried({ title }: AppSummary, { fileName }: AppFile): boolean {
+    return opened?.app.title === title && opened.file?.fileName === fileName
   }
 
   async function add(picked: File): Promise<void> {
     const file = valueOf(await readAppFile(picked))
     if (file === undefined) return
-    await send({ kind: 'stage', file })
+    const staged = valueOf(await sendAppCommand(secret, { kind: 'stage', file }))
+    if (staged === undefined) return
+    apps = staged
+    const app = staged.offers.findLast(({ author }) => author === null)
+    if (app !== undefined && isEditOfTried(app, file)) opened = { app, file }
     await tick()
     showOffers()
   }
@@ -121,7 +133,7 @@
     {@const { app, file } = opened}
     {@render panelHeading(text.trying(text.credit(app.title, app.author)))}
     {#await import('../../apps/Trial.svelte') then { default: Trial }}
-      {#key app.id}<Trial {file} />{/key}
+      {#key trialId}<Trial {file} />{/key}
     {:catch}
       <FailedPart />
     {/await}
