@@ -90,13 +90,22 @@ describe('a class with applications', () => {
       expect(await auditView(latecomer, 'phone, wall')).toEqual([])
     }))
 
+  /** Presses a button while the lesson card is out of sight, and expects the page to return to the card. */
+  async function teachFromBelow(name: string): Promise<void> {
+    await room.teacher.getByRole('button', { name }).evaluate(button => button.scrollIntoView())
+    const cardTop = async () => (await room.teacher.locator('.lesson').boundingBox())!.y
+    expect(await cardTop()).toBeLessThan(0)
+    await teach(name)
+    await waitFor('the lesson card to come into view', cardTop, top => top >= 0, FINAL_MS)
+  }
+
   it('asks a question, counts the waiting actions of each half, and ends with one picture', () =>
     report('painting through a split', async () => {
       await teach(/^Split the room/)
-      await teach('Ask the class')
+      await teachFromBelow('Ask the class')
       await press(phones[0]!, /Neither half/)
       await room.waitForProjector('the answer', '1 of 5 have answered')
-      await teach('Run it now')
+      await teachFromBelow('Run it now')
       const headings = await Promise.all(
         phones.map(phone => statusLineOf(phone).filter({ hasText: 'half' }).innerText())
       )

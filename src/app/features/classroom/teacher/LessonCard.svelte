@@ -31,7 +31,7 @@
   let { board, now, step, prepared, sendCommand, onbegin, onask, children }: Props = $props()
   let card: HTMLElement
 
-  /** Brings the card into view after a question was asked further down the page. */
+  /** Brings the card into view after a question or an experiment was started further down the page. */
   export async function show(): Promise<void> {
     await tick()
     card.focus({ preventScroll: true })
@@ -125,7 +125,7 @@
     <div class="do next flow apart">
       <div>
         <p class="small muted">{q.prepared.next}</p>
-        <p><strong><bdi>{nextQuestion.text}</bdi></strong></p>
+        <p><strong><bdi>{partsOf(nextQuestion.text).heading}</bdi></strong></p>
       </div>
       <button class={['button', 'big', { primary: step === 0 }]} type="button" onclick={() => onask(nextQuestion)}>
         {q.prepared.askNumber(nextPosition + 1)}

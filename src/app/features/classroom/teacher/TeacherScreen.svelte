@@ -100,12 +100,13 @@
     if (await sendCommand({ kind: 'begin', name, who: picked === name ? chosen : [] })) {
       picked = null
       chosen = []
+      await lessonCard.show()
     }
   }
-  function ask(name: ExperimentName) {
+  async function ask(name: ExperimentName) {
     const { ask: text, options } = c.experiments[name]
     picked = name
-    void sendCommand({ kind: 'ask', about: name, text, options: [...options] })
+    if (await sendCommand({ kind: 'ask', about: name, text, options: [...options] })) await lessonCard.show()
   }
   async function askOwn({ correct, options, text }: OwnQuestion): Promise<boolean> {
     // The question may be open already although its reply was lost. Asking again would discard the answers.
