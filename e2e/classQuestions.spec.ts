@@ -173,6 +173,8 @@ describe('the teacher’s own questions', () => {
       await askPrepared(teacher, 8)
       for (const page of [student, room.projector])
         expect((await page.locator('pre').innerText()).trim().split('\n')).toEqual(code)
+      for (const page of [teacher, student, room.projector])
+        expect(await page.locator('body').innerText()).not.toMatch(/```\s+votes/)
       const overflows = () => document.documentElement.scrollHeight > innerHeight
       expect(await room.projector.evaluate(overflows)).toBe(false)
       await press(student, /^B B: a long/)

@@ -8,7 +8,7 @@ async function showResult({ teacher, projector }: Screens): Promise<void> {
   await teacher.getByText('You can end the experiment now.').waitFor()
   await press(teacher, 'Back to normal')
   await press(teacher, 'Compare')
-  await projector.getByText('Your predictions').waitFor()
+  await projector.getByText('The class’s predictions').waitFor()
 }
 
 async function captureSplit(camera: Camera, screens: Screens): Promise<void> {

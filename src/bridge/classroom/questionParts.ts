@@ -22,6 +22,12 @@ export function partsOf(text: string): QuestionParts {
   return { heading, statements, code: codeAt < 0 ? null : text.slice(codeAt + OPENING.length, -CLOSING.length) }
 }
 
+/** Returns the text without its fences, for a caption, a screen reader or a spreadsheet. */
+export function withoutFences(text: string): string {
+  const { heading, statements, code } = partsOf(text)
+  return [heading, ...statements, ...(code === null ? [] : [code])].join('\n')
+}
+
 /** The length of the text without its code. */
 export function proseLength(text: string): number {
   const { heading, statements } = partsOf(text)

@@ -159,7 +159,7 @@ export const classText = {
     'This is not the teacher’s address of this server. Copy the whole address, including everything after the # sign. To get it, run the server’s command with --teacher-url added.',
   noPast: 'No class is running here at the moment. You can open a file that was saved with “Save the class as a file”.',
   lostTab: 'The tab that hosted this class was closed. Open a new tab and press “Take part” to continue the class.',
-  lost: 'The server is not responding. This page will reconnect automatically. If the Wi-Fi has a sign-in page, sign in again in another tab.',
+  lost: 'The server is not responding. This page may be out of date, and will reconnect automatically. If the Wi-Fi has a sign-in page, sign in again in another tab.',
 
   // -------------------------------------------------------------------------------- projector view
   howToJoin: 'How to join',
@@ -233,8 +233,8 @@ export const classText = {
   quorumAsleep: (needed: number) =>
     `A quorum is ${plural(needed, 'vote')}, and too many devices in this half are asleep.`,
   left: (ms: number) => `${seconds(ms)} left`,
-  predictions: 'Your predictions',
-  answersTitle: 'Your answers',
+  predictions: 'The class’s predictions',
+  answersTitle: 'The class’s answers',
   happened: 'What happened',
   right: 'correct',
   votesNeeded: (n: number) => `Quorum: ${plural(n, 'vote')}`,

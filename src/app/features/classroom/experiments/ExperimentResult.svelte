@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { ClassBoard, ClassQuestion, Outcome } from '#bridge/classroom/classroom'
+  import { withoutFences } from '#bridge/classroom/questionParts'
   import { classText as c } from '#app/i18n/classroom/classroom'
   import { correctAnswer } from '../boardText'
   import AnswerBars from '../questions/AnswerBars.svelte'
@@ -39,7 +40,7 @@
     <section class="answers">
       <div>
         <h2>{question.about === null ? c.answersTitle : c.predictions}</h2>
-        {#if outcome}<p class="small"><bdi>{question.text}</bdi></p>{/if}
+        {#if outcome}<p class="small"><bdi>{withoutFences(question.text)}</bdi></p>{/if}
       </div>
       <AnswerBars {question} correct={correctIndex} />
       {#if question.counts && isUndecided}<p class="small">{c.results.noAnswer}</p>{/if}

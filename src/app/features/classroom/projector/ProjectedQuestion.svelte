@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { ClassBoard, ClassQuestion } from '#bridge/classroom/classroom'
+  import { withoutFences } from '#bridge/classroom/questionParts'
   import { answeredText } from '../boardText'
   import { letterOf } from '../questions/letterOf'
 
@@ -18,7 +19,7 @@
 <div
   class={{ compact: isCompact, long: length > MAX_LARGE_OPTIONS_LENGTH, longest: length > MAX_MEDIUM_OPTIONS_LENGTH }}
 >
-  {#if isCompact}<p><bdi>{question.text}</bdi></p>{/if}
+  {#if isCompact}<p><bdi>{withoutFences(question.text)}</bdi></p>{/if}
   <ol class="options">
     {#each question.options as option, i (i)}<li>
         <span>{letterOf(i)}</span> <bdi>{option}</bdi>

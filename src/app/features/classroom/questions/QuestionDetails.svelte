@@ -34,7 +34,10 @@
     padding: 0.5em 0.7em;
     border: 1px solid var(--line);
     border-radius: 0.5em;
-    background: var(--card);
+    /* A phone draws no scroll bar, so a shadow says that lines continue. At their end, the first layer covers it. */
+    background:
+      linear-gradient(to left, var(--card) 0.7em, transparent) right / 3em 100% no-repeat local,
+      linear-gradient(to left, var(--edge), transparent) right / 0.7em 100% no-repeat var(--card);
     /* A character is 0.6 em wide, and the padding takes three. */
     font-size: clamp(12px, 160cqi / (var(--columns) + 3), 0.9em);
     line-height: 1.3;

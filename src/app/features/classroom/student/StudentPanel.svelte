@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { withoutFences } from '#bridge/classroom/questionParts'
   import { headcountOf } from '#core/classroom/hall'
   import { needsVolunteer } from '#core/classroom/readiness'
   import { useApp } from '#app/shell/appContext'
@@ -86,7 +87,7 @@
 
 <!-- A live region speaks only of changes, so it must exist before the question does. -->
 <p class="visually-hidden" aria-live="assertive" aria-atomic="true">
-  {#if question && isQuestionOpen}{s.newQuestion(question.text, question.options.length)}{/if}
+  {#if question && isQuestionOpen}{s.newQuestion(withoutFences(question.text), question.options.length)}{/if}
 </p>
 {#if board && me}
   <section class={['class', !isOverApp && ['card', isSlim && 'slim']]} aria-label={c.title}>

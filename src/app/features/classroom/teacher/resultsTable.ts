@@ -1,5 +1,6 @@
 /** Lays out the results of a class as a table with one row per student. */
 import type { AnsweredQuestion, ClassResults } from '#bridge/classroom/classroom'
+import { withoutFences } from '#bridge/classroom/questionParts'
 import { questionText } from '#app/i18n/classroom/questions'
 import type { CsvCell } from '#bridge/text/csv'
 
@@ -8,7 +9,7 @@ const text = questionText.download
 export function resultsTable({ questions, students }: ClassResults): CsvCell[][] {
   const scored = questions.filter(({ correct }) => correct !== null).length
   const header = questions.flatMap((question, i) => [
-    text.question(i + 1, question.text),
+    text.question(i + 1, withoutFences(question.text)),
     text.expected(i + 1),
     text.mark(i + 1)
   ])
