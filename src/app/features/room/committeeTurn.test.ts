@@ -7,6 +7,7 @@ const describeAt = (turn: CommitteeTurnView | null, blockIntervalMs = 2000, stal
     committee: { seats: 32, members: 300, rotationBlocks: 4, turn },
     finalHeight: 100,
     stalledSince,
+    validator: turn?.stage === 'voting',
     room: { blockIntervalMs, membership: 'stake' }
   })
 

@@ -14,7 +14,7 @@ export interface TurnDescription {
   isNear?: boolean
 }
 
-type TurnFacts = Pick<Status, 'committee' | 'finalHeight' | 'stalledSince'> & {
+type TurnFacts = Pick<Status, 'committee' | 'finalHeight' | 'stalledSince' | 'validator'> & {
   room: Pick<Status['room'], 'blockIntervalMs' | 'membership'>
 }
 
@@ -50,6 +50,8 @@ export function describeTurn(status: TurnFacts, isStalled = status.stalledSince 
     ...wakingAdvice(status, isStalled)
   })
   if (turn.stage === 'voting') {
+    // The turn comes from the final state, which shows a recovery a block later than the current round does.
+    if (!status.validator) return waiting(text.label.waiting, text.turn.ended)
     const sentence = turn.height === null || isStalled ? text.turn.staying : text.turn.voting(minutes)
     return { isSeated: true, label: text.label.voting, sentence }
   }

@@ -27,6 +27,7 @@ export const committeeText = {
   turn: {
     staying: 'You have a seat on the committee.',
     voting: (minutes: number) => `You have a seat on the committee for ${about(minutes)}.`,
+    ended: 'Your turn on the committee has ended.',
     queued: (minutes: number) => `Your turn on the committee comes in ${about(minutes)}.`,
     undrawn: (minutes: number) =>
       `You are waiting for a seat. The order of the next turns is drawn in ${about(minutes)}.`,

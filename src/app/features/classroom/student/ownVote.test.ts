@@ -46,6 +46,17 @@ it.each([
   expect(ownVote(factsWith({ validator: stage === 'voting', committee, room }))).toMatchObject(expected)
 })
 
+it('claims no seat that the current round has taken away before the final state shows it', () => {
+  const turn = { stage: 'voting', height: status.finalHeight + 15 } as const
+  const unseated = { validator: false, committee: { seats: 5, members: 9, rotationBlocks: 4, turn } }
+  expect(ownVote(factsWith(unseated))).toMatchObject({
+    state: 'waits',
+    heading: 'Your turn on the committee has ended.'
+  })
+  expect(explainOwnVote(factsWith(unseated)).sentence).not.toContain('You have a seat')
+  expect(ownVote(factsWith({ ...unseated, reasonCode: 'penalised' })).state).toBe('not')
+})
+
 it('asks nothing of a student whose phone is rejoining by itself, unlike one who has left', () => {
   const afterLeaving = (isRejoining: boolean) =>
     ownVote(

@@ -23,8 +23,8 @@ export interface OwnVote {
 
 function committeeVote(status: Status, isPaused: boolean): OwnVote | null {
   const turn = describeTurn(status, isPaused || status.stalledSince !== null)
-  if (turn === null || turn.isSeated !== isVoting(status) || ['left', 'resting'].includes(status.reasonCode))
-    return null
+  const takesNoTurns = ['left', 'resting', 'penalised'].includes(status.reasonCode)
+  if (turn === null || turn.isSeated !== isVoting(status) || takesNoTurns) return null
   const size = committeeText.size(status.committee!.seats, status.committee!.members)
   return turn.isSeated
     ? { state: 'votes', heading: turn.sentence, why: `${hallText.seated} ${size}` }
