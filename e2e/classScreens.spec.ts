@@ -128,11 +128,13 @@ it(
       )
 
     await panel.getByText('You have a seat on the committee').waitFor({ timeout: CROWD_MS })
+    // The board is up to half a second old, so it may still show the time before this seat.
+    await waitForMaya('the board to show the seat', ({ votes }) => votes)
     await hideTab(phone)
     await waitForMaya('the locked phone to give up its seat', ({ votes }) => !votes)
     await showTab(phone)
     await panel.getByText('Your seat was passed on while this device was asleep.').waitFor()
-    expect(await phone.locator('body').innerText()).not.toMatch(/has left|does not vote/)
+    expect(await phone.locator('body').innerText()).not.toMatch(/has left|does not vote|You have a seat/)
 
     await press(room.teacher, /^Split the room/)
     await press(room.teacher, 'Ask the class')
