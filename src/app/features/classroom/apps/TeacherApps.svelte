@@ -63,8 +63,11 @@
     opened = { app, file }
   }
 
-  function isEditOfTried({ title }: AppSummary, { fileName }: AppFile): boolean {
-    return opened?.app.title === title && opened.file?.fileName === fileName
+  /** The list tells namesakes apart by a number or a file name in brackets, which can change during a trial. */
+  const withoutSuffix = (title: string): string => title.replace(/ \(.*\)$/, '')
+
+  function isEditOfTriedFile({ title }: AppSummary, { fileName }: AppFile): boolean {
+    return opened?.file?.fileName === fileName && withoutSuffix(opened.app.title) === withoutSuffix(title)
   }
 
   async function add(picked: File): Promise<void> {
@@ -74,7 +77,7 @@
     if (staged === undefined) return
     apps = staged
     const app = staged.offers.findLast(({ author }) => author === null)
-    if (app !== undefined && isEditOfTried(app, file)) opened = { app, file }
+    if (app !== undefined && isEditOfTriedFile(app, file)) opened = { app, file }
     await tick()
     showOffers()
   }
