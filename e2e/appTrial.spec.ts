@@ -1,7 +1,7 @@
 /** Tries applications with two players on the Apps screen of a static host, which sends no security headers. */
 import type { Page } from 'playwright-core'
 import { expect, it } from 'vitest'
-import { appIn, openFile, releasedExample, repaintFirstPixel } from './support/apps'
+import { appIn, openFile, releasedExample, repaintFirstPixel, waitAcrossRestart } from './support/apps'
 import { audit } from './support/axe'
 import { firstApplication } from './support/libraryGuide'
 import { openPage } from './support/page'
@@ -47,7 +47,7 @@ it('runs the guide’s first application after a drop, through a split and a res
     expect(await log.getByRole('alert').count()).toBe(0)
 
     await click('Reset')
-    await ada.getByText('0 from nobody').waitFor()
+    await waitAcrossRestart(ada.getByText('0 from nobody'))
     await log.getByText('No action is final yet.').waitFor()
   }))
 
@@ -118,9 +118,9 @@ it('replays the game after an edit, marks the first changed verdict, steps back 
     await log.getByRole('log').getByText('bid {"price":3}').first().waitFor()
 
     await click('Show that moment')
-    for (const name of ['Ada', 'Ben']) await pastOf(name).getByText('1 from Ada').waitFor()
+    for (const name of ['Ada', 'Ben']) await waitAcrossRestart(pastOf(name).getByText('1 from Ada'))
     await click('Step forward')
-    await pastOf('Ben').getByText('3 from Ada').waitFor()
+    await waitAcrossRestart(pastOf('Ben').getByText('3 from Ada'))
     expect(await audit(page, 'rewound trial')).toEqual([])
     await click('Step back')
     await click('Delete later actions')
@@ -165,7 +165,7 @@ it('rolls the dice only once both players have revealed their secrets', () =>
     await ada.getByText('2 committed').waitFor()
     await ben.locator('body').evaluate(() => location.reload())
     await ada.getByRole('button', { name: 'Close the round' }).click()
-    await ben.getByText(await ada.getByText('All 2 secrets match').innerText()).waitFor()
+    await waitAcrossRestart(ben.getByText(await ada.getByText('All 2 secrets match').innerText()))
     await log.getByText('5 final').waitFor()
     await log.getByText('state.round: 1 → 2').waitFor()
     await log.getByText(/nothing → {"sender":"‹Ada’s key›"/).waitFor()

@@ -2,7 +2,7 @@
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { SHORT_PHONE } from './support/appOnPhone'
-import { appIn, openFile } from './support/apps'
+import { appIn, openFile, waitAcrossRestart } from './support/apps'
 import { INSECURE_HOST } from './support/chromium'
 import { Classroom, press } from './support/classroom'
 import { startServer } from './support/server'
@@ -79,7 +79,7 @@ it('keeps a launch’s store across both kinds of reload, and from other launche
   await student.reload()
   await appIn(student).getByText('Start 2').waitFor()
   await appIn(student).getByRole('button').click()
-  await appIn(student).getByText('Start 3').waitFor()
+  await waitAcrossRestart(appIn(student).getByText('Start 3'))
   await show('Other', counter)
   await appIn(student).getByText('Start 1').waitFor()
 })
@@ -152,10 +152,22 @@ it('continues the teacher’s trial with an edited file, and shows that version'
   await player.getByRole('button').click()
   await room.teacher.getByText('1 final').waitFor()
   await addFile('Tally', counterOf(5))
-  await player.getByText('5 in steps of 5').waitFor()
+  await waitAcrossRestart(player.getByText('5 in steps of 5'))
   expect(await room.teacher.getByRole('button', { name: 'Show: Tally' }).count()).toBe(1)
-  await teach('Show: Tally')
-  await appIn(student).getByText('0 in steps of 5').waitFor()
+
+  // A namesake adds the file's name to the listed title while both wait, and a number once both are hosted.
+  await addFile('Tally', counterOf(2), 'Copy.html')
+  await room.teacher.getByRole('button', { name: 'Try: Tally (Copy.html)' }).waitFor()
+  await addFile('Tally', counterOf(7))
+  await waitAcrossRestart(player.getByText('7 in steps of 7'))
+  await teach('Show: Tally (Copy.html)')
+  await waitAcrossRestart(appIn(student).getByText('0 in steps of 2'))
+  await room.teacher.locator('.offers').getByRole('button', { name: 'Show: Tally', exact: true }).click()
+  await waitAcrossRestart(appIn(student).getByText('0 in steps of 7'))
+  await teach('Try: Tally (2)')
+  await waitAcrossRestart(player.getByText('0 in steps of 7'))
+  await addFile('Tally', counterOf(9))
+  await waitAcrossRestart(player.getByText('0 in steps of 9'))
 })
 
 it('closes a tried loop of dialogs, and brings back the projector’s application in the same browser', async () => {
@@ -170,6 +182,6 @@ it('closes a tried loop of dialogs, and brings back the projector’s applicatio
   await teach('Try: Loop')
   await room.teacher.getByText('It may be in an endless loop.').nth(1).waitFor()
   await teach('Decline: Loop')
-  await wall.waitFor()
+  await waitAcrossRestart(wall)
   expect(await wall.locator('div').count()).toBeGreaterThan(0)
 })

@@ -1,10 +1,20 @@
 /** Opens applications on the room's page, and reaches into their frames. */
 import { readFileSync } from 'node:fs'
 import type { FrameLocator, Locator, Page } from 'playwright-core'
+import { APPEAR_MS } from './page'
+import { waitFor } from './wait'
 
 /** Returns the document of the only application within a page or an element. */
 export const appIn = (container: Page | Locator): FrameLocator =>
   container.frameLocator('.app-frame iframe').frameLocator('iframe')
+
+/**
+ * Waits for an element of an application whose frame may be replaced meanwhile. `locator.waitFor` fails with
+ * "Target page, context or browser has been closed" if the old frame goes away during one of its queries.
+ */
+export async function waitAcrossRestart(element: Locator): Promise<void> {
+  await waitFor(String(element), () => element.isVisible(), Boolean, APPEAR_MS)
+}
 
 /** Chooses a file on the Apps screen or, with another label, on the teacher's. */
 export function openFile(

@@ -7,7 +7,7 @@ import { scaleTimeout } from './wait'
 /** The maximum number of console lines retained per page. */
 const CONSOLE_LINES = 500
 /** The default timeout for an element to appear, which covers several blocks. */
-const APPEAR_MS = 60_000
+export const APPEAR_MS = 60_000
 
 /** Whether a tab is in the foreground (`seen`) or in the background (`unseen`). */
 export type TabVisibility = 'seen' | 'unseen'
