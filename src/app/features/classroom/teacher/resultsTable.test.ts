@@ -25,3 +25,9 @@ it('writes one row per student, scores only questions with a correct answer, and
     ''
   ])
 })
+
+it('heads a column with a question’s code, but not with its fences', () => {
+  const question = { id: 1, text: 'What is it?\n```\n1 + 1\n```', options: ['2', '11'], correct: 0, answers: [] }
+  const [header] = resultsTable({ students: [], questions: [question] })
+  expect(header[4]).toMatch(/^Q1: What is it\?\s+1 \+ 1\s*$/)
+})
