@@ -7,7 +7,7 @@ import { selectSlowTests, takeWithin } from './slowSelection.mjs'
 import { record, runVitestStage } from './stages.mjs'
 import { installCoturn } from './systemPackages.mjs'
 import { SHARD_COUNT } from './testPlan.mjs'
-import { countSummary } from './testResults.mjs'
+import { countSummary, replayCommandsIn } from './testResults.mjs'
 import { scaledTimeout } from './timeouts.mjs'
 import { runCommand } from '../build/runCommand.mjs'
 
@@ -62,7 +62,13 @@ async function runShard() {
     timeoutMs: scaledTimeout(STAGE_TIMEOUT_MS),
     live: true
   })
-  record(`shard ${shard}`, result, countSummary(result.output, result.ok), [replay])
+  const ofFailures = replayCommandsIn(result.output)
+  record(
+    `shard ${shard}`,
+    result,
+    countSummary(result.output, result.ok),
+    ofFailures.length > 0 ? ofFailures : [replay]
+  )
 }
 
 /** @param {SlowPlan} plan @param {{records: boolean}} options */

@@ -3,7 +3,14 @@
 import { mkdirSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { recordDurations } from './durations.mjs'
-import { countVitest, describeSlowestFiles, fileDurations, replayCommandsFor, sumCounts } from './testResults.mjs'
+import {
+  countVitest,
+  describeSlowestFiles,
+  fileDurations,
+  REPLAY_HEADING,
+  replayCommandsFor,
+  sumCounts
+} from './testResults.mjs'
 import { WORKERS } from './workers.mjs'
 import { drainJobs, root, runCommand, toolCommand } from '../build/runCommand.mjs'
 
@@ -133,7 +140,7 @@ export async function runBeside(unitTests, jobs) {
  */
 export function finish({ repeatsResults }) {
   if (repeatsResults) console.log(`\n${summary.join('\n')}`)
-  if (replayCommands.length > 0) console.log(`\nTo replay the failures:\n${replayCommands.join('\n')}`)
+  if (replayCommands.length > 0) console.log(`\n${REPLAY_HEADING}\n${replayCommands.join('\n')}`)
   const { passed, failed } = sumCounts(counts)
   console.log(`\nFinished in ${process.uptime().toFixed(0)} s.\n${passed} passed, ${failed} failed`)
   process.exit(failed === 0 ? 0 : 1)
