@@ -10,8 +10,11 @@ import { startWireMeter } from './support/wireMeter'
 
 /** Everything up to the join form, with the node's worker and all headers. */
 const JOIN_FORM_BUDGET_BYTES = 730_000
-/** The same up to a running node. The rest is the class panel and the Live screen. */
-const FIRST_VISIT_BUDGET_BYTES = 850_000
+/**
+ * The same up to a running node. The rest is the class panel, the Live screen and the class's replies,
+ * whose number depends on how long the blocks take.
+ */
+const FIRST_VISIT_BUDGET_BYTES = 860_000
 
 let server: RunningServer
 let room: Classroom
