@@ -101,13 +101,18 @@ describe.each(ENGINES)('the outbox in %s', engine => {
     expect((await listEndingWith(tabs.b, 'end')).toSorted()).toEqual(['a', 'b', ...items, 'end'].toSorted())
   })
 
-  it('keeps the actions, in order, that the room’s page has received just before a reload', async () => {
+  async function openListInRoom() {
     const tab = await (await launch(engine)).newTab()
     await tab.open(serverUrl())
     await tab.click(/^Take part$/)
     await tab.status()
     await tab.show('#/apps')
     await tab.click(/^Open: List/)
+    return tab
+  }
+
+  it('keeps the actions, in order, that the room’s page has received just before a reload', async () => {
+    const tab = await openListInRoom()
     const before = await listEndingWith(tab.app, `${engine} first`)
 
     // An application's alert takes the same way to the page as its actions, so it arrives just after them.
@@ -131,5 +136,31 @@ describe.each(ENGINES)('the outbox in %s', engine => {
     await tab.until('the reload', () => !('isOld' in window))
 
     expect(await listEndingWith(tab.app, `${engine} last`)).toEqual([...before, ...items, `${engine} last`])
+  })
+
+  it('keeps the nonces of actions that a reload has caught between the outbox and the node', async () => {
+    const tab = await openListInRoom()
+    const before = await listEndingWith(tab.app, `${engine} opens`)
+
+    await tab.run(() => {
+      const post = Reflect.get(Worker.prototype, 'postMessage')
+      Worker.prototype.postMessage = function (...args: [{ path?: string[] }]) {
+        if (args[0].path?.[0] !== 'adopt') return void Reflect.apply(post, this, args)
+        // An engine may end the worker before it has said goodbye, unless the event comes early.
+        dispatchEvent(new PageTransitionEvent('pagehide'))
+        history.replaceState(null, '', '#/apps')
+        setTimeout(() => location.reload(), 200)
+      }
+      Object.assign(window, { isOld: true })
+    })
+    const items = range(BURST).map(number => `${engine} signed ${number}`)
+    await tab.app.run(all => void setTimeout(() => all.forEach(item => void list.send(item)), 200), items)
+    await tab.until('the reload', () => !('isOld' in window))
+
+    // The node needs a nonce before any application has opened the outbox.
+    await tab.status()
+    expect(await tab.run(() => window.quorumble!.submit({ kind: 'heartbeat' }))).toMatchObject({ ok: true })
+    await tab.click(/^Open: List/)
+    expect(await listEndingWith(tab.app, `${engine} ends`)).toEqual([...before, ...items, `${engine} ends`])
   })
 })

@@ -55,6 +55,7 @@ import {
   verifyNodeFile,
   replaceKey
 } from './storage/nodeFiles'
+import { NonceReservation } from './nonceReservation'
 import { openNode } from './openNode'
 import type { KeyedStore, OpenedNode } from './openNode'
 import { removePlots } from './plots/openPlots'
@@ -116,6 +117,7 @@ export class NodeService implements NodeApi {
    */
   #passphrase: string | null = null
   #socialWatched = false
+  readonly #nonce = new NonceReservation(isReserved => this.#fullRuntime?.reserveNonce(isReserved))
 
   constructor(readonly rtcPort: Promise<MessagePort | null>) {}
 
@@ -183,6 +185,7 @@ export class NodeService implements NodeApi {
   }
 
   async leave(canWait = false): Promise<void> {
+    await this.#nonce.released
     if (this.#node === null) return
     const { runtime, network } = this.#node
     const status = runtime.status()
@@ -283,8 +286,10 @@ export class NodeService implements NodeApi {
   readonly account: NodeApi['account'] = (...args) => this.#withNode(({ runtime }) => runtime.account(...args))
   readonly readChannel: NodeApi['readChannel'] = (...args) =>
     this.#withNode(({ runtime }) => runtime.readChannel(...args))
-  readonly sign: NodeApi['sign'] = (...args) => this.#withNode(({ runtime }) => runtime.sign(...args))
-  readonly adopt: NodeApi['adopt'] = (...args) => this.#withNode(({ runtime }) => runtime.adopt(...args))
+  readonly sign: NodeApi['sign'] = (...args) =>
+    this.#withNode(({ runtime }) => this.#nonce.reserveFor(() => runtime.sign(...args)))
+  readonly adopt: NodeApi['adopt'] = (...args) =>
+    this.#withNode(({ runtime }) => runtime.adopt(...args)).finally(() => this.#nonce.release())
   readonly journalled: NodeApi['journalled'] = (...args) => this.#withNode(({ runtime }) => runtime.journalled(...args))
 
   // --------------------------------------------------------------------------------- Subscriptions

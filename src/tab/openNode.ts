@@ -33,6 +33,7 @@ import { openScripts } from './openScripts'
 import { unlockKey, openStore } from './storage/openStore'
 import { catchUpFromAuthority } from './network/catchUpFromAuthority'
 import { StartFailure } from './startFailure'
+import { restoreSignedActions } from './storage/restoreSignedActions'
 import { StorageWait } from './storage/storageWait'
 import { usableTransports } from './network/usableTransports'
 import { remoteNetworkLimitation, detectLimitations } from './limitations'
@@ -123,7 +124,7 @@ export async function openNode(
     if (options.reopenHeights) await store.reopenHeights()
     return loadStartState(store, networkId, options, missing, onProgress)
   }
-  const { chain, checkpoint } = await wait.for(read()).catch(async (error: unknown) => {
+  const { chain: storedChain, checkpoint } = await wait.for(read()).catch(async (error: unknown) => {
     await store.close()
     await slot?.release()
     throw error
@@ -152,6 +153,10 @@ export async function openNode(
   // Start connecting while the chain loads. If this fails, the error surfaces again when the node
   // starts the network.
   network.open().catch(() => undefined)
+  // After a rejoin, the outbox's nonces belong to the chain that the node has left.
+  const chain = options.afresh
+    ? storedChain
+    : await restoreSignedActions(storedChain, networkId, publicKeyOf(identity.secretKey))
   const genesisBytes = genesis ?? chain.stored?.genesis ?? (await waitForGenesis(network, networkId, onProgress))
   if (slot !== null) await wait.for(rememberNetwork(networkId, genesisBytes, Date.now())).catch(() => undefined)
   const authority = options.afresh ? authorityPeerId(genesisBytes) : null

@@ -28,6 +28,10 @@ interface Stores {
 export const outboxName = (networkId: string, publicKey: string): string =>
   `quorumble-outbox/${networkId.slice(0, 16)}/${publicKey}`
 
+/** The outbox of the room's own page, which shares it with no library node. */
+export const pageOutboxName = (networkId: string, publicKey: string): string =>
+  `${outboxName(networkId, publicKey)}/page`
+
 function rowOf(entry: OutboxEntry): EntryRow {
   const { owner, number, acceptedAt, outcome } = entry
   if (outcome === null) return { owner, number, entry, openSince: acceptedAt }

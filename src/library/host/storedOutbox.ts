@@ -1,5 +1,5 @@
 import type { Status } from '#bridge/views/status'
-import { IdbOutboxStore, outboxName } from '../browser/idbOutboxStore'
+import { IdbOutboxStore, pageOutboxName } from '../browser/idbOutboxStore'
 import { UnloadBuffer } from '../browser/unloadBuffer'
 import type { OutboxStore } from '../outbox/outboxStore'
 
@@ -9,7 +9,7 @@ import type { OutboxStore } from '../outbox/outboxStore'
  * @returns the store for an outbox, and the buffer to attach to that outbox
  */
 export function storedOutbox({ networkId, publicKey }: Status): { store: OutboxStore; buffer: UnloadBuffer } {
-  const name = `${outboxName(networkId, publicKey)}/page`
+  const name = pageOutboxName(networkId, publicKey)
   const database = new IdbOutboxStore(name)
   const buffer = new UnloadBuffer(name, database)
   // The first read must include the last page's actions, so that new ones follow them. The outbox reports a

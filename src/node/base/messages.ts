@@ -153,6 +153,8 @@ export type Input =
   | { type: 'submit'; id: number; intent: Intent; byAgent?: true }
   /** Transactions of this agent that were signed and stored outside the journal, in nonce order. */
   | { type: 'adopt'; transactions: readonly AdoptedTransaction[] }
+  /** Whether routine transactions must wait, because an `adopt` input will need the next nonce. */
+  | { type: 'reserveNonce'; isReserved: boolean }
   /** The answer to a `findFinalBlock` effect, or null if neither the store nor a peer has the block. */
   | { type: 'finalBlock'; block: FinalBlock | null }
   /**

@@ -534,6 +534,10 @@ export class NodeCore {
         return this.#stateSync.noteStoredRoots(input.roots)
       case 'adopt':
         return this.#ownTransactions.adopt(input.transactions, now)
+      case 'reserveNonce':
+        this.#ownTransactions.isNonceReserved = input.isReserved
+        context.upkeepAt = 0
+        return
       case 'submit':
         if (input.intent.kind === 'reanchor') return this.#checkpoints.force(input.id, now)
         return context.effect({

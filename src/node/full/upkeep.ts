@@ -83,9 +83,11 @@ export class Upkeep {
   run(now: number, rulesAt: number): void {
     const { context, name, renewsRules, ownTransactions, shares, catchUp, stateSync } = this.#parts
     const { announcer, contact, checkpoints, snapshots, turns, policy, feedReader, feedWriter } = this.#parts
-    if (name !== null) maintainMembership(context, ownTransactions, name, now)
-    shares.follow(now)
-    if (renewsRules) upgradeRules(context, ownTransactions, now)
+    if (!ownTransactions.isNonceReserved) {
+      if (name !== null) maintainMembership(context, ownTransactions, name, now)
+      shares.follow(now)
+      if (renewsRules) upgradeRules(context, ownTransactions, now)
+    }
     const fetchAt = catchUp.fetchBodies(now)
     const syncAt = stateSync.tick(now)
     const hasNext = feedReader.hasEarly || (!stateSync.active && catchUp.synchronise())

@@ -265,14 +265,18 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
     return effects
   }
 
-  /**
-   * Ticks and presence messages, the only traffic between blocks, rarely change a view. They
-   * trigger an immediate update only if they produce an event.
-   */
   stepAside(isAside: boolean): void {
     this.input({ type: 'stepAside', isAside })
   }
 
+  reserveNonce(isReserved: boolean): void {
+    this.input({ type: 'reserveNonce', isReserved })
+  }
+
+  /**
+   * Ticks and presence messages, the only traffic between blocks, rarely change a view. They
+   * trigger an immediate update only if they produce an event.
+   */
   protected override isRoutine(input: Input, effects: readonly Effect[]): boolean {
     const isUpkeep = input.type === 'tick' || (input.type === 'gossip' && input.message.kind === 'presence')
     return isUpkeep && !effects.some(({ type }) => type === 'event')

@@ -55,6 +55,8 @@ export class OwnTransactions {
    * is reset on restart.
    */
   optedOutOfTurns = false
+  /** True while routine transactions wait for the adoption of presigned ones. */
+  isNonceReserved = false
   #resubmitAt = 0
   #sendToProposer = false
   readonly journal: TransactionJournal

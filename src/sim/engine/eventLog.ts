@@ -53,6 +53,7 @@ export function idsOf(input: Input, word: number): Record<string, string | numbe
     case 'stepAside':
     case 'finalBlock':
     case 'adopt':
+    case 'reserveNonce':
     case 'proved':
       return {}
     case 'decide':

@@ -74,7 +74,8 @@ const inputCodes: Record<Input['type'], number> = {
   finalBlock: 14,
   holdBack: 15,
   stepAside: 16,
-  adopt: 17
+  adopt: 17,
+  reserveNonce: 18
 }
 
 /** Callbacks for observing a run. The app's first screen uses them to draw the run. */

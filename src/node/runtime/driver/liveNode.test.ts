@@ -1,5 +1,5 @@
 /** Tests the runtime behaviour that full nodes and light nodes share, on a virtual clock. */
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { toHex } from '#core/encoding/bytes'
 import { encode } from '#core/encoding/codec'
 import { createSigner } from '#core/crypto/ed25519'
@@ -18,6 +18,8 @@ import type { Network, NetworkHandlers, PeerLink } from '../../ports'
 import { NodeRuntime } from '../nodeRuntime'
 import type { RuntimeOptions } from '../nodeRuntime'
 import { Hub, TestClock } from '../../testing/inMemoryPorts'
+import { parseJournal } from '../../transactions/journalText'
+import { journalWith } from './signedTransactions'
 
 const fast = createNodeFastVerifier()
 const verifier = createAsyncVerifier({
@@ -106,6 +108,21 @@ it('halts a node that fails an assertion on a peer’s message, and raises an un
   for (const node of [failing, other]) await node.stop()
 })
 
+it('sends no heartbeat while its next nonce is reserved, and the overdue one afterwards', async () => {
+  const room = new LiveRoom(1)
+  const node = await room.full(0)
+  onTestFinished(() => node.stop())
+  const nextNonce = async () =>
+    (await node.sign([{ intent: { kind: 'post', channel: 'list', text: '1' } }], 0)).value[0].value.nonce
+  await room.clock.runFor(6000)
+  const reserved = await nextNonce()
+  node.reserveNonce(true)
+  await room.clock.runFor(24_000)
+  expect(await nextNonce()).toBe(reserved)
+  node.reserveNonce(false)
+  expect(await nextNonce()).toBe(reserved + 1)
+})
+
 describe.each(['full', 'light'] as const)('a node of kind %s', kind => {
   let room: LiveRoom
   let founders: Awaited<ReturnType<LiveRoom['open']>>
@@ -128,6 +145,38 @@ describe.each(['full', 'light'] as const)('a node of kind %s', kind => {
     expect(guest.slices().agents.some(({ mine }) => mine)).toBe(true)
     return guest
   }
+
+  describe('with transactions that an outbox holds', () => {
+    async function signTwo() {
+      const store = new MemoryStore()
+      const keepJournal = vi.spyOn(store, 'keepJournal')
+      const guest = await member({ store })
+      onTestFinished(() => guest.stop())
+      const results = await guest.sign([{ intent: TRANSFER }, { intent: TRANSFER }], 0)
+      const adoptions = results.value.map(({ value }) => ({ signed: value, submittedAt: 1, outcome: null }))
+      const restore = () => journalWith(adoptions, publicKeyAt(GUEST), keepJournal.mock.lastCall?.[0])
+      return { guest, adoptions, nonce: adoptions[0].signed.nonce, restore }
+    }
+
+    it('restores those that its stored journal lacks', async () => {
+      const { adoptions, nonce, restore } = await signTwo()
+      const entries = adoptions.map(({ signed }) => ({ id: signed.id, outcome: null }))
+      expect(parseJournal(restore()!)).toMatchObject({ nextNonce: nonce + 2, entries })
+    })
+
+    it('never refuses those that it has, because the outbox would sign them again', async () => {
+      const { guest, adoptions, nonce } = await signTwo()
+      await guest.adopt(adoptions, null)
+      expect(await guest.adopt(adoptions, nonce)).toEqual({ ok: true, value: true })
+    })
+
+    it('neither adopts nor restores any once another transaction has the first nonce', async () => {
+      const { guest, adoptions, nonce, restore } = await signTwo()
+      await guest.submit({ ...TRANSFER, amount: '6' })
+      expect(await guest.adopt(adoptions, nonce)).toEqual({ ok: true, value: false })
+      expect(restore()).toBeNull()
+    })
+  })
 
   describe('when stopped', () => {
     const stopped = { ok: false, code: 'stopped', message: expect.stringContaining('has stopped') }

@@ -40,7 +40,7 @@ import { ZERO_SIGNATURE_COUNTS } from './signatureVerifier'
 import { JournalWriter } from './journalWriter'
 import { signRequests } from './outboxSigner'
 import type { OwnSigner } from './outboxSigner'
-import { fromAdoption, toJournalled } from './signedTransactions'
+import { inNonceOrder, toJournalled } from './signedTransactions'
 import { PendingCalls } from './pendingCalls'
 import { InboundVerifier } from './inboundVerifier'
 import { PeerLinks } from './peerLinks'
@@ -442,9 +442,12 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
    */
   async adopt(adoptions: readonly Adoption[], unusedNonce: number | null): Promise<ApiResult<boolean>> {
     if (this.#halting !== null) return this.explain(STOPPED)
-    if (unusedNonce !== null && this.kind.signer.journal.nextNonce > unusedNonce) return { ok: true, value: false }
-    const inOrder = adoptions.toSorted((a, b) => a.signed.nonce - b.signed.nonce)
-    this.input({ type: 'adopt', transactions: inOrder.flatMap(adoption => fromAdoption(adoption) ?? []) })
+    const { journal } = this.kind.signer
+    // A node that has restarted since the signing has found them in the outbox. A refusal would send them twice.
+    const isKnown = ({ signed }: Adoption): boolean => journal.find(signed.id) !== undefined
+    if (unusedNonce !== null && journal.nextNonce > unusedNonce && !adoptions.some(isKnown))
+      return { ok: true, value: false }
+    this.input({ type: 'adopt', transactions: inNonceOrder(adoptions) })
     return { ok: true, value: true }
   }
 

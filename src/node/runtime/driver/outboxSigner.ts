@@ -15,7 +15,7 @@ import { toSigned } from './signedTransactions'
 
 /** The part of a core that signs its agent's transactions. */
 export interface OwnSigner {
-  readonly journal: Pick<TransactionJournal, 'inFlight' | 'nextNonce'>
+  readonly journal: Pick<TransactionJournal, 'find' | 'inFlight' | 'nextNonce'>
   /** False while the node cannot tell whether its agent is registered. */
   readonly knowsAccount: boolean
   /**

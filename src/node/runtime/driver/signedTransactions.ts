@@ -7,7 +7,8 @@ import { decode, encode } from '#core/encoding/codec'
 import { Transaction } from '#core/schema'
 import { TX_POST } from '#core/transactions/dispatcher'
 import type { AdoptedTransaction } from '../../base/messages'
-import { idOf } from '../../transactions/journal'
+import { idOf, TransactionJournal } from '../../transactions/journal'
+import { formatJournal } from '../../transactions/journalText'
 import type { JournalEntry, Outcome } from '../../transactions/journalText'
 import { codeOfMessage } from '../../views/ownTransactionView'
 
@@ -29,6 +30,22 @@ export function fromAdoption({ signed, submittedAt, outcome }: Adoption): Adopte
   if (!transaction.ok) return null
   return { transaction: transaction.value, submittedAt, outcome: outcome && journalOutcome(outcome) }
 }
+
+/**
+ * Returns the text of a stored journal, with the transactions that it lacks.
+ * @returns null if it lacks none, or has used one of their nonces. The outbox may then be signing all of them again.
+ */
+export function journalWith(adoptions: readonly Adoption[], publicKey: Uint8Array, stored?: string): string | null {
+  const journal = new TransactionJournal(publicKey, stored)
+  const missing = adoptions.filter(({ signed }) => journal.find(signed.id) === undefined)
+  if (missing.length === 0 || missing.some(({ signed }) => signed.nonce < journal.nextNonce)) return null
+  for (const adopted of inNonceOrder(missing)) journal.adopt(adopted)
+  return formatJournal({ nextNonce: journal.nextNonce, entries: [...journal.entries] })
+}
+
+/** Decodes the transactions, and leaves out damaged ones. */
+export const inNonceOrder = (adoptions: readonly Adoption[]): AdoptedTransaction[] =>
+  adoptions.toSorted((a, b) => a.signed.nonce - b.signed.nonce).flatMap(adoption => fromAdoption(adoption) ?? [])
 
 function journalOutcome(outcome: TransactionOutcome): Outcome {
   if (outcome.status === 'final') {
