@@ -12,6 +12,7 @@ const SOURCES = [
   'index.html',
   'embed.html',
   'vite.config.ts',
+  'scripts/build',
   'package.json',
   'package-lock.json'
 ]
