@@ -13,7 +13,7 @@ import { join } from 'node:path'
 import { parseFlags } from '../build/parseFlags.mjs'
 import { root } from '../build/runCommand.mjs'
 import { printSummary } from '../test/runSuites.mjs'
-import { countSummary, countVitest, replayCommandsFor, sumCounts } from '../test/testResults.mjs'
+import { countSummary, countVitest, REPLAY_HEADING, replayCommandsFor, sumCounts } from '../test/testResults.mjs'
 import { installFromConda, MICROMAMBA_REMEDY } from './conda.mjs'
 import { findWine } from './findWine.mjs'
 import { copyCheckout, installPackage, WINDOWS_CHECKOUT } from './windowsFolders.mjs'
@@ -134,7 +134,7 @@ async function run() {
 
   const failedParts = results.filter(({ count }) => count.failed > 0)
   const replayCommands = failedParts.flatMap(part => part.replayCommands)
-  if (replayCommands.length > 0) console.log(`\nTo replay the failures:\n${replayCommands.join('\n')}`)
+  if (replayCommands.length > 0) console.log(`\n${REPLAY_HEADING}\n${replayCommands.join('\n')}`)
   console.log(`\nFinished in ${process.uptime().toFixed(0)} s.`)
   return sumCounts(results.map(({ count }) => count))
 }

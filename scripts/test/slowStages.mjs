@@ -62,12 +62,12 @@ async function runShard() {
     timeoutMs: scaledTimeout(STAGE_TIMEOUT_MS),
     live: true
   })
-  const ofFailures = replayCommandsIn(result.output)
+  const failedTestCommands = replayCommandsIn(result.output)
   record(
     `shard ${shard}`,
     result,
     countSummary(result.output, result.ok),
-    ofFailures.length > 0 ? ofFailures : [replay]
+    failedTestCommands.length > 0 ? failedTestCommands : [replay]
   )
 }
 

@@ -110,13 +110,20 @@ const namePattern = name => `"${name.replaceAll(/[^\w ,:;'/=-]/g, '.')}"`
 
 /** Failure messages in the summary are truncated to this many characters. */
 const MAX_REASON_LENGTH = 300
+const MAX_FRAMES = 3
 
 /**
- * Formats the first line of a failure as a shell comment, because the full log may no longer be
- * available.
+ * Formats the first line of a failure, and its places in the test file, as a shell comment. The full log may no
+ * longer be available.
  * @param {string | undefined} message
  */
-const failureComment = message => (message ? `\n  # ${message.split('\n', 1)[0]?.slice(0, MAX_REASON_LENGTH)}` : '')
+function failureComment(message) {
+  if (!message) return ''
+  const [reason = '', ...stack] = message.split('\n')
+  const lines = stack.flatMap(frame => /^\s+at .*\.(?:test|spec|suite)\.ts:(\d+)/.exec(frame)?.[1] ?? [])
+  const place = lines.length === 0 ? '' : ` (line ${lines.slice(0, MAX_FRAMES).join(', from ')})`
+  return `\n  # ${reason.slice(0, MAX_REASON_LENGTH)}${place}`
+}
 
 /**
  * Returns a command to rerun each failed test, and each file that could not be loaded.

@@ -109,14 +109,14 @@ describe('run summary', () => {
 
   it('gives a rerun command and the failure reason for each failed test, and a rerun command for each file that failed to load', () => {
     expect(replayCommandsFor(report, '/q', 'npm run test:unit --')).toEqual([
-      `npm run test:unit -- src/a.test.ts -t "R5: it's .so. fast"\n  # Error: too slow`,
+      `npm run test:unit -- src/a.test.ts -t "R5: it's .so. fast"\n  # Error: too slow (line 1)`,
       'npm run test:unit -- src/b.test.ts'
     ])
   })
 
   it('gives a replay command for the whole file if its tests cannot run alone', () => {
     expect(replayCommandsFor(report, '/q', 'run', { wholeFiles: true })).toEqual([
-      "run src/a.test.ts\n  # R5: it's (so) fast: Error: too slow",
+      "run src/a.test.ts\n  # R5: it's (so) fast: Error: too slow (line 1)",
       'run src/b.test.ts'
     ])
   })
