@@ -1,6 +1,7 @@
 /** Connects the bridge to its host through a real message channel. The node has an empty chain and signs nothing. */
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { problemOf } from '#app/features/apps/frameProblems'
+import { openClass } from '#app/features/classroom/openClass.svelte.js'
 import { MAX_APP_CHANNELS, MAX_APP_PENDING_ACTIONS } from '#bridge/apps/apps'
 import { START_CURSOR } from '#bridge/apps/channels'
 import { frameNode } from '../frame/frameNode'
@@ -20,12 +21,13 @@ const STATUS = {
 const EMPTY = { ok: true, value: { messages: [], cursor: START_CURSOR, progress: null, finalHeight: 1 } }
 const counter = (channel: string) => ({ channel, initial: 0, apply: count => count + 1 })
 
-function openSource(refusal: object | null = null) {
+function openSource(signingResult: object | null = null) {
   const api = {
     status: () => Promise.resolve(STATUS),
     transactions: () => Promise.resolve({ ok: true, value: [] }),
     journalled: () => Promise.resolve({ ok: true, value: [] }),
-    sign: vi.fn(requests => Promise.resolve({ ok: true, value: requests.map(() => refusal) })),
+    sign: vi.fn(requests => Promise.resolve({ ok: true, value: requests.map(() => signingResult) })),
+    adopt: vi.fn(() => Promise.resolve({ ok: true, value: true })),
     readChannel: vi.fn((_channel, cursor) => new Promise(resolve => cursor ?? resolve(EMPTY)))
   }
   const source = new WorkerSource(api, STATUS)
@@ -81,6 +83,22 @@ it.each([
 ])('tells the application and its user of %s', async (code, remedy) => {
   const { node, events } = await openFrame(openSource({ ok: false, code, message: 'No.' }).source)
   expect(await (await node.app(counter('a'))).send(1)).toMatchObject({ code })
+  expect(events.map(problemOf)).toEqual([{ line: null, text: expect.stringMatching(remedy) }])
+})
+
+it.each([
+  [null, /Press “Rejoin”/],
+  ['cc', /not sent\. Dropped/]
+])('explains a signed action that is dropped in a class, and replaced by %s', async (replacedBy, remedy) => {
+  openClass.board = {}
+  onTestFinished(() => void (openClass.board = null))
+  const { api, source } = openSource({ ok: true, value: { id: 'bb', nonce: 1, bytes: '' } })
+  const { node, events } = await openFrame(source)
+  const result = (await node.app(counter('a'))).send(1)
+  await vi.waitFor(() => expect(api.adopt).toHaveBeenCalled(), 10_000)
+  const dropped = { id: 'bb', status: 'dropped', reason: 'invalid', message: 'Dropped.', replacedBy, permanent: true }
+  source.take({ transactions: [dropped] })
+  expect(await result).toMatchObject({ code: 'dropped' })
   expect(events.map(problemOf)).toEqual([{ line: null, text: expect.stringMatching(remedy) }])
 })
 

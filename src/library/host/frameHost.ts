@@ -5,6 +5,7 @@
 import type { ApiFailure } from '#bridge/apiResult'
 import { MAX_APP_PENDING_ACTIONS } from '#bridge/apps/apps'
 import type { ChannelMessage } from '#bridge/apps/channels'
+import type { DroppedTransaction } from '#bridge/chain/lookups'
 import { parse } from '#bridge/parse'
 import { FrameMessage } from '../frame/messages'
 import type { FramePlace, HostMessage, Member, RoomFacts } from '../frame/messages'
@@ -36,6 +37,13 @@ const READ_ONLY: ApiFailure = {
 }
 
 const IN_THE_PAST: ApiFailure = { ...READ_ONLY, message: 'This is an earlier moment. Press “Back to now” to play.' }
+
+/** Only its sender's penalty ends an action while no other transaction has its nonce. */
+const failureOf = ({ replacedBy, message }: DroppedTransaction): ApiFailure => ({
+  ok: false,
+  code: replacedBy === null ? 'penalised' : 'dropped',
+  message
+})
 
 type Message<Type> = Extract<FrameMessage, { type: Type }>
 
@@ -194,8 +202,7 @@ export class FrameHost {
       changed.push(number === undefined ? entry : { ...entry, ...this.#frameKey(number) })
       if (outcome !== null) this.#numbers.delete(keyOf(entry))
       if (outcome?.status === 'refused') this.init.onEvent({ type: 'unsent', failure: outcome.failure })
-      if (outcome?.status === 'dropped')
-        this.init.onEvent({ type: 'unsent', failure: { ok: false, code: 'dropped', message: outcome.message } })
+      if (outcome?.status === 'dropped') this.init.onEvent({ type: 'unsent', failure: failureOf(outcome) })
     }
     if (changed.length > 0) this.#post({ type: 'entries', changed })
   }
