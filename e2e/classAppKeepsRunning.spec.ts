@@ -5,7 +5,8 @@ import { expectInView, SHORT_PHONE, statusLineOf } from './support/appOnPhone'
 import { appIn } from './support/apps'
 import { auditView } from './support/axe'
 import { INSECURE_HOST } from './support/chromium'
-import { Classroom, press, tabTo } from './support/classroom'
+import { Classroom, FINAL_MS, press, tabTo } from './support/classroom'
+import { status, waitForStatus } from './support/node'
 import { consoleOf, hideTab, showTab } from './support/page'
 import { reporter } from './support/report'
 import { startServer } from './support/server'
@@ -189,6 +190,11 @@ describe('an application in a class', () => {
         await lineSays(line)
         await expectSameApps(button)
       }
+      // The light node's leave costs the phone its vote some epochs later, which must not happen in another test.
+      const changed = await status(phone)
+      const { epochLength, lookahead } = changed.room.terms
+      const settledAt = changed.finalHeight + (lookahead + 1) * epochLength
+      await waitForStatus(phone, 'a lasting vote', now => now.finalHeight > settledAt && now.validator, FINAL_MS)
     }))
 
   it('keeps the height of a narrow page’s header when the final block falls behind', () =>
