@@ -145,7 +145,7 @@ describe.each(ENGINES)('the outbox in %s', engine => {
     await tab.run(() => {
       const post = Reflect.get(Worker.prototype, 'postMessage')
       Worker.prototype.postMessage = function (...args: [{ path?: string[] }]) {
-        if (args[0].path?.[0] !== 'adopt') return void Reflect.apply(post, this, args)
+        if (args[0].path?.[0] !== 'adopt') return Reflect.apply(post, this, args)
         // An engine may end the worker before it has said goodbye, unless the event comes early.
         dispatchEvent(new PageTransitionEvent('pagehide'))
         history.replaceState(null, '', '#/apps')

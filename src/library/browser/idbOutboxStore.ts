@@ -39,7 +39,7 @@ function rowOf(entry: OutboxEntry): EntryRow {
 }
 
 const entryIn = (row: unknown): OutboxEntry | undefined => (row as EntryRow | undefined)?.entry
-const entriesIn = (rows: unknown[]): OutboxEntry[] => rows.flatMap(row => entryIn(row) ?? [])
+export const entriesIn = (rows: unknown[]): OutboxEntry[] => rows.flatMap(row => entryIn(row) ?? [])
 
 function createStores(database: IDBDatabase): void {
   const entries = database.createObjectStore('entries', { keyPath: ['owner', 'number'] })

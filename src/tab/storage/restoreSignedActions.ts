@@ -4,11 +4,11 @@
  */
 import type { Adoption } from '#bridge/apps/outbox'
 import { toHex } from '#core/encoding/bytes'
-import { IdbOutboxStore, pageOutboxName } from '#library/browser/idbOutboxStore'
+import { entriesIn, pageOutboxName } from '#library/browser/idbOutboxStore'
 import { adoptionsOf } from '#library/outbox/journalSync'
 import { journalWith } from '#node/runtime/driver/signedTransactions'
 import type { StoredChain } from '#node/storage/storedChain'
-import { databaseExists } from '#platform/browser/idbOpen'
+import { databaseExists, openDatabase } from '#platform/browser/idbOpen'
 
 /** How long an outbox that does not answer can delay the node's start. */
 const READ_TIMEOUT_MS = 3000
@@ -29,10 +29,10 @@ export async function restoreSignedActions(
 
 async function readSignedActions(name: string): Promise<Adoption[]> {
   if (!(await databaseExists(name))) return []
-  const store = new IdbOutboxStore(name)
+  const database = await openDatabase(name, undefined)
   try {
-    return adoptionsOf((await store.read()).open)
+    return adoptionsOf(entriesIn(await database.getAllFromIndex('entries', 'open')))
   } finally {
-    void store.close()
+    database.close()
   }
 }
