@@ -191,6 +191,19 @@ describe('an outbox of its own', () => {
     expect(chain.texts).toEqual(['heartbeat', 'action'])
   })
 
+  it('stores the rest of a burst before it signs the start', async () => {
+    const save = vi.fn(async () => undefined)
+    const tab = await openOutbox(new Chain(), { store: new PrivateOutboxStore(undefined, save) })
+    const unstoredCounts: number[] = []
+    tab.node.afterSigning = async () => unstoredCounts.push(tab.outbox.unstored.length)
+    save.mockImplementationOnce(async () => {
+      for (const i of range(99)) tab.send(String(i))
+    })
+    tab.send('first')
+    await tab.outbox.refresh()
+    expect(unstoredCounts[0]).toBe(0)
+  })
+
   it('carries on without a store that fails, but holds back what that store has queued', async () => {
     const chain = new Chain()
     let isFull = false

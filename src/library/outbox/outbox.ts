@@ -209,6 +209,8 @@ export class Outbox<Run extends SendingNode = SendingNode> {
       (await this.#inherit(run)) && (await this.#syncJournal(run)) && this.#signer.signNext(run)
 
     await this.#replica.sync()
+    // The rest of a burst arrives during that write. It must not wait for the signing, in case the page is killed.
+    if (this.#replica.isStoreWorking && this.unstored.length > 0) await this.#replica.sync()
     if (await runSteps()) return this.#replica.prune({ owner: this.#owner, number: this.#nextNumber })
     const hasLostRace = this.#replica.isStoreWorking
     // Otherwise the store has just failed, and what it has never held can go ahead without it.
