@@ -1,6 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte'
   import { useApp } from '../../shell/appContext'
+  import { appView } from '../apps/appView.svelte'
   import { outcomeNotices } from './outcomeNotices'
 
   /** Announces the outcomes of the user's transactions on every screen, while the tab is visible. */
@@ -17,7 +18,10 @@
   $effect(() => {
     if (visibilityState === 'hidden') return
     const finished = session.tab.awaited.takeFinished(session.node.transactions)
-    untrack(() => outcomeNotices(finished, isOnScreen).forEach(notice => announcer.announceOutcome(notice)))
+    untrack(() => {
+      for (const notice of outcomeNotices(finished, isOnScreen, appView.title !== null))
+        announcer.announceOutcome(notice)
+    })
   })
 </script>
 

@@ -34,6 +34,12 @@ describe('notices about the outcomes of transactions', () => {
     expect(tell(awaited, ...listed)).toEqual(['Final in block #7: Moth does a.'])
   })
 
+  it('leaves failed actions to an open application', () => {
+    const failed = [own('a', 'dropped'), own('b', 'dropped', { kind: 'post' })]
+    expect(outcomeNotices(failed, () => false, true)).toEqual(['Failed: “Moth does a”. Why.'])
+    expect(outcomeNotices(failed, () => false)).toEqual([expect.stringContaining('2 transactions failed')])
+  })
+
   it('says nothing about the agent’s transactions, or the leave that a closing tab sends', () => {
     const awaited = new AwaitedTransactions(null)
     for (const status of ['pending', 'dropped'] as const)

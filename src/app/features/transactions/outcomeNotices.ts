@@ -9,9 +9,16 @@ const text = transactionText.notice
 /**
  * Reports every failure, and the final payments whose form the user cannot see. Several outcomes of
  * one kind share a notice.
+ * @param isAppOpen an application's frame reports its own actions, and a notice would cover it
  */
-export function outcomeNotices(finished: readonly OwnTransaction[], isOnScreen: (id: Hex) => boolean): string[] {
-  const failed = finished.filter(each => each.status === 'dropped')
+export function outcomeNotices(
+  finished: readonly OwnTransaction[],
+  isOnScreen: (id: Hex) => boolean,
+  isAppOpen = false
+): string[] {
+  const failed = finished
+    .filter(each => each.status === 'dropped')
+    .filter(each => !isAppOpen || each.transaction.kind !== 'post')
   const paid = finished
     .filter(each => each.status === 'final')
     .filter(each => recipientOf(each.transaction) !== null && !isOnScreen(each.id))
