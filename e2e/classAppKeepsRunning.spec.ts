@@ -130,6 +130,23 @@ describe('an application in a class', () => {
       await expectSameApps('the question')
     }))
 
+  it('opens a question for a student who has ignored the form for a name', () =>
+    report('ignored name', async () => {
+      await press(phone, 'Class details')
+      await press(phone, /^Change.* name/)
+      await press(phone, 'Back to Pixel wall')
+      await dialogClosed()
+      await askPrepared(room.teacher, 1)
+      await dialog().getByRole('heading', { name: 'Two and two?' }).waitFor()
+      await press(phone, /Four/)
+      await press(phone, 'That’s me')
+      await dialogClosed()
+      await teach('Show the results')
+      await dialog().getByText('The class’s answers').waitFor()
+      await teach('Done')
+      await dialogClosed()
+    }))
+
   it.each(EXPERIMENTS)('keeps it running, and in its place, through “%s”', (name, line) =>
     report(name, async () => {
       await allVote()
@@ -228,6 +245,8 @@ describe('an application in a class', () => {
       await wallOn(phone).tap({ position: { x: 60, y: 20 } })
       await phone.getByRole('alert').getByText('Press “Rejoin”').waitFor()
       await press(phone, 'Rejoin to play')
+      await dialog().locator('[data-vote="not"]').waitFor()
+      expect(await phone.getByRole('button', { name: 'Only watch' }).count()).toBe(0)
       await press(phone, 'Rejoin as a new node')
       await phone.getByRole('button', { name: 'Class details' }).waitFor()
       await paintUntilFinal(100)

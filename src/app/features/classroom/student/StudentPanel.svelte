@@ -52,6 +52,7 @@
   {#if vote && !board?.isOver && !isSilenced && !awaitsRestart && !isStranded}
     <VoteStatus
       {vote}
+      isExcluded={isPenalised}
       mayLock={student.mayLock}
       lost={student.lostTurn.current}
       isBrief={running !== null || isQuestionOpen}

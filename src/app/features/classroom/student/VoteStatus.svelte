@@ -6,12 +6,18 @@
   import type { LostTurn } from './lostTurn'
   import type { OwnVote } from './ownVote'
 
+  interface Props {
+    vote: OwnVote
+    isBrief: boolean
+    isExcluded: boolean
+    mayLock: boolean
+    lost: LostTurn | null
+  }
   /**
    * Says whether the student's device votes. Unless `isBrief` is set, it also says why and offers to
    * switch between voting and watching.
    */
-  let { vote, isBrief, mayLock, lost }: { vote: OwnVote; isBrief: boolean; mayLock: boolean; lost: LostTurn | null } =
-    $props()
+  let { vote, isBrief, isExcluded, mayLock, lost }: Props = $props()
   const { session } = useApp()
   const isWatching = $derived(vote.state === 'watches')
 </script>
@@ -24,7 +30,7 @@
     {#if !isBrief}
       <span class="small muted below">
         {vote.why}
-        {#if !isWatching}
+        {#if !isWatching && !isExcluded}
           <button class="link" type="button" onclick={() => session.tab.changeRole('light')}>{s.watch}</button>
         {/if}
       </span>

@@ -111,11 +111,12 @@ export class Student {
     if (this.isRemoved || this.client.refusal !== null) return 'not admitted'
     if (board === null || this.me === null) return null
     if (board.isOver) return 'summary'
-    if (this.needsName) return 'name'
     if (question !== null && this.isQuestionOpen && this.answer === null) return `question ${question.id}`
     if (question?.counts && experiment === null) return `result ${question.id}`
     if (experiment !== null && needsVolunteer(board) && this.canVolunteer) return `volunteer ${experiment.since}`
-    return this.isPenalised ? 'excluded' : null
+    if (this.isPenalised) return 'excluded'
+    // A student may ignore this for the whole lesson, so it must hide no other reason.
+    return this.needsName ? 'name' : null
   }
 
   #shareWithScreens(): void {
