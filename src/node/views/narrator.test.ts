@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { ROLE_LIGHT } from '#core/schema'
+import { ROLE_LIGHT, VOTE_FINALISE, VOTE_NOTARISE } from '#core/schema'
 import { Narrator } from './narrator'
+import type { Input } from '../base/messages'
 import { TestCluster } from '../testing/testCluster'
 
 /** Returns a node whose peers claim the given final heights. */
@@ -49,7 +50,6 @@ describe('toast notifications', () => {
   const agent = new Uint8Array(32)
   const events = [
     { kind: 'stalled', height: 9, present: 2, total: 5 },
-    { kind: 'resumed', height: 9 },
     { kind: 'reorg', height: 9, hash: '', depth: 1, ancestorHeight: 7 },
     { kind: 'evidence', height: 9, hash: '', proposer: agent, what: 'votes' },
     { kind: 'penalised', height: 9, agent },
@@ -100,18 +100,73 @@ it('states the rank of a final block’s proposer', () => {
   expect(new Narrator('onlooker').narrate(core, event, 0)).toMatch(/^Block #9 is final: .+ was ranked second\.$/)
 })
 
-it('reports neither a stall nor its end while the node is catching up', () => {
-  const narrator = new Narrator('owner')
-  const stallOf = core => [
-    narrator.narrate(core, { kind: 'stalled', height: 1, present: 1, total: 1 }, 0),
-    narrator.narrate(core, { kind: 'resumed', height: 2 }, 0)
-  ]
-  expect(stallOf(nodeWithPeersAt([80]))).toEqual([null, null])
-  expect(stallOf(nodeWithPeersAt([])), 'before the first hello').toEqual([null, null])
-  expect(stallOf(nodeWithPeersAt([0]))).toEqual([
-    'Blocks stopped becoming final at #1: this node has 0 of the 1 vote that a block needs.',
-    'Blocks are becoming final again, starting at #2.'
-  ])
+describe('a stall', () => {
+  /** A cluster whose network holds back votes of some kinds, and the replies that repeat votes. It narrates node 0. */
+  class SlowCluster extends TestCluster {
+    readonly narrator = new Narrator('owner')
+    heldKinds: number[] = []
+    held: [number, Input][] = []
+
+    override give(node: number, input: Input) {
+      const isHeldVote =
+        input.type === 'gossip' && input.message.kind === 'vote' && this.heldKinds.includes(input.message.value.kind)
+      const repeatsVotes = input.type === 'reply' && input.result.ok && input.result.value.kind === 'roundsReply'
+      if (isHeldVote || (repeatsVotes && this.heldKinds.length > 0)) {
+        this.held.push([node, input])
+        return []
+      }
+      const effects = super.give(node, input)
+      for (const effect of node === 0 ? effects : [])
+        if (effect.type === 'event') this.narrator.narrate(this.cores[0]!, effect.event, this.now)
+      return effects
+    }
+
+    runWithout(kinds: number[], isDone: () => boolean): void {
+      this.heldKinds = kinds
+      for (const [node, input] of this.held.splice(0)) this.give(node, input)
+      for (let seconds = 0; seconds < 120 && !isDone(); seconds++) this.run(1000)
+      expect(isDone()).toBe(true)
+    }
+
+    get news(): string[] {
+      return this.narrator.since(0).flatMap(({ kind, text }) => (kind.includes('quorum') ? [text] : []))
+    }
+  }
+
+  it('ends with a final block, and not when the rounds move on without one', () => {
+    const cluster = new SlowCluster({ verify: () => true, founders: 4, parameters: {} })
+    const core = cluster.cores[0]!
+    cluster.run(3000)
+    const waiting = core.tree.final.height + 1
+
+    cluster.runWithout([VOTE_NOTARISE, VOTE_FINALISE], () => core.stalled)
+    const stopped = `Blocks stopped becoming final at #${waiting}: this node has 1 of the 3 votes that a block needs.`
+    expect(cluster.news).toEqual([stopped])
+
+    cluster.runWithout([VOTE_FINALISE], () => !core.stalled)
+    cluster.runWithout([VOTE_NOTARISE, VOTE_FINALISE], () => core.stalled)
+    expect(core.tree.final.height).toBe(waiting - 1)
+    expect(cluster.news).toEqual([stopped])
+
+    cluster.runWithout([], () => core.tree.final.height > waiting + 1)
+    expect(cluster.news).toEqual([stopped, `Blocks are becoming final again, starting at #${waiting}.`])
+  })
+
+  it('is not reported while the node is catching up, and nor is its end', () => {
+    const stallOf = core => {
+      const narrator = new Narrator('owner')
+      const start = narrator.narrate(core, { kind: 'stalled', height: 1, present: 1, total: 1 }, 0)
+      const later = new TestCluster({ verify: () => true, founders: 1, parameters: {} })
+      later.run(5000)
+      return [start, narrator.narrate(later.cores[0]!, { kind: 'resumed', height: 2 }, 0)]
+    }
+    expect(stallOf(nodeWithPeersAt([80]))).toEqual([null, null])
+    expect(stallOf(nodeWithPeersAt([])), 'before the first hello').toEqual([null, null])
+    expect(stallOf(nodeWithPeersAt([0]))).toEqual([
+      'Blocks stopped becoming final at #1: this node has 0 of the 1 vote that a block needs.',
+      'Blocks are becoming final again, starting at #1.'
+    ])
+  })
 })
 
 it('reports the node’s own departure only if its user has asked to leave since it started', () => {

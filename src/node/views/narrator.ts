@@ -2,7 +2,6 @@
 import type { Objection } from '#bridge/social/persuasion'
 import { equalBytes, fromHex, toHex } from '#core/encoding/bytes'
 import { memeAt, memePosition } from '#core/state/memes'
-import { quorumWeight } from '#core/state/worldState'
 import type { CoreEvent } from '../base/messages'
 import type { NodeCore } from '../full/nodeCore'
 import { medianLead } from '../base/peerBook'
@@ -18,6 +17,7 @@ import { stancesOn } from '../social/persuasion/persuasionView'
 import { holdoutsOf, ownSkipOn } from '../queries/setbacks'
 import { joinNames, socialFeedEntry } from './socialEvents'
 import type { SocialLookup } from './socialEvents'
+import { StallWatch } from './stallWatch'
 import { isolate } from '#core/text/direction'
 
 /** How many of the social transactions that a busy block's feed omits are searched for the owner's. */
@@ -42,10 +42,9 @@ function ordinal(rank: number): string {
 export type Audience = 'owner' | 'onlooker'
 
 export class Narrator extends EventFeed {
-  /** Whether the last stall went unreported. Its end is then not reported either. */
-  #isStallHidden = false
   readonly #digest = new MembershipDigest()
   readonly #seat = new SeatWatch()
+  readonly #stall = new StallWatch()
 
   constructor(readonly audience: Audience) {
     super()
@@ -53,23 +52,18 @@ export class Narrator extends EventFeed {
 
   /**
    * Adds the event to the feed.
-   * @returns the sentence, or null if the event is not reported
+   * @returns its text for the log, or null if the event is not reported
    */
   narrate(core: NodeCore, event: CoreEvent, now: number): string | null {
-    // A node that is catching up waits in a round that the room has long finished. So may a new node
-    // that no peer has told its height yet.
-    if (event.kind === 'stalled')
-      this.#isStallHidden =
-        core.blocksBehind > 0 || (event.height === 1 && core.peers.all().every(peer => peer.publicKey === null))
-    if (this.#isStallHidden && (event.kind === 'stalled' || event.kind === 'resumed')) return null
     if (isPartOfLightRegistration(core, event) || this.#digest.collect(core, event)) return null
-    const entry = describeEvent(core, event, this.audience)
-    if (entry !== null) this.add(entry, now)
+    const news = [this.#stall.change(core, event), describeEvent(core, event, this.audience)]
+    const entries = news.filter(entry => entry !== null)
+    for (const entry of entries) this.add(entry, now)
     if (event.kind === 'final') {
       const own = this.audience === 'owner' ? [...omittedOwnEvents(core, event), ...this.#seat.changes(core)] : []
       for (const other of [...own, ...this.#digest.takeDue(core, event.height)]) this.add(other, now)
     }
-    return entry?.text ?? null
+    return entries.length === 0 ? null : entries.map(({ text }) => text).join(' ')
   }
 }
 
@@ -177,23 +171,6 @@ function describeSyncEnd(core: NodeCore, height: number): FeedEntry {
   }
 }
 
-/**
- * Counts the votes that have arrived. The validators who are online would be a poor guide, because
- * those whose loss caused the stall may still count as online when it is detected.
- */
-function stallCause({ peers, rounds }: NodeCore, height: number): string {
-  if (peers.all().length === 0) return 'this node is not connected to any other'
-  const set = rounds.setAt(height)
-  if (set === null) return 'its voters are not decided yet'
-  const ballots = [...(rounds.peek(height)?.notarise.values() ?? [])]
-  let arrived = 0
-  for (const [voter, weight] of set.weights) if (ballots.some(ballot => ballot.has(voter))) arrived += weight
-  const needed = quorumWeight(set.total)
-  return arrived < needed
-    ? `this node has ${arrived} of the ${needed === 1 ? '1 vote' : `${needed} votes`} that a block needs`
-    : 'enough voters have voted, but they have not agreed on a block yet'
-}
-
 /** Sentences refer to a block as `#47`, which the screens turn into a link. */
 function describeEvent(core: NodeCore, event: CoreEvent, audience: Audience): FeedEntry | null {
   switch (event.kind) {
@@ -248,20 +225,10 @@ function describeEvent(core: NodeCore, event: CoreEvent, audience: Audience): Fe
     }
     case 'social':
       return socialFeedEntry(event.height, event.hash, event.transaction, socialLookup(core, audience))
+    // `StallWatch` reports these.
     case 'stalled':
-      return {
-        kind: 'no-quorum',
-        text: core.isFollowing
-          ? `No final block has arrived since #${core.tree.final.height}.`
-          : `Blocks stopped becoming final at #${event.height}: ${stallCause(core, event.height)}.`,
-        height: event.height
-      }
     case 'resumed':
-      return {
-        kind: 'quorum-back',
-        text: `Blocks are becoming final again, starting at #${event.height}.`,
-        height: event.height
-      }
+      return null
     case 'syncing':
       return { kind: 'sync', text: `Catching up from #${event.height} to #${event.target}.`, height: event.height }
     case 'synced':
