@@ -1,13 +1,14 @@
 /** Tests what a student sees when a name is in another script, is invalid or is set by the teacher. */
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { Classroom, VOTES_MS } from './support/classroom'
+import { Classroom, press, VOTES_MS } from './support/classroom'
 import { startServer } from './support/server'
 import type { RunningServer } from './support/server'
 import { waitFor } from './support/wait'
 
 const PERSIAN = 'علی\u200Cرضا'
 const LONG = 'María 👩\u200D💻 del Carmen Fernández de la Torre'
+const HYPHENATED = 'Zoë Müller-Lüdenscheidt'
 
 let server: RunningServer
 let room: Classroom
@@ -75,4 +76,26 @@ it('tells a renamed student that the teacher has set the name, and closes the na
   })
   const names = await room.projector.locator('.projector .label .name').allInnerTexts()
   expect(names.toSorted()).toEqual(['Ben', LONG])
+})
+
+it('neither cuts a long name on the projector nor breaks it above a phone’s question', async () => {
+  const isCut = (element: Element) => element.scrollHeight > element.clientHeight + 1
+  await room.projector.setViewportSize({ width: 390, height: 664 })
+  await room.enter(HYPHENATED)
+  const projected = room.projector.locator('.projector .label .name', { hasText: HYPHENATED })
+  expect(await projected.evaluate(isCut)).toBe(false)
+
+  const phone = room.students.at(-1)!
+  await phone.setViewportSize({ width: 320, height: 664 })
+  await press(room.teacher, /^Split the room/)
+  await press(room.teacher, 'Ask the class')
+  await room.asStudent(phone, async () => {
+    const name = phone.locator('header.fixed strong')
+    const lines = await name.evaluate(
+      element => element.clientHeight / parseFloat(getComputedStyle(element).lineHeight)
+    )
+    expect(Math.round(lines)).toBe(1)
+    const panel = phone.getByRole('region', { name: 'Class', exact: true })
+    expect(await panel.evaluate(element => element.scrollWidth - element.clientWidth)).toBe(0)
+  })
 })

@@ -19,7 +19,8 @@
   .box {
     container-type: inline-size;
     display: grid;
-    grid-template-columns: minmax(0, max-content);
+    /* Two lines are a little higher than the box, and must not be cut to its height. */
+    grid-template: max-content / minmax(0, max-content);
     place-content: center var(--name-alignment, center);
     width: 100%;
     height: 1.25em;

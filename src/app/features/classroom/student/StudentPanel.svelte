@@ -180,12 +180,19 @@
   }
   .fixed {
     flex-wrap: nowrap;
+    min-width: 0;
   }
   .fixed .where {
     flex: 1 0 55%;
     align-content: center;
     min-height: 2.75em;
     line-height: 1.2;
+  }
+  .fixed .me,
+  .fixed .me strong {
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
   }
   .near {
     padding-inline: var(--gap-2);
