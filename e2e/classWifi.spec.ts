@@ -124,6 +124,23 @@ it('keeps typed questions through a reload, and another screen’s through an ed
   expect(await laptop.getByLabel('New questions').inputValue()).toBe(question(20))
 })
 
+it('leaves the focus alone if the teacher has moved on before a save is confirmed', async () => {
+  const laptop = await visit(room.address)
+  await prepareQuestions(laptop, question(50))
+  await laptop.locator('button:focus', { hasText: 'Edit the questions' }).waitFor()
+
+  await laptop.getByLabel('New questions').fill(question(51))
+  const ask = laptop.getByRole('button', { name: 'Ask question 1', exact: true })
+  await laptop.route('**/api/class', async route => {
+    if (route.request().postDataJSON()?.do?.kind === 'save') await ask.focus()
+    await route.continue()
+  })
+  await press(laptop, /^Save the question/)
+  await expect.poll(() => laptop.getByLabel('New questions').inputValue(), { timeout: scaleTimeout(FINAL_MS) }).toBe('')
+  expect(await ask.evaluate(button => button === document.activeElement)).toBe(true)
+  await laptop.unrouteAll({ behavior: 'ignoreErrors' })
+})
+
 it('loads a screen once a sign-in page has gone, and does not take that for a new version', async () => {
   const phone = await visit(server.url, PHONE)
   await join(phone, 'Ben')

@@ -3,6 +3,7 @@
   import type { OwnQuestion, PreparedList } from '#bridge/classroom/classroom'
   import { partsOf } from '#bridge/classroom/questionParts'
   import { questionText as q } from '#app/i18n/classroom/questions'
+  import { returnFocus } from '#app/ui/returnFocus'
   import type { ClassClient } from '../classClient.svelte'
   import { letterOf } from './letterOf'
   import QuestionDetails from './QuestionDetails.svelte'
@@ -34,7 +35,7 @@
   async function closeEditor() {
     isEditing = false
     await tick()
-    editButton?.focus()
+    returnFocus(editButton, card.querySelector('form'))
   }
 </script>
 

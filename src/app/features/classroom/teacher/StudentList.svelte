@@ -6,6 +6,7 @@
   import { classText as c } from '#app/i18n/classroom/classroom'
   import { hallText } from '#app/i18n/classroom/hall'
   import SegmentedControl from '#app/ui/SegmentedControl.svelte'
+  import { returnFocus } from '#app/ui/returnFocus'
   import BlockedStudents from '../../connection/BlockedStudents.svelte'
   import AdmissionControls from './AdmissionControls.svelte'
   import type { SendCommand } from '../classClient.svelte'
@@ -80,7 +81,8 @@
     if (!(await sendCommand({ kind: 'remove', who, back: !isRemoved }))) return
     open = null
     await tick()
-    list?.querySelector<HTMLElement>(`[data-key="${who}"] > .row > button`)?.focus({ preventScroll: true })
+    const row = list?.querySelector(`[data-key="${who}"]`) ?? null
+    returnFocus(row?.querySelector<HTMLElement>(':scope > .row > button'), row, { preventScroll: true })
   }
 </script>
 
