@@ -25,7 +25,7 @@ describe.concurrent('a tab', () => {
   it('reports that its database was restored from an old copy, and votes again only above the last height that it signed (R6)', () =>
     visit('restored database', async ({ url, context, pages }) => {
       // The founder votes alone, and the other tab only stores the chain.
-      const founder = await joinTab(context, url, 'unseen')
+      let founder = await joinTab(context, url, 'unseen')
       const witness = await joinTab(context, url, 'unseen')
       pages.push(founder, witness)
       await waitForAgreement([() => status(founder), () => status(witness)], 2, BLOCKS_MS)
@@ -38,7 +38,16 @@ describe.concurrent('a tab', () => {
         BLOCKS_MS
       )
       const expectedHash = await hashAt(witness, copied + 1)
-      await founder.close()
+      // If the only validator forgets a round that is still open, the room must pause (restoredAuthority.test.ts).
+      const closeBetweenRounds = async () => {
+        await founder.close()
+        const { signedUpTo } = await inspectDatabase(witness, networkId, 0)
+        if ((await status(witness)).finalHeight >= signedUpTo) return true
+        founder = pages[0] = await joinTab(context, url, 'unseen')
+        await waitForStatus(witness, 'the open round to end', each => each.finalHeight > signedUpTo, BLOCKS_MS)
+        return false
+      }
+      await waitFor('the founder to close between two rounds', closeBetweenRounds, Boolean, BLOCKS_MS)
       await restoreDatabase(witness, networkId, 0)
       expect((await inspectDatabase(witness, networkId, 0)).finalHeight).toBe(copied)
 

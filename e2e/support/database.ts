@@ -25,6 +25,8 @@ const databaseName = (networkId: string, slot: number): string => `quorumble/${n
 
 export interface DatabaseReport {
   finalHeight: number
+  /** The greatest height at which the key may have signed. */
+  signedUpTo: number
   /**
    * The height of the newest state snapshot in the database. The node starts from this height, and
    * older blocks may have been pruned.
@@ -68,7 +70,8 @@ export async function inspectDatabase(page: Page, networkId: string, slot: numbe
       for (const snapshot of snapshots)
         if (snapshot.chunkRoots.some(root => !chunks.has(root)))
           torn.push(`snapshot ${snapshot.height} is missing a chunk`)
-      return { finalHeight: final.height, from: newest?.height ?? 0, blocks: blocks.length, torn }
+      const signedUpTo = Math.max(watermark, ...votes.map(vote => vote.height))
+      return { finalHeight: final.height, signedUpTo, from: newest?.height ?? 0, blocks: blocks.length, torn }
     },
     databaseName(networkId, slot)
   )

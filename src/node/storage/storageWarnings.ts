@@ -9,7 +9,8 @@ export function findingText(finding: StoreFinding): Limitation {
       return {
         what: 'Outdated database',
         effect: `This key has signed votes that its database has no record of, because the database was restored or erased, or the key was imported. To avoid signing twice, this node abstains up to height ${finding.closedUpTo}.`,
-        remedy: 'You need not do anything. The node votes again above that height.'
+        remedy:
+          'The node votes again above that height. A room that cannot get there without its vote stays paused until the founder forces a restart.'
       }
     case 'no-mark':
       return {
