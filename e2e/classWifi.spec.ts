@@ -130,7 +130,7 @@ it('leaves the focus alone if the teacher has moved on before a save is confirme
   await laptop.locator('button:focus', { hasText: 'Edit the questions' }).waitFor()
 
   await laptop.getByLabel('New questions').fill(question(51))
-  const ask = laptop.getByRole('button', { name: 'Ask question 1', exact: true })
+  const ask = laptop.getByLabel('Ask question 1', { exact: true })
   await laptop.route('**/api/class', async route => {
     if (route.request().postDataJSON()?.do?.kind === 'save') await ask.focus()
     await route.continue()
