@@ -3,6 +3,7 @@ import type { Page, Request } from 'playwright-core'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import { appIn } from './support/apps'
 import { Classroom, FINAL_MS, press } from './support/classroom'
+import { startFilterProxy } from './support/filterProxy'
 import { serverStatus } from './support/node'
 import { showScreen } from './support/page'
 import { startServer } from './support/server'
@@ -142,13 +143,16 @@ it('leaves the focus alone if the teacher has moved on before a save is confirme
 })
 
 it('loads a screen once a sign-in page has gone, and does not take that for a new version', async () => {
-  const phone = await visit(server.url, PHONE)
+  // `page.route` would turn off the HTTP cache, from which the page imports what it has just downloaded.
+  const network = await startFilterProxy(server.port)
+  onTestFinished(() => network.stop())
+  const phone = await visit(network.url, PHONE)
   await join(phone, 'Ben')
-  await phone.route('**', route => route.fulfill({ contentType: 'text/html', body: 'Please sign in.' }))
+  network.setMode('portal')
   await showScreen(phone, '#/apps')
   await shows(phone, /the network probably wants you to sign in/)
   await phone.getByRole('button', { name: 'Try again' }).waitFor()
-  await phone.unrouteAll()
+  network.setMode('pass')
   await shows(phone, 'Fair dice')
   // Parts of the previous screen may have failed later, and are forgotten at the next check.
   const notices = phone.getByText(/did not load|could not be loaded/)

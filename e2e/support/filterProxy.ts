@@ -31,7 +31,8 @@ export async function startFilterProxy(serverPort: number, prelude = ''): Promis
   const tunnels = new Set<Duplex>()
 
   const proxy = createServer((request, response) => {
-    if (request.url === SIGN_IN_PATH) return void response.end('Sign in to use this network.')
+    if (request.url === SIGN_IN_PATH)
+      return void response.writeHead(200, { 'content-type': 'text/html' }).end('Sign in to use this network.')
     if (mode === 'portal') return void response.writeHead(302, { location: SIGN_IN_PATH }).end()
     const { url: path, method, headers } = request
     const needsPrelude = prelude !== '' && path!.endsWith('.js')
