@@ -370,7 +370,7 @@ module.exports = {
           '^src/library/host/',
           '^src/agent/config/',
           SCRIPT_VIEW,
-          '^src/core/(classroom/(hall|joinCode|readiness|uniqueName)|limits|text/[a-zA-Z]+|social/(memeText|personalities)|encoding/pastedText)[.]ts$',
+          '^src/core/(classroom/(hall|halves|joinCode|readiness|uniqueName)|limits|text/[a-zA-Z]+|social/(memeText|personalities)|encoding/pastedText)[.]ts$',
           ...npm('svelte/', 'comlink/', 'qr/', 'valibot/', 'virtua/', '@codemirror/', '@lezer/'),
           // The readers of teachers' files.
           ...npm('entities/', 'fflate/', 'read-excel-file/'),

@@ -87,6 +87,7 @@ export const FEATURES = {
       'classLesson',
       'classScreens',
       'classLocks',
+      'classHalves',
       'classProjector',
       'teaching',
       'classPhones',

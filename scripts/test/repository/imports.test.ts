@@ -257,6 +257,7 @@ const ALLOWED_IN_PAGE = [
     'encoding/pastedText',
     'limits',
     'classroom/hall',
+    'classroom/halves',
     'classroom/joinCode',
     'classroom/readiness',
     'classroom/uniqueName',

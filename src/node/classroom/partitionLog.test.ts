@@ -81,3 +81,11 @@ it('shows a tentative block only if most reporting voters of the half agree on i
   expect(log.view('left', false).blocks).toEqual([{ ...agreed[0], final: false }])
   expect(log.view('right', false).blocks).toEqual([])
 })
+
+it('admits a late voter to the half with fewer votes, and anyone else to the half with fewer students', () => {
+  const halves = { left: [1, 2].map(key), right: [3, 11, 12, 13].map(key) }
+  log = new PartitionLog(halves, log.room, new FinalBlockLog(), SETTLED_AT)
+  const late = [NO_VOTE, 4].map(key)
+  for (const publicKey of late) log.admit(publicKey)
+  expect(late.map(publicKey => log.sideOf(publicKey))).toEqual(['left', 'right'])
+})

@@ -7,6 +7,8 @@
  */
 import type { ClassBlock, PartitionSide, StudentReport } from '#bridge/classroom/classroom'
 import type { Hex } from '#bridge/hex'
+import { SIDES, smallerHalf } from '#core/classroom/halves'
+import type { Side } from '#core/classroom/halves'
 import { certificateChecks, inspectCertificate } from '#core/consensus/certificates'
 import { verifyZip215 } from '#core/crypto/ed25519'
 import { blockHash } from '#core/crypto/signing'
@@ -24,9 +26,6 @@ import { MAX_REPORTED_BLOCKS } from './studentReport'
 
 /** The maximum number of final blocks that are kept for each half. */
 const MAX_FINAL_BLOCKS = 64
-
-export type Side = 'left' | 'right'
-export const SIDES: readonly [Side, Side] = ['left', 'right']
 
 type CertifiedBlock = Pick<VerifiedBlock, 'height' | 'hash' | 'proposer' | 'timestamp'> & { signers: readonly Hex[] }
 
@@ -72,14 +71,17 @@ export class PartitionLog {
   }
 
   /**
-   * Assigns a student who joins late to the smaller half.
+   * Assigns a student who joins or wakes late to the smaller half.
    * @returns false if the student already has a half
    */
   admit(publicKey: Hex): boolean {
     if (this.sideOf(publicKey) !== null) return false
-    const { left, right } = this.members
-    const smaller = left.size <= right.size ? left : right
-    smaller.add(publicKey)
+    const { members, weights } = this
+    const smaller = smallerHalf(weights.get(publicKey) ?? 0, side => ({
+      votes: totalWeight(weights, members[side]),
+      students: members[side].size
+    }))
+    members[smaller].add(publicKey)
     return true
   }
 

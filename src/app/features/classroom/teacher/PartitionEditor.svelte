@@ -3,11 +3,13 @@
   import type { ClassBoard } from '#bridge/classroom/classroom'
   import type { Hex } from '#bridge/hex'
   import { isHall } from '#core/classroom/hall'
-  import { weightOf } from '#core/classroom/readiness'
+  import { SIDES } from '#core/classroom/halves'
   import Avatar from '#app/ui/avatars/Avatar.svelte'
   import { classText as c } from '#app/i18n/classroom/classroom'
   import { avatarAt } from '#app/ui/avatars/avatars'
   import { eyesOf } from '../boardText'
+  import { evenHalves, membersOf, votesOf, withNewcomers, withSuccessors } from './plannedHalves'
+  import type { Plan } from './plannedHalves'
 
   /**
    * Lets the teacher assign students to the two halves before a partition. Dragging or pressing a
@@ -19,40 +21,42 @@
   const DRAG_THRESHOLD_PX = 8
 
   const holders = $derived(board.committee?.holders ?? [])
-  const present = $derived(
+  const candidates = $derived(
     board.pupils
-      .filter(({ state, votes }) => state === 'here' && (votes || !isHall(board)))
+      .filter(({ state, votes }) => state !== 'gone' && (votes || !isHall(board)))
       .sort((a, b) => holders.indexOf(a.publicKey) - holders.indexOf(b.publicKey))
   )
-  /** The latest holder of each seat. Its successor inherits its half, so that the halves keep their sizes. */
+  const present = $derived(candidates.filter(({ state }) => state === 'here'))
+
+  let plan = $state.raw<Plan>(randomPlan())
+  /** Whether the teacher has moved a student. Until then, the halves are kept even. */
+  let isEdited = false
+  /** The latest holder of each seat, also of one that is vacant now. */
   let lastHolders: (Hex | null)[] = []
   $effect.pre(() => {
-    const successorOf = (key: Hex) => holders[lastHolders.indexOf(key)] ?? key
-    const before = untrack(() => left)
-    if (before.some(key => successorOf(key) !== key)) left = before.map(successorOf)
+    const before = untrack(() => plan)
+    const inherited = withSuccessors(before, lastHolders, holders)
+    plan = isEdited ? withNewcomers(inherited, present, board.needed) : evenHalves(inherited, present)
     lastHolders = holders.map((key, seat) => key ?? lastHolders[seat] ?? null)
   })
-  const sides = $derived([
-    present.filter(({ publicKey }) => left.includes(publicKey)),
-    present.filter(({ publicKey }) => !left.includes(publicKey))
-  ] as const)
-
-  function shuffle() {
-    const draws = crypto.getRandomValues(new Uint32Array(present.length))
-    // Dealing in order of weight gives the halves about equal votes.
-    left = present
-      .map((student, i) => ({ student, draw: draws[i]! }))
-      .sort((a, b) => weightOf(b.student) - weightOf(a.student) || a.draw - b.draw)
-      .flatMap(({ student }, i) => (i % 2 === 1 ? [student.publicKey] : []))
-  }
-  /**
-   * Whether the teacher has moved a student. Until then, the two halves of the partition are
-   * reshuffled whenever one of them is empty.
-   */
-  let isEdited = false
-  $effect(() => {
-    if (!isEdited && present.length > 1 && sides.some(({ length }) => length === 0)) shuffle()
+  // Sleeping students get a half too, because they can wake while the command is on its way.
+  $effect.pre(() => {
+    left = membersOf('left', withNewcomers(plan, candidates), candidates).map(({ publicKey }) => publicKey)
   })
+  const sides = $derived(SIDES.map(side => membersOf(side, plan, present)))
+
+  function randomPlan(): Plan {
+    const draws = crypto.getRandomValues(new Uint32Array(present.length))
+    const shuffled = present
+      .map((student, i) => ({ student, draw: draws[i]! }))
+      .sort((a, b) => a.draw - b.draw)
+      .map(({ student }) => student)
+    return evenHalves(new Map(), shuffled)
+  }
+  function shuffle() {
+    isEdited = false
+    plan = randomPlan()
+  }
 
   let area = $state<HTMLElement>()
   let drag = $state.raw<{
@@ -66,8 +70,7 @@
 
   function move(key: Hex, to: number) {
     isEdited = true
-    const others = left.filter(each => each !== key)
-    left = to === 0 ? [...others, key] : others
+    plan = new Map([...plan, [key, SIDES[to]!]])
   }
   async function press({ detail }: MouseEvent, key: Hex, to: number) {
     // A keyboard click has `detail` 0 and cannot be the end of a drag.
@@ -94,7 +97,6 @@
     if (drag !== null && dragged) move(drag.key, drag.over)
     drag = null
   }
-  const votesOf = (students: ClassBoard['pupils']) => students.reduce((sum, student) => sum + weightOf(student), 0)
 </script>
 
 <div class={['sides', { rotating: board.committee !== undefined }]} bind:this={area}>
