@@ -212,6 +212,18 @@ describe('ClassState', () => {
     expect(verdictAtEnd()).toEqual({ state: 'inconclusive', reason: 'asleep' })
   })
 
+  it.each([
+    [[1, 2, 3], true],
+    [[1, 2, 3, 4, 5], false]
+  ])('has a result without a final block only if no half is a quorum (left: %j)', (left, hasResult) => {
+    classState.execute({ kind: 'begin', name: 'split', who: left.map(key) }, now)
+    for (let i = 0; i < 20; i++) {
+      for (const student of voters.slice(1)) classState.checkIn(student, now)
+      classState.update(classState.snapshot, (now += 1000))
+    }
+    expect(classState.board(now).experiment.hasResult).toBe(hasResult)
+  })
+
   it('stops checking a partition if the room does not resume, and concludes when it does', () => {
     classState.execute({ kind: 'begin', name: 'split' }, now)
     run(10)

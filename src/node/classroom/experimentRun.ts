@@ -320,10 +320,15 @@ export class ExperimentRun {
     return this.#room.convicted.filter(key => this.#volunteers.has(key)).length
   }
 
+  get #hasQuorumHalf(): boolean {
+    const { partition, weights } = this
+    return SIDES.some(side => isQuorum(totalWeight(weights, partition?.members[side] ?? []), totalWeight(weights)))
+  }
+
   get #verdict(): Verdict {
     if (this.#conclusion !== null) return this.#conclusion
     if (this.#obstacle !== null) return inconclusive(this.#obstacle)
-    const { partition, weights } = this
+    const { partition } = this
     const { blockIntervalMs } = this.#room
     const blocksToCheck = this.name === 'lie' ? EVIDENCE_BLOCKS : 1
     const isTimedOut = this.#endedAt !== null && this.#updatedAt - this.#endedAt > CHECK_TIMEOUT_MS * this.#stretch
@@ -341,9 +346,7 @@ export class ExperimentRun {
       partition: partition && {
         finalisingHalves: SIDES.filter(side => partition.finalsOf(side).length > 0).length,
         hasConflict: partition.hasConflict,
-        hasQuorumHalf: SIDES.some(side =>
-          isQuorum(totalWeight(weights, partition.members[side]), totalWeight(weights))
-        ),
+        hasQuorumHalf: this.#hasQuorumHalf,
         hasHeld: this.#heldMs >= MIN_HELD_INTERVALS * blockIntervalMs
       }
     })
@@ -352,6 +355,12 @@ export class ExperimentRun {
   get #halves(): Experiment['halves'] {
     const isHealed = this.#blocksAfter > 0
     return this.partition && [this.partition.view('left', isHealed), this.partition.view('right', isHealed)]
+  }
+
+  /** A split without final blocks only awaits the host's check, unless a half has the votes to finalise one. */
+  get #hasResult(): boolean {
+    const { state } = this.#verdict
+    return state === 'conclusive' || (state === 'checking' && this.partition !== null && !this.#hasQuorumHalf)
   }
 
   /** Returns the running experiment, or null once it has ended. */
@@ -366,8 +375,7 @@ export class ExperimentRun {
       validatorsLeft: this.#checkpointDuring?.validatorCount,
       lostTurns: this.#turns.lost,
       convicted: this.#convictedCount,
-      hasResult:
-        this.#verdict.state === 'conclusive' || (this.partition !== null && this.#verdict.state === 'checking'),
+      hasResult: this.#hasResult,
       ...(this.#obstacle !== null && { obstacle: this.#obstacle })
     }
   }
