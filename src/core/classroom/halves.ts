@@ -8,10 +8,15 @@ export interface HalfSize {
   students: number
 }
 
-/** Returns the half with fewer votes for a student who has any, and otherwise the one with fewer students. */
+/**
+ * Returns the half with fewer votes for a student who has any, and otherwise the one with fewer students.
+ * The other measure breaks a tie.
+ */
 export function smallerHalf(weight: number, sizeOf: (side: Side) => HalfSize): Side {
   const left = sizeOf('left')
   const right = sizeOf('right')
-  const measure = weight > 0 && left.votes !== right.votes ? 'votes' : 'students'
-  return left[measure] <= right[measure] ? 'left' : 'right'
+  const votes = left.votes - right.votes
+  const students = left.students - right.students
+  const leadOfLeft = weight > 0 ? votes || students : students || votes
+  return leadOfLeft > 0 ? 'right' : 'left'
 }

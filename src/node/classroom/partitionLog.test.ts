@@ -82,6 +82,12 @@ it('shows a tentative block only if most reporting voters of the half agree on i
   expect(log.view('right', false).blocks).toEqual([])
 })
 
+it('admits a student without a vote to the half with fewer votes if both have as many students', () => {
+  log = new PartitionLog({ left: [1, 2].map(key), right: [3, 11].map(key) }, log.room, new FinalBlockLog(), SETTLED_AT)
+  log.admit(key(NO_VOTE))
+  expect(log.sideOf(key(NO_VOTE))).toBe('right')
+})
+
 it('admits a late voter to the half with fewer votes, and anyone else to the half with fewer students', () => {
   const halves = { left: [1, 2].map(key), right: [3, 11, 12, 13].map(key) }
   log = new PartitionLog(halves, log.room, new FinalBlockLog(), SETTLED_AT)
