@@ -5,6 +5,7 @@ import { Classroom, press, VOTES_MS } from './support/classroom'
 import { reporter } from './support/report'
 import { startServer } from './support/server'
 import type { RunningServer } from './support/server'
+import { waitForResult } from './support/teacher'
 import { waitFor } from './support/wait'
 
 const NAMES = ['Anna', 'Ben', 'Cy', 'Dee', 'Eli', 'Fay']
@@ -48,6 +49,16 @@ const plannedHalves = (count: number) =>
     halves => halves.flat().length === count,
     VOTES_MS
   )
+/** Returns the sorted names in each half of the running split, once everyone has a half. */
+async function runningHalves(): Promise<string[][]> {
+  const { pupils } = await waitFor(
+    'every student in a half',
+    async () => (await (await fetch(`${server.url}/api/class`)).json()).board,
+    board => board.pupils.every(({ part }) => part !== null),
+    VOTES_MS
+  )
+  return ['left', 'right'].map(side => pupils.flatMap(({ name, part }) => (part === side ? name : [])).toSorted())
+}
 const sizesOf = (halves: string[][]) => halves.map(half => half.length)
 
 it('keeps the halves even while students join and fall asleep, until the teacher moves one', () =>
@@ -77,6 +88,37 @@ it('keeps the halves even while students join and fall asleep, until the teacher
     await press(room.teacher, /^Split the room/)
   }))
 
+it('runs the halves that the teacher has dragged into place before a reload, and forgets them afterwards', () =>
+  report('reloading', async () => {
+    const { teacher } = room
+    await press(teacher, /^Split the room/)
+    await plannedHalves(6)
+    for (let moved = 0; moved < 2; moved++)
+      await teacher
+        .getByRole('button', { name: 'to the left half' })
+        .first()
+        .dragTo(teacher.getByRole('heading', { name: 'Left half' }))
+    const arranged = await plannedHalves(6)
+    expect(sizesOf(arranged)).toEqual([5, 1])
+    await press(teacher, 'Ask the class')
+    await room.waitForProjector('the question', 'Neither half')
+
+    await teacher.reload()
+    expect(await plannedHalves(6)).toEqual(arranged)
+    await press(teacher, /^Split the room/)
+    expect(await runningHalves()).toEqual(arranged.map(half => half.toSorted()))
+    await waitForResult(teacher)
+    await press(teacher, 'Back to normal')
+    await room.waitForProjector('the result', 'Only the bigger half finalised blocks.')
+    await press(teacher, 'Compare')
+    await press(teacher, 'Done')
+
+    await room.waitForStates('voting', NAMES.length)
+    await press(teacher, /^Split the room/)
+    expect(sizesOf(await plannedHalves(6))).toEqual([3, 3])
+    await press(teacher, /^Split the room/)
+  }))
+
 it('splits the votes evenly although most students were asleep when the teacher chose the experiment', () =>
   report('running', async () => {
     await silence(NAMES.slice(2))
@@ -86,11 +128,5 @@ it('splits the votes evenly although most students were asleep when the teacher 
     await wake(NAMES.slice(2))
     await plannedHalves(6)
     await press(room.teacher, 'Run it now')
-    const { pupils } = await waitFor(
-      'every student in a half',
-      async () => (await (await fetch(`${server.url}/api/class`)).json()).board,
-      board => board.pupils.every(({ part }) => part !== null),
-      VOTES_MS
-    )
-    expect(sizesOf(['left', 'right'].map(side => pupils.filter(({ part }) => part === side)))).toEqual([3, 3])
+    expect(sizesOf(await runningHalves())).toEqual([3, 3])
   }))

@@ -317,7 +317,8 @@ export const classText = {
   noStudents: 'No students yet. Open the projector view to show them how to join.',
   choose: 'Select the students that this experiment affects, or select none for a random choice',
   move: (name: string, half: string) => `Move ${isolate(name)} to the ${half.toLowerCase()}`,
-  sidesHow: 'Drag or tap a name to move that student to the other half.',
+  sidesHow: (needed: number) =>
+    `A quorum is ${plural(needed, 'vote')}. Drag or tap a name to move that student to the other half.`,
   deal: 'Shuffle',
   randomHalves: 'If either half is empty, students are assigned to the halves at random.',
   more: (name: string) => `More about ${isolate(name)}`,

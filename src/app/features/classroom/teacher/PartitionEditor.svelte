@@ -8,6 +8,7 @@
   import { classText as c } from '#app/i18n/classroom/classroom'
   import { avatarAt } from '#app/ui/avatars/avatars'
   import { eyesOf } from '../boardText'
+  import { loadArranged, storeArranged } from './arrangedHalves'
   import { evenHalves, membersOf, votesOf, withNewcomers, withSuccessors } from './plannedHalves'
   import type { Plan } from './plannedHalves'
 
@@ -28,9 +29,10 @@
   )
   const present = $derived(candidates.filter(({ state }) => state === 'here'))
 
-  let plan = $state.raw<Plan>(randomPlan())
+  const arranged = loadArranged()
+  let plan = $state.raw<Plan>(arranged ?? randomPlan())
   /** Whether the teacher has moved a student. Until then, the halves are kept even. */
-  let isEdited = false
+  let isEdited = $state(arranged !== null)
   /** The latest holder of each seat, also of one that is vacant now. */
   let lastHolders: (Hex | null)[] = []
   $effect.pre(() => {
@@ -43,7 +45,9 @@
   $effect.pre(() => {
     left = membersOf('left', withNewcomers(plan, candidates), candidates).map(({ publicKey }) => publicKey)
   })
+  $effect(() => storeArranged(isEdited ? plan : null))
   const sides = $derived(SIDES.map(side => membersOf(side, plan, present)))
+  const hasEmptyHalf = $derived(sides.some(({ length }) => length === 0))
 
   function randomPlan(): Plan {
     const draws = crypto.getRandomValues(new Uint32Array(present.length))
@@ -80,16 +84,18 @@
     area?.querySelector<HTMLElement>(`[data-key="${key}"]`)?.focus()
   }
 
-  function startDrag({ button, clientX, clientY }: PointerEvent, key: Hex) {
+  function startDrag(event: PointerEvent & { currentTarget: HTMLElement }, key: Hex) {
     dragged = false
-    if (button === 0) drag = { key, from: [clientX, clientY], by: [0, 0], over: -1 }
+    if (event.button !== 0) return
+    // A quick pointer leaves the name with its first move.
+    event.currentTarget.setPointerCapture(event.pointerId)
+    drag = { key, from: [event.clientX, event.clientY], by: [0, 0], over: -1 }
   }
-  function updateDrag(event: PointerEvent & { currentTarget: HTMLElement }) {
+  function updateDrag(event: PointerEvent) {
     if (drag === null) return
     const by = [event.clientX - drag.from[0], event.clientY - drag.from[1]] as const
     if (!dragged && Math.hypot(...by) < DRAG_THRESHOLD_PX) return
     dragged = true
-    event.currentTarget.setPointerCapture(event.pointerId)
     const { left: edge, width } = area!.getBoundingClientRect()
     drag = { ...drag, by, over: event.clientX < edge + width / 2 ? 0 : 1 }
   }
@@ -129,7 +135,7 @@
   {/each}
 </div>
 <p class="flow">
-  <span class="small muted">{sides.some(({ length }) => length === 0) ? c.randomHalves : c.sidesHow}</span>
+  <span class="small muted">{hasEmptyHalf ? c.randomHalves : c.sidesHow(board.needed)}</span>
   <button class="button plain" type="button" onclick={shuffle}>{c.deal}</button>
 </p>
 
@@ -144,6 +150,11 @@
     border: 2px dashed var(--edge);
     border-radius: var(--radius);
     background: var(--card);
+  }
+  @media (max-width: 719px) {
+    h3 span {
+      display: block;
+    }
   }
   .over {
     border-color: var(--accent);

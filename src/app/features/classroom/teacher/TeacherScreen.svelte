@@ -18,6 +18,7 @@
   import { presentStudents } from '../presentStudents'
   import AddressPicker from '../address/AddressPicker.svelte'
   import TeacherApps from '../apps/TeacherApps.svelte'
+  import { loadArranged, storeArranged } from './arrangedHalves'
   import LessonCard from './LessonCard.svelte'
   import PausedRoom from '../PausedRoom.svelte'
   import PartitionEditor from './PartitionEditor.svelte'
@@ -41,7 +42,7 @@
   /** After this long without a reply, the teacher is told that a command is still on its way. */
   const SLOW_COMMAND_MS = 3000
 
-  let picked = $state<ExperimentName | null>(null)
+  let picked = $state<ExperimentName | null>(loadArranged() && 'split')
   let chosen = $state<Hex[]>([])
   let rejection = $state('')
   let isConfirmingNewRoom = $state(false)
@@ -55,6 +56,10 @@
     void classHistory.fetch()
     const timer = setInterval(() => void classHistory.fetch(), HISTORY_POLL_MS)
     return () => clearInterval(timer)
+  })
+
+  $effect(() => {
+    if (picked !== 'split') storeArranged(null)
   })
 
   // Once the class is back, the screen shows what has arrived, and these notices are no longer true.

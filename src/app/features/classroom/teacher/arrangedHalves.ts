@@ -1,0 +1,18 @@
+/** Keeps the halves that the teacher has arranged by hand through a reload. Each tab has its own. */
+import * as v from 'valibot'
+import { parse } from '#bridge/parse'
+import { SIDES } from '#core/classroom/halves'
+import { browserStorage, loadJson, saveJson } from '#app/session/browserStorage'
+import type { Plan } from './plannedHalves'
+
+const STORAGE_KEY = 'quorumble.class.halves'
+const Entries = v.array(v.tuple([v.string(), v.picklist(SIDES)]))
+
+export function loadArranged(): Plan | null {
+  const stored = parse(Entries, loadJson(browserStorage('sessionStorage'), STORAGE_KEY))
+  return stored.ok ? new Map(stored.value) : null
+}
+
+export function storeArranged(plan: Plan | null): void {
+  saveJson(browserStorage('sessionStorage'), STORAGE_KEY, plan && [...plan])
+}
