@@ -15,8 +15,7 @@ export interface HalfSize {
 export function smallerHalf(weight: number, sizeOf: (side: Side) => HalfSize): Side {
   const left = sizeOf('left')
   const right = sizeOf('right')
-  const votes = left.votes - right.votes
-  const students = left.students - right.students
-  const leadOfLeft = weight > 0 ? votes || students : students || votes
-  return leadOfLeft > 0 ? 'right' : 'left'
+  const [measure, tieBreaker] = weight > 0 ? (['votes', 'students'] as const) : (['students', 'votes'] as const)
+  const deciding = left[measure] === right[measure] ? tieBreaker : measure
+  return left[deciding] <= right[deciding] ? 'left' : 'right'
 }

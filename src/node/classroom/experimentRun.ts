@@ -357,7 +357,10 @@ export class ExperimentRun {
     return this.partition && [this.partition.view('left', isHealed), this.partition.view('right', isHealed)]
   }
 
-  /** A split without final blocks only awaits the host's check, unless a half has the votes to finalise one. */
+  /**
+   * Whether the teacher can end the experiment and expect a result. The host confirms only after a split that
+   * neither half has finalised a block. That is no result if a half has a quorum, so such a split must go on.
+   */
   get #hasResult(): boolean {
     const { state } = this.#verdict
     return state === 'conclusive' || (state === 'checking' && this.partition !== null && !this.#hasQuorumHalf)

@@ -8,7 +8,7 @@
   import { classText as c } from '#app/i18n/classroom/classroom'
   import { avatarAt } from '#app/ui/avatars/avatars'
   import { eyesOf } from '../boardText'
-  import { loadArranged, storeArranged } from './arrangedHalves'
+  import { loadArrangedHalves, storeArrangedHalves } from './arrangedHalves'
   import { evenHalves, membersOf, votesOf, withNewcomers, withSuccessors } from './plannedHalves'
   import type { Plan } from './plannedHalves'
 
@@ -29,7 +29,7 @@
   )
   const present = $derived(candidates.filter(({ state }) => state === 'here'))
 
-  const arranged = loadArranged()
+  const arranged = loadArrangedHalves()
   let plan = $state.raw<Plan>(arranged ?? randomPlan())
   /** Whether the teacher has moved a student. Until then, the halves are kept even. */
   let isEdited = $state(arranged !== null)
@@ -45,7 +45,7 @@
   $effect.pre(() => {
     left = membersOf('left', withNewcomers(plan, candidates), candidates).map(({ publicKey }) => publicKey)
   })
-  $effect(() => storeArranged(isEdited ? plan : null))
+  $effect(() => storeArrangedHalves(isEdited ? plan : null))
   const sides = $derived(SIDES.map(side => membersOf(side, plan, present)))
   const hasEmptyHalf = $derived(sides.some(({ length }) => length === 0))
 
@@ -87,7 +87,7 @@
   function startDrag(event: PointerEvent & { currentTarget: HTMLElement }, key: Hex) {
     dragged = false
     if (event.button !== 0) return
-    // A quick pointer leaves the name with its first move.
+    // Capture the pointer now, because the first move of a fast drag can already be outside the button.
     event.currentTarget.setPointerCapture(event.pointerId)
     drag = { key, from: [event.clientX, event.clientY], by: [0, 0], over: -1 }
   }

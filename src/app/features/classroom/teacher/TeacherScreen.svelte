@@ -18,7 +18,7 @@
   import { presentStudents } from '../presentStudents'
   import AddressPicker from '../address/AddressPicker.svelte'
   import TeacherApps from '../apps/TeacherApps.svelte'
-  import { loadArranged, storeArranged } from './arrangedHalves'
+  import { loadArrangedHalves, storeArrangedHalves } from './arrangedHalves'
   import LessonCard from './LessonCard.svelte'
   import PausedRoom from '../PausedRoom.svelte'
   import PartitionEditor from './PartitionEditor.svelte'
@@ -42,7 +42,8 @@
   /** After this long without a reply, the teacher is told that a command is still on its way. */
   const SLOW_COMMAND_MS = 3000
 
-  let picked = $state<ExperimentName | null>(loadArranged() && 'split')
+  // After a reload, the split's tile opens again if the teacher had arranged its halves.
+  let picked = $state<ExperimentName | null>(loadArrangedHalves() === null ? null : 'split')
   let chosen = $state<Hex[]>([])
   let rejection = $state('')
   let isConfirmingNewRoom = $state(false)
@@ -59,7 +60,7 @@
   })
 
   $effect(() => {
-    if (picked !== 'split') storeArranged(null)
+    if (picked !== 'split') storeArrangedHalves(null)
   })
 
   // Once the class is back, the screen shows what has arrived, and these notices are no longer true.

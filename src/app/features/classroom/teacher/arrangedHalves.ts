@@ -1,4 +1,4 @@
-/** Keeps the halves that the teacher has arranged by hand through a reload. Each tab has its own. */
+/** Stores the halves that the teacher has arranged by hand, so that they survive a reload of this tab. */
 import * as v from 'valibot'
 import { parse } from '#bridge/parse'
 import { SIDES } from '#core/classroom/halves'
@@ -8,11 +8,12 @@ import type { Plan } from './plannedHalves'
 const STORAGE_KEY = 'quorumble.class.halves'
 const Entries = v.array(v.tuple([v.string(), v.picklist(SIDES)]))
 
-export function loadArranged(): Plan | null {
+export function loadArrangedHalves(): Plan | null {
   const stored = parse(Entries, loadJson(browserStorage('sessionStorage'), STORAGE_KEY))
   return stored.ok ? new Map(stored.value) : null
 }
 
-export function storeArranged(plan: Plan | null): void {
+/** @param plan null forgets the stored halves */
+export function storeArrangedHalves(plan: Plan | null): void {
   saveJson(browserStorage('sessionStorage'), STORAGE_KEY, plan && [...plan])
 }
