@@ -5,9 +5,13 @@
  * is killed or the power fails. LevelDB has no read-write transactions. Within the process, a mutex
  * makes each read-modify-write atomic; between processes, LevelDB's lock allows only one to open
  * the directory.
+ *
+ * A failed write can leave part of a record in LevelDB's log. LevelDB would append later records
+ * behind it, report them as stored, and discard them all at its next start. The store therefore
+ * accepts no further write until it has reopened the database, which starts a new log.
  */
-import { existsSync, statfsSync } from 'node:fs'
-import { chmod, mkdir, mkdtemp, readdir, stat, statfs } from 'node:fs/promises'
+import { existsSync } from 'node:fs'
+import { chmod, mkdir, mkdtemp } from 'node:fs/promises'
 import { basename, join } from 'node:path'
 import { StoreError } from '#node/ports'
 import type { NodeStore, StoreUsage } from '#node/ports'
@@ -17,8 +21,10 @@ import { Transaction } from '#node/storage/store/transaction'
 import type { Changes, StorageBackend, StoreQuery, Removal, Step } from '#node/storage/store/transaction'
 import { Mutex } from '../mutex'
 import { newWriterId } from '../writerId'
-import { destroyDatabase, inUseError, isLocked, openDatabase } from './levelDatabase'
+import { destroyDatabase, openDatabase } from './levelDatabase'
 import type { Level } from './levelDatabase'
+import { diskFullError, toStoreError } from './levelErrors'
+import { diskUsage, hasSpaceToOpen } from './levelFiles'
 import {
   decodeBlock,
   decodeMeta,
@@ -51,12 +57,6 @@ const CHAIN_META_KEYS = ['m/final', BLOCK_COUNT_KEY]
 /** Number of keys read per call when counting blocks. Larger batches would only waste memory. */
 const KEY_BATCH_SIZE = 1000
 
-/**
- * A write that fails with less free space than this is taken for a full disk. LevelDB writes this
- * much at once when it turns its log into a table.
- */
-const FULL_DISK_BYTES = 4 * 1024 * 1024
-
 /** Returns the directory in which a replacement database is built. */
 const replacementPathOf = (directory: string): string => `${directory}-new`
 
@@ -88,13 +88,18 @@ export async function openLevelStore(directory: string, openWatermark: OpenWater
     return new BackendStore(backend, { openWatermark, ownerRecord: NO_OWNER_RECORD })
   } catch (error) {
     await db?.close().catch(() => undefined)
-    throw toStoreError(error, directory)
+    const failure = toStoreError(error, directory)
+    if (failure.code !== 'full') throw failure
+    throw new StoreError('full', `${failure.message} Free some space and start again.`)
   }
 }
 
 class LevelBackend implements StorageBackend {
   readonly newWriterId = newWriterId
   private blockCount = 0
+  /** Set from a failed write until the database has been reopened. */
+  private mustReopen = false
+  private isClosed = false
   private readonly mutex = new Mutex()
 
   constructor(
@@ -139,6 +144,7 @@ class LevelBackend implements StorageBackend {
 
   write<T>(step: (tx: Transaction) => Step<T>): Promise<T> {
     return this.runExclusive(async () => {
+      if (this.mustReopen) await this.reopen()
       const changes = new Transaction()
       const result = await runStep(step(changes), query => this.runQuery(query))
       await this.apply(changes)
@@ -230,7 +236,30 @@ class LevelBackend implements StorageBackend {
   }
 
   private batch(operations: Operation[]): Promise<void> {
-    return this.db.batch(operations, { sync: true })
+    return this.watchWrite(this.db.batch(operations, { sync: true }))
+  }
+
+  private async watchWrite(write: Promise<void>): Promise<void> {
+    try {
+      await write
+    } catch (error) {
+      this.mustReopen = true
+      throw error
+    }
+  }
+
+  /**
+   * Closes the database and opens it again. While the disk lacks the space for that, the database
+   * stays open, so that it can still be read.
+   */
+  private async reopen(): Promise<void> {
+    if (!(await hasSpaceToOpen(this.directory))) throw diskFullError(this.directory)
+    await this.db.close()
+    // If the folder has gone, as with an unplugged drive, an empty database must not take its place.
+    this.db = await openDatabase(this.directory, { createIfMissing: false })
+    // A write that failed only when it was flushed may be in the log after all.
+    this.blockCount = await this.countBlocks()
+    this.mustReopen = false
   }
 
   usage(): Promise<StoreUsage> {
@@ -253,12 +282,13 @@ class LevelBackend implements StorageBackend {
    */
   forgetChain(): Promise<void> {
     return this.runExclusive(async () => {
+      if (this.mustReopen) await this.reopen()
       if (await this.moveAside()) return
       // Delete the pointer to the final block first. If the rest is only partly deleted, the next
       // start discards the chain again.
       await this.batch(CHAIN_META_KEYS.map(del))
       this.blockCount = 0
-      for (const prefix of CHAIN_KEY_PREFIXES) await this.db.clear(prefixRange(`${prefix}/`))
+      for (const prefix of CHAIN_KEY_PREFIXES) await this.watchWrite(this.db.clear(prefixRange(`${prefix}/`)))
     })
   }
 
@@ -320,95 +350,29 @@ class LevelBackend implements StorageBackend {
 
   /** Waits for queued writes to finish before closing. */
   async close(): Promise<void> {
-    await this.runExclusive(() => this.db.close()).catch(() => undefined)
+    const close = (): Promise<void> => {
+      this.isClosed = true
+      return this.db.close()
+    }
+    await this.mutex.run(close, tooManyOperations).catch(() => undefined)
   }
 
   private runExclusive<T>(work: () => Promise<T>): Promise<T> {
-    return this.mutex.run(
-      async () => {
-        if (this.db.status !== 'open') throw new StoreError('closed', 'The store was closed.')
-        try {
-          return await work()
-        } catch (error) {
-          throw toStoreError(error, this.directory)
-        }
-      },
-      () => new StoreError('unavailable', 'The disk cannot keep up: too many database operations are waiting.')
-    )
+    return this.mutex.run(async () => {
+      if (this.isClosed) throw new StoreError('closed', 'The store was closed.')
+      try {
+        // An earlier attempt to open the database has failed.
+        if (this.db.status !== 'open') await this.reopen()
+        return await work()
+      } catch (error) {
+        throw toStoreError(error, this.directory)
+      }
+    }, tooManyOperations)
   }
 }
+
+const tooManyOperations = (): StoreError =>
+  new StoreError('unavailable', 'The disk cannot keep up: too many database operations are waiting.')
 
 /** Returns the part of a key after the last slash, which is a hash or a height. */
 const lastKeySegment = (key: string): string => key.slice(key.lastIndexOf('/') + 1)
-
-async function diskUsage(directory: string): Promise<{ usedBytes: number | null; quotaBytes: number | null }> {
-  try {
-    const names = await readdir(directory)
-    // Compaction may delete a file after it was listed. Such a file counts as 0 bytes.
-    const sizes = await Promise.all(
-      names.map(name =>
-        stat(join(directory, name)).then(
-          file => file.size,
-          () => 0
-        )
-      )
-    )
-    const usedBytes = sizes.reduce((sum, size) => sum + size, 0)
-    const fileSystem = await statfs(directory)
-    return { usedBytes, quotaBytes: usedBytes + fileSystem.bavail * fileSystem.bsize }
-  } catch {
-    return { usedBytes: null, quotaBytes: null }
-  }
-}
-
-/** LevelDB gives no error number, and on Windows its text is in the language of the system. */
-function isDiskFull(directory: string): boolean {
-  try {
-    const { bavail, bsize } = statfsSync(directory)
-    return bavail * bsize < FULL_DISK_BYTES
-  } catch {
-    return false
-  }
-}
-
-/**
- * Converts any error to a `StoreError`. Also checks `cause`, because LevelDB wraps the reason for a
- * failed open in its own error.
- */
-function toStoreError(error: unknown, directory: string): StoreError {
-  if (error instanceof StoreError) return error
-  const { code, message, cause } = Object(error) as {
-    code?: string
-    message?: string
-    cause?: { code?: string; message?: string }
-  }
-  const codes = [code, cause?.code]
-  const text = `${message ?? String(error)} ${cause?.message ?? ''}`
-  if (isLocked(error)) return inUseError(directory)
-  if (
-    codes.includes('EACCES') ||
-    codes.includes('EPERM') ||
-    codes.includes('EROFS') ||
-    /permission denied|read-only file system/i.test(text)
-  ) {
-    return new StoreError(
-      'denied',
-      `${directory} cannot be written: permission denied. Choose another directory with --data, or change its owner.`
-    )
-  }
-  if (codes.includes('ENOTDIR') || codes.includes('EEXIST'))
-    return new StoreError('denied', `${directory} is not a directory. Choose another one with --data.`)
-  if (
-    codes.includes('ENOSPC') ||
-    /no space left|quota exceeded/i.test(text) ||
-    (codes.includes('LEVEL_IO_ERROR') && isDiskFull(directory))
-  )
-    return new StoreError('full', `The disk that holds ${directory} is full. Free some space and start again.`)
-  if (codes.includes('LEVEL_CORRUPTION'))
-    return new StoreError(
-      'damaged',
-      `The database in ${directory} is damaged. Move it elsewhere and start again to download the chain from peers.`
-    )
-  if (codes.includes('LEVEL_DATABASE_NOT_OPEN')) return new StoreError('closed', 'The store was closed.')
-  return new StoreError('unavailable', `The database in ${directory} failed: ${text.trim()}`)
-}

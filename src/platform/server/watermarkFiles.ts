@@ -10,6 +10,8 @@ import { StoreError } from '#node/ports'
 import type { Identity } from '#node/ports'
 import { WatermarkStore } from '#node/storage/store/watermarkStore'
 import type { WatermarkFile, OpenWatermark } from '#node/storage/store/watermarkStore'
+import { isNoSpace } from './diskSpace'
+import { diskFullError } from './levelErrors'
 import { retryWhileLocked } from './lockedFiles'
 
 /** A watermark file holds two records in two disk sectors. Any further bytes are ignored. */
@@ -27,11 +29,12 @@ export function watermarksInFolder(
     const path = join(folder, fileNameOf(genesis, identity))
     try {
       await mkdir(folder, { recursive: true, mode: 0o700 })
-      return new WatermarkStore(new DiskWatermarkFile(await openOrCreate(path)), writer)
+      return new WatermarkStore(new DiskWatermarkFile(await openOrCreate(path), folder), writer)
     } catch (error) {
+      if (isNoSpace(error)) throw diskFullError(folder)
       throw new StoreError(
         'denied',
-        `${path} cannot be written (${(error as NodeJS.ErrnoException).code}). The node cannot vote safely without this file. Change its owner or free some disk space.`
+        `${path} cannot be written (${(error as NodeJS.ErrnoException).code}). The node cannot vote safely without this file. Change its owner.`
       )
     }
   }
@@ -76,7 +79,10 @@ async function syncFolder(path: string): Promise<void> {
 
 /** Needs no lock, because only the process that holds the database accesses its watermarks. */
 class DiskWatermarkFile implements WatermarkFile {
-  constructor(private readonly file: FileHandle) {}
+  constructor(
+    private readonly file: FileHandle,
+    private readonly folder: string
+  ) {}
 
   async read(): Promise<Uint8Array> {
     const bytes = new Uint8Array(FILE_BYTES)
@@ -87,8 +93,13 @@ class DiskWatermarkFile implements WatermarkFile {
   async update(change: Parameters<WatermarkFile['update']>[0]): Promise<void> {
     const write = change(await this.read())
     if (write === null) return
-    await this.file.write(write.bytes, 0, write.bytes.length, write.at)
-    await this.file.datasync()
+    try {
+      const { bytesWritten } = await this.file.write(write.bytes, 0, write.bytes.length, write.at)
+      if (bytesWritten < write.bytes.length) throw diskFullError(this.folder)
+      await this.file.datasync()
+    } catch (error) {
+      throw isNoSpace(error) ? diskFullError(this.folder) : error
+    }
   }
 
   close(): Promise<void> {

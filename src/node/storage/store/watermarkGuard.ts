@@ -66,6 +66,17 @@ export class WatermarkGuard {
       this.#addFinding({ code: 'no-mark' })
       return { owned: true, watermark: null }
     }
+    try {
+      await this.#reconcile(watermark)
+    } catch (error) {
+      // The next vote opens the file again, so a disk that stays full would use up the open files.
+      await watermark.close().catch(() => undefined)
+      throw error
+    }
+    return { owned: true, watermark }
+  }
+
+  async #reconcile(watermark: WatermarkStore): Promise<void> {
     // Read the watermark before the database. If another tab votes in between, the database then
     // appears newer than the watermark and is never mistaken for a stale one.
     const stored = await watermark.read()
@@ -74,7 +85,6 @@ export class WatermarkGuard {
     // If another database wrote the watermark last, it is left unchanged until this database
     // records a vote.
     if (!stored.foreign) await watermark.raise(known)
-    return { owned: true, watermark }
   }
 
   /**
