@@ -28,7 +28,7 @@ import {
   RELEASE_DE6050D3,
   scratchFolder
 } from './testing/released'
-import { exportOrImport } from './cli/exportImport'
+import { exportOrImport } from './cli/backup/exportImport'
 
 const PASSPHRASE = 'correct horse battery staple'
 const POLL = { timeout: scaledTimeout(20_000), interval: 50 }

@@ -1,12 +1,15 @@
 /**
  * Repeatedly injects faults into a running room and checks what survives. It crashes renderers,
  * kills the browser and the server with SIGKILL during writes, erases databases, fills the storage
- * quota, and runs two tabs with the same key.
+ * quota and the server's disk, and runs two tabs with the same key.
  *
  * No write may be torn, no final block lost and no vote signed twice. Every node must catch up
  * again with its old identity, unless its database was erased.
  */
 import type { BrowserContext, Page } from 'playwright-core'
+import { openLevelStore } from '#platform/server/levelStore'
+import { storeDirectory } from '#server/node/dataDirectory'
+import type { SmallDisk } from '#server/testing/smallDisk'
 import { fillQuota, inspectDatabase, freeQuota, wipeDatabase } from './database'
 import { crashTab } from './tabFaults'
 import { joinTab, serverStatus, status, waitForStatus } from './node'
@@ -29,6 +32,10 @@ const TIMEOUT_MS = 180_000
  */
 const MAX_PAUSE_MS = 1500
 const QUOTA_BYTES = 20 * 1024 * 1024
+/** The most space that a filled disk has left, so that any of the next few writes may be the one that fails. */
+const MAX_LEFT_BYTES = 16 * 1024
+/** The number of blocks that the server finalises between a full disk and the kill. */
+const BLOCKS_AFTER_FULL_DISK = 10
 /**
  * The number of blocks between two reads of the logs of the tabs that share a key. Each log covers
  * more blocks than this, so no entry is missed.
@@ -98,9 +105,12 @@ export class KillHarness {
     private readonly random: () => number
   ) {}
 
-  /** Starts a server and three tabs of one browser, and waits until all four are validators. */
-  static async open(seed: number): Promise<KillHarness> {
-    const server = await startServer({ intervalMs: BLOCK_INTERVAL_MS })
+  /**
+   * Starts a server and three tabs of one browser, and waits until all four are validators.
+   * @param dataDir the server's data folder, which the caller then removes
+   */
+  static async open(seed: number, dataDir?: string): Promise<KillHarness> {
+    const server = await startServer({ intervalMs: BLOCK_INTERVAL_MS, dataDir })
     const profile = await ProfileBrowser.create()
     const harness = new KillHarness(server, profile, await profile.start(), seededRandom(seed))
     await harness.#openTabs()
@@ -156,6 +166,33 @@ export class KillHarness {
       this.server = await startServer({ port, dataDir })
       return since
     })
+  }
+
+  /**
+   * Fills the server's disk until its writes fail, frees it, and kills the server some blocks later. The
+   * database is read before the restart, because the tabs would supply any blocks that it has lost.
+   */
+  async fillServerDisk(disk: SmallDisk, times: number): Promise<KillStats> {
+    let lost = 0
+    const stats = await this.#repeat(times, async () => {
+      const { dataDir, port, url } = this.server
+      const read = () => serverStatus(url)
+      disk.fill(Math.floor(this.random() * MAX_LEFT_BYTES))
+      await waitFor('the server to report a full disk', read, ({ storage }) => storage?.state === 'full', TIMEOUT_MS)
+      disk.free()
+      const freed = await waitFor('the server to write', read, ({ storage }) => storage?.state !== 'full', TIMEOUT_MS)
+      const required = freed.finalHeight + BLOCKS_AFTER_FULL_DISK
+      // The newest final blocks may still be on their way to the disk.
+      await waitFor('the room to continue', read, ({ finalHeight }) => finalHeight > required + 2, TIMEOUT_MS)
+      await this.server.kill()
+      const store = await openLevelStore(storeDirectory(dataDir), null)
+      lost += Math.max(0, required - (await store.load())!.final.height)
+      await store.close()
+      const since = Date.now()
+      this.server = await startServer({ port, dataDir })
+      return since
+    })
+    return { ...stats, lost: stats.lost + lost }
   }
 
   /**

@@ -40,6 +40,7 @@ export interface NodeStatus {
   registration: { registeredAt: number | null }
   quorum: { validators: number; weight: number; present: number; needed: number }
   mempool: number
+  storage?: { state: 'ok' | 'low' | 'full' | 'failing' }
 }
 
 /** The part of `quorumble.mining()` that the specs rely on. */

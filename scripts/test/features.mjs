@@ -102,7 +102,7 @@ export const FEATURES = {
   questions: { sources: [`${PAGE}/classroom/questions/`], specs: ['classQuestions', 'classWifi'] },
   server: {
     sources: ['server/http/', 'server/node/', 'server/address/', 'server/server.', 'src/platform/server/'],
-    specs: ['serverRestart', 'reverseProxy', 'classAddress', 'emptyRoom']
+    specs: ['serverRestart', 'serverStorage', 'reverseProxy', 'classAddress', 'emptyRoom']
   },
   package: { sources: ['scripts/build/', 'server/cli/'], specs: ['installed', 'installedTestnet'] },
   grading: {

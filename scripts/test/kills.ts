@@ -1,15 +1,19 @@
 /**
  * Tests crash recovery. It kills running tabs, browsers and servers, erases databases, fills the
- * disk and makes two tabs sign with one key, then prints what survived.
+ * browser's quota and the server's disk, and makes two tabs sign with one key, then prints what survived.
  *
  * Usage: `npm run kills [-- --renderers N --browsers N --servers N --wiped N --full N
- * --twin-heights N --minutes M --seed S]`
+ * --server-full N --twin-heights N --minutes M --seed S]`
  *
  * The exit code is 1 after a torn write, a lost final block or a double vote, or if the time limit
  * ends the run early.
  */
 import { KillHarness, type KillStats } from '#e2e/support/killHarness'
+import { createSmallDisk, hasSmallDisks } from '#server/testing/smallDisk'
 import { parseFlags } from '../build/parseFlags.mjs'
+
+/** The size of the server's disk, which holds the chain of the longest run. */
+const DISK_MEGABYTES = 256
 
 const { values } = parseFlags({
   options: {
@@ -18,6 +22,7 @@ const { values } = parseFlags({
     servers: { type: 'string', default: '100' },
     wiped: { type: 'string', default: '10' },
     full: { type: 'string', default: '5' },
+    'server-full': { type: 'string', default: '20' },
     'twin-heights': { type: 'string', default: '1000' },
     minutes: { type: 'string', default: '120' },
     seed: { type: 'string', default: '1' }
@@ -30,8 +35,17 @@ for (const [name, text] of Object.entries(values)) {
   process.exit(2)
 }
 
+const fillsDisk = Number(values['server-full']) > 0
+if (fillsDisk && !hasSmallDisks()) {
+  console.error(
+    'Filling the server’s disk needs Linux with user namespaces. To run the other faults, add --server-full 0.'
+  )
+  process.exit(2)
+}
+
+const disk = fillsDisk ? await createSmallDisk(DISK_MEGABYTES) : null
 const deadline = Date.now() + Number(values.minutes) * 60_000
-const harness = await KillHarness.open(Number(values.seed))
+const harness = await KillHarness.open(Number(values.seed), disk?.path)
 let failures = 0
 try {
   const rows: [string, number, (kills: number) => Promise<KillStats>][] = [
@@ -39,7 +53,8 @@ try {
     ['browser killed', Number(values.browsers), kills => harness.killBrowsers(kills)],
     ['server killed', Number(values.servers), kills => harness.killServers(kills)],
     ['database erased', Number(values.wiped), kills => harness.wipeDatabases(kills)],
-    ['disk full', Number(values.full), times => harness.exhaustQuota(times)]
+    ['quota used up', Number(values.full), times => harness.exhaustQuota(times)],
+    ['server disk full', Number(values['server-full']), times => harness.fillServerDisk(disk!, times)]
   ]
   console.log(
     'fault             kills  torn  lost finals  double votes    databases discarded  back at the tip slowest (s)'
@@ -70,5 +85,6 @@ try {
   }
 } finally {
   await harness.close()
+  await disk?.remove()
 }
 process.exitCode = failures === 0 ? 0 : 1

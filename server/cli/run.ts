@@ -31,7 +31,8 @@ export async function run(openNode: OpenNode, dataDirectory: string | null = DEF
       onShutdown(() => Promise.reject(new StartError('The command was stopped before it had finished.')))
     if (options.replay !== null)
       return printLine(await (await import('./replay')).replayRecording(options, options.replay))
-    if (options.transfer !== null) return printLine(await (await import('./exportImport')).exportOrImport(options))
+    if (options.transfer !== null)
+      return printLine(await (await import('./backup/exportImport')).exportOrImport(options))
     const server = await runUntilShutdown(() => startServer(options, openNode))
     const terminal = (): Terminal => ({
       isTTY: process.stdout.isTTY,

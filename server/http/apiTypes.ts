@@ -22,7 +22,7 @@ import type { BlockDetail, Candidate, TransactionView } from '#bridge/views/chai
 import type { ListPage } from '#bridge/views/lists'
 import type { PeerView } from '#bridge/views/network'
 import type { MiningStatus } from '#bridge/views/production'
-import type { ReasonCode, Status } from '#bridge/views/status'
+import type { ReasonCode, Status, StorageStatus } from '#bridge/views/status'
 import type { ProofFile } from '#core/proofs/proofFile'
 
 /** An API error, with a stable code and a message that gives the cause and the remedy. */
@@ -104,6 +104,6 @@ export interface ApiResponses {
   sendAppCommand: ClassApps
   getClassHistory: ClassFrame[]
   getOpenApi: Record<string, unknown>
-  getHealth: { ok: true; height: number; finalHeight: number; paused: boolean }
+  getHealth: { ok: true; height: number; finalHeight: number; paused: boolean; storage: StorageStatus['state'] }
   getMetrics: string
 }

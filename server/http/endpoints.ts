@@ -450,7 +450,7 @@ If the node stops, the room changes or a block is no longer stored, the stream c
     summary: 'Check that the node works',
     errors: { 503: ['starting', 'stalled'] },
     description:
-      'Liveness check: 200 while the node works, otherwise 503 with the reason. A [paused room](../HOSTING.md#when-the-room-pauses) answers 200 with `paused: true`, because restarting the server would not resume it.',
+      'Liveness check: 200 while the node works, otherwise 503 with the reason. A [paused room](../HOSTING.md#when-the-room-pauses) answers 200 with `paused: true`, because restarting the server would not resume it. So does a server whose [disk is full](../HOSTING.md#disk-space), with `storage: "full"`.',
     example: '/healthz'
   },
   {

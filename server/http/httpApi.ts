@@ -138,8 +138,14 @@ function health({ classroom, node, now }: HttpApiInit, request: IncomingMessage,
       message: `The node has not ticked for ${Math.round(age / 1000)} s. Restart the server.`
     })
   else {
-    const { height, finalHeight, paused } = currentNode.status()
-    const body: ApiResponses['getHealth'] = { ok: true, height, finalHeight, paused: paused !== null }
-    sendJson(request, response, 200, body)
+    const { height, finalHeight, paused, storage } = currentNode.status()
+    const body: ApiResponses['getHealth'] = {
+      ok: true,
+      height,
+      finalHeight,
+      paused: paused !== null,
+      storage: storage?.state ?? 'ok'
+    }
+    sendJson(request, response, 200, body, CORS_HEADERS)
   }
 }

@@ -130,6 +130,11 @@ export function createMetrics(
   gauge('store_blocks', 'Blocks in the store.', n => n.slices().storage.blocks)
   gauge('store_used_bytes', 'Disk space used by the store, or -1 if unknown.', n => n.slices().storage.usedBytes ?? -1)
   gauge(
+    'store_free_bytes',
+    'Free space of the disk that holds the store, or -1 if unknown.',
+    n => n.status().storage?.freeBytes ?? -1
+  )
+  gauge(
     'store_troubles',
     'Current storage problems, including those found at start-up.',
     n => n.slices().storage.problems.length

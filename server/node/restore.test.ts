@@ -1,17 +1,15 @@
 /** Checks that a real single-validator server continues from a backup taken at any moment. */
 import '#platform/server/polyfills'
 import { join } from 'node:path'
-import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
+import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'
-import type { NodeRuntime } from '#node/runtime/nodeRuntime'
-import { openNode } from './openNode'
 import { readOptions } from '../cli/options/options'
-import { openStore, startServer } from '../server'
+import { openStore } from '../server'
 import { freshServerIdentity } from './serverKey'
+import { POLL, serve } from '../testing/inProcessServer'
 import { scratchFolder } from '../testing/released'
-import { exportOrImport } from '../cli/exportImport'
+import { exportOrImport } from '../cli/backup/exportImport'
 
-const POLL = { timeout: scaledTimeout(60_000), interval: 50 }
 const SLOW = { tags: 'slow', timeout: scaledTimeout(120_000) }
 
 let output = ''
@@ -29,23 +27,6 @@ const options = (name, ...args) => ({
 })
 const backUp = name => exportOrImport(options(name, '--export', join(folder, 'backup'), '--with-key'))
 const restore = (name, ...args) => exportOrImport(options(name, '--import', join(folder, 'backup'), ...args))
-
-async function serve(serverOptions, prepare = () => undefined) {
-  let node: NodeRuntime
-  const open = async (store, given) => {
-    prepare(store)
-    const opened = await openNode(store, given)
-    node = opened.node
-    return opened
-  }
-  const server = await startServer(serverOptions, open, join(folder, 'no page'))
-  let stopped
-  const stop = () => (stopped ??= server.stop())
-  onTestFinished(stop)
-  const finalises = (blocks: number) =>
-    expect.poll(() => node.status().finalHeight, POLL).toBeGreaterThanOrEqual(node.status().finalHeight + blocks)
-  return { node, stop, finalises, get: path => fetch(`http://127.0.0.1:${server.port}${path}`) }
-}
 
 /**
  * Runs a server until a store write satisfies `isLast`, drops all later writes, and stops the

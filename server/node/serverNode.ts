@@ -28,6 +28,8 @@ export interface ServerNode {
    * exposes each of them.
    */
   readonly counters: Readonly<Record<string, number>>
+  /** The reason why writes are failing, which may name a folder. Null while they succeed. */
+  readonly storeFailure?: string | null
   status(): Status
   mining(): MiningStatus
   slices(): NodeSlices

@@ -1,5 +1,5 @@
 /**
- * Watches one room for the operator. It reports when the room loses its quorum, forces a restart if
+ * Watches one room for the operator. It reports a full disk and a lost quorum, forces a restart if
  * `--re-anchor` was given, and asks the server for a new room when one is needed.
  */
 import type { HostControls } from '#node/runtime/classroom/classHost'
@@ -9,11 +9,17 @@ import { forceRestart } from './forcedRestart'
 import { mayReplaceRoom } from './newRoom'
 import type { ServerOptions } from '../cli/options/options'
 import { PauseReporter } from '../cli/pauseReporter'
+import { isStorageFailing, StorageReporter } from '../cli/storageReporter'
 import type { ServerNode } from './serverNode'
-import { printLine } from '#platform/server/output'
+import { printError, printLine } from '#platform/server/output'
 
 /** How often the room's status is read. */
 const WATCH_MS = 1000
+/**
+ * How long a pause is put down to the disk after its writes succeed again. The room needs this time to
+ * finish the round that it has backed off from.
+ */
+const RESUME_AFTER_STORAGE_MS = 120_000
 
 interface Host {
   isClassRunning(): boolean
@@ -32,8 +38,14 @@ export function supervise(
       if (!ended.signal.aborted) console.error(error)
     })
   const reporter = new PauseReporter(status => mayReplaceRoom(status, options))
+  const storageReporter = new StorageReporter(options.dataDirectory)
+  let storageFailedAt = -Infinity
   const timer = setInterval(() => {
     const status = node.status()
+    for (const line of storageReporter.update(status, node.storeFailure ?? null)) printError(line)
+    if (isStorageFailing(status)) storageFailedAt = performance.now()
+    // Neither a forced restart nor a new room is a remedy for a full disk.
+    if (status.paused !== null && performance.now() < storageFailedAt + RESUME_AFTER_STORAGE_MS) return
     for (const line of reporter.update(status)) printLine(line)
     if (shouldStartNewRoom(status.paused, status.at) && mayReplaceRoom(status, options) && !host.isClassRunning())
       host.replaceRoom(status)

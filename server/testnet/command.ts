@@ -8,12 +8,15 @@ import { LOG_FLAG } from '../cli/nodeLog'
 import { readFamily, readHost } from '../cli/options/optionValues'
 import { runUntilShutdown } from '../cli/process/shutdown'
 import { StartError } from '../cli/startError'
+import { isStorageFailing, StorageReporter } from '../cli/storageReporter'
 import { startTestnet } from '../library/library'
 import { exposureWarning, formatSummary, summarise } from './commandOutput'
-import type { TestnetOptions } from './types'
+import type { Testnet, TestnetOptions } from './types'
 
 /** Unlike the library, the command has a fixed port, so that its address survives a restart. */
 const DEFAULT_PORT = 8080
+/** How often the state of the disk is read. */
+const STORAGE_WATCH_MS = 1000
 
 export const TESTNET_FLAGS = {
   nodes: { value: '<number>', help: 'number of validators (default: 4)' },
@@ -101,6 +104,17 @@ export async function runTestnetCommand(args: readonly string[]): Promise<void> 
   const warning = exposureWarning(options.host!)
   if (warning !== null) printError(warning)
   for (const refusal of refusedPortWarnings(net.url)) printError(refusal)
+  if (options.data !== undefined) reportStorage(net, options.data)
+}
+
+/** All the nodes share one disk, so the one with the worst news speaks for them. */
+function reportStorage({ nodes }: Testnet, folder: string): void {
+  const reporter = new StorageReporter(folder)
+  setInterval(() => {
+    const statuses = nodes.filter(({ running }) => running).map(node => node.status())
+    const worst = statuses.find(isStorageFailing) ?? statuses[0]
+    if (worst !== undefined) for (const line of reporter.update(worst, null)) printError(line)
+  }, STORAGE_WATCH_MS).unref()
 }
 
 /** The library's messages name its own options, or the server's variables, instead of these flags. */

@@ -304,6 +304,13 @@ export const EMPTY_BATCH: Readonly<CommitBatch> = {
   removeBlocks: []
 }
 
+/** Everything that a store holds for some consecutive heights, each list in ascending height. */
+export interface StoredHistory {
+  /** A height can have several blocks, if a crash has left a rival of the final one behind. */
+  blocks: StoredBlock[]
+  certificates: StoredCertificate[]
+}
+
 export interface StoreUsage {
   /**
    * 'memory' means that the browser denied storage, so the data lasts only until the tab closes.
@@ -472,6 +479,8 @@ export interface NodeStore {
   range(fromHeight: number, count: number): Promise<StoredBlock[]>
   /** Returns final blocks below `beforeHeight` that affect this agent or meme, newest first. */
   blocksOf(subject: string, beforeHeight: number, count: number): Promise<StoredBlock[]>
+  /** Returns the newest stored heights below `beforeHeight`. It has no blocks only if there are none. */
+  history(beforeHeight: number): Promise<StoredHistory>
   certificate(kind: 'notarise' | 'finalise', height: number): Promise<StoredCertificate | null>
   /** Returns state headers in ascending height. */
   stateHeaders(fromHeight: number, count: number): Promise<StoredStateHeader[]>

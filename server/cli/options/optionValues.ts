@@ -19,7 +19,9 @@ export interface Guest {
   name: string
 }
 
-export type Transfer = { kind: 'export'; file: string; withKey: boolean } | { kind: 'import'; file: string }
+export type Transfer =
+  | { kind: 'export'; file: string; withKey: boolean; omitsHistory?: true }
+  | { kind: 'import'; file: string }
 
 export const MEMBERSHIP_NAMES = ['open', 'invited', 'stake', 'space'] as const
 export type Membership = (typeof MEMBERSHIP_NAMES)[number]
@@ -196,13 +198,16 @@ export function readMembership(text: string | undefined): Membership | null {
 export function readTransfer(
   exported: string | undefined,
   imported: string | undefined,
-  withKey: boolean
+  withKey: boolean,
+  omitsHistory: boolean
 ): Transfer | null {
   if (exported !== undefined && imported !== undefined)
     throw new StartError('--export and --import cannot be combined. Give only one of them.')
   if (withKey && exported === undefined)
     throw new StartError('--with-key requires --export. Add --export <file>, or leave out --with-key.')
-  if (exported !== undefined) return { kind: 'export', file: exported, withKey }
+  if (omitsHistory && exported === undefined)
+    throw new StartError('--without-history requires --export. To make a server delete old blocks, use --role full.')
+  if (exported !== undefined) return { kind: 'export', file: exported, withKey, ...(omitsHistory && { omitsHistory }) }
   return imported === undefined ? null : { kind: 'import', file: imported }
 }
 

@@ -196,7 +196,7 @@ export function readOptions(
     log: readLogLevel(flags.log),
     record: flags.record || null,
     replay: flags.replay ?? flags.relive ?? null,
-    transfer: readTransfer(flags.export, flags.import, flags['with-key'] ?? false),
+    transfer: readTransfer(flags.export, flags.import, flags['with-key'] ?? false, flags['without-history'] ?? false),
     ...readPassphrase(env),
     openKey: flags['open-key'] ?? false
   }

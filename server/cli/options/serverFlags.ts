@@ -154,8 +154,9 @@ export const SERVER_FLAGS = {
       'force a paused room to restart with those present. ' +
       'History is kept, but blocks finalised elsewhere would be lost'
   },
-  export: { value: '<file>', help: 'export the node to a file and exit' },
+  export: { value: '<file>', help: 'export the node and its history to a file and exit' },
   'with-key': { help: "include the node's key in the file that --export writes" },
+  'without-history': { help: 'make --export leave out the blocks before the newest snapshot' },
   import: { value: '<file>', help: 'verify an exported node, import it and exit' },
   log: { ...LOG_FLAG, env: 'QUORUMBLE_LOG' },
   record: {

@@ -102,6 +102,8 @@
         const remedy = namesCause ? `${pauseText.missing(c.missing)} ${pauseText.resumes}` : pauseText.resumesWhenVoting
         return `${pauseText.heading} ${whyText.room.nothingFinal(since)}. ${remedy}`
       }
+      case 'server-disk-full':
+        return `${pauseText.heading} ${pauseText.diskFull} ${pauseText.tellOperator}`
       case 'no-quorum':
         return `${whyText.room.banner(since, c.needed - c.present, c.needed, c.weight)} ${waitingText}`
       case 'called':

@@ -4,6 +4,7 @@
   import { appView } from '../features/apps/appView.svelte'
   import { Student } from '../features/classroom/student/student.svelte'
   import StudentPanel from '../features/classroom/student/StudentPanel.svelte'
+  import { watchServerDisk } from '../features/connection/serverDisk.svelte'
   import { serverLink } from '../features/connection/serverLink.svelte'
   import { watchServerLink } from '../features/connection/watchServerLink'
   import { watchGoals } from '../features/goals/reachedGoals.svelte'
@@ -27,6 +28,7 @@
   const hasOwnSummary = $derived(router.route.screen === 'testnet' && session.settings.isInTestnet)
   const showsBanner = $derived(!hasOwnSummary && (!student.explainsRoom || serverLink.isIsolated))
   onMount(() => watchServerLink(session.tab))
+  watchServerDisk(session.tab)
   resumePracticeNodes(session)
   recallExtraNodesWhenPaused(session)
   quietenBotsInClass(session)

@@ -30,6 +30,8 @@ export type Condition =
    * absent validators.
    */
   | { kind: 'paused'; missing: readonly string[] }
+  /** The room has stalled, and its server cannot vote because its disk is full. */
+  | { kind: 'server-disk-full' }
   | { kind: 'no-quorum'; present: number; weight: number; needed: number }
   /**
    * The validators have stopped voting because the room's authority began a recovery, and has
@@ -58,6 +60,7 @@ export interface ConditionInput {
   /** `navigator.onLine`. */
   browserOnline: boolean
   serverLink: ServerLink
+  isServerDiskFull: boolean
   /** Time since a peer was last connected. */
   noPeersMs: number
   /** The duration of this tab's last suspension, in ms. It is 0 once the node has caught up. */
@@ -92,6 +95,7 @@ export function conditionOf(input: ConditionInput): Condition {
   if (input.sleptMs > 0 && behind > 0) return { kind: 'asleep', sleptMs: input.sleptMs, behind }
   if (status.syncing !== null) return { kind: 'fetching', sync: status.syncing }
   if (status.reasonCode === 'syncing') return { kind: 'syncing', behind }
+  if (input.isServerDiskFull && !isCutOff(peers)) return { kind: 'server-disk-full' }
   if (input.missingInPause !== null && !isCutOff(peers)) return { kind: 'paused', missing: input.missingInPause }
   if (storage?.kind === 'memory') return { kind: 'storage-denied' }
   if (storage !== null && isStorageNearlyFull(storage))

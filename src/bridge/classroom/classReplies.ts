@@ -216,7 +216,12 @@ const BoardFields = objectOf<Omit<Class.ClassBoard, 'joinCode' | 'rewoundTo'>>({
   tentative: v.optional(Blocks),
   tally: v.optional(Tally),
   paused: v.nullish(
-    objectOf<Class.ClassPause>({ missing: Texts, returned: v.optional(Texts), votesToResume: v.optional(Finite) })
+    objectOf<Class.ClassPause>({
+      missing: Texts,
+      returned: v.optional(Texts),
+      votesToResume: v.optional(Finite),
+      isDiskFull: v.optional(v.literal(true))
+    })
   ),
   simulated: v.optional(Simulation),
   app: v.optional(App),

@@ -286,6 +286,8 @@ export interface ClassPause {
   returned?: string[]
   /** The votes that must be present for the room to resume by itself. */
   votesToResume?: number
+  /** Set while the server cannot vote because its disk is full. A forced restart would not help. */
+  isDiskFull?: true
 }
 
 /** The committee of a room that has more members than seats. */

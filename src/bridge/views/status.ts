@@ -101,6 +101,8 @@ export interface Status {
    */
   paused: PauseView | null
   mempool: number
+  /** Whether the node can store its blocks and votes. Simulated nodes and servers up to 0.8.0 omit it. */
+  storage?: StorageStatus
   /**
    * The progress of state sync, which fetches a recent state instead of the blocks that led to it.
    * Null if no state sync is running.
@@ -148,6 +150,18 @@ export interface ConnectionView {
     | 'server-unreachable'
     | 'server-full'
     | 'stopped'
+  /** The state as a sentence, with the remedy. */
+  message: string
+}
+
+/**
+ * The state of a node's storage. The node does not vote while it is `full` or `failing`, and resumes by
+ * itself once a write succeeds. `low` means that a disk has less than 1 GB free.
+ */
+export interface StorageStatus {
+  state: 'ok' | 'low' | 'full' | 'failing'
+  /** The free space of the disk that holds the node's data. Null in a browser, or if it is not known. */
+  freeBytes: number | null
   /** The state as a sentence, with the remedy. */
   message: string
 }

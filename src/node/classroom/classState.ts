@@ -486,7 +486,7 @@ export class ClassState {
    * the server's node is suspended for an experiment, because that node then cannot see the room.
    */
   #paused(students: readonly ClassStudent[], now: number): ClassPause | null {
-    const { missing, votesToResume } = this.snapshot
+    const { isDiskFull, missing, votesToResume } = this.snapshot
     if (missing === null || this.shouldSuspendHost || now < this.#reconnectedAt) return null
     const entries = missing.map(({ publicKey, name }) => {
       const holder = this.roster.holderOf(publicKey)
@@ -495,7 +495,12 @@ export class ClassState {
       return { name: student?.name ?? name, isBack: isBack && !this.roster.isRemoved(student.publicKey) }
     })
     const returned = entries.filter(({ isBack }) => isBack).map(({ name }) => name)
-    return { missing: entries.map(({ name }) => name), votesToResume, ...(returned.length > 0 && { returned }) }
+    return {
+      missing: entries.map(({ name }) => name),
+      votesToResume,
+      ...(returned.length > 0 && { returned }),
+      ...(isDiskFull === true && { isDiskFull })
+    }
   }
 
   board(now: number): ClassBoard {

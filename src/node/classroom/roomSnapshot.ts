@@ -29,6 +29,7 @@ export interface RoomSnapshot extends FinalityView {
   missing: readonly { publicKey: Hex; name: string }[] | null
   /** The votes that must be present for a paused room to resume by itself. */
   votesToResume?: number
+  isDiskFull?: boolean
 }
 
 /** The host's own node, which observes the room and belongs to no student. */
@@ -59,7 +60,7 @@ export function roomSnapshotOf(
   address: string,
   above: number
 ): RoomSnapshot {
-  const { family, networkId, paused, publicKey, room, roomAheadMs } = node.status()
+  const { family, networkId, paused, publicKey, room, roomAheadMs, storage } = node.status()
   const finality = node.finality?.(above) ?? NO_VOTES
   return {
     ...finality,
@@ -75,6 +76,7 @@ export function roomSnapshotOf(
     agents,
     self: publicKey,
     missing: paused?.missing ?? null,
+    isDiskFull: storage?.state === 'full',
     votesToResume: paused === null ? undefined : votesToResume(room.recovery, totalWeight(finality.weights))
   }
 }

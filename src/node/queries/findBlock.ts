@@ -42,7 +42,7 @@ export function unknownBlock(heightOrHash: number | string): ApiFailure {
 export const prunedBlock = (height: number): ApiFailure => ({
   ok: false,
   code: 'unknown-block',
-  message: `Block ${height} is older than the blocks this node stores, and no peer has supplied it. The room’s server archives all blocks, so try again when you are connected to it.`
+  message: `Block ${height} is older than the blocks this node stores, and no peer has supplied it. Only a node that has archived the room since that block has it. The room’s server does so by default.`
 })
 
 /** A block and its certificates. */

@@ -1,6 +1,8 @@
 /** User-facing descriptions of storage problems, each with its effect and remedy. */
 import type { Limitation } from '#bridge/views/diagnostics'
-import type { StoreError, StoreFinding } from '../ports'
+import type { StorageStatus } from '#bridge/views/status'
+import type { StoreError, StoreFinding, StoreUsage } from '../ports'
+import { LOW_SPACE_BYTES } from './lowSpace'
 
 /** Describes a problem that the store has detected since it was opened. */
 export function findingText(finding: StoreFinding): Limitation {
@@ -45,9 +47,38 @@ const REMEDIES: Record<StoreError['code'], string> = {
   unavailable: 'Reload the page; if that does not help, export the key and erase this agent.'
 }
 
+const ABSTAINS = 'This node abstains from voting until a write succeeds.'
+const FREE_SPACE = 'Free some space and leave the node running: it resumes by itself and loses nothing.'
+
+/** Announces that writes have begun to fail. */
+export const writeFailureText = ({ code, message }: StoreError, kind: StoreUsage['kind']): string =>
+  code === 'full' && kind === 'disk' ? `${message} ${ABSTAINS} ${FREE_SPACE}` : `${message} ${ABSTAINS}`
+
+export const lowSpaceText = (freeBytes: number): string =>
+  `The disk that holds this node’s data has only ${Math.floor(freeBytes / 1_000_000)} MB free. Free some space, because the node cannot vote while the disk is full.`
+
+/** Anyone can read a server's status, so its messages name no folder. */
+export function storageStatus(
+  error: StoreError | null,
+  kind: StoreUsage['kind'],
+  freeBytes: number | null
+): StorageStatus {
+  if (error?.code === 'full') {
+    const message =
+      kind === 'disk'
+        ? `The disk that holds this node’s data is full, so the node does not vote. ${FREE_SPACE}`
+        : `This browser’s storage is full, so the node does not vote. ${REMEDIES.full}`
+    return { state: 'full', freeBytes, message }
+  }
+  if (error !== null) return { state: 'failing', freeBytes, message: `Storage writes are failing. ${ABSTAINS}` }
+  if (freeBytes !== null && freeBytes < LOW_SPACE_BYTES)
+    return { state: 'low', freeBytes, message: lowSpaceText(freeBytes) }
+  return { state: 'ok', freeBytes, message: 'Storage is working.' }
+}
+
 /** Describes the error from the last failed write. */
 export const writeErrorText = ({ code, message }: StoreError): Limitation => ({
   what: 'Storage writes are failing',
-  effect: `${message} This node abstains from voting until a write succeeds.`,
+  effect: `${message} ${ABSTAINS}`,
   remedy: REMEDIES[code]
 })

@@ -52,6 +52,19 @@ describe('StoreWriter', () => {
     expect(writer.view(CACHE).kind).toBe('memory')
   })
 
+  it('deletes nothing from a server’s full disk, and prunes a former archive in steps', async () => {
+    const store = new MemoryStore()
+    const usage = { ...(await store.usage()), kind: 'disk', lowestBlock: 1, quotaBytes: null } as const
+    vi.spyOn(store, 'usage').mockResolvedValue(usage)
+    const write = vi.spyOn(store, 'commit').mockRejectedValueOnce(new StoreError('full', 'No room.'))
+    const { writer, retry } = setUp(store, true)
+    writer.commit(commit(1))
+    await vi.waitFor(() => expect(writer.status().state).toBe('full'))
+    writer.commit(commit(2, { pruneBelow: 15_000_000 }))
+    await retry()
+    expect(write.mock.calls.map(([batch]) => batch.pruneBelow)).toEqual([0, 0, 5001])
+  })
+
   it('frees space on a full disk by deleting blocks below the newest snapshot, warns the user and loses no new blocks', async () => {
     const store = new MemoryStore(new MemoryDatabase(1000))
     await store.init(new Uint8Array(1))

@@ -5,11 +5,13 @@
  * and reports errors with their cause and remedy. It makes no consensus decisions.
  */
 import type { Limitation, StorageView } from '#bridge/views/diagnostics'
+import type { StorageStatus } from '#bridge/views/status'
 import type { VoteOutcome, VoteRow } from '#core/consensus/voteGuard'
 import type { Clock } from '../clock'
 import { EMPTY_BATCH, StoreError } from '../ports'
 import type { CommitBatch, NodeStore, StoredBlock, StoredChunk, StoredSnapshot, StoreUsage } from '../ports'
-import { findingText, writeErrorText } from './storageWarnings'
+import { LowSpaceWatch } from './lowSpace'
+import { findingText, lowSpaceText, storageStatus, writeErrorText, writeFailureText } from './storageWarnings'
 
 /** The delay before a failed write is retried. */
 const RETRY_MS = 2000
@@ -42,6 +44,12 @@ const BUDGET_SHARE = 0.5
  */
 const ALL_BELOW_SNAPSHOT = Number.MAX_SAFE_INTEGER
 
+/**
+ * The most heights that one write prunes from a disk. An archive that becomes a full node has millions,
+ * whose keys would not fit in memory, and votes wait for the write.
+ */
+const MAX_PRUNED_AT_ONCE = 5000
+
 export interface StoreReporter {
   notify(kind: 'warning' | 'error' | 'sync', text: string): void
   log(text: string): void
@@ -71,12 +79,13 @@ export class StoreWriter {
   #usage: StoreUsage = { kind: 'disk', usedBytes: null, quotaBytes: null, persisted: null, blocks: 0, lowestBlock: 0 }
   #snapshots: StorageView['snapshots'] = []
   #prunedTo = 0
+  readonly #lowSpace = new LowSpaceWatch()
   /** The storage problems that have already been reported to the user. */
   readonly #findings: Limitation[] = []
 
   /**
    * @param clock a clock whose timers are cancelled when the node stops
-   * @param isArchive true if blocks are pruned only when the disk is full
+   * @param isArchive true if no budget limits the number of stored blocks
    */
   constructor(
     private readonly store: NodeStore,
@@ -88,6 +97,10 @@ export class StoreWriter {
   /** Whether the last write succeeded. While it is false, vote records cannot be stored. */
   get isHealthy(): boolean {
     return this.#error === null
+  }
+
+  get failure(): string | null {
+    return this.#error?.message ?? null
   }
 
   /**
@@ -226,8 +239,7 @@ export class StoreWriter {
     this.#isWriting = true
     this.#lastWriteFailed = false
     for (let batch = this.#queue[0]; batch !== undefined; batch = this.#queue[0]) {
-      const { pruneBelow } = batch
-      const ready = this.#overBudget() ? { ...batch, pruneBelow: Math.max(pruneBelow, ALL_BELOW_SNAPSHOT) } : batch
+      const ready = this.#withPruning(batch)
       try {
         await this.#withPruneRetry(() => this.store.commit(ready))
         this.#queue.shift()
@@ -241,6 +253,14 @@ export class StoreWriter {
       }
     }
     this.#isWriting = false
+  }
+
+  /** Prunes more than the batch asks for if the store is over budget, and less if that would be too much at once. */
+  #withPruning(batch: CommitBatch): CommitBatch {
+    const { kind, lowestBlock } = this.#usage
+    const wanted = this.#overBudget() ? ALL_BELOW_SNAPSHOT : batch.pruneBelow
+    const pruneBelow = kind === 'disk' ? Math.min(wanted, lowestBlock + MAX_PRUNED_AT_ONCE) : wanted
+    return pruneBelow === batch.pruneBelow ? batch : { ...batch, pruneBelow }
   }
 
   #retryLater(): void {
@@ -265,12 +285,17 @@ export class StoreWriter {
     while (this.#isWriting) await this.#writing
   }
 
-  /** Runs a write. If the disk is full, prunes the store and tries once more. */
+  /**
+   * Runs a write. If a browser's quota is used up, prunes the store and tries once more. A server
+   * never does: its history may be the only copy, and LevelDB needs free space even to delete.
+   */
   async #withPruneRetry<T>(work: () => Promise<T>): Promise<T> {
     try {
       return await work()
     } catch (error) {
       if (!(error instanceof StoreError) || error.code !== 'full') throw error
+      this.#usage = await this.store.usage()
+      if (this.#usage.kind === 'disk') throw error
       const prunedCount = await this.prune()
       if (prunedCount > 0)
         this.reporter.notify(
@@ -296,19 +321,29 @@ export class StoreWriter {
   #onFailure(error: unknown): StoreError {
     const storeError = error instanceof StoreError ? error : new StoreError('unavailable', String(error))
     if (this.#error?.code !== storeError.code)
-      this.reporter.notify(
-        'error',
-        `Storage: ${storeError.message} This node abstains from voting until a write succeeds.`
-      )
+      this.reporter.notify('error', `Storage: ${writeFailureText(storeError, this.#usage.kind)}`)
     this.#error = storeError
     this.reporter.log(`${storeError.code}: ${storeError.message}`)
     return storeError
   }
 
   #onSuccess(): void {
-    if (this.#error !== null)
-      this.reporter.notify('sync', 'Storage is accepting writes again, so this node has resumed voting.')
+    if (this.#error === null) return
     this.#error = null
+    // The free space that was measured during the failure is out of date.
+    this.#usage = { ...this.#usage, ...(this.#usage.kind === 'disk' && { quotaBytes: null }) }
+    this.#usageAt = 0
+    this.reporter.notify('sync', 'Storage is accepting writes again, so this node has resumed voting.')
+  }
+
+  /** The free space of a server's disk. A browser has a quota instead, which the page watches. */
+  get #freeBytes(): number | null {
+    const { kind, quotaBytes, usedBytes } = this.#usage
+    return kind !== 'disk' || quotaBytes === null || usedBytes === null ? null : quotaBytes - usedBytes
+  }
+
+  status(): StorageStatus {
+    return storageStatus(this.#error, this.#usage.kind, this.#freeBytes)
   }
 
   /**
@@ -327,6 +362,9 @@ export class StoreWriter {
       // Ignore the error, because the next write reports any problem with the store.
     }
     this.#reportFindings()
+    const free = this.#freeBytes
+    if (free !== null && this.isHealthy && this.#lowSpace.shouldWarn(free))
+      this.reporter.notify('warning', lowSpaceText(free))
     if (this.#overBudget() && this.#usage.lowestBlock > this.#prunedTo) {
       this.#prunedTo = this.#usage.lowestBlock
       this.reporter.log(

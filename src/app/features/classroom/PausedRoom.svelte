@@ -26,7 +26,9 @@
     <h2>{pauseText.heading}</h2>
     <p>{pauseDetail(pause, board)}</p>
   </div>
-  {#if pause.returned}
+  {#if pause.isDiskFull}
+    <p>{pauseText.freeDisk}</p>
+  {:else if pause.returned}
     <ul>
       {#each pauseText.afterReturn.effects as sentence (sentence)}<li>{sentence}</li>{/each}
     </ul>

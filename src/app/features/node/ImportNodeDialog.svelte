@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { BACKUP_NODE_START, backupNodeEnd } from '#bridge/backupLayout'
   import { IMPORT_ROLLED_BACK } from '#bridge/api'
   import type { ImportedNode } from '#bridge/api'
   import { t } from '../../i18n'
@@ -28,14 +29,21 @@
   let working = $state(false)
   let done = $state.raw<ImportedNode | null>(null)
 
+  /** A server's backup can be far larger than a tab's memory, and a tab needs only its first part. */
+  async function withoutHistory(chosen: File): Promise<Blob> {
+    const start = new Uint8Array(await chosen.slice(0, BACKUP_NODE_START).arrayBuffer())
+    return chosen.slice(0, backupNodeEnd(start) ?? chosen.size)
+  }
+
   async function importFile(event: SubmitEvent) {
     event.preventDefault()
     if (file === null) return
-    error = file.size > MAX_FILE_BYTES ? s.importTooLarge(MAX_FILE_BYTES) : ''
-    if (error !== '') return
     // The browser cannot read a file that was overwritten, or whose drive was removed, after the
     // user chose it.
-    const content = await file.arrayBuffer().catch(() => null)
+    const node = await withoutHistory(file).catch(() => null)
+    error = node !== null && node.size > MAX_FILE_BYTES ? s.importTooLarge(MAX_FILE_BYTES) : ''
+    if (error !== '') return
+    const content = (await node?.arrayBuffer().catch(() => null)) ?? null
     if (content === null) {
       error = s.importGone
       return

@@ -5,6 +5,7 @@
 import type { BlockDetail } from '#bridge/views/chain'
 import type { Session } from '../../session/session.svelte'
 import { isCutOff } from '../../shell/nodeCondition'
+import { serverDisk } from '../connection/serverDisk.svelte'
 import { explainBlock } from './explainBlock'
 import { explainOwnVote } from './explainOwnVote'
 import { explainRoom } from './explainRoom'
@@ -27,7 +28,7 @@ export function buildAnswer(
     if (status === null) return null
     return question.about === 'me'
       ? explainOwnVote({ status, me, agents })
-      : explainRoom({ status, agents, ownNetwork, isCut })
+      : explainRoom({ status, agents, ownNetwork, isCut, isServerDiskFull: live && serverDisk.isFull })
   }
   const block = view.blocks.get(question.hash) ?? detail
   if (block === null) return null

@@ -16,11 +16,13 @@ export interface RoomFacts {
   ownNetwork: boolean
   /** Whether the user has cut this tab off from all peers. */
   isCut: boolean
+  isServerDiskFull?: boolean
 }
 
 export function explainRoom(facts: RoomFacts): Answer {
   const { status, agents, isCut, ownNetwork } = facts
   const { present, needed, weight } = status.quorum
+  if (facts.isServerDiskFull === true && !isCut) return explainFullDisk(status)
   if (status.reasonCode === 'called') return explainUnfinishedRecovery(facts)
   if (status.isFollowing && !isCut)
     return status.stalledSince === null ? explainFollowedRoom(status) : explainUnseenStall(facts)
@@ -43,6 +45,18 @@ export function explainRoom(facts: RoomFacts): Answer {
       ...(isStuck ? [{ state: 'later' as const, title: text.then, ...(note === null ? {} : { text: note }) }] : [])
     ],
     help: isStuck ? (canForceRestart ? text.waitOrRestart : help) : null
+  }
+}
+
+function explainFullDisk({ quorum }: Status): Answer {
+  return {
+    question: text.stuck,
+    sentence: pauseText.diskFull,
+    steps: [
+      { state: 'done', title: text.need(quorum.needed, quorum.weight), text: text.needNote },
+      { state: 'missing', title: text.tooFewVote }
+    ],
+    help: pauseText.tellOperator
   }
 }
 

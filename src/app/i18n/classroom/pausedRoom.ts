@@ -22,6 +22,9 @@ export const pauseText = {
     count === 0 ? '' : `${plural(count, 'validator')} ${count === 1 ? 'is' : 'are'} missing.`,
   resumes: 'The room resumes by itself when enough validators return.',
   resumesWhenVoting: 'The room resumes by itself when enough validators vote.',
+  diskFull: 'The server’s disk is full, so the server cannot vote. The room resumes by itself once there is space.',
+  freeDisk: 'Delete or move some other files on the computer that runs the server, and leave the server running.',
+  tellOperator: 'Tell the person who runs the server.',
   enoughPresent: 'Enough validators are here, and the room resumes by itself once their nodes are in step again.',
   unlock: (names: readonly string[]) =>
     `Unlock the ${names.length === 1 ? 'phone' : 'phones'} of ${nameList(names, MAX_NAMES_TO_UNLOCK)}, with the page open.`,

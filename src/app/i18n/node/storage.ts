@@ -49,7 +49,7 @@ export const storageText = {
   exportNode: 'Export node',
   exportTitle: 'Export this node',
   exportNote:
-    'The file contains the newest snapshot of the state, all final blocks after it, and the signed votes for those blocks. A node that imports the file verifies everything in it.',
+    'The file contains the newest snapshot of the state, all final blocks after it, and the signed votes for those blocks. It leaves out older blocks. A node that imports the file verifies everything in it.',
   withKey: 'Include the key',
   withKeyWarning:
     'Anyone who can read the key in this file can act as your agent. Stop this node before you start another node from the file, because two nodes with the same key can be penalised for signing twice.',
@@ -65,7 +65,7 @@ export const storageText = {
   importNode: 'Import a node',
   importTitle: 'Import a node',
   importNote:
-    'This imports the chain from an exported file, and the key if the file contains one. The whole file is verified first, and nothing changes if a check fails.',
+    'This imports the chain from an exported file, and the key if the file contains one. Everything is verified first, and nothing changes if a check fails. Blocks before the newest snapshot are left out.',
   importFile: 'The exported file',
   importPassphrase: 'Passphrase, if the key is encrypted',
   importDo: 'Check and import',

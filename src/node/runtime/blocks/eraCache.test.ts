@@ -288,7 +288,7 @@ describe('proofs of old blocks', () => {
         expect(await newcomer(peer).queries.block(old.height)).toMatchObject({
           ok: false,
           code: 'unknown-block',
-          message: expect.stringContaining('archives all blocks')
+          message: expect.stringContaining('has archived the room since that block')
         })
       expect(await newcomer('archive').queries.block(core().tree.final.height + 99)).toMatchObject({
         ok: false,

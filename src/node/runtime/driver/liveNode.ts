@@ -92,7 +92,7 @@ export interface NodeKind<OwnInput, OwnEffect> {
   startsFollowing?: boolean
   events: EventFeed
   log: LogBuffer
-  /** True for an archive, whose store is pruned only when it is full. */
+  /** True for an archive, whose store has no budget. */
   keepsAll: boolean
   beatIntervalMs: number
 }
@@ -368,6 +368,11 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
     return this.links.followers()
   }
 
+  /** The reason why writes are failing, which may name a folder. Null while they succeed. */
+  get storeFailure(): string | null {
+    return this.storeWriter.failure
+  }
+
   get agentId(): string {
     return toHex(agentIdOf(this.kind.publicKey))
   }
@@ -377,11 +382,14 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
     return { peerId: network.peerId, name: identity.name, version, peers: this.links.transports() }
   }
 
-  /** Adds the state of the connection, which explains a lack of peers better than the core can. */
+  /** Adds the state of the connection and of the storage, which explain their failures better than the core can. */
   protected withConnection(status: Status): Status {
     const connection = this.connection.view()
+    const storage = this.storeWriter.status()
+    if (status.reasonCode === 'store-doubtful' && storage.state === 'full')
+      return { ...status, connection, storage, reason: storage.message }
     const isExplained = status.reasonCode === 'alone' && connection !== null && !this.connection.isConnected
-    return { ...status, connection, reason: isExplained ? connection.message : status.reason }
+    return { ...status, connection, storage, reason: isExplained ? connection.message : status.reason }
   }
 
   protected info({ isCurrent }: Status, own: Pick<NodeInfoView, 'validation' | 'light'>): NodeInfoView {

@@ -17,6 +17,7 @@ import type {
   StoredCertificate,
   StoredChain,
   StoredChunk,
+  StoredHistory,
   StoredSnapshot,
   StoredStateHeader,
   StoreFinding,
@@ -27,7 +28,7 @@ import { WatermarkGuard } from './watermarkGuard'
 import { isSealed, KeyAccess } from './keyAccess'
 import { castVote, closeAfterCheckpoint, readSigningWatermark, reopenHeights, replaceIdentity } from './voteRecords'
 import type { OpenWatermark } from './watermarkStore'
-import { finalBlocks, storeGenesis, storeJournal, load, loadChain, MAX_READ_BLOCKS } from './chainQueries'
+import { finalBlocks, history, storeGenesis, storeJournal, load, loadChain, MAX_READ_BLOCKS } from './chainQueries'
 import { checkStorable, validateRecord } from './records'
 import type { Meta } from './records'
 import { storeChunks } from './snapshots'
@@ -214,6 +215,10 @@ export class BackendStore implements NodeStore {
 
   blocksOf(subject: string, beforeHeight: number, count: number): Promise<StoredBlock[]> {
     return this.backend.read(tx => finalBlocks(tx, count, { of: subject, to: beforeHeight - 1, newestFirst: true }))
+  }
+
+  history(beforeHeight: number): Promise<StoredHistory> {
+    return this.backend.read(tx => history(tx, beforeHeight))
   }
 
   async certificate(kind: 'notarise' | 'finalise', height: number): Promise<StoredCertificate | null> {

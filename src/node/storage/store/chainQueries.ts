@@ -3,7 +3,7 @@
  */
 import { equalBytes } from '#core/encoding/bytes'
 import { StoreError } from '../../ports'
-import type { HeaderSelection, Stored, StoredBlock, StoredChain } from '../../ports'
+import type { HeaderSelection, Stored, StoredBlock, StoredChain, StoredHistory } from '../../ports'
 import { newestSnapshot } from './snapshots'
 import { loadStateHeaders } from './stateHeaders'
 import type { Range, Step, Transaction } from './transaction'
@@ -62,4 +62,12 @@ export function* finalBlocks(tx: Transaction, count: number, { to = Infinity, ..
     to: Math.min(to, final?.height ?? 0),
     limit: Math.min(count, MAX_READ_BLOCKS)
   })
+}
+
+/** Returns the blocks and certificates of MAX_READ_BLOCKS heights, down from the newest block below `beforeHeight`. */
+export function* history(tx: Transaction, beforeHeight: number): Step<StoredHistory> {
+  const [newest] = yield* tx.range('blocks', { to: beforeHeight - 1, limit: 1, newestFirst: true })
+  if (newest === undefined) return { blocks: [], certificates: [] }
+  const heights = { from: Math.max(0, newest.height - MAX_READ_BLOCKS + 1), to: newest.height }
+  return { blocks: yield* tx.range('blocks', heights), certificates: yield* tx.range('certificates', heights) }
 }

@@ -1,0 +1,88 @@
+/** The `--export` command, which writes the node in the data folder to a file. */
+import { open } from 'node:fs/promises'
+import { dirname, resolve } from 'node:path'
+import { decodeGenesis } from '#core/chain/genesis'
+import { networkIdOf } from '#core/crypto/signing'
+import type { NodeStore, Stored } from '#node/ports'
+import { exportNode, MAX_NODE_FILE_BYTES } from '#node/runtime/storage/nodeFile'
+import type { KeyChoice } from '#node/runtime/storage/nodeFile'
+import { isNoSpace } from '#platform/server/diskSpace'
+import { removeWithRetry, renameWithRetry } from '#platform/server/lockedFiles'
+import { sealRandom } from '../../node/serverKey'
+import type { Transfer } from '../options/optionValues'
+import { StartError } from '../startError'
+import { framed } from './backupFile'
+import { historyPages, HistoryWalk } from './history'
+import { closedHeightsNote, historyNote, progressPrinter } from './summary'
+
+type ExportCommand = Extract<Transfer, { kind: 'export' }>
+
+/** @returns a summary for the operator */
+export async function exportTo(store: NodeStore, command: ExportCommand, passphrase: string | null): Promise<string> {
+  const { file, omitsHistory, withKey } = command
+  const node = await exportNode(store, keyChoice(withKey, passphrase))
+  if (!node.ok) throw new StartError(node.detail)
+  if (node.value.length > MAX_NODE_FILE_BYTES)
+    throw new StartError(
+      `The room's state is larger than the ${MAX_NODE_FILE_BYTES / 1024 / 1024} MiB that an import accepts. Copy the data folder instead.`
+    )
+  const walk = walkFromSnapshot((await store.load())!)
+  const size = await writeWhole(file, omitsHistory ? [node.value] : framed(backupFrames(node.value, store, walk)))
+  const keyNote = !withKey
+    ? 'without its key'
+    : passphrase === null
+      ? 'with its key unencrypted: anyone who has the file can act as this agent'
+      : 'with its key encrypted by the passphrase'
+  const closedNote = withKey ? await closedHeightsNote(store) : ''
+  return `Exported the node to ${file} (${size} bytes), ${keyNote}. ${historyNote(walk)}${closedNote}`
+}
+
+function keyChoice(withKey: boolean, passphrase: string | null): KeyChoice {
+  if (!withKey) return { kind: 'none' }
+  return passphrase === null ? { kind: 'plain' } : { kind: 'sealed', passphrase, random: sealRandom() }
+}
+
+function walkFromSnapshot({ blocks, genesis, snapshot }: Stored): HistoryWalk {
+  const decoded = decodeGenesis(genesis)
+  if (!decoded.ok) throw new StartError(`The room in the data folder cannot be read: ${decoded.detail}.`)
+  const first = blocks.find(({ hash }) => hash === snapshot?.hash)
+  return new HistoryWalk(networkIdOf(decoded.value), first)
+}
+
+async function* backupFrames(node: Uint8Array, store: NodeStore, walk: HistoryWalk): AsyncGenerator<Uint8Array> {
+  const showProgress = progressPrinter('Exporting', walk)
+  yield node
+  for await (const page of historyPages(store, walk)) {
+    yield page
+    showProgress()
+  }
+}
+
+/**
+ * Replaces the file only once all of its new contents are on the disk, so that a failure keeps the previous backup.
+ * @returns its size
+ */
+async function writeWhole(file: string, parts: AsyncIterable<Uint8Array> | Uint8Array[]): Promise<number> {
+  const temporaryFile = `${file}.part`
+  let size = 0
+  try {
+    const handle = await open(temporaryFile, 'w', 0o600)
+    try {
+      for await (const part of parts) {
+        await handle.writeFile(part)
+        size += part.length
+      }
+      await handle.sync()
+    } finally {
+      await handle.close()
+    }
+    await renameWithRetry(temporaryFile, file)
+    return size
+  } catch (error) {
+    await removeWithRetry(temporaryFile).catch(() => undefined)
+    if (!isNoSpace(error)) throw error
+    throw new StartError(
+      `The disk that holds ${dirname(resolve(file))} is full, so nothing was exported. Free some space, export to another disk, or add --without-history.`
+    )
+  }
+}

@@ -1,0 +1,128 @@
+/** The `--import` command, which verifies a node file or a backup and restores it into the data folder. */
+import { readFile, stat } from 'node:fs/promises'
+import { VerificationCache } from '#core/crypto/verificationCache'
+import { createAsyncVerifier } from '#core/crypto/verifier'
+import { fromHex } from '#core/encoding/bytes'
+import { StoreError } from '#node/ports'
+import type { CommitBatch, NodeStore } from '#node/ports'
+import { MAX_NODE_FILE_BYTES, readNodeFile, storeNodeContents } from '#node/runtime/storage/nodeFile'
+import type { NodeContents } from '#node/runtime/storage/nodeFile'
+import { sealKey } from '#node/storage/keyLock'
+import { agentIdText } from '#node/storage/watermarkFileName'
+import { createNodeFastVerifier } from '#platform/crypto/nodeFast'
+import { joiningServerIdentity, sealRandom } from '../../node/serverKey'
+import type { ServerOptions } from '../options/options'
+import { StartError } from '../startError'
+import { isBackup, readFrames } from './backupFile'
+import { HistoryWalk, readHistoryPage } from './history'
+import { closedHeightsNote, historyNote, progressPrinter } from './summary'
+
+/** A file that has been verified to its end. Its history is read again when it is stored. */
+export interface VerifiedFile {
+  file: string
+  contents: NodeContents
+  hasHistory: boolean
+}
+
+/** @throws StartError if any part of the file is invalid */
+export async function verifyFile(file: string, options: ServerOptions): Promise<VerifiedFile> {
+  const hasHistory = await isBackup(file)
+  const contents = await verifyNode(await readNodePart(file, hasHistory), file, options)
+  const verified = { file, contents, hasHistory }
+  await walkHistory(verified, 'Verifying', async () => undefined)
+  return verified
+}
+
+async function readNodePart(file: string, hasHistory: boolean): Promise<Uint8Array> {
+  if (hasHistory) for await (const frame of readFrames(file)) return frame
+  if ((await stat(file)).size > MAX_NODE_FILE_BYTES)
+    throw new StartError(
+      `${file} is larger than ${MAX_NODE_FILE_BYTES / 1024 / 1024} MiB and does not start as a backup does. Give the file that --export wrote.`
+    )
+  return new Uint8Array(await readFile(file))
+}
+
+async function verifyNode(
+  bytes: Uint8Array,
+  file: string,
+  { legacyPassphrases = [], passphrase }: ServerOptions
+): Promise<NodeContents> {
+  const fast = createNodeFastVerifier()
+  const verifier = createAsyncVerifier({
+    cache: new VerificationCache(),
+    fast: { verify: async check => fast.verify(check) }
+  })
+  let contents = await readNodeFile(bytes, passphrase, verifier, Date.now())
+  for (const other of legacyPassphrases)
+    if (!contents.ok && contents.code === 'wrong-passphrase')
+      contents = await readNodeFile(bytes, other, verifier, Date.now())
+  if (!contents.ok)
+    throw new StartError(
+      contents.code === 'needs-passphrase'
+        ? `The key in ${file} is encrypted. Set QUORUMBLE_PASSPHRASE to its passphrase.`
+        : contents.detail
+    )
+  return contents.value
+}
+
+/** Verifies each page of the file's history and passes it to `use`. */
+async function walkHistory(
+  { file, contents, hasHistory }: VerifiedFile,
+  activity: string,
+  use: (batch: CommitBatch) => Promise<void>
+): Promise<HistoryWalk> {
+  const { blocks, snapshot } = contents.batch
+  const first = blocks.find(({ hash }) => hash === snapshot?.snapshot.hash)
+  const walk = new HistoryWalk(fromHex(contents.networkId)!, first)
+  if (!hasHistory) return walk
+  const showProgress = progressPrinter(activity, walk)
+  const frames = readFrames(file)
+  // The first frame is the node itself.
+  await frames.next()
+  for await (const page of frames) {
+    await use(readHistoryPage(page, walk))
+    showProgress()
+  }
+  return walk
+}
+
+/**
+ * @param sealed whether the key in the data folder is encrypted, in which case the imported key is
+ *   encrypted too
+ * @returns a summary for the operator
+ */
+export async function importInto(
+  store: NodeStore,
+  verified: VerifiedFile,
+  { dataDirectory, passphrase }: ServerOptions,
+  sealed: boolean
+): Promise<string> {
+  const { contents } = verified
+  try {
+    await store.init(contents.genesis).catch((error: unknown) => {
+      if ((error as StoreError).code !== 'damaged') throw error
+      throw new StartError(
+        `${dataDirectory} holds a different room and its key. Choose another folder with --data, or add --new-network to set that room aside.`
+      )
+    })
+    const batch = await keepingHistory(store, contents.batch)
+    const identity = await storeNodeContents(store, { ...contents, batch }, joiningServerIdentity, key =>
+      sealed ? sealKey(key, passphrase!, sealRandom()) : null
+    )
+    const walk = await walkHistory(verified, 'Importing', page => store.commit(page))
+    return `Imported the node up to final block ${contents.final.height}, as agent ${agentIdText(identity)}. ${historyNote(walk)} Start the server to continue.${await closedHeightsNote(store)}`
+  } catch (error) {
+    if (!(error instanceof StoreError) || error.code !== 'full') throw error
+    throw new StartError(`${error.message} The import is incomplete. Free some space, and import the file again.`)
+  }
+}
+
+/**
+ * A tab deletes everything below an imported snapshot. A server may be the only archive, so it deletes only the
+ * blocks that it had not seen become final, which would otherwise pass for final ones.
+ */
+async function keepingHistory(store: NodeStore, batch: CommitBatch): Promise<CommitBatch> {
+  const { blocks, final } = (await store.load())!
+  const tentative = blocks.filter(({ height }) => height > final.height && height < batch.pruneBelow)
+  return { ...batch, pruneBelow: 0, removeBlocks: tentative.map(({ hash }) => hash) }
+}

@@ -1,0 +1,40 @@
+/** What `--export` and `--import` tell the operator about their progress and their result. */
+import type { NodeStore } from '#node/ports'
+import { printError } from '#platform/server/output'
+import type { HistoryWalk } from './history'
+
+/** The time between two lines of progress. A small backup finishes before the first. */
+const PROGRESS_INTERVAL_MS = 5000
+
+/** Returns a function to call after each page of the walk. */
+export function progressPrinter(activity: string, walk: HistoryWalk): () => void {
+  let printedAt = performance.now()
+  return () => {
+    if (performance.now() < printedAt + PROGRESS_INTERVAL_MS) return
+    printedAt = performance.now()
+    const done = walk.heights + 1 - walk.lowestHeight
+    printError(`${activity} the history: ${Math.floor((100 * done) / Math.max(1, walk.heights))} %`)
+  }
+}
+
+/** Says which blocks a file has, once its walk has ended. */
+export function historyNote({ count, heights, lowestHeight }: HistoryWalk): string {
+  if (count === heights) return 'The file has the whole history.'
+  const inGaps = heights + 1 - lowestHeight - count
+  const lacks = [
+    ...(lowestHeight > 1 ? [`the blocks before ${lowestHeight}`] : []),
+    ...(inGaps > 0 ? [`${inGaps} blocks after ${lowestHeight}`] : [])
+  ]
+  return `The file has all balances, names and other state, but its history lacks ${lacks.join(' and ')}, with their transactions and receipts.`
+}
+
+export async function closedHeightsNote(store: NodeStore): Promise<string> {
+  const closedUpTo = await store.closedUpTo()
+  const finalHeight = (await store.load())!.final.height
+  if (closedUpTo <= finalHeight) return ''
+  return (
+    ` The key may have signed blocks up to height ${closedUpTo} that are missing here, so it will not vote until the chain has passed that height. ` +
+    'If the room has no quorum without it, for example because it is the only validator, start the server once with --re-anchor. ' +
+    `Stop every other copy of this node first: blocks finalised elsewhere after height ${finalHeight} would be lost, and the key could be penalised for equivocation.`
+  )
+}

@@ -1,0 +1,46 @@
+/** Learns whether a room has stalled because its server's disk is full, which no peer message says. */
+import { declaredServer } from '../../session/declaredServer'
+import type { TabNode } from '../../session/node/tabNode.svelte'
+
+/** How long a stall lasts before the server is asked, and the time between two requests. Most stalls are shorter. */
+const POLL_INTERVAL_MS = 5000
+/** A server that is slower than this to answer is asked again. */
+const REQUEST_TIMEOUT_MS = 20_000
+
+export const serverDisk = $state({ isFull: false })
+
+async function isServerDiskFull(): Promise<boolean> {
+  try {
+    const url = new URL('healthz', declaredServer().folder)
+    const response = await fetch(url, { signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS) })
+    return ((await response.json()) as { storage?: unknown }).storage === 'full'
+  } catch {
+    return false
+  }
+}
+
+/** Keeps `serverDisk` up to date. Call it while a component initialises. */
+export function watchServerDisk(tab: TabNode): void {
+  const shouldAsk = $derived.by(() => {
+    const { status } = tab.view
+    if (status === null || status.networkId !== tab.server?.networkId) return false
+    const hasServerLink = status.peers.some(({ transport }) => transport === 'websocket')
+    return hasServerLink && status.stalledSince !== null
+  })
+  $effect(() => {
+    if (!shouldAsk) return
+    let isStopped = false
+    let timer = setTimeout(() => void ask(), POLL_INTERVAL_MS)
+    async function ask(): Promise<void> {
+      const isFull = await isServerDiskFull()
+      if (isStopped) return
+      serverDisk.isFull = isFull
+      timer = setTimeout(() => void ask(), POLL_INTERVAL_MS)
+    }
+    return () => {
+      isStopped = true
+      clearTimeout(timer)
+      serverDisk.isFull = false
+    }
+  })
+}
