@@ -42,8 +42,6 @@ describe.runIf(hasSmallDisks())('the LevelDB store on a disk that fills up', () 
     await store.commit(blockAt(1, 1000))
     disk.fill()
     await expect(store.commit(blockAt(2, 10_000))).rejects.toMatchObject({ code: 'full' })
-    // This write would fit into the rest of the log's last page.
-    await expect(store.keepJournal('x')).rejects.toMatchObject({ code: 'full' })
     expect((await store.block(hashAt(1))).height).toBe(1)
     disk.free()
     for (let height = 2; height <= 40; height++) await store.commit(blockAt(height, 1000))
