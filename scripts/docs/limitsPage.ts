@@ -234,8 +234,8 @@ Each description is the constant's comment in the source. To change one, edit th
 ${sections.join('\n')}
 ## Data without a fixed limit
 
-- **Final blocks on an archive node.** A server stores every block until its disk is full. It then prunes the blocks below the newest snapshot, reports this and continues. A tab prunes as soon as its site exceeds
-  the storage budget. If pruning does not free enough space, the node abstains and retries its latest vote records until a write succeeds. Blocks that become final in the meantime are held in memory.
+- **Final blocks on an archive node.** A server stores every block until [its disk is full](../HOSTING.md#disk-space), and deletes none even then. A tab prunes as soon as its site exceeds
+  the storage budget. A node that has no space abstains and retries its latest vote records until a write succeeds. Blocks that become final in the meantime are held in memory.
 - **Signing watermarks.** The device stores one small file for each key that has ever voted in a network. These files are never deleted, because without them a node could sign a vote that conflicts with an earlier one.
 `
 }

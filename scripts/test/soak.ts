@@ -25,15 +25,17 @@ const DISK_MEGABYTES = 512
 const ROLES = ['full', 'full', 'full', 'light'] as const
 /** A visitor stays for at most this long. */
 const MAX_STAY_MS = 20_000
-/** How often the final block is noted. It is half a block interval. */
-const POLL_MS = 50
+/** The next visitor comes at most this much later. */
+const MAX_GAP_MS = 10_000
+/** How often the final block is noted. It is one block interval. */
+const POLL_MS = 100
 /** How long the disk stays full. */
 const FULL_MS = 20_000
 /** How long the server may take to report a full disk. */
 const REPORT_TIMEOUT_MS = 60_000
 /** The run is cut into this many parts, each with one figure for the memory. */
 const PARTS = 20
-/** The memory has levelled off if its last figure is at most this multiple of the one a quarter of the run before. */
+/** The memory has levelled off if its least figure in the last quarter is at most this multiple of that in the third. */
 const MAX_GROWTH = 1.1
 
 const { values } = parseFlags({
@@ -67,8 +69,11 @@ async function visit(role: (typeof ROLES)[number]): Promise<void> {
 }
 
 async function receiveVisitors(role: (typeof ROLES)[number]): Promise<void> {
-  // A visitor who comes while the server is down simply fails.
-  while (!isOver) await visit(role).catch(() => sleep(1000))
+  while (!isOver) {
+    // A visitor who comes while the server is down simply fails.
+    await visit(role).catch(() => undefined)
+    await sleep(Math.random() * MAX_GAP_MS)
+  }
 }
 
 async function fillDisk(): Promise<void> {
@@ -118,7 +123,7 @@ async function runTo(height: number): Promise<number> {
     const { finalHash, finalHeight } = await serverStatus(url)
     if ((finals.get(finalHeight) ?? finalHash) !== finalHash) throw new Error(`Final block ${finalHeight} has changed.`)
     finals.set(finalHeight, finalHash)
-    if (polls % 10 === 0) least = Math.min(least, (await readMemory()).used)
+    if (polls % 20 === 0) least = Math.min(least, (await readMemory()).used)
     if (finalHeight >= height) return least
     await sleep(POLL_MS)
   }
@@ -158,7 +163,7 @@ try {
   // With the visitors gone, only the server's own disk can supply a block.
   await restart('SIGTERM')
   const lost = await countLostBlocks()
-  const growth = memory.at(-1)! / memory.at(-1 - PARTS / 4)!
+  const growth = Math.min(...memory.slice(-PARTS / 4)) / Math.min(...memory.slice(-PARTS / 2, -PARTS / 4))
   console.log(
     `${lost} final blocks were lost. In the last quarter, the memory grew by a factor of ${growth.toFixed(2)}.`
   )
