@@ -215,7 +215,7 @@ export async function startServer(
     // so no request is checked against a missing secret.
     serve(started, options)
   } catch (error) {
-    address.stop()
+    await address.stop()
     await front.close()
     await unlock?.()
     throw error
@@ -227,7 +227,7 @@ export async function startServer(
     pageIsBuilt: files.size > 0,
     secret,
     stop: async () => {
-      address.stop()
+      await address.stop()
       classroom.end()
       await changing
       await closeRoom()

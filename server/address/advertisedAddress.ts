@@ -3,13 +3,15 @@
  * the join code all take it from here. It follows the machine from one network to the next.
  */
 import { lookup } from 'node:dns/promises'
-import { readFile, rm, writeFile } from 'node:fs/promises'
+import { readFile, rm } from 'node:fs/promises'
 import { isIP } from 'node:net'
 import { hostname } from 'node:os'
 import { join } from 'node:path'
 import type { AddressChoice, ClassAddress } from '#bridge/classroom/classAddress'
 import type { ServerOptions } from '../cli/options/options'
+import { writeAtomically } from '#platform/server/atomicFile'
 import { retryWhileLocked } from '#platform/server/lockedFiles'
+import { RetriedFile } from '#platform/server/retriedFile'
 import { hostAddresses, isLoopbackHost, listensEverywhere, localHost, urlHost } from './hostAddresses'
 import type { HostAddress } from './hostAddresses'
 import { parsePageUrl, typedAddress } from './publicUrl'
@@ -50,7 +52,7 @@ export class AdvertisedAddress {
   #chosenHost: string | null = null
   #isNameOfLoopback = false
   #wasOnAdapter = false
-  #saving = Promise.resolve()
+  readonly #file: RetriedFile<string | null>
   #timer: NodeJS.Timeout | undefined
   #reported = ''
   #listener: ((advertised: Advertised) => void) | null = null
@@ -62,6 +64,10 @@ export class AdvertisedAddress {
     this.#port = options.port
     this.#addresses = hostAddresses(options.host, {}, NO_ROUTING)
     this.#automatic = this.#addresses[0]!
+    const path = this.#path
+    const save = (host: string | null): Promise<void> =>
+      host === null ? retryWhileLocked(() => rm(path, { force: true })) : writeAtomically(path, `${host}\n`)
+    this.#file = new RetriedFile(path, save, 'Until it is written, a restart would forget the chosen address.')
   }
 
   /** Chooses the first address, and follows the network until `stop` is called. */
@@ -79,9 +85,10 @@ export class AdvertisedAddress {
     this.#timer = setInterval(() => void this.refresh(), POLL_INTERVAL_MS).unref()
   }
 
-  stop(): void {
+  stop(): Promise<void> {
     clearInterval(this.#timer)
     this.#listener = null
+    return this.#file.close()
   }
 
   /** Sets the function that is called whenever `current` changes. */
@@ -155,14 +162,7 @@ export class AdvertisedAddress {
     if (host === null && address !== null) return false
     this.#chosenHost = host
     this.#report()
-    const save = () => (host === null ? rm(this.#path, { force: true }) : writeFile(this.#path, `${host}\n`))
-    this.#saving = this.#saving
-      .then(() => retryWhileLocked(save))
-      .catch((error: unknown) => {
-        const { code } = error as NodeJS.ErrnoException
-        console.error(`${this.#path} cannot be written (${code}), so the chosen address lasts only until a restart.`)
-      })
-    await this.#saving
+    await this.#file.set(host)
     return true
   }
 

@@ -1,9 +1,10 @@
 /** Reads and writes `apps.json`, which holds the applications that a server hosts. */
-import { readFile, writeFile } from 'node:fs/promises'
+import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import * as v from 'valibot'
 import { AppFileSchema, AppId, RoomAppSchema } from '#bridge/apps/appSchemas'
 import { parseJson } from '#bridge/parse'
+import { describeWriteFailure, PRIVATE_MODE, writeAtomically } from '#platform/server/atomicFile'
 import { renameWithRetry } from '#platform/server/lockedFiles'
 import { printError } from '#platform/server/output'
 
@@ -45,8 +46,9 @@ export async function readAppsFile(dataDirectory: string): Promise<AppsRecord> {
   }
 }
 
-export async function writeAppsFile(dataDirectory: string, record: AppsRecord): Promise<void> {
-  const path = join(dataDirectory, FILE_NAME)
-  await writeFile(`${path}.new`, JSON.stringify(record), { mode: 0o600, flush: true })
-  await renameWithRetry(`${path}.new`, path)
-}
+export const writeAppsFile = (dataDirectory: string, record: AppsRecord): Promise<void> =>
+  writeAtomically(join(dataDirectory, FILE_NAME), JSON.stringify(record), PRIVATE_MODE)
+
+/** Words an error of `writeAppsFile` for the operator. */
+export const describeAppsFailure = (dataDirectory: string, error: unknown): string =>
+  describeWriteFailure(join(dataDirectory, FILE_NAME), error, 'Check the folder’s permissions.')

@@ -3,7 +3,9 @@ import { randomBytes } from 'node:crypto'
 import type { ApiFailure, ApiResult } from '#bridge/apiResult'
 import { EXAMPLE_APPS, isExampleApp, MAX_HOSTED_APPS } from '#bridge/apps/apps'
 import type { AppFile, RoomApp } from '#bridge/apps/apps'
-import { NO_APPS, readAppsFile, writeAppsFile } from './appsFile'
+import { isNoSpace } from '#platform/server/diskSpace'
+import { printError } from '#platform/server/output'
+import { describeAppsFailure, NO_APPS, readAppsFile, writeAppsFile } from './appsFile'
 import type { AppsRecord, HostedApp } from './appsFile'
 import { titleOf } from './appTitle'
 
@@ -48,6 +50,7 @@ const byFileName = ({ fileName: a }: HostedApp, { fileName: b }: HostedApp): num
 
 export class HostedApps {
   #record = NO_APPS
+  #reportedFailure: string | null = null
   /** Resolves when the latest change has ended. It never rejects. */
   settled: Promise<unknown> = Promise.resolve()
 
@@ -150,17 +153,30 @@ export class HostedApps {
     const change = this.settled.then(async (): Promise<ApiFailure | null> => {
       const changed = edit(this.#record)
       if ('code' in changed) return changed
+      // A server whose disk is full must still start with the files that it already hosts.
+      if (Object.keys(changed).length === 0) return null
       const record = { ...this.#record, ...changed }
       try {
         await writeAppsFile(this.dataDirectory, record)
       } catch (error) {
-        const message = `The applications cannot be saved (${(error as NodeJS.ErrnoException).code}). Check the permissions and the free space of the server’s data folder.`
-        return { ok: false, code: 'not-saved', message }
+        return this.#notSaved(error)
       }
+      this.#reportedFailure = null
       this.#record = record
       return null
     })
     this.settled = change
     return change
+  }
+
+  /** The operator learns the path once, and the teacher gets the cause each time. */
+  #notSaved(error: unknown): ApiFailure {
+    const failure = describeAppsFailure(this.dataDirectory, error)
+    if (failure !== this.#reportedFailure) printError(failure)
+    this.#reportedFailure = failure
+    const message = isNoSpace(error)
+      ? 'The applications cannot be saved, because the server’s disk is full. Free some space there, and try again.'
+      : `The applications cannot be saved (${(error as NodeJS.ErrnoException).code}). Check the permissions of the server’s data folder.`
+    return { ok: false, code: 'not-saved', message }
   }
 }

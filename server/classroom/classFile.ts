@@ -3,11 +3,12 @@
  * resume the class.
  */
 import { readFileSync } from 'node:fs'
-import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { parseClassRecord, createClassRecordWriter } from '#node/runtime/classroom/classRecord'
 import type { ClassRecord, ClassStorage } from '#node/runtime/classroom/classRecord'
-import { renameWithRetry, renameWithRetrySync } from '#platform/server/lockedFiles'
+import { PRIVATE_MODE, writeAtomically } from '#platform/server/atomicFile'
+import { isNoSpace } from '#platform/server/diskSpace'
+import { renameWithRetrySync } from '#platform/server/lockedFiles'
 
 const FILE_NAME = 'class.json'
 
@@ -17,7 +18,7 @@ export class ClassFile implements ClassStorage {
   settled: Promise<void> = Promise.resolve()
   readonly #path: string
   readonly #write = createClassRecordWriter(
-    text => this.#writeAtomically(text),
+    text => writeAtomically(this.#path, text, PRIVATE_MODE),
     error => this.#report(error)
   )
 
@@ -49,15 +50,14 @@ export class ClassFile implements ClassStorage {
   /** Logs only changes, because the host repeats a failed write until it succeeds. */
   #report(error: NodeJS.ErrnoException | null): void {
     const before = this.failure
-    this.failure =
-      error === null
-        ? undefined
-        : `The class cannot be saved (${error.code}), so a restart of the server would lose the latest names and answers. Check the permissions and the free space of the server’s data folder.`
+    this.failure = error === null ? undefined : describeFailure(error)
     if (this.failure !== before) console.error(`${this.#path}: ${this.failure ?? 'The class has been saved again.'}`)
   }
+}
 
-  async #writeAtomically(text: string): Promise<void> {
-    await writeFile(`${this.#path}.new`, text, { mode: 0o600 })
-    await renameWithRetry(`${this.#path}.new`, this.#path)
-  }
+function describeFailure(error: NodeJS.ErrnoException): string {
+  const risk = 'a restart of the server would lose the latest names and answers'
+  return isNoSpace(error)
+    ? `The class cannot be saved, because the server’s disk is full. Until you free some space there, ${risk}.`
+    : `The class cannot be saved (${error.code}), so ${risk}. Check the permissions of the server’s data folder.`
 }

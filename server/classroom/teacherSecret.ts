@@ -3,8 +3,9 @@
  * across restarts and classes.
  */
 import { randomBytes, timingSafeEqual } from 'node:crypto'
-import { mkdir, readFile, writeFile } from 'node:fs/promises'
+import { mkdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import { describeWriteFailure, PRIVATE_MODE, writeNewFile, writeUserFile } from '#platform/server/atomicFile'
 import { StartError } from '../cli/startError'
 
 const FILE_NAME = 'teacher'
@@ -26,10 +27,10 @@ export async function loadOrCreateTeacherSecret(dataDirectory: string): Promise<
   const secret = randomBytes(SECRET_BYTES).toString('base64url')
   try {
     await mkdir(dataDirectory, { recursive: true })
-    await writeFile(path, `${secret}\n`, { mode: 0o600 })
+    if (stored === null) await writeNewFile(path, `${secret}\n`, PRIVATE_MODE)
+    else await writeUserFile(path, `${secret}\n`)
   } catch (error) {
-    const { code } = error as NodeJS.ErrnoException
-    throw new StartError(`${path} cannot be written (${code}). Check the folder's permissions and free space.`)
+    throw new StartError(describeWriteFailure(path, error, "Check the folder's permissions."))
   }
   if (stored !== null)
     console.error(`${path} is damaged, so the teacher has a new address. The old one no longer works.`)

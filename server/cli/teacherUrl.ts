@@ -8,7 +8,7 @@ export async function printTeacherUrl(options: AddressOptions): Promise<void> {
   const secret = await readTeacherSecret(options.dataDirectory)
   const address = new AdvertisedAddress(options)
   await address.start(options.port)
-  address.stop()
+  await address.stop()
   const [first, other] = address.teacherUrls.map(url => teacherUrl(url, secret))
   console.log(first)
   if (other !== undefined && process.stdout.isTTY) console.log(`On another device: ${other}`)

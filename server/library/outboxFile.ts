@@ -1,10 +1,12 @@
 /** Stores a node's outbox in its data folder, so that the next start sends the actions that were queued. */
-import { open, readFile } from 'node:fs/promises'
+import { readFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import type { Status } from '#bridge/views/status'
 import type { OutboxStore } from '#library/outbox/outboxStore'
 import { PrivateOutboxStore } from '#library/outbox/privateStore'
 import type { OutboxContents } from '#library/outbox/privateStore'
+import { PRIVATE_MODE, writeAtomically } from '#platform/server/atomicFile'
+import { isNoSpace } from '#platform/server/diskSpace'
 import { printError } from '#platform/server/output'
 import { renameWithRetry } from '#platform/server/lockedFiles'
 
@@ -38,19 +40,9 @@ async function readContents(path: string): Promise<OutboxContents | undefined> {
 
 /** After a power cut, an earlier version of the file would give a sent action a second nonce. */
 async function writeDurably(path: string, text: string): Promise<void> {
-  const file = await open(`${path}.new`, 'w', 0o600)
   try {
-    await file.writeFile(text)
-    await file.sync()
-  } finally {
-    await file.close()
+    await writeAtomically(path, text, PRIVATE_MODE)
+  } catch (error) {
+    throw isNoSpace(error) ? new Error(`the disk that holds ${dirname(path)} is full`, { cause: error }) : error
   }
-  await renameWithRetry(`${path}.new`, path)
-  // Windows cannot open a folder.
-  await syncFolder(dirname(path)).catch(() => undefined)
-}
-
-async function syncFolder(path: string): Promise<void> {
-  const folder = await open(path, 'r')
-  await folder.sync().finally(() => folder.close())
 }

@@ -1,7 +1,7 @@
 /** Decides which chain a testnet runs: a new one, or the one in its data folder. */
 import { getRandomValues } from 'node:crypto'
 import { existsSync } from 'node:fs'
-import { readFile, writeFile } from 'node:fs/promises'
+import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import { decodeGenesis } from '#core/chain/genesis'
@@ -15,7 +15,7 @@ import { testnetGenesis } from '#node/testnet/testnetGenesis'
 import { validatorIdentity } from '#node/testnet/testnetKeys'
 import { inUseError, isDatabaseInUse, lockFolder } from '#platform/server/levelDatabase'
 import { storeDirectory } from '../node/dataDirectory'
-import { renameWithRetry } from '#platform/server/lockedFiles'
+import { describeWriteFailure, writeAtomically } from '#platform/server/atomicFile'
 import { DEFAULT_SETTINGS, readOptions, show } from './settings'
 import type { ChainSettings } from './settings'
 import { badOption, TestnetError } from './testnetError'
@@ -120,13 +120,9 @@ export async function writeManifest(data: string, { settings, genesis }: ChainPl
     if (existsSync(file)) throw inUse(data)
     // The genesis holds the rules, and earlier releases warn of a setting that they do not know.
     const manifest = { settings: { ...settings, rules: undefined }, genesis: toHex(genesis) }
-    await writeFile(`${file}.new`, JSON.stringify(manifest, null, 2), { flush: true })
-    await renameWithRetry(`${file}.new`, file)
+    await writeAtomically(file, JSON.stringify(manifest, null, 2))
   } catch (error) {
     if (error instanceof TestnetError) throw error
-    throw new TestnetError(
-      'bad-data',
-      `${file} cannot be written (${(error as Error).message}). Choose another data folder.`
-    )
+    throw new TestnetError('bad-data', describeWriteFailure(file, error, 'Choose another data folder.'))
   }
 }

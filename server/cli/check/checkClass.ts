@@ -1,19 +1,17 @@
 /** Grades the submissions of a class on all cores, and writes the table, the feedback and the gradebook. */
-import { writeSync } from 'node:fs'
-import { open } from 'node:fs/promises'
-import type { FileHandle } from 'node:fs/promises'
 import { availableParallelism } from 'node:os'
 import { resolve } from 'node:path'
+import { setImmediate } from 'node:timers/promises'
 import { toCsv, toCsvLine } from '#bridge/text/csv'
 import { printableJson } from '#bridge/text/printableJson'
 import { sumOfPoints } from '#bridge/workbench/stages'
 import type { WorkbenchClient } from '#bridge/workbench/workbenchClient'
-import { retryWhileLocked } from '#platform/server/lockedFiles'
-import { printError, printLine } from '#platform/server/output'
+import { isNoSpace } from '#platform/server/diskSpace'
+import { OUTPUT_DISK_FULL, printError, printLine } from '#platform/server/output'
 import type { Search } from '../../library/protocolOptions'
 import { withWorkbench } from '../../threads/workbenchThread'
 import { StartError } from '../startError'
-import { cannotWrite, describeTotals, EXIT, exitCodeOf, gradeRecord, showStatus } from './checkOutput'
+import { describeTotals, EXIT, exitCodeOf, gradeRecord, showStatus } from './checkOutput'
 import { createFeedbackFolder, feedbackOn, writeFeedback } from './feedback'
 import { fillGradebook, verifyClass } from './gradebook/fillGradebook'
 import { readGradebook } from './gradebook/gradebookFile'
@@ -21,6 +19,7 @@ import { byStudent, ClassGrader } from './grading'
 import type { Row } from './grading'
 import { findSubmissions } from './submissions/submissions'
 import type { Submission } from './submissions/submissions'
+import { TableFile } from './tableFile'
 
 /** The most submissions that are checked at once. Each has a thread and an interpreter's memory. */
 const MAX_THREADS = 64
@@ -42,19 +41,24 @@ export async function checkClass(paths: readonly string[], search: Search, optio
   if (gradebook !== null) verifyClass(gradebook, submissions)
   else if (submissions.some(({ layout }) => layout === 'moodle')) printError(MOODLE_IDS)
   if (feedback !== undefined) await createFeedbackFolder(feedback)
-  const file = out === undefined ? null : await retryWhileLocked(() => open(out, 'w')).catch(cannotWrite(out))
+  const file = out === undefined ? null : await TableFile.open(out)
 
+  const output = { isIncomplete: false }
   // Once the reader of the output has gone, only results in a file are worth finishing.
-  const onOutputError = ({ code }: NodeJS.ErrnoException): void => {
+  const onOutputError = (error: NodeJS.ErrnoException): void => {
+    if (isNoSpace(error) && !output.isIncomplete) printError(OUTPUT_DISK_FULL)
+    output.isIncomplete ||= isNoSpace(error)
     if (file !== null || gradebook !== null) return
-    if (code !== 'EPIPE') printError(`The table cannot be written (${code}).`)
+    if (error.code !== 'EPIPE' && !isNoSpace(error)) printError(`The table cannot be written (${error.code}).`)
     process.exit(EXIT.cannotRun)
   }
   const table = new GradeTable(file, options.json === true)
   process.stdout.on('error', onOutputError)
   await gradeAll(byStudent(submissions), search, table, feedback)
-  process.stdout.off('error', onOutputError)
   await file?.close()
+  // A stream reports a failed write in a later tick.
+  await setImmediate()
+  process.stdout.off('error', onOutputError)
 
   const grades = table.rows.map(({ grade }) => grade)
   const summary = [describeTotals(grades)]
@@ -66,7 +70,7 @@ export async function checkClass(paths: readonly string[], search: Search, optio
     const scored = counted.map(({ submission, grade }) => ({ ...submission, score: grade.score }))
     for (const line of await fillGradebook(gradebook, scored, sumOfPoints(search.stages))) printError(line)
   }
-  return Math.max(...grades.map(exitCodeOf))
+  return output.isIncomplete ? EXIT.cannotRun : Math.max(...grades.map(exitCodeOf))
 }
 
 function verifyTableName(out: string, gradebook?: string): void {
@@ -96,7 +100,7 @@ async function gradeAll(students: Submission[][], search: Search, table: GradeTa
         await writeFeedback(feedback, position + 1, best.submission, best.grade, report)
       }
       done++
-      table.add(position, rows)
+      await table.add(position, rows)
     }
   }
   const threads = Math.min(MAX_THREADS, availableParallelism())
@@ -110,29 +114,31 @@ class GradeTable {
   /** The position of the student whom the table is waiting for. */
   nextPosition = 0
   readonly #byPosition = new Map<number, Row[]>()
+  #writing = Promise.resolve()
 
   /** @param file null to write the table to standard output */
   constructor(
-    readonly file: FileHandle | null,
+    readonly file: TableFile | null,
     readonly printsJson: boolean
   ) {}
 
-  add(position: number, rows: Row[]): void {
+  /** Resolves when the rows that this call completes have been written. */
+  add(position: number, rows: Row[]): Promise<void> {
     this.#byPosition.set(position, rows)
-    while (this.#byPosition.has(this.nextPosition)) {
-      for (const row of this.#byPosition.get(this.nextPosition) ?? []) this.#write(row)
-      this.nextPosition++
-    }
+    for (; this.#byPosition.has(this.nextPosition); this.nextPosition++)
+      for (const row of this.#byPosition.get(this.nextPosition) ?? [])
+        this.#writing = this.#writing.then(() => this.#write(row))
+    return this.#writing
   }
 
-  #write(row: Row): void {
+  async #write(row: Row): Promise<void> {
     const { student, path, platformId: id, passedOver } = row.submission
     const record = gradeRecord(row.submission, row.grade, row.counts)
     const header = this.rows.length === 0 ? toCsv([Object.keys(record)]) : ''
     const csv = header + toCsvLine(Object.values(record))
     this.rows.push(row)
+    await this.file?.add(csv)
     showStatus('')
-    if (this.file !== null) writeSync(this.file.fd, csv)
     if (this.printsJson)
       console.log(printableJson({ student, file: path, ...row.grade, score: record.score, id, passedOver }))
     else if (this.file === null) process.stdout.write(csv)

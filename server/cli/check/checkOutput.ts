@@ -1,10 +1,9 @@
 /** Words the results of `quorumble check` for a person or a spreadsheet. */
-import { writeFile } from 'node:fs/promises'
 import { shellArgument } from '#bridge/contest/contest'
 import type { CheckProgress, CheckResult, RunTrace } from '#bridge/workbench/workbench'
 import { asOneLine } from '#platform/server/output'
 import type { Grade } from '../../library/protocolGrade'
-import { retryWhileLocked } from '#platform/server/lockedFiles'
+import { describeWriteFailure, writeUserFile } from '#platform/server/atomicFile'
 import { allSteps, lastSteps, shorten } from './report/runLines'
 import { StartError } from '../startError'
 import type { Submission } from './submissions/submissions'
@@ -23,8 +22,7 @@ export function exitCodeOf({ violation, error }: CheckResult): number {
 export const cannotWrite =
   (path: string) =>
   (error: unknown): never => {
-    const { code } = error as NodeJS.ErrnoException
-    throw new StartError(`${path} cannot be written (${code}). Check its folder, and close it in other programs.`)
+    throw new StartError(describeWriteFailure(path, error, 'Check its folder, and close it in other programs.'))
   }
 
 /** Replaces the last line on a terminal. An empty text clears it. */
@@ -124,4 +122,4 @@ export function reportLines(
 
 /** @throws StartError if the file cannot be written */
 export const writeOutput = (path: string, contents: string | Buffer): Promise<void> =>
-  retryWhileLocked(() => writeFile(path, contents)).catch(cannotWrite(path))
+  writeUserFile(path, contents).catch(cannotWrite(path))

@@ -6,7 +6,6 @@ import { hasFailed, sumOfPoints } from '#bridge/workbench/stages'
 import type { Stage } from '#bridge/workbench/stages'
 import type { Attack, CheckResult } from '#bridge/workbench/workbench'
 import type { WorkbenchClient } from '#bridge/workbench/workbenchClient'
-import { renameWithRetry } from '#platform/server/lockedFiles'
 import { asOneLine, printLine } from '#platform/server/output'
 import { searchStage } from '../../library/protocolGrade'
 import type { FinishedSearches, Grade } from '../../library/protocolGrade'
@@ -14,7 +13,7 @@ import type { Search } from '../../library/protocolOptions'
 import { searchSubmission } from '../../library/protocolSearch'
 import { withWorkbench } from '../../threads/workbenchThread'
 import { StartError } from '../startError'
-import { cannotWrite, describeProgress, exitCodeOf, showStatus, writeOutput } from './checkOutput'
+import { describeProgress, exitCodeOf, showStatus, writeOutput } from './checkOutput'
 import { feedbackOn } from './feedback'
 import type { Feedback } from './feedback'
 import { checkFile, rowsOfStudent } from './grading'
@@ -158,7 +157,5 @@ async function writeResults(out: string, results: Results): Promise<void> {
     // A hidden test could hide the student's total, and so reveal that the upload is marked.
     extra_data: { review: results.review }
   }
-  const draft = `${out}.part`
-  await writeOutput(draft, `${JSON.stringify(contents, null, 2)}\n`)
-  await renameWithRetry(draft, out).catch(cannotWrite(out))
+  await writeOutput(out, `${JSON.stringify(contents, null, 2)}\n`)
 }

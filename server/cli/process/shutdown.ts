@@ -1,5 +1,6 @@
 /** Turns every way of asking a process to stop into one orderly shutdown and an exit code. */
 import type { EventEmitter } from 'node:events'
+import { holdOutputOnFullDisk } from '#platform/server/redirectedOutput'
 import { hasParentExited, onParentExit, PARENT_EXIT_MESSAGE } from './parentExit.mjs'
 import { StartError } from '../startError'
 import { exitCodeFor, STOP_SIGNALS, surviveClosedTerminal } from './stopSignals.mjs'
@@ -35,6 +36,7 @@ export async function runUntilShutdown<Service extends { stop(): Promise<void> }
   start: () => Promise<Service>
 ): Promise<Service> {
   let service: Service | null = null
+  holdOutputOnFullDisk()
   onShutdown(async () => service?.stop())
   return (service = await start())
 }

@@ -3,6 +3,11 @@
  * line of its own, send commands to the terminal or reorder the line.
  */
 /* oxlint-disable no-console -- This file is the commands’ output. */
+import { isNoSpace } from './diskSpace'
+import { detectPartialOutput } from './redirectedOutput'
+
+export const OUTPUT_DISK_FULL =
+  'The output is incomplete, because the disk that holds its file is full. Free some space, and run the command again.'
 
 /** Line breaks and tabs become a space, direction controls are dropped, other controls are escaped. */
 export const asOneLine = (text: string): string =>
@@ -28,9 +33,14 @@ export function printReport(text: string): void {
  * failure to write is fatal, unless the command has a listener of its own for it.
  */
 export function surviveClosedPipe(): void {
+  detectPartialOutput()
   for (const stream of [process.stdout, process.stderr]) stream.off('error', onOutputError).on('error', onOutputError)
 }
 
 function onOutputError(this: NodeJS.WriteStream, error: NodeJS.ErrnoException): void {
-  if (error.code !== 'EPIPE' && error.code !== 'EOF' && this.listenerCount('error') === 1) throw error
+  if (error.code === 'EPIPE' || error.code === 'EOF' || this.listenerCount('error') > 1) return
+  if (!isNoSpace(error)) throw error
+  printError(OUTPUT_DISK_FULL)
+  // For `check`, `sim` and `verify`, code 1 would be a verdict.
+  process.exit(2)
 }

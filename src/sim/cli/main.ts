@@ -138,6 +138,8 @@ function withFile<T>(path: string, access: 'read' | 'written', work: () => T): T
     return work()
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException
+    if (code === 'ENOSPC' || code === 'EDQUOT')
+      return exitWithError(`${path} is incomplete, because the disk is full. Free some space, and run this again.`)
     return exitWithError(
       code === undefined
         ? `${path}: ${message}`

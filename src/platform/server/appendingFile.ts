@@ -1,0 +1,85 @@
+/** Appends to an open file, such as a log. While the disk is full, it holds the text in memory. */
+import { writeSync } from 'node:fs'
+import { isNoSpace } from './diskSpace'
+
+/** The pause before a write to a full disk is repeated. */
+const RETRY_INTERVAL_MS = 1000
+
+export interface AppendListener {
+  /** Called once when the disk has filled, or after any other error, which drops the text that was waiting. */
+  onFailure(error: unknown): void
+  /** Called when all that waited for space has been written. */
+  onRecovery(): void
+}
+
+/** A write continues at the byte where the last one stopped, so a full disk leaves no torn line behind. */
+export class AppendingFile {
+  readonly #waiting: Uint8Array[] = []
+  #waitingBytes = 0
+  /** Set while the disk is full. */
+  #retryTimer: NodeJS.Timeout | null = null
+  readonly #flush = (): void => this.flush()
+
+  /** @param maxWaitingBytes the most that is held in memory */
+  constructor(
+    private readonly descriptor: number,
+    private readonly maxWaitingBytes: number,
+    private readonly listener: AppendListener
+  ) {}
+
+  /** @returns false if the bytes were dropped, because too many are waiting */
+  append(bytes: Uint8Array): boolean {
+    const isDiskFull = this.#retryTimer !== null
+    if (isDiskFull && this.#waitingBytes + bytes.length > this.maxWaitingBytes) return false
+    this.#waiting.push(bytes)
+    this.#waitingBytes += bytes.length
+    if (!isDiskFull) this.flush()
+    return true
+  }
+
+  /** Writes as much as the disk takes. It also runs on a timer and at exit, while text is waiting. */
+  flush(): void {
+    try {
+      this.#writeWaiting()
+    } catch (error) {
+      return isNoSpace(error) ? this.#waitForSpace(error) : this.#giveUp(error)
+    }
+    if (this.#retryTimer === null) return
+    this.#stopRetrying()
+    this.listener.onRecovery()
+  }
+
+  #writeWaiting(): void {
+    let finished = 0
+    try {
+      for (let bytes = this.#waiting[0]; bytes !== undefined; bytes = this.#waiting[finished]) {
+        const written = writeSync(this.descriptor, bytes)
+        this.#waitingBytes -= written
+        if (written === bytes.length) finished++
+        else this.#waiting[finished] = bytes.subarray(written)
+      }
+    } finally {
+      this.#waiting.splice(0, finished)
+    }
+  }
+
+  #waitForSpace(error: unknown): void {
+    if (this.#retryTimer !== null) return
+    this.#retryTimer = setInterval(this.#flush, RETRY_INTERVAL_MS).unref()
+    process.on('exit', this.#flush)
+    this.listener.onFailure(error)
+  }
+
+  #giveUp(error: unknown): void {
+    this.#waiting.length = 0
+    this.#waitingBytes = 0
+    this.#stopRetrying()
+    this.listener.onFailure(error)
+  }
+
+  #stopRetrying(): void {
+    if (this.#retryTimer !== null) clearInterval(this.#retryTimer)
+    this.#retryTimer = null
+    process.off('exit', this.#flush)
+  }
+}
