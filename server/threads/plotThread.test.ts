@@ -7,7 +7,7 @@ import { plotSeedAt } from '#agent/plotting'
 import { plotRoot } from '#core/families/spacetime/plot'
 import { toHex } from '#core/encoding/bytes'
 import { plotFolderName } from '#node/plots/plotStorage'
-import { ensurePlots, openServerPlots, startPlotThread } from './plotThread'
+import { openServerPlots, startPlotThread } from './plotThread'
 import { PAGE_FUNCTION } from '#core/plots/leafFunctions'
 
 const owner = new Uint8Array(32).fill(7)
@@ -66,33 +66,4 @@ it('rejects waiting and later calls when the thread dies of an error, and prints
   await expect(waiting).rejects.toThrow(message)
   await expect(thread.free()).rejects.toThrow(message)
   expect(errorLog.mock.calls).toEqual([[expect.stringMatching(message)]])
-})
-
-it('creates a requested proof-of-space plot only if it does not already exist', async () => {
-  const MIB = 1 << 20
-  const errorLog = vi.spyOn(console, 'error').mockImplementation(() => undefined)
-  const commandsFor = async (bytes, plots, countedBytes = null) => {
-    const commands = []
-    const space = async command => (
-      command !== null && commands.push(command),
-      { ok: true, value: { plots, sizes: [MIB, 2 * MIB], countedBytes } }
-    )
-    await ensurePlots({ space }, bytes)
-    return commands
-  }
-  const plot = (mib, state) => ({ name: 'a', state, leaves: (mib * MIB) / 32 })
-  expect(await commandsFor(MIB, [])).toEqual([{ kind: 'make', bytes: MIB }])
-  expect(await commandsFor(MIB, [plot(1, 'whole')])).toEqual([])
-  expect(await commandsFor(MIB, [plot(1, 'waiting')])).toEqual([{ kind: 'resume', plot: 'a' }])
-  // A size above the largest plot is split into several plots, and only the missing ones are
-  // created.
-  expect(await commandsFor(6 * MIB, [plot(2, 'whole'), plot(1, 'whole')], 6 * MIB)).toEqual([
-    { kind: 'make', bytes: 4 * MIB }
-  ])
-  expect(errorLog).not.toHaveBeenCalled()
-  await commandsFor(6 * MIB, [], 2 * MIB)
-  expect(errorLog.mock.calls).toEqual([
-    [expect.stringMatching(/^This room counts only 2 MiB per agent .*leavesPerOwner=24576$/)]
-  ])
-  errorLog.mockRestore()
 })

@@ -6,16 +6,14 @@ import { MessageChannel, Worker } from 'node:worker_threads'
 import type { MessagePort } from 'node:worker_threads'
 import { wrap } from 'comlink'
 import type { Endpoint } from 'comlink'
-import type { SpaceCommand } from '#bridge/space'
-import { HASH_BYTES } from '#core/crypto/hash'
-import { LARGEST_PLOT_BYTES, PLOT_BYTES } from '#core/limits'
-import { PAGE_LEAVES } from '#core/plots/leafFunctions'
+import { LARGEST_PLOT_BYTES } from '#core/limits'
 import { plotFolderName } from '#node/plots/plotStorage'
-import { leavesFor } from '#node/runtime/plots/plotService'
 import type { PlotThread } from '#node/runtime/plots/plotService'
-import type { NodeRuntime } from '#node/runtime/nodeRuntime'
 import type { OpenedPlots } from '#node/runtime/plots/minerLauncher'
 import { printError } from '#platform/server/output'
+
+/** How often the plots are checked for problems, and a full disk for free space. */
+const WATCH_INTERVAL_MS = 2000
 
 /** The `workerData` of the plot thread. */
 export interface PlotThreadData {
@@ -32,8 +30,40 @@ export async function openServerPlots(
   owner: Uint8Array,
   onlyIfExisting: boolean
 ): Promise<OpenedPlots | null> {
-  if (onlyIfExisting && !(await stat(join(folder, plotFolderName(owner))).catch(() => null))) return null
-  return { cores: availableParallelism(), maxPlotBytes: LARGEST_PLOT_BYTES, ...startPlotThread(folder) }
+  const ownFolder = join(folder, plotFolderName(owner))
+  if (onlyIfExisting && !(await stat(ownFolder).catch(() => null))) return null
+  const { thread, end } = startPlotThread(folder)
+  const stopWatching = watchPlots(thread, ownFolder)
+  return {
+    cores: availableParallelism(),
+    maxPlotBytes: LARGEST_PLOT_BYTES,
+    thread,
+    end() {
+      stopWatching()
+      end()
+    }
+  }
+}
+
+/**
+ * Does what a tab leaves to its user: it prints each problem of a plot once, and continues after a full disk.
+ * @returns a function that stops watching
+ */
+function watchPlots(thread: PlotThread, folder: string): () => void {
+  const reported = new Map<string, string>()
+  const check = async (): Promise<void> => {
+    for (const { name, state, problem } of await thread.plots()) {
+      const path = join(folder, name)
+      if (problem !== null && problem !== reported.get(name)) printError(`${path}: ${problem}`)
+      if (problem !== null) reported.set(name, problem)
+      else if (state === 'whole' && reported.delete(name)) printError(`${path} is now ready for use.`)
+    }
+    await thread.resumeIfSpace()
+    timer.refresh()
+  }
+  // A thread that fails reports that itself.
+  const timer = setTimeout(() => void check().catch(() => undefined), WATCH_INTERVAL_MS).unref()
+  return () => clearTimeout(timer)
 }
 
 /** If the thread fails, every call to it rejects, and the rest of the process continues. */
@@ -85,31 +115,4 @@ function failable(remote: PlotThread): { thread: PlotThread; fail: (failure: Err
     waiting.clear()
   }
   return { thread, fail }
-}
-
-/**
- * Creates the plots that `--plot` asks for. Existing plots of the right size are reused, and
- * unfinished ones are resumed.
- * @param bytes the total size, which is split into several plots if it exceeds the largest plot
- *   size
- */
-export async function ensurePlots(node: Pick<NodeRuntime, 'space'>, bytes: number): Promise<void> {
-  const found = await node.space(null)
-  if (!found.ok) return printError(`The plot could not be created. ${found.message}`)
-  const { plots, sizes, countedBytes } = found.value
-  const size = Math.min(bytes, sizes.at(-1) ?? bytes)
-  const sameSize = plots.filter(({ leaves }) => leaves === leavesFor(size))
-  const missingCount = Math.floor(bytes / size) - sameSize.length
-  const commands: SpaceCommand[] = sameSize.flatMap(({ state, name }) =>
-    state === 'waiting' ? [{ kind: 'resume', plot: name }] : []
-  )
-  if (missingCount > 0) commands.push({ kind: 'make', bytes: missingCount * size })
-  for (const command of commands) {
-    const result = await node.space(command)
-    if (!result.ok) printError(`The plot could not be created. ${result.message}`)
-  }
-  if (countedBytes !== null && bytes > countedBytes)
-    printError(
-      `This room counts only ${countedBytes / PLOT_BYTES.min} MiB per agent when it selects proposers. The room's operator can raise the limit with --family spacetime,leavesPerOwner=${bytes / HASH_BYTES / PAGE_LEAVES}`
-    )
 }

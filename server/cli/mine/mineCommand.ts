@@ -10,7 +10,10 @@ import { readPlot } from '../options/optionValues'
 import { StartError } from '../startError'
 
 const MINE_FLAGS = {
-  plot: { value: '<MiB>', help: 'total plot size, from 1 to 7680 MiB; missing plots are created at start-up' },
+  plot: {
+    value: '<MiB>',
+    help: 'total plot size, from 1 to 7680 MiB; what is missing is created, and no plot is deleted'
+  },
   scan: { value: '<mode>', help: 'how much of a plot to read per block: whole (default), sample, filter or adaptive' },
   log: LOG_FLAG,
   help: HELP_FLAG

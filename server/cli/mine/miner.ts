@@ -4,24 +4,27 @@
  */
 import { randomInt } from 'node:crypto'
 import { unwatchFile, watchFile } from 'node:fs'
-import { mkdir, readFile, writeFile } from 'node:fs/promises'
+import { mkdir, rm } from 'node:fs/promises'
 import { dirname, join, resolve } from 'node:path'
-import * as v from 'valibot'
-import { parseJson } from '#bridge/parse'
 import type { SpaceView } from '#bridge/space'
 import { defaultName } from '#agent/names'
 import type { NodeRuntime } from '#node/runtime/nodeRuntime'
 import type { MineOptions } from './mineCommand'
 import { readMinerSettings } from './minerSettings'
 import type { MinerSettings } from './minerSettings'
+import { CHAIN_FOLDER, checkDrives, holdsMinerData, watchPlotDrive } from './plotDrive'
+import { PlotListWriter, readPlotList } from './plotList'
+import type { MinerPaths } from './plotList'
+import { STOP_TIMEOUT_MS } from '../process/shutdown'
 import { printEvents, printLog } from '../nodeLog'
 import { StartError } from '../startError'
 import { openPeer } from '../../node/peer'
 import type { Peer } from '../../node/peer'
-import { ensurePlots } from '../../threads/plotThread'
+import { ensurePlots } from '../../threads/plotTotal'
 import { findSharedRoom } from '../../node/roomDiscovery'
 import { newKey } from '../../library/signTransaction'
 import { readOptionalTextFile, readTextFile } from '../textFile'
+import { describeWriteFailure, PRIVATE_MODE, writeNewFile } from '#platform/server/atomicFile'
 import { expandHome } from '#platform/server/homePath'
 import { printError, printLine } from '#platform/server/output'
 
@@ -62,27 +65,23 @@ export async function retryWithBackoff<T>(
   }
 }
 
-const codeOf = (error: unknown): string | undefined => (error as NodeJS.ErrnoException).code
-
 const sleep = (ms: number): Promise<void> => new Promise(done => setTimeout(done, ms))
 
-/** Writes a file, and creates its folder if necessary. */
-async function writeInFolder(path: string, text: string, options?: { mode: number; flag: string }): Promise<void> {
-  await mkdir(dirname(path), { recursive: true })
-  await writeFile(path, text, options)
-}
-
 /** Returns the text of the miner's key file, and creates the file on the first start. */
-async function loadOrCreateKey(path: string, networkId: string): Promise<string> {
+async function loadOrCreateKey({ key: path, plots }: MinerPaths, networkId: string): Promise<string> {
   const existing = await readOptionalTextFile(path)
-  if (existing !== null) return existing
+  // A first start that was killed, or that of an earlier release on a full disk, leaves an empty file.
+  const isAbandoned = existing === '' && !(await holdsMinerData(plots))
+  if (existing !== null && !isAbandoned) return existing
   const created = newKey({ name: defaultName(new Uint8Array(32).map(() => randomInt(256))), networkId })
   if (!created.ok) throw new StartError(created.message)
-  await writeInFolder(path, created.value, { mode: 0o600, flag: 'wx' }).catch((error: unknown) => {
-    throw new StartError(
-      `The key cannot be saved to ${path} (${codeOf(error)}). Set PrivateKeyPath to a writable location.`
-    )
-  })
+  try {
+    await mkdir(dirname(path), { recursive: true })
+    if (isAbandoned) await rm(path)
+    await writeNewFile(path, created.value, PRIVATE_MODE)
+  } catch (error) {
+    throw new StartError(describeWriteFailure(path, error, 'Set PrivateKeyPath to a writable location.'))
+  }
   return created.value
 }
 
@@ -106,40 +105,52 @@ export interface Miner {
   stop(): Promise<void>
 }
 
-/** Starts a miner, which runs until `stop` is called. */
-export async function mine({ file, plotBytes, scan, log }: MineOptions): Promise<Miner> {
+/**
+ * Starts a miner, which runs until `stop` is called.
+ * @param onDriveLost called after the miner has stopped because its plot folder has gone
+ */
+export async function mine(
+  { file, plotBytes, scan, log }: MineOptions,
+  onDriveLost: () => void = () => process.exit(1)
+): Promise<Miner> {
   let settings = await loadSettings(file)
   const resolvePath = (path: string): string => resolve(dirname(file), expandHome(path))
+  const paths: MinerPaths = {
+    settings: file,
+    plots: resolvePath(settings.plotDirectory),
+    list: resolvePath(settings.plotMetadataPath),
+    key: resolvePath(settings.privateKeyPath)
+  }
   const addresses = serverUrls(settings)
   const room = await retryWithBackoff(() => findSharedRoom(addresses), settings)
   if (!room.networkId.startsWith(settings.networkId))
     throw new StartError(
       `The room at ${addresses[0]} has the id ${room.networkId.slice(0, 16)}, but NetworkId in ${file} is ${settings.networkId.slice(0, 16)}. Correct the address or NetworkId.`
     )
-  const plots = resolvePath(settings.plotDirectory)
-  const key = await loadOrCreateKey(resolvePath(settings.privateKeyPath), room.networkId)
+  // Reaching the room can take half an hour, so look at the drives only now.
+  await checkDrives(paths)
+  const { plots } = paths
+  const key = await loadOrCreateKey(paths, room.networkId)
   const peer = await openPeer({
     join: addresses,
     name: null,
-    dataDirectory: join(plots, 'chain'),
+    dataDirectory: join(plots, CHAIN_FOLDER),
     program: null,
     key,
     plots
   })
   const { node } = peer
   printLog(node.log, log)
-  const metadata = resolvePath(settings.plotMetadataPath)
-  for (const warning of await missingPlotWarnings(metadata, await readSpaceView(peer), plotBytes !== null))
+  for (const warning of await missingPlotWarnings(paths.list, await readSpaceView(peer), plotBytes !== null))
     printError(warning)
   await applySettings(peer, settings)
   await node.space({ kind: 'scan', how: scan })
-  if (plotBytes !== null) await ensurePlots(node, plotBytes)
+  if (plotBytes !== null) await ensurePlots(node, plotBytes, plots)
+  const list = new PlotListWriter(paths)
+  await list.write(await readSpaceView(peer))
   const { name, networkId } = node.status()
-  printLine(
-    `${name} is mining in room ${networkId.slice(0, 16)} with the plots in ${resolvePath(settings.plotDirectory)}. Press Ctrl-C to stop.`
-  )
+  printLine(`${name} is mining in room ${networkId.slice(0, 16)} with the plots in ${plots}. Press Ctrl-C to stop.`)
   node.subscribe(({ events }) => printEvents(events, node.log, log))
-  let lastWritten = ''
   let lastUse: string | null = null
   const metadataTimer = setInterval(() => {
     void node.space(null).then(async found => {
@@ -151,24 +162,7 @@ export async function mine({ file, plotBytes, scan, log }: MineOptions): Promise
       const use = reasonCode === 'syncing' ? lastUse : unusedPlotsWarning(view, family)
       if (use !== lastUse) printError(use ?? 'The room has switched to the spacetime family, so plots now win blocks.')
       lastUse = use
-      const text = JSON.stringify(
-        {
-          plots: view.plots.map(({ name, leaves, bytes, state, seed, registeredAt }) => ({
-            name,
-            leaves,
-            bytes,
-            state,
-            seed,
-            registeredAt
-          }))
-        },
-        null,
-        2
-      )
-      if (text !== lastWritten)
-        await writeInFolder(metadata, (lastWritten = text)).catch((error: unknown) =>
-          printError(`${metadata} cannot be written (${codeOf(error)}).`)
-        )
+      await list.write(view)
     })
   }, POLL_INTERVAL_MS)
   const statsTimer = setInterval(() => {
@@ -192,8 +186,15 @@ export async function mine({ file, plotBytes, scan, log }: MineOptions): Promise
       clearInterval(metadataTimer)
       clearInterval(statsTimer)
       unwatchFile(file)
+      stopWatchingDrive()
+      await list.close()
       await peer.stop()
     })())
+  const stopWatchingDrive = watchPlotDrive(plots, message => {
+    printError(message)
+    // Files on a drive that has gone may fail to close, or never do so.
+    void Promise.race([stop().catch(() => undefined), sleep(STOP_TIMEOUT_MS)]).then(onDriveLost)
+  })
   return { node, stop }
 }
 
@@ -240,8 +241,6 @@ async function applySettings(
   }
 }
 
-const PlotList = v.object({ plots: v.array(v.object({ name: v.string() })) })
-
 /**
  * Returns a warning if plots listed in the metadata file at `path` no longer exist. Also warns if
  * the miner has no plot at all.
@@ -251,8 +250,7 @@ export async function missingPlotWarnings(
   { plots }: Pick<SpaceView, 'plots'>,
   willCreatePlot: boolean
 ): Promise<string[]> {
-  const list = parseJson(PlotList, await readFile(path, 'utf8').catch(() => ''))
-  const known = list.ok ? list.value.plots.map(({ name }) => name) : []
+  const known = (await readPlotList(path))?.plots.map(({ name }) => name) ?? []
   const missing = known.filter(name => !plots.some(plot => plot.name === name))
   return [
     ...(missing.length > 0

@@ -3,17 +3,17 @@ import { constants, mkdir, open, readdir, statfs } from 'node:fs/promises'
 import { join } from 'node:path'
 import { PlotError } from '#node/plots/plotStorage'
 import type { PlotFileHandle, PlotFolder } from '#node/plots/plotStorage'
+import { isNoSpace } from './diskSpace'
 import { removeWithRetry, retryWhileLocked } from './lockedFiles'
 import { isSystemFile } from './systemFiles'
 
 function toPlotError(error: unknown, path: string): PlotError {
-  const { code, message } = error as NodeJS.ErrnoException
-  if (code === 'ENOSPC' || code === 'EDQUOT')
+  if (isNoSpace(error))
     return new PlotError(
       'storage-full',
-      'The disk is full. Remove a plot or free some space, then continue. Your progress so far is kept.'
+      'The disk is full. Free some space, and an unfinished plot continues where it stopped.'
     )
-  return new PlotError('storage-denied', `${path} cannot be used: ${message}.`)
+  return new PlotError('storage-denied', `${path} cannot be used: ${(error as Error).message}.`)
 }
 
 async function withPlotErrors<T>(path: string, work: () => Promise<T>): Promise<T> {

@@ -51,6 +51,8 @@ export interface PlotThread {
   /** Starts or resumes generating a plot. */
   make(seed: Uint8Array, leaves: number): Promise<void>
   pause(): Promise<void>
+  /** Continues the plots that a full disk has stopped, if the disk now has space for all that they lack. */
+  resumeIfSpace(): Promise<void>
   /**
    * Returns the bytes available for new plots: the free space minus what unfinished plots still
    * need.
@@ -124,6 +126,8 @@ interface PlotEntry {
   answerMs: number | null
   scanned: number
   errorMessage: string | null
+  /** True if the last attempt to generate the plot ended on a full disk. */
+  isOutOfSpace: boolean
   record: PlotRecord
 }
 
@@ -216,6 +220,7 @@ export class PlotService implements PlotThread {
       answerMs: null,
       scanned: 0,
       errorMessage: null,
+      isOutOfSpace: false,
       record: new PlotRecord()
     }
     this.#plots.set(name, entry)
@@ -322,6 +327,13 @@ export class PlotService implements PlotThread {
 
   async pause(): Promise<void> {
     this.#paused = true
+  }
+
+  async resumeIfSpace(): Promise<void> {
+    const stopped = [...this.#plots.values()].filter(({ isOutOfSpace }) => isOutOfSpace)
+    if (stopped.length === 0 || (await this.free()) < 0) return
+    for (const entry of stopped) entry.errorMessage = null
+    void this.#work()
   }
 
   async free(): Promise<number> {
@@ -434,7 +446,7 @@ export class PlotService implements PlotThread {
 
   /**
    * Generates the unfinished plots one after another. A plot that fails, for example on a full
-   * disk, waits until the user retries it.
+   * disk, waits for `make` or `resumeIfSpace`.
    */
   async #work(): Promise<void> {
     if (this.#making !== null) return
@@ -443,6 +455,7 @@ export class PlotService implements PlotThread {
     )
     if (next === undefined || this.#paused) return
     this.#making = next.name
+    next.isOutOfSpace = false
     const gpuGenerator = await this.platform.gpuGenerator().catch(() => null)
     const helpers = this.#spawnHelpers()
     next.onCard = gpuGenerator !== null
@@ -470,6 +483,7 @@ export class PlotService implements PlotThread {
       }, generators)
     } catch (error) {
       next.errorMessage = describeError(error)
+      next.isOutOfSpace = error instanceof PlotError && error.code === 'storage-full'
     }
     for (const helper of helpers) helper.end()
     this.#making = null
