@@ -124,7 +124,7 @@ export const ROOTS: Record<string, Record<string, Root>> = {
     proof: ['data', 'src/core/proofs/proofFile.ts', 'ProofFile'],
     fork: ['json', 'src/node/light/forkFile.ts'],
     minerSettings: ['data', 'server/cli/mine/minerSettings.ts', 'MinerSettings'],
-    plotList: ['json', 'server/cli/mine/miner.ts'],
+    plotList: ['json', 'server/cli/mine/plotList.ts'],
     hideList: ['json', 'src/app/features/memes/gallery/hiddenMemes.svelte.ts']
   },
   paths: {
@@ -136,7 +136,7 @@ export const ROOTS: Record<string, Record<string, Root>> = {
     data: ['strings', 'server/cli/options/serverFlags.ts', 'DEFAULT_DATA_DIRECTORY'],
     user: ['strings', 'server/cli/userFolder.ts', 'userFolder'],
     agents: ['strings', 'server/cli/agent/agentCommand.ts', 'dataDirectory'],
-    minerChain: ['strings', 'server/cli/mine/miner.ts', 'dataDirectory'],
+    minerChain: ['strings', 'server/cli/mine/plotDrive.ts', 'CHAIN_FOLDER'],
     class: ['strings', 'server/classroom/classFile.ts', 'FILE_NAME'],
     teacher: ['strings', 'server/classroom/teacherSecret.ts', 'FILE_NAME'],
     address: ['strings', 'server/address/advertisedAddress.ts', 'FILE_NAME'],
