@@ -25,7 +25,8 @@ import { loadFastVrf } from './fastVrf'
 import { firstGenesis } from './firstGenesis'
 import { reopenClosedHeights } from './forcedRestart'
 import { scheduleGovernance } from './governance'
-import { ensurePlots, openServerPlots } from '../threads/plotThread'
+import { openServerPlots } from '../threads/plotThread'
+import { ensurePlots } from '../threads/plotTotal'
 import { identityFactory, openServerKey } from './serverKey'
 import { issueIceServers } from '../http/iceServers'
 import { StartError } from '../cli/startError'
@@ -114,7 +115,7 @@ export async function openNode(
   if (options.rules === node.status().room.rules) printLine(rulesNotice(options.rules))
   for (const warning of recoveryWarnings(node.status().room, options)) printError(warning)
   scheduleGovernance(node, options)
-  if (options.plotBytes !== null) void ensurePlots(node, options.plotBytes)
+  if (options.plotBytes !== null) void ensurePlots(node, options.plotBytes, options.dataDirectory)
   const controls = {
     signer: createSigner(identity.secretKey, nodeFastSign),
     setSuspended: createSuspendSwitch({ network, runtime: node }, systemClock),
