@@ -73,7 +73,10 @@ export async function retireRoom(
   try {
     // Delete the old room's proof-of-space plots, which are tied to its key and useless in the new
     // room. If that room is reopened, --plot computes them again.
-    if (plotBytes !== null) await removeWithRetry(join(dataDirectory, plotFolderName(fromHex(publicKey)!)))
+    if (plotBytes !== null) {
+      await removeWithRetry(join(dataDirectory, plotFolderName(fromHex(publicKey)!)))
+      printLine("The old room's plots fit only its key, so --plot replaces them with plots for the new room.")
+    }
     for (const deleted of await pruneAutomaticRooms(dataDirectory, name))
       printLine(
         `Deleted ${deleted}, the smallest of more than ${MAX_AUTOMATIC_ROOMS} rooms that the server had set aside by itself.`

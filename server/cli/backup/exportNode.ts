@@ -1,13 +1,13 @@
 /** The `--export` command, which writes the node in the data folder to a file. */
-import { open } from 'node:fs/promises'
+import { stat } from 'node:fs/promises'
 import { dirname, resolve } from 'node:path'
 import { decodeGenesis } from '#core/chain/genesis'
 import { networkIdOf } from '#core/crypto/signing'
 import type { NodeStore, Stored } from '#node/ports'
 import { exportNode, MAX_NODE_FILE_BYTES } from '#node/runtime/storage/nodeFile'
 import type { KeyChoice } from '#node/runtime/storage/nodeFile'
+import { writePrivateFile } from '#platform/server/atomicFile'
 import { isNoSpace } from '#platform/server/diskSpace'
-import { removeWithRetry, renameWithRetry } from '#platform/server/lockedFiles'
 import { sealRandom } from '../../node/serverKey'
 import type { Transfer } from '../options/optionValues'
 import { StartError } from '../startError'
@@ -27,7 +27,7 @@ export async function exportTo(store: NodeStore, command: ExportCommand, passphr
       `The room's state is larger than the ${MAX_NODE_FILE_BYTES / 1024 / 1024} MiB that an import accepts. Copy the data folder instead.`
     )
   const walk = walkFromSnapshot((await store.load())!)
-  const size = await writeWhole(file, omitsHistory ? [node.value] : framed(backupFrames(node.value, store, walk)))
+  const size = await writeBackup(file, omitsHistory ? node.value : framed(backupFrames(node.value, store, walk)))
   const keyNote = !withKey
     ? 'without its key'
     : passphrase === null
@@ -62,27 +62,12 @@ async function* backupFrames(node: Uint8Array, store: NodeStore, walk: HistoryWa
  * Replaces the file only once all of its new contents are on the disk, so that a failure keeps the previous backup.
  * @returns its size
  */
-async function writeWhole(file: string, parts: AsyncIterable<Uint8Array> | Uint8Array[]): Promise<number> {
-  const temporaryFile = `${file}.part`
-  let size = 0
-  try {
-    const handle = await open(temporaryFile, 'w', 0o600)
-    try {
-      for await (const part of parts) {
-        await handle.writeFile(part)
-        size += part.length
-      }
-      await handle.sync()
-    } finally {
-      await handle.close()
-    }
-    await renameWithRetry(temporaryFile, file)
-    return size
-  } catch (error) {
-    await removeWithRetry(temporaryFile).catch(() => undefined)
+async function writeBackup(file: string, contents: Uint8Array | AsyncIterable<Uint8Array>): Promise<number> {
+  await writePrivateFile(file, contents).catch((error: unknown) => {
     if (!isNoSpace(error)) throw error
     throw new StartError(
       `The disk that holds ${dirname(resolve(file))} is full, so nothing was exported. Free some space, export to another disk, or add --without-history.`
     )
-  }
+  })
+  return (await stat(file)).size
 }

@@ -4,7 +4,7 @@ import { basename, dirname, join, resolve } from 'node:path'
 import { isNoSpace } from './diskSpace'
 import { isLockError, renameWithRetry, retryWhileLocked } from './lockedFiles'
 
-type Contents = string | Uint8Array
+type Contents = string | Uint8Array | AsyncIterable<Uint8Array>
 
 /** The permissions of a file that only its owner may read. */
 export const PRIVATE_MODE = 0o600
@@ -17,6 +17,10 @@ const PERMISSION_BITS = 0o777
  */
 export const writeAtomically = (path: string, contents: Contents, mode?: number): Promise<void> =>
   replaceThrough(`${path}.new`, path, contents, mode)
+
+/** Does the same in a user's folder, for a file that holds a secret and so never keeps the old permissions. */
+export const writePrivateFile = (path: string, contents: Contents): Promise<void> =>
+  replaceThrough(hiddenDraftOf(path), path, contents, PRIVATE_MODE)
 
 /**
  * Does the same for a path that the user has named. It follows a link and keeps the file's permissions.
@@ -48,8 +52,7 @@ export async function writeUserFile(path: string, contents: Contents): Promise<v
 export async function writeNewFile(path: string, contents: Contents, mode?: number): Promise<void> {
   const file = await open(path, 'wx', mode)
   try {
-    await file
-      .writeFile(contents)
+    await writeFile(file, contents)
       .then(() => file.sync())
       .finally(() => file.close())
   } catch (error) {
