@@ -15,6 +15,7 @@ import { taggedHash } from '../crypto/hash'
 import { ECVRF } from '../crypto/vrfScheme'
 import type { RoundClock } from '../families/family'
 import { createFamilyResolver } from '../families/registry'
+import { FIXED_TREASURY } from '../chain/fixedTreasury'
 import { createGenesis, genesisState, LEGACY_PARAMETERS } from '../chain/genesis'
 import { nameToBytes } from '../names'
 import { assert } from '../result'
@@ -63,6 +64,7 @@ export function createNetwork(founders: number, parameters: Partial<Genesis> = {
       founders: named,
       ...LEGACY_PARAMETERS
     }),
+    treasury: FIXED_TREASURY,
     ...parameters
   }
   const networkId = networkIdOf(genesis)

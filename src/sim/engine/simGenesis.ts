@@ -3,6 +3,7 @@ import { nameAt } from '#agent/names'
 import { MEMBERSHIP_STAKE } from '#core/consensus/validatorSet'
 import type { Signer } from '#core/crypto/ed25519'
 import { familyModule } from '#core/families/registry'
+import { FIXED_TREASURY } from '#core/chain/fixedTreasury'
 import { RECOVERABLE_PARAMETERS, createGenesis, DEFAULT_PARAMETERS, LEGACY_PARAMETERS } from '#core/chain/genesis'
 import type { NetworkOptions } from '#core/chain/genesis'
 import { MAX_VALIDATORS } from '#core/limits'
@@ -93,7 +94,8 @@ export function genesisOf(scenario: Scenario, signers: readonly Signer[], random
   // On every third seed, a crowded room has deposits of two sizes.
   const isLarge = (founder: number): boolean => scenario.visitors && scenario.seed % 3 === 0 && founder % 4 === 1
   const depositOf = (founder: number): bigint => (byStake ? (isLarge(founder) ? 10n : 1n) * MIN_DEPOSIT : 0n)
-  return createGenesis({
+  const { treasury, ...overrides } = { treasury: FIXED_TREASURY, ...scenario.genesis?.(signers) }
+  const genesis = createGenesis({
     name: 'simulation',
     time: SIM_EPOCH_MS,
     salt: random.bytes(32),
@@ -112,6 +114,7 @@ export function genesisOf(scenario: Scenario, signers: readonly Signer[], random
     // consensus family and issue recovery checkpoints.
     ...(scenario.leakAfter > 0 ? { leakAfter: scenario.leakAfter } : { authority: signers[0]!.publicKey }),
     ...(scenario.plots ? { plots: plotsOf(scenario, founders) } : {}),
-    ...scenario.genesis?.(signers)
+    ...overrides
   })
+  return { ...genesis, treasury }
 }

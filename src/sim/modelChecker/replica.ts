@@ -19,6 +19,7 @@ import type { Signer } from '#core/crypto/ed25519'
 import { taggedHash } from '#core/crypto/hash'
 import { createFamilyResolver, familyModule } from '#core/families/registry'
 import type { Turn } from '#core/families/family'
+import { FIXED_TREASURY } from '#core/chain/fixedTreasury'
 import { createGenesis, genesisState } from '#core/chain/genesis'
 import { assert } from '#core/result'
 import { HeartbeatPayload, VOTE_FINALISE, VOTE_NOTARISE } from '#core/schema'
@@ -116,7 +117,7 @@ export class ModelContext {
     }
     const founders = this.signers.map(({ publicKey }, i) => ({ publicKey, name: `Seat ${i}` }))
     for (let salt = 0; salt < MAX_SALTS; salt++) {
-      const genesis = createGenesis({
+      const created = createGenesis({
         name: 'explore',
         time: SIM_EPOCH_MS,
         salt: taggedHash('explore-salt', u32le(salt)),
@@ -125,6 +126,7 @@ export class ModelContext {
         heartbeatTtl: 100_000,
         minCommittee: 1
       })
+      const genesis = { ...created, treasury: FIXED_TREASURY }
       const rules: ChainRules = {
         genesis,
         networkId: networkIdOf(genesis),
