@@ -2,8 +2,10 @@
  * Runs the server as a process: parses the options, prints the banner, and handles signals and exit
  * codes.
  */
+import { warnOfIgnoredVariables } from './options/ignoredVariables'
 import { readOptions } from './options/options'
-import { DEFAULT_DATA_DIRECTORY, HELP } from './options/serverFlags'
+import { DEFAULT_DATA_DIRECTORY, HELP, SERVER_FLAGS } from './options/serverFlags'
+import { readVariable } from './options/variables'
 import { onShutdown, runUntilShutdown } from './process/shutdown'
 import { StartError } from './startError'
 import { iceServerNotice } from '../http/iceServers'
@@ -26,6 +28,7 @@ export async function run(openNode: OpenNode, dataDirectory: string | null = DEF
     if (args.includes('--version')) return console.log(version)
     const options = readOptions(args, process.env, dataDirectory)
     if (options === null) return console.log(HELP.replace(DEFAULT_DATA_DIRECTORY, dataDirectory ?? 'none'))
+    warnOfIgnoredVariables({ name: null, flags: SERVER_FLAGS, args }, process.env)
     if (options.printsTeacherUrl) return printTeacherUrl(options)
     if (options.replay !== null || options.transfer !== null)
       onShutdown(() => Promise.reject(new StartError('The command was stopped before it had finished.')))
@@ -37,7 +40,7 @@ export async function run(openNode: OpenNode, dataDirectory: string | null = DEF
       isTTY: process.stdout.isTTY,
       columns: process.stdout.columns,
       noColour: Boolean(process.env.NO_COLOR),
-      forceQr: process.env.QR === '1',
+      forceQr: readVariable(process.env, 'QR') === '1',
       isNpmStart: process.env.npm_lifecycle_event === 'start'
     })
     console.log(banner({ ...server, dataDirectory: options.dataDirectory }, terminal()))

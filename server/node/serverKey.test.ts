@@ -32,6 +32,17 @@ async function start(passphrase: string | null, openKey = false, legacyPassphras
 }
 
 describe('server key', () => {
+  it('opens whether the passphrase’s variable keeps, loses or gains quotes', { tags: 'slow' }, async () => {
+    vi.spyOn(console, 'error').mockImplementation(() => undefined)
+    const startWith = (QUORUMBLE_PASSPHRASE: string): Promise<string> => {
+      const { passphrase, legacyPassphrases = [] } = readOptions([], { QUORUMBLE_PASSPHRASE })!
+      return start(passphrase, false, [...legacyPassphrases])
+    }
+    const key = await start('"correct horse"')
+    for (const text of ['"correct horse"', 'correct horse', "'correct horse'"]) expect(await startWith(text)).toBe(key)
+    await expect(startWith('"another horse"')).rejects.toThrow(StartError)
+  })
+
   it(
     'stays the same key when a start with a passphrase encrypts it and --open-key later decrypts it',
     { tags: 'slow' },

@@ -122,6 +122,25 @@ describe.skipIf(process.platform === 'win32')('quorumble testnet', { tags: 'slow
     expect(await second.ended).toMatchObject({ code: 0, err: '' })
   })
 
+  it('stays on loopback under the variables of the container image, and says so', { timeout }, async () => {
+    const data = await mkdtemp(join(tmpdir(), 'quorumble-testnet-command-'))
+    onTestFinished(() => rm(data, { recursive: true, force: true }))
+    onTestFinished(() => void vi.unstubAllEnvs())
+    vi.stubEnv('HOST', '127.0.0.2')
+    vi.stubEnv('QUORUMBLE_DATA', data)
+    const testnet = start('--nodes', '1', '--accounts', '0', '--port', '0', '--json')
+    const line = await testnet.prints('\n')
+    const { port, networkUrl } = JSON.parse(line) as TestnetSummary
+    expect(networkUrl).toBeNull()
+    expect((await fetch(`http://127.0.0.1:${port}/healthz`)).ok).toBe(true)
+    await expect(fetch(`http://127.0.0.2:${port}/healthz`)).rejects.toThrow('fetch failed')
+    testnet.child.kill('SIGTERM')
+    const { out, err } = await testnet.ended
+    expect(out).toBe(line)
+    expect(err).toMatch(/ignores HOST and listens on 127.0.0.1 only.* give --host 0.0.0.0/)
+    expect(err).toContain('ignores QUORUMBLE_DATA. Give --data instead.')
+  })
+
   it('names the flag whose value the library refuses', { timeout }, async () => {
     expect(await start('--block-interval', '5', '--port', '0').ended).toEqual({
       code: 1,

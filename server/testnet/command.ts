@@ -4,6 +4,7 @@ import { printError } from '#platform/server/output'
 import { refusedPortWarnings } from '../address/refusedPort'
 import { formatFlags, HELP_FLAG, readFlags } from '../cli/options/flags'
 import type { FlagTable } from '../cli/options/flags'
+import { warnOfIgnoredVariables } from '../cli/options/ignoredVariables'
 import { LOG_FLAG } from '../cli/nodeLog'
 import { readFamily, readHost } from '../cli/options/optionValues'
 import { runUntilShutdown } from '../cli/process/shutdown'
@@ -95,6 +96,7 @@ export async function runTestnetCommand(args: readonly string[]): Promise<void> 
   const request = readTestnetArguments(args)
   if (request === null) return console.log(TESTNET_HELP)
   const { options, json } = request
+  warnOfIgnoredVariables({ name: 'testnet', flags: TESTNET_FLAGS, args }, process.env)
   const net = await runUntilShutdown(() => startTestnet(options).catch(rethrowWithFlagNames))
   const summary = await summarise(net, options.host!)
   console.log(json ? JSON.stringify(summary) : formatSummary(summary, options.data))

@@ -10,6 +10,7 @@ import { checkDisplayName } from '#core/text/displayName'
 import { formatFlags, HELP_FLAG, readFlags } from '../options/flags'
 import type { Environment, FlagTable, FlagValues } from '../options/flags'
 import { runLightAgent } from './lightAgent'
+import { warnOfIgnoredVariables } from '../options/ignoredVariables'
 import { LOG_FLAG, printEvents, printLog, readLogLevel } from '../nodeLog'
 import type { LogLevel } from '../nodeLog'
 import { StartError } from '../startError'
@@ -79,6 +80,7 @@ export async function readAgentOptions(
     allowPositionals: true
   })
   if (flags.help) return null
+  warnOfIgnoredVariables({ name: 'agent', flags: AGENT_FLAGS, args }, env)
   if (flags.role === 'light') return readLightOptions(flags, positionals, home)
   if (flags.role !== undefined && flags.role !== 'full')
     throw new StartError(`--role is "${flags.role}". Give full or light.`)

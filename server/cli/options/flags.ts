@@ -7,8 +7,10 @@ import { printError } from '#platform/server/output'
 import { argumentErrorMessage } from '#sim/cli/argumentErrors'
 import { findConsumedFlag } from '#sim/cli/consumedFlags'
 import { StartError } from '../startError'
+import { readPathVariable, readVariable } from './variables'
+import type { Environment } from './variables'
 
-export type Environment = Readonly<Record<string, string | undefined>>
+export type { Environment }
 
 export interface Flag {
   /**
@@ -63,9 +65,8 @@ export function readFlags<Table extends FlagTable>(
   const { values, positionals } = parse(table, args, syntax)
   for (const [name, value] of Object.entries(values)) if (Array.isArray(value)) values[name] = value.join(',')
   if (!values.help)
-    for (const [name, { value, env: variable }] of Object.entries(table))
-      if (variable !== undefined)
-        values[name] ??= value === undefined ? readBooleanEnv(variable, env) : env[variable]?.trim()
+    for (const [name, flag] of Object.entries(table))
+      if (flag.env !== undefined) values[name] ??= readFlagVariable(flag, flag.env, env)
   for (const [name, value] of Object.entries(values))
     if (typeof value === 'string' && PATH_PLACEHOLDER.test(table[name]?.value ?? '')) values[name] = expandHome(value)
   return { flags: values as FlagValues<Table>, positionals }
@@ -96,12 +97,17 @@ function parse(table: FlagTable, args: readonly string[], { helpCommand, ...synt
   }
 }
 
+function readFlagVariable({ value }: Flag, name: string, env: Environment): string | boolean | undefined {
+  if (value === undefined) return readBooleanEnv(name, env)
+  return PATH_PLACEHOLDER.test(value) ? readPathVariable(env, name) : readVariable(env, name)
+}
+
 /**
  * Reads a boolean environment variable, accepting the common spellings of true and false. An empty
  * variable counts as unset.
  */
 function readBooleanEnv(name: string, env: Environment): boolean | undefined {
-  const text = env[name]?.trim()
+  const text = readVariable(env, name)
   if (!text) return undefined
   if (['1', 'true', 'yes', 'on'].includes(text.toLowerCase())) return true
   if (['0', 'false', 'no', 'off'].includes(text.toLowerCase())) return false

@@ -9,6 +9,7 @@ import type { IceServerSetting } from '../../http/iceServers'
 import type { Environment } from './flags'
 import { StartError } from '../startError'
 import { readSecretFile } from './secretFile'
+import { readPathVariable, warnOfQuotedSecret } from './variables'
 
 /** Maximum size of a TURN user name or password. STUN limits a user name to this many bytes. */
 const MAX_CREDENTIAL_BYTES = 508
@@ -104,8 +105,9 @@ function readLogin(login: string, refuse: Refuse): { username: string; credentia
 
 /** The secret has no flag, because other users of the machine can see flags. */
 function readSecret(env: Environment): string | null {
-  const secret = env.QUORUMBLE_TURN_SECRET
-  const file = env.QUORUMBLE_TURN_SECRET_FILE
+  const secret = env.QUORUMBLE_TURN_SECRET?.trim() ?? ''
+  const file = readPathVariable(env, 'QUORUMBLE_TURN_SECRET_FILE')
+  warnOfQuotedSecret('QUORUMBLE_TURN_SECRET', secret, "Remove them, unless the TURN server's secret has them too.")
   if (!file) return secret || null
   if (secret)
     throw new StartError('QUORUMBLE_TURN_SECRET and QUORUMBLE_TURN_SECRET_FILE are both set. Set one of them.')

@@ -142,7 +142,8 @@ export interface ServerOptions {
   passphrase: string | null
   /**
    * Alternative passphrases to try. Releases up to 9e61ab7 misread a passphrase file that was not
-   * plain UTF-8, and may have encrypted the key with the misread text.
+   * plain UTF-8, and may have encrypted the key with the misread text. A variable may also have had
+   * quotes at an earlier start, or lacked them.
    */
   legacyPassphrases?: readonly string[]
   /** Remove the passphrase and store the key unencrypted. */
@@ -157,10 +158,9 @@ export interface ServerOptions {
  */
 export function readOptions(
   args: readonly string[],
-  environment: Environment,
+  env: Environment,
   dataDirectory: string | null = DEFAULT_DATA_DIRECTORY
 ): ServerOptions | null {
-  const env = trimmedEnv(environment)
   const { flags } = readFlags(SERVER_FLAGS, args, env, { helpCommand: 'npm start -- --help', allowNegative: true })
   if (flags.help) return null
   const interval = flags['block-interval']
@@ -222,15 +222,4 @@ function rejectConflictingOptions(options: ServerOptions): void {
     throw new StartError(
       `--recovery ${recovery} needs an authority, and a room with --leak has none. Leave out one of the two options.`
     )
-}
-
-/**
- * Returns the environment with trimmed values, because `set PORT=9000 && npm start` on Windows sets
- * "9000 ". The passphrase is not trimmed.
- */
-function trimmedEnv(env: Environment): Environment {
-  // Use a proxy instead of a copy to preserve the case-insensitive lookup of variables on Windows.
-  return new Proxy(env, {
-    get: (values, name: string) => (name === 'QUORUMBLE_PASSPHRASE' ? values[name] : values[name]?.trim())
-  })
 }
