@@ -16,6 +16,8 @@ it('reads each part of the node’s state only once per metrics scrape, and read
       paused: null,
       finalHeight: 1,
       mempool: 0,
+      room: { payout: null },
+      roomAheadMs: 0,
       quorum: { validators: 1, weight: 1, present: 1 },
       peers: []
     }),

@@ -4,6 +4,7 @@
  */
 import { collectDefaultMetrics, Counter, Gauge, Histogram, Registry } from 'prom-client'
 import type { ServerNode } from '../node/serverNode'
+import { treasuryOutlook } from '../notices/treasuryOutlook'
 import type { RelayTraffic } from './relayGate'
 
 /**
@@ -152,6 +153,21 @@ export function createMetrics(
   )
   gauge('state_mismatch', '1 if the recomputed state root differs from the root in the header.', n =>
     n.slices().info.validation.mismatch === null ? 0 : 1
+  )
+  gauge(
+    'treasury_remaining_seconds',
+    'Time until the present rewards have emptied the treasury: 0 if it is empty, and +Inf if blocks pay none.',
+    n => (treasuryOutlook(n.status().room)?.remainingMs ?? Infinity) / 1000
+  )
+  gauge(
+    'treasury_remaining_grants',
+    'Newcomers whose grant the treasury could pay now, or +Inf if the room pays no grants.',
+    n => treasuryOutlook(n.status().room)?.remainingGrants ?? Infinity
+  )
+  gauge(
+    'room_time_offset_seconds',
+    "Room time, by which blocks are dated, minus this machine's clock.",
+    n => n.status().roomAheadMs / 1000
   )
   gauge('mempool_transactions', 'Pending transactions in the mempool.', n => n.status().mempool)
   gauge('validators', 'Validators at the next height.', n => n.status().quorum.validators)

@@ -3,6 +3,7 @@
  * and logs the results.
  */
 import type { TransactionIntent } from '#bridge/api'
+import type { Status } from '#bridge/views/status'
 import type { NodeRuntime } from '#node/runtime/nodeRuntime'
 import { firstConfig } from './firstGenesis'
 import type { ServerOptions } from '../cli/options/options'
@@ -20,7 +21,7 @@ interface OperatorRequest {
 }
 
 export function scheduleGovernance(node: NodeRuntime, options: ServerOptions): void {
-  const change = familyChange(node, options)
+  const change = familyChange(node.status(), options)
   if (change !== null) submitWhenEligible(node, [change])
   const guests = options.invited.map(({ publicKey, name: typed }): OperatorRequest => {
     const name = onChainName(typed) ?? typed
@@ -33,13 +34,17 @@ export function scheduleGovernance(node: NodeRuntime, options: ServerOptions): v
   if (guests.length > 0) submitWhenEligible(node, guests)
 }
 
+/** Returns whether `--family` asks for rules that this server may set, and that are not yet in force. */
+export const awaitsFamilyChange = (status: Status, options: ServerOptions): boolean =>
+  status.room.authority?.mine === true && familyChange(status, options) !== null
+
 /**
  * @returns null if no family was requested, or the room already uses it with the requested settings
  */
-function familyChange(node: NodeRuntime, options: ServerOptions): OperatorRequest | null {
+function familyChange(status: Status, options: ServerOptions): OperatorRequest | null {
   const { family } = options
   if (family === null) return null
-  const { family: currentFamily, mode, room } = node.status()
+  const { family: currentFamily, mode, room } = status
   const isSameFamily = family.name === currentFamily
   const currentParameters = isSameFamily
     ? (room.families.find(({ name }) => name === currentFamily)?.parameters ?? {})

@@ -38,6 +38,7 @@ import type { OpenedNode } from '../server'
 import { ignoredOptionsWarning } from '../cli/options/ignoredOptions'
 import { printLog } from '../cli/nodeLog'
 import { rulesNotice } from '../cli/options/rulesOption'
+import { warnOfClockStep } from '../notices/clockReporter'
 import { version } from '../version'
 import { recordToFile } from './recordingFile'
 import { printError, printLine } from '#platform/server/output'
@@ -76,6 +77,7 @@ export async function openNode(
       `${options.dataDirectory} holds a different room from the one at ${withoutPassword(options.join ?? '')}. Add --new-network to set it aside, or choose another folder with --data.`
     )
   checkRecovery(genesis.value, options)
+  await warnOfClockStep(chain.stored, Date.now(), process.stderr.isTTY)
   if (options.forcesRestart) await reopenClosedHeights(store)
   const { network, accept } = await createRelayNetwork({
     secretKey: identity.secretKey,

@@ -6,9 +6,12 @@ import type { HostControls } from '#node/runtime/classroom/classHost'
 import type { Status } from '#bridge/views/status'
 import { shouldStartNewRoom } from '#node/recovery/newRoomPolicy'
 import { forceRestart } from './forcedRestart'
+import { awaitsFamilyChange } from './governance'
 import { mayReplaceRoom } from './newRoom'
 import type { ServerOptions } from '../cli/options/options'
 import { PauseReporter } from '../cli/pauseReporter'
+import { ClockReporter } from '../notices/clockReporter'
+import { TreasuryReporter } from '../notices/treasuryReporter'
 import type { ServerNode } from './serverNode'
 import { printLine } from '#platform/server/output'
 
@@ -32,9 +35,11 @@ export function supervise(
       if (!ended.signal.aborted) console.error(error)
     })
   const reporter = new PauseReporter(status => mayReplaceRoom(status, options))
+  const notices = [new TreasuryReporter(status => awaitsFamilyChange(status, options)), new ClockReporter()]
   const timer = setInterval(() => {
     const status = node.status()
     for (const line of reporter.update(status)) printLine(line)
+    for (const line of notices.flatMap(notice => notice.update(status))) printLine(line)
     if (shouldStartNewRoom(status.paused, status.at) && mayReplaceRoom(status, options) && !host.isClassRunning())
       host.replaceRoom(status)
   }, WATCH_MS)

@@ -276,6 +276,7 @@ function payoutOf(core: NodeCore, state: WorldState): PayoutView {
   const view = {
     amount: String(sum(0n)),
     recipients: paid(0n).length,
+    treasury: String(state.treasury),
     feesToProposerPermille,
     feesToMakerMilli: feesToProposerPermille
   }

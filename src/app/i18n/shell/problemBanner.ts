@@ -5,13 +5,23 @@ import type { Remedy } from '../../shell/remedies'
 import { en, plural } from '../en'
 import { pauseText } from '../classroom/pausedRoom'
 
-/** Formats a clock offset in whole minutes, or in whole hours from 90 minutes upwards. */
-export const formatClockOffset = (ms: number): string =>
-  ms < 90 * 60_000 ? plural(Math.round(ms / 60_000), 'minute') : plural(Math.round(ms / 3_600_000), 'hour')
+/** From this offset on, the date itself is wrong, which no time zone explains. */
+const WRONG_DATE_MS = 48 * 3_600_000
+
+/** Formats a clock offset in whole minutes, hours or days. */
+export function formatClockOffset(ms: number): string {
+  if (ms >= WRONG_DATE_MS) return plural(Math.round(ms / 86_400_000), 'day')
+  return ms < 90 * 60_000 ? plural(Math.round(ms / 60_000), 'minute') : plural(Math.round(ms / 3_600_000), 'hour')
+}
 
 export const conditionText = {
-  clock: (roomAheadMs: number, isPhone: boolean) =>
-    `This ${isPhone ? 'phone' : 'computer'}’s clock is ${formatClockOffset(Math.abs(roomAheadMs))} ${roomAheadMs > 0 ? 'behind' : 'ahead of'} the room’s. Your node uses the room’s time instead.`,
+  clock(roomAheadMs: number, isPhone: boolean) {
+    const device = isPhone ? 'phone' : 'computer'
+    const offset = formatClockOffset(Math.abs(roomAheadMs))
+    return roomAheadMs >= WRONG_DATE_MS
+      ? `Blocks are dated ${offset} ahead. Unless this ${device}’s date is wrong, a validator’s once was, and only a new room resets that. Voting and payments still work.`
+      : `This ${device}’s clock is ${offset} ${roomAheadMs > 0 ? 'behind' : 'ahead of'} the room’s. Your node uses the room’s time instead.`
+  },
   offline: (ms: number) =>
     `This device is offline${ms < 1000 ? '' : ` and has received no messages for ${duration(ms)}`}. Your node will catch up when the connection returns.`,
   asleep: (sleptMs: number, behind: number) =>
