@@ -1,9 +1,12 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
+import { encode } from '#core/encoding/codec'
+import { Block } from '#core/schema'
+import type { Stored } from '#node/ports'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'
 import { fakeStatus } from '../testing/fakeNode'
 import { scratchFolder } from '../testing/released'
 import { startWatchedServer } from '../testing/watchedServer'
-import { ClockReporter } from './clockReporter'
+import { ClockReporter, warnOfClockStep } from './clockReporter'
 import { DAY_MS, MINUTE_MS } from './roughDuration'
 
 describe('the reports on the clock', () => {
@@ -29,6 +32,26 @@ describe('the reports on the clock', () => {
     const reports = [100, 107, 472, 472].flatMap(days => reporter.update({ ...fakeStatus, at: days * DAY_MS }))
     expect(reports).toEqual([expect.stringContaining('moved 365 days ahead, to 1971-04-18 00:00 UTC')])
   })
+})
+
+it('gives an operator at a terminal time to stop a start that is far ahead of the chain', async () => {
+  vi.useFakeTimers()
+  const printed = vi.spyOn(console, 'error').mockImplementation(() => undefined)
+  onTestFinished(() => {
+    vi.useRealTimers()
+    printed.mockRestore()
+  })
+  const stored = { blocks: [{ bytes: encode(Block, Block.defaultValue()) }] } as Stored
+  await warnOfClockStep(stored, 7 * DAY_MS, true)
+  expect(printed).not.toHaveBeenCalled()
+
+  const start = vi.fn()
+  void warnOfClockStep(stored, 365 * DAY_MS, true).then(start)
+  await vi.advanceTimersByTimeAsync(9000)
+  expect(printed).toHaveBeenCalledWith(expect.stringContaining('press Ctrl-C within 10 s'))
+  expect(start).not.toHaveBeenCalled()
+  await vi.advanceTimersByTimeAsync(1000)
+  expect(start).toHaveBeenCalled()
 })
 
 it(

@@ -2,7 +2,6 @@
  * Tells the operator about a wrong clock. A block is never dated before its parent (R10), so one block
  * from a clock that is ahead keeps all later ones ahead, and only a warning can prevent that.
  */
-import { setTimeout as sleep } from 'node:timers/promises'
 import type { Status } from '#bridge/views/status'
 import { decode } from '#core/encoding/codec'
 import { Block } from '#core/schema'
@@ -88,5 +87,5 @@ export async function warnOfClockStep(stored: Stored | null, now: number, isAtte
     `This machine's clock says ${dateOf(now)}, which is ${roughDuration(gapMs)} after the room's newest block. ` +
       `If that date is wrong, ${remedy}. Once a block has this date, no later one can have an earlier date.`
   )
-  if (isAttended) await sleep(CLOCK_GRACE_MS)
+  if (isAttended) await new Promise(resolve => setTimeout(resolve, CLOCK_GRACE_MS))
 }

@@ -103,7 +103,7 @@ describe('conditionOf', () => {
     expect(conditionText.clock(600_000, false)).toMatch(/^This computer’s clock is 10 minutes behind the room’s[.]/)
     expect(conditionText.clock(-7_200_000, true)).toMatch(/^This phone’s clock is 2 hours ahead of the room’s[.]/)
     expect(conditionText.clock(365 * 86_400_000, true)).toMatch(
-      /^Blocks are dated 365 days ahead[.] Unless this phone’s/
+      /^Blocks are dated 365 days ahead[.] Either this phone’s/
     )
   })
   it('reports that the tab was suspended until its node has caught up', () => {

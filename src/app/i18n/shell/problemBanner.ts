@@ -19,7 +19,7 @@ export const conditionText = {
     const device = isPhone ? 'phone' : 'computer'
     const offset = formatClockOffset(Math.abs(roomAheadMs))
     return roomAheadMs >= WRONG_DATE_MS
-      ? `Blocks are dated ${offset} ahead. Unless this ${device}’s date is wrong, a validator’s once was, and only a new room resets that. Voting and payments still work.`
+      ? `Blocks are dated ${offset} ahead. Either this ${device}’s clock is wrong, or a validator’s clock was, which only a new room undoes. Voting and payments still work.`
       : `This ${device}’s clock is ${offset} ${roomAheadMs > 0 ? 'behind' : 'ahead of'} the room’s. Your node uses the room’s time instead.`
   },
   offline: (ms: number) =>
