@@ -101,7 +101,14 @@ export const FEATURES = {
   },
   questions: { sources: [`${PAGE}/classroom/questions/`], specs: ['classQuestions', 'classWifi'] },
   server: {
-    sources: ['server/http/', 'server/node/', 'server/address/', 'server/server.', 'src/platform/server/'],
+    sources: [
+      'server/http/',
+      'server/node/',
+      'server/notices/',
+      'server/address/',
+      'server/server.',
+      'src/platform/server/'
+    ],
     specs: ['serverRestart', 'reverseProxy', 'classAddress', 'emptyRoom']
   },
   package: { sources: ['scripts/build/', 'server/cli/'], specs: ['installed', 'installedTestnet'] },

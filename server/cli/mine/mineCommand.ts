@@ -4,6 +4,7 @@ import { SCAN_MODES } from '#node/plots/sampling'
 import { expandHome } from '#platform/server/homePath'
 import { formatFlags, HELP_FLAG, readFlags } from '../options/flags'
 import type { FlagTable } from '../options/flags'
+import { warnOfIgnoredVariables } from '../options/ignoredVariables'
 import { LOG_FLAG, readLogLevel } from '../nodeLog'
 import type { LogLevel } from '../nodeLog'
 import { readPlot } from '../options/optionValues'
@@ -42,6 +43,7 @@ export function readMineOptions(args: readonly string[]): MineOptions | null {
     allowPositionals: true
   })
   if (flags.help) return null
+  warnOfIgnoredVariables({ name: 'mine', flags: MINE_FLAGS, args }, process.env)
   const [file, ...more] = positionals
   if (file === undefined || more.length > 0)
     throw new StartError(

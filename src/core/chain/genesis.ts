@@ -23,10 +23,14 @@ import { decode } from '../encoding/codec'
 import { newerRulesFailure, newerRulesOf } from './newerRules'
 
 /**
+ * The treasury of a new room, in thousandths of a unit. It pays ten years of rewards and grants in
+ * the largest room. It is below 2⁵³, so that every amount is exact as a number, as scripts get it.
+ */
+const DEFAULT_TREASURY = 8_000_000_000_000_000n
+/**
  * Default amounts, in thousandths of a unit. Balances are integers, and the UI divides them by
  * 1000.
  */
-const DEFAULT_TREASURY = 1_000_000_000_000n
 const DEFAULT_GRANT = 100_000n
 const DEFAULT_REWARD = 1_000n
 const DEFAULT_PENALTY = 100n
