@@ -6,10 +6,13 @@ import type { HostControls } from '#node/runtime/classroom/classHost'
 import type { Status } from '#bridge/views/status'
 import { shouldStartNewRoom } from '#node/recovery/newRoomPolicy'
 import { forceRestart } from './forcedRestart'
+import { awaitsFamilyChange } from './governance'
 import { mayReplaceRoom } from './newRoom'
 import type { ServerOptions } from '../cli/options/options'
 import { PauseReporter } from '../cli/pauseReporter'
 import { isStorageFailing, StorageReporter } from '../cli/storageReporter'
+import { ClockReporter } from '../notices/clockReporter'
+import { TreasuryReporter } from '../notices/treasuryReporter'
 import type { ServerNode } from './serverNode'
 import { printError, printLine } from '#platform/server/output'
 
@@ -40,6 +43,7 @@ export function supervise(
   const reporter = new PauseReporter(status => mayReplaceRoom(status, options))
   const storageReporter = new StorageReporter(options.dataDirectory)
   let storageFailedAt = -Infinity
+  const notices = [new TreasuryReporter(status => awaitsFamilyChange(status, options)), new ClockReporter()]
   const timer = setInterval(() => {
     const status = node.status()
     for (const line of storageReporter.update(status, node.storeFailure ?? null)) printError(line)
@@ -47,6 +51,7 @@ export function supervise(
     // Neither a forced restart nor a new room is a remedy for a full disk.
     if (status.paused !== null && performance.now() < storageFailedAt + RESUME_AFTER_STORAGE_MS) return
     for (const line of reporter.update(status)) printLine(line)
+    for (const line of notices.flatMap(notice => notice.update(status))) printLine(line)
     if (shouldStartNewRoom(status.paused, status.at) && mayReplaceRoom(status, options) && !host.isClassRunning())
       host.replaceRoom(status)
   }, WATCH_MS)
