@@ -1,4 +1,5 @@
 /** Reports to the operator when the room pauses or resumes, and explains the available remedies. */
+import { NEWER_RULES } from '#bridge/text/newerRules'
 import type { PauseView, Status } from '#bridge/views/status'
 import { NEW_ROOM_AFTER_MS } from '#node/recovery/newRoomPolicy'
 
@@ -11,6 +12,7 @@ const MAX_NAMES = 12
 export class PauseReporter {
   /** The final height at which the pause was reported. */
   #pausedAt: number | null = null
+  #hasAskedForUpgrade = false
 
   /** @param isReplaceable returns whether the server would start a new room for a newcomer */
   constructor(readonly isReplaceable: (status: Status) => boolean) {}
@@ -18,6 +20,9 @@ export class PauseReporter {
   /** @returns the lines to print, which are none if nothing has changed */
   update(status: Status): string[] {
     const { paused, finalHeight } = status
+    const hadAsked = this.#hasAskedForUpgrade
+    this.#hasAskedForUpgrade = status.divergence === 'rules'
+    if (this.#hasAskedForUpgrade) return hadAsked ? [] : [NEWER_RULES]
     if (this.#pausedAt !== null) {
       if (paused !== null || finalHeight <= this.#pausedAt) return []
       this.#pausedAt = null

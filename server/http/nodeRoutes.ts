@@ -160,13 +160,16 @@ function bootstrap(
       'bad-host',
       'The Host header is not a valid host and port, so the relay address cannot be derived from it.'
     )
-  const { peerId, room, version } = node.status()
+  const { peerId, room, version, family, mode } = node.status()
   const value = {
     networkId: node.networkId,
     genesis: Buffer.from(node.genesisBytes).toString('hex'),
     relays: [relayMultiaddr(address, peerId)],
     version,
     rules: room.rules,
+    family,
+    mode,
+    stateBytes: node.stateBytes?.(),
     ...(iceServers.length > 0 && { iceServers }),
     ...(practiceNodes && { practiceNodes })
   }

@@ -21,6 +21,7 @@ import { createServerComputeThread } from '../threads/computeThread'
 import { loadFastVrf } from './fastVrf'
 import { StartError } from '../cli/startError'
 import { openServerPlots } from '../threads/plotThread'
+import { explainNewerRules } from './newerRulesError'
 import { createPeerNetwork, freshIdentity, openPeerStore } from './peerSetup'
 import { findSharedRoom } from './roomDiscovery'
 import type { Room } from './roomDiscovery'
@@ -122,7 +123,7 @@ export async function openPeer({
   } catch (error) {
     await (node ?? { stop: () => store.close() }).stop()
     computeThread?.end()
-    throw error
+    throw explainNewerRules(error)
   }
 }
 

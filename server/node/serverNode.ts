@@ -33,6 +33,8 @@ export interface ServerNode {
   slices(): NodeSlices
   /** Returns the number of nodes that follow this one, by feed. */
   followers?(): Readonly<Record<string, number>>
+  /** Returns the size of a recent final state in bytes. */
+  stateBytes?(): number
   /** Returns the verified blocks and votes above a height, from which a class takes its results. */
   finality?(above: number): FinalityView
   /** Returns the status of the node's proof-of-space plots. */

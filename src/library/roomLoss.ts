@@ -1,5 +1,6 @@
 /** Ends the streams that would otherwise wait for ever, because their room or their starting block is gone. */
 import type { ApiFailure } from '#bridge/apiResult'
+import { NEWER_RULES } from '#bridge/text/newerRules'
 import type { Status } from '#bridge/views/status'
 import type { Update } from '#bridge/views/update'
 import { errorOf } from './failures'
@@ -24,12 +25,15 @@ export function checkpointFailure({ slices }: Update): ApiFailure | null {
   return cause === undefined ? null : { ok: false, code, message: `${cause(checkpoint.height)} ${REMEDY}` }
 }
 
-const replacement = ({ connection }: Status): ApiFailure | null =>
-  connection?.state === 'room-replaced' ? { ok: false, code: connection.state, message: connection.message } : null
+/** Returns the failure of a node whose room has been replaced, or needs a later release. */
+export function roomLoss({ connection, divergence }: Status): ApiFailure | null {
+  if (connection?.state === 'room-replaced') return { ok: false, code: connection.state, message: connection.message }
+  return divergence === 'rules' ? { ok: false, code: 'diverged', message: NEWER_RULES } : null
+}
 
 /**
  * Waits for a step of a stream that needs a new final block.
- * @throws if the room is replaced first, or does not have the node's checkpoint
+ * @throws if the room is replaced first, needs a later release, or does not have the node's checkpoint
  */
 export async function unlessRoomIsLost<Run extends NodeFeed, T>(
   listeners: NodeListeners<Run>,
@@ -38,7 +42,7 @@ export async function unlessRoomIsLost<Run extends NodeFeed, T>(
   let unsubscribe = (): void => undefined
   const lost = new Promise<never>((_, reject) => {
     unsubscribe = listeners.listen((update, run) => {
-      const failure = replacement(run.status()) ?? checkpointFailure(update)
+      const failure = roomLoss(run.status()) ?? checkpointFailure(update)
       if (failure !== null) reject(errorOf(failure))
     })
   })

@@ -1,7 +1,6 @@
 /** The part of the public interface that full and light nodes share. */
-import type { ApiFailure, ApiResult } from '#bridge/apiResult'
+import type { ApiResult } from '#bridge/apiResult'
 import type { TransactionStatus } from '#bridge/chain/lookups'
-import type { Status } from '#bridge/views/status'
 import { followChannel } from './app/followChannel'
 import type { FollowChannel } from './app/followChannel'
 import { openApp } from './app/openApp'
@@ -13,14 +12,12 @@ import type { OutboxOptions } from './outbox/outbox'
 import { isRegistered, REGISTRATION_TIMEOUT_MS } from './outbox/registrationWait'
 import { paymentStream } from './paymentStream'
 import { ReadQueue } from './readQueue'
+import { roomLoss } from './roomLoss'
 import type { SharedNode } from './runningNode'
-import { lastingFailure, waitFor, waitForTransaction, waitUntilCurrent } from './waits'
+import { waitFor, waitForTransaction, waitUntilCurrent } from './waits'
 
 /** How long a read of the state waits for a full node to catch up. A light node waits as long for a peer. */
 const CATCH_UP_TIMEOUT_MS = 15_000
-
-const replacedRoom = (status: Status): ApiFailure | null =>
-  status.connection?.state === 'room-replaced' ? lastingFailure(status) : null
 
 type Read<Run> = <T>(call: (run: Run) => Promise<ApiResult<T>>) => Promise<ApiResult<T>>
 
@@ -65,7 +62,7 @@ export function sharedMethods<Run extends NodeFeed & NodeCalls>(
     // A testnet's validator has no server, and a test that partitions it wants to see what it holds.
     if (status.isCurrent || status.connection === null) return read(call)
     // A light node gets each value from a peer, so it has no old one to give.
-    if (status.role === 'light') return replacedRoom(status) ?? read(call)
+    if (status.role === 'light') return roomLoss(status) ?? read(call)
     const ready = await waitUntilCurrent(listeners, { timeoutMs: CATCH_UP_TIMEOUT_MS })
     if (ready.ok) return read(call)
     return ready.code === 'timeout' ? { ...ready, code: 'not-current' } : ready
@@ -93,7 +90,7 @@ export function sharedMethods<Run extends NodeFeed & NodeCalls>(
   const submit: SharedNode['submit'] = async intent => {
     host.inspectIntent?.(intent)
     const run = current()
-    const failure = replacedRoom(run.status())
+    const failure = roomLoss(run.status())
     if (failure !== null) return failure
     // The intent has not been validated yet, and a caller without types may pass anything.
     const isRegistration = (intent as { kind?: unknown } | undefined)?.kind === 'register'

@@ -6,7 +6,7 @@ import type { Update } from '#bridge/views/update'
 import { badOption, STOPPED } from './failures'
 import type { NodeListeners } from './nodeListeners'
 import type { NodeFeed } from './nodeSource'
-import { checkpointFailure } from './roomLoss'
+import { checkpointFailure, roomLoss } from './roomLoss'
 import type { NodeWaitOptions } from './runningNode'
 
 /** How long `waitUntilCurrent` waits by default. It is long enough to diagnose a blocked connection. */
@@ -19,14 +19,13 @@ const MAX_TIMER_MS = 2 ** 31 - 1
 const ABORTED: ApiFailure = { ok: false, code: 'aborted', message: 'The wait was aborted.' }
 
 /** Returns the failure of a node that cannot follow its room, however long the caller waits. */
-export function lastingFailure({ connection, divergence, reasonCode, reason }: Status): ApiFailure | null {
-  if (connection?.state === 'room-replaced') return { ok: false, code: connection.state, message: connection.message }
+export function lastingFailure(status: Status): ApiFailure | null {
+  const { divergence, reasonCode, reason } = status
+  const loss = roomLoss(status)
+  if (loss !== null) return loss
   if (reasonCode === 'fork') return { ok: false, code: 'fork', message: reason }
   if (divergence === null) return null
-  const message =
-    divergence === 'rules'
-      ? 'The room has switched to rules that this version does not support. Upgrade Quorumble.'
-      : 'The room has finalised other blocks than this node. Start the node again without its stored chain.'
+  const message = 'The room has finalised other blocks than this node. Start the node again without its stored chain.'
   return { ok: false, code: 'diverged', message }
 }
 

@@ -26,6 +26,19 @@ export class LockedKeyError extends StartFailure {
 }
 
 /**
+ * A reload updates a page that comes from the room's server or from the offline copy. A static site
+ * stays outdated until its owner replaces it.
+ * @param cause a clause
+ */
+export const outdatedPage = (cause: string): StartFailure =>
+  new StartFailure(
+    'outdated',
+    `This room needs a newer version of this page: ${cause}. ` +
+      'Reload while you are online. Your key, your chain and your drafts are kept. ' +
+      'If this message returns, open the address of the room’s own server, or ask the owner of this site to update it.'
+  )
+
+/**
  * Converts a thrown value into a failure result. Expected errors keep their code, and all others
  * get 'unexpected'.
  */

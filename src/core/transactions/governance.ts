@@ -3,6 +3,7 @@
  * recovery checkpoints. They need the approval of the authority or of a quorum.
  */
 import { toHex } from '../encoding/bytes'
+import { newerConfigFailure, UNKNOWN_FAMILY_OR_MODE } from '../chain/newerRules'
 import { inspectCertificate } from '../consensus/certificates'
 import { epochOf } from '../consensus/validatorSet'
 import { checkConfig } from '../families/registry'
@@ -30,26 +31,28 @@ export const configure: Rule<ConfigurePayload> = {
       hash: new Uint8Array(32),
       signatures: approvals
     })
-    const error = approvalsError ?? checkConfig(config)
+    // A peer of a later release may know more families and modes, so `check` rejects those without blaming it.
+    const isKnown = newerConfigFailure(config) === null
+    const error = approvalsError ?? (isKnown ? checkConfig(config) : null)
     return error === null ? null : reject('bad-config', error.detail === '' ? error.code : error.detail)
   },
   signatures: (payload, networkId) => {
     const message = configBytes(networkId, payload)
     return payload.approvals.map(({ voter, signature }) => ({ publicKey: voter, message, signature }))
   },
-  check({ state, height, genesis }, transaction, { epoch, approvals }) {
+  check({ state, height, genesis }, transaction, { epoch, config, approvals }) {
     const earliest = epochOf(height, genesis.epochLength) + genesis.lookahead + 1
     if (epoch < earliest) return reject('too-early', `the earliest epoch for a change is ${earliest}`)
     const latest = earliest + MAX_CONFIG_NOTICE_EPOCHS
     if (epoch > latest) return reject('bad-config', `the latest epoch for a change is ${latest}`)
     if (state.scheduled !== null)
       return reject('already-scheduled', 'another configuration change is already scheduled')
-    if (isAuthority(genesis, transaction.sender)) return null
     const set = validatorSet(0, state.decidedSets().sets[0]!)
     const weight = approvals.reduce((sum, { voter }) => sum + (set.weights.get(toHex(voter)) ?? 0), 0)
-    return isQuorum(weight, set.total)
-      ? null
-      : reject('not-authority', 'a configuration change needs the authority or a quorum of the validators')
+    if (!isAuthority(genesis, transaction.sender) && !isQuorum(weight, set.total))
+      return reject('not-authority', 'a configuration change needs the authority or a quorum of the validators')
+    // This comes last, because a node that sees it in a block asks its user to upgrade.
+    return newerConfigFailure(config) === null ? null : reject('bad-config', UNKNOWN_FAMILY_OR_MODE)
   },
   apply({ state }, _transaction, { epoch, config }) {
     state.scheduled = { epoch, config }

@@ -8,6 +8,7 @@ import { isTemporaryStatus, relaysSeenFrom, serverFolder, serverVersionOf } from
 import { fromHex, toHex } from '#core/encoding/bytes'
 import { decodeGenesis } from '#core/chain/genesis'
 import { newerRulesOf } from '#core/chain/newerRules'
+import { familyModule } from '#core/families/registry'
 import { networkIdOf } from '#core/crypto/signing'
 import { RULES_VERSION } from '#core/state/version'
 import { mayNeedPermission } from './browserRules'
@@ -46,7 +47,7 @@ export interface Room {
  * @param version this node's release
  * @param signal ends the attempt
  * @throws JoinError if the server is unreachable, is not a Quorumble server, hosts a room with
- *   newer rules, or no longer hosts the room in the link
+ *   newer rules or an unknown family or mode, or no longer hosts the room in the link
  */
 export async function fetchRoom(address: string, version: string, signal?: AbortSignal): Promise<Room> {
   const url = parseServerAddress(address)
@@ -54,6 +55,7 @@ export async function fetchRoom(address: string, version: string, signal?: Abort
   const response = await fetchBootstrap(folder, signal)
   const answer = parseAnswer(await response.text().catch(() => ''))
   refuseNewerRoom(answer, folder, version)
+  refuseUnknownFamily(answer, folder, version)
   const room = readRoom(answer)
   if (room === null)
     throw new JoinError(
@@ -145,7 +147,7 @@ function withTimeout(signal: AbortSignal | undefined, timeoutMs: number): AbortS
   return either.signal
 }
 
-type Answer = { genesis?: unknown; relays?: unknown } | null
+type Answer = { genesis?: unknown; relays?: unknown; family?: unknown; mode?: unknown } | null
 
 function parseAnswer(text: string): Answer {
   if (text.length > MAX_RESPONSE_LENGTH) return null
@@ -170,6 +172,28 @@ function refuseNewerRoom(answer: Answer, folder: URL, version: string): void {
       `but this node (Quorumble ${version}) supports rules up to ${RULES_VERSION}. ` +
       `Upgrade it to a newer version, or ask the server's operator for a new room with --rules ${RULES_VERSION}.`
   )
+}
+
+/** A room may have switched since its genesis. Servers up to 0.8.0 do not say so, but have no unknown mode either. */
+function refuseUnknownFamily(answer: Answer, folder: URL, version: string): void {
+  const problem = unknownFamilyIn(answer)
+  if (problem === null) return
+  throw new JoinError(
+    'newer-room',
+    `This node (Quorumble ${version}) cannot join ${nameOf(folder)}: ${problem}. Upgrade it to a newer version.`
+  )
+}
+
+const isName = (value: unknown): value is string => typeof value === 'string' && /^\w{1,40}$/.test(value)
+
+function unknownFamilyIn(answer: Answer): string | null {
+  const bytes = genesisOf(answer)
+  if (bytes === null) return null
+  const { family, mode } = answer!
+  if (isName(family) && isName(mode) && familyModule(family)?.modes.includes(mode) !== true)
+    return `the room uses the family and mode ${family}:${mode}, which this version does not support`
+  const genesis = decodeGenesis(bytes)
+  return !genesis.ok && genesis.code === 'newer-rules' ? genesis.detail : null
 }
 
 function readRoom(answer: Answer): Room | null {

@@ -59,7 +59,7 @@ import { Production } from '../production/production'
 import { rejoinHeight } from '../transactions/rejoinHeight'
 import { ConsensusSigner } from '../voting/consensusSigner'
 import type { ProofOfSync, SyncFacts } from '../production/proofOfSync'
-import { DamagedStoreError, restoreTree } from '../storage/restoreTree'
+import { DamagedStoreError, NewerRulesError, restoreTree } from '../storage/restoreTree'
 import { RecoveryCoordinator } from '../recovery/coordinator'
 import { OwnAbstention } from '../recovery/ownAbstention'
 import { SnapshotManager } from '../storage/snapshotManager'
@@ -128,13 +128,14 @@ export class NodeCore {
    * Creates a node from its stored chain.
    * @param stored the contents of the store, or null on the first start
    * @returns the node, or `damaged-store` if the stored chain is inconsistent, in which case the
-   *   caller should erase the chain and start again
+   *   caller should erase the chain and start again, or `newer-rules` if it needs a later release
    */
   static open(options: NodeOptions, stored: Stored | null, now: number): Result<NodeCore> {
     try {
       return ok(new NodeCore(options, stored, now))
     } catch (error) {
       if (error instanceof DamagedStoreError) return fail('damaged-store', error.message)
+      if (error instanceof NewerRulesError) return fail('newer-rules', error.message)
       throw error
     }
   }
@@ -390,6 +391,11 @@ export class NodeCore {
   /** The progress of state sync, or null if none is running. */
   get stateSync(): StateSyncProgress | null {
     return this.#stateSync.progress
+  }
+
+  /** Whether the room has finalised rules that this release cannot follow. */
+  get isRoomNewer(): boolean {
+    return this.#stateSync.isRoomNewer
   }
 
   /** Whether a meme transaction is being held back for inclusion in this node's own next block. */

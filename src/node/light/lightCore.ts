@@ -6,6 +6,7 @@
  * votes. `TrustTracker` owns the header chain. `LookupQueue` owns the proof requests to peers.
  * `Account` owns the node's own agent and transactions. All parts share a `LightContext`.
  */
+import { newerConfigFailure } from '#core/chain/newerRules'
 import { cachedHex, equalBytes } from '#core/encoding/bytes'
 import { verifyZip215 } from '#core/crypto/ed25519'
 import type { SignatureCheck, Signer } from '#core/crypto/ed25519'
@@ -161,6 +162,11 @@ export class LightCore {
     return this.#own.config
   }
 
+  /** Whether the room uses a family or mode that this release lacks. */
+  get isRoomNewer(): boolean {
+    return newerConfigFailure(this.config) !== null
+  }
+
   get #pollIntervalMs(): number {
     return Math.min(this.config.blockIntervalMs, MAX_POLL_INTERVAL_MS)
   }
@@ -179,6 +185,7 @@ export class LightCore {
    * for blocks.
    */
   get stalledSince(): number | null {
+    if (this.isRoomNewer) return null
     const { config, genesis } = this
     const extraSlots = FAMILIES.find(({ id }) => id === config.family)?.create(config, genesis).graceSlots ?? 0
     return this.trust.fork === null && this.#stallDetector.isStalled(config, extraSlots)
@@ -273,14 +280,12 @@ export class LightCore {
       case 'watch':
         this.recent.isWatched = input.on
         return this.#polls.pollWithin(now, 0)
-      case 'checkBlock':
-        return this.#lookups.start(
-          {
-            block: input.block,
-            done: (result: BlockChecked) => context.effect({ type: 'blockChecked', id: input.id, result })
-          },
-          now
-        )
+      case 'checkBlock': {
+        const done = (result: BlockChecked): void => context.effect({ type: 'blockChecked', id: input.id, result })
+        // The check would fail under unknown rules, and blame the peer or the validators.
+        const newer = newerConfigFailure(this.config)
+        return newer === null ? this.#lookups.start({ block: input.block, done }, now) : done(newer)
+      }
     }
   }
 

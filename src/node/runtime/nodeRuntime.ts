@@ -11,6 +11,7 @@ import type { ChannelCursor, ChannelPage, ChannelStep } from '#bridge/apps/chann
 import type { CertificateCheck } from '#bridge/chain/blockVotes'
 import type { SharedCheckpoint, TransactionIntent } from '#bridge/api'
 import type { ApiFailure, ApiResult } from '#bridge/apiResult'
+import { NEWER_RULES } from '#bridge/text/newerRules'
 import type { BlockDetail } from '#bridge/views/chain'
 import type { ListName, ListPage } from '#bridge/views/lists'
 import type { MiningStatus } from '#bridge/views/production'
@@ -72,6 +73,7 @@ import { miningLogLine, Narrator } from '../views/narrator'
 import { persuasionView } from '../social/persuasion/persuasionView'
 import { agentsView } from '../views/agentViews'
 import { chainView, roundView, statusView } from '../views/nodeViews'
+import { StateSize } from '../views/stateSize'
 import { registeredName } from '../queries/agentName'
 import { apiFailure } from '../intents/rejectionMessages'
 import { awaitBodies } from './network/awaitBodies'
@@ -87,7 +89,7 @@ const GOODBYE_TIMEOUT_MS = 2000
 const DIVERGENCE_WARNINGS = {
   chain: CONFLICT_WITH_AUTHORITY,
   peer: CONFLICT_WITH_PEER,
-  rules: 'The room has switched to rules that this version does not support. Reload the page or start a newer version.'
+  rules: NEWER_RULES
 }
 /** How often the node audits a part of its state and measures event loop delay. */
 const BEAT_INTERVAL_MS = 500
@@ -137,6 +139,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
   readonly #ranges: RangeCache
   readonly #payments: PaymentFinder
   readonly #channels: ChannelQueries
+  readonly #stateSize = new StateSize()
   #social: SocialQueries | null = null
   /** Whether a subscriber is watching the `SocialView`. */
   #socialWatched = false
@@ -319,7 +322,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
 
   /** Periodic checks of this node's own state and of whether it is still on the room's chain. */
   #audit(): void {
-    if (this.#core.tree.final.height === 0) return
+    if (this.#core.tree.final.height === 0 && !this.#core.isRoomNewer) return
     this.#miner.resume()
     this.#auditor.step(this.#core.tree.final)
     this.#divergenceMonitor.follow(this.timers.now())
@@ -385,6 +388,8 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
     )
     const { divergence, conflictingPeers } = this.#divergenceMonitor
     const isCurrent = this.#isCurrent()
+    // The room has not paused. It goes on without this node.
+    if (divergence === 'rules') Object.assign(status, { reason: NEWER_RULES, paused: null })
     // oxlint-disable-next-line typescript/no-deprecated -- the name that earlier releases offered
     return this.withConnection({ ...status, isCurrent, divergence, parted: divergence, conflictingPeers })
   }
@@ -413,6 +418,11 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
   /** The chain and the mempool, for code in this process that only reads them. */
   get chain(): Pick<NodeCore, 'tree' | 'rules' | 'mempool'> {
     return this.#core
+  }
+
+  /** The size of a recent final state in bytes, which a new full node downloads. */
+  stateBytes(): number {
+    return this.#stateSize.at(this.#core.tree.final)
   }
 
   finalCertificate(): ReturnType<typeof finalCertificate> {

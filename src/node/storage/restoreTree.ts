@@ -8,6 +8,7 @@ import type { BlockEntry } from '#core/chain/blockTree'
 import type { ChainRules } from '#core/chain/execute'
 import { decode } from '#core/encoding/codec'
 import { genesisState } from '#core/chain/genesis'
+import { needsNewerRules, newerStateFailure } from '#core/chain/newerRules'
 import { Block } from '#core/schema'
 import { blockHash } from '#core/crypto/signing'
 import { joinState } from '#core/state/chunks'
@@ -17,13 +18,16 @@ import type { Stored } from '../ports'
 /** Thrown when the stored chain is inconsistent. */
 export class DamagedStoreError extends Error {}
 
+/** Thrown when the stored chain is sound, but only a later release can continue it. */
+export class NewerRulesError extends Error {}
+
 /**
  * Decodes stored blocks and states. A caller that restores many stores with the same rows can pass
  * caching decoders instead.
  */
 const DECODERS = { block: (bytes: Uint8Array) => decode(Block, bytes), state: joinState }
 
-/** @throws DamagedStoreError if the stored chain cannot be replayed */
+/** @throws DamagedStoreError or NewerRulesError if the stored chain cannot be replayed */
 export function restoreTree(rules: ChainRules, stored: Stored | null, read = DECODERS): BlockTree {
   const blocks = (stored?.blocks ?? []).map(({ bytes }) => {
     const block = read.block(bytes)
@@ -37,8 +41,11 @@ export function restoreTree(rules: ChainRules, stored: Stored | null, read = DEC
   }
   if (stored !== null && stored.final.height > tree.final.height) {
     const entry = tree.get(stored.final.hash)
-    if (entry === undefined || tree.stateOf(entry) === null)
+    if (entry === undefined || tree.stateOf(entry) === null) {
+      if (entry !== undefined && tree.path(tree.final, entry).some(({ invalid }) => needsNewerRules(invalid)))
+        throw new NewerRulesError('the room has switched to rules that this version of Quorumble does not support')
       throw new DamagedStoreError(`the stored final block ${stored.final.height} cannot be replayed`)
+    }
     tree.finalise(entry)
   }
   return tree
@@ -66,5 +73,7 @@ function rootOf(
     throw new DamagedStoreError(
       `the snapshot at height ${snapshot.height} cannot be read: ${state.code} ${state.detail}`
     )
+  const newer = newerStateFailure(state.value)
+  if (newer !== null) throw new NewerRulesError(newer.detail)
   return rootEntry(hashBytesOf(snapshot.hash), block.header, state.value, block.signature, block.transactions)
 }

@@ -5,7 +5,6 @@
 import { toHex } from '#core/encoding/bytes'
 import { publicKeyOf } from '#core/crypto/ed25519'
 import { decodeGenesis } from '#core/chain/genesis'
-import { newerRulesOf } from '#core/chain/newerRules'
 import { agentIdOf, networkIdOfBytes } from '#core/crypto/signing'
 import { StoreError } from '../ports'
 import type { Identity } from '../ports'
@@ -18,8 +17,9 @@ const NETWORK_ID_DIGITS = 16
 
 /** @throws StoreError 'damaged' if the stored genesis cannot be decoded */
 export function watermarkFileName(genesis: Uint8Array, identity: Identity): string {
+  const decoded = decodeGenesis(genesis)
   // The data of a newer room is sound, so leave it to the caller to ask for a newer version.
-  if (!decodeGenesis(genesis).ok && newerRulesOf(genesis) === null)
+  if (!decoded.ok && decoded.code !== 'newer-rules')
     throw new StoreError('damaged', 'The stored genesis cannot be read. Erase this agent’s data and start again.')
   return `mark-${toHex(networkIdOfBytes(genesis)).slice(0, NETWORK_ID_DIGITS)}-${agentIdText(identity)}`
 }

@@ -5,6 +5,7 @@
  */
 import { equalBytes, toHex } from '#core/encoding/bytes'
 import { alwaysWanted, hashBytesOf } from '#core/chain/blockTree'
+import { needsNewerRules } from '#core/chain/newerRules'
 import { epochOf } from '#core/consensus/validatorSet'
 import { HEIGHT_WINDOW, MAX_BODY_REQUEST, MAX_RANGE_BLOCKS } from '#core/limits'
 import { VOTE_FINALISE } from '#core/schema'
@@ -157,6 +158,7 @@ export class CatchUp {
    * @returns whether the next range is already buffered
    */
   synchronise(): boolean {
+    if (this.stateSync.isRoomNewer) return false
     const { context } = this
     const { final } = context.tree
     // In gossip, a single missing block arrives by itself.
@@ -273,6 +275,8 @@ export class CatchUp {
     context.peers.noteClaim(from, true)
     // A follower may have asked for a block just before its server had stored it.
     if (context.isFollowing) this.stateSync.noteBlocksServed(from)
+    // Without this, the node would ask for the same range for ever.
+    if (hashes.some(hash => needsNewerRules(context.tree.get(toHex(hash))?.invalid))) this.stateSync.isRoomNewer = true
     this.intake.takeBlocks(reply.blocks, from, now, alwaysWanted)
   }
 }

@@ -8,6 +8,7 @@
 import { equalBytes } from '#core/encoding/bytes'
 import { hashBytesOf, rootEntry } from '#core/chain/blockTree'
 import type { BlockEntry } from '#core/chain/blockTree'
+import { newerStateFailure } from '#core/chain/newerRules'
 import { MAX_REQUESTS } from '#core/limits'
 import { lightNetwork } from '#core/light/stateHeader'
 import type { TrustedState } from '#core/light/stateHeader'
@@ -59,6 +60,11 @@ export class StateSync {
    */
   readonly #prunedPeers = new Set<PeerId>()
   readonly probes: AncestryProbes
+  /**
+   * Set once a quorum has certified a state or a block that needs a later release. The node then stays
+   * at its final block and downloads nothing more.
+   */
+  isRoomNewer = false
 
   /**
    * @param isArchive true to fetch blocks for as long as any peer has them, because state sync
@@ -143,7 +149,7 @@ export class StateSync {
     const { final } = tree
     // Room time may have stepped back since the retry was scheduled.
     this.#retryAt = Math.min(this.#retryAt, now + RETRY_MS)
-    if (this.#sync !== null || now < this.#retryAt || final.state === null) return
+    if (this.#sync !== null || this.isRoomNewer || now < this.#retryAt || final.state === null) return
     const behind = this.#lagForSync()
     if (behind === 0) return
     this.#prunedPeers.clear()
@@ -256,8 +262,8 @@ export class StateSync {
 
   /**
    * Returns the downloaded state, once. Returns null while the sync or its ancestry check is
-   * incomplete, if the state conflicts with this node's history, or if the node has caught up in
-   * the meantime.
+   * incomplete, if the state conflicts with this node's history or needs a later release, or if the
+   * node has caught up in the meantime.
    */
   takeOutcome(): { entry: BlockEntry; outcome: SyncOutcome; storedRoots: ReadonlySet<string> } | null {
     const sync = this.#sync
@@ -272,6 +278,10 @@ export class StateSync {
     if (header.height < this.context.tree.final.height + MIN_LAG_BLOCKS) return null
     if (this.#checksAncestry && contradicts(outcome.state, this.context.tree.final)) {
       this.context.peers.noteConflict(source)
+      return null
+    }
+    if (newerStateFailure(outcome.state) !== null) {
+      this.isRoomNewer = true
       return null
     }
     const entry = rootEntry(blockHash(this.context.networkId, header), header, outcome.state, signature, transactions)

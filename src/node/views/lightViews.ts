@@ -11,6 +11,7 @@ import { isAlive, quorumWeight } from '#core/state/worldState'
 import { weightIn } from '#core/light/stateHeader'
 import type { AgentRecord } from '#core/schema'
 import type { AgentAccount } from '#bridge/chain/lookups'
+import { NEWER_RULES } from '#bridge/text/newerRules'
 import type { AgentView } from '#bridge/views/agents'
 import type { BlockView, ChainView } from '#bridge/views/chain'
 import type { FinalHead } from '#bridge/views/light'
@@ -55,6 +56,7 @@ export function distinctLightNameOf(core: LightCore, publicKey: Uint8Array): str
 
 function reasonFor(core: LightCore, peers: number): Pick<Status, 'reason' | 'reasonCode'> {
   if (core.trust.fork !== null) return reasonOf('fork')
+  if (core.isRoomNewer) return { reasonCode: 'light', reason: NEWER_RULES }
   if (core.trust.checkpointError !== null)
     return reasonOf('syncing', 'cannot sync from the link’s checkpoint; see the light node card for the reason')
   if (peers === 0) return reasonOf('alone')
@@ -76,7 +78,7 @@ export function lightStatus(
   const set = core.head.sets[0]!
   const family = FAMILIES.find(({ id }) => id === config.family)
   const hash = toHex(head.hash)
-  const divergence = core.trust.hasDiverged ? 'chain' : null
+  const divergence = core.trust.hasDiverged ? 'chain' : core.isRoomNewer ? 'rules' : null
   const registration = {
     registeredAt: core.own?.record?.registeredAt ?? null,
     votesFrom: null,

@@ -4,7 +4,7 @@ import type { TransactionContent, TransactionFields } from '#bridge/chain/transa
 import { blockHash } from '#core/crypto/signing'
 import { fromUtf8, toHex } from '#core/encoding/bytes'
 import { decode } from '#core/encoding/codec'
-import { FAMILIES, parametersOf } from '#core/families/registry'
+import { checkConfig, FAMILIES, parametersOf } from '#core/families/registry'
 import { nameFromBytes } from '#core/names'
 import { assert, ok } from '#core/result'
 import { AGENT_INACTIVE, AGENT_MAINTENANCE } from '#core/schema'
@@ -62,14 +62,14 @@ const READERS: { readonly [Name in TransactionName]: Reader<TransactionPayload<N
   plot: ({ seed, leaves, leafFunction, root }) => ({ seed: toHex(seed), leaves, leafFunction, root: toHex(root) }),
   invite: ({ publicKey, name }) => ({ publicKey: toHex(publicKey), name: nameOf(name) }),
   configure: ({ epoch, config, approvals }) => {
-    const family = FAMILIES.find(({ id }) => id === config.family)!
+    const family = FAMILIES.find(({ id }) => id === config.family)
     return {
       epoch,
-      family: family.name,
-      mode: family.modes[config.mode]!,
+      family: family?.name ?? String(config.family),
+      mode: family?.modes[config.mode] ?? String(config.mode),
       blockIntervalMs: config.blockIntervalMs,
       slotMs: config.slotMs,
-      parameters: parametersOf(family, config),
+      parameters: family === undefined || checkConfig(config) !== null ? {} : parametersOf(family, config),
       approvers: approvals.map(({ voter }) => toHex(voter))
     }
   },

@@ -6,10 +6,9 @@ import type { StartOptions } from '#bridge/api'
 import type { Limitation } from '#bridge/views/diagnostics'
 import { fromHex, toHex } from '#core/encoding/bytes'
 import { decodeGenesis } from '#core/chain/genesis'
-import { newerRulesOf } from '#core/chain/newerRules'
 import { networkIdOf } from '#core/crypto/signing'
 import { knownNetworks } from '#platform/browser/originDb'
-import { refuseNewerRules } from './newerRoom'
+import { refuseNewerGenesis, refuseNewerRules } from './newerRoom'
 import type { ChosenNetwork } from './originNetwork'
 import { openOriginNetwork } from './originNetwork'
 import type { StorageWait } from '../storage/storageWait'
@@ -24,7 +23,7 @@ export async function chooseNetwork(
   if (options.trial !== undefined) return trialNetwork(options.trial)
   refuseNewerRules(options.rules)
   const givenGenesis = options.genesis === null ? null : fromHex(options.genesis)
-  if (givenGenesis !== null) refuseNewerRules(newerRulesOf(givenGenesis))
+  if (givenGenesis !== null) refuseNewerGenesis(givenGenesis)
   const decoded = givenGenesis === null ? null : decodeGenesis(givenGenesis)
   if (givenGenesis !== null && decoded?.ok) {
     const networkId = toHex(networkIdOf(decoded.value))
@@ -34,7 +33,7 @@ export async function chooseNetwork(
   if (options.networkId !== null) {
     const networks = options.temporary ? [] : await wait.for(knownNetworks()).catch(() => [])
     const known = networks.find(network => network.networkId === options.networkId)
-    if (known !== undefined) refuseNewerRules(newerRulesOf(known.genesis))
+    if (known !== undefined) refuseNewerGenesis(known.genesis)
     return { networkId: options.networkId, genesis: known?.genesis ?? null, founder: null }
   }
   return wait.for(openOriginNetwork(options, limitations))

@@ -5,13 +5,12 @@
  * feed, so that a class that arrives at once does not crowd into gossip.
  */
 import { decodeGenesis } from '#core/chain/genesis'
-import { newerRulesOf } from '#core/chain/newerRules'
 import { networkIdOfBytes } from '#core/crypto/signing'
 import { equalBytes } from '#core/encoding/bytes'
 import { encodeMessage } from '#core/encoding/wire'
 import { RequestError } from '#node/ports'
 import type { Feed, Network, NetworkHandlers, PeerId, PeerLink } from '#node/ports'
-import { refuseNewerRules } from './newerRoom'
+import { refuseNewerGenesis } from './newerRoom'
 
 /**
  * Timeout for a genesis request. A peer that has the genesis replies immediately, so a slow peer
@@ -101,7 +100,7 @@ export class DeferredNetwork implements Network {
       .catch(() => null)
     const genesis = bytes?.slice(GENESIS_REPLY_PREFIX_BYTES)
     if (genesis === undefined || !equalBytes(networkIdOfBytes(genesis), networkId)) return null
-    refuseNewerRules(newerRulesOf(genesis))
+    refuseNewerGenesis(genesis)
     return decodeGenesis(genesis).ok ? genesis : null
   }
 

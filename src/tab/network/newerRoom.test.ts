@@ -58,6 +58,14 @@ it('refuses a server’s room by its rules or by its genesis', async () => {
   await expect(choose({ genesis: toHex(newer), networkId: newerId })).rejects.toMatchObject(OUTDATED)
 })
 
+it.each([{ family: 99 }, { mode: 99 }])('refuses a room whose genesis has the unknown %j', async change => {
+  const genesis = toHex(encode(Genesis, { ...current, config: { ...current.config, ...change } }))
+  await expect(choose({ genesis })).rejects.toMatchObject({
+    code: 'outdated',
+    message: expect.stringContaining(' 99') as string
+  })
+})
+
 it('refuses the room of a link, but believes only a peer whose genesis has the link’s hash', async () => {
   await expect(networkOf(newerReply).fetchGenesis(networkIdOfBytes(newer))).rejects.toMatchObject(OUTDATED)
   expect(await networkOf(newerReply, currentReply).fetchGenesis(networkIdOf(current))).toEqual(encode(Genesis, current))

@@ -8,7 +8,6 @@ import { toHex } from '#core/encoding/bytes'
 import { encode } from '#core/encoding/codec'
 import { publicKeyOf } from '#core/crypto/ed25519'
 import { createGenesis, decodeGenesis } from '#core/chain/genesis'
-import { newerRulesOf } from '#core/chain/newerRules'
 import { Genesis } from '#core/schema'
 import { networkIdOf } from '#core/crypto/signing'
 import { CONFLICT_STRATEGIES } from '#node/base/conflictStrategies'
@@ -17,7 +16,7 @@ import { isDenied } from '#platform/browser/idbErrors'
 import { forgetOriginGenesis, originGenesis, pendingFounder } from '#platform/browser/originDb'
 import { createIdentity } from '../identity'
 import { StartFailure } from '../startFailure'
-import { refuseNewerRules } from './newerRoom'
+import { refuseNewerGenesis } from './newerRoom'
 
 export interface ChosenNetwork {
   networkId: string
@@ -70,7 +69,7 @@ export async function openOriginNetwork(
   }
   const genesis = stored ?? create()
   // A newer page has created the network, and can still open it.
-  refuseNewerRules(newerRulesOf(genesis))
+  refuseNewerGenesis(genesis)
   const decoded = decodeGenesis(genesis)
   if (!decoded.ok) {
     if (isRetry)

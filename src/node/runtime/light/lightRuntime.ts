@@ -26,6 +26,7 @@ import type {
 import type { BlockDetail } from '#bridge/views/chain'
 import type { CheckpointTrustView, FinalHead } from '#bridge/views/light'
 import type { MiningStatus } from '#bridge/views/production'
+import { NEWER_RULES } from '#bridge/text/newerRules'
 import type { Status } from '#bridge/views/status'
 import type { NodeSlices } from '#bridge/views/update'
 import { badBlockId } from '../../queries/findBlock'
@@ -127,6 +128,7 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
   )
   /** The count of `TrustTracker.confirmations` when the node was last seen without contact. */
   #staleConfirmations = 0
+  #hasAskedForUpgrade = false
   readonly #payments: PaymentFinder
   readonly #finalWaiters: FinalWaiters
   readonly #heads = new FinalHeadLog(() => {
@@ -221,6 +223,8 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
   protected override beat(): void {
     void this.#rulesVersion.refresh(this.#core.head.height)
     this.#isConfirmed()
+    if (this.#core.isRoomNewer && !this.#hasAskedForUpgrade) this.notify('warning', NEWER_RULES)
+    this.#hasAskedForUpgrade = this.#core.isRoomNewer
     super.beat()
   }
 

@@ -2,9 +2,9 @@ import { describe, expect, it, vi } from 'vitest'
 import { VerificationCache } from '#core/crypto/verificationCache'
 import { createSyncVerifier } from '#core/crypto/verifier'
 import { encode } from '#core/encoding/codec'
-import { UpgradePayload } from '#core/schema'
+import { ConfigurePayload, UpgradePayload } from '#core/schema'
 import { signTransaction } from '#core/crypto/signing'
-import { applyTransaction, TX_UPGRADE } from '#core/transactions/dispatcher'
+import { applyTransaction, TX_CONFIGURE, TX_UPGRADE } from '#core/transactions/dispatcher'
 import { RULES_VERSION } from '#core/state/version'
 import { addBlock, createNetwork, makeBlock, signerAt } from '#core/testing/network'
 import { decodeMessage } from '#core/encoding/wire'
@@ -158,4 +158,38 @@ it('reports that this release is outdated as soon as a block upgrades the room t
   monitor.follow(1)
   monitor.follow(2)
   expect(found).toEqual(['rules'])
+})
+
+describe('a block that switches to an unknown mode', () => {
+  function receiveChangeFrom(sender: number) {
+    const network = createNetwork(2, { authority: signerAt(0).publicKey })
+    const { genesis, networkId, rules, signers, tree } = network
+    const payload = encode(ConfigurePayload, { epoch: 4, config: { ...genesis.config, mode: 99 }, approvals: [] })
+    const change = signTransaction(
+      networkId,
+      { kind: TX_CONFIGURE, sender: signers[sender]!.publicKey, nonce: 0, fee: 0n, payload },
+      signers[sender]!
+    )
+    const newer = { ...network, rules: { ...rules, transactions: { check: () => null, apply: applyTransaction } } }
+    expect(tree.stateOf(addBlock(tree, makeBlock(newer, tree.final, { transactions: [change] })))).toBeNull()
+    const core = { tree, genesis, publicKey: signerAt(5).publicKey, peers: { linkTo: () => null, all: () => [] } }
+    const store = { range: async () => [], certificate: async () => null }
+    const monitor = new DivergenceMonitor(core as unknown as NodeCore, store, async () => ({ ok: false }), vi.fn())
+    monitor.follow(0)
+    return { network, monitor }
+  }
+
+  it('asks for an upgrade, until the room finalises another block instead', () => {
+    const { network, monitor } = receiveChangeFrom(0)
+    expect(monitor.divergence).toBe('rules')
+    const other = addBlock(network.tree, makeBlock(network, network.tree.final))
+    network.tree.stateOf(other)
+    network.tree.finalise(other)
+    monitor.follow(1)
+    expect(monitor.divergence).toBeNull()
+  })
+
+  it('is merely invalid if neither the authority nor a quorum has approved the change', () => {
+    expect(receiveChangeFrom(1).monitor.divergence).toBeNull()
+  })
 })

@@ -8,6 +8,7 @@
  * The monitor also detects that the room has adopted rules that this version does not support.
  */
 import { toHex } from '#core/encoding/bytes'
+import { needsNewerRules } from '#core/chain/newerRules'
 import { MAX_RANGE_BLOCKS } from '#core/limits'
 import { ROLE_FULL } from '#core/schema'
 import { blockHash } from '#core/crypto/signing'
@@ -70,6 +71,8 @@ export class DivergenceMonitor {
   /** Runs any comparisons that are due. It is cheap enough to call frequently. */
   follow(now: number): void {
     const { core } = this
+    // The room may have finalised other blocks, without the change that this node could not follow.
+    if (this.divergence === 'rules' && !hasNewerRules(core)) this.divergence = null
     if (this.divergence !== null) return
     // The clock may have been set back since these checks were scheduled.
     this.#nextAuthorityCheckAt = Math.min(this.#nextAuthorityCheckAt, now + AUTHORITY_CHECK_MS)
@@ -185,13 +188,11 @@ export class DivergenceMonitor {
 }
 
 /**
- * Returns whether the room has adopted newer rules. The authority upgrades the rules in a block,
- * and every later state records the new version.
+ * Returns whether the room has adopted newer rules, or a family or mode that this release lacks. A
+ * block makes the change, and every later state records it.
  */
-function hasNewerRules({ tree }: NodeCore): boolean {
+function hasNewerRules({ tree, isRoomNewer }: NodeCore): boolean {
   const { final } = tree
-  if (final.state!.rulesVersion > RULES_VERSION) return true
-  return [1, 2].some(above =>
-    tree.at(final.height + above).some(({ invalid }) => invalid?.code === 'transaction-newer-rules')
-  )
+  if (isRoomNewer || final.state!.rulesVersion > RULES_VERSION) return true
+  return [1, 2].some(above => tree.at(final.height + above).some(({ invalid }) => needsNewerRules(invalid)))
 }

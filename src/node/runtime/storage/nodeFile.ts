@@ -249,6 +249,8 @@ export async function readNodeFile(
   const broken = checkChain(networkIdOf(genesis.value), stored)
   if (broken !== null) return broken
   const opened = NodeCore.open({ genesis: genesis.value, signer, name: null }, stored, now)
+  if (!opened.ok && opened.code === 'newer-rules')
+    return fail('bad-chain', `This file cannot be imported: ${opened.detail}. Import it with a newer version.`)
   if (!opened.ok) return fail('bad-chain', `The chain in this file is inconsistent: ${opened.detail}`)
   const certificates = await checkCertificates(opened.value, stored, verifier)
   if (!certificates.ok) return certificates

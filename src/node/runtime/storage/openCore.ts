@@ -10,6 +10,7 @@ import { isAuthority } from '#core/transactions/rule'
 import type { NodeCore } from '../../full/nodeCore'
 import { restoreCore } from '../../full/restoreCore'
 import type { Identity, NodeStore } from '../../ports'
+import { NewerRulesError } from '../../storage/restoreTree'
 import { loadChain, discardChain } from '../../storage/storedChain'
 import type { StoredChain } from '../../storage/storedChain'
 import type { Opening } from '../../full/opening'
@@ -44,7 +45,8 @@ export interface CoreOptions {
  * peers can supply it again.
  * @param warn receives a message for the user if the chain was discarded
  * @param preloaded the stored chain, if the caller has already loaded it to get the genesis
- * @throws StoreError if the store cannot be read, or Error if the genesis is invalid
+ * @throws StoreError if the store cannot be read, NewerRulesError if its chain needs a later release,
+ *   or Error if the genesis is invalid
  */
 export async function openCore(
   {
@@ -82,6 +84,10 @@ export async function openCore(
   const settings = { name, personality, role, anchorAfterMs, recovery, renewsRules, isRelay, isTab, closedUpTo }
   const open = (from: StoredChain) => restoreCore({ ...settings, genesis: decoded.value, signer }, from, now)
   let opened = open(chain)
+  if (!opened.ok && opened.code === 'newer-rules')
+    throw new NewerRulesError(
+      `The stored chain cannot be opened: ${opened.detail}. Upgrade to a newer version. The data has not been changed.`
+    )
   if (!opened.ok) {
     await discardChain(store, `${opened.detail}.`, warn)
     chain = await loadChain(store, warn)
