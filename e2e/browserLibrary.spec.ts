@@ -8,7 +8,7 @@ import { serverStatus } from './support/node'
 import { consoleOf } from './support/page'
 import { startServer } from './support/server'
 import type { RunningServer } from './support/server'
-import { freezeWorkers } from './support/tabFaults'
+import { endWorkers, freezeWorkers } from './support/tabFaults'
 import { startUserSite } from './support/userSite'
 import type { UserSite } from './support/userSite'
 import { waitFor } from './support/wait'
@@ -57,6 +57,17 @@ describe.each(['localhost', INSECURE_HOST])('the browser library on %s', host =>
     expect(await run(first, "pay('500')")).toBe('final')
     expect(await run(first, 'spent()')).toBe(1500)
   })
+})
+
+it('replaces a worker that the browser has ended, and goes on as the same agent', async () => {
+  const tab = await open()
+  await run(tab, 'start()')
+  expect(await run(tab, "pay('1000')")).toBe('final')
+  const replacement = tab.waitForEvent('worker')
+  await endWorkers(tab)
+  await replacement
+  expect(await run(tab, "pay('500')")).toBe('final')
+  expect(await run(tab, 'spent()')).toBe(1500)
 })
 
 describe('the browser library', () => {

@@ -2,6 +2,7 @@
  * The worker that verifies signatures for a tab's node, so that the node is not blocked. It sends
  * one reply per request, in request order.
  */
+import { answerPings } from '#bridge/workers/workerWatch'
 import { packVerdicts, unpackChecks } from '#core/crypto/checkBatch'
 import { VerificationCache } from '#core/crypto/verificationCache'
 import { createAsyncVerifier } from '#core/crypto/verifier'
@@ -12,6 +13,7 @@ const verifier = createWebCryptoFastVerifier(globalThis.crypto.subtle).then(fast
 )
 let previousReply: Promise<unknown> = Promise.resolve()
 
+answerPings(self)
 self.onmessage = ({ data }: MessageEvent<Uint8Array>) => {
   const verdicts = verifier.then(rule => rule.verifyAll(unpackChecks(data))).then(packVerdicts)
   previousReply = Promise.all([verdicts, previousReply]).then(([bytes]) =>

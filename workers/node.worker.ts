@@ -5,6 +5,7 @@
 import { expose } from 'comlink'
 import { RTC_PORT_MESSAGE } from '#bridge/api'
 import { LISTENING } from '#bridge/workers/retryingWorker'
+import { answerPings } from '#bridge/workers/workerWatch'
 import { NodeService } from '#tab/nodeService'
 
 const rtcPort = new Promise<MessagePort | null>(resolve => {
@@ -16,5 +17,6 @@ const rtcPort = new Promise<MessagePort | null>(resolve => {
   self.addEventListener('message', onFirstMessage)
 })
 
+answerPings(self)
 expose(new NodeService(rtcPort))
 self.postMessage(LISTENING)

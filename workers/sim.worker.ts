@@ -1,6 +1,7 @@
 /** The worker that runs a tab's simulator. */
 import { expose } from 'comlink'
 import { LISTENING } from '#bridge/workers/retryingWorker'
+import { answerPings } from '#bridge/workers/workerWatch'
 import { systemClock } from '#platform/systemClock'
 import { SimService } from '#sim/service/simService'
 import type { SimPlatform } from '#sim/engine/simulation'
@@ -31,5 +32,6 @@ function nextTask(): Promise<void> {
 // would stop the simulation silently.
 self.addEventListener('unhandledrejection', ({ reason }) => reportError(reason))
 
+answerPings(self)
 expose(new SimService(platform, systemClock, openSandbox, { fastVerify: null, scripts: openScripts(), nextTask }))
 self.postMessage(LISTENING)

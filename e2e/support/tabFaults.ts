@@ -130,3 +130,9 @@ export function blockMainThread(page: Page, durationMs: number): Promise<{ from:
     durationMs
   )
 }
+
+/** Ends all workers of a page. The page receives no event. */
+export async function endWorkers(page: Page): Promise<void> {
+  // A nested worker may already have ended with its parent.
+  await Promise.allSettled(page.workers().map(worker => worker.evaluate(() => void setTimeout(() => close()))))
+}

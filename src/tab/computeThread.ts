@@ -1,5 +1,6 @@
 /** Starts the worker that serves as a tab's compute thread. */
 import { hasOpaqueOrigin, TrustedWorker as Worker } from '#bridge/workers/trustedWorker'
+import { NODE_PATIENCE_MS, watchWorker } from '#bridge/workers/workerWatch'
 import { createComputeThread } from '#core/crypto/computeThread'
 import type { ComputeThread } from '#core/crypto/computeThread'
 
@@ -14,9 +15,23 @@ export function createTabComputeThread(waitForStart: boolean): ComputeThread | n
       type: 'module',
       name: 'compute'
     })
+    // The node then verifies its signatures itself.
+    const giveUp = (): void => events.failed()
+    const stopWatching = watchWorker(worker, {
+      patienceMs: NODE_PATIENCE_MS,
+      usesLock: false,
+      onSilence: giveUp,
+      onEnded: giveUp
+    })
     worker.onmessage = ({ data }: MessageEvent<Uint8Array>) => events.answered(data)
-    worker.onerror = () => events.failed()
-    worker.onmessageerror = () => events.failed()
-    return { post: bytes => worker.postMessage(bytes, [bytes.buffer]), end: () => worker.terminate() }
+    worker.onerror = giveUp
+    worker.onmessageerror = giveUp
+    return {
+      post: bytes => worker.postMessage(bytes, [bytes.buffer]),
+      end() {
+        stopWatching()
+        worker.terminate()
+      }
+    }
   }, waitForStart)
 }

@@ -11,6 +11,7 @@ import { decodeRowDeltas } from './changedRows'
 import { RetryingWorker } from './retryingWorker'
 import { TrustedWorker as Worker } from './trustedWorker'
 import { WEB_ASSEMBLY_MESSAGES, webAssemblyProblem } from './webAssembly'
+import { BUSY_PATIENCE_MS, NODE_PATIENCE_MS, watchWorker } from './workerWatch'
 
 /**
  * The event fired when part of the app fails to load. Vite fires it for dynamic imports, and this
@@ -21,8 +22,10 @@ export const LOAD_FAILURE_EVENT = 'vite:preloadError'
 /** A handle to a worker and its API. */
 export interface Connection<Api> {
   api: Api
-  /** Calls the handler once if the worker fails to load or throws an uncaught error. */
+  /** Calls the handler once if the worker fails to load, throws an uncaught error, ends or stays silent. */
   onFailure(handler: (message: string) => void): void
+  /** Reports a long silence, and its end, to this handler instead of as a failure. The worker may only be busy. */
+  onSilence?(handler: (isSilent: boolean) => void): void
   /** Terminates the worker immediately. Calls in flight never settle. */
   close(): void
 }
@@ -39,6 +42,9 @@ export interface Backend {
   /** Starts the worker that checks proofs. It is called only when the user opens a proof. */
   openProof(): Connection<ProofApi>
 }
+
+const NODE_WATCH = { patienceMs: NODE_PATIENCE_MS, usesLock: true }
+const COMPUTATION_WATCH = { patienceMs: BUSY_PATIENCE_MS, usesLock: false }
 
 const workers: Backend = {
   openSim() {
@@ -63,7 +69,7 @@ const workers: Backend = {
     // This must precede any Comlink message. libp2p reads the global RTCPeerConnection as it loads,
     // so the worker has to install its stand-in for that class first.
     worker.postMessage({ type: RTC_PORT_MESSAGE, port: rtcPort }, rtcPort ? [rtcPort] : [])
-    return connect<NodeApi, Update>(worker)
+    return connect<NodeApi, Update>(worker, NODE_WATCH)
   },
   openProof() {
     return connection<ProofApi>(
@@ -123,8 +129,11 @@ interface Subscribable<TUpdate> {
   subscribe(listener: (update: TUpdate) => void | Promise<void>): Promise<number>
 }
 
-function connect<Api extends Subscribable<TUpdate>, TUpdate extends Update>(worker: RetryingWorker): Connection<Api> {
-  const base = connection<Api>(worker)
+function connect<Api extends Subscribable<TUpdate>, TUpdate extends Update>(
+  worker: RetryingWorker,
+  watch = COMPUTATION_WATCH
+): Connection<Api> {
+  const base = connection<Api>(worker, watch)
   const subscribe: Subscribable<TUpdate>['subscribe'] = listener => base.api.subscribe(proxy(decodeRowDeltas(listener)))
   return {
     ...base,
@@ -132,19 +141,32 @@ function connect<Api extends Subscribable<TUpdate>, TUpdate extends Update>(work
   }
 }
 
-function connection<Api>(worker: RetryingWorker): Connection<Api> {
+function connection<Api>(worker: RetryingWorker, watch = COMPUTATION_WATCH): Connection<Api> {
+  const failureHandlers: ((message: string) => void)[] = []
+  const fail = (message: string): void => failureHandlers.splice(0).forEach(handler => handler(message))
+  let onSilence = (isSilent: boolean): void => {
+    if (isSilent) fail('it does not respond')
+  }
+  const stopWatching = watchWorker(worker, {
+    ...watch,
+    onSilence: isSilent => onSilence(isSilent),
+    onEnded: () => fail('the browser has ended it, perhaps for lack of memory')
+  })
+  worker.addEventListener('error', event => {
+    if (failureHandlers.length === 0) return
+    const { message } = event as ErrorEvent
+    // An error event without a message means that the worker failed to load. Errors from a
+    // running worker always have a message.
+    if (!message) dispatchEvent(new Event(LOAD_FAILURE_EVENT))
+    fail(message || 'its code could not be loaded')
+  })
   return {
     api: wrap<Api>(worker) as unknown as Api,
-    onFailure(handler) {
-      const fail = (event: Event): void => {
-        const { message } = event as ErrorEvent
-        // An error event without a message means that the worker failed to load. Errors from a
-        // running worker always have a message.
-        if (!message) dispatchEvent(new Event(LOAD_FAILURE_EVENT))
-        handler(message || 'its code could not be loaded')
-      }
-      worker.addEventListener('error', fail, { once: true })
-    },
-    close: () => worker.terminate()
+    onFailure: handler => void failureHandlers.push(handler),
+    onSilence: handler => void (onSilence = handler),
+    close() {
+      stopWatching()
+      worker.terminate()
+    }
   }
 }

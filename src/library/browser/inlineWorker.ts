@@ -4,6 +4,7 @@
  */
 import type { ApiFailure } from '#bridge/apiResult'
 import { WEB_ASSEMBLY_MESSAGES, webAssemblyProblem } from '#bridge/workers/webAssembly'
+import { NODE_PATIENCE_MS, watchWorker } from '#bridge/workers/workerWatch'
 import type { WorkerMessage } from './messages'
 import type { WorkerHandle, WorkerListener } from './remoteNode'
 
@@ -56,6 +57,12 @@ export function startWorker(listener: WorkerListener): WorkerHandle {
     queueMicrotask(() => listener.onFailure(WORKER_BLOCKED))
     return { post: () => undefined, terminate: () => undefined }
   }
+  const stopWatching = watchWorker(worker, {
+    patienceMs: NODE_PATIENCE_MS,
+    usesLock: true,
+    onSilence: () => listener.onLost(),
+    onEnded: () => listener.onLost()
+  })
   worker.addEventListener('message', ({ data }) => listener.onMessage(data as WorkerMessage))
   // Only the error of a worker that has failed to load lacks a message.
   worker.addEventListener('error', ({ message }) =>
@@ -65,5 +72,11 @@ export function startWorker(listener: WorkerListener): WorkerHandle {
         : WORKER_BLOCKED
     )
   )
-  return { post: call => worker.postMessage(call), terminate: () => worker.terminate() }
+  return {
+    post: call => worker.postMessage(call),
+    terminate() {
+      stopWatching()
+      worker.terminate()
+    }
+  }
 }

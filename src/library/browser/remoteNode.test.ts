@@ -81,6 +81,24 @@ describe('a node in a worker', () => {
     expect(onFailure).toHaveBeenCalledExactlyOnceWith(crash)
   })
 
+  it('replaces a worker that has ended without an error, and repeats its reads', async () => {
+    const prove = async (): Promise<ApiResult<string>> => ({ ok: true, value: 'proof' })
+    const { node, workers, onFailure } = await connect(index => ({ prove: index === 0 ? never : prove }))
+    const pending = node.prove('head')
+    workers[0]!.listener.onLost()
+    expect(await pending).toMatchObject({ value: 'proof' })
+    expect(onFailure).not.toHaveBeenCalled()
+  })
+
+  it('gives up if the replacement is lost while it starts', async () => {
+    const { node, workers } = await connect(() => ({ prove: never }))
+    const pending = node.prove('head')
+    workers[0]!.listener.onLost()
+    workers[1]!.listener.onLost()
+    expect(await pending).toMatchObject({ code: 'worker-failed' })
+    expect(workers).toHaveLength(2)
+  })
+
   it('is neither current nor registered until the next worker has shown it', async () => {
     const status = () => ({ isCurrent: true, registration: { registeredAt: 3 } }) as never
     const { remote, node } = await connect(() => ({ status }))

@@ -21,6 +21,13 @@ const INTERRUPTED: ApiFailure = {
     'The node was suspended or stopped before it had confirmed this transaction. Look for it in transactions() before you send it again.'
 }
 
+const LOST_WHILE_STARTING: ApiFailure = {
+  ok: false,
+  code: 'worker-failed',
+  message:
+    "The node's worker ended or stopped responding while it started, perhaps for lack of memory. Start a new node."
+}
+
 export interface WorkerHandle {
   post(call: Call): void
   terminate(): void
@@ -29,6 +36,8 @@ export interface WorkerHandle {
 export interface WorkerListener {
   onMessage(message: WorkerMessage): void
   onFailure(failure: ApiFailure): void
+  /** The worker has ended without an error, or has been silent for too long. */
+  onLost(): void
 }
 
 export interface RemoteNodeHost {
@@ -107,7 +116,8 @@ export class RemoteNode {
     if (this.#worker !== null || this.#hasEnded) return
     const worker: WorkerHandle = (this.#worker = this.host.startWorker({
       onMessage: message => this.#worker === worker && this.#receive(message),
-      onFailure: failure => this.#worker === worker && this.#fail(failure)
+      onFailure: failure => this.#worker === worker && this.#fail(failure),
+      onLost: () => this.#worker === worker && this.#replaceLostWorker()
     }))
     const slotName = this.#session?.slotName ?? this.options.slotName
     this.#post({ id: START_ID, method: 'start', args: [{ ...this.options, slotName }, this.#session] })
@@ -158,6 +168,13 @@ export class RemoteNode {
     this.host.onStarted(this.#session)
     this.#settle(id, result)
     for (const pending of this.#pending.values()) this.#send(pending)
+  }
+
+  /** A worker that did not survive its own start is not replaced, because the next would fare no better. */
+  #replaceLostWorker(): void {
+    if (!this.#isReady) return this.#fail(LOST_WHILE_STARTING)
+    this.suspend()
+    this.resume()
   }
 
   #fail(failure: ApiFailure): void {
