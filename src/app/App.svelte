@@ -115,9 +115,11 @@
   $effect(() => {
     if (session.settings.isInTestnet) void LAZY_COMPONENTS.testnet().then(({ openTestnet }) => openTestnet(session))
   })
-  const divergence = $derived(
-    session.tab.divergence ?? (session.live && session.settings.earlier !== null ? 'earlier' : null)
-  )
+  const notice = $derived.by(() => {
+    const { tab, settings } = session
+    if (tab.isUnresponsive) return 'unresponsive'
+    return tab.divergence ?? (session.live && settings.earlier !== null ? 'earlier' : null)
+  })
   const hasFinalBlock = $derived(session.live && (session.node.status?.finalHeight ?? 0) > 0)
   $effect(() => {
     // The user did not request these modules, so a failure must not show the banner.
@@ -185,19 +187,22 @@
 </header>
 <main class={['stack', 'far', appView.title !== null && 'with-app']} id="main" tabindex="-1" bind:this={main}>
   <!--
-    Show one banner at a time. The notice that this tab has diverged from its room takes priority.
+    Show one banner at a time. The notice that this tab's node is silent or has diverged takes priority.
   -->
-  {#if overlay.loadFailures > 0 && !divergence}
+  {#if overlay.loadFailures > 0 && !notice}
     <LoadFailureNotice />
   {/if}
-  {#if divergence}
-    <RejoinCard why={divergence} />
+  {#if notice}
+    <RejoinCard why={notice} />
   {/if}
   {#if session.tab.resubmission !== null}
     {#await import('./features/room/ResubmissionCard.svelte') then { default: Resubmission }}<Resubmission />{/await}
   {/if}
   {#if session.live}
     {#await LAZY_COMPONENTS.notices() then { default: Notices }}<Notices />{/await}
+  {/if}
+  {#if route.screen === 'now' && session.live && session.tab.isLightForSize && !notice}
+    {#await import('./features/node/LargeRoomNotice.svelte') then { default: LargeRoom }}<LargeRoom />{/await}
   {/if}
   {#if wasmProblem !== null && route.screen !== 'learn' && route.screen !== 'check'}
     {#await import('./shell/NoWebAssemblyScreen.svelte') then { default: NoWebAssembly }}

@@ -64,6 +64,11 @@ export interface StartOptions {
   /** A `light` node stores no blocks, verifies data by signatures and does not vote. */
   role: 'light' | 'full'
   /**
+   * The size of the room's state, if it is too large to download unasked. The node then starts as a
+   * light node, unless it has stored most of that state or has begun to download it.
+   */
+  largeStateBytes?: number | undefined
+  /**
    * The trusted checkpoint from the room link, at which a light node starts. If null, it starts at
    * genesis. A full node, or a tab that already has a chain, only compares the checkpoint with its
    * own chain.

@@ -8,6 +8,7 @@ import { fromHex } from '#core/encoding/bytes'
 import { publicKeyOf } from '#core/crypto/ed25519'
 import { decodeGenesis, isZeroKey } from '#core/chain/genesis'
 import type { Checkpoint } from '#core/light/stateHeader'
+import { NewerRulesError } from '#node/storage/restoreTree'
 import { loadChain } from '#node/storage/storedChain'
 import type { StoredChain } from '#node/storage/storedChain'
 import { startingCheckpoint } from '#node/runtime/light/startingCheckpoint'
@@ -32,7 +33,8 @@ import { openPlots } from './plots/openPlots'
 import { openScripts } from './openScripts'
 import { unlockKey, openStore } from './storage/openStore'
 import { catchUpFromAuthority } from './network/catchUpFromAuthority'
-import { StartFailure } from './startFailure'
+import { outdatedPage, StartFailure } from './startFailure'
+import { lacksLargeState } from './storage/largeState'
 import { restoreSignedActions } from './storage/restoreSignedActions'
 import { StorageWait } from './storage/storageWait'
 import { usableTransports } from './network/usableTransports'
@@ -122,9 +124,15 @@ export async function openNode(
     // the same store handle that the node will vote with. Reopening the store would compare it with
     // the watermark file and block those heights again.
     if (options.reopenHeights) await store.reopenHeights()
-    return loadStartState(store, networkId, options, missing, onProgress)
+    const state = await loadStartState(store, networkId, options, missing, onProgress)
+    if (!(await lacksLargeState(options.largeStateBytes, state.chain, store))) return state
+    return loadStartState(store, networkId, { ...options, role: 'light' }, missing, onProgress)
   }
-  const { chain: storedChain, checkpoint } = await wait.for(read()).catch(async (error: unknown) => {
+  const {
+    chain: storedChain,
+    checkpoint,
+    role
+  } = await wait.for(read()).catch(async (error: unknown) => {
     await store.close()
     await slot?.release()
     throw error
@@ -161,7 +169,7 @@ export async function openNode(
   if (slot !== null) await wait.for(rememberNetwork(networkId, genesisBytes, Date.now())).catch(() => undefined)
   const authority = options.afresh ? authorityPeerId(genesisBytes) : null
   if (authority !== null) network.restrictTo(authority)
-  const computeThread = createTabComputeThread(options.role === 'light')
+  const computeThread = createTabComputeThread(role === 'light')
   const verification = createNodeVerifier(await createWebCryptoFastVerifier(globalThis.crypto.subtle), computeThread)
   const shared = {
     store,
@@ -175,12 +183,12 @@ export async function openNode(
   }
   const arrivals: OpenedNode['arrivals'] = { log: null }
   const runtime =
-    options.role === 'light'
+    role === 'light'
       ? await LightRuntime.open({ ...shared, checkpoint, hasScreen: true }, chain)
       : await NodeRuntime.open(
           {
             ...shared,
-            role: options.role,
+            role,
             renewsRules: true,
             isTab: true,
             isUnattended: options.isUnattended === true,
@@ -190,7 +198,11 @@ export async function openNode(
             openPlots: async onlyIfStored => openPlots(publicKeyOf(identity.secretKey), onlyIfStored)
           },
           chain
-        )
+        ).catch((error: unknown) => {
+          throw error instanceof NewerRulesError
+            ? outdatedPage('its stored chain has rules that the page lacks')
+            : error
+        })
   const stopCatchUp = authority === null ? null : catchUpFromAuthority(authority, network, runtime)
   const release = async (): Promise<void> => {
     stopCatchUp?.()
@@ -201,6 +213,7 @@ export async function openNode(
 }
 
 interface StartState {
+  role: StartOptions['role']
   chain: StoredChain
   checkpoint: Checkpoint | undefined
 }
@@ -224,11 +237,12 @@ async function loadStartState(
       remedy: 'Keep another member’s tab open until this tab has caught up.'
     })
   }
-  const chain = await loadChain(store, warn, options.role === 'light' ? 'all' : 'newest')
-  if (options.checkpoint === null) return { chain, checkpoint: undefined }
+  const { role } = options
+  const chain = await loadChain(store, warn, role === 'light' ? 'all' : 'newest')
+  if (options.checkpoint === null) return { role, chain, checkpoint: undefined }
   const found = await startingCheckpoint(store, networkId, options.checkpoint, onProgress)
   if (!found.ok) throw new StartFailure(found.code, found.message)
-  return { chain, checkpoint: found.value }
+  return { role, chain, checkpoint: found.value }
 }
 
 /** Returns the peer id of the room's authority, or null if the room has none. */

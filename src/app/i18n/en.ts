@@ -72,6 +72,8 @@ export const en = {
     joining: { room: 'Joining the room', testnet: 'Joining the testnet' },
     restarting: 'Reconnecting to the room',
     failed: 'Not joined',
+    unresponsive: 'No response from your node',
+    outdated: 'Not following the room',
     removed: 'Removed from the class',
     peers: (n: number) => `linked to ${plural(n, 'node')}`,
     height: (h: number) => `#${h}`,
@@ -186,6 +188,8 @@ export const en = {
       node: 'This is taking longer than usual.'
     } satisfies Record<StartStep, string>,
     failed: 'The node could not start',
+    crashed: 'Your node has stopped',
+    restart: 'Restart the node',
     retry: 'Try again',
     temporary: 'Join as a temporary agent',
     temporaryNote:

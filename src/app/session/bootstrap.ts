@@ -10,6 +10,8 @@ import type { DeclaredServer } from './declaredServer'
 export type Bootstrap = Pick<StartOptions, 'networkId' | 'genesis' | 'relays' | 'iceServers' | 'rules'> & {
   /** Whether the server can run practice nodes in its room. */
   practiceNodes?: boolean | undefined
+  /** The size of the room's state in bytes. Servers up to 0.8.0 do not state it. */
+  stateBytes?: number
 }
 
 export const NO_SERVER: Bootstrap = { networkId: null, genesis: null, relays: [], iceServers: [], rules: null }
@@ -105,14 +107,15 @@ async function requestBootstrap(folder: URL): Promise<Bootstrap | { status: numb
  */
 export function parseBootstrap(raw: unknown): Bootstrap {
   if (typeof raw !== 'object' || raw === null) return NO_SERVER
-  const { networkId, genesis, relays, iceServers, rules, practiceNodes } = raw as Record<string, unknown>
+  const { networkId, genesis, relays, iceServers, rules, practiceNodes, stateBytes } = raw as Record<string, unknown>
   return {
     networkId: isHex(networkId, 64) ? networkId : null,
     genesis: isHex(genesis) ? genesis : null,
     relays: boundedList(relays).filter((relay): relay is string => typeof relay === 'string' && relay.startsWith('/')),
     iceServers: parseIceServers(iceServers),
     rules: Number.isSafeInteger(rules) ? (rules as number) : null,
-    ...(practiceNodes === true && { practiceNodes })
+    ...(practiceNodes === true && { practiceNodes }),
+    ...(Number.isSafeInteger(stateBytes) && { stateBytes: stateBytes as number })
   }
 }
 

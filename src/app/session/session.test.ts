@@ -76,6 +76,28 @@ describe('the role of a phone', () => {
   })
 })
 
+describe('the role of a computer', () => {
+  const LARGE = { ...SERVER, stateBytes: 7_000_000 }
+  const inClass = { findClass: async () => SERVER.networkId }
+
+  it('depends on what the node has stored if the room’s state is large', async () => {
+    await session(LARGE).tab.join()
+    expect(workers.options).toMatchObject({ role: 'full', largeStateBytes: LARGE.stateBytes })
+  })
+
+  it.each([
+    ['the state is small', () => session({ ...SERVER, stateBytes: 60_000 }).tab.join()],
+    ['the server does not state its size', () => session(SERVER).tab.join()],
+    ['the address asks for that', () => session(LARGE, '?role=full').tab.join()],
+    ['a class is running', () => session(LARGE, '', null, undefined, inClass).tab.join()],
+    ['a link leads to another room', () => session(LARGE).tab.join({ networkId: 'bb'.repeat(32), relays: [] })]
+  ])('is full if %s', async (_, join) => {
+    await join()
+    expect(workers.options).toMatchObject({ role: 'full' })
+    expect(workers.options).not.toHaveProperty('largeStateBytes')
+  })
+})
+
 describe('starting and stopping the tab’s node', () => {
   it('shows the simulation before joining and the live node afterwards', async () => {
     const page = session()

@@ -29,6 +29,8 @@
       {:else if router.route.screen === 'now'}<li class="wide">{text.notJoined}</li>
       {:else}<li><a href="#/">{text.join}</a></li>{/if}
     </ul>
+  {:else if tab.isUnresponsive || tab.divergence === 'rules'}
+    <ul><li class="place">{tab.isUnresponsive ? text.unresponsive : text.outdated}</li></ul>
   {:else if status}
     {@const idle = status.reasonCode === 'penalised' ? 'excluded' : isReturning(status) ? 'returning' : 'votesNot'}
     {@const part = openClass.isRemoved
@@ -61,6 +63,11 @@
       </span>
       <WhyButton about={{ about: 'me' }} />
     </p>
+  {:else if tab.phase === 'failed' && tab.hasCrashed}
+    <ul>
+      <li class="place">{t.start.crashed}</li>
+      {#if router.route.screen !== 'now'}<li><a href="#/">{text.backTo[place]}</a></li>{/if}
+    </ul>
   {:else}
     {@const starting = tab.isRestarting && place === 'room' ? text.restarting : text.joining[place]}
     <ul><li class="place">{tab.phase === 'failed' ? text.failed : starting}</li></ul>

@@ -9,7 +9,8 @@ import type { Condition } from './nodeCondition'
 export function watchCondition({ session, clock }: App): { readonly current: Condition } {
   const current = $derived.by((): Condition => {
     const { status, agents, chain, peers, storage, info, lastPeerAt } = session.node
-    if (!session.live || !status || session.tab.divergence !== null) return { kind: 'fine' }
+    const hasOwnNotice = session.tab.divergence !== null || session.tab.isUnresponsive
+    if (!session.live || !status || hasOwnNotice) return { kind: 'fine' }
     return conditionOf({
       status,
       chain,

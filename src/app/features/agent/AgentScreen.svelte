@@ -9,6 +9,7 @@
   import { agentText } from '../../i18n/agent/agent'
   import { draftText } from '../../i18n/ui/drafts'
   import { copyText } from '../../ui/clipboard'
+  import { largeRoomText } from '../../i18n/node/nodeRole'
   import { useApp } from '../../shell/appContext'
   import { pickedFiles } from '../../ui/pickedFiles'
   import { packAgent } from './agentLink'
@@ -123,6 +124,8 @@
       // A light node cannot propose blocks, so running an agent requires a full node.
       if (session.tab.role === 'light') await session.tab.changeRole('full')
       if (!session.live) await session.tab.join(null, joinName)
+      // The room has turned out to be large. The screen now says what running the agent would download.
+      if (session.tab.isLightForSize) return
       const before = currentProgram
       if (session.live && (await switchTo(program))) replaced = { program: before }
     } finally {
@@ -222,6 +225,7 @@
         {#if starting}<p class="muted small" role="status">{t.start.heading}: {t.start.steps[session.tab.step]}.</p>
         {:else if !session.full}<p class="muted small">
             {session.live ? agentText.runLightNote : agentText.runJoinNote(joinName)}
+            {#if session.tab.votingDownload !== null}{largeRoomText.download(session.tab.votingDownload)}{/if}
             {#if !session.live && session.settings.name === null}<a href="#/you">{agentText.chooseName}</a>{/if}
           </p>{/if}
         {#if hasLoadFailed}<p role="alert">

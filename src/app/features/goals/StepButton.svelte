@@ -1,7 +1,7 @@
 <script lang="ts">
   import { t } from '../../i18n'
   import { goalText } from '../../i18n/room/goals'
-  import { roleText } from '../../i18n/node/nodeRole'
+  import { largeRoomText, roleText } from '../../i18n/node/nodeRole'
   import { useApp } from '../../shell/appContext'
   import CopyButton from '../../ui/CopyButton.svelte'
   import CompanyChaosButton from '../live/CompanyChaosButton.svelte'
@@ -34,7 +34,9 @@
 {:else if action.kind === 'copyKey'}
   <CopyButton text={session.node.status?.publicKey ?? ''} what={t.publicKey} label={goalText.copyKey} />
 {:else}
+  {@const label = 'label' in action ? action.label : roleText.takePartNow}
+  {@const makesFull = action.kind === 'addBots' || action.kind === 'becomeFull'}
   <button class={['button', { primary }]} type="button" onclick={act}>
-    {'label' in action ? action.label : roleText.takePartNow}
+    {largeRoomText.withDownload(label, makesFull ? session.tab.votingDownload : null)}
   </button>
 {/if}

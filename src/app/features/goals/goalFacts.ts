@@ -25,6 +25,7 @@ export function goalFacts(session: Session): GoalFacts | null {
     isInChaosTestnet: session.settings.isInChaosRoom,
     hasPlayedChaos: reachedGoals.all.some(goal => ['allyBlock', 'memeBlock', 'critic'].includes(goal)),
     isInClass: openClass.board?.isOver === false,
-    onlyWatches: session.settings.role === 'light'
+    onlyWatches: session.settings.role === 'light',
+    isLargeRoom: session.tab.votingDownload !== null
   }
 }

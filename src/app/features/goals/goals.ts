@@ -40,6 +40,8 @@ export interface GoalFacts {
   isInClass: boolean
   /** Whether the user chose to be a light node, rather than being one by default. */
   onlyWatches: boolean
+  /** Whether the state is so large that computers start as light nodes too. */
+  isLargeRoom?: boolean
 }
 
 /** Among more validators than this, a first block takes too long to be worth waiting for. */
@@ -74,7 +76,10 @@ const needsFullNode = (goal: Goal, { role }: Status): boolean =>
 const needsOwnBlock = (goal: Goal): boolean => ['block', 'allyBlock', 'critic', 'memeBlock'].includes(goal)
 const nameIn = ({ agents }: GoalFacts, key: Hex): string => agents.find(each => each.publicKey === key)?.name ?? '?'
 
-function companyStepOf({ host, step }: NonNullable<GoalFacts['company']>, { status, me }: GoalFacts): Step {
+function companyStepOf(
+  { host, step }: NonNullable<GoalFacts['company']>,
+  { status, me, isLargeRoom }: GoalFacts
+): Step {
   const { quorum, role, validator, registration } = status
   const serverAlone = role !== 'light' && me?.blocksFinal ? companyText.onlyProposes : companyText.serverVotesAlone
   const alone = host === 'server' ? serverAlone : companyText.youVoteAlone
@@ -90,7 +95,8 @@ function companyStepOf({ host, step }: NonNullable<GoalFacts['company']>, { stat
         action: { kind: 'addBots', label: validator ? companyText.add : companyText.addAndVote, host }
       }
     case 'invite': {
-      const remedy = role === 'light' ? companyText.inviteOthers : companyText.invite(step.missing)
+      const inviteVoters = isLargeRoom === true ? companyText.inviteVoters : companyText.inviteOthers
+      const remedy = role === 'light' ? inviteVoters : companyText.invite(step.missing)
       return { title, how: `${problem} ${companyText.unavailable} ${remedy}`, action: { kind: 'openChaos' } }
     }
     case 'joining':

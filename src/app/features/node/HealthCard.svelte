@@ -9,6 +9,8 @@
   const SYMBOLS = { good: '✓', waiting: '…', problem: '!' }
 
   const health = $derived.by(() => {
+    // The last update says nothing about the present.
+    if (session.tab.isUnresponsive) return null
     const { status, me, agents, peers, servers, storage, info, mining } = session.node
     const hasDiverged = session.tab.divergence !== null
     return status && nodeHealth({ status, me, agents, peers, servers, storage, info, mining, serverLink, hasDiverged })

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { nodeText } from '../../i18n/node/node'
-  import { roleText } from '../../i18n/node/nodeRole'
+  import { largeRoomText, roleText } from '../../i18n/node/nodeRole'
   import { useApp } from '../../shell/appContext'
   import { Submission } from '../transactions/submission.svelte'
   import SubmissionStatus from '../transactions/SubmissionStatus.svelte'
@@ -38,6 +38,7 @@
   needsAttention={isOut}
 >
   <p>{isLight ? roleText.lightText : roleText.fullText}</p>
+  {#if session.tab.votingDownload !== null}<p>{largeRoomText.download(session.tab.votingDownload)}</p>{/if}
   {#if session.live}<DataUse />{/if}
   <p>
     <button class="button" type="button" onclick={() => session.tab.changeRole(isLight ? 'full' : 'light')}>

@@ -114,8 +114,9 @@
     <UnlockPanel agent={session.tab.key.locked} />
   {/await}
 {:else if session.tab.phase === 'failed' && session.tab.failure}
-  <section class="card failed stack wide" aria-label={t.start.failed}>
-    <h2>{t.start.failed}</h2>
+  {@const heading = session.tab.hasCrashed ? t.start.crashed : t.start.failed}
+  <section class="card failed stack wide" aria-label={heading}>
+    <h2>{heading}</h2>
     <p>{overlay.loadFailures > 0 ? t.screenFailed : session.tab.failure.message}</p>
     {#if session.tab.failure.code === 'bad-name'}
       {#await loadClassForm() then { default: JoinClassForm }}
@@ -126,7 +127,9 @@
       {#if session.tab.failure.code === 'outdated'}
         <button class="button primary" type="button" onclick={() => location.reload()}>{t.start.reload}</button>
       {:else if session.tab.failure.code !== 'bad-name'}
-        <button class="button primary" type="button" onclick={() => session.tab.retry()}>{t.start.retry}</button>
+        <button class="button primary" type="button" onclick={() => session.tab.retry()}>
+          {session.tab.hasCrashed ? t.start.restart : t.start.retry}
+        </button>
       {/if}
       <CopyButton text={() => buildDiagnosticReport(session, clock)} what={t.start.reportName} label={t.start.report} />
     </div>

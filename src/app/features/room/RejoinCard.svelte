@@ -6,10 +6,10 @@
   import { getNamedRoom } from '../classroom/joining/namedRoom'
 
   /**
-   * Shown when this tab's chain, room or app version is out of date, or the app failed to load. It
-   * explains why and what is preserved, and offers a button to continue.
+   * Shown when this tab's chain, room or app version is out of date, its node is silent, or the app
+   * failed to load. It explains why and what is preserved, and offers a button to continue.
    */
-  let { why }: { why: 'chain' | 'room' | 'rules' | 'earlier' | LoadFailureCause } = $props()
+  let { why }: { why: 'chain' | 'room' | 'rules' | 'earlier' | 'unresponsive' | LoadFailureCause } = $props()
   const { session, announcer } = useApp()
   const { settings, tab } = session
   const id = $props.id()
@@ -41,6 +41,7 @@
     if (why === 'earlier') settings.change({ earlier: null })
     else if (why === 'room') void joinNewRoom()
     else if (why === 'chain') void tab.rejoin(why)
+    else if (why === 'unresponsive') void tab.restart()
     else location.reload()
   }
 </script>

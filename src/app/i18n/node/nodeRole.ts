@@ -1,4 +1,6 @@
 /** Text for light and full node roles. */
+import { byteSize } from '../../ui/format'
+
 export const roleText = {
   light: 'Light node',
   full: 'Full node',
@@ -8,6 +10,18 @@ export const roleText = {
   become: 'Become a full node',
   takePartNow: 'Vote, too',
   becomeLight: 'Become a light node'
+}
+
+/** Text for a room whose state is large. */
+export const largeRoomText = {
+  label: 'Large room',
+  notice: (bytes: number) =>
+    `This room is large, so you have joined as a light node. You can send memes, alliance offers and transfers. To vote, your node must download about ${byteSize(bytes)}.`,
+  vote: 'Become a voting node',
+  dismiss: 'Not now',
+  download: (bytes: number) => `A full node needs this room’s state, a download of about ${byteSize(bytes)}.`,
+  /** The label of a button that makes this tab a full node. */
+  withDownload: (label: string, bytes: number | null) => (bytes === null ? label : `${label} (${byteSize(bytes)})`)
 }
 
 const kB = (count: number) => `${count.toLocaleString('en')} kB`

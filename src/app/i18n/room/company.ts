@@ -18,6 +18,7 @@ export const companyText = {
   invite: (missing: number) =>
     `Invite ${missing} more ${missing === 1 ? 'person' : 'people'}, or take part in ${plural(missing, 'more tab')}: each tab is a node.`,
   inviteOthers: 'Invite others to take part from a computer. Light nodes, such as yours, do not vote.',
+  inviteVoters: 'Invite others, and ask them to become voting nodes. Light nodes, such as yours, do not vote.',
   runs: { server: 'The server runs them.', tab: 'They run in this tab.' },
   dataUse: 'Voting uses tens of MB of data an hour.',
   joining: (members: number, needed: number) => `The bots are joining: ${members} of ${needed} nodes.`,

@@ -1,6 +1,6 @@
 /**
  * Text for the notices shown when the room, its rules or the page's code changed while this tab was
- * away.
+ * away, or when its node does not respond.
  */
 import type { ResubmissionReport } from '#bridge/chain/resubmission'
 import { byteSize } from '../../ui/format'
@@ -20,6 +20,11 @@ export const returningText = {
     heading: 'This page is out of date',
     text: 'The room uses newer rules than this page supports. Reload to update the page. You will keep your key, chain and drafts. If this message returns, ask the owner of this site to update it.',
     do: 'Reload the page'
+  },
+  unresponsive: {
+    heading: 'Your node does not respond',
+    text: 'It may have stopped, so what this page shows is out of date. If the device is only busy, this notice will go away. A restart keeps your key, chain and drafts.',
+    do: 'Restart the node'
   },
   earlier: {
     heading: 'A new room since your last visit',

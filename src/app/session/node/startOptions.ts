@@ -12,6 +12,19 @@ type NetworkOptions = Pick<
   'networkId' | 'relays' | 'genesis' | 'checkpoint' | 'transports' | 'iceServers' | 'rules'
 >
 
+/**
+ * A larger state is not downloaded unasked. It takes about 10,000 visitors to reach this size, which is
+ * several times that of the page.
+ */
+const LARGE_STATE_BYTES = 2_000_000
+
+/** Returns the size of the room's state if it is large, or null if it is small or its server does not say. */
+export function largeStateOf({ room }: Settings, server: Bootstrap | null): number | null {
+  const isServersRoom = room === null || room.networkId === server?.networkId
+  const bytes = server?.stateBytes ?? 0
+  return isServersRoom && bytes > LARGE_STATE_BYTES ? bytes : null
+}
+
 /** @param peers the relay addresses in the agent's own configuration */
 export function networkOptions(
   { room, transports }: Settings,

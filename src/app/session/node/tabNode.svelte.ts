@@ -26,7 +26,7 @@ import { RunningAgent } from './runningAgent.svelte'
 import { SocialWatch } from './socialWatch'
 import { ServerWait } from './serverWait.svelte'
 import { ServerWatch } from './serverWatch.svelte'
-import { extraNodeStartOptions, networkOptions } from './startOptions'
+import { extraNodeStartOptions, largeStateOf, networkOptions } from './startOptions'
 import { sessionText } from '../../i18n/shell/session'
 
 /** In the `simulation` phase, no node is running or starting. */
@@ -69,6 +69,10 @@ export class TabNode implements NodeClient {
   /** Whether the start in progress replaces an earlier node, so that there is no simulation to show. */
   isRestarting = $state(false)
   failure = $state.raw<StartFailure | null>(null)
+  /** Whether the failure has ended a running node, and not a start. */
+  hasCrashed = $state(false)
+  /** Whether the node's worker has been silent for a long time. It may have ended, or may only be busy. */
+  isUnresponsive = $state(false)
   /** The server's bootstrap data from the last start, or null before the first start. */
   server = $state.raw<Bootstrap | null>(null)
   view = $state.raw<NodeState>(new NodeState())
@@ -124,6 +128,8 @@ export class TabNode implements NodeClient {
   #generation = 0
   /** The network of the last class that this page has found, or null if it has found none. */
   #classNetworkId = $state<string | null>(null)
+  /** Whether the last start asked for a full node and got a light one, because of the state's size. */
+  #hasDeclinedState = $state(false)
   /** Resolves when the start that `join` began last has succeeded or failed. */
   #joining = Promise.resolve()
   #wasSuspended = false
@@ -212,14 +218,31 @@ export class TabNode implements NodeClient {
 
   /**
    * The node's current or future role. Unless the user has chosen one, a phone is a full node in a
-   * class or a testnet, which need its vote, and a light node elsewhere.
+   * class or a testnet, which need its vote, and a light node elsewhere. So is any device that lacks
+   * the state of a large room.
    */
   get role(): 'light' | 'full' {
     const { isSmallDevice, settings } = this.#environment
+    const prefersLight = isSmallDevice || this.#hasDeclinedState
+    return settings.role ?? (prefersLight && !this.#needsEveryVote ? 'light' : 'full')
+  }
+
+  /** Whether the tab is a light node only because the room's state is large. */
+  get isLightForSize(): boolean {
+    return this.#hasDeclinedState && this.#environment.settings.role === null
+  }
+
+  /** What a light node would download to vote, in bytes, or null if that is little or the node is a full one. */
+  get votingDownload(): number | null {
+    return this.role === 'light' ? largeStateOf(this.#environment.settings, this.server) : null
+  }
+
+  get #needsEveryVote(): boolean {
+    const { settings } = this.#environment
     // A network that exists only in this browser has no id until its node runs.
     const networkId = settings.room?.networkId ?? this.server?.networkId ?? this.#classNetworkId
     const isInClass = this.#classNetworkId !== null && this.#classNetworkId === networkId
-    return settings.role ?? (isSmallDevice && !isInClass && !settings.isInTestnet ? 'light' : 'full')
+    return isInClass || settings.isInTestnet
   }
 
   /**
@@ -293,7 +316,7 @@ export class TabNode implements NodeClient {
     await this.#start(++this.#generation, null, { forget: locked.publicKey })
   }
 
-  /** Records that a class is running, and restarts a phone's light node so that it votes there. */
+  /** Records that a class is running, and restarts a node that is light by default, so that it votes there. */
   async enterClass(networkId: string): Promise<void> {
     this.#classNetworkId = networkId
     if (this.live && this.view.status?.role === 'light' && this.role === 'full') await this.restart()
@@ -412,6 +435,9 @@ export class TabNode implements NodeClient {
   ): Promise<void> {
     this.#requestedName = name
     this.failure = null
+    this.hasCrashed = false
+    // A node that discards its chain to rejoin keeps its role.
+    this.#hasDeclinedState &&= afresh
     this.key.locked = null
     this.phase = 'starting'
     this.#enterStep('server')
@@ -437,10 +463,12 @@ export class TabNode implements NodeClient {
       if (generation !== this.#generation) return
       this.#enterStep('node')
       const { passphrase } = this.key
+      const largeStateBytes = afresh ? null : this.#stateToDecline
       const result = await api.start({
         ...this.#networkOptions(server),
         name,
         role: this.role,
+        ...(largeStateBytes !== null && { largeStateBytes }),
         passphrase,
         forget,
         afresh,
@@ -451,6 +479,7 @@ export class TabNode implements NodeClient {
         page: this.#environment.page
       })
       if (generation !== this.#generation) return
+      if (result.ok && largeStateBytes !== null) this.#hasDeclinedState = result.value.role === 'light'
       if (result.ok) return this.#onStarted(result.value, result.place)
       if ('agent' in result) this.key.locked = result.agent
       this.#fail(generation, result)
@@ -464,8 +493,16 @@ export class TabNode implements NodeClient {
    * its vote at every reload.
    */
   async #lookForClass(server: Bootstrap): Promise<void> {
-    if (server.networkId === null || this.#environment.settings.role !== null || this.role === 'full') return
+    const mayBeLight = this.role === 'light' || this.#stateToDecline !== null
+    if (server.networkId === null || this.#environment.settings.role !== null || !mayBeLight) return
     this.#classNetworkId = await this.#environment.findClass()
+  }
+
+  /** The size of a large state, if this tab would be a full node only by default. */
+  get #stateToDecline(): number | null {
+    const { settings } = this.#environment
+    const isFullByDefault = settings.role === null && this.role === 'full' && !this.#needsEveryVote
+    return isFullByDefault ? largeStateOf(settings, this.server) : null
   }
 
   async #openWorker(): Promise<NodeWorker> {
@@ -480,6 +517,7 @@ export class TabNode implements NodeClient {
     connection.onFailure(message =>
       this.#fail(generation, { code: 'worker-failed', message: sessionText.workerStopped(message) })
     )
+    connection.onSilence?.(isSilent => (this.isUnresponsive = isSilent))
     return connection.api
   }
 
@@ -558,6 +596,7 @@ export class TabNode implements NodeClient {
   #fail(generation: number, { code, message }: StartFailure): void {
     if (generation !== this.#generation) return
     this.failure = { code, message }
+    this.hasCrashed = this.live
     if (code.startsWith('checkpoint-')) this.#environment.settings.forgetCheckpoint()
     this.phase = 'failed'
     this.#closeWorker()
@@ -586,6 +625,7 @@ export class TabNode implements NodeClient {
   #closeWorker(): void {
     this.#serverWatch.stop()
     this.#requests.cancelAll()
+    this.isUnresponsive = false
     if (this.#connection !== null) closeNodeWorker({ connection: this.#connection, rtc: this.#rtc })
     this.#connection = this.#rtc = null
   }
