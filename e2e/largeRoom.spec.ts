@@ -85,7 +85,7 @@ it('obeys a role in the address, and keeps a tab that has the state a full node'
 it('names the download before it runs an agent, and remembers a dismissed notice', async () => {
   const page = await openPage(await newContext(), `${meter.url}/#/agent`)
   await page.getByRole('button', { name: /^Run/ }).first().click()
-  await page.getByText(/Running one makes it a full node\.\s+A full node needs .* about [\d.]+ MB/).waitFor()
+  await page.getByText(/running one starts a download of about [\d.]+ MB/).waitFor()
   await waitForMember(page, 'light')
   await showScreen(page, '#/')
   await page.getByRole('button', { name: 'Not now' }).click()

@@ -221,11 +221,13 @@
       <section class="card stack wide" aria-label={agentText.presets}>
         <h2>{agentText.presets}</h2>
         <p class="muted">{agentText.lead}</p>
+        {#if session.tab.votingDownload !== null}
+          <p role="status">{largeRoomText.agentDownload(session.tab.votingDownload)}</p>
+        {/if}
         <PresetCards {running} disabled={busy || starting} onrun={runPreset} />
         {#if starting}<p class="muted small" role="status">{t.start.heading}: {t.start.steps[session.tab.step]}.</p>
         {:else if !session.full}<p class="muted small">
             {session.live ? agentText.runLightNote : agentText.runJoinNote(joinName)}
-            {#if session.tab.votingDownload !== null}{largeRoomText.download(session.tab.votingDownload)}{/if}
             {#if !session.live && session.settings.name === null}<a href="#/you">{agentText.chooseName}</a>{/if}
           </p>{/if}
         {#if hasLoadFailed}<p role="alert">

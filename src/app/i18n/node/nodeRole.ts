@@ -20,6 +20,8 @@ export const largeRoomText = {
   vote: 'Become a voting node',
   dismiss: 'Not now',
   download: (bytes: number) => `A full node needs this room’s state, a download of about ${byteSize(bytes)}.`,
+  agentDownload: (bytes: number) =>
+    `An agent needs a full node. In this room, running one starts a download of about ${byteSize(bytes)}.`,
   /** The label of a button that makes this tab a full node. */
   withDownload: (label: string, bytes: number | null) => (bytes === null ? label : `${label} (${byteSize(bytes)})`)
 }
