@@ -1,7 +1,7 @@
 /** Reports to the operator when the room pauses or resumes, and explains the available remedies. */
-import { NEWER_RULES } from '#bridge/text/newerRules'
 import type { PauseView, Status } from '#bridge/views/status'
 import { NEW_ROOM_AFTER_MS } from '#node/recovery/newRoomPolicy'
+import { NEWER_RULES } from '#node/views/upgradeRequest'
 
 /**
  * The maximum number of missing validators that the pause message names. A longer list would bury

@@ -1,11 +1,12 @@
 /** Ends the streams that would otherwise wait for ever, because their room or their starting block is gone. */
 import type { ApiFailure } from '#bridge/apiResult'
-import { NEWER_RULES } from '#bridge/text/newerRules'
 import type { Status } from '#bridge/views/status'
 import type { Update } from '#bridge/views/update'
 import { errorOf } from './failures'
 import type { NodeListeners } from './nodeListeners'
 import type { NodeFeed } from './nodeSource'
+
+const NEWER_RULES = 'The room has switched to rules that this version does not support. Upgrade Quorumble.'
 
 const REMEDY =
   "If the room has been replaced since you stored the checkpoint, start the node without 'checkpoint', or with one of the new room."
