@@ -308,7 +308,15 @@ describe('GET /api/bootstrap', () => {
   ])('builds the relay address from the request headers %j', async (headers, relay) => {
     expect(await bootstrap(headers)).toEqual({
       status: 200,
-      body: { networkId: 'a'.repeat(64), genesis: '0102ff', relays: [relay], version, rules: 4 }
+      body: {
+        networkId: 'a'.repeat(64),
+        genesis: '0102ff',
+        family: 'midnight',
+        mode: 'lowestHash',
+        relays: [relay],
+        version,
+        rules: 4
+      }
     })
   })
 
