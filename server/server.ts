@@ -36,6 +36,7 @@ import { PracticeNodes } from './node/practiceNodes'
 import { localMultiaddr } from './node/publicMultiaddrs'
 import type { ServerNode } from './node/serverNode'
 import { StartError } from './cli/startError'
+import { explainNewerRules } from './node/newerRulesError'
 import type { ServerOptions } from './cli/options/options'
 import { RelayGate } from './http/relayGate'
 import type { AcceptWebSocket } from './http/relayGate'
@@ -245,7 +246,7 @@ async function openNodeOrCloseStore(store: NodeStore, options: ServerOptions, op
     return await openNode(store, options)
   } catch (error) {
     await store.close()
-    throw error
+    throw explainNewerRules(error)
   }
 }
 

@@ -143,7 +143,18 @@ export const FEATURES = {
   learn: { sources: [`${PAGE}/learn/`], specs: ['learn'] },
   shell: {
     sources: ['src/app/shell/', 'src/app/session/', 'index.html'],
-    specs: ['app', 'newcomer', 'releasedAddresses', 'viewing', 'longLivedTab', 'browserFeatures', 'console', 'mainJob']
+    specs: [
+      'app',
+      'newcomer',
+      'releasedAddresses',
+      'viewing',
+      'longLivedTab',
+      'deadWorker',
+      'largeRoom',
+      'browserFeatures',
+      'console',
+      'mainJob'
+    ]
   },
   drafts: { sources: ['src/app/session/drafts/'], specs: ['drafts'] },
   offline: { sources: ['src/app/offline/', 'src/platform/offline/', 'workers/offline.'], specs: ['offline'] }
