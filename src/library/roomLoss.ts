@@ -6,6 +6,8 @@ import { errorOf } from './failures'
 import type { NodeListeners } from './nodeListeners'
 import type { NodeFeed } from './nodeSource'
 
+const NEWER_RULES = 'The room has switched to rules that this version does not support. Upgrade Quorumble.'
+
 const REMEDY =
   "If the room has been replaced since you stored the checkpoint, start the node without 'checkpoint', or with one of the new room."
 
@@ -24,12 +26,15 @@ export function checkpointFailure({ slices }: Update): ApiFailure | null {
   return cause === undefined ? null : { ok: false, code, message: `${cause(checkpoint.height)} ${REMEDY}` }
 }
 
-const replacement = ({ connection }: Status): ApiFailure | null =>
-  connection?.state === 'room-replaced' ? { ok: false, code: connection.state, message: connection.message } : null
+/** Returns the failure of a node whose room has been replaced, or needs a later release. */
+export function roomLoss({ connection, divergence }: Status): ApiFailure | null {
+  if (connection?.state === 'room-replaced') return { ok: false, code: connection.state, message: connection.message }
+  return divergence === 'rules' ? { ok: false, code: 'diverged', message: NEWER_RULES } : null
+}
 
 /**
  * Waits for a step of a stream that needs a new final block.
- * @throws if the room is replaced first, or does not have the node's checkpoint
+ * @throws if the room is replaced first, needs a later release, or does not have the node's checkpoint
  */
 export async function unlessRoomIsLost<Run extends NodeFeed, T>(
   listeners: NodeListeners<Run>,
@@ -38,7 +43,7 @@ export async function unlessRoomIsLost<Run extends NodeFeed, T>(
   let unsubscribe = (): void => undefined
   const lost = new Promise<never>((_, reject) => {
     unsubscribe = listeners.listen((update, run) => {
-      const failure = replacement(run.status()) ?? checkpointFailure(update)
+      const failure = roomLoss(run.status()) ?? checkpointFailure(update)
       if (failure !== null) reject(errorOf(failure))
     })
   })

@@ -20,7 +20,7 @@ import { linkInKeyOrder } from '../state/orderedList'
 import { WorldState } from '../state/worldState'
 import type { StateIndex, StateView } from '../state/worldState'
 import { decode } from '../encoding/codec'
-import { newerRulesFailure, newerRulesOf } from './newerRules'
+import { newerConfigFailure, newerRulesFailure, newerRulesOf } from './newerRules'
 
 /**
  * The treasury of a new room, in thousandths of a unit. It pays ten years of rewards and grants in
@@ -216,7 +216,8 @@ export function decodeGenesis(bytes: Uint8Array): Result<Genesis> {
   const newerRules = newerRulesOf(bytes)
   if (newerRules !== null) return newerRulesFailure(newerRules)
   const decoded = decode(Genesis, bytes, 32 * 1024)
-  return decoded.ok ? checkGenesis(decoded.value) : decoded
+  if (!decoded.ok) return decoded
+  return newerConfigFailure(decoded.value.config) ?? checkGenesis(decoded.value)
 }
 
 /**

@@ -19,6 +19,7 @@ import { agentCharacter, agentView } from './agentViews'
 import { FAMILY_VIEWS, modeName, roomOf } from './nodeViews'
 import type { NodeEnvironment } from './nodeViews'
 import { reasonOf } from './eligibilityReasons'
+import { NEWER_RULES } from './upgradeRequest'
 import type { VerifiedBlock } from '../light/headerChain'
 import { distinctName } from '../queries/agentName'
 import type { LightCore } from '../light/lightCore'
@@ -55,6 +56,7 @@ export function distinctLightNameOf(core: LightCore, publicKey: Uint8Array): str
 
 function reasonFor(core: LightCore, peers: number): Pick<Status, 'reason' | 'reasonCode'> {
   if (core.trust.fork !== null) return reasonOf('fork')
+  if (core.isRoomNewer) return { reasonCode: 'light', reason: NEWER_RULES }
   if (core.trust.checkpointError !== null)
     return reasonOf('syncing', 'cannot sync from the link’s checkpoint; see the light node card for the reason')
   if (peers === 0) return reasonOf('alone')
@@ -76,7 +78,7 @@ export function lightStatus(
   const set = core.head.sets[0]!
   const family = FAMILIES.find(({ id }) => id === config.family)
   const hash = toHex(head.hash)
-  const divergence = core.trust.hasDiverged ? 'chain' : null
+  const divergence = core.trust.hasDiverged ? 'chain' : core.isRoomNewer ? 'rules' : null
   const registration = {
     registeredAt: core.own?.record?.registeredAt ?? null,
     votesFrom: null,

@@ -9,6 +9,7 @@
   import { agentText } from '../../i18n/agent/agent'
   import { draftText } from '../../i18n/ui/drafts'
   import { copyText } from '../../ui/clipboard'
+  import { largeRoomText } from '../../i18n/node/nodeRole'
   import { useApp } from '../../shell/appContext'
   import { pickedFiles } from '../../ui/pickedFiles'
   import { packAgent } from './agentLink'
@@ -123,6 +124,8 @@
       // A light node cannot propose blocks, so running an agent requires a full node.
       if (session.tab.role === 'light') await session.tab.changeRole('full')
       if (!session.live) await session.tab.join(null, joinName)
+      // The room has turned out to be large. The screen now says what running the agent would download.
+      if (session.tab.isLightForSize) return
       const before = currentProgram
       if (session.live && (await switchTo(program))) replaced = { program: before }
     } finally {
@@ -218,6 +221,9 @@
       <section class="card stack wide" aria-label={agentText.presets}>
         <h2>{agentText.presets}</h2>
         <p class="muted">{agentText.lead}</p>
+        {#if session.tab.votingDownload !== null}
+          <p role="status">{largeRoomText.agentDownload(session.tab.votingDownload)}</p>
+        {/if}
         <PresetCards {running} disabled={busy || starting} onrun={runPreset} />
         {#if starting}<p class="muted small" role="status">{t.start.heading}: {t.start.steps[session.tab.step]}.</p>
         {:else if !session.full}<p class="muted small">

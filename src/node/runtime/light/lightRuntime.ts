@@ -45,6 +45,7 @@ import { ownStatus, OwnTransactionList } from '../../views/ownTransactionView'
 import { BAD_TRANSACTION_ID, isTransactionId } from '../lookups/transactionTracker'
 import { FinalWaiters } from '../lookups/finalWaiters'
 import { PaymentFinder } from '../lookups/payments'
+import { NEWER_RULES } from '../../views/upgradeRequest'
 import { LogBuffer } from '../../views/logBuffer'
 import { socialFeedEntry } from '../../views/socialEvents'
 import type { SocialLookup } from '../../views/socialEvents'
@@ -127,6 +128,7 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
   )
   /** The count of `TrustTracker.confirmations` when the node was last seen without contact. */
   #staleConfirmations = 0
+  #hasAskedForUpgrade = false
   readonly #payments: PaymentFinder
   readonly #finalWaiters: FinalWaiters
   readonly #heads = new FinalHeadLog(() => {
@@ -221,6 +223,8 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
   protected override beat(): void {
     void this.#rulesVersion.refresh(this.#core.head.height)
     this.#isConfirmed()
+    if (this.#core.isRoomNewer && !this.#hasAskedForUpgrade) this.notify('warning', NEWER_RULES)
+    this.#hasAskedForUpgrade = this.#core.isRoomNewer
     super.beat()
   }
 
