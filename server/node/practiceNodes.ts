@@ -7,6 +7,8 @@
  */
 import type { ApiFailure, ApiResult } from '#bridge/apiResult'
 import type { Hex } from '#bridge/hex'
+import { AgentLookup } from '#bridge/views/agentLookup'
+import type { AgentView } from '#bridge/views/agents'
 import { practiceNodeName } from '#bridge/social/practiceNodes'
 import type { PracticeNodesView } from '#bridge/social/practiceNodes'
 import { AwakeClock } from '#node/awakeClock'
@@ -47,6 +49,7 @@ interface PracticeInit {
 export class PracticeNodes {
   /** The key of each running node, by its name. */
   readonly #keys = new Map<string, Hex>()
+  readonly #agents = new AgentLookup<AgentView>()
   /** The node that was removed last. It may still be in the validator set. */
   #lastRemoved: Hex | null = null
   readonly #awake = new AwakeClock(2 * WATCH_MS)
@@ -126,15 +129,15 @@ export class PracticeNodes {
   /** Whether the other validators that are online would form a set without the practice nodes. */
   #hasEnoughValidators(): boolean {
     const { agents, status } = this.init.node.slices()
-    const others = agents.filter(
-      agent => agent.validator && agent.online && agent.status === 'active' && !this.#isOwn(agent.publicKey)
+    this.#agents.update(agents)
+    const others = this.#agents.online.filter(
+      agent => agent.validator && agent.status === 'active' && !this.#isOwn(agent.publicKey)
     )
     return others.length >= status.room.terms.minCommittee
   }
 
   #isLastRemovalPending(): boolean {
-    return this.init.node
-      .slices()
-      .agents.some(({ publicKey, validator }) => validator && publicKey === this.#lastRemoved)
+    this.#agents.update(this.init.node.slices().agents)
+    return this.#lastRemoved !== null && this.#agents.get(this.#lastRemoved)?.validator === true
   }
 }

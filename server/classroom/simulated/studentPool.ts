@@ -213,8 +213,8 @@ export class ServerStudentPool implements StudentPool {
   #departedVoters(): Hex[] {
     const { keys } = this.#departed
     if (keys.length === 0) return []
-    const { agents } = this.init.node.slices()
-    return keys.filter(key => agents.some(({ publicKey, validator }) => validator && publicKey === key))
+    const validators = this.init.node.slices().agents.filter(({ validator }) => validator)
+    return keys.filter(key => validators.some(({ publicKey }) => publicKey === key))
   }
 
   /** Restarts the departed students that the room still counts as validators. */

@@ -52,7 +52,7 @@ const STRATEGIES: readonly PlainStrategy[] = ['template', 'targeted', 'trending'
 export interface BotSituation {
   readonly habits: CastMember['habits']
   readonly moment: SocialMoment
-  readonly bots: ReadonlySet<string>
+  readonly bots: Pick<ReadonlySet<string>, 'has'>
   readonly online: ReadonlySet<string>
   /** The agents that broke an alliance with the bot within its `grudgeBlocks`. */
   readonly resented: ReadonlySet<string>

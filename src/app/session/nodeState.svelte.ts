@@ -4,7 +4,7 @@
  */
 import type { SocialView } from '#bridge/social/alliances'
 import type { PersuasionView } from '#bridge/social/persuasion'
-import { facesOf } from '#bridge/social/faces'
+import { DISTINCT_FACES, faceFinder } from '#bridge/social/faces'
 import { castMemberOf, type CastMember } from '#bridge/social/practiceNodes'
 import type { Hex } from '#bridge/hex'
 import type { OwnTransaction } from '#bridge/chain/lookups'
@@ -18,6 +18,7 @@ import type { FamilyRules } from '#bridge/views/room'
 import type { Status } from '#bridge/views/status'
 import type { Update } from '#bridge/views/update'
 import type { ProposerRanking } from '../features/chain/proposerRanking'
+import { AgentRoster, isRecipient, type AgentNames } from './agentRoster'
 import { reuseUnchangedRows } from './reuseRows'
 import { avatarAt, UNKNOWN_AVATAR } from '../ui/avatars/avatars'
 import type { Avatar } from '../ui/avatars/avatars'
@@ -53,7 +54,12 @@ export class NodeState {
   status = $state.raw<Status | null>(null)
   chain = $state.raw<ChainView | null>(null)
   round = $state.raw<RoundView | null>(null)
+  /** Everyone who has ever registered, in that order. It can be huge, so nothing may read it after each block. */
+  registry = $state.raw<AgentView[]>([])
+  /** The agents that are present, and the few that departed last, in order of registration. */
   agents = $state.raw<AgentView[]>([])
+  /** The number of light nodes that have ever registered. */
+  lightNodes = $state(0)
   peers = $state.raw<PeerView[]>([])
   storage = $state.raw<StorageView | null>(null)
   info = $state.raw<NodeInfoView | null>(null)
@@ -77,28 +83,26 @@ export class NodeState {
   /** The keys of the peers that this node has reached over a WebSocket, which only servers accept. */
   servers = $state.raw<ReadonlySet<Hex>>(new Set())
 
-  #lastRoster: readonly AgentView[] = []
-  /** Changes only when somebody registers, so that other blocks do not recompute the names and faces. */
-  readonly #roster = $derived.by(() => {
-    const last = this.#lastRoster
-    const { agents } = this
-    const isSame =
-      last.length === agents.length &&
-      agents.every(({ publicKey, name }, i) => publicKey === last[i]!.publicKey && name === last[i]!.name)
-    return isSame ? last : (this.#lastRoster = agents)
+  readonly #roster = new AgentRoster()
+  /** The registry as it was when somebody last registered, so that other blocks do not recompute names and faces. */
+  #named = $state.raw<readonly AgentView[]>([])
+  /** The registry as it was when the recipients last changed. */
+  #withRecipients = $state.raw<readonly AgentView[]>([])
+  /** The names of all agents, including departed ones. */
+  readonly names = $derived.by((): AgentNames => {
+    const named = this.#named
+    const get = (publicKey: Hex) => named[this.#roster.lookup.positionOf(publicKey) ?? -1]?.name
+    return { get, has: publicKey => get(publicKey) !== undefined }
   })
-  readonly names = $derived(new Map<Hex, string>(this.#roster.map(a => [a.publicKey, a.name])))
-  readonly #agentIndexes = $derived(new Map<Hex, number>(this.#roster.map((agent, index) => [agent.publicKey, index])))
   readonly #ownName = $derived(this.status?.name ?? '')
-  /** The face of each agent, and then the face that this node gets if it is the next to register. */
-  readonly #faces = $derived(facesOf([...this.#roster, { name: this.#ownName }]))
+  /** Covers each agent, and then this node as if it were the next to register. */
+  readonly #faceOf = $derived(faceFinder([...this.#named.slice(0, DISTINCT_FACES), { name: this.#ownName }]))
   readonly me = $derived(this.agents.find(a => a.mine) ?? null)
-  /** The other agents that can receive a transaction, including light nodes, which do not vote. */
-  readonly others = $derived(
-    this.agents.filter(
-      ({ mine, status, online, lightNodeSeenAt }) =>
-        !mine && (status === 'active' || online || lightNodeSeenAt !== undefined)
-    )
+  /** Those of `agents` that can receive a transaction. */
+  readonly others = $derived(this.agents.filter(isRecipient))
+  /** All other agents that can receive a transaction, including departed ones, for a search. */
+  readonly recipients: readonly Pick<AgentView, 'publicKey' | 'name'>[] = $derived(
+    this.#withRecipients.filter(isRecipient)
   )
   /** The rules currently in force, as the default for views that do not carry their own rules. */
   readonly rules = $derived<FamilyRules>({ family: this.status?.family ?? '', mode: this.status?.mode ?? '' })
@@ -107,17 +111,28 @@ export class NodeState {
   readonly #messageListeners = new Set<MessageListener>()
 
   avatarOf(publicKey: Hex): Avatar {
-    const index =
-      this.#agentIndexes.get(publicKey) ?? (publicKey === this.status?.publicKey ? this.#agentIndexes.size : undefined)
+    const registered = this.names.has(publicKey) ? this.#roster.lookup.positionOf(publicKey) : undefined
+    const index = registered ?? (publicKey === this.status?.publicKey ? this.#named.length : undefined)
     return index === undefined ? UNKNOWN_AVATAR : this.avatarAt(index)
   }
 
   protected avatarAt(index: number): Avatar {
-    return avatarAt(this.#faces[index]!)
+    return avatarAt(this.#faceOf(index, this.#named[index]?.name ?? this.#ownName))
+  }
+
+  /** Finds any registered agent, including a departed one. */
+  agentOf(publicKey: Hex): AgentView | undefined {
+    return this.registry[this.#roster.lookup.positionOf(publicKey) ?? -1]
   }
 
   isBot(publicKey: Hex): boolean {
-    return this.agents[this.#agentIndexes.get(publicKey) ?? -1]?.isBot === true
+    return this.agentOf(publicKey)?.isBot === true
+  }
+
+  /** Returns the digits that tell an agent from others of that name, if there are any. */
+  namesakeTagOf(publicKey: Hex): string | undefined {
+    const name = this.names.get(publicKey)
+    return name === undefined ? undefined : this.#roster.namesakes.tagOf(publicKey, name)
   }
 
   /** Returns the character that a bot plays, or null if the agent is not a bot. */
@@ -149,7 +164,7 @@ export class NodeState {
     if (chain)
       this.chain = { ...chain, blocks: reuseUnchangedRows(this.chain?.blocks ?? [], chain.blocks, b => b.hash) }
     if (round !== undefined) this.#setRound(round)
-    if (agents) this.agents = reuseUnchangedRows(this.agents, agents, a => a.publicKey)
+    if (agents) this.#setAgents(agents)
     if (peers) this.peers = reuseUnchangedRows(this.peers, peers, p => p.peerId)
     if (this.peers.length > 0) this.lastPeerAt = this.updatedAt
     for (const { publicKey, transport } of peers ?? [])
@@ -174,6 +189,17 @@ export class NodeState {
   onMessages(listener: MessageListener): () => void {
     this.#messageListeners.add(listener)
     return () => this.#messageListeners.delete(listener)
+  }
+
+  #setAgents(all: AgentView[]): void {
+    // A light node knows few agents, and its records are too old to show who has departed.
+    const height = this.status?.role === 'light' ? null : (this.status?.height ?? 0)
+    const { current, hasNewNames, hasNewRecipients } = this.#roster.update(all, height)
+    this.registry = all
+    this.agents = reuseUnchangedRows(this.agents, current, a => a.publicKey)
+    this.lightNodes = this.#roster.lightNodes
+    if (hasNewNames) this.#named = all
+    if (hasNewRecipients) this.#withRecipients = all
   }
 
   #setRound(round: RoundView | null): void {

@@ -1,6 +1,5 @@
-import { namesakeTags } from '#core/text/namesakes'
 import type { NodeState } from '../session/nodeState.svelte'
 
 /** Returns the digits that tell a person from others of that name. A bot is labelled as one instead. */
-export const namesakeTag = (room: Pick<NodeState, 'names' | 'isBot'>, publicKey: string): string | undefined =>
-  room.isBot(publicKey) ? undefined : namesakeTags(room.names).get(publicKey)
+export const namesakeTag = (room: Pick<NodeState, 'namesakeTagOf' | 'isBot'>, publicKey: string): string | undefined =>
+  room.isBot(publicKey) ? undefined : room.namesakeTagOf(publicKey)

@@ -51,6 +51,18 @@ export function faceOf(name: string, taken?: ReadonlySet<number>): number {
   return faceOf(name)
 }
 
+/** This many members get faces of their own. */
+export const DISTINCT_FACES = OPEN_SHAPES.length * VARIANTS
+
+/**
+ * Returns a function that gives the face of the member with this place and name, without reading
+ * more than the first `DISTINCT_FACES` members.
+ */
+export function faceFinder(members: readonly { name: string }[]): (place: number, name: string) => number {
+  const first = facesOf(members.slice(0, DISTINCT_FACES))
+  return (place, name) => first[place] ?? faceOf(name)
+}
+
 /**
  * Returns each member's face. A later member never changes an earlier one's.
  * @param members in order of registration, which all nodes agree on
@@ -60,7 +72,7 @@ export function facesOf(members: readonly { name: string }[]): number[] {
   return members.map(({ name }) => {
     // With more members than faces, a search would be long and find nothing. The later ones share
     // the face that their name gives, because a hall tells people apart by name anyway.
-    const face = faceOf(name, taken.size < OPEN_SHAPES.length * VARIANTS ? taken : undefined)
+    const face = faceOf(name, taken.size < DISTINCT_FACES ? taken : undefined)
     taken.add(face)
     return face
   })

@@ -1,20 +1,35 @@
 /**
  * Delta-encodes the lists of recent blocks and of agents that a worker sends to the page. They hold
- * hundreds of rows, of which only a few change between updates. The worker sends only the changed
+ * hundreds or thousands of rows, of which only a few change between updates. The worker sends only the changed
  * ones and the page rebuilds the full lists, so listeners never see the encoding.
  */
+import { replacedRows } from '../views/agentLookup'
 import type { AgentView } from '../views/agents'
 import type { BlockView } from '../views/chain'
 import type { Update } from '../views/update'
 
 type Listener = (update: Update) => void | Promise<void>
 
-/**
- * An update that carries only the changed rows. `previous` has one entry for each row of a full
- * list. The entry is the row's index when the list was last sent, or −1 if this update has the row.
- */
+/** An update that carries only the changed rows. */
 interface DeltaUpdate extends Update {
-  previous?: { blocks?: number[]; agents?: number[] }
+  delta?: {
+    /** For each block of the full list, its index when the list was last sent, or −1 if this update has it. */
+    blocks?: number[]
+    agents?: RowPositions
+  }
+}
+
+/** The length of a full list, and the position in it of each row that an update has. */
+interface RowPositions {
+  length: number
+  positions: number[]
+}
+
+/** Returns the positions of the rows that are new or have other contents, in a list whose rows stay in place. */
+export function changedPositions<Row extends object>(last: readonly Row[], rows: readonly Row[]): number[] {
+  return replacedRows(last, rows)
+    .filter(({ before, after }) => after !== undefined && (before === undefined || !isSameRow(before, after)))
+    .map(({ position }) => position)
 }
 
 function rowEncoder<Row extends object>(keyOf: (row: Row) => string) {
@@ -38,20 +53,32 @@ function rowDecoder<Row>() {
   }
 }
 
+function withRows<Row>(last: readonly Row[], changed: readonly Row[], { length, positions }: RowPositions): Row[] {
+  const rows = last.slice(0, length)
+  positions.forEach((position, index) => (rows[position] = changed[index]!))
+  return rows
+}
+
 /** Wraps a listener in the worker so that it is sent only the rows that changed. */
 export function encodeRowDeltas(listener: Listener): Listener {
   const encodeBlocks = rowEncoder<BlockView>(({ hash }) => hash)
-  const encodeAgents = rowEncoder<AgentView>(({ publicKey }) => publicKey)
+  let lastAgents: readonly AgentView[] = []
   return update => {
     const slices = { ...update.slices }
-    const previous: DeltaUpdate['previous'] = {}
+    const delta: DeltaUpdate['delta'] = {}
     if (slices.chain) {
       slices.chain = { ...slices.chain }
-      ;[slices.chain.blocks, previous.blocks] = encodeBlocks(slices.chain.blocks)
+      ;[slices.chain.blocks, delta.blocks] = encodeBlocks(slices.chain.blocks)
     }
-    if (slices.agents) [slices.agents, previous.agents] = encodeAgents(slices.agents)
-    const delta: DeltaUpdate = { ...update, slices, previous }
-    return listener(delta)
+    const { agents } = slices
+    if (agents) {
+      const positions = changedPositions(lastAgents, agents)
+      slices.agents = positions.map(position => agents[position]!)
+      delta.agents = { length: agents.length, positions }
+      lastAgents = agents
+    }
+    const encoded: DeltaUpdate = { ...update, slices, delta }
+    return listener(encoded)
   }
 }
 
@@ -60,12 +87,12 @@ export function decodeRowDeltas<TUpdate extends Update>(
   listener: (update: TUpdate) => void | Promise<void>
 ): typeof listener {
   const decodeBlocks = rowDecoder<BlockView>()
-  const decodeAgents = rowDecoder<AgentView>()
+  let agents: AgentView[] = []
   return update => {
-    const { previous, ...rest } = update as TUpdate & DeltaUpdate
+    const { delta, ...rest } = update as TUpdate & DeltaUpdate
     const { slices } = update
-    if (previous?.blocks && slices.chain) slices.chain.blocks = decodeBlocks(slices.chain.blocks, previous.blocks)
-    if (previous?.agents && slices.agents) slices.agents = decodeAgents(slices.agents, previous.agents)
+    if (delta?.blocks && slices.chain) slices.chain.blocks = decodeBlocks(slices.chain.blocks, delta.blocks)
+    if (delta?.agents && slices.agents) slices.agents = agents = withRows(agents, slices.agents, delta.agents)
     return listener(rest as unknown as TUpdate)
   }
 }

@@ -2,11 +2,13 @@
  * Decides which transactions go into a block first when not all pending ones fit. This is a
  * proposer policy; block validity does not depend on it.
  */
-import { cachedHex, toHex } from '../encoding/bytes'
-import { agentsWithWeight } from '../consensus/validatorSet'
+import { cachedHex, fromHex } from '../encoding/bytes'
+import { agentsWithWeight, MEMBERSHIP_SPACE, MEMBERSHIP_STAKE } from '../consensus/validatorSet'
 import { MAX_BLOCK_POSTS, MAX_VALIDATORS } from '../limits'
 import { AGENT_ACTIVE, AGENT_INVITED } from '../schema'
-import type { Genesis, Transaction } from '../schema'
+import type { AgentRecord, Genesis, Transaction } from '../schema'
+import { AgentOrdering, agentsWithKeys } from '../state/agentOrdering'
+import type { PlacedAgent } from '../state/agentOrdering'
 import { spaceOf } from '../state/provedSpace'
 import { seatingOf } from '../state/seating'
 import { TX_EVIDENCE, TX_HEARTBEAT, TX_LEAVE, TX_POST, TX_SHARES, TX_VOTE_EVIDENCE } from '../transactions/dispatcher'
@@ -19,6 +21,12 @@ import type { BodyLimits } from './execute'
  * sets accurate: a heartbeat, a leave, a proof of disk space or evidence of equivocation.
  */
 const DUTY_KINDS: ReadonlySet<number> = new Set([TX_HEARTBEAT, TX_LEAVE, TX_SHARES, TX_EVIDENCE, TX_VOTE_EVIDENCE])
+
+const mayReturn = ({ status }: AgentRecord): boolean => status === AGENT_ACTIVE || status === AGENT_INVITED
+
+const EARLIEST_REGISTERED = new AgentOrdering(agent => (mayReturn(agent) ? -agent.registeredAt : null))
+const LATEST_HEARTBEAT = new AgentOrdering(agent => (mayReturn(agent) ? agent.lastHeartbeat : null))
+const DEPOSITORS = new AgentOrdering(agent => (mayReturn(agent) && agent.deposit > 0n ? 0 : null))
 
 const prioritySendersByState = new WeakMap<WorldState, ReadonlySet<string>>()
 
@@ -35,17 +43,46 @@ const prioritySendersByState = new WeakMap<WorldState, ReadonlySet<string>>()
 export function prioritySenders(state: WorldState, { membership }: Pick<Genesis, 'membership'>): ReadonlySet<string> {
   let known = prioritySendersByState.get(state)
   if (known === undefined) {
-    const active = state.agents().filter(({ status }) => status === AGENT_ACTIVE || status === AGENT_INVITED)
+    const active = shortlist(state, membership)
+      .map(({ record }) => record)
+      .filter(mayReturn)
     const returning = agentsWithWeight(active, spaceOf(state), state.height, membership).map(({ agent }) => agent)
     const first = [...returning].sort((a, b) => a.registeredAt - b.registeredAt).slice(0, MAX_VALIDATORS)
     const last = [...returning].sort((a, b) => b.lastHeartbeat - a.lastHeartbeat).slice(0, MAX_VALIDATORS)
     known = new Set([
       ...state.sets.flatMap(({ weights }) => [...weights.keys()]),
-      ...[...first, ...last, ...(seatingOf(state)?.standby ?? [])].map(({ publicKey }) => toHex(publicKey))
+      ...[...first, ...last, ...(seatingOf(state)?.standby ?? [])].map(({ publicKey }) => cachedHex(publicKey))
     ])
     prioritySendersByState.set(state, known)
   }
   return known
+}
+
+/**
+ * Returns, in registry order, a few agents among which `prioritySenders` finds both of its groups.
+ * Where every agent has voting weight, they are the groups themselves.
+ */
+function shortlist(state: WorldState, membership: number): PlacedAgent[] {
+  if (membership === MEMBERSHIP_STAKE) return DEPOSITORS.atLeast(state)
+  if (membership === MEMBERSHIP_SPACE) return spaceOwners(state)
+  const groups = [EARLIEST_REGISTERED, LATEST_HEARTBEAT].flatMap(ordering => ordering.top(state, MAX_VALIDATORS))
+  const byPosition = new Map(groups.map(agent => [agent.position, agent]))
+  return [...byPosition.values()].sort((a, b) => a.position - b.position)
+}
+
+/** Until enough disk space has been proved, the founders take the place of its owners. */
+function spaceOwners(state: WorldState): PlacedAgent[] {
+  const space = spaceOf(state)
+  if (!('proved' in space))
+    return agentsWithKeys(
+      state,
+      space.map(({ owner }) => owner)
+    )
+  if (space.proved === null) return EARLIEST_REGISTERED.atLeast(state, 0)
+  return agentsWithKeys(
+    state,
+    [...space.proved.keys()].map(key => fromHex(key)!)
+  )
 }
 
 /** The three things of which a block holds a limited amount. */

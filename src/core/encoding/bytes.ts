@@ -28,8 +28,16 @@ const hexCache = new WeakMap<Uint8Array, string>()
  */
 export function cachedHex(bytes: Uint8Array): string {
   let hex = hexCache.get(bytes)
-  if (hex === undefined) hexCache.set(bytes, (hex = intern(bytesToHex(bytes))))
+  if (hex === undefined) hexCache.set(bytes, (hex = flatHex(bytes)))
   return hex
+}
+
+/**
+ * Like `toHex`, for a string that is kept. `toHex` appends digit by digit, and engines may store the
+ * result as a tree of its pieces, which takes ten times the memory.
+ */
+export function flatHex(bytes: Uint8Array): string {
+  return intern(bytesToHex(bytes))
 }
 
 /**

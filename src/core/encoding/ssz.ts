@@ -107,7 +107,10 @@ export class RecordType<Fields extends Record<string, Type<any>>> extends Contai
   override tree_deserializeFromBytes(
     ...bytes: Parameters<ContainerNodeStructType<Fields>['tree_deserializeFromBytes']>
   ): Node {
-    return this.value_toTree(this.value_deserializeFromBytes(...bytes))
+    // The library adds the fields one by one, so V8 stores a long record as a hash table. The copy is
+    // an ordinary object, which takes a kilobyte less for each agent.
+
+    return this.value_toTree({ ...this.value_deserializeFromBytes(...bytes) })
   }
 
   protected override getBlocksBytes(value: ValueOfFields<Fields>): Uint8Array {

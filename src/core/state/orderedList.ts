@@ -8,7 +8,7 @@
  * A `KeyIndex` caches the positions of keys for all branches of the chain. It is never trusted;
  * every lookup is checked against the records.
  */
-import { compareBytes, equalBytes, fromHex, cachedHex, toHex } from '../encoding/bytes'
+import { compareBytes, equalBytes, flatHex, fromHex, cachedHex, toHex } from '../encoding/bytes'
 import { assert } from '../result'
 
 /**
@@ -41,7 +41,7 @@ export class KeyIndex {
   }
 
   note(key: Uint8Array, position: number): void {
-    const hex = toHex(key)
+    const hex = flatHex(key)
     const positions = this.#positions.get(hex)
     if (positions === undefined) {
       this.#positions.set(hex, [position])
@@ -63,6 +63,11 @@ export class KeyIndex {
     }
     this.#positions.delete(hex)
     if (this.#sorted !== null) this.#sorted.splice(lowerBound(this.#sorted, hex), 1)
+  }
+
+  /** Like `positions`, for a key in hex. It ignores an index that this one follows. */
+  positionsOfHex(key: string): readonly number[] {
+    return this.#positions.get(key) ?? []
   }
 
   positions(key: Uint8Array): readonly number[] {
@@ -141,6 +146,12 @@ export function findPosition(list: OrderedList, index: KeyIndex, key: Uint8Array
   if (next === 0 || !equalBytes(list.keyAt(next - 1), key)) return null
   index.note(key, next - 1)
   return next - 1
+}
+
+/** Yields the positions of the records whose keys are not below `key`, in key order. */
+export function* positionsFrom(list: OrderedList, index: KeyIndex, key: Uint8Array): Iterable<number> {
+  for (let next = nextPointer(list, neighbourBelow(list, index, key)); next !== 0; next = nextPointer(list, next))
+    yield next - 1
 }
 
 /**

@@ -111,7 +111,7 @@ function transactionOf(room: Room, { who, what, a, b }: Action): Transaction {
 }
 
 function recomputedRoot(state: WorldState): Uint8Array {
-  const work = recomputeRoot(state)
+  const work = recomputeRoot(state, { previous: null, number: 0 })
   for (;;) {
     const step = work.next()
     if (step.done === true) return step.value

@@ -8,7 +8,7 @@ import { StateIndex, WorldState } from './worldState'
 
 /** Runs `recomputeRoot` to completion and counts its steps. */
 function run(state: WorldState): { root: Uint8Array; steps: number } {
-  const work = recomputeRoot(state)
+  const work = recomputeRoot(state, { previous: null, number: 0 })
   for (let steps = 0; ; steps++) {
     const step = work.next()
     if (step.done === true) return { root: step.value, steps }

@@ -1,19 +1,33 @@
 /**
- * Recomputes a state root without using the hashes cached in its tree: every record is serialised,
+ * Recomputes a state root without using the hashes cached in its tree: records are serialised,
  * deserialised and hashed again. The work is split into steps, so that the caller can run other
  * tasks in between.
+ *
+ * A list can hold a million records, so one pass covers only those that have changed and one page of
+ * the others. It takes the cached hashes of the rest. Successive passes cover every page in turn.
  */
 import { sha256 } from '../crypto/hash'
 import { concat } from '../encoding/bytes'
 import { State } from '../schema'
-import { ContainerNodeStructType, ContainerType, getNode, getNodesAtDepth, ListCompositeType } from '../encoding/ssz'
+import { ContainerNodeStructType, ContainerType, getNodesAtDepth, ListCompositeType, zeroNode } from '../encoding/ssz'
 import type { MerkleNode } from '../encoding/ssz'
 import type { WorldState } from './worldState'
 
-/** Number of records hashed per step, which takes one or two milliseconds. */
-const RECORDS_PER_STEP = 16
-/** The generalised index of a list's left child, which holds its elements. */
-const LEFT_HALF = 2n
+/** Each pass covers this many unchanged records of each list, which takes a few tens of milliseconds. */
+export const RECORDS_PER_PAGE = 128
+
+export interface Pass {
+  /** The state of the previous pass, or null if the state has just been loaded, which hashes it. */
+  previous: WorldState | null
+  /** The number of earlier passes, which selects the page of each list. */
+  number: number
+}
+
+interface ListType {
+  readonly elementType: unknown
+  readonly chunkDepth: number
+  tree_getLength(node: MerkleNode): number
+}
 
 interface AnyType {
   serialize(value: unknown): Uint8Array
@@ -24,17 +38,26 @@ interface AnyType {
   readonly isBasic: boolean
 }
 
-/** Yields after each step, and returns the root. */
-export function* recomputeRoot(state: WorldState): Generator<void, Uint8Array> {
-  return yield* rootOf(State, state.view.node)
+/** Yields after each record, and returns the root. */
+export function* recomputeRoot(state: WorldState, { previous, number }: Pass): Generator<void, Uint8Array> {
+  return yield* rootOf(State, state.view.node, (previous ?? state).view.node, number)
 }
 
-function* rootOf(type: unknown, node: MerkleNode): Generator<void, Uint8Array> {
-  if (type instanceof ListCompositeType) return yield* rootOfList(type, node)
+/** @param before the node at the same place in the previous state, or null if everything below `node` must be covered */
+function* rootOf(
+  type: unknown,
+  node: MerkleNode,
+  before: MerkleNode | null,
+  pass: number
+): Generator<void, Uint8Array> {
+  if (type instanceof ListCompositeType) return yield* rootOfList(type, node, before, pass)
   if (type instanceof ContainerType && !(type instanceof ContainerNodeStructType)) {
-    const nodes = getNodesAtDepth(node, type.depth, 0, type.fieldsEntries.length)
+    const fieldsOf = (parent: MerkleNode) => getNodesAtDepth(parent, type.depth, 0, type.fieldsEntries.length)
+    const nodes = fieldsOf(node)
+    const nodesBefore = before === null ? [] : fieldsOf(before)
     const roots: Uint8Array[] = []
-    for (const [i, { fieldType }] of type.fieldsEntries.entries()) roots.push(yield* rootOf(fieldType, nodes[i]!))
+    for (const [i, { fieldType }] of type.fieldsEntries.entries())
+      roots.push(yield* rootOf(fieldType, nodes[i]!, nodesBefore[i] ?? null, pass))
     return merkle(roots, type.depth)
   }
   const plain = type as AnyType
@@ -43,19 +66,41 @@ function* rootOf(type: unknown, node: MerkleNode): Generator<void, Uint8Array> {
 }
 
 function* rootOfList(
-  type: { elementType: unknown; chunkDepth: number; tree_getLength(node: MerkleNode): number },
-  node: MerkleNode
+  type: ListType,
+  list: MerkleNode,
+  before: MerkleNode | null,
+  pass: number
 ): Generator<void, Uint8Array> {
-  const length = type.tree_getLength(node)
-  const elements = getNodesAtDepth(getNode(node, LEFT_HALF), type.chunkDepth, 0, length)
-  const roots: Uint8Array[] = []
-  for (const element of elements) {
-    roots.push(yield* rootOf(type.elementType, element))
-    if (roots.length % RECORDS_PER_STEP === 0) yield
+  const length = type.tree_getLength(list)
+  const lengthBefore = before === null ? 0 : type.tree_getLength(before)
+  const pageStart = RECORDS_PER_PAGE * (pass % Math.max(1, Math.ceil(length / RECORDS_PER_PAGE)))
+
+  /** Returns the root of the subtree that holds 2^depth records from position `first` on. */
+  function* subtreeRoot(
+    node: MerkleNode,
+    old: MerkleNode | null,
+    depth: number,
+    first: number
+  ): Generator<void, Uint8Array> {
+    if (first >= length) return zeroNode(depth).root
+    const isOnPage = first < pageStart + RECORDS_PER_PAGE && first + 2 ** depth > pageStart
+    if (node === old && !isOnPage) return node.root
+    if (depth === 0) {
+      const root = yield* rootOf(type.elementType, node, null, pass)
+      yield
+      return root
+    }
+    const known = first < lengthBefore ? old : null
+    const left = yield* subtreeRoot(node.left, known && known.left, depth - 1, first)
+    const right = yield* subtreeRoot(node.right, known && known.right, depth - 1, first + 2 ** (depth - 1))
+    return sha256(concat(left, right))
   }
+
+  // The left child of a list's root holds the elements, and the right child holds the length.
+  const elementsRoot = yield* subtreeRoot(list.left, before && before.left, type.chunkDepth, 0)
   const mixed = new Uint8Array(32)
   new DataView(mixed.buffer).setUint32(0, length, true)
-  return sha256(concat(merkle(roots, type.chunkDepth), mixed))
+  return sha256(concat(elementsRoot, mixed))
 }
 
 /**

@@ -3,7 +3,7 @@
  * shares all untouched nodes, so a snapshot, fork or rollback is just a reference to an older root.
  * Only the files in this folder know the layout of the tree.
  */
-import { equalBytes, cachedHex } from '../encoding/bytes'
+import { equalBytes, cachedHex, fromHex } from '../encoding/bytes'
 import { RECENT_HASHES } from '../limits'
 import { memo } from '../memo'
 import { assert } from '../result'
@@ -20,7 +20,7 @@ import {
 } from '../schema'
 import type { BlockRecord, ChainConfig, Plot, ValidatorEntry } from '../schema'
 import type { CompositeViewDU, MerkleNode } from '../encoding/ssz'
-import { KeyIndex, linkAt, findPosition } from './orderedList'
+import { KeyIndex, linkAt, findPosition, positionsFrom } from './orderedList'
 import type { OrderedList } from './orderedList'
 import { PlotIndex } from './plotIndex'
 import { applyAgentChange } from './agentChange'
@@ -160,8 +160,17 @@ export abstract class StateReader {
     return position === null ? null : this.agentAt(position)
   }
 
-  /** Returns every agent that has ever registered, in order of registration. */
+  /**
+   * Returns every agent that has ever registered, in order of registration. An old room has hundreds
+   * of thousands, so work that recurs uses attendance.ts or agentOrdering.ts instead.
+   */
   abstract agents(): readonly AgentRecord[]
+
+  /** Returns at most `limit` agents, from this position in the registry on. */
+  agentsFrom(position: number, limit: number): AgentRecord[] {
+    const length = Math.min(limit, this.agentCount - position)
+    return Array.from({ length }, (_, offset) => this.agentAt(position + offset))
+  }
 
   agentAt(position: number): AgentRecord {
     return this.view.agents.records.getReadonly(position).toValue()
@@ -321,6 +330,20 @@ export class WorldState extends StateReader {
     const record = super.agent(publicKey)
     if (record !== null) this.#records.set(key, record)
     return record
+  }
+
+  /** Like `positionOf`, for a public key in hex. A registered agent's key is not decoded. */
+  positionOfHex(publicKey: string): number | null {
+    for (const position of this.index.agents.positionsOfHex(publicKey)) {
+      if (position < this.agentCount && cachedHex(this.agentAt(position).publicKey) === publicKey) return position
+    }
+    const bytes = fromHex(publicKey)
+    return bytes === null ? null : this.positionOf(bytes)
+  }
+
+  /** Yields the positions of the agents in order of public key, starting with the first that is not below `key`. */
+  positionsInKeyOrder(key: Uint8Array): Iterable<number> {
+    return positionsFrom(agentOrder(this.view), this.index.agents, key)
   }
 
   override agents(): readonly AgentRecord[] {

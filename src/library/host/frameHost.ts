@@ -74,6 +74,8 @@ export class FrameHost {
   readonly #rate = new RateLimit(FLOOD.messages, FLOOD.periodMs)
   #expectedVerdicts = 0
   #sentMembers = ''
+  /** The source's members and the added names at the last comparison. */
+  #compared: { members: readonly Member[]; names: string } | null = null
   #isClosed = false
 
   constructor(
@@ -138,7 +140,13 @@ export class FrameHost {
   }
 
   #postFacts(): void {
-    const { members, ...others } = this.#facts()
+    const { members: known, ...others } = this.init.source.facts
+    const names = JSON.stringify(this.init.names().map(({ publicKey, name }) => [publicKey, name]))
+    // An old room has too many members to compare them after each block.
+    if (this.#compared?.members === known && this.#compared.names === names)
+      return this.#post({ type: 'facts', changed: others })
+    this.#compared = { members: known, names }
+    const { members } = this.#facts()
     const membersText = JSON.stringify(members)
     this.#post({ type: 'facts', changed: membersText === this.#sentMembers ? others : { ...others, members } })
     this.#sentMembers = membersText

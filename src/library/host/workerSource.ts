@@ -1,9 +1,10 @@
 /** Runs applications on a node in one of the page's workers, whether full or light. */
 import type { NodeApi } from '#bridge/api'
+import { replacedRows } from '#bridge/views/agentLookup'
 import type { Status } from '#bridge/views/status'
 import { followChannel } from '../app/followChannel'
 import type { FollowChannel } from '../app/followChannel'
-import type { RoomFacts } from '../frame/messages'
+import type { Member, RoomFacts } from '../frame/messages'
 import { NodeListeners } from '../nodeListeners'
 import type { NodeCalls, SendingNode } from '../nodeSource'
 import { Outbox } from '../outbox/outbox'
@@ -33,6 +34,7 @@ export class WorkerSource implements AppSource {
   readonly outbox: Outbox<Run>
   readonly #feed: SliceFeed
   readonly #listeners = new NodeListeners<Run>(reportError)
+  #agents: readonly Member[] = []
   #updatedAt = Date.now()
   #preferred: LaunchChannels | null = null
 
@@ -73,11 +75,20 @@ export class WorkerSource implements AppSource {
     const finalBlock = chain?.blocks.find(({ hash }) => hash === status.finalHash)
     this.facts = {
       status,
-      members: agents?.map(({ publicKey, name }) => ({ publicKey, name })) ?? this.facts.members,
+      members: agents === undefined ? this.facts.members : this.#membersIn(agents),
       head: finalBlock === undefined ? this.facts.head : headOf(finalBlock, status.stateRoot)
     }
     this.#updatedAt = Date.now()
     this.#feed.publish({ status, ...(transactions && { transactions }) })
+  }
+
+  /** Returns the same list until somebody registers. */
+  #membersIn(agents: readonly Member[]): RoomFacts['members'] {
+    const isSame = replacedRows(this.#agents, agents).every(
+      ({ before, after }) => before?.publicKey === after?.publicKey && before?.name === after?.name
+    )
+    this.#agents = agents
+    return isSame ? this.facts.members : agents.map(({ publicKey, name }) => ({ publicKey, name }))
   }
 
   close(): void {

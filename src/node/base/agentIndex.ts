@@ -1,5 +1,5 @@
 /**
- * Assigns a dense integer to each registered agent.
+ * Assigns a dense integer to each agent that a node has heard from.
  *
  * Data that is updated on every message can then be stored in flat number arrays, which avoids a
  * cache miss per agent record. The numbers have no meaning, so nodes in one process may share an
@@ -8,12 +8,21 @@
 export class AgentIndex {
   /** The agents' numbers, keyed by hex public key. */
   readonly numbers = new Map<string, number>()
+  readonly #released: number[] = []
 
   /** Returns an agent's number, assigning the next free one on first use. */
   numberOf(agent: string): number {
     let number = this.numbers.get(agent)
-    if (number === undefined) this.numbers.set(agent, (number = this.numbers.size))
+    if (number === undefined) this.numbers.set(agent, (number = this.#released.pop() ?? this.numbers.size))
     return number
+  }
+
+  /** Frees an agent's number for another agent. The caller must first reset the data stored under it. */
+  release(agent: string): void {
+    const number = this.numbers.get(agent)
+    if (number === undefined) return
+    this.numbers.delete(agent)
+    this.#released.push(number)
   }
 }
 

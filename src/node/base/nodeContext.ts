@@ -44,6 +44,13 @@ const CONGESTION_SLOTS = 16
  * their presence messages. A larger one costs more for each absent proposer than it saves in split votes.
  */
 const MAX_PATIENCE = 3
+/**
+ * A node may forget when it last saw an agent after this many slots, which is ten minutes at the
+ * default pace and far longer than any wait.
+ */
+const FORGET_AFTER_SLOTS = 500
+/** A node looks for agents to forget once it has seen this many, and again whenever that number has doubled. */
+const MIN_AGENTS_TO_FORGET = 128
 
 /**
  * An unanswered request. `hashes` lists the requested blocks, and `from` is the first height of a
@@ -67,6 +74,8 @@ export class NodeContext extends Outbox<Exclude<Effect, SharedEffect>, PendingRe
    */
   readonly awake: AwakeClock
   readonly #quorumTimestamp: QuorumTimestamp
+  /** The size of the agent index at which absent agents are next forgotten. */
+  #forgetAtSize: number
   /**
    * The highest height at which the store refused to record this node's vote or proposal, because
    * the key may already have signed a conflicting message elsewhere (R6). The node counts itself as
@@ -117,9 +126,12 @@ export class NodeContext extends Outbox<Exclude<Effect, SharedEffect>, PendingRe
     readonly rounds: RankedRounds,
     public now: number,
     limits?: MempoolLimits,
-    agentIndex = new AgentIndex()
+    sharedIndex?: AgentIndex
   ) {
     super()
+    const agentIndex = sharedIndex ?? new AgentIndex()
+    // An agent that this node misses may be present for another node that shares the index.
+    this.#forgetAtSize = sharedIndex === undefined ? MIN_AGENTS_TO_FORGET : Infinity
     this.lastSeen = new AgentTimes(agentIndex)
     this.clock = new RoomClock(agentIndex)
     this.awake = new AwakeClock(MAX_INPUT_GAP_SLOTS * tree.final.state!.config.slotMs)
@@ -259,12 +271,32 @@ export class NodeContext extends Outbox<Exclude<Effect, SharedEffect>, PendingRe
     return publicKey === cachedHex(this.publicKey) ? this.canSign : this.lastSeen.get(publicKey) >= since
   }
 
+  /** The keys (hex) of all agents that `isPresent` may accept. Each is listed once. */
+  get recentlySeen(): string[] {
+    return [...new Set([cachedHex(this.publicKey), ...this.lastSeen.agentIndex.numbers.keys()])]
+  }
+
   /**
    * Records that an agent was online at `time`, taken from a message that it signed. A time in the
    * future is clamped to the present.
    */
   noteAlive(publicKey: string, time: number): void {
     this.lastSeen.set(publicKey, Math.max(this.lastSeen.get(publicKey), Math.min(this.now, time)))
+    if (this.lastSeen.agentIndex.numbers.size >= this.#forgetAtSize) this.#forgetAbsentAgents()
+  }
+
+  /** Without this, a server would keep and search an entry for everyone who has visited since its start. */
+  #forgetAbsentAgents(): void {
+    const { clock, lastSeen, rounds } = this
+    const { agentIndex } = lastSeen
+    const since = this.now - rounds.intervalMs - FORGET_AFTER_SLOTS * rounds.slotMs
+    const absent = [...agentIndex.numbers.keys()].filter(agent => lastSeen.get(agent) < since)
+    for (const agent of absent) {
+      lastSeen.set(agent, -Infinity)
+      clock.forget(agent)
+      agentIndex.release(agent)
+    }
+    this.#forgetAtSize = Math.max(MIN_AGENTS_TO_FORGET, 2 * agentIndex.numbers.size)
   }
 
   // --------------------------------------------------------------------------------------- effects

@@ -174,6 +174,11 @@ export class RoomClock {
     if (!this.#isNear(samples[base + AHEAD]!)) this.#agreedWeights = null
   }
 
+  /** Discards an agent's sample, before its number goes to another agent. */
+  forget(member: string): void {
+    this.#samples[SAMPLE_LENGTH * this.agentIndex.numberOf(member) + CLOCK] = NaN
+  }
+
   #hasSample(base: number): boolean {
     return this.#samples[base + CLOCK]! >= 0
   }

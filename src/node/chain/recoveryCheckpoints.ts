@@ -17,6 +17,7 @@ import type { Failure, Result } from '#core/result'
 import { AGENT_ACTIVE, CheckpointPayload, Transaction } from '#core/schema'
 import type { Block } from '#core/schema'
 import { signTransaction, transactionId } from '#core/crypto/signing'
+import { agentsWithKeys } from '#core/state/agentOrdering'
 import { spaceOf } from '#core/state/provedSpace'
 import { isAuthority } from '#core/transactions/rule'
 import { TX_CHECKPOINT } from '#core/transactions/dispatcher'
@@ -350,10 +351,13 @@ export class RecoveryCheckpoints {
     const own = state.agent(context.publicKey)
     if (own === null || head.height === 0) return fail('too-early', 'the chain has no block to checkpoint yet')
     const since = context.presentSince(now)
-    const isEligible = (key: string): boolean => context.isPresent(key, since) && !without.has(key)
-    const present = state
-      .agents()
-      .filter(({ status, publicKey }) => status === AGENT_ACTIVE && isEligible(toHex(publicKey)))
+    const eligible = context.recentlySeen.filter(key => context.isPresent(key, since) && !without.has(key))
+    const present = agentsWithKeys(
+      state,
+      eligible.map(key => fromHex(key)!)
+    )
+      .map(({ record }) => record)
+      .filter(({ status }) => status === AGENT_ACTIVE)
     // Keep only the agents that have voting weight under the room's membership rule. In a room
     // where weight comes from an invitation, stake or disk space, a new key must not gain weight
     // just because other validators have left.

@@ -19,7 +19,7 @@ import type {
   TeacherCommand
 } from '#bridge/classroom/classroom'
 import { isSameStudent } from '#bridge/classroom/classFrames'
-import { facesOf } from '#bridge/social/faces'
+import { faceFinder } from '#bridge/social/faces'
 import type { Hex } from '#bridge/hex'
 import { isHall, keepsSeat, MAX_LISTED_STUDENTS, VOLUNTEER_BLOCKS } from '#core/classroom/hall'
 import { joinCodeOfAddress } from '#core/classroom/joinCode'
@@ -471,12 +471,13 @@ export class ClassState {
 
   #server(counted: CountedVotes | null): ClassBoard['server'] {
     const { agents, self } = this.snapshot
-    const place = agents.findIndex(({ publicKey }) => publicKey === self)
+    const place = this.roster.index(agents).positionOf(self) ?? -1
+    const name = agents[place]?.name
     return {
       publicKey: self,
       place: Math.max(0, place),
-      face: facesOf(agents.slice(0, place + 1))[place],
-      name: agents[place]?.name ?? '',
+      face: name === undefined ? undefined : faceFinder(agents)(place, name),
+      name: name ?? '',
       voted: counted?.hasVoted(self)
     }
   }
@@ -502,7 +503,7 @@ export class ClassState {
     const { address, agents, blockIntervalMs, family, hasTurns, networkId, pending } = this.snapshot
     const weights = this.#running?.partition?.weights ?? this.snapshot.weights
     const counted = this.shouldSuspendHost ? null : countVotes(this.snapshot, this.#finals.latest, now)
-    const others = agents.filter(({ online, publicKey }) => online && !this.roster.members.has(publicKey))
+    const others = this.roster.index(agents).online.filter(({ publicKey }) => !this.roster.members.has(publicKey))
     const options = [...this.roster.members.values()].flatMap(({ option }) => (option === null ? [] : [option]))
     const open = this.#question
     const allStudents = this.#students(weights, counted, now)

@@ -9,8 +9,9 @@
  * time, and no secret key ever moves.
  */
 import type { ClassStudent, WebSocketBlock } from '#bridge/classroom/classroom'
-import { facesOf } from '#bridge/social/faces'
+import { DISTINCT_FACES, faceFinder } from '#bridge/social/faces'
 import type { Hex } from '#bridge/hex'
+import { AgentLookup } from '#bridge/views/agentLookup'
 import { UniqueNames } from '#core/classroom/uniqueName'
 import { fail, ok } from '#core/result'
 import type { Result } from '#core/result'
@@ -92,9 +93,16 @@ export type RosterEntry = Omit<ClassStudent, 'votes' | 'answered' | 'part'>
 
 const UNKNOWN_STUDENT = fail('unknown-agent', 'no student in this class has that public key')
 
+interface RoomAgent {
+  publicKey: Hex
+  name: string
+  online?: boolean
+}
+
 export class Roster {
   readonly #members = new Map<Hex, Member>()
-  #nodeKeys: ReadonlySet<Hex> = new Set()
+  #nodeKeys: Pick<ReadonlySet<Hex>, 'has'> = new Set()
+  readonly #agents = new AgentLookup<RoomAgent>()
   #connectedKeys: ReadonlySet<Hex> = new Set()
   /** Whether the teacher has closed the class to new students. Members can always return. */
   isClosed: boolean
@@ -153,12 +161,19 @@ export class Roster {
     return this.#members.get(publicKey)?.isRemoved === true
   }
 
+  /** Returns an index of the room's registered agents. Later calls of `recordNodes` count them as nodes. */
+  index(agents: readonly RoomAgent[]): AgentLookup<RoomAgent> {
+    this.#agents.update(agents)
+    return this.#agents
+  }
+
   /**
-   * @param keys the keys of the room's registered agents and of the peers of the host's node
+   * @param peers the keys of the peers of the host's node
    * @param connected the keys of the nodes that the host's node is in contact with now
    */
-  recordNodes(keys: Iterable<Hex>, connected: Iterable<Hex> = []): void {
-    this.#nodeKeys = new Set(keys)
+  recordNodes(peers: Iterable<Hex>, connected: Iterable<Hex> = []): void {
+    const peerKeys = new Set(peers)
+    this.#nodeKeys = { has: key => peerKeys.has(key) || this.#agents.positionOf(key) !== undefined }
     this.#connectedKeys = new Set(connected)
     for (const [key, member] of this.#members)
       member.hasNode ||= this.keysOf(key).some(each => this.#nodeKeys.has(each))
@@ -301,25 +316,27 @@ export class Roster {
    * student could change another student's displayed name.
    * @param agents the room's registered agents, in order of registration
    */
-  list(agents: readonly { publicKey: Hex; name: string }[], now: number): RosterEntry[] {
-    const places = new Map(agents.map(({ publicKey }, place) => [publicKey, place]))
+  list(agents: readonly RoomAgent[], now: number): RosterEntry[] {
+    const places = this.index(agents)
     // Students who are not registered yet get the indexes after the last registered agent.
-    let next = places.size
+    let next = agents.length
     const names = new UniqueNames()
     const students = [...this.#members]
       .map(([publicKey, member]) => {
-        const first = places.get(this.keysOf(publicKey)[0]!)
+        const first = places.positionOf(this.keysOf(publicKey)[0]!)
         const registered = first === undefined ? undefined : agents[first]!.name
-        return { publicKey, member, registered, place: first ?? places.get(publicKey) ?? next++ }
+        return { publicKey, member, registered, place: first ?? places.positionOf(publicKey) ?? next++ }
       })
       .sort((a, b) => a.place - b.place)
-    const unregistered = students.filter(({ place }) => place >= places.size)
-    const faces = facesOf([...agents, ...unregistered.map(({ member }) => ({ name: onChainNameOf(member) ?? '' }))])
+    const unregistered = students
+      .filter(({ place }) => place >= agents.length)
+      .map(({ member }) => ({ name: onChainNameOf(member) ?? '' }))
+    const faceOf = faceFinder([...agents.slice(0, DISTINCT_FACES), ...unregistered])
     return students.map(({ publicKey, member, place, registered }) => ({
       publicKey,
       name: names.claim(member.chosen ?? joinedNameOf(member, registered) ?? 'Student'),
       place,
-      face: faces[place],
+      face: faceOf(place, (agents[place] ?? unregistered[place - agents.length]!).name),
       state: stateOf(member, now),
       ...(member.isSimulated && { isSimulated: true }),
       ...(lacksNode(member, now) && { lacksNode: true }),

@@ -6,7 +6,8 @@ import { equalBytes, toHex } from '#core/encoding/bytes'
 import { ROLE_FULL } from '#core/schema'
 import type { Hello } from '#core/schema'
 import { presenceBytes } from '#core/crypto/signing'
-import { isAlive, isQuorum } from '#core/state/worldState'
+import { aliveAgents } from '#core/state/agentOrdering'
+import { isQuorum } from '#core/state/worldState'
 import { PROTOCOL_MAJOR } from '#core/encoding/wire'
 import { isAuthority } from '#core/transactions/rule'
 import { ABSENT_AFTER_SLOTS } from '../base/nodeContext'
@@ -74,9 +75,7 @@ export class PeerContact {
     const set = rounds.setAt(rounds.round)
     if (height === 0 || state === null || set === null || !isQuorum(set.weights.get(toHex(publicKey)) ?? 0, set.total))
       return false
-    return state
-      .agents()
-      .some(agent => !equalBytes(agent.publicKey, publicKey) && isAlive(agent, height, genesis.heartbeatTtl))
+    return aliveAgents(state, genesis.heartbeatTtl).some(agent => !equalBytes(agent.publicKey, publicKey))
   }
 
   /**

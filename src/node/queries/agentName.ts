@@ -1,11 +1,11 @@
 /** Finds the name under which an agent is shown. */
 import { agentIdOf } from '#core/crypto/signing'
-import { cachedHex, toHex } from '#core/encoding/bytes'
+import { cachedHex, flatHex, toHex } from '#core/encoding/bytes'
 import { memo } from '#core/memo'
 import { nameFromBytes } from '#core/names'
 import type { AgentRecord } from '#core/schema'
-import type { WorldState } from '#core/state/worldState'
-import { namesakeTags, taggedName } from '#core/text/namesakes'
+import { RegistryWatch } from '#core/state/registryWatch'
+import { Namesakes, taggedName } from '#core/text/namesakes'
 import type { NodeCore } from '../full/nodeCore'
 import { isBot } from './personality'
 
@@ -26,10 +26,15 @@ export function nameOf(core: NodeCore, publicKey: Uint8Array): string {
   return (record === null ? null : cachedName(record)) ?? `agent ${toHex(agentIdOf(publicKey)).slice(0, 6)}`
 }
 
-const rosters = new WeakMap<object, ReadonlyMap<string, string>>()
+const withTag = (namesakes: Namesakes, record: AgentRecord | null, name: string): string =>
+  record === null || isBot(record)
+    ? name
+    : taggedName(name, namesakes.tagOf(cachedHex(record.publicKey), cachedName(record) ?? ''))
+
+const rosters = new WeakMap<object, { count: number; namesakes: Namesakes }>()
 
 /**
- * Adds the start of a person's key to a name that another agent has too.
+ * Adds the start of a person's key to a name that another of a few known agents has too.
  * @param core owns the cached names, which are read again only when `count` changes
  */
 export function distinctName(
@@ -38,25 +43,30 @@ export function distinctName(
   record: AgentRecord | null,
   name: string
 ): string {
-  if (rosters.get(core)?.size !== count)
-    rosters.set(core, new Map(records().map(each => [cachedHex(each.publicKey), cachedName(each) ?? ''])))
-  const tag = record && namesakeTags(rosters.get(core)!).get(cachedHex(record.publicKey))
-  return tag && !isBot(record) ? taggedName(name, tag) : name
+  if (rosters.get(core)?.count !== count) {
+    const namesakes = new Namesakes()
+    for (const each of records()) namesakes.add(cachedHex(each.publicKey), cachedName(each) ?? '')
+    rosters.set(core, { count, namesakes })
+  }
+  return withTag(rosters.get(core)!.namesakes, record, name)
 }
+
+const finalNamesOf = memo((_core: NodeCore) => ({ registry: new RegistryWatch(), namesakes: new Namesakes() }))
 
 /** The name for a sentence, in which namesakes must be told apart. */
 export function distinctNameOf(core: NodeCore, publicKey: Uint8Array): string {
-  const state = core.tree.final.state!
-  const roster = { count: state.agentCount, records: () => state.agents() }
-  return distinctName(core, roster, core.agent(publicKey), nameOf(core, publicKey))
+  const { registry, namesakes } = finalNamesOf(core)
+  // A final record keeps its key and its name.
+  for (const { before, after } of registry.changesIn(core.tree.final.state!))
+    if (before === null && after !== null) namesakes.add(flatHex(after.publicKey), nameFromBytes(after.name) ?? '')
+  return withTag(namesakes, core.agent(publicKey), nameOf(core, publicKey))
 }
 
-const agentsByKey = memo(
-  (state: WorldState) => new Map(state.agents().map(agent => [cachedHex(agent.publicKey), agent]))
-)
-
-/** Returns the name for a public key (hex), or null if it is not registered. It suits a long list of keys. */
+/** Returns the name for a public key (hex), or null if it is not registered. */
 export function registeredName(core: NodeCore, publicKey: string): string | null {
-  const record = agentsByKey(core.head().state ?? core.tree.final.state!).get(publicKey)
-  return record === undefined ? null : (cachedName(record) ?? nameOf(core, record.publicKey))
+  const state = core.head().state ?? core.tree.final.state!
+  const position = state.positionOfHex(publicKey)
+  if (position === null) return null
+  const record = state.agentAt(position)
+  return cachedName(record) ?? nameOf(core, record.publicKey)
 }

@@ -29,10 +29,18 @@ function membersOf({ genesis, tree }: NodeCore): ReadonlySet<string> {
  */
 export function presenceTest(core: NodeCore, now: number): (publicKey: string) => boolean {
   const since = core.presentSince(now)
-  if (!core.isFollowing && seatingOf(core.tree.final.state!) === null) return key => core.isPresent(key, since)
+  if (hearsEveryone(core)) return key => core.isPresent(key, since)
   const members = membersOf(core)
   return key => core.isPresent(key, since) || (members.has(key) && !isAudible(core, key))
 }
+
+/** Returns the keys (hex) that pass `presenceTest`. A key may be listed twice. */
+export function presentKeys(core: NodeCore, now: number): string[] {
+  const candidates = hearsEveryone(core) ? core.recentlySeen : [...core.recentlySeen, ...membersOf(core)]
+  return candidates.filter(presenceTest(core, now))
+}
+
+const hearsEveryone = (core: NodeCore): boolean => !core.isFollowing && seatingOf(core.tree.final.state!) === null
 
 /**
  * Whether this node must have heard from an agent that is running. Just after either has taken its

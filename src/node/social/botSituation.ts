@@ -2,7 +2,7 @@
 import type { BotSituation } from '#agent/social/botBehaviour'
 import type { SocialMoment } from '#agent/social/view'
 import type { CastMember } from '#bridge/social/practiceNodes'
-import { equalBytes, toHex } from '#core/encoding/bytes'
+import { equalBytes, fromHex, toHex } from '#core/encoding/bytes'
 import { ALLIANCE_ACTIVE, ALLIANCE_BROKEN, ALLIANCE_LAPSED } from '#core/schema'
 import type { AgentRecord } from '#core/schema'
 import { DRAMA, recentDrama } from '#core/state/drama'
@@ -43,7 +43,7 @@ export function botSituationOf(
   return {
     habits,
     moment,
-    bots: new Set(state.agents().flatMap(record => (isBot(record) ? toHex(record.publicKey) : []))),
+    bots: { has: key => isBotKey(state, key) },
     online: new Set(moment.agents.map(({ publicKey }) => publicKey).filter(presenceTest(core, core.now))),
     resented: betrayersOf(state, own.publicKey, habits.grudgeBlocks),
     estranged: new Set(failed.flatMap(({ offer }) => offer.members.map(toHex))),
@@ -51,6 +51,11 @@ export function botSituationOf(
     opinionsCount: core.rules.familyOf(state).tasteSlots > 0,
     isBusy: core.mempool.of(own.publicKey).some(({ kind, nonce }) => nonce >= own.nonce && MOVE_KINDS.includes(kind))
   }
+}
+
+function isBotKey(state: WorldState, publicKey: string): boolean {
+  const record = state.agent(fromHex(publicKey)!)
+  return record !== null && isBot(record)
 }
 
 /** Returns the agents that broke an alliance with this one within the last `blocks` blocks. */

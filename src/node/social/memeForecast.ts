@@ -13,6 +13,7 @@ import { evaluateBlock, NEUTRAL_FACTS, reasonName } from '#core/social/blockEval
 import type { EvaluationFacts } from '#core/social/blockEvaluation'
 import { FORMAT_DRAWN, FORMAT_TEMPLATE } from '#core/social/memeRecipe'
 import type { Personality } from '#core/social/personalities'
+import { AgentOrdering, agentsWithKeys } from '#core/state/agentOrdering'
 import { scoreMeme } from '#core/state/memes'
 import { trustIn } from '#core/state/trust'
 import type { WorldState } from '#core/state/worldState'
@@ -44,16 +45,16 @@ interface Judge {
   readonly facts: EvaluationFacts | null
 }
 
+const ACTIVE_BOTS = new AgentOrdering(agent => (agent.status === AGENT_ACTIVE && isBot(agent) ? 0 : null))
+
 /** Returns the other validators and the bots, which react even before they vote. Bots come first. */
 function audienceOf(core: NodeCore, state: WorldState): { record: AgentRecord; position: number; votes: boolean }[] {
   const weights = core.rounds.setAt(core.rounds.round)?.weights
-  return state
-    .agents()
-    .flatMap((record, position) => {
-      if (record.status !== AGENT_ACTIVE || equalBytes(record.publicKey, core.publicKey)) return []
-      const votes = weights?.has(cachedHex(record.publicKey)) === true
-      return votes || isBot(record) ? [{ record, position, votes }] : []
-    })
+  const validators = [...(weights?.keys() ?? [])].map(key => fromHex(key)!)
+  const bots = ACTIVE_BOTS.atLeast(state).map(({ record }) => record.publicKey)
+  return agentsWithKeys(state, [...validators, ...bots])
+    .filter(({ record }) => record.status === AGENT_ACTIVE && !equalBytes(record.publicKey, core.publicKey))
+    .map(({ record, position }) => ({ record, position, votes: weights?.has(cachedHex(record.publicKey)) === true }))
     .sort((a, b) => Number(isBot(b.record)) - Number(isBot(a.record)))
 }
 

@@ -198,8 +198,7 @@ function* memeNews({ state, since, name, isMe }: Room): Iterable<Happening> {
 function newcomerNews({ core, state, since, name }: Room): Happening[] {
   const after = Math.max(since, (state.agent(core.publicKey)?.registeredAt ?? 0) + 1)
   return state
-    .agents()
-    .slice(-MAX_ITEMS_READ)
+    .agentsFrom(Math.max(0, state.agentCount - MAX_ITEMS_READ), MAX_ITEMS_READ)
     .filter(({ registeredAt, status }) => registeredAt > after && status === AGENT_ACTIVE)
     .map(({ publicKey, registeredAt }) => ({ topic: 'newcomer', height: registeredAt, who: name(publicKey) }))
 }

@@ -24,6 +24,7 @@ import {
   VERDICT_APPROVE
 } from '#core/schema'
 import type { AgentRecord, AllianceRecord } from '#core/schema'
+import { recentlyActive } from '#core/state/agentOrdering'
 import { influenceAt, REACTIONS, recentMemes } from '#core/state/memes'
 import { incomingTrust, influenceOf, trustIn } from '#core/state/trust'
 import { TX_ALLIANCE_BREAK, TX_MEME, TX_REACT } from '#core/transactions/dispatcher'
@@ -133,12 +134,8 @@ function otherAgentsOf(
 ): OtherAgent[] {
   const opinions = opinionsOnOwnBlocks(core, head)
   const weights = core.rounds.setAt(core.rounds.round)?.weights
-  return state
-    .agents()
-    .flatMap((record, place) => (record.status === AGENT_ACTIVE && place !== me ? [{ record, place }] : []))
-    .sort((a, b) => b.record.lastActivity - a.record.lastActivity || a.place - b.place)
-    .slice(0, MAX_OBSERVED_AGENTS)
-    .map(({ record, place }): OtherAgent => {
+  return recentlyActive(state, MAX_OBSERVED_AGENTS, me)
+    .map(({ record, position: place }): OtherAgent => {
       const publicKey = toHex(record.publicKey)
       return {
         publicKey,

@@ -8,6 +8,7 @@ import { MAX_ALLIANCES } from '#core/limits'
 import { nameFromBytes } from '#core/names'
 import { AGENT_ACTIVE, ALLIANCE_ACTIVE, ALLIANCE_OFFERED } from '#core/schema'
 import type { AgentRecord, AllianceRecord, DramaEvent } from '#core/schema'
+import { recentlyActive } from '#core/state/agentOrdering'
 import { customMemory } from '#core/state/customRegistry'
 import { dramaName, recentDrama } from '#core/state/drama'
 import { poll } from '#core/state/poll'
@@ -112,9 +113,8 @@ interface ShownAgent {
 }
 
 function shownAgentsOf(core: NodeCore, state: WorldState): ShownAgent[] {
-  const records = state.agents()
   return shownAgentIndexes(core, state).map((place): ShownAgent => {
-    const record = records[place]!
+    const record = state.agentAt(place)
     const incoming = trustAsOf(cachedRelationsOf(state, place), state.height)
     const parts = influenceParts(record, incoming, activeAlliances(state, record).length, state.height)
     return {
@@ -132,9 +132,7 @@ function shownAgentsOf(core: NodeCore, state: WorldState): ShownAgent[] {
 /** Returns this node's agent first, followed by the most recently active agents. */
 function shownAgentIndexes(core: NodeCore, state: WorldState): number[] {
   const me = state.positionOf(core.publicKey)
-  const agents = state.agents()
-  const others = agents.flatMap(({ status }, place) => (status === AGENT_ACTIVE && place !== me ? [place] : []))
-  others.sort((a, b) => agents[b]!.lastActivity - agents[a]!.lastActivity || a - b)
+  const others = recentlyActive(state, MAX_AGENTS_SHOWN, me).map(({ position }) => position)
   return [...(me === null ? [] : [me]), ...others].slice(0, MAX_AGENTS_SHOWN)
 }
 

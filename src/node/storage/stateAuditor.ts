@@ -2,12 +2,14 @@
  * Audits the node's own state in the background.
  *
  * At regular intervals the auditor recomputes the state root from the records and compares it with
- * the header that a quorum signed. It works in short slices so that it does not block the node. A
+ * the header that a quorum signed. Each audit covers the records that have changed since the last
+ * one, and the next page of the others. It works in short slices so that it does not block the node. A
  * mismatch means corrupt memory or a bug, and is reported to the user.
  */
 import { toHex } from '#core/encoding/bytes'
 import type { BlockEntry } from '#core/chain/blockTree'
 import { recomputeRoot } from '#core/state/recomputeRoot'
+import type { WorldState } from '#core/state/worldState'
 import type { ValidationView } from '#bridge/views/diagnostics'
 
 /** The number of final blocks between audits, which is about a minute in a playground room. */
@@ -20,6 +22,7 @@ const SLICE_MS = 8
 
 export class StateAuditor {
   #work: { height: number; expected: string; steps: Generator<void, Uint8Array> } | null = null
+  #audited: WorldState | null = null
   #view: ValidationView = { checkedHeight: null, checks: 0, mismatch: null }
 
   /** @param alarm called once for each mismatch */
@@ -38,8 +41,11 @@ export class StateAuditor {
    */
   step(final: BlockEntry): void {
     const due = this.#view.checkedHeight === null || final.height >= this.#view.checkedHeight + VALIDATE_EVERY_BLOCKS
-    if (this.#work === null && due && final.state !== null)
-      this.#work = { height: final.height, expected: toHex(final.header.stateRoot), steps: recomputeRoot(final.state) }
+    if (this.#work === null && due && final.state !== null) {
+      const steps = recomputeRoot(final.state, { previous: this.#audited, number: this.#view.checks })
+      this.#work = { height: final.height, expected: toHex(final.header.stateRoot), steps }
+      this.#audited = final.state
+    }
     const until = this.now() + SLICE_MS
     while (this.#work !== null) {
       const done = this.#work.steps.next()

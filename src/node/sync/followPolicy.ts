@@ -12,6 +12,7 @@ import { TENTATIVE_AFTER_SLOTS } from '#core/consensus/rankedRounds'
 import { awayLifetime, readyBlocks } from '#core/consensus/seatTiming'
 import { cachedHex } from '#core/encoding/bytes'
 import { memo } from '#core/memo'
+import { AgentOrdering } from '#core/state/agentOrdering'
 import { expectedAgents } from '#core/state/attendance'
 import { seatingOf } from '#core/state/seating'
 import { isAlive } from '#core/state/worldState'
@@ -38,6 +39,8 @@ const ADMISSION_SLOTS = 5
 /** A node that has not run for this many block intervals cannot know whether it still has a seat. */
 const STALE_INTERVALS = 8
 
+const FULL_NODES_BY_HEARTBEAT = new AgentOrdering(agent => (hasLightMark(agent) ? null : agent.lastHeartbeat))
+
 export class FollowPolicy {
   /** The servers that send this node their feed. */
   servers: readonly PeerId[] = []
@@ -54,7 +57,7 @@ export class FollowPolicy {
   /** Whether more full nodes than seats have been in the room lately, all of which may return at once. */
   readonly #isHall = memo((state: WorldState): boolean => {
     const since = state.height - awayLifetime(this.context.genesis)
-    const regulars = state.agents().filter(agent => agent.lastHeartbeat >= since && !hasLightMark(agent))
+    const regulars = FULL_NODES_BY_HEARTBEAT.atLeast(state, since)
     return regulars.length > this.context.genesis.committeeSize
   })
   /** The keys (hex) of a state's members. */

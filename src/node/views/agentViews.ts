@@ -1,10 +1,12 @@
 /**
- * Describes the room's agents. A hall has over a thousand, of which a block changes a few, so an
- * unchanged agent keeps its view and an unchanged list keeps its array.
+ * Describes the room's agents. An old room has hundreds of thousands, of which a block changes a few,
+ * so only those are described again. An unchanged agent keeps its view and an unchanged list keeps
+ * its array.
  */
 import type { AgentCharacter } from '#bridge/chain/lookups'
 import type { AgentView } from '#bridge/views/agents'
-import { cachedHex, toHex } from '#core/encoding/bytes'
+import { cachedHex, flatHex } from '#core/encoding/bytes'
+import { memo } from '#core/memo'
 import { nameFromBytes } from '#core/names'
 import {
   AGENT_ACTIVE,
@@ -15,6 +17,8 @@ import {
   AGENT_PENALISED
 } from '#core/schema'
 import type { AgentRecord } from '#core/schema'
+import { RegistryWatch } from '#core/state/registryWatch'
+import type { WorldState } from '#core/state/worldState'
 import { hasLightMark } from '#core/transactions/lightMark'
 import type { NodeCore } from '../full/nodeCore'
 import { isBot, personalityOfRecord } from '../queries/personality'
@@ -28,25 +32,54 @@ const AGENT_STATUSES: Readonly<Record<number, AgentView['status']>> = {
   [AGENT_PENALISED]: 'penalised'
 }
 
-const lastLists = new WeakMap<NodeCore, AgentView[]>()
-/** A state returns the same record object until the record changes. */
-const lastViews = new WeakMap<AgentRecord, AgentView>()
+/** What a node knows about an agent beyond its record. */
+type Standing = Pick<AgentView, 'validator' | 'mine' | 'online'>
 
+/** Keeps the views of all agents up to date, in registry order. */
+class AgentList {
+  #views: AgentView[] = []
+  readonly #registry = new RegistryWatch()
+  /** The positions of the agents whose standing may have a flag set. */
+  #flagged: readonly number[] = []
+
+  /** @param flaggedKeys the agents for which `standingOf` may set a flag */
+  update(state: WorldState, flaggedKeys: readonly string[], standingOf: (key: string) => Standing): AgentView[] {
+    const last = this.#views
+    const changed = new Map<number, AgentView>()
+    for (const { position, after } of this.#registry.changesIn(state))
+      if (after !== null) changed.set(position, describeAgent(after, flatHex(after.publicKey), standingOf))
+    const flagged = flaggedKeys.flatMap(key => state.positionOfHex(key) ?? [])
+    for (const position of [...this.#flagged, ...flagged]) {
+      if (position >= state.agentCount || changed.has(position)) continue
+      const view = last[position]!
+      const standing = standingOf(view.publicKey)
+      if (!hasStanding(view, standing)) changed.set(position, { ...view, ...standing })
+    }
+    this.#flagged = flagged
+
+    if (changed.size === 0 && last.length === state.agentCount) return last
+    this.#views = last.slice(0, state.agentCount)
+    for (const [position, view] of changed) this.#views[position] = view
+    return this.#views
+  }
+}
+
+const listOf = memo((_core: NodeCore) => new AgentList())
+
+const hasStanding = (view: AgentView, { validator, mine, online }: Standing): boolean =>
+  view.validator === validator && view.mine === mine && view.online === online
+
+/** Describes every registered agent. Only the first call takes time for each of them. */
 export function agentsView(core: NodeCore, online: ReadonlySet<string>): AgentView[] {
+  const { state } = core.head()
+  if (state === null) return []
   const validators = core.rounds.setAt(core.rounds.round)?.weights
   const mine = cachedHex(core.publicKey)
-  const list = (core.head().state?.agents() ?? []).map(agent => {
-    const key = cachedHex(agent.publicKey)
-    return agentView(agent, {
-      validator: validators?.has(key) ?? false,
-      mine: key === mine,
-      online: key === mine || online.has(key)
-    })
-  })
-  const last = lastLists.get(core)
-  if (last?.length === list.length && list.every((view, i) => view === last[i])) return last
-  lastLists.set(core, list)
-  return list
+  return listOf(core).update(state, [mine, ...(validators?.keys() ?? []), ...online], key => ({
+    validator: validators?.has(key) ?? false,
+    mine: key === mine,
+    online: key === mine || online.has(key)
+  }))
 }
 
 export const agentCharacter = (agent: AgentRecord): AgentCharacter => ({
@@ -54,13 +87,22 @@ export const agentCharacter = (agent: AgentRecord): AgentCharacter => ({
   reputation: agent.reputation
 })
 
-export function agentView(agent: AgentRecord, seen: Pick<AgentView, 'validator' | 'mine' | 'online'>): AgentView {
+/** A state returns the same record object until the record changes. */
+const lastViews = new WeakMap<AgentRecord, AgentView>()
+
+/** Returns the same view until the record or the standing changes. */
+export function agentView(agent: AgentRecord, standing: Standing): AgentView {
   const last = lastViews.get(agent)
-  if (last?.validator === seen.validator && last.mine === seen.mine && last.online === seen.online) return last
-  const publicKey = cachedHex(agent.publicKey)
-  const view = {
+  if (last !== undefined && hasStanding(last, standing)) return last
+  const view = describeAgent(agent, cachedHex(agent.publicKey), () => standing)
+  lastViews.set(agent, view)
+  return view
+}
+
+function describeAgent(agent: AgentRecord, publicKey: string, standingOf: (key: string) => Standing): AgentView {
+  return {
     publicKey,
-    agentId: toHex(agent.id),
+    agentId: flatHex(agent.id),
     name: nameFromBytes(agent.name) ?? publicKey.slice(0, 8),
     status: AGENT_STATUSES[agent.status] ?? 'left',
     balance: String(agent.balance),
@@ -71,8 +113,6 @@ export function agentView(agent: AgentRecord, seen: Pick<AgentView, 'validator' 
     registeredAt: agent.registeredAt,
     lastHeartbeat: agent.lastHeartbeat,
     blocksFinal: agent.blocksMade,
-    ...seen
+    ...standingOf(publicKey)
   }
-  lastViews.set(agent, view)
-  return view
 }

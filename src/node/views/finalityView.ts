@@ -13,8 +13,8 @@ import { decode } from '#core/encoding/codec'
 import { cachedHex } from '#core/encoding/bytes'
 import { AGENT_PENALISED, EvidencePayload, VOTE_FINALISE, VOTE_NOTARISE } from '#core/schema'
 import type { Certificate, Header, Transaction } from '#core/schema'
+import { AgentOrdering, aliveAgents } from '#core/state/agentOrdering'
 import { seatingOf } from '#core/state/seating'
-import { isAlive } from '#core/state/worldState'
 import type { WorldState } from '#core/state/worldState'
 import { TX_CHECKPOINT, TX_EVIDENCE } from '#core/transactions/dispatcher'
 import type { AcceptedCheckpoint } from '../chain/recoveryCheckpoints'
@@ -81,6 +81,7 @@ export interface FinalityView {
   patience?: number
 }
 
+const CONVICTED = new AgentOrdering(({ status }) => (status === AGENT_PENALISED ? 0 : null))
 const NO_WEIGHTS: Weights = new Map()
 /** A connected validator is heard at least once in this many slots. */
 const HEARD_SLOTS = PRESENCE_SLOTS + 1
@@ -103,7 +104,6 @@ export function finalityView(core: NodeCore, above: number): FinalityView {
   }
   const [leading] = tree.at(rounds.round).toSorted((a, b) => rounds.weights(b).notarised - rounds.weights(a).notarised)
   const state = tree.final.state!
-  const agents = state.agents()
   const turns = committeeTurns(state, core.genesis)
   return {
     finals: branch(tree.final, above),
@@ -112,10 +112,8 @@ export function finalityView(core: NodeCore, above: number): FinalityView {
     weights: (rounds.setAt(rounds.round) ?? state.currentSet).weights,
     decidedSets,
     checkpoint: core.lastCheckpoint,
-    convicted: agents.filter(({ status }) => status === AGENT_PENALISED).map(({ publicKey }) => cachedHex(publicKey)),
-    alive: agents
-      .filter(agent => isAlive(agent, tree.final.height, heartbeatTtl))
-      .map(({ publicKey }) => cachedHex(publicKey)),
+    convicted: CONVICTED.atLeast(state).map(({ record }) => cachedHex(record.publicKey)),
+    alive: aliveAgents(state, heartbeatTtl).map(({ publicKey }) => cachedHex(publicKey)),
     heard: [...state.currentSet.weights.keys()].filter(key =>
       core.isPresent(key, core.now - HEARD_SLOTS * state.config.slotMs)
     ),

@@ -1,8 +1,7 @@
 /** Decides which agents a full node shows as online. */
 import type { NodeSlices } from '#bridge/views/update'
-import { cachedHex } from '#core/encoding/bytes'
 import type { NodeCore } from '../full/nodeCore'
-import { presenceTest } from '../queries/presence'
+import { presentKeys } from '../queries/presence'
 
 /**
  * @param now room time
@@ -18,10 +17,7 @@ export function onlineAgents(core: NodeCore, peers: NodeSlices['peers'], now: nu
     const countsByLink = finalHeight === null || core.isFollowing || now - 1000 * sinceS >= since
     if (countsByLink && !cut && publicKey !== null) online.add(publicKey)
   }
-  const isPresent = isRelay ? (key: string) => core.isPresent(key, since) : presenceTest(core, now)
-  for (const { publicKey } of core.head().state?.agents() ?? []) {
-    const key = cachedHex(publicKey)
-    if (isPresent(key)) online.add(key)
-  }
+  const present = isRelay ? core.recentlySeen.filter(key => core.isPresent(key, since)) : presentKeys(core, now)
+  for (const key of present) online.add(key)
   return online
 }

@@ -52,7 +52,7 @@ export function scriptView(
 ): ScriptView {
   const { blockIntervalMs, slotMs } = state.config
   const own = state.agent(core.publicKey)
-  const others = state.agents().filter(({ publicKey }) => !equalBytes(publicKey, core.publicKey))
+  const others = state.agentsFrom(0, VIEW_AGENTS).filter(({ publicKey }) => !equalBytes(publicKey, core.publicKey))
   const proposer = toHex(parent.header.proposer)
   return {
     height: parent.height + 1,

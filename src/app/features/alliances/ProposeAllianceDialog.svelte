@@ -104,7 +104,7 @@
     <fieldset>
       <legend>{text.with}</legend>
       <AgentSearch
-        agents={withClassNames(session.node.others, openClass.board)}
+        agents={withClassNames(session.node.recipients, openClass.board)}
         limit={MAX_AGENTS_LISTED}
         chosen={members}
       >

@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { StandingsMeasure, StandingsView, StandingView } from '#bridge/social/standings'
   import { standingsText } from '../../i18n/social/standings'
+  import { isRecipient } from '../../session/agentRoster'
   import { useApp } from '../../shell/appContext'
   import AgentLabel from '../../ui/AgentLabel.svelte'
   import Avatar from '../../ui/avatars/Avatar.svelte'
@@ -38,6 +39,12 @@
   let measuredWidth = $state(0)
 
   const me = $derived(session.node.me?.publicKey)
+  const rivals = $derived(
+    rows
+      .flatMap(({ publicKey }) => session.node.agentOf(publicKey) ?? [])
+      .filter(isRecipient)
+      .sort((a, b) => a.registeredAt - b.registeredAt)
+  )
   const nameOf = (key: string) => session.node.names.get(key) ?? '?'
   const format = (value: number) => (measure === 'rewards' ? formatAmount(String(value)) : String(value))
   const { heights, rows } = $derived(standings)
@@ -130,7 +137,7 @@
       <label for={id}>{text.highlight}</label>
       <select {id} bind:value={picked}>
         <option value="">{text.nobody}</option>
-        {#each session.node.others.filter( agent => rows.some(row => row.publicKey === agent.publicKey) ) as agent (agent.publicKey)}
+        {#each rivals as agent (agent.publicKey)}
           <option value={agent.publicKey}>{agent.name}</option>
         {/each}
       </select>

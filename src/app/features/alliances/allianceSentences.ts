@@ -39,8 +39,9 @@ export function termsSentence(terms: AllianceTermsView, status: Status | null): 
 /** Says what the alliance is waiting for, how long it has left, or how it ended. */
 export function statusSentence(
   alliance: AllianceView,
-  { status, social, names, agents }: Pick<NodeState, 'status' | 'social' | 'names' | 'agents'>
+  view: Pick<NodeState, 'status' | 'social' | 'names' | 'agentOf'>
 ): string {
+  const { status, social, names } = view
   const { row } = allianceText
   const height = status?.height ?? 0
   const nameOf = (key: string) => (key === status?.publicKey ? null : (names.get(key) ?? '?'))
@@ -55,10 +56,9 @@ export function statusSentence(
   // A light node sees only its own peers, so it cannot tell who is offline, and only a server sees light nodes.
   const isOffline =
     status?.role !== 'light' &&
-    agents.some(
-      ({ publicKey, online, lightNodeSeenAt }) =>
-        !online && lightNodeSeenAt === undefined && missing.some(member => member.publicKey === publicKey)
-    )
+    missing
+      .flatMap(({ publicKey }) => view.agentOf(publicKey) ?? [])
+      .some(({ online, lightNodeSeenAt }) => !online && lightNodeSeenAt === undefined)
   const delay = isOffline ? 'offline' : height >= alliance.offeredAt + OVERDUE_BLOCKS ? 'overdue' : null
   return row.waiting(
     missing.map(({ name }) => name),

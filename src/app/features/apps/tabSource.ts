@@ -19,7 +19,7 @@ const canServe = (source: WorkerSource, tab: TabNode): boolean =>
  * an application survives a restart of the node, and queued actions are still sent after the user has left it.
  */
 export function tabSource(tab: TabNode): AppSource | null {
-  const { status, agents, chain, transactions } = tab.view
+  const { status, registry, chain, transactions } = tab.view
   if (tab.api === null || status === null) return null
   if (current !== null && canServe(current.source, tab)) return current.source
   closeCurrent()
@@ -28,7 +28,7 @@ export function tabSource(tab: TabNode): AppSource | null {
   const source = new WorkerSource(agentCalls(tab, status), status, store)
   const closing = new AbortController()
   buffer.attach(source.outbox, closing.signal)
-  source.take({ agents, transactions, ...(chain && { chain }) })
+  source.take({ agents: registry, transactions, ...(chain && { chain }) })
   const unsubscribe = tab.onUpdate(({ slices }) => {
     // A node that is starting does not know its agent yet.
     if (tab.view.status === null) return

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
 import { decisiveText } from './decisiveText'
 
-const agents = ['Diva', 'Baron'].map(name => ({ name, publicKey: name }))
+const names = new Map(['Diva', 'Baron'].map(name => [name, name]))
 const textOf = (win: object, block = { height: 35, status: 'final' }) =>
   decisiveText(
-    { agents, social: { standings: { goals: { wins: [{ height: 35, ...win }] } } } } as never,
+    { names, social: { standings: { goals: { wins: [{ height: 35, ...win }] } } } } as never,
     block as never
   ).replace(/[\u2068\u2069]/g, '')
 

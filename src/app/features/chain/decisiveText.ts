@@ -3,8 +3,8 @@ import { goalText } from '../../i18n/room/goals'
 import type { NodeState } from '../../session/nodeState.svelte'
 
 /** Repeats the next step's report of the ally or meme that won this block. Empty for any other block. */
-export function decisiveText({ social, agents }: Pick<NodeState, 'social' | 'agents'>, block: BlockView): string {
-  const nameOf = (key: string): string => agents.find(each => each.publicKey === key)?.name ?? '?'
+export function decisiveText({ social, names }: Pick<NodeState, 'social' | 'names'>, block: BlockView): string {
+  const nameOf = (key: string): string => names.get(key) ?? '?'
   return (social?.standings?.goals.wins ?? [])
     .filter(({ height }) => height === block.height && block.status === 'final')
     .flatMap(({ height, ally, rival }) => Object.values(goalText.won(height, ally && nameOf(ally), nameOf(rival))))

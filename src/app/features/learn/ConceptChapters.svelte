@@ -6,7 +6,7 @@
 
   /** Explains Quorumble's own protocol, with live numbers from the current room, testnet or simulation. */
   const { session } = useApp()
-  const { status, round, agents } = $derived(session.view)
+  const { status, round, registry } = $derived(session.view)
   const place = $derived(session.live ? (session.settings.isInTestnet ? 'testnet' : 'room') : 'simulation')
 </script>
 
@@ -31,7 +31,7 @@
       {#if status !== null}
         <h3 class="muted small">{learnText.stats}</h3>
         <dl class="stack">
-          {#each stats({ ...status, round, agentCount: agents.length }) as [name, value] (name)}
+          {#each stats({ ...status, round, agentCount: registry.length }) as [name, value] (name)}
             <div>
               <dt class="muted small">{name}</dt>
               <dd>{value}</dd>

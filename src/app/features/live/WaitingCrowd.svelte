@@ -18,13 +18,11 @@
   /** The distance between dots in the drawing's units, which are pixels unless it has to shrink. */
   const PITCH = 8
 
-  const { agents, status } = $derived(session.node)
+  const { status } = $derived(session.node)
   /** A light node knows only the agents that it has had to name, so it cannot count the others. */
   const committee = $derived(status?.committee ?? null)
   const waiting = $derived(committee ? Math.max(0, committee.members - status!.quorum.validators) : 0)
-  const lightNodes = $derived(
-    committee ? agents.filter(({ lightNodeSeenAt }) => lightNodeSeenAt !== undefined).length : 0
-  )
+  const lightNodes = $derived(committee ? session.node.lightNodes : 0)
   const turn = $derived(status && describeTurn(status))
   const ahead = $derived(committee?.turn?.stage === 'elected' ? 0 : committee?.turn?.ahead)
 

@@ -29,6 +29,7 @@ export interface RingNode {
   /** The node's index in the simulation, or null in a live network. */
   index: number | null
 }
+import { SHOW_LIGHT_NODE_HEIGHTS } from '../../session/agentRoster'
 
 /** A position on the ring, as a unit vector from the centre. The y axis points down. */
 export interface RingPosition {
@@ -55,11 +56,6 @@ export const RING_CROWD_THRESHOLD = 12
  * as long as a heartbeat stays valid.
  */
 const HIDE_OFFLINE_AFTER_HEIGHTS = 32
-/**
- * Only its server knows whether a light node is still there. Others show it for this many heights
- * after its last transaction, which is ten minutes at the default pace.
- */
-const SHOW_LIGHT_NODE_HEIGHTS = 300
 
 /** Whether the room has more members than seats. A light node knows only whether every seat is taken. */
 export function isHall(status: Status | null): boolean {

@@ -12,7 +12,6 @@
   const { session } = useApp()
 
   const isPartitioned = $derived(testnet.rows.some(({ side }) => side === 'b'))
-  const balances = $derived(new Map(session.node.agents.map(({ publicKey, balance }) => [publicKey, balance])))
 
   function votingOf({ phase, status }: NodeRow): string {
     if (phase !== 'running' || status === null) return text.voting[phase === 'running' ? 'starting' : phase]
@@ -39,7 +38,7 @@
       {@const name = member?.name ?? text.newNode}
       {@const isDown = phase === 'stopped' || phase === 'failed'}
       {@const isBot = worker !== null && testnet.plan?.hasBots === true}
-      {@const balance = balances.get(member?.publicKey ?? '')}
+      {@const balance = session.node.agentOf(member?.publicKey ?? '')?.balance}
       <tr class={{ down: isDown, b: row.side === 'b' }} data-phase={phase}>
         <th scope="row">
           <div class="who">

@@ -26,8 +26,8 @@
   let chosen = $state('')
   let typed = $state('')
   let isForTrust = $state(false)
-  const { me, others } = $derived(session.node)
-  const agents = $derived(withClassNames(others, openClass.board))
+  const { me, recipients } = $derived(session.node)
+  const agents = $derived(withClassNames(recipients, openClass.board))
   const needsKey = $derived(recipient === undefined && (chosen === OTHER || agents.length === 0))
 
   function intent(amount: string): TransactionIntent | string {

@@ -465,9 +465,10 @@ function recordNodes({ roster, snapshot }: ClassState, { agents, peers }: Return
   // The link to a device that has left the network stays open until it times out. A member that
   // waits for a seat is silent anyway, so only its link shows whether it is there.
   const shouldSpeak = (key: Hex): boolean => snapshot.committee === undefined || snapshot.weights.has(key)
-  const silent = new Set(keysOf(agents.filter(({ online, publicKey }) => !online && shouldSpeak(publicKey))))
+  const registered = roster.index(agents)
+  const isSilent = (key: Hex): boolean => registered.get(key)?.online === false && shouldSpeak(key)
   roster.recordNodes(
-    keysOf([...agents, ...peers]),
-    keysOf(peers).filter(key => !silent.has(key))
+    keysOf(peers),
+    keysOf(peers).filter(key => !isSilent(key))
   )
 }

@@ -4,9 +4,11 @@
  * one, and never while the page is hidden. Ten thousand separate callbacks would block the page for
  * 200 ms, whereas ten coalesced updates are unnoticeable.
  */
+import type { AgentView } from '#bridge/views/agents'
 import type { EventView } from '#bridge/views/events'
 import type { MessagePulse } from '#bridge/views/network'
 import type { NodeSlices, SliceName, Update } from '#bridge/views/update'
+import { changedPositions } from '#bridge/workers/changedRows'
 import type { Clock } from '../../clock'
 
 /**
@@ -96,6 +98,8 @@ export class Publisher<U extends Update> {
   /** The times of the first and the latest change that have not been sent yet. */
   #burst = { from: -Infinity, to: -Infinity }
   readonly #serialised = new Map<string, { slice: unknown; text: string }>()
+  /** The last list of agents, and how often it has changed. */
+  #agents: { rows: readonly AgentView[]; changes: number } = { rows: [], changes: 0 }
 
   constructor(
     readonly source: PublisherSource<U>,
@@ -226,12 +230,21 @@ export class Publisher<U extends Update> {
    * identity, because some slices are derived only once per state.
    */
   #serialise(name: SliceName, slice: unknown): string {
+    if (name === 'agents') return this.#versionOfAgents(slice as AgentView[])
     const last = this.#serialised.get(name)
     if (last !== undefined && last.slice === slice) return last.text
     const compared = COMPARED_FIELDS[name] as ((slice: unknown) => unknown) | undefined
     const text = JSON.stringify(compared ? compared(slice) : slice)
     this.#serialised.set(name, { slice, text })
     return text
+  }
+
+  /** Stands in for the text of the agents, which has tens of megabytes in an old room. */
+  #versionOfAgents(rows: readonly AgentView[]): string {
+    const last = this.#agents
+    const hasChanged = rows.length !== last.rows.length || changedPositions(last.rows, rows).length > 0
+    this.#agents = { rows, changes: last.changes + Number(hasChanged) }
+    return String(this.#agents.changes)
   }
 
   async #deliver(id: number, subscriber: Subscriber<U>, update: U): Promise<void> {

@@ -1,7 +1,6 @@
 /** Looks up one agent in the state after the newest final block. */
 import type { ApiResult } from '#bridge/apiResult'
 import type { AgentAccount } from '#bridge/chain/lookups'
-import { agentIdOf } from '#core/crypto/signing'
 import { equalBytes, fromHex, toHex } from '#core/encoding/bytes'
 import type { NodeCore } from '../../full/nodeCore'
 import { agentCharacter, agentView } from '../../views/agentViews'
@@ -16,10 +15,7 @@ export function agentAccount(core: NodeCore, keyOrId: string): ApiResult<AgentAc
   if (typeof keyOrId !== 'string' || !/^([0-9a-f]{40}|[0-9a-f]{64})$/i.test(keyOrId)) return BAD_KEY
   const bytes = fromHex(keyOrId.toLowerCase())!
   const { state, height, hash } = core.tree.final
-  const agent =
-    bytes.length === 32
-      ? state!.agent(bytes)
-      : state!.agents().find(({ publicKey }) => equalBytes(agentIdOf(publicKey), bytes))
+  const agent = bytes.length === 32 ? state!.agent(bytes) : state!.agents().find(({ id }) => equalBytes(id, bytes))
   if (agent == null)
     return {
       ok: false,

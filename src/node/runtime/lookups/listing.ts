@@ -3,6 +3,7 @@
  * scripts.
  */
 import type { ApiResult } from '#bridge/apiResult'
+import type { AgentView } from '#bridge/views/agents'
 import type { ListName, ListPage } from '#bridge/views/lists'
 import type { NodeSlices } from '#bridge/views/update'
 import { fromHex } from '#core/encoding/bytes'
@@ -29,14 +30,8 @@ export function listing(
   switch (name) {
     case 'peers':
       return page(slices().peers, peer => `${peer.peerId}/${peer.transport}`, after)
-    case 'agents': {
-      // A client that signs transactions elsewhere needs the agent's next nonce.
-      const agents = slices().agents.map(agent => {
-        const record = core.agent(fromHex(agent.publicKey)!)!
-        return { ...agent, ...agentCharacter(record), nonce: record.nonce }
-      })
-      return page(agents, agent => agent.publicKey, after)
-    }
+    case 'agents':
+      return agentPage(core, slices().agents, after)
     case 'alliances':
       return page(social.view().alliances, alliance => alliance.id, after)
     case 'transactions':
@@ -59,6 +54,30 @@ const BAD_CURSOR = {
   message:
     '"after" must be a non-negative integer when listing memes. Omit it, or pass the "next" value of the previous page.'
 } as const
+
+/**
+ * Follows the registry's own key order, because sorting an old room's agents would take too long.
+ * @param views the agents of the head state, in registry order
+ */
+function agentPage(core: NodeCore, views: readonly AgentView[], after: string | null): ApiResult<ListPage> {
+  const { state } = core.head()
+  const items: (AgentView & { nonce: number })[] = []
+  let next: string | null = null
+  // Any text is a valid cursor, and no key below its leading hex digits can follow it.
+  const start = fromHex(/^(?:[0-9a-f]{2})*/.exec(after ?? '')![0])!
+  for (const position of state?.positionsInKeyOrder(start) ?? []) {
+    const view = views[position]!
+    if (after !== null && view.publicKey <= after) continue
+    if (items.length === LIST_PAGE_SIZE) {
+      next = items.at(-1)!.publicKey
+      break
+    }
+    // A client that signs transactions elsewhere needs the agent's next nonce.
+    const record = state!.agentAt(position)
+    items.push({ ...view, ...agentCharacter(record), nonce: record.nonce })
+  }
+  return { ok: true, value: { items, total: views.length, next } }
+}
 
 /** @param describe applied only to the items of the page */
 function page<T>(

@@ -34,8 +34,8 @@
   const playback = new RoomPlayback(
     since => session.tab.ask(api => api.past(since)),
     () => {
-      const { agents, status, rules } = session.node
-      return { agents, ownKey: status!.publicKey, rules: { ...rules, intervalMs: status!.room.blockIntervalMs } }
+      const { registry, status, rules } = session.node
+      return { agents: registry, ownKey: status!.publicKey, rules: { ...rules, intervalMs: status!.room.blockIntervalMs } }
     },
     linkedHeight
   )

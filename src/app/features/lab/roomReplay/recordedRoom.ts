@@ -10,7 +10,7 @@ import {
 import type { LabAction, LabBlock, LabPiece, LabScript } from '#bridge/lab/lab'
 import type { LabLink } from '#bridge/lab/labLink'
 import type { ReceivedBlock, ArrivalHistory } from '#bridge/chain/arrivalHistory'
-import { facesOf } from '#bridge/social/faces'
+import { faceFinder } from '#bridge/social/faces'
 import type { Hex } from '#bridge/hex'
 import type { AgentView } from '#bridge/views/agents'
 import type { FamilyRules } from '#bridge/views/room'
@@ -73,9 +73,9 @@ export function membersOf(agents: readonly AgentView[], blocks: readonly Receive
       ...[...votes, ...finalVotes].map(({ voter }) => voter)
     ])
   )
-  const faces = facesOf(agents)
+  const faceOf = faceFinder(agents)
   const all = agents.flatMap(({ publicKey, name, mine, validator }, index) =>
-    mine || validator || activeKeys.has(publicKey) ? [{ publicKey, name, face: faces[index]!, mine }] : []
+    mine || validator || activeKeys.has(publicKey) ? [{ publicKey, name, face: faceOf(index, name), mine }] : []
   )
   // The ring has space for a limited number of nodes, and this tab's node is always included.
   const others = all.filter(({ mine }) => !mine).slice(0, MAX_LAB_NODES - 1)

@@ -34,7 +34,7 @@
   const MAX_TARGETS = 8
   let tag = $state('')
 
-  const others = $derived(withClassNames(session.node.others, openClass.board))
+  const others = $derived(withClassNames(session.node.recipients, openClass.board))
   const inspected = $derived(inspection?.ok ? inspection.value : null)
 
   /** The tags may come from a meme that the teacher has hidden. */
