@@ -19,6 +19,7 @@ import { lecture } from './lecture'
 import { library } from './library'
 import { light } from './light'
 import { memes } from './memes'
+import { oldRoom } from './oldRoom'
 import { plots } from './plots'
 import { formatReport } from './report'
 import type { Report } from './report'
@@ -47,6 +48,9 @@ const { values } = parseFlags({
     submissions: { type: 'string' },
     // The number of tabs in the memes benchmark.
     tabs: { type: 'string' },
+    // The departed visitors in the old-room benchmark, and the blocks in each of its measurements.
+    visitors: { type: 'string' },
+    blocks: { type: 'string' },
     // The remaining options are those of the testnet benchmark.
     tools: { type: 'string' },
     'install-tools': { type: 'boolean' },
@@ -59,6 +63,7 @@ const BENCHMARKS: Record<string, () => Report | Promise<Report>> = {
   sync,
   growth,
   idle: idleServer,
+  'old-room': () => oldRoom(values),
   plots,
   simulator,
   light,
@@ -85,7 +90,18 @@ const BENCHMARKS: Record<string, () => Report | Promise<Report>> = {
 }
 
 /** Benchmarks for which the page is built first. */
-const NEEDS_BUILT_PAGE = ['light', 'library', 'apps', 'tab', 'tab-cost', 'memes', 'class', 'finality', 'workbench-tab']
+const NEEDS_BUILT_PAGE = [
+  'light',
+  'library',
+  'apps',
+  'tab',
+  'tab-cost',
+  'memes',
+  'class',
+  'finality',
+  'workbench-tab',
+  'old-room'
+]
 
 const names = values.only === undefined ? Object.keys(BENCHMARKS) : [values.only]
 const unknown = names.find(name => !(name in BENCHMARKS))

@@ -8,7 +8,8 @@ import type { Limitation, StorageView } from '#bridge/views/diagnostics'
 import type { VoteOutcome, VoteRow } from '#core/consensus/voteGuard'
 import type { Clock } from '../clock'
 import { EMPTY_BATCH, StoreError } from '../ports'
-import type { CommitBatch, NodeStore, StoredBlock, StoredChunk, StoredSnapshot, StoreUsage } from '../ports'
+import type { CommitBatch, NodeStore, StoredBlock, StoredChunk, StoreUsage } from '../ports'
+import { SnapshotList } from './snapshotList'
 import { findingText, writeErrorText } from './storageWarnings'
 
 /** The delay before a failed write is retried. */
@@ -69,7 +70,7 @@ export class StoreWriter {
    * report.
    */
   #usage: StoreUsage = { kind: 'disk', usedBytes: null, quotaBytes: null, persisted: null, blocks: 0, lowestBlock: 0 }
-  #snapshots: StorageView['snapshots'] = []
+  readonly #snapshots: SnapshotList
   #prunedTo = 0
   /** The storage problems that have already been reported to the user. */
   readonly #findings: Limitation[] = []
@@ -83,7 +84,9 @@ export class StoreWriter {
     private readonly clock: Clock,
     private readonly isArchive: boolean,
     private readonly reporter: StoreReporter
-  ) {}
+  ) {
+    this.#snapshots = new SnapshotList(store)
+  }
 
   /** Whether the last write succeeded. While it is false, vote records cannot be stored. */
   get isHealthy(): boolean {
@@ -231,7 +234,10 @@ export class StoreWriter {
       try {
         await this.#withPruneRetry(() => this.store.commit(ready))
         this.#queue.shift()
-        if (ready.snapshot !== null) this.#usageAt = 0
+        if (ready.snapshot !== null) {
+          this.#snapshots.noteWritten(ready.snapshot)
+          this.#usageAt = 0
+        }
         this.#onSuccess()
       } catch (error) {
         this.#onFailure(error)
@@ -322,7 +328,7 @@ export class StoreWriter {
     this.#usageAt = now + USAGE_POLL_MS
     try {
       this.#usage = await this.store.usage()
-      this.#snapshots = await this.#describeSnapshots(await this.store.snapshots())
+      await this.#snapshots.refresh()
     } catch {
       // Ignore the error, because the next write reports any problem with the store.
     }
@@ -333,20 +339,6 @@ export class StoreWriter {
         `over the storage budget: pruning blocks below the newest snapshot (the lowest stored block is ${this.#usage.lowestBlock})`
       )
     }
-  }
-
-  /** Describes the stored snapshots for the UI. The size of each snapshot is computed only once. */
-  async #describeSnapshots(stored: readonly StoredSnapshot[]): Promise<StorageView['snapshots']> {
-    return Promise.all(
-      stored.map(async ({ height, hash, stateRoot, at, manifest, chunkRoots }) => {
-        const known = this.#snapshots.find(listed => listed.hash === hash)
-        if (known !== undefined) return known
-        let bytes = manifest.length
-        for (const root of chunkRoots) bytes += (await this.store.chunk(root))?.length ?? 0
-        const certified = (await this.store.certificate('finalise', height))?.hash === hash
-        return { height, hash, stateRoot, at, bytes, chunks: chunkRoots.length, certified }
-      })
-    )
   }
 
   #reportFindings(): void {
@@ -365,7 +357,7 @@ export class StoreWriter {
     return {
       ...this.#usage,
       budgetBytes: this.#budget(),
-      snapshots: this.#snapshots,
+      snapshots: this.#snapshots.view,
       cache,
       problems,
       // oxlint-disable-next-line typescript/no-deprecated -- the name that earlier releases offered
