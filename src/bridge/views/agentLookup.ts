@@ -16,13 +16,37 @@ export interface RowChange<Row> {
   readonly after: Row | undefined
 }
 
+/**
+ * How `withRows` made each list. It names the source by a token, because a reference would keep all
+ * earlier lists alive.
+ */
+const derivations = new WeakMap<readonly unknown[], { token: symbol; source?: symbol; positions: number[] }>()
+
+/**
+ * Returns a copy of a list with another length and some new rows, and remembers their positions for
+ * `replacedRows`.
+ * @param changed by position. It must have every position that the list gains.
+ */
+export function withRows<Row>(source: readonly Row[], length: number, changed: ReadonlyMap<number, Row>): Row[] {
+  const rows = source.slice(0, length)
+  const positions = [...changed.keys()].sort((a, b) => a - b)
+  for (const position of positions) rows[position] = changed.get(position)!
+  for (let lost = length; lost < source.length; lost++) positions.push(lost)
+  derivations.set(rows, { token: Symbol(), source: derivations.get(source)?.token, positions })
+  return rows
+}
+
 /** Returns the positions at which two lists hold different objects, in ascending order. */
 export function replacedRows<Row>(before: readonly Row[], after: readonly Row[]): RowChange<Row>[] {
+  if (before === after) return []
   const changes: RowChange<Row>[] = []
-  const length = before === after ? 0 : Math.max(before.length, after.length)
-  for (let position = 0; position < length; position++)
+  const compare = (position: number): void => {
     if (before[position] !== after[position])
       changes.push({ position, before: before[position], after: after[position] })
+  }
+  const made = derivations.get(after)
+  if (made?.source !== undefined && made.source === derivations.get(before)?.token) made.positions.forEach(compare)
+  else for (let position = 0; position < Math.max(before.length, after.length); position++) compare(position)
   return changes
 }
 

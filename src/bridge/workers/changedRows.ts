@@ -3,7 +3,7 @@
  * hundreds or thousands of rows, of which only a few change between updates. The worker sends only the changed
  * ones and the page rebuilds the full lists, so listeners never see the encoding.
  */
-import { replacedRows } from '../views/agentLookup'
+import { replacedRows, withRows } from '../views/agentLookup'
 import type { AgentView } from '../views/agents'
 import type { BlockView } from '../views/chain'
 import type { Update } from '../views/update'
@@ -53,12 +53,6 @@ function rowDecoder<Row>() {
   }
 }
 
-function withRows<Row>(last: readonly Row[], changed: readonly Row[], { length, positions }: RowPositions): Row[] {
-  const rows = last.slice(0, length)
-  positions.forEach((position, index) => (rows[position] = changed[index]!))
-  return rows
-}
-
 /** Wraps a listener in the worker so that it is sent only the rows that changed. */
 export function encodeRowDeltas(listener: Listener): Listener {
   const encodeBlocks = rowEncoder<BlockView>(({ hash }) => hash)
@@ -92,7 +86,11 @@ export function decodeRowDeltas<TUpdate extends Update>(
     const { delta, ...rest } = update as TUpdate & DeltaUpdate
     const { slices } = update
     if (delta?.blocks && slices.chain) slices.chain.blocks = decodeBlocks(slices.chain.blocks, delta.blocks)
-    if (delta?.agents && slices.agents) slices.agents = agents = withRows(agents, slices.agents, delta.agents)
+    if (delta?.agents && slices.agents) {
+      const { length, positions } = delta.agents
+      const changed = new Map(slices.agents.map((row, index) => [positions[index]!, row]))
+      slices.agents = agents = withRows(agents, length, changed)
+    }
     return listener(rest as unknown as TUpdate)
   }
 }

@@ -247,15 +247,29 @@ export function findDisputable(
   return [...clashes, ...divergent].slice(0, MAX_DISPUTABLE_SHOWN)
 }
 
+/** Caches by the Merkle tree of the alliances, of which an old room has thousands and most blocks change none. */
+const exclusiveByTree = new WeakMap<object, AllianceRecord[]>()
+
+/** Returns the active, exclusive alliances in order of id. */
+function exclusiveAlliances({ view }: WorldState): AllianceRecord[] {
+  const { alliances } = view.social
+  let exclusive = exclusiveByTree.get(alliances.node)
+  if (exclusive === undefined) {
+    exclusive = alliances
+      .getAllReadonlyValues()
+      .filter(({ status, offer }) => status === ALLIANCE_ACTIVE && offer.terms.exclusive === 1)
+      .sort((a, b) => compareBytes(a.id, b.id))
+    exclusiveByTree.set(alliances.node, exclusive)
+  }
+  return exclusive
+}
+
 /**
  * Finds agents that belong to two active, exclusive alliances. The alliance with the lower id is
  * `first`.
  */
 function clashesIn(state: WorldState): { member: Uint8Array; first: AllianceRecord; second: AllianceRecord }[] {
-  const { alliances } = state.view.social
-  const exclusive = Array.from({ length: alliances.length }, (_, place) => alliances.getReadonly(place).toValue())
-    .filter(({ status, offer }) => status === ALLIANCE_ACTIVE && offer.terms.exclusive === 1)
-    .sort((a, b) => compareBytes(a.id, b.id))
+  const exclusive = exclusiveAlliances(state)
   return exclusive.flatMap((first, i) =>
     exclusive
       .slice(i + 1)

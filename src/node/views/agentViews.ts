@@ -4,6 +4,7 @@
  * its array.
  */
 import type { AgentCharacter } from '#bridge/chain/lookups'
+import { withRows } from '#bridge/views/agentLookup'
 import type { AgentView } from '#bridge/views/agents'
 import { cachedHex, flatHex } from '#core/encoding/bytes'
 import { memo } from '#core/memo'
@@ -58,8 +59,7 @@ class AgentList {
     this.#flagged = flagged
 
     if (changed.size === 0 && last.length === state.agentCount) return last
-    this.#views = last.slice(0, state.agentCount)
-    for (const [position, view] of changed) this.#views[position] = view
+    this.#views = withRows(last, state.agentCount, changed)
     return this.#views
   }
 }
