@@ -4,6 +4,12 @@ import type { Update } from '#bridge/views/update'
 import { describeError, errorOf, STOPPED } from './failures'
 import type { NodeFeed } from './nodeSource'
 
+/** The node derives its next list of agents from this one, so a listener that sorts it must get a copy. */
+function withOwnAgents(update: Update): Update {
+  const { agents } = update.slices
+  return agents === undefined ? update : { ...update, slices: { ...update.slices, agents: [...agents] } }
+}
+
 export class NodeListeners<Run extends NodeFeed = NodeFeed> {
   /** The node's latest run, which may have crashed. It is null before the first and after the last. */
   #run: Run | null = null
@@ -24,7 +30,7 @@ export class NodeListeners<Run extends NodeFeed = NodeFeed> {
   subscribe(listener: (update: Update) => unknown): () => void {
     return this.listen(async update => {
       try {
-        await listener(update)
+        await listener(withOwnAgents(update))
       } catch (error) {
         // The node would silently drop a listener that throws.
         this.reportError(`A listener that was passed to subscribe() failed: ${describeError(error)}`)

@@ -3,7 +3,7 @@
  * list is read only after it has changed, and each chunk only once.
  */
 import type { StorageView } from '#bridge/views/diagnostics'
-import type { CommitBatch, NodeStore, StoredSnapshot } from '../ports'
+import type { CommitBatch, NodeStore, StoredChunk, StoredSnapshot } from '../ports'
 
 type SnapshotView = StorageView['snapshots'][number]
 
@@ -12,6 +12,7 @@ export class SnapshotList {
   /** The number of snapshots that have been written, and that number when the list was last read. */
   #written = 0
   #readAt = -1
+  #isReading = false
   /** The sizes of the stored chunks, by root. */
   readonly #chunkBytes = new Map<string, number>()
 
@@ -23,19 +24,32 @@ export class SnapshotList {
 
   noteWritten({ chunks }: NonNullable<CommitBatch['snapshot']>): void {
     this.#written++
+    this.noteChunks(chunks)
+  }
+
+  noteChunks(chunks: readonly StoredChunk[]): void {
     for (const { root, bytes } of chunks) this.#chunkBytes.set(root, bytes.length)
   }
 
-  /** Rejects if the store fails. */
+  /** Does nothing while an earlier call is still reading. Rejects if the store fails. */
   async refresh(): Promise<void> {
     const written = this.#written
-    if (written === this.#readAt) return
+    if (written === this.#readAt || this.#isReading) return
+    this.#isReading = true
+    try {
+      await this.#read()
+      this.#readAt = written
+    } finally {
+      this.#isReading = false
+    }
+  }
+
+  async #read(): Promise<void> {
     const stored = await this.store.snapshots()
     const view: SnapshotView[] = []
     for (const snapshot of stored)
       view.push(this.#view.find(({ hash }) => hash === snapshot.hash) ?? (await this.#describe(snapshot)))
     this.#view = view
-    this.#readAt = written
     // The next snapshot is likely to share only the chunks of the newest.
     const newest = new Set(stored[0]?.chunkRoots)
     for (const root of this.#chunkBytes.keys()) if (!newest.has(root)) this.#chunkBytes.delete(root)

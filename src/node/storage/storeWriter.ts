@@ -181,6 +181,7 @@ export class StoreWriter {
   async keepChunks(chunks: readonly StoredChunk[]): Promise<boolean> {
     try {
       await this.#withPruneRetry(() => this.store.keepChunks([...chunks]))
+      this.#snapshots.noteChunks(chunks)
       this.#onSuccess()
       return true
     } catch (error) {
