@@ -48,9 +48,9 @@ const SANDBOX_LIBRARIES = npm('quickjs-emscripten-core/', '@jitl/quickjs-wasmfil
 const WORKBENCH = ['^src/workbench/', '^src/bridge/workbench/workbench(Faults|Scenario|Text)?[.]ts$']
 /** The reader of a teacher's assignment, which the page and the command share. */
 const ASSIGNMENT = '^src/bridge/workbench/assignment[.]ts$'
-/** The types that the page and the node share: display data, transaction requests and replies. */
+/** The types that the page and the node share: display data and its index of agents, transaction requests and replies. */
 const BRIDGE_TYPES = [
-  '^src/bridge/(views/[a-z]+|api|apiResult|hex|space|contest/contest)[.]ts$',
+  '^src/bridge/(views/([a-z]+|agentLookup)|api|apiResult|hex|space|contest/contest)[.]ts$',
   '^src/bridge/apps/(apps|channels|outbox)[.]ts$',
   '^src/bridge/chain/(arrivalHistory|audit|blockVotes|intents|lookups|resubmission|transactionFields)[.]ts$',
   '^src/bridge/classroom/(classroom|simulatedStudents)[.]ts$',

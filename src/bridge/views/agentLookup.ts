@@ -50,6 +50,21 @@ export function replacedRows<Row>(before: readonly Row[], after: readonly Row[])
   return changes
 }
 
+/** Returns the positions of the rows that are new or have other contents, in a list whose rows stay in place. */
+export function changedPositions<Row extends object>(last: readonly Row[], rows: readonly Row[]): number[] {
+  return replacedRows(last, rows)
+    .filter(({ before, after }) => after !== undefined && (before === undefined || !isSameRow(before, after)))
+    .map(({ position }) => position)
+}
+
+export function isSameRow<Row extends object>(a: Row, b: Row): boolean {
+  if (a === b) return true
+  for (const field in b) if (a[field] !== b[field]) return false
+  // The loop above misses an optional field that `b` omits.
+  for (const field in a) if (!(field in b)) return false
+  return true
+}
+
 export class AgentLookup<Row extends ListedAgent> {
   #rows: readonly Row[] = []
   readonly #positions = new Map<Hex, number>()

@@ -3,7 +3,7 @@
  * hundreds or thousands of rows, of which only a few change between updates. The worker sends only the changed
  * ones and the page rebuilds the full lists, so listeners never see the encoding.
  */
-import { replacedRows, withRows } from '../views/agentLookup'
+import { changedPositions, isSameRow, withRows } from '../views/agentLookup'
 import type { AgentView } from '../views/agents'
 import type { BlockView } from '../views/chain'
 import type { Update } from '../views/update'
@@ -23,13 +23,6 @@ interface DeltaUpdate extends Update {
 interface RowPositions {
   length: number
   positions: number[]
-}
-
-/** Returns the positions of the rows that are new or have other contents, in a list whose rows stay in place. */
-export function changedPositions<Row extends object>(last: readonly Row[], rows: readonly Row[]): number[] {
-  return replacedRows(last, rows)
-    .filter(({ before, after }) => after !== undefined && (before === undefined || !isSameRow(before, after)))
-    .map(({ position }) => position)
 }
 
 function rowEncoder<Row extends object>(keyOf: (row: Row) => string) {
@@ -93,12 +86,4 @@ export function decodeRowDeltas<TUpdate extends Update>(
     }
     return listener(rest as unknown as TUpdate)
   }
-}
-
-function isSameRow<Row extends object>(a: Row, b: Row): boolean {
-  if (a === b) return true
-  for (const field in b) if (a[field] !== b[field]) return false
-  // The loop above misses an optional field that `b` omits.
-  for (const field in a) if (!(field in b)) return false
-  return true
 }

@@ -50,8 +50,9 @@ export class SnapshotList {
     for (const snapshot of stored)
       view.push(this.#view.find(({ hash }) => hash === snapshot.hash) ?? (await this.#describe(snapshot)))
     this.#view = view
+    if (stored[0] === undefined) return
     // The next snapshot is likely to share only the chunks of the newest.
-    const newest = new Set(stored[0]?.chunkRoots)
+    const newest = new Set(stored[0].chunkRoots)
     for (const root of this.#chunkBytes.keys()) if (!newest.has(root)) this.#chunkBytes.delete(root)
   }
 
