@@ -39,12 +39,6 @@
   let measuredWidth = $state(0)
 
   const me = $derived(session.node.me?.publicKey)
-  const rivals = $derived(
-    rows
-      .flatMap(({ publicKey }) => session.node.agentOf(publicKey) ?? [])
-      .filter(isRecipient)
-      .sort((a, b) => a.registeredAt - b.registeredAt)
-  )
   const nameOf = (key: string) => session.node.names.get(key) ?? '?'
   const format = (value: number) => (measure === 'rewards' ? formatAmount(String(value)) : String(value))
   const { heights, rows } = $derived(standings)
@@ -88,6 +82,12 @@
     const { deep, fill } = session.node.avatarOf(publicKey)
     return publicKey === me ? 'var(--text)' : `color-mix(in srgb, ${deep} 60%, ${fill})`
   }
+  const rivals = $derived(
+    rows
+      .flatMap(({ publicKey }) => session.node.agentOf(publicKey) ?? [])
+      .filter(isRecipient)
+      .sort((a, b) => a.registeredAt - b.registeredAt)
+  )
 </script>
 
 <div class="flow">

@@ -35,7 +35,11 @@
     since => session.tab.ask(api => api.past(since)),
     () => {
       const { registry, status, rules } = session.node
-      return { agents: registry, ownKey: status!.publicKey, rules: { ...rules, intervalMs: status!.room.blockIntervalMs } }
+      return {
+        agents: registry,
+        ownKey: status!.publicKey,
+        rules: { ...rules, intervalMs: status!.room.blockIntervalMs }
+      }
     },
     linkedHeight
   )
