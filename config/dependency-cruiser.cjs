@@ -48,9 +48,9 @@ const SANDBOX_LIBRARIES = npm('quickjs-emscripten-core/', '@jitl/quickjs-wasmfil
 const WORKBENCH = ['^src/workbench/', '^src/bridge/workbench/workbench(Faults|Scenario|Text)?[.]ts$']
 /** The reader of a teacher's assignment, which the page and the command share. */
 const ASSIGNMENT = '^src/bridge/workbench/assignment[.]ts$'
-/** The types that the page and the node share: display data and its index of agents, transaction requests and replies. */
+/** The types that the page and the node share: display data, transaction requests and replies. */
 const BRIDGE_TYPES = [
-  '^src/bridge/(views/([a-z]+|agentLookup)|api|apiResult|hex|space|contest/contest)[.]ts$',
+  '^src/bridge/(views/[a-z]+|api|apiResult|hex|space|contest/contest)[.]ts$',
   '^src/bridge/apps/(apps|channels|outbox)[.]ts$',
   '^src/bridge/chain/(arrivalHistory|audit|blockVotes|intents|lookups|resubmission|transactionFields)[.]ts$',
   '^src/bridge/classroom/(classroom|simulatedStudents)[.]ts$',
@@ -58,6 +58,8 @@ const BRIDGE_TYPES = [
 ]
 /** The characters of the bots and the faces of a room's members, which the page, the node and the simulator share. */
 const CAST = '^src/bridge/social/(practiceNodes|faces)[.]ts$'
+/** The index of a list of agents, which the page and the node share. */
+const AGENT_LOOKUP = '^src/bridge/views/agentLookup[.]ts$'
 /** The schemas of a class's messages, which the page and the host share, and their library. */
 const CLASS_SCHEMAS = [
   '^src/bridge/(parse|apps/apps|classroom/(class(Requests|Questions|Frames)|questionParts))[.]ts$',
@@ -237,7 +239,7 @@ module.exports = {
       'node',
       'The node may import only core, agent, the bots, the class schemas and the bridge types that describe its views.',
       { path: '^src/node/' },
-      { to: ['^src/node/', '^src/core/', '^src/agent/', CAST, ...CLASS_SCHEMAS], types: BRIDGE_TYPES }
+      { to: ['^src/node/', '^src/core/', '^src/agent/', CAST, AGENT_LOOKUP, ...CLASS_SCHEMAS], types: BRIDGE_TYPES }
     ),
     ...folderOrder('src/node', NODE_FOLDERS),
     ...folderOrder('src/agent', AGENT_FOLDERS),
