@@ -461,6 +461,11 @@ export class NodeCore {
     return this.#context.isPresent(publicKey, since)
   }
 
+  /** The keys (hex) of all agents that `isPresent` may accept. */
+  get recentlySeen(): string[] {
+    return this.#context.recentlySeen
+  }
+
   /** Describes how this node's chain currently compares with its peers' chains. */
   syncFacts(): SyncFacts {
     return this.#turns.syncFacts()

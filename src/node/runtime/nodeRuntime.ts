@@ -436,12 +436,16 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
     const now = this.#roomNow
     const { states } = core.tree
     const peers = this.links.view(this.timers.now(), core.peers, publicKey => registeredName(core, publicKey))
+    const online = onlineAgents(core, peers, now, this.#isRelay)
     const status = this.status()
     return {
       status,
       chain: chainView(core),
       round: roundView(core),
-      agents: agentsView(core, onlineAgents(core, peers, now, this.#isRelay)),
+      // A server rarely needs the agents, whose views take much memory in an old room.
+      get agents() {
+        return agentsView(core, online)
+      },
       peers,
       storage: this.storeWriter.view({ states: states.size, hits: states.hits, misses: states.misses }),
       info: this.info(status, { validation: this.#auditor.view(), light: null }),

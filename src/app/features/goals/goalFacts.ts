@@ -7,12 +7,13 @@ import { reachedGoals } from './reachedGoals.svelte'
 
 /** Collects what the steps depend on, or returns null while this tab is not a node. */
 export function goalFacts(session: Session): GoalFacts | null {
-  const { status, me, agents, social, persuasion } = session.node
+  const { status, me, agents, names, social, persuasion } = session.node
   if (!session.live || status === null) return null
   return {
     status,
     me,
     agents,
+    names,
     company: companyOf(session),
     progress: social?.standings?.goals ?? null,
     ownTurn: persuasion?.own ?? null,

@@ -16,6 +16,7 @@ const facts = (status: Partial<Status> = {}, change: Partial<GoalFacts> = {}): G
   status: { ...base, ...status },
   me: agents[1]!,
   agents,
+  names: new Map((change.agents ?? agents).map(({ publicKey, name }) => [publicKey, name])),
   company: null,
   progress: null,
   ownTurn: null,

@@ -17,12 +17,14 @@ import { isHall } from '../live/ringLayout'
 import { adviceFor, hasOpinions } from '../live/turnSummary'
 import { voteText } from '../node/voteText'
 import { waitForOwnBlock } from '../room/committeeTurn'
+import type { AgentNames } from '../../session/agentRoster'
 import { GOALS, type Goal, type Step, type StepAction } from './step'
 
 export interface GoalFacts {
   status: Status
   me: AgentView | null
   agents: readonly AgentView[]
+  names: AgentNames
   /** What there is to offer or report about bots, in a room that is too small to vote in. */
   company: { host: PracticeHost; step: CompanyStep } | null
   /** The node's measurements. Null on a light node, and until they have arrived. */
@@ -72,7 +74,7 @@ function needsChaos(goal: Goal, { status, isInChaosTestnet, isInClass, hasPlayed
 const needsFullNode = (goal: Goal, { role }: Status): boolean =>
   role === 'light' && !['ally', 'meme', 'loved'].includes(goal)
 const needsOwnBlock = (goal: Goal): boolean => ['block', 'allyBlock', 'critic', 'memeBlock'].includes(goal)
-const nameIn = ({ agents }: GoalFacts, key: Hex): string => agents.find(each => each.publicKey === key)?.name ?? '?'
+const nameIn = ({ names }: GoalFacts, key: Hex): string => names.get(key) ?? '?'
 
 function companyStepOf({ host, step }: NonNullable<GoalFacts['company']>, { status, me }: GoalFacts): Step {
   const { quorum, role, validator, registration } = status
