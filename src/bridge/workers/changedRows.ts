@@ -1,20 +1,28 @@
 /**
  * Delta-encodes the lists of recent blocks and of agents that a worker sends to the page. They hold
- * hundreds of rows, of which only a few change between updates. The worker sends only the changed
+ * hundreds or thousands of rows, of which only a few change between updates. The worker sends only the changed
  * ones and the page rebuilds the full lists, so listeners never see the encoding.
  */
+import { changedPositions, isSameRow, withRows } from '../views/agentLookup'
 import type { AgentView } from '../views/agents'
 import type { BlockView } from '../views/chain'
 import type { Update } from '../views/update'
 
 type Listener = (update: Update) => void | Promise<void>
 
-/**
- * An update that carries only the changed rows. `previous` has one entry for each row of a full
- * list. The entry is the row's index when the list was last sent, or −1 if this update has the row.
- */
+/** An update that carries only the changed rows. */
 interface DeltaUpdate extends Update {
-  previous?: { blocks?: number[]; agents?: number[] }
+  delta?: {
+    /** For each block of the full list, its index when the list was last sent, or −1 if this update has it. */
+    blocks?: number[]
+    agents?: RowPositions
+  }
+}
+
+/** The length of a full list, and the position in it of each row that an update has. */
+interface RowPositions {
+  length: number
+  positions: number[]
 }
 
 function rowEncoder<Row extends object>(keyOf: (row: Row) => string) {
@@ -41,17 +49,23 @@ function rowDecoder<Row>() {
 /** Wraps a listener in the worker so that it is sent only the rows that changed. */
 export function encodeRowDeltas(listener: Listener): Listener {
   const encodeBlocks = rowEncoder<BlockView>(({ hash }) => hash)
-  const encodeAgents = rowEncoder<AgentView>(({ publicKey }) => publicKey)
+  let lastAgents: readonly AgentView[] = []
   return update => {
     const slices = { ...update.slices }
-    const previous: DeltaUpdate['previous'] = {}
+    const delta: DeltaUpdate['delta'] = {}
     if (slices.chain) {
       slices.chain = { ...slices.chain }
-      ;[slices.chain.blocks, previous.blocks] = encodeBlocks(slices.chain.blocks)
+      ;[slices.chain.blocks, delta.blocks] = encodeBlocks(slices.chain.blocks)
     }
-    if (slices.agents) [slices.agents, previous.agents] = encodeAgents(slices.agents)
-    const delta: DeltaUpdate = { ...update, slices, previous }
-    return listener(delta)
+    const { agents } = slices
+    if (agents) {
+      const positions = changedPositions(lastAgents, agents)
+      slices.agents = positions.map(position => agents[position]!)
+      delta.agents = { length: agents.length, positions }
+      lastAgents = agents
+    }
+    const encoded: DeltaUpdate = { ...update, slices, delta }
+    return listener(encoded)
   }
 }
 
@@ -60,20 +74,16 @@ export function decodeRowDeltas<TUpdate extends Update>(
   listener: (update: TUpdate) => void | Promise<void>
 ): typeof listener {
   const decodeBlocks = rowDecoder<BlockView>()
-  const decodeAgents = rowDecoder<AgentView>()
+  let agents: AgentView[] = []
   return update => {
-    const { previous, ...rest } = update as TUpdate & DeltaUpdate
+    const { delta, ...rest } = update as TUpdate & DeltaUpdate
     const { slices } = update
-    if (previous?.blocks && slices.chain) slices.chain.blocks = decodeBlocks(slices.chain.blocks, previous.blocks)
-    if (previous?.agents && slices.agents) slices.agents = decodeAgents(slices.agents, previous.agents)
+    if (delta?.blocks && slices.chain) slices.chain.blocks = decodeBlocks(slices.chain.blocks, delta.blocks)
+    if (delta?.agents && slices.agents) {
+      const { length, positions } = delta.agents
+      const changed = new Map(slices.agents.map((row, index) => [positions[index]!, row]))
+      slices.agents = agents = withRows(agents, length, changed)
+    }
     return listener(rest as unknown as TUpdate)
   }
-}
-
-function isSameRow<Row extends object>(a: Row, b: Row): boolean {
-  if (a === b) return true
-  for (const field in b) if (a[field] !== b[field]) return false
-  // The loop above misses an optional field that `b` omits.
-  for (const field in a) if (!(field in b)) return false
-  return true
 }

@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { StandingsMeasure, StandingsView, StandingView } from '#bridge/social/standings'
   import { standingsText } from '../../i18n/social/standings'
+  import { isRecipient } from '../../session/agentRoster'
   import { useApp } from '../../shell/appContext'
   import AgentLabel from '../../ui/AgentLabel.svelte'
   import Avatar from '../../ui/avatars/Avatar.svelte'
@@ -81,6 +82,12 @@
     const { deep, fill } = session.node.avatarOf(publicKey)
     return publicKey === me ? 'var(--text)' : `color-mix(in srgb, ${deep} 60%, ${fill})`
   }
+  const rivals = $derived(
+    rows
+      .flatMap(({ publicKey }) => session.node.agentOf(publicKey) ?? [])
+      .filter(isRecipient)
+      .sort((a, b) => a.registeredAt - b.registeredAt)
+  )
 </script>
 
 <div class="flow">
@@ -130,7 +137,7 @@
       <label for={id}>{text.highlight}</label>
       <select {id} bind:value={picked}>
         <option value="">{text.nobody}</option>
-        {#each session.node.others.filter( agent => rows.some(row => row.publicKey === agent.publicKey) ) as agent (agent.publicKey)}
+        {#each rivals as agent (agent.publicKey)}
           <option value={agent.publicKey}>{agent.name}</option>
         {/each}
       </select>
