@@ -58,7 +58,7 @@ let visits = 0
 let isOver = false
 
 async function visit(role: (typeof ROLES)[number]): Promise<void> {
-  const node = await startNode({ join: url, role })
+  const node = await (role === 'light' ? startNode({ join: url, role }) : startNode({ join: url }))
   try {
     await node.submit({ kind: 'transfer', to: node.status().room.authority!.publicKey, amount: '1' })
     await sleep(Math.random() * MAX_STAY_MS)
