@@ -1,9 +1,7 @@
 import '../withResolvers'
 import type { Network } from '#node/ports'
 import type { Libp2pNetworkInit } from '../libp2p/libp2pNetwork'
-import { RELAY_DIAL_TIMEOUT_MS } from '../libp2p/limits'
 import { installRtcFacade } from './rtcFacade'
-import { installWebSocketTimeout } from './webSocketTimeout'
 
 export interface BrowserLibp2pInit {
   /** The 32-byte Ed25519 secret key. */
@@ -45,11 +43,9 @@ export async function createLibp2pNetwork(init: BrowserLibp2pInit): Promise<Netw
   }
   const transport = webrtc?.webRTC({ rtcConfiguration }) ?? null
   const network = await createTabNetwork({ secretKey, networkId, relays, webrtc: transport, rtc })
-  const restoreWebSocket = installWebSocketTimeout(RELAY_DIAL_TIMEOUT_MS)
   const stop = network.stop.bind(network)
   network.stop = async () => {
     await stop()
-    restoreWebSocket()
     facade?.uninstall()
   }
   return network

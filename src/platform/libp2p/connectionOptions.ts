@@ -3,7 +3,7 @@ import { generateKeyPairFromSeed } from '@libp2p/crypto/keys'
 import { noise } from '@libp2p/noise'
 import type { Libp2pOptions } from 'libp2p'
 import { withContiguousSends } from './workarounds/contiguousSends'
-import { DIAL_TIMEOUT_MS } from './limits'
+import { DIAL_TIMEOUT_MS, EXCHANGE_TIMEOUT_MS, MAX_ROUND_TRIP_MS, PEER_DIAL_ROUND_TRIPS } from './limits'
 import { createMuxerFactory } from './workarounds/muxer'
 import { withUntracedDecoding } from './workarounds/untracedDecoding'
 
@@ -17,6 +17,9 @@ export interface ConnectionInit {
   gater: NonNullable<Libp2pOptions['connectionGater']>
   connectionManager: NonNullable<Libp2pOptions['connectionManager']>
 }
+
+/** The timeout of a dial of a peer over the slowest link. No dial of a relay takes longer. */
+const LONGEST_DIAL_MS = DIAL_TIMEOUT_MS + (PEER_DIAL_ROUND_TRIPS * MAX_ROUND_TRIP_MS) / 2
 
 /** Every Quorumble node uses its agent's Ed25519 key as its libp2p identity. */
 const isNotEd25519 = (peer: { type: string }): boolean => peer.type !== 'Ed25519'
@@ -40,13 +43,14 @@ export async function connectionOptions(init: ConnectionInit): Promise<Omit<Libp
     // redial.
     // DNS resolvers are disabled. Otherwise a peer that advertises `/dnsaddr/…` could make the
     // browser query public DNS services, which would reveal who is in the room.
-    // Both sides of a handshake use the same timeout. libp2p's default timeouts for dialling an
-    // address and for inbound upgrades would end the handshake sooner.
+    // Each dial brings its own timeout, which libp2p's defaults would cut short on either side.
     connectionManager: {
       reconnectRetries: 0,
       resolvers: {},
-      addressDialTimeout: DIAL_TIMEOUT_MS,
+      addressDialTimeout: LONGEST_DIAL_MS,
       inboundUpgradeTimeout: DIAL_TIMEOUT_MS,
+      inboundStreamProtocolNegotiationTimeout: EXCHANGE_TIMEOUT_MS,
+      outboundStreamProtocolNegotiationTimeout: EXCHANGE_TIMEOUT_MS,
       ...init.connectionManager
     },
     // libp2p's monitor would ping every link at every interval. `LivenessMonitor` pings less often.

@@ -9,7 +9,9 @@ import { connectionOptions } from './connectionOptions'
 import type { ConnectionInit } from './connectionOptions'
 import { createGossipsub } from './gossip'
 import { GossipGate } from './workarounds/gossipGate'
+import { EXCHANGE_TIMEOUT_MS } from './limits'
 import { Penalties } from './penalties'
+import { timeHandshakes } from './roundTrip'
 
 /** The libp2p services that `Libp2pNetwork` accesses by name. */
 type NodeServices = { identify: Identify; ping: unknown; pubsub: GossipSub }
@@ -43,10 +45,11 @@ export async function createNode(init: NodeInit): Promise<NodeParts> {
     services: {
       ...init.services,
       // `Libp2pNetwork` identifies only its peers in gossip, because a feed does not need it.
-      identify: identify({ runOnConnectionOpen: false }),
+      identify: identify({ runOnConnectionOpen: false, timeout: EXCHANGE_TIMEOUT_MS }),
       ping: ping({ runOnLimitedConnection: true }),
       pubsub: gate.wrapFactory(pubsub)
     }
   })
+  timeHandshakes(libp2p)
   return { libp2p: libp2p as unknown as Libp2p<NodeServices>, gate, penalties }
 }

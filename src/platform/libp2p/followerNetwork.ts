@@ -16,6 +16,7 @@ import { Penalties } from './penalties'
 import { RelayManager } from './relayManager'
 import type { Reservations } from './relayManager'
 import { RequestProtocol } from './requests'
+import { timeHandshakes } from './roundTrip'
 import { closingOnAbort } from './workarounds/webSocketAbort'
 
 export interface FollowerInit {
@@ -43,7 +44,9 @@ export async function createFollowerNetwork(init: FollowerInit): Promise<Network
     gater: { denyDialMultiaddr: () => false },
     connectionManager: { maxParallelDials: MAX_RELAYS }
   })
-  return new FollowerNetwork(await createLibp2p(options), init)
+  const libp2p = await createLibp2p(options)
+  timeHandshakes(libp2p)
+  return new FollowerNetwork(libp2p, init)
 }
 
 class FollowerNetwork implements Network {

@@ -18,6 +18,7 @@ import { byPreference, transportOf } from './linkManager'
 import type { PeerDirectory } from './peerDirectory'
 import { topicName } from './protocols'
 import { RelayWatch } from './relayWatch'
+import { roundTripsMs } from './roundTrip'
 
 /**
  * Topics on which a missed message is resent or can be requested again. The list excludes
@@ -26,6 +27,9 @@ import { RelayWatch } from './relayWatch'
  * while a server does.
  */
 const RECOVERABLE_TOPICS: ReadonlySet<Topic> = new Set(['announce', 'vote', 'presence'])
+
+/** Before its subscriptions arrive, a peer may have to identify this node and then open a stream of its own. */
+const SUBSCRIPTION_ROUND_TRIPS = 4
 
 export interface GossipRouterInit {
   networkId: string
@@ -150,7 +154,8 @@ export class GossipRouter {
 
   /** Resets the streams of a peer whose subscriptions have not arrived. */
   #repair(peer: PeerId, connections: readonly Connection[], now: number): void {
-    if (Math.abs(now - (this.#attachedAt.get(peer) ?? 0)) <= GOSSIP_TOPICS_WAIT_MS) return
+    const linkMs = Math.max(...connections.map(connection => roundTripsMs(connection, SUBSCRIPTION_ROUND_TRIPS)))
+    if (Math.abs(now - (this.#attachedAt.get(peer) ?? 0)) <= GOSSIP_TOPICS_WAIT_MS + linkMs) return
     this.#attachedAt.set(peer, now)
     this.#parts.gate.reset(connections)
   }

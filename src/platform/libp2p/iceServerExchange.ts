@@ -7,6 +7,7 @@ import type { Connection, Libp2p, Stream } from '@libp2p/interface'
 import * as v from 'valibot'
 import { asError, closeStream, readFrames, writeFrame } from './frames'
 import { iceServerProtocol } from './protocols'
+import { roundTripsMs } from './roundTrip'
 
 /** An entry of the list. Only the browser can tell whether it is usable (see rtcBroker.ts). */
 const IceServer = v.object({
@@ -18,8 +19,8 @@ export type IceServer = v.InferOutput<typeof IceServer>
 
 /** How long a tab reuses its relays' answer. TURN credentials stay valid for hours. */
 export const ICE_SERVERS_MAX_AGE_MS = 60_000
-/** How long a new direct link waits for a relay's answer before it uses the previous list. */
-const EXCHANGE_TIMEOUT_MS = 3000
+/** How long a new direct link waits for a relay's answer before it uses the previous list, beyond two round trips. */
+const ANSWER_TIMEOUT_MS = 3000
 /** Maximum size of an answer. It fits the longest list that a server's options allow. */
 const MAX_ANSWER_BYTES = 128 * 1024
 /** Maximum number of entries taken from all relays together. Chromium accepts no more. */
@@ -32,7 +33,7 @@ const LIST_FRAME = 0
 export function serveIceServers(libp2p: Libp2p, networkId: string, list: () => IceServer[]): Promise<void> {
   const answer = (stream: Stream): void => {
     const body = new TextEncoder().encode(JSON.stringify(list()))
-    writeFrame(stream, LIST_FRAME, body, AbortSignal.timeout(EXCHANGE_TIMEOUT_MS)).then(
+    writeFrame(stream, LIST_FRAME, body, AbortSignal.timeout(ANSWER_TIMEOUT_MS)).then(
       () => closeStream(stream),
       (error: unknown) => stream.abort(asError(error))
     )
@@ -69,7 +70,7 @@ export class IceServerCache {
 
 /** @returns null if the relay gives no valid answer. Released servers do not know the protocol. */
 async function ask(relay: Connection, networkId: string): Promise<IceServer[] | null> {
-  const signal = AbortSignal.timeout(EXCHANGE_TIMEOUT_MS)
+  const signal = AbortSignal.timeout(ANSWER_TIMEOUT_MS + roundTripsMs(relay, 2))
   const stream = await relay.newStream(iceServerProtocol(networkId), { signal }).catch(() => null)
   if (stream === null) return null
   const abort = (): void => stream.abort(new Error('the relay did not list its ICE servers in time'))

@@ -158,6 +158,7 @@ export class Libp2pNetwork implements Network {
       },
       webrtc: init.webrtc,
       isRelay: peer => this.#relays.isRelay(peer),
+      relayRoundTripsMs: count => this.#relays.roundTripsMs(count),
       knownPeers: (): Map<string, Multiaddr[]> => this.#relays.knownPeers()
     })
   }

@@ -193,14 +193,34 @@ export const DIAL_JITTER_MS = 250
 /**
  * Timeout for dialling a peer. A WebRTC handshake takes half a second on an idle machine, but up to
  * ten seconds when four tabs open together on two slow cores. A handshake that times out starts
- * again, which slows the other handshakes even more.
+ * again, which slows the other handshakes even more. A slow link adds `PEER_DIAL_ROUND_TRIPS`.
  */
 export const DIAL_TIMEOUT_MS = 20_000
 /**
- * Timeout for dialling a relay, which is only one hop away. A dial that hangs usually means that
- * the relay was starting, and the next dial succeeds.
+ * The time that a dial of a relay has at first to open its socket, and again for its handshake. A dial
+ * that hangs usually means that the relay was starting, and the next dial succeeds.
  */
 export const RELAY_DIAL_TIMEOUT_MS = 6_000
+/**
+ * The limit to which that time grows on a slow link. Opening a socket with TLS takes up to five round
+ * trips, which is 15 s on Wi-Fi that delays each packet by 1.5 s.
+ */
+export const MAX_RELAY_DIAL_TIMEOUT_MS = 20_000
+/**
+ * The longest round trip for which timeouts allow. It is that of a relayed link between two devices
+ * whose packets each take 1.5 s to reach the server.
+ */
+export const MAX_ROUND_TRIP_MS = 6_000
+/**
+ * A relayed handshake takes up to this many round trips between a tab and its relay: four to reach the
+ * peer, six to agree on encryption and streams, and six more for WebRTC.
+ */
+export const PEER_DIAL_ROUND_TRIPS = 16
+/**
+ * Timeout of each of libp2p's own exchanges: agreeing on a stream's protocol, identifying a peer and
+ * reserving a place at a relay. They take up to two round trips, and a slow link outlasts libp2p's 5 s.
+ */
+export const EXCHANGE_TIMEOUT_MS = 20_000
 /**
  * Maximum number of concurrent dials. Each needs a peer connection, and Chrome allows 500 per
  * process.
@@ -251,8 +271,11 @@ export const MIN_RELAY_BACKOFF_MS = 500
 export const MAX_RELAY_BACKOFF_MS = 2_000
 /** How long a tab waits for its server's `/healthz` before it dials regardless. */
 export const SERVER_PROBE_TIMEOUT_MS = 3_000
-/** How long a server may take to say which room it hosts before it counts as silent. */
-export const ROOM_PROBE_TIMEOUT_MS = 5_000
+/**
+ * How long a server may take to say which room it hosts before it counts as silent. A request over a
+ * new TLS connection takes 9 to 12 s on Wi-Fi that delays each packet by 1.5 s.
+ */
+export const ROOM_PROBE_TIMEOUT_MS = 15_000
 /** A gap of this length between two ticks means that the device has slept, and its links may be dead. */
 export const SLEEP_GAP_MS = 10_000
 /**
@@ -262,7 +285,7 @@ export const SLEEP_GAP_MS = 10_000
 export const GOSSIP_UPGRADE_WAIT_MS = 3_000
 /**
  * How long to wait for a peer's subscriptions before resetting its gossip streams. A peer normally
- * sends them as soon as gossip is attached.
+ * sends them as soon as gossip is attached. The round trips that this takes are added.
  */
 export const GOSSIP_TOPICS_WAIT_MS = 3_000
 /**

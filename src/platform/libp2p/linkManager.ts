@@ -16,6 +16,7 @@ import {
   MAX_UPGRADE_BACKOFF_MS,
   MIN_DIAL_BACKOFF_MS,
   MIN_UPGRADE_BACKOFF_MS,
+  PEER_DIAL_ROUND_TRIPS,
   PING_TIMEOUT_MS,
   RELAYED_LINGER_MS,
   TARGET_LINKS
@@ -47,6 +48,8 @@ export interface LinkManagerInit {
   /** Whether to try to replace relayed links with direct ones. */
   webrtc: boolean
   isRelay(peer: string): boolean
+  /** Returns the time that `count` round trips to a relay take. Defaults to none. */
+  relayRoundTripsMs?(count: number): number
   knownPeers(): Map<string, Multiaddr[]>
 }
 
@@ -144,9 +147,10 @@ export class LinkManager {
     const address = withoutHttpPath(relay).encapsulate(
       direct ? `/p2p-circuit/webrtc/p2p/${peer}` : `/p2p-circuit/p2p/${peer}`
     )
+    const timeoutMs = DIAL_TIMEOUT_MS + (this.#init.relayRoundTripsMs?.(PEER_DIAL_ROUND_TRIPS) ?? 0)
     try {
       // Without `force`, libp2p would return the existing relayed connection instead of dialling.
-      await this.#init.libp2p.dial(address, { force: direct, signal: AbortSignal.timeout(DIAL_TIMEOUT_MS) })
+      await this.#init.libp2p.dial(address, { force: direct, signal: AbortSignal.timeout(timeoutMs) })
       state.dial.recordSuccess()
       if (direct) state.upgrade.recordSuccess()
     } catch {

@@ -1,6 +1,7 @@
 import type { Connection, Libp2p } from '@libp2p/interface'
 import { asError, closeStream } from './frames'
 import { FIRST_PING_DELAY_MS, PING_INTERVAL_MS, PING_TIMEOUT_MS, ACTIVE_PEER_PING_INTERVAL_MS } from './limits'
+import { roundTripsMs } from './roundTrip'
 
 /** libp2p's ping protocol, which every node serves. */
 const PING_PROTOCOL = '/ipfs/ping/1.0.0'
@@ -44,11 +45,12 @@ const pingWithRetry = (connection: Connection): Promise<void> => ping(connection
 
 /**
  * Pings a connection and aborts it if the ping fails or times out.
+ * @param timeoutMs the time allowed, beyond the connection's usual round trip
  * @returns whether the peer responded
  */
 export async function isAlive(connection: Connection, timeoutMs: number): Promise<boolean> {
   const settled = new AbortController()
-  const timeout = waitWhileAwake(timeoutMs, settled.signal).then(() =>
+  const timeout = waitWhileAwake(timeoutMs + roundTripsMs(connection, 1), settled.signal).then(() =>
     Promise.reject(new Error('the peer did not respond to a ping'))
   )
   try {

@@ -15,13 +15,14 @@ import {
   MAX_RELAYS,
   MAX_TABS_PER_RELAY,
   MIN_RELAY_BACKOFF_MS,
-  REDIAL_SPREAD_MS_PER_FOLLOWER,
-  RELAY_DIAL_TIMEOUT_MS
+  REDIAL_SPREAD_MS_PER_FOLLOWER
 } from './limits'
 import { transportOf } from './linkManager'
 import { isAlive } from './livenessMonitor'
 import type { Directory } from './peerDirectory'
 import { emptyDirectory, followDirectory, parseRelayLines } from './peerDirectory'
+import { RelayDialler } from './relayDialler'
+import { roundTripsMs } from './roundTrip'
 import { isKnownToBeAway } from './serverProbe'
 
 /**
@@ -67,10 +68,11 @@ interface Relay {
   /** Whether the last dial failed, as opposed to a connection that was lost. */
   hasFailedDial: boolean
   backoff: Backoff
+  dialler: RelayDialler
   busy: boolean
 }
 
-const newRelay = (addresses: Multiaddr[], isDiscovered: boolean): Relay => ({
+const newRelay = (libp2p: Libp2p, addresses: Multiaddr[], isDiscovered: boolean): Relay => ({
   addresses,
   peer: peerIdIn(addresses[0]!),
   isDiscovered,
@@ -83,6 +85,7 @@ const newRelay = (addresses: Multiaddr[], isDiscovered: boolean): Relay => ({
   hasRefusedFeed: false,
   hasFailedDial: false,
   backoff: new Backoff(MIN_RELAY_BACKOFF_MS, isDiscovered ? MAX_DIAL_BACKOFF_MS : MAX_RELAY_BACKOFF_MS),
+  dialler: new RelayDialler(libp2p),
   busy: false
 })
 
@@ -99,7 +102,7 @@ export class RelayManager {
   constructor(libp2p: Libp2p, init: RelayManagerInit) {
     this.#libp2p = libp2p
     this.#init = init
-    this.#relays = init.addresses.slice(0, MAX_RELAYS).map(address => newRelay([multiaddr(address)], false))
+    this.#relays = init.addresses.slice(0, MAX_RELAYS).map(address => newRelay(libp2p, [multiaddr(address)], false))
   }
 
   info(): NetworkInfo['relays'] {
@@ -111,6 +114,11 @@ export class RelayManager {
     return this.#relays.flatMap(({ connection, isDiscovered }) => (isDiscovered ? [] : (connection ?? [])))
   }
 
+  /** Returns the time that `count` round trips to the slowest connected relay take. */
+  roundTripsMs(count: number): number {
+    return Math.max(0, ...this.#relays.map(({ connection }) => (connection ? roundTripsMs(connection, count) : 0)))
+  }
+
   /** Replaces the addresses of the relay whose peer id ends `address`, and drops its connection. */
   move(address: string): void {
     const [moved] = parseAddress(address)
@@ -118,8 +126,10 @@ export class RelayManager {
     if (moved === undefined || relay === undefined) return
     relay.addresses = [moved]
     relay.backoff.recordSuccess()
+    const reason = new Error('the relay has a new address')
+    relay.dialler.cancel(reason)
     // A connection to the old address can look open for many seconds, and a dial would reuse it.
-    relay.connection?.abort(new Error('the relay has a new address'))
+    relay.connection?.abort(reason)
   }
 
   /** Lets all relays be dialled without delay. */
@@ -264,7 +274,7 @@ export class RelayManager {
     for (const [peer, addresses] of listed) {
       if (this.#relays.length >= MAX_RELAYS || this.#relays.some(relay => relay.peer === peer)) continue
       const valid = addresses.flatMap(address => parseAddress(`${address}/p2p/${peer}`))
-      if (valid.length > 0) this.#relays.push(newRelay(valid, true))
+      if (valid.length > 0) this.#relays.push(newRelay(this.#libp2p, valid, true))
     }
   }
 
@@ -277,9 +287,7 @@ export class RelayManager {
       const origin = this.#init.probesOtherOrigins === true && !relay.isDiscovered ? '*' : undefined
       if (relay.hasFailedDial && (await isKnownToBeAway(relay.addresses[0]!, origin)))
         throw new Error(relay.error ?? '')
-      const connection = await this.#libp2p.dial(relay.addresses[0]!, {
-        signal: AbortSignal.timeout(RELAY_DIAL_TIMEOUT_MS + spreadMs)
-      })
+      const connection = await relay.dialler.dial(relay.addresses[0]!, spreadMs)
       relay.hasFailedDial = false
       const same = this.#relays.find(other => other.connection?.remotePeer.equals(connection.remotePeer) === true)
       if (same !== undefined) return this.#merge(relay, same)

@@ -12,6 +12,7 @@ import {
 } from './limits'
 import { requestProtocol } from './protocols'
 import { RequestQueue } from './requestQueue'
+import { roundTripsMs } from './roundTrip'
 
 /**
  * The frame kinds. Rejections have their own kinds, so that the requester need not guess the reason
@@ -23,6 +24,9 @@ const REJECTED_FRAME = 2
 const TOO_LARGE_FRAME = 3
 /** A request after whose response the stream stays open. Every server that offers feeds knows it. */
 const KEEP_OPEN_REQUEST_FRAME = 4
+
+/** One round trip opens the stream, and another carries the request and its response. */
+const REQUEST_ROUND_TRIPS = 2
 
 export interface RequestService {
   /** Handles one request (see `NetworkHandlers.onRequest`). */
@@ -68,13 +72,14 @@ export class RequestProtocol {
 
   /**
    * Sends a request over the connection and returns the response.
+   * @param answerMs the time allowed, beyond what the link itself takes
    * @param isToFeedServer whether this node follows the peer
    * @throws RequestError for every failure
    */
   async send(
     connection: Connection,
     request: Uint8Array,
-    timeoutMs: number,
+    answerMs: number,
     isToFeedServer: boolean
   ): Promise<Uint8Array> {
     if (request.length > MAX_REQUEST_BYTES)
@@ -82,6 +87,7 @@ export class RequestProtocol {
         'too-large',
         `the request has ${request.length} bytes, but the limit is ${MAX_REQUEST_BYTES}`
       )
+    const timeoutMs = answerMs + roundTripsMs(connection, REQUEST_ROUND_TRIPS)
     const signal = AbortSignal.timeout(timeoutMs)
     const idle = this.#idleStreams.get(connection)
     this.#idleStreams.delete(connection)

@@ -7,7 +7,7 @@ import { closingOnAbort } from './workarounds/webSocketAbort'
 import type { OpenSocket } from './workarounds/webSocketAbort'
 import { Libp2pNetwork } from './libp2pNetwork'
 import type { Libp2pNetworkInit } from './libp2pNetwork'
-import { MAX_CONCURRENT_DIALS, MAX_LINKS, MAX_RELAYS, MAX_TAB_CONNECTIONS } from './limits'
+import { DIAL_TIMEOUT_MS, MAX_CONCURRENT_DIALS, MAX_LINKS, MAX_RELAYS, MAX_TAB_CONNECTIONS } from './limits'
 
 export interface TabNodeInit {
   /** The 32-byte Ed25519 secret key. */
@@ -51,7 +51,9 @@ export async function createTabNetwork(init: TabNodeInit): Promise<Libp2pNetwork
       // The default rate limit is per host, and all tabs behind one relay appear to be a single
       // host.
       inboundConnectionThreshold: MAX_TAB_CONNECTIONS,
-      maxIncomingPendingConnections: MAX_LINKS
+      maxIncomingPendingConnections: MAX_LINKS,
+      // A relayed handshake crosses the links of both tabs, so it can take twice as long as one with a server.
+      inboundUpgradeTimeout: 2 * DIAL_TIMEOUT_MS
     },
     services: {}
   })

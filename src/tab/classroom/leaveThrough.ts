@@ -8,7 +8,7 @@ import { AwakeClock } from '#node/awakeClock'
 import { goodbyeHelps } from '#node/recovery/goodbye'
 import type { OpenedNode } from '../openNode'
 
-/** Covers a dial of the old address that is still under way, and two dials of the new one. */
+/** Covers two dials of the new address. A dial of the old one that is still under way is cancelled. */
 const CONNECT_TIMEOUT_MS = 20_000
 /** The longest wait for the server to fetch the blocks that were finalised without it. */
 const CATCH_UP_TIMEOUT_MS = 15_000

@@ -1,6 +1,7 @@
 import { circuitRelayTransport } from '@libp2p/circuit-relay-v2'
 import type { Transport } from '@libp2p/interface'
 import { asError } from '../frames'
+import { EXCHANGE_TIMEOUT_MS } from '../limits'
 import type { Reservations } from '../relayManager'
 
 /**
@@ -22,7 +23,10 @@ export function createRelayClient(): { transport: ReturnType<typeof circuitRelay
   let circuit: CircuitTransport | null = null
   // Whenever one reservation succeeds, libp2p discards those in its queue without settling their
   // promises. No reservation or renewal may therefore wait there. `RelayManager` limits their number.
-  const create = circuitRelayTransport({ reservationConcurrency: Infinity })
+  const create = circuitRelayTransport({
+    reservationConcurrency: Infinity,
+    reservationCompletionTimeout: EXCHANGE_TIMEOUT_MS
+  })
   return {
     transport: components => (circuit = create(components) as CircuitTransport),
     reserve: async relay => {

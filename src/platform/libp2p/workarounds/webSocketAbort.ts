@@ -2,6 +2,8 @@
  * Closes the WebSocket of a dial or a connection that has been aborted. libp2p's transport abandons
  * the socket of an aborted dial. For a connection it asks for the close code 1006, which no WebSocket
  * may send, and ignores the exception. Both ends would then hold the socket until it timed out.
+ * Browsers open one WebSocket per server at a time (RFC 6455, section 4.1), so an abandoned one would
+ * also hold up every later dial.
  */
 import { ConnectionFailedError } from '@libp2p/interface'
 import type { MultiaddrConnection, Transport, Upgrader } from '@libp2p/interface'
