@@ -338,6 +338,23 @@ describe('FrontServer: slow clients', () => {
     )
   })
 
+  it('announces that an idle connection stays open for longer than the two minutes of Caddy', async () => {
+    const { send } = await serve('hello')
+    const [answer] = (await once(await send(GET), 'data')) as [Buffer]
+    expect(Number(/keep-alive: timeout=(\d+)/i.exec(String(answer))?.[1])).toBeGreaterThan(120)
+  })
+
+  it('gives a new visitor the place of an idle connection before that of an older stream', async () => {
+    const { handler, send, url } = await serve('hello', 2)
+    handler.mockImplementationOnce(async (_, response) => (response.write('event'), true))
+    const stream = await send(GET)
+    await once(stream, 'data')
+    const idle = await send(GET)
+    await once(idle, 'data')
+    expect(await (await fetch(url)).text()).toBe('hello')
+    await vi.waitFor(() => expect([stream.closed, idle.closed]).toEqual([false, true]), scaledTimeout(5000))
+  })
+
   it('prepares one response at a time for a client that pipelines requests, and sends them all', async () => {
     // The response must be larger than the socket buffers.
     const large = Buffer.alloc(32 * 1024 * 1024)

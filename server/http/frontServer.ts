@@ -33,14 +33,17 @@ const HEADERS_TIMEOUT_MS = 10_000
 const REQUEST_TIMEOUT_MS = 30_000
 /** A client that reads nothing of its response for this long is disconnected. */
 const IDLE_TIMEOUT_MS = 30_000
-/** How long an idle connection stays open for the page's next request. */
-const KEEP_ALIVE_MS = 5_000
+/**
+ * How long an idle connection stays open for the next request. It outlasts the two minutes for which
+ * Caddy keeps one. If the server closed it first, a POST sent at that moment would get a 502.
+ */
+const KEEP_ALIVE_MS = 130_000
 /** How often requests are checked against the two sending timeouts. Node's default is 30 s. */
 const TIMEOUT_CHECK_MS = 1_000
 /**
  * The maximum number of concurrent TCP connections. All relay sockets together leave almost half
- * for HTTP clients. At the limit, a new connection replaces the HTTP
- * connection with the oldest request, so slow clients cannot lock others out.
+ * for HTTP clients. At the limit, a new connection replaces the one that has been idle longest, or
+ * else the HTTP connection with the oldest request, so slow clients cannot lock others out.
  */
 const MAX_CONNECTIONS = 4_096
 /**
@@ -73,7 +76,10 @@ export class FrontServer {
   private readonly sockets = new Set<Duplex>()
   /** The sockets that have not been handed to the relay, least recently used first. */
   private readonly httpSockets = new Set<Duplex>()
+  /** Those of them that have been answered and wait for another request, longest idle first. */
+  private readonly idleSockets = new Set<Duplex>()
   private readonly waitingRequests = new WeakMap<Socket, number>()
+  private readonly latestResponses = new WeakMap<Socket, ServerResponse>()
   private readonly maxConnections: number
 
   constructor(private readonly init: FrontServerInit) {
@@ -91,6 +97,7 @@ export class FrontServer {
     this.server.on('connection', (socket: Socket) => this.admit(socket))
     this.server.on('request', (request, response) => this.answerInTurn(request, response))
     this.server.on('upgrade', (request, socket, head) => {
+      this.idleSockets.delete(socket)
       if (!wantsWebSocket(request)) return replayWithoutUpgrade(this.server, request, socket, head)
       this.httpSockets.delete(socket)
       init.gate.upgrade(request, socket, head)
@@ -102,13 +109,14 @@ export class FrontServer {
     this.httpSockets.add(socket)
     socket.once('close', () => this.forget(socket))
     if (this.sockets.size <= this.maxConnections) return
-    const [oldest = socket] = this.httpSockets
+    const [oldest = socket] = this.idleSockets.size > 0 ? this.idleSockets : this.httpSockets
     this.forget(oldest)
     oldest.destroy()
   }
 
   private forget(socket: Duplex): void {
     this.sockets.delete(socket)
+    this.idleSockets.delete(socket)
     this.httpSockets.delete(socket)
   }
 
@@ -147,7 +155,7 @@ export class FrontServer {
    */
   private answerInTurn(request: IncomingMessage, response: ServerResponse): void {
     const { socket } = request
-    if (this.httpSockets.delete(socket)) this.httpSockets.add(socket)
+    this.noteRequest(socket, response)
     if (response.socket !== null) return void this.answer(request, response)
     const waiting = (this.waitingRequests.get(socket) ?? 0) + 1
     if (waiting > MAX_PIPELINED_REQUESTS) return void socket.destroy()
@@ -155,6 +163,18 @@ export class FrontServer {
     response.once('socket', () => {
       this.waitingRequests.set(socket, this.waitingRequests.get(socket)! - 1)
       void this.answer(request, response)
+    })
+  }
+
+  /** Keeps the sockets in the order in which they give way to new ones. */
+  private noteRequest(socket: Socket, response: ServerResponse): void {
+    if (this.httpSockets.delete(socket)) this.httpSockets.add(socket)
+    this.idleSockets.delete(socket)
+    this.latestResponses.set(socket, response)
+    response.once('finish', () => {
+      const isLatest = this.latestResponses.get(socket) === response
+      if (isLatest) this.latestResponses.delete(socket)
+      if (isLatest && this.httpSockets.has(socket)) this.idleSockets.add(socket)
     })
   }
 
