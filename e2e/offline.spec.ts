@@ -1,7 +1,9 @@
 /** Tests the offline copy that the service worker keeps. */
 import type { BrowserContext, Page } from 'playwright-core'
-import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest'
 import { sharedBrowser } from './support/chromium'
+import { Classroom, press } from './support/classroom'
+import { startFilterProxy } from './support/filterProxy'
 import { openPage, showScreen } from './support/page'
 import { startServer } from './support/server'
 import { startStaticServer } from './support/staticServer'
@@ -20,6 +22,16 @@ afterEach(() => context.close())
 const cacheNames = (page: Page) => page.evaluate(() => caches.keys())
 const waitForOfflineCopy = (page: Page) =>
   waitFor('the offline copy', () => page.evaluate(() => navigator.serviceWorker.controller !== null), Boolean, STORE_MS)
+
+/** Looks for a new build as a browser does after a navigation, and returns the state in which its worker ends. */
+async function installUpgrade(): Promise<ServiceWorkerState> {
+  const registration = await navigator.serviceWorker.ready
+  const found = new Promise(resolve => registration.addEventListener('updatefound', resolve))
+  await Promise.all([registration.update(), found])
+  const worker = registration.installing ?? registration.waiting
+  if (worker?.state === 'installing') await new Promise(resolve => worker.addEventListener('statechange', resolve))
+  return worker?.state ?? 'redundant'
+}
 
 async function runLesson(page: Page): Promise<void> {
   await showScreen(page, '#/lab/lesson/1')
@@ -46,6 +58,33 @@ describe('the offline copy', () => {
     await page.evaluate('void quorumble.join()')
     await page.getByText('cannot be reached. This tab keeps trying').waitFor()
     await runLesson(await openPage(context, `${server.url}/embed.html`))
+  })
+
+  it('stores no upgrade during a class, and catches up in a tab that stays open', async () => {
+    const server = await startServer()
+    onTestFinished(() => server.stop())
+    const proxy = await startFilterProxy(server.port)
+    onTestFinished(() => proxy.stop())
+    const page = await openPage(context, `${proxy.url}/#/learn`)
+    await waitForOfflineCopy(page)
+    const oldCaches = await cacheNames(page)
+    const room = await Classroom.open(server)
+    onTestFinished(() => room.close())
+    await page.clock.install()
+    await page.goto(proxy.url)
+    await page.getByLabel('Your name, shown to the class').waitFor()
+
+    proxy.renameBuild()
+    expect(await page.evaluate(installUpgrade)).toBe('redundant')
+    expect(await cacheNames(page)).toEqual(oldCaches)
+
+    await press(room.teacher, 'End the class')
+    const isStored = async () => {
+      await page.clock.fastForward('03:00')
+      return page.evaluate(async () => (await navigator.serviceWorker.ready).waiting !== null)
+    }
+    await waitFor('the upgrade to be stored', isStored, Boolean, STORE_MS)
+    expect(await cacheNames(page)).toHaveLength(2)
   })
 
   it('gives way to a new build, and to another application, below a path', async () => {

@@ -1,4 +1,5 @@
 /** The service worker that keeps the lab and the lessons available offline. */
+import { isClassRunningAt } from '#bridge/classroom/runningClass'
 import { OfflineCopy, type Build } from '#platform/offline/offlineCopy'
 import type { ServiceWorkerScope } from '#platform/offline/serviceWorkerScope'
 
@@ -11,7 +12,8 @@ const copy = new OfflineCopy(__BUILD__, {
   scriptUrl: location.href,
   caches,
   fetch: (request, init) => fetch(request, init),
-  unregister: () => worker.registration.unregister()
+  unregister: () => worker.registration.unregister(),
+  isClassRunning: () => isClassRunningAt(worker.registration.scope)
 })
 
 /**
@@ -20,6 +22,7 @@ const copy = new OfflineCopy(__BUILD__, {
  */
 async function install(): Promise<void> {
   // The browser looks for a new build by itself, even if the page no longer registers the worker.
+  // After a failed installation it keeps the old worker, and tries again at the next visit.
   if (worker.navigator.connection?.saveData === true) throw new Error('The user has asked to save data.')
   await copy.install()
 }

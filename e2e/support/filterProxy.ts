@@ -1,5 +1,5 @@
 /** A proxy on loopback that treats WebSockets as the filters of schools and hotels do. */
-import { createServer, request as forward, type IncomingMessage } from 'node:http'
+import { createServer, request as forward, type IncomingMessage, type ServerResponse } from 'node:http'
 import { connect, type AddressInfo } from 'node:net'
 import type { Duplex } from 'node:stream'
 
@@ -18,15 +18,19 @@ export interface FilterProxy {
   readonly url: string
   /** Any mode but `pass` also closes the WebSockets that are open. Dropped ones stay unanswered. */
   setMode(mode: FilterMode): void
+  /** Gives the service worker the id of another build, as an upgrade of the server would. */
+  renameBuild(): void
   stop(): Promise<void>
 }
 
 const SIGN_IN_PATH = '/sign-in'
+const WORKER_PATH = '/offline.worker.js'
 const REDIRECT = `HTTP/1.1 302 Found\r\nLocation: ${SIGN_IN_PATH}\r\nContent-Length: 0\r\n\r\n`
 
 /** @param prelude code that runs once in the page and in each worker, before their own scripts */
 export async function startFilterProxy(serverPort: number, prelude = ''): Promise<FilterProxy> {
   let mode: FilterMode = 'pass'
+  let isRenamed = false
   const upgraded = new Set<Duplex>()
   const tunnels = new Set<Duplex>()
 
@@ -35,6 +39,7 @@ export async function startFilterProxy(serverPort: number, prelude = ''): Promis
       return void response.writeHead(200, { 'content-type': 'text/html' }).end('Sign in to use this network.')
     if (mode === 'portal') return void response.writeHead(302, { location: SIGN_IN_PATH }).end()
     const { url: path, method, headers } = request
+    if (isRenamed && path === WORKER_PATH) return void sendRenamedWorker(serverPort, response)
     const needsPrelude = prelude !== '' && path!.endsWith('.js')
     if (needsPrelude) delete headers['accept-encoding']
     const onward = forward({ host: '127.0.0.1', port: serverPort, path, method, headers }, answer => {
@@ -70,12 +75,22 @@ export async function startFilterProxy(serverPort: number, prelude = ''): Promis
       mode = next
       if (next !== 'pass') for (const client of tunnels) client.destroy()
     },
+    renameBuild: () => void (isRenamed = true),
     async stop() {
       const closed = new Promise(resolve => proxy.close(resolve))
       proxy.closeAllConnections()
       for (const client of upgraded) client.destroy()
       await closed
     }
+  }
+}
+
+async function sendRenamedWorker(serverPort: number, response: ServerResponse): Promise<void> {
+  try {
+    const code = await (await fetch(`http://127.0.0.1:${serverPort}${WORKER_PATH}`)).text()
+    response.writeHead(200, { 'content-type': 'text/javascript' }).end(code.replace('"id":"', '"id":"later-'))
+  } catch {
+    response.destroy()
   }
 }
 

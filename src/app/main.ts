@@ -100,7 +100,7 @@ let hasStarted = false
 function start(simulate: () => Promise<void>): void {
   if (hasStarted) return
   hasStarted = true
-  if (!isStudentsPage) registerOfflineWorker()
+  registerOfflineWorker()
   if (!isClassPage) void (resumesNode ? session.tab.joinAgain() : simulate())
   void import('./shell/browserTranslation').then(({ supportBrowserTranslation }) =>
     supportBrowserTranslation(document.body, () =>

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { NETWORK_TIMEOUT_MS, OfflineCopy } from './offlineCopy'
+import { FILES_PER_CLASS_CHECK, NETWORK_TIMEOUT_MS, OfflineCopy } from './offlineCopy'
 
 const SCOPE = 'https://school.example/lab/'
 
@@ -167,6 +167,38 @@ describe('storing', () => {
     await copy.store()
     failAll(offline)
     expect(await textOf(copy.respond(visit('')))).toBe('page with assets/a.js')
+  })
+})
+
+describe('during a class', () => {
+  const assets = Array.from({ length: 4 * FILES_PER_CLASS_CHECK }, (_, index) => `assets/${index}.js`)
+
+  /** The class starts once this many files have been requested. */
+  function upgradeWithClassAfter(files: number) {
+    const lesson = { isOver: false, requests: 0 }
+    const fetch = async () => (lesson.requests++, script('assets/0.js'))
+    const isClassRunning = async () => !lesson.isOver && lesson.requests >= files
+    const build = { id: 'new', documents: { 'index.html': 'assets/0.js' }, assets }
+    const copy = new OfflineCopy(build, { scope: SCOPE, scriptUrl: '', caches, fetch, unregister, isClassRunning })
+    return { copy, lesson }
+  }
+
+  it('downloads nothing, keeps the previous build, and catches up afterwards', async () => {
+    await installed('old')
+    const { copy, lesson } = upgradeWithClassAfter(0)
+    await expect(copy.install()).rejects.toThrow('A class is running')
+    expect([...stores.keys()]).toEqual([`quorumble-offline ${SCOPE} old`])
+    await expect(copy.store()).rejects.toThrow('A class is running')
+    expect(lesson.requests).toBe(0)
+    lesson.isOver = true
+    await copy.install()
+    expect(stores.get(`quorumble-offline ${SCOPE} new`)?.size).toBe(assets.length + 1)
+  })
+
+  it('stops a download that began before it', async () => {
+    const { copy, lesson } = upgradeWithClassAfter(3)
+    await expect(copy.install()).rejects.toThrow('A class is running')
+    expect(lesson.requests).toBe(FILES_PER_CLASS_CHECK)
   })
 })
 

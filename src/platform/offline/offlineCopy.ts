@@ -20,6 +20,8 @@ export interface WorkerEnvironment {
   caches: CacheStorage
   fetch: (request: Request | string, init?: RequestInit) => Promise<Response>
   unregister: () => Promise<unknown>
+  /** Whether the site's server is running a class, whose Wi-Fi must be spared. Defaults to never. */
+  isClassRunning?: () => Promise<boolean>
 }
 
 /** How long the network may take to start answering before the stored copy is used. */
@@ -31,6 +33,8 @@ export const NETWORK_TIMEOUT_MS = 4000
 const OUTAGE_MS = 30_000
 /** Few enough parallel downloads to leave connections free for the page. */
 const PARALLEL_DOWNLOADS = 2
+/** A class may start during a download, so the worker asks again after this many files. */
+export const FILES_PER_CLASS_CHECK = 25
 
 const MAIN_PAGE = 'index.html'
 const EMBED_PAGE = 'embed.html'
@@ -62,24 +66,18 @@ export class OfflineCopy {
   /**
    * Downloads the assets that the cache lacks, and then the documents, so that a page is only ever
    * served from a complete copy. Documents are always refreshed, because they name the site's room,
-   * which can change within a build. Rejects if a response is not the expected file.
+   * which can change within a build. Rejects if a response is not the expected file, and during a class.
    */
   async store(): Promise<void> {
     const { caches, fetch, scope } = this.#environment
     const cache = await caches.open(this.#cacheName)
     const stored = new Set((await cache.keys()).map(({ url }) => url))
     const pending = this.#build.assets.map(name => scope + name).filter(url => !stored.has(url))
-    const storeAssets = async () => {
-      for (let url = pending.pop(); url !== undefined; url = pending.pop()) {
-        const response = await fetch(url, { cache: 'force-cache', priority: 'low' }).then(first =>
-          // The HTTP cache may hold an error page from an earlier attempt.
-          isAsset(first) ? first : fetch(url, { cache: 'reload' })
-        )
-        if (!isAsset(response)) throw new Error(`${url} is not a file of this build (HTTP ${response.status}).`)
-        await cache.put(url, response)
-      }
+    await this.#refuseDuringClass()
+    while (pending.length > 0) {
+      await this.#storeAssets(cache, pending.splice(0, FILES_PER_CLASS_CHECK))
+      await this.#refuseDuringClass()
     }
-    await Promise.all(Array.from({ length: PARALLEL_DOWNLOADS }, storeAssets))
     for (const [name, entry] of Object.entries(this.#build.documents)) {
       const response = await fetch(scope + name, { cache: 'no-cache' })
       const html = await response.text()
@@ -141,6 +139,26 @@ export class OfflineCopy {
     if (!isGone) return
     await unregister()
     await this.#deleteCaches(() => true)
+  }
+
+  async #refuseDuringClass(): Promise<void> {
+    if ((await this.#environment.isClassRunning?.()) === true)
+      throw new Error('A class is running, so the page will be stored for offline use after it.')
+  }
+
+  async #storeAssets(cache: Cache, pending: string[]): Promise<void> {
+    const { fetch } = this.#environment
+    const storeInTurn = async () => {
+      for (let url = pending.pop(); url !== undefined; url = pending.pop()) {
+        const response = await fetch(url, { cache: 'force-cache', priority: 'low' }).then(first =>
+          // The HTTP cache may hold an error page from an earlier attempt.
+          isAsset(first) ? first : fetch(url, { cache: 'reload' })
+        )
+        if (!isAsset(response)) throw new Error(`${url} is not a file of this build (HTTP ${response.status}).`)
+        await cache.put(url, response)
+      }
+    }
+    await Promise.all(Array.from({ length: PARALLEL_DOWNLOADS }, storeInTurn))
   }
 
   async #asset(request: Request, name: string): Promise<Response> {
