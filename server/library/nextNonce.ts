@@ -4,8 +4,8 @@ import { serverFolder } from '#bridge/serverUrl'
 import { parseServerAddress } from '#library/discovery/fetchRoom'
 import type { JoinOptions } from '#library/joinOptions'
 
-/** How long a server has to answer. */
-const TIMEOUT_MS = 5000
+/** How long a server has to answer. It allows for a new connection on slow Wi-Fi. */
+const TIMEOUT_MS = 15_000
 
 /** @returns the highest answer, because a partition can hide a transaction from a server, or null if there is none */
 export async function askNextNonce(join: JoinOptions['join'], publicKey: string): Promise<number | null> {

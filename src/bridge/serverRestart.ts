@@ -5,8 +5,8 @@ import { isTemporaryStatus } from './serverUrl'
 export const SERVER_WAIT_EVENT = 'quorumble:serverWait'
 /** The pause between two requests to a server that is restarting. */
 export const RESTART_POLL_MS = 2000
-/** Timeout for one request for the page's headers. */
-const PROBE_TIMEOUT_MS = 5000
+/** Timeout for one request for the page's headers. It allows for a new connection on slow Wi-Fi. */
+const PROBE_TIMEOUT_MS = 15_000
 /** A server that is up may have returned only just now, so a worker gets this many attempts. */
 const MAX_LOAD_FAILURES = 3
 /** The pause between those attempts. */

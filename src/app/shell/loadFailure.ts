@@ -5,8 +5,8 @@
  */
 import { SERVER_META_NAME } from '#bridge/serverUrl'
 
-/** Timeout for fetching the HTML page, which is only a few hundred bytes. */
-const PAGE_TIMEOUT_MS = 5000
+/** Timeout for fetching the HTML page, which is small. It allows for a new connection on slow Wi-Fi. */
+const PAGE_TIMEOUT_MS = 15_000
 
 /**
  * The cause of a load failure:

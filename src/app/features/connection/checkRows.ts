@@ -32,9 +32,12 @@ export function pageRow({ outcome, elapsedMs }: PageProbe, host: string): Row {
  */
 export function webSocketRow(diagnosis: LinkDiagnosis | null, page: Row, isSwitchedOn: boolean): Row {
   if (diagnosis === null) return row('untested', page.verdict === 'ok' ? text.webSocket.unused : text.webSocket.noPage)
-  const { problem, host, elapsedMs } = diagnosis
-  if (problem === null)
-    return isSwitchedOn ? row('ok', text.webSocket.open(host, elapsedMs)) : row('failure', text.webSocket.switchedOff)
+  const { problem, host, elapsedMs, slowRoundTripMs } = diagnosis
+  if (problem === null) {
+    if (!isSwitchedOn) return row('failure', text.webSocket.switchedOff)
+    const isSlow = slowRoundTripMs !== undefined
+    return row('ok', isSlow ? text.webSocket.slow(host, slowRoundTripMs) : text.webSocket.open(host, elapsedMs))
+  }
   const finding = linkProblemText[problem]
   return finding.result === page.result ? row('untested', text.webSocket.noPage) : row('failure', finding)
 }

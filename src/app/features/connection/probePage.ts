@@ -16,8 +16,11 @@ export interface PageProbe {
   clockAheadMs: number | null
 }
 
-/** A host that takes longer than this to answer a small request counts as unreachable. */
-const PAGE_TIMEOUT_MS = 8000
+/**
+ * A host that takes longer than this to answer a small request counts as unreachable. A new TLS
+ * connection and its request take 9 to 12 s on Wi-Fi that delays each packet by 1.5 s.
+ */
+const PAGE_TIMEOUT_MS = 15_000
 /** The status with which a captive portal asks for a sign-in (RFC 6585). */
 const NETWORK_AUTHENTICATION_REQUIRED = 511
 /** Part of index.html that no other page contains. */

@@ -14,6 +14,8 @@ export interface WebSocketProbe {
   outcome: WebSocketOutcome
   /** The time until the relay's answer or the failure. */
   elapsedMs: number
+  /** The time from the first message until its answer, or null if there was none. */
+  roundTripMs: number | null
 }
 
 /** Time allowed for an answer. After repeated failures, browsers delay a handshake by up to 5 s. */
@@ -38,35 +40,47 @@ export function webSocketUrlOf(relay: string): URL | null {
   }
 }
 
-/** Never rejects, and leaves no socket open. */
-export function probeWebSocket(url: URL): Promise<WebSocketProbe> {
+/**
+ * Never rejects, and leaves no socket open.
+ * @param extraTimeMs called when the answer is overdue, to learn how much longer the link may need
+ */
+export function probeWebSocket(url: URL, extraTimeMs: () => Promise<number>): Promise<WebSocketProbe> {
   const startedAt = performance.now()
   const elapsed = (): number => Math.round(performance.now() - startedAt)
   let socket: WebSocket
   try {
     socket = new WebSocket(url)
   } catch {
-    return Promise.resolve({ outcome: 'insecure', elapsedMs: 0 })
+    return Promise.resolve({ outcome: 'insecure', elapsedMs: 0, roundTripMs: null })
   }
   return new Promise(resolve => {
-    let hasOpened = false
-    let timer = setTimeout(() => finish('dropped', elapsed()), ANSWER_TIMEOUT_MS)
+    let openedMs: number | null = null
+    let roundTripMs: number | null = null
+    let isWaiting = true
+    let timer = setTimeout(() => void waitLonger(), ANSWER_TIMEOUT_MS)
+    async function waitLonger(): Promise<void> {
+      const extraMs = await extraTimeMs()
+      if (isWaiting) timer = setTimeout(() => finish('dropped', elapsed()), extraMs)
+    }
     function finish(outcome: WebSocketOutcome, elapsedMs: number): void {
+      isWaiting = false
       clearTimeout(timer)
       socket.onmessage = socket.onerror = socket.onclose = null
       socket.close()
-      resolve({ outcome, elapsedMs })
+      resolve({ outcome, elapsedMs, roundTripMs })
     }
     socket.onopen = () => {
-      hasOpened = true
+      openedMs = elapsed()
       socket.send(new TextEncoder().encode(MULTISTREAM_HEADER))
     }
     socket.onmessage = () => {
       const answeredMs = elapsed()
+      roundTripMs = answeredMs - openedMs!
+      isWaiting = false
       socket.onmessage = null
       clearTimeout(timer)
       timer = setTimeout(() => finish('open', answeredMs), HOLD_MS)
     }
-    socket.onerror = socket.onclose = () => finish(hasOpened ? 'cut' : 'refused', elapsed())
+    socket.onerror = socket.onclose = () => finish(openedMs === null ? 'refused' : 'cut', elapsed())
   })
 }

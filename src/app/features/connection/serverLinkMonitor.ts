@@ -1,5 +1,4 @@
 import type { Transport } from '#bridge/views/network'
-import type { LinkProblem } from './diagnoseServerLink'
 import type { ServerLink } from './serverLink.svelte'
 
 /** How long a node may be without its server before the cause is sought. A dial takes less. */
@@ -13,7 +12,7 @@ const MAX_CUT_LINKS = 3
 
 /** Follows a node's link to its server, and finds the cause while that link is missing. */
 export class ServerLinkMonitor {
-  readonly #diagnose: () => Promise<LinkProblem | null>
+  readonly #diagnose: () => Promise<ServerLink['problem']>
   #linkedAt: number | null = null
   #cutLinks = 0
   #problem: ServerLink['problem'] = 'connecting'
@@ -22,10 +21,13 @@ export class ServerLinkMonitor {
   /** Counts the links so far, so that a diagnosis from before the latest one is discarded. */
   #links = 0
   /** The previous diagnosis since the link was lost, or undefined if there is none. */
-  #previous: LinkProblem | null | undefined
+  #previous: ServerLink['problem'] | undefined
 
-  /** @param diagnose resolves to null if a WebSocket to the server works; must not reject */
-  constructor(diagnose: () => Promise<LinkProblem | null>) {
+  /**
+   * @param diagnose resolves to null if a WebSocket to the server works, or to `connecting` if it is
+   *   so slow that the node may need longer; must not reject
+   */
+  constructor(diagnose: () => Promise<ServerLink['problem']>) {
     this.#diagnose = diagnose
   }
 

@@ -17,9 +17,10 @@ export function watchServerLink(tab: TabNode): () => void {
   // A page that has been hidden from the start has not received the node's list of relays.
   const relays = (): readonly string[] =>
     tab.view.info?.relays.map(({ address }) => address) ?? tab.server?.relays ?? []
-  const monitor = new ServerLinkMonitor(
-    async () => (await diagnoseServerLink(relays(), declaredServer().folder.href))?.problem ?? null
-  )
+  const monitor = new ServerLinkMonitor(async () => {
+    const diagnosis = await diagnoseServerLink(relays(), declaredServer().folder.href)
+    return diagnosis?.problem ?? (diagnosis?.slowRoundTripMs === undefined ? null : 'connecting')
+  })
   let timer: ReturnType<typeof setTimeout> | undefined
   let isStopped = false
   async function sample(): Promise<void> {

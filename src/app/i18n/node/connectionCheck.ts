@@ -37,6 +37,10 @@ export const checkText = {
       result: 'works',
       cause: `The live connection to ${host} answered in ${ms} ms and stayed open.`
     }),
+    slow: (host: string, roundTripMs: number) => ({
+      result: 'works',
+      cause: `The live connection to ${host} stayed open, but a message took ${(roundTripMs / 1000).toFixed(1)} s there and back. The network or the server is slow, so joining can take a minute.`
+    }),
     unused: {
       result: 'not needed',
       cause: 'This page knows no server, so only tabs of this browser can connect to each other.',

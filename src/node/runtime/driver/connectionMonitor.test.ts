@@ -9,6 +9,8 @@ function watched() {
     peers: [] as { publicKey: string | null; light: boolean; failures: number }[],
     relay: { address: '', state: 'failed', error: null } as NetworkInfo['relays'][number],
     answer: 'same-room' as ServerAnswer,
+    /** How long the server takes to answer. */
+    answerMs: 0,
     news: [] as string[]
   }
   const monitor = new ConnectionMonitor(
@@ -21,7 +23,13 @@ function watched() {
         if (isNews) world.news.push(state)
       }
     },
-    { ask: async () => world.answer, stop: () => undefined }
+    {
+      ask: async () => {
+        world.now += world.answerMs
+        return world.answer
+      },
+      stop: () => undefined
+    }
   )
   const stateAfter = async (seconds: number) => {
     for (let i = 0; i < seconds; i++) {
@@ -56,6 +64,14 @@ it('says nothing about a dial that takes a few seconds', async () => {
   world.peers = [server()]
   expect(await stateAfter(1)).toBe('connected')
   expect(world.news).toEqual([])
+})
+
+it('gives a slow link the time to connect, and still reports one that blocks WebSockets', async () => {
+  const { world, stateAfter } = watched()
+  world.answerMs = 3000
+  while (world.now < 45_000) expect(await stateAfter(1)).toBe('connecting')
+  expect(await stateAfter(30)).toBe('websocket-blocked')
+  expect(world.news).toEqual(['websocket-blocked'])
 })
 
 it('does not count light nodes, or peers that have not identified themselves', async () => {

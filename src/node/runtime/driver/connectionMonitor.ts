@@ -12,6 +12,13 @@ const GRACE_MS = 2000
 const PROBE_INTERVAL_MS = 5000
 /** How often in a row the server must answer before its link is blamed. After a restart, a dial can take seconds. */
 const PROBES_BEFORE_BLAME = 3
+/**
+ * On a slow link, the link is not blamed until this many round trips have passed as well. They cover a
+ * first dial that runs out of time, a second with TLS, and the greetings that follow.
+ */
+const CONNECT_ROUND_TRIPS = 20
+/** A probe that takes longer than the slowest Wi-Fi's round trip has waited for something else. */
+const MAX_ROUND_TRIP_MS = 3000
 /** A peer counts as silent after this many failed requests in a row, with no new final block in between. */
 const SILENT_AFTER_FAILURES = 3
 
@@ -56,6 +63,8 @@ export class ConnectionMonitor {
   #probeAt: number | null = null
   #isProbing = false
   #answersInARow = 0
+  /** When the first of those answers came, and how long the slowest took. */
+  #answering = { since: 0, roundTripMs: 0 }
   #height = 0
   /** The failed requests from before the latest final block. */
   #excusedFailures = 0
@@ -121,11 +130,25 @@ export class ConnectionMonitor {
   async #diagnose(probe: ServerProbe): Promise<void> {
     const period = this.#period
     this.#isProbing = true
+    const askedAt = this.node.now()
     const answer = await probe.ask()
     this.#isProbing = false
     if (answer === null || period !== this.#period) return
     this.#probeAt = this.node.now() + PROBE_INTERVAL_MS
+    this.#noteRoundTrip(this.node.now() - askedAt)
     this.#enter(this.#stateAfter(answer))
+  }
+
+  #noteRoundTrip(elapsedMs: number): void {
+    const earlier = this.#answersInARow === 0 ? { since: this.node.now(), roundTripMs: 0 } : this.#answering
+    const roundTripMs = Math.max(earlier.roundTripMs, Math.min(elapsedMs, MAX_ROUND_TRIP_MS))
+    this.#answering = { since: earlier.since, roundTripMs }
+  }
+
+  /** Whether the link is so slow that a node may still be connecting over it. */
+  get #needsMoreTime(): boolean {
+    const { since, roundTripMs } = this.#answering
+    return Math.abs(this.node.now() - since) < CONNECT_ROUND_TRIPS * roundTripMs
   }
 
   #stateAfter(answer: ServerAnswer): State {
@@ -134,6 +157,7 @@ export class ConnectionMonitor {
     const relays = this.node.relays()
     if (relays.some(({ error }) => error?.startsWith('the server is full'))) return 'server-full'
     if (this.#answersInARow < PROBES_BEFORE_BLAME) return this.#state === 'room-replaced' ? 'connecting' : this.#state
+    if (this.#needsMoreTime && this.#state !== 'websocket-blocked') return 'connecting'
     return relays.some(({ state }) => state === 'connected') ? 'server-silent' : 'websocket-blocked'
   }
 

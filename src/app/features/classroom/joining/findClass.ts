@@ -4,8 +4,10 @@ import { checkDisplayName } from '#core/text/displayName'
 import { declaredServer } from '#app/session/declaredServer'
 import { askClass } from '../classTransport'
 
-/** A phone's node waits for this request before it starts, so the timeout is short. */
+/** A node waits for this request before it starts, and on a static host nobody may answer, so the timeout is short. */
 const REQUEST_TIMEOUT_MS = 5000
+/** The page's own server always answers, but a new connection with TLS takes 9 to 12 s on slow Wi-Fi. */
+const SERVER_TIMEOUT_MS = 15_000
 
 /** The most UTF-16 units of a name that fit in a URL, where each can take nine characters. */
 const MAX_QUERY_UNITS = 200
@@ -16,12 +18,13 @@ const MAX_QUERY_UNITS = 200
  */
 export async function findClass(typed = ''): Promise<ClassUpdate | null> {
   // A default room's class belongs to another origin, so no host would answer.
-  if (declaredServer().kind === 'default-room') return null
+  const { kind } = declaredServer()
+  if (kind === 'default-room') return null
   const checked = checkDisplayName(typed)
   const name = checked.ok ? checked.value.slice(0, MAX_QUERY_UNITS) : ''
   const reply = await askClass(
     { ask: 'board', since: 0, isProjector: false, brief: true, name },
-    REQUEST_TIMEOUT_MS
+    kind === 'own' ? SERVER_TIMEOUT_MS : REQUEST_TIMEOUT_MS
   ).catch(() => null)
   return reply?.status === 200 ? (reply.body as ClassUpdate) : null
 }

@@ -35,13 +35,21 @@ const DISCOVERY_INTERVAL_MS = 5000
 const STARTUP_RETRY_MS = 50
 /** A request that gets no reply within this time is retried. */
 const REQUEST_TIMEOUT_MS = 8000
+/** The retry needs a new connection, which with TLS takes 9 to 12 s on slow Wi-Fi. */
+const RETRY_TIMEOUT_MS = 15_000
+
+let hasTimedOut = false
 
 /**
  * Sends a request. A server that is still starting returns a 5xx status, which is treated as no
  * reply.
  */
 async function request(call: ClassCall): Promise<ClassReply> {
-  const reply = await askClass(call, REQUEST_TIMEOUT_MS)
+  const reply = await askClass(call, hasTimedOut ? RETRY_TIMEOUT_MS : REQUEST_TIMEOUT_MS).catch((error: unknown) => {
+    hasTimedOut = (error as Error).name === 'TimeoutError'
+    throw error
+  })
+  hasTimedOut = false
   if (reply.status >= 500) throw new Error(`the class server responded with status ${reply.status}`)
   return reply
 }
