@@ -50,7 +50,10 @@ export interface SharedNode {
    * await node.until(status => status.finalHeight >= 10)
    */
   until(condition: (status: Status) => boolean): Promise<Status>
-  /** Waits until the node has caught up with the newest final block that its peers show, by default for 30 s. */
+  /**
+   * Waits until the node has caught up with the newest final block that its peers show, by default for 30 s.
+   * Neither that time nor the 15 s of other calls run out while the node is still connecting over a slow link.
+   */
   waitUntilCurrent(options?: NodeWaitOptions): Promise<ApiResult<Status>>
   /**
    * Returns an agent's balance, nonce, status, personality and reputation at the latest final block. It

@@ -19,6 +19,7 @@ import { adoptionsOf, missingFrom, pendingOnlyIn, receiptsFrom } from './journal
 import { randomId } from './outboxStore'
 import type { OutboxEntry, OutboxStore } from './outboxStore'
 import { PrivateOutboxStore } from './privateStore'
+import { startConnectingTimeout } from '../connectingTimeout'
 import { needsRegistration, REGISTRATION_TIMEOUT_MS } from './registrationWait'
 import { OutboxReplica } from './replica'
 import { OutboxSigner } from './signer'
@@ -118,7 +119,9 @@ export class Outbox<Run extends SendingNode = SendingNode> {
     const isReady = !this.#signer.isKeyShared && !needsRegistration(status)
     if (isIdle && isReady) return run.submit(intent)
     const timeoutMs = this.#earlierRun === null ? REGISTRATION_TIMEOUT_MS : EarlierRun.timeoutMs(status)
-    const answer = this.#submissions.add(this.#newEntry(null), intent, timeoutMs)
+    const answer = this.#submissions.add(this.#newEntry(null), intent, onTimeout =>
+      startConnectingTimeout(() => run.status(), timeoutMs, onTimeout)
+    )
     void this.refresh()
     return answer
   }

@@ -37,18 +37,25 @@ export class WaitingSubmissions {
     return this.#waiting.size === 0
   }
 
-  /** @returns the answer */
-  async add(entry: OutboxEntry, intent: TransactionIntent, timeoutMs: number): Promise<ApiResult<Submission>> {
+  /**
+   * @param startTimeout starts the wait for the node to become ready, and returns a function that cancels it
+   * @returns the answer
+   */
+  async add(
+    entry: OutboxEntry,
+    intent: TransactionIntent,
+    startTimeout: (onTimeout: () => void) => () => void
+  ): Promise<ApiResult<Submission>> {
     if (this.#waiting.size >= MAX_WAITING_SUBMISSIONS) return BUSY
     const copy = copyArgument('submit', intent)
     if (!copy.ok) return copy
     return new Promise(resolve => {
-      const timer = setTimeout(() => {
+      const cancelTimeout = startTimeout(() => {
         submission.isOverdue = true
         this.onOverdue()
-      }, timeoutMs)
+      })
       const answer: WaitingSubmission['answer'] = result => {
-        clearTimeout(timer)
+        cancelTimeout()
         this.#waiting.delete(submission)
         resolve(result)
       }
