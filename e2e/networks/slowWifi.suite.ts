@@ -1,4 +1,7 @@
-/** A lesson on Wi-Fi that delays every packet by 200 to 1,500 ms and loses 3 % of them, with default settings. */
+/**
+ * A class with default settings on Wi-Fi that delays every packet by 200 to 1,500 ms, from the phones' first request
+ * on. During the lesson it also loses 3 % of them.
+ */
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { appIn } from '../support/apps'
@@ -55,7 +58,6 @@ it(
   'holds a question, an application and a split, and everyone ends with their answers and the same picture',
   () =>
     reported('slow-wifi', async () => {
-      room.wifi.slowDown()
       // A connection and a request make four trips of at least 200 ms each. curl exits with 28 when it gives up.
       await expect(room.students[0].host.get(`${LAPTOP_URL}healthz`, '--max-time', '0.7')).rejects.toMatchObject({
         code: 28

@@ -2,7 +2,6 @@
 import { fileURLToPath } from 'node:url'
 import { waitFor } from '../../support/wait'
 import { Host } from './host'
-import type { Program } from './host'
 
 const SLOW_RADIO = fileURLToPath(new URL('slowRadio.mjs', import.meta.url))
 /** Each slow radio uses three UDP ports of the router, from here upwards. */
@@ -12,7 +11,6 @@ const RADIO_START_MS = 20_000
 export class Lan {
   readonly #router = new Host()
   readonly #ports = new Map<Host, string>()
-  readonly #radios: Program[] = []
 
   /** @param subnet the first three bytes of a /24 network, in which the router is number 1 */
   constructor(private subnet = '192.168.50') {
@@ -30,13 +28,12 @@ export class Lan {
     return host
   }
 
-  /** Like `add`, but all of the host's frames pass through a program that `slowDown` can tell to delay them. */
+  /** Like `add`, but with a delay. A packet between two hosts with slow radios takes 200 to 1,500 ms. */
   async addWithSlowRadio(number: number, host = new Host()): Promise<Host> {
     const router = this.#router
     const [port, adapter] = [`port${number}`, `air${number}`]
     const udpPort = FIRST_RADIO_PORT + 3 * number
     const radio = router.start(process.execPath, SLOW_RADIO, String(udpPort))
-    this.#radios.push(radio)
     for (const [index, name] of [port, adapter].entries()) {
       const udp = `UDP-DATAGRAM:127.0.0.1:${udpPort},bind=127.0.0.1:${udpPort + 1 + index}`
       router.start('socat', `TUN,tun-type=tap,tun-name=${name},iff-no-pi`, udp)
@@ -49,11 +46,6 @@ export class Lan {
     host.ip('link set wlan0 up')
     this.#assignAddress(host)
     return host
-  }
-
-  /** From now on, a packet between two hosts with slow radios takes 200 to 1,500 ms. */
-  slowDown(): void {
-    for (const radio of this.#radios) radio.signal('SIGUSR2')
   }
 
   #assignAddress(host: Host): void {

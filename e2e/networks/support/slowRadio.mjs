@@ -3,8 +3,7 @@
  * Passes Ethernet frames between two UDP ports of the loopback address, late and in order. It stands in for the
  * kernel's netem, which many containers and virtual machines lack.
  *
- * Usage: node slowRadio.mjs PORT. The two ends send from PORT + 1 and PORT + 2. Frames pass at once until the process
- * gets SIGUSR2, and from then on take `DELAY_MS`.
+ * Usage: node slowRadio.mjs PORT. The two ends send from PORT + 1 and PORT + 2. Each frame takes `DELAY_MS`.
  */
 import { createSocket } from 'node:dgram'
 
@@ -13,20 +12,18 @@ const DELAY_MS = { min: 100, max: 750 }
 
 const port = Number(process.argv[2])
 const socket = createSocket('udp4')
-let isSlow = false
 
 /** @param {number} to */
 function laneTo(to) {
   let previous = Promise.resolve()
   /** @param {Buffer} frame */
   return frame => {
-    const delayMs = isSlow ? DELAY_MS.min + Math.random() * (DELAY_MS.max - DELAY_MS.min) : 0
-    const due = isSlow ? new Promise(resolve => void setTimeout(resolve, delayMs)) : null
+    const delayMs = DELAY_MS.min + Math.random() * (DELAY_MS.max - DELAY_MS.min)
+    const due = new Promise(resolve => void setTimeout(resolve, delayMs))
     previous = Promise.all([previous, due]).then(() => socket.send(frame, to, '127.0.0.1'))
   }
 }
 
 const [toFirst, toSecond] = [laneTo(port + 1), laneTo(port + 2)]
 socket.on('message', (frame, sender) => (sender.port === port + 1 ? toSecond(frame) : toFirst(frame)))
-process.on('SIGUSR2', () => (isSlow = true))
 socket.bind(port, '127.0.0.1', () => process.stdout.write('listening\n'))
