@@ -3,9 +3,9 @@ import type { Page } from 'playwright-core'
 import { expect, it, onTestFinished } from 'vitest'
 import { unreliableProxy } from '../server/testing/unreliableProxy'
 import { sharedBrowser } from './support/chromium'
-import { PHONE, press } from './support/classroom'
+import { PHONE } from './support/classroom'
 import { joinTab, status, waitForStatus } from './support/node'
-import { showTab } from './support/page'
+import { showScreen, showTab } from './support/page'
 import { startServer } from './support/server'
 
 const DELAY_MS = 1400
@@ -35,15 +35,17 @@ it('reconnects a tab, says only that it is connecting, and passes the connection
   await showTab(page)
   await page.getByRole('heading', { name: 'No problem found.' }).waitFor()
   await waitForStatus(page, 'the node to be current', ({ isCurrent }) => isCurrent, RETURN_MS)
+  await showScreen(page, '#/')
   const banners = await recordBanners(page)
 
   proxy.delayMs = DELAY_MS
   proxy.dropConnections()
   await page.locator('.banner').getByText('Connecting to the server.').waitFor()
   const { finalHeight } = await status(page)
-  await press(page, 'Check again')
   await waitForStatus(page, 'the node to be back', now => now.isCurrent && now.finalHeight > finalHeight, RETURN_MS)
+  expect((await banners()).join('\n')).not.toMatch(/cannot connect|firewall|does not answer|is missing|Invite/)
+
+  await showScreen(page, '#/check')
   await page.getByText('The network or the server is slow').waitFor()
   await page.getByRole('heading', { name: 'No problem found.' }).waitFor()
-  expect((await banners()).join('\n')).not.toMatch(/cannot connect|firewall|does not answer|alone|Invite/)
 })
