@@ -1,7 +1,7 @@
 /** Tests a phone whose link takes 1.4 s each way and blocks nothing, so that nothing may be blamed. */
 import type { Page } from 'playwright-core'
 import { expect, it, onTestFinished } from 'vitest'
-import { unreliableProxy } from '../server/testing/unreliableProxy'
+import { slowProxy } from '#scripts/test/slowProxy.mjs'
 import { sharedBrowser } from './support/chromium'
 import { PHONE } from './support/classroom'
 import { joinTab, status, waitForStatus } from './support/node'
@@ -26,7 +26,7 @@ async function recordBanners(page: Page): Promise<() => Promise<string[]>> {
 it('reconnects a tab, says only that it is connecting, and passes the connection check', async () => {
   const server = await startServer({ intervalMs: 2000 })
   onTestFinished(() => server.stop())
-  const proxy = await unreliableProxy(server.port)
+  const proxy = await slowProxy(server.port, 0)
   const context = await (
     await sharedBrowser()
   ).newContext({ ...PHONE, reducedMotion: 'reduce', serviceWorkers: 'block' })

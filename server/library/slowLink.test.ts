@@ -3,9 +3,9 @@
  * @module-tag slow
  */
 import { expect, it, onTestFinished } from 'vitest'
+import { slowProxy } from '#scripts/test/slowProxy.mjs'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'
 import { testnet } from '../testing/testnet'
-import { unreliableProxy } from '../testing/unreliableProxy'
 import { startNode } from './library'
 import type { NodeOptions, RunningNode } from './library'
 
@@ -14,8 +14,7 @@ const SLOW_TEST = { timeout: scaledTimeout(240_000) }
 const DELAYS_MS = [850, 1500]
 
 async function joinThrough(port: number, role: 'full' | 'light', delayMs: number) {
-  const proxy = await unreliableProxy(port)
-  proxy.delayMs = delayMs
+  const proxy = await slowProxy(port, delayMs)
   const node: RunningNode = await startNode({ join: proxy.url, role } as NodeOptions)
   onTestFinished(() => node.stop())
   return { proxy, node }
@@ -34,7 +33,10 @@ it('lets full nodes vote and light nodes read, and brings them back after a cut'
     const { proxy, node } = await joinThrough(net.port, role, delayMs)
     await expectToConnect(node)
     expect(await node.account(net.accounts[0].publicKey)).toMatchObject({ ok: true })
-    if (role === 'full') return void (await node.until(({ validator }) => validator))
+    if (role === 'full') {
+      await node.until(({ validator }) => validator)
+      return
+    }
 
     proxy.dropConnections()
     await node.until(({ connection }) => connection?.state !== 'connected')

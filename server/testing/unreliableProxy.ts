@@ -1,8 +1,7 @@
-/** A TCP proxy on loopback, through which a test makes a server's connections slow or fail. */
+/** A TCP proxy on loopback, through which a test makes a server's connections fail. */
 import { once } from 'node:events'
 import { connect, createServer } from 'node:net'
 import type { AddressInfo, Socket } from 'node:net'
-import { setTimeout as sleep } from 'node:timers/promises'
 import { onTestFinished } from 'vitest'
 
 export interface UnreliableProxy {
@@ -11,8 +10,6 @@ export interface UnreliableProxy {
   target: number
   /** `silent` discards all data, and tells neither end that the other has closed. */
   mode: 'working' | 'no-websockets' | 'silent'
-  /** How long data takes in each direction. A new connection first waits one round trip, as for TCP's handshake. */
-  delayMs: number
   /** The number of WebSocket handshakes that clients have begun. */
   upgrades: number
   /** The `name:password` without which it answers 401, or null. */
@@ -25,31 +22,20 @@ function lacksPassword(data: Buffer, password: string | null): boolean {
   return password !== null && /^(?:GET|POST) \//.test(head) && !head.includes(Buffer.from(password).toString('base64'))
 }
 
-/** Returns a function that runs each step after `delayMs()`, in order, and counts from `openAt` at the earliest. */
-function delayLine(delayMs: () => number, openAt: number): (step: () => unknown) => void {
-  let previous: Promise<unknown> = Promise.resolve()
-  return step => {
-    const waitMs = Math.max(0, openAt - performance.now()) + delayMs()
-    const due = waitMs > 0 ? sleep(waitMs, undefined, { ref: false }) : null
-    previous = Promise.all([previous, due]).then(step)
-  }
-}
-
 /** Starts a proxy that ends with the test. */
 export async function unreliableProxy(target: number): Promise<UnreliableProxy> {
   const sockets = new Set<Socket>()
   const forward = (from: Socket, to: Socket): void => {
-    const later = delayLine(() => proxy.delayMs, performance.now() + 2 * proxy.delayMs)
     sockets.add(from)
     from.on('error', () => undefined)
-    from.on('end', () => proxy.mode === 'silent' || later(() => to.end()))
-    from.on('close', () => proxy.mode === 'silent' || later(() => to.end()))
+    from.on('end', () => proxy.mode === 'silent' || to.end())
+    from.on('close', () => proxy.mode === 'silent' || to.end())
     from.on('data', (data: Buffer) => {
       const isUpgrade = /^GET [^]*\r\nupgrade: websocket/i.test(data.toString('latin1', 0, 1024))
       if (isUpgrade) proxy.upgrades++
       if (lacksPassword(data, proxy.password)) from.end('HTTP/1.1 401 Unauthorized\r\ncontent-length: 0\r\n\r\n')
       else if (isUpgrade && proxy.mode === 'no-websockets') from.end('HTTP/1.1 400 Bad Request\r\n\r\n')
-      else if (proxy.mode !== 'silent') later(() => to.write(data))
+      else if (proxy.mode !== 'silent') to.write(data)
     })
   }
   const listener = createServer({ allowHalfOpen: true }, client => {
@@ -62,7 +48,6 @@ export async function unreliableProxy(target: number): Promise<UnreliableProxy> 
     url: `http://127.0.0.1:${(listener.address() as AddressInfo).port}`,
     target,
     mode: 'working',
-    delayMs: 0,
     upgrades: 0,
     password: null,
     dropConnections: () => {
