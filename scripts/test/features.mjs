@@ -47,9 +47,9 @@ export const FEATURES = {
   },
   network: {
     sources: ['src/platform/libp2p/', 'src/platform/browser/rtc', 'src/node/network/', 'src/tab/network/'],
-    specs: ['network', 'iceServers', 'debugLog', 'backgroundTab']
+    specs: ['network', 'iceServers', 'debugLog', 'backgroundTab', 'slowLink']
   },
-  connection: { sources: [`${PAGE}/connection/`], specs: ['connectionCheck', 'returning', 'newerRoom'] },
+  connection: { sources: [`${PAGE}/connection/`], specs: ['connectionCheck', 'returning', 'newerRoom', 'slowLink'] },
   storage: {
     sources: ['src/node/storage/', 'src/node/runtime/storage/', 'src/platform/browser/', 'src/tab/storage/'],
     specs: ['storage', 'released', 'severalTabs', 'storageAtStart']

@@ -5,6 +5,8 @@ import { followChannel } from './app/followChannel'
 import type { FollowChannel } from './app/followChannel'
 import { openApp } from './app/openApp'
 import type { AppWatcher } from './app/openApp'
+import { isConnecting } from './connectingTimeout'
+import { STOPPED } from './failures'
 import type { NodeListeners } from './nodeListeners'
 import type { HandleHost, NodeCalls, NodeFeed } from './nodeSource'
 import { Outbox } from './outbox/outbox'
@@ -14,7 +16,7 @@ import { paymentStream } from './paymentStream'
 import { ReadQueue } from './readQueue'
 import { roomLoss } from './roomLoss'
 import type { SharedNode } from './runningNode'
-import { waitFor, waitForTransaction, waitUntilCurrent } from './waits'
+import { waitFor, waitForTransaction, waitUntilCurrent, waitWhileConnecting } from './waits'
 
 /** How long a read of the state waits for a full node to catch up. A light node waits as long for a peer. */
 const CATCH_UP_TIMEOUT_MS = 15_000
@@ -61,9 +63,11 @@ export function sharedMethods<Run extends NodeFeed & NodeCalls>(
     const status = current().status()
     // A testnet's validator has no server, and a test that partitions it wants to see what it holds.
     if (status.isCurrent || status.connection === null) return read(call)
+    // A light node's lookup would run out of time before a slow link is up.
+    if (status.role === 'light' && isConnecting(status) && !(await waitWhileConnecting(listeners))) return STOPPED
     // A light node gets each value from a peer, so it has no old one to give.
     if (status.role === 'light') return roomLoss(status) ?? read(call)
-    const ready = await waitUntilCurrent(listeners, { timeoutMs: CATCH_UP_TIMEOUT_MS })
+    const ready = await waitUntilCurrent(listeners, {}, CATCH_UP_TIMEOUT_MS)
     if (ready.ok) return read(call)
     return ready.code === 'timeout' ? { ...ready, code: 'not-current' } : ready
   }

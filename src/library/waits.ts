@@ -3,6 +3,7 @@ import type { ApiFailure, ApiResult } from '#bridge/apiResult'
 import type { FinalTransaction, TransactionStatus } from '#bridge/chain/lookups'
 import type { Status } from '#bridge/views/status'
 import type { Update } from '#bridge/views/update'
+import { isConnecting, MAX_CONNECTING_MS, startConnectingTimeout } from './connectingTimeout'
 import { badOption, STOPPED } from './failures'
 import type { NodeListeners } from './nodeListeners'
 import type { NodeFeed } from './nodeSource'
@@ -29,6 +30,9 @@ export function lastingFailure(status: Status): ApiFailure | null {
   return { ok: false, code: 'diverged', message }
 }
 
+/** `defaultMs` applies if the caller gives no timeout. It allows for the time that the node takes to connect. */
+type Deadline = NodeWaitOptions & { defaultMs?: number }
+
 function causeOfDelay({ connection, isCurrent, stalledSince, finalHeight }: Status): string {
   if (connection !== null && connection.state !== 'connected') return connection.message
   if (!isCurrent) return `The node is catching up, and has reached block #${finalHeight}.`
@@ -42,9 +46,10 @@ function causeOfDelay({ connection, isCurrent, stalledSince, finalHeight }: Stat
 export async function withDeadline<Run extends NodeFeed, T>(
   listeners: NodeListeners<Run>,
   work: (run: Run) => Promise<ApiResult<T>>,
-  { timeoutMs = Infinity, signal }: NodeWaitOptions,
+  { timeoutMs: givenMs, signal, defaultMs }: Deadline,
   late = ''
 ): Promise<ApiResult<T>> {
+  const timeoutMs = givenMs === undefined ? Infinity : givenMs
   if (typeof timeoutMs !== 'number' || !(timeoutMs >= 0)) return badOption('timeoutMs', 'a number from 0 up', timeoutMs)
   if (signal !== undefined && typeof (signal as Partial<typeof signal> | null)?.addEventListener !== 'function')
     return badOption('signal', 'an AbortSignal', signal)
@@ -59,11 +64,16 @@ export async function withDeadline<Run extends NodeFeed, T>(
     giveUp({ ok: false, code: 'timeout', message: `${late} ${cause}`.trim() })
   }
   const timer = timeoutMs > MAX_TIMER_MS ? undefined : setTimeout(onTimeout, timeoutMs)
+  const cancelDefault =
+    givenMs === undefined && defaultMs !== undefined
+      ? startConnectingTimeout(() => (listeners.run ?? first).status(), defaultMs, onTimeout)
+      : undefined
   signal?.addEventListener('abort', onAbort)
   try {
     return await Promise.race([work(first), givenUp])
   } finally {
     clearTimeout(timer)
+    cancelDefault?.()
     signal?.removeEventListener('abort', onAbort)
   }
 }
@@ -72,7 +82,7 @@ export async function withDeadline<Run extends NodeFeed, T>(
 export async function waitFor<Run extends NodeFeed, T>(
   listeners: NodeListeners<Run>,
   check: (status: Status, run: Run) => ApiResult<T> | null | Promise<ApiResult<T> | null>,
-  options: NodeWaitOptions,
+  options: Deadline,
   late = ''
 ): Promise<ApiResult<T>> {
   let unsubscribe = (): void => undefined
@@ -92,12 +102,19 @@ export async function waitFor<Run extends NodeFeed, T>(
   return withDeadline(listeners, work, options, late).finally(() => unsubscribe())
 }
 
+/** Waits until the node has connected, or knows why it cannot. Resolves to false if it has stopped. */
+export async function waitWhileConnecting<Run extends NodeFeed>(listeners: NodeListeners<Run>): Promise<boolean> {
+  const check = (status: Status): ApiResult<null> | null => (isConnecting(status) ? null : { ok: true, value: null })
+  return (await waitFor(listeners, check, { timeoutMs: MAX_CONNECTING_MS })) !== STOPPED
+}
+
 export function waitUntilCurrent<Run extends NodeFeed>(
   listeners: NodeListeners<Run>,
-  { timeoutMs = CURRENT_TIMEOUT_MS, signal }: NodeWaitOptions
+  { timeoutMs, signal }: NodeWaitOptions,
+  defaultMs = CURRENT_TIMEOUT_MS
 ): Promise<ApiResult<Status>> {
   const check = (status: Status): ApiResult<Status> | null => (status.isCurrent ? { ok: true, value: status } : null)
-  return waitFor(listeners, check, { timeoutMs, signal }, 'The node is not current.')
+  return waitFor(listeners, check, { timeoutMs, signal, defaultMs }, 'The node is not current.')
 }
 
 export function waitForTransaction<Run extends NodeFeed>(

@@ -18,9 +18,9 @@ export const NO_SERVER: Bootstrap = { networkId: null, genesis: null, relays: []
 
 /**
  * Timeout for one request. A static host or a stopped server fails immediately, but a server that
- * is restoring its chain on a busy machine can take seconds to respond.
+ * is restoring its chain on a busy machine can take seconds to respond, and TLS on slow Wi-Fi 9 to 12 s.
  */
-const REQUEST_TIMEOUT_MS = 10_000
+const REQUEST_TIMEOUT_MS = 20_000
 /** Delay between retries. A server needs a few seconds to open its store. */
 const RETRY_DELAY_MS = 1000
 /**

@@ -91,6 +91,9 @@ export function conditionOf(input: ConditionInput): Condition {
     if (peers.length === 0) return { kind: 'connecting' }
   } else if (problem !== null && (peers.length === 0 || !SERVER_MAY_HAVE_STOPPED.has(problem)))
     return { kind: 'no-server-link', problem, isIsolated }
+  // Until a new link has carried the server's greeting, which takes seconds on slow Wi-Fi, its vote seems missing.
+  if (peers.length > 0 && peers.every(({ transport, publicKey }) => transport === 'websocket' && publicKey === null))
+    return { kind: 'connecting' }
   const behind = blocksBehind(status, peers)
   if (input.sleptMs > 0 && behind > 0) return { kind: 'asleep', sleptMs: input.sleptMs, behind }
   if (status.syncing !== null) return { kind: 'fetching', sync: status.syncing }

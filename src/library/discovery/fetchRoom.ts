@@ -13,8 +13,8 @@ import { networkIdOf } from '#core/crypto/signing'
 import { RULES_VERSION } from '#core/state/version'
 import { mayNeedPermission } from './browserRules'
 
-/** Timeout of one request. Even a server that is still starting responds immediately, with 503. */
-const REQUEST_TIMEOUT_MS = 10_000
+/** Timeout of one request. A starting server responds at once, with 503, but TLS on slow Wi-Fi takes 9 to 12 s. */
+const REQUEST_TIMEOUT_MS = 20_000
 /** The same for a request that may wait for a person to answer the browser's prompt. */
 const PERMISSION_TIMEOUT_MS = 120_000
 /** How long to keep retrying while the server is starting or its proxy cannot reach it, and the delay between attempts. */
