@@ -1,13 +1,13 @@
 /** Tests what the pages say while the server's disk is full, and that a page imports a server's backup. */
+import { execFileSync } from 'node:child_process'
 import { mkdtempSync, rmSync, truncateSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
 import { expect, it, onTestFinished } from 'vitest'
+import { programFile } from '#scripts/build/testPrograms.mjs'
 import { writeOldRoom } from '#scripts/test/fixtures/oldRoom'
-import { exportOrImport } from '#server/cli/backup/exportImport'
-import { readOptions } from '#server/cli/options/options'
-import { createSmallDisk, hasSmallDisks } from '#server/testing/smallDisk'
+import { createSmallDisk, hasSmallDisks } from '#scripts/test/fixtures/smallDisk'
 import { sharedBrowser } from './support/chromium'
 import { Classroom, FINAL_MS, PHONE } from './support/classroom'
 import { joinTab, serverStatus, waitForStatus } from './support/node'
@@ -75,7 +75,7 @@ it('a page imports the node from a backup that is larger than it could hold', as
   onTestFinished(() => rmSync(folder, { recursive: true }))
   const [data, file] = [join(folder, 'data'), join(folder, 'node.file')]
   const { height } = await writeOldRoom(data, { visitors: 0 })
-  await exportOrImport(readOptions(['--data', data, '--export', file], {}))
+  execFileSync(process.execPath, [await programFile('server'), '--data', data, '--export', file])
   // The page does not read the history, so zeros can stand for a year of it.
   truncateSync(file, 1_000_000_000)
   const server = await startServer()

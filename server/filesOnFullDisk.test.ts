@@ -28,7 +28,7 @@ import { recordToFile } from './node/recordingFile'
 import { adapter } from './testing/adapters'
 import { EVENTUALLY, printedErrors, startCommand, testDisk } from './testing/fullDisk'
 import { scratchFolder } from './testing/released'
-import { hasSmallDisks } from './testing/smallDisk'
+import { hasSmallDisks } from '#scripts/test/fixtures/smallDisk'
 import { testnet } from './testing/testnet'
 
 const PAGE_BYTES = 4096

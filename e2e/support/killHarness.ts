@@ -7,9 +7,7 @@
  * again with its old identity, unless its database was erased.
  */
 import type { BrowserContext, Page } from 'playwright-core'
-import { openLevelStore } from '#platform/server/levelStore'
-import { storeDirectory } from '#server/node/dataDirectory'
-import type { SmallDisk } from '#server/testing/smallDisk'
+import type { SmallDisk } from '#scripts/test/fixtures/smallDisk'
 import { fillQuota, inspectDatabase, freeQuota, wipeDatabase } from './database'
 import { crashTab } from './tabFaults'
 import { joinTab, serverStatus, status, waitForStatus } from './node'
@@ -171,8 +169,13 @@ export class KillHarness {
   /**
    * Fills the server's disk until its writes fail, frees it, and kills the server some blocks later. The
    * database is read before the restart, because the tabs would supply any blocks that it has lost.
+   * @param storedHeight reads the final height from a data folder
    */
-  async fillServerDisk(disk: SmallDisk, times: number): Promise<KillStats> {
+  async fillServerDisk(
+    disk: SmallDisk,
+    times: number,
+    storedHeight: (dataDir: string) => Promise<number>
+  ): Promise<KillStats> {
     let lost = 0
     const stats = await this.#repeat(times, async () => {
       const { dataDir, port, url } = this.server
@@ -185,9 +188,7 @@ export class KillHarness {
       // The newest final blocks may still be on their way to the disk.
       await waitFor('the room to continue', read, ({ finalHeight }) => finalHeight > required + 2, TIMEOUT_MS)
       await this.server.kill()
-      const store = await openLevelStore(storeDirectory(dataDir), null)
-      lost += Math.max(0, required - (await store.load())!.final.height)
-      await store.close()
+      lost += Math.max(0, required - (await storedHeight(dataDir)))
       const since = Date.now()
       this.server = await startServer({ port, dataDir })
       return since

@@ -9,7 +9,9 @@
  * ends the run early.
  */
 import { KillHarness, type KillStats } from '#e2e/support/killHarness'
-import { createSmallDisk, hasSmallDisks } from '#server/testing/smallDisk'
+import { createSmallDisk, hasSmallDisks } from '#scripts/test/fixtures/smallDisk'
+import { openLevelStore } from '#platform/server/levelStore'
+import { storeDirectory } from '#server/node/dataDirectory'
 import { parseFlags } from '../build/parseFlags.mjs'
 
 /** The size of the server's disk, which holds the chain of the longest run. */
@@ -43,6 +45,12 @@ if (fillsDisk && !hasSmallDisks()) {
   process.exit(2)
 }
 
+async function storedHeight(dataDir: string): Promise<number> {
+  const store = await openLevelStore(storeDirectory(dataDir), null)
+  const stored = await store.load().finally(() => store.close())
+  return stored?.final.height ?? 0
+}
+
 const disk = fillsDisk ? await createSmallDisk(DISK_MEGABYTES) : null
 const deadline = Date.now() + Number(values.minutes) * 60_000
 const harness = await KillHarness.open(Number(values.seed), disk?.path)
@@ -54,7 +62,7 @@ try {
     ['server killed', Number(values.servers), kills => harness.killServers(kills)],
     ['database erased', Number(values.wiped), kills => harness.wipeDatabases(kills)],
     ['quota used up', Number(values.full), times => harness.exhaustQuota(times)],
-    ['server disk full', Number(values['server-full']), times => harness.fillServerDisk(disk!, times)]
+    ['server disk full', Number(values['server-full']), times => harness.fillServerDisk(disk!, times, storedHeight)]
   ]
   console.log(
     'fault             kills  torn  lost finals  double votes    databases discarded  back at the tip slowest (s)'

@@ -16,7 +16,7 @@ import { waitFor } from '#e2e/support/wait'
 import { exportOrImport } from '#server/cli/backup/exportImport'
 import { readOptions } from '#server/cli/options/options'
 import { startNode } from '#server/library/library'
-import { createSmallDisk } from '#server/testing/smallDisk'
+import { createSmallDisk } from '#scripts/test/fixtures/smallDisk'
 import { parseFlags } from '../build/parseFlags.mjs'
 
 /** The disk holds two copies of the chain and its backup. */

@@ -8,7 +8,7 @@ import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'
 import { readOptions } from '../cli/options/options'
 import { POLL, serve } from '../testing/inProcessServer'
-import { createSmallDisk, hasSmallDisks } from '../testing/smallDisk'
+import { createSmallDisk, hasSmallDisks } from '#scripts/test/fixtures/smallDisk'
 
 let output = ''
 beforeEach(() => {

@@ -5,8 +5,8 @@ import { once } from 'node:events'
 import { fileURLToPath } from 'node:url'
 import { expect, onTestFinished, vi } from 'vitest'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'
-import { createSmallDisk } from './smallDisk'
-import type { SmallDisk } from './smallDisk'
+import { createSmallDisk } from '#scripts/test/fixtures/smallDisk'
+import type { SmallDisk } from '#scripts/test/fixtures/smallDisk'
 
 const COMMAND = fileURLToPath(new URL('../cli/command.ts', import.meta.url))
 

@@ -9,7 +9,7 @@ import { openNode } from '../node/openNode'
 import { startServer } from '../server'
 import { EVENTUALLY, printedErrors, testDisk } from '../testing/fullDisk'
 import { scratchFolder } from '../testing/released'
-import { hasSmallDisks } from '../testing/smallDisk'
+import { hasSmallDisks } from '#scripts/test/fixtures/smallDisk'
 import { openServerPlots } from './plotThread'
 import { ensurePlots } from './plotTotal'
 

@@ -4,18 +4,15 @@ import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, wri
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
-import { VerificationCache } from '#core/crypto/verificationCache'
-import { createAsyncVerifier } from '#core/crypto/verifier'
 import { decodeTrusted } from '#core/encoding/codec'
 import { Block } from '#core/schema'
 import { EMPTY_BATCH } from '#node/ports'
-import { readNodeFile } from '#node/runtime/storage/nodeFile'
 import { writeOldRoom } from '#scripts/test/fixtures/oldRoom'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'
 import { startNode } from '../../library/library'
 import { withStore } from '../../server'
 import { POLL, serve } from '../../testing/inProcessServer'
-import { createSmallDisk, hasSmallDisks } from '../../testing/smallDisk'
+import { createSmallDisk, hasSmallDisks } from '#scripts/test/fixtures/smallDisk'
 import { readOptions } from '../options/options'
 import { framed, readFrames } from './backupFile'
 import { exportOrImport } from './exportImport'
@@ -118,12 +115,6 @@ it('keeps the blocks on both sides of a gap, and names what the server lacked', 
   expect(await run('gaps', '--export', path('gaps.file'))).toContain(lack)
   expect(await run('gaps restored', '--import', path('gaps.file'))).toContain(lack)
   expect(await heightsIn('gaps restored')).toEqual([...range(10, 99), ...range(120, height)])
-})
-
-it('lets a tab import the node from a backup', async () => {
-  const verifier = createAsyncVerifier({ cache: new VerificationCache(), fast: null })
-  const read = await readNodeFile(new Uint8Array(readFileSync(backup)), null, verifier, Date.now())
-  expect(read).toMatchObject({ ok: true, value: { final: { height } } })
 })
 
 describe('a damaged backup is refused before anything is written', () => {

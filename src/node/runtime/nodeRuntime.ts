@@ -644,6 +644,9 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
    *   console
    */
   protected async parse(intent: TransactionIntent | undefined): Promise<ApiResult<Intent>> {
+    // A restart could discard final blocks, and would not help a node that cannot store its votes.
+    if (intent?.kind === 'reanchor' && !this.storeWriter.isHealthy)
+      return { ok: false, code: 'store-doubtful', message: this.storeWriter.status().message }
     return parseIntent(intent, requesterOf(this.#core))
   }
 
@@ -652,9 +655,6 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
   }
 
   override async submit(intent: TransactionIntent, by?: 'user' | 'agent'): Promise<ApiResult<{ id: string }>> {
-    // A restart could discard final blocks, and would not help a node that cannot store its votes.
-    if (!this.storeWriter.isHealthy && intent?.kind === 'reanchor')
-      return { ok: false, code: 'store-doubtful', message: this.storeWriter.status().message }
     const result = await super.submit(intent, by)
     // A user who leaves usually closes the tab next, so wait until a peer has the transaction.
     if (result.ok && intent.kind === 'leave') {

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import fc from 'fast-check'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { EMPTY_BATCH } from '#node/ports'
-import { createSmallDisk, hasSmallDisks } from '#server/testing/smallDisk'
+import { createSmallDisk, hasSmallDisks } from '#scripts/test/fixtures/smallDisk'
 import { openLevelStore } from './levelStore'
 import { watermarksInFolder } from './watermarkFiles'
 
@@ -60,7 +60,10 @@ describe.runIf(hasSmallDisks())('the LevelDB store on a disk that fills up', () 
     const property = fc.asyncProperty(fc.array(episode, { minLength: 2, maxLength: 5 }), async episodes => {
       const { disk, store, open, remove } = await setUp(128)
       let height = 0
-      const write = (size: number) => store.commit(blockAt(height + 1, size)).then(() => void height++)
+      const write = async (size: number) => {
+        await store.commit(blockAt(height + 1, size))
+        height++
+      }
       for (const { leftBytes, blockBytes, after } of episodes) {
         disk.fill(leftBytes)
         for (let failures = 0; failures < 3;)

@@ -4,6 +4,7 @@
  */
 import type { ImportedNode } from '#bridge/api'
 import type { ApiResult } from '#bridge/apiResult'
+import { BACKUP_NODE_START, backupNodeEnd } from '#bridge/backupLayout'
 import { checkPassphrase, SEAL_RANDOM_BYTES } from '#core/crypto/seal'
 import { VerificationCache } from '#core/crypto/verificationCache'
 import { createAsyncVerifier } from '#core/crypto/verifier'
@@ -97,12 +98,15 @@ export async function exportEarlierNetwork(networkId: string): Promise<ApiResult
   }
 }
 
+/** @param bytes a node file, or the start of a server's backup, whose history is then left out */
 export async function verifyNodeFile(bytes: Uint8Array, passphrase: string | null): Promise<ApiResult<NodeContents>> {
   const verifier = createAsyncVerifier({
     cache: new VerificationCache(),
     fast: await createWebCryptoFastVerifier(globalThis.crypto.subtle)
   })
-  const file = await readNodeFile(bytes, passphrase, verifier, Date.now())
+  const nodeEnd = backupNodeEnd(bytes)
+  const node = nodeEnd === null ? bytes : bytes.subarray(BACKUP_NODE_START, nodeEnd)
+  const file = await readNodeFile(node, passphrase, verifier, Date.now())
   return file.ok ? file : { ok: false, code: file.code, message: file.detail }
 }
 

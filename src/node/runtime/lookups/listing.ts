@@ -3,6 +3,7 @@
  * scripts.
  */
 import type { ApiResult } from '#bridge/apiResult'
+import type { AgentCharacter } from '#bridge/chain/lookups'
 import type { AgentView } from '#bridge/views/agents'
 import type { ListName, ListPage } from '#bridge/views/lists'
 import type { NodeSlices } from '#bridge/views/update'
@@ -61,22 +62,22 @@ const BAD_CURSOR = {
  */
 function agentPage(core: NodeCore, views: readonly AgentView[], after: string | null): ApiResult<ListPage> {
   const { state } = core.head()
-  const items: (AgentView & { nonce: number })[] = []
+  const agents: (AgentView & AgentCharacter & { nonce: number })[] = []
   let next: string | null = null
   // Any text is a valid cursor, and no key below its leading hex digits can follow it.
   const start = fromHex(/^(?:[0-9a-f]{2})*/.exec(after ?? '')![0])!
   for (const position of state?.positionsInKeyOrder(start) ?? []) {
     const view = views[position]!
     if (after !== null && view.publicKey <= after) continue
-    if (items.length === LIST_PAGE_SIZE) {
-      next = items.at(-1)!.publicKey
+    if (agents.length === LIST_PAGE_SIZE) {
+      next = agents.at(-1)!.publicKey
       break
     }
     // A client that signs transactions elsewhere needs the agent's next nonce.
     const record = state!.agentAt(position)
-    items.push({ ...view, ...agentCharacter(record), nonce: record.nonce })
+    agents.push({ ...view, ...agentCharacter(record), nonce: record.nonce })
   }
-  return { ok: true, value: { items, total: views.length, next } }
+  return { ok: true, value: { items: agents, total: views.length, next } }
 }
 
 /** @param describe applied only to the items of the page */

@@ -8,7 +8,6 @@
  * An import trusts nothing in the file. It checks states against their roots, replays the blocks,
  * and verifies the certificate of the last block.
  */
-import { BACKUP_NODE_START, backupNodeEnd } from '#bridge/backupLayout'
 import { concat, equalBytes, fromHex, fromUtf8, toHex, utf8 } from '#core/encoding/bytes'
 import { decode, encode } from '#core/encoding/codec'
 import { certificateChecks, checkCertificate, inspectCertificate } from '#core/consensus/certificates'
@@ -208,7 +207,6 @@ async function encodeKeyPart(
 
 /**
  * Parses and verifies a node file without writing anything.
- * @param fileBytes a node file, or the start of a server's backup, whose history is then left out
  * @param passphrase null if the user gave none
  * @returns the contents, or one of the errors `not-a-node-file`, `too-large`, `malformed`,
  *   `not-canonical`, `bad-genesis`, `needs-passphrase`, `wrong-passphrase`, `bad-key`, `bad-chain`
@@ -216,13 +214,11 @@ async function encodeKeyPart(
  *   last block has none)
  */
 export async function readNodeFile(
-  fileBytes: Uint8Array,
+  bytes: Uint8Array,
   passphrase: string | null,
   verifier: AsyncVerifier,
   now: number
 ): Promise<Result<NodeContents>> {
-  const nodeEnd = backupNodeEnd(fileBytes)
-  const bytes = nodeEnd === null ? fileBytes : fileBytes.subarray(BACKUP_NODE_START, nodeEnd)
   if (bytes.length > MAX_NODE_FILE_BYTES)
     return fail('too-large', `The file is larger than ${MAX_NODE_FILE_BYTES / 1024 / 1024} MiB.`)
   if (!equalBytes(bytes.subarray(0, MAGIC.length), MAGIC))
