@@ -22,7 +22,6 @@ const copy = new OfflineCopy(__BUILD__, {
  */
 async function install(): Promise<void> {
   // The browser looks for a new build by itself, even if the page no longer registers the worker.
-  // After a failed installation it keeps the old worker, and tries again at the next visit.
   if (worker.navigator.connection?.saveData === true) throw new Error('The user has asked to save data.')
   await copy.install()
 }

@@ -1,7 +1,7 @@
 import { afterEach, expect, it, vi } from 'vitest'
 import { newKey, signTransaction, startNode } from './library'
 
-const peer = vi.hoisted(() => ({ height: 0, listeners: new Set<() => void>() }))
+const peer = vi.hoisted(() => ({ height: 0, listeners: new Set<(update) => void>() }))
 
 vi.mock('../node/peer', () => ({
   openPeer: async () => ({
@@ -9,7 +9,7 @@ vi.mock('../node/peer', () => ({
       status: () => ({ finalHeight: peer.height }),
       subscribe(listener) {
         peer.listeners.add(listener)
-        listener()
+        listener({ slices: {} })
         return listener
       },
       unsubscribe: listener => peer.listeners.delete(listener)
@@ -36,7 +36,7 @@ it('until() leaves no listener behind, whether it resolves at once, resolves lat
   const later = node.until(({ finalHeight }) => finalHeight === 1)
   expect(peer.listeners.size).toBe(1)
   peer.height = 1
-  for (const listener of peer.listeners) listener()
+  for (const listener of peer.listeners) listener({ slices: {} })
   expect(await later).toEqual({ finalHeight: 1 })
   await expect(node.until(({ room }) => room.rules > 0)).rejects.toThrow(TypeError)
   expect(peer.listeners.size).toBe(0)
@@ -48,7 +48,7 @@ it('reports the error of a listener, and keeps the listener', async () => {
   node.subscribe(() => {
     throw new Error('a typo')
   })
-  for (const listener of peer.listeners) listener()
+  for (const listener of peer.listeners) listener({ slices: {} })
   expect(printed.mock.calls).toEqual(Array(2).fill([expect.stringContaining('a typo')]))
   await node.stop()
 })

@@ -27,14 +27,19 @@ export async function exportTo(store: NodeStore, command: ExportCommand, passphr
       `The room's state is larger than the ${MAX_NODE_FILE_BYTES / 1024 / 1024} MiB that an import accepts. Copy the data folder instead.`
     )
   const walk = walkFromSnapshot((await store.load())!)
-  const size = await writeBackup(file, omitsHistory ? node.value : framed(backupFrames(node.value, store, walk)))
+  const contents = omitsHistory || walk === null ? node.value : framed(backupFrames(node.value, store, walk))
+  const size = await writeBackup(file, contents)
+  const blocksNote =
+    walk === null
+      ? 'The file lacks the blocks before the newest snapshot, because this version cannot read the room. Export it with a newer one.'
+      : historyNote(walk)
   const keyNote = !withKey
     ? 'without its key'
     : passphrase === null
       ? 'with its key unencrypted: anyone who has the file can act as this agent'
       : 'with its key encrypted by the passphrase'
   const closedNote = withKey ? await closedHeightsNote(store) : ''
-  return `Exported the node to ${file} (${size} bytes), ${keyNote}. ${historyNote(walk)}${closedNote}`
+  return `Exported the node to ${file} (${size} bytes), ${keyNote}. ${blocksNote}${closedNote}`
 }
 
 function keyChoice(withKey: boolean, passphrase: string | null): KeyChoice {
@@ -42,9 +47,10 @@ function keyChoice(withKey: boolean, passphrase: string | null): KeyChoice {
   return passphrase === null ? { kind: 'plain' } : { kind: 'sealed', passphrase, random: sealRandom() }
 }
 
-function walkFromSnapshot({ blocks, genesis, snapshot }: Stored): HistoryWalk {
+/** @returns null if this version cannot read the genesis */
+function walkFromSnapshot({ blocks, genesis, snapshot }: Stored): HistoryWalk | null {
   const decoded = decodeGenesis(genesis)
-  if (!decoded.ok) throw new StartError(`The room in the data folder cannot be read: ${decoded.detail}.`)
+  if (!decoded.ok) return null
   const first = blocks.find(({ hash }) => hash === snapshot?.hash)
   return new HistoryWalk(networkIdOf(decoded.value), first)
 }

@@ -22,7 +22,12 @@ const path = (name: string) => join(folder, name)
 const options = (name: string, ...more: string[]) => readOptions(['--data', path(name), ...more], {})
 const run = (name: string, ...more: string[]) => exportOrImport(options(name, ...more))
 const heightsIn = (name: string) =>
-  withStore(options(name), async store => (await store.range(1, 256)).map(({ height }) => height))
+  withStore(options(name), async store => {
+    const heights = []
+    for (let page; (page = await store.range((heights.at(-1) ?? 0) + 1, 256)).length > 0;)
+      heights.push(...page.map(block => block.height))
+    return heights
+  })
 const range = (from: number, to: number) => Array.from({ length: to - from + 1 }, (_, i) => from + i)
 const copyOfRoom = (name: string) => cpSync(path('room'), path(name), { recursive: true })
 const removeBlocks = (name: string, from: number, to: number) =>

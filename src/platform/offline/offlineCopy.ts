@@ -141,6 +141,7 @@ export class OfflineCopy {
     await this.#deleteCaches(() => true)
   }
 
+  /** After a failed installation, the browser keeps the old worker and tries again at the next visit. */
   async #refuseDuringClass(): Promise<void> {
     if ((await this.#environment.isClassRunning?.()) === true)
       throw new Error('A class is running, so the page will be stored for offline use after it.')

@@ -67,8 +67,8 @@ describe.runIf(hasSmallDisks())('the LevelDB store on a disk that fills up', () 
       for (const { leftBytes, blockBytes, after } of episodes) {
         disk.fill(leftBytes)
         for (let failures = 0; failures < 3;)
-          await write(blockBytes).catch(error => {
-            expect(error.code).toBe('full')
+          await write(blockBytes).catch((error: unknown) => {
+            expect(error).toMatchObject({ code: 'full' })
             failures++
           })
         disk.free()
