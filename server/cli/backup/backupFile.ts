@@ -42,15 +42,17 @@ async function readNext(handle: FileHandle, length: number): Promise<Uint8Array>
   return bytes.subarray(0, filled)
 }
 
-/** Whether the file is a backup, and not a node file of version 1 or something else. */
-export async function isBackup(file: string): Promise<boolean> {
+async function readStart(file: string): Promise<Uint8Array> {
   const handle = await open(file, 'r')
-  try {
-    return backupNodeEnd(await readNext(handle, BACKUP_NODE_START)) !== null
-  } finally {
-    await handle.close()
-  }
+  return readNext(handle, BACKUP_NODE_START).finally(() => handle.close())
 }
+
+/** Whether the file is a backup, and not a node file of version 1 or something else. */
+export const isBackup = async (file: string): Promise<boolean> => backupNodeEnd(await readStart(file)) !== null
+
+/** Whether the file is a node file of any version. */
+export const isNodeFile = async (file: string): Promise<boolean> =>
+  /^quorumble-node-\d/.test(Buffer.from(await readStart(file)).toString('latin1'))
 
 /**
  * Yields the contents of each frame of a backup.

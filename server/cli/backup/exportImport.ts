@@ -7,7 +7,7 @@ import { unlockServerKey } from '../../node/serverKey'
 import { withStore } from '../../server'
 import type { ServerOptions } from '../options/options'
 import { StartError } from '../startError'
-import { exportTo } from './exportNode'
+import { checkExportPaths, exportTo } from './exportNode'
 import { importInto, verifyFile } from './importNode'
 
 /**
@@ -21,6 +21,7 @@ export async function exportOrImport(options: ServerOptions): Promise<string> {
     // Validate the file before opening the store, so that an invalid file does not cause the
     // existing room to be archived.
     const verified = command.kind === 'import' ? await verifyFile(file, options) : null
+    if (command.kind === 'export') await checkExportPaths(file, options.dataDirectory)
     // An export reads the current room, even if QUORUMBLE_NEW_NETWORK is set for the server.
     const newNetwork = options.newNetwork && command.kind === 'import'
     return await withStore({ ...options, newNetwork }, async store => {

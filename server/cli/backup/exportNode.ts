@@ -1,6 +1,7 @@
 /** The `--export` command, which writes the node in the data folder to a file. */
-import { stat } from 'node:fs/promises'
-import { dirname, resolve } from 'node:path'
+import { existsSync } from 'node:fs'
+import { realpath } from 'node:fs/promises'
+import { dirname, resolve, sep } from 'node:path'
 import { decodeGenesis } from '#core/chain/genesis'
 import { networkIdOf } from '#core/crypto/signing'
 import type { NodeStore, Stored } from '#node/ports'
@@ -11,11 +12,22 @@ import { isNoSpace } from '#platform/server/diskSpace'
 import { sealRandom } from '../../node/serverKey'
 import type { Transfer } from '../options/optionValues'
 import { StartError } from '../startError'
-import { framed } from './backupFile'
+import { framed, isNodeFile } from './backupFile'
 import { historyPages, HistoryWalk } from './history'
 import { closedHeightsNote, historyNote, progressPrinter } from './summary'
 
 type ExportCommand = Extract<Transfer, { kind: 'export' }>
+
+/** @throws StartError if there is no data folder, or if the export would overwrite one of the server's own files */
+export async function checkExportPaths(file: string, dataDirectory: string): Promise<void> {
+  if (!existsSync(dataDirectory))
+    throw new StartError(
+      `There is nothing to export, because ${dataDirectory} does not exist. Give the server's folder with --data.`
+    )
+  const [folder, target] = await Promise.all([dataDirectory, file].map(path => realpath(path).catch(() => null)))
+  if (target?.startsWith(`${folder}${sep}`) && !(await isNodeFile(target)))
+    throw new StartError(`${file} belongs to the server's data folder, and would be overwritten. Give another file.`)
+}
 
 /** @returns a summary for the operator */
 export async function exportTo(store: NodeStore, command: ExportCommand, passphrase: string | null): Promise<string> {
@@ -27,7 +39,7 @@ export async function exportTo(store: NodeStore, command: ExportCommand, passphr
       `The room's state is larger than the ${MAX_NODE_FILE_BYTES / 1024 / 1024} MiB that an import accepts. Copy the data folder instead.`
     )
   const walk = walkFromSnapshot((await store.load())!)
-  const contents = omitsHistory || walk === null ? node.value : framed(backupFrames(node.value, store, walk))
+  const contents = omitsHistory || walk === null ? [node.value] : framed(backupFrames(node.value, store, walk))
   const size = await writeBackup(file, contents)
   const blocksNote =
     walk === null
@@ -68,12 +80,19 @@ async function* backupFrames(node: Uint8Array, store: NodeStore, walk: HistoryWa
  * Replaces the file only once all of its new contents are on the disk, so that a failure keeps the previous backup.
  * @returns its size
  */
-async function writeBackup(file: string, contents: Uint8Array | AsyncIterable<Uint8Array>): Promise<number> {
-  await writePrivateFile(file, contents).catch((error: unknown) => {
+async function writeBackup(file: string, parts: Uint8Array[] | AsyncIterable<Uint8Array>): Promise<number> {
+  let size = 0
+  async function* counted(): AsyncGenerator<Uint8Array> {
+    for await (const part of parts) {
+      size += part.length
+      yield part
+    }
+  }
+  await writePrivateFile(file, counted()).catch((error: unknown) => {
     if (!isNoSpace(error)) throw error
     throw new StartError(
       `The disk that holds ${dirname(resolve(file))} is full, so nothing was exported. Free some space, export to another disk, or add --without-history.`
     )
   })
-  return (await stat(file)).size
+  return size
 }

@@ -1,6 +1,17 @@
 /** Backs up and restores a real server whose chain is longer than a snapshot's interval. */
 import '#platform/server/polyfills'
-import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { execFileSync } from 'node:child_process'
+import {
+  cpSync,
+  existsSync,
+  lstatSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync
+} from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
@@ -120,6 +131,32 @@ it('keeps the blocks on both sides of a gap, and names what the server lacked', 
   expect(await run('gaps', '--export', path('gaps.file'))).toContain(lack)
   expect(await run('gaps restored', '--import', path('gaps.file'))).toContain(lack)
   expect(await heightsIn('gaps restored')).toEqual([...range(10, 99), ...range(120, height)])
+})
+
+it('exports neither over a file of the data folder nor from a folder that does not exist', async () => {
+  copyOfRoom('own files')
+  await expect(run('own files', '--export', path('own files/node/CURRENT'))).rejects.toThrow('would be overwritten')
+  for (const time of ['first', 'second'])
+    expect(await run('own files', '--export', path('own files/node.file')), time).toMatch(/^Exported/)
+  await expect(run('typo', '--export', path('unused'))).rejects.toThrow('does not exist')
+  expect(existsSync(path('typo'))).toBe(false)
+})
+
+describe.skipIf(process.platform === 'win32')('a path that is not an ordinary file', () => {
+  it('is followed if it is a link', async () => {
+    writeFileSync(path('target'), 'yesterday')
+    symlinkSync(path('target'), path('link'))
+    await run('room', '--export', path('link'), '--with-key')
+    expect(lstatSync(path('link')).isSymbolicLink()).toBe(true)
+    expect(readFileSync(path('target')).equals(readFileSync(backup))).toBe(true)
+  })
+
+  it('carries a backup from an export to an import if it is a pipe', async () => {
+    execFileSync('mkfifo', [path('pipe')])
+    await Promise.all([run('room', '--export', path('pipe')), run('piped', '--import', path('pipe'))])
+    expect(lstatSync(path('pipe')).isFIFO()).toBe(true)
+    expect(await heightsIn('piped')).toEqual(range(1, height))
+  })
 })
 
 describe('a damaged backup is refused before anything is written', () => {

@@ -1,5 +1,8 @@
 /** The `--import` command, which verifies a node file or a backup and restores it into the data folder. */
-import { readFile, stat } from 'node:fs/promises'
+import { createReadStream, rmSync } from 'node:fs'
+import { mkdtemp, readFile, stat } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
 import { VerificationCache } from '#core/crypto/verificationCache'
 import { createAsyncVerifier } from '#core/crypto/verifier'
 import { fromHex } from '#core/encoding/bytes'
@@ -10,6 +13,7 @@ import type { NodeContents } from '#node/runtime/storage/nodeFile'
 import { sealKey } from '#node/storage/keyLock'
 import { agentIdText } from '#node/storage/watermarkFileName'
 import { createNodeFastVerifier } from '#platform/crypto/nodeFast'
+import { describeWriteFailure, PRIVATE_MODE, writeNewFile } from '#platform/server/atomicFile'
 import { joiningServerIdentity, sealRandom } from '../../node/serverKey'
 import type { ServerOptions } from '../options/options'
 import { StartError } from '../startError'
@@ -25,12 +29,25 @@ export interface VerifiedFile {
 }
 
 /** @throws StartError if any part of the file is invalid */
-export async function verifyFile(file: string, options: ServerOptions): Promise<VerifiedFile> {
+export async function verifyFile(given: string, options: ServerOptions): Promise<VerifiedFile> {
+  const stats = await stat(given)
+  const file = stats.isFIFO() || stats.isSocket() ? await copyOfPipe(given) : given
   const hasHistory = await isBackup(file)
   const contents = await verifyNode(await readNodePart(file, hasHistory), file, options)
   const verified = { file, contents, hasHistory }
   await walkHistory(verified, 'Verifying', async () => undefined)
   return verified
+}
+
+/** A backup is read twice, which a pipe does not allow. The copy is deleted when the command ends. */
+async function copyOfPipe(pipe: string): Promise<string> {
+  const folder = await mkdtemp(join(tmpdir(), 'quorumble-import-'))
+  process.once('exit', () => rmSync(folder, { recursive: true, force: true }))
+  const copy = join(folder, 'piped')
+  await writeNewFile(copy, createReadStream(pipe), PRIVATE_MODE).catch((error: unknown) => {
+    throw new StartError(describeWriteFailure(copy, error, 'Save the backup to a file, and import that.'))
+  })
+  return copy
 }
 
 async function readNodePart(file: string, hasHistory: boolean): Promise<Uint8Array> {

@@ -4,7 +4,8 @@ import { basename, dirname, join, resolve } from 'node:path'
 import { isNoSpace } from './diskSpace'
 import { isLockError, renameWithRetry, retryWhileLocked } from './lockedFiles'
 
-type Contents = string | Uint8Array | AsyncIterable<Uint8Array>
+type Contents = string | Uint8Array
+type StreamedContents = Contents | AsyncIterable<Uint8Array>
 
 /** The permissions of a file that only its owner may read. */
 export const PRIVATE_MODE = 0o600
@@ -17,10 +18,6 @@ const PERMISSION_BITS = 0o777
  */
 export const writeAtomically = (path: string, contents: Contents, mode?: number): Promise<void> =>
   replaceThrough(`${path}.new`, path, contents, mode)
-
-/** Does the same in a user's folder, for a file that holds a secret and so never keeps the old permissions. */
-export const writePrivateFile = (path: string, contents: Contents): Promise<void> =>
-  replaceThrough(hiddenDraftOf(path), path, contents, PRIVATE_MODE)
 
 /**
  * Does the same for a path that the user has named. It follows a link and keeps the file's permissions.
@@ -48,8 +45,20 @@ export async function writeUserFile(path: string, contents: Contents): Promise<v
   }
 }
 
+/**
+ * Like `writeUserFile`, for contents that hold a secret and can be read only once. A file therefore never keeps
+ * its old permissions, and is not written in place if it cannot be replaced.
+ */
+export async function writePrivateFile(path: string, contents: StreamedContents): Promise<void> {
+  const isNew = (await lstat(path).catch(() => null)) === null
+  const existing = await stat(path).catch(() => null)
+  if (!isNew && !existing?.isFile()) return writeFile(path, contents, { mode: PRIVATE_MODE })
+  const target = await realpath(path).catch(() => path)
+  await replaceThrough(hiddenDraftOf(target), target, contents, PRIVATE_MODE)
+}
+
 /** Creates a file that must not exist yet, and removes it again if it cannot be completed. */
-export async function writeNewFile(path: string, contents: Contents, mode?: number): Promise<void> {
+export async function writeNewFile(path: string, contents: StreamedContents, mode?: number): Promise<void> {
   const file = await open(path, 'wx', mode)
   try {
     await writeFile(file, contents)
@@ -79,7 +88,7 @@ const hiddenDraftOf = (path: string): string => join(dirname(path), `.${basename
 
 const removeQuietly = (path: string): Promise<void> => unlink(path).catch(() => undefined)
 
-async function replaceThrough(draft: string, path: string, contents: Contents, mode?: number): Promise<void> {
+async function replaceThrough(draft: string, path: string, contents: StreamedContents, mode?: number): Promise<void> {
   // A killed process may have left its draft.
   await retryWhileLocked(() => unlinkIfFile(draft))
   await writeNewFile(draft, contents, mode)
