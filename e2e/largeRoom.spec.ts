@@ -83,8 +83,14 @@ it('obeys a role in the address, and keeps a tab that has the state a full node'
 })
 
 it('names the download before it runs an agent, and remembers a dismissed notice', async () => {
-  const page = await openPage(await newContext(), `${meter.url}/#/agent`)
-  await page.getByRole('button', { name: /^Run/ }).first().click()
+  const context = await newContext()
+  // As on a slow link, the presets arrive only after the button has been pressed.
+  let sendPresets = (): void => undefined
+  const isPressed = new Promise<void>(resolve => (sendPresets = resolve))
+  await context.route('**/agents/*.toml', route => isPressed.then(() => route.continue()))
+  const page = await openPage(context, `${meter.url}/#/agent`)
+  await page.getByRole('button', { name: /^Run/ }).nth(1).click()
+  sendPresets()
   await page.getByText(/running one starts a download of about [\d.]+ MB/).waitFor()
   await waitForMember(page, 'light')
   await showScreen(page, '#/')

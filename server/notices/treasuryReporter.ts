@@ -61,7 +61,7 @@ function remedies(status: Status, { balance, isEmpty, remainingGrants }: Treasur
   if (!isEmpty && remainingGrants >= FEW_GRANTS) {
     const scale = affordableRewardScale(balance, status.registration.members, blockIntervalMs)
     return [
-      `To lower the rewards so that they last ten years, ${apply(`rewardScale=${scale}`)}`,
+      `To lower the rewards so that they last ten years even if the room fills up, ${apply(`rewardScale=${scale}`)}`,
       ...familyNote,
       alternative
     ]

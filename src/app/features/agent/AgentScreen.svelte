@@ -110,9 +110,15 @@
     }
   }
 
-  function runPreset(name: ReadyProgram) {
+  async function runPreset(name: ReadyProgram) {
     if (name === 'default') return run(null)
-    if (!files.has(name)) return loadPresets()
+    // On a slow link, the user can press the button before the presets have arrived.
+    if (!files.has(name)) {
+      busy = true
+      await loadPresets()
+      busy = false
+      if (hasLoadFailed) return
+    }
     choosePreset(name)
     return run(editor.program)
   }

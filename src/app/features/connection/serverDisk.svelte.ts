@@ -25,7 +25,9 @@ export function watchServerDisk(tab: TabNode): void {
     const { status } = tab.view
     if (status === null || status.networkId !== tab.server?.networkId) return false
     const hasServerLink = status.peers.some(({ transport }) => transport === 'websocket')
-    return hasServerLink && status.stalledSince !== null
+    // A node that has just started misses the server's vote before it has seen a stall.
+    const lacksVotes = status.quorum.present < status.quorum.needed
+    return hasServerLink && (status.stalledSince !== null || lacksVotes)
   })
   $effect(() => {
     if (!shouldAsk) return
