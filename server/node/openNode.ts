@@ -33,6 +33,7 @@ import { StartError } from '../cli/startError'
 import { checkRecovery, recoveryWarnings } from './recoveryOptions'
 import { publicMultiaddrs } from './publicMultiaddrs'
 import { UNATTENDED_SERVER } from './unattended'
+import { refuseUnfinishedImport } from './unfinishedImport'
 import { findRoom } from './roomDiscovery'
 import type { ServerOptions } from '../cli/options/options'
 import type { OpenedNode } from '../server'
@@ -57,6 +58,7 @@ export async function openNode(
   options: ServerOptions,
   wrapNetwork: (network: Network) => Network = network => network
 ): Promise<OpenedNode> {
+  refuseUnfinishedImport(options.dataDirectory)
   const onInput = options.record === null ? undefined : recordToFile(options.record)
   await openServerKey(store, options)
   const identity = await store.identity(identityFactory(options))

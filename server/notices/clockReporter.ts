@@ -66,7 +66,7 @@ function describeOffset({ at, roomAheadMs }: Status): string[] {
     `New blocks are dated ${offset} ahead of ${clock}`,
     '  If that is wrong, correct the clock.',
     "  If it is right, a validator's clock is or was ahead. A block is never dated before its parent, so correcting that clock does not undo the lead.",
-    '  Voting and payments work as usual. For true dates, restart the server with --new-network, which sets the room aside.'
+    '  Voting and payments work as usual. For true dates, restart the server with --new-network and without --join, which sets the room aside.'
   ]
 }
 

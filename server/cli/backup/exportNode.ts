@@ -88,10 +88,11 @@ async function writeBackup(file: string, parts: Uint8Array[] | AsyncIterable<Uin
       yield part
     }
   }
-  await writePrivateFile(file, counted()).catch((error: unknown) => {
+  await writePrivateFile(file, counted()).catch(async (error: unknown) => {
     if (!isNoSpace(error)) throw error
+    const target = await realpath(file).catch(() => resolve(file))
     throw new StartError(
-      `The disk that holds ${dirname(resolve(file))} is full, so nothing was exported. Free some space, export to another disk, or add --without-history.`
+      `The disk that holds ${dirname(target)} is full, so nothing was exported. Free some space, export to another disk, or add --without-history.`
     )
   })
   return size

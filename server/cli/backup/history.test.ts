@@ -127,10 +127,21 @@ it('keeps the blocks on both sides of a gap, and names what the server lacked', 
   copyOfRoom('gaps')
   await removeBlocks('gaps', 100, 119)
   await removeBlocks('gaps', 1, 9)
-  const lack = 'lacks the blocks before 10 and 20 blocks after 10'
+  const lack = 'lacks the blocks before 10 and 20 of the blocks from 100 to 119'
   expect(await run('gaps', '--export', path('gaps.file'))).toContain(lack)
   expect(await run('gaps restored', '--import', path('gaps.file'))).toContain(lack)
   expect(await heightsIn('gaps restored')).toEqual([...range(10, 99), ...range(120, height)])
+})
+
+it('saves a key that an import replaces, so that importing that file undoes it', async () => {
+  const agentIn = (summary: string) => /as agent (\w+)/.exec(summary)[1]
+  await run('room', '--export', path('keyless'))
+  const own = agentIn(await run('second server', '--import', path('keyless')))
+  const summary = await run('second server', '--import', backup)
+  expect(agentIn(summary)).not.toBe(own)
+  const saved = path(`second server/replaced-${own}.node`)
+  expect(summary).toContain(saved)
+  expect(agentIn(await run('second server', '--import', saved))).toBe(own)
 })
 
 it('exports neither over a file of the data folder nor from a folder that does not exist', async () => {
@@ -207,7 +218,9 @@ describe.runIf(hasSmallDisks())('on a full disk', () => {
     disk.fill(80_000)
     await expect(exportOrImport(onDisk)).rejects.toThrow(/is full\. The import is incomplete/)
     disk.free()
+    await expect(serve(readOptions(['--data', disk.path], {}))).rejects.toThrow('Import the file again')
     await exportOrImport(onDisk)
+    expect(readdirSync(join(disk.path, 'node'))).not.toContain('import-unfinished')
     expect(await withStore(onDisk, async store => (await store.usage()).blocks)).toBe(height)
   })
 })

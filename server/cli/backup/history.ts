@@ -37,6 +37,8 @@ const Page = new ContainerType({
 /** Follows a chain downwards from the snapshot's block, and counts the blocks that belong to it. */
 export class HistoryWalk {
   count = 0
+  /** The lowest and the highest height that are missing above the oldest block, or null if none is. */
+  gaps: { from: number; to: number } | null = null
   /** The number of heights between the genesis and the snapshot. */
   readonly heights: number
   /** The parent of the lowest block so far. */
@@ -67,6 +69,7 @@ export class HistoryWalk {
     const isBelowGap = height < this.#next.height && height > 0
     if (!isBelowGap && hash !== this.#next.hash) return null
     if (!equalBytes(bodyRoot(transactions), header.txRoot)) return null
+    if (isBelowGap) this.gaps = { from: height + 1, to: this.gaps?.to ?? this.#next.height }
     this.#moveBelow(block.value)
     this.count++
     return { hash, height, bytes, subjects: subjectsOf(block.value) }

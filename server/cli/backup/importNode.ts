@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { VerificationCache } from '#core/crypto/verificationCache'
 import { createAsyncVerifier } from '#core/crypto/verifier'
-import { fromHex } from '#core/encoding/bytes'
+import { equalBytes, fromHex } from '#core/encoding/bytes'
 import { StoreError } from '#node/ports'
 import type { CommitBatch, NodeStore } from '#node/ports'
 import { MAX_NODE_FILE_BYTES, readNodeFile, storeNodeContents } from '#node/runtime/storage/nodeFile'
@@ -15,9 +15,11 @@ import { agentIdText } from '#node/storage/watermarkFileName'
 import { createNodeFastVerifier } from '#platform/crypto/nodeFast'
 import { describeWriteFailure, PRIVATE_MODE, writeNewFile } from '#platform/server/atomicFile'
 import { joiningServerIdentity, sealRandom } from '../../node/serverKey'
+import { beginImport, endImport } from '../../node/unfinishedImport'
 import type { ServerOptions } from '../options/options'
 import { StartError } from '../startError'
 import { isBackup, readFrames } from './backupFile'
+import { exportTo } from './exportNode'
 import { HistoryWalk, readHistoryPage } from './history'
 import { closedHeightsNote, historyNote, progressPrinter } from './summary'
 
@@ -116,22 +118,44 @@ export async function importInto(
 ): Promise<string> {
   const { contents } = verified
   try {
-    await store.init(contents.genesis).catch((error: unknown) => {
-      if ((error as StoreError).code !== 'damaged') throw error
+    const existing = await store.load()
+    if (existing !== null && !equalBytes(existing.genesis, contents.genesis))
       throw new StartError(
         `${dataDirectory} holds a different room and its key. Choose another folder with --data, or add --new-network to set that room aside.`
       )
-    })
+    const keyNote = existing === null ? '' : await saveReplacedKey(store, contents, dataDirectory, passphrase)
+    await beginImport(dataDirectory)
+    await store.init(contents.genesis)
     const batch = await keepingHistory(store, contents.batch)
     const identity = await storeNodeContents(store, { ...contents, batch }, joiningServerIdentity, key =>
       sealed ? sealKey(key, passphrase!, sealRandom()) : null
     )
     const walk = await walkHistory(verified, 'Importing', page => store.commit(page))
-    return `Imported the node up to final block ${contents.final.height}, as agent ${agentIdText(identity)}. ${historyNote(walk)} Start the server to continue.${await closedHeightsNote(store)}`
+    await endImport(dataDirectory)
+    return `Imported the node up to final block ${contents.final.height}, as agent ${agentIdText(identity)}.${keyNote} ${historyNote(walk)} Start the server to continue.${await closedHeightsNote(store)}`
   } catch (error) {
     if (!(error instanceof StoreError) || error.code !== 'full') throw error
     throw new StartError(`${error.message} The import is incomplete. Free some space, and import the file again.`)
   }
+}
+
+/**
+ * Exports the folder's own key if the file has another one, which is about to replace it.
+ * @returns a sentence for the operator, or nothing
+ */
+async function saveReplacedKey(
+  store: NodeStore,
+  { key }: NodeContents,
+  dataDirectory: string,
+  passphrase: string | null
+): Promise<string> {
+  if (key === null) return ''
+  const present = await store.identity(() => key.identity)
+  if (equalBytes(present.secretKey, key.identity.secretKey)) return ''
+  const agent = agentIdText(present)
+  const file = join(dataDirectory, `replaced-${agent}.node`)
+  await exportTo(store, { kind: 'export', file, withKey: true, omitsHistory: true }, passphrase)
+  return ` It replaces agent ${agent}, whose key is saved in ${file}; import that file to undo this.`
 }
 
 /**

@@ -18,12 +18,12 @@ export function progressPrinter(activity: string, walk: HistoryWalk): () => void
 }
 
 /** Says which blocks a file has, once its walk has ended. */
-export function historyNote({ count, heights, lowestHeight }: HistoryWalk): string {
+export function historyNote({ count, gaps, heights, lowestHeight }: HistoryWalk): string {
   if (count === heights) return 'The file has the whole history.'
   const inGaps = heights + 1 - lowestHeight - count
   const lacks = [
     ...(lowestHeight > 1 ? [`the blocks before ${lowestHeight}`] : []),
-    ...(inGaps > 0 ? [`${inGaps} blocks after ${lowestHeight}`] : [])
+    ...(gaps === null ? [] : [`${inGaps} of the blocks from ${gaps.from} to ${gaps.to}`])
   ]
   return `The file has all balances, names and other state, but its history lacks ${lacks.join(' and ')}, with their transactions and receipts.`
 }
