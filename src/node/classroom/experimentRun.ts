@@ -237,7 +237,13 @@ export class ExperimentRun {
         this.#blocksWithoutTargets = 0
         if (this.name !== 'lie') this.#lapse ??= 'not-applied'
       } else if (!this.#hearsTargets) this.#blocksWithoutTargets++
+      else if (this.name === 'out' && this.#hasHadTimeToFallSilent(now)) this.#lapse ??= 'not-applied'
     }
+  }
+
+  /** Until then, the host may only remember a node that the fault has disconnected. */
+  #hasHadTimeToFallSilent(now: number): boolean {
+    return now > this.#settledAt + (this.#room.heardForMs ?? Infinity)
   }
 
   /** A connected node whose votes always come after the quorum is in no certificate either. */

@@ -67,6 +67,8 @@ export interface FinalityView {
   alive: Hex[]
   /** The validators from which the node has just received a vote or a presence message. */
   heard?: Hex[]
+  /** How long a validator stays in `heard` after its last message. */
+  heardForMs?: number
   /** Set while the room is crowded (R20). The turns are predicted from the final block, which is at `height`. */
   committee?: {
     seats: number
@@ -105,6 +107,7 @@ export function finalityView(core: NodeCore, above: number): FinalityView {
   const [leading] = tree.at(rounds.round).toSorted((a, b) => rounds.weights(b).notarised - rounds.weights(a).notarised)
   const state = tree.final.state!
   const turns = committeeTurns(state, core.genesis)
+  const heardForMs = HEARD_SLOTS * state.config.slotMs
   return {
     finals: branch(tree.final, above),
     pending: branch(head, tree.final.height),
@@ -114,9 +117,8 @@ export function finalityView(core: NodeCore, above: number): FinalityView {
     checkpoint: core.lastCheckpoint,
     convicted: CONVICTED.atLeast(state).map(({ record }) => cachedHex(record.publicKey)),
     alive: aliveAgents(state, heartbeatTtl).map(({ publicKey }) => cachedHex(publicKey)),
-    heard: [...state.currentSet.weights.keys()].filter(key =>
-      core.isPresent(key, core.now - HEARD_SLOTS * state.config.slotMs)
-    ),
+    heard: [...state.currentSet.weights.keys()].filter(key => core.isPresent(key, core.now - heardForMs)),
+    heardForMs,
     patience: core.patience,
     ...(turns !== null && {
       committee: {
