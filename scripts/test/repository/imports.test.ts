@@ -307,11 +307,18 @@ it(
       reachableFrom(modules, ['src/app/main.ts'], includeDynamic).filter(source =>
         /^src\/(core|node|agent|sim)\//.test(source)
       )
-    // The first screen shows names, and checks the one that the user types.
+    // The first screen shows names, tells namesakes apart, and checks the one that the user types.
     expect(protocolFiles(false)).toEqual(
-      ['encoding/bytes', 'limits', 'names', 'result', 'text/direction', 'text/displayName', 'text/graphemes'].map(
-        name => `src/core/${name}.ts`
-      )
+      [
+        'encoding/bytes',
+        'limits',
+        'names',
+        'result',
+        'text/direction',
+        'text/displayName',
+        'text/graphemes',
+        'text/namesakes'
+      ].map(name => `src/core/${name}.ts`)
     )
     expect(protocolFiles(true)).toEqual(ALLOWED_IN_PAGE.sort())
   }
