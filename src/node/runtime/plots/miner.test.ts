@@ -9,6 +9,7 @@ import { scanLeavesFast } from '#core/plots/fastScan'
 import { spacetime } from '#core/families/spacetime/rules'
 import { plotRoot } from '#core/families/spacetime/plot'
 import { PAGE_FUNCTION } from '#core/plots/leafFunctions'
+import { FIXED_TREASURY } from '#core/chain/fixedTreasury'
 import { createGenesis } from '#core/chain/genesis'
 import { signerAt, TEST_TIME } from '#core/testing/network'
 import { NodeCore } from '../../full/nodeCore'
@@ -40,13 +41,14 @@ const MATURITY = 3
  */
 async function startMiner(folder, heights, times = {}) {
   const { value: config } = configWith(spacetime, 0, { maturity: MATURITY })
-  const genesis = createGenesis({
+  const created = createGenesis({
     name: 'Alone',
     time: TEST_TIME,
     salt: new Uint8Array(32),
     founders: [{ publicKey: founder.publicKey, name: 'Ada' }],
     config: { ...config, ...times }
   })
+  const genesis = { ...created, treasury: FIXED_TREASURY }
   const { value: core } = NodeCore.open({ genesis, signer: founder, name: 'Ada' }, null, TEST_TIME)
   let now = TEST_TIME
   let ids = 0
@@ -157,8 +159,7 @@ describe('Miner', () => {
     'finds a proof for the next challenge at the same height if no plot has a proof for the first challenge',
     { tags: 'slow' },
     async () => {
-      // A new challenge is issued every slot, and more than a third of the challenges yield no
-      // proof.
+      // A challenge without a proof is rare. The chain of this genesis has one, as the last assertion checks.
       const { core, miner, thread, run } = await startMiner(new MemoryFolder(), 2, { blockIntervalMs: 1000 })
       await miner.runCommand({ kind: 'make', bytes: 1 << 20 })
       await waitUntilComplete(thread)
