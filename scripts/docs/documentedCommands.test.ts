@@ -118,7 +118,11 @@ const WHILE_SERVER_RUNS: Record<string, Expectation> = {
   'quorumble agent my.toml my.js --join http://192.168.0.7:8080': { longRunning: true, expectedOutput: /is in room/ },
   'quorumble try my.toml my.js --seeds 20': { shortenedBy: '--seeds 1 --blocks 4', expectedOutput: /\d +my\n/ },
   'npx quorumble testnet --nodes 4': { longRunning: true, expectedOutput: /The testnet is running at/ },
-  'npx quorumble testnet --port 0 --json': { longRunning: true, expectedOutput: /^\{"url":"http:.+\}\n$/ },
+  // The output includes standard error, where the testnet names the server's variables that this test sets.
+  'npx quorumble testnet --port 0 --json': {
+    longRunning: true,
+    expectedOutput: /^(?:Warning: quorumble testnet ignores .+\n)*\{"url":"http:.+\}\n$/
+  },
   'node --test partition.test.mjs': { expectedOutput: /pass 1\n. fail 0/ },
   'quorumble check protocol.js --attacks delay,loss,restart': {
     shortenedBy: '--runs 50',
