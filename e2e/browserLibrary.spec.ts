@@ -59,7 +59,7 @@ describe.each(['localhost', INSECURE_HOST])('the browser library on %s', host =>
   })
 })
 
-it('replaces a worker that the browser has ended, and goes on as the same agent', async () => {
+it('replaces a worker that the browser has ended, and continues as the same agent', async () => {
   const tab = await open()
   await run(tab, 'start()')
   expect(await run(tab, "pay('1000')")).toBe('final')

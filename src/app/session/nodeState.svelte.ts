@@ -84,7 +84,7 @@ export class NodeState {
   servers = $state.raw<ReadonlySet<Hex>>(new Set())
 
   readonly #roster = new AgentRoster()
-  /** The registry as it was when somebody last registered, so that other blocks do not recompute names and faces. */
+  /** The registry as it was at the last registration, so that other blocks do not recompute names and faces. */
   #named = $state.raw<readonly AgentView[]>([])
   /** The registry as it was when the recipients last changed. */
   #withRecipients = $state.raw<readonly AgentView[]>([])

@@ -56,7 +56,7 @@ describe('the agents of an old room', () => {
     expect(all.map(({ publicKey }) => node.avatarOf(publicKey))).toEqual(facesOf(all).map(avatarAt))
   })
 
-  it('follow a branch on which somebody else has registered', () => {
+  it('follow a branch on which another agent has registered', () => {
     const { node, all, show } = oldRoom()
     show([...all, visitor(5000, { name: 'Visitor 7', lightNodeSeenAt: HEIGHT })])
     expect([node.namesakeTagOf(keyOf(7)), node.lightNodes]).toEqual(['0007', 1])

@@ -82,7 +82,7 @@ export class WorkerSource implements AppSource {
     this.#feed.publish({ status, ...(transactions && { transactions }) })
   }
 
-  /** Returns the same list until somebody registers. */
+  /** Returns the same list until an agent registers. */
   #membersIn(agents: readonly Member[]): RoomFacts['members'] {
     const isSame = replacedRows(this.#agents, agents).every(
       ({ before, after }) => before?.publicKey === after?.publicKey && before?.name === after?.name

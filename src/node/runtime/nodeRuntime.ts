@@ -388,7 +388,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
     )
     const { divergence, conflictingPeers } = this.#divergenceMonitor
     const isCurrent = this.#isCurrent()
-    // The room has not paused. It goes on without this node.
+    // The room has not paused. It continues without this node.
     if (divergence === 'rules') Object.assign(status, { reason: NEWER_RULES, paused: null })
     // oxlint-disable-next-line typescript/no-deprecated -- the name that earlier releases offered
     return this.withConnection({ ...status, isCurrent, divergence, parted: divergence, conflictingPeers })
