@@ -310,3 +310,16 @@ describe('LinkManager', () => {
     expect(room.directDials).toBeLessThanOrEqual(3)
   })
 })
+
+it('drops a dial whose relay is lost before the dial begins, and dials once the relay is back', async () => {
+  const room = new FakeRoom(LOWER)
+  const dialsAfterUpkeep = async (meanwhile = () => {}) => {
+    room.known.set(HIGHER, [RELAY_ADDRESS])
+    room.manager.upkeep(Date.now())
+    meanwhile()
+    await vi.advanceTimersByTimeAsync(UPKEEP_INTERVAL_MS)
+    return room.dials
+  }
+  expect(await dialsAfterUpkeep(() => room.known.clear())).toBe(0)
+  expect(await dialsAfterUpkeep()).toBe(1)
+})

@@ -111,8 +111,7 @@ export class LinkManager {
     }
     const open = connectionsByPeer(this.#init.libp2p)
     const links = this.#linkedPeers().size
-    for (const [peer, relays] of shuffled([...known]))
-      this.#dialIfDue(peer, relays[0]!, open.get(peer) ?? [], links, now)
+    for (const peer of shuffled([...known.keys()])) this.#dialIfDue(peer, open.get(peer) ?? [], links, now)
     this.#closeDuplicates(open, now)
   }
 
@@ -122,7 +121,7 @@ export class LinkManager {
       if (connection.status === 'open' && transportOf(connection) !== 'websocket') closeConnection(connection)
   }
 
-  #dialIfDue(peer: string, relay: Multiaddr, connections: readonly Connection[], links: number, now: number): void {
+  #dialIfDue(peer: string, connections: readonly Connection[], links: number, now: number): void {
     const state = this.#dialStateOf(peer, now)
     if (state.dialling || this.#activeDials >= MAX_CONCURRENT_DIALS) return
     if (connections.some(connection => transportOf(connection) !== 'relayed')) return
@@ -133,22 +132,26 @@ export class LinkManager {
     if (this.#init.libp2p.peerId.toString() > peer && now <= peerPriorityUntil) return
     const upgrade = this.#init.webrtc && state.upgrade.isReady(now)
     if (connections.length > 0 ? upgrade : state.dial.isReady(now) && links + this.#activeDials < TARGET_LINKS) {
-      void this.#dial(peer, relay, state, upgrade)
+      void this.#dial(peer, state, upgrade)
     }
   }
 
   /**
    * Dials a peer. A direct dial opens a relayed link first, which stays open if the upgrade fails.
    */
-  async #dial(peer: string, relay: Multiaddr, state: DialState, direct: boolean): Promise<void> {
+  async #dial(peer: string, state: DialState, direct: boolean): Promise<void> {
     state.dialling = true
     this.#activeDials++
     await new Promise(resolve => setTimeout(resolve, Math.random() * DIAL_JITTER_MS))
-    const address = withoutHttpPath(relay).encapsulate(
-      direct ? `/p2p-circuit/webrtc/p2p/${peer}` : `/p2p-circuit/p2p/${peer}`
-    )
     const timeoutMs = DIAL_TIMEOUT_MS + (this.#init.relayRoundTripsMs?.(PEER_DIAL_ROUND_TRIPS) ?? 0)
     try {
+      // If the relay was lost meanwhile, libp2p would dial its old address, and `RelayManager`'s next dial
+      // would have to wait for that one.
+      const [relay] = this.#init.knownPeers().get(peer) ?? []
+      if (relay === undefined) return
+      const address = withoutHttpPath(relay).encapsulate(
+        direct ? `/p2p-circuit/webrtc/p2p/${peer}` : `/p2p-circuit/p2p/${peer}`
+      )
       // Without `force`, libp2p would return the existing relayed connection instead of dialling.
       await this.#init.libp2p.dial(address, { force: direct, signal: AbortSignal.timeout(timeoutMs) })
       state.dial.recordSuccess()
