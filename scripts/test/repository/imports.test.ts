@@ -261,7 +261,6 @@ const ALLOWED_IN_PAGE = [
     'classroom/joinCode',
     'classroom/readiness',
     'classroom/uniqueName',
-    'memo',
     'names',
     'result',
     'social/memeText',
