@@ -177,3 +177,10 @@ export function featureOf(path) {
 
 /** @param {string} name */
 export const specFile = name => `e2e/${name}.spec.ts`
+
+/**
+ * What runs after a change that could affect anything. These specs have most often had to change with the
+ * source, and between them they cover the page, both kinds of node and a class. Keep the list short, because it
+ * shares CI's time with the tests of the changed features.
+ */
+export const BROAD_TESTS = ['app', 'node', 'light', 'classHalves'].map(specFile)

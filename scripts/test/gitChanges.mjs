@@ -1,47 +1,73 @@
 // @ts-check
 /** Asks git what has changed. */
 import { spawnSync } from 'node:child_process'
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { root } from '../build/runCommand.mjs'
 
-/** Commits that are at most this far apart count as one piece of work, which is pushed together. */
-const WORK_SECONDS = 6 * 60 * 60
+/** The output of `git log` has a line for each file of each commit. */
+const MAX_OUTPUT_BYTES = 256 * 2 ** 20
 
 export class GitError extends Error {}
 
-/** @param {string[]} args @throws GitError */
-function git(...args) {
-  const { status, stdout, stderr, error } = spawnSync('git', args, { cwd: root, encoding: 'utf8' })
+/** @param {string} folder @param {string[]} args @throws GitError */
+function git(folder, ...args) {
+  const options = { cwd: folder, encoding: /** @type {const} */ ('utf8'), maxBuffer: MAX_OUTPUT_BYTES }
+  const { status, stdout, stderr, error } = spawnSync('git', args, options)
   if (status === 0) return stdout
   throw new GitError(error?.message ?? stderr.split('\n', 1)[0])
 }
+
+const FILE_NAMES = ['--name-only', '--no-renames', '--relative', '-z']
+
+/** @param {string} output */
+const pathsIn = output => output.trimStart().split('\0').filter(Boolean)
 
 /**
  * @param {string} since a commit or branch
  * @returns {string[]} the files that differ from where the branch left it, committed or not
  * @throws GitError
  */
-export function changedSince(since) {
-  const edited = git('diff', '--name-only', '--no-renames', '--relative', '-z', '--merge-base', since, '--')
-  const added = git('ls-files', '--others', '--exclude-standard', '-z')
-  return `${edited}${added}`.split('\0').filter(Boolean)
+export function changedSince(since, folder = root) {
+  const edited = git(folder, 'diff', ...FILE_NAMES, '--merge-base', since, '--')
+  return pathsIn(edited + git(folder, 'ls-files', '--others', '--exclude-standard', '-z'))
 }
 
 /**
- * Finds the commit before the latest piece of work, for a clone that does not know what was pushed.
- * @throws GitError if the history is too short, as in a shallow clone
+ * @param {string} folder
+ * @param {string} range
+ * @returns {string[][]} the files of each commit, newest first
+ * @throws GitError
  */
-export function commitBeforeLatestWork() {
-  const latest = Number(git('log', '-1', '--format=%ct'))
-  const commit = git('rev-list', '-1', `--before=@${latest - WORK_SECONDS}`, 'HEAD').trim()
-  if (commit === '') throw new GitError('the history has no earlier commit')
-  return commit
+export function filesOfCommits(folder, range) {
+  // No path begins with a slash, so one marks each commit.
+  const log = git(folder, 'log', '--topo-order', '--no-merges', '--format=%x00/', ...FILE_NAMES, range, '--')
+  return log.split('\0/\0').slice(1).map(pathsIn)
 }
 
-/** Returns a number that differs from commit to commit, or 0 outside a repository. */
-export function commitNumber() {
-  try {
-    return parseInt(git('rev-parse', 'HEAD').slice(0, 7), 16)
-  } catch {
-    return 0
-  }
+/**
+ * Finds a commit that is known to have been tested. A fresh clone cannot tell which of its commits
+ * were pushed last, but every shard has passed on a release.
+ * @param {string} folder
+ * @returns {{commit: string, name: string}}
+ * @throws GitError
+ */
+function testedCommit(folder) {
+  const branch = git(folder, 'status', '--porcelain=v2', '--branch', '--untracked-files=no')
+  const [, upstream] = /^# branch\.upstream (.+)\n# branch\.ab \+[1-9]/m.exec(branch) ?? []
+  if (upstream !== undefined) return { commit: upstream, name: upstream }
+  const [, version, commit] = /^## ([\d.]+) \((\w{7,}),/m.exec(readFileSync(join(folder, 'CHANGELOG.md'), 'utf8')) ?? []
+  if (commit === undefined) throw new GitError('the changelog names the commit of no release')
+  return { commit, name: `release ${version}` }
+}
+
+/**
+ * Lists the commits that have not been pushed, or else those since the last release, whatever their dates.
+ * @param {string} folder
+ * @returns {{base: string, changes: string[][]}} the uncommitted files, and then those of each commit, newest first
+ * @throws GitError if the history is too short, as in a shallow clone
+ */
+export function latestChanges(folder) {
+  const { commit, name } = testedCommit(folder)
+  return { base: name, changes: [changedSince('HEAD', folder), ...filesOfCommits(folder, `${commit}..HEAD`)] }
 }

@@ -1,19 +1,30 @@
 // @ts-check
-/** Chooses the browser specs and slow unit tests for a set of changed files. */
+/** Chooses the browser specs and slow unit tests for a series of changes. */
 import { posix } from 'node:path'
 import { directUsers } from './affectedFiles.mjs'
-import { hasSlowTests } from './durations.mjs'
-import { FEATURES, featureOf, specFile } from './features.mjs'
+import { companionTests } from './companionTests.mjs'
+import { balancedShards, hasSlowTests, isSpec } from './durations.mjs'
+import { BROAD_TESTS, FEATURES, featureOf, specFile } from './features.mjs'
 import { projectFiles } from './projectFiles.mjs'
 import { root } from '../build/runCommand.mjs'
 
 /** Shared source that more features than this import could break anything. */
 const MAX_FEATURES_PER_FILE = 4
 
+/** Both kinds of test run two files at a time. */
+const PARALLEL_FILES = 2
+
 const TEST_FILE = /\.(test|spec)\.ts$/
 /** The files that no spec depends on, unless it names them. */
-const INERT =
-  /^(docs|bench|model|deploy|vectors|\.github|\.ci|scripts\/(docs|platforms|test|smoke))\/|\.suite\.ts$|\.md$/
+const INERT_FILES = [
+  /^(docs|bench|model|deploy|vectors|\.github|\.ci|scripts\/(docs|platforms|test|smoke))\/|\.md$/,
+  // The suites have commands of their own.
+  /^e2e\/(browsers|networks)\//,
+  // Only the checks and the editor read these.
+  /^(config\/(?!tsconfig)|\.(editorconfig|git|oxfmt|prettier|size-limit)|(es|ox)lint\.config\.)/
+]
+/** @param {string} path */
+const isInert = path => INERT_FILES.some(pattern => pattern.test(path))
 
 /**
  * @typedef {object} Selection
@@ -36,56 +47,90 @@ function interleave(lists) {
 function featuresOfFile(path, users) {
   const own = featureOf(path)
   if (own !== undefined) return [own]
-  const isConfiguration = !path.includes('/') && !INERT.test(path)
+  const isConfiguration = !path.includes('/') && !isInert(path)
   if (isConfiguration) return null
   const isTestSupport = users.length > 0 && users.every(user => TEST_FILE.test(user))
-  if (INERT.test(path) || isTestSupport) return []
+  if (isInert(path) || isTestSupport) return []
   const ofUsers = new Set(users.flatMap(user => featureOf(user) ?? []))
   return ofUsers.size === 0 || ofUsers.size > MAX_FEATURES_PER_FILE ? null : [...ofUsers]
 }
 
-/** @param {string[]} changed paths from the root, which may have been deleted @returns {Selection} */
-export function selectSlowTests(changed) {
+/**
+ * Merges the tests of several changes, of which the newest is the least likely to have been tested. The
+ * second gets half as many of the first places, the third a third, and so on.
+ * @param {string[][]} lists newest first
+ */
+export function mergeByAge(lists) {
+  const ranked = lists
+    .filter(list => list.length > 0)
+    .flatMap((list, age) => list.map((test, place) => ({ test, rank: (age + 1) * (place + 1) })))
+  return [...new Set(ranked.sort((a, b) => a.rank - b.rank).map(({ test }) => test))]
+}
+
+/**
+ * @param {string[][]} changes the files of each change, newest first. They may have been deleted.
+ * @returns {Selection}
+ */
+export function selectSlowTests(changes) {
   const slowTests = projectFiles(root).filter(hasSlowTests)
   const usersOf = directUsers(root)
-  const sources = changed.filter(path => !TEST_FILE.test(path))
-  const files = sources.map(path => ({ path, features: featuresOfFile(path, usersOf(path)) }))
-  const features = [...new Set(files.flatMap(file => file.features ?? []))].sort()
+  const companionsOf = companionTests(root, new Set(slowTests))
+  /** @param {string[]} paths */
+  const sourcesAmong = paths =>
+    paths.filter(path => !TEST_FILE.test(path)).map(path => ({ path, features: featuresOfFile(path, usersOf(path)) }))
+  /** @param {ReturnType<typeof sourcesAmong>} sources */
+  const featuresOf = sources => [...new Set(sources.flatMap(source => source.features ?? []))].sort()
 
-  /** @param {string} name */
-  function testsOfFeature(name) {
-    const { specs = [], slowTests: starts = [] } = FEATURES[name] ?? {}
-    const folders = new Set(files.filter(file => file.features?.includes(name)).map(({ path }) => posix.dirname(path)))
-    const beside = slowTests.filter(test => folders.has(posix.dirname(test)))
-    const listed = slowTests.filter(test => starts.some(start => test.startsWith(start)))
-    return interleave([specs.map(specFile), [...beside, ...listed]])
+  /** @param {string[]} changed */
+  function testsOfChange(changed) {
+    const sources = sourcesAmong(changed)
+    const ofFeatures = featuresOf(sources).map(name => {
+      const { specs = [], slowTests: starts = [] } = FEATURES[name] ?? {}
+      const paths = sources.filter(source => source.features?.includes(name)).map(({ path }) => path)
+      const folders = new Set(paths.map(path => posix.dirname(path)))
+      const beside = slowTests.filter(test => folders.has(posix.dirname(test)))
+      const listed = slowTests.filter(test => starts.some(start => test.startsWith(start)))
+      return interleave([specs.map(specFile), [...beside, ...listed]])
+    })
+    const edited = slowTests.filter(test => changed.includes(test))
+    const companions = interleave(sources.filter(({ path }) => !isInert(path)).map(({ path }) => companionsOf(path)))
+    const users = new Set(sources.flatMap(({ path }) => usersOf(path)))
+    // With many changes, every feature gets its broadest spec before any gets a second.
+    const related = interleave([companions, ...ofFeatures, slowTests.filter(test => users.has(test))])
+    return [...new Set([...edited, ...related])]
   }
 
-  const edited = slowTests.filter(test => changed.includes(test))
-  const users = new Set(sources.flatMap(usersOf))
-  // With many changes, every feature gets its broadest spec before any gets a second.
-  const related = interleave([...features.map(testsOfFeature), slowTests.filter(test => users.has(test))])
+  const sources = sourcesAmong([...new Set(changes.flat())])
+  const unknown = sources.filter(source => source.features === null).map(({ path }) => path)
   return {
-    features,
-    tests: [...new Set([...edited, ...related])],
-    unknown: files.filter(file => file.features === null).map(({ path }) => path)
+    features: featuresOf(sources),
+    tests: [...new Set([...(unknown.length > 0 ? BROAD_TESTS : []), ...mergeByAge(changes.map(testsOfChange))])],
+    unknown
   }
 }
 
 /**
- * Takes tests in order until their time is used up. The first is always taken.
+ * Estimates a run in which the specs follow the unit tests. Each stage lasts as long as its busiest process.
+ * @param {readonly string[]} tests
+ * @param {(path: string) => number} secondsOf
+ */
+function secondsOfRun(tests, secondsOf) {
+  /** @param {string[]} files */
+  const sum = files => files.reduce((seconds, file) => seconds + secondsOf(file), 0)
+  /** @param {string[]} files */
+  const ofStage = files => Math.max(...balancedShards(files, PARALLEL_FILES, secondsOf).map(sum))
+  return ofStage(tests.filter(isSpec)) + ofStage(tests.filter(test => !isSpec(test)))
+}
+
+/**
+ * Takes each test in order if it fits into the time that remains. The first is always taken.
  * @param {readonly string[]} tests
  * @param {number} limitSeconds
  * @param {(path: string) => number} secondsOf
  * @returns {{taken: string[], leftOut: string[], seconds: number}}
  */
 export function takeWithin(tests, limitSeconds, secondsOf) {
-  let seconds = 0
-  let count = 0
-  for (const test of tests) {
-    if (count > 0 && seconds + secondsOf(test) > limitSeconds) break
-    seconds += secondsOf(test)
-    count++
-  }
-  return { taken: tests.slice(0, count), leftOut: tests.slice(count), seconds }
+  const taken = tests.slice(0, 1)
+  for (const test of tests.slice(1)) if (secondsOfRun([...taken, test], secondsOf) <= limitSeconds) taken.push(test)
+  return { taken, leftOut: tests.filter(test => !taken.includes(test)), seconds: secondsOfRun(taken, secondsOf) }
 }

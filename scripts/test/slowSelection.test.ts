@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import { root } from '../build/runCommand.mjs'
 import { balancedShards, isSpec, secondsIn } from './durations.mjs'
-import { FEATURES, specFile } from './features.mjs'
+import { BROAD_TESTS, FEATURES, specFile } from './features.mjs'
 import { projectFiles } from './projectFiles.mjs'
-import { selectSlowTests, takeWithin } from './slowSelection.mjs'
+import { mergeByAge, selectSlowTests, takeWithin } from './slowSelection.mjs'
 
 const files = projectFiles(root)
 
@@ -21,8 +21,8 @@ describe('the table of features', () => {
 
 describe('the slow tests of a change', () => {
   it('begin with an edited spec, and then take one spec of each feature', () => {
-    const changed = ['public/examples/pixels.html', 'src/app/features/memes/Gone.svelte', 'e2e/offline.spec.ts']
-    const { features, tests, unknown } = selectSlowTests(changed)
+    const changed = ['public/examples/gone.html', 'src/app/features/memes/Gone.svelte', 'e2e/offline.spec.ts']
+    const { features, tests, unknown } = selectSlowTests([changed])
     expect([features, unknown]).toEqual([['applications', 'memes and alliances'], []])
     expect(tests.slice(0, 3)).toEqual(['offline', 'applications', 'memes'].map(specFile))
     expect(tests).toContain('server/testnet/apps.test.ts')
@@ -30,7 +30,7 @@ describe('the slow tests of a change', () => {
   })
 
   it('follow a text to the feature that shows it, and a guide to the spec that runs it', () => {
-    const { features, tests, unknown } = selectSlowTests(['src/app/i18n/node/keyLock.ts', 'docs/USING.md'])
+    const { features, tests, unknown } = selectSlowTests([['src/app/i18n/node/keyLock.ts', 'docs/USING.md']])
     expect(features).toContain('keys')
     expect(tests).toEqual(expect.arrayContaining(['keyLock', 'console'].map(specFile)))
     expect(unknown).toEqual([])
@@ -40,22 +40,42 @@ describe('the slow tests of a change', () => {
     ['src/node/full/nodeCore.ts', specFile('serverRestart')],
     ['src/core/state/worldState.ts', 'src/core/state/witness.test.ts'],
     ['deploy/gradescope/run_autograder', 'server/cli/check/gradescope.test.ts']
-  ])('to %s include %s, whichever shard the commit would get', (path, test) => {
-    const { tests, unknown } = selectSlowTests([path])
+  ])('to %s include %s', (path, test) => {
+    const { tests, unknown } = selectSlowTests([[path]])
     expect(takeWithin(tests, 15 * 60, secondsIn('all')).taken).toContain(test)
     expect(unknown).toEqual([])
   })
 
-  it('cannot be told for configuration, or for source that most features import', () => {
+  it('begin with the broad specs for configuration, or for source that most features import', () => {
     const changed = ['vite.config.ts', 'src/core/result.ts']
-    expect(selectSlowTests([...changed, 'CHANGELOG.md']).unknown).toEqual(changed)
+    const { tests, unknown } = selectSlowTests([['CHANGELOG.md'], changed])
+    expect([unknown, tests.slice(0, BROAD_TESTS.length)]).toEqual([changed, BROAD_TESTS])
+  })
+
+  it('include no spec for the settings of a check, or for a suite’s helper', () => {
+    const changed = ['.size-limit.js', 'oxlint.config.js', 'config/knip.jsonc', 'e2e/networks/support/lan.ts']
+    const { tests, unknown } = selectSlowTests([changed])
+    expect([unknown, tests.filter(isSpec)]).toEqual([[], []])
+  })
+
+  it('give the newest commit most of the first places, and each older one its first', () => {
+    const merged = mergeByAge([['a1', 'a2', 'a3', 'a4'], [], ['b1', 'b2', 'b3'], ['c1', 'a1']])
+    expect(merged).toEqual(['a1', 'a2', 'b1', 'a3', 'c1', 'a4', 'b2', 'b3'])
   })
 })
 
 describe('durations', () => {
   it('limit a run, but never to nothing', () => {
-    expect(takeWithin(['40', '50', '20'], 100, Number)).toEqual({ taken: ['40', '50'], leftOut: ['20'], seconds: 90 })
+    expect(takeWithin(['60', '70', '50', '40'], 100, Number)).toEqual({
+      taken: ['60', '70', '40'],
+      leftOut: ['50'],
+      seconds: 100
+    })
     expect(takeWithin(['400', '1'], 100, Number).taken).toEqual(['400'])
+  })
+
+  it('count a long spec and a long unit test in full, because one stage follows the other', () => {
+    expect(takeWithin(['60.spec.ts', '60.test.ts', '50.spec.ts'], 100, parseFloat).leftOut).toEqual(['60.test.ts'])
   })
 
   it('divide the specs into shards that differ by less than the longest of them', () => {

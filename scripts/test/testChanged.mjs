@@ -3,11 +3,10 @@
  * `npm run test:changed` runs what the uncommitted changes can affect: the checks, the quick unit tests,
  * and the browser specs and slow tests of the changed features. CONTRIBUTING lists its options.
  */
-import { join } from 'node:path'
 import { affectedFiles } from './affectedFiles.mjs'
-import { prepareCache } from './checkCache.mjs'
-import { changedSince, commitBeforeLatestWork, GitError } from './gitChanges.mjs'
-import { MAX_LISTED_FILES, projectFiles, SETTINGS } from './projectFiles.mjs'
+import { changedSince, GitError, latestChanges } from './gitChanges.mjs'
+import { moduleCacheOptions } from './moduleCache.mjs'
+import { MAX_LISTED_FILES, SETTINGS } from './projectFiles.mjs'
 import { planSlowTests, runSlowTests } from './slowStages.mjs'
 import { finish, recordSingle, runBeside, runVitestStage } from './stages.mjs'
 import { CHECK_NAMES, runCheck } from './staticChecks.mjs'
@@ -19,7 +18,6 @@ import { ensureInstalled } from '../build/setup.mjs'
 
 /** This timeout is generous, and exists only to end a run that hangs. */
 const UNIT_TIMEOUT_MS = 30 * 60_000
-const MODULE_CACHE = join(root, '.cache', 'modules')
 
 const { values: flags } = parseFlags({
   options: {
@@ -39,20 +37,23 @@ function refuse(problem) {
   return process.exit(2)
 }
 
-/** @returns {string[] | null} null if git cannot find the latest work */
+/** @returns {string[][] | null} the files of each change, newest first, or null if git cannot tell */
 function findChanges() {
   try {
-    return changedSince(flags.latest ? commitBeforeLatestWork() : flags.since)
+    if (!flags.latest) return [changedSince(flags.since)]
+    const { base, changes } = latestChanges(root)
+    console.log(`Commits since ${base}: ${changes.length - 1}.`)
+    return changes
   } catch (error) {
     if (!(error instanceof GitError)) throw error
     const problem = `git could not list the changes (${error.message}).`
     if (!flags.latest) refuse(`${problem} Use a clone and a commit that exists, or run npm test.`)
-    console.log(`${problem} One shard runs instead.`)
+    console.log(`${problem} The broad specs run instead.`)
     return null
   }
 }
 
-/** Builds nothing, so the size check and the simulator's seeds are left to `npm test`. @param {string[]} changed */
+/** Builds nothing, so the size check and the simulator's seeds are left to `npm test -- --thorough`. @param {string[]} changed */
 async function runQuickStages(changed) {
   const setting = changed.find(path => SETTINGS.test(path))
   const { byImport, byAnyUse } = affectedFiles(root, changed)
@@ -70,16 +71,10 @@ async function runQuickStages(changed) {
     name => async () =>
       recordSingle(`check: ${name}`, `npm run check -- --only ${name}`, await runCheck(name, { scope }))
   )
-  // Vitest keeps each compiled module by its content, with its imports already resolved.
-  prepareCache(MODULE_CACHE, root, { resolved: projectFiles(root) })
-  const cacheOptions = [
-    '--experimental.fsModuleCache',
-    `--experimental.fsModuleCachePath=${join(MODULE_CACHE, 'vitest')}`
-  ]
   // The repository's own tests read every file, so the list is never empty.
   const unitTests = runVitestStage('unit', {
     tier: THOROUGH_PLAN.tier,
-    options: [...(runsAllTests ? [] : tests), ...THOROUGH_PLAN.unit, ...cacheOptions],
+    options: [...(runsAllTests ? [] : tests), ...THOROUGH_PLAN.unit, ...moduleCacheOptions()],
     timeoutMs: scaledTimeout(UNIT_TIMEOUT_MS)
   })
   await runBeside(unitTests, checks)
@@ -89,15 +84,16 @@ const minutes = Number(flags.minutes)
 if (!(minutes > 0)) refuse(`--minutes must be a number above 0 (got "${flags.minutes}").`)
 if (![undefined, 'quick', 'slow'].includes(flags.only)) refuse(`--only must be quick or slow (got "${flags.only}").`)
 
-const changed = findChanges()
+const changes = findChanges()
+const changed = changes && [...new Set(changes.flat())]
 if (changed?.length === 0) {
-  console.log(`Nothing has changed since ${flags.since}. To test commits, name an earlier one: -- --since HEAD~1`)
+  console.log(`Nothing has changed. To test commits, name an earlier one: -- --since HEAD~1`)
   finish({ repeatsResults: false })
 }
-const slowPlan = flags.only === 'quick' ? null : planSlowTests(changed, minutes)
+const slowTests = flags.only === 'quick' ? [] : planSlowTests(changes, minutes)
 if (flags.list) process.exit(0)
 
 await ensureInstalled()
 if (flags.only !== 'slow' && changed !== null) await runQuickStages(changed)
-if (slowPlan !== null) await runSlowTests(slowPlan, { records: flags.record })
+await runSlowTests(slowTests, { records: flags.record })
 finish({ repeatsResults: true })

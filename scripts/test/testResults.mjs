@@ -53,15 +53,8 @@ export function countSummary(output, exitedCleanly) {
   return { passed: Number(summary[1]), failed: Math.max(Number(summary[2]), exitedCleanly ? 0 : 1), skipped: 0 }
 }
 
-/** Introduces the replay commands at the end of a run. An empty line follows them. */
+/** Introduces the replay commands at the end of a run. */
 export const REPLAY_HEADING = 'To replay the failures:'
-
-/** @param {string} output that of another run @returns {string[]} the replay commands with which it ended */
-export function replayCommandsIn(output) {
-  const lines = [...stripVTControlCharacters(output).split(/\r?\n/), '']
-  const heading = lines.lastIndexOf(REPLAY_HEADING)
-  return heading < 0 ? [] : lines.slice(heading + 1, lines.indexOf('', heading))
-}
 
 /** @param {readonly Count[]} counts @returns {Count} */
 export function sumCounts(counts) {

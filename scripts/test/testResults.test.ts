@@ -1,25 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import {
-  countSummary,
-  countVitest,
-  describeSlowestFiles,
-  replayCommandsFor,
-  replayCommandsIn,
-  sumCounts
-} from './testResults.mjs'
+import { countSummary, countVitest, describeSlowestFiles, replayCommandsFor, sumCounts } from './testResults.mjs'
 
 const file = (status: string, ...tests: string[]) => ({
   status,
   assertionResults: tests.map(each => ({ status: each }))
-})
-
-describe('replayCommandsIn', () => {
-  it('finds the commands at the end of a shard, and none if the shard was cut short', () => {
-    const commands = ['npm run test:e2e -- e2e/lab.spec.ts', 'npm run check -- --only lint']
-    const output = ['FAIL  e2e (9 s)', '', 'To replay the failures:', ...commands, '', 'Finished in 9 s.']
-    expect(replayCommandsIn(output.join('\n'))).toEqual(commands)
-    expect(replayCommandsIn('Running the e2e tests …\n')).toEqual([])
-  })
 })
 
 describe('countVitest', () => {
