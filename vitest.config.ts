@@ -1,4 +1,5 @@
 import { defineConfig } from 'vitest/config'
+import type { ProjectConfig } from 'vitest/node'
 import { svelte } from '@sveltejs/vite-plugin-svelte'
 import { ByDuration } from './scripts/test/byDuration.mjs'
 import { skippedFiles } from './scripts/test/testPlan.mjs'
@@ -16,17 +17,22 @@ const TEST_TIMEOUT_MS = 30_000
  */
 const PURE_TIMEOUT_MS = 240_000
 
-/**
- * These tests leave no state behind except caches, so they share a process and load the code only
- * once.
- */
-const SHARED_PROCESS_TESTS = ['core', 'agent', 'node', 'sim', 'bridge', 'app']
-  .map(folder => `src/${folder}/**/*.test.ts`)
-  .concat('scripts/**/*.test.ts')
-/** The server's tests share a process of their own, because they install its polyfills. */
-const SERVER_TESTS = 'server/**/*.test.ts'
-/** `vi.mock` has no effect on a module that an earlier file has loaded. */
-const MOCKING_SERVER_TESTS = ['server/library/library.test.ts']
+const testsIn = (...folders: string[]): string[] => folders.map(folder => `${folder}/**/*.test.ts`)
+
+// The tests of each group leave no state behind except caches, so they share a process and load the code only once.
+const PURE_TESTS = testsIn(
+  'scripts',
+  ...['core', 'agent', 'node', 'sim', 'bridge', 'app', 'workbench'].map(folder => `src/${folder}`)
+)
+/** These install the server's polyfills or a fake IndexedDB. */
+const SYSTEM_TESTS = testsIn('server', 'workers', 'src')
+/** Opening an application changes the built-in prototypes. */
+const APPLICATION_TESTS = testsIn('src/library/app')
+/** Each of these needs a process of its own. `vi.mock` has no effect on a module that an earlier file has loaded. */
+const ISOLATED_TESTS = [
+  'server/library/library.test.ts',
+  'src/platform/server/{levelDatabase,lockedFiles,polyfills,watermarkFiles}.test.ts'
+]
 
 /**
  * From version 25, Node has a `localStorage` that warns when it is read, and a `sessionStorage` that
@@ -42,6 +48,17 @@ const WINE_SETUP = process.env.QUORUMBLE_WINE ? ['scripts/platforms/skipUnderWin
 /** A project with its own `exclude` would ignore `--exclude`, which `npm run test:all` uses. */
 const without = (patterns: readonly string[]): string[] => patterns.map(pattern => `!${pattern}`)
 const SKIPPED = without(skippedFiles('unit'))
+
+const project = (name: string, include: string[], options: ProjectConfig = {}) => ({
+  extends: true as const,
+  test: {
+    name,
+    include: [...include, ...SKIPPED],
+    isolate: false,
+    testTimeout: scaledTimeout(TEST_TIMEOUT_MS),
+    ...options
+  }
+})
 
 /**
  * Runs the unit, property, vector and contract tests, which need neither a browser nor a separate
@@ -64,39 +81,13 @@ export default defineConfig({
     allowOnly: false,
     passWithNoTests: false,
     projects: [
-      {
-        extends: true,
-        test: {
-          name: 'together',
-          include: [...SHARED_PROCESS_TESTS, ...SKIPPED],
-          isolate: false,
-          testTimeout: scaledTimeout(PURE_TIMEOUT_MS),
-          hookTimeout: scaledTimeout(PURE_TIMEOUT_MS)
-        }
-      },
-      {
-        extends: true,
-        test: {
-          name: 'server',
-          include: [SERVER_TESTS, ...without(MOCKING_SERVER_TESTS), ...SKIPPED],
-          isolate: false,
-          testTimeout: scaledTimeout(TEST_TIMEOUT_MS)
-        }
-      },
-      {
-        extends: true,
-        test: {
-          name: 'platform',
-          include: [
-            'src/**/*.test.ts',
-            'workers/**/*.test.ts',
-            ...MOCKING_SERVER_TESTS,
-            ...without(SHARED_PROCESS_TESTS),
-            ...SKIPPED
-          ],
-          testTimeout: scaledTimeout(TEST_TIMEOUT_MS)
-        }
-      }
+      project('pure', PURE_TESTS, {
+        testTimeout: scaledTimeout(PURE_TIMEOUT_MS),
+        hookTimeout: scaledTimeout(PURE_TIMEOUT_MS)
+      }),
+      project('system', [...SYSTEM_TESTS, ...without([...PURE_TESTS, ...APPLICATION_TESTS, ...ISOLATED_TESTS])]),
+      project('applications', APPLICATION_TESTS),
+      project('isolated', ISOLATED_TESTS, { isolate: true })
     ]
   }
 })

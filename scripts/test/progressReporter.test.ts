@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -5,7 +6,7 @@ import { expect, it, onTestFinished } from 'vitest'
 import { root, runCommand, toolCommand } from '../build/runCommand.mjs'
 import { scaledTimeout } from './timeouts.mjs'
 
-it('prints the failures of tests, hooks and imports with their stage and cause', { tags: 'slow' }, async () => {
+it('prints the failures of tests, hooks and imports with their stage and cause', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'quorumble-reporter-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
   const files = {

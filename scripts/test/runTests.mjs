@@ -1,9 +1,10 @@
 // @ts-check
 /**
  * Runs `npm test` and `npm run test:all [-- --shard 3/8]`. testPlan.mjs decides what each includes.
- * After the build, every stage runs even if another fails. The last line is "N passed, N failed".
+ * Unless the build fails, every stage runs even if another does. The last line is "N passed, N failed".
  */
 import { rmSync } from 'node:fs'
+import { moduleCacheOptions } from './moduleCache.mjs'
 import { runCheck } from './staticChecks.mjs'
 import { ensureChromium } from './chromium.mjs'
 import { ensureSpin } from './installSpin.mjs'
@@ -15,7 +16,7 @@ import { installCoturn } from './systemPackages.mjs'
 import { countSummary, describeSlowestFiles, replayCommandsFor } from './testResults.mjs'
 import { machineSlowdown, scaledTimeout } from './timeouts.mjs'
 import { parseFlags } from '../build/parseFlags.mjs'
-import { programFile } from '../build/testPrograms.mjs'
+import { ensureBuilt, programFile } from '../build/testPrograms.mjs'
 import { ensureInstalled } from '../build/setup.mjs'
 import { root, runCommand, toolCommand } from '../build/runCommand.mjs'
 import {
@@ -150,15 +151,17 @@ if (plan.tier === 'all') {
   }
 }
 
-const build = await runCommand([...toolCommand('vite'), 'build'], {
-  timeoutMs: scaledTimeout(TIMEOUT_MS.build),
-  env: { NODE_ENV: 'production' }
-})
-recordSingle('build', 'npm run build', build)
-// The simulator, the specs and the size check all need the build.
-if (!build.ok) finish({ repeatsResults: plan.overlaps })
-// Build the simulator now, because parallel stages would otherwise each try to build it.
-await programFile('simulator')
+/** @returns {Promise<boolean>} whether the simulator, the specs and the size check can run */
+async function runBuild() {
+  const result = await runCommand([...toolCommand('vite'), 'build'], {
+    timeoutMs: scaledTimeout(TIMEOUT_MS.build),
+    env: { NODE_ENV: 'production' }
+  })
+  recordSingle('build', 'npm run build', result)
+  // Build the test programs now, because parallel stages would otherwise each try to build them.
+  if (result.ok) await ensureBuilt()
+  return result.ok
+}
 
 const jobs = [
   ...plan.checks.map(
@@ -169,12 +172,22 @@ const jobs = [
   ...(plan.model ? [runModel] : [])
 ]
 
-if (plan.overlaps) await Promise.all([runRealTimeStages(), runComputeStages()])
-else {
-  await runBeside(runVitest('unit'), jobs)
+if (plan.tier === 'quick') await runQuickStages()
+else if (await runBuild()) await (plan.overlaps ? Promise.all([runRealTimeStages(), runComputeStages()]) : runShard())
+finish({ repeatsResults: plan.overlaps || plan.tier === 'quick' })
+
+/** No quick unit test needs the build, so they use the CPU while the build runs and the browser waits for blocks. */
+async function runQuickStages() {
+  const unitTests = runVitest('unit', { filters: moduleCacheOptions() })
+  if (!(await runBuild())) return unitTests
   if (plan.e2e !== null) await runVitest('e2e')
+  await runBeside(unitTests, jobs)
 }
-finish({ repeatsResults: plan.overlaps })
+
+async function runShard() {
+  await runBeside(runVitest('unit'), jobs)
+  await runVitest('e2e')
+}
 
 /**
  * Runs the stages that depend on real time, at most two at once. A room uses the CPU even while

@@ -20,7 +20,7 @@ import { root } from '../build/runCommand.mjs'
  * @property {boolean} model whether to run `npm run model`
  */
 
-/** Enough shards that one takes about a quarter of an hour on two cores. */
+/** The number of shards that the GitHub workflow runs. CONTRIBUTING gives the time of one. */
 export const SHARD_COUNT = 8
 
 /** A simulation allocates mostly short-lived objects, so a large young generation is faster. */
@@ -52,7 +52,7 @@ export const UNIT_FILTERS = {
 export function skippedFiles(kind) {
   if (process.env.QUORUMBLE_TESTS !== 'quick') return []
   const isUnit = kind === 'unit'
-  return (isUnit ? ['src', 'server'] : ['e2e'])
+  return (isUnit ? ['src', 'server', 'scripts'] : ['e2e'])
     .flatMap(folder =>
       readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' }).map(
         path => `${folder}/${path.replaceAll('\\', '/')}`
@@ -158,13 +158,14 @@ export const THOROUGH_PLAN = {
 }
 
 /**
- * What a newcomer waits for. It shows that every feature works, and leaves the code's form to the thorough plan.
+ * What a newcomer waits for. It builds the product, uses it in a browser and tests every folder.
  * @type {Plan}
  */
 export const QUICK_PLAN = {
   ...THOROUGH_PLAN,
-  checks: ['types', 'size'],
-  unit: [...THOROUGH_PLAN.unit, ...COSTLY_TESTS.map(path => `--exclude=${path}`)]
+  checks: [],
+  unit: [...THOROUGH_PLAN.unit, ...COSTLY_TESTS.map(path => `--exclude=${path}`)],
+  simulations: []
 }
 
 /**

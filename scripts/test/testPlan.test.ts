@@ -7,7 +7,7 @@ import { createVitest, parseCLI } from 'vitest/node'
 import { root, toolCommand } from '../build/runCommand.mjs'
 import { COSTLY_TESTS } from './costlyTests.mjs'
 import { projectFiles } from './projectFiles.mjs'
-import { FULL_PLAN, parseShard, QUICK_PLAN, shardPlan, skippedFiles, UNIT_FILTERS } from './testPlan.mjs'
+import { FULL_PLAN, parseShard, QUICK_PLAN, shardPlan, skippedFiles, THOROUGH_PLAN, UNIT_FILTERS } from './testPlan.mjs'
 import { sampleOf } from './tier.mjs'
 
 const shardsOf = (count: number) => Array.from({ length: count }, (_, i) => shardPlan({ index: i + 1, count }))
@@ -92,11 +92,11 @@ it('npm test keeps a quick test beside each costly file that it leaves out', () 
   expect(COSTLY_TESTS.filter(path => !tests.includes(path) || !coveredFolders.has(dirname(path)))).toEqual([])
 })
 
-it('npm test simulates every consensus family', () => {
+it('npm test -- --thorough simulates every consensus family', () => {
   const families = readdirSync(join(root, 'src/core/families'), { recursive: true, encoding: 'utf8' }).flatMap(
     path => /^(\w+)[/\\]README\.md$/.exec(path)?.[1] ?? []
   )
-  const simulated = QUICK_PLAN.simulations.flatMap(({ options }) => /--family (\w+)/.exec(options)?.[1] ?? [])
+  const simulated = THOROUGH_PLAN.simulations.flatMap(({ options }) => /--family (\w+)/.exec(options)?.[1] ?? [])
   expect(simulated.toSorted()).toEqual(families.toSorted())
 })
 

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { parse } from 'acorn'
 import { full } from 'acorn-walk'
 import { minifySync } from 'vite'
@@ -27,7 +28,7 @@ function disguised(source: string): string {
   return applyEdits(source, all).replaceAll('\n', '\n\n\t').replaceAll('const ', 'let ')
 }
 
-describe('a copy', { tags: 'slow' }, () => {
+describe('a copy', () => {
   it.each(EXERCISES.slice(1))('of the solution of $id is recognised in disguise, and its starter is not', exercise => {
     const find = copyFinder(exercise)
     const name = exercise.id === 'replicate' ? 'reference store.js' : `solution of “${exercise.id}”`

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 /** Follows a transfer through a real server and a node of the library. */
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
@@ -8,7 +9,7 @@ import { openNode } from '../node/openNode'
 import { startServer } from '../server'
 import { startNode } from './library'
 
-it('sees the same final blocks, transaction and account as the server', { tags: 'slow' }, async () => {
+it('sees the same final blocks, transaction and account as the server', async () => {
   const root = await mkdtemp(join(tmpdir(), 'quorumble-lookups-'))
   const options = { ...readOptions(['--data', root, '--block-interval', '500'], {})!, port: 0 }
   const server = await startServer(options, openNode, join(root, 'no page'))

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 /** Checks that a real single-validator server continues from a backup taken at any moment. */
 import '#platform/server/polyfills'
 import { join } from 'node:path'
@@ -10,7 +11,7 @@ import { POLL, serve } from '../testing/inProcessServer'
 import { scratchFolder } from '../testing/released'
 import { exportOrImport } from '../cli/backup/exportImport'
 
-const SLOW = { tags: 'slow', timeout: scaledTimeout(120_000) }
+const SLOW = { timeout: scaledTimeout(120_000) }
 
 let output = ''
 let folder = ''

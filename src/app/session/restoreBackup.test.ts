@@ -1,3 +1,4 @@
+/** @module-tag slow */
 /**
  * Tests restoring a node through the page's session and a real `NodeService`, with no worker in
  * between.
@@ -53,7 +54,7 @@ async function oldMidBlockExport(networkId) {
 
 it(
   'a node restored from an old-format backup taken mid-round finalises blocks again after a forced restart',
-  { tags: 'slow', timeout: scaledTimeout(120_000) },
+  { timeout: scaledTimeout(120_000) },
   async () => {
     vi.stubGlobal('navigator', {})
     vi.stubGlobal('__APP_VERSION__', 'test')

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 /**
  * Counts the work that a node does for each block in a room with many departed visitors. The node is a
  * real runtime with a subscriber, on a virtual clock.
@@ -109,7 +110,7 @@ async function workIn(visitors: number) {
   return work
 }
 
-describe('a room with many departed visitors', { tags: 'slow' }, () => {
+describe('a room with many departed visitors', () => {
   // The smaller room already fills every list that has a limit, such as the agents on the social screens.
   it('does no more work for a block when it has had eight times as many', async () => {
     const few = await workIn(1000)

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { readFileSync } from 'node:fs'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
@@ -14,7 +15,7 @@ import { contentView, payloadOfDraft } from './memeContent'
 import { nameInMeme, roomNews } from './memeNews'
 import { MemeRoom } from '../testing/memeRoom'
 
-describe('names in generated memes', { tags: 'slow' }, () => {
+describe('names in generated memes', () => {
   const names = fc
     .oneof(
       fc.string({ unit: 'binary', maxLength: 8 }),
@@ -47,7 +48,7 @@ describe('names in generated memes', { tags: 'slow' }, () => {
   })
 })
 
-describe('a room', { tags: 'slow' }, () => {
+describe('a room', () => {
   it('without memes gets memes of the quality that the Meme preset asks for, after one opener', () => {
     const room = new MemeRoom('midnight', ['Ada'])
     const { config } = parseConfig(readFileSync('public/agents/meme.toml', 'utf8'))

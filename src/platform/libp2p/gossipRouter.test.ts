@@ -1,3 +1,4 @@
+/** @module-tag slow */
 /** Tests which links carry gossip, with real sockets. */
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { WebSocket as ServerWebSocket } from 'ws'
@@ -73,7 +74,7 @@ async function copiesSent(author, receivers, topic = 'vote') {
   }
 }
 
-describe('gossip between tabs that have only relayed links', { tags: 'slow', timeout: scaledTimeout(90_000) }, () => {
+describe('gossip between tabs that have only relayed links', { timeout: scaledTimeout(90_000) }, () => {
   it('crosses the socket of each tab once, and counts as sent to every peer', async () => {
     const { tabs } = await startRoom(5)
     const [author, ...others] = tabs

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import '../server/polyfills'
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'
@@ -8,7 +9,7 @@ import type { IceServer } from './iceServerExchange'
 import { createTabNetwork } from './tabNode'
 
 const networkId = 'ice'
-const slow = { tags: 'slow', timeout: scaledTimeout(60_000) }
+const slow = { timeout: scaledTimeout(60_000) }
 const eventually = { timeout: scaledTimeout(30_000), interval: 100 }
 const randomSecretKey = () => crypto.getRandomValues(new Uint8Array(32))
 const handlers: NetworkHandlers = {

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 /** Tests the checks of empty seats. The mutants in committeeMutants.ts cover the other parts of R20 and L8. */
 import { expect, it } from 'vitest'
 import { elect } from '#core/consensus/committee'
@@ -39,7 +40,7 @@ function loseValidator(election, check) {
 it.each([
   ['R20', /^R20: .* a seat stays empty/],
   ['L8', /^L8: .* although one is empty/]
-])('%s: reports a seat that is not refilled', { tags: 'slow' }, (check, message) => {
+])('%s: reports a seat that is not refilled', (check, message) => {
   expect(() => loseValidator(neverRefills, check)).toThrow(message)
   expect(() => loseValidator(elect, check)).not.toThrow()
 })

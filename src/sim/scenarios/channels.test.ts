@@ -1,3 +1,4 @@
+/** @module-tag slow */
 /** Tests channels in a room of full and light nodes whose servers lie. The checkers verify R21 and T1 to T3. */
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { ChannelReader } from '#node/channels/channelReader'
@@ -31,7 +32,6 @@ function expectComplete({ checks, progress }): void {
 
 it.each([1, 2, 3])(
   'R21: every node reads the same complete log through partitions, restarts and lies (seed %i)',
-  { tags: 'slow' },
   seed => {
     const users = runChannels(seed, 620_000, [
       { kind: 'partition', left: [0, 1], oneWay: false, at: 40_000, until: 70_000 },
@@ -46,7 +46,7 @@ it.each([1, 2, 3])(
   }
 )
 
-it('costs a follower only the blocks with messages in its channels, also when it sends them', { tags: 'slow' }, () => {
+it('costs a follower only the blocks with messages in its channels, also when it sends them', () => {
   const { sim } = defaultRoom(1, { postsPerMinute: 2, requestsPerMinute: 1, healAtMs: 400_000 })
   const handle = vi.spyOn(LightCore.prototype, 'handle')
   onTestFinished(() => handle.mockRestore())
@@ -65,7 +65,7 @@ it('costs a follower only the blocks with messages in its channels, also when it
   expect(count('rangeRequest')).toBeLessThan(posts.filter(({ sender }) => arrivals.keys.has(sender)).length)
 })
 
-it('R21: is violated by a reader that passes on a message without checking it', { tags: 'slow' }, () => {
+it('R21: is violated by a reader that passes on a message without checking it', () => {
   const { read } = ChannelReader.prototype
   const spy = vi.spyOn(ChannelReader.prototype, 'read').mockImplementation(function (id, cursor, done) {
     read.call(this, id, cursor, step =>

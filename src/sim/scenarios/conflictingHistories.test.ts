@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { describe, expect, it } from 'vitest'
 import { toHex } from '#core/encoding/bytes'
 import { RECENT_HASHES } from '#core/limits'
@@ -95,62 +96,58 @@ function forkedRoom(withPhones: boolean) {
   }
 }
 
-describe(
-  'two conflicting final chains after the authority forces a restart during a partition',
-  { tags: 'slow' },
-  () => {
-    it('a light node on the discarded chain stays on that chain and reports the conflict with the authority, but penalises no peer', () => {
-      const room = forkedRoom(true)
-      const [withServer, withMajority] = room.phones as [LightCore, LightCore]
-      const discarded = new Map(room.finals[1])
-      expect(discarded.get(withMajority.head.height)).toBe(toHex(withMajority.head.hash))
-      room.heal()
-      room.pass(40)
-      expect(statusOf(withMajority)).toMatchObject({ divergence: 'chain', parted: 'chain' })
-      expect(statusOf(withServer)).toMatchObject({ divergence: null, conflictingPeers: MAJORITY.length })
+describe('two conflicting final chains after the authority forces a restart during a partition', () => {
+  it('a light node on the discarded chain stays on that chain and reports the conflict with the authority, but penalises no peer', () => {
+    const room = forkedRoom(true)
+    const [withServer, withMajority] = room.phones as [LightCore, LightCore]
+    const discarded = new Map(room.finals[1])
+    expect(discarded.get(withMajority.head.height)).toBe(toHex(withMajority.head.hash))
+    room.heal()
+    room.pass(40)
+    expect(statusOf(withMajority)).toMatchObject({ divergence: 'chain', parted: 'chain' })
+    expect(statusOf(withServer)).toMatchObject({ divergence: null, conflictingPeers: MAJORITY.length })
 
-      for (const [height, hash] of room.finals[1]!) discarded.set(height, hash)
-      room.rejoin(MAJORITY)
-      room.pass(150)
-      expect(room.height(0)).toBeGreaterThan(withMajority.head.height + 20)
-      expect(discarded.get(withMajority.head.height)).toBe(toHex(withMajority.head.hash))
-      expect(statusOf(withMajority)).toMatchObject({ divergence: 'chain', parted: 'chain' })
-      expect(room.finals[0]!.get(withServer.head.height)).toBe(toHex(withServer.head.hash))
-      expect(withServer.head.height).toBeGreaterThan(room.height(0) - 4)
-      expect(room.phones.map(({ trust }) => trust.fork)).toEqual([null, null])
-      expect(room.penalised).toEqual([])
-    })
+    for (const [height, hash] of room.finals[1]!) discarded.set(height, hash)
+    room.rejoin(MAJORITY)
+    room.pass(150)
+    expect(room.height(0)).toBeGreaterThan(withMajority.head.height + 20)
+    expect(discarded.get(withMajority.head.height)).toBe(toHex(withMajority.head.hash))
+    expect(statusOf(withMajority)).toMatchObject({ divergence: 'chain', parted: 'chain' })
+    expect(room.finals[0]!.get(withServer.head.height)).toBe(toHex(withServer.head.hash))
+    expect(withServer.head.height).toBeGreaterThan(room.height(0) - 4)
+    expect(room.phones.map(({ trust }) => trust.fork)).toEqual([null, null])
+    expect(room.penalised).toEqual([])
+  })
 
-    it('full nodes do not penalise peers that follow the conflicting chain', () => {
-      const room = forkedRoom(false)
-      for (const node of range(0, NODES - 1)) watchPenalties(room.core(node), room.penalised)
-      room.heal()
-      room.pass(40)
-      expect(room.finals[0]!.get(room.height(0))).not.toBe(room.finals[1]!.get(room.height(0)))
-      for (const node of MAJORITY) room.sim.crash(node, null, 'kept')
-      room.pass(90)
-      room.join(MAJORITY)
-      for (const node of MAJORITY) watchPenalties(room.core(node), room.penalised)
-      room.pass(30)
-      expect(room.penalised).toEqual([])
-    })
+  it('full nodes do not penalise peers that follow the conflicting chain', () => {
+    const room = forkedRoom(false)
+    for (const node of range(0, NODES - 1)) watchPenalties(room.core(node), room.penalised)
+    room.heal()
+    room.pass(40)
+    expect(room.finals[0]!.get(room.height(0))).not.toBe(room.finals[1]!.get(room.height(0)))
+    for (const node of MAJORITY) room.sim.crash(node, null, 'kept')
+    room.pass(90)
+    room.join(MAJORITY)
+    for (const node of MAJORITY) watchPenalties(room.core(node), room.penalised)
+    room.pass(30)
+    expect(room.penalised).toEqual([])
+  })
 
-    it('a full node does not adopt a snapshot of the conflicting chain, even if the peers on that chain have pruned their old blocks', () => {
-      const room = forkedRoom(false)
-      const absent = NODES - 1
-      room.sim.crash(absent, null, 'kept')
-      const { height, hash } = room.core(absent).tree.final
-      room.heal()
-      room.rejoin(MAJORITY.slice(0, -1))
-      room.pass(600)
-      expect(room.height(0)).toBeGreaterThan(height + RECENT_HASHES)
-      room.join([absent])
-      watchPenalties(room.core(absent), room.penalised)
-      room.pass(40)
-      expect(room.finals[0]!.get(height)).not.toBe(hash)
-      expect(room.height(absent)).toBeLessThanOrEqual(height)
-      expect(room.core(absent).peers.conflictsWith('0')).toBe(true)
-      expect(room.penalised).toEqual([])
-    })
-  }
-)
+  it('a full node does not adopt a snapshot of the conflicting chain, even if the peers on that chain have pruned their old blocks', () => {
+    const room = forkedRoom(false)
+    const absent = NODES - 1
+    room.sim.crash(absent, null, 'kept')
+    const { height, hash } = room.core(absent).tree.final
+    room.heal()
+    room.rejoin(MAJORITY.slice(0, -1))
+    room.pass(600)
+    expect(room.height(0)).toBeGreaterThan(height + RECENT_HASHES)
+    room.join([absent])
+    watchPenalties(room.core(absent), room.penalised)
+    room.pass(40)
+    expect(room.finals[0]!.get(height)).not.toBe(hash)
+    expect(room.height(absent)).toBeLessThanOrEqual(height)
+    expect(room.core(absent).peers.conflictsWith('0')).toBe(true)
+    expect(room.penalised).toEqual([])
+  })
+})

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 /** Tests that a room whose links return one by one heals by voting, without a recovery (R14). */
 import { describe, expect, it } from 'vitest'
 import { decodeMessage, messageBytes } from '#core/encoding/wire'
@@ -29,7 +30,7 @@ function healAfterSplit(splitSeconds: number, delays: readonly (number | null)[]
   return room
 }
 
-describe('a split of six validators', { tags: 'slow' }, () => {
+describe('a split of six validators', () => {
   it.each([
     [30, [2, 9, 10, 11, 12], 1],
     [30, [12, 12, 13, 14, 15], 2],
@@ -63,7 +64,7 @@ describe('a split of six validators', { tags: 'slow' }, () => {
   })
 })
 
-it('L1: a returning validator gets a whole tentative chain, which becomes final at once', { tags: 'slow' }, () => {
+it('L1: a returning validator gets a whole tentative chain, which becomes final at once', () => {
   const room = defaultRoom(4, { family: 'vision', visitors: false, ...NO_AUTHORITY })
   room.pass(6)
   for (const node of [2, 3]) room.sim.crash(node, null, 'kept')

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 /**
  * Tests that proposer selection is uniform over a chain of 10,000 blocks, each built and executed
  * by the real rules.
@@ -54,7 +55,7 @@ function countBlocksPerAgent(family: string, mode: number): number[] {
   return wins
 }
 
-describe('proposer fairness over 10,000 blocks', { tags: 'slow' }, () => {
+describe('proposer fairness over 10,000 blocks', () => {
   const lotteries = [
     ['midnight', 0, 'A'],
     ['midnight', 1, 'B'],

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 /**
  * Tests validators that join the surviving chain after a forced restart, while it is still shorter
  * than the chain that they signed (R6).
@@ -39,7 +40,7 @@ function rejoinedRoom(family: string, lead: number) {
   }
 }
 
-describe('validators that rejoin below their watermark', { tags: 'slow' }, () => {
+describe('validators that rejoin below their watermark', () => {
   it.each([
     ['midnight', 20],
     ['chaos', 12],

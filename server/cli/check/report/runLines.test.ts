@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { describe, expect, it } from 'vitest'
 import type { Fault } from '#bridge/workbench/workbench'
 import { nativeInterpreter } from '#platform/sandbox/testing/nativeInterpreter'
@@ -16,7 +17,7 @@ ${rest}`
   return lastSteps(traceRun(nativeInterpreter(), source, { seed: 1, twins: [], faults }).trace!).join('\n')
 }
 
-describe('the report of a failed run', { tags: 'slow' }, () => {
+describe('the report of a failed run', () => {
   it('tells the early step on another node that an invariant is about, among thousands of heartbeats', () => {
     const text = report("if (ticks === [5, 0, 250][node.id]) node.state.role = 'leader'", {
       rest: "export const invariant = nodes => nodes.filter(node => node.state.role === 'leader').length < 2"

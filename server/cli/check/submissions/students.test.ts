@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { writeFileSync } from 'node:fs'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
@@ -50,7 +51,7 @@ describe.each(Object.entries(EXPORTS))('with hostile file names in %s', (title, 
   // A guessed plain folder gives a row to each subfolder that may be a student's.
   const layout = title === 'a plain folder' ? 'students' : undefined
 
-  it('each student has one row, which depends only on their own files', { tags: 'slow' }, async () => {
+  it('each student has one row, which depends only on their own files', async () => {
     collectNotes()
     const path = saved(Buffer.alloc(0))
     const grade = (students: Uploads[], pattern?: string, stated?: string) => {
@@ -81,7 +82,7 @@ describe.each(Object.entries(EXPORTS))('with hostile file names in %s', (title, 
   })
 })
 
-it('tells the platform even if every student imitates another', { tags: 'slow' }, async () => {
+it('tells the platform even if every student imitates another', async () => {
   collectNotes()
   for (const start of Object.values(EXPORTS).slice(0, -1))
     for (const other of Object.values(EXPORTS)) {
@@ -93,7 +94,7 @@ it('tells the platform even if every student imitates another', { tags: 'slow' }
     }
 })
 
-it('grades or lists every code file', { tags: 'slow' }, async () => {
+it('grades or lists every code file', async () => {
   collectNotes()
   const code = fc.stringMatching(/^(?:(?:src|test|[ab])\/){0,2}(?:protocol|util|p|p\.test)\.[jt]s$/)
   const path = saved(Buffer.alloc(0))

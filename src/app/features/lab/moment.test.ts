@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { describe, expect, it } from 'vitest'
 import { parseLabLink } from '#bridge/lab/labLink'
 import { VerificationCache } from '#core/crypto/verificationCache'
@@ -8,7 +9,7 @@ import { LabRun, scenarioOfScript } from '#sim/lab/labRun'
 import { momentAt } from './moment'
 import { Trace } from './trace'
 
-describe('the votes that the lab shows', { tags: 'slow' }, () => {
+describe('the votes that the lab shows', () => {
   it.each([
     ['a partition heals without a quorum', 'n=7&a=off.0.3000_off.1.3000_off.2.3000_split.3-4.3900.8000'],
     ['a node restarts during a halt', 'n=5&a=off.0.3000_off.1.3000_off.2.5000.8000'],

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 /** Tests the bots and the presets in the rooms that a newcomer gets, with real node runtimes. */
 import { readFileSync } from 'node:fs'
 import { describe, expect, it, onTestFinished } from 'vitest'
@@ -136,7 +137,7 @@ const textMeme = (text: string): TransactionIntent => ({
   draft: { content: { format: 'text', text }, caption: '', tags: [], references: [], targets: [] }
 })
 
-describe('the bots', { tags: 'slow' }, () => {
+describe('the bots', () => {
   it.each(['midnight', 'chaos', 'spacetime', 'vision'])(
     'answer a meme and an offer, and publish memes, in %s',
     async family => {
@@ -219,7 +220,7 @@ describe('the bots', { tags: 'slow' }, () => {
   })
 })
 
-describe('a chosen personality', { tags: 'slow' }, () => {
+describe('a chosen personality', () => {
   const LAWFUL = 'personality = "Lawful"'
   const CUSTOM = '[personality]\ntechnical = 0.5\nmeme = 0.5'
 
@@ -275,7 +276,7 @@ describe('a chosen personality', { tags: 'slow' }, () => {
   })
 })
 
-describe('a proposal without a quorum', { tags: 'slow' }, () => {
+describe('a proposal without a quorum', () => {
   it('is listed as timed out, among the attempts and the blocks, after the deadline', async () => {
     const room = await Room.open(IN_TAB, 'chaos')
     const timedOut = () => room.visitor.slices().agent!.attempts.filter(({ isTimedOut }) => isTimedOut)
@@ -290,7 +291,7 @@ describe('a proposal without a quorum', { tags: 'slow' }, () => {
   })
 })
 
-describe('the goals', { tags: 'slow' }, () => {
+describe('the goals', () => {
   it('are all reached within ten minutes by a late starter who follows their hints, one step every half minute', async () => {
     const room = await Room.open(IN_TAB, 'chaos')
     const standings = async () => (await room.visitor.social()).view().standings!
@@ -317,7 +318,7 @@ describe('the goals', { tags: 'slow' }, () => {
   })
 })
 
-describe('in the default room, the preset', { tags: 'slow' }, () => {
+describe('in the default room, the preset', () => {
   async function run(toml: string, names = ON_SERVER, blocks = 40) {
     const room = await Room.open(names)
     await room.visitor.agent.run({ toml, script: null })

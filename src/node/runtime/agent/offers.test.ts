@@ -1,3 +1,4 @@
+/** @module-tag slow */
 /** Tests alliance offers between real node runtimes on an in-memory network, counted in blocks. */
 import { readFileSync } from 'node:fs'
 import { runInNewContext } from 'node:vm'
@@ -132,7 +133,7 @@ const UNATTENDED = { isUnattended: true }
 const people = (count: number) => Array.from({ length: count }, () => ({}))
 const statuses = async (index: number) => (await room.offersBy(index)).map(({ status }) => status)
 
-describe('an unattended node', { tags: 'slow' }, () => {
+describe('an unattended node', () => {
   it('accepts the suggested terms within two blocks, even if it is greedy, while a person’s node waits', async () => {
     await open(UNATTENDED, {}, {})
     await room.nodes[0]!.submit({ kind: 'profile', personality: 'greedy' })
@@ -200,7 +201,7 @@ describe('an unattended node', { tags: 'slow' }, () => {
   })
 })
 
-describe('an agent', { tags: 'slow' }, () => {
+describe('an agent', () => {
   it.each([
     ['social.toml', null],
     ['meme.toml', null],
@@ -240,7 +241,7 @@ describe('an agent', { tags: 'slow' }, () => {
   })
 })
 
-it('shows a light node the terms that an upgraded room allows', { tags: 'slow' }, async () => {
+it('shows a light node the terms that an upgraded room allows', async () => {
   await open({ renewsRules: true })
   const light = await LightRuntime.open(room.optionsOf(1))
   expect(light.status().room).toMatchObject({ rules: STATE_VERSION, pools: false })

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 /** Follows disputes to their outcome in the room that a server gives a lone visitor, with real node runtimes. */
 import { readFileSync } from 'node:fs'
 import { runInNewContext } from 'node:vm'
@@ -90,7 +91,7 @@ async function openRoom() {
   return { nodes, state, act, reportLieOf, view: async () => (await visitor.social()).view() }
 }
 
-describe('a dispute in the default room', { tags: 'slow' }, () => {
+describe('a dispute in the default room', () => {
   it('about the visitor’s false claim is decided by the bots, which vote once each', async () => {
     const room = await openRoom()
     const { reputation } = room.state().agentAt(VISITOR)

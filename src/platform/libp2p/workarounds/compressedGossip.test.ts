@@ -1,3 +1,4 @@
+/** @module-tag slow */
 /** Tests compressed gossip between two libp2p nodes, with real sockets. */
 import { randomBytes } from 'node:crypto'
 import { webSockets } from '@libp2p/websockets'
@@ -49,7 +50,7 @@ const inboundGossip = node =>
     .streams.filter(({ direction, protocol }) => direction === 'inbound' && /gossip|meshsub/.test(protocol))
     .map(({ protocol }) => protocol)
 
-describe('compressed gossip', { tags: 'slow', timeout: scaledTimeout(30_000) }, () => {
+describe('compressed gossip', { timeout: scaledTimeout(30_000) }, () => {
   it('is used in both directions, and ends when the peer is blocked', async () => {
     const pair = await connectedPair()
     await expectGossipBothWays(pair)

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 /** Tests a server's forwarding to enough real nodes that they share its compressor. */
 import { randomBytes } from 'node:crypto'
 import { TopicValidatorResult } from '@libp2p/gossipsub'
@@ -21,7 +22,7 @@ async function attach({ libp2p, gate }: NodeParts, { libp2p: { peerId } }: NodeP
   await gate.attach(libp2p.getConnections(peerId)[0]!)
 }
 
-it('reaches each tab once, with one compression', { tags: 'slow', timeout: scaledTimeout(60_000) }, async () => {
+it('reaches each tab once, with one compression', { timeout: scaledTimeout(60_000) }, async () => {
   const server = await startBareNode(['/ip4/127.0.0.1/tcp/0/ws'], { inboundConnectionThreshold: Infinity })
   const { pubsub } = server.libp2p.services
   pubsub.topicValidators.set(TOPIC, (from, message) => {

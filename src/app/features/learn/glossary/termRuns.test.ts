@@ -1,3 +1,4 @@
+/** @module-tag slow */
 /** Plays each run that the glossary links to, and checks what its note says about that moment. */
 import { describe, expect, it } from 'vitest'
 import type { LabScript } from '#bridge/lab/lab'
@@ -160,7 +161,7 @@ const CLAIMS: Partial<Record<TermId, [height: number, check: (run: Run) => void 
   ]
 }
 
-describe('the runs of the glossary', { tags: 'slow' }, () => {
+describe('the runs of the glossary', () => {
   const ids = (Object.keys(TERM_RUNS) as TermId[]).filter(id => TERM_RUNS[id].startsWith('#/lab?'))
 
   it.each(ids)('shows %s at the linked moment', async id => {
