@@ -18,7 +18,7 @@ import type { StateEdit, StateReader } from './worldState'
  * these records.
  */
 const FIRST_RECORD_NUMBER = 256
-const AGENTS_PER_PART = 8 * MAX_CUSTOM_BYTES
+export const AGENTS_PER_PART = 8 * MAX_CUSTOM_BYTES
 
 const partCount = (agents: number): number => Math.ceil(agents / AGENTS_PER_PART)
 

@@ -5,7 +5,7 @@
 import { equalBytes } from '../encoding/bytes'
 import { isAcceptableKey } from '../crypto/ed25519'
 import { MEMBERSHIP_INVITED } from '../consensus/validatorSet'
-import { MAX_AGENTS, RECENT_HASHES } from '../limits'
+import { RECENT_HASHES } from '../limits'
 import { nameFromBytes } from '../names'
 import { assert } from '../result'
 import {
@@ -20,6 +20,7 @@ import {
   ProfilePayload,
   RegisterPayload
 } from '../schema'
+import { registryCapacity } from '../state/registryCapacity'
 import type { AgentRecord, Genesis } from '../schema'
 import { PERSONALITY_CUSTOM } from '../social/personalities'
 import { newAgent } from '../state/agentRecord'
@@ -58,7 +59,7 @@ export const register: Rule<PayloadOf<typeof RegisterPayload>> = {
     if (!isAcceptableKey(transaction.sender))
       return reject('bad-key', 'a public key must be canonical and not of small order')
     if (transaction.fee !== 0n) return reject('bad-fee', 'a registration must have no fee')
-    if (state.agentCount >= MAX_AGENTS) return reject('registry-full')
+    if (state.agentCount >= registryCapacity(state.features)) return reject('registry-full')
     return null
   },
   apply({ state, height, genesis }, transaction, payload) {
@@ -90,7 +91,7 @@ export const invite: Rule<PayloadOf<typeof InvitePayload>> = {
     if (genesis.membership !== MEMBERSHIP_INVITED) return reject('not-invited', 'this network does not use invitations')
     if (state.agent(publicKey) !== null) return reject('already-registered')
     if (!isAcceptableKey(publicKey)) return reject('bad-key', 'a public key must be canonical and not of small order')
-    return state.agentCount >= MAX_AGENTS ? reject('registry-full') : null
+    return state.agentCount >= registryCapacity(state.features) ? reject('registry-full') : null
   },
   apply({ state, height, genesis }, _transaction, { publicKey, name }) {
     const grant = state.treasury < genesis.registrationGrant ? state.treasury : genesis.registrationGrant
