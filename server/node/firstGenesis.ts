@@ -12,12 +12,13 @@ import {
   checkGenesis,
   createGenesis,
   LEGACY_PARAMETERS,
-  playgroundConfig
+  playgroundConfig,
+  rulesVersionFor
 } from '#core/chain/genesis'
 import type { Founder, NetworkOptions } from '#core/chain/genesis'
 import type { ChainConfig, Genesis } from '#core/schema'
 import { TIERS } from '#core/state/stake'
-import { featuresOf, RULES_VERSION, STATE_VERSION } from '#core/state/version'
+import { featuresOf, STATE_VERSION } from '#core/state/version'
 import { CONFLICT_STRATEGIES } from '#node/base/conflictStrategies'
 import { foundersPlot } from '#node/production/foundersPlot'
 import { StartError } from '../cli/startError'
@@ -85,7 +86,8 @@ export function firstGenesis(
   unique: Pick<NetworkOptions, 'time' | 'salt'>
 ): Genesis {
   const { authority, carriesOn, rules, committeeSize, conflicts = 'majority', leakAfter, membership } = options
-  const schemaVersion = rules ?? (carriesOn ? RULES_VERSION : STATE_VERSION)
+  const config = firstConfig(options)
+  const schemaVersion = rules ?? (carriesOn ? rulesVersionFor(config) : STATE_VERSION)
   const ruleParameters = {
     ...(featuresOf(schemaVersion).recovery ? RECOVERABLE_PARAMETERS : LEGACY_PARAMETERS),
     schemaVersion
@@ -102,7 +104,7 @@ export function firstGenesis(
       // date the genesis to the start of today, so that the first block is due at the start of
       // tomorrow.
       time: options.family?.parameters.daily === 1 ? unique.time - (unique.time % DAY_MS) : unique.time,
-      config: firstConfig(options),
+      config,
       ...ADMISSIONS[membership ?? 'open'](founder, schemaVersion),
       conflictStrategy: CONFLICT_STRATEGIES[conflicts],
       ...recoveryRules,

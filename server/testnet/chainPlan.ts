@@ -72,7 +72,7 @@ function newChain(settings: ChainSettings): ChainPlan {
   )
   if (!genesis.ok) throw badOption(`The testnet cannot be created: ${genesis.detail}.`)
   const mode = familyModule(settings.family)!.modes[genesis.value.config.mode]!
-  return planOf({ ...settings, mode }, genesis.value, false)
+  return planOf({ ...settings, mode, rules: genesis.value.schemaVersion }, genesis.value, false)
 }
 
 function planOf(settings: ChainSettings, genesis: Genesis, resumed: boolean): ChainPlan {

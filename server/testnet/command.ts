@@ -1,5 +1,5 @@
 /** `quorumble testnet`: runs `startTestnet` until the process is asked to stop. */
-import { RULES_VERSION } from '#core/state/version'
+import { RULES_VERSION, RULES_WITHOUT_BACKING } from '#core/state/version'
 import { printError } from '#platform/server/output'
 import { refusedPortWarnings } from '../address/refusedPort'
 import { formatFlags, HELP_FLAG, readFlags } from '../cli/options/flags'
@@ -36,7 +36,7 @@ export const TESTNET_FLAGS = {
   },
   rules: {
     value: '<version>',
-    help: `the rules version (default: ${RULES_VERSION}); use 8 for nodes of 0.5.0, and 7 for earlier ones`
+    help: `the rules version (default: ${RULES_WITHOUT_BACKING}, or ${RULES_VERSION} with backing); use 8 for nodes of 0.5.0, and 7 for earlier ones`
   },
   data: { value: '<folder>', help: 'store the chain in this folder and resume from it (default: in memory)' },
   port: { value: '<number>', help: `TCP port; 0 picks a free one (default: ${DEFAULT_PORT})` },

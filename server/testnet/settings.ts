@@ -40,7 +40,8 @@ export interface ChainSettings {
   parameters: Record<string, number>
   recovery: boolean
   conflicts: ConflictRule
-  rules: number
+  /** Undefined lets the family decide. */
+  rules: number | undefined
 }
 
 export const DEFAULT_SETTINGS: ChainSettings = {
@@ -54,7 +55,7 @@ export const DEFAULT_SETTINGS: ChainSettings = {
   parameters: {},
   recovery: false,
   conflicts: 'majority',
-  rules: RULES_VERSION
+  rules: undefined
 }
 
 type CheckedOptions = Partial<ChainSettings> & Pick<TestnetOptions, 'data' | 'host' | 'port' | 'log' | 'timeoutMs'>

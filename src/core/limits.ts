@@ -226,6 +226,12 @@ export const MAX_CUSTOM_KINDS = 16
  * Maximum size of the data that one custom transaction kind stores: this is as much as one meme.
  */
 export const MAX_CUSTOM_BYTES = 4096
+/** The number of blocks for which a love or a like directs its sender's ticket (R22). */
+export const ENDORSEMENT_BLOCKS = 90
+/** Maximum number of authors whom one member endorses at a time: a further one replaces the oldest. */
+export const MAX_ENDORSEMENTS_PER_LENDER = 2
+/** Maximum number of endorsements in a room: that is two for each student of the largest class, in 8 kB of state. */
+export const MAX_ENDORSEMENTS = 630
 /** Maximum size of a channel's name. */
 export const MAX_CHANNEL_NAME_BYTES = 64
 /** Maximum size of a message in a channel: this is enough for a move or a paragraph, but not for a file. */

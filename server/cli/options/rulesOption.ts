@@ -7,7 +7,8 @@ const RELEASES = [
   { release: '0.1.0', rules: 3 },
   { release: '0.2.0', rules: 7 },
   { release: '0.5.0', rules: 8 },
-  { release: '0.6.0', rules: 9 }
+  { release: '0.6.0', rules: 9 },
+  { release: '0.9.0', rules: 10 }
 ]
 
 /** Which rules suit which releases, for the help and for errors. */

@@ -1,5 +1,5 @@
 /** The server's flags and environment variables, and the help that is derived from them. */
-import { RULES_VERSION } from '#core/state/version'
+import { RULES_VERSION, RULES_WITHOUT_BACKING } from '#core/state/version'
 import { formatFlags, HELP_FLAG } from './flags'
 import type { FlagTable } from './flags'
 import { LOG_FLAG } from '../nodeLog'
@@ -117,7 +117,7 @@ export const SERVER_FLAGS = {
     value: '<version>',
     env: 'QUORUMBLE_RULES',
     help:
-      `the rules version of a new room (default: ${RULES_VERSION}), so that older nodes can join; no room is then upgraded. ` +
+      `the rules version of a new room (default: ${RULES_VERSION} with backing, else ${RULES_WITHOUT_BACKING}), so that older nodes can join; no room is then upgraded. ` +
       `Releases support rules ${RULES_OF_RELEASES}`
   },
   'carry-on': {

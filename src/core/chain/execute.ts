@@ -29,6 +29,7 @@ import { applyTransaction, checkTransaction, TX_REGISTER } from '../transactions
 import { isImmediateLeave, isLightRegistration } from '../transactions/lightRegistration'
 import { activeAlliances } from '../state/trust'
 import type { StateEdit, WorldState } from '../state/worldState'
+import { settleEndorsements } from './settleEndorsements'
 
 /**
  * If a block comes at least this many block intervals after its parent, the state records a
@@ -224,6 +225,7 @@ function finishBlock(
   settleTurns(edit, rules, parent, header)
   settleSpace(edit, header.height)
   settleChannels(edit, header, included)
+  settleEndorsements(edit, header.height, included)
   settleMembers(edit, rules, parent, header.height)
   const { chain } = edit
   chain.height = header.height

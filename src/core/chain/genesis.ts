@@ -8,14 +8,15 @@ import { isAcceptableKey } from '../crypto/ed25519'
 import { taggedHash } from '../crypto/hash'
 import { assert, fail, ok } from '../result'
 import type { Result } from '../result'
-import { checkConfig, FAMILIES, createFamilyResolver } from '../families/registry'
+import { checkConfig, checkConfigRules, FAMILIES, createFamilyResolver } from '../families/registry'
 import { DEFAULT_COMMITTEE_SIZE, MAX_LEAK_HEIGHTS, MAX_LOOKAHEAD_EPOCHS, MAX_VALIDATORS } from '../limits'
 import { Genesis, State, STRATEGY_MAJORITY, STRATEGY_SOCIAL } from '../schema'
 import type { ChainConfig, Plot } from '../schema'
 import { selectCommittee, MEMBERSHIP_OPEN, MEMBERSHIP_STAKE, MEMBERSHIPS } from '../consensus/validatorSet'
 import { networkIdOf } from '../crypto/signing'
 import { newAgent } from '../state/agentRecord'
-import { featuresOf, FIRST_VERSION, RULES_VERSION, STATE_VERSION } from '../state/version'
+import { isBacked } from '../families/midnight/rules'
+import { featuresOf, FIRST_VERSION, RULES_VERSION, RULES_WITHOUT_BACKING, STATE_VERSION } from '../state/version'
 import { linkInKeyOrder } from '../state/orderedList'
 import { WorldState } from '../state/worldState'
 import type { StateIndex, StateView } from '../state/worldState'
@@ -48,7 +49,7 @@ export const LEGACY_PARAMETERS = { schemaVersion: STATE_VERSION, epochLength: 4,
  * short, so that a newcomer votes four to six blocks after it registers. If the chain runs out of
  * decided validator sets, a recovery checkpoint restarts it.
  */
-export const RECOVERABLE_PARAMETERS = { schemaVersion: RULES_VERSION, epochLength: 2, lookahead: 2 } as const
+export const RECOVERABLE_PARAMETERS = { schemaVersion: RULES_WITHOUT_BACKING, epochLength: 2, lookahead: 2 } as const
 
 /** Default parameters of a playground network. */
 export const DEFAULT_PARAMETERS = {
@@ -88,6 +89,10 @@ export function playgroundConfig(config?: ChainConfig): ChainConfig {
   return { ...(config ?? first.defaultConfig(0)), blockIntervalMs: PLAYGROUND_INTERVAL_MS }
 }
 
+/** Returns the rules version of a new room with this configuration. */
+export const rulesVersionFor = (config: Pick<ChainConfig, 'family' | 'mode'>): number =>
+  isBacked(config) ? FIRST_VERSION.backing : RULES_WITHOUT_BACKING
+
 export type NetworkOptions = {
   name: string
   time: number
@@ -125,7 +130,7 @@ export function createGenesis(options: NetworkOptions): Genesis {
   // Rooms that weight votes by stake pay nothing to newly registered agents. Keys are free, so an
   // attacker could otherwise combine the grants of many keys into one deposit.
   const grant = parameters.membership === MEMBERSHIP_STAKE ? { registrationGrant: 0n } : {}
-  const chosen = { ...DEFAULT_PARAMETERS, ...grant, ...parameters }
+  const chosen = { ...DEFAULT_PARAMETERS, schemaVersion: rulesVersionFor(config), ...grant, ...parameters }
   const isBounded = featuresOf(chosen.schemaVersion).committee && chosen.leakAfter === 0
   return {
     ...chosen,
@@ -157,7 +162,8 @@ export function checkGenesis(genesis: Genesis): Result<Genesis> {
     return reject(`the heartbeat lifetime must be at least one epoch (got ${genesis.heartbeatTtl} blocks)`)
   if (genesis.lookahead < 1 || genesis.lookahead > MAX_LOOKAHEAD_EPOCHS)
     return reject(`the look-ahead must be from 1 to ${MAX_LOOKAHEAD_EPOCHS} epochs (got ${genesis.lookahead})`)
-  const ruleError = checkLeak(genesis) ?? checkCommittee(genesis)
+  const ruleError =
+    checkConfigRules(genesis.config, genesis.schemaVersion) ?? checkLeak(genesis) ?? checkCommittee(genesis)
   if (ruleError !== null) return reject(ruleError)
   if (!MEMBERSHIPS.includes(genesis.membership)) return reject(`membership type ${genesis.membership} is unknown`)
   if (genesis.conflictStrategy < STRATEGY_MAJORITY || genesis.conflictStrategy > STRATEGY_SOCIAL)

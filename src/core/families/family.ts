@@ -22,14 +22,16 @@ export interface RankedProposer {
    * display.
    */
   ticket: Uint8Array
+  /** The public key of the member that lent this ticket (R22). It is absent for the proposer's own. */
+  lender?: Uint8Array
 }
 
 /** A proposer's right to propose in a round, as recorded in the block header. */
 export interface Turn {
   rank: number
   /**
-   * Evidence that the proposer holds this rank, such as a proof of disk space. Empty if any node
-   * can recompute the rank without evidence.
+   * Evidence that the proposer holds this rank, such as a proof of disk space. With backing (R22), it is
+   * the key of the member whose ticket gave the rank. Otherwise it is empty.
    */
   claim: Uint8Array
 }

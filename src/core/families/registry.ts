@@ -8,10 +8,11 @@ import { assert, fail, ok } from '../result'
 import type { Failure, Result } from '../result'
 import { ChainConfig } from '../schema'
 import type { Genesis } from '../schema'
+import { featuresOf, FIRST_VERSION } from '../state/version'
 import type { WorldState } from '../state/worldState'
 import type { Family, FamilyModule } from './family'
 import { chaos } from './chaos/rules'
-import { midnight } from './midnight/rules'
+import { isBacked, midnight } from './midnight/rules'
 import type { ProofSource } from './spacetime/proofSource'
 import { spacetime, spacetimeWith } from './spacetime/rules'
 import { vision } from './vision/rules'
@@ -83,6 +84,12 @@ export function checkConfig(config: ChainConfig): Failure | null {
   if (module.modes[config.mode] === undefined) return fail('bad-config', `${module.name} has no mode ${config.mode}`)
   return module.check(config)
 }
+
+/** @returns why a room with these rules cannot have the configuration, or null if it can */
+export const checkConfigRules = (config: ChainConfig, rules: number): string | null =>
+  isBacked(config) && !featuresOf(rules).backing
+    ? `backing needs a new room with rules ${FIRST_VERSION.backing}, but this room has rules ${rules}`
+    : null
 
 /**
  * Returns the consensus family (the rule for ranking proposers) for the block after `parent`. Equal

@@ -41,8 +41,10 @@ export const REACTIONS = [
   // A neutral reaction spreads the meme without changing any agent's trust.
   { number: 5, name: 'neutral', sentiment: 0, trust: 0 }
 ] as const
+export const REACTION_LOVE = 1
+export const REACTION_LIKE = 2
+export const REACTION_DISLIKE = 3
 export const REACTION_REFERENCE = 4
-const REACTION_DISLIKE = 3
 
 /** Number of blocks for which a tag, reference or reaction counts as recent. */
 const RECENT_BLOCKS = 32

@@ -7,6 +7,7 @@ import { beginBlock } from './blockStart'
 import { CHANNEL_RECORD_NUMBERS } from './channels'
 import { writeCustomRecord } from './customRecords'
 import { CUSTOM_KINDS } from './customRegistry'
+import { ENDORSEMENT_RECORD_NUMBERS } from './endorsements'
 import { registryCapacity } from './registryCapacity'
 import { writeSeating } from './seating'
 import { featuresOf, RULES_VERSION } from './version'
@@ -17,7 +18,11 @@ const CAPACITY = registryCapacity(featuresOf(RULES_VERSION))
 function fullRoom(agentCount: number) {
   const room = new Room(4, { schemaVersion: RULES_VERSION, epochLength: 2, lookahead: 2 }).mine()
   const state = beginBlock(room.state, room.tip.hashBytes)
-  for (const number of [...CUSTOM_KINDS.map(kind => kind.number), ...CHANNEL_RECORD_NUMBERS])
+  for (const number of [
+    ...CUSTOM_KINDS.map(kind => kind.number),
+    ...CHANNEL_RECORD_NUMBERS,
+    ...ENDORSEMENT_RECORD_NUMBERS
+  ])
     writeCustomRecord(state, number, new Uint8Array(0))
   const lap = { start: 0, seed: new Uint8Array(32), cursor: new Uint8Array(0) }
   writeSeating(state, { members: 4, vacancies: 0, guests: 0, lap, standby: [], held: [] })

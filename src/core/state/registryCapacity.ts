@@ -6,10 +6,15 @@ import { MAX_AGENTS, MAX_CUSTOM_KINDS } from '../limits'
 import { AGENTS_PER_PART } from './attendance'
 import { CHANNEL_RECORD_NUMBERS } from './channels'
 import { CUSTOM_KINDS } from './customRegistry'
+import { ENDORSEMENT_RECORD_NUMBERS } from './endorsements'
 import type { Features } from './version'
 
-export function registryCapacity({ attendanceList, channels, committee }: Features): number {
+export function registryCapacity({ attendanceList, backing, channels, committee }: Features): number {
   if (!attendanceList) return MAX_AGENTS
-  const otherRecords = CUSTOM_KINDS.length + (committee ? 1 : 0) + (channels ? CHANNEL_RECORD_NUMBERS.length : 0)
+  const otherRecords =
+    CUSTOM_KINDS.length +
+    (committee ? 1 : 0) +
+    (channels ? CHANNEL_RECORD_NUMBERS.length : 0) +
+    (backing ? ENDORSEMENT_RECORD_NUMBERS.length : 0)
   return (MAX_CUSTOM_KINDS - otherRecords) * AGENTS_PER_PART
 }

@@ -4,7 +4,9 @@ export const STATE_VERSION = 3
  * The latest version of the rules. A network starts with the version in its genesis and upgrades by
  * transaction. Every block is therefore validated by the rules under which it was built.
  */
-export const RULES_VERSION = 9
+export const RULES_VERSION = 10
+/** The version of a new room without backing. Version 10 adds nothing else, so earlier releases can join such a room. */
+export const RULES_WITHOUT_BACKING = 9
 /**
  * The newest version to which an older room upgrades. Version 8 needs a committee size in the
  * genesis, and staying below it lets tabs of earlier releases remain in their rooms. For a feature
@@ -62,7 +64,10 @@ export const FIRST_VERSION = {
   /** A member that is away keeps its place in the queue for seats, which no new or weightless key delays (R20). */
   fairQueue: 9,
   /** Agents post messages to channels (R21). */
-  channels: 9
+  channels: 9,
+
+  /** The state records recent loves and likes, and the midnight family has the mode `backed` (R22). */
+  backing: 10
 } as const
 
 /** Which features a version of the rules has. */

@@ -8,7 +8,7 @@ import type { Signer } from '../crypto/ed25519'
 import { cachedHex } from '../encoding/bytes'
 import { AGENT_LEFT } from '../schema'
 import type { Genesis, Transaction } from '../schema'
-import { RULES_VERSION } from '../state/version'
+import { RULES_WITHOUT_BACKING } from '../state/version'
 import type { WorldState } from '../state/worldState'
 import { compose, createNetwork, makeBlock, signerAt } from './network'
 import type { TestNetwork } from './network'
@@ -26,7 +26,13 @@ export class Hall {
   /** Member 0 is the first founder and the authority. The other parameters are those of a new room. */
   constructor(parameters: Partial<Genesis> = {}, founders = 1) {
     const authority = signerAt(0).publicKey
-    const defaults = { schemaVersion: RULES_VERSION, epochLength: 2, lookahead: 2, committeeSize: 32, authority }
+    const defaults = {
+      schemaVersion: RULES_WITHOUT_BACKING,
+      epochLength: 2,
+      lookahead: 2,
+      committeeSize: 32,
+      authority
+    }
     this.network = createNetwork(founders, { ...defaults, ...parameters })
     this.network.signers.forEach(({ publicKey }, number) => this.#numbers.set(cachedHex(publicKey), number))
     this.tip = this.network.tree.final

@@ -6,7 +6,7 @@ import { toHex } from '../encoding/bytes'
 import { newerConfigFailure, UNKNOWN_FAMILY_OR_MODE } from '../chain/newerRules'
 import { inspectCertificate } from '../consensus/certificates'
 import { epochOf } from '../consensus/validatorSet'
-import { checkConfig } from '../families/registry'
+import { checkConfig, checkConfigRules } from '../families/registry'
 import { MAX_CONFIG_NOTICE_EPOCHS, MAX_RANGE_BLOCKS } from '../limits'
 import { AGENT_LEFT, ConfigurePayload, CheckpointPayload, UpgradePayload, VOTE_FINALISE } from '../schema'
 import { configBytes } from '../crypto/signing'
@@ -51,6 +51,8 @@ export const configure: Rule<ConfigurePayload> = {
     const weight = approvals.reduce((sum, { voter }) => sum + (set.weights.get(toHex(voter)) ?? 0), 0)
     if (!isAuthority(genesis, transaction.sender) && !isQuorum(weight, set.total))
       return reject('not-authority', 'a configuration change needs the authority or a quorum of the validators')
+    const rulesError = checkConfigRules(config, state.rulesVersion)
+    if (rulesError !== null) return reject('bad-config', rulesError)
     // This comes last, because a node that sees it in a block asks its user to upgrade.
     return newerConfigFailure(config) === null ? null : reject('bad-config', UNKNOWN_FAMILY_OR_MODE)
   },

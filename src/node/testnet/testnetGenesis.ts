@@ -9,7 +9,7 @@
  *   expires, however long it is away.
  */
 import type { ConflictRule } from '#bridge/views/room'
-import { checkGenesis, createGenesis } from '#core/chain/genesis'
+import { checkGenesis, createGenesis, rulesVersionFor } from '#core/chain/genesis'
 import type { Founder } from '#core/chain/genesis'
 import { MEMBERSHIP_OPEN, MEMBERSHIP_STAKE } from '#core/consensus/validatorSet'
 import { checkConfig, configWith, FAMILIES, familyModule } from '#core/families/registry'
@@ -17,7 +17,6 @@ import { fail, ok } from '#core/result'
 import type { Result } from '#core/result'
 import type { ChainConfig, Genesis } from '#core/schema'
 import { TIERS } from '#core/state/stake'
-import { RULES_VERSION } from '#core/state/version'
 import { CONFLICT_STRATEGIES } from '../base/conflictStrategies'
 import { foundersPlot } from '../production/foundersPlot'
 
@@ -52,7 +51,7 @@ export interface TestnetRules {
   conflicts: ConflictRule
   /** The amount that an agent receives when it registers. */
   grant: bigint
-  /** The rules version. The default is the newest. */
+  /** The rules version. The default is the oldest that has everything the family needs. */
   version?: number
 }
 
@@ -67,7 +66,7 @@ export function testnetGenesis(
 ): Result<Genesis> {
   const config = testnetConfig(rules, validators.length)
   if (!config.ok) return config
-  const schemaVersion = rules.version ?? RULES_VERSION
+  const schemaVersion = rules.version ?? rulesVersionFor(config.value)
   const genesis = createGenesis({
     name: 'Testnet',
     schemaVersion,

@@ -1,7 +1,7 @@
 /** Turns the command-line options into a campaign: the runs for a range of seeds. */
 import { MEMBERSHIP_SPACE, MEMBERSHIP_STAKE } from '#core/consensus/validatorSet'
 import { FAMILIES } from '#core/families/registry'
-import { featuresOf, FIRST_VERSION, HIGHEST_UPGRADE, RULES_VERSION } from '#core/state/version'
+import { featuresOf, FIRST_VERSION, HIGHEST_UPGRADE, RULES_WITHOUT_BACKING } from '#core/state/version'
 import { attackRun, defaultFamilyFor } from '../adversaries/attacks'
 import { MUTANTS } from '../checkers/mutants'
 import type { Run } from '../engine/runFile'
@@ -51,7 +51,7 @@ export interface Campaign {
 /** @throws UsageError if the options contradict each other */
 export function planCampaign(options: Options): Campaign {
   const { attack, visitors: habits, interval, minutes, leaks, breaks } = options
-  const { nodes = 4, mutant = null, rules = RULES_VERSION, adversaries: liars = STANDARD.liars } = options
+  const { nodes = 4, mutant = null, rules = RULES_WITHOUT_BACKING, adversaries: liars = STANDARD.liars } = options
   const { byzantine = habits === undefined ? 1 : 0, 'seed-start': firstSeed = 1 } = options
   const plots = options.plots || options['by-space']
   const defaultFamily = attack === undefined ? STANDARD.family : defaultFamilyFor(attack)

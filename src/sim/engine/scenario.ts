@@ -11,7 +11,7 @@ import { DEFAULT_PARAMETERS } from '#core/chain/genesis'
 import type { NetworkOptions } from '#core/chain/genesis'
 import type { Genesis, Header } from '#core/schema'
 import type { Personality } from '#core/social/personalities'
-import { RULES_VERSION } from '#core/state/version'
+import { RULES_WITHOUT_BACKING } from '#core/state/version'
 import type { NodeOptions } from '#node/full/nodeOptions'
 import type { CommitBatch } from '#node/ports'
 import type { Invariant } from '../checkers/violation'
@@ -315,7 +315,7 @@ export interface Scenario {
 }
 
 export const STANDARD: Omit<Scenario, 'seed' | 'nodes' | 'byzantine'> = {
-  rules: RULES_VERSION,
+  rules: RULES_WITHOUT_BACKING,
   family: 'midnight',
   mode: 0,
   liars: STANDARD_ADVERSARIES,

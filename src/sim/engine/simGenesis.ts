@@ -2,13 +2,14 @@
 import { nameAt } from '#agent/names'
 import { MEMBERSHIP_STAKE } from '#core/consensus/validatorSet'
 import type { Signer } from '#core/crypto/ed25519'
+import { isBacked } from '#core/families/midnight/rules'
 import { familyModule } from '#core/families/registry'
 import { FIXED_TREASURY } from '#core/chain/fixedTreasury'
 import { RECOVERABLE_PARAMETERS, createGenesis, DEFAULT_PARAMETERS, LEGACY_PARAMETERS } from '#core/chain/genesis'
 import type { NetworkOptions } from '#core/chain/genesis'
 import { MAX_VALIDATORS } from '#core/limits'
 import { assert } from '#core/result'
-import { featuresOf, FIRST_VERSION, RULES_VERSION, STATE_VERSION } from '#core/state/version'
+import { featuresOf, FIRST_VERSION, RULES_WITHOUT_BACKING, STATE_VERSION } from '#core/state/version'
 import type { ChainConfig, Genesis, Plot } from '#core/schema'
 import { foundersPlot } from '#node/production/foundersPlot'
 import type { Random } from './random'
@@ -43,7 +44,7 @@ function configOf({
 
 /** Returns the genesis parameters in which a scenario may differ from a default room. */
 function parametersOf({
-  rules = RULES_VERSION,
+  rules = RULES_WITHOUT_BACKING,
   epochLength,
   lookahead,
   heartbeatTtl,
@@ -55,7 +56,7 @@ function parametersOf({
 
 /** @returns why the scenario's room cannot have its `committeeSize`, or null if it can */
 export function checkCommitteeSize(scenario: Scenario): string | null {
-  const { committeeSize = 0, leakAfter, minCommittee, rules = RULES_VERSION } = scenario
+  const { committeeSize = 0, leakAfter, minCommittee, rules = RULES_WITHOUT_BACKING } = scenario
   if (committeeSize === 0) return null
   if (!featuresOf(rules).committee) return `needs rules version ${FIRST_VERSION.committee} or newer (got ${rules})`
   if (leakAfter > 0) return 'cannot be combined with an inactivity leak'
@@ -69,7 +70,7 @@ export function checkCommitteeSize(scenario: Scenario): string | null {
  * Returns each founder's proof-of-space plot. Byzantine founders may have a different plot size.
  */
 function plotsOf(
-  { nodes, byzantine, clones, liarLeaves: adversaryLeaves, rules = RULES_VERSION }: Scenario,
+  { nodes, byzantine, clones, liarLeaves: adversaryLeaves, rules = RULES_WITHOUT_BACKING }: Scenario,
   founders: readonly Signer[]
 ): Plot[] {
   return founders.map(({ publicKey: owner }, i) => {
@@ -102,7 +103,7 @@ export function genesisOf(scenario: Scenario, signers: readonly Signer[], random
     founders: founders.map((signer, i) => ({ publicKey: signer.publicKey, name: nameAt(i), deposit: depositOf(i) })),
     config: configOf(scenario),
     ...(scenario.visitors
-      ? { ...RECOVERABLE_PARAMETERS, schemaVersion: scenario.rules ?? RULES_VERSION }
+      ? { ...RECOVERABLE_PARAMETERS, schemaVersion: scenario.rules ?? RULES_WITHOUT_BACKING }
       : parametersOf(scenario)),
     ...(isWeighted(scenario) ? { membership: scenario.membership } : {}),
     ...(scenario.committeeSize === undefined ? {} : { committeeSize: scenario.committeeSize }),
@@ -114,6 +115,7 @@ export function genesisOf(scenario: Scenario, signers: readonly Signer[], random
     // consensus family and issue recovery checkpoints.
     ...(scenario.leakAfter > 0 ? { leakAfter: scenario.leakAfter } : { authority: signers[0]!.publicKey }),
     ...(scenario.plots ? { plots: plotsOf(scenario, founders) } : {}),
+    ...(isBacked(configOf(scenario)) ? { schemaVersion: FIRST_VERSION.backing } : {}),
     ...overrides
   })
   return { ...genesis, treasury }

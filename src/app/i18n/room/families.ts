@@ -107,6 +107,7 @@ export const FAMILIES: Record<string, FamilyTextOverrides> = {
     why: `Each node’s lottery ticket is the hash of its key and a shared random value (the beacon). The smallest ticket ranks first. Neither depends on what a block contains, so a node cannot get a better ticket by changing its block. ${AT_ONCE} ${BEST_TWO}`,
     modes: {
       lowestHash: { mode: 'lowest ticket' },
+      backed: { mode: 'lent tickets' },
       vrf: {
         mode: 'leader first',
         summary: 'A leader, then a lottery',

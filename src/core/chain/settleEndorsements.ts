@@ -1,0 +1,29 @@
+/** Enters a block's reactions in the table of endorsements (R22). */
+import { decodeTrusted } from '../encoding/codec'
+import { ReactPayload } from '../schema'
+import type { Transaction } from '../schema'
+import { writeEndorsements } from '../state/endorsements'
+import type { Verdict } from '../state/endorsements'
+import { memeAt, memePosition, REACTION_DISLIKE, REACTION_LIKE, REACTION_LOVE } from '../state/memes'
+import type { StateEdit } from '../state/worldState'
+import { TX_REACT } from '../transactions/dispatcher'
+
+function verdictOf(edit: StateEdit, { sender, payload }: Transaction, height: number): Verdict[] {
+  const { meme, reaction } = decodeTrusted(ReactPayload, payload)
+  const endorses = reaction === REACTION_LOVE || reaction === REACTION_LIKE
+  // A later meme of the same block may have taken the place of a very old one.
+  const position = memePosition(edit, meme)
+  if (position === null || !(endorses || reaction === REACTION_DISLIKE)) return []
+  const author = edit.positionOf(memeAt(edit, position).creator)!
+  return [{ lender: edit.positionOf(sender)!, author, height, reaction, endorses }]
+}
+
+export function settleEndorsements(edit: StateEdit, height: number, transactions: readonly Transaction[]): void {
+  if (!edit.features.backing) return
+  const reactions = transactions.filter(({ kind }) => kind === TX_REACT)
+  writeEndorsements(
+    edit,
+    height,
+    reactions.flatMap(each => verdictOf(edit, each, height))
+  )
+}
