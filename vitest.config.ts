@@ -25,7 +25,7 @@ const PURE_TESTS = testsIn(
   ...['core', 'agent', 'node', 'sim', 'bridge', 'app', 'workbench'].map(folder => `src/${folder}`)
 )
 /** These install the server's polyfills or a fake IndexedDB. */
-const SYSTEM_TESTS = testsIn('server', 'workers', 'src')
+const IO_TESTS = testsIn('server', 'workers', 'src')
 /** Opening an application changes the built-in prototypes. */
 const APPLICATION_TESTS = testsIn('src/library/app')
 /** Each of these needs a process of its own. `vi.mock` has no effect on a module that an earlier file has loaded. */
@@ -75,17 +75,21 @@ export default defineConfig({
     maxWorkers: WORKERS.unit,
     hookTimeout: scaledTimeout(TEST_TIMEOUT_MS),
     setupFiles: ['scripts/test/fixedSeed.mjs', ...WINE_SETUP],
-    tags: [{ name: 'slow', description: 'Left out of `npm test`; runs in `npm run test:all`.' }],
+    tags: [
+      { name: 'slow', description: 'Left out of `npm test`; runs in `npm run test:all`.' },
+      { name: 'costly', description: 'Left out of `npm test`; runs in `npm test -- --thorough`.' }
+    ],
     sequence: { sequencer: ByDuration },
     retry: 0,
     allowOnly: false,
     passWithNoTests: false,
+    // Vitest runs the projects by name. The tests that wait for I/O come early, so that no core idles at the end.
     projects: [
       project('pure', PURE_TESTS, {
         testTimeout: scaledTimeout(PURE_TIMEOUT_MS),
         hookTimeout: scaledTimeout(PURE_TIMEOUT_MS)
       }),
-      project('system', [...SYSTEM_TESTS, ...without([...PURE_TESTS, ...APPLICATION_TESTS, ...ISOLATED_TESTS])]),
+      project('io', [...IO_TESTS, ...without([...PURE_TESTS, ...APPLICATION_TESTS, ...ISOLATED_TESTS])]),
       project('applications', APPLICATION_TESTS),
       project('isolated', ISOLATED_TESTS, { isolate: true })
     ]

@@ -6,7 +6,7 @@ import { Browser, type BrowserOptions } from './support/browser'
 import { ENGINES, type Engine } from './support/driver'
 import { INSECURE_HOST, startProxy } from './support/proxy'
 
-/** `npm test` runs the same files on fake-indexeddb. */
+/** `npm test -- --thorough` runs the same files on fake-indexeddb. */
 const CONTRACTS = [
   'src/library/browser/idbOutboxStore.test.ts',
   'src/library/outbox/outbox.test.ts',

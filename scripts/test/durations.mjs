@@ -20,7 +20,7 @@ const readDurations = () => /** @type {Durations} */ (JSON.parse(readFileSync(FI
 /** @param {string} path */
 export const isSpec = path => path.endsWith('.spec.ts')
 
-/** Whether a file has tests that `npm test` leaves out. @param {string} path */
+/** Whether a file has tests that even `npm test -- --thorough` leaves out. @param {string} path */
 export function hasSlowTests(path) {
   if (isSpec(path)) return true
   if (!path.endsWith('.test.ts')) return false

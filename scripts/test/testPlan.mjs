@@ -164,7 +164,7 @@ export const THOROUGH_PLAN = {
 export const QUICK_PLAN = {
   ...THOROUGH_PLAN,
   checks: [],
-  unit: [...THOROUGH_PLAN.unit, ...COSTLY_TESTS.map(path => `--exclude=${path}`)],
+  unit: ['--tags-filter=!slow && !costly', ...COSTLY_TESTS.map(path => `--exclude=${path}`)],
   simulations: []
 }
 

@@ -32,29 +32,33 @@ describe('visitor workload', () => {
     }
   })
 
-  it('a visitor is marked as departed after it announces that it is leaving, and a visitor whose device slept catches up', () => {
-    const plan: FaultPlan = [
-      { kind: 'visit', node: 1, writes: 'kept', at: 5000, until: 40_000 },
-      { kind: 'goodbye', node: 1, at: 39_700 },
-      { kind: 'visit', node: 2, writes: 'kept', at: 5000, until: 100_000 },
-      { kind: 'sleep', node: 2, at: 50_000, until: 80_000 }
-    ]
-    const simulation = new Simulation({ ...createRun(100_000).scenario, nodes: 3 }, platform, {}, plan)
-    const [server, visitor, sleeper] = simulation.nodes
-    const status = (of: typeof server) => server!.core.agent(of!.signer.publicKey)?.status
-    const runToSecond = (seconds: number): void => simulation.runUntil(SIM_EPOCH_MS + seconds * 1000)
-    runToSecond(4)
-    expect([visitor!.online, status(visitor)]).toEqual([false, undefined])
-    runToSecond(39)
-    expect([visitor!.online, status(visitor)]).toEqual([true, AGENT_ACTIVE])
-    runToSecond(49)
-    expect([visitor!.online, status(visitor)]).toEqual([false, AGENT_LEFT])
-    runToSecond(79)
-    const asleep = sleeper!.core.tree.final.height
-    expect(server!.core.tree.final.height).toBeGreaterThan(asleep + 10)
-    runToSecond(90)
-    expect(server!.core.tree.final.height - sleeper!.core.tree.final.height).toBeLessThanOrEqual(1)
-  })
+  it(
+    'a visitor is marked as departed after it announces that it is leaving, and a visitor whose device slept catches up',
+    { tags: 'costly' },
+    () => {
+      const plan: FaultPlan = [
+        { kind: 'visit', node: 1, writes: 'kept', at: 5000, until: 40_000 },
+        { kind: 'goodbye', node: 1, at: 39_700 },
+        { kind: 'visit', node: 2, writes: 'kept', at: 5000, until: 100_000 },
+        { kind: 'sleep', node: 2, at: 50_000, until: 80_000 }
+      ]
+      const simulation = new Simulation({ ...createRun(100_000).scenario, nodes: 3 }, platform, {}, plan)
+      const [server, visitor, sleeper] = simulation.nodes
+      const status = (of: typeof server) => server!.core.agent(of!.signer.publicKey)?.status
+      const runToSecond = (seconds: number): void => simulation.runUntil(SIM_EPOCH_MS + seconds * 1000)
+      runToSecond(4)
+      expect([visitor!.online, status(visitor)]).toEqual([false, undefined])
+      runToSecond(39)
+      expect([visitor!.online, status(visitor)]).toEqual([true, AGENT_ACTIVE])
+      runToSecond(49)
+      expect([visitor!.online, status(visitor)]).toEqual([false, AGENT_LEFT])
+      runToSecond(79)
+      const asleep = sleeper!.core.tree.final.height
+      expect(server!.core.tree.final.height).toBeGreaterThan(asleep + 10)
+      runToSecond(90)
+      expect(server!.core.tree.final.height - sleeper!.core.tree.final.height).toBeLessThanOrEqual(1)
+    }
+  )
 
   it('a run can be saved to a file and read back, and its availability report counts only the time when visitors are present', () => {
     const run = createRun(60_000)
@@ -78,10 +82,14 @@ describe('visitor workload', () => {
     expect(report.longestWaitMs).toBeLessThan(140_000)
   })
 
-  it('the availability report does not count time during which the room’s only visitor is Byzantine', () => {
-    const options = { seed: 1, family: 'midnight', mode: 0, virtualMs: 70_000, habits: [] }
-    expect(runRoom(createVisitorRun({ ...options, byzantine: 1, liars: ['silent'] }), platform).report.peopledMs).toBe(
-      0
-    )
-  })
+  it(
+    'the availability report does not count time during which the room’s only visitor is Byzantine',
+    { tags: 'costly' },
+    () => {
+      const options = { seed: 1, family: 'midnight', mode: 0, virtualMs: 70_000, habits: [] }
+      expect(
+        runRoom(createVisitorRun({ ...options, byzantine: 1, liars: ['silent'] }), platform).report.peopledMs
+      ).toBe(0)
+    }
+  )
 })

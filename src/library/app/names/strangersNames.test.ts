@@ -315,7 +315,7 @@ function reference(actions): string | null {
   }
 }
 
-it('gives the sender, another reader and a restarted one the state of ordinary words', () => {
+it('gives the sender, another reader and a restarted one the state of ordinary words', { tags: 'costly' }, () => {
   const text = fc.oneof(
     fc.constantFrom(...INHERITED),
     fc.constantFrom(...ON_EVERY_OBJECT),
