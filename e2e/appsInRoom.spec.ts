@@ -9,13 +9,13 @@ import { appIn, BURST, LIST } from './support/apps'
 import { launchBrowser, sharedBrowser } from './support/chromium'
 import { status } from './support/node'
 import { openPage } from './support/page'
-import { startServer } from './support/server'
+import { FAST_INTERVAL_MS, startServer } from './support/server'
 
 async function serveList() {
   const folder = mkdtempSync(join(tmpdir(), 'quorumble-app-'))
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }))
   writeFileSync(join(folder, 'list.html'), LIST)
-  const server = await startServer({ args: ['--app', join(folder, 'list.html')] })
+  const server = await startServer({ args: ['--app', join(folder, 'list.html')], intervalMs: FAST_INTERVAL_MS })
   onTestFinished(() => server.stop())
   return server
 }

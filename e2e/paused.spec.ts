@@ -7,11 +7,11 @@ import { Classroom, FINAL_MS, press } from './support/classroom'
 import { serverStatus, status, waitForStatus } from './support/node'
 import { showTab } from './support/page'
 import { reporter } from './support/report'
-import { startServer } from './support/server'
+import { FAST_INTERVAL_MS, startServer } from './support/server'
 import { waitFor } from './support/wait'
 
 it('every screen reports that a class has lost its quorum, and the page labels the blocks that a forced restart then finalises', async () => {
-  const server = await startServer()
+  const server = await startServer({ intervalMs: FAST_INTERVAL_MS })
   const room = await Classroom.open(server)
   const report = reporter(
     () => room.pages,

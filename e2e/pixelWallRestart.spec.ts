@@ -2,7 +2,7 @@
 import type { Page } from 'playwright-core'
 import { expect, it, onTestFinished } from 'vitest'
 import { INSECURE_HOST, sharedBrowser } from './support/chromium'
-import { startServer } from './support/server'
+import { FAST_INTERVAL_MS, startServer } from './support/server'
 import { waitFor } from './support/wait'
 
 const PATIENCE_MS = 120_000
@@ -53,7 +53,7 @@ async function showsFinal(page: Page, count: number): Promise<void> {
 }
 
 it('two browsers end with every stroke exactly once', async () => {
-  const first = await startServer({ by: 'npm start' })
+  const first = await startServer({ by: 'npm start', intervalMs: FAST_INTERVAL_MS })
   onTestFinished(() => first.stop())
   const ada = await join(first.url, 'Ada', 0)
   const bob = await join(first.url.replace('127.0.0.1', INSECURE_HOST), 'Bob', 12)

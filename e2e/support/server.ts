@@ -20,6 +20,9 @@ const STOP_TIMEOUT_MS = 10_000
 /** How much of the server's latest output is retained for failure reports. */
 const MAX_OUTPUT_CHARS = 200_000
 
+/** The block interval of a spec that waits for blocks, but whose subject is not their pace. */
+export const FAST_INTERVAL_MS = 1000
+
 export interface ServerOptions {
   /** The port of an earlier server to reuse. Defaults to a free port. */
   port?: number
