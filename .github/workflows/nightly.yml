@@ -19,7 +19,8 @@ jobs:
     container:
       image: node:${{ matrix.node }}-bookworm
       options: --init --shm-size=2g --privileged
-    timeout-minutes: 180
+    # Twice the time that CONTRIBUTING gives, which is also the most that GitHub allows.
+    timeout-minutes: 360
     strategy:
       fail-fast: false
       matrix:

@@ -1,4 +1,4 @@
-/** Tests .ci/run with stubs for npm, git and micromamba. */
+/** Tests .ci/run with stubs for npm and micromamba. */
 import { spawnSync } from 'node:child_process'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -8,10 +8,10 @@ import { root } from '../../build/runCommand.mjs'
 import { SHARD_COUNT } from '../testPlan.mjs'
 
 /** @param browsers the shell commands that the stub runs for `npm run test:browsers` */
-function runCi({ browsers = 'echo "3 passed, 0 failed"', git = 'echo 000000a5' }) {
+function runCi({ browsers = 'echo "3 passed, 0 failed"' }) {
   const folder = mkdtempSync(join(tmpdir(), 'quorumble-ci-'))
   const npm = `case "$*" in --version) echo 10;; 'run test:browsers') ${browsers};; *) echo "ran $*"; echo '10 passed, 0 failed';; esac`
-  for (const [name, script] of Object.entries({ npm, git, micromamba: 'true' }))
+  for (const [name, script] of Object.entries({ npm, micromamba: 'true' }))
     writeFileSync(join(folder, name), `#!/bin/sh\n${script}\n`, { mode: 0o755 })
   const { status, stdout } = spawnSync('bash', [join(root, '.ci/run')], {
     encoding: 'utf8',
@@ -21,22 +21,18 @@ function runCi({ browsers = 'echo "3 passed, 0 failed"', git = 'echo 000000a5' }
   return { status, stdout, lastLine: stdout.trimEnd().split('\n').at(-1) }
 }
 
-it('the workflow runs every shard that the CI script can choose', () => {
+it('the workflow runs every shard', () => {
   const read = (path: string) => readFileSync(join(root, path), 'utf8')
   const shards = [...read('.github/workflows/ci.yml').matchAll(/--shard (\S+)/g)].map(([, shard]) => shard)
   expect(shards).toEqual(Array.from({ length: SHARD_COUNT }, (_, index) => `${index + 1}/${SHARD_COUNT}`))
 })
 
 describe.skipIf(process.platform === 'win32')('with bash', () => {
-  it('the CI script adds up the test counts of its four steps, and picks another Node by the commit hash', () => {
+  it('the CI script adds up the test counts of its four steps', () => {
     const { status, stdout, lastLine } = runCi({})
     expect([status, lastLine]).toEqual([0, '33 passed, 0 failed'])
     expect(stdout).toContain('ran run test:changed -- --latest --only slow')
-    expect(stdout).toContain('ran run with-node -- 24 npm test -- --system')
-  })
-
-  it('the CI script picks Node 22 when there is no git repository to supply a commit hash', () => {
-    expect(runCi({ git: 'exit 128' }).stdout).toContain('ran run with-node -- 22 ')
+    expect(stdout).toContain('ran run with-node -- 26 npm test -- --system')
   })
 
   it('the CI script’s summary includes the command that reruns a failed step', () => {
