@@ -8,7 +8,7 @@ const MAX_FILES_PER_COMMIT = 20
 /** @param {string} root @returns {string[][]} empty outside a repository */
 function readHistory(root) {
   try {
-    return filesOfCommits(root, 'HEAD').filter(files => files.length <= MAX_FILES_PER_COMMIT)
+    return filesOfCommits(root, ['HEAD']).filter(files => files.length <= MAX_FILES_PER_COMMIT)
   } catch (error) {
     if (error instanceof GitError) return []
     throw error

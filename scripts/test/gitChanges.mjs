@@ -29,36 +29,41 @@ const pathsIn = output => output.trimStart().split('\0').filter(Boolean)
  * @throws GitError
  */
 export function changedSince(since, folder = root) {
+  // Outside a repository, `diff` would complain of its options instead.
+  git(folder, 'rev-parse', '--git-dir')
   const edited = git(folder, 'diff', ...FILE_NAMES, '--merge-base', since, '--')
   return pathsIn(edited + git(folder, 'ls-files', '--others', '--exclude-standard', '-z'))
 }
 
 /**
  * @param {string} folder
- * @param {string} range
+ * @param {string[]} range
  * @returns {string[][]} the files of each commit, newest first
  * @throws GitError
  */
 export function filesOfCommits(folder, range) {
   // No path begins with a slash, so one marks each commit.
-  const log = git(folder, 'log', '--topo-order', '--no-merges', '--format=%x00/', ...FILE_NAMES, range, '--')
+  const log = git(folder, 'log', '--topo-order', '--no-merges', '--format=%x00/', ...FILE_NAMES, ...range, '--')
   return log.split('\0/\0').slice(1).map(pathsIn)
 }
 
+const UNPUSHED = ['HEAD', '--not', '--remotes']
+
 /**
- * Finds a commit that is known to have been tested. A fresh clone cannot tell which of its commits
+ * Finds the commits that may not have been tested. A fresh clone cannot tell which of its commits
  * were pushed last, but every shard has passed on a release.
  * @param {string} folder
- * @returns {{commit: string, name: string}}
+ * @returns {{range: string[], name: string}}
  * @throws GitError
  */
-function testedCommit(folder) {
-  const branch = git(folder, 'status', '--porcelain=v2', '--branch', '--untracked-files=no')
-  const [, upstream] = /^# branch\.upstream (.+)\n# branch\.ab \+[1-9]/m.exec(branch) ?? []
-  if (upstream !== undefined) return { commit: upstream, name: upstream }
-  const [, version, commit] = /^## ([\d.]+) \((\w{7,}),/m.exec(readFileSync(join(folder, 'CHANGELOG.md'), 'utf8')) ?? []
+function untestedCommits(folder) {
+  const isClone = git(folder, 'rev-list', '-1', '--remotes') !== ''
+  if (isClone && git(folder, 'rev-list', '-1', ...UNPUSHED, '--') !== '')
+    return { range: UNPUSHED, name: 'the last push' }
+  const changelog = readFileSync(join(folder, 'CHANGELOG.md'), 'utf8')
+  const [, version, commit] = /^## ([\d.]+) \((\w{7,}),/m.exec(changelog) ?? []
   if (commit === undefined) throw new GitError('the changelog names the commit of no release')
-  return { commit, name: `release ${version}` }
+  return { range: [`${commit}..HEAD`], name: `release ${version}` }
 }
 
 /**
@@ -68,6 +73,6 @@ function testedCommit(folder) {
  * @throws GitError if the history is too short, as in a shallow clone
  */
 export function latestChanges(folder) {
-  const { commit, name } = testedCommit(folder)
-  return { base: name, changes: [changedSince('HEAD', folder), ...filesOfCommits(folder, `${commit}..HEAD`)] }
+  const { range, name } = untestedCommits(folder)
+  return { base: name, changes: [changedSince('HEAD', folder), ...filesOfCommits(folder, range)] }
 }

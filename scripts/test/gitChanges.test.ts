@@ -45,10 +45,11 @@ it('finds every commit since the last release in a fresh clone, however far apar
 
 it('finds only the work that has not been pushed, if there is any', () => {
   const folder = freshClone()
+  git(folder, ['switch', '--create', 'branch-without-upstream'])
   commit(folder, { 'old.ts': 'edited' })
   commit(folder, {})
   writeFileSync(join(folder, 'draft.ts'), '')
-  expect(latestChanges(folder)).toEqual({ base: 'origin/main', changes: [['draft.ts'], [], ['old.ts']] })
+  expect(latestChanges(folder)).toEqual({ base: 'the last push', changes: [['draft.ts'], [], ['old.ts']] })
 })
 
 it('reports that a shallow clone lacks the release', () => {

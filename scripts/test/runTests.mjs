@@ -160,6 +160,7 @@ async function runBuild() {
   recordSingle('build', 'npm run build', result)
   // Build the test programs now, because parallel stages would otherwise each try to build them.
   if (result.ok) await ensureBuilt()
+  else console.log('Without a build, the browser specs, the simulator and the checks do not run.')
   return result.ok
 }
 

@@ -15,6 +15,8 @@ const MAX_FEATURES_PER_FILE = 4
 const PARALLEL_FILES = 2
 
 const TEST_FILE = /\.(test|spec)\.ts$/
+/** The files in the root that the build or the tests may depend on. */
+const ROOT_CONFIGURATION = /\.([cm]?[jt]s|json)$|^\.npmrc$/
 /** The files that no spec depends on, unless it names them. */
 const INERT_FILES = [
   /^(docs|bench|model|deploy|vectors|\.github|\.ci|scripts\/(docs|platforms|test|smoke))\/|\.md$/,
@@ -47,8 +49,7 @@ function interleave(lists) {
 function featuresOfFile(path, users) {
   const own = featureOf(path)
   if (own !== undefined) return [own]
-  const isConfiguration = !path.includes('/') && !isInert(path)
-  if (isConfiguration) return null
+  if (!path.includes('/') && !isInert(path)) return ROOT_CONFIGURATION.test(path) ? null : []
   const isTestSupport = users.length > 0 && users.every(user => TEST_FILE.test(user))
   if (isInert(path) || isTestSupport) return []
   const ofUsers = new Set(users.flatMap(user => featureOf(user) ?? []))

@@ -52,8 +52,14 @@ describe('the slow tests of a change', () => {
     expect([unknown, tests.slice(0, BROAD_TESTS.length)]).toEqual([changed, BROAD_TESTS])
   })
 
-  it('include no spec for the settings of a check, or for a suite’s helper', () => {
-    const changed = ['.size-limit.js', 'oxlint.config.js', 'config/knip.jsonc', 'e2e/networks/support/lan.ts']
+  it('include no spec for a stray file, the settings of a check or a suite’s helper', () => {
+    const changed = [
+      'notes.txt',
+      '.size-limit.js',
+      'oxlint.config.js',
+      'config/knip.jsonc',
+      'e2e/networks/support/lan.ts'
+    ]
     const { tests, unknown } = selectSlowTests([changed])
     expect([unknown, tests.filter(isSpec)]).toEqual([[], []])
   })

@@ -31,6 +31,9 @@ export function planSlowTests(changes, minutes) {
   const { taken, leftOut, seconds } = takeWithin(tests, minutes * 60, secondsIn('all'))
   if (features !== null) console.log(`Changed features: ${features.join(', ') || 'none'}.`)
   if (unknown.length > 0) console.log(`Any feature may depend on ${nameSome(unknown)}, so the broad specs come first.`)
+  for (const kind of ['browsers', 'networks'])
+    if (changes?.flat().some(path => path.startsWith(`e2e/${kind}/`)))
+      console.log(`This command runs no suite. For the changes in e2e/${kind}, run npm run test:${kind}.`)
   if (taken.length > 0) {
     const estimate = Math.ceil(seconds / 60)
     console.log([`These slow files take about ${estimate} min:`, ...taken].join('\n  '))

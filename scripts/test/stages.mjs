@@ -34,7 +34,7 @@ const summary = []
  * @param {CommandResult} result
  * @param {Count} count
  * @param {string[]} commands the commands that replay its failures
- * @param {string[]} [details] further lines to print
+ * @param {string[]} [details] a line for each of its slowest files
  */
 export function record(name, { seconds, timedOut }, count, commands, details = []) {
   counts.push(count)
@@ -44,7 +44,7 @@ export function record(name, { seconds, timedOut }, count, commands, details = [
     timedOut ? 'timed out' : ''
   ]
   const line = `${count.failed === 0 ? 'ok  ' : 'FAIL'}  ${name} (${[`${seconds.toFixed(0)} s`, ...remarks.filter(Boolean)].join(', ')})`
-  summary.push([line, ...details].join('\n      '))
+  summary.push([line, ...(details.length > 0 ? ['The slowest files:', ...details] : [])].join('\n      '))
   console.log(summary.at(-1))
 }
 

@@ -21,7 +21,7 @@ const UNIT_TIMEOUT_MS = 30 * 60_000
 
 const { values: flags } = parseFlags({
   options: {
-    since: { type: 'string', default: 'HEAD' },
+    since: { type: 'string' },
     latest: { type: 'boolean', default: false },
     only: { type: 'string' },
     minutes: { type: 'string', default: '15' },
@@ -40,7 +40,7 @@ function refuse(problem) {
 /** @returns {string[][] | null} the files of each change, newest first, or null if git cannot tell */
 function findChanges() {
   try {
-    if (!flags.latest) return [changedSince(flags.since)]
+    if (!flags.latest) return [changedSince(flags.since ?? 'HEAD')]
     const { base, changes } = latestChanges(root)
     console.log(`Commits since ${base}: ${changes.length - 1}.`)
     return changes
@@ -83,11 +83,15 @@ async function runQuickStages(changed) {
 const minutes = Number(flags.minutes)
 if (!(minutes > 0)) refuse(`--minutes must be a number above 0 (got "${flags.minutes}").`)
 if (![undefined, 'quick', 'slow'].includes(flags.only)) refuse(`--only must be quick or slow (got "${flags.only}").`)
+if (flags.latest && flags.since !== undefined) refuse('--latest and --since both choose the commits. Give only one.')
+if (flags.list && flags.only === 'quick') refuse('--list names only slow files. Leave out --only quick.')
 
 const changes = findChanges()
 const changed = changes && [...new Set(changes.flat())]
 if (changed?.length === 0) {
-  console.log(`Nothing has changed. To test commits, name an earlier one: -- --since HEAD~1`)
+  console.log(
+    `Nothing has changed since ${flags.since ?? 'the last commit'}. To test commits, add -- --latest, or name an earlier one: -- --since HEAD~1`
+  )
   finish({ repeatsResults: false })
 }
 const slowTests = flags.only === 'quick' ? [] : planSlowTests(changes, minutes)
