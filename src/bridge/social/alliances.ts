@@ -4,6 +4,7 @@
  */
 import type { ConflictView, DisputableView } from './conflicts'
 import type { Hex } from '../hex'
+import type { BackingView } from '../views/backing'
 import type { StandingsView } from './standings'
 
 export type AlliancePurpose = 'blockProduction' | 'mutualVote' | 'memePromotion' | 'defence' | 'custom'
@@ -120,6 +121,8 @@ export interface SocialView {
   influence: InfluenceView[]
   /** The standings as of the newest final block. Null on a light node. */
   standings: StandingsView | null
+  /** The next block's draw. Present only on a full node in a room with backing. */
+  backing?: BackingView
   suggestions: AllySuggestion[]
   /** The alliances, newest first. */
   alliances: AllianceView[]

@@ -4,6 +4,7 @@
  */
 import type { ReasonName } from '#core/social/blockEvaluation'
 import type { Hex } from '../hex'
+import type { MemeChanceForecast } from '../views/backing'
 
 /**
  * The placement of one layer of a meme's picture. Lengths are in units of a 1000 × 1000 canvas. `x`
@@ -86,6 +87,8 @@ export interface MemeForecast {
   unlisted: number
   /** The small change that would help most, or null if none would help. */
   tip: MemeTip | null
+  /** Present only in a room with backing, while this node's agent is a proposer. */
+  chance?: MemeChanceForecast
 }
 
 /** How one agent would take a draft. `taste`, `reaction` and `remark` are null unless it is a bot. */

@@ -4,6 +4,7 @@
  * are in thousandths of a unit.
  */
 import type { Hex } from '../hex'
+import type { LentWin } from '../views/backing'
 import type { DecisiveWin } from './persuasion'
 
 export type StandingsMeasure = 'influence' | 'blocks' | 'rewards'
@@ -101,6 +102,8 @@ export interface GoalsView {
   critic: CriticView | null
   /** The first block that an ally decided and the first that a meme decided, oldest first. */
   wins: DecisiveWin[]
+  /** The same for lent tickets. Omitted until one has won a block. */
+  lentWins?: LentWin[]
   /** For how many blocks in a row the own agent has led alone, and how many the goal needs. */
   lead: { blocks: number; needed: number }
 }

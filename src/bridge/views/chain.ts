@@ -56,6 +56,9 @@ export interface BlockView {
   /** Public key of the proposer, hex. */
   proposer: Hex
   proposerName: string
+  /** In a room with backing, the member whose ticket gave the block its rank. Omitted for the proposer's own ticket. */
+  lender?: Hex
+  lenderName?: string
   rank: number
   timestamp: number
   transactions: number | null

@@ -11,6 +11,7 @@ import { cachedHex, equalBytes } from '#core/encoding/bytes'
 import { verifyZip215 } from '#core/crypto/ed25519'
 import type { SignatureCheck, Signer } from '#core/crypto/ed25519'
 import { ECVRF } from '#core/crypto/vrfScheme'
+import { lenderOf } from '#core/families/midnight/rules'
 import { FAMILIES, createFamilyResolver } from '#core/families/registry'
 import type { HeaderUpdate } from '#core/light/headerUpdate'
 import type { StateHeader } from '#core/light/schema'
@@ -400,12 +401,16 @@ export class LightCore {
     return peer
   }
 
-  /** Returns the agents that the screen names: validators, proposers, peers, recipients and recent authors. */
+  /** Returns the agents that the screen names: validators, proposers, lenders, peers, recipients and recent authors. */
   #shownKeys(): string[] {
     const { authority } = this.network
     const keys = [
       ...(authority === null ? [] : [authority]),
       ...this.trust.headerChain.blocks.map(({ header }) => header.proposer),
+      // A block from before a change of family may have another family's claim, which is not as long as a key.
+      ...this.trust.headerChain.blocks
+        .flatMap(({ header }) => lenderOf(this.config, header) ?? [])
+        .filter(key => key.length === this.publicKey.length),
       ...this.peers.all().flatMap(({ key }) => (key === null ? [] : [key])),
       ...this.account.journal.entries.flatMap(({ transaction }) => agentsNamedIn(transaction)),
       ...(this.recent.isWatched ? this.recent.activities : []).map(({ transaction }) => transaction.sender).reverse()

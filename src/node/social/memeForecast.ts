@@ -23,6 +23,7 @@ import { nameOf } from '../queries/agentName'
 import { memeFactsOf, remarkOf } from './memeReactions'
 import type { ScoredMeme } from './memeReactions'
 import { latestState, recentTagsOf } from './memeView'
+import { NextDraw } from './nextDraw'
 import { isBot, personalityOfRecord } from '../queries/personality'
 
 /** The most agents in a forecast. It is computed again after every edit and every block. */
@@ -195,6 +196,28 @@ function bestTip(forecaster: Forecaster, payload: MemePayload, forecast: Omit<Me
   return { change, quality: meme.quality, reactions }
 }
 
+/** Says what the expected reactions would do to this node's chance of the next block, in a room with backing. */
+function chanceForecast(
+  { core, state }: Forecaster,
+  audience: readonly AudienceForecast[]
+): Pick<MemeForecast, 'chance'> {
+  const draw = NextDraw.after(core, state)
+  const me = state.positionOf(core.publicKey)
+  const proposer = me === null ? undefined : draw?.indexOf(me)
+  if (draw === null || me === null || proposer === undefined) return {}
+  const reactions = audience.flatMap(({ publicKey, reaction }) =>
+    reaction === null ? [] : [{ lender: state.positionOfHex(publicKey)!, reaction }]
+  )
+  const lenders = draw.ifReacted(me, reactions)
+  return {
+    chance: {
+      now: draw.chances()(me)!,
+      expected: draw.chances(lenders)(me)!,
+      withNewFan: draw.chances([...lenders, { backs: [{ proposer, reason: 'love' }] }])(me)!
+    }
+  }
+}
+
 export function forecastMeme(core: NodeCore, payload: MemePayload): MemeForecast {
   const forecaster = new Forecaster(core)
   const meme = forecaster.score(payload)
@@ -204,5 +227,5 @@ export function forecastMeme(core: NodeCore, payload: MemePayload): MemeForecast
     audience: forecaster.judges.map(judge => forecaster.row(judge, meme)),
     unlisted: forecaster.unlisted
   }
-  return { ...forecast, tip: bestTip(forecaster, payload, forecast) }
+  return { ...forecast, ...chanceForecast(forecaster, forecast.audience), tip: bestTip(forecaster, payload, forecast) }
 }

@@ -21,8 +21,11 @@ import type { Candidate, Suggestion } from '#agent/allies'
 import { stateAt } from '../queries/findBlock'
 import type { NodeCore } from '../full/nodeCore'
 import { nameOf } from '../queries/agentName'
+import { backingView } from './backingView'
+import type { PossibleAlliance } from './backingView'
 import { conflictViews, findDisputable, WeighingCache } from './conflictView'
 import { latestState } from './memeView'
+import { NextDraw } from './nextDraw'
 import { allianceView } from './allianceView'
 import { acceptableTerms } from './offerRule'
 import { personalityOfRecord } from '../queries/personality'
@@ -41,6 +44,8 @@ const MAX_ALLIANCES_SHOWN = 64
 const MAX_AGENTS_SHOWN = 64
 const MAX_TRUST_SHOWN = 400
 const MAX_DRAMA_SHOWN = 40
+/** Besides the proposers and the suggested allies, an alliance is forecast with this many recently active agents. */
+const MAX_OTHERS_FORECAST = 16
 
 export class SocialViewCache {
   #state: WorldState | null = null
@@ -77,7 +82,19 @@ function socialView(core: NodeCore, state: WorldState, weighings: WeighingCache)
   }
   const shownAgents = shownAgentsOf(core, state)
   const alliances = newestAlliances(core.publicKey, state)
+  const suggestions = suggestionsOf(core, state, shownAgents, alliances)
+  const draw = NextDraw.after(core, state)
+  const candidates = shownAgents
+    .filter(({ publicKey }, i) => i <= MAX_OTHERS_FORECAST || suggestions.some(each => each.publicKey === publicKey))
+    .map(({ record }) => record)
   return {
+    ...(draw !== null && {
+      backing: backingView(
+        draw,
+        core.publicKey,
+        possibleAlliances(core.publicKey, [...draw.proposers, ...candidates], alliances)
+      )
+    }),
     poll: pollView(customMemory(state, poll), state.positionOf(core.publicKey), place =>
       nameOf(core, state.agentAt(place).publicKey)
     ),
@@ -90,7 +107,7 @@ function socialView(core: NodeCore, state: WorldState, weighings: WeighingCache)
       personality: personality.type,
       ...parts
     })),
-    suggestions: suggestionsOf(core, state, shownAgents, alliances),
+    suggestions,
     alliances: alliances.map(alliance =>
       allianceView({ self: core.publicKey, nameOf: key => nameOf(core, key) }, alliance)
     ),
@@ -99,6 +116,22 @@ function socialView(core: NodeCore, state: WorldState, weighings: WeighingCache)
     conflicts: conflictViews(conflictSource, weighings),
     disputable: findDisputable(conflictSource, core.tree)
   }
+}
+
+/** Lists an alliance with each of the candidates, and the open offers that name this node's agent. */
+function possibleAlliances(
+  self: Uint8Array,
+  candidates: readonly AgentRecord[],
+  alliances: readonly AllianceRecord[]
+): PossibleAlliance[] {
+  const isOther = (key: Uint8Array): boolean => !equalBytes(key, self)
+  const offers = alliances.filter(({ status, offer }) => status === ALLIANCE_OFFERED && !offer.members.every(isOther))
+  return [
+    ...candidates
+      .filter(({ publicKey }) => isOther(publicKey))
+      .map(({ publicKey }) => ({ id: cachedHex(publicKey), others: [publicKey] })),
+    ...offers.map(({ id, offer }) => ({ id: toHex(id), others: offer.members.filter(isOther) }))
+  ]
 }
 
 interface ShownAgent {

@@ -19,7 +19,7 @@ import type {
 import type { NodeCore } from '../full/nodeCore'
 import { memeIdOf } from '../social/socialSentences'
 import { signingSet, validatorVotes } from './blockVotes'
-import { blockView, candidatesOn, rulesAfter } from './nodeViews'
+import { blockLender, blockView, candidatesOn, rulesAfter } from './nodeViews'
 import { finalChain } from '../queries/findBlock'
 import { distinctNameOf, nameOf } from '../queries/agentName'
 import { transactionContent } from './transactionContent'
@@ -148,6 +148,7 @@ function storedBlockView(core: NodeCore, header: Header, hash: string, transacti
     status: 'final',
     proposer: toHex(header.proposer),
     proposerName: header.height === 0 ? 'genesis' : nameOf(core, header.proposer),
+    ...blockLender(core, header),
     rank: header.rank,
     timestamp: header.timestamp,
     transactions,

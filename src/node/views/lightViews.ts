@@ -16,7 +16,8 @@ import type { BlockView, ChainView } from '#bridge/views/chain'
 import type { FinalHead } from '#bridge/views/light'
 import type { PauseView, Status } from '#bridge/views/status'
 import { agentCharacter, agentView } from './agentViews'
-import { FAMILY_VIEWS, modeName, roomOf } from './nodeViews'
+import { lenderView } from './lenderView'
+import { familyViews, modeName, roomOf } from './nodeViews'
 import type { NodeEnvironment } from './nodeViews'
 import { reasonOf } from './eligibilityReasons'
 import { NEWER_RULES } from './upgradeRequest'
@@ -94,7 +95,7 @@ export function lightStatus(
       scheduled: null,
       blockIntervalMs: config.blockIntervalMs,
       producersAsk: false,
-      families: FAMILY_VIEWS,
+      families: familyViews(rulesVersion),
       payout: null
     },
     publicKey: toHex(core.publicKey),
@@ -208,6 +209,7 @@ export function lightChain(core: LightCore): ChainView {
       ...head,
       status: 'final',
       proposerName: lightNameOf(core, block.header.proposer),
+      ...lenderView(core.config, block.header, publicKey => lightNameOf(core, publicKey)),
       rank: block.header.rank,
       transactions: 0,
       notarisedWeight: signedWeight,

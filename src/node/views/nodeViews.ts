@@ -6,7 +6,7 @@ import { cachedHex, equalBytes, toHex } from '#core/encoding/bytes'
 import type { BlockEntry } from '#core/chain/blockTree'
 import { recoveryModeOf } from '#core/consensus/recoveryMode'
 import { MEMBERSHIP_INVITED, MEMBERSHIP_OPEN, MEMBERSHIP_SPACE, MEMBERSHIP_STAKE } from '#core/consensus/validatorSet'
-import { FAMILIES, parametersOf } from '#core/families/registry'
+import { checkConfigRules, FAMILIES, parametersOf } from '#core/families/registry'
 import { isZeroKey } from '#core/chain/genesis'
 import { nameFromBytes } from '#core/names'
 import {
@@ -17,7 +17,7 @@ import {
   AGENT_MAINTENANCE,
   AGENT_PENALISED
 } from '#core/schema'
-import type { AgentRecord, ChainConfig, Genesis } from '#core/schema'
+import type { AgentRecord, ChainConfig, Genesis, Header } from '#core/schema'
 import { agentIdOf } from '#core/crypto/signing'
 import { mayRegister } from '#core/transactions/rule'
 import { featuresOf } from '#core/state/version'
@@ -38,6 +38,7 @@ import type { Status, SyncingView } from '#bridge/views/status'
 import { committeeView, registrationView } from './committeeView'
 import { finalisedByView } from './finalisedByView'
 import { finalCertificate } from './finalityView'
+import { lenderView } from './lenderView'
 import { acceptanceOf } from './proposalAcceptance'
 import { gateReason, isInPool } from './miningView'
 import { pauseView } from './pauseView'
@@ -242,18 +243,27 @@ function roomRules(core: NodeCore): RoomRules {
           },
     blockIntervalMs: state.config.blockIntervalMs,
     producersAsk: core.rounds.family.producersAsk,
-    families: FAMILY_VIEWS.map((view, i) =>
+    families: familyViews(state.rulesVersion).map((view, i) =>
       FAMILIES[i]!.id === state.config.family ? { ...view, parameters: parametersOf(FAMILIES[i]!, state.config) } : view
     ),
     payout: payoutOf(core, state)
   }
 }
 
-export const FAMILY_VIEWS = FAMILIES.map(module => ({
-  name: module.name,
-  modes: [...module.modes],
-  parameters: parametersOf(module, module.defaultConfig(0))
-}))
+const familyViewsByRules = new Map<number, RoomRules['families']>()
+
+/** Lists the families with the modes that a room can switch to under this version of the rules. */
+export function familyViews(rules: number): RoomRules['families'] {
+  const views =
+    familyViewsByRules.get(rules) ??
+    FAMILIES.map(module => ({
+      name: module.name,
+      modes: module.modes.filter((_, mode) => checkConfigRules(module.defaultConfig(mode), rules) === null),
+      parameters: parametersOf(module, module.defaultConfig(0))
+    }))
+  familyViewsByRules.set(rules, views)
+  return views
+}
 
 /**
  * A hypothetical fee that is passed to the payout rule to measure the proposer's share of fees.
@@ -344,6 +354,13 @@ function opinionCountOf(core: NodeCore, block: BlockEntry | undefined): OpinionC
   return { approve, reject }
 }
 
+/** Names the lender of a block's ticket, if it has one. */
+export function blockLender(core: NodeCore, header: Header): Pick<BlockView, 'lender' | 'lenderName'> {
+  if (header.claim.length === 0) return {}
+  const parent = core.tree.get(cachedHex(header.parent))?.state ?? core.tree.final.state!
+  return lenderView(core.rules.familyOf(parent).config, header, publicKey => nameOf(core, publicKey))
+}
+
 export function blockView(core: NodeCore, entry: BlockEntry, finals: ReadonlySet<string>): BlockView {
   const { notarised, finalised, total } = core.rounds.weights(entry)
   return {
@@ -353,6 +370,7 @@ export function blockView(core: NodeCore, entry: BlockEntry, finals: ReadonlySet
     status: blockStatus(core, entry, finals),
     proposer: toHex(entry.header.proposer),
     proposerName: entry.height === 0 ? 'genesis' : nameOf(core, entry.header.proposer),
+    ...blockLender(core, entry.header),
     rank: entry.header.rank,
     timestamp: entry.header.timestamp,
     transactions: entry.transactions?.length ?? null,

@@ -1,8 +1,10 @@
 /** Judges the goals that teach the social game, from final blocks and validators' opinions. */
 import type { DecisiveWin } from '#bridge/social/persuasion'
 import type { CriticView, GoalName, GoalsView } from '#bridge/social/standings'
+import type { LentWin } from '#bridge/views/backing'
 import { cachedHex, equalBytes } from '#core/encoding/bytes'
 import { decode } from '#core/encoding/codec'
+import { lendersOf } from '#core/families/midnight/backing'
 import { ReactPayload } from '#core/schema'
 import type { Transaction } from '#core/schema'
 import { REASON_CODES, reasonName } from '#core/social/blockEvaluation'
@@ -45,6 +47,7 @@ export class GoalTracker {
   #critic: { view: CriticView; trust: number } | null = null
   #leadBlocks = 0
   readonly #wins: DecisiveWin[] = []
+  readonly #lentWins: LentWin[] = []
 
   constructor(readonly self: Uint8Array) {}
 
@@ -60,6 +63,20 @@ export class GoalTracker {
     this.#leadBlocks = leads ? Math.min(LEAD_BLOCKS, this.#leadBlocks + 1) : 0
     if (this.#leadBlocks === LEAD_BLOCKS) this.#reached.add('lead')
     if (this.#critic !== null && !state.currentSet.weights.has(this.#critic.view.publicKey)) this.#critic = null
+  }
+
+  /** Notes a final block whose rank came from the ticket of `lender` (R22). */
+  noteLentTicket({ header, parent }: ExecutedBlock, lender: Uint8Array): void {
+    if (!equalBytes(header.proposer, this.self)) return
+    const position = parent.positionOf(lender)
+    const backs = lendersOf(parent, [parent.agent(this.self)!]).find(each => each.position === position)?.backs ?? []
+    // An ally that also loves a meme lends for both reasons, and its ticket reaches one goal at a time.
+    const isAlly = backs
+      .map(({ reason }) => reason === 'ally')
+      .find(kind => this.#lentWins.every(win => win.isAlly !== kind))
+    if (isAlly === undefined) return
+    this.#reached.add(isAlly ? 'allyBlock' : 'memeBlock')
+    this.#lentWins.push({ height: header.height, lender: cachedHex(lender), isAlly })
   }
 
   noteOpinions(proposal: JudgedProposal): void {
@@ -80,6 +97,7 @@ export class GoalTracker {
       reached: [...this.#reached],
       critic: this.#critic?.view ?? null,
       wins: [...this.#wins],
+      ...(this.#lentWins.length > 0 && { lentWins: [...this.#lentWins] }),
       lead: { blocks: this.#leadBlocks, needed: LEAD_BLOCKS }
     }
   }

@@ -6,6 +6,7 @@ import type { StandingsView } from '#bridge/social/standings'
 import type { BlockEntry } from '#core/chain/blockTree'
 import { memberPredicate } from '#core/consensus/committee'
 import { cachedHex, equalBytes } from '#core/encoding/bytes'
+import { lenderOf } from '#core/families/midnight/rules'
 import { expectedAgents } from '#core/state/attendance'
 import { activeAlliances, cachedRelationsOf, influenceParts, trustAsOf } from '#core/state/trust'
 import type { InfluenceParts } from '#core/state/trust'
@@ -83,7 +84,10 @@ export class StandingsLedger {
     const influence = this.#influenceIn(block.state)
     this.#alliances.noteBlock(block, steps, earnings)
     this.#goals.noteBlock(block, influence)
-    const missed = rules.familyOf(block.parent).missed(block.parent, header)
+    const family = rules.familyOf(block.parent)
+    const lender = lenderOf(family.config, header)
+    if (lender !== null) this.#goals.noteLentTicket(block, lender)
+    const missed = family.missed(block.parent, header)
     this.#entries.push({
       height: header.height,
       ...leadersOf(influence, cachedHex(publicKey)),
