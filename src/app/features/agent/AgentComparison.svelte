@@ -1,6 +1,8 @@
 <script lang="ts">
   import { agentText } from '../../i18n/agent/agent'
+  import { backingText } from '../../i18n/social/backing'
   import { useApp } from '../../shell/appContext'
+  import { hasBacking } from '../backing/hasBacking'
   import CompanyChaosButton from '../live/CompanyChaosButton.svelte'
   import { hasOpinions } from '../live/turnSummary'
   import { agentResults } from './agentResults.svelte'
@@ -34,7 +36,8 @@
   </table>
   <p>{text.verdict(compareTally(current), previous && compareTally(current, previous))}</p>
 {/if}
-{#if hasOpinions(session.node.status)}<p class="small muted">{text.tryInstead}</p>
+{#if hasBacking(session.node.status)}<p class="small muted">{backingText.agent}</p>
+{:else if hasOpinions(session.node.status)}<p class="small muted">{text.tryInstead}</p>
 {:else}
   <p class="small">{text.noEffect(session.node.rules)}</p>
   <p class="flow"><CompanyChaosButton stays isExplained /></p>

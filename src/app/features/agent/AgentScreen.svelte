@@ -23,6 +23,8 @@
   import DisclosureList from '../../ui/DisclosureList.svelte'
   import EarlierVersions from '../../ui/EarlierVersions.svelte'
   import SegmentedControl from '../../ui/SegmentedControl.svelte'
+  import { hasBacking } from '../backing/hasBacking'
+  import OwnChance from '../backing/OwnChance.svelte'
   import { nameToJoinUnder } from '../room/chosenName.svelte'
   import SocialActivity from './SocialActivity.svelte'
   import AgentActivity from './AgentActivity.svelte'
@@ -222,6 +224,7 @@
 {#if route.shared !== null}
   <SharedAgent packed={route.shared} ontake={openSharedAgent} ondiscard={() => router.go('#/agent')} />
 {:else}
+  {#if session.live && hasBacking(session.node.status)}<div class="card"><OwnChance /></div>{/if}
   <div class="cards" style:--first="1.3fr">
     <div class="column">
       <section class="card stack wide" aria-label={agentText.presets}>

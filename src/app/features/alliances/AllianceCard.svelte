@@ -4,6 +4,7 @@
   import { allianceText } from '../../i18n/social/alliances'
   import { useApp } from '../../shell/appContext'
   import AgentLabel from '../../ui/AgentLabel.svelte'
+  import { allianceForecast } from '../backing/forecastSentences'
   import { Submission } from '../transactions/submission.svelte'
   import SubmissionStatus from '../transactions/SubmissionStatus.svelte'
   import AllianceDetails from './AllianceDetails.svelte'
@@ -33,6 +34,8 @@
   const agents = $derived(alliance?.members.filter(({ publicKey }) => publicKey !== view.me?.publicKey) ?? [candidate!])
   const askable = $derived(isOpen(alliance) ? null : candidate)
   const likes = $derived(askable && view.characterOf(askable.publicKey)?.likes)
+  const forecastId = $derived(alliance?.status === 'offered' ? alliance.id : askable?.publicKey)
+  const forecast = $derived(forecastId === undefined ? '' : allianceForecast(view.social?.backing, forecastId, agents))
   const disabled = $derived(submission.isPending)
   const hasFailed = $derived(submission.refusal !== '' || (submission.id !== null && !submission.isAccepted))
 
@@ -86,6 +89,7 @@
       {/if}
     {/if}
   </div>
+  {#if forecast !== ''}<p class="forecast small">{forecast}</p>{/if}
   {#if showsDetails && alliance !== null}<AllianceDetails {alliance} />{/if}
   {#if dialog === 'propose' && candidate !== null}
     <ProposeAllianceDialog publicKey={candidate.publicKey} onclose={() => (dialog = null)} />
@@ -115,8 +119,12 @@
     line-height: 24px;
     overflow-wrap: anywhere;
   }
+  .forecast {
+    font-weight: 600;
+    overflow-wrap: anywhere;
+  }
   @container (max-width: 34rem) {
-    li:has(.button) .note {
+    li:has(.button):not(:has(.forecast)) .note {
       min-height: 2lh;
     }
   }

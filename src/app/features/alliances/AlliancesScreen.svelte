@@ -1,8 +1,13 @@
 <script lang="ts">
   import { t } from '../../i18n'
   import { allianceText as text } from '../../i18n/social/alliances'
+  import { backingText } from '../../i18n/social/backing'
   import { useApp } from '../../shell/appContext'
+  import Disclosure from '../../ui/Disclosure.svelte'
   import DisclosureList from '../../ui/DisclosureList.svelte'
+  import ChanceTable from '../backing/ChanceTable.svelte'
+  import { hasBacking } from '../backing/hasBacking'
+  import OwnChance from '../backing/OwnChance.svelte'
   import { hasOpinions } from '../live/turnSummary'
   import NodeNeeded from '../room/NodeNeeded.svelte'
   import AllianceCard from './AllianceCard.svelte'
@@ -26,6 +31,7 @@
 
   const { social, me, status } = $derived(session.node)
   $effect(() => session.tab.social.subscribe())
+  const isBacked = $derived(hasBacking(status))
   const online = $derived(session.node.others.filter(agent => agent.online))
   /** A light node cannot calculate suggestions, so it lists the online agents instead. */
   const candidates = $derived(session.full ? (social?.suggestions ?? []) : online.slice(0, MAX_LIGHT_CANDIDATES))
@@ -61,12 +67,13 @@
 {:else if social === null}
   <p class="muted">{text.loading}</p>
 {:else}
+  {#if isBacked}<div class="card"><OwnChance /></div>{/if}
   <div class="cards">
     <section class="card stack" aria-labelledby="allies">
       <h2 id="allies" tabindex="-1" {@attach revealWhenLinked(router, 'suggestions', 'reasons', 'answers')}>
         {text.heading}
       </h2>
-      <p class="small muted">{text.lead(hasOpinions(status))}</p>
+      <p class="small muted">{isBacked ? backingText.allies.lead : text.lead(hasOpinions(status))}</p>
       <ul>
         {#each rows as { key, alliance, candidate } (key)}<AllianceCard {alliance} {candidate} />{/each}
       </ul>
@@ -79,11 +86,18 @@
       {/if}
       {#each heldBack as publicKey (publicKey)}<HoldBackVote {publicKey} isExplained={false} />{/each}
       {#if session.full && me === null}<p class="muted">{text.unregistered}</p>
-      {:else if isAnyoneLeft}<p class="small muted">{text.aboutOffers(offerMs)}</p>
+      {:else if isAnyoneLeft}<p class="small muted">{(isBacked ? backingText.allies : text).aboutOffers(offerMs)}</p>
       {:else}<FindCompanyCard reason={online.length === 0 ? text.company.alone : text.company.noneLeft} />{/if}
     </section>
-    <div class="standings"><StandingsCard standings={social.standings} /></div>
+    <div class="standings">
+      {#if isBacked}<ChanceTable />{:else}<StandingsCard standings={social.standings} />{/if}
+    </div>
     <DisclosureList>
+      {#if isBacked && social.standings !== null}
+        <Disclosure id="standings" title={backingText.allies.standings} summary={backingText.allies.standingsSummary}>
+          <StandingsCard standings={social.standings} />
+        </Disclosure>
+      {/if}
       {#if social.standings !== null}<InfluenceChanges standings={social.standings} />{/if}
       <OtherAlliances
         alliances={social.alliances.filter(each => !rows.some(({ alliance }) => alliance === each))}

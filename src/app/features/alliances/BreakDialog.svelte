@@ -1,7 +1,9 @@
 <script lang="ts">
   import type { AllianceView } from '#bridge/social/alliances'
   import { allianceText } from '../../i18n/social/alliances'
+  import { backingText } from '../../i18n/social/backing'
   import { useApp } from '../../shell/appContext'
+  import { hasBacking } from '../backing/hasBacking'
   import Dialog from '../../ui/Dialog.svelte'
 
   /** Asks before breaking an alliance. A light node cannot work out the cost, so it gives no figures. */
@@ -19,6 +21,7 @@
 
 <Dialog title={text.breakTitle} {onclose}>
   <p class="caution">
+    {#if hasBacking(session.node.status)}{backingText.allies.broken}{/if}
     {text.breakCost(cost?.influence ?? null, allies)}
     {#if cost ? cost.reputation.after < cost.reputation.before : alliance.terms.breakPenalty > 0}{text.breakLasts}{/if}
   </p>

@@ -20,6 +20,11 @@ const MAX_SKIPPED_NAMES = 2
  */
 export function winnerText(candidates: readonly Candidate[], block: Winner, rules: FamilyRules, live: boolean): string {
   if (block.checkpointHeight !== undefined) return winText.checkpoint(block.proposerName)
+  const text = rankingText(candidates, block, rules, live)
+  return block.lenderName === undefined ? text : `${text} ${winText.lentBy(block.lenderName)}`
+}
+
+function rankingText(candidates: readonly Candidate[], block: Winner, rules: FamilyRules, live: boolean): string {
   const story = winnerStory(candidates, block)
   if (story.kind === 'unknown')
     return (block.totalWeight === 1 ? winText.soleVoter : winText.unknown)(story.proposerName)

@@ -5,7 +5,8 @@
   import JoinPanel from '../room/JoinPanel.svelte'
   import { goalFacts } from './goalFacts'
   import { goalStep } from './goals'
-  import { GOALS, type Step } from './step'
+  import { goalsIn, goalTextIn } from './backedGoals'
+  import type { Step } from './step'
   import { reachedGoals } from './reachedGoals.svelte'
   import StepButton from './StepButton.svelte'
 
@@ -15,9 +16,9 @@
 
   const facts = $derived(goalFacts(session))
   const rows = $derived(
-    GOALS.map(goal => {
+    goalsIn(facts?.status ?? null).map(goal => {
       const isDone = reachedGoals.all.includes(goal)
-      const { title, how, lesson } = text.goals[goal]
+      const { title, how, lesson } = goalTextIn(goal, facts?.status ?? null)
       const step: Step = isDone ? { title, how: lesson } : facts ? goalStep(goal, facts) : { title, how }
       return { goal, isDone, ...step }
     })

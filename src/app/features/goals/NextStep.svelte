@@ -5,7 +5,7 @@
   import { practiceRequest } from '../live/practiceNodes.svelte'
   import { goalFacts } from './goalFacts'
   import { nextStep } from './goals'
-  import { GOALS } from './step'
+  import { goalsIn } from './backedGoals'
   import { reachedGoals } from './reachedGoals.svelte'
   import StepButton from './StepButton.svelte'
 
@@ -18,6 +18,7 @@
   const BOT_STAGES = ['offer', 'joining', 'waiting', 'voting']
 
   const facts = $derived(goalFacts(session))
+  const goals = $derived(goalsIn(session.node.status))
   const step = $derived(facts && nextStep(reachedGoals.all, facts))
   const isWin = $derived(step?.action?.kind === 'dismiss')
   const botStage = $derived(facts?.company?.step.kind ?? '')
@@ -48,7 +49,7 @@
       ></progress>
     {/if}
     <button class="link" type="button" aria-haspopup="dialog" onclick={onlist}>
-      {text.count(reachedGoals.all.length, GOALS.length)}
+      {text.count(goals.filter(goal => reachedGoals.all.includes(goal)).length, goals.length)}
     </button>
   </div>
   {#if botStage === 'offer' && practiceRequest.failure !== null}<p class="error" role="alert">

@@ -23,6 +23,10 @@ export function goalFacts(session: Session): GoalFacts | null {
       social?.standings?.goals.wins.find(win =>
         reachedGoals.dismissedWins.every(({ height, ally }) => height !== win.height || ally !== win.ally)
       ) ?? null,
+    lentWin:
+      social?.standings?.goals.lentWins?.find(win =>
+        reachedGoals.dismissedWins.every(({ height }) => height !== win.height)
+      ) ?? null,
     isInChaosTestnet: session.settings.isInChaosRoom,
     hasPlayedChaos: reachedGoals.all.some(goal => ['allyBlock', 'memeBlock', 'critic'].includes(goal)),
     isInClass: openClass.board?.isOver === false,

@@ -31,6 +31,26 @@ const facts = (status: Partial<Status> = {}, change: Partial<GoalFacts> = {}): G
 })
 const before = (goal: Goal) => GOALS.slice(0, GOALS.indexOf(goal))
 
+describe('the next step in a room with backing', () => {
+  const BACKED = { family: 'midnight', mode: 'backed' }
+
+  it('never leads to a chaos testnet, nor asks for a goal that the room lacks', () => {
+    const alone = facts(BACKED, { company: { host: 'server', step: { kind: 'invite', missing: 2 } } })
+    const steps = [nextStep([], alone), ...GOALS.map(goal => nextStep(before(goal), facts(BACKED)))]
+    expect(JSON.stringify(steps)).not.toMatch(/chaos|critic|influence/i)
+    expect(nextStep(before('ally'), facts(BACKED)).title).toBe('Form an alliance')
+    expect(nextStep(before('critic'), facts(BACKED)).title).toBe('Leave it to your agent')
+  })
+
+  it('reports whose ticket won a block, and why it was lent', () => {
+    const step = (isAlly: boolean) =>
+      nextStep([], facts(BACKED, { lentWin: { height: 52, lender: critic.publicKey, isAlly } }))
+    expect(step(true).title).toBe(`You won #52 with ${critic.name}’s ticket.`)
+    expect(step(true).how).toContain('as your ally')
+    expect(step(false).how).toContain('for your meme')
+  })
+})
+
 describe('the next step', () => {
   it('offers bots in a small room, whatever has been reached, and then counts down to the vote', () => {
     const small = facts({ validator: false }, { company: { host: 'server', step: { kind: 'offer' } } })

@@ -4,13 +4,16 @@ import type { DecisiveWin, JudgedBlockView } from '#bridge/social/persuasion'
 import { castMemberOf } from '#bridge/social/practiceNodes'
 import type { GoalsView } from '#bridge/social/standings'
 import type { AgentView } from '#bridge/views/agents'
+import type { LentWin } from '#bridge/views/backing'
 import type { Status } from '#bridge/views/status'
 import { committeeText } from '../../i18n/node/committee'
 import { companyText } from '../../i18n/room/company'
 import { stepsText } from '../../i18n/room/firstSteps'
-import { goalText as text } from '../../i18n/room/goals'
+import { backedGoalText, goalText as text } from '../../i18n/room/goals'
+import { GALLERY_HREF } from '../../shell/routes'
 import { familyText } from '../../ui/familyText'
 import { FIND_ALLY_HREF } from '../alliances/links'
+import { hasBacking } from '../backing/hasBacking'
 import type { CompanyStep, PracticeHost } from '../live/companyStep'
 import { voteOutlook } from '../live/newcomerProgress'
 import { isHall } from '../live/ringLayout'
@@ -18,7 +21,8 @@ import { adviceFor, hasOpinions } from '../live/turnSummary'
 import { voteText } from '../node/voteText'
 import { waitForOwnBlock } from '../room/committeeTurn'
 import type { AgentNames } from '../../session/agentRoster'
-import { GOALS, type Goal, type Step, type StepAction } from './step'
+import { goalsIn, goalTextIn } from './backedGoals'
+import { type Goal, type Step, type StepAction } from './step'
 
 export interface GoalFacts {
   status: Status
@@ -36,6 +40,8 @@ export interface GoalFacts {
   isAlly: (publicKey: Hex) => boolean
   /** A block that the user's move won, until the user has moved on from it. */
   win: DecisiveWin | null
+  /** The same in a room with backing. */
+  lentWin?: LentWin | null
   isInChaosTestnet: boolean
   /** Whether the user has reached a goal that only the chaos family offers. */
   hasPlayedChaos: boolean
@@ -65,6 +71,7 @@ const ACTIONS: Partial<Record<Goal, StepAction>> = {
 
 /** Memes and alliances are first met where they decide blocks. Afterwards, and in a class, they are used for influence. */
 function needsChaos(goal: Goal, { status, isInChaosTestnet, isInClass, hasPlayedChaos }: GoalFacts): boolean {
+  if (hasBacking(status)) return false
   // A server approves every block, so even in its chaos room an ally may never be needed.
   if (goal === 'allyBlock') return !isInChaosTestnet
   if (hasOpinions(status)) return false
@@ -76,6 +83,7 @@ function needsChaos(goal: Goal, { status, isInChaosTestnet, isInClass, hasPlayed
 const needsFullNode = (goal: Goal, { role }: Status): boolean =>
   role === 'light' && !['ally', 'meme', 'loved'].includes(goal)
 const needsOwnBlock = (goal: Goal): boolean => ['block', 'allyBlock', 'critic', 'memeBlock'].includes(goal)
+const hasAlly = ({ agents, isAlly }: GoalFacts): boolean => agents.some(each => !each.mine && isAlly(each.publicKey))
 const nameIn = ({ names }: GoalFacts, key: Hex): string => names.get(key) ?? '?'
 
 function companyStepOf(
@@ -99,7 +107,8 @@ function companyStepOf(
     case 'invite': {
       const inviteVoters = isLargeRoom === true ? companyText.inviteVoters : companyText.inviteOthers
       const remedy = role === 'light' ? inviteVoters : companyText.invite(step.missing)
-      return { title, how: `${problem} ${companyText.unavailable} ${remedy}`, action: { kind: 'openChaos' } }
+      const how = `${problem} ${companyText.unavailable} ${remedy}`
+      return hasBacking(status) ? { title, how } : { title, how, action: { kind: 'openChaos' } }
     }
     case 'joining':
       return { title: companyText.joining(step.members, registration.membersNeeded), how: companyText.runs[host] }
@@ -145,8 +154,8 @@ function allyStep(facts: GoalFacts): Step | null {
 
 /** Says how to reach a goal from where the user is. */
 export function goalStep(goal: Goal, facts: GoalFacts): Step {
-  const { title, how } = text.goals[goal]
   const { status, progress } = facts
+  const { title, how } = goalTextIn(goal, status)
   if (goal === 'vote') return voteStep(facts)
   if (needsChaos(goal, facts)) return { title, how: text.needsChaos, action: { kind: 'openChaos' } }
   if (needsFullNode(goal, status)) return { title, how: text.needsFullNode, action: { kind: 'becomeFull' } }
@@ -155,6 +164,8 @@ export function goalStep(goal: Goal, facts: GoalFacts): Step {
   if (goal === 'block') return { title, how: familyText(status).willPropose }
   const toAlly = (goal === 'ally' || goal === 'allyBlock') && allyStep(facts)
   if (toAlly) return toAlly
+  if (goal === 'allyBlock' && hasBacking(status) && hasAlly(facts))
+    return { title, how: backedGoalText.awaitAlly, action: TO_ALLIES }
   if (goal === 'meme' && hasOpinions(status)) return { title, how: text.attachMeme, action: TO_STUDIO }
   if (goal === 'critic' && progress?.critic) {
     const { publicKey, wants } = progress.critic
@@ -188,12 +199,14 @@ function isSuggested(goal: Goal, facts: GoalFacts): boolean {
   if ((goal === 'vote' || needsOwnBlock(goal)) && waitForOwnBlock(status) !== null) return false
   if (goal === 'vote') return !onlyWatches
   if (needsFullNode(goal, status)) return false
-  return goal !== 'join' && (goal !== 'block' || status.quorum.validators <= MAX_VALIDATORS_TO_AWAIT_TURN)
+  // With backing, every goal that needs a block is a wait for the draw.
+  const awaitsTurn = hasBacking(status) ? needsOwnBlock(goal) : goal === 'block'
+  return goal !== 'join' && (!awaitsTurn || status.quorum.validators <= MAX_VALIDATORS_TO_AWAIT_TURN)
 }
 
 /** A room that is too small comes first, then a block that the user's move won, a turn just lost, then the next goal. */
 export function nextStep(reached: readonly Goal[], facts: GoalFacts): Step {
-  const { company, status, ownTurn, hasTie, win } = facts
+  const { company, status, ownTurn, hasTie, win, lentWin } = facts
   const isUninvited = status.registration.registeredAt === null && status.room.membership === 'invited'
   if (company !== null || isUninvited) return voteStep(facts)
   if (win !== null)
@@ -201,10 +214,21 @@ export function nextStep(reached: readonly Goal[], facts: GoalFacts): Step {
       ...text.won(win.height, win.ally && nameIn(facts, win.ally), nameIn(facts, win.rival)),
       action: { kind: 'dismiss', label: text.toNextGoal, win }
     }
+  if (lentWin) {
+    const { height, lender, isAlly } = lentWin
+    return {
+      ...backedGoalText.won(height, nameIn(facts, lender), isAlly),
+      action: { kind: 'dismiss', label: text.toNextGoal, win: { height, ally: isAlly ? lender : null } }
+    }
+  }
   const advice = ownTurn && waitForOwnBlock(status) === null && adviceFor(ownTurn, key => nameIn(facts, key), hasTie)
-  const open = GOALS.filter(goal => !reached.includes(goal))
+  const open = goalsIn(status).filter(goal => !reached.includes(goal))
   const goal = open.find(each => isSuggested(each, facts))
   if (advice && (ownTurn.outcome === 'heldBack' || goal === undefined)) return { title: text.winNextTurn, ...advice }
   if (goal !== undefined) return { ...goalStep(goal, facts), ...(needsChaos(goal, facts) && { title: text.toChaos }) }
+  if (hasBacking(status))
+    return open.length === 0
+      ? { ...backedGoalText.allReached, action: TO_AGENT }
+      : { ...backedGoalText.keepPlaying, action: link(text.toGallery, GALLERY_HREF) }
   return open.length === 0 ? { ...text.allReached, action: TO_AGENT } : { ...text.keepPlaying, action: TO_STUDIO }
 }

@@ -1,13 +1,12 @@
 /** Notices the goals that the user reaches, and remembers them across reloads and rooms. */
 import { untrack } from 'svelte'
 import type { MemeView } from '#bridge/social/memes'
-import type { DecisiveWin } from '#bridge/social/persuasion'
 import { browserStorage, loadFields, loadJson, onStorageChange, saveJson } from '../../session/browserStorage'
 import type { NodeState } from '../../session/nodeState.svelte'
 import type { Session } from '../../session/session.svelte'
 import { blockMemes } from '../live/blockMemes.svelte'
 import { isVoting } from '../why/isVoting'
-import { GOALS, type Goal } from './step'
+import { GOALS, type Goal, type ReportedWin } from './step'
 
 const STORAGE_KEY = 'quorumble.goals'
 const GUIDE_STORAGE_KEY = 'quorumble.guide'
@@ -66,7 +65,7 @@ export function goalsShownBy(
   return withImplied([...GOALS.filter(goal => evidence[goal]), ...(social?.standings?.goals.reached ?? [])])
 }
 
-export const reachedGoals = $state({ all: loadGoals(browserStorage()), dismissedWins: [] as DecisiveWin[] })
+export const reachedGoals = $state({ all: loadGoals(browserStorage()), dismissedWins: [] as ReportedWin[] })
 
 /** Keeps `reachedGoals` up to date. Call it while a component that lives as long as the node initialises. */
 export function watchGoals(session: Session): void {

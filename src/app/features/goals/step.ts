@@ -18,13 +18,16 @@ export const GOALS = [
 ] as const
 export type Goal = (typeof GOALS)[number]
 
+/** Identifies the report of a block that the user's move won. `ally` is null if a meme won it. */
+export type ReportedWin = Pick<DecisiveWin, 'height' | 'ally'>
+
 export type StepAction =
   | { kind: 'link'; label: string; href: string }
   /** Opens a node's dialog on the Live screen. */
   | { kind: 'node'; label: string; publicKey: Hex }
   | { kind: 'addBots'; label: string; host: PracticeHost }
   /** Moves on from the report of a block that the user's move won. */
-  | { kind: 'dismiss'; label: string; win: DecisiveWin }
+  | { kind: 'dismiss'; label: string; win: ReportedWin }
   | { kind: 'becomeFull' | 'openChaos' | 'copyKey' }
 
 export interface Step {

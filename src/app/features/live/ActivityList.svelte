@@ -6,6 +6,8 @@
   import { blockHref } from '../../shell/routes'
   import { formatAmount } from '../../ui/formatAmount'
   import SegmentedControl from '../../ui/SegmentedControl.svelte'
+  import { hasBacking } from '../backing/hasBacking'
+  import OwnTickets from '../backing/OwnTickets.svelte'
   import TransactionFate from '../transactions/TransactionFate.svelte'
   import ActivityMeme from './ActivityMeme.svelte'
   import { activityRows, type ActivityFilter } from './activityRows'
@@ -56,6 +58,7 @@
   <!-- A scrollable region must be reachable by keyboard. -->
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <div class="rows" role="group" aria-labelledby={id} tabindex="0">
+    {#if hasBacking(view.status)}<OwnTickets />{/if}
     <OwnTurn />
     <ol>
       {#each rows as row (row.key)}

@@ -19,7 +19,11 @@
   const view = $derived(session.node)
   const height = $derived(view.status?.height ?? 0)
   const me = $derived(view.status?.publicKey)
-  const ties = $derived(ringTies(view.social?.alliances ?? [], view.events, height, geometry))
+  /** Where the node knows who lends to whom, the arrows of the tickets stand for the active alliances. */
+  const alliances = $derived(
+    view.social?.alliances.filter(({ status }) => status !== 'active' || view.social?.backing === undefined) ?? []
+  )
+  const ties = $derived(ringTies(alliances, view.events, height, geometry))
   const size = $derived(geometry.size)
   const rim = $derived(dialRadius(geometry.radius) + 2)
   const isCrowd = $derived(geometry.positions.size > RING_CROWD_THRESHOLD)

@@ -2,9 +2,13 @@
   import { messageOf } from '#bridge/text/errorMessage'
   import { chaosRoomText as text } from '../../i18n/room/company'
   import { useApp } from '../../shell/appContext'
+  import { hasBacking } from '../backing/hasBacking'
   import { openClass } from '../classroom/openClass.svelte'
 
-  /** Moves this tab to a chaos testnet with bots. It is not offered there, or during a class. It opens Live unless it `stays`. */
+  /**
+   * Moves this tab to a chaos testnet with bots. It is not offered there, in a room with backing, or during a class.
+   * It opens Live unless it `stays`.
+   */
   let {
     primary = false,
     stays = false,
@@ -29,7 +33,7 @@
   }
 </script>
 
-{#if !session.settings.isInChaosRoom && openClass.board?.isOver !== false}
+{#if !session.settings.isInChaosRoom && !hasBacking(session.node.status) && openClass.board?.isOver !== false}
   <button class={['button', { primary }]} type="button" title={text.about} disabled={isOpening} onclick={open}>
     {isOpening ? text.opening : text.open}
   </button>

@@ -12,7 +12,7 @@
 
 {#if facts?.company && facts.company.step.kind !== 'voting'}
   {@const { title, how, action } = goalStep('vote', facts)}
-  <p class="small" role="status">{action ? how : title}</p>
+  <p class="small" role="status">{action || facts.company.step.kind === 'invite' ? how : title}</p>
   {#if action}<p><StepButton {action} /></p>{/if}
   {#if practiceRequest.failure !== null}<p class="error" role="alert">{practiceRequest.failure}</p>{/if}
 {/if}

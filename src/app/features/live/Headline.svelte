@@ -1,4 +1,6 @@
 <script lang="ts">
+  import type { BlockView } from '#bridge/views/chain'
+  import type { NodeState } from '../../session/nodeState.svelte'
   import { t } from '../../i18n'
   import { useApp } from '../../shell/appContext'
   import NoBreakText from '../../ui/NoBreakText.svelte'
@@ -7,20 +9,24 @@
   import { headlineText } from './headlineText'
   import { proposerLabel } from './stripBlocks'
 
-  /** Says how the latest block fared. In a room this is the screen's heading. */
+  /** Says how the latest block fared. In a room this is the screen's heading. `describe` overrides the choice and the words. */
+  let { describe }: { describe?: ((view: NodeState) => { block: BlockView; text: string } | null) | undefined } =
+    $props()
   const { session } = useApp()
 
   const view = $derived(session.view)
   const decided = $derived(view.chain && decidedHead(view.chain.blocks, view.chain.headHash))
-  const head = $derived(decided?.height ? decided : null)
+  const described = $derived(describe?.(view))
+  const head = $derived(described?.block ?? (decided?.height ? decided : null))
   const text = $derived(
     head === null
       ? t.headline.none
-      : headlineText(
-          { ...head, proposerName: proposerLabel(view, head) },
-          view.rankings.get(head.height)?.candidates ?? [],
-          session.live ? view.status : null
-        )
+      : (described?.text ??
+          headlineText(
+            { ...head, proposerName: proposerLabel(view, head) },
+            view.rankings.get(head.height)?.candidates ?? [],
+            session.live ? view.status : null
+          ))
   )
 </script>
 

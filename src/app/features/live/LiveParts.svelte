@@ -5,12 +5,16 @@
    */
   import ActivityList from './ActivityList.svelte'
   import AllianceLines from './AllianceLines.svelte'
+  import { backedHeadline } from '../backing/lentBlocks'
+  import LoanArrows from '../backing/LoanArrows.svelte'
+  import OwnChance from '../backing/OwnChance.svelte'
   import NextStep from '../goals/NextStep.svelte'
   import NodeTable from './NodeTable.svelte'
   import SignerLines from './SignerLines.svelte'
   import StanceMark from './StanceMark.svelte'
   import WaitingCrowd from './WaitingCrowd.svelte'
 
-  // eslint-disable-next-line no-import-assign -- The rule takes an export in a component for an assignment.
+  /* eslint-disable no-import-assign -- The rule takes an export in a component for an assignment. */
   export { ActivityList, AllianceLines, NextStep, NodeTable, SignerLines, StanceMark, WaitingCrowd }
+  export { backedHeadline, LoanArrows, OwnChance }
 </script>

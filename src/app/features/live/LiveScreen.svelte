@@ -6,6 +6,7 @@
   import { repairHash } from '../../shell/repairHash'
   import { TAB_HREFS } from '../../shell/sections'
   import { DEFAULT_SIMULATION } from '../../session/simulation/simState.svelte'
+  import { hasBacking } from '../backing/hasBacking'
   import { joinUnderChosenName } from '../room/chosenName.svelte'
   import JoinPanel from '../room/JoinPanel.svelte'
   import BlockStrip from './BlockStrip.svelte'
@@ -64,6 +65,7 @@
 
   let loaded = $state.raw<Awaited<ReturnType<typeof LAZY_COMPONENTS.liveParts>>>()
   const Live = $derived(session.live ? loaded : undefined)
+  const Backed = $derived(hasBacking(view.status) ? Live : undefined)
   $effect(() => {
     if (session.live) void LAZY_COMPONENTS.liveParts().then(parts => (loaded = parts))
   })
@@ -71,7 +73,7 @@
 
 <div class="live-screen">
   <header>
-    {#if session.live}<Headline />
+    {#if session.live}<Headline describe={Backed?.backedHeadline} />
     {:else}
       <h1 class="first" tabindex="-1">{t.now.heading(session.sim.nodes.length || DEFAULT_SIMULATION.nodes)}</h1>
       {#if session.simulation.failure !== null}<p role="alert">{t.now.simFailed(session.simulation.failure)}</p>{/if}
@@ -80,6 +82,7 @@
   <div class="chain"><BlockStrip {view} outlineMine={session.live} /></div>
   <div class="beside">
     {#if session.live}
+      {#if Backed}<Backed.OwnChance isCompact />{/if}
       <button class="button" type="button" aria-haspopup="dialog" onclick={() => (overlay.open = 'invite')}>
         {t.now.invite}
       </button>
@@ -99,6 +102,7 @@
         {#snippet lines(geometry)}
           {#if Live}
             {#if hasCommittee}<Live.SignerLines {geometry} />{/if}<Live.AllianceLines {geometry} />
+            {#if Backed}<Backed.LoanArrows {geometry} />{/if}
           {/if}
         {/snippet}
         {#snippet mark({ publicKey }, isCrowd)}{#if Live}<Live.StanceMark {publicKey} {isCrowd} />{/if}{/snippet}

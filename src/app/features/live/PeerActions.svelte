@@ -2,6 +2,7 @@
   import { accountText } from '../../i18n/chain/account'
   import { liveText as text } from '../../i18n/room/live'
   import { useApp } from '../../shell/appContext'
+  import { allianceForecast } from '../backing/forecastSentences'
   import { Submission } from '../transactions/submission.svelte'
   import SubmissionStatus from '../transactions/SubmissionStatus.svelte'
   import AllianceList from '../alliances/AllianceList.svelte'
@@ -20,6 +21,7 @@
 
   const social = $derived(session.node.social)
   const alliances = $derived(openAlliancesWith(social, node.publicKey))
+  const forecast = $derived(allianceForecast(social?.backing, node.publicKey, [node]))
   const submission = new Submission(session, transaction => isOfferTo(transaction, node.publicKey))
   $effect(() => session.tab.social.subscribe())
 
@@ -32,6 +34,7 @@
       {text.ask}
     </button>
   </p>
+  {#if forecast !== ''}<p>{forecast}</p>{/if}
 {:else}
   {#if alliances.some(({ status }) => status === 'active')}<p>{text.allied}</p>{/if}
   <AllianceList {alliances} />

@@ -53,8 +53,15 @@ export function ringTies(
   })
 }
 
-/** A line is straight, so that it cannot seem to touch a third node, unless it would run along the rim. */
-function lineBetween(from: RingPosition, to: RingPosition, radius: number): Pick<Tie, 'path' | 'symbol'> {
+/**
+ * A line is straight, so that it cannot seem to touch a third node, unless it would run along the rim.
+ * It leaves each end in the direction of `via`.
+ */
+export function lineBetween(
+  from: RingPosition,
+  to: RingPosition,
+  radius: number
+): Pick<Tie, 'path' | 'symbol'> & { via: RingPosition } {
   const point = ({ x, y }: RingPosition): string => `${x.toFixed(1)} ${y.toFixed(1)}`
   const middle = { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 }
   const distance = Math.hypot(middle.x, middle.y)
@@ -62,12 +69,14 @@ function lineBetween(from: RingPosition, to: RingPosition, radius: number): Pick
   const bend = MIN_BEND_PX - ((Math.hypot(from.x, from.y) + Math.hypot(to.x, to.y)) / 2 - distance)
   if (bend > 0) {
     const inwards = (px: number) => ({ x: middle.x * (1 - px / distance), y: middle.y * (1 - px / distance) })
-    return { path: `M${point(from)}Q${point(inwards(2 * bend))} ${point(to)}`, symbol: inwards(bend) }
+    const via = inwards(2 * bend)
+    return { path: `M${point(from)}Q${point(via)} ${point(to)}`, symbol: inwards(bend), via }
   }
   // A line passes behind the clock, so its symbol moves out to the clock's rim.
   const shift = Math.sqrt(Math.max(0, dialRadius(radius) ** 2 - distance ** 2)) / length
   return {
     path: `M${point(from)}L${point(to)}`,
+    via: middle,
     symbol: { x: middle.x + shift * (from.x - to.x), y: middle.y + shift * (from.y - to.y) }
   }
 }

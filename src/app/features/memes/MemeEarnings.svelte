@@ -1,13 +1,16 @@
 <script lang="ts">
   import type { MemeView } from '#bridge/social/memes'
   import { memeText } from '../../i18n/social/memes'
+  import { useApp } from '../../shell/appContext'
+  import { hasBacking } from '../backing/hasBacking'
 
-  /** Says what a published meme earned its creator. A light node does not know. */
+  /** Says what a published meme earned its creator. A light node does not know, and fame decides nothing with backing. */
   let { meme, isExplained = false }: { meme: MemeView; isExplained?: boolean } = $props()
+  const { session } = useApp()
   const text = memeText.earnings
 </script>
 
-{#if meme.quality && meme.fame !== undefined}
+{#if meme.quality && meme.fame !== undefined && !hasBacking(session.node.status)}
   <p data-testid="earnings">
     <strong>{text.worth(meme.fame, meme.mine)}</strong>
     {text.because(meme.quality.quality)}

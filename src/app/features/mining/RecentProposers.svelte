@@ -7,6 +7,7 @@
   import { percent } from '../../ui/format'
   import { formatBalance } from '../../ui/formatAmount'
   import Table from '../../ui/Table.svelte'
+  import { hasBacking } from '../backing/hasBacking'
   import ProofLink from '../proofs/ProofLink.svelte'
   import { oddsOf, winShares, winnersOf } from './miningStats'
 
@@ -20,7 +21,8 @@
   const shares = $derived(
     winShares(wins, agents).filter(({ blocks, mine }) => blocks > 0 || mine || !status?.committee)
   )
-  const odds = $derived(oddsOf(mining, wins, status?.room.blockIntervalMs ?? 0))
+  /** The odds assume equal chances. */
+  const odds = $derived(hasBacking(status) ? null : oddsOf(mining, wins, status?.room.blockIntervalMs ?? 0))
   const winsSinceStart = $derived(mining.winning_slots.reduce((sum, count) => sum + count, 0))
 </script>
 

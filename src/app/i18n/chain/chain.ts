@@ -149,6 +149,7 @@ export const winText = {
     `${name === null ? 'You' : isolate(name)} won because ${others} ranked higher but signed two different blocks.`,
   tentative: (name: string | null) =>
     `${name === null ? 'Your' : `${isolate(name)}’s`} block needs more votes to become final.`,
+  lentBy: (name: string) => `${isolate(name)} lent the block’s ticket.`,
   andYou: (story: string, rank: number) =>
     `${story.replace(/\.$/, '')}; you were ranked ${NTH[rank] ?? `number ${rank + 1}`}.`
 }

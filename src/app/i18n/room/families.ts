@@ -107,7 +107,12 @@ export const FAMILIES: Record<string, FamilyTextOverrides> = {
     why: `Each node’s lottery ticket is the hash of its key and a shared random value (the beacon). The smallest ticket ranks first. Neither depends on what a block contains, so a node cannot get a better ticket by changing its block. ${AT_ONCE} ${BEST_TWO}`,
     modes: {
       lowestHash: { mode: 'lowest ticket' },
-      backed: { mode: 'lent tickets' },
+      backed: {
+        mode: 'backing',
+        summary: 'A lottery with lent tickets',
+        rule: 'Every proposer draws a lottery ticket, every member can lend one more to its allies or for a meme, and the smallest ticket ranks first.',
+        why: `Each proposer has a ticket of its own, the hash of its key and a shared random value (the beacon). A member lends one more to its allies and to the authors of memes that it has lately loved or liked. A proposer is ranked by the smallest ticket that it holds. At most half of the tickets are lent ones, and none adds a vote. ${AT_ONCE} ${BEST_TWO}`
+      },
       vrf: {
         mode: 'leader first',
         summary: 'A leader, then a lottery',

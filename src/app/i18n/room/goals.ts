@@ -11,6 +11,48 @@ interface GoalText {
   lesson: string
 }
 
+/** What differs in a room with backing. */
+export const backedGoalText = {
+  won: (height: number, lender: string, isAlly: boolean) => ({
+    title: `You won #${height} with ${isolate(lender)}’s ticket.`,
+    how: `${isolate(lender)} lent it to you ${isAlly ? 'as your ally' : 'for your meme'}. Each ticket that you hold is one more chance in the draw.`
+  }),
+  awaitAlly: 'Your allies lend you their tickets. Wait for one to be drawn, or find another ally to raise your chance.',
+  allReached: {
+    title: 'Leave it to your agent',
+    how: 'You have reached every goal. Can it keep your chance up without you?'
+  },
+  keepPlaying: { title: 'Decide who wins', how: 'Love a meme, and its author gets your ticket in the next draws.' },
+  goals: {
+    ally: {
+      how: 'Allies lend each other their tickets for the draw of each block. Propose an alliance, or accept an offer.',
+      lesson: 'Allies lend each other their tickets for the draw of each block. An alliance never adds a vote.'
+    },
+    allyBlock: {
+      title: 'Win a block with an ally’s ticket',
+      how: 'An ally lends you a ticket, and the lowest ticket wins the block.',
+      lesson: 'However many members lend, the proposers’ own tickets are at least half of the draw.'
+    },
+    meme: { how: 'Edit a template or draw a picture. Each member who loves or likes it lends you a ticket.' },
+    loved: {
+      lesson: 'A love or a like lends a ticket only for a while, and later ones replace it, so keep your memes coming.'
+    },
+    memeBlock: {
+      title: 'Win a block with a fan’s ticket',
+      how: 'A member who loves or likes your meme lends you a ticket. The more fans you have, the sooner one is drawn.',
+      lesson:
+        'Tickets decide whose block ranks first. It still needs more than two thirds of the votes to become final.'
+    }
+  } as Partial<Record<Goal, Partial<GoalText>>>,
+  /** A light node lends a ticket, but proposes no block that a ticket could win. */
+  light: {
+    ally: {
+      how: 'Your ticket then goes to your ally, and can win them blocks. Propose an alliance, or accept an offer.'
+    },
+    meme: { how: 'Edit a template or draw a picture. Your fans’ tickets count only if you become a full node.' }
+  } as Partial<Record<Goal, Partial<GoalText>>>
+}
+
 export const goalText = {
   heading: 'Goals',
   count: (done: number, all: number) => `${done} of ${all} goals`,

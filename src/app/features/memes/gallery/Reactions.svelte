@@ -2,6 +2,8 @@
   import type { MemeView, ReactionName } from '#bridge/social/memes'
   import { memeText } from '#app/i18n/social/memes'
   import { useApp } from '#app/shell/appContext'
+  import { reactionForecasts } from '../../backing/forecastSentences'
+  import { hasBacking } from '../../backing/hasBacking'
   import { Submission } from '../../transactions/submission.svelte'
   import SubmissionStatus from '../../transactions/SubmissionStatus.svelte'
   import ReactionIcon from './ReactionIcon.svelte'
@@ -21,6 +23,11 @@
     return isAccepted && transaction?.kind === 'react' ? transaction.fields.reaction : null
   })
   const ownReaction = $derived(meme.myReaction ?? sentReaction ?? null)
+  const forecasts = $derived.by(() => {
+    const { status, social } = session.node
+    if (!hasBacking(status) || meme.mine || ownReaction !== null) return []
+    return reactionForecasts(social?.backing, { publicKey: meme.creator, name: meme.creatorName })
+  })
 </script>
 
 <div class="reactions" role="group" aria-label={text.react}>
@@ -39,6 +46,7 @@
     </button>
   {/each}
 </div>
+{#each forecasts as forecast (forecast)}<p class="forecast small muted">{forecast}</p>{/each}
 <div class="small" class:idle={submission.id === null && submission.refusal === ''}>
   <SubmissionStatus {submission} />
 </div>
@@ -46,6 +54,9 @@
 <style>
   .idle {
     display: contents;
+  }
+  .forecast {
+    overflow-wrap: anywhere;
   }
   .reactions {
     display: grid;

@@ -1,8 +1,10 @@
 <script lang="ts">
   import type { MemeChange, MemeInspection } from '#bridge/social/memes'
+  import { backingText } from '#app/i18n/social/backing'
   import { audienceText as text } from '#app/i18n/social/memeAudience'
   import { memeText } from '#app/i18n/social/memes'
   import { useApp } from '#app/shell/appContext'
+  import { hasBacking } from '../../backing/hasBacking'
   import CompanyChaosButton from '../../live/CompanyChaosButton.svelte'
   import CompanyOffer from '../../live/CompanyOffer.svelte'
   import AudienceRow from '../AudienceRow.svelte'
@@ -14,6 +16,7 @@
   const { session } = useApp()
   const id = $props.id()
   const forecast = $derived(inspection.forecast)
+  const isBacked = $derived(hasBacking(session.node.status))
   const hasBots = $derived(forecast?.audience.some(({ reaction }) => reaction !== null) === true)
 
   function apply(change: MemeChange) {
@@ -30,8 +33,15 @@
     <p class="muted">{text.alreadyPublished}</p>
   {:else if forecast === undefined}
     <p class="muted">{text.noForecast}</p>
+    {#if isBacked}<p class="small muted">{backingText.forecast.memeRule}</p>{/if}
   {:else}
-    {@const { tip, audience, unlisted, delaysVotes } = forecast}
+    {@const { tip, audience, unlisted, delaysVotes, chance } = forecast}
+    {#if chance !== undefined}
+      <p data-testid="meme-chance">
+        <strong>{backingText.forecast.meme(chance)}</strong>
+        {backingText.forecast.newFan(chance)}
+      </p>
+    {/if}
     <!-- A trending tag may come from a meme that the teacher has hidden. -->
     {#if tip !== null && (tip.change.kind !== 'tag' || classModeration.hidden.length === 0)}
       <p class="tip">
@@ -41,7 +51,7 @@
         {/if}
       </p>
     {/if}
-    <p class="small muted">{memeText.earnings.risk}</p>
+    {#if !isBacked}<p class="small muted">{memeText.earnings.risk}</p>{/if}
     <ul>
       {#each audience as { publicKey, name, reaction, remark, taste, vote } (publicKey)}
         {@const noVerdict = session.node.servers.has(publicKey) ? text.server : text.person}
@@ -63,8 +73,8 @@
       <p class="muted">{text.noBots}</p>
       <CompanyOffer />
     {/if}
-    <p class="small muted">{delaysVotes ? text.inChaos : text.elsewhere}</p>
-    {#if !delaysVotes && hasBots}<p class="flow"><CompanyChaosButton isExplained /></p>{/if}
+    <p class="small muted">{isBacked ? backingText.forecast.memeRule : delaysVotes ? text.inChaos : text.elsewhere}</p>
+    {#if !isBacked && !delaysVotes && hasBots}<p class="flow"><CompanyChaosButton isExplained /></p>{/if}
   {/if}
 </section>
 
