@@ -110,7 +110,7 @@ export const FAMILIES: Record<string, FamilyTextOverrides> = {
       backed: {
         mode: 'backing',
         summary: 'A lottery with lent tickets',
-        rule: 'Every proposer draws a lottery ticket, every member can lend one more to its allies or for a meme, and the smallest ticket ranks first.',
+        rule: 'Each proposer draws a lottery ticket, members lend more to their allies or for memes, and the smallest ticket ranks first.',
         why: `Each proposer has a ticket of its own, the hash of its key and a shared random value (the beacon). A member lends one more to its allies and to the authors of memes that it has lately loved or liked. A proposer is ranked by the smallest ticket that it holds. At most half of the tickets are lent ones, and none adds a vote. ${AT_ONCE} ${BEST_TWO}`
       },
       vrf: {
