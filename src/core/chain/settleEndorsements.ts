@@ -4,18 +4,20 @@ import { ReactPayload } from '../schema'
 import type { Transaction } from '../schema'
 import { writeEndorsements } from '../state/endorsements'
 import type { Verdict } from '../state/endorsements'
-import { memeAt, memePosition, REACTION_DISLIKE, REACTION_LIKE, REACTION_LOVE } from '../state/memes'
+import { memeAt, memePosition, REACTION_DISLIKE, REACTION_LIKE, REACTION_LOVE, reactionsAt } from '../state/memes'
 import type { StateEdit } from '../state/worldState'
 import { TX_REACT } from '../transactions/dispatcher'
 
 function verdictOf(edit: StateEdit, { sender, payload }: Transaction, height: number): Verdict[] {
   const { meme, reaction } = decodeTrusted(ReactPayload, payload)
   const endorses = reaction === REACTION_LOVE || reaction === REACTION_LIKE
-  // A later meme of the same block may have taken the place of a very old one.
+  if (!endorses && reaction !== REACTION_DISLIKE) return []
+  const lender = edit.positionOf(sender)!
+  // Later in the block, a very old meme may have been evicted, and published again by another author.
   const position = memePosition(edit, meme)
-  if (position === null || !(endorses || reaction === REACTION_DISLIKE)) return []
+  if (position === null || !reactionsAt(edit, position).some(({ agent }) => agent === lender)) return []
   const author = edit.positionOf(memeAt(edit, position).creator)!
-  return [{ lender: edit.positionOf(sender)!, author, height, reaction, endorses }]
+  return [{ lender, author, height, reaction, endorses }]
 }
 
 export function settleEndorsements(edit: StateEdit, height: number, transactions: readonly Transaction[]): void {

@@ -273,7 +273,8 @@ export function react(edit: StateEdit, reactor: Uint8Array, position: number, ki
     recordDrama(edit, 'memeWar', height, [meme.creator, reactor], [meme.id])
 }
 
-function reactionsAt(edit: StateEdit, position: number): MemeInfluence['reactions'] {
+/** Returns a meme's reactions, including those of the current block. */
+export function reactionsAt(edit: StateEdit, position: number): MemeInfluence['reactions'] {
   return edit.view.social.memeInfluence
     .getReadonly(position)
     .reactions.getAllReadonly()

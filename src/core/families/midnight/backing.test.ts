@@ -1,11 +1,20 @@
 import { describe, expect, it } from 'vitest'
+import { rootEntry } from '../../chain/blockTree'
 import { executeBlock } from '../../chain/execute'
 import { checkGenesis, playgroundConfig } from '../../chain/genesis'
-import { equalBytes, utf8 } from '../../encoding/bytes'
-import { ENDORSEMENT_BLOCKS, MAX_ENDORSEMENTS } from '../../limits'
+import { equalBytes, u32le, utf8 } from '../../encoding/bytes'
+import { ENDORSEMENT_BLOCKS, MAX_ENDORSEMENTS, MAX_MEMES } from '../../limits'
 import { ConfigurePayload } from '../../schema'
 import { endorsementsOf, withVerdict } from '../../state/endorsements'
-import { memeId, REACTION_DISLIKE, REACTION_LIKE, REACTION_LOVE } from '../../state/memes'
+import {
+  memeAt,
+  memeId,
+  memePosition,
+  publishMeme,
+  REACTION_DISLIKE,
+  REACTION_LIKE,
+  REACTION_LOVE
+} from '../../state/memes'
 import { checkWitness, makeWitness } from '../../state/witness'
 import { compose, makeBlock } from '../../testing/network'
 import { Room } from '../../testing/room'
@@ -79,16 +88,20 @@ describe('R22: a member’s ticket', () => {
     expect(lending(room)).toEqual(['4: ally 3, like 1, love 2'])
   })
 
-  it('follows a love for a fixed time from the reaction, however old the meme is, or until a dislike', () => {
-    const room = roomWithFans(2)
-    const [old, other] = [publish(room, 0), publish(room, 0)]
-    room.mineTo(ENDORSEMENT_BLOCKS + 10)
-    room.submit(room.react(FAN, old, REACTION_LOVE), room.react(FAN + 1, old, REACTION_LOVE)).mine()
-    const lovedAt = room.tip.height
-    room.submit(room.react(FAN + 1, other, REACTION_DISLIKE)).mineTo(lovedAt + ENDORSEMENT_BLOCKS - 1)
-    expect(lending(room)).toEqual(['4: love 0'])
-    expect([lending(room.mine()), endorsementsOf(room.state)]).toEqual([[], []])
-  })
+  it(
+    'follows a love for a fixed time from the reaction, however old the meme is, or until a dislike',
+    { tags: 'slow' },
+    () => {
+      const room = roomWithFans(2)
+      const [old, other] = [publish(room, 0), publish(room, 0)]
+      room.mineTo(ENDORSEMENT_BLOCKS + 10)
+      room.submit(room.react(FAN, old, REACTION_LOVE), room.react(FAN + 1, old, REACTION_LOVE)).mine()
+      const lovedAt = room.tip.height
+      room.submit(room.react(FAN + 1, other, REACTION_DISLIKE)).mineTo(lovedAt + ENDORSEMENT_BLOCKS - 1)
+      expect(lending(room)).toEqual(['4: love 0'])
+      expect([lending(room.mine()), endorsementsOf(room.state)]).toEqual([[], []])
+    }
+  )
 
   it('is not moved by payments, targeted memes, offers or a flood of memes', () => {
     const room = roomWithFans(1)
@@ -98,6 +111,19 @@ describe('R22: a member’s ticket', () => {
     room.submit(compose.transfer(room.network.networkId, room.signers[2]!, 0, room.key(FAN), 1000n))
     for (let i = 0; i < 100; i++) room.submit(room.meme(3, `Flood ${i}`))
     expect(lending(room.mine())).toEqual(['4: like 0'])
+  })
+
+  it('does not go to a proposer that evicts the loved meme and publishes it again', { tags: 'slow' }, () => {
+    const room = roomWithFans(1)
+    const oldest = memeId(1, utf8('Oldest'))
+    const edit = room.submit(room.meme(0, 'Oldest')).mine().state.edit()
+    const plain = { format: 1, caption: new Uint8Array(0), tags: [], references: [], targets: [] }
+    for (let i = 1; i < MAX_MEMES; i++) publishMeme(edit, room.key(1), { ...plain, recipe: u32le(i) }, 100 * i)
+    room.tip = rootEntry(room.tip.hashBytes, room.tip.header, edit.finish())
+    room.submit(room.react(FAN, oldest, REACTION_LOVE))
+    room.submit(room.meme(1, 'Newest')).submit(room.meme(1, 'Oldest')).mine()
+    expect(memeAt(room.state, memePosition(room.state, oldest)!).creator).toEqual(room.key(1))
+    expect(lending(room)).toEqual([])
   })
 
   it('keeps its place in a full table, in which a lender can still replace its own entry', () => {
