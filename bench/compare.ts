@@ -152,7 +152,8 @@ function renderTable(experiment: Experiment): string {
     '|---|---|---|---|---|---|---|---|---|'
   ]
   for (const { name, modes } of FAMILIES) {
-    for (const mode of modes.keys()) {
+    // These runs have no alliances or reactions, without which backing draws as `lowestHash` does.
+    for (const mode of [...modes.keys()].filter(each => modes[each] !== 'backed')) {
       const row = measure(name, mode, experiment)
       lines.push(
         `| ${row.family} | ${row.heights} | ${row.medianMs} ms | ${row.p95Ms} ms | ${row.messagesPerHeight} | ${(row.bytesPerHeight / 1000).toFixed(1)} kB | ${row.forkedPerMille / 10} % | ${row.rank0PerMille / 10} % | ${row.shares.join(' ')} |`

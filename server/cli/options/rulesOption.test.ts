@@ -3,7 +3,7 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'
 import type { Status } from '#bridge/views/status'
 import { publicKeyOf } from '#core/crypto/ed25519'
-import { RULES_VERSION, STATE_VERSION } from '#core/state/version'
+import { RULES_VERSION, RULES_WITHOUT_BACKING, STATE_VERSION } from '#core/state/version'
 import { firstGenesis } from '../../node/firstGenesis'
 import { sameRulesOptions } from '../../node/newRoom'
 import { openNode } from '../../node/openNode'
@@ -21,8 +21,9 @@ const genesisOf = (options: ServerOptions) =>
     salt: new Uint8Array(32)
   })
 
-it('creates a room with any supported rules, by default the newest', () => {
-  expect(genesisOf(optionsOf()).schemaVersion).toBe(RULES_VERSION)
+it('creates a room with any supported rules, by default the newest that it needs', () => {
+  expect(genesisOf(optionsOf('--family', 'midnight')).schemaVersion).toBe(RULES_WITHOUT_BACKING)
+  expect(genesisOf(optionsOf('--family', 'midnight:backed')).schemaVersion).toBe(10)
   for (let rules = STATE_VERSION; rules <= RULES_VERSION; rules++)
     expect(genesisOf(optionsOf('--rules', String(rules)))).toMatchObject({
       schemaVersion: rules,
@@ -43,6 +44,12 @@ it.each([
   ['--rules 8 --no-carry-on', '--no-carry-on chooses rules 3']
 ])('refuses %s', (args, message) => expect(() => optionsOf(...args.split(' '))).toThrow(message))
 
+it.each(['--rules 9', '--no-carry-on'])('refuses backing with %s', args =>
+  expect(() => genesisOf(optionsOf('--family', 'midnight:backed', ...args.split(' ')))).toThrow(
+    'backing needs a new room with rules 10'
+  )
+)
+
 it('replaces a room that has a committee with one of the chosen rules', () => {
   expect(genesisOf(sameRulesOptions(optionsOf('--rules', '7'), fakeStatus))).toMatchObject({
     schemaVersion: 7,
@@ -51,6 +58,7 @@ it('replaces a room that has a committee with one of the chosen rules', () => {
 })
 
 it('says which releases can join', () => {
+  expect(rulesNotice(10)).toBe('The room uses rules 10, which no earlier release supports.')
   expect(rulesNotice(9)).toBe('The room uses rules 9, which releases from 0.6.0 on support.')
   expect(rulesNotice(8)).toBe('The room uses rules 8, which releases from 0.5.0 on support.')
   expect(rulesNotice(7)).toMatch(/from 0\.2\.0 on.*no committee/)

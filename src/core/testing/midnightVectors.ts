@@ -13,7 +13,7 @@ import { ECVRF } from '../crypto/vrfScheme'
 import { drawLeader, leaderDraw } from '../families/midnight/lottery'
 import { DAY_MS, defaultParameters, DEFAULT_REWARD_SCALE, encodeParameters } from '../families/midnight/parameters'
 import { rewardList, rewardPool, splitPool } from '../families/midnight/rewards'
-import { midnight } from '../families/midnight/rules'
+import { midnight, MODE_BACKED } from '../families/midnight/rules'
 import { playgroundConfig } from '../chain/genesis'
 import { nameToBytes } from '../names'
 import { assert } from '../result'
@@ -217,7 +217,7 @@ export function midnightVectors(): object {
       agentId: toHex(agentIdOf(publicKey)),
       deposit: String(TIERS[i]?.deposit ?? 0n)
     })),
-    chains: midnight.modes.map((_, mode) => chainVector(mode)),
+    chains: midnight.modes.slice(0, MODE_BACKED).map((_, mode) => chainVector(mode)),
     lottery: lotteryVectors(),
     rewards: rewardVectors(),
     dailyPeriods: periodVectors()

@@ -6,7 +6,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { FAMILIES } from '#core/families/registry'
-import { HIGHEST_UPGRADE, RULES_VERSION } from '#core/state/version'
+import { HIGHEST_UPGRADE, RULES_WITHOUT_BACKING } from '#core/state/version'
 import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
 import { openSandbox } from '#platform/sandbox/quickjs'
 import { FLAWED_RULES } from '../flawedRules/index'
@@ -47,7 +47,9 @@ function expectRecorded(name, actual) {
 }
 
 // Odd seeds have visitors; even seeds have a Byzantine node.
-it.each([HIGHEST_UPGRADE, RULES_VERSION].flatMap(rules => FAMILIES.map(({ name }, index) => [name, rules, index + 1])))(
+it.each(
+  [HIGHEST_UPGRADE, RULES_WITHOUT_BACKING].flatMap(rules => FAMILIES.map(({ name }, index) => [name, rules, index + 1]))
+)(
   'a simulated run of the %s consensus family under rules %i with random faults still produces its recorded event log hash (seed %i)',
   (family, rules, seed) => {
     const run = roomMixRun({
@@ -63,7 +65,7 @@ it.each([HIGHEST_UPGRADE, RULES_VERSION].flatMap(rules => FAMILIES.map(({ name }
     })
     const { simulation } = runRoom({ ...run, scenario: { ...run.scenario, rules } }, platform)
     expectRecorded(
-      `room mix: ${family}${rules === RULES_VERSION ? ', current rules' : ''}`,
+      `room mix: ${family}${rules === RULES_WITHOUT_BACKING ? ', current rules' : ''}`,
       simulation.result().logHash
     )
   }

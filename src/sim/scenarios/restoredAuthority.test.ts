@@ -5,7 +5,7 @@
  */
 import { describe, expect, it } from 'vitest'
 import { ABSTENTION_CALL } from '#core/schema'
-import { RULES_VERSION, STATE_VERSION } from '#core/state/version'
+import { RULES_WITHOUT_BACKING, STATE_VERSION } from '#core/state/version'
 import { TX_UPGRADE } from '#core/transactions/dispatcher'
 import { RecoveryCoordinator } from '#node/recovery/coordinator'
 import { defaultRoom, range } from '../testing/defaultRoom'
@@ -175,7 +175,7 @@ function itGuardsAgainst(coordinator, failure, title, script) {
   it(`${title} (fails with ${mutant.name})`, () => expect(() => script(mutant)).toThrow(failure))
 }
 
-describe.each([7, RULES_VERSION])('under rules %i', rules => {
+describe.each([7, RULES_WITHOUT_BACKING])('under rules %i', rules => {
   itGuardsAgainst(
     IgnoresWatermark,
     /^S[13]:/,

@@ -59,7 +59,7 @@ describe('configuration of the midnight family', () => {
   })
 
   it.each([
-    ['an unknown mode', { mode: 4 }],
+    ['an unknown mode', { mode: midnight.modes.length }],
     ['empty parameters', { parameters: new Uint8Array(0) }],
     ['parameters with an extra byte', { parameters: new Uint8Array([...encodeParameters(), 0]) }],
     ['an unknown reward scheme', { parameters: encodeParameters({ rewards: 2 }) }],
@@ -289,6 +289,7 @@ describe('slot timing in the midnight family', () => {
       'rank',
       'rank',
       'arrival',
+      'rank',
       'rank'
     ])
   })
