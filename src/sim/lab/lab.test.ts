@@ -4,6 +4,7 @@ import type { LabAction, LabPiece, LabScript, LabMessageId } from '#bridge/lab/l
 import { VerificationCache } from '#core/crypto/verificationCache'
 import { FAMILIES } from '#core/families/registry'
 import { createNodeFastVerifier } from '#platform/crypto/nodeFast'
+import { labModesOf } from './labModes'
 import { LabRunManager } from './labRunManager'
 import { LabRun, scenarioOfScript } from './labRun'
 
@@ -69,8 +70,9 @@ describe('LabRun', () => {
     'finalises blocks and records their proposers in every consensus family and each of its variants',
     { tags: 'slow' },
     async () => {
-      for (const { name, modes } of FAMILIES) {
-        for (const mode of modes) {
+      for (const module of FAMILIES) {
+        const { name } = module
+        for (const mode of labModesOf(module)) {
           const piece = await play({ family: name, mode }, 14_000)
           const finals = eventsOf(piece).filter(({ mark }) => mark === 'final')
           expect(new Set(finals.map(({ node }) => node)).size, `${name} ${mode}`).toBe(5)

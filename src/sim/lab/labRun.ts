@@ -19,6 +19,7 @@ import type { Genesis } from '#core/schema'
 import type { Fault } from '../faults/faultPlan'
 import { NO_AUTHORITY, createScenario } from '../engine/scenario'
 import type { AdversaryKind, Scenario } from '../engine/scenario'
+import { labModesOf } from './labModes'
 import { SIM_EPOCH_MS, Simulation } from '../engine/simulation'
 import type { SimObserver, SimPlatform } from '../engine/simulation'
 import { Violation } from '../checkers/violation'
@@ -133,6 +134,8 @@ export function scenarioOfScript({
   const modeIndex = mode === null ? 0 : (module?.modes.indexOf(mode) ?? -1)
   if (module?.modes[modeIndex] === undefined)
     return fail('bad-run', `there is no family ${[family, mode].join(' ').trim()}`)
+  if (!labModesOf(module).includes(module.modes[modeIndex]))
+    return fail('bad-run', 'the lab has no backing, because its nodes neither ally nor react')
   const reason = validateNetwork({ seed, nodes, acts: actions })
   if (reason !== null) return fail('bad-run', reason)
   if (!isIntegerInRange(pace, MIN_PACE_MS, MAX_PACE_MS))
@@ -236,7 +239,7 @@ export class LabRun {
     const rules = { family: scenario.family, mode: familyModule(scenario.family)!.modes[mode]! }
     const families = FAMILIES.map(module => ({
       name: module.name,
-      modes: [...module.modes],
+      modes: labModesOf(module),
       parameters: parametersOf(module, module.defaultConfig(0))
     }))
     this.about = {

@@ -7,8 +7,9 @@ import type { LabAction, LabMessageId } from '#bridge/lab/lab'
 import { formatLabLink } from '#bridge/lab/labLink'
 import { FAMILIES } from '#core/families/registry'
 import { Random } from '../engine/random'
+import { labModesOf } from '../lab/labModes'
 
-const RULES = FAMILIES.flatMap(({ name, modes }) => modes.map(mode => ({ family: name, mode })))
+const RULES = FAMILIES.flatMap(module => labModesOf(module).map(mode => ({ family: module.name, mode })))
 const CUSTOM_SCRIPTS = [
   'const rank = node => node.made',
   'const rank = () => Math.random()\nconst taste = (judge, block) => (judge.number + block.height) % 3',

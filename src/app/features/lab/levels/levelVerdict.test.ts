@@ -4,6 +4,7 @@ import { BYZANTINE_BEHAVIOURS } from '#bridge/lab/lab'
 import type { LabAction, LabScript } from '#bridge/lab/lab'
 import { VerificationCache } from '#core/crypto/verificationCache'
 import { FAMILIES } from '#core/families/registry'
+import { labModesOf } from '#sim/lab/labModes'
 import { LabRunManager } from '#sim/lab/labRunManager'
 import { levelText } from '#app/i18n/lab/levels'
 import type { LevelName } from '#app/i18n/lab/levels'
@@ -20,7 +21,7 @@ import type { Level } from './levels'
 import { verdictOf } from './levelVerdict'
 
 const NODES = firstNodes(5)
-const RULES = FAMILIES.flatMap(({ name, modes }) => modes.map(mode => ({ family: name, mode })))
+const RULES = FAMILIES.flatMap(module => labModesOf(module).map(mode => ({ family: module.name, mode })))
 /** Block 3 is about to be proposed. */
 const BEFORE_THIRD_MS = 5900
 /** Long enough to show what happens to block 3, even if a node has to catch up. */
