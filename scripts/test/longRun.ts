@@ -11,6 +11,7 @@ import { availableParallelism } from 'node:os'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { FAMILIES } from '#core/families/registry'
+import { checkLending, describeLending } from '#sim/cli/lendingCheck'
 import { bundleForNode } from '../build/nodeBundle.mjs'
 import { parseFlags } from '../build/parseFlags.mjs'
 import { root } from '../build/runCommand.mjs'
@@ -54,6 +55,9 @@ interface SeedResult {
   logHash: string
   virtualMs: number
   isOutOfBound: boolean
+  finalHeight: number
+  /** Only runs with backing have it. */
+  lentBlocks?: number
   failed: { message: string } | null
 }
 
@@ -120,6 +124,7 @@ const batches = isRepeat ? (values.verify ? sampleSeeds : failedSeeds)(record).v
 
 const interruption = new AbortController()
 const totals = { passed: 0, virtualMs: 0, outOfBound: 0, repeated: 0 }
+const lending = { blocks: 0, lentBlocks: 0 }
 const seedsByScenario = new Map<string, number>()
 const failures: string[] = []
 let startedBatches = 0
@@ -171,6 +176,8 @@ async function runBatch(batch: Batch): Promise<void> {
     seedsByScenario.set(batch.scenario, (seedsByScenario.get(batch.scenario) ?? 0) + 1)
     totals.virtualMs += result.virtualMs
     if (result.isOutOfBound) totals.outOfBound++
+    if (result.lentBlocks !== undefined) lending.blocks += result.finalHeight
+    lending.lentBlocks += result.lentBlocks ?? 0
     reportResult(batch, result)
   })
   const last = results.at(-1)
@@ -206,6 +213,8 @@ console.log(
 )
 setInterval(() => console.log(progress()), REPORT_INTERVAL_MS).unref()
 await Promise.all(Array.from({ length: jobs }, runJob))
+const lendingError = checkLending(lending)
+if (lendingError !== null) failures.push(`FAIL  ${lendingError}`)
 
 console.log(
   [
@@ -214,6 +223,7 @@ console.log(
     progress(),
     ...[...seedsByScenario].map(([scenario, seeds]) => `  ${scenario}: ${seeds}`),
     `Seeds that ended early because Byzantine nodes reached a third of a validator set: ${totals.outOfBound}`,
+    describeLending(lending),
     `Seeds that ran twice to compare their logs: ${totals.repeated}`,
     `${totals.passed} passed, ${failures.length} failed`
   ].join('\n')

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { FAMILIES } from '#core/families/registry'
 import { planCampaign } from '#sim/cli/campaign'
 import { FLAGS, readOptions } from '#sim/cli/flags'
-import { ADVERSARY_KINDS } from '#sim/engine/scenario'
+import { ALL_ADVERSARY_KINDS } from '#sim/engine/scenario'
 import { limitSeeds, planBatches, simulatorArgs } from './longRunPlan'
 import type { Batch, Selection } from './longRunPlan'
 
@@ -25,16 +25,17 @@ it('plans only batches that the simulator accepts, and never repeats a seed', ()
   expect(seeds).toEqual(seeds.map((_, index) => 1_000_000 + index))
 })
 
-it('runs every scenario in every mode of every family', () => {
+it('runs every scenario in every mode of every family, and Byzantine lenders with backing', () => {
   const variants = new Set(FAMILIES.flatMap(({ name, modes }) => modes.map(mode => `${name}:${mode}`)))
   for (const name of new Set(batches.map(({ scenario }) => scenario))) {
     const own = batches.filter(({ scenario }) => scenario === name)
-    expect(new Set(own.map(({ flags }) => `${flags.family}:${flags.mode}`)), name).toEqual(variants)
+    const expected = name.startsWith('lenders') ? new Set(['midnight:backed']) : variants
+    expect(new Set(own.map(({ flags }) => `${flags.family}:${flags.mode}`)), name).toEqual(expected)
   }
 })
 
 it('covers every Byzantine behaviour, rooms of 4 to 16 nodes and halls of up to 300, with fewer than a third Byzantine', () => {
-  expect(new Set([...valuesOf('adversaries'), ...valuesOf('attack')])).toEqual(new Set(ADVERSARY_KINDS))
+  expect(new Set([...valuesOf('adversaries'), ...valuesOf('attack')])).toEqual(new Set(ALL_ADVERSARY_KINDS))
   expect(valuesOf('nodes')).toEqual(
     new Set([...Array.from({ length: 13 }, (_, index) => 4 + index), 33, 34, 40, 64, 300])
   )

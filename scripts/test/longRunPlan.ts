@@ -39,6 +39,8 @@ interface Scenario {
   /** Seeds per batch. Costly scenarios have fewer, so that none takes most of the time. */
   seeds: number
   isFixedMix?: true
+  /** The only family and mode that the scenario runs in. */
+  variant?: { family: string; mode: string }
   flags(random: Random, byzantine: number): Flags
 }
 
@@ -88,6 +90,11 @@ const invitedHall: Scenario['flags'] = random => ({
   minutes: 4
 })
 
+/** Byzantine members with keys that lend to them, in a room with a committee and in one without. */
+const lendingHall = (): Flags => ({ mix: 'hall', byzantine: 1, adversaries: 'lender', minutes: 4 })
+const lendingAttack: Scenario['flags'] = (_, byzantine) => ({ attack: 'lender', byzantine, minutes: 2 })
+const BACKED = { family: 'midnight', mode: 'backed' }
+
 const SCENARIOS: readonly Scenario[] = [
   { name: 'open room', sizes: SMALL, seeds: 6, flags: openRoom },
   { name: 'invited room', sizes: SMALL, seeds: 6, flags: invitedRoom },
@@ -103,14 +110,17 @@ const SCENARIOS: readonly Scenario[] = [
   { name: 'weighted hall', sizes: null, seeds: 2, flags: weightedHall },
   { name: 'lecture', sizes: null, seeds: 3, flags: lecture },
   { name: 'slow class', sizes: null, seeds: 2, flags: slowClass },
-  { name: 'large hall', sizes: null, seeds: 1, flags: largeHall }
+  { name: 'large hall', sizes: null, seeds: 1, flags: largeHall },
+  { name: 'lenders in a hall', sizes: null, seeds: 2, variant: BACKED, flags: lendingHall },
+  { name: 'lenders in a room', sizes: SMALL, seeds: 1, variant: BACKED, flags: lendingAttack }
 ]
 
 /** Yields batches without end. Each scenario in turn moves on to the next family and mode. */
 export function* planBatches(firstSeed: number, selection: Selection = {}): Generator<Batch, never> {
   const scenarios = SCENARIOS.filter(
-    ({ isFixedMix, sizes }) =>
+    ({ isFixedMix, sizes, variant }) =>
       !(selection.rooms && isFixedMix) &&
+      (variant === undefined || variant.family === (selection.family ?? variant.family)) &&
       (selection.nodes === undefined || sizes === (selection.nodes < LARGE[0] ? SMALL : LARGE))
   )
   const variants = FAMILIES.filter(({ name }) => name === (selection.family ?? name)).flatMap(({ name, modes }) =>
@@ -123,7 +133,7 @@ export function* planBatches(firstSeed: number, selection: Selection = {}): Gene
       const nodes = scenario.sizes && (selection.nodes ?? random.between(...scenario.sizes))
       const tolerated = Math.floor(((nodes ?? SMALL[0]) - 1) / 3)
       const flags = {
-        ...variants[(firstSeed + lap + position) % variants.length],
+        ...(scenario.variant ?? variants[(firstSeed + lap + position) % variants.length]),
         ...(nodes === null ? {} : { nodes }),
         ...scenario.flags(random, random.between(1, tolerated))
       }

@@ -70,6 +70,7 @@ const OTHER_MODES = [
   'midnight --mode vrf',
   'midnight --mode firstToQuorum',
   'midnight --mode leader',
+  'midnight --mode backed',
   'vision --mode adaptive'
 ]
 
@@ -123,6 +124,11 @@ const ALL_SIMULATIONS = [
   { name: 'space hall', script: 'sim', options: '--mix hall --weights space --minutes 6 --seeds 1 --seed-start 1' },
   { name: 'lectures', script: 'sim', options: '--mix lecture --minutes 7 --seeds 3 --seed-start 1' },
   { name: 'slow classes', script: 'sim', options: '--mix wifi --minutes 5 --seeds 3 --seed-start 1' },
+  {
+    name: 'Byzantine lenders in a hall',
+    script: 'sim',
+    options: '--mix hall --mode backed --byzantine 1 --adversaries lender --minutes 4 --seeds 3 --seed-start 1'
+  },
   DETERMINISM,
   ...eachFamily(2),
   ...FAMILIES.map(family => fixedMixRun(`${family}, 10 s blocks`, `--family ${family} --nodes 4 --interval 10`, 2)),

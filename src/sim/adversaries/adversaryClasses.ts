@@ -7,6 +7,7 @@ import { Censor } from './censor'
 import { Claimant } from './claimant'
 import { Echo } from './echo'
 import { Adversary } from './adversary'
+import { Lender } from './lender'
 import { Phantom } from './phantom'
 import { Spoiler } from './spoiler'
 
@@ -18,7 +19,8 @@ const CLASSES: Partial<Record<AdversaryKind, typeof Adversary>> = {
   upstart: Censor,
   claimant: Claimant,
   phantom: Phantom,
-  echo: Echo
+  echo: Echo,
+  lender: Lender
 }
 
 export const adversaryClassFor = (kind: AdversaryKind): typeof Adversary => CLASSES[kind] ?? Adversary

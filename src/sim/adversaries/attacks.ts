@@ -3,7 +3,7 @@
  * This file also sets up what an attack depends on, such as extra disk space for the attacker or
  * network partitions.
  */
-import { MEMBERSHIP_SPACE, MEMBERSHIP_STAKE } from '#core/consensus/validatorSet'
+import { MEMBERSHIP_OPEN, MEMBERSHIP_SPACE, MEMBERSHIP_STAKE } from '#core/consensus/validatorSet'
 import { familyModule } from '#core/families/registry'
 import type { Fault } from '../faults/faultPlan'
 import { Random, streams } from '../engine/random'
@@ -70,6 +70,7 @@ const SETUPS: Partial<Record<AdversaryKind, AttackSetup>> = {
   starve: MORE_SPACE,
   upstart: { family: 'spacetime', scenario: { plots: true, membership: MEMBERSHIP_STAKE } },
   claimant: { family: 'spacetime', scenario: { plots: true, membership: MEMBERSHIP_SPACE } },
+  lender: { scenario: { membership: MEMBERSHIP_OPEN } },
   clone: { hasPartitions: true },
   gate: { hasPartitions: true }
 }

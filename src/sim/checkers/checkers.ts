@@ -20,6 +20,7 @@ import { isAuthority } from '#core/transactions/rule'
 import type { GossipName } from '#node/base/messages'
 import type { NodeCore } from '#node/full/nodeCore'
 import type { CommitBatch, Stored } from '#node/ports'
+import { BackingChecks } from './backingChecks'
 import { BlockChecks } from './blockChecks'
 import { CertificateChecks } from './certificateChecks'
 import type { CheckerOptions } from './checkerOptions'
@@ -36,6 +37,7 @@ import { Violation } from './violation'
 
 export class Checkers {
   readonly committee: CommitteeChecks
+  readonly backing: BackingChecks
   readonly #rules: ChainRules
   readonly #chain: ReferenceChain
   readonly #validators: ReferenceValidators
@@ -76,6 +78,7 @@ export class Checkers {
     this.#reported = new ReportedFinals(this.#chain)
     this.#blocks = new BlockChecks(rules, this.#chain, options)
     this.committee = new CommitteeChecks(rules)
+    this.backing = new BackingChecks(rules)
     this.#signing = new SigningChecks(rules, this.#signingRecords)
     this.#certificates = new CertificateChecks(rules, this.#validators, this.#signingRecords, keys, options)
     this.#storage = new StorageChecks(rules, this.#chain)
@@ -188,6 +191,7 @@ export class Checkers {
       throw new Violation('S2', `node ${node} finalised height ${height} before height ${height - 1}`)
     const state = this.#blocks.execute(parent.state, parent.hash, block, hash)
     this.committee.check(parent.state, block, state)
+    this.backing.check(parent.state, block, state)
     this.#chain.append(hash, state)
     this.#signingRecords.forgetBelow(height)
     this.#validators.recordCarriedCheckpoints(block)

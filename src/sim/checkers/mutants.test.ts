@@ -87,8 +87,8 @@ describe('invariant checkers', () => {
     ).toBeNull()
   })
 
-  it('are expected to report S6, S9, F1, F2, R20 or L8 for the deliberate bugs that affect both the nodes and the checkers', () => {
+  it('are expected to report S6, S9, F1, F2, R20, R22 or L8 for the deliberate bugs that affect both the nodes and the checkers', () => {
     const invariants = MUTANTS.filter(({ everywhere }) => everywhere === true).flatMap(({ finds }) => finds)
-    expect(new Set(invariants)).toEqual(new Set(['S6', 'S9', 'F1', 'F2', 'R20', 'L8']))
+    expect(new Set(invariants)).toEqual(new Set(['S6', 'S9', 'F1', 'F2', 'R20', 'R22', 'L8']))
   })
 })

@@ -19,6 +19,7 @@ import { STATE_VERSION } from '#core/state/version'
 import { isQuorum } from '#core/state/worldState'
 import type { ValidatorSet, WorldState } from '#core/state/worldState'
 import type { MessageOf } from '#core/encoding/wire'
+import { BACKING_MUTANTS } from './backingMutants'
 import { COMMITTEE_MUTANTS } from './committeeMutants'
 import { FAULT_FREE } from '../engine/scenario'
 import type { Mutant, Scenario } from '../engine/scenario'
@@ -360,7 +361,8 @@ export const MUTANTS: readonly Mutant[] = [
     scenario: { ...FAULT_FREE, virtualMs: 200_000 },
     seeds: 2
   },
-  ...COMMITTEE_MUTANTS
+  ...COMMITTEE_MUTANTS,
+  ...BACKING_MUTANTS
 ]
 
 /**

@@ -9,7 +9,7 @@ import type { WorldState } from '#core/state/worldState'
  * Number of recent states of the reference chain that are retained. No validator set lookup or
  * snapshot refers to an older state.
  */
-const MAX_REFERENCE_STATES = 2048
+export const MAX_REFERENCE_STATES = 2048
 
 interface ReferenceBlock {
   hash: string

@@ -1,6 +1,6 @@
 /**
  * The ids of the invariants in docs/PROTOCOL.md. S stands for safety and L for liveness. R1, R10,
- * R20 and R21 are protocol rules that can be checked from outside a node. F1 to F3 concern heartbeats, proofs
+ * R20 to R22 are protocol rules that can be checked from outside a node. F1 to F3 concern heartbeats, proofs
  * of space and the proposer ranking. T1 to T3 concern the outcomes of users' transactions.
  * `throw` means that a node threw an exception, which must not
  * happen on any input or on a restart from its store.
@@ -12,6 +12,7 @@ export type Invariant =
   | 'R10'
   | 'R20'
   | 'R21'
+  | 'R22'
   | `F${1 | 2 | 3}`
   | `T${1 | 2 | 3}`
   | 'throw'

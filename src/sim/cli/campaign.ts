@@ -1,12 +1,12 @@
 /** Turns the command-line options into a campaign: the runs for a range of seeds. */
 import { MEMBERSHIP_SPACE, MEMBERSHIP_STAKE } from '#core/consensus/validatorSet'
 import { FAMILIES } from '#core/families/registry'
-import { featuresOf, FIRST_VERSION, HIGHEST_UPGRADE, RULES_WITHOUT_BACKING } from '#core/state/version'
+import { featuresOf, FIRST_VERSION, HIGHEST_UPGRADE } from '#core/state/version'
 import { attackRun, defaultFamilyFor } from '../adversaries/attacks'
 import { MUTANTS } from '../checkers/mutants'
 import type { Run } from '../engine/runFile'
-import { BREAKS, LEAKS, STANDARD, createScenario } from '../engine/scenario'
-import { checkCommitteeSize } from '../engine/simGenesis'
+import { BREAKS, LEAKS, STANDARD, createScenario, defaultRulesOf, hasBacking } from '../engine/scenario'
+import { checkCommitteeSize, checkMode } from '../engine/simGenesis'
 import { planFaults } from '../faults/faultPlan'
 import { hallMixRun } from '../faults/hallMix'
 import { lectureMixRun } from '../faults/lectureMix'
@@ -51,7 +51,7 @@ export interface Campaign {
 /** @throws UsageError if the options contradict each other */
 export function planCampaign(options: Options): Campaign {
   const { attack, visitors: habits, interval, minutes, leaks, breaks } = options
-  const { nodes = 4, mutant = null, rules = RULES_WITHOUT_BACKING, adversaries: liars = STANDARD.liars } = options
+  const { nodes = 4, mutant = null, adversaries: liars = STANDARD.liars } = options
   const { byzantine = habits === undefined ? 1 : 0, 'seed-start': firstSeed = 1 } = options
   const plots = options.plots || options['by-space']
   const defaultFamily = attack === undefined ? STANDARD.family : defaultFamilyFor(attack)
@@ -61,6 +61,9 @@ export function planCampaign(options: Options): Campaign {
     if (mode < 0) reject(`The family ${name} has no mode "${options.mode}". Choose one of: ${modes.join(', ')}.`)
     return Array.from({ length: options.seeds }, (_, i) => ({ family: name, mode, seed: firstSeed + i }))
   })
+  const { rules = defaultRulesOf(jobs[0]!) } = options
+  if ((attack === 'lender' || liars.includes('lender')) && !hasBacking(jobs[0]!))
+    reject('The behaviour lender attacks backing. Add --mode backed.')
 
   if (habits === undefined && byzantine >= nodes) reject('--byzantine must be smaller than --nodes.')
   const reportsRoomStats = habits !== undefined || attack !== undefined
@@ -133,12 +136,21 @@ export function planCampaign(options: Options): Campaign {
 
   function createRun(job: Job): Run {
     const { scenario: planned, plan } = planRun(job)
-    const scenario = options.channels ? { ...planned, postsPerMinute: POSTS_PER_MINUTE } : planned
+    const scenario = {
+      ...planned,
+      ...(options.channels && { postsPerMinute: POSTS_PER_MINUTE }),
+      ...(hasBacking(planned) && { socialPerMinute: BACKED_SOCIAL_PER_MINUTE }),
+      // A transfer waits behind its sender's censored reaction, so L2 cannot hold against this adversary.
+      ...(liars.includes('lender') && { transfersPerMinute: 0 })
+    }
     const { committee: committeeSize } = options
     return { scenario: committeeSize === undefined ? scenario : { ...scenario, committeeSize }, plan }
   }
 
-  const committeeError = checkCommitteeSize(createRun(jobs[0]!).scenario)
+  const { scenario: first } = createRun(jobs[0]!)
+  const modeError = checkMode(first)
+  if (modeError !== null) reject(`--mode ${modeError}. Leave out --rules.`)
+  const committeeError = checkCommitteeSize(first)
   if (committeeError !== null)
     reject(`${options.committee === undefined ? `--mix ${mix}` : '--committee'} ${committeeError}.`)
 
@@ -177,5 +189,8 @@ export function planCampaign(options: Options): Campaign {
 
 /** With the bursts, a room then posts about four messages per block. */
 const POSTS_PER_MINUTE = 60
+
+/** With backing, about one love, like or alliance in every three blocks keeps tickets lent. */
+const BACKED_SOCIAL_PER_MINUTE = 60
 
 const withAudience = (run: Run): Run => withUserRequests(withLightNodes(run))

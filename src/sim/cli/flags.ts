@@ -1,9 +1,9 @@
 /** The simulator's flags. Parsing, validation and `--help` all come from the `FLAGS` table. */
 import { FAMILIES } from '#core/families/registry'
-import { HIGHEST_UPGRADE, RULES_VERSION, STATE_VERSION } from '#core/state/version'
+import { HIGHEST_UPGRADE, RULES_VERSION, RULES_WITHOUT_BACKING, STATE_VERSION } from '#core/state/version'
 import { MUTANTS } from '../checkers/mutants'
 import { RECOVERY_MUTANTS } from '../checkers/recoveryMutants'
-import { ADVERSARY_KINDS } from '../engine/scenario'
+import { ALL_ADVERSARY_KINDS } from '../engine/scenario'
 import { FLAWED_RULES } from '../flawedRules/index'
 import { supportedFamilies } from '../flawedRules/report'
 import { HABIT_NAMES, habitLines } from '../workloads/visits'
@@ -75,7 +75,7 @@ const valued = <T>(
 })
 
 const ALL_MUTANTS = [...MUTANTS, ...RECOVERY_MUTANTS]
-const behaviour = oneOf('Byzantine behaviour', ADVERSARY_KINDS)
+const behaviour = oneOf('Byzantine behaviour', ALL_ADVERSARY_KINDS)
 const family = oneOf('family', FAMILIES, ({ name }) => name)
 const mutant = oneOf('mutant', ALL_MUTANTS, ({ name }) => name)
 const flawedRule = oneOf('flawed rule', FLAWED_RULES, ({ id }) => id)
@@ -113,11 +113,11 @@ export const FLAGS = {
   rules: valued(
     'N',
     integer(STATE_VERSION, RULES_VERSION),
-    `the rules version; those below ${HIGHEST_UPGRADE} imply --mix fixed`
+    `the rules version (default: ${RULES_WITHOUT_BACKING}, or ${RULES_VERSION} with --mode backed); those below ${HIGHEST_UPGRADE} imply --mix fixed`
   ),
   mutant: valued('NAME', mutant, 'inject a deliberate bug; most imply --mix fixed'),
   plots: toggle("register the founders' plots before the first block; implies --mix fixed"),
-  channels: toggle('users post to channels and read them from nodes that lie, under rules 9'),
+  channels: toggle('users post to channels and read them from nodes that lie, from rules 9'),
   'by-space': toggle('like --plots, and weight each vote by recently proved space, in any family'),
   breaks: toggle('inject only group absences and forced checkpoints; implies --mix fixed; use --byzantine 0'),
   leaks: toggle('like --breaks, with an inactivity leak instead of checkpoints; also works with --attack'),
@@ -170,7 +170,7 @@ export function helpText(): string {
     }),
     `families: ${FAMILIES.map(({ name, modes }) => `${name} (${modes.join(', ')})`).join('; ')}`,
     `mutants: ${ALL_MUTANTS.map(({ name }) => name).join(', ')}`,
-    `adversaries: ${ADVERSARY_KINDS.join(', ')}`,
+    `adversaries: ${ALL_ADVERSARY_KINDS.join(', ')}`,
     'visitor habits:',
     ...habitLines().map(line => `  ${line}`),
     'flawed rules (families; stored seed):',

@@ -17,6 +17,7 @@ import type { LogLine } from '../engine/eventLog'
 import { explore, formatExploreReport } from '../modelChecker/explore'
 import { twoHeights } from '../modelChecker/exploreCases'
 import { describeFault } from '../faults/faultPlan'
+import { hasBacking } from '../engine/scenario'
 import { runRoom } from '../engine/runRoom'
 import type { RoomReport } from '../engine/runRoom'
 import { describeLinkedRun } from '../lab/linkRun'
@@ -27,6 +28,7 @@ import { findConsumedFlag } from './consumedFlags'
 import { planCampaign } from './campaign'
 import { FLAGS, UsageError, helpText, readOptions } from './flags'
 import type { FlawedRule } from '../flawedRules/flawedRule'
+import { checkLending, describeLending } from './lendingCheck'
 import { formatRoomReport, formatRoomSummary } from './roomReport'
 import { encodeRun } from '../engine/runFile'
 import type { Run } from '../engine/runFile'
@@ -298,6 +300,7 @@ let messages = 0
 let ran = 0
 let virtualMsRun = 0
 let outOfBound = 0
+const lending = { blocks: 0, lentBlocks: 0 }
 const rooms: RoomReport[] = []
 
 function attemptRoom(run: Run): Attempt {
@@ -323,6 +326,10 @@ for (const job of campaign.jobs) {
   const { isOutOfBound, checkpoints } = result.simulation
   virtualMsRun += virtualMs
   if (isOutOfBound) outOfBound++
+  const { lentBlocks } = result.simulation.checkers.backing
+  const isBacked = hasBacking(run.scenario)
+  if (isBacked) lending.blocks += finalHeight
+  lending.lentBlocks += lentBlocks
   if (options.json) {
     console.log(
       JSON.stringify({
@@ -333,6 +340,7 @@ for (const job of campaign.jobs) {
         virtualMs,
         isOutOfBound,
         checkpoints,
+        ...(isBacked && { lentBlocks }),
         failed: result.failures[0] ?? null,
         ...rooms.at(-1)
       })
@@ -362,8 +370,10 @@ if (outOfBound > 0)
   printLine(
     `${outOfBound} runs ended early because Byzantine nodes reached a third of a validator set${options.mix === 'hall' ? ', or too many validators left permanently' : ''}`
   )
+const lendingError = checkLending(lending)
+if (lending.blocks > 0) printLine(lendingError ?? describeLending(lending))
 printLine(`${heights} heights final, ${messages} messages, ${((virtualHours * 3600) / seconds) | 0}x real time`)
 printLine(
   `${campaign.label}: ${ran} seeds, ${virtualHours.toFixed(1)} virtual hours, ${seconds.toFixed(1)} s wall, ${violations} violations, ${stalls} stalls`
 )
-process.exitCode = violations + stalls > 0 ? 1 : 0
+process.exitCode = violations + stalls > 0 || lendingError !== null ? 1 : 0

@@ -10,9 +10,9 @@ import { checkPlan } from '../faults/faultPlan'
 import type { FaultPlan } from '../faults/faultPlan'
 import { MUTANTS } from '../checkers/mutants'
 import { RECOVERY_MUTANTS } from '../checkers/recoveryMutants'
-import { checkCommitteeSize } from './simGenesis'
+import { checkCommitteeSize, checkMode } from './simGenesis'
 import { RECOVERY_REVISION } from './recoveryRevision'
-import { ADVERSARY_KINDS, STANDARD } from './scenario'
+import { ALL_ADVERSARY_KINDS, hasBacking, STANDARD } from './scenario'
 import type { Scenario } from './scenario'
 import { wrongFileMessage } from './wrongFile'
 
@@ -71,6 +71,8 @@ export function decodeRun(text: string): Run {
 
 /** A file that names no rules has the newest ones of the first release that could have written it. */
 function impliedRules(fields: Record<string, unknown>): number {
+  const { family, mode } = { ...STANDARD, ...fields }
+  if (hasBacking({ family, mode })) return FIRST_VERSION.backing
   if ('committeeSize' in fields) return FIRST_VERSION.committee
   return predatesRulesField(fields) ? STATE_VERSION : FIRST_VERSION.committee - 1
 }
@@ -104,6 +106,8 @@ function parseScenario(fields: Record<string, unknown>): Scenario {
   const scenario = { ...STANDARD, ...plain, mutant } as Scenario
   if (familyModule(scenario.family)?.modes[scenario.mode] === undefined)
     throw new Error(`The scenario names an unknown family or mode: "${scenario.family}", mode ${scenario.mode}.`)
+  const modeError = checkMode(scenario)
+  if (modeError !== null) throw new Error(`The scenario's mode ${modeError}.`)
   const committeeError = checkCommitteeSize(scenario)
   if (committeeError !== null) throw new Error(`The scenario field "committeeSize" ${committeeError}.`)
   return scenario
@@ -126,7 +130,7 @@ function validateField(name: string, field: unknown): string | null {
   const standard = (STANDARD as Record<string, unknown>)[name]
   if (standard === undefined) return 'is unknown'
   if (name === 'liars')
-    return Array.isArray(field) && field.every(kind => ADVERSARY_KINDS.some(known => known === kind))
+    return Array.isArray(field) && field.every(kind => ALL_ADVERSARY_KINDS.some(known => known === kind))
       ? null
       : 'must be a list of Byzantine behaviours'
   if (Array.isArray(standard))

@@ -7,8 +7,10 @@ import type { RankedRounds } from '#core/consensus/rankedRounds'
 import type { ChainRules } from '#core/chain/execute'
 import type { Signer } from '#core/crypto/ed25519'
 import type { FamilyOf } from '#core/families/registry'
-import { DEFAULT_PARAMETERS } from '#core/chain/genesis'
+import { DEFAULT_PARAMETERS, rulesVersionFor } from '#core/chain/genesis'
 import type { NetworkOptions } from '#core/chain/genesis'
+import { familyModule } from '#core/families/registry'
+import { isBacked } from '#core/families/midnight/rules'
 import type { Genesis, Header } from '#core/schema'
 import type { Personality } from '#core/social/personalities'
 import { RULES_WITHOUT_BACKING } from '#core/state/version'
@@ -68,7 +70,9 @@ export const ADVERSARY_KINDS = [
   'gate',
   'claimant'
 ] as const
-export type AdversaryKind = (typeof ADVERSARY_KINDS)[number]
+/** `lender` attacks backing (R22), so only the behaviours above apply to every room. */
+export const ALL_ADVERSARY_KINDS = [...ADVERSARY_KINDS, 'lender'] as const
+export type AdversaryKind = (typeof ALL_ADVERSARY_KINDS)[number]
 
 /**
  * The Byzantine behaviours used in a standard run. Snapshot attacks are left to stateSync.test.ts,
@@ -133,7 +137,7 @@ export interface Scenario {
   renewsRules?: boolean
   isTab?: boolean
   /**
-   * The version of the chain rules. Defaults to the newest. Version 3, the oldest, also selects the
+   * The version of the chain rules. Defaults to that of a new room. Version 3, the oldest, also selects the
    * epoch length and lookahead in `LEGACY_PARAMETERS`.
    */
   rules?: number
@@ -415,6 +419,16 @@ export const LEAKS = { ...BREAKS, minCommittee: 1, leakAfter: 40 } as const sati
 export const isWeighted = ({ membership }: Partial<Pick<Scenario, 'membership'>>): boolean =>
   membership === MEMBERSHIP_STAKE || membership === MEMBERSHIP_SPACE
 
+type Rules = Pick<Scenario, 'family' | 'mode'>
+
+const configIdOf = ({ family, mode }: Rules) => ({ family: familyModule(family)?.id ?? -1, mode })
+
+/** Whether members can lend tickets (R22). */
+export const hasBacking = (rules: Rules): boolean => isBacked(configIdOf(rules))
+
+/** Returns the rules version of a scenario that names none. */
+export const defaultRulesOf = (rules: Rules): number => rulesVersionFor(configIdOf(rules))
+
 /** The fields of a scenario that a `visitors` room takes from the server's defaults instead. */
 const SERVER_PARAMETERS = ['epochLength', 'lookahead', 'heartbeatTtl', 'minCommittee', 'membership'] as const
 
@@ -431,5 +445,6 @@ export function createScenario(
   )
   if (overrides.visitors === true && ignored !== undefined)
     throw new Error(`A room with visitors ignores the scenario field "${ignored}". Set it through "genesis" instead.`)
-  return { ...STANDARD, byzantine: 0, ...(faults === 'fault-free' ? FAULT_FREE : {}), ...overrides }
+  const scenario = { ...STANDARD, byzantine: 0, ...(faults === 'fault-free' ? FAULT_FREE : {}), ...overrides }
+  return { ...scenario, rules: overrides.rules ?? defaultRulesOf(scenario) }
 }

@@ -2,7 +2,6 @@
 import { nameAt } from '#agent/names'
 import { MEMBERSHIP_STAKE } from '#core/consensus/validatorSet'
 import type { Signer } from '#core/crypto/ed25519'
-import { isBacked } from '#core/families/midnight/rules'
 import { familyModule } from '#core/families/registry'
 import { FIXED_TREASURY } from '#core/chain/fixedTreasury'
 import { RECOVERABLE_PARAMETERS, createGenesis, DEFAULT_PARAMETERS, LEGACY_PARAMETERS } from '#core/chain/genesis'
@@ -13,7 +12,7 @@ import { featuresOf, FIRST_VERSION, RULES_WITHOUT_BACKING, STATE_VERSION } from 
 import type { ChainConfig, Genesis, Plot } from '#core/schema'
 import { foundersPlot } from '#node/production/foundersPlot'
 import type { Random } from './random'
-import { isWeighted } from './scenario'
+import { hasBacking, isWeighted } from './scenario'
 import type { Scenario } from './scenario'
 
 /**
@@ -66,6 +65,14 @@ export function checkCommitteeSize(scenario: Scenario): string | null {
     : null
 }
 
+/** @returns why the scenario's room cannot have its mode, or null if it can */
+export function checkMode(scenario: Scenario): string | null {
+  const { rules = RULES_WITHOUT_BACKING } = scenario
+  return hasBacking(scenario) && !featuresOf(rules).backing
+    ? `backed needs rules version ${FIRST_VERSION.backing} or newer (got ${rules})`
+    : null
+}
+
 /**
  * Returns each founder's proof-of-space plot. Byzantine founders may have a different plot size.
  */
@@ -90,6 +97,7 @@ export function isFounder(scenario: Scenario, node: number): boolean {
 
 /** @param signers one per node, in order */
 export function genesisOf(scenario: Scenario, signers: readonly Signer[], random: Random): Genesis {
+  assert(checkMode(scenario) === null, 'a scenario with backing must have rules that support it')
   const founders = signers.filter((_, node) => isFounder(scenario, node))
   const byStake = scenario.membership === MEMBERSHIP_STAKE
   // On every third seed, a crowded room has deposits of two sizes.
@@ -115,7 +123,6 @@ export function genesisOf(scenario: Scenario, signers: readonly Signer[], random
     // consensus family and issue recovery checkpoints.
     ...(scenario.leakAfter > 0 ? { leakAfter: scenario.leakAfter } : { authority: signers[0]!.publicKey }),
     ...(scenario.plots ? { plots: plotsOf(scenario, founders) } : {}),
-    ...(isBacked(configOf(scenario)) ? { schemaVersion: FIRST_VERSION.backing } : {}),
     ...overrides
   })
   return { ...genesis, treasury }

@@ -5,7 +5,7 @@
  */
 import { Random, streams } from '../engine/random'
 import type { AdversaryKind, Scenario } from '../engine/scenario'
-import { ADVERSARY_KINDS } from '../engine/scenario'
+import { ALL_ADVERSARY_KINDS } from '../engine/scenario'
 
 /**
  * Which recent writes survive a crash. `kept` preserves all writes, even those in progress, `torn`
@@ -331,7 +331,7 @@ function validateFault(value: unknown, nodes: number): string | null {
   if (![...FAULT_KINDS, ...OTHER_KINDS].some(kind => kind === fault.kind))
     return `unknown fault kind "${String(fault.kind)}"`
   if (fault.kind === 'liar')
-    return isNode(fault.node) && ADVERSARY_KINDS.some(kind => kind === fault.lie) && isNonNegativeInteger(fault.at)
+    return isNode(fault.node) && ALL_ADVERSARY_KINDS.some(kind => kind === fault.lie) && isNonNegativeInteger(fault.at)
       ? null
       : 'a "liar" event needs a valid "node", a known behaviour in "lie" and a time "at"'
   if (fault.kind === 'anchor')
