@@ -6,6 +6,7 @@
 import { availableParallelism, cpus } from 'node:os'
 import { ensurePageBuilt } from '#scripts/build/buildPage.mjs'
 import { apps } from './apps'
+import { backing } from './backing'
 import { block } from './block'
 import { capture } from './capture'
 import { classroom } from './classroom'
@@ -70,6 +71,7 @@ const BENCHMARKS: Record<string, () => Report | Promise<Report>> = {
   library,
   apps,
   witness,
+  backing,
   tab,
   'tab-cost': tabCost,
   memes: () => memes(values),
