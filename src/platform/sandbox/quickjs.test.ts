@@ -31,6 +31,7 @@ const VIEW: ScriptView = {
   peers: 1,
   opinions: [],
   social: null,
+  backing: null,
   limits: {
     maxTransactions: 10,
     spendLeft: 0,
@@ -120,6 +121,22 @@ describe('a script call', () => {
     const { result } = (await openSandbox()).run(source, VIEW)
     expect(result).toMatchObject({ ok: false, code, line })
     expect(!result.ok && result.message).not.toBe('')
+  })
+
+  it.each([
+    ['async function decide() { return { produce: false } }', 'returned a promise'],
+    ['const decide = () => Promise.resolve({ produce: false })', 'returned a promise'],
+    ['function* decide() { yield { produce: false } }', 'or a generator'],
+    ['function decide() {\n  return await choose()\n}', 'cannot wait'],
+    ['function decide() { setTimeout(decide, 1) }', 'cannot wait'],
+    ['export function decide() {}', 'not a module'],
+    ['// Mine\r\nimport { choose } from "./choose.js"', 'not a module'],
+    ['function decide() {}\nmodule.exports = { decide }', 'not a module'],
+    ['const decide = () => fetch("/api/status")', 'no access to the page, the network or files'],
+    ['const decide = () => Date.now()', 'no clock']
+  ])('names the real cause of the failure of %j', async (source, cause) => {
+    const { result } = (await openSandbox()).run(source, VIEW)
+    expect(result).toMatchObject({ ok: false, message: expect.stringContaining(cause) })
   })
 })
 

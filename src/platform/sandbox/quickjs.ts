@@ -15,6 +15,7 @@ import type { ScriptFailure, ScriptRun, ScriptView } from '#agent/script/view'
 import { createBoundedMemory } from './boundedMemory'
 import type { BoundedMemory } from './boundedMemory'
 import { loopLineOf } from './loopLine'
+import { hintFor } from './scriptHints'
 
 /**
  * The execution budget (fuel) of one script call, counted in interrupt checks. The interpreter
@@ -104,10 +105,10 @@ export const INTRINSICS = {
  * tamper with them. `Math.random` is seeded from the script's input, so a dry run gives the same
  * result as the real run. The script's `decide` function is looked up by name and may be a function
  * declaration or a constant. `console` collects its lines in `output`, which the host reads after
- * the call.
+ * the call. `call` returns false for a promise or a generator, whose JSON would be an empty object.
  */
 const PRELUDE = `(() => {
-  const { parse, stringify } = JSON, { freeze, values } = Object
+  const { parse, stringify } = JSON, { freeze, values } = Object, { toStringTag } = Symbol
   const frozen = value => {
     if (typeof value === 'object' && value !== null) { for (const each of values(value)) frozen(each); freeze(value) }
     return value
@@ -133,7 +134,9 @@ const PRELUDE = `(() => {
       }
     },
     call(decide, text) {
-      const answer = stringify(decide(frozen(parse(text))))
+      const result = decide(frozen(parse(text))), kind = result?.[toStringTag]
+      if (kind === 'Promise' || kind === 'Generator' || kind === 'AsyncGenerator') return false
+      const answer = stringify(result)
       return typeof answer === 'string' && answer.length > ${MAX_ANSWER_LENGTH} ? '' : answer
     }
   }
@@ -262,6 +265,14 @@ function evaluate(
   const called = context.callFunction(input.call, context.undefined, decide, input.viewText)
   if (called.error) return failureOf(context, meter, source, own(called.error), 'threw')
   const answer = own(called.value)
+  if (context.typeof(answer) === 'boolean')
+    return {
+      ok: false,
+      code: 'bad-result',
+      message:
+        '“decide” returned a promise or a generator, but a script cannot wait. Remove async, await and yield, and return the decision itself.',
+      line: null
+    }
   if (context.typeof(answer) !== 'string')
     return {
       ok: false,
@@ -305,12 +316,9 @@ function failureOf(
       line: loopLineOf(source, line)
     }
   const code: ScriptFailure = defaultCode === 'syntax' && name !== 'SyntaxError' ? 'threw' : defaultCode
-  return {
-    ok: false,
-    code,
-    message: `${name === '' ? 'The script threw' : name}: ${message.slice(0, MAX_MESSAGE_LENGTH)}`,
-    line
-  }
+  const thrown = `${name === '' ? 'The script threw' : name}: ${message.slice(0, MAX_MESSAGE_LENGTH)}`
+  const hint = hintFor(name, message, source.split('\n')[(line ?? 0) - 1] ?? '')
+  return { ok: false, code, message: hint === null ? thrown : `${thrown}. ${hint}`, line }
 }
 
 /**

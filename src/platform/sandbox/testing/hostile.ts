@@ -74,7 +74,7 @@ function decide() { return { produce: false } }`,
   {
     name: 'promise as the result',
     source: 'async function decide() { return { produce: true } }',
-    outcomes: ['decides']
+    outcomes: ['bad-result']
   },
   {
     name: 'toPrimitive',
