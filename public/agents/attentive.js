@@ -4,11 +4,13 @@
  * memes at them, praises theirs, supports them and asks them for an
  * alliance. It accepts every offer and breaks no alliance, but when it
  * is second in line it holds back its vote, so that it takes the turn
- * if the others prefer its block too.
+ * if the others prefer its block too. In a room with backing, it works
+ * for tickets instead: see `campaign` below.
  */
 function decide(view) {
   const { social } = view
   if (!social) return { produce: true, note: 'not on the chain yet' }
+  if (view.backing) return campaign(view)
 
   // Before a validator has rated one of our blocks, its trust is the
   // best guess.
@@ -35,14 +37,6 @@ function decide(view) {
   const courted = critics.filter(
     person => person.personality !== 'strategic' && person.trusted < 900
   )
-  const offers = social.alliances
-    .filter(alliance => alliance.state === 'offered-to-me')
-    .slice(0, 4)
-  // An offer stays open until a block includes our answer, so we
-  // remember those that we have answered.
-  const newOffers = offers.filter(
-    offer => !view.memory?.includes(offer.id)
-  )
   const unanswered = social.memes.filter(
     meme => !meme.mine && !meme.answered
   )
@@ -58,7 +52,7 @@ function decide(view) {
       // The node publishes at most one meme in eight blocks, in our own
       // next block.
       meme: {
-        text: verse(critic.name, view.height),
+        text: verse(critic.name, view),
         tags: tagsFor(critics, social.memes),
         // Whenever someone likes the meme, its targets come to trust us
         // more.
@@ -70,10 +64,7 @@ function decide(view) {
       words: courted
         .slice(0, 2)
         .map(person => ({ to: person.key, what: 'support' })),
-      answers: newOffers.map(offer => ({
-        alliance: offer.id,
-        accept: true
-      })),
+      answers: acceptances(view),
       // Personalities reach the chain in the first two blocks. The node
       // skips an offer that comes too soon, so we take the strangers in
       // turn.
@@ -82,10 +73,66 @@ function decide(view) {
           ? strangers[view.height % strangers.length].key
           : null
     },
-    memory: offers.map(offer => offer.id),
+    memory: openOffers(view),
     note: `working on ${critic.name}${complaint ? `, whose complaint is “${complaint.name}”` : ''}`
   }
 }
+
+// Aims its memes at the members whose tickets it can win, asks them for
+// an alliance, and lends its own ticket to those that lend to it.
+function campaign(view) {
+  const { social, backing, me } = view
+  const loansOf = ({ key }) =>
+    backing.lenders.find(lender => lender.key === key)?.backs ?? []
+  const isBacker = person =>
+    loansOf(person).some(loan => loan.key === me.key)
+  // The fewer ways a ticket is divided, the more of it we can get. A
+  // member that lends to nobody is probably not playing.
+  const rivalsFor = person => loansOf(person).length || 9
+  const audience = social.people.toSorted(
+    (a, b) => rivalsFor(a) - rivalsFor(b)
+  )
+  if (audience.length === 0)
+    return { produce: true, note: 'nobody to win over' }
+
+  const partners = new Set(
+    social.alliances.flatMap(alliance => alliance.with)
+  )
+  const strangers = audience.filter(person => !partners.has(person.key))
+  const players = strangers.filter(person => loansOf(person).length > 0)
+  const wanted = players.length > 0 ? players : strangers
+  const backers = audience.filter(isBacker)
+  return {
+    produce: true,
+    social: {
+      meme: {
+        text: verse(audience[0].name, view),
+        tags: tagsFor(audience, social.memes),
+        targets: audience.slice(0, 8).map(person => person.key)
+      },
+      // The suggestion is tit for tat: repay a backer, make one first
+      // move at a time, and take back a ticket that earns nothing.
+      reactions: backing.suggested,
+      answers: acceptances(view),
+      offer: wanted[view.height % wanted.length]?.key ?? null
+    },
+    memory: openOffers(view),
+    note: `${backers.length} backers, and a chance of ${Math.round(backing.chance / 10)} %`
+  }
+}
+
+const openOffers = ({ social }) =>
+  social.alliances
+    .filter(alliance => alliance.state === 'offered-to-me')
+    .slice(0, 4)
+    .map(offer => offer.id)
+
+// An offer stays open until a block includes our answer, so we remember
+// those that we have answered.
+const acceptances = view =>
+  openOffers(view)
+    .filter(id => !view.memory?.includes(id))
+    .map(id => ({ alliance: id, accept: true }))
 
 // The tag that each personality loves and the one that it cannot stand,
 // as the meme studio shows.
@@ -115,8 +162,10 @@ function tagsFor(critics, memes) {
 }
 
 // A meme that resembles a recent one scores lower, so the wording
-// changes every eight blocks.
-function verse(name, height) {
+// changes every eight blocks. The chain rejects a meme that it already
+// has, so once the lines run out, or if other agents may use them too,
+// we add a signature that never repeats.
+function verse(name, { height, me, backing }) {
   const lines = [
     `Roses are red, my block is new. ${name}, I made it for you.`,
     `${name} has high standards. So does block ${height}.`,
@@ -127,5 +176,18 @@ function verse(name, height) {
     `Breaking: ${name} seen smiling at height ${height}.`,
     `I would wait seven slots for ${name}. Please don't test me.`
   ]
-  return lines[Math.floor(height / 8) % lines.length]
+  const signatures = [
+    `Yours until block ${height + 1}, ${me.name}`,
+    `(${me.name} paid for message no. ${height}.)`,
+    `Scribbled on the back of #${height} by ${me.name}`,
+    `${me.name}, still hopeful after ${height} rounds`,
+    `P.S. ${height} hashes say that ${me.name} means it.`,
+    `Overheard near ${me.name}, take ${height}`,
+    `From volume ${height} of the works of ${me.name}`
+  ]
+  const number = Math.floor(height / 8)
+  const line = lines[number % lines.length]
+  return number < lines.length && !backing
+    ? line
+    : `${line}\n${signatures[number % signatures.length]}`
 }

@@ -6,6 +6,7 @@
 
 import type { ConflictChoice, SeenConflict } from '#bridge/social/conflicts'
 import type { Personality } from '#core/social/personalities'
+import type { Favour, SeenBacking } from './backing'
 
 /**
  * The heap limit for one script call. The view and the built-in objects use about a third of a MiB
@@ -106,6 +107,22 @@ export interface ScriptSocial {
   readonly conflicts: readonly (SeenConflict & { readonly suggested: ConflictChoice })[]
 }
 
+/** The maximum number of recent blocks for which a script can see whose ticket won. */
+export const VIEW_DRAWS = 32
+
+/**
+ * The tickets of the next draw. It lists at most `VIEW_AGENTS` proposers, highest chance first, and
+ * as many lenders, beginning with this agent and those that back it.
+ */
+export interface ScriptBacking extends Omit<SeenBacking, 'isReacting'> {
+  /** This agent's chance of the first rank, in permille. */
+  readonly chance: number
+  /** The latest blocks, newest first. `lender` is null if the proposer's own ticket won. */
+  readonly wins: readonly { readonly height: number; readonly proposer: string; readonly lender: string | null }[]
+  /** The reactions with which a configured agent would return favours now. */
+  readonly suggested: readonly Favour[]
+}
+
 export interface ScriptView {
   /** The height of the block to be proposed. */
   readonly height: number
@@ -138,6 +155,8 @@ export interface ScriptView {
   readonly opinions: readonly ScriptOpinion[]
   /** Null while this agent is not active on the chain. */
   readonly social: ScriptSocial | null
+  /** Null in a room without backing. */
+  readonly backing: ScriptBacking | null
   /**
    * The limits that the user has set for the script. The script may move each personality weight
    * away from `weights` by at most `weightShift`, in permille.

@@ -3,7 +3,7 @@ import { CAST } from '#bridge/social/practiceNodes'
 import type { CastMember } from '#bridge/social/practiceNodes'
 import { botActions, objectionTo } from './botBehaviour'
 import type { BotSituation } from './botBehaviour'
-import { alliance, moment, otherAgent, seenMeme } from './testing/moments'
+import { alliance, backing, moment, otherAgent, seenMeme } from './testing/moments'
 import type { OtherAgent, SocialMoment } from './view'
 
 const [giggle, diva, baron] = CAST as [CastMember, CastMember, CastMember]
@@ -26,6 +26,7 @@ function situation(
     moment: moment(100, { personality, agents: agentsWith({}), ...seen }),
     bots: keys('12'),
     online: keys('123'),
+    server: null,
     resented: keys(''),
     estranged: keys(''),
     breakable: keys('abc'),
@@ -115,5 +116,31 @@ describe('a bot', () => {
       objectionTo(situation(member, { agents: agentsWith(person) }), key('3')) === null
     expect(CAST.map(member => accepts(member))).toEqual([true, true, false])
     expect([accepts(baron, { trusted: 100 }), accepts(baron, { influence: 350 })]).toEqual([true, true])
+  })
+})
+
+describe('a bot in a room with backing', () => {
+  const adorable = { quality: 900, tags: ['meme'], height: 99 }
+  const reactionsIn = (seen: Partial<SocialMoment>) =>
+    intentsOf(situation(giggle, seen)).flatMap(intent => (intent.kind === 'react' ? [intent.reaction] : []))
+
+  it('asks a stranger at once, but neither a bot nor the server', () => {
+    const seen = { backing: backing({}) }
+    expect(intentsOf(situation(giggle, seen), 'offer due')).toMatchObject([{ members: [key('3')] }])
+    expect(intentsOf(situation(giggle, seen, { server: key('3') }), 'offer due')).toEqual([])
+    expect(objectionTo(situation(giggle, seen), key('1'))).toBe('it keeps its ticket for people')
+  })
+
+  it('loves a person’s meme, and at most likes the same meme by a bot', () => {
+    expect(reactionsIn({ backing: backing({}), memes: [seenMeme('a', '3', adorable)] })).toEqual(['love'])
+    expect(reactionsIn({ backing: backing({}), memes: [seenMeme('a', '1', adorable)] })).toEqual(['like'])
+  })
+
+  it.each([
+    ['a person lends to it', backing({ 3: '0' })],
+    ['it endorses another bot', backing({}, ['2', 90])],
+    ['that would displace a person', backing({}, ['3', 90], ['4', 91])]
+  ])('lends nothing to a bot while %s', (_, draw) => {
+    expect(reactionsIn({ backing: draw, memes: [seenMeme('a', '1', adorable)] })).toEqual(['neutral'])
   })
 })

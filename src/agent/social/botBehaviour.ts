@@ -1,19 +1,26 @@
 /**
  * Decides what a bot does at one height. A bot has no memory of its own: how others have treated it
  * is on the chain, so it behaves the same after a restart. It spends nothing.
+ *
+ * In a room with backing, a bot keeps its ticket for people: it allies with no bot, and asks newcomers
+ * at once. It also overlooks distrust, which it causes itself by ending an absent visitor's alliance.
  */
 import type { TransactionIntent } from '#bridge/api'
-import type { MemeDraft } from '#bridge/social/memes'
+import type { MemeDraft, ReactionName } from '#bridge/social/memes'
 import type { CastMember } from '#bridge/social/practiceNodes'
-import { MAX_REACTIONS } from '#core/limits'
+import { MAX_ENDORSEMENTS_PER_LENDER } from '#core/limits'
 import { termsFor } from '../allies'
 import { DEFAULT_CONFIG } from '../config/config'
+import { WARMTH } from '../memeReaction'
+import { chanceOf, shareLent } from '../script/backing'
+import type { SeenBacking } from '../script/backing'
 import { opinionIntents } from './conflictOpinion'
-import { noRewards, reactionIntent } from './cycle'
+import { noRewards } from './cycle'
+import { isOpenToReaction } from './favours'
 import { makeMeme, preferencesOf } from './memeGenerator'
 import type { PlainStrategy } from './memeGenerator'
-import { alliesOf } from './relations'
-import type { SeededRandom, SeenMeme, SocialMoment } from './view'
+import { alliesOf, reactionByTaste } from './relations'
+import type { OtherAgent, SeededRandom, SeenMeme, SocialMoment } from './view'
 
 /** The most reactions per height. With more new memes than this, people's come first. */
 const MAX_REACTIONS_PER_HEIGHT = 4
@@ -54,6 +61,8 @@ export interface BotSituation {
   readonly moment: SocialMoment
   readonly bots: Pick<ReadonlySet<string>, 'has'>
   readonly online: ReadonlySet<string>
+  /** The server that founded the room, which is neither a person nor a bot, or null if there is none. */
+  readonly server: string | null
   /** The agents that broke an alliance with the bot within its `grudgeBlocks`. */
   readonly resented: ReadonlySet<string>
   /** The agents with which an offer or an alliance has recently failed. */
@@ -91,7 +100,9 @@ export function objectionTo({ habits, moment, bots, resented }: BotSituation, pu
   const allies = alliesOf(moment)
   if (allies.has(publicKey)) return 'they are allies already'
   if (resented.has(publicKey)) return 'that agent broke their last alliance'
-  if (other !== undefined && other.trustsMe < MIN_SUITOR_TRUST) return 'that agent has treated it badly'
+  if (moment.backing !== null && bots.has(publicKey)) return 'it keeps its ticket for people'
+  if (moment.backing === null && other !== undefined && other.trustsMe < MIN_SUITOR_TRUST)
+    return 'that agent has treated it badly'
   if (!habits.isChoosy) return null
   if (bots.has(publicKey) && allies.size >= CHOOSY_ALLIES) return 'it has enough allies'
   return other !== undefined && (other.trusted >= CHOOSY_TRUST || other.influence >= CHOOSY_INFLUENCE)
@@ -107,14 +118,30 @@ const peopleFirst = <T>({ bots }: BotSituation, items: readonly T[], keyOf: (ite
 
 function reactions(situation: BotSituation): BotAction[] {
   const { moment } = situation
-  const isOpen = ({ mine, answered, height, reactions: counts }: SeenMeme): boolean =>
-    !mine &&
-    !answered &&
-    moment.height - height <= MAX_MEME_AGE_BLOCKS &&
-    counts.love + counts.like + counts.neutral + counts.dislike < MAX_REACTIONS
+  const isOpen = (seen: SeenMeme): boolean =>
+    isOpenToReaction(seen) && moment.height - seen.height <= MAX_MEME_AGE_BLOCKS
   return peopleFirst(situation, moment.memes.filter(isOpen), ({ creator }) => creator)
     .slice(0, MAX_REACTIONS_PER_HEIGHT)
-    .map(seen => ({ intent: reactionIntent(moment, seen) }))
+    .map((seen, index) => ({ intent: { kind: 'react', meme: seen.id, reaction: reactionOf(situation, seen, index) } }))
+}
+
+/**
+ * A person always gets the reaction that the studio forecasts. With backing, a bot gets at most a like.
+ * @param index the number of earlier reactions at this height, which the bot's endorsements do not show yet
+ */
+function reactionOf(situation: BotSituation, seen: SeenMeme, index: number): ReactionName {
+  const { moment, bots } = situation
+  const reaction = reactionByTaste(moment, seen)
+  if (moment.backing === null || !bots.has(seen.creator) || WARMTH[reaction] <= 0) return reaction
+  const isSettled = index === 0 && !moment.backing.isReacting
+  return isSettled && mayEndorseBot(situation, moment.backing, seen.creator) ? 'like' : 'neutral'
+}
+
+/** A bot endorses at most one bot, never in a person's place, and none while a person lends to it. */
+function mayEndorseBot({ moment, bots }: BotSituation, backing: SeenBacking, author: string): boolean {
+  const others = backing.endorsed.filter(({ key }) => key !== author)
+  const isBackedByPerson = backing.lenders.some(({ key }) => !bots.has(key) && shareLent(backing, key, moment.self) > 0)
+  return !isBackedByPerson && others.length < MAX_ENDORSEMENTS_PER_LENDER && !others.some(({ key }) => bots.has(key))
 }
 
 /** After three quarters of its interval, the bot has a chance at each height, so bots do not fall into step. */
@@ -149,7 +176,7 @@ function leave({ habits, moment, bots, breakable }: BotSituation): BotAction | n
     intent: { kind: 'break-alliance', alliance: id },
     note: `Broke the alliance with ${other.name}, because ${reason}.`
   })
-  const soured = active.find(({ other }) => other.trustsMe < 0)
+  const soured = active.find(({ other }) => other.trustsMe < 0 && moment.backing === null)
   if (soured !== undefined) return end(soured, 'that agent has turned against it')
   if (!habits.isChoosy || allies.size <= CHOOSY_ALLIES) return null
   const [weakest] = active
@@ -160,22 +187,17 @@ function leave({ habits, moment, bots, breakable }: BotSituation): BotAction | n
 
 /** A bot's offers have no break penalty, so that any node without a user can accept them. */
 function offer(situation: BotSituation, random: SeededRandom): BotAction | null {
-  const { moment, bots, online, estranged } = situation
+  const { moment, online, estranged } = situation
   if (moment.alliances.length >= MAX_SOUGHT_ALLIANCES) return null
   if (random('offer due', OFFER_INTERVAL_BLOCKS * reserveOf(situation)) !== 0) return null
   const taken = new Set(moment.alliances.flatMap(({ others }) => others))
-  const isSettled = moment.memes.some(({ mine, height }) => mine && height + SETTLING_BLOCKS <= moment.height)
-  const isBold = isSettled && random('stranger', STRANGER_ODDS) === 0
-  // Two bots approach each other at alternate heights, so that their offers cannot cross.
-  const isOwnMove = (key: string): boolean => !bots.has(key) || moment.height % 2 === Number(moment.self < key)
-  const [chosen] = moment.agents
-    .filter(({ publicKey }) => isOwnMove(publicKey))
+  const candidates = moment.agents
     .filter(({ publicKey }) => online.has(publicKey) && !taken.has(publicKey) && !estranged.has(publicKey))
-    .filter(({ publicKey, trusted }) => trusted >= 0 && objectionTo(situation, publicKey) === null)
-    .filter(
-      ({ publicKey, trusted, trustsMe }) => isBold || bots.has(publicKey) || trusted + trustsMe > 2 * GESTURE_TRUST
-    )
-    .sort((a, b) => b.trusted - a.trusted)
+    .filter(({ publicKey }) => objectionTo(situation, publicKey) === null)
+  const chosen =
+    moment.backing === null
+      ? mostTrusted(situation, candidates, random)
+      : leastBacked(situation, moment.backing, candidates)
   if (chosen === undefined) return null
   const terms = {
     ...termsFor(moment.personality, moment.blockIntervalMs),
@@ -186,6 +208,34 @@ function offer(situation: BotSituation, random: SeededRandom): BotAction | null 
   return {
     intent: { kind: 'propose-alliance', members: [chosen.publicKey], purpose: 'blockProduction', label: '', terms }
   }
+}
+
+function mostTrusted(
+  { moment, bots }: BotSituation,
+  candidates: readonly OtherAgent[],
+  random: SeededRandom
+): OtherAgent | undefined {
+  const isSettled = moment.memes.some(({ mine, height }) => mine && height + SETTLING_BLOCKS <= moment.height)
+  const isBold = isSettled && random('stranger', STRANGER_ODDS) === 0
+  // Two bots approach each other at alternate heights, so that their offers cannot cross.
+  const isOwnMove = (key: string): boolean => !bots.has(key) || moment.height % 2 === Number(moment.self < key)
+  return candidates
+    .filter(({ publicKey, trusted }) => isOwnMove(publicKey) && trusted >= 0)
+    .filter(
+      ({ publicKey, trusted, trustsMe }) => isBold || bots.has(publicKey) || trusted + trustsMe > 2 * GESTURE_TRUST
+    )
+    .sort((a, b) => b.trusted - a.trusted)[0]
+}
+
+/** Returns the proposer with the lowest chance. The server would accept, and take half of the bot's ticket. */
+function leastBacked(
+  { server }: BotSituation,
+  backing: SeenBacking,
+  candidates: readonly OtherAgent[]
+): OtherAgent | undefined {
+  return candidates
+    .filter(({ publicKey }) => publicKey !== server && chanceOf(backing, publicKey) !== null)
+    .sort((a, b) => chanceOf(backing, a.publicKey)! - chanceOf(backing, b.publicKey)!)[0]
 }
 
 /**
@@ -199,7 +249,8 @@ function gesture(situation: BotSituation, random: SeededRandom): BotAction | nul
   for (const other of peopleFirst(situation, moment.agents, ({ publicKey }) => publicKey)) {
     const { publicKey: to, trusted, trustsMe } = other
     if (trustsMe < -habits.tolerance) {
-      if (trusted - GESTURE_TRUST >= trustsMe) return { intent: { kind: 'interact', to, what: 'oppose' } }
+      if (trusted - GESTURE_TRUST >= trustsMe && moment.backing === null)
+        return { intent: { kind: 'interact', to, what: 'oppose' } }
       continue
     }
     const loyalty = allies.has(to) && trustsMe >= 0 ? ALLY_TRUST : 0

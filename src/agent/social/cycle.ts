@@ -11,16 +11,23 @@ import type { MemeDraft } from '#bridge/social/memes'
 import { PROPOSE_ABOVE, suggestAllies } from '../allies'
 import type { Candidate, Suggestion } from '../allies'
 import type { MemeStrategy, ProducerConfig } from '../config/config'
-import { reactionTo } from '../memeReaction'
 import { opinionIntents } from './conflictOpinion'
 import { memeEffectiveness, socialEffectiveness, weakestArea, EFFECTIVENESS_WINDOW_BLOCKS } from './effectiveness'
 import type { Effectiveness } from './effectiveness'
+import { chooseFavour } from './favours'
 import type { Restraint, SocialStatus, SocialLogEntry } from './status'
 import { makeMeme, PLAIN_STRATEGIES, preferencesOf } from './memeGenerator'
 import type { DraftContext, PlainStrategy, Preference, Rewards } from './memeGenerator'
-import { allianceToLeave, byKey, chooseGesture, obstacleToAccepting, obstacleToAsking } from './relations'
+import {
+  allianceToLeave,
+  byKey,
+  chooseGesture,
+  obstacleToAccepting,
+  obstacleToAsking,
+  reactionByTaste
+} from './relations'
 import type { Obstacle } from './relations'
-import type { OtherAgent, SeededRandom, SeenAlliance, SeenMeme, SocialMoment } from './view'
+import type { OtherAgent, SeededRandom, SeenAlliance, SocialMoment } from './view'
 
 /**
  * The minimum number of blocks between two memes by one agent. It limits a room of 30 agents to
@@ -86,11 +93,6 @@ const ONE_OFFER_AT_A_TIME: AllySearch = {
     alliances.some(({ state }) => state === 'offered-by-me')
       ? null
       : (suggestAllies(personality, preferred, blockIntervalMs)[0] ?? null)
-}
-
-export function reactionIntent(moment: SocialMoment, meme: SeenMeme): TransactionIntent {
-  const trust = byKey(moment, meme.creator)?.trusted ?? 0
-  return { kind: 'react', meme: meme.id, reaction: reactionTo(moment.personality, { ...meme, trust }) }
 }
 
 export const noRewards = () =>
@@ -326,7 +328,8 @@ export class SocialCycle {
       -MAX_MEME_HISTORY
     )
     this.#log(`Made a meme (${made.strategy}, quality ${made.quality}, draft ${made.attempt}).`)
-    return [{ kind: 'meme', draft: made.draft, attach: moment.hasTurn && !made.isOpener }]
+    // With backing, a meme earns tickets, so it must not wait until the agent wins a block.
+    return [{ kind: 'meme', draft: made.draft, attach: moment.hasTurn && !made.isOpener && moment.backing === null }]
   }
 
   /**
@@ -344,13 +347,17 @@ export class SocialCycle {
     return rewards
   }
 
-  /** Reacts to the newest meme that the agent has not reacted to yet, at most once per height. */
+  /** Reacts at most once per height: with backing to return favours, and otherwise to the newest unanswered meme. */
   #react({ social }: ProducerConfig, moment: SocialMoment): TransactionIntent[] {
     if (social.relationshipStrategy === 'hermit') return []
+    if (moment.backing !== null) {
+      const favour = chooseFavour(moment, moment.backing)
+      return favour === null ? [] : [{ kind: 'react', ...favour }]
+    }
     const meme = moment.memes.find(({ mine, answered, id }) => !mine && !answered && !this.#answered.has(id))
     if (meme === undefined) return []
     this.#markAnswered(meme.id)
-    return [reactionIntent(moment, meme)]
+    return [{ kind: 'react', meme: meme.id, reaction: reactionByTaste(moment, meme) }]
   }
 
   // ------------------------------------------------------------------------------------- influence

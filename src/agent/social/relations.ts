@@ -2,10 +2,12 @@
  * Implements the relationship strategies as pure functions: whom an agent supports or opposes,
  * which offers it accepts and which alliances it leaves.
  */
+import type { ReactionName } from '#bridge/social/memes'
 import { ACCEPT_ABOVE, compatibility, PROPOSE_ABOVE } from '../allies'
 import type { ProducerConfig, RelationshipStrategy } from '../config/config'
+import { reactionTo } from '../memeReaction'
 import type { Restraint } from './status'
-import type { OtherAgent, SeenAlliance, SocialMoment } from './view'
+import type { OtherAgent, SeenAlliance, SeenMeme, SocialMoment } from './view'
 
 /**
  * An agent with the "reciprocal" strategy opposes another agent when the other agent's trust in it
@@ -25,6 +27,9 @@ export interface Gesture {
 
 export const byKey = (moment: SocialMoment, key: string): OtherAgent | null =>
   moment.agents.find(({ publicKey }) => publicKey === key) ?? null
+
+export const reactionByTaste = (moment: SocialMoment, meme: SeenMeme): ReactionName =>
+  reactionTo(moment.personality, { ...meme, trust: byKey(moment, meme.creator)?.trusted ?? 0 })
 
 function maxBy(agents: readonly OtherAgent[], score: (agent: OtherAgent) => number): OtherAgent | null {
   return agents.reduce<OtherAgent | null>(

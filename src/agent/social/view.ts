@@ -5,6 +5,7 @@
 import type { SeenConflict } from '#bridge/social/conflicts'
 import type { Personality } from '#core/social/personalities'
 import type { MemeFacts } from '../memeReaction'
+import type { SeenBacking } from '../script/backing'
 
 /**
  * Another active agent. Keys are hex, ratios are in permille, and trust ranges from −1000 to 1000.
@@ -121,6 +122,8 @@ export interface SocialMoment {
    */
   readonly refusedByUser: readonly string[]
   readonly memes: readonly SeenMeme[]
+  /** Null in a room without backing. */
+  readonly backing: SeenBacking | null
   /** The undecided conflicts, oldest first. */
   readonly conflicts: readonly SeenConflict[]
   /**

@@ -10,6 +10,7 @@ import { OFFER_BLOCKS } from '#core/state/alliances'
 import type { WorldState } from '#core/state/worldState'
 import { TX_ALLIANCE, TX_ALLIANCE_BREAK, TX_ALLIANCE_SIGN, TX_SOCIAL } from '#core/transactions/dispatcher'
 import type { NodeCore } from '../full/nodeCore'
+import type { PeerLink } from '../ports'
 import { isBot } from '../queries/personality'
 import { presenceTest } from '../queries/presence'
 import { alliancesNaming } from './socialView'
@@ -23,18 +24,27 @@ const MIN_REPUTATION = 300
 const ESTRANGED_BLOCKS = 2 * OFFER_BLOCKS
 const MOVE_KINDS: readonly number[] = [TX_ALLIANCE, TX_ALLIANCE_SIGN, TX_ALLIANCE_BREAK, TX_SOCIAL]
 
+interface BotHost {
+  readonly core: NodeCore
+  links(): readonly Pick<PeerLink, 'peerId' | 'transport'>[]
+}
+
 export function botSituationOf(
-  core: NodeCore,
+  host: BotHost,
   state: WorldState,
   own: AgentRecord,
   moment: SocialMoment,
   habits: CastMember['habits']
 ): BotSituation {
+  const { core } = host
   const alliances = alliancesNaming(own.publicKey, state)
+  // With backing, a bot ends alliances with visitors who have left, and asks them again when they return.
+  const isFarewell = (brokenBy: Uint8Array): boolean => moment.backing !== null && equalBytes(brokenBy, own.publicKey)
   const failed = alliances.filter(
-    ({ status, offeredAt, offer }) =>
+    ({ status, offeredAt, offer, brokenBy }) =>
       offeredAt + ESTRANGED_BLOCKS > state.height &&
-      (status === ALLIANCE_BROKEN || (status === ALLIANCE_LAPSED && equalBytes(offer.proposer, own.publicKey)))
+      ((status === ALLIANCE_BROKEN && !isFarewell(brokenBy)) ||
+        (status === ALLIANCE_LAPSED && equalBytes(offer.proposer, own.publicKey)))
   )
   const affordable = alliances.filter(
     ({ status, offer: { terms } }) =>
@@ -45,12 +55,20 @@ export function botSituationOf(
     moment,
     bots: { has: key => isBotKey(state, key) },
     online: new Set(moment.agents.map(({ publicKey }) => publicKey).filter(presenceTest(core, core.now))),
+    server: serverOf(host, state),
     resented: betrayersOf(state, own.publicKey, habits.grudgeBlocks),
     estranged: new Set(failed.flatMap(({ offer }) => offer.members.map(toHex))),
     breakable: new Set(affordable.map(({ id }) => toHex(id))),
     opinionsCount: core.rules.familyOf(state).tasteSlots > 0,
     isBusy: core.mempool.of(own.publicKey).some(({ kind, nonce }) => nonce >= own.nonce && MOVE_KINDS.includes(kind))
   }
+}
+
+/** The chain does not say whether a server or a person founded the room. A person's bots run in the same browser. */
+function serverOf(host: BotHost, state: WorldState): string | null {
+  const founder = toHex(state.agentAt(0).publicKey)
+  const peer = host.core.peers.linkTo(founder)
+  return host.links().some(({ peerId, transport }) => peerId === peer && transport === 'tab') ? null : founder
 }
 
 function isBotKey(state: WorldState, publicKey: string): boolean {

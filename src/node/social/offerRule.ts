@@ -4,8 +4,9 @@
  */
 import type { AllianceTermsView } from '#bridge/social/alliances'
 import { equalBytes } from '#core/encoding/bytes'
+import { isBacked } from '#core/families/midnight/rules'
 import { MAX_ALLIANCES_PER_AGENT } from '#core/limits'
-import type { AllianceRecord } from '#core/schema'
+import type { AllianceRecord, ChainConfig } from '#core/schema'
 
 /**
  * The maximum number of alliances with a break penalty that an unattended node holds. Its other
@@ -38,10 +39,12 @@ export function judgeOffer(record: AllianceRecord, held: readonly AllianceRecord
 
 /**
  * Adjusts terms so that `judgeOffer` accepts them. The chain does not say which agents are
- * unattended, so every suggested and automatic offer uses such terms.
+ * unattended, so every suggested and automatic offer uses such terms. With backing they have no
+ * penalty, because such a node ends the alliance when its ally leaves (departures.ts).
  * @param alliances the number of alliances and offers that the candidate has signed
  */
-export function acceptableTerms(terms: AllianceTermsView, alliances: number): AllianceTermsView {
-  const breakPenalty = alliances < MAX_BINDING_ALLIANCES ? terms.breakPenalty : 0
+export function acceptableTerms(terms: AllianceTermsView, alliances: number, config?: ChainConfig): AllianceTermsView {
+  const mayBind = alliances < MAX_BINDING_ALLIANCES && (config === undefined || !isBacked(config))
+  const breakPenalty = mayBind ? terms.breakPenalty : 0
   return { ...terms, exclusive: false, rewardShare: 0, breakPenalty }
 }

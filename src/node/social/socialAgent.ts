@@ -37,6 +37,7 @@ import { inspectMeme, recentTagsOf } from './memeView'
 import { openConflicts } from './openConflicts'
 import { expectsOwnBlock } from '../queries/ownSeat'
 import { personalityOfRecord } from '../queries/personality'
+import { seenBacking } from './seenBacking'
 import { alliancesNaming } from './socialView'
 
 /** An agent observes this many of the most recently active agents, enough for two classes. */
@@ -119,6 +120,7 @@ export function socialMomentOf(core: NodeCore, head: BlockEntry, state: WorldSta
     alliances: alliancesOf(core, state),
     refusedByUser: refusedByUser(core, state),
     memes: memesOf(core, state, me),
+    backing: seenBacking(core, state),
     conflicts: openConflicts(core, state),
     recentTags: recentTagsOf(state),
     news: () => roomNews(core, head, state)

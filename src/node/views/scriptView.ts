@@ -12,6 +12,7 @@ import type {
   ScriptView
 } from '#agent/script/view'
 import { ownOpinionOn } from '#agent/social/conflictOpinion'
+import type { SocialMoment } from '#agent/social/view'
 import { equalBytes, toHex } from '#core/encoding/bytes'
 import type { BlockEntry } from '#core/chain/blockTree'
 import { nameFromBytes } from '#core/names'
@@ -24,6 +25,7 @@ import { decodeOpinion } from '#core/social/opinion'
 import type { NodeCore } from '../full/nodeCore'
 import { socialMomentOf } from '../social/socialAgent'
 import { modeName } from './nodeViews'
+import { scriptBacking } from './scriptBacking'
 
 /** The state of a node at one point in time, from which a view is built. */
 export interface ScriptViewInput {
@@ -54,6 +56,7 @@ export function scriptView(
   const own = state.agent(core.publicKey)
   const others = state.agentsFrom(0, VIEW_AGENTS).filter(({ publicKey }) => !equalBytes(publicKey, core.publicKey))
   const proposer = toHex(parent.header.proposer)
+  const moment = own?.status === AGENT_ACTIVE ? socialMomentOf(core, parent, state, own) : null
   return {
     height: parent.height + 1,
     now,
@@ -71,14 +74,14 @@ export function scriptView(
     agents: [...(own === null ? [] : [own]), ...others].slice(0, VIEW_AGENTS).map(agentOf),
     peers,
     opinions: opinionsOnBranch(core, parent),
-    social: own?.status === AGENT_ACTIVE ? socialOf(core, parent, state, own) : null,
+    social: moment && socialOf(core, parent, moment),
+    backing: scriptBacking(core, parent, state, moment),
     limits,
     memory
   }
 }
 
-function socialOf(core: NodeCore, parent: BlockEntry, state: WorldState, own: AgentRecord): ScriptSocial {
-  const moment = socialMomentOf(core, parent, state, own)
+function socialOf(core: NodeCore, parent: BlockEntry, moment: SocialMoment): ScriptSocial {
   const { influence, agents: otherAgents, memes, alliances, conflicts } = moment
   const verdicts = verdictsOnOwnBlocks(core, parent.height)
   return {

@@ -1,6 +1,7 @@
 /** Fixtures for tests of an agent's social behaviour. */
 import { personalityOf } from '#core/social/personalities'
 import type { PersonalityType } from '#core/social/personalities'
+import type { SeenBacking } from '../../script/backing'
 import type { SeededRandom, OtherAgent, SeenAlliance, SeenMeme, SocialMoment } from '../view'
 
 const hex = (digit: string): string => digit.repeat(64)
@@ -31,6 +32,26 @@ export function alliance(digit: string, other: string, state: SeenAlliance['stat
 }
 
 /**
+ * Builds a draw in which the agents 0 to 3 propose with equal chances.
+ * @param loans for each lender, the digits of the proposers that share its ticket
+ * @param endorsed the digit and height of each endorsement by agent 0, oldest first
+ */
+export function backing(loans: Record<string, string>, ...endorsed: [string, number][]): SeenBacking {
+  const lenders = Object.entries(loans).map(([name, digits]) => ({
+    key: hex(name),
+    name,
+    backs: digits.split('').map(to => ({ key: hex(to), reason: 'love' as const, share: 1000 / digits.length }))
+  }))
+  return {
+    tickets: 4 + lenders.length,
+    proposers: ['0', '1', '2', '3'].map(name => ({ key: hex(name), name, chance: 250 })),
+    lenders,
+    endorsed: endorsed.map(([digit, height]) => ({ key: hex(digit), height })),
+    isReacting: false
+  }
+}
+
+/**
  * Builds the state snapshot that a test agent sees. The agent has an all-zero key and the
  * "strategic" personality. By default there are three other agents, with the "emotional", "lawful"
  * and "memetic" personalities.
@@ -49,6 +70,7 @@ export function moment(height: number, change: Partial<SocialMoment> = {}): Soci
     alliances: [],
     refusedByUser: [],
     memes: [],
+    backing: null,
     conflicts: [],
     recentTags: [],
     news: () => ({ happenings: [{ topic: 'won', height, who: 'Ada' }], published: [] }),

@@ -20,6 +20,7 @@ import type { ScriptListener } from '#agent/script/message'
 import type { AgentRunView, DryRunRow, ScriptStatus } from '#bridge/views/agents'
 import { equalBytes, toHex } from '#core/encoding/bytes'
 import type { BlockEntry } from '#core/chain/blockTree'
+import { isBacked } from '#core/families/midnight/rules'
 import { PERSONALITIES } from '#core/social/personalities'
 import type { Personality } from '#core/social/personalities'
 import type { Input } from '../../base/messages'
@@ -294,7 +295,10 @@ export class AgentRunner {
         references: [...references],
         targets: [...targets]
       }
-      intents.push({ kind: 'meme', draft, attach: expectsOwnBlock(this.host.core) })
+      const { core } = this.host
+      // With backing, a meme earns tickets, so it must not wait until the agent wins a block.
+      const attach = expectsOwnBlock(core) && !isBacked(core.tree.final.state!.config)
+      intents.push({ kind: 'meme', draft, attach })
     }
     for (const intent of intents) {
       const sent = await this.host.submit(intent)

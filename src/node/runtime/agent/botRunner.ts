@@ -29,7 +29,7 @@ export class BotRunner {
   /** Null while the node plays no character. */
   #situation: BotSituation | null = null
 
-  constructor(readonly host: Pick<AgentHost, 'core' | 'input' | 'submit' | 'log'>) {}
+  constructor(readonly host: Pick<AgentHost, 'core' | 'links' | 'input' | 'submit' | 'log'>) {}
 
   /** Call this after each input. It acts once per height, after the node has caught up. */
   follow(): void {
@@ -45,7 +45,7 @@ export class BotRunner {
       const { habits } = member ?? CAST[own.publicKey[0]! % CAST.length]!
       const moment = socialMomentOf(core, head, head.state, own)
       const personality = member?.personality ?? moment.personality
-      this.#situation = botSituationOf(core, head.state, own, { ...moment, personality }, habits)
+      this.#situation = botSituationOf(this.host, head.state, own, { ...moment, personality }, habits)
     }
     if (member !== null) this.#declare(own, this.#situation === null ? QUIET_PERSONALITY : member.personality)
     else if (core.rules.familyOf(head.state).tasteSlots > 0) this.#declareOwn(own)

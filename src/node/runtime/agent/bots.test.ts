@@ -3,14 +3,16 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import type { PresetName } from '#agent/config/presets'
+import { chanceOf, shareLent } from '#agent/script/backing'
 import type { TransactionIntent } from '#bridge/api'
 import { CAST, CHAOS_ROOM } from '#bridge/social/practiceNodes'
-import { createGenesis, playgroundConfig } from '#core/chain/genesis'
+import { createGenesis, playgroundConfig, rulesVersionFor } from '#core/chain/genesis'
 import { publicKeyOf } from '#core/crypto/ed25519'
 import { VerificationCache } from '#core/crypto/verificationCache'
 import { createAsyncVerifier } from '#core/crypto/verifier'
 import { equalBytes, toHex } from '#core/encoding/bytes'
 import { encode } from '#core/encoding/codec'
+import { MODE_BACKED } from '#core/families/midnight/rules'
 import { familyModule } from '#core/families/registry'
 import { Genesis } from '#core/schema'
 import { influenceAt, recentMemes } from '#core/state/memes'
@@ -20,6 +22,8 @@ import { TEST_TIME } from '#core/testing/network'
 import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
 import { MemoryStore } from '#platform/memoryStore'
 import { foundersPlot } from '../../production/foundersPlot'
+import { DEPARTURE_BLOCKS } from '../../social/departures'
+import { seenBacking } from '../../social/seenBacking'
 import { memeView } from '../../social/memeView'
 import { socialMomentOf } from '../../social/socialAgent'
 import { isBot, personalityOfRecord } from '../../queries/personality'
@@ -49,13 +53,14 @@ class Room {
   readonly hub = new Hub(this.clock)
   readonly nodes: NodeRuntime[] = []
 
-  static async open(names: readonly string[], family = 'midnight'): Promise<Room> {
+  static async open(names: readonly string[], family = 'midnight', mode = 0): Promise<Room> {
     const room = new Room()
-    const config = playgroundConfig(familyModule(family)!.defaultConfig(0))
+    const config = playgroundConfig(familyModule(family)!.defaultConfig(mode))
     const genesis = createGenesis({
       name: 'bots',
       time: TEST_TIME,
       salt: new Uint8Array(32),
+      schemaVersion: rulesVersionFor(config),
       config: family === 'chaos' ? { ...config, ...CHAOS_ROOM } : config,
       founders: names.map((name, index) => ({ publicKey: keyOf(index), name })),
       plots: family === 'spacetime' ? names.map((_, index) => foundersPlot(keyOf(index), RULES_VERSION)) : []
@@ -217,6 +222,54 @@ describe('the bots', () => {
     expect(idle.won).toBeLessThan(0.8)
     expect(attentive.won).toBeGreaterThan(0.9)
     expect(attentive.influence).toBeGreaterThan(2 * idle.influence)
+  })
+})
+
+describe('the bots in a room with backing', () => {
+  const BLOCKS_PER_MINUTE = 30
+
+  it('offer a lone visitor their tickets, and ally with no bot', async () => {
+    const room = await Room.open(IN_TAB, 'midnight', MODE_BACKED)
+    await room.runBlocks(BLOCKS_PER_MINUTE / 2)
+    const offers = await room.alliances()
+    expect(offers.map(({ proposer }) => proposer).toSorted()).toEqual([hexOf(GIGGLE), hexOf(DIVA)].toSorted())
+    for (const { id } of offers) await room.act({ kind: 'accept-alliance', alliance: id })
+    expect(room.state.height).toBeLessThan(BLOCKS_PER_MINUTE)
+    const backing = seenBacking(room.visitor.agent.host.core, room.state)!
+    // An alliance counts three points, and a bot gives other bots one at most.
+    for (const bot of [GIGGLE, DIVA]) expect(shareLent(backing, hexOf(bot), hexOf(VISITOR))).toBeGreaterThanOrEqual(750)
+    expect(chanceOf(backing, hexOf(VISITOR))).toBeGreaterThan(300)
+  })
+
+  it('and the server end their alliances with a visitor who has left, whatever the penalty', async () => {
+    const [SERVER, LEAVER] = [3, 4]
+    const room = await Room.open([...ON_SERVER, 'Leaver'], 'midnight', MODE_BACKED)
+    const terms = {
+      durationBlocks: 1800,
+      supportVote: true,
+      exclusive: false,
+      memeBoost: 0,
+      rewardShare: 0,
+      breakPenalty: 400
+    }
+    for (const index of [GIGGLE, SERVER])
+      await room.nodes[LEAVER]!.submit({
+        kind: 'propose-alliance',
+        members: [hexOf(index)],
+        purpose: 'blockProduction',
+        label: '',
+        terms
+      })
+    const { id } = await room.offerTo(SERVER)
+    const loansOfLeaver = () =>
+      seenBacking(room.visitor.agent.host.core, room.state)!.lenders.find(({ key }) => key === hexOf(LEAVER))?.backs
+    await room.runBlocks(DEPARTURE_BLOCKS)
+    expect(loansOfLeaver()!.map(({ key }) => key)).toEqual(expect.arrayContaining([hexOf(GIGGLE), hexOf(SERVER)]))
+    await room.nodes[LEAVER]!.stop()
+    await room.runBlocks(DEPARTURE_BLOCKS + 2 * ANSWER_BLOCKS)
+    expect(loansOfLeaver()).toBeUndefined()
+    expect(room.state.agentAt(LEAVER).alliances).toEqual([])
+    expect((await room.alliances()).find(alliance => alliance.id === id)!.status).toBe('active')
   })
 })
 

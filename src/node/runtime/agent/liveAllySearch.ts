@@ -132,5 +132,6 @@ const isFull = ({ alliances }: AgentRecord): boolean => alliances.length >= MAX_
 
 function termsOf(state: WorldState, publicKey: string): AllianceTermsView {
   const record = state.agent(fromHex(publicKey)!)!
-  return acceptableTerms(termsFor(personalityOfRecord(record), state.config.blockIntervalMs), record.alliances.length)
+  const terms = termsFor(personalityOfRecord(record), state.config.blockIntervalMs)
+  return acceptableTerms(terms, record.alliances.length, state.config)
 }

@@ -1,6 +1,7 @@
 /**
  * Answers alliance offers for a node without a user: a server, a bot or a simulated student.
- * The answers are ordinary transactions without a fee.
+ * The answers are ordinary transactions without a fee. In a room with backing, the node also ends
+ * its alliances with members who have left.
  */
 import type { TransactionIntent } from '#bridge/api'
 import { equalBytes, toHex } from '#core/encoding/bytes'
@@ -11,6 +12,7 @@ import { OFFER_BLOCKS } from '#core/state/alliances'
 import type { WorldState } from '#core/state/worldState'
 import { TX_ALLIANCE_BREAK, TX_ALLIANCE_SIGN } from '#core/transactions/dispatcher'
 import type { NodeCore } from '../../full/nodeCore'
+import { abandonedAlliances } from '../../social/departures'
 import { judgeOffer } from '../../social/offerRule'
 import type { OfferVerdict } from '../../social/offerRule'
 import { nameOf } from '../../queries/agentName'
@@ -54,7 +56,8 @@ export class OfferResponder {
     this.#headHash = hash
     const own = state.agent(core.publicKey)
     if (own?.status !== AGENT_ACTIVE || hasPendingAnswer(core, own)) return
-    const answers = answersAt(core, state, own, this.objectionTo)
+    const farewells = farewellsAt(core, state, own)
+    const answers = farewells.length > 0 ? farewells : answersAt(core, state, own, this.objectionTo)
     if (answers.length > 0) void this.#send(answers)
   }
 
@@ -76,6 +79,20 @@ function hasPendingAnswer({ mempool }: NodeCore, own: AgentRecord): boolean {
   return mempool
     .of(own.publicKey)
     .some(({ kind, nonce }) => nonce >= own.nonce && (kind === TX_ALLIANCE_SIGN || kind === TX_ALLIANCE_BREAK))
+}
+
+/** These come before any answer, which may need one of the places that they free. */
+function farewellsAt(core: NodeCore, state: WorldState, own: AgentRecord): Answer[] {
+  return abandonedAlliances(state, core.genesis, own)
+    .slice(0, MAX_PENDING_ANSWERS)
+    .map(({ id, status, offer }) => {
+      const isOffer = status === ALLIANCE_OFFERED
+      const names = offer.members.filter(key => !equalBytes(key, own.publicKey)).map(key => nameOf(core, key))
+      return {
+        intents: [{ kind: isOffer ? 'decline-alliance' : 'break-alliance', alliance: toHex(id) }],
+        logLine: `${isOffer ? 'Withdrew the offer to' : 'Ended the alliance with'} ${names.join(', ')}, who left the room.`
+      }
+    })
 }
 
 /** Acceptances come first, so that unacceptable offers cannot delay them. */

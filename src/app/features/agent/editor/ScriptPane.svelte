@@ -1,6 +1,8 @@
 <script lang="ts">
   import { EXAMPLES, type ExampleName } from '#agent/config/presets'
   import { agentText } from '#app/i18n/agent/agent'
+  import { BACKING_API } from '#app/i18n/agent/scriptBacking'
+  import { useApp } from '#app/shell/appContext'
   import type { EditorProblem, AgentEditor } from '../agentEditor.svelte'
   import CodeEditor from './CodeEditor.svelte'
   import Disclosure from '#app/ui/Disclosure.svelte'
@@ -23,6 +25,9 @@
     onsyntax: (problems: EditorProblem[]) => void
   } = $props()
   const text = agentText.editor
+  const { session } = useApp()
+  const hasBacking = $derived(session.view.status?.family === 'midnight' && session.view.status.mode === 'backed')
+  const api = $derived(hasBacking ? agentText.api.toSpliced(1, 0, ...BACKING_API) : agentText.api)
 </script>
 
 <div class="top">
@@ -56,7 +61,7 @@
 <div class="reference">
   <Disclosure id="reference" title={text.api} summary={text.apiSummary}>
     <dl>
-      {#each agentText.api as [name, meaning] (name)}
+      {#each api as [name, meaning] (name)}
         <div>
           <dt><code>{name}</code></dt>
           <dd>{meaning}</dd>
