@@ -117,6 +117,7 @@ const SECTIONS: readonly Section[] = [
       'src/node/runtime/agent/liveAllySearch.ts OFFER_PATIENCE_BLOCKS MAX_OPEN_OFFERS',
       'src/node/runtime/agent/offerResponder.ts MAX_PENDING_ANSWERS',
       'src/node/social/offerRule.ts MAX_BINDING_ALLIANCES',
+      'src/node/social/departures.ts DEPARTURE_BLOCKS LIGHT_VISIT_BLOCKS',
       'src/node/social/standings/standingsLedger.ts STANDINGS_BLOCKS',
       'src/node/runtime/agent/agentRunner.ts MAX_SCRIPT_LENGTH MAX_STRIKES',
       'src/platform/sandbox/scriptHost.ts MIN_TIME_LIMIT_MS MAX_TIME_LIMIT_MS',
@@ -124,7 +125,7 @@ const SECTIONS: readonly Section[] = [
       'src/agent/script/view.ts SCRIPT_MEMORY_BYTES',
       'src/platform/sandbox/boundedMemory.ts INTERPRETER_BYTES',
       'src/agent/config/schema.ts MAX_SPEND_THOUSANDTHS',
-      'src/bridge/contest/contest.ts MAX_ENTRANTS MAX_AGENT_FILE_BYTES MAX_SEEDS MAX_CONTEST_BLOCKS'
+      'src/bridge/contest/contest.ts MAX_ENTRANTS MAX_TOURNAMENT_ENTRANTS MAX_AGENT_FILE_BYTES MAX_SEEDS MAX_CONTEST_BLOCKS'
     ]
   },
   {

@@ -48,6 +48,25 @@ describe('quorumble try', () => {
     await expect(readTryOptions([await folderWith({})])).rejects.toThrow('has no .toml or .js files')
     const crowd = Object.fromEntries(Array.from({ length: MAX_ENTRANTS + 1 }, (_, i) => [`${i}.toml`, '']))
     await expect(readTryOptions([await folderWith(crowd)])).rejects.toThrow('the limit is 100')
+    await expect(readTryOptions([await folderWith(crowd), '--together'])).rejects.toThrow('the limit is 40')
+  })
+
+  it('puts all entries into one room with --together, and leaves out a broken one', { tags: 'slow' }, async () => {
+    const folder = await folderWith({
+      'waits.js': 'async function decide() { return { produce: true } }',
+      'counts.js': 'function decide(view) { return { produce: view.backing.proposers.length > 0 } }',
+      'plain.js': 'const decide = () => ({ produce: true })'
+    })
+    const log = vi.spyOn(console, 'log').mockImplementation(() => undefined)
+    onTestFinished(() => log.mockRestore())
+    expect(await runTry((await readTryOptions([folder, '--together', '--seeds', '1', '--blocks', '6']))!)).toBe(false)
+    const output = log.mock.calls.join('\n')
+    const blocksWon = [...output.matchAll(/^ *\d+ +[\d.]+ +([\d.]+) /gm)].map(([, won]) => Number(won))
+    expect([blocksWon.length, blocksWon.reduce((sum, won) => sum + won, 0)]).toEqual([7, 6])
+    expect(output).toMatch(/Expected blocks +Blocks won/)
+    expect(output).toMatch(/waits is not ranked\. .*returned a promise/)
+    expect(output).not.toContain('had an error')
+    expect(output).toMatch(/Replay: quorumble try .* --together --seeds 1 /)
   })
 
   it('ranks the others when one entry never ends, and prints its text harmlessly', { tags: 'slow' }, async () => {

@@ -12,15 +12,17 @@ import {
   MAX_CONTEST_BLOCKS,
   MAX_ENTRANTS,
   MAX_SEEDS,
+  MAX_TOURNAMENT_ENTRANTS,
   presetEntrant,
-  runContest
+  runContest,
+  runTournament
 } from '#bridge/contest/contest'
 import type { ContestSettings, Entrant, EntrantResults } from '#bridge/contest/contest'
 import { agentPartOf, readEntrants } from '#bridge/contest/contestEntrants'
 import type { AgentFile } from '#bridge/contest/contestEntrants'
 import { createNodeFastVerifier } from '#platform/crypto/nodeFast'
 import { expandHome } from '#platform/server/homePath'
-import { playContestRoom } from '#sim/workloads/contestRoom'
+import { playContestRoom, playSharedRoom } from '#sim/workloads/contestRoom'
 import { DIST } from '../../server'
 import { openScripts } from '../../threads/scriptThread'
 import { isHiddenFile } from '#platform/server/systemFiles'
@@ -43,12 +45,16 @@ const TRY_FLAGS = {
     value: '<n>',
     help: `length of each room in blocks, at most ${MAX_CONTEST_BLOCKS} (default: ${DEFAULT_CONTEST.blocks})`
   },
+  backing: { help: 'play the bots in rooms with backing, where memes and allies earn tickets' },
+  together: {
+    help: `put all agents into each room, with backing and without bots; at most ${MAX_TOURNAMENT_ENTRANTS} from files`
+  },
   json: { help: 'print the ranking and the result of every room as JSON' },
   csv: { help: 'print the ranking as CSV, for a spreadsheet' },
   help: HELP_FLAG
 } as const satisfies FlagTable
 
-export const TRY_HELP = `Ranks agents against the presets. Each one plays the same simulated chaos rooms against the bots.
+export const TRY_HELP = `Ranks agents against the presets. By default, each plays the same simulated chaos rooms against the bots.
 
   quorumble try [files and folders] [options]
 
@@ -75,17 +81,20 @@ export async function readTryOptions(args: readonly string[]): Promise<TryOption
   const { flags, positionals } = readFlags(TRY_FLAGS, args, process.env, syntax)
   if (flags.help) return null
   if (flags.json && flags.csv) throw new StartError('Give either --json or --csv, not both.')
-  const settings = {
+  const settings: ContestSettings = {
     firstSeed: readCount('seed-start', flags['seed-start'], MAX_FIRST_SEED) ?? DEFAULT_CONTEST.firstSeed,
     seeds: readCount('seeds', flags.seeds, MAX_SEEDS) ?? DEFAULT_CONTEST.seeds,
-    blocks: readCount('blocks', flags.blocks, MAX_CONTEST_BLOCKS) ?? DEFAULT_CONTEST.blocks
+    blocks: readCount('blocks', flags.blocks, MAX_CONTEST_BLOCKS) ?? DEFAULT_CONTEST.blocks,
+    ...((flags.backing || flags.together) && { backing: true }),
+    ...(flags.together && { together: true })
   }
   const paths = positionals.map(path => expandHome(path))
   const found = (await Promise.all(paths.map(filesAt))).flat()
   // A file that is named twice, directly or through its folder, enters once.
   const entrants = await readEntrants([...new Map(found.map(file => [resolve(file.path), file])).values()])
-  if (entrants.length > MAX_ENTRANTS)
-    throw new StartError(`These are ${entrants.length} agents, and the limit is ${MAX_ENTRANTS}. Enter fewer files.`)
+  const limit = settings.together ? MAX_TOURNAMENT_ENTRANTS : MAX_ENTRANTS
+  if (entrants.length > limit)
+    throw new StartError(`These are ${entrants.length} agents, and the limit is ${limit}. Enter fewer files.`)
   return { paths, entrants, settings, format: flags.json ? 'json' : flags.csv ? 'csv' : 'text' }
 }
 
@@ -147,12 +156,11 @@ export async function runTry({ paths, entrants, settings, format }: TryOptions):
     process.stderr.write(`\rPlaying ${results.length} agents in ${settings.seeds} rooms each: ${percent} %\u001b[K`)
   }
   try {
-    const results = await runContest(
-      [...entrants, ...(await readPresets()), IDLE_ENTRANT],
-      settings,
-      (program, seed, blocks) => playContestRoom(program, seed, blocks, platform),
-      process.stderr.isTTY ? showProgress : undefined
-    )
+    const field = [...entrants, ...(await readPresets()), IDLE_ENTRANT]
+    const onProgress = process.stderr.isTTY ? showProgress : undefined
+    const results = settings.together
+      ? await runTournament(field, settings, (...room) => playSharedRoom(...room, platform), onProgress)
+      : await runContest(field, settings, (...room) => playContestRoom(...room, platform, settings.backing), onProgress)
     if (process.stderr.isTTY) process.stderr.write('\r\u001b[K')
     printContest(results, settings, paths, format)
     return results.every(({ problem }) => problem === null)

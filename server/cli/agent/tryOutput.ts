@@ -7,9 +7,11 @@ import {
   contestTable,
   formatEstimate,
   hasClearLead,
+  measuresOf,
   MIN_SEEDS_FOR_MARGIN,
   rankEntrants
 } from '#bridge/contest/contestRanking'
+import type { Measure } from '#bridge/contest/contestRanking'
 import { toCsv } from '#bridge/text/csv'
 import { printError, printLine } from '#platform/server/output'
 
@@ -35,7 +37,14 @@ function jsonReport(results: readonly EntrantResults[], settings: ContestSetting
     const { scores } = results.find(({ entrant }) => entrant.name === record.name && entrant.kind === record.kind)!
     const rooms = scores
       .slice(0, record.seeds)
-      .map(({ seed, blocksWon, influence, turnsLost, memes }) => ({ seed, blocksWon, influence, turnsLost, memes }))
+      .map(({ seed, expectedBlocks, blocksWon, influence, turnsLost, memes }) => ({
+        seed,
+        expectedBlocks,
+        blocksWon,
+        influence,
+        turnsLost,
+        memes
+      }))
     return { ...record, rooms }
   })
   return { ...settings, replay, ranking }
@@ -44,23 +53,35 @@ function jsonReport(results: readonly EntrantResults[], settings: ContestSetting
 const labelOf = ({ kind, name }: Entrant): string =>
   kind === 'preset' ? `${name} (preset)` : kind === 'idle' ? `${name} (does nothing)` : name
 
+const MEASURE_LABELS: Record<Measure, string> = {
+  blocksWon: 'Blocks won',
+  expectedBlocks: 'Expected blocks',
+  influence: 'Influence'
+}
+
+function opponentsOf({ backing, together }: ContestSettings): string {
+  if (together) return 'with backing and all agents in each room'
+  return backing ? 'against the bots with backing' : 'against the bots in the chaos family'
+}
+
 /** The name is the last column, so that no name can shift the figures. */
-function rankingLines(results: readonly EntrantResults[], { seeds, blocks }: ContestSettings): string[] {
+function rankingLines(results: readonly EntrantResults[], settings: ContestSettings): string[] {
+  const { seeds, blocks } = settings
   const standings = rankEntrants(results)
   const hasMargins = seeds >= MIN_SEEDS_FOR_MARGIN
-  const header = ['Rank', 'Blocks won', 'Influence', 'Turns lost', 'Memes']
+  const measures = measuresOf(standings[0]?.scores)
+  const header = ['Rank', ...measures.map(measure => MEASURE_LABELS[measure]), 'Turns lost', 'Memes']
   const lineOf = (cells: readonly string[], name: string): string =>
     [...cells.map((cell, i) => cell.padStart(header[i]!.length + (i === 0 ? 0 : 3))), `  ${name}`].join(' ')
   return [
-    `Means over ${seeds} ${seeds === 1 ? 'room' : 'rooms'} of ${blocks} blocks, against the bots in the chaos family:`,
+    `Means over ${seeds} ${seeds === 1 ? 'room' : 'rooms'} of ${blocks} blocks, ${opponentsOf(settings)}:`,
     '',
     lineOf(header, 'Agent'),
-    ...standings.map(({ rank, entrant, blocksWon, influence, turnsLost, memes }, index) =>
+    ...standings.map(({ rank, entrant, turnsLost, memes, ...estimates }, index) =>
       lineOf(
         [
           `${rank}${hasMargins && hasClearLead(standings, index) === false ? '~' : ' '}`,
-          formatEstimate(blocksWon, 'blocksWon'),
-          formatEstimate(influence, 'influence'),
+          ...measures.map(measure => formatEstimate(estimates[measure], measure)),
           turnsLost.mean.toFixed(1),
           memes.mean.toFixed(1)
         ],
@@ -68,6 +89,7 @@ function rankingLines(results: readonly EntrantResults[], { seeds, blocks }: Con
       )
     ),
     '',
+    ...(settings.backing ? ['Expected blocks are the blocks won without the luck of the draw.'] : []),
     hasMargins
       ? '± gives the 95 % confidence interval. ~ marks a lead over the next agent that is within the noise.'
       : `With fewer than ${MIN_SEEDS_FOR_MARGIN} seeds, any difference may be chance.`

@@ -1,17 +1,15 @@
 /**
- * Plays one room of a contest (bridge/contest/contest.ts): an entrant and the bots in the chaos family, as a
- * visitor who is alone meets them. The entrant runs on the agent code and the script sandbox of a
- * real node. Virtual time is paused while its script runs, so the seed determines the whole room.
+ * Plays one room of a contest (bridge/contest/contest.ts): an entrant and the bots, as a visitor who is
+ * alone meets them, or all entrants of a tournament. They run on the agent code and the script sandbox
+ * of a real node. Virtual time is paused while a script runs, so the seed determines the whole room.
  */
 import type { AgentProgram } from '#agent/config/config'
 import { parseConfig } from '#agent/config/toml'
-import type { EntryProblem, RoomResult, RoomScore } from '#bridge/contest/contest'
+import type { EntryProblem, RoomResult, SharedRoomResult } from '#bridge/contest/contest'
 import { CAST, CHAOS_ROOM } from '#bridge/social/practiceNodes'
-import { equalBytes } from '#core/encoding/bytes'
+import { DEFAULT_SLOT_MS } from '#core/families/midnight/parameters'
+import { MODE_BACKED } from '#core/families/midnight/rules'
 import { defaultPersonality } from '#core/social/personalities'
-import { recentMemes } from '#core/state/memes'
-import { influenceOf } from '#core/state/trust'
-import type { WorldState } from '#core/state/worldState'
 import type { ScriptRunner } from '#node/ports'
 import { OwnAgent } from '#node/runtime/agent/ownAgent'
 import { Violation } from '../checkers/violation'
@@ -21,13 +19,14 @@ import type { Scenario } from '../engine/scenario'
 import { SIM_EPOCH_MS, Simulation } from '../engine/simulation'
 import type { SimPlatform } from '../engine/simulation'
 import { ContestScript } from './contestScript'
+import { ContestTally } from './contestTally'
 import { simAgentHost } from './simAgentHost'
 
 /** Virtual time between two steps of the agents, about one network delay. */
 const AGENT_STEP_MS = 50
 /** A room that needs more virtual time per block has stalled. The longest vote delay is far shorter. */
 const MAX_MS_PER_BLOCK = 30_000
-/** Every entrant has the same name on the chain, because names appear in memes and so affect scores. */
+/** Every entrant that meets the bots has the same name, because names appear in memes and so affect scores. */
 const ENTRANT_NAME = 'Visitor'
 
 export interface ContestPlatform extends Pick<SimPlatform, 'fastVerify'> {
@@ -37,6 +36,9 @@ export interface ContestPlatform extends Pick<SimPlatform, 'fastVerify'> {
   nextTask(): Promise<void>
 }
 
+const QUIET_NETWORK = { latencyMs: [10, 50], socialPerMinute: 0, transfersPerMinute: 0 } as const
+
+/** The bots and one entrant in the chaos family. */
 export function scenarioOf(seed: number, blocks: number): Scenario {
   return createScenario('fault-free', {
     seed,
@@ -44,9 +46,7 @@ export function scenarioOf(seed: number, blocks: number): Scenario {
     family: 'chaos',
     ...CHAOS_ROOM,
     taste: true,
-    latencyMs: [10, 50],
-    socialPerMinute: 0,
-    transfersPerMinute: 0,
+    ...QUIET_NETWORK,
     virtualMs: blocks * MAX_MS_PER_BLOCK,
     personalityOf: (index, publicKey) => CAST[index]?.personality ?? defaultPersonality(publicKey),
     genesis: signers => ({
@@ -55,88 +55,134 @@ export function scenarioOf(seed: number, blocks: number): Scenario {
   })
 }
 
+/** In this family, `taste` would make the simulator delay votes, which real nodes do not. */
+const BACKED_RULES = { family: 'midnight', mode: MODE_BACKED, slotMs: DEFAULT_SLOT_MS, taste: false } as const
+
 /** @param blocks the number of final blocks after which the entrant is scored */
 export async function playContestRoom(
   program: AgentProgram,
   seed: number,
   blocks: number,
-  platform: ContestPlatform
+  platform: ContestPlatform,
+  hasBacking = false
 ): Promise<RoomResult> {
-  const error = parseConfig(program.toml).problems.find(({ severity }) => severity === 'error')
-  if (error !== undefined) return failed({ part: 'toml', line: error.line, message: error.message })
-  try {
-    return await play(program, scenarioOf(seed, blocks), blocks, platform)
-  } catch (thrown) {
-    if (!(thrown instanceof Violation)) throw thrown
-    return failed({ part: null, line: null, message: `The room with seed ${seed} failed: ${thrown.message}.` })
+  const scenario = { ...scenarioOf(seed, blocks), ...(hasBacking && BACKED_RULES) }
+  const result = await playChecked([program], scenario, blocks, platform)
+  return result.ok ? { ok: true, score: result.scores[0]! } : { ok: false, problem: result.problems[0]! }
+}
+
+/** Plays one room of a tournament, which has backing and no bots. */
+export function playSharedRoom(
+  programs: readonly AgentProgram[],
+  seed: number,
+  blocks: number,
+  platform: ContestPlatform
+): Promise<SharedRoomResult> {
+  const scenario = createScenario('fault-free', {
+    seed,
+    nodes: programs.length,
+    ...BACKED_RULES,
+    ...QUIET_NETWORK,
+    virtualMs: blocks * MAX_MS_PER_BLOCK
+  })
+  return playChecked(programs, scenario, blocks, { ...platform, scripts: queued(platform) })
+}
+
+/** The sandbox takes one call at a time. Each agent acts on its answer before the next is asked. */
+function queued(platform: ContestPlatform): ScriptRunner {
+  let free: Promise<unknown> = Promise.resolve()
+  return {
+    run(source, view) {
+      const call = free.then(() => platform.scripts.run(source, view))
+      free = call.then(() => platform.nextTask())
+      return call
+    },
+    stop: () => undefined
   }
 }
 
-const failed = (problem: EntryProblem): RoomResult => ({ ok: false, problem })
-
-async function play(
-  program: AgentProgram,
+async function playChecked(
+  programs: readonly AgentProgram[],
   scenario: Scenario,
   blocks: number,
   platform: ContestPlatform
-): Promise<RoomResult> {
-  const room = { lastState: null as WorldState | null, turnsLost: 0, isSettled: true }
+): Promise<SharedRoomResult> {
+  const problems = programs.map(configProblemOf)
+  if (problems.some(Boolean)) return { ok: false, problems }
+  const failAll = (cause: string): SharedRoomResult => ({
+    ok: false,
+    problems: programs.map(() => ({ part: null, line: null, message: `The room with seed ${scenario.seed} ${cause}.` }))
+  })
+  try {
+    return (await play(programs, scenario, blocks, platform)) ?? failAll(`stalled before block ${blocks}`)
+  } catch (thrown) {
+    if (!(thrown instanceof Violation)) throw thrown
+    return failAll(`failed: ${thrown.message}`)
+  }
+}
+
+function configProblemOf({ toml }: AgentProgram): EntryProblem | null {
+  const error = parseConfig(toml).problems.find(({ severity }) => severity === 'error')
+  return error === undefined ? null : { part: 'toml', line: error.line, message: error.message }
+}
+
+/**
+ * The entrants take the scenario's last nodes, and bots the others.
+ * @returns null if the room stalls
+ */
+async function play(
+  programs: readonly AgentProgram[],
+  scenario: Scenario,
+  blocks: number,
+  platform: ContestPlatform
+): Promise<SharedRoomResult | null> {
+  const botCount = scenario.nodes - programs.length
+  const tally = new ContestTally(blocks)
   const simulation: Simulation = new Simulation(
     scenario,
     { fastVerify: platform.fastVerify, vrf: MODEL_VRF, trustOwn: true, skipsChecks: true },
     {
       event(index, event) {
-        if (index !== CAST.length || event.kind !== 'final' || event.height > blocks) return
-        const { tree, rules, publicKey } = simulation.nodes[index]!.core
-        const entry = tree.get(event.hash)!
-        if (event.rank > 0) {
-          const before = tree.stateOf(tree.get(entry.parent)!)!
-          if (equalBytes(rules.familyOf(before).ranking(before)[0]!.publicKey, publicKey)) room.turnsLost++
-        }
-        if (event.height === blocks) room.lastState = tree.stateOf(entry)
+        if (index === botCount && event.kind === 'final') tally.count(simulation.nodes[index]!.core, event.hash)
       }
     }
   )
+  const room = { isSettled: true }
   const unsettle = (): void => void (room.isSettled = false)
-  const script = new ContestScript(platform.scripts, unsettle)
   const bots = simulation.nodes
-    .slice(0, CAST.length)
+    .slice(0, botCount)
     .map(node => new OwnAgent(simAgentHost(simulation, node, null, unsettle), true))
-  const entrant = new OwnAgent(simAgentHost(simulation, simulation.nodes[CAST.length]!, script, unsettle))
-  const started = await entrant.run(program, script.listener)
-  if (!started.ok) return failed({ part: 'script', line: null, message: started.message })
+  const entrants = simulation.nodes.slice(botCount).map(node => {
+    const script = new ContestScript(platform.scripts, unsettle)
+    return { script, agent: new OwnAgent(simAgentHost(simulation, node, script, unsettle)) }
+  })
+  for (const [seat, { agent, script }] of entrants.entries()) {
+    const started = await agent.run(programs[seat]!, script.listener)
+    if (!started.ok) script.failure = { part: 'script', line: null, message: started.message }
+  }
 
   for (let ms = 0; ms <= scenario.virtualMs; ms += AGENT_STEP_MS) {
     while (!room.isSettled) {
       room.isSettled = true
-      await script.answered
+      for (const { script } of entrants) await script.answered
       await platform.nextTask()
     }
-    if (script.failure !== null) return failed(script.failure)
-    if (room.lastState !== null) {
-      const { core } = entrant.host
-      if (script.warning !== null && entrant.view().script?.decisions === 0) return failed(script.warning)
-      const standing = scoreOf(room.lastState, core.publicKey)
-      return {
-        ok: true,
-        score: { seed: scenario.seed, ...standing, turnsLost: room.turnsLost, warning: script.warning }
-      }
+    const problems = entrants.map(({ agent, script }) => {
+      const hasNeverDecided = tally.isComplete && agent.view().script?.decisions === 0
+      return script.failure ?? (hasNeverDecided ? script.warning : null)
+    })
+    if (problems.some(Boolean)) return { ok: false, problems }
+    if (tally.isComplete) {
+      const scores = entrants.map(({ agent, script }) => ({
+        seed: scenario.seed,
+        ...tally.scoreOf(agent.host.core.publicKey),
+        warning: script.warning
+      }))
+      return { ok: true, scores }
     }
     simulation.runUntil(SIM_EPOCH_MS + ms)
-    for (const agent of [...bots, entrant]) agent.follow()
+    for (const bot of bots) bot.follow()
+    for (const { agent } of entrants) agent.follow()
   }
-  return failed({
-    part: null,
-    line: null,
-    message: `The room with seed ${scenario.seed} stalled before block ${blocks}.`
-  })
-}
-
-function scoreOf(state: WorldState, publicKey: Uint8Array): Pick<RoomScore, 'blocksWon' | 'influence' | 'memes'> {
-  const position = state.positionOf(publicKey)!
-  return {
-    blocksWon: state.agentAt(position).blocksMade,
-    influence: influenceOf(state, position, state.height),
-    memes: [...recentMemes(state)].filter(({ creator }) => equalBytes(creator, publicKey)).length
-  }
+  return null
 }

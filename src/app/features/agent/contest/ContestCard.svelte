@@ -44,6 +44,7 @@
   let seeds = $state(run.settings.seeds)
   let refusal = $state('')
 
+  const hasBacking = $derived(session.view.status?.family === 'midnight' && session.view.status.mode === 'backed')
   const isRunning = $derived(run.status === 'running')
   const standings = $derived(rankEntrants(run.results))
   const entrants = $derived(run.results.map(({ entrant }) => entrant))
@@ -64,7 +65,7 @@
 
   async function start(all: readonly Entrant[]) {
     refusal = ''
-    await run.start(session.backend.openSim(), all, { ...DEFAULT_CONTEST, seeds })
+    await run.start(session.backend.openSim(), all, { ...DEFAULT_CONTEST, seeds, ...(hasBacking && { backing: true }) })
     if (run.status === 'done') announcer.announceNow(text.finished)
   }
 
@@ -100,7 +101,7 @@
 
 <section class="card stack wide" aria-label={text.heading}>
   <h2>{text.heading}</h2>
-  <p class="muted small">{text.lead(DEFAULT_CONTEST.blocks)}</p>
+  <p class="muted small">{(hasBacking ? text.leadWithBacking : text.lead)(DEFAULT_CONTEST.blocks)}</p>
   <div class="flow">
     <button
       class="button start"

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { AgentProgram } from '#agent/config/config'
-  import { differenceOf, MIN_SEEDS_FOR_MARGIN, type Standing } from '#bridge/contest/contestRanking'
+  import { differenceOf, measuresOf, MIN_SEEDS_FOR_MARGIN, type Standing } from '#bridge/contest/contestRanking'
   import { contestText as text } from '#app/i18n/agent/contest'
   import { agentResults } from '../agentResults.svelte'
   import { isSameProgram } from './contestRun.svelte'
@@ -12,6 +12,7 @@
   const before = $derived(
     standings.find(each => each !== own && earlier && isSameProgram(each.entrant.program, earlier))
   )
+  const [first, second] = $derived(measuresOf(own?.scores))
   const role = $derived(earlier === agentResults.current?.program ? 'current' : 'previous')
   const rivals = $derived([...new Set([before, ofKind('preset'), ofKind('idle')])].filter(rival => rival !== undefined))
 </script>
@@ -23,8 +24,8 @@
       <p class="small">
         {text.versus(
           rival === before ? role : rival.entrant,
-          differenceOf(own, rival, 'blocksWon'),
-          differenceOf(own, rival, 'influence')
+          differenceOf(own, rival, first),
+          second === 'influence' ? differenceOf(own, rival, second) : null
         )}
       </p>
     {/each}

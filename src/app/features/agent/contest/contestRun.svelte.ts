@@ -22,7 +22,8 @@ export class ContestRun {
    */
   async start(connection: Connection<SimApi>, entrants: readonly Entrant[], settings: ContestSettings): Promise<void> {
     this.stop()
-    const known = this.settings.blocks === settings.blocks ? this.results : []
+    const isSameRoom = this.settings.blocks === settings.blocks && this.settings.backing === settings.backing
+    const known = isSameRoom ? this.results : []
     this.#connection = connection
     this.settings = settings
     this.failure = null
@@ -43,7 +44,9 @@ export class ContestRun {
             .filter(({ entrant }) => isSameProgram(entrant.program, program))
             .flatMap(({ scores }) => scores)
             .find(each => each.seed === seed)
-          return score === undefined ? connection.api.playContestRoom(program, seed, blocks) : { ok: true, score }
+          return score === undefined
+            ? connection.api.playContestRoom(program, seed, blocks, settings.backing)
+            : { ok: true, score }
         },
         results => {
           if (isCurrent()) this.results = results

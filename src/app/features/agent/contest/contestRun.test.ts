@@ -11,9 +11,10 @@ const own = (script: string): Entrant => ({ kind: 'own', name: 'agent', program:
 /** A worker that answers a number of calls and then none. */
 function worker(answers = Infinity) {
   const played: string[] = []
-  const playContestRoom = ({ script }: AgentProgram, seed: number) =>
+  const playContestRoom = ({ script }: AgentProgram, seed: number, _blocks: number, hasBacking = false) =>
     new Promise(resolve => {
-      if (played.push(`${script ?? 'idle'} ${seed}`) <= answers) resolve({ ok: true, score: { seed } })
+      if (played.push(`${script ?? 'idle'} ${seed}${hasBacking ? ' backed' : ''}`) <= answers)
+        resolve({ ok: true, score: { seed } })
     })
   return { played, api: { playContestRoom } as SimApi, close: vi.fn(), onFailure: vi.fn() }
 }
@@ -29,6 +30,14 @@ it('keeps its results when stopped, and later plays only the rooms that are miss
   expect([run.status, second.played]).toEqual(['done', ['idle 2']])
   await run.start(third, [own('b'), IDLE_ENTRANT], SETTINGS)
   expect(third.played).toEqual(['b 1', 'b 2'])
+})
+
+it('plays every room again under other rules', async () => {
+  const run = new ContestRun()
+  const backed = worker()
+  await run.start(worker(), [IDLE_ENTRANT], SETTINGS)
+  await run.start(backed, [IDLE_ENTRANT], { ...SETTINGS, backing: true })
+  expect(backed.played).toEqual(['idle 1 backed', 'idle 2 backed'])
 })
 
 it('stops with the reason if its worker fails', () => {
