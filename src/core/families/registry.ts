@@ -8,7 +8,7 @@ import { assert, fail, ok } from '../result'
 import type { Failure, Result } from '../result'
 import { ChainConfig } from '../schema'
 import type { Genesis } from '../schema'
-import { featuresOf, FIRST_VERSION } from '../state/version'
+import { featuresOf, FIRST_VERSION, STATE_VERSION } from '../state/version'
 import type { WorldState } from '../state/worldState'
 import type { Family, FamilyModule } from './family'
 import { chaos } from './chaos/rules'
@@ -84,6 +84,10 @@ export function checkConfig(config: ChainConfig): Failure | null {
   if (module.modes[config.mode] === undefined) return fail('bad-config', `${module.name} has no mode ${config.mode}`)
   return module.check(config)
 }
+
+/** Returns the first version of the rules that has this family and mode. */
+export const firstRulesFor = (config: Pick<ChainConfig, 'family' | 'mode'>): number =>
+  isBacked(config) ? FIRST_VERSION.backing : STATE_VERSION
 
 /** @returns why a room with these rules cannot have the configuration, or null if it can */
 export const checkConfigRules = (config: ChainConfig, rules: number): string | null =>
