@@ -123,8 +123,8 @@ export const FEATURES = {
   },
   rooms: { sources: [`${PAGE}/room/`, `${PAGE}/goals/`], specs: ['room', 'emptyRoom', 'conflictRule', 'firstWin'] },
   'memes and alliances': {
-    sources: [`${PAGE}/memes/`, `${PAGE}/alliances/`, 'src/core/social/', 'src/node/social/'],
-    specs: ['memes', 'alone', 'conflicts']
+    sources: [`${PAGE}/memes/`, `${PAGE}/alliances/`, `${PAGE}/backing/`, 'src/core/social/', 'src/node/social/'],
+    specs: ['memes', 'alone', 'conflicts', 'backing']
   },
   agents: {
     sources: [`${PAGE}/agent/`, 'src/agent/', 'src/node/runtime/agent/', 'public/agents/', 'workers/agent.'],
