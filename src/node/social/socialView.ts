@@ -225,7 +225,7 @@ function suggestionsOf(
       influence: suggestion.candidate.influence,
       score: suggestion.score,
       reasons: reasonsFor(self, suggestion),
-      terms: acceptableTerms(suggestion.terms, record.alliances.length)
+      terms: acceptableTerms(suggestion.terms, record.alliances.length, state.config)
     }
   })
 }
