@@ -85,6 +85,9 @@ export function checkConfig(config: ChainConfig): Failure | null {
   return module.check(config)
 }
 
+/** Whether the configuration needs rules with backing (R22). The rest of the core imports no family to ask. */
+export const needsBacking = isBacked
+
 /** @returns why a room with these rules cannot have the configuration, or null if it can */
 export const checkConfigRules = (config: ChainConfig, rules: number): string | null =>
   isBacked(config) && !featuresOf(rules).backing
