@@ -34,9 +34,7 @@ const keyOf = (member: Member): string => member.status().publicKey
 const read = async <T>(room: InProcessServer, path: string): Promise<T> => (await room.get(path)).json() as Promise<T>
 
 async function join(room: InProcessServer, name: string, role: 'full' | 'light'): Promise<Member> {
-  const member = await (role === 'full'
-    ? startNode({ join: room.url, name, role })
-    : startNode({ join: room.url, name, role }))
+  const member = await startNode({ join: room.url, name, role })
   onTestFinished(() => member.stop())
   await expect.poll(() => member.account(), POLL).toMatchObject({ ok: true })
   return member

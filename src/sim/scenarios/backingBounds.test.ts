@@ -145,7 +145,7 @@ describe('R22: one proposer of four stays within five eighths of the blocks', ()
       ])
     }
     const game = { lightMembers: 1 + keys.length, players }
-    const { chain, share } = expectBounded(game, 600)
+    const { chain } = expectBounded(game, 600)
     const table = endorsementsOf(chain.state)
     expect(table).toHaveLength(MAX_ENDORSEMENTS)
     expect(table.map(({ lender }) => lender)).toContain(chain.state.positionOf(chain.keys[fan]!))
@@ -166,7 +166,7 @@ describe('R22: one proposer of four stays within five eighths of the blocks', ()
       }
     }
     const game = { lightMembers: keys.length + fans.length, players }
-    const { winners, share } = expectBounded(game, 3600)
+    const { winners } = expectBounded(game, 3600)
     expect(shareOf(HONEST_AUTHOR, winners), 'the fans get through').toBeGreaterThan(1 / 8 + marginOf(1 / 8, 3600))
     expect(play(game, 360, 'no-own-ticket').share).toBe(1)
   })
