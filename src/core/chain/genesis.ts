@@ -8,7 +8,7 @@ import { isAcceptableKey } from '../crypto/ed25519'
 import { taggedHash } from '../crypto/hash'
 import { assert, fail, ok } from '../result'
 import type { Result } from '../result'
-import { checkConfig, checkConfigRules, firstRulesFor, FAMILIES, createFamilyResolver } from '../families/registry'
+import { checkConfig, checkConfigRules, FAMILIES, createFamilyResolver, needsBacking } from '../families/registry'
 import { DEFAULT_COMMITTEE_SIZE, MAX_LEAK_HEIGHTS, MAX_LOOKAHEAD_EPOCHS, MAX_VALIDATORS } from '../limits'
 import { Genesis, State, STRATEGY_MAJORITY, STRATEGY_SOCIAL } from '../schema'
 import type { ChainConfig, Plot } from '../schema'
@@ -90,7 +90,7 @@ export function playgroundConfig(config?: ChainConfig): ChainConfig {
 
 /** Returns the rules version of a new room with this configuration. */
 export const rulesVersionFor = (config: Pick<ChainConfig, 'family' | 'mode'>): number =>
-  Math.max(RULES_WITHOUT_BACKING, firstRulesFor(config))
+  needsBacking(config) ? FIRST_VERSION.backing : RULES_WITHOUT_BACKING
 
 export type NetworkOptions = {
   name: string
