@@ -12,6 +12,7 @@ import { registryCapacity } from './registryCapacity'
 import { writeSeating } from './seating'
 import { featuresOf, RULES_VERSION } from './version'
 
+const SPACE_LEDGER_NUMBER = 2
 const CAPACITY = registryCapacity(featuresOf(RULES_VERSION))
 
 /** Begins a block whose state uses every other record, and reports this many agents. Real ones would take minutes. */
@@ -19,6 +20,7 @@ function fullRoom(agentCount: number) {
   const room = new Room(4, { schemaVersion: RULES_VERSION, epochLength: 2, lookahead: 2 }).mine()
   const state = beginBlock(room.state, room.tip.hashBytes)
   for (const number of [
+    SPACE_LEDGER_NUMBER,
     ...CUSTOM_KINDS.map(kind => kind.number),
     ...CHANNEL_RECORD_NUMBERS,
     ...ENDORSEMENT_RECORD_NUMBERS

@@ -9,12 +9,14 @@ import { CUSTOM_KINDS } from './customRegistry'
 import { ENDORSEMENT_RECORD_NUMBERS } from './endorsements'
 import type { Features } from './version'
 
-export function registryCapacity({ attendanceList, backing, channels, committee }: Features): number {
-  if (!attendanceList) return MAX_AGENTS
-  const otherRecords =
-    CUSTOM_KINDS.length +
-    (committee ? 1 : 0) +
-    (channels ? CHANNEL_RECORD_NUMBERS.length : 0) +
-    (backing ? ENDORSEMENT_RECORD_NUMBERS.length : 0)
+/** The ledger of proved space (provedSpace.ts) has one record. Any room may need it, because anyone can register a plot. */
+const SPACE_LEDGER_RECORDS = 1
+
+export function registryCapacity(features: Features): number {
+  if (!features.attendanceList) return MAX_AGENTS
+  const seatingRecords = features.committee ? 1 : 0
+  const channelRecords = features.channels ? CHANNEL_RECORD_NUMBERS.length : 0
+  const endorsementRecords = features.backing ? ENDORSEMENT_RECORD_NUMBERS.length : 0
+  const otherRecords = CUSTOM_KINDS.length + SPACE_LEDGER_RECORDS + seatingRecords + channelRecords + endorsementRecords
   return (MAX_CUSTOM_KINDS - otherRecords) * AGENTS_PER_PART
 }
