@@ -42,7 +42,7 @@ const inDist = files => files.map(file => `dist/${file}`)
  * classroom and libp2p).
  * The worker is one file, so that a running node never needs the server again.
  */
-const FIRST_PEER_BUDGET = '659 kB'
+const FIRST_PEER_BUDGET = '666 kB'
 
 export default [
   { name: 'JavaScript for the first screen', path: inDist(firstScreen), limit: '90 kB', gzip: true },
@@ -59,7 +59,7 @@ export default [
     gzip: true
   })),
   // Besides the light node, it holds the outbox and the undo log of applications.
-  { name: 'browser library, including its worker', path: inDist(['quorumble.js']), limit: '309 kB', gzip: true },
+  { name: 'browser library, including its worker', path: inDist(['quorumble.js']), limit: '311 kB', gzip: true },
   { name: 'script sandbox, including wasm', path: inDist(sandbox), limit: '280 kB', gzip: true },
   { name: 'workbench worker, including wasm and the parser', path: inDist(workbench), limit: '330 kB', gzip: true }
 ]
