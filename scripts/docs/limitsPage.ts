@@ -66,6 +66,7 @@ const SECTIONS: readonly Section[] = [
     limits: [
       'src/core/limits.ts MAX_RECIPE_BYTES MAX_LAYERS',
       'src/core/social/memeText.ts TEXT_RULE.maxLength CAPTION_RULE.maxLength TAG_RULE.maxLength',
+      'src/core/limits.ts ENDORSEMENT_BLOCKS MAX_ENDORSEMENTS_PER_LENDER MAX_ENDORSEMENTS',
       'src/core/limits.ts MAX_MEMES MAX_REACTIONS MAX_ALLIANCES MAX_ALLIANCES_PER_AGENT MAX_RELATIONS_PER_AGENT MAX_DRAMA_EVENTS MAX_CONFLICTS MAX_BALLOTS'
     ]
   },
