@@ -6,6 +6,7 @@ import * as v from 'valibot'
 import type { Headcount } from '#core/classroom/hall'
 import type { Obstacle } from '#core/classroom/readiness'
 import type { ShownApp } from '../apps/apps'
+import type { Campaign, Candidate, Favourite } from './campaign'
 import type { AddressChoice, AddressKind, ClassAddress } from './classAddress'
 import { unpackFrames } from './classFrames'
 import { AnsweredQuestionSchema, AskedQuestion } from './classQuestions'
@@ -43,7 +44,8 @@ const Student = objectOf<Class.ClassStudent>({
   canReturn: Flag,
   otherKeys: v.optional(Texts),
   isSameDevice: Flag,
-  blocked: v.optional(WebSocketBlockSchema)
+  blocked: v.optional(WebSocketBlockSchema),
+  campaignBlocks: Count
 })
 
 const Blocks = v.array(objectOf<Class.ClassBlock>({ height: Finite, hash: Text, maker: Text, final: v.boolean() }))
@@ -78,6 +80,24 @@ const OBSTACLES: Record<Obstacle, true> = {
   'quorum-lost': true
 }
 
+const CampaignSchema = objectOf<Campaign>({
+  leaders: v.array(objectOf<Candidate>({ ...Named.entries, face: Integer, tickets: Finite, blocks: Finite })),
+  candidates: Finite,
+  proposers: Finite,
+  lenders: Finite,
+  tickets: Finite,
+  blocks: Finite,
+  lentBlocks: Finite,
+  favourite: v.optional(
+    objectOf<Favourite>({
+      name: v.optional(Text),
+      peakChance: Finite,
+      blocks: Finite,
+      example: v.object({ height: Finite, isOwn: v.boolean(), votes: Finite })
+    })
+  )
+})
+
 const Experiment = objectOf<Class.Experiment>({
   name: ExperimentNameSchema,
   since: Finite,
@@ -88,7 +108,8 @@ const Experiment = objectOf<Class.Experiment>({
   lostTurns: Count,
   convicted: Count,
   hasResult: Flag,
-  obstacle: v.optional(oneOf(OBSTACLES))
+  obstacle: v.optional(oneOf(OBSTACLES)),
+  campaign: v.optional(CampaignSchema)
 })
 
 const Finding = oneOf<Class.Finding>({
@@ -100,7 +121,8 @@ const Finding = oneOf<Class.Finding>({
   halted: true,
   'waited-on-turn': true,
   caught: true,
-  resumed: true
+  resumed: true,
+  'needed-quorum': true
 })
 
 const InconclusiveReason = oneOf<Class.InconclusiveReason>({
@@ -116,7 +138,9 @@ const InconclusiveReason = oneOf<Class.InconclusiveReason>({
   'seat-ended': true,
   'no-volunteer': true,
   'not-caught': true,
-  unchecked: true
+  unchecked: true,
+  'no-favourite': true,
+  'own-quorum': true
 })
 
 const Verdict = v.variant('state', [
@@ -144,6 +168,7 @@ const Outcome = objectOf<Class.Outcome>({
   resumedByCheckpoint: Flag,
   validatorsLeft: Count,
   lostTurns: Count,
+  campaign: v.optional(CampaignSchema),
   voters: Finite,
   needed: Finite
 })
@@ -292,6 +317,7 @@ const UpdateFields = objectOf<Omit<Class.ClassUpdate, 'signedCommand'>>({
   advertised: v.optional(Address),
   score: v.optional(objectOf<Class.ClassScore>({ right: Finite, all: Finite, missed: Count })),
   saveFailure: v.optional(Text),
+  hasBacking: Flag,
   appErrors: v.optional(v.object({ devices: Finite, first: Text })),
   answer: StudentMessage.entries.answer,
   follows: Flag

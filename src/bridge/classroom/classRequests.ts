@@ -23,7 +23,8 @@ export const ExperimentNameSchema = oneOf<ExperimentName>({
   third: true,
   slow: true,
   pause: true,
-  lie: true
+  lie: true,
+  campaign: true
 })
 
 export const WebSocketBlockSchema = v.picklist(['refused', 'dropped', 'cut'])

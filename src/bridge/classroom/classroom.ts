@@ -6,6 +6,7 @@
 import type { Headcount } from '#core/classroom/hall'
 import type { ExperimentName, Obstacle } from '#core/classroom/readiness'
 import type { AppErrors, ShownApp } from '../apps/apps'
+import type { Campaign } from './campaign'
 import type { ClassAddress } from './classAddress'
 import type { OwnQuestion } from './classRequests'
 import type { Hex } from '../hex'
@@ -77,6 +78,8 @@ export interface ClassStudent {
   isSameDevice?: boolean
   /** Set while the student's page reports that its node cannot connect. `state` is then `asleep`. */
   blocked?: WebSocketBlock
+  /** The blocks that the student has won in the running campaign, if any. */
+  campaignBlocks?: number
 }
 
 /** A summary of a block for the class views. */
@@ -138,6 +141,8 @@ export interface Experiment {
   hasResult?: boolean
   /** Set if the experiment was started although it cannot show its point. */
   obstacle?: Obstacle
+  /** Set in a campaign, except in an excerpt. */
+  campaign?: Campaign
 }
 
 /** What an experiment has shown. */
@@ -151,6 +156,7 @@ export type Finding =
   | 'waited-on-turn'
   | 'caught'
   | 'resumed'
+  | 'needed-quorum'
 
 /** Why an experiment has shown nothing. An `Obstacle` was known before it began. */
 export type InconclusiveReason =
@@ -167,6 +173,8 @@ export type InconclusiveReason =
   | 'no-volunteer'
   | 'not-caught'
   | 'unchecked'
+  | 'no-favourite'
+  | 'own-quorum'
 
 export type Verdict =
   /** The host has not yet verified the blocks of the experiment. */
@@ -231,6 +239,8 @@ export interface Outcome {
   validatorsLeft?: number
   /** The number of the slow node's turns in which a lower-ranked block became final. */
   lostTurns?: number
+  /** Set for a campaign. `hitVotes`, `voters` and `needed` then refer to its favourite and the example block. */
+  campaign?: Campaign
   /** The number of votes in the validator set that the fault acted on, and its quorum. */
   voters: number
   needed: number
@@ -438,6 +448,8 @@ export interface ClassUpdate {
   score?: ClassScore
   /** Sent only to the teacher, while the host cannot save the class. It gives the cause and a remedy. */
   saveFailure?: string
+  /** Sent only to the teacher, while the room has backing, which a campaign needs. */
+  hasBacking?: boolean
   /** Sent only to the teacher, once the application on show has raised an error on a student's device. */
   appErrors?: AppErrors
   /** The student's own answer to the current question, as the class has recorded it. */

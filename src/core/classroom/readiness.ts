@@ -6,8 +6,9 @@
 /**
  * The faults that a teacher can demonstrate. `out` takes one node offline and `third` takes a third
  * of the nodes offline. `lie` makes a node equivocate by signing two blocks at the same height.
+ * `campaign` causes no fault: in a room with backing, students compete for lent tickets (R22).
  */
-export type ExperimentName = 'split' | 'out' | 'third' | 'slow' | 'pause' | 'lie'
+export type ExperimentName = 'split' | 'out' | 'third' | 'slow' | 'pause' | 'lie' | 'campaign'
 
 /**
  * Why an experiment cannot show its point:
@@ -98,6 +99,7 @@ export function readinessOf(name: ExperimentName, room: Electorate, chosen: read
     return blocked('too-few-voters')
   }
   if (name === 'slow' && room.hasTurns === false) return blocked('no-turns')
+  if (name === 'campaign') return null
   const chosenKeys = new Set(chosen)
   const targets = present.filter(({ publicKey }) => chosenKeys.has(publicKey))
   const isRandom = targets.length === 0 || name === 'lie' || (name === 'split' && targets.length === present.length)
@@ -118,6 +120,7 @@ function hasEnoughVoters(name: ExperimentName, weights: number[], otherVotes: nu
   // the room would halt even if it were not split.
   if (name === 'split') return isQuorum(students, total)
   if (name === 'third') return !isQuorum(total - students, total)
+  if (name === 'campaign') return isQuorum(students + otherVotes, total)
   return isQuorum(students + otherVotes - Math.min(...weights), total)
 }
 

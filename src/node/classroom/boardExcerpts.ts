@@ -91,6 +91,7 @@ function sharedPartOf(board: ClassBoard): ClassBoard {
     app: board.app && { ...board.app, waiting: undefined },
     experiment: experiment && {
       ...experiment,
+      campaign: undefined,
       halves: experiment.halves && [withoutBlocks(experiment.halves[0]), withoutBlocks(experiment.halves[1])]
     }
   }

@@ -28,6 +28,7 @@ import { fail, ok } from '#core/result'
 import type { Result } from '#core/result'
 import { quorumWeight } from '#core/state/worldState'
 import { ReportedAppErrors } from './appErrors'
+import type { NamedMember } from './campaignLog'
 import { classBlockOf, FinalBlockLog } from './finalBlockLog'
 import { pronounceableCodeOf } from './pronounceableCode'
 import { DURATIONS_MS, ExperimentRun, stretchOf } from './experimentRun'
@@ -62,6 +63,11 @@ const SHOWN_BLOCKS = 6
 const MAX_HIDDEN_MEMES = 256
 /** A large class is filling for this long after so many students have joined within that time. */
 const FILLING = { ms: 15_000, arrivals: 5 }
+
+const NO_BACKING = fail(
+  'no-backing',
+  'a campaign needs a room with backing, and this room’s rules have none, so choose another experiment'
+)
 
 type AskedQuestion = NonNullable<SavedClass['question']>
 
@@ -160,7 +166,7 @@ export class ClassState {
     this.#updatedAt = now
     this.#seats.update(snapshot)
     const expected =
-      this.#running === null ? [...this.roster.members.keys()].filter(key => !this.roster.isRemoved(key)) : []
+      this.#fault === null ? [...this.roster.members.keys()].filter(key => !this.roster.isRemoved(key)) : []
     this.overload.update(snapshot, expected, key => this.roster.isPresent(key, now), now)
     const finals = this.#finals.record(snapshot.finals)
     const affected = this.#experiment?.affected
@@ -306,6 +312,7 @@ export class ClassState {
 
   #begin({ name, who }: Extract<TeacherCommand, { kind: 'begin' }>, now: number): Result<null> {
     if (this.#running !== null) return fail('busy', 'another experiment is still running, so end it first')
+    if (name === 'campaign' && this.snapshot.draw === undefined) return NO_BACKING
     const board = this.board(now)
     // In a hall, the others only follow the server, so a split leaves them where the server is.
     const isValidatorsOnly = name === 'split' && isHall(board)
@@ -375,7 +382,13 @@ export class ClassState {
     return this.#experiment?.isOver === false ? this.#experiment : null
   }
 
+  /** The running experiment, unless it leaves the network alone. */
+  get #fault(): ExperimentRun | null {
+    return this.#running?.name === 'campaign' ? null : this.#running
+  }
+
   readonly #attendance: Attendance = {
+    isStudent: key => this.roster.members.has(key) && !this.roster.isRemoved(key),
     isAwake: key => this.roster.isPresent(key, this.#updatedAt),
     hasOptedOut: key => this.roster.members.get(key)?.follows === false
   }
@@ -419,7 +432,7 @@ export class ClassState {
    * Returns the faults that nodes should apply at their network ports, or null if there are none.
    */
   networkCommand(now: number): NetworkCommand | null {
-    const experiment = this.#running
+    const experiment = this.#fault
     const removed = this.roster.removedKeys.flatMap(key => this.roster.keysOf(key))
     if (experiment === null && removed.length === 0) return null
     const sides = experiment?.partition?.members
@@ -453,8 +466,10 @@ export class ClassState {
       // A penalised agent stays in the sets that were decided before its conviction (R9).
       const isExcluded = convicted.has(publicKey)
       const weight = isExcluded ? 0 : (weights.get(publicKey) ?? 0)
+      const campaignBlocks = experiment?.campaign?.blocksOf(entry) ?? 0
       return {
         ...entry,
+        ...(campaignBlocks > 0 && { campaignBlocks }),
         votes: weight > 0,
         ...(weight > 1 && { weight }),
         ...(isExcluded
@@ -504,6 +519,15 @@ export class ClassState {
     }
   }
 
+  /** @param members those whom a campaign may name */
+  #experimentViews(members: readonly NamedMember[]): Pick<ClassBoard, 'experiment' | 'outcome'> {
+    const run = this.#experiment
+    if (run === null) return { experiment: null, outcome: null }
+    const { outcome, view } = run
+    const campaign = run.campaign && { campaign: run.campaign.view(members, run.isOver) }
+    return { experiment: view && { ...view, ...campaign }, outcome: outcome && { ...outcome, ...campaign } }
+  }
+
   board(now: number): ClassBoard {
     const { address, agents, blockIntervalMs, family, hasTurns, networkId, pending } = this.snapshot
     const weights = this.#running?.partition?.weights ?? this.snapshot.weights
@@ -513,6 +537,8 @@ export class ClassState {
     const open = this.#question
     const allStudents = this.#students(weights, counted, now)
     const isRemoved = ({ publicKey }: ClassStudent): boolean => this.roster.isRemoved(publicKey)
+    const pupils = allStudents.filter(student => !isRemoved(student))
+    const server = this.#server(counted)
     const blocks = this.#finals.newest(SHOWN_BLOCKS)
     const joinCode = joinCodeOfAddress(address) ?? pronounceableCodeOf(networkId)
     return {
@@ -523,7 +549,7 @@ export class ClassState {
       // oxlint-disable-next-line typescript/no-deprecated -- the name that earlier releases offered
       letters: joinCode,
       address,
-      pupils: allStudents.filter(student => !isRemoved(student)),
+      pupils,
       removed: allStudents.filter(isRemoved).map(({ publicKey, name }) => ({ publicKey, name })),
       isClosed: this.roster.isClosed,
       ...(now < this.#fillingUntil && { isFilling: true }),
@@ -531,7 +557,7 @@ export class ClassState {
       ...(this.#seats.view !== undefined && { committee: this.#seats.view }),
       ...(this.#showsJoinCode && { showsJoinCode: true }),
       ...(this.snapshot.everyoneVotes && { everyoneVotes: true }),
-      server: this.#server(counted),
+      server,
       voters: totalWeight(weights),
       needed: quorumWeight(totalWeight(weights)),
       otherVotes: totalWeight(
@@ -551,8 +577,7 @@ export class ClassState {
           : [],
       tally: counted?.tally,
       paused: this.#paused(allStudents, now),
-      experiment: this.#experiment?.view ?? null,
-      outcome: this.#experiment?.outcome ?? null,
+      ...this.#experimentViews([...pupils, server]),
       question:
         open === null
           ? null
@@ -597,7 +622,7 @@ export class ClassState {
   }
 }
 
-const EXPERIMENT_ROLES = { split: null, pause: null, out: 'out', third: 'out', slow: 'slow', lie: 'liar' } as const
+const EXPERIMENT_ROLES = { split: null, pause: null, campaign: null, out: 'out', third: 'out', slow: 'slow', lie: 'liar' } as const
 
 const publicQuestionFields = ({
   id,

@@ -18,6 +18,7 @@ import type { Obstacle } from '#core/classroom/readiness'
 import { isQuorum, quorumWeight } from '#core/state/worldState'
 import type { AcceptedCheckpoint } from '../chain/recoveryCheckpoints'
 import type { VerifiedBlock, Weights } from '../views/finalityView'
+import { CampaignLog } from './campaignLog'
 import type { FinalBlockLog } from './finalBlockLog'
 import { PartitionLog } from './partitionLog'
 import { canRecover, totalWeight } from './roomSnapshot'
@@ -32,7 +33,8 @@ export const DURATIONS_MS: Readonly<Record<ExperimentName, number>> = {
   third: 45_000,
   slow: 180_000,
   pause: 300_000,
-  lie: 90_000
+  lie: 90_000,
+  campaign: 180_000
 }
 /** The share by which times grow with each step of the host's patience. They double on the slowest network. */
 const STRETCH_PER_PATIENCE = 0.5
@@ -67,11 +69,13 @@ export interface ExperimentPlan {
 export interface Attendance {
   isAwake(publicKey: Hex): boolean
   hasOptedOut(publicKey: Hex): boolean
+  isStudent(publicKey: Hex): boolean
 }
 
 export class ExperimentRun {
   readonly name: ExperimentName
   readonly partition: PartitionLog | null
+  readonly campaign: CampaignLog | null
   /** Replaced by a new set whenever it changes. */
   affected: ReadonlySet<Hex>
   /** The greatest `stretchOf` so far. It never falls, so that the end does not jump closer. */
@@ -127,13 +131,16 @@ export class ExperimentRun {
     this.#usualMs = chain.medianIntervalMs
     const halves = { left: targets, right: present.filter(key => !targets.includes(key)) }
     this.partition = name === 'split' ? new PartitionLog(halves, room, chain, this.#settledAt) : null
+    this.campaign =
+      name === 'campaign' && room.draw !== undefined ? new CampaignLog(room.draw, key => attendance.isStudent(key)) : null
     this.affected = new Set(name === 'split' ? [] : targets)
     this.#hitVotes = totalWeight(room.weights, this.affected)
   }
 
-  /** When the experiment ends by itself. A pause shows nothing that a slow network could delay. */
+  /** When the experiment ends by itself. A slow network prolongs neither a pause nor a campaign. */
   get until(): number {
-    return Math.min(this.#doneAt, this.since + DURATIONS_MS[this.name] * (this.name === 'pause' ? 1 : this.#stretch))
+    const stretch = this.name === 'pause' || this.name === 'campaign' ? 1 : this.#stretch
+    return Math.min(this.#doneAt, this.since + DURATIONS_MS[this.name] * stretch)
   }
 
   get isOver(): boolean {
@@ -142,7 +149,7 @@ export class ExperimentRun {
 
   /** The validator set that the experiment is about. */
   get weights(): Weights {
-    return this.partition?.weights ?? this.#weights
+    return this.partition?.weights ?? this.campaign?.favourite?.weights ?? this.#weights
   }
 
   /** Accepts the first volunteer to equivocate, or a replacement for one who has left the role. */
@@ -223,6 +230,7 @@ export class ExperimentRun {
     this.#canRecover = canRecover(this.#room, this.#unaffectedWeight(weights), totalWeight(weights))
     if (this.#hasLostSeats && isIntact) this.#recordLostSeats(now)
     if (this.name === 'lie') this.#reviewVolunteer()
+    if (this.campaign !== null) this.#followCampaign(this.campaign, finals, now)
     // Once the volunteer is caught, there is nothing more to see.
     if (this.#convictedCount > 0) this.#doneAt = Math.min(this.#doneAt, now)
     for (const block of finals) {
@@ -239,6 +247,15 @@ export class ExperimentRun {
       } else if (!this.#hearsTargets) this.#blocksWithoutTargets++
       else if (this.name === 'out' && this.#hasHadTimeToFallSilent(now)) this.#lapse ??= 'not-applied'
     }
+  }
+
+  #followCampaign(campaign: CampaignLog, finals: readonly VerifiedBlock[], now: number): void {
+    const { draw } = this.#room
+    // The teacher has changed the rules to ones without backing.
+    if (draw === undefined) this.#doneAt = Math.min(this.#doneAt, now)
+    else campaign.record(finals, draw)
+    const { favourite } = campaign
+    this.#hitVotes = favourite?.weights.get(favourite.publicKey) ?? 0
   }
 
   /** Until then, the host may only remember a node that the fault has disconnected. */
@@ -335,6 +352,7 @@ export class ExperimentRun {
     if (this.#conclusion !== null) return this.#conclusion
     if (this.#obstacle !== null) return inconclusive(this.#obstacle)
     const { partition } = this
+    const favourite = this.campaign?.favourite ?? undefined
     const { blockIntervalMs } = this.#room
     const blocksToCheck = this.name === 'lie' ? EVIDENCE_BLOCKS : 1
     const isTimedOut = this.#endedAt !== null && this.#updatedAt - this.#endedAt > CHECK_TIMEOUT_MS * this.#stretch
@@ -349,6 +367,10 @@ export class ExperimentRun {
       turns: this.#turns,
       hasVolunteer: this.#volunteers.size > 0,
       isConvicted: this.#convictedCount > 0,
+      favourite: favourite && {
+        draws: favourite.draws,
+        isQuorum: isQuorum(this.#hitVotes, totalWeight(favourite.weights))
+      },
       partition: partition && {
         finalisingHalves: SIDES.filter(side => partition.finalsOf(side).length > 0).length,
         hasConflict: partition.hasConflict,

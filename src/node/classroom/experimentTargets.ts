@@ -32,7 +32,7 @@ export function chooseTargets(
   room: Electorate,
   { who, lastHeight, randomInt, canRecover }: Choice
 ): Result<Hex[]> {
-  if (name === 'pause' || name === 'lie') return ok([])
+  if (name === 'pause' || name === 'lie' || name === 'campaign') return ok([])
   const present = room.pupils.filter(({ state }) => state === 'here')
   const wanted = new Set(who)
   const chosen = keysOf(present).filter(key => wanted.has(key))

@@ -14,10 +14,13 @@ const ANSWERS: Readonly<Record<Finding, number | null>> = {
   halted: 2,
   'waited-on-turn': 2,
   caught: 1,
-  resumed: null
+  resumed: null,
+  'needed-quorum': 2
 }
 /** One block could have been under way when the fault began, so it takes two to show anything. */
 const MIN_BLOCKS = 2
+/** A student must hold lent tickets in this many draws to have had a fair chance of winning with them. */
+const MIN_BACKED_DRAWS = 10
 
 export interface Evidence {
   name: ExperimentName
@@ -43,6 +46,8 @@ export interface Evidence {
   turns: { all: number; lost: number }
   hasVolunteer: boolean
   isConvicted: boolean
+  /** A campaign's most popular student: the draws with lent tickets, and whether its own votes were a quorum. */
+  favourite?: { draws: number; isQuorum: boolean }
   partition: {
     finalisingHalves: number
     hasConflict: boolean
@@ -85,7 +90,16 @@ export function verdictOf(evidence: Evidence): Verdict {
       return afterCheck(evidence, inconclusive(lapse ?? 'not-caught'))
     case 'pause':
       return afterCheck(evidence, found('resumed'))
+    case 'campaign':
+      return campaignVerdict(evidence)
   }
+}
+
+function campaignVerdict({ favourite, pausedBy }: Evidence): Verdict {
+  if (favourite?.isQuorum === true) return inconclusive('own-quorum')
+  if (favourite !== undefined && favourite.draws >= MIN_BACKED_DRAWS) return found('needed-quorum')
+  if (pausedBy !== null) return inconclusive('unchecked')
+  return inconclusive(favourite === undefined ? 'no-favourite' : 'too-short')
 }
 
 function splitVerdict(evidence: Evidence, noEffect: Verdict): Verdict {

@@ -11,6 +11,8 @@ import type { CommitteeTurn } from '#core/consensus/committeeTurns'
 import { blockHash } from '#core/crypto/signing'
 import { decode } from '#core/encoding/codec'
 import { cachedHex } from '#core/encoding/bytes'
+import { chancesOf } from '#core/families/midnight/chances'
+import { lenderOf } from '#core/families/midnight/rules'
 import { AGENT_PENALISED, EvidencePayload, VOTE_FINALISE, VOTE_NOTARISE } from '#core/schema'
 import type { Certificate, Header, Transaction } from '#core/schema'
 import { AgentOrdering, aliveAgents } from '#core/state/agentOrdering'
@@ -20,6 +22,7 @@ import { TX_CHECKPOINT, TX_EVIDENCE } from '#core/transactions/dispatcher'
 import type { AcceptedCheckpoint } from '../chain/recoveryCheckpoints'
 import type { NodeCore } from '../full/nodeCore'
 import { PRESENCE_SLOTS } from '../network/peerContact'
+import { NextDraw } from '../social/nextDraw'
 
 /** Voting weights by public key. */
 export type Weights = ReadonlyMap<Hex, number>
@@ -43,6 +46,16 @@ export interface VerifiedBlock {
   isRecovery: boolean
   /** The proofs of equivocation in the block. */
   equivocations?: Equivocation[]
+  /** The member whose lent ticket gave the block its rank (R22), if any. */
+  lender?: Hex
+}
+
+/** The tickets in a draw with backing (R22). */
+export interface TicketDraw {
+  /** Each proposer's own ticket plus its expected part of the lent ones, to three decimals. */
+  held: ReadonlyMap<Hex, number>
+  tickets: number
+  lenders: number
 }
 
 export interface FinalityView {
@@ -81,6 +94,8 @@ export interface FinalityView {
   hasTurns: boolean
   /** The factor by which the node lengthens its waits, because the room's messages are slow. Defaults to 1. */
   patience?: number
+  /** The draw after the final block. Unset in a room without backing. */
+  draw?: TicketDraw
 }
 
 const CONVICTED = new AgentOrdering(({ status }) => (status === AGENT_PENALISED ? 0 : null))
@@ -120,6 +135,7 @@ export function finalityView(core: NodeCore, above: number): FinalityView {
     heard: [...state.currentSet.weights.keys()].filter(key => core.isPresent(key, core.now - heardForMs)),
     heardForMs,
     patience: core.patience,
+    draw: ticketDrawAfter(core, state),
     ...(turns !== null && {
       committee: {
         seats: core.genesis.committeeSize,
@@ -141,6 +157,15 @@ export function finalCertificate({ rounds, tree }: NodeCore): { header: Header; 
     : null
 }
 
+function ticketDrawAfter(core: NodeCore, parent: WorldState): TicketDraw | undefined {
+  const draw = NextDraw.after(core, parent)
+  if (draw === null) return undefined
+  const { ofProposers, tickets } = chancesOf(draw.proposers.length, draw.lenders)
+  const heldAt = (index: number): number => Math.round(1000 * ofProposers[index]! * tickets) / 1000
+  const held = new Map(draw.proposers.map(({ publicKey }, index) => [cachedHex(publicKey), heldAt(index)]))
+  return { held, tickets, lenders: draw.lenders.length }
+}
+
 function leaderAfter(core: NodeCore, parent: WorldState): Hex | null {
   const family = core.rules.familyOf(parent)
   const first = family.voting === 'arrival' ? undefined : family.ranking(parent)[0]
@@ -159,6 +184,7 @@ function verifiedBlock(core: NodeCore, entry: BlockEntry): VerifiedBlock {
     ...(signatures ?? [])
   ]
   const parent = core.tree.get(entry.parent)?.state
+  const lender = lenderOf((parent ?? core.tree.final.state!).config, header)
   return {
     height,
     hash,
@@ -170,6 +196,7 @@ function verifiedBlock(core: NodeCore, entry: BlockEntry): VerifiedBlock {
     weights: core.rounds.setAt(height)?.weights ?? NO_WEIGHTS,
     signers: signatures?.map(({ voter }) => cachedHex(voter)) ?? null,
     equivocations: entry.transactions?.flatMap(transaction => equivocationIn(core, transaction) ?? []),
+    ...(lender !== null && { lender: cachedHex(lender) }),
     isRecovery:
       entry.checkpointHeight !== undefined || (entry.transactions ?? []).some(({ kind }) => kind === TX_CHECKPOINT)
   }

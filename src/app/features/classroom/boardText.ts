@@ -47,7 +47,7 @@ function experimentText(experiment: Experiment, board: ClassBoard): Headline {
   const isCaught = (convicted ?? 0) > 0
   if (targets.length === 0 && isCaught) return { heading: c.results.findings.caught, more: live.caught }
   if (targets.length === 0)
-    return name === 'split' || name === 'pause' || name === 'lie'
+    return name === 'split' || name === 'pause' || name === 'lie' || name === 'campaign'
       ? { heading: now, more: nowMore }
       : { heading: live.optedOut, more: '' }
   const who = targets.length === 1 && !board.namesHidden ? isolate(targets[0]!.name) : live.students(targets.length)

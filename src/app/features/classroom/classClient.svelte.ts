@@ -50,6 +50,8 @@ export class ClassClient {
   refusal = $state('')
   /** Why the host cannot save the class, or empty if it can. Only the teacher is told. */
   saveFailure = $state('')
+  /** Whether the room has backing. Only the teacher is told. */
+  hasBacking = $state(false)
   appErrors = $state.raw<ClassUpdate['appErrors']>()
   /** The prepared questions, or null on the projector and with a host that keeps none. */
   prepared = $state.raw<PreparedList | null>(null)
@@ -148,10 +150,11 @@ export class ClassClient {
       )
       if (status === 403) this.#noteRefusal(body as { code: string; message: string })
       if (status >= 300) return status === 404 ? this.#fail('server') : (body as { message: string }).message
-      const { advertised = null, appErrors, board, now, prepared, saveFailure = '' } = body as ClassUpdate
+      const { advertised = null, appErrors, board, hasBacking, now, prepared, saveFailure = '' } = body as ClassUpdate
       this.error = null
       this.#unconfirmed = null
       this.saveFailure = saveFailure
+      this.hasBacking = hasBacking === true
       this.appErrors = appErrors
       if (prepared !== undefined) this.prepared = prepared
       this.aheadMs = now - Date.now()

@@ -58,6 +58,14 @@ const experiments: Readonly<
     now: 'Who volunteers to break the rules?',
     nowMore: 'The first volunteer’s node will sign two different blocks on its next turn to propose.'
   },
+  campaign: {
+    name: 'Campaign',
+    about: 'Win tickets with memes and allies',
+    ask: 'Memes and allies win tickets in the draw for each block. Could the most popular student make a block final alone?',
+    options: ['Yes, with the most tickets', 'Only with over half of the tickets', 'No, however many tickets'],
+    now: 'Campaign for tickets!',
+    nowMore: 'Love or like a meme, or form an alliance, to lend your ticket.'
+  },
   pause: {
     name: 'Pause all',
     about: 'Freeze every node',
@@ -90,7 +98,9 @@ const reasons: Readonly<Record<InconclusiveReason, string>> = {
   'seat-ended': 'The student’s turn on the committee ended first. Try again with one who stays for longer.',
   'no-volunteer': 'No student volunteered, so no node signed two blocks.',
   'not-caught': 'No proof of two signed blocks reached the chain. The volunteer may not have had a turn.',
-  unchecked: 'The room has not finalised a block since, so the result could not be verified.'
+  unchecked: 'The room has not finalised a block since, so the result could not be verified.',
+  'no-favourite': 'No student held a lent ticket, so none was the most popular. Try again with memes or alliances.',
+  'own-quorum': 'The most popular student’s own votes were a quorum, which no ticket had caused.'
 }
 
 const findings: Readonly<Record<Finding, string>> = {
@@ -102,7 +112,8 @@ const findings: Readonly<Record<Finding, string>> = {
   halted: 'The room paused without the missing nodes.',
   'waited-on-turn': 'The room waited on the slow node’s turn.',
   caught: 'The Byzantine node was caught, and the chain continued.',
-  resumed: 'The nodes have resumed.'
+  resumed: 'The nodes have resumed.',
+  'needed-quorum': 'Lent tickets added no votes.'
 }
 
 /** The votes during an experiment. `others` are those of the nodes that the fault spared. */
@@ -131,7 +142,9 @@ const explanations: Readonly<Record<Finding, (votes: VoteCount) => string>> = {
     'Validators wait for the first proposer’s block until a timeout, and then take the next. They did not need the slow node’s vote for a quorum.',
   caught: () =>
     'Signing two blocks in one turn is equivocation. The two signatures proved it, so the node was penalised (slashing) and permanently excluded.',
-  resumed: () => ''
+  resumed: () => '',
+  'needed-quorum': ({ all, needed, others }) =>
+    `The most popular student held ${ofVotes(all - others, all)}, and a quorum was ${needed}. Tickets decide whose block wins, but only a quorum makes it final.`
 }
 
 /** Why an experiment cannot show its point at the moment. */
@@ -312,6 +325,7 @@ export const classText = {
   compare: 'Compare',
   doneWith: 'Done',
   backToNormal: 'Back to normal',
+  endCampaign: 'End the campaign',
   experimentsTitle: 'Experiments',
   students: 'Students',
   noStudents: 'No students yet. Open the projector view to show them how to join.',

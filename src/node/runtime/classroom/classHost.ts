@@ -288,7 +288,8 @@ export class ClassHost {
       saveFailure: this.init.file.failure,
       appErrors: state.appErrors.summaryOf(this.#board?.app?.launch)
     }
-    return reply({ ...this.#update(this.#board, since), ...results, prepared, ...problems })
+    const backing = this.#state?.snapshot.draw !== undefined && { hasBacking: true }
+    return reply({ ...this.#update(this.#board, since), ...results, prepared, ...problems, ...backing })
   }
 
   /** @returns the reason for the failure, or null on success */

@@ -2,9 +2,11 @@
   import type { ClassBoard, ClassQuestion, Outcome } from '#bridge/classroom/classroom'
   import { withoutFences } from '#bridge/classroom/questionParts'
   import { classText as c } from '#app/i18n/classroom/classroom'
+  import FailedPart from '#app/shell/FailedPart.svelte'
   import { correctAnswer } from '../boardText'
   import AnswerBars from '../questions/AnswerBars.svelte'
   import { resultFacts, voteLanes } from './resultDetails'
+  import type { Lane } from './resultDetails'
 
   /** Shows the class's predictions next to the observed outcome of the experiment. */
   let { board, outcome, question }: { board: ClassBoard; outcome: Outcome | null; question: ClassQuestion | null } =
@@ -13,13 +15,12 @@
     outcome !== null && question?.about === outcome.name ? correctAnswer(outcome) : (question?.correct ?? null)
   )
   const isUndecided = $derived(question?.about === outcome?.name && outcome?.verdict?.state === 'inconclusive')
-  const lanes = $derived(outcome === null ? [] : voteLanes(outcome))
   const facts = $derived(outcome === null ? [] : resultFacts(outcome, board.voters, board.committee !== undefined))
   const fullWidthVotes = $derived(Math.max(1, outcome?.voters ?? 0, outcome?.afterVotes ?? 0))
   const shareOf = (votes: number) => `${(100 * votes) / fullWidthVotes}%`
 </script>
 
-{#snippet voteBars(outcome: Outcome)}
+{#snippet voteBars(outcome: Outcome, lanes: Lane[])}
   {#if lanes.length > 0}
     <div class="lanes">
       {#each lanes as { isFinal, label, note, votes } (label)}
@@ -49,11 +50,20 @@
   {#if outcome}
     <section class="happened">
       <h2>{c.happened}</h2>
-      {#await import('./ResultPicture.svelte') then { default: ResultPicture }}
-        <ResultPicture {outcome} namesHidden={board.namesHidden}>{@render voteBars(outcome)}</ResultPicture>
-      {:catch}
-        {@render voteBars(outcome)}
-      {/await}
+      {#if outcome.campaign}
+        {#await import('../campaign/CampaignResult.svelte') then { default: CampaignResult }}
+          <CampaignResult {board} {outcome} campaign={outcome.campaign} {voteBars} />
+        {:catch}
+          <FailedPart />
+        {/await}
+      {:else}
+        {@const lanes = voteLanes(outcome)}
+        {#await import('./ResultPicture.svelte') then { default: ResultPicture }}
+          <ResultPicture {outcome} namesHidden={board.namesHidden}>{@render voteBars(outcome, lanes)}</ResultPicture>
+        {:catch}
+          {@render voteBars(outcome, lanes)}
+        {/await}
+      {/if}
       {#if facts.length > 0}<div>
           {#each facts as fact (fact)}<p class="fact">{fact}</p>{/each}
         </div>{/if}

@@ -4,7 +4,7 @@ import type { Hex } from '#bridge/hex'
 import { classText as c } from '#app/i18n/classroom/classroom'
 import { hallText } from '#app/i18n/classroom/hall'
 
-interface Lane {
+export interface Lane {
   label: string
   votes: number
   note?: string
@@ -82,6 +82,7 @@ function experimentFacts(outcome: Outcome): string[] {
  */
 export function resultFacts(outcome: Outcome, votersNow: number, hasCommittee = false): string[] {
   const { name, validatorsLeft, voters } = outcome
+  if (name === 'campaign') return []
   const facts = experimentFacts(outcome)
   if (validatorsLeft !== undefined)
     return [...facts, (hasCommittee ? hallText.refilled : c.validatorsLeft)(validatorsLeft)]

@@ -5,6 +5,7 @@
   import { classAppText } from '#app/i18n/classroom/classApps'
   import { classText as c } from '#app/i18n/classroom/classroom'
   import { pauseText } from '#app/i18n/classroom/pausedRoom'
+  import FailedPart from '#app/shell/FailedPart.svelte'
   import { fitToScreen } from './fitToScreen'
   import HallCrowd from './HallCrowd.svelte'
   import HallView from './HallView.svelte'
@@ -152,6 +153,12 @@
         </div>
       {:else if experiment?.halves}
         <PartitionView {board} halves={experiment.halves} isNarrow={showsApp} />
+      {:else if experiment?.campaign}
+        {#await import('../campaign/CampaignView.svelte') then { default: CampaignView }}
+          <CampaignView {board} campaign={experiment.campaign} isNarrow={showsApp} />
+        {:catch}
+          <FailedPart />
+        {/await}
       {:else if showsResult}
         <ExperimentResult {board} {outcome} question={showsApp ? null : question} />
       {:else if invitesBesideApp}

@@ -10,6 +10,7 @@
   import { pauseText } from '#app/i18n/classroom/pausedRoom'
   import { avatarAt } from '#app/ui/avatars/avatars'
   import Avatar from '#app/ui/avatars/Avatar.svelte'
+  import FailedPart from '#app/shell/FailedPart.svelte'
   import { appHref } from '#app/shell/routes'
   import { appView } from '../../apps/appView.svelte'
   import NewAddressForm from '../address/NewAddressForm.svelte'
@@ -127,6 +128,12 @@
       <ByzantineVolunteer {client} {board} {me} {isCaught} {remainingMs} canVolunteer={student.canVolunteer}>
         {@render rejoin()}
       </ByzantineVolunteer>
+    {:else if running?.name === 'campaign'}
+      {#await import('../campaign/StudentCampaign.svelte') then { default: StudentCampaign }}
+        <StudentCampaign {board} {me} {remainingMs} />
+      {:catch}
+        <FailedPart />
+      {/await}
     {:else if running}
       <StudentExperiment {client} {board} {me} {running} {remainingMs} />
     {:else if question || board.outcome}

@@ -14,7 +14,8 @@ export const FINDING_TERMS: Readonly<Record<Finding, readonly TermId[]>> = {
   halted: ['quorum', 'liveness', 'safety'],
   'waited-on-turn': ['proposer', 'timeout'],
   caught: ['equivocation', 'slashing'],
-  resumed: []
+  resumed: [],
+  'needed-quorum': ['proposer', 'validator', 'quorum']
 }
 
 /**

@@ -51,7 +51,8 @@
   )
   /** The button for the next step. It has nothing to run while the server checks a result. */
   const nextStep = $derived.by(() => {
-    if (running !== null) return { label: c.backToNormal, run: () => sendCommand({ kind: 'normal' }) }
+    const endLabel = running?.name === 'campaign' ? c.endCampaign : c.backToNormal
+    if (running !== null) return { label: endLabel, run: () => sendCommand({ kind: 'normal' }) }
     if (board.outcome?.verdict?.state === 'checking') return { label: c.checking, run: null }
     if (step === 1 && about !== null) return { label: c.experiments[about].name, run: () => onbegin(about) }
     if (board.question?.counts === null)

@@ -69,6 +69,7 @@
     if (isConnected && [teacherText.notSent, appText.unconfirmed].includes(untrack(() => rejection))) rejection = ''
   })
 
+  const offered = $derived<readonly ExperimentName[]>(client.hasBacking ? [...c.order, 'campaign'] : c.order)
   const running = $derived(board.experiment)
   const about = $derived(board.question?.about ?? null)
   /**
@@ -216,7 +217,7 @@
     <section aria-label={c.experimentsTitle}>
       <h2>{c.experimentsTitle}</h2>
       <ul class="tiles">
-        {#each c.order as name (name)}
+        {#each offered as name (name)}
           {@const { name: title, about: what, options } = c.experiments[name]}
           <li
             class={[
