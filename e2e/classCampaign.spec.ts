@@ -50,8 +50,8 @@ it('shows that the most popular student wins tickets, but still needs a quorum',
 
     await press(teacher, 'End the campaign')
     await press(teacher, 'Compare')
-    await projector.getByText(/^Votes for .*block #\d+/).waitFor()
-    const result = await room.waitForProjector('the correct answer', /No, however many tickets\s*✓\scorrect/)
+    await projector.getByText(/^Votes for block #\d+/).waitFor()
+    const result = await room.waitForProjector('the correct answer', /No, tickets are never enough\s*✓\scorrect/)
     expect(result).toContain('The most popular student held 1 of 4 votes, and a quorum was 3.')
     expect(result).toMatch(/<b>Ada<\/b>.? held up to \d+\s% of the tickets/)
     expect(await overflow()).toBe(0)

@@ -13,7 +13,7 @@ class Room {
   now = 1_000_000
   height = 1
   /** The lent tickets of each member, by number. */
-  lent = {}
+  lent: Record<number, number> = {}
   hasBacking = true
 
   constructor(students) {

@@ -622,7 +622,15 @@ export class ClassState {
   }
 }
 
-const EXPERIMENT_ROLES = { split: null, pause: null, campaign: null, out: 'out', third: 'out', slow: 'slow', lie: 'liar' } as const
+const EXPERIMENT_ROLES = {
+  split: null,
+  pause: null,
+  campaign: null,
+  out: 'out',
+  third: 'out',
+  slow: 'slow',
+  lie: 'liar'
+} as const
 
 const publicQuestionFields = ({
   id,

@@ -132,7 +132,9 @@ export class ExperimentRun {
     const halves = { left: targets, right: present.filter(key => !targets.includes(key)) }
     this.partition = name === 'split' ? new PartitionLog(halves, room, chain, this.#settledAt) : null
     this.campaign =
-      name === 'campaign' && room.draw !== undefined ? new CampaignLog(room.draw, key => attendance.isStudent(key)) : null
+      name === 'campaign' && room.draw !== undefined
+        ? new CampaignLog(room.draw, key => attendance.isStudent(key))
+        : null
     this.affected = new Set(name === 'split' ? [] : targets)
     this.#hitVotes = totalWeight(room.weights, this.affected)
   }

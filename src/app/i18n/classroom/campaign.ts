@@ -18,6 +18,7 @@ export const campaignText = {
     lastTickets: 'Tickets at the end',
     blocks: 'Share of blocks'
   },
+  server: 'The server',
   others: (count: number) => plural(count, 'other'),
   draw({ lenders, proposers, tickets }: Campaign): string {
     if (lenders === 0) return 'No ticket is lent, so every proposer has the same chance.'
@@ -32,12 +33,12 @@ export const campaignText = {
       `${name === null ? 'The most popular student' : isolate(name)} held up to ${chanceText(peakChance)} of the tickets, and won ${blocks} of ${plural(all, 'block')}.`,
     alone: (name: string | null) => `Votes of ${shortName(name)} alone`,
     example: (name: string | null, { height, isOwn }: Favourite['example']) =>
-      `Votes for ${isOwn ? `${shortName(name)}’s ` : ''}block #${height}`
+      `Votes for block #${height}${isOwn ? `, won by ${shortName(name)}` : ''}`
   },
 
   student: {
     proposes: 'Win tickets: make a meme that others love, or find an ally.',
-    watches: 'This device only watches, but it has a ticket to lend. Love a meme, or ally with its author.',
+    watches: 'You have a ticket to lend. Love a meme, or ally with its author.',
     waits: 'Only the committee wins blocks. Until your turn, lend your ticket to one of its members.',
     won: (blocks: number) => `You have won ${plural(blocks, 'block')}.`,
     studio: 'Make a meme',

@@ -62,9 +62,9 @@ const experiments: Readonly<
     name: 'Campaign',
     about: 'Win tickets with memes and allies',
     ask: 'Memes and allies win tickets in the draw for each block. Could the most popular student make a block final alone?',
-    options: ['Yes, with the most tickets', 'Only with over half of the tickets', 'No, however many tickets'],
+    options: ['Yes, with the most tickets', 'Only with over half of them', 'No, tickets are never enough'],
     now: 'Campaign for tickets!',
-    nowMore: 'Love or like a meme, or form an alliance, to lend your ticket.'
+    nowMore: 'Post memes and find allies. A love, a like or an alliance lends your ticket.'
   },
   pause: {
     name: 'Pause all',
@@ -144,7 +144,7 @@ const explanations: Readonly<Record<Finding, (votes: VoteCount) => string>> = {
     'Signing two blocks in one turn is equivocation. The two signatures proved it, so the node was penalised (slashing) and permanently excluded.',
   resumed: () => '',
   'needed-quorum': ({ all, needed, others }) =>
-    `The most popular student held ${ofVotes(all - others, all)}, and a quorum was ${needed}. Tickets decide whose block wins, but only a quorum makes it final.`
+    `The most popular student held ${ofVotes(all - others, all)}, and a quorum was ${needed}. Tickets choose the proposer, but only a quorum makes a block final.`
 }
 
 /** Why an experiment cannot show its point at the moment. */

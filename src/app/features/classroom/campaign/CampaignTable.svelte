@@ -92,7 +92,9 @@
     text-align: end;
     white-space: nowrap;
   }
+  /* The longest bar is not 100 %, so a track would mislead. */
   .figure :global(.bar) {
     height: 0.7em;
+    background: none;
   }
 </style>

@@ -23,7 +23,7 @@ describe('campaignRows', () => {
 
   it('lists a class that just fits, and hides only the students’ names', () => {
     const names = campaignRows(campaign, { ...board, namesHidden: true }, 3).map(({ name }) => name)
-    expect(names).toEqual(['', '', expect.stringMatching(/Lighthouse.* \(server\)/)])
+    expect(names).toEqual(['', '', 'The server'])
   })
 
   it('gives everyone a share of zero before the first block', () => {

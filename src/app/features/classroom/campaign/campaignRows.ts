@@ -2,7 +2,6 @@
 import type { Campaign } from '#bridge/classroom/campaign'
 import type { ClassBoard } from '#bridge/classroom/classroom'
 import { campaignText } from '#app/i18n/classroom/campaign'
-import { classText } from '#app/i18n/classroom/classroom'
 
 export interface CampaignRow {
   key: string
@@ -32,7 +31,7 @@ export function campaignRows(
   })
   const rows = shown.map(({ publicKey, name, face, tickets, blocks }): CampaignRow => {
     const studentName = namesHidden ? '' : name
-    const label = publicKey === server.publicKey ? classText.serverName(name) : studentName
+    const label = publicKey === server.publicKey ? campaignText.server : studentName
     return { key: publicKey, name: label, face, ...figures(tickets, blocks) }
   })
   if (isComplete) return rows

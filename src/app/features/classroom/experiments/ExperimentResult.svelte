@@ -48,7 +48,7 @@
     </section>
   {/if}
   {#if outcome}
-    <section class="happened">
+    <section class={['happened', { brief: outcome.campaign && outcome.verdict?.state !== 'conclusive' }]}>
       <h2>{c.happened}</h2>
       {#if outcome.campaign}
         {#await import('../campaign/CampaignResult.svelte') then { default: CampaignResult }}
@@ -86,7 +86,8 @@
     align-content: space-between;
     min-width: 0;
   }
-  .answers {
+  .answers,
+  .brief {
     align-content: start;
     row-gap: 1.2em;
   }

@@ -15,7 +15,7 @@ export const FINDING_TERMS: Readonly<Record<Finding, readonly TermId[]>> = {
   'waited-on-turn': ['proposer', 'timeout'],
   caught: ['equivocation', 'slashing'],
   resumed: [],
-  'needed-quorum': ['proposer', 'validator', 'quorum']
+  'needed-quorum': ['proposer', 'quorum']
 }
 
 /**

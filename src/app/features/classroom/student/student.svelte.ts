@@ -59,7 +59,10 @@ export class Student {
   readonly awaitsRestart = $derived(this.me !== null && this.board?.paused?.returned?.includes(this.me.name) === true)
   /** Whether the class panel says why the room has stopped, so that the banner need not. */
   readonly explainsRoom = $derived(
-    (this.experiment !== null && this.experiment.name !== 'campaign') || this.awaitsRestart || this.pause !== null || this.isRemoved
+    (this.experiment !== null && this.experiment.name !== 'campaign') ||
+      this.awaitsRestart ||
+      this.pause !== null ||
+      this.isRemoved
   )
   readonly isPenalised = $derived.by(
     () => this.me?.isExcluded === true || this.#session.node.status?.reasonCode === 'penalised'
