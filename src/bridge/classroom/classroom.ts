@@ -12,6 +12,7 @@ import type { OwnQuestion } from './classRequests'
 import type { Hex } from '../hex'
 import type { SimulationView } from './simulatedStudents'
 
+export type { Campaign, Candidate, Favourite } from './campaign'
 export type { ExperimentName } from '#core/classroom/readiness'
 export type {
   ClassCall,

@@ -1,6 +1,5 @@
 /** Records who holds the tickets and who wins the blocks during a campaign, as the host's own node sees them. */
-import type { Campaign, Candidate, Favourite } from '#bridge/classroom/campaign'
-import type { ClassStudent } from '#bridge/classroom/classroom'
+import type { Campaign, Candidate, ClassStudent, Favourite } from '#bridge/classroom/classroom'
 import type { Hex } from '#bridge/hex'
 import { isQuorum } from '#core/state/worldState'
 import type { TicketDraw, VerifiedBlock, Weights } from '../views/finalityView'
