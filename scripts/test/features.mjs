@@ -94,6 +94,7 @@ export const FEATURES = {
       'classNames',
       'classGuards',
       'classHall',
+      'classCampaign',
       'classOfTabs',
       'classDownload',
       'studentsReturn'
