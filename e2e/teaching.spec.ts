@@ -8,7 +8,7 @@ import { audit } from './support/axe'
 import { Classroom, FINAL_MS, press, tabTo, VOTES_MS } from './support/classroom'
 import { serverStatus, status } from './support/node'
 import { reporter } from './support/report'
-import { FAST_INTERVAL_MS, startServer } from './support/server'
+import { startServer } from './support/server'
 import type { RunningServer } from './support/server'
 import { waitFor } from './support/wait'
 
@@ -26,7 +26,7 @@ describe('a teacher', () => {
   let room: Classroom | undefined
 
   beforeAll(async () => {
-    server = first = await startServer({ intervalMs: FAST_INTERVAL_MS })
+    server = first = await startServer()
     room = await Classroom.open(server)
     for (const name of NAMES) await room.enter(name)
     await room.waitForStates('voting', NAMES.length)
