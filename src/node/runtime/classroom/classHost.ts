@@ -33,6 +33,7 @@ import type { HostNode } from '../../classroom/roomSnapshot'
 import { errorReply, malformed, parseJsonObject, reply } from './classMessages'
 import type { ClassStorage } from './classRecord'
 import { readStudentReport } from '../../classroom/studentReport'
+import { rulesChangeIntent } from './rulesChange'
 import { SimulatedClass } from './simulatedClass'
 import type { StudentPool } from './simulatedClass'
 import { StudentSessions, UNKNOWN_SESSION } from './studentSessions'
@@ -302,20 +303,7 @@ export class ClassHost {
         return { code: 'not-paused', message: 'The room is not paused, so it needs no restart.' }
       return this.#submit({ kind: 'reanchor' })
     }
-    if (command.kind === 'rules') {
-      const { family, mode, room } = node.status()
-      const { blockIntervalMs = room.blockIntervalMs } = command
-      const isSame = command.family === undefined || command.family === family
-      const parameters = isSame ? (room.families.find(({ name }) => name === family)?.parameters ?? {}) : {}
-      const intent: TransactionIntent = {
-        kind: 'configure',
-        family: command.family ?? family,
-        ...(isSame ? { mode } : {}),
-        blockIntervalMs,
-        parameters
-      }
-      return this.#submit(intent)
-    }
+    if (command.kind === 'rules') return this.#submit(rulesChangeIntent(node.status(), command))
     if (command.kind === 'save') return failureOf(this.#prepared.save(command))
     if (command.kind === 'prepare') return failureOf(this.#prepared.replace(command.questions, command.from))
     return failureOf(this.#simulated.execute(state, this.#board!, command) ?? state.execute(command, this.init.now()))
