@@ -11,6 +11,7 @@ import {
   RECOVERABLE_PARAMETERS,
   checkGenesis,
   createGenesis,
+  defaultRoomConfig,
   LEGACY_PARAMETERS,
   playgroundConfig,
   rulesVersionFor
@@ -18,7 +19,7 @@ import {
 import type { Founder, NetworkOptions } from '#core/chain/genesis'
 import type { ChainConfig, Genesis } from '#core/schema'
 import { TIERS } from '#core/state/stake'
-import { featuresOf, STATE_VERSION } from '#core/state/version'
+import { featuresOf, RULES_VERSION, STATE_VERSION } from '#core/state/version'
 import { CONFLICT_STRATEGIES } from '#node/base/conflictStrategies'
 import { foundersPlot } from '#node/production/foundersPlot'
 import { StartError } from '../cli/startError'
@@ -119,10 +120,15 @@ export function firstGenesis(
 /** @throws StartError if the family or mode is unknown, or its parameters are invalid */
 export function firstConfig({
   family,
-  blockIntervalMs
-}: Pick<ServerOptions, 'family' | 'blockIntervalMs'>): ChainConfig {
+  blockIntervalMs,
+  rules,
+  carriesOn
+}: Pick<ServerOptions, 'family' | 'blockIntervalMs' | 'rules' | 'carriesOn'>): ChainConfig {
   const intervalOverride = blockIntervalMs === null ? {} : { blockIntervalMs }
-  if (family === null) return { ...playgroundConfig(), ...intervalOverride }
+  if (family === null) {
+    const newestRules = rules ?? (carriesOn ? RULES_VERSION : STATE_VERSION)
+    return { ...defaultRoomConfig(newestRules), ...intervalOverride }
+  }
   const module = familyModule(family.name)
   const mode = family.mode === null ? 0 : (module?.modes.indexOf(family.mode) ?? -1)
   if (module === null || mode < 0) {

@@ -3,6 +3,7 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'
 import type { Status } from '#bridge/views/status'
 import { publicKeyOf } from '#core/crypto/ed25519'
+import { isBacked } from '#core/families/midnight/rules'
 import { RULES_VERSION, RULES_WITHOUT_BACKING, STATE_VERSION } from '#core/state/version'
 import { firstGenesis } from '../../node/firstGenesis'
 import { sameRulesOptions } from '../../node/newRoom'
@@ -32,6 +33,17 @@ it('creates a room with any supported rules, by default the newest that it needs
   expect(readOptions([], { QUORUMBLE_RULES: '7 ' })!.rules).toBe(7)
   expect(genesisOf(optionsOf('--rules', '3'))).toEqual(genesisOf(optionsOf('--no-carry-on')))
   expect(genesisOf(optionsOf('--rules', '3', '--no-carry-on')).schemaVersion).toBe(3)
+})
+
+it('gives a room backing unless the operator chooses a family or older rules', () => {
+  const hasBacking = (...args) => isBacked(genesisOf(optionsOf(...args)).config)
+  expect(genesisOf(optionsOf()).schemaVersion).toBe(10)
+  expect(hasBacking()).toBe(true)
+  expect(hasBacking('--block-interval', '1000', '--membership', 'stake')).toBe(true)
+  expect(hasBacking('--rules', '10')).toBe(true)
+  expect(hasBacking('--family', 'midnight')).toBe(false)
+  expect(hasBacking('--rules', '9')).toBe(false)
+  expect(hasBacking('--no-carry-on')).toBe(false)
 })
 
 it.each(['2', String(RULES_VERSION + 1), '0.5.0', '7.0', 'old'])('refuses --rules %s, and lists the releases', text =>

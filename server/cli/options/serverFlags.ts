@@ -75,6 +75,7 @@ export const SERVER_FLAGS = {
     env: 'QUORUMBLE_FAMILY',
     help:
       'chaos, midnight, spacetime or vision; an existing room switches to it. ' +
+      'The default, midnight:backed, lets memes and allies win blocks. ' +
       'Parameters may follow: --family vision,backups=3,jitterMaxMs=200'
   },
   membership: {
@@ -117,7 +118,7 @@ export const SERVER_FLAGS = {
     value: '<version>',
     env: 'QUORUMBLE_RULES',
     help:
-      `the rules version of a new room (default: ${RULES_VERSION} with backing, else ${RULES_WITHOUT_BACKING}), so that older nodes can join; no room is then upgraded. ` +
+      `the rules version of a new room (default: ${RULES_VERSION}, or ${RULES_WITHOUT_BACKING} for a family without backing), so that older nodes can join; no room is then upgraded. ` +
       `Releases support rules ${RULES_OF_RELEASES}`
   },
   'carry-on': {

@@ -9,11 +9,13 @@
    * own heading would only repeat its tab keeps that heading for screen readers alone.
    */
   const { router } = useApp()
+  /** How many tabs fit beside the section's name on a phone. */
+  const MAX_TABS_BESIDE_NAME = 5
   const section = $derived(sectionOf(router.route))
   const current = $derived(tabOf(router.route))
 </script>
 
-<div class="section">
+<div class="section" class:crowded={section !== null && section.tabs.length > MAX_TABS_BESIDE_NAME}>
   {#if section}
     {@const name = t.nav.sections[section.name]}
     <p>{name}</p>
@@ -47,6 +49,15 @@
     /* The tabs give up their padding before they wrap. A media query would not count the scroll bar. */
     .section :global(a) {
       padding-inline: clamp(2px, (100cqi - 17.5rem) / 12, var(--gap-2));
+    }
+    /* So many tabs need the whole row. The main navigation still shows the section's name. */
+    .crowded p {
+      display: none;
+    }
+    .crowded :global(nav) {
+      flex: 1;
+      justify-content: space-between;
+      gap: 0;
     }
     p {
       font-size: var(--step-1);

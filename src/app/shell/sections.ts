@@ -7,6 +7,7 @@ export const TAB_HREFS = {
   blocks: '#/chain',
   memes: '#/memes',
   allies: '#/alliances',
+  agent: '#/agent',
   apps: '#/apps',
   course: '#/learn',
   reference: '#/learn/concepts',
@@ -15,7 +16,6 @@ export const TAB_HREFS = {
   workbench: '#/lab/workbench',
   testnet: '#/testnet',
   account: '#/you',
-  agent: '#/agent',
   node: '#/node'
 }
 export type Tab = keyof typeof TAB_HREFS
@@ -34,7 +34,7 @@ export const SECTIONS: readonly Section[] = [
   {
     name: 'room',
     icon: 'M12 3a9 9 0 1 0 0 18 9 9 0 0 0 0-18Zm0 4v5l3.2 2',
-    tabs: ['live', 'blocks', 'memes', 'allies', 'apps']
+    tabs: ['live', 'blocks', 'memes', 'allies', 'agent', 'apps']
   },
   {
     name: 'learn',
@@ -54,7 +54,7 @@ export const SECTIONS: readonly Section[] = [
   {
     name: 'you',
     icon: 'M12 3.5a4 4 0 1 0 0 8 4 4 0 0 0 0-8ZM4.5 20.5c.6-4 3.6-6 7.5-6s6.9 2 7.5 6',
-    tabs: ['account', 'agent', 'node']
+    tabs: ['account', 'node']
   }
 ]
 

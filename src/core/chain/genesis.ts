@@ -8,7 +8,14 @@ import { isAcceptableKey } from '../crypto/ed25519'
 import { taggedHash } from '../crypto/hash'
 import { assert, fail, ok } from '../result'
 import type { Result } from '../result'
-import { checkConfig, checkConfigRules, FAMILIES, createFamilyResolver, needsBacking } from '../families/registry'
+import {
+  backedConfig,
+  checkConfig,
+  checkConfigRules,
+  FAMILIES,
+  createFamilyResolver,
+  needsBacking
+} from '../families/registry'
 import { DEFAULT_COMMITTEE_SIZE, MAX_LEAK_HEIGHTS, MAX_LOOKAHEAD_EPOCHS, MAX_VALIDATORS } from '../limits'
 import { Genesis, State, STRATEGY_MAJORITY, STRATEGY_SOCIAL } from '../schema'
 import type { ChainConfig, Plot } from '../schema'
@@ -86,6 +93,14 @@ export function playgroundConfig(config?: ChainConfig): ChainConfig {
   const first = FAMILIES.find(({ name }) => name === DEFAULT_FAMILY)
   assert(first !== undefined, 'the default family must be registered')
   return { ...(config ?? first.defaultConfig(0)), blockIntervalMs: PLAYGROUND_INTERVAL_MS }
+}
+
+/**
+ * Returns the configuration of a room that a person opens without choosing a family. It has backing,
+ * unless the room is to have older rules.
+ */
+export function defaultRoomConfig(rules = RULES_VERSION): ChainConfig {
+  return playgroundConfig(featuresOf(rules).backing ? backedConfig() : undefined)
 }
 
 /** Returns the rules version of a new room with this configuration. */

@@ -12,7 +12,7 @@ import { featuresOf, FIRST_VERSION } from '../state/version'
 import type { WorldState } from '../state/worldState'
 import type { Family, FamilyModule } from './family'
 import { chaos } from './chaos/rules'
-import { isBacked, midnight } from './midnight/rules'
+import { isBacked, MODE_BACKED, midnight } from './midnight/rules'
 import type { ProofSource } from './spacetime/proofSource'
 import { spacetime, spacetimeWith } from './spacetime/rules'
 import { vision } from './vision/rules'
@@ -87,6 +87,9 @@ export function checkConfig(config: ChainConfig): Failure | null {
 
 /** Whether the configuration needs rules with backing (R22). The rest of the core imports no family to ask. */
 export const needsBacking = isBacked
+
+/** Returns the default configuration of the mode that has backing. */
+export const backedConfig = (): ChainConfig => familyModule('midnight')!.defaultConfig(MODE_BACKED)
 
 /** @returns why a room with these rules cannot have the configuration, or null if it can */
 export const checkConfigRules = (config: ChainConfig, rules: number): string | null =>

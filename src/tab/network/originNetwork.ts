@@ -7,7 +7,7 @@ import type { Limitation } from '#bridge/views/diagnostics'
 import { toHex } from '#core/encoding/bytes'
 import { encode } from '#core/encoding/codec'
 import { publicKeyOf } from '#core/crypto/ed25519'
-import { createGenesis, decodeGenesis } from '#core/chain/genesis'
+import { createGenesis, decodeGenesis, defaultRoomConfig } from '#core/chain/genesis'
 import { Genesis } from '#core/schema'
 import { networkIdOf } from '#core/crypto/signing'
 import { CONFLICT_STRATEGIES } from '#node/base/conflictStrategies'
@@ -48,6 +48,7 @@ export async function openOriginNetwork(
         time: Date.now(),
         salt: crypto.getRandomValues(new Uint8Array(32)),
         founders,
+        config: defaultRoomConfig(),
         conflictStrategy: CONFLICT_STRATEGIES[options.conflicts ?? 'majority'],
         authority: publicKeyOf(founder.secretKey)
       })

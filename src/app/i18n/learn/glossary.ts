@@ -298,7 +298,7 @@ export const GLOSSARY = {
   ticket: {
     term: 'Ticket',
     definition:
-      'A proposer’s lottery number for one height under Quorumble’s default rules. It is a hash of the random beacon and the proposer’s public key, and the lowest ticket ranks first.'
+      'A proposer’s lottery number for one height under Quorumble’s default rules. It is a hash of the random beacon and the proposer’s public key, and the lowest ticket ranks first. In the default room, members lend further tickets to their allies and for memes.'
   }
 } as const satisfies Record<string, { term: string; definition: string }>
 

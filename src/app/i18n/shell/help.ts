@@ -9,12 +9,12 @@ export const helpText = {
   keys: 'Keyboard',
   rows: [
     ['?', 'this help'],
-    ['1 2 4 5', 'Room: Live, Blocks, Memes, Allies'],
+    ['1 2 4 5 8', 'Room: Live, Blocks, Memes, Allies, Agent'],
     ['6 7', 'Blocks: proofs, turns'],
     ['9', 'Learn'],
     ['E', 'Lab'],
     ['T', 'Testnet'],
-    ['Y 8 3', 'You: Account, Agent, Node'],
+    ['Y 3', 'You: Account, Node'],
     ['Space', 'pause or play the simulation'],
     ['J K', 'older or newer block, on Blocks or a block’s page'],
     ['Esc', 'close the open dialog or panel']
