@@ -192,22 +192,28 @@ async function visitsChaosRoom(page: Page): Promise<void> {
   await page.getByRole('region', { name: 'Latest block' }).waitFor()
 }
 
-it('takes a phone to a chaos testnet and back on a static host', () =>
+it('gives a static host’s room backing, and keeps its goals in that room', () =>
   visit(
-    'chaos testnet without a server',
+    'goals without a server',
     async ({ url, context, pages }) => {
       const page = await openPage(context, url)
       pages.push(page)
       await page.getByRole('button', { name: 'Take part' }).click()
-      await visitsChaosRoom(page)
+      expect(await waitForStatus(page, 'the node to start', () => true, VOTE_MS)).toMatchObject({ mode: 'backed' })
+      await card(page)
+        .getByRole('button', { name: /goals$/ })
+        .click()
+      const goals = page.getByRole('dialog', { name: 'Goals' })
+      await goals.getByText('Win a block with an ally’s ticket').waitFor()
+      expect(await goals.innerText()).not.toMatch(/chaos/i)
     },
     { ...PHONE, reducedMotion: 'reduce' }
   ))
 
-it('takes a visitor from the server’s room to a chaos testnet and back', async () => {
-  const server = await startServer()
+it('takes a phone from a room without backing to a chaos testnet and back', async () => {
+  const server = await startServer({ args: ['--family', 'midnight'] })
   onTestFinished(() => server.stop())
-  const context = await (await sharedBrowser()).newContext({ reducedMotion: 'reduce' })
+  const context = await (await sharedBrowser()).newContext({ ...PHONE, reducedMotion: 'reduce' })
   onTestFinished(() => context.close())
   const page = await joinTab(context, server.url)
   await withReport(

@@ -1,4 +1,5 @@
-/** Follows only the next step in a default room, until a block is won by the newcomer's own move. */
+/** Follows only the next step until a block is won by the newcomer's own move. */
+import type { Page } from 'playwright-core'
 import { expect, it, onTestFinished } from 'vitest'
 import { audit } from './support/axe'
 import { sharedBrowser } from './support/chromium'
@@ -10,16 +11,57 @@ import { scaleTimeout } from './support/wait'
 /** The timeout for one step. The longest is the wait for a turn that needs the ally. */
 const STEP_MS = 200_000
 
-it('leads a newcomer to a block that their ally won, and then compares their agents', async () => {
-  const server = await startServer()
+/** Opens a new room as a newcomer, who takes part and then plays. */
+async function playAsNewcomer(args: string[], play: (page: Page) => Promise<void>): Promise<void> {
+  const server = await startServer({ args })
   onTestFinished(() => server.stop())
   const context = await (await sharedBrowser()).newContext({ reducedMotion: 'reduce' })
   onTestFinished(() => context.close())
   const page = await openPage(context, server.url)
   page.setDefaultTimeout(scaleTimeout(STEP_MS))
-  const card = page.getByRole('region', { name: 'Next step' })
-  async function play(): Promise<void> {
-    await page.getByRole('button', { name: 'Take part' }).click()
+  await page.getByRole('button', { name: 'Take part' }).click()
+  await withReport(
+    'first win',
+    () => [page],
+    () => server.output(),
+    () => play(page)
+  )
+}
+
+const nextStep = (page: Page) => page.getByRole('region', { name: 'Next step' })
+
+/** Whether the block that a sentence names is final, and was proposed by the page's node. */
+const isOwnFinalBlock = (page: Page, sentence: string): Promise<boolean> =>
+  page.evaluate(
+    async height => {
+      const [block, mining] = [await window.quorumble!.block(height), await window.quorumble!.mining()]
+      return block.ok && block.value.status === 'final' && block.value.proposer === mining?.my_node_id
+    },
+    Number(/\d+/.exec(sentence)![0])
+  )
+
+it('leads a newcomer in the default room to a block that an ally’s ticket won', () =>
+  playAsNewcomer([], async page => {
+    const card = nextStep(page)
+    await card.getByRole('button', { name: 'Add bots and vote' }).click()
+    await card.getByRole('link', { name: 'Find an ally' }).click()
+    // A bot may make its own offer first.
+    await page
+      .getByRole('button', { name: /^(Propose to|Accept$)/ })
+      .first()
+      .click()
+    await page.locator('[data-alliance][data-status="active"]').first().waitFor()
+    await showScreen(page, '#/')
+    const sentence = await card.getByText(/^You won #\d+ with .+ ticket/).innerText()
+    expect(await isOwnFinalBlock(page, sentence)).toBe(true)
+    expect(await audit(page, 'a win with a lent ticket')).toEqual([])
+    await card.getByRole('button', { name: 'Next goal' }).click()
+    await card.getByRole('link', { name: 'Make a meme' }).waitFor()
+  }))
+
+it('leads a newcomer in a room without backing to a block that their ally won, and then compares their agents', () =>
+  playAsNewcomer(['--family', 'midnight'], async page => {
+    const card = nextStep(page)
     for (const name of ['Add bots and vote', 'Open a chaos testnet', /^Approach/])
       await card.getByRole('button', { name }).click()
     const dialog = page.getByRole('dialog')
@@ -28,14 +70,7 @@ it('leads a newcomer to a block that their ally won, and then compares their age
     await dialog.getByRole('button', { name: 'Close' }).click()
 
     const sentence = await card.getByText(/^You won block #\d+ because of your ally/).innerText()
-    const isOwn = await page.evaluate(
-      async height => {
-        const [block, mining] = [await window.quorumble!.block(height), await window.quorumble!.mining()]
-        return block.ok && block.value.status === 'final' && block.value.proposer === mining?.my_node_id
-      },
-      Number(/\d+/.exec(sentence)![0])
-    )
-    expect(isOwn).toBe(true)
+    expect(await isOwnFinalBlock(page, sentence)).toBe(true)
     expect(await audit(page, 'a decisive win')).toEqual([])
     await card.getByRole('link', { name: 'See the block' }).click()
     await page.locator('.story', { hasText: sentence }).waitFor()
@@ -54,11 +89,4 @@ it('leads a newcomer to a block that their ally won, and then compares their age
     await showScreen(page, '#/agent')
     await page.getByText(/Compared with your previous agent, it wins [\d.]+ more blocks/).waitFor()
     expect(await audit(page, 'two agents')).toEqual([])
-  }
-  await withReport(
-    'first win',
-    () => [page],
-    () => server.output(),
-    play
-  )
-})
+  }))
