@@ -81,7 +81,7 @@ it(
   'R22: a proposer wins far more than its fair share with memes that phones love, and so does one with allies',
   { timeout: scaledTimeout(300_000) },
   async () => {
-    const args = ['--data', scratchFolder(), '--family', 'midnight:backed', '--block-interval', '100']
+    const args = ['--data', scratchFolder(), '--block-interval', '100']
     const room = await serve(readOptions(args, {})!)
     const [wit, diplomat] = await Promise.all(['Wit', 'Diplomat', 'Idler'].map(name => join(room, name, 'full')))
     const phones = await Promise.all([1, 2, 3, 4].map(number => join(room, `Fan ${number}`, 'light')))
