@@ -28,7 +28,7 @@ async function playWithBots(page: Page): Promise<void> {
   await dialog.getByRole('button', { name: /^(Propose an alliance|Accept)$/ }).click()
   await dialog.getByText('You are allies.').waitFor()
   await dialog.getByRole('button', { name: 'Close' }).click()
-  await page.getByRole('img', { name: 'Alliance: you and GiggleBot' }).waitFor()
+  await page.getByRole('img', { name: /^GiggleBot lends you .*ticket: .*all(y|ies)/ }).waitFor()
 
   await page.getByRole('link', { name: 'Memes', exact: true }).click()
   await page.getByRole('button', { name: /^Finish line/ }).click()

@@ -167,7 +167,7 @@ describe('a newcomer', () => {
       await friend.getByRole('button', { name: 'Accept' }).click()
       await card.getByText('You are allies.').waitFor()
       await friend.getByRole('dialog').getByRole('button', { name: 'Close' }).click()
-      await friend.getByRole('img', { name: `Alliance: you and ${ownName}` }).waitFor()
+      await friend.getByRole('img', { name: new RegExp(`^${ownName} lends you .*ticket: .*all(y|ies)`) }).waitFor()
       await hideTab(friend)
     }))
 
