@@ -2,7 +2,8 @@
   import { t } from '../../i18n'
   import { storyText } from '../../i18n/room/roomStory'
   import { useApp } from '../../shell/appContext'
-  import { dialRadius, RING_CROWD_THRESHOLD, type RingGeometry } from './ringLayout'
+  import RingLayer from './RingLayer.svelte'
+  import { RING_CROWD_THRESHOLD, type RingGeometry } from './ringLayout'
   import { ringTies, type Tie } from './ringTies'
 
   /** Draws alliances, open offers and recent breaks as lines between the members on the ring. */
@@ -24,8 +25,6 @@
     view.social?.alliances.filter(({ status }) => status !== 'active' || view.social?.backing === undefined) ?? []
   )
   const ties = $derived(ringTies(alliances, view.events, height, geometry))
-  const size = $derived(geometry.size)
-  const rim = $derived(dialRadius(geometry.radius) + 2)
   const isCrowd = $derived(geometry.positions.size > RING_CROWD_THRESHOLD)
 
   function describe({ status, mine, members }: Tie): string {
@@ -35,39 +34,23 @@
 </script>
 
 {#if ties.length > 0}
-  <svg viewBox="{-size / 2} {-size / 2} {size} {size}" role="group" aria-label={storyText.ties.label}>
-    <clipPath id="outside-dial">
-      <path
-        clip-rule="evenodd"
-        d="M{-size} {-size}H{size}V{size}H{-size}ZM{-rim} 0A{rim} {rim} 0 0 0 {rim} 0A{rim} {rim} 0 0 0 {-rim} 0"
-      />
-    </clipPath>
-    {#each ties as tie (tie.id)}
-      <g class={[tie.status, tie.mine && 'mine']} role="img" aria-label={describe(tie)}>
-        <path class="line" d={tie.path} clip-path="url(#outside-dial)" />
-        {#if tie.mine || tie.status === 'broken' || !isCrowd}
-          <g transform="translate({tie.symbol.x} {tie.symbol.y}) scale({tie.mine ? 1 : 0.8})">
-            <circle r="10" /><path class="symbol" d={SYMBOLS[tie.status]} />
-          </g>
-        {/if}
-      </g>
-    {/each}
-  </svg>
+  <RingLayer {...geometry} label={storyText.ties.label}>
+    {#snippet children(outsideDial)}
+      {#each ties as tie (tie.id)}
+        <g class={[tie.status, tie.mine && 'mine']} role="img" aria-label={describe(tie)}>
+          <path class="line" d={tie.path} clip-path={outsideDial} />
+          {#if tie.mine || tie.status === 'broken' || !isCrowd}
+            <g transform="translate({tie.symbol.x} {tie.symbol.y}) scale({tie.mine ? 1 : 0.8})">
+              <circle r="10" /><path class="symbol" d={SYMBOLS[tie.status]} />
+            </g>
+          {/if}
+        </g>
+      {/each}
+    {/snippet}</RingLayer
+  >
 {/if}
 
 <style>
-  svg {
-    position: absolute;
-    inset: 0;
-    width: 100%;
-    height: 100%;
-    overflow: visible;
-    color: var(--edge);
-    fill: none;
-    stroke-linecap: round;
-    stroke-linejoin: round;
-    pointer-events: none;
-  }
   .mine {
     color: var(--good);
   }

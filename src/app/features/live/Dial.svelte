@@ -1,4 +1,5 @@
 <script lang="ts">
+  import RingLayer from './RingLayer.svelte'
   import { dialRadius, MIN_RADIUS_FOR_TICKS } from './ringLayout'
 
   /** The clock face and its hand, which shows the elapsed fraction of the block interval. */
@@ -28,7 +29,7 @@
   }
 </script>
 
-<svg viewBox="{-size / 2} {-size / 2} {size} {size}" aria-hidden="true">
+<RingLayer {size} {radius}>
   <circle class="rail" r={rail} />
   {#if radius >= MIN_RADIUS_FOR_TICKS}
     <path class="minutes" d={minutes} />
@@ -42,18 +43,12 @@
         : ''}
     />
   {/each}
-</svg>
+</RingLayer>
 
 <style>
-  svg {
-    position: absolute;
-    inset: 0;
-    width: 100%;
-    height: 100%;
-    pointer-events: none;
-    fill: none;
+  .rail,
+  .minutes {
     stroke: var(--line);
-    stroke-linecap: round;
   }
   .minutes {
     stroke-width: 1.25;

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { useApp } from '../../shell/appContext'
+  import RingLayer from './RingLayer.svelte'
   import { dialRadius, type RingGeometry } from './ringLayout'
 
   /**
@@ -12,7 +13,7 @@
   /** How far a line reaches from the clock's rim towards the member. */
   const REACH = 0.55
 
-  const { positions, radius, size } = $derived(geometry)
+  const { positions, radius } = $derived(geometry)
   const path = $derived(
     (session.node.chain?.signers ?? [])
       .flatMap(signer => positions.get(signer) ?? [])
@@ -25,17 +26,11 @@
   )
 </script>
 
-<svg viewBox="{-size / 2} {-size / 2} {size} {size}" aria-hidden="true"><path d={path} /></svg>
+<RingLayer {...geometry}><path d={path} /></RingLayer>
 
 <style>
-  svg {
-    position: absolute;
-    inset: 0;
-    width: 100%;
-    height: 100%;
-    overflow: visible;
+  path {
     stroke: var(--good);
     stroke-width: 2.5;
-    stroke-linecap: round;
   }
 </style>
