@@ -1,5 +1,6 @@
 <script lang="ts">
   import { EXAMPLES, type ExampleName } from '#agent/config/presets'
+  import { hasBacking } from '../../backing/hasBacking'
   import { agentText } from '#app/i18n/agent/agent'
   import { BACKING_API } from '#app/i18n/agent/scriptBacking'
   import { useApp } from '#app/shell/appContext'
@@ -26,8 +27,8 @@
   } = $props()
   const text = agentText.editor
   const { session } = useApp()
-  const hasBacking = $derived(session.view.status?.family === 'midnight' && session.view.status.mode === 'backed')
-  const api = $derived(hasBacking ? agentText.api.toSpliced(1, 0, ...BACKING_API) : agentText.api)
+  const isBacked = $derived(hasBacking(session.view.status))
+  const api = $derived(isBacked ? agentText.api.toSpliced(1, 0, ...BACKING_API) : agentText.api)
 </script>
 
 <div class="top">
