@@ -6,9 +6,40 @@ import { sharedBrowser } from './support/chromium'
 import { openPage, showScreen } from './support/page'
 import { withReport } from './support/report'
 import { startServer } from './support/server'
+import { waitFor } from './support/wait'
 
 const BLOCK_INTERVAL_MS = 700
+const LAYOUT_MS = 10_000
 const PHONE = { viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true }
+
+/** Runs in the page. Returns the parts of the Live screen that overlap, or that lie under the navigation bar. */
+function coveredParts(): string[] {
+  const all = (selector: string) => [...document.querySelectorAll(selector)]
+  const members = all('.ring li > :is(button, .name, .kind)')
+  const others = all('.live-screen > :is(header, .chain, .step), .chance, .beside > .button')
+  const barTop = document.querySelector('nav[aria-label="Screens"]')!.getBoundingClientRect().top
+  const nameOf = (part: Element) => part.ariaLabel ?? part.textContent.trim()
+  function overlap(one: Element, other: Element): boolean {
+    const [a, b] = [one.getBoundingClientRect(), other.getBoundingClientRect()]
+    return a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom
+  }
+  if (members.length === 0) return ['The ring is empty.']
+  return [...members, ...others].flatMap(part => [
+    ...others.filter(other => other !== part && overlap(part, other)).map(by => `${nameOf(by)} covers ${nameOf(part)}`),
+    ...(part.getBoundingClientRect().bottom > barTop ? [`The navigation bar covers ${nameOf(part)}`] : [])
+  ])
+}
+
+/** The ring follows a change of the layout one frame later, so this waits. */
+async function expectNothingCovered(phone: Page): Promise<void> {
+  await phone.evaluate(() => scrollTo({ top: 0, behavior: 'instant' }))
+  await waitFor(
+    'a Live screen on which nothing is covered',
+    () => phone.evaluate(coveredParts),
+    faults => faults.length === 0,
+    LAYOUT_MS
+  )
+}
 
 it('shows a meme’s author and its fan which blocks the lent ticket wins', async () => {
   const server = await startServer({ intervalMs: BLOCK_INTERVAL_MS, args: ['--family', 'midnight:backed'] })
@@ -20,6 +51,7 @@ it('shows a meme’s author and its fan which blocks the lent ticket wins', asyn
     const page = await openPage(context, server.url)
     pages.push(page)
     await page.getByRole('textbox').fill(name)
+    if (device === PHONE) await expectNothingCovered(page)
     await page.getByRole('button', { name: 'Take part' }).click()
     return page
   }
@@ -57,6 +89,7 @@ it('shows a meme’s author and its fan which blocks the lent ticket wins', asyn
     const block: unknown = await (await fetch(`${server.url}/api/blocks/${/\d+/.exec(won)![0]}`)).json()
     expect(block).toMatchObject({ status: 'final', proposerName: 'Ada', lenderName: 'Ben' })
     expect([...(await auditView(ada, 'Live')), ...(await auditView(ben, 'Live on a phone'))]).toEqual([])
+    await expectNothingCovered(ben)
 
     await showScreen(ada, '#/agent')
     await ada.getByTestId('own-chance').waitFor()

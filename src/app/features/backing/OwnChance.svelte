@@ -63,7 +63,7 @@
   @media (max-width: 959px) {
     .compact {
       grid-template-columns: minmax(0, 1fr);
-      margin-bottom: var(--gap-1);
+      margin-bottom: 0;
       font-size: 0.75rem;
       line-height: 1.1;
     }

@@ -109,3 +109,13 @@ it('points an arrow at the proposer, and draws none for a member that is not on 
     { mine: true, head: { x: -75, angle: 180 } }
   ])
 })
+
+it('ends an arrow from below under the proposer’s name', () => {
+  const positions = new Map([
+    ['ada', { x: 0, y: -1 }],
+    ['ben', { x: 0, y: 1 }]
+  ])
+  const [line] = loanLines([{ lender: 'ben', proposer: 'ada' }], 'ada', { positions, radius: 100, size: 300 })
+  expect(line!.head.angle).toBe(-90)
+  expect(Math.abs(line!.head.y - (-100 + 54))).toBeLessThanOrEqual(1)
+})

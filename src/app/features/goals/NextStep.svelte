@@ -104,5 +104,9 @@
     strong {
       font-size: var(--step-0);
     }
+    .muted {
+      font-size: var(--step-small);
+      line-height: 1.25;
+    }
   }
 </style>

@@ -223,4 +223,25 @@
     align-content: center;
     min-height: 5.25rem;
   }
+  /* A short phone needs the height for the ring, so a block's meme shrinks to cover its proposer's avatar. */
+  @media (max-width: 719px) and (max-height: 799px) {
+    .block {
+      gap: 0;
+      padding-block: 3px;
+    }
+    .picture {
+      position: absolute;
+      width: 20px;
+      height: 20px;
+      margin-inline-start: 3px;
+      background: none;
+    }
+    .picture > :global(svg) {
+      display: none;
+    }
+    .empty {
+      min-height: 3.25rem;
+      max-width: 14rem;
+    }
+  }
 </style>

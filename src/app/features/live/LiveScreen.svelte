@@ -71,7 +71,7 @@
   })
 </script>
 
-<div class="live-screen">
+<div class={['live-screen', { backed: Backed }]}>
   <header>
     {#if session.live}<Headline describe={Backed?.backedHeadline} />
     {:else}
@@ -82,7 +82,7 @@
   <div class="chain"><BlockStrip {view} outlineMine={session.live} /></div>
   <div class="beside">
     {#if session.live}
-      {#if Backed}<Backed.OwnChance isCompact />{/if}
+      {#if Backed}<div class="chance"><Backed.OwnChance isCompact /></div>{/if}
       <button class="button" type="button" aria-haspopup="dialog" onclick={() => (overlay.open = 'invite')}>
         {t.now.invite}
       </button>
@@ -141,15 +141,14 @@
 <style>
   /* On a phone, the newest block is above the clock, and a line runs down from it behind the dial. */
   .live-screen {
-    --ring: clamp(15rem, 100dvh - 31.5rem, 25rem);
     display: grid;
     grid-template:
       'head head' auto
       'chain beside' auto
-      'clock clock' var(--ring)
+      'clock clock' minmax(12.5rem, 1fr)
       'step step' auto
       'side side' auto / calc(50% + 4.25rem) minmax(0, 1fr);
-    gap: var(--gap-2);
+    gap: var(--gap-1) var(--gap-2);
   }
   /* Two lines are reserved, so that the layout does not shift when the headline changes. */
   header {
@@ -181,13 +180,6 @@
     background: linear-gradient(90deg, var(--ground), transparent);
     pointer-events: none;
   }
-  /* The path of the next block, from the clock to the end of the chain. */
-  .chain:has(:global(a))::after {
-    content: '';
-    position: absolute;
-    inset: calc(100% - 6px) calc(4.25rem - 1.5px) calc(var(--ring) / -2) auto;
-    border-inline-end: 3px solid var(--edge);
-  }
   .beside {
     grid-area: beside;
     contain: size;
@@ -201,10 +193,17 @@
     position: relative;
     pointer-events: none;
   }
+  /* The path of the next block, from the clock to the end of the chain. */
+  .chain:has(:global(a)) ~ .clock::before {
+    content: '';
+    position: absolute;
+    inset: -10px auto 50% calc(50% - 1.5px);
+    border-inline-end: 3px solid var(--edge);
+  }
   .frame {
     container-type: size;
     position: absolute;
-    inset: -0.75rem 0 0.5rem;
+    inset: -1.25rem 0 0.5rem;
   }
   /* A phone has room for the waiting members only in the corners below the ring. */
   .crowd {
@@ -240,17 +239,54 @@
     display: grid;
     grid-template-columns: minmax(0, 1fr);
   }
-  /* Keep the next step above the navigation bar, unless a banner or a small window leaves no room. */
-  @media (min-width: 360px) and (max-width: 719px) and (min-height: 600px) {
-    .step {
-      position: sticky;
-      bottom: calc(var(--bottom-bar) + 0.275rem);
-      z-index: 2;
+  @media (max-width: 959px) {
+    /*
+     * This strut spans the rows from the headline to the next step, and is as high as the space between the
+     * page's header and the navigation bar. The ring gets the height that the other rows leave.
+     */
+    .live-screen::before {
+      content: '';
+      grid-area: head / 1 / step / 1;
+      height: min(100dvh - 8.5rem - var(--bottom-bar), 44rem);
+      pointer-events: none;
     }
-    /* A live region for screen readers also precedes the screen, but takes no room. */
-    :global(:not(.visually-hidden)) ~ .live-screen .step {
-      position: static;
-      z-index: auto;
+    .side {
+      margin-top: var(--gap-1);
+    }
+  }
+  /* The chance takes the place of the older blocks, so that the newest is between it and the button. */
+  @media (min-width: 320px) and (max-width: 959px) {
+    .backed .beside {
+      display: contents;
+    }
+    .backed .beside > .button {
+      grid-area: beside;
+      place-self: center end;
+    }
+    .chance {
+      grid-area: chain;
+      align-self: center;
+      width: min(100% - 8.75rem, 9rem);
+    }
+    .backed .chain {
+      margin-inline-start: min(100% - 8.5rem, 9rem);
+    }
+    .backed .chain::before {
+      content: none;
+    }
+    /* On a small ring, remarks that are not addressed to the user would cover the loans. */
+    .backed .clock :global(.bubble:not(.personal)) {
+      display: none;
+    }
+  }
+  /* The simulation's headline is higher than a short phone's blocks, and extends into the corner beside the ring. */
+  @media (max-width: 719px) and (max-height: 799px) {
+    .beside:has(:global(section)) {
+      align-content: start;
+      padding-top: 6px;
+    }
+    .beside :global(section:has(strong)) {
+      grid-template-rows: auto auto;
     }
   }
   /* A phone shows the other ways in only after scrolling, so the course gets a line here. */
@@ -307,7 +343,12 @@
     .chain {
       margin-inline-end: -1.25rem;
     }
+    .chain:has(:global(a)) ~ .clock::before {
+      content: none;
+    }
     .chain:has(:global(a))::after {
+      content: '';
+      position: absolute;
       inset: calc(50% - 1.5px) -10rem auto calc(100% - 6px);
       border-top: 3px solid var(--edge);
     }

@@ -67,7 +67,7 @@
    */
   const CELEBRATION_FRACTION = 0.45
   /** The largest ratio of width to height at which the layout still looks like a ring. */
-  const MAX_STRETCH = 1.3
+  const MAX_STRETCH = 1.8
   /**
    * The shortest block interval at which proposals and votes are animated. With a shorter interval,
    * the animations would run half of the time, so only the chain's slide is animated.
@@ -541,6 +541,16 @@
     .when,
     .votes {
       display: none;
+    }
+    .centre .signed {
+      max-width: 6.5em;
+      background: none;
+      font-size: 0.75rem;
+      line-height: 1.1;
+      text-align: center;
+    }
+    .centre .time {
+      background: none;
     }
   }
 </style>
