@@ -86,6 +86,7 @@ export const backingText = {
         : `These reactions would take your chance of the next block from ${chanceText(now)} to ${chanceText(expected)}.`,
     newFan: ({ withNewFan }: MemeChanceForecast) =>
       `A love from a member who lends no ticket yet would make it ${chanceText(withNewFan)}.`,
+    memeInBrief: 'Members who love or like your meme lend you their tickets.',
     memeRule: `A member who loves or likes your meme lends you a ticket for up to ${ENDORSEMENT_BLOCKS} blocks. It counts while you are a proposer.`
   },
 

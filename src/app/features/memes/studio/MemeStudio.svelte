@@ -2,6 +2,7 @@
   import type { ApiResult } from '#bridge/apiResult'
   import type { Hex } from '#bridge/hex'
   import type { MemeInspection, MemeView } from '#bridge/social/memes'
+  import { backingText } from '#app/i18n/social/backing'
   import { audienceText } from '#app/i18n/social/memeAudience'
   import { memeText } from '#app/i18n/social/memes'
   import { useApp } from '#app/shell/appContext'
@@ -15,6 +16,7 @@
   import { loadFontFor, textOf } from '../font'
   import { paintMeme } from '../memePainter'
   import { StudioState } from './studioState.svelte'
+  import { hasBacking } from '../../backing/hasBacking'
   import { hasOpinions } from '../../live/turnSummary'
   import { waitForOwnBlock } from '../../room/committeeTurn'
   import TransactionFate from '../../transactions/TransactionFate.svelte'
@@ -221,7 +223,10 @@
           {#if !hasFailed}<MemeAnswers meme={sentView} />{/if}
         </div>{/key}
     {:else}
-      <p class="for-good muted small">{memeText.publish.forGood}</p>
+      <p class="for-good muted small">
+        {#if session.full && hasBacking(session.node.status)}<strong>{backingText.forecast.memeInBrief}</strong>{/if}
+        {memeText.publish.forGood}
+      </p>
       {#if inspection?.ok && inspection.value.forecast}
         <button class="button to-forecast" type="button" onclick={showForecast}>{audienceText.toForecast}</button>
       {/if}
