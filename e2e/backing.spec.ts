@@ -42,7 +42,7 @@ async function expectNothingCovered(phone: Page): Promise<void> {
 }
 
 it('shows a meme’s author and its fan which blocks the lent ticket wins', async () => {
-  const server = await startServer({ intervalMs: BLOCK_INTERVAL_MS, args: ['--family', 'midnight:backed'] })
+  const server = await startServer({ intervalMs: BLOCK_INTERVAL_MS })
   onTestFinished(() => server.stop())
   const pages: Page[] = []
   async function takePart(name: string, device: object): Promise<Page> {

@@ -11,7 +11,7 @@ import { waitForResult } from './support/teacher'
 const AUTHOR = '<b>Ada</b>'
 
 it('shows that the most popular student wins tickets, but still needs a quorum', async () => {
-  const server = await startServer({ intervalMs: 1000, args: ['--family', 'midnight:backed'] })
+  const server = await startServer({ intervalMs: 1000 })
   onTestFinished(() => server.stop())
   const room = await Classroom.open(server)
   onTestFinished(() => room.close())
