@@ -124,7 +124,7 @@ export const MAX_HELD_CALLS = 64
  * that the agent chose its key before the beacon value was known.
  */
 export const SETTLING_BLOCKS = 3
-/** Maximum agents in the registry: this gives its Merkle tree 20 levels. From rules 7 on, the attendance list holds fewer. */
+/** Maximum agents in the registry: this gives its Merkle tree 20 levels. Under rules 7 to 9, the attendance list holds fewer. */
 export const MAX_AGENTS = 1 << 20
 /**
  * Maximum agents in a genesis: this matches the largest validator set and keeps a genesis below its
