@@ -34,6 +34,20 @@ it('runs every scenario in every mode of every family, and Byzantine lenders wit
   }
 })
 
+it('runs Byzantine lenders in rooms that have more members than seats, and social load', () => {
+  const halls = batches.filter(({ scenario }) => scenario === 'lenders in a hall')
+  expect(halls).not.toEqual([])
+  for (const batch of halls) {
+    const campaign = planCampaign(readOptions(parseArgs({ args: simulatorArgs(batch), options: FLAGS }).values))
+    for (const { scenario } of campaign.jobs.map(job => campaign.createRun(job))) {
+      expect(scenario).toMatchObject({ byzantine: 1, liars: ['lender'] })
+      expect(scenario.committeeSize).toBeGreaterThan(0)
+      expect(scenario.committeeSize).toBeLessThan(scenario.nodes)
+      expect(scenario.socialPerMinute).toBeGreaterThan(0)
+    }
+  }
+})
+
 it('covers every Byzantine behaviour, rooms of 4 to 16 nodes and halls of up to 300, with fewer than a third Byzantine', () => {
   expect(new Set([...valuesOf('adversaries'), ...valuesOf('attack')])).toEqual(new Set(ALL_ADVERSARY_KINDS))
   expect(valuesOf('nodes')).toEqual(
