@@ -239,7 +239,7 @@ describe('a newcomer', () => {
       await page.close()
       pages.push((page = await openPage(context, server.url)))
       await nodeButton(page, ownName).waitFor()
-      await page.getByRole('button', { name: /of 11 goals$/ }).click()
+      await page.getByRole('button', { name: /of 9 goals$/ }).click()
       for (const goal of ['join', 'block', 'ally', 'meme']) await page.locator(`.done[data-goal="${goal}"]`).waitFor()
     }))
 })
