@@ -32,7 +32,8 @@ async function joinAs(name: string, query: string): Promise<Page> {
 }
 
 beforeAll(async () => {
-  server = await startServer({ intervalMs: 1000 })
+  // A meme earns fame only without backing. backing.spec.ts tests what it earns with it.
+  server = await startServer({ intervalMs: 1000, args: ['--family', 'midnight'] })
   for (const name of ['Anna', 'Anna']) await joinAs(name, '?role=light')
   maya = await joinAs('Maya', '')
 })
