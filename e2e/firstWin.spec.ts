@@ -57,6 +57,10 @@ it('leads a newcomer in the default room to a block that an ally’s ticket won'
     expect(await audit(page, 'a win with a lent ticket')).toEqual([])
     await card.getByRole('button', { name: 'Next goal' }).click()
     await card.getByRole('link', { name: 'Make a meme' }).waitFor()
+
+    await showScreen(page, '#/agent')
+    await page.getByRole('button', { name: 'Try my agent' }).click()
+    await page.getByText(/^quorumble try .*--backing/).waitFor()
   }))
 
 it('leads a newcomer in a room without backing to a block that their ally won, and then compares their agents', () =>

@@ -38,14 +38,18 @@ export interface ContestPlatform extends Pick<SimPlatform, 'fastVerify'> {
 
 const QUIET_NETWORK = { latencyMs: [10, 50], socialPerMinute: 0, transfersPerMinute: 0 } as const
 
-/** The bots and one entrant in the chaos family. */
-export function scenarioOf(seed: number, blocks: number): Scenario {
+/** In this family, `taste` would make the simulator delay votes, which real nodes do not. */
+const BACKED_RULES = { family: 'midnight', mode: MODE_BACKED, slotMs: DEFAULT_SLOT_MS, taste: false } as const
+
+/** The bots and one entrant, in the chaos family or with backing. */
+export function scenarioOf(seed: number, blocks: number, hasBacking = false): Scenario {
   return createScenario('fault-free', {
     seed,
     nodes: CAST.length + 1,
     family: 'chaos',
     ...CHAOS_ROOM,
     taste: true,
+    ...(hasBacking && BACKED_RULES),
     ...QUIET_NETWORK,
     virtualMs: blocks * MAX_MS_PER_BLOCK,
     personalityOf: (index, publicKey) => CAST[index]?.personality ?? defaultPersonality(publicKey),
@@ -55,9 +59,6 @@ export function scenarioOf(seed: number, blocks: number): Scenario {
   })
 }
 
-/** In this family, `taste` would make the simulator delay votes, which real nodes do not. */
-const BACKED_RULES = { family: 'midnight', mode: MODE_BACKED, slotMs: DEFAULT_SLOT_MS, taste: false } as const
-
 /** @param blocks the number of final blocks after which the entrant is scored */
 export async function playContestRoom(
   program: AgentProgram,
@@ -66,8 +67,7 @@ export async function playContestRoom(
   platform: ContestPlatform,
   hasBacking = false
 ): Promise<RoomResult> {
-  const scenario = { ...scenarioOf(seed, blocks), ...(hasBacking && BACKED_RULES) }
-  const result = await playChecked([program], scenario, blocks, platform)
+  const result = await playChecked([program], scenarioOf(seed, blocks, hasBacking), blocks, platform)
   return result.ok ? { ok: true, score: result.scores[0]! } : { ok: false, problem: result.problems[0]! }
 }
 

@@ -40,7 +40,7 @@ export const contestText = {
   earlier: 'Your other agent',
   stopped: (played: number, all: number) => `Stopped after ${played} of ${all} rooms.`,
   finished: 'The ranking is ready.',
-  failed: (reason: string) => `The simulator failed (${reason}). Check your connection and try again.`,
+  failed: (reason: string) => `The simulator failed (${reason}). Try again, and reload the page if it fails again.`,
   outdated: 'You have changed your draft since these results.',
   nameOf,
   notRanked: 'is not ranked.',

@@ -20,6 +20,7 @@
   import CopyButton from '#app/ui/CopyButton.svelte'
   import { pickedFiles } from '#app/ui/pickedFiles'
   import { saveFile } from '#app/ui/saveFile'
+  import { hasBacking } from '../../backing/hasBacking'
   import { agentResults } from '../agentResults.svelte'
   import ContestChart from './ContestChart.svelte'
   import ContestVerdict from './ContestVerdict.svelte'
@@ -44,7 +45,7 @@
   let seeds = $state(run.settings.seeds)
   let refusal = $state('')
 
-  const hasBacking = $derived(session.view.status?.family === 'midnight' && session.view.status.mode === 'backed')
+  const isBacked = $derived(hasBacking(session.view.status))
   const isRunning = $derived(run.status === 'running')
   const standings = $derived(rankEntrants(run.results))
   const entrants = $derived(run.results.map(({ entrant }) => entrant))
@@ -65,7 +66,7 @@
 
   async function start(all: readonly Entrant[]) {
     refusal = ''
-    await run.start(session.backend.openSim(), all, { ...DEFAULT_CONTEST, seeds, ...(hasBacking && { backing: true }) })
+    await run.start(session.backend.openSim(), all, { ...DEFAULT_CONTEST, seeds, ...(isBacked && { backing: true }) })
     if (run.status === 'done') announcer.announceNow(text.finished)
   }
 
@@ -101,7 +102,7 @@
 
 <section class="card stack wide" aria-label={text.heading}>
   <h2>{text.heading}</h2>
-  <p class="muted small">{(hasBacking ? text.leadWithBacking : text.lead)(DEFAULT_CONTEST.blocks)}</p>
+  <p class="muted small">{(isBacked ? text.leadWithBacking : text.lead)(DEFAULT_CONTEST.blocks)}</p>
   <div class="flow">
     <button
       class="button start"
