@@ -7,6 +7,7 @@ import type { MemeFacts, ReactionReason } from '#agent/memeReaction'
 import type { MemeTaste, ReactionName } from '#bridge/social/memes'
 import { equalBytes, fromUtf8 } from '#core/encoding/bytes'
 import { decode } from '#core/encoding/codec'
+import { isBacked } from '#core/families/midnight/rules'
 import { ReactPayload } from '#core/schema'
 import type { AgentRecord, MemeRecord, Transaction } from '#core/schema'
 import type { PersonalityType } from '#core/social/personalities'
@@ -170,7 +171,23 @@ export function remarkOf(reactor: AgentRecord, meme: ScoredMeme, reaction: React
   return wordings[(meme.size + reactor.publicKey[0]!) % wordings.length]!
 }
 
-/** Like `remarkOf`, for a transaction. `state` may be any state that contains the meme. */
+/**
+ * Like `remarkOf`, for a published meme. With backing, a bot also holds back its praise of another bot to
+ * keep its ticket for people, so a cool reaction there does not show distrust.
+ */
+export function publishedRemark(
+  state: WorldState,
+  reactor: AgentRecord,
+  meme: MemeRecord,
+  reaction: ReactionName
+): string | null {
+  const remark = remarkOf(reactor, meme, reaction)
+  const author = state.agent(meme.creator)
+  const mayKeepTicket = isBacked(state.config) && author !== null && isBot(author) && reaction !== 'dislike'
+  return mayKeepTicket && remark !== null && COMMON_REMARKS.grudge.includes(remark) ? null : remark
+}
+
+/** Like `publishedRemark`, for a transaction. `state` may be any state that contains the meme. */
 export function reactionRemark(state: WorldState, { kind, sender, payload }: Transaction): string | null {
   const decoded = kind === TX_REACT ? decode(ReactPayload, payload) : null
   if (!decoded?.ok) return null
@@ -179,5 +196,5 @@ export function reactionRemark(state: WorldState, { kind, sender, payload }: Tra
   const reaction = nameOfReaction(decoded.value.reaction)
   return reactor === null || position === null || reaction === null
     ? null
-    : remarkOf(reactor, memeAt(state, position), reaction)
+    : publishedRemark(state, reactor, memeAt(state, position), reaction)
 }

@@ -14,7 +14,7 @@ import { isAutomatic } from '#agent/social/memeGeneratorMark'
 import { reactionTo } from '#agent/memeReaction'
 import type { NodeCore } from '../full/nodeCore'
 import { nameOf } from '../queries/agentName'
-import { memeFactsOf, nameOfReaction, remarkOf } from './memeReactions'
+import { memeFactsOf, nameOfReaction, publishedRemark } from './memeReactions'
 import { personalityOfRecord } from '../queries/personality'
 
 /** The number of memes on one gallery page. */
@@ -109,7 +109,7 @@ export function memeView(core: NodeCore, record: MemeRecord, published: Publishe
     if (agent === me) mine = reaction
     const reactor = state.agentAt(agent)
     const { publicKey } = reactor
-    const remark = remarkOf(reactor, record, reaction)
+    const remark = publishedRemark(state, reactor, record, reaction)
     reactedBy.push({ publicKey: cachedHex(publicKey), name: nameOf(core, publicKey), reaction, height, remark })
   }
   const own = equalBytes(record.creator, core.publicKey)

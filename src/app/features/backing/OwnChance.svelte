@@ -10,19 +10,26 @@
   let { isCompact = false }: { isCompact?: boolean } = $props()
   const { session } = useApp()
   const text = backingText.chance
+  const RECENT_ATTEMPTS = 4
 
   const view = $derived(session.node)
   const hasFinalBlock = $derived((view.status?.finalHeight ?? 0) > 0)
   $effect(() => (session.full && hasFinalBlock ? session.tab.social.subscribe() : undefined))
   const backing = $derived(session.full ? view.social?.backing : undefined)
   const own = $derived(backing?.proposers.find(({ publicKey }) => publicKey === view.status?.publicKey))
+  /** The agent can pause between its blocks or decline a turn, and then a drawn ticket wins nothing. */
+  const isSkipping = $derived(
+    view.agent?.attempts
+      .slice(0, RECENT_ATTEMPTS)
+      .some(({ outcome, reason }) => outcome === 'passed' && (reason === 'interval' || reason === 'script'))
+  )
   const wins = $derived(winsOfOwnTicket(view).flatMap(({ heights }) => heights).length)
 </script>
 
 {#if backing && own}
   <p class={{ compact: isCompact }} data-testid="own-chance">
     <strong>{chanceText(own.chance)}</strong>
-    <span class="label">{text.label}</span>
+    <span class="label">{isSkipping ? text.whileSkipping : text.label}</span>
     <span class="detail muted">{text.lenders(own.lenders)} {text.equalShare(backing.proposers.length)}</span>
   </p>
 {:else if backing || !session.full}

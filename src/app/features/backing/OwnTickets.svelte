@@ -2,6 +2,7 @@
   import type { Hex } from '#bridge/hex'
   import { backingText } from '../../i18n/social/backing'
   import { useApp } from '../../shell/appContext'
+  import { blockHref } from '../../shell/routes'
   import Avatar from '../../ui/avatars/Avatar.svelte'
   import { winsOfOwnTicket } from './lentBlocks'
 
@@ -37,7 +38,7 @@
     {#each wins as { proposer, name, heights } (proposer)}
       <li>
         <Avatar publicKey={proposer} size="18px" />
-        <p>{text.wonFor(name, heights.slice(-MAX_HEIGHTS))}</p>
+        <p><a href={blockHref(heights.at(-1)!)}>{text.wonFor(name, heights.slice(-MAX_HEIGHTS))}</a></p>
       </li>
     {/each}
   </ul>

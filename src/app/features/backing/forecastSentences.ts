@@ -53,6 +53,7 @@ export function reactionForecasts(backing: BackingView | undefined, author: Agen
   const isAlike = love.own === like.own && love.other === like.other
   return [
     ...(isAlike ? [sentence('loveOrLike', love)] : [sentence('love', love), sentence('like', like)]),
+    ...(like.other !== null && like.other < proposer.chance ? [text.replaces] : []),
     ...(dislike.other === proposer.chance ? [] : [sentence('dislike', dislike)])
   ]
 }

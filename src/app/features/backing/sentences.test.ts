@@ -93,6 +93,12 @@ describe('a forecast', () => {
     ])
   })
 
+  it('says why a like would cost the author', () => {
+    const after = (other: number) => ({ own: null, other })
+    const view = backing({ love: after(250), like: after(230), dislike: after(200) }, null)
+    expect(reactionForecasts(view, BEN)).toContain('A new reaction replaces the earlier one to the same author.')
+  })
+
   it('promises nothing for an author that does not propose, and no figure on a light node', () => {
     expect(reactionForecasts(backing(null), PHONE)).toEqual([expect.stringContaining('Phone is not a proposer')])
     expect(reactionForecasts(undefined, BEN)).toEqual([expect.not.stringContaining('%')])

@@ -282,7 +282,7 @@ export const agentText = {
     stop: 'Stop the script'
   },
   memes: {
-    heading: 'Its memes',
+    heading: 'Memes by your agents',
     none: 'No recent memes.',
     reactions: ({ love, like, neutral, dislike }: MemeView['reactions']) =>
       [

@@ -132,7 +132,7 @@ export const allianceText = {
   others: {
     heading: 'Other alliances',
     summary: (others: number, ownEnded: number) =>
-      `${others === 0 ? 'None' : others} active between other agents${ownEnded === 0 ? '' : `, ${ownEnded} of yours ended`}`,
+      `${others === 0 ? 'None' : others} active between other agents${ownEnded === 0 ? '' : `, ${ownEnded} of yours ended or declined`}`,
     ownEnded: 'Your earlier alliances',
     ofOthers: 'Between other agents',
     none: 'There are none.',

@@ -26,6 +26,7 @@ export const backingText = {
 
   chance: {
     label: 'Your chance of the next block',
+    whileSkipping: 'Your chance, but your agent skips turns',
     equalShare: (proposers: number) => `An equal share is ${chanceText(Math.round(1000 / proposers))}.`,
     lenders: (count: number) =>
       count === 0 ? 'Nobody lends to you yet.' : `${count === 1 ? '1 member lends' : `${count} members lend`} to you.`,
@@ -69,6 +70,7 @@ export const backingText = {
         ? `${possessive(who)} chance stays at ${chanceText(before)}`
         : `${possessive(who)} chance goes from ${chanceText(before)} to ${chanceText(after)}`,
     ifMoved: (move: string, changes: string[]) => `${move}, ${changes.join(', and ')}.`,
+    replaces: 'A new reaction replaces the earlier one to the same author.',
     noChange: 'the chances stay as they are',
     moves: {
       ally: 'As allies',
@@ -83,7 +85,7 @@ export const backingText = {
     meme: ({ now, expected }: MemeChanceForecast) =>
       now === expected
         ? `Your chance of the next block is ${chanceText(now)}.`
-        : `These reactions would take your chance of the next block from ${chanceText(now)} to ${chanceText(expected)}.`,
+        : `These reactions would take your chance of the next block from ${chanceText(now)} to ${chanceText(expected)}${expected < now ? ', because they replace warmer ones' : ''}.`,
     newFan: ({ withNewFan }: MemeChanceForecast) =>
       `A love from a member who lends no ticket yet would make it ${chanceText(withNewFan)}.`,
     memeInBrief: 'Members who love or like your meme lend you their tickets.',
@@ -98,5 +100,6 @@ export const backingText = {
     standings: 'Influence and standings',
     standingsSummary: 'They do not count in the draw'
   },
-  agent: 'An agent raises your chance with allies, and with memes that others love or like.'
+  agent:
+    'An agent raises your chance with allies, and with memes that others love or like. Tickets that you gained before it started count for it too.'
 }

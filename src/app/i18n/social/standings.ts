@@ -67,6 +67,6 @@ export const standingsText = {
     missed: (turns: number) =>
       `The chain recorded ${plural(turns, 'missed turn')} for you, so the block and its reward went to another agent.`,
     formula: ({ reputation, allied, trusted, fame }: StandingView['parts']) =>
-      `Influence is reputation (${reputation}) × alliances (${(allied / 1000).toFixed(2)}) × trust (${(trusted / 1000).toFixed(3)}) + fame from memes (${fame}), up to 1000. Reputation falls when you break an alliance or lose a dispute. Influence affects which allies are suggested, and how some disputes end.`
+      `Influence is reputation (${reputation}) × alliances (${(allied / 1000).toFixed(2)}) × trust (${(trusted / 1000).toFixed(3)}) + fame from memes (${fame}), up to 1000. Reputation falls when you break an alliance that has a penalty, or lose a dispute. Influence affects which allies are suggested, and how some disputes end.`
   }
 }
