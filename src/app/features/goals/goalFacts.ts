@@ -5,6 +5,9 @@ import { companyOf } from '../live/practiceNodes.svelte'
 import type { GoalFacts } from './goals'
 import { reachedGoals } from './reachedGoals.svelte'
 
+/** An older win is no longer news, and the next goal takes its place. */
+const RECENT_WIN_BLOCKS = 90
+
 /** Collects what the steps depend on, or returns null while this tab is not a node. */
 export function goalFacts(session: Session): GoalFacts | null {
   const { status, me, agents, names, social, persuasion } = session.node
@@ -24,8 +27,10 @@ export function goalFacts(session: Session): GoalFacts | null {
         reachedGoals.dismissedWins.every(({ height, ally }) => height !== win.height || ally !== win.ally)
       ) ?? null,
     lentWin:
-      social?.standings?.goals.lentWins?.find(win =>
-        reachedGoals.dismissedWins.every(({ height }) => height !== win.height)
+      social?.standings?.goals.lentWins?.find(
+        win =>
+          status.height - win.height <= RECENT_WIN_BLOCKS &&
+          reachedGoals.dismissedWins.every(({ height }) => height !== win.height)
       ) ?? null,
     isInChaosTestnet: session.settings.isInChaosRoom,
     hasPlayedChaos: reachedGoals.all.some(goal => ['allyBlock', 'memeBlock', 'critic'].includes(goal)),

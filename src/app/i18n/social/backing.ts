@@ -86,8 +86,7 @@ export const backingText = {
       now === expected
         ? `Your chance of the next block is ${chanceText(now)}.`
         : `These reactions would take your chance of the next block from ${chanceText(now)} to ${chanceText(expected)}${expected < now ? ', because they replace warmer ones' : ''}.`,
-    newFan: ({ withNewFan }: MemeChanceForecast) =>
-      `A love from a member who lends no ticket yet would make it ${chanceText(withNewFan)}.`,
+    newFan: ({ withNewFan }: MemeChanceForecast) => `A newcomer’s love would make it ${chanceText(withNewFan)}.`,
     memeInBrief: 'Members who love or like your meme lend you their tickets.',
     memeRule: `A member who loves or likes your meme lends you a ticket for up to ${ENDORSEMENT_BLOCKS} blocks. It counts while you are a proposer.`
   },
@@ -96,7 +95,7 @@ export const backingText = {
     lead: 'Allies lend each other their tickets, and the lowest ticket in the draw wins the block.',
     aboutOffers: (ms: number) =>
       `The alliance that you propose lasts ${duration(ms)}. Bots and the server answer within a few blocks.`,
-    broken: 'This alliance will no longer lend you a ticket.',
+    broken: 'This alliance will no longer lend you a ticket, but a recent love or like still does.',
     standings: 'Influence and standings',
     standingsSummary: 'They do not count in the draw'
   },
