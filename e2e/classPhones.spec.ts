@@ -103,7 +103,7 @@ describe('phones in a class', () => {
       await unlock()
       await waitForVoters(5)
       await waitForStatus(early, 'the phone to catch up', each => each.finalHeight > finalHeight, VOTES_MS)
-      await early.getByRole('heading', { name: /with your vote/ }).waitFor()
+      await early.getByRole('heading', { name: /Your node agreed/ }).waitFor()
       await panelOf(early).getByText('This device votes on blocks.').waitFor()
       await panelOf(watcher).getByText('4 students here').waitFor()
     }))

@@ -79,6 +79,7 @@ export const en = {
     height: (h: number) => `#${h}`,
     heightLabel: 'height',
     final: (h: number) => `final #${h}`,
+    paused: 'paused',
     votes: 'You vote',
     returning: 'Rejoining',
     votesNot: 'You do not vote yet',
@@ -120,6 +121,7 @@ export const en = {
     simFailed: (why: string) => `The simulation could not be started (${why}). You can still join as a node.`,
     forBlock: (h: number) => `for block #${h}`,
     votes: (have: number, all: number) => `${have} of ${plural(all, 'vote')}`,
+    noCountdown: 'No new final block',
     madeFinal: (h: number) => `made #${h} final`,
     signers: (signers: number, validators: number) => `${signers} of ${plural(validators, 'validator')}`,
     alone: { server: 'the server alone', authority: 'the authority alone' },
@@ -148,13 +150,15 @@ export const en = {
     label: 'Latest block',
     none: 'Waiting for a block.',
     won: (name: string | null, height: number) => `${name === null ? 'You' : isolate(name)} won block #${height}.`,
-    voted: (name: string, height: number) => `${isolate(name)} won block #${height}, with your vote.`,
+    voted: (name: string, height: number) => `${isolate(name)} won block #${height}. Your node agreed.`,
+    notFinal: (name: string | null, height: number) =>
+      `${name === null ? 'Your' : `${isolate(name)}’s`} block #${height} is not final yet.`,
     waits: (name: string | null, height: number) =>
       `${name === null ? 'Your' : `${isolate(name)}’s`} block #${height} is waiting for votes.`,
     heldBack: (loser: string | null, winner: string | null, height: number) =>
       `Voters held back, so ${isolate(loser ?? 'you')} lost block #${height} to ${isolate(winner ?? 'you')}.`
   },
-  picker: { family: 'Family', mode: 'Mode', called: (name: string) => `Code name: ${name}` },
+  picker: { family: 'Family', mode: 'Mode', onlyMode: 'This family has one mode' },
   outcome: {
     won: 'won',
     waiting: 'not chosen',

@@ -2,6 +2,7 @@
  * Derives the view of alliances, trust, drama and suggested allies from the latest state. The view
  * is computed once per state.
  */
+import { MAX_ALLIANCES_SHOWN } from '#bridge/social/alliances'
 import type { AllySuggestion, DramaView, SocialView, TrustView } from '#bridge/social/alliances'
 import { equalBytes, cachedHex, toHex } from '#core/encoding/bytes'
 import { MAX_ALLIANCES } from '#core/limits'
@@ -32,11 +33,6 @@ import { personalityOfRecord } from '../queries/personality'
 import { pollView } from './pollView'
 import { StandingsLedger } from './standings/standingsLedger'
 
-/**
- * The number of recent offers and alliances shown. This agent's older alliances are found through
- * its own record.
- */
-const MAX_ALLIANCES_SHOWN = 64
 /**
  * Limits on the size of the view: agents (enough for two classes), trust relations and drama
  * events.

@@ -2,6 +2,7 @@
   import type { AllianceView } from '#bridge/social/alliances'
   import { allianceText } from '../../i18n/social/alliances'
   import { useApp } from '../../shell/appContext'
+  import { allianceTicketLines } from '../backing/allianceTickets'
   import { hasOpinions } from '../live/turnSummary'
   import ProofLink from '../proofs/ProofLink.svelte'
   import { effectLines, recordLines, termsSentence } from './allianceSentences'
@@ -13,8 +14,15 @@
   const text = allianceText.record
 
   const nameOf = (key: string) => session.node.names.get(key) ?? '?'
-  const { status, social, me } = $derived(session.node)
+  const { status, social, me, chain } = $derived(session.node)
   const record = $derived(social?.standings?.alliances.find(({ id }) => id === alliance.id))
+  const ticketLines = $derived(
+    allianceTicketLines(alliance, record?.end?.height ?? null, {
+      me: status?.publicKey ?? '',
+      chain,
+      loans: social?.backing?.loans ?? []
+    })
+  )
   const isPool = $derived(
     hasMiningPools(status) && alliance.purpose === 'blockProduction' && alliance.terms.rewardShare > 0
   )
@@ -43,7 +51,10 @@
         effectLines(end, nameOf)
       )}
     {/if}
-    {@render list(text.heading(end !== null, since), recordLines(alliance, record, hasOpinions(status), nameOf))}
+    {@render list(text.heading(end !== null, since), [
+      ...ticketLines,
+      ...recordLines(alliance, record, hasOpinions(status), nameOf)
+    ])}
   {/if}
 </div>
 

@@ -1,10 +1,14 @@
 import { describe, expect, it } from 'vitest'
-import type { BackingView, ProposerChance } from '#bridge/views/backing'
+import { MAX_ALLIANCES_SHOWN, type AllianceView } from '#bridge/social/alliances'
+import type { BackingView, Loan, ProposerChance } from '#bridge/views/backing'
 import type { BlockView, ChainView } from '#bridge/views/chain'
 import type { Status } from '#bridge/views/status'
+import { winnerText } from '../chain/winnerText'
+import { allianceTicketLines } from './allianceTickets'
 import { allianceForecast, reactionForecasts } from './forecastSentences'
 import { backedHeadline, winsOfOwnTicket } from './lentBlocks'
 import { loanLines } from './loanLines'
+import type { KnownAlliances } from './loanReason'
 
 const plain = (text: string | undefined) => text?.replaceAll('\u00A0', ' ')
 
@@ -27,23 +31,52 @@ function viewOf(me: string, ...changes: Partial<BlockView>[]) {
 }
 const BY_BEN = { lender: 'ben', lenderName: 'Ben' }
 
-describe('the headline', () => {
-  const headline = (me: string, ...blocks: Partial<BlockView>[]) => backedHeadline(viewOf(me, ...blocks))?.text
+it('names the lender in the headline to the winner, to the lender and to others', () => {
+  const [lent, own] = viewOf('ada', BY_BEN, {}).chain.blocks
+  expect(['ada', 'ben', 'cy'].map(me => backedHeadline(lent!, me))).toEqual([
+    'You won #51 with Ben’s ticket.',
+    'Ada won #51 with your ticket.',
+    'Ada won #51 with Ben’s ticket.'
+  ])
+  expect(backedHeadline(own!, 'ada')).toBeNull()
+})
 
-  it('names the lender to the winner, to the lender and to others', () => {
-    expect(['ada', 'ben', 'cy'].map(me => headline(me, {}, BY_BEN))).toEqual([
-      'You won #52 with Ben’s ticket.',
-      'Ada won #52 with your ticket.',
-      'Ada won #52 with Ben’s ticket.'
+describe('an alliance’s tickets', () => {
+  const members = [
+    { publicKey: 'ada', name: 'Ada', signed: true },
+    { publicKey: 'ben', name: 'Ben', signed: true }
+  ]
+  const loans: Loan[] = [
+    { lender: 'ben', proposer: 'ada', reasons: ['ally'], share: 500 },
+    { lender: 'ada', proposer: 'ben', reasons: ['ally', 'love'], share: 1000 },
+    { lender: 'cy', proposer: 'ada', reasons: ['ally'], share: 1000 }
+  ]
+  function lines(change: Partial<AllianceView>, brokenAt: number | null, ...blocks: Partial<BlockView>[]) {
+    const alliance = { members, status: 'active' as const, formedAt: 51, until: 900, ...change }
+    return allianceTicketLines(alliance, brokenAt, { me: 'ada', chain: viewOf('ada', ...blocks).chain, loans }).map(
+      plain
+    )
+  }
+
+  it('lists the loans between its members, and the final blocks that they have won since it formed', () => {
+    const forBen = { proposer: 'ben', proposerName: 'Ben', lender: 'ada' }
+    const notarised = { ...BY_BEN, status: 'notarised' } as const
+    expect(lines({}, null, BY_BEN, BY_BEN, { lender: 'cy' }, forBen, BY_BEN, notarised)).toEqual([
+      'Ben lends you 50 % of a ticket.',
+      'You lend Ben a ticket.',
+      'Of the recent blocks, Ben’s ticket won you #52 and #55.',
+      'Your ticket won #54 for Ben.'
     ])
-    expect(headline('ada', BY_BEN, {})).toBe('You won block #52.')
   })
 
-  it('calls only a final block won', () => {
-    const notarised = { ...BY_BEN, status: 'notarised' } as const
-    expect(headline('ada', {}, notarised)).toBe('You won block #51.')
-    expect(headline('ada', {}, notarised, notarised)).toBe('Your block #53 is not final yet.')
-    expect(headline('ada', {}, { ...BY_BEN, status: 'tentative' })).toBe('Your block #52 is waiting for votes.')
+  it('says so if the ally’s ticket has won nothing', () =>
+    expect(lines({}, null, {}, {}).at(-1)).toBe('Ben’s ticket has won you none of the recent blocks.'))
+
+  it('credits an alliance with nothing after its end', () => {
+    const onlyWin = ['Of the recent blocks, Ben’s ticket won you #52.']
+    expect(lines({ status: 'broken' }, 52, {}, BY_BEN, BY_BEN)).toEqual(onlyWin)
+    expect(lines({ status: 'expired', until: 52 }, null, {}, BY_BEN, BY_BEN)).toEqual(onlyWin)
+    expect(lines({ status: 'broken' }, null, {}, BY_BEN)).toEqual([])
   })
 })
 
@@ -124,4 +157,29 @@ it('ends an arrow from below under the proposer’s name', () => {
   const [line] = loanLines([{ lender: 'ben', proposer: 'ada' }], 'ada', { positions, radius: 100, size: 300 })
   expect(line!.head.angle).toBe(-90)
   expect(Math.abs(line!.head.y - (-100 + 54))).toBeLessThanOrEqual(1)
+})
+
+describe('the explanation of a block that a lent ticket won', () => {
+  const block = { height: 81, proposer: 'ada', proposerName: 'Ada', ...BY_BEN }
+  const pact = { members: [{ publicKey: 'ada' }, { publicKey: 'ben' }], status: 'active', formedAt: 70, until: 900 }
+  function explain(me: string, alliances: object[], standings: object | null = {}) {
+    const social = { alliances, standings } as KnownAlliances
+    return winnerText([], block, { family: 'midnight', mode: 'backed' }, true, { me, social })
+  }
+
+  it('calls the user "you", as lender and as proposer', () => {
+    expect(explain('ben', [pact])).toMatch(/^Ada’s block .* You lent Ada the winning ticket, as an ally\.$/)
+    expect(explain('ada', [pact])).toMatch(/^Your block .* Ben lent you the winning ticket, as an ally\.$/)
+  })
+
+  it('credits a meme if the two were not allies then', () => {
+    for (const alliances of [[], [{ ...pact, formedAt: 81 }], [{ ...pact, status: 'expired', until: 80 }]])
+      expect(explain('ben', alliances)).toContain('ticket, for a meme that you loved or liked.')
+  })
+
+  it('gives both reasons if the node cannot tell', () => {
+    const full = Array.from({ length: MAX_ALLIANCES_SHOWN }, () => ({ ...pact, members: [] }))
+    for (const text of [explain('cy', [{ ...pact, status: 'broken' }]), explain('cy', full), explain('cy', [], null)])
+      expect(text).toContain('as an ally or for a meme that Ben loved or liked.')
+  })
 })

@@ -126,12 +126,10 @@
         {/if}
       </p>
       {#if block.height === 0}<p class="story">{blockText.genesis}</p>{:else}<p class="story">
-          {#if status === 'final' || status === 'notarised'}{winnerText(
-              block.candidates,
-              block,
-              rules,
-              session.live
-            )}{:else if isTimedOut(block, status)}{blockText.timedOut}{/if}
+          {#if status === 'final'}{winnerText(block.candidates, block, rules, session.live, {
+              me: session.view.status?.publicKey,
+              social: session.view.social
+            })}{:else if status === 'notarised'}{blockText.onlyNotarised}{:else if isTimedOut(block, status)}{blockText.timedOut}{/if}
           {decisiveText(session.view, block)}
           <WhyButton about={{ about: 'block', hash: block.hash }} />
         </p>{/if}

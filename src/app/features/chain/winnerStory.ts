@@ -17,7 +17,10 @@ export type WinnerStory =
   | { kind: 'unknown'; proposerName: string }
 
 /** The fields of a winning block that the explanation needs. */
-export type Winner = Pick<BlockView, 'height' | 'proposer' | 'proposerName' | 'checkpointHeight' | 'lenderName'> &
+export type Winner = Pick<
+  BlockView,
+  'height' | 'proposer' | 'proposerName' | 'checkpointHeight' | 'lender' | 'lenderName'
+> &
   Partial<Pick<BlockView, 'totalWeight'>>
 
 /** @param candidates the proposer ranking at the block's height, in any order */

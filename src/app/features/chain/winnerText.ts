@@ -2,12 +2,19 @@
  * Explains in one sentence why a block won, using the wording of the family that ranked the
  * proposers.
  */
+import type { Hex } from '#bridge/hex'
 import type { Candidate } from '#bridge/views/chain'
 import type { FamilyRules } from '#bridge/views/room'
 import { t } from '../../i18n'
 import { winText } from '../../i18n/chain/chain'
 import { familyText } from '../../ui/familyText'
+import { loanReason, type KnownAlliances } from '../backing/loanReason'
 import { winnerStory, type Winner } from './winnerStory'
+
+export interface Viewer {
+  me: Hex | undefined
+  social: KnownAlliances | null
+}
 
 /** How many skipped proposers are named before the sentence continues with "and 3 more". */
 const MAX_SKIPPED_NAMES = 2
@@ -17,17 +24,35 @@ const MAX_SKIPPED_NAMES = 2
  * @param rules the rules at the block's height
  * @param live whether to address this node's agent as "you", which applies in a live network but
  *   not in the simulation
+ * @param viewer what a live node knows beyond the ranking, in which a lender need not appear
  */
-export function winnerText(candidates: readonly Candidate[], block: Winner, rules: FamilyRules, live: boolean): string {
-  if (block.checkpointHeight !== undefined) return winText.checkpoint(block.proposerName)
-  const text = rankingText(candidates, block, rules, live)
-  return block.lenderName === undefined ? text : `${text} ${winText.lentBy(block.lenderName)}`
+export function winnerText(
+  candidates: readonly Candidate[],
+  block: Winner,
+  rules: FamilyRules,
+  live: boolean,
+  viewer?: Viewer
+): string {
+  const who = (key: Hex, name: string) => (live && key === viewer?.me ? null : name)
+  const proposer = who(block.proposer, block.proposerName)
+  if (block.checkpointHeight !== undefined) return winText.checkpoint(proposer)
+  const text =
+    rankingText(candidates, block, rules, live) ??
+    (block.totalWeight === 1 ? winText.soleVoter : winText.unknown)(proposer)
+  if (block.lender === undefined) return text
+  const reason = loanReason({ ...block, lender: block.lender }, viewer?.social ?? null)
+  return `${text} ${winText.lentBy(who(block.lender, block.lenderName!), proposer, reason)}`
 }
 
-function rankingText(candidates: readonly Candidate[], block: Winner, rules: FamilyRules, live: boolean): string {
+/** Returns null if the ranking is unknown. */
+function rankingText(
+  candidates: readonly Candidate[],
+  block: Winner,
+  rules: FamilyRules,
+  live: boolean
+): string | null {
   const story = winnerStory(candidates, block)
-  if (story.kind === 'unknown')
-    return (block.totalWeight === 1 ? winText.soleVoter : winText.unknown)(story.proposerName)
+  if (story.kind === 'unknown') return null
   const { first, only, fallback, places } = familyText(rules, candidates)
   const { name } = story.winner
   const mine = live && story.winner.mine

@@ -1,33 +1,29 @@
 <script lang="ts">
+  import type { Hex } from '#bridge/hex'
   import type { BlockView } from '#bridge/views/chain'
-  import type { NodeState } from '../../session/nodeState.svelte'
   import { t } from '../../i18n'
   import { useApp } from '../../shell/appContext'
   import NoBreakText from '../../ui/NoBreakText.svelte'
-  import { decidedHead } from '../chain/winnerStory'
   import WhyButton from '../why/WhyButton.svelte'
-  import { headlineText } from './headlineText'
+  import { headlineBlock, headlineText } from './headlineText'
   import { proposerLabel } from './stripBlocks'
 
-  /** Says how the latest block fared. In a room this is the screen's heading. `describe` overrides the choice and the words. */
-  let { describe }: { describe?: ((view: NodeState) => { block: BlockView; text: string } | null) | undefined } =
-    $props()
+  /**
+   * Says how the latest block fared. In a room this is the screen's heading. `describe` may give
+   * other words for a final block.
+   */
+  let { describe }: { describe?: ((block: BlockView, me: Hex | undefined) => string | null) | undefined } = $props()
   const { session } = useApp()
 
   const view = $derived(session.view)
-  const decided = $derived(view.chain && decidedHead(view.chain.blocks, view.chain.headHash))
-  const described = $derived(describe?.(view))
-  const head = $derived(described?.block ?? (decided?.height ? decided : null))
-  const text = $derived(
-    head === null
-      ? t.headline.none
-      : (described?.text ??
-          headlineText(
-            { ...head, proposerName: proposerLabel(view, head) },
-            view.rankings.get(head.height)?.candidates ?? [],
-            session.live ? view.status : null
-          ))
-  )
+  const head = $derived(headlineBlock(view.chain))
+  const text = $derived.by(() => {
+    if (head === null) return t.headline.none
+    const block = { ...head, proposerName: proposerLabel(view, head) }
+    const viewer = session.live ? view.status : null
+    const described = block.status === 'final' ? describe?.(block, viewer?.publicKey) : null
+    return described ?? headlineText(block, view.rankings.get(block.height)?.candidates ?? [], viewer)
+  })
 </script>
 
 <section aria-label={t.headline.label}>

@@ -17,7 +17,7 @@
 {#if hasOpinions(view.status)}
   <section aria-label={text.own}>
     {#if block}
-      <h3 class={block.outcome}>{text.outcome(block, nameOf(block.winner))}</h3>
+      <h3 class={block.outcome}>{text.outcome(block, nameOf(block.winner), view.status?.finalHeight ?? 0)}</h3>
       <ul>
         {#each stanceLines(block.stances, nameOf) as { liked, who, why }, i (i)}
           <li class="small">

@@ -15,15 +15,20 @@
   const block = $derived(session.node.persuasion?.current ?? null)
   const stance = $derived(block?.stances.find(({ judge }) => judge === publicKey))
   const sway = $derived(stance?.swayedBy[0])
+  const isFinal = $derived(block !== null && block.height <= (session.node.status?.finalHeight ?? 0))
 </script>
 
 {#if block?.proposer === publicKey}
   <span class={['corner', 'block', block.outcome]} aria-hidden="true">#{block.height}</span>
-  {#if block.outcome === 'heldBack' && !isCrowd}<span class="stance lost" aria-hidden="true">{text.lostTurn}</span>{/if}
+  {#if block.outcome === 'heldBack' && !isCrowd}<span class="stance lost" aria-hidden="true"
+      >{isFinal ? text.lostTurn : text.overtaken}</span
+    >{/if}
 {:else if stance}
   <span class="corner"><StanceIcon liked={stance.objection === null} /></span>
   {#if !isCrowd && stance.objection !== null}
-    <span class="stance"><b class="below">{text.waits(stance.delayMs)}</b>{text.objection(stance.objection)}</span>
+    {@const isAlly = stance.objection === 'lowTrust' && stance.swayedBy.includes('ally')}
+    {@const why = isAlly ? text.allyWaits : text.objection(stance.objection)}
+    <span class="stance"><b class="below">{text.waits(stance.delayMs)}</b>{why}</span>
   {:else if !isCrowd && sway}
     <span class="stance swayed">{text.wonOver}<b class="below">{text.sway(sway)}</b></span>
   {/if}

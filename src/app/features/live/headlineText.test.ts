@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import type { BlockView, Candidate } from '#bridge/views/chain'
-import { headlineText } from './headlineText'
+import type { BlockView, Candidate, ChainView } from '#bridge/views/chain'
+import { headlineBlock, headlineText } from './headlineText'
 
 const block = { height: 7, proposer: 'moth', proposerName: 'Moth', status: 'final', rank: 1 } as BlockView
 const headline = (change: Partial<BlockView>, me: string | null = 'me', ranking: Partial<Candidate>[] = []) =>
@@ -8,7 +8,7 @@ const headline = (change: Partial<BlockView>, me: string | null = 'me', ranking:
 
 it('names the block and its winner, and reports only a vote that the node cast', () => {
   expect(headline({})).toBe('Moth won block #7.')
-  expect(headline({ voted: true })).toBe('Moth won block #7, with your vote.')
+  expect(headline({ voted: true })).toBe('Moth won block #7. Your node agreed.')
   expect(headline({ voted: true }, 'moth')).toBe('You won block #7.')
 })
 
@@ -26,4 +26,23 @@ it('says who lost the turn because voters held back', () => {
     'Voters held back, so Fern lost block #7 to you.',
     'Voters held back, so Fern lost block #7 to Moth.'
   ])
+})
+
+it('calls a notarised block neither won nor lost, because a rival can still replace it', () => {
+  const ranking = [{ proposer: 'me', name: 'Ada', rank: 0, setback: 'opinions' as const }]
+  expect(headline({ status: 'notarised' }, 'moth')).toBe('Your block #7 is not final yet.')
+  expect(headline({ status: 'notarised', voted: true }, 'me', ranking)).toBe('Moth’s block #7 is not final yet.')
+})
+
+it('stays with the final block until the next is final, unless finality falls behind', () => {
+  function heightShown(...statuses: BlockView['status'][]) {
+    const blocks = statuses.map((status, height) => ({ hash: `h${height}`, parent: `h${height - 1}`, height, status }))
+    return headlineBlock({ blocks, headHash: blocks.at(-1)!.hash } as ChainView)?.height
+  }
+  expect(heightShown('final', 'proposed')).toBeUndefined()
+  expect(heightShown('final', 'notarised')).toBe(1)
+  expect(heightShown('final', 'final', 'notarised', 'proposed')).toBe(1)
+  expect(heightShown('final', 'final', 'final')).toBe(2)
+  expect(heightShown('final', 'final', 'notarised', 'notarised')).toBe(3)
+  expect(heightShown('final', 'final', 'tentative')).toBe(2)
 })

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
 import type { Objection, StanceView, Sway } from '#bridge/social/persuasion'
+import { persuasionText } from '../../i18n/social/persuasion'
 import { adviceFor, stanceLines } from './turnSummary'
 
 const stance = (judge: string, objection: Objection | null, delayMs = 0, ...swayedBy: Sway[]): StanceView => ({
@@ -35,4 +36,25 @@ it('advises on the critic that is closest to approving, and does not suggest an 
     )
   expect(advice(false)).toMatchObject({ how: 'Offer Fern an alliance.', action: { publicKey: 'Fern' } })
   expect(advice(true)?.how).toBe('Earn trust by liking Fern’s memes.')
+})
+
+it('gives an ally its own wait and credits the alliance, however many others object', () => {
+  const strangers = [stance('Ash', 'lowTrust', 1600), stance('Elm', 'noMeme', 1200)]
+  const ally = stance('Fern', 'lowTrust', 400, 'ally')
+  expect(lines([...strangers, ally])).toEqual([
+    'Ash held back up to 1.6 s: too little trust in the proposer',
+    'Elm held back up to 1.2 s: the block has no meme',
+    'Fern held back up to 0.4 s: the alliance shortened the wait'
+  ])
+  expect(lines([...strangers, { ...ally, objection: 'fees' }, stance('Moth', null)])).toEqual([
+    'Ash and Elm held back up to 1.6 s: various reasons',
+    'Fern held back up to 0.4 s: the fees are too low; the alliance shortened the wait',
+    'Moth liked it: '
+  ])
+})
+
+it('says that a turn went to a rival only once that is final', () => {
+  const block = { height: 8, outcome: 'heldBack' } as const
+  expect(persuasionText.outcome(block, 'Ash', 7)).toBe('Ash’s block is ahead of yours for #8')
+  expect(persuasionText.outcome(block, 'Ash', 8)).toBe('Your last turn, #8, went to Ash')
 })

@@ -23,6 +23,22 @@ const MAX_LINES = 3
 /** How many validators a line names before it counts the rest. */
 const MAX_NAMES = 2
 
+const isAlly = ({ swayedBy }: StanceView): boolean => swayedBy.includes('ally')
+
+/**
+ * Groups validators by their objection, and merges the last groups if there are too many. Those
+ * whose wait an alliance shortened are a group of their own, so that none is given a stranger's wait.
+ */
+function criticGroups(critics: readonly StanceView[], maxGroups: number): StanceView[][] {
+  const allies = critics.filter(isAlly)
+  const others = critics.filter(each => !isAlly(each))
+  const objections = [...new Set(others.map(({ objection }) => objection))]
+  const groups = objections.map(each => others.filter(({ objection }) => objection === each))
+  const room = maxGroups - (allies.length > 0 ? 1 : 0)
+  const merged = groups.length > room ? [...groups.slice(0, room - 1), groups.slice(room - 1).flat()] : groups
+  return allies.length > 0 ? [...merged, allies] : merged
+}
+
 export function stanceLines(stances: readonly StanceView[], nameOf: (key: Hex) => string): StanceLine[] {
   const namesOf = (group: readonly StanceView[]): string => {
     const named = group.length > MAX_NAMES + 1 ? group.slice(0, MAX_NAMES) : group
@@ -32,20 +48,18 @@ export function stanceLines(stances: readonly StanceView[], nameOf: (key: Hex) =
     )
   }
   const likers = stances.filter(({ objection }) => objection === null)
-  const objections = [...new Set(stances.flatMap(({ objection }) => objection ?? []))]
-  const groups = objections.map(each => stances.filter(({ objection }) => objection === each))
-  const room = MAX_LINES - (likers.length > 0 ? 1 : 0)
-  const merged = groups.length > room ? [...groups.slice(0, room - 1), groups.slice(room - 1).flat()] : groups
+  const critics = stances.filter(({ objection }) => objection !== null)
+  const groups = criticGroups(critics, MAX_LINES - (likers.length > 0 ? 1 : 0))
 
-  const lines = merged.map((group): StanceLine => {
+  const lines = groups.map((group): StanceLine => {
     const { objection, swayedBy } = group[0]!
     const reason = group.every(each => each.objection === objection) ? text.objection(objection!) : text.mixed
-    const sway = swayedBy.find(each => group.every(other => other.swayedBy.includes(each)))
-    return {
-      liked: false,
-      who: text.heldBack(namesOf(group), Math.max(...group.map(({ delayMs }) => delayMs))),
-      why: sway === undefined ? reason : `${reason}; ${text.shortened(sway)}`
-    }
+    const sway = isAlly(group[0]!) ? 'ally' : swayedBy.find(each => group.every(other => other.swayedBy.includes(each)))
+    const who = text.heldBack(namesOf(group), Math.max(...group.map(({ delayMs }) => delayMs)))
+    // The alliance has raised an ally's trust, so a lack of trust would contradict the credit.
+    if (sway === 'ally' && group.every(each => each.objection === 'lowTrust'))
+      return { liked: false, who, why: text.shortened(sway) }
+    return { liked: false, who, why: sway === undefined ? reason : `${reason}; ${text.shortened(sway)}` }
   })
   if (likers.length === 0) return lines
   const wonOver = (['meme', 'ally', 'trust'] as const).flatMap(sway => {

@@ -34,7 +34,9 @@
         {#each participants.slice(0, MAX_AVATARS) as participant (participant.publicKey)}
           <li class:yes={participant.done}>
             <Avatar publicKey={participant.publicKey} size="34px" eyes={participant.here ? 'open' : 'closed'} />
-            <span class="name" translate="no" dir="auto">{participant.name}</span>
+            {#if session.live && participant.publicKey === session.view.status?.publicKey}
+              <span class="name">{t.you}</span>
+            {:else}<span class="name" translate="no" dir="auto">{participant.name}</span>{/if}
             {#if session.view.servers.has(participant.publicKey)}<span class="muted">{t.now.kind.server}</span>{/if}
             {#if participant.note}<span class="note">{participant.done ? '✓ ' : ''}{participant.note}</span>{/if}
           </li>
@@ -52,7 +54,7 @@
           <ProposerRankingTable
             candidates={detail.candidates}
             {rules}
-            winner={detail.status === 'final' || detail.status === 'notarised' ? detail.proposer : null}
+            winner={detail.status === 'final' ? detail.proposer : null}
             decided={detail.status === 'final'}
           />
         {:else}

@@ -46,6 +46,7 @@ export function buildAnswer(
     room: status?.room ?? null,
     isCut,
     ownNetwork,
-    live
+    live,
+    viewer: { me: status?.publicKey, social: view.social }
   })
 }

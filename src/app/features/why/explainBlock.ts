@@ -11,7 +11,7 @@ import { displayStatus } from '../chain/blockStatus'
 import { familyText } from '../../ui/familyText'
 import type { ProposerRanking } from '../chain/proposerRanking'
 import { hasVoted } from '../chain/voteSummary'
-import { winnerText } from '../chain/winnerText'
+import { winnerText, type Viewer } from '../chain/winnerText'
 import type { Answer, StepParticipant, Step } from './answer'
 import { missingVoters, type AbsenceFacts } from './missingVoters'
 
@@ -33,6 +33,7 @@ export interface BlockFacts extends AbsenceFacts {
   quorum: Status['quorum'] | null
   /** Whether this is a live room. Only then is the user's agent called "you". */
   live: boolean
+  viewer?: Viewer
 }
 
 /** Returns the smallest weight that is more than two thirds of `total`. */
@@ -56,7 +57,7 @@ export function explainBlock(facts: BlockFacts): Answer {
   if (status === 'stale') {
     const title =
       winningBlock === null ? text.uncounted : text.other(winningBlock.proposerName, isMine(winningBlock.proposer))
-    const sentence = winningBlock === null ? title : winnerText(line, winningBlock, facts.rules, live)
+    const sentence = winningBlock === null ? title : winnerText(line, winningBlock, facts.rules, live, facts.viewer)
     return {
       question: text.lost(name, mine),
       sentence,
@@ -76,7 +77,7 @@ export function explainBlock(facts: BlockFacts): Answer {
   if (status === 'final')
     return {
       question: text.won(name, mine),
-      sentence: winnerText(line, block, facts.rules, live),
+      sentence: winnerText(line, block, facts.rules, live, facts.viewer),
       steps: [...first, ...finalitySteps(facts)],
       help: null
     }
@@ -156,7 +157,11 @@ function finalitySteps(facts: BlockFacts): Step[] {
   const proof = detail?.finalisation?.height === block.height ? detail.finalisation : null
   const signer = proof?.signatures.length === 1 && proof.weight === proof.totalWeight ? proof.signatures[0]! : null
   if (signer === null && block.totalWeight !== 1) return [firstPhaseStep(facts), commitStep(facts), end(text.finalNote)]
-  return [{ state: 'done', title: text.sole(signer?.name ?? null), text: text.soleNote }, end(text.soleFinalNote)]
+  const isUser = live && signer !== null && signer.voter === facts.viewer?.me
+  return [
+    { state: 'done', title: text.sole(signer?.name ?? null, isUser), text: text.soleNote },
+    end(text.soleFinalNote)
+  ]
 }
 
 /** Describes the notarisation. It gives a count only if this node has the certificate. */

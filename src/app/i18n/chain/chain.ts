@@ -87,6 +87,7 @@ export const blockText = {
   transactionId: 'Transaction ID',
   fee: (amount: string) => `fee ${amount}`,
   nonce: (nonce: number) => `The transaction’s ID. Its nonce (the sender’s sequence number) is ${nonce}.`,
+  onlyNotarised: 'A quorum has voted for this block, but another can replace it until it is final.',
   opinions: 'Opinions on this block',
   likes: 'likes it',
   dislikes: 'does not like it',
@@ -132,13 +133,15 @@ export const blockText = {
 }
 
 const NTH = ['first', 'second', 'third', 'fourth', 'fifth', 'sixth', 'seventh']
+const whose = (name: string | null) => (name === null ? 'Your' : `${isolate(name)}’s`)
+/** A name that is null stands for the user. */
 export const winText = {
-  checkpoint: (name: string) =>
-    `${isolate(name)}’s block was declared final by the room’s authority (its creator), in a recovery checkpoint.`,
-  soleVoter: (name: string) => `${isolate(name)}’s block received the vote of the room’s only validator.`,
-  unknown: (name: string) => `${isolate(name)}’s block received more than two thirds of the votes.`,
+  checkpoint: (name: string | null) =>
+    `${whose(name)} block was declared final by the room’s authority (its creator), in a recovery checkpoint.`,
+  soleVoter: (name: string | null) => `${whose(name)} block received the vote of the room’s only validator.`,
+  unknown: (name: string | null) => `${whose(name)} block received more than two thirds of the votes.`,
   outvoted: (name: string | null, others: string) =>
-    `${name === null ? 'Your' : `${isolate(name)}’s`} block won the vote, although ${others} ranked higher.`,
+    `${whose(name)} block won the vote, although ${others} ranked higher.`,
   heldBack: (name: string | null, others: string) =>
     `${name === null ? 'You' : isolate(name)} took over: voters held back, so ${others} lost the turn.`,
   skipped: {
@@ -147,9 +150,13 @@ export const winText = {
   },
   disqualified: (name: string | null, others: string) =>
     `${name === null ? 'You' : isolate(name)} won because ${others} ranked higher but signed two different blocks.`,
-  tentative: (name: string | null) =>
-    `${name === null ? 'Your' : `${isolate(name)}’s`} block needs more votes to become final.`,
-  lentBy: (name: string) => `${isolate(name)} lent the block’s ticket.`,
+  tentative: (name: string | null) => `${whose(name)} block needs more votes to become final.`,
+  /** @param reason null if the node cannot tell */
+  lentBy(lender: string | null, proposer: string | null, reason: 'ally' | 'meme' | null) {
+    const forMeme = `for a meme that ${isolate(lender ?? 'you')} loved or liked`
+    const why = reason === 'ally' ? 'as an ally' : reason === 'meme' ? forMeme : `as an ally or ${forMeme}`
+    return `${isolate(lender ?? 'You')} lent ${isolate(proposer ?? 'you')} the winning ticket, ${why}.`
+  },
   andYou: (story: string, rank: number) =>
     `${story.replace(/\.$/, '')}; you were ranked ${NTH[rank] ?? `number ${rank + 1}`}.`
 }

@@ -57,8 +57,8 @@ export const whyText = {
     countedNote:
       'With a commit vote, a validator confirms that it voted for no other block at this height, and never will.',
     secondPhase: 'Second voting phase: the validators send commit votes.',
-    sole: (name: string | null) =>
-      `${name === null ? 'A single validator' : `${isolate(name)} alone`} voted for the block, in both voting phases.`,
+    sole: (name: string | null, mine: boolean) =>
+      `${name === null ? 'A single validator' : `${mine ? 'You' : isolate(name)} alone`} voted for the block, in both voting phases.`,
     soleNote: 'That node held all the votes. In a small room, only the longest-standing member votes.',
     soleFinalNote: 'With a single validator, the room has to trust that node and tolerates no fault.',
     countedLater: (height: number) =>

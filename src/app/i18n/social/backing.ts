@@ -11,6 +11,11 @@ export type Who = string | null
 const subject = (who: Who): string => (who === null ? 'You' : isolate(who))
 const object = (who: Who): string => (who === null ? 'you' : isolate(who))
 const possessive = (who: Who): string => (who === null ? 'your' : `${isolate(who)}’s`)
+const blockList = (heights: number[]): string =>
+  listed(
+    heights.map(height => `#${height}`),
+    0
+  )
 
 /** A small chance keeps a decimal, or a move in a large room would seem to change nothing. */
 export const chanceText = (permille: number): string =>
@@ -21,8 +26,6 @@ const REASONS = { ally: 'allies', love: 'loved a meme', like: 'liked a meme' }
 export const backingText = {
   won: (winner: Who, height: number, lender: Who) =>
     `${subject(winner)} won #${height} with ${possessive(lender)} ticket.`,
-  notFinal: (proposer: Who, height: number) =>
-    `${proposer === null ? 'Your' : possessive(proposer)} block #${height} is not final yet.`,
 
   chance: {
     label: 'Your chance of the next block',
@@ -43,11 +46,10 @@ export const backingText = {
       `${subject(lender)} ${lender === null ? 'lend' : 'lends'} ${object(proposer)} ${share === 1000 ? '' : `${chanceText(share)} of `}a ticket`,
     reasons: ({ reasons }: Pick<Loan, 'reasons'>) => reasons.map(reason => REASONS[reason]).join(', '),
     moreLenders: (count: number) => `${count} more ${count === 1 ? 'lends' : 'lend'} to you.`,
-    wonFor: (proposer: string, heights: number[]) =>
-      `Your ticket won ${listed(
-        heights.map(height => `#${height}`),
-        0
-      )} for ${isolate(proposer)}.`,
+    wonFor: (proposer: string, heights: number[]) => `Your ticket won ${blockList(heights)} for ${isolate(proposer)}.`,
+    wonYou: (lender: string, heights: number[]) =>
+      `Of the recent blocks, ${possessive(lender)} ticket won you ${blockList(heights)}.`,
+    wonYouNone: (lender: string) => `${possessive(lender)} ticket has won you none of the recent blocks.`,
     ring: 'Who lends to whom',
     wonRing: 'Whose tickets won the recent blocks',
     wonWith: (lender: Who, proposer: Who) => `${subject(proposer)} won a recent block with ${possessive(lender)} ticket`

@@ -28,10 +28,13 @@ export const persuasionText = {
   noOwn:
     'Validators here judge each block, and hold back their vote if they dislike it. Choose a bot on the ring to see what it wants.',
   light: 'Validators here judge each block, but only a full node receives their opinions.',
-  outcome: ({ height, outcome }: JudgedBlockView, winner: string) =>
-    outcome === 'lost' || outcome === 'heldBack'
+  /** Above the final height, the rival's block is only notarised and can still be replaced. */
+  outcome({ height, outcome }: Pick<JudgedBlockView, 'height' | 'outcome'>, winner: string, finalHeight: number) {
+    if (outcome === 'open' || outcome === 'won') return `Opinions of your block #${height}`
+    return height <= finalHeight
       ? `Your last turn, #${height}, went to ${isolate(winner)}`
-      : `Opinions of your block #${height}`,
+      : `${isolate(winner)}’s block is ahead of yours for #${height}`
+  },
   liked: (names: string) => `${names} liked it`,
   heldBack: (names: string, ms: number) => `${names} held back up to ${interval(ms)}`,
   objection: (objection: Objection) => OBJECTIONS[objection][1],
@@ -44,6 +47,8 @@ export const persuasionText = {
     objection: (objection: Objection) => OBJECTIONS[objection][0],
     wonOver: 'won over by',
     sway: (sway: Sway) => SWAYS[sway],
+    allyWaits: 'less, as an ally',
+    overtaken: 'overtaken',
     lostTurn: 'lost the turn'
   },
 
