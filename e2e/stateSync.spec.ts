@@ -88,7 +88,7 @@ describe('state sync from four peers', () => {
           START_MS
         )
         await page
-          .getByText(/Downloading the state at block #\d+ from \d+ peers?: \d+ of \d+ parts verified .* left/)
+          .getByText(/Fetching a snapshot of block #\d+ from \d+ peers?: \d+ of \d+ parts checked against .* left/)
           .waitFor()
         const byzantineLog = new RegExp(
           `invalid snapshot data and will not be asked again: ${names[FAULTS.indexOf('corrupts')]}: chunk`
@@ -119,7 +119,7 @@ describe('state sync from four peers', () => {
         const serverState = await serverStatus(first!.url)
         expect(done).toMatchObject({ finalHash: chain.hash, stateRoot: serverState.stateRoot })
         const [logLine, reusedChunks] =
-          /Loaded the snapshot at #\d+ and verified every part against its certificate: \d+ chunks, (\d+) of them already stored[^"]*/.exec(
+          /Loaded the snapshot at #\d+ and checked every part against the certified state root: \d+ chunks, (\d+) of them already stored[^"]*/.exec(
             await logOf(page)
           )!
         console.log(logLine)

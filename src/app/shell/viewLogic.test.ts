@@ -132,10 +132,10 @@ describe('conditionOf', () => {
       sync: syncing
     })
     expect(conditionText.fetching(syncing)).toBe(
-      'Downloading the state at block #129 from 3 peers: 12 of 40 parts verified (84.0 kB), about 2 s left.'
+      'Fetching a snapshot of block #129 from 3 peers: 12 of 40 parts checked against the state root, the fingerprint that the validators signed (84.0 kB), about 2 s left.'
     )
     expect(conditionText.fetching({ ...syncing, phase: 'checking', height: null, total: 0 })).toBe(
-      'Your node is far behind, so it is verifying a recent snapshot of the state.'
+      'Your node is far behind, so it will fetch a snapshot (all balances and other data) instead of every block. It first checks who signed it.'
     )
   })
   it('reports syncing rather than a storage problem when both occur', () =>

@@ -38,7 +38,17 @@ export interface EventView {
   /** Set for a minor event that is shown only as a speech bubble and not as a line in the feed. */
   aside?: true
   /** What the event adds to the room's story. A routine block has no topic. */
-  topic?: 'meme' | 'reaction' | 'offer' | 'alliance' | 'declined' | 'broken' | 'heldBack' | 'swayed' | 'skipped'
+  topic?:
+    | 'meme'
+    | 'reaction'
+    | 'offer'
+    | 'alliance'
+    | 'declined'
+    | 'broken'
+    | 'heldBack'
+    | 'swayed'
+    | 'skipped'
+    | 'snapshot'
   /** The id of the meme or alliance that the event is about. */
   subject?: Hex
   /** Set if the event has a topic and concerns this node's agent. */

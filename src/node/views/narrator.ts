@@ -131,7 +131,7 @@ function describeAbstention({ height, code }: Extract<CoreEvent, { kind: 'abstai
 function describeStateSync({ step, height, detail }: Extract<CoreEvent, { kind: 'state-sync' }>): FeedEntry {
   switch (step) {
     case 'begun':
-      return { kind: 'sync', text: `Downloading a recent snapshot instead of every block: ${detail}.`, height }
+      return { kind: 'sync', text: `Fetching a recent snapshot instead of every block: ${detail}.`, height }
     case 'refused':
       return {
         kind: 'warning',
@@ -147,7 +147,8 @@ function describeStateSync({ step, height, detail }: Extract<CoreEvent, { kind: 
     case 'complete':
       return {
         kind: 'sync',
-        text: `Loaded the snapshot at #${height} and verified every part against its certificate: ${detail}.`,
+        text: `Loaded the snapshot at #${height} and checked every part against the certified state root: ${detail}.`,
+        topic: 'snapshot',
         height
       }
     case 'given-up':
@@ -179,7 +180,7 @@ function describeEvent(core: NodeCore, event: CoreEvent, audience: Audience): Fe
     case 'reorg':
       return {
         kind: 'reorg',
-        text: `Rival blocks followed #${event.ancestorHeight}, and ${event.depth === 1 ? 'one that lost was' : `${event.depth} that lost were`} replaced. Final blocks are unaffected.`,
+        text: `This node switched to a rival block after #${event.ancestorHeight}, and set aside ${event.depth === 1 ? 'one that was' : `${event.depth} that were`} not final.`,
         height: event.height,
         hash: event.hash
       }

@@ -13,6 +13,7 @@
   import { activityRows, type ActivityFilter } from './activityRows'
   import { blockMemes } from './blockMemes.svelte'
   import EventLine from './EventLine.svelte'
+  import { headlineBlock } from './headlineText'
   import { unansweredOffers } from './ownAlliances'
   import OwnTurn from './OwnTurn.svelte'
   import Poll from './Poll.svelte'
@@ -42,7 +43,7 @@
         offers: unansweredOffers(view.social),
         poll,
         me: view.status?.publicKey ?? '',
-        toldHeights: [view.status?.height, view.persuasion?.own?.height]
+        toldHeights: [headlineBlock(view.chain)?.height, view.persuasion?.own?.height]
       },
       filter
     )

@@ -3,7 +3,7 @@ import { activityRows, MAX_ACTIVITY_ROWS, type ActivityFilter } from './activity
 
 const NOTHING = { events: [], memes: [], transactions: [], offers: [], poll: null, me: 'me', toldHeights: [] }
 const events = (overrides: object[]) =>
-  overrides.map((event, i) => ({ seq: i, at: i, height: i, agents: [], ...event }))
+  overrides.map((event, i) => ({ seq: i, at: i, height: i, text: '', agents: [], ...event }))
 const keys = (activity: object, filter: ActivityFilter = 'all') =>
   activityRows({ ...NOTHING, ...activity }, filter).map(({ key }) => key)
 
@@ -62,4 +62,20 @@ it('lists a final payment at its block and a failed one where it was sent, but n
   ]
   const joins = events([0, 1, 2, 3].map(() => ({ kind: 'joined' })))
   expect(keys({ events: joins, transactions })).toEqual(['3', 'final', '2', '1', 'failed', '0'])
+})
+
+it('shows only the latest of a repeated line, so that other news stays in the list', () => {
+  const trouble = Array.from({ length: 40 }, (_, i) => [
+    { kind: 'reorg', text: i % 2 === 0 ? 'One block was replaced.' : '2 blocks were replaced.' },
+    { kind: 'warning', text: `Rejected block #${i}.` },
+    { kind: 'social', topic: 'declined', agents: ['a', 'b'] }
+  ]).flat()
+  const news = [{ kind: 'joined' }, { kind: 'warning', text: 'The disk is full.' }]
+  const cheats = ['a', 'b'].map(key => ({ kind: 'evidence', text: 'Bot-1 signed twice.', agents: [key] }))
+  expect(keys({ events: events([...news, ...cheats, ...trouble]) })).toEqual(['123', '122', '121', '3', '2', '1', '0'])
+})
+
+it('still tells a newcomer that has caught up about its snapshot', () => {
+  const sync = [{ kind: 'sync' }, { kind: 'sync', topic: 'snapshot' }, { kind: 'sync' }, { kind: 'sync' }]
+  expect(keys({ events: events(sync) })).toEqual(['3', '1'])
 })

@@ -40,9 +40,23 @@ const isAboutBlock = ({ kind }: EventView): boolean =>
 
 const membersOf = ({ agents }: EventView): string => agents.toSorted().join()
 
+/** The kinds of event that recur for as long as their cause lasts, with only their numbers changed. */
+const RECURRING_KINDS = new Set<EventView['kind']>(['no-quorum', 'quorum-back', 'evidence', 'peer', 'warning', 'error'])
+
+/** Returns a key that an event shares with its repetitions. */
+function repetitionKey(event: EventView): string {
+  const { kind, topic, text, seq } = event
+  if (topic === 'snapshot') return topic
+  if (kind === 'reorg' || kind === 'seat' || kind === 'sync') return kind
+  if (topic === 'offer' || topic === 'declined') return `${topic} ${membersOf(event)}`
+  if (RECURRING_KINDS.has(kind)) return `${kind} ${membersOf(event)} ${text.replace(/\d+/g, '')}`
+  return String(seq)
+}
+
 /**
  * Routine blocks are left to the chain, reactions to the row of their meme, and an offer to its
- * answer. Turns come round every few seconds, so only the latest upset has a row.
+ * answer. Turns come round every few seconds, so only the latest upset has a row. So has only the
+ * latest of an event's repetitions.
  */
 function eventRows({ events, me, toldHeights }: Activity): ActivityRow[] {
   const answeredAt = new Map(
@@ -54,12 +68,11 @@ function eventRows({ events, me, toldHeights }: Activity): ActivityRow[] {
     events.findLast(event => isAboutBlock(event) && event.topic !== undefined && event.mine === mine)
   const upsets = [latestUpset(true), latestUpset(undefined)]
   // A sync event without a height is a step of the node's start, which is over.
-  const latestSync = events.findLast(({ kind, height }) => kind === 'sync' && height !== null)
-  const latestSeat = events.findLast(({ kind }) => kind === 'seat')
+  const current = events.filter(({ kind, height }) => kind !== 'sync' || height !== null)
+  const latest = new Set(new Map(current.map(event => [repetitionKey(event), event])).values())
   function hasRow(event: EventView): boolean {
     if (isAboutBlock(event)) return upsets.includes(event) && !toldHeights.includes(event.height!)
-    if (event.kind === 'sync') return event === latestSync
-    if (event.kind === 'seat') return event === latestSeat
+    if (!latest.has(event)) return false
     if (event.topic !== 'offer') return event.aside !== true && event.topic !== 'meme'
     const isToUser = event.mine === true && event.agents[0] !== me
     return !isToUser && (answeredAt.get(membersOf(event)) ?? 0) <= event.seq

@@ -30,8 +30,8 @@ export const conditionText = {
     behind > 0 ? `Catching up: ${plural(behind, 'block')} behind.` : 'Catching up with the other nodes.',
   fetching: ({ phase, height, done, total, bytes, peers, etaMs }: SyncingView) =>
     phase === 'checking'
-      ? 'Your node is far behind, so it is verifying a recent snapshot of the state.'
-      : `Downloading the state at block #${height} from ${plural(peers, 'peer')}: ${done} of ${plural(total, 'part')} verified (${byteSize(bytes)})${etaMs === null || etaMs === 0 ? '' : `, about ${duration(etaMs)} left`}.`,
+      ? 'Your node is far behind, so it will fetch a snapshot (all balances and other data) instead of every block. It first checks who signed it.'
+      : `Fetching a snapshot of block #${height} from ${plural(peers, 'peer')}: ${done} of ${plural(total, 'part')} checked against the state root, the fingerprint that the validators signed (${byteSize(bytes)})${etaMs === null || etaMs === 0 ? '' : `, about ${duration(etaMs)} left`}.`,
   fetched: 'State download progress',
   cut: (n: number) =>
     `You cut yourself off from ${plural(n, 'node')}. Your blocks stay tentative (not final) until enough validators vote for them.`,
