@@ -4,6 +4,7 @@
   import { showsSimulation } from './sections'
   import { scheduledChangeText } from '../ui/familyText'
   import { openClass } from '../features/classroom/openClass.svelte'
+  import { isFinalising } from '../features/live/roomProgress'
   import { describeTurn } from '../features/room/committeeTurn'
   import { INACTIVE_REASONS, isReturning, isVoting } from '../features/why/isVoting'
   import WhyButton from '../features/why/WhyButton.svelte'
@@ -43,11 +44,11 @@
     {@const turn = part === 'votesNot' && !INACTIVE_REASONS.has(status.reasonCode) ? describeTurn(status) : null}
     {@const { name, scheduled } = status.room}
     <ul class={{ brief: !scheduled }}>
-      <li class={['place', peers > 0 && 'up']}>
+      <li class={['place', peers > 0 && isFinalising(status) && 'up']}>
         {#if place === 'testnet'}<a href="#/testnet">{text.testnet(settings.isInChaosRoom)}</a>
         {:else}<a href="#/chain?open=room">{text.room(name)}</a>{/if}
       </li>
-      <li class="wide">{text.peers(peers)}</li>
+      <li class="wide">{status.paused === null ? text.peers(peers) : text.paused}</li>
       <li>
         <span class="visually-hidden">{text.heightLabel} </span><span translate="no">{text.height(status.height)}</span>
       </li>
