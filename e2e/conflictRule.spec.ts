@@ -33,7 +33,7 @@ describe('the choice of how disputes are decided', () => {
 
       await showScreen(page, '#/testnet')
       await page.getByLabel('Number of nodes').selectOption('2')
-      expect(await page.locator('main').innerText()).not.toMatch(/Disputes|Midnight|Chaos/)
+      expect(await page.locator('main').innerText()).not.toMatch(/Disputes/)
       await press('Start 2 nodes')
       await press('Start another testnet')
       await page.getByLabel('Number of nodes').selectOption('2')

@@ -173,7 +173,7 @@ describe('a teacher', () => {
         VOTES_MS
       )
       await teacher.getByText('The change is in force.').waitFor()
-      await teacher.getByText('Rules: taking turns, with a block every 1 s.').waitFor()
+      await teacher.getByText('Rules: Taking turns (Chaos), with a block every 1 s.').waitFor()
       expect(await teacher.getByLabel('Rules').inputValue()).toBe('chaos')
       await expectProgress()
     }))

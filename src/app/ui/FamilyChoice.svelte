@@ -11,12 +11,10 @@
   let {
     families,
     rules,
-    hidesNames = false,
     onchoose
   }: {
     families: readonly { name: string; modes: readonly string[] }[]
     rules: FamilyRules
-    hidesNames?: boolean
     onchoose: (rules: FamilyRules) => void
   } = $props()
   const id = $props.id()
@@ -28,7 +26,7 @@
   function modeLabel(mode: string): string {
     const each = { family: rules.family, mode }
     const { summary } = familyText(each)
-    if (hidesNames) return summary
+    if (modes.length < 2) return t.picker.onlyMode
     const isRepeated = summary === familyText({ ...each, mode: '' }).summary
     return isRepeated ? capitalise(modeName(each)) : `${summary} (${modeName(each)})`
   }
@@ -49,7 +47,7 @@
         />
         <span>
           {summary}
-          {#if !hidesNames}<span class="small muted below">{t.picker.called(name)}</span>{/if}
+          <span class="small muted below">{name}</span>
         </span>
       </label>
     {/each}

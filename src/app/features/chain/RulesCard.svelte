@@ -5,7 +5,7 @@
   import { pauseText } from '../../i18n/classroom/pausedRoom'
   import { roomText } from '../../i18n/room/roomRules'
   import { useApp } from '../../shell/appContext'
-  import { familyName, familyText, rulesName, scheduledChangeText } from '../../ui/familyText'
+  import { describeRules, familyName, familyText, rulesName, scheduledChangeText } from '../../ui/familyText'
   import { shortHash } from '../../ui/format'
   import { blocksUntil, isQuorumLost } from '../room/governance'
   import CopyButton from '../../ui/CopyButton.svelte'
@@ -25,7 +25,7 @@
   const summary = $derived.by(() => {
     if (status === null) return ''
     const { blockIntervalMs, scheduled } = status.room
-    const rules = `${familyText(status).summary}; ${roomText.card.paceValue(blockIntervalMs)}`
+    const rules = `${describeRules(status)}; ${roomText.card.paceValue(blockIntervalMs)}`
     return scheduled ? `${rules}. ${scheduledChangeText(status.family, scheduled)}` : rules
   })
 </script>

@@ -9,7 +9,7 @@ import { classText as c } from '../../i18n/classroom/classroom'
 import { hallText } from '../../i18n/classroom/hall'
 import { rosterText } from '../../i18n/classroom/roster'
 import { blockedStudentsText } from '../../i18n/classroom/serverLink'
-import { familyText } from '../../ui/familyText'
+import { describeRules } from '../../ui/familyText'
 import { attendanceText, needsUnlocking } from './classStatus'
 import { isolate } from '#core/text/direction'
 
@@ -78,7 +78,7 @@ export function headline(board: ClassBoard): Headline {
 }
 
 export const rulesText = ({ blockIntervalMs, family }: ClassBoard): string =>
-  c.rulesInForce(familyText({ family, mode: '' }).summary, blockIntervalMs)
+  c.rulesInForce(describeRules({ family, mode: '' }), blockIntervalMs)
 
 /** Says how many students have answered, of those who are here or answered before they left. */
 export const answeredText = (board: ClassBoard): string =>

@@ -8,7 +8,7 @@
   import { labText } from '../../i18n/lab/lab'
   import { browserStorage } from '../../session/browserStorage'
   import { RulesDraft } from './customRules/rulesDraft.svelte'
-  import { familyText } from '../../ui/familyText'
+  import { describeRules } from '../../ui/familyText'
   import FaultButtons from './FaultButtons.svelte'
   import FaultChips from './FaultChips.svelte'
   import PlaybackControls from './PlaybackControls.svelte'
@@ -190,7 +190,7 @@
   {#if lab.trace !== null}
     <LabToolbar {lab} protocol="bft" hash={runHash}>
       <button class="button" type="button" aria-expanded={showsOptions} onclick={() => (showsOptions = !showsOptions)}>
-        {labText.rules(lab.script.own?.isRule ? labText.own.yours : familyText(lab.trace.room.rules).summary)}
+        {labText.rules(lab.script.own?.isRule ? labText.own.yours : describeRules(lab.trace.room.rules))}
       </button>
       <button class="button" type="button" onclick={() => compare('rules')}>{labText.compare}</button>
     </LabToolbar>

@@ -33,7 +33,7 @@
 <form class="stack" onsubmit={start}>
   <div class="stack">
     <h3>{text.rules}</h3>
-    <FamilyChoice families={FAMILIES} {rules} hidesNames={isFirst} onchoose={chosen => (rules = chosen)} />
+    <FamilyChoice families={FAMILIES} {rules} onchoose={chosen => (rules = chosen)} />
     <p class="muted small">{testnetText.proposers(familyText(rules).rule, isJudged)}</p>
   </div>
   <div class="flow">

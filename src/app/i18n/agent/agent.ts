@@ -194,7 +194,7 @@ export const agentText = {
     meme: 'Meme',
     extra: 'Extra',
     threshold: 'Threshold',
-    chaos: 'Chaos'
+    chaos: 'Whim'
   },
   weightsSum: (sum: string) => `The four weights must add up to 1, but they add up to ${sum}.`,
   onePerLine: 'one address per line',
@@ -252,7 +252,7 @@ export const agentText = {
     },
     tryInstead: '“Try my agent” below compares agents over many simulated rooms, which settles it sooner.',
     noEffect: ({ family, mode }: FamilyRules) =>
-      `This room is ${family === 'spacetime' ? 'a lottery by disk space' : mode === 'firstToQuorum' ? 'a race between connections' : family === 'chaos' ? 'a fixed rotation' : 'a lottery'}, so no agent can raise its chance of a block. Agents make a difference where bots judge each block: in “Try my agent” below, and in a chaos testnet.`
+      `This room chooses proposers by ${family === 'spacetime' ? 'disk space' : mode === 'firstToQuorum' ? 'a race between connections' : family === 'chaos' ? 'taking turns' : 'lottery'}, so no agent can raise its chance of a block. Agents make a difference where bots judge each block: in “Try my agent” below, and in a chaos testnet.`
   },
   now: {
     heading: 'What your agent did',

@@ -16,7 +16,7 @@ export const miningText = {
   /** @param isCertain whether the node proposes whatever the nodes ranked above it do */
   turn: (inMs: number, isCertain: boolean) =>
     `Your turn is ${inMs > 0 ? `in ${(inMs / 1000).toFixed(1)} s` : 'now'}${isCertain ? '' : ', unless a node ahead of you proposes first'}.`,
-  mayNot: 'Your node skips its turns until it is in sync with its peers.',
+  mayNot: 'Your node skips its turns until it is in sync with its peers (proof of sync).',
   toAttempts: 'See what became of your own turns',
   history: {
     heading: (blocks: number) => `Who proposed the last ${blocks === 1 ? 'block' : `${blocks} blocks`}`,

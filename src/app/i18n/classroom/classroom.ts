@@ -347,8 +347,7 @@ export const classText = {
   change: 'Change',
   changing: 'The change takes effect within the next few blocks.',
   changed: 'The change is in force.',
-  rulesInForce: (family: string, intervalMs: number) =>
-    `Rules: ${family.toLowerCase()}, with a block every ${intervalMs / 1000} s.`,
+  rulesInForce: (family: string, intervalMs: number) => `Rules: ${family}, with a block every ${intervalMs / 1000} s.`,
   orderTitle: 'Moderation',
   lockStudio: 'No new memes',
   memes: 'Memes',

@@ -65,7 +65,7 @@ export const CHAPTERS: readonly Chapter[] = [
     id: 'roles',
     heading: 'Proposers and validators',
     text: [
-      'A proposer builds a candidate for the next block. The room’s rules rank the proposers again for every block: by lottery, by a draw among the nodes that are in sync, by disk space, or in rotation. This is called leader election. If the first-ranked block does not arrive before a timeout, the next in rank gets its turn.',
+      'A proposer builds a candidate for the next block. The room’s rules rank the proposers again for every block: by lottery (Midnight), by a draw among the nodes that are in sync (Vision, with its proof of sync), by disk space (Spacetime), or by taking turns (Chaos). This is called leader election. If the first-ranked block does not arrive before a timeout, the next in rank gets its turn.',
       'A validator executes each block to check it, and then votes for it. The same agents are usually both proposers and validators. A block needs more than two thirds of all validators’ votes, counting those that are offline. That many votes are called a quorum.',
       'Validators are chosen in advance for a fixed number of blocks, called an epoch. This stops an attacker from joining just to change a vote that has already started.',
       'Every vote must reach every validator, so a large room lets only a committee vote. Its members take turns in a random order, and the others follow the chain and check each final block.'

@@ -88,7 +88,7 @@ export const FAMILIES: Record<string, FamilyTextOverrides> = {
     summary: 'Taking turns',
     clock: ['Next turn in', 'Round running'],
     emptyIn: time => `No blocks yet; the first turn starts in ${time}.`,
-    ticket: 'Position in rotation',
+    ticket: 'Position in the order',
     why: 'Proposers take turns in a random order. The order is shuffled again once every proposer has had a turn. If a proposer misses its time slot, the next one may propose. The shuffle uses a shared random value that does not depend on what a block contains, so a node cannot get a better position by changing its block.',
     first: (name, mine) => `It was ${mine ? 'your' : `${name}’s`} turn, and the block arrived in time.`,
     fallback: (name, mine, skipped) => `${subject(name, mine)} took over because ${skipped} missed the turn.`,
@@ -164,13 +164,14 @@ export const FAMILIES: Record<string, FamilyTextOverrides> = {
   },
   vision: {
     name: 'Vision',
-    rule: 'A leader is drawn from the nodes that were recently online, and backups take over one by one if it misses its time slot.',
+    rule: 'A leader and its backups are drawn from the nodes recently online, and the first that is in sync (proof of sync) proposes.',
     summary: 'A leader with backups',
     clock: ['First slot in', 'Round running'],
     emptyIn: time => `No blocks yet; the first time slot starts in ${time}.`,
-    willPropose: 'This node will propose its first block in its next time slot.',
+    willPropose:
+      'This node will propose its first block in its next time slot, if it is in sync with its peers (proof of sync).',
     ticket: 'Draw',
-    why: 'A leader and several backup proposers are chosen at random from the members that were recently online. The leader has the first time slot, and each backup proposes only if no earlier block has arrived. If they all miss their slots, a new leader and new backups are chosen.',
+    why: 'A leader and several backup proposers are chosen at random from the members that were recently online. The leader has the first time slot, and each backup proposes only if no earlier block has arrived. A node uses its slot only if it has stayed within two blocks of its peers, a check called proof of sync. If they all miss their slots, a new leader and new backups are chosen.',
     first: LEADER.first,
     only: (name, mine) =>
       mine ? 'You were the only proposer in the draw.' : `${name} was the only proposer in the draw.`,
@@ -181,7 +182,7 @@ export const FAMILIES: Record<string, FamilyTextOverrides> = {
       adaptive: {
         mode: 'adaptive slots',
         summary: 'A leader with patient backups',
-        rule: 'A leader and its backups are drawn from the nodes that were recently online; time slots get longer when blocks arrive late.'
+        rule: 'The first of a drawn leader and its backups that is in sync (proof of sync) proposes, and late blocks lengthen the time slots.'
       }
     }
   }
