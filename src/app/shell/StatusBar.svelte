@@ -48,7 +48,7 @@
         {#if place === 'testnet'}<a href="#/testnet">{text.testnet(settings.isInChaosRoom)}</a>
         {:else}<a href="#/chain?open=room">{text.room(name)}</a>{/if}
       </li>
-      <li class="wide">{status.paused === null ? text.peers(peers) : text.paused}</li>
+      <li class="wide">{text.peers(peers)}</li>
       <li>
         <span class="visually-hidden">{text.heightLabel} </span><span translate="no">{text.height(status.height)}</span>
       </li>
