@@ -42,6 +42,24 @@ describe('extractPastedJson', () => {
 
 describe('parsePastedBlock', () => {
   it.each([
+    '#1,234',
+    '1.234',
+    '1 234',
+    'block 1,234.',
+    'Block no. 1234',
+    'height: 1234',
+    '＃１２３４',
+    '١٬٢٣٤',
+    '۱۲۳۴',
+    '१२३४',
+    '𝟙𝟚𝟛𝟜'
+  ])('reads %s as a height', text => expect(parsePastedBlock(text)).toBe(1234))
+
+  it.each(['1.5', '12,34', '0.123', '1,234.567', 'Nora'])('does not take %s for a height', text =>
+    expect(parsePastedBlock(text)).toBeNull()
+  )
+
+  it.each([
     ['12', 12],
     ['#12', 12],
     ['# 12', 12],

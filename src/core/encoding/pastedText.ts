@@ -39,16 +39,30 @@ export function extractPastedJson(text: string): string {
   return [object, joined, joined.replace(/[“”„]/g, '"')].find(isJson) ?? text
 }
 
+const DIGIT = /\p{Nd}/u
+/** A whole number whose digits are grouped, such as `1,234`, `1.234.567` or `1,00,000`. */
+const GROUPED_NUMBER = /^[1-9]\d{0,2}([,.，٬])(?:\d{2,3}\1)*\d{3}$/
+
+/** Unicode encodes the digits of each script in a run of ten that starts with zero. Runs may adjoin. */
+function asciiDigit(digit: string): string {
+  const code = digit.codePointAt(0)!
+  let start = code
+  while (DIGIT.test(String.fromCodePoint(start - 1))) start--
+  return String((code - start) % 10)
+}
+
 /**
- * Parses a block reference such as `#12`, `Block 12`, `0x…`, `574236e6…` or a link to a block.
+ * Parses a block reference such as `#1,234`, `Block 12`, `١٢`, `0x…`, `574236e6…` or a link to a block.
  * @returns a height, the hex digits of a hash or hash prefix, or null
  */
 export function parsePastedBlock(text: string): number | string | null {
   const name = text
     .trim()
     .replace(/^.*\/block\//, '')
-    .replace(/^block\b/i, '')
-  const digits = cleanPastedHex(name).replace(/^#/, '')
+    .replace(/\p{Nd}/gu, asciiDigit)
+    .replace(/^(?:block)?\s*(?:height|number|n[or]\.?|№)?:?/i, '')
+  const bare = cleanPastedHex(name).replace(/^[#＃]/, '')
+  const digits = GROUPED_NUMBER.test(bare) ? bare.replace(/\D/g, '') : bare
   // Text that ends in an ellipsis is a truncated hash and not a height, even if all its digits are
   // decimal.
   if (/^\d{1,10}$/.test(digits) && !/(?:…|\.\.\.)\W*$/.test(name)) return Number(digits)
