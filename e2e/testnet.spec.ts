@@ -143,6 +143,37 @@ describe('the Testnet screen', () => {
       )
     }))
 
+  it('keeps the rows of closed tabs, reopens the chosen one, and invites no other device', () =>
+    visit('closed tabs', async ({ url, context, pages }) => {
+      const page = await openPage(context, url)
+      pages.push(page)
+      await startTestnet(page)
+      const openTab = async (name: string) => {
+        const [tab] = await Promise.all([context.waitForEvent('page'), page.getByRole('link', { name }).click()])
+        await waitForColumn(tab, 'tr:first-child .peers', /^\d+$/)
+        return { tab, ...(await status(tab)) }
+      }
+      const first = await openTab('Add a tab')
+      const second = await openTab('Add a tab')
+      await waitForColumn(page, '.below', /Background,Another tab,Another tab$/)
+      const names = await column(page, 'strong')
+      await Promise.all([first.tab.close(), second.tab.close()])
+      await page.reload()
+      await waitForColumn(page, '.below', /Background,Tab closed or away,Tab closed or away$/)
+      expect(await column(page, 'strong')).toEqual(names)
+
+      const reopened = await openTab(`Reopen: ${second.name}`)
+      expect(reopened.agentId).toBe(second.agentId)
+      await waitForColumn(page, '.below', /Background,Tab closed or away,Another tab$/)
+
+      await page.getByRole('link', { name: 'Watch it on Live' }).click()
+      await page.getByRole('button', { name: 'Invite' }).first().click()
+      const dialog = page.getByRole('dialog', { name: 'Invite' })
+      await dialog.getByText('other devices cannot join').waitFor()
+      expect(await dialog.innerText()).not.toContain('Anyone who opens this link')
+      expect(await dialog.getByRole('img', { name: /QR code/ }).count()).toBe(0)
+    }))
+
   it('finalises blocks under every family and mode, under one name and face, and keeps each testnet', () =>
     visit('testnet rules', async ({ url, context, pages }) => {
       const page = await openPage(context, `${url}#/testnet`)

@@ -130,7 +130,7 @@ export class Settings {
   /**
    * @param storage `localStorage`, or null if access is denied
    * @param search `location.search`; `?transports=tab,relay` and `?role=light` override the stored
-   *   values
+   *   values, and `?identity=` names the stored identity that a new tab takes
    * @param tab `sessionStorage`, or null if access is denied
    */
   constructor(storage: Storage | null, search: string, tab: Storage | null = null) {
@@ -145,7 +145,9 @@ export class Settings {
     )
     Object.assign(this, stored)
     this.transports = transportsFromQuery(search) ?? stored.transports
-    this.role = parseRole(new URLSearchParams(search).get('role')) ?? stored.role
+    const query = new URLSearchParams(search)
+    this.role = parseRole(query.get('role')) ?? stored.role
+    this.place ??= query.get('identity')
   }
 
   /** Applies the changes and persists them. */

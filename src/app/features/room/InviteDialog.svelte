@@ -25,6 +25,8 @@
   const relays = $derived(
     inviteRelays(session.settings.room?.relays ?? [], session.tab.server?.relays ?? [], session.node.info)
   )
+  /** Other devices reach a room through its relays, and never reach a testnet. */
+  const isBrowserOnly = $derived(session.settings.isInTestnet || relays.length === 0)
   let includesCheckpoint = $state(false)
   let checkpoint = $state.raw<SharedCheckpoint | null>(null)
   let checkpointError = $state('')
@@ -58,7 +60,9 @@
    * enough when the page's server belongs to this network.
    */
   const shortAddress = $derived(
-    !thisDeviceOnly && isServersRoom ? `${location.host}${location.pathname.replace(/\/$/, '')}` : null
+    !thisDeviceOnly && !isBrowserOnly && isServersRoom
+      ? `${location.host}${location.pathname.replace(/\/$/, '')}`
+      : null
   )
 </script>
 
@@ -72,7 +76,9 @@
       />
     </div>
   {/if}
-  {#if relays.length > 0 && thisDeviceOnly}
+  {#if isBrowserOnly && shown === 'room'}
+    <p>{session.settings.isInTestnet ? inviteText.testnet : inviteText.noRelay}</p>
+  {:else if thisDeviceOnly}
     <div class="here" role="note">
       <p><strong>{inviteText.local}</strong></p>
       <p>{inviteText.localHow}</p>
@@ -81,7 +87,7 @@
   {#if shown !== 'room'}
     <ExampleLink example={shown} {server} />
   {:else}
-    <div class="qr"><QrCode text={link} label={inviteText.qr} /></div>
+    {#if !isBrowserOnly}<div class="qr"><QrCode text={link} label={inviteText.qr} /></div>{/if}
     {#if shortAddress !== null}<p class="typed">
         {inviteText.typed} <strong translate="no">{shortAddress}</strong>
       </p>{/if}
@@ -108,7 +114,6 @@
           {checkpointText.looking}
         </p>{/if}
     </div>
-    {#if relays.length === 0}<p class="muted">{inviteText.noRelay}</p>{/if}
   {/if}
 </Dialog>
 

@@ -7,6 +7,7 @@
   import { describeRules, familyText } from '../../ui/familyText'
   import JoinPanel from '../room/JoinPanel.svelte'
   import FinalityLine from './FinalityLine.svelte'
+  import NewTabLink from './NewTabLink.svelte'
   import type { Testnet } from './testnet.svelte'
   import type { TestnetPlan } from './testnetPlan'
   import TestnetTable from './TestnetTable.svelte'
@@ -31,7 +32,6 @@
 
   /** How often the table is refreshed, which is twice per block. */
   const POLL_MS = 1000
-  const newTabHref = `${location.pathname}${location.search}#/testnet`
   const isPartitioned = $derived(plan.partition !== null)
   const isFull = $derived(plan.workers.length >= MAX_TESTNET_WORKERS)
   /** A quorum of validators can change the rules that the testnet started with. */
@@ -67,7 +67,7 @@
     {isPartitioned ? text.heal : text.split}
   </button>
   <button class="button" type="button" disabled={isFull} onclick={() => testnet.addNode()}>{text.add}</button>
-  <a class="button" href={newTabHref} target="_blank" rel="noopener">{text.addTab} ↗</a>
+  <NewTabLink text={text.addTab} />
 </div>
 {#if isFull}<p class="muted small">{text.full}</p>{/if}
 {#if session.tab.phase === 'failed'}<JoinPanel />{/if}
@@ -104,7 +104,7 @@
     margin-top: var(--gap-1);
   }
   @media (max-width: 479px) {
-    .toolbar .button {
+    .toolbar :global(.button) {
       flex: 1 1 auto;
       padding-inline: var(--gap-2);
       font-size: 0.875rem;

@@ -4,6 +4,7 @@
   import { useApp } from '../../shell/appContext'
   import Avatar from '../../ui/avatars/Avatar.svelte'
   import { formatAmount } from '../../ui/formatAmount'
+  import NewTabLink from './NewTabLink.svelte'
   import type { Testnet } from './testnet.svelte'
   import type { NodeRow } from './testnetRows'
 
@@ -85,6 +86,8 @@
               {@render action(text.restart, name, () => testnet.startNode(worker), isDown)}
             {:else if row.place === 'thisTab'}
               {@render action(text.restart, name, () => session.tab.phase === 'starting' || session.tab.restart())}
+            {:else if row.place === 'closedTab'}
+              <NewTabLink text={text.reopen} label={text.actionOn(text.reopen, name)} identity={row.identity} />
             {/if}
             {@render action(
               isPartitioned ? text.moveTo(row.side === 'a' ? 'b' : 'a') : text.cutOff,
@@ -139,7 +142,7 @@
     justify-content: end;
     gap: var(--gap-2);
   }
-  .button,
+  .controls :global(.button),
   select,
   a {
     font-size: 0.875rem;
@@ -147,7 +150,7 @@
   select {
     font-size: max(0.875rem, var(--min-field-font, 0px));
   }
-  .button {
+  .controls :global(.button) {
     padding-inline: var(--gap-2);
     white-space: nowrap;
   }
@@ -231,7 +234,7 @@
     td.agent:not(:has(select)) {
       display: none;
     }
-    .button {
+    .controls :global(.button) {
       flex: 1 1 0;
     }
   }

@@ -21,7 +21,7 @@ function rows({ b = [] as string[], stopped = [] as number[], silent = [] as num
     return { worker: index === 0 ? null : index - 1, phase: 'running', problem: null, status }
   })
   const workers = [1, 2, 3].map(index => ({ ...newWorkerPlan(null), isStopped: stopped.includes(index) }))
-  const plan = { networkId: NETWORK_ID, workers, partition: partitionOf(IDS, b), isRemoved: false }
+  const plan = { networkId: NETWORK_ID, workers, tabs: [], partition: partitionOf(IDS, b), isRemoved: false }
   const others = reports.filter((_, index) => index > 0 && !silent.includes(index))
   return rowsOf(plan, reports[0]!, others)
 }

@@ -130,7 +130,8 @@ export class Membership {
       worker: null,
       phase: phase === 'failed' ? 'failed' : phase === 'live' && status !== null ? 'running' : 'starting',
       problem: phase === 'failed' ? (failure?.message ?? null) : null,
-      status
+      status,
+      identity: this.session.settings.place
     }
   }
 

@@ -12,6 +12,8 @@ export interface NodeReport {
   /** Why the node or its agent has failed. */
   problem: string | null
   status: Status | null
+  /** For a tab's own node, the stored identity that it holds or is opening. */
+  identity?: string | null
 }
 
 /** A tab that has not answered for this long is frozen or gone. */

@@ -24,7 +24,8 @@ import {
   loadPlans,
   newWorkerPlan,
   partitionOf,
-  sideOf
+  sideOf,
+  withTab
 } from './testnetPlan'
 import type { TestnetPlan, WorkerPlan } from './testnetPlan'
 import { rowsOf } from './testnetRows'
@@ -39,6 +40,8 @@ export class Testnet {
   #reports = $state.raw<{ own: NodeReport; others: NodeReport[] } | null>(null)
   #isPageHidden = $state(false)
   #membership: Membership | null = null
+  /** The node that this tab last wrote into a plan. */
+  #remembered = ''
   readonly #session: Session
 
   /** The plan of the testnet that this tab is in, or null if it is in none. */
@@ -95,6 +98,7 @@ export class Testnet {
         conflicts: choice.conflicts,
         networkId,
         workers: workers.map(newWorkerPlan),
+        tabs: [],
         partition: null,
         isRemoved: false
       }
@@ -184,12 +188,26 @@ export class Testnet {
       this.#membership =
         plan &&
         new Membership(this.#session, plan, {
-          onReports: (own, others) => (this.#reports = { own, others }),
+          onReports: (own, others) => {
+            this.#reports = { own, others }
+            this.#rememberTab(own)
+          },
           onNewMember: (worker, member) => this.#changeWorker(worker, () => ({ member }))
         })
     }
     this.#session.tab.cutHandler = plan && (peerIds => this.#cutFromThisTab(peerIds))
     if (plan !== null) this.#membership?.follow(plan)
+  }
+
+  /** Lists this tab's node in the plan, so that it keeps its row when the tab is closed. */
+  #rememberTab({ phase, status, identity }: NodeReport): void {
+    if (phase !== 'running' || status === null || !identity) return
+    const { name, publicKey, peerId } = status
+    const tab = { member: { name, publicKey, peerId }, identity }
+    const description = JSON.stringify(tab)
+    if (description === this.#remembered) return
+    this.#remembered = description
+    this.#change(({ tabs }) => ({ tabs: withTab(tabs, tab) }))
   }
 
   /** Turns a cut from another screen or the console into a partition, so that the table shows it. */

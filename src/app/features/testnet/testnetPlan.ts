@@ -34,6 +34,16 @@ export interface WorkerPlan {
   preset: PresetName | null
 }
 
+/** A node that a tab runs or has run. */
+export interface TabPlan {
+  member: TestnetMember
+  /** The name of the node's stored identity, as in `Settings.place`. */
+  identity: string
+}
+
+/** The most tabs that a plan remembers. A browser stores no more identities for a network. */
+const MAX_REMEMBERED_TABS = 64
+
 /** The peer ids on each side. A node that neither list names is on side A. */
 export interface Partition {
   a: string[]
@@ -48,6 +58,8 @@ export interface TestnetPlan extends Omit<TestnetChoice, 'size'> {
   createdAt: number
   networkId: Hex
   workers: WorkerPlan[]
+  /** In the order in which they first joined. */
+  tabs: TabPlan[]
   partition: Partition | null
   /** Set until the data is erased, so that all tabs stop and an interrupted removal can resume. */
   isRemoved: boolean
@@ -59,6 +71,12 @@ export const newWorkerPlan = (member: TestnetMember | null): WorkerPlan => ({
   restarts: 0,
   preset: null
 })
+
+/** Adds a tab, or updates it in its place if its identity is already listed. */
+export function withTab(tabs: readonly TabPlan[], tab: TabPlan): TabPlan[] {
+  const byIdentity = new Map([...tabs, tab].map(each => [each.identity, each]))
+  return [...byIdentity.values()].slice(-MAX_REMEMBERED_TABS)
+}
 
 export const isChaosTestnet = ({ rules, hasBots }: TestnetPlan): boolean => rules.family === 'chaos' && hasBots
 
@@ -91,7 +109,10 @@ export function loadPlans(storage: Storage | null): TestnetPlan[] {
 
 /** Validates a stored plan. Returns null if there is none or it names no network. */
 export function loadPlan(storage: Storage | null, key: string): TestnetPlan | null {
-  const { networkId, workers, partition, isRemoved, rules, hasBots, conflicts, createdAt } = loadFields(storage, key)
+  const { networkId, workers, tabs, partition, isRemoved, rules, hasBots, conflicts, createdAt } = loadFields(
+    storage,
+    key
+  )
   if (typeof networkId !== 'string' || !/^[0-9a-f]{64}$/.test(networkId)) return null
   // Earlier releases stored no rules, because each of their two keys had fixed ones.
   const fixed = key === CHAOS_ROOM_STORAGE_KEY ? CHAOS_TESTNET : DEFAULT_TESTNET
@@ -105,17 +126,28 @@ export function loadPlan(storage: Storage | null, key: string): TestnetPlan | nu
     conflicts: CONFLICT_RULES.find(known => known === conflicts) ?? 'majority',
     networkId,
     workers: Array.isArray(workers) ? workers.slice(0, MAX_TESTNET_WORKERS).map(parseWorker) : [],
+    tabs: Array.isArray(tabs) ? tabs.slice(-MAX_REMEMBERED_TABS).flatMap(tab => parseTab(tab) ?? []) : [],
     partition: partitionOf([...stringsOf(fieldsOf(partition).a), ...b], b),
     isRemoved: isRemoved === true
   }
 }
 
+function parseMember(raw: unknown): TestnetMember | null {
+  const { name, publicKey, peerId } = fieldsOf(raw)
+  const isMember = typeof name === 'string' && typeof publicKey === 'string' && typeof peerId === 'string'
+  return isMember ? { name, publicKey, peerId } : null
+}
+
+function parseTab(raw: unknown): TabPlan | null {
+  const { member, identity } = fieldsOf(raw)
+  const parsed = parseMember(member)
+  return parsed !== null && typeof identity === 'string' ? { member: parsed, identity } : null
+}
+
 function parseWorker(raw: unknown): WorkerPlan {
   const { member, isStopped, restarts, preset } = fieldsOf(raw)
-  const { name, publicKey, peerId } = fieldsOf(member)
-  const isMember = typeof name === 'string' && typeof publicKey === 'string' && typeof peerId === 'string'
   return {
-    member: isMember ? { name, publicKey, peerId } : null,
+    member: parseMember(member),
     isStopped: isStopped === true,
     restarts: Number.isSafeInteger(restarts) ? (restarts as number) : 0,
     preset: PRESETS.find(known => known === preset) ?? null

@@ -1,11 +1,11 @@
 /** Combines the plan and the nodes' reports into the rows of the table. */
 import type { TestnetMember } from '#bridge/testnet'
 import type { NodeReport } from './nodeReports'
-import { sideOf, type Side, type TestnetPlan } from './testnetPlan'
+import { sideOf, type Side, type TabPlan, type TestnetPlan } from './testnetPlan'
 
 export interface NodeRow extends NodeReport {
   key: string
-  place: 'thisTab' | 'worker' | 'otherTab'
+  place: 'thisTab' | 'worker' | 'otherTab' | 'closedTab'
   /** Null until a new node has created its key. */
   member: TestnetMember | null
   side: Side
@@ -13,7 +13,7 @@ export interface NodeRow extends NodeReport {
   peers: number
 }
 
-/** Lists this tab's node, then the worker nodes, then the nodes of the other tabs. */
+/** Lists this tab's node, then the worker nodes, then the nodes of the other tabs, open or closed. */
 export function rowsOf(plan: TestnetPlan, own: NodeReport, others: readonly NodeReport[]): NodeRow[] {
   const rowOf = (report: NodeReport, key: string, place: NodeRow['place'], planned: TestnetMember | null): NodeRow => {
     const member = report.status ?? planned
@@ -34,9 +34,19 @@ export function rowsOf(plan: TestnetPlan, own: NodeReport, others: readonly Node
     others.flatMap(report => (report.worker === null && report.status ? [[report.status.peerId, report] as const] : []))
   )
   tabs.delete(own.status?.peerId ?? '')
-  return [
-    rowOf(own, 'this tab', 'thisTab', null),
-    ...workers,
-    ...[...tabs].map(([peerId, report]) => rowOf(report, peerId, 'otherTab', null))
-  ]
+  const isOwn = ({ member, identity }: TabPlan) =>
+    own.status === null ? identity === own.identity : member.peerId === own.status.peerId
+  const remembered = plan.tabs
+    .filter(tab => !isOwn(tab))
+    .map(({ member, identity }) => {
+      const starting = others.find(report => report.status === null && report.identity === identity)
+      const report = tabs.get(member.peerId) ?? starting
+      if (report !== undefined) return rowOf(report, identity, 'otherTab', member)
+      const closed: NodeReport = { worker: null, phase: 'stopped', problem: null, status: null, identity }
+      return rowOf(closed, identity, 'closedTab', member)
+    })
+  for (const { member } of plan.tabs) tabs.delete(member.peerId)
+  const newcomers = [...tabs].map(([peerId, report]) => rowOf(report, peerId, 'otherTab', null))
+  const ownMember = plan.tabs.find(isOwn)?.member ?? null
+  return [rowOf(own, 'this tab', 'thisTab', ownMember), ...workers, ...remembered, ...newcomers]
 }

@@ -77,7 +77,13 @@ export const testnetText = {
     agent: 'Agent',
     controls: 'Controls'
   },
-  places: { thisTab: 'This tab', worker: 'Background', bot: 'Bot', otherTab: 'Another tab' },
+  places: {
+    thisTab: 'This tab',
+    worker: 'Background',
+    bot: 'Bot',
+    otherTab: 'Another tab',
+    closedTab: 'Tab closed or away'
+  },
   voting: {
     yes: 'Yes',
     from: (height: number) => `From #${height}`,
@@ -93,6 +99,7 @@ export const testnetText = {
   start: 'Start',
   stop: 'Stop',
   restart: 'Restart',
+  reopen: 'Reopen',
   cutOff: 'Cut off',
   moveTo: (side: 'a' | 'b') => `Move to ${sideName(side)}`,
   actionOn: (action: string, name: string) => `${action}: ${name}`,
