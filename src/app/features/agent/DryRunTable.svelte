@@ -4,6 +4,7 @@
   import { agentText } from '../../i18n/agent/agent'
   import { percent } from '../../ui/format'
   import { blockHref } from '../../shell/routes'
+  import './stackedTable.css'
 
   /** Shows what the agent's script would have decided at past heights. */
   let { rows, ongoto }: { rows: readonly DryRunRow[]; ongoto: (line: number) => void } = $props()
@@ -12,7 +13,7 @@
 
 <!-- A region that scrolls must be reachable by keyboard. -->
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-<div class="scroll-x" role="group" aria-label={agentText.dryRun} tabindex="0">
+<div class="scroll-x stacked-table" role="group" aria-label={agentText.dryRun} tabindex="0">
   <table>
     <thead>
       <tr>
@@ -23,8 +24,8 @@
       {#each rows as row (row.height)}
         <tr>
           <td><a href={blockHref(row.hash)}>#{row.height}</a></td>
-          <td class="small muted">{agentText.saw(row.waiting, row.proposer, row.mine)}</td>
-          <td class={{ none: row.decision === null }}>
+          <td class="small muted" data-label={column.saw}>{agentText.saw(row.waiting, row.proposer, row.mine)}</td>
+          <td class={{ none: row.decision === null }} data-label={column.decision}>
             {row.decision === null ? agentText.noDecision : agentText.decided(row.decision)}
           </td>
           <td class="small why">
@@ -39,8 +40,8 @@
               {row.decision?.note}
             {/if}
           </td>
-          <td>{percent(row.fuelMilli)}</td>
-          <td>{percent(Math.round((1000 * row.memoryBytes) / SCRIPT_MEMORY_BYTES))}</td>
+          <td data-label={column.fuel}>{percent(row.fuelMilli)}</td>
+          <td data-label={column.memory}>{percent(Math.round((1000 * row.memoryBytes) / SCRIPT_MEMORY_BYTES))}</td>
         </tr>
       {/each}
     </tbody>

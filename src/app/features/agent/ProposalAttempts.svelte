@@ -9,6 +9,7 @@
   import Table from '../../ui/Table.svelte'
   import Disclosure from '../../ui/Disclosure.svelte'
   import Field from '../../ui/Field.svelte'
+  import './stackedTable.css'
 
   /** Lists this node's turns to propose and the outcome of each, newest first. */
   const { session } = useApp()
@@ -51,51 +52,57 @@
   {#if attempts.length === 0}
     <p class="muted">{text.empty}</p>
   {:else}
-    <Table
-      label={text.heading}
-      columns={[
-        text.column.height,
-        text.column.outcome,
-        text.column.fill,
-        text.column.bytes,
-        text.column.left,
-        text.column.steps,
-        text.column.by
-      ]}
-    >
-      {#each shown as attempt (`${attempt.height}/${attempt.tip}`)}
-        {@const unused = attempt.outcome === 'waiting' || attempt.outcome === 'passed'}
-        <tr>
-          <td><a href={blockHref(attempt.hash ?? attempt.height)}>#{attempt.height}</a></td>
-          <td>
-            <span class="outcome" data-outcome={attempt.outcome}>
-              {outcomeText(attempt)}
-            </span>{#if attempt.reason !== null}
-              <span class="muted small below">
-                {text.reason[attempt.reason] ?? attempt.reason}
-              </span>
-            {/if}
-          </td>
-          <td>{unused ? '' : text.limit(attempt.transactions, attempt.maxTransactions)}</td>
-          <td>{unused ? '' : text.limit(byteSize(attempt.bytes), byteSize(attempt.maxBytes))}</td>
-          <td class="small">{text.leftOut(attempt.full, attempt.refused)}</td>
-          <td class="small muted steps">
-            {#each stepTimes(attempt) as step (step.name)}
-              <span>
-                {text.stepAt(text.step[step.name], step.ms)}
-              </span>
-            {/each}
-          </td>
-          <td class="small">
-            {attempt.scripted ? text.script : text.config}{#if attempt.note !== ''}
-              <span class="muted below">
-                {attempt.note}
-              </span>
-            {/if}
-          </td>
-        </tr>
-      {/each}
-    </Table>
+    <div class="stacked-table">
+      <Table
+        label={text.heading}
+        columns={[
+          text.column.height,
+          text.column.outcome,
+          text.column.fill,
+          text.column.bytes,
+          text.column.left,
+          text.column.steps,
+          text.column.by
+        ]}
+      >
+        {#each shown as attempt (`${attempt.height}/${attempt.tip}`)}
+          {@const unused = attempt.outcome === 'waiting' || attempt.outcome === 'passed'}
+          <tr>
+            <td><a href={blockHref(attempt.hash ?? attempt.height)}>#{attempt.height}</a></td>
+            <td>
+              <span class="outcome" data-outcome={attempt.outcome}>
+                {outcomeText(attempt)}
+              </span>{#if attempt.reason !== null}
+                <span class="muted small below">
+                  {text.reason[attempt.reason] ?? attempt.reason}
+                </span>
+              {/if}
+            </td>
+            <td data-label={text.column.fill}
+              >{unused ? '' : text.limit(attempt.transactions, attempt.maxTransactions)}</td
+            >
+            <td data-label={text.column.bytes}
+              >{unused ? '' : text.limit(byteSize(attempt.bytes), byteSize(attempt.maxBytes))}</td
+            >
+            <td class="small" data-label={text.column.left}>{text.leftOut(attempt.full, attempt.refused)}</td>
+            <td class="small muted steps" data-label={text.column.steps}>
+              {#each stepTimes(attempt) as step (step.name)}
+                <span>
+                  {text.stepAt(text.step[step.name], step.ms)}
+                </span>
+              {/each}
+            </td>
+            <td class="small" data-label={text.column.by}>
+              {attempt.scripted ? text.script : text.config}{#if attempt.note !== ''}
+                <span class="muted below">
+                  {attempt.note}
+                </span>
+              {/if}
+            </td>
+          </tr>
+        {/each}
+      </Table>
+    </div>
     {#if attempts.length > COLLAPSED_ROWS}
       <p>
         <button class="button plain" type="button" onclick={() => (showAll = !showAll)}>
@@ -109,7 +116,11 @@
 <style>
   td {
     vertical-align: top;
-    white-space: nowrap;
+  }
+  @media (min-width: 720px) {
+    td {
+      white-space: nowrap;
+    }
   }
   td:last-child {
     min-width: 9rem;

@@ -329,7 +329,7 @@
     padding-inline: var(--gap-3);
     line-height: 1.2;
   }
-  @media (hover: none) {
+  @media (hover: none), (pointer: coarse) {
     p {
       display: none;
     }
