@@ -407,6 +407,7 @@ describe('hostile memes', () => {
       await author.getByRole('button', { name: 'Start over' }).click()
       await expectNoAttack(author)
       await showScreen(viewer, '#/memes/gallery')
+      await viewer.locator('[data-meme]').first().waitFor()
       let published = 0
       for (const [i, payload] of PAYLOADS.entries()) {
         const layer = {
@@ -445,6 +446,7 @@ describe('hostile memes', () => {
         text => Number(/\d+/.exec(text)?.[0]) >= published,
         SOON_MS
       )
+      await viewer.getByRole('button', { name: 'Show new memes' }).click()
       // Scroll through the whole gallery so that every meme is painted.
       for (let i = 0; i < 40; i++) {
         await viewer.mouse.wheel(0, 900)

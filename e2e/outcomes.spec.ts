@@ -85,16 +85,17 @@ describe('outcomes in sentences', () => {
       await maya.getByRole('button', { name: 'Publish' }).click()
       await maya.getByText(/^Worth \d+ fame to you/).waitFor()
       await maya.locator('.stage').getByText('reactions can take away more').waitFor()
-      await maya.getByText('This meme is published. Change it to publish another.').waitFor()
+      await maya.getByText('This meme is published. Change its picture or text to publish another.').waitFor()
     }))
 
-  it('brings up the field when a meme’s text is tapped on a phone, and never covers Publish', () =>
+  it('brings up the field when a meme’s text is tapped on a phone, and has Publish below the picture', () =>
     report('meme on a phone', async () => {
       await maya.setViewportSize({ width: 390, height: 760 })
       const canvas = maya.locator('.stage canvas')
+      await maya.locator('.publish .commands').waitFor()
       const picture = (await canvas.boundingBox())!
       const publish = (await maya.getByRole('button', { name: 'Publish' }).boundingBox())!
-      expect(publish.y + publish.height).toBeLessThanOrEqual(picture.y)
+      expect(publish.y).toBeGreaterThanOrEqual(picture.y + picture.height)
       await canvas.click({ position: { x: picture.width / 2, y: picture.height / 9 } })
       const field = (await maya.locator('.side textarea:focus').boundingBox())!
       const stuck = (await canvas.boundingBox())!

@@ -35,7 +35,8 @@ export const audienceText = {
   forecast: 'How the room will take it',
   toForecast: 'See how the room will take it',
   noForecast: 'A light node does not hold the scores and the trust that a forecast needs. You can still publish.',
-  alreadyPublished: 'This meme is published. Change the draft to get a forecast for the next one.',
+  alreadyPublished:
+    'This meme is published. Change its picture or text to get a forecast for the next one. Other tags or another caption do not make a new meme.',
   noBots: 'Only bots react predictably, and this room has none.',
   expected: { love: 'Will love it', like: 'Will like it', neutral: 'Will shrug', dislike: 'Will dislike it' },
   person: 'Decides for themselves',

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { WindowVirtualizer } from 'virtua/svelte'
-  import type { MemeView } from '#bridge/social/memes'
+  import type { MemePage, MemeView } from '#bridge/social/memes'
   import { memeText } from '#app/i18n/social/memes'
   import { useApp } from '#app/shell/appContext'
   import { openClass } from '../../classroom/openClass.svelte'
@@ -9,12 +9,13 @@
   import type { HiddenMemes } from './hiddenMemes.svelte'
   import HideListSharing from './HideListSharing.svelte'
   import MemeCard from './MemeCard.svelte'
+  import { continuationOf, unlistedOf, updatedInPlace } from './memeList'
   import LoadMoreSentinel from './LoadMoreSentinel.svelte'
 
   /**
    * The gallery of published memes, newest first. In a class, generated memes are shown only on
    * request, because they would bury the students' own. Only the rows near the viewport are rendered, and older pages load as the user
-   * scrolls.
+   * scrolls. New memes wait behind a button, so that no card moves under the reader's finger.
    */
   let { hidden }: { hidden: HiddenMemes } = $props()
   const { session, announcer, router } = useApp()
@@ -42,6 +43,8 @@
     withAutomatic: boolean
   }
   let memes = $state.raw<MemeView[]>(restored.memes)
+  let newestPage = $state.raw<MemePage | null>(null)
+  let list = $state<HTMLElement>()
   let total = $state(-1)
   let next = $state<number | null>(restored.next)
   let failure = $state('')
@@ -51,7 +54,9 @@
 
   const unhidden = $derived(memes.filter(meme => !hidden.has(meme)))
   const hiddenByTeacher = $derived(memes.filter(({ id }) => classModeration.hidden.includes(id)).length)
-  const shown = $derived(withAutomatic ? unhidden : unhidden.filter(({ automatic }) => !automatic))
+  const isWanted = (meme: MemeView) => !hidden.has(meme) && (withAutomatic || !meme.automatic)
+  const shown = $derived(memes.filter(isWanted))
+  const hasNew = $derived(newestPage !== null && unlistedOf(memes, newestPage).some(isWanted))
   const hasAutomatic = $derived(unhidden.some(({ automatic }) => automatic))
   const rows = $derived(
     Array.from({ length: Math.ceil(shown.length / columns) }, (_, row) =>
@@ -77,12 +82,22 @@
       return
     }
     failure = ''
-    const fresh = new Set(page.value.memes.map(meme => meme.id))
-    const lowest = page.value.memes.at(-1)?.number ?? 0
-    const older = memes.filter(meme => meme.number < lowest && !fresh.has(meme.id))
-    memes = [...page.value.memes, ...older]
-    if (older.length === 0) next = page.value.next
+    newestPage = page.value
     total = page.value.total
+    if (shown.length === 0) startWith(page.value)
+    else memes = updatedInPlace(memes, page.value)
+  }
+
+  function startWith(page: MemePage) {
+    const older = continuationOf(memes, page)
+    memes = [...page.memes, ...older]
+    if (older.length === 0) next = page.next
+  }
+
+  function showNew() {
+    if (newestPage !== null) startWith(newestPage)
+    list?.focus({ preventScroll: true })
+    scrollTo(0, 0)
   }
 
   function hide(meme: MemeView) {
@@ -134,7 +149,10 @@
       <a class="button primary" href="#/memes">{text.make}</a>
     </div>
   {/if}
-  <div bind:clientWidth={width}>
+  <div class="list" tabindex="-1" bind:this={list} bind:clientWidth={width}>
+    <div class="offer" aria-live="polite">
+      {#if hasNew}<button class="button primary" type="button" onclick={showNew}>{text.showNew}</button>{/if}
+    </div>
     {#if width > 0 && rows.length > 0}
       <WindowVirtualizer data={rows} getKey={(row: MemeView[]) => row[0]?.id ?? ''}>
         {#snippet children(row: MemeView[])}
@@ -170,6 +188,23 @@
   }
   .empty {
     justify-items: start;
+  }
+  .list {
+    outline: none;
+  }
+  /* It has no height, so that the cards stay in place when the button appears. */
+  .offer {
+    position: sticky;
+    top: 0;
+    z-index: 1;
+    display: flex;
+    align-items: start;
+    justify-content: center;
+    height: 0;
+  }
+  .offer .button {
+    margin-top: var(--gap-2);
+    box-shadow: 0 0 0 3px var(--ground);
   }
   .row {
     display: grid;

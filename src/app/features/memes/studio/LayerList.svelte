@@ -59,7 +59,7 @@
 <section class="stack" aria-labelledby="{hintId}-title">
   <h2 id="{hintId}-title">{text.layers}</h2>
   {#if rows.length > 0}
-    <p id={hintId} class="muted small">{text.layersHint}</p>
+    <p id={hintId} class="keys muted small">{text.layersHint}</p>
     <ul>
       {#each rows as { layer, index } (index)}
         <li class={{ selected: studio.selected === index }}>
@@ -124,6 +124,11 @@
 </section>
 
 <style>
+  @media (hover: none), (pointer: coarse) {
+    .keys {
+      display: none;
+    }
+  }
   ul {
     display: grid;
     gap: 2px;

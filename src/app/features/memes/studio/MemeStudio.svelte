@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { MediaQuery } from 'svelte/reactivity'
   import type { ApiResult } from '#bridge/apiResult'
   import type { Hex } from '#bridge/hex'
   import type { MemeInspection, MemeView } from '#bridge/social/memes'
@@ -15,6 +16,7 @@
   import { classModeration } from '../classModeration.svelte'
   import { loadFontFor, textOf } from '../font'
   import { paintMeme } from '../memePainter'
+  import { PhotoImport } from './photoImport.svelte'
   import { StudioState } from './studioState.svelte'
   import { hasBacking } from '../../backing/hasBacking'
   import { hasOpinions } from '../../live/turnSummary'
@@ -38,6 +40,9 @@
   let { remixOf }: { remixOf: Hex | null } = $props()
   const { session, announcer } = useApp()
   const studio = new StudioState(browserStorage())
+  const photo = new PhotoImport(studio)
+  /** In one column, Publish follows the tools and leads to the forecast. Otherwise it is below the picture. */
+  const isOneColumn = new MediaQuery('(max-width: 719px)')
   const id = $props.id()
   const text = memeText.studio
 
@@ -148,117 +153,130 @@
   const hasFailed = $derived(session.tab.transactionStatus(sent?.transactionId ?? null)?.status === 'dropped')
 </script>
 
-<svelte:window onkeydown={onkey} onpagehide={() => studio.flush()} />
+<svelte:window
+  onkeydown={onkey}
+  onpagehide={() => studio.flush()}
+  ondragover={photo.onDragOver}
+  ondrop={photo.onDrop}
+  onpaste={photo.onPaste}
+/>
 
-<div class="studio stack far">
-  <div class="stage stack wide" class:answered={sent !== null}>
-    <div class="bar flow">
-      <SegmentedControl
-        label={text.kind.label}
-        options={[
-          ['picture', text.kind.picture],
-          ['text', text.kind.text],
-          ['ascii', text.kind.ascii]
-        ] as const}
-        bind:value={() => studio.draft.kind, kind => studio.setKind(kind)}
-      />
-      <span class="grow"></span>
+{#snippet publishing()}
+  <div class="commands flow">
+    <button
+      class={['button', { primary: !prefersAttach }]}
+      type="button"
+      onclick={() => publish(false)}
+      disabled={!session.live || sending || studio.backdrop !== null || (inspection !== null && !inspection.ok)}
+    >
+      {memeText.publish.now}
+    </button>
+    {#if session.full || !session.live}
       <button
-        class="button plain icon"
+        class={['button', { primary: prefersAttach }]}
         type="button"
-        onclick={() => studio.undo()}
-        disabled={!studio.canUndo}
-        title={text.undo}
-      >
-        <svg viewBox="0 0 24 24" aria-hidden="true">
-          <path d="M9 6 4 11l5 5M4 11h10a6 6 0 0 1 0 12" transform="translate(0 -2)" />
-        </svg><span class="visually-hidden">{text.undo}</span>
-      </button>
-      <button
-        class="button plain icon"
-        type="button"
-        onclick={() => studio.redo()}
-        disabled={!studio.canRedo}
-        title={text.redo}
-      >
-        <svg viewBox="0 0 24 24" aria-hidden="true">
-          <path d="m15 6 5 5-5 5M20 11H10a6 6 0 0 0 0 12" transform="translate(0 -2)" />
-        </svg><span class="visually-hidden">{text.redo}</span>
-      </button>
-    </div>
-    <MemeCanvas {studio} ontexttap={editText} />
-    <div class="commands flow">
-      <button
-        class={['button', { primary: !prefersAttach }]}
-        type="button"
-        onclick={() => publish(false)}
+        onclick={() => publish(true)}
+        title={memeText.publish.attachHint}
         disabled={!session.live || sending || studio.backdrop !== null || (inspection !== null && !inspection.ok)}
       >
-        {memeText.publish.now}
+        {memeText.publish.attach}
       </button>
-      {#if session.full || !session.live}
-        <button
-          class={['button', { primary: prefersAttach }]}
-          type="button"
-          onclick={() => publish(true)}
-          title={memeText.publish.attachHint}
-          disabled={!session.live || sending || studio.backdrop !== null || (inspection !== null && !inspection.ok)}
-        >
-          {memeText.publish.attach}
-        </button>
-      {/if}
-      <button class="button plain" type="button" onclick={savePng}>{text.save}</button>
-      <button class="button plain" type="button" onclick={() => studio.startOver()}>{text.startOver}</button>
-    </div>
-    {#if sent}
-      {#key sent}<div class="stack" {@attach reveal}>
-          <p class="progress actions" data-testid="progress">
-            <TransactionFate id={sent.transactionId} />
-            {#if sentView}<a href={memeHref(sent.id)}>{memeText.publish.seeIt}</a>{/if}
-          </p>
-          {#if sentView?.quality}
-            <MemeEarnings meme={sentView} isExplained />
-            <p class="muted small">{memeText.publish.qualityInWords(sentView.quality)}</p>
-          {/if}
-          {#if !hasFailed}<MemeAnswers meme={sentView} />{/if}
-        </div>{/key}
-    {:else}
-      <p class="for-good muted small">
-        {#if session.full && hasBacking(session.node.status)}<strong>{backingText.forecast.memeInBrief}</strong>{/if}
-        {memeText.publish.forGood}
-      </p>
-      {#if inspection?.ok && inspection.value.forecast}
-        <button class="button to-forecast" type="button" onclick={showForecast}>{audienceText.toForecast}</button>
-      {/if}
     {/if}
-    {#if wait !== null}<p class="muted small">{memeText.publish.attachWaits} {wait}</p>{/if}
-    {#if studio.backdrop}<p class="muted small">{memeText.picture.inUse}</p>{/if}
-    {#if failure !== ''}<p role="alert" class="error">{failure}</p>{/if}
-    {#if !studio.isSaved}<p class="caution small" role="status">{text.notSaved}</p>{/if}
+    <button class="button plain" type="button" onclick={savePng}>{text.save}</button>
+    <button class="button plain" type="button" onclick={() => studio.startOver()}>{text.startOver}</button>
   </div>
-
-  <div class="side card stack far" bind:this={side}>
-    {#if studio.draft.kind === 'picture'}
-      <ToolPanel {studio} />
-      <LayerList {studio} />
-    {:else}
-      {@const kind = studio.draft.kind}
-      <label for="{id}-plain">{text.plainLabel[kind]}</label>
-      <textarea
-        id="{id}-plain"
-        class={{ mono: kind === 'ascii' }}
-        rows={kind === 'ascii' ? 16 : 10}
-        dir={kind === 'ascii' ? 'ltr' : 'auto'}
-        maxlength={kind === 'ascii' ? 1200 : TEXT_RULE.maxLength}
-        wrap={kind === 'ascii' ? 'off' : 'soft'}
-        {...kind === 'ascii' ? VERBATIM : {}}
-        value={studio.draft[kind]}
-        oninput={event => studio.change({ [kind]: event.currentTarget.value }, kind)}></textarea>
-      {#if kind === 'text'}<TextLimitNote text={studio.draft.text} {...TEXT_RULE} />{/if}
+  {#if sent}
+    {#key sent}<div class="outcome stack" {@attach reveal}>
+        <p class="progress actions" data-testid="progress">
+          <TransactionFate id={sent.transactionId} />
+          {#if sentView}<a href={memeHref(sent.id)}>{memeText.publish.seeIt}</a>{/if}
+        </p>
+        {#if sentView?.quality}
+          <MemeEarnings meme={sentView} isExplained />
+          <p class="muted small">{memeText.publish.qualityInWords(sentView.quality, true)}</p>
+        {/if}
+        {#if !hasFailed}<MemeAnswers meme={sentView} />{/if}
+      </div>{/key}
+  {:else}
+    <p class="muted small">
+      {#if session.full && hasBacking(session.node.status)}<strong>{backingText.forecast.memeInBrief}</strong>{/if}
+      {memeText.publish.forGood}
+    </p>
+    {#if !isOneColumn.current && inspection?.ok && inspection.value.forecast}
+      <button class="button to-forecast" type="button" onclick={showForecast}>{audienceText.toForecast}</button>
     {/if}
+  {/if}
+  {#if wait !== null}<p class="muted small">{memeText.publish.attachWaits} {wait}</p>{/if}
+  {#if studio.backdrop}<p class="muted small">{memeText.picture.inUse}</p>{/if}
+  {#if failure !== ''}<p role="alert" class="error">{failure}</p>{/if}
+  {#if !studio.isSaved}<p class="caution small" role="status">{text.notSaved}</p>{/if}
+{/snippet}
+
+<div class="studio stack far">
+  <div class="editor">
+    <div class="stage stack wide" class:answered={sent !== null}>
+      <div class="bar flow">
+        <SegmentedControl
+          label={text.kind.label}
+          options={[
+            ['picture', text.kind.picture],
+            ['text', text.kind.text],
+            ['ascii', text.kind.ascii]
+          ] as const}
+          bind:value={() => studio.draft.kind, kind => studio.setKind(kind)}
+        />
+        <span class="grow"></span>
+        <button
+          class="button plain icon"
+          type="button"
+          onclick={() => studio.undo()}
+          disabled={!studio.canUndo}
+          title={text.undo}
+        >
+          <svg viewBox="0 0 24 24" aria-hidden="true">
+            <path d="M9 6 4 11l5 5M4 11h10a6 6 0 0 1 0 12" transform="translate(0 -2)" />
+          </svg><span class="visually-hidden">{text.undo}</span>
+        </button>
+        <button
+          class="button plain icon"
+          type="button"
+          onclick={() => studio.redo()}
+          disabled={!studio.canRedo}
+          title={text.redo}
+        >
+          <svg viewBox="0 0 24 24" aria-hidden="true">
+            <path d="m15 6 5 5-5 5M20 11H10a6 6 0 0 0 0 12" transform="translate(0 -2)" />
+          </svg><span class="visually-hidden">{text.redo}</span>
+        </button>
+      </div>
+      <MemeCanvas {studio} ontexttap={editText} />
+      {#if !isOneColumn.current}{@render publishing()}{/if}
+    </div>
+
+    <div class="side card stack far" bind:this={side}>
+      {#if studio.draft.kind === 'picture'}
+        <ToolPanel {studio} {photo} />
+        <LayerList {studio} />
+      {:else}
+        {@const kind = studio.draft.kind}
+        <label for="{id}-plain">{text.plainLabel[kind]}</label>
+        <textarea
+          id="{id}-plain"
+          class={{ mono: kind === 'ascii' }}
+          rows={kind === 'ascii' ? 16 : 10}
+          dir={kind === 'ascii' ? 'ltr' : 'auto'}
+          maxlength={kind === 'ascii' ? 1200 : TEXT_RULE.maxLength}
+          wrap={kind === 'ascii' ? 'off' : 'soft'}
+          {...kind === 'ascii' ? VERBATIM : {}}
+          value={studio.draft[kind]}
+          oninput={event => studio.change({ [kind]: event.currentTarget.value }, kind)}></textarea>
+        {#if kind === 'text'}<TextLimitNote text={studio.draft.text} {...TEXT_RULE} />{/if}
+      {/if}
+    </div>
   </div>
 
   <div class="publish stack far" tabindex="-1" bind:this={panels}>
+    {#if isOneColumn.current}<div class="stack wide">{@render publishing()}</div>{/if}
     {#if inspection?.ok && !classModeration.studioLocked}<ForecastPanel {studio} inspection={inspection.value} />{/if}
     <PublishPanel {studio} {inspection} />
     {#if studio.earlier.length > 0}
@@ -310,33 +328,31 @@
     border-radius: var(--radius-small);
     background: var(--accent-soft);
   }
-  /* On a phone, keep the picture visible while the user types its text. */
+  .editor {
+    display: contents;
+  }
+  /* Scrolling stops short of the navigation bar. */
+  .outcome {
+    scroll-margin-bottom: calc(var(--bottom-bar) + 1.4rem);
+  }
+  /* On a phone, the picture stays visible beside its tools, and scrolls away with them. */
   @media (max-width: 719px) and (min-height: 400px) {
+    .editor {
+      display: flex;
+      flex-direction: column;
+      gap: var(--gap-3);
+    }
     .stage {
       display: contents;
     }
-    /* Above the picture, which would otherwise slide over them. */
-    .bar,
-    .commands,
-    .for-good,
-    .error {
-      order: -1;
-    }
     .side :global(textarea) {
-      scroll-margin-block: 44dvh 8rem;
-    }
-    .publish {
-      scroll-margin-top: 44dvh;
-    }
-    /* Scrolling stops short of the navigation bar. */
-    .stage > .stack {
-      scroll-margin-bottom: calc(var(--bottom-bar) + 1.4rem);
+      scroll-margin-block: 36dvh 8rem;
     }
     .stage > :global(.frame) {
       position: sticky;
       top: 0;
       z-index: 1;
-      width: min(100%, 42dvh);
+      width: min(100%, 34dvh);
       margin-inline: auto;
       /* A band in the page's colour hides what scrolls past on both sides. */
       box-shadow: 0 0 0 100vw var(--ground);

@@ -33,6 +33,7 @@
   const MAX_TARGETS_LISTED = 12
   const MAX_TARGETS = 8
   let tag = $state('')
+  let tagField: HTMLInputElement
 
   const others = $derived(withClassNames(session.node.recipients, openClass.board))
   const inspected = $derived(inspection?.ok ? inspection.value : null)
@@ -43,6 +44,8 @@
 
   function addTag(event: Event) {
     event.preventDefault()
+    // If the focus stayed on the button, the letters of the next tag would act as shortcuts.
+    tagField.focus()
     const word = tag.trim().replace(/^#/, '').toLowerCase()
     if (word === '' || studio.draft.tags.length >= TAGS_MAX || studio.draft.tags.includes(word)) return
     studio.change({ tags: [...studio.draft.tags, word] })
@@ -122,6 +125,7 @@
         dir="auto"
         maxlength={TAG_RULE.maxLength}
         autocomplete="off"
+        bind:this={tagField}
         bind:value={tag}
         aria-describedby="{id}-tag-hint"
       />
@@ -144,7 +148,7 @@
       </ul>
     {/if}
     <TextLimitNote text={tag} {...TAG_RULE} />
-    <p id="{id}-tag-hint" class="muted small">{text.tagsHint}</p>
+    <p id="{id}-tag-hint" class="muted small">{inspected?.published ? text.tagsTooLate : text.tagsHint}</p>
     {#if trending?.length === 0}
       <p class="muted small">{text.noTrends}</p>
     {:else if offered.length > 0 && studio.draft.tags.length < TAGS_MAX}

@@ -4,7 +4,8 @@
   import { STICKERS } from '../art/stickers'
   import { TEMPLATES } from '../art/templates'
   import { LAYERS_MAX, LAYER_SIZE_RANGES } from './pictureEdits'
-  import type { StudioState } from './studioState.svelte'
+  import type { PhotoImport } from './photoImport.svelte'
+  import type { StudioState, Tool } from './studioState.svelte'
   import ArtPreview from './ArtPreview.svelte'
   import LayerTools from './LayerTools.svelte'
   import LocalPicturePicker from './LocalPicturePicker.svelte'
@@ -14,23 +15,15 @@
    * The tools that add content to the canvas: a template, text, stickers, freehand strokes or the
    * user's own picture.
    */
-  let { studio }: { studio: StudioState } = $props()
+  let { studio, photo }: { studio: StudioState; photo: PhotoImport } = $props()
   const id = $props.id()
   const text = memeText.studio
-  type Tool = keyof typeof text.tool
   const TOOLS = Object.entries(text.tool) as [Tool, string][]
-  let tool = $state<Tool>('template')
-
-  function choose(next: Tool) {
-    tool = next
-    // The selected layer's controls would stand between the tab and its tool.
-    studio.selected = -1
-    studio.drawing = next === 'draw'
-  }
+  const tool = $derived(studio.tool)
 </script>
 
 <section class="stack wide" aria-label={text.tools}>
-  <SegmentedControl label={text.tools} options={TOOLS} bind:value={() => tool, choose} />
+  <SegmentedControl label={text.tools} options={TOOLS} bind:value={() => tool, next => studio.chooseTool(next)} />
   {#if studio.layer && !studio.drawing}<LayerTools {studio} layer={studio.layer} />{/if}
   {#if studio.isFull && tool !== 'template' && tool !== 'picture'}<p role="status">{text.full(LAYERS_MAX)}</p>{/if}
   {#if tool === 'template'}
@@ -103,7 +96,7 @@
       onpick={colour => (studio.pen = { ...studio.pen, colour })}
     />
   {:else}
-    <LocalPicturePicker {studio} />
+    <LocalPicturePicker {studio} {photo} />
   {/if}
 </section>
 

@@ -20,6 +20,8 @@ const MAX_UNDO_STEPS = 200
 const AUTOSAVE_DELAY_MS = 400
 export const TAGS_MAX = 4
 
+export type Tool = keyof typeof memeText.studio.tool
+
 /**
  * The label that marks a change as coming from another tab. Consecutive changes with this label
  * form one undo step.
@@ -46,6 +48,7 @@ export class StudioState {
   draft = $state.raw<Draft>(initialDraft())
   /** The index of the selected layer, or -1 if none is selected. */
   selected = $state(-1)
+  tool = $state<Tool>('template')
   /** Whether the pointer draws strokes instead of moving layers. */
   drawing = $state(false)
   pen = $state.raw({ size: 18, colour: 12 })
@@ -181,6 +184,13 @@ export class StudioState {
     this.#saved.makeWayFor({ ...this.draft, ...change }, this.draft)
     this.selected = -1
     this.change(change)
+  }
+
+  chooseTool(tool: Tool): void {
+    this.tool = tool
+    // The selected layer's controls would stand between the tab and its tool.
+    this.selected = -1
+    this.drawing = tool === 'draw'
   }
 
   setKind(kind: MemeKind): void {
