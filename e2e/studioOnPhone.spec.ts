@@ -115,6 +115,7 @@ it('takes a dropped or pasted photo upright and without a black background, and 
       expect(await takeCorners()).toEqual(['blue', 'blue', 'blue', 'blue'].with(redCorner, 'red'))
     }
     expect(await bringIn('paste', await drawPhoto('image/png'))).toBe(true)
+    await button('Publish without the photo').waitFor()
     expect(await takeCorners()).toEqual(['red', 'white', 'white', 'white'])
     await bringIn('drop', [...Buffer.from('This is a letter, not a photo.')])
     await page.getByRole('alert').getByText('This file is not a picture').waitFor()
@@ -157,10 +158,20 @@ it('holds the gallery still when a meme arrives, and offers it', () =>
     expect(await button('Show new memes').count()).toBe(0)
   }))
 
-it('fits the attempts to propose on the screen', () =>
-  report('attempts', async () => {
+it('fits the tables of the Agent screen', () =>
+  report('agent tables', async () => {
+    const overflowOf = (name: string) =>
+      page
+        .getByRole('group', { name })
+        .and(page.locator('.scroll-x'))
+        .evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)
     await showScreen(page, '#/agent')
     await openDisclosure(page, 'Attempts to propose')
-    const table = page.getByRole('group', { name: 'Attempts to propose' }).and(page.locator('.scroll-x'))
-    expect(await table.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBe(0)
+    expect(await overflowOf('Attempts to propose')).toBe(0)
+    await openDisclosure(page, 'Settings and script')
+    await page.getByRole('group', { name: 'Edit as' }).getByText('Script').click()
+    await button('The grinder').click()
+    await button('Dry run').click()
+    expect(await overflowOf('Dry run')).toBe(0)
+    expect(await page.getByText('Tab indents').isVisible()).toBe(false)
   }))

@@ -111,6 +111,7 @@ export const memeText = {
     remixOf: (id: string) => `Remix of ${id}`,
     dropRemix: 'Remove the link to the original',
     now: 'Publish',
+    withoutPhoto: 'Publish without the photo',
     forGood: 'The whole room will see this meme, and it cannot be deleted.',
     attach: 'Attach to my next block',
     attachHint: 'An attached meme stays on this device until your turn to propose, and is published in that block.',
@@ -126,14 +127,14 @@ export const memeText = {
     note: 'An alliance can add a bonus. Fame stops at 300, and halves every 32 blocks.'
   },
   picture: {
-    lead: 'Choose, drop or paste your own picture as the background. The chain stores only drawing instructions, so a meme with your own picture can be saved as a PNG but not published.',
+    lead: 'Choose, drop or paste your own picture as the background. The chain stores only drawing instructions, so your picture can be saved in a PNG but not published.',
     choose: 'Choose a picture',
     opening: 'Opening the picture…',
     drop: 'Remove the picture',
     facts: (width: number, height: number, bytes: number) =>
       `${width} × ${height}, ${byteSize(bytes)} after compression on this device.`,
     inUse:
-      'A meme that uses your own picture cannot be published. Remove the picture to publish the meme, or save the meme as a PNG.',
+      'Your photo stays on this device, so the room would see the scene in its place. Remove the picture to see that version, or save this one as a PNG.',
     rejected: {
       'empty-file': 'This file is empty. If the photo is stored in the cloud, download it to this device first.',
       'not-a-picture':

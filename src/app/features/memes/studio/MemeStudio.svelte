@@ -148,6 +148,7 @@
     if (key === 'y' || event.shiftKey) studio.redo()
     else studio.undo()
   }
+  const showsPhoto = $derived(studio.backdrop !== null && studio.draft.kind === 'picture')
   const wait = $derived(session.full ? waitForOwnBlock(session.node.status) : null)
   const prefersAttach = $derived(session.full && wait === null && hasOpinions(session.node.status))
   const hasFailed = $derived(session.tab.transactionStatus(sent?.transactionId ?? null)?.status === 'dropped')
@@ -167,9 +168,9 @@
       class={['button', { primary: !prefersAttach }]}
       type="button"
       onclick={() => publish(false)}
-      disabled={!session.live || sending || studio.backdrop !== null || (inspection !== null && !inspection.ok)}
+      disabled={!session.live || sending || (inspection !== null && !inspection.ok)}
     >
-      {memeText.publish.now}
+      {showsPhoto ? memeText.publish.withoutPhoto : memeText.publish.now}
     </button>
     {#if session.full || !session.live}
       <button
@@ -177,7 +178,7 @@
         type="button"
         onclick={() => publish(true)}
         title={memeText.publish.attachHint}
-        disabled={!session.live || sending || studio.backdrop !== null || (inspection !== null && !inspection.ok)}
+        disabled={!session.live || sending || showsPhoto || (inspection !== null && !inspection.ok)}
       >
         {memeText.publish.attach}
       </button>
@@ -207,7 +208,7 @@
     {/if}
   {/if}
   {#if wait !== null}<p class="muted small">{memeText.publish.attachWaits} {wait}</p>{/if}
-  {#if studio.backdrop}<p class="muted small">{memeText.picture.inUse}</p>{/if}
+  {#if showsPhoto}<p class="muted small">{memeText.picture.inUse}</p>{/if}
   {#if failure !== ''}<p role="alert" class="error">{failure}</p>{/if}
   {#if !studio.isSaved}<p class="caution small" role="status">{text.notSaved}</p>{/if}
 {/snippet}
