@@ -7,7 +7,7 @@ import { duration, shortHash } from '../../ui/format'
 export const checkpointText = {
   share: 'With a checkpoint',
   shareNote:
-    'The link also identifies a final block, called a checkpoint. A device that opens the link trusts that block and verifies only later blocks. The device runs as a light node, which stores no blocks.',
+    'The link also identifies a final block, called a checkpoint. A tab that opens the link trusts that block and verifies only later blocks. That tab runs as a light node, which stores no blocks.',
   shared: (height: number, hash: string) => `The checkpoint is block #${height} (${shortHash(hash, 16)}).`,
   meaning:
     'Anyone who opens the link takes your word that this block is final, and verifies only the blocks after it. Former validators therefore cannot trick that person by signing a fake chain with their old keys. The present validators and the room’s authority still could.',
