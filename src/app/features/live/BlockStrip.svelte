@@ -223,7 +223,7 @@
     align-content: center;
     min-height: 5.25rem;
   }
-  /* A short phone needs the height for the ring, so a block's meme shrinks to cover its proposer's avatar. */
+  /* A short phone needs the height for the ring, so a block's meme shrinks to a thumbnail after its proposer's name. */
   @media (max-width: 719px) and (max-height: 799px) {
     .block {
       gap: 0;
@@ -231,10 +231,14 @@
     }
     .picture {
       position: absolute;
-      width: 20px;
-      height: 20px;
-      margin-inline-start: 3px;
+      inset-inline-end: 6px;
+      width: 18px;
+      height: 18px;
+      margin-top: 1px;
       background: none;
+    }
+    .picture:has(> :global(span)) + .proposer {
+      padding-inline: 0 18px;
     }
     .picture > :global(svg) {
       display: none;

@@ -2,7 +2,8 @@
 import type { AllianceView } from '#bridge/social/alliances'
 import type { Hex } from '#bridge/hex'
 import type { EventView } from '#bridge/views/events'
-import { dialRadius, RING_CROWD_THRESHOLD, type RingGeometry, type RingPosition } from './ringLayout'
+import { isCoveredBy, lineBetween, pointsOf, type Curve } from './ringCurves'
+import { RING_CROWD_THRESHOLD, type RingGeometry, type RingPosition } from './ringLayout'
 
 export interface Tie {
   id: Hex
@@ -19,8 +20,17 @@ export interface Tie {
 const BREAK_SHOWN_BLOCKS = 6
 /** The most alliances between other agents that are drawn. More lines could not be told apart. */
 const MAX_OTHER_TIES = 10
-/** How far inside the rim the middle of a line is at least, so that no avatar covers it. */
-const MIN_BEND_PX = 30
+/** A tie runs this much further from the rim and the clock than a loan, so that their marks do not meet. */
+const LANE_PX = { fromRim: 20, fromDial: 6 }
+const SYMBOL_RADIUS_PX = 10
+
+/** Returns the point nearest to the middle of a line at which no node covers a symbol, or else the middle. */
+function symbolOn(curve: Curve, nodes: readonly RingPosition[], isCrowd: boolean): RingPosition {
+  const fromMiddle = pointsOf(curve).sort((a, b) => Math.abs(a.share - 0.5) - Math.abs(b.share - 0.5))
+  const isFree = (point: RingPosition) => !nodes.some(node => isCoveredBy(node, point, isCrowd, SYMBOL_RADIUS_PX))
+  const { x, y } = fromMiddle.find(isFree) ?? fromMiddle[0]!
+  return { x, y }
+}
 
 /**
  * Returns the ties in drawing order, which puts the user's own on top.
@@ -42,41 +52,14 @@ export function ringTies(
       (status === 'active' || (status === 'offered' && (mine || !isCrowd)) || recentBreaks.has(id)) &&
       members.filter(({ publicKey }) => positions.has(publicKey)).length > 1
   )
+  const nodes = [...positions.values()].map(({ x, y }) => ({ x: x * radius, y: y * radius }))
   const others = shown.filter(({ mine }) => !mine).slice(0, MAX_OTHER_TIES)
   return [...others, ...shown.filter(({ mine }) => mine)].map(({ id, status, mine, members }) => {
     const ends = [...positions]
       .filter(([key]) => members.some(({ publicKey }) => publicKey === key))
       .map(([, { x, y }]) => ({ x: x * radius, y: y * radius }))
-    const lines = ends.slice(1).map((end, i) => lineBetween(ends[i]!, end, radius))
+    const lines = ends.slice(1).map((end, i) => lineBetween(ends[i]!, end, radius, LANE_PX))
     const path = lines.map(line => line.path).join('')
-    return { id, status: status as Tie['status'], mine, members, path, symbol: lines[0]!.symbol }
+    return { id, status: status as Tie['status'], mine, members, path, symbol: symbolOn(lines[0]!, nodes, isCrowd) }
   })
-}
-
-/**
- * A line is straight, so that it cannot seem to touch a third node, unless it would run along the rim.
- * It leaves each end in the direction of `via`.
- */
-export function lineBetween(
-  from: RingPosition,
-  to: RingPosition,
-  radius: number
-): Pick<Tie, 'path' | 'symbol'> & { via: RingPosition } {
-  const point = ({ x, y }: RingPosition): string => `${x.toFixed(1)} ${y.toFixed(1)}`
-  const middle = { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 }
-  const distance = Math.hypot(middle.x, middle.y)
-  const length = Math.hypot(to.x - from.x, to.y - from.y)
-  const bend = MIN_BEND_PX - ((Math.hypot(from.x, from.y) + Math.hypot(to.x, to.y)) / 2 - distance)
-  if (bend > 0) {
-    const inwards = (px: number) => ({ x: middle.x * (1 - px / distance), y: middle.y * (1 - px / distance) })
-    const via = inwards(2 * bend)
-    return { path: `M${point(from)}Q${point(via)} ${point(to)}`, symbol: inwards(bend), via }
-  }
-  // A line passes behind the clock, so its symbol moves out to the clock's rim.
-  const shift = Math.sqrt(Math.max(0, dialRadius(radius) ** 2 - distance ** 2)) / length
-  return {
-    path: `M${point(from)}L${point(to)}`,
-    via: middle,
-    symbol: { x: middle.x + shift * (from.x - to.x), y: middle.y + shift * (from.y - to.y) }
-  }
 }
