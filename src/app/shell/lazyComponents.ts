@@ -4,6 +4,7 @@
 export const LAZY_COMPONENTS = {
   blockPicture: () => import('../features/live/BlockPicture.svelte'),
   liveParts: () => import('../features/live/LiveParts.svelte'),
+  familyPicture: () => import('../features/live/picture/FamilyPicture.svelte'),
   goalsDialog: () => import('../features/goals/GoalsDialog.svelte'),
   continueCourse: () => import('../features/learn/ContinueCourse.svelte'),
   joinClassForm: () => import('../features/classroom/joining/JoinClassForm.svelte'),

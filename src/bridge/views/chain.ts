@@ -128,6 +128,16 @@ export interface Candidate {
   setback?: Setback
 }
 
+/** The disk space that competes for the next block, and the proofs that competed for its parent. */
+export interface SpaceRoundView {
+  /** The owners of the plots that count. While there are none, a lottery ranks the proposers. */
+  miners: { owner: Hex; bytes: number }[]
+  /** The size of this node's registered plots, including those that do not count yet. */
+  ownRegisteredBytes: number
+  /** The proofs that this node has received for the parent's height. A score is the first 12 hex digits, and the lowest is best. */
+  proofs: { owner: Hex; score: string }[]
+}
+
 /** The round in progress. */
 export interface RoundView {
   height: number
@@ -154,6 +164,10 @@ export interface RoundView {
    * discarded later.
    */
   tentative: boolean
+  /** Under proof of sync, the members whose heartbeat on the chain is recent enough. */
+  inSync?: Hex[]
+  /** Set under proof of space. */
+  space?: SpaceRoundView
 }
 
 /** The properties that all kinds of transaction have. */

@@ -159,6 +159,8 @@ export interface Family {
    * If omitted, all live agents are shown.
    */
   pool?(parent: WorldState): readonly Uint8Array[]
+  /** Returns the leaves that count for the next block, by their owner's public key in hex, for display. */
+  space?(parent: WorldState): ReadonlyMap<string, number>
   /** Conditions that a node checks locally before it proposes. If omitted, there are none. */
   readonly gate?: GateRules
 }

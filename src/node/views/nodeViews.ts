@@ -36,6 +36,7 @@ import type {
 import type { FamilyRules, PayoutView, RoomRules, RoomTerms } from '#bridge/views/room'
 import type { Status, SyncingView } from '#bridge/views/status'
 import { committeeView, registrationView } from './committeeView'
+import { familyRoundView } from './familyRoundView'
 import { finalisedByView } from './finalisedByView'
 import { finalCertificate } from './finalityView'
 import { lenderView } from './lenderView'
@@ -481,6 +482,7 @@ export function roundView(core: NodeCore): RoundView | null {
     ...previousRound(core, parent),
     totalWeight: total,
     neededWeight: quorumWeight(total),
-    tentative: core.stalled
+    tentative: core.stalled,
+    ...familyRoundView(core, parent, parent.state)
   }
 }

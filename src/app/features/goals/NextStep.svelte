@@ -6,6 +6,7 @@
   import { goalFacts } from './goalFacts'
   import { nextStep } from './goals'
   import { goalsIn } from './backedGoals'
+  import { leaderCut } from './leaderCut.svelte'
   import { reachedGoals } from './reachedGoals.svelte'
   import StepButton from './StepButton.svelte'
 
@@ -21,6 +22,7 @@
   const goals = $derived(goalsIn(session.node.status))
   const step = $derived(facts && nextStep(reachedGoals.all, facts))
   const isWin = $derived(step?.action?.kind === 'dismiss')
+  const isReport = $derived(isWin || step?.action?.kind === 'endCut')
   const botStage = $derived(facts?.company?.step.kind ?? '')
   $effect(() => {
     if (botStage !== 'voting') return
@@ -31,12 +33,13 @@
       practiceRequest.height = null
     }
   })
+  $effect(() => leaderCut.follow(session))
   let card: HTMLElement
 </script>
 
 <section class={['card', botStage, { won: isWin }]} aria-label={text.next} tabindex="-1" bind:this={card}>
   <p role="status">
-    {#if step}<strong>{step.action && !isWin ? text.nextIs(step.title) : step.title}</strong>
+    {#if step}<strong>{step.action && !isReport ? text.nextIs(step.title) : step.title}</strong>
       <span class="muted below">{step.how}</span>{/if}
   </p>
   <div class="flow apart">

@@ -6,6 +6,7 @@
   import CopyButton from '../../ui/CopyButton.svelte'
   import CompanyChaosButton from '../live/CompanyChaosButton.svelte'
   import { addPracticeNodes } from '../live/practiceNodes.svelte'
+  import { leaderCut } from './leaderCut.svelte'
   import { reachedGoals } from './reachedGoals.svelte'
   import type { StepAction } from './step'
 
@@ -22,6 +23,8 @@
     if (action.kind === 'addBots') void addPracticeNodes(session, action.host)
     else if (action.kind === 'node') onpick?.(action.publicKey)
     else if (action.kind === 'dismiss') reachedGoals.dismissedWins.push(action.win)
+    else if (action.kind === 'cutLeader') leaderCut.start()
+    else if (action.kind === 'endCut') leaderCut.end(session)
     else void session.tab.changeRole('full')
     onact?.()
   }

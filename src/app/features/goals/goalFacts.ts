@@ -3,6 +3,7 @@ import { openClass } from '../classroom/openClass.svelte'
 import { openAlliancesWith } from '../live/ownAlliances'
 import { companyOf } from '../live/practiceNodes.svelte'
 import type { GoalFacts } from './goals'
+import { leaderCut } from './leaderCut.svelte'
 import { reachedGoals } from './reachedGoals.svelte'
 
 /** An older win is no longer news, and the next goal takes its place. */
@@ -10,7 +11,7 @@ const RECENT_WIN_BLOCKS = 90
 
 /** Collects what the steps depend on, or returns null while this tab is not a node. */
 export function goalFacts(session: Session): GoalFacts | null {
-  const { status, me, agents, names, social, persuasion } = session.node
+  const { status, me, agents, names, social, persuasion, round } = session.node
   if (!session.live || status === null) return null
   return {
     status,
@@ -32,6 +33,8 @@ export function goalFacts(session: Session): GoalFacts | null {
           status.height - win.height <= RECENT_WIN_BLOCKS &&
           reachedGoals.dismissedWins.every(({ height }) => height !== win.height)
       ) ?? null,
+    space: round?.space,
+    leaderCut: session.settings.isInTestnet ? leaderCut.stageIn(status.networkId) : undefined,
     isInChaosTestnet: session.settings.isInChaosRoom,
     hasPlayedChaos: reachedGoals.all.some(goal => ['allyBlock', 'memeBlock', 'critic'].includes(goal)),
     isInClass: openClass.board?.isOver === false,

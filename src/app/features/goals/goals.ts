@@ -5,6 +5,7 @@ import { castMemberOf } from '#bridge/social/practiceNodes'
 import type { GoalsView } from '#bridge/social/standings'
 import type { AgentView } from '#bridge/views/agents'
 import type { LentWin } from '#bridge/views/backing'
+import type { SpaceRoundView } from '#bridge/views/chain'
 import type { Status } from '#bridge/views/status'
 import { committeeText } from '../../i18n/node/committee'
 import { companyText } from '../../i18n/room/company'
@@ -22,6 +23,7 @@ import { voteText } from '../node/voteText'
 import { waitForOwnBlock } from '../room/committeeTurn'
 import type { AgentNames } from '../../session/agentRoster'
 import { goalsIn, goalTextIn } from './backedGoals'
+import { leaderCutStep, morePlotsStep, plotStep, type CutStage } from './familySteps'
 import { type Goal, type Step, type StepAction } from './step'
 
 export interface GoalFacts {
@@ -42,6 +44,10 @@ export interface GoalFacts {
   win: DecisiveWin | null
   /** The same in a room with backing. */
   lentWin?: LentWin | null
+  /** The room's plots, if they decide who proposes and this node takes part in the rounds. */
+  space?: SpaceRoundView | undefined
+  /** How far the user has come with cutting off a leader. Set only in a testnet. */
+  leaderCut?: CutStage | undefined
   isInChaosTestnet: boolean
   /** Whether the user has reached a goal that only the chaos family offers. */
   hasPlayedChaos: boolean
@@ -186,6 +192,8 @@ function isSuggested(goal: Goal, facts: GoalFacts): boolean {
   const { status, agents, isAlly, isInClass, onlyWatches } = facts
   // The class panel reports the vote, and a student must not be sent out of the room.
   if (isInClass && (goal === 'vote' || needsChaos(goal, facts))) return false
+  // Only space wins blocks under proof of space, and an ally would seem to be a way to win them.
+  if (status.family === 'spacetime' && (ACTIONS[goal] === TO_ALLIES || needsChaos(goal, facts))) return false
   // A user who has come back from the testnet is not sent there again.
   if (facts.hasPlayedChaos && needsChaos(goal, facts)) return false
   // With two allies, a block wins without either one.
@@ -204,7 +212,10 @@ function isSuggested(goal: Goal, facts: GoalFacts): boolean {
   return goal !== 'join' && (!awaitsTurn || status.quorum.validators <= MAX_VALIDATORS_TO_AWAIT_TURN)
 }
 
-/** A room that is too small comes first, then a block that the user's move won, a turn just lost, then the next goal. */
+/**
+ * A room that is too small comes first, then a block that the user's move won, a turn just lost, the family's
+ * own thing to try, then the next goal.
+ */
 export function nextStep(reached: readonly Goal[], facts: GoalFacts): Step {
   const { company, status, ownTurn, hasTie, win, lentWin } = facts
   const isUninvited = status.registration.registeredAt === null && status.room.membership === 'invited'
@@ -225,7 +236,10 @@ export function nextStep(reached: readonly Goal[], facts: GoalFacts): Step {
   const open = goalsIn(status).filter(goal => !reached.includes(goal))
   const goal = open.find(each => isSuggested(each, facts))
   if (advice && (ownTurn.outcome === 'heldBack' || goal === undefined)) return { title: text.winNextTurn, ...advice }
+  const toTry = leaderCutStep(facts) ?? (goal === 'vote' ? null : plotStep(facts))
+  if (toTry !== null) return toTry
   if (goal !== undefined) return { ...goalStep(goal, facts), ...(needsChaos(goal, facts) && { title: text.toChaos }) }
+  if (status.family === 'spacetime' && status.role !== 'light') return morePlotsStep
   if (hasBacking(status))
     return open.length === 0
       ? { ...backedGoalText.allReached, action: TO_AGENT }

@@ -28,6 +28,8 @@ export type StepAction =
   | { kind: 'addBots'; label: string; host: PracticeHost }
   /** Moves on from the report of a block that the user's move won. */
   | { kind: 'dismiss'; label: string; win: ReportedWin }
+  /** Cuts off the next leader of a testnet, or ends that experiment. */
+  | { kind: 'cutLeader' | 'endCut'; label: string }
   | { kind: 'becomeFull' | 'openChaos' | 'copyKey' }
 
 export interface Step {

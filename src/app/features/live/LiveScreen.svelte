@@ -5,6 +5,7 @@
   import { LAZY_COMPONENTS } from '../../shell/lazyComponents'
   import { repairHash } from '../../shell/repairHash'
   import { TAB_HREFS } from '../../shell/sections'
+  import { wasServedToClass } from '../../session/declaredServer'
   import { DEFAULT_SIMULATION } from '../../session/simulation/simState.svelte'
   import { hasBacking } from '../backing/hasBacking'
   import { joinUnderChosenName } from '../room/chosenName.svelte'
@@ -65,13 +66,30 @@
 
   let loaded = $state.raw<Awaited<ReturnType<typeof LAZY_COMPONENTS.liveParts>>>()
   const Live = $derived(session.live ? loaded : undefined)
-  const Backed = $derived(hasBacking(view.status) ? Live : undefined)
+  const isBacked = $derived(hasBacking(view.status))
+  const Backed = $derived(isBacked ? Live : undefined)
   $effect(() => {
     if (session.live) void LAZY_COMPONENTS.liveParts().then(parts => (loaded = parts))
   })
+
+  /** A class shares one Wi-Fi, so a student's page fetches the picture at some time after everyone has joined. */
+  const STUDENT_PICTURE_MS = { from: 120_000, spread: 180_000 }
+  const isStudent = wasServedToClass()
+  const hasStatus = $derived(view.status !== null)
+  let Family = $state.raw<Awaited<ReturnType<typeof LAZY_COMPONENTS.familyPicture>>>()
+  const picture = $derived(Family && new Family.LivePicture(view))
+  $effect(() => {
+    if (!hasStatus) return
+    const dueAt = isStudent ? STUDENT_PICTURE_MS.from + Math.random() * STUDENT_PICTURE_MS.spread : 0
+    const load = () => void LAZY_COMPONENTS.familyPicture().then(parts => (Family = parts))
+    const timer = setTimeout(load, dueAt - performance.now())
+    return () => clearTimeout(timer)
+  })
 </script>
 
-<div class={['live-screen', { backed: Backed }]}>
+{#snippet face()}{#if Family && picture}<Family.DialFace {picture} />{/if}{/snippet}
+
+<div class={['live-screen', { backed: session.live && isBacked, explained: !isStudent && !isBacked }]}>
   <header>
     {#if session.live}<Headline describe={Backed?.backedHeadline} />
     {:else}
@@ -79,6 +97,9 @@
       {#if session.simulation.failure !== null}<p role="alert">{t.now.simFailed(session.simulation.failure)}</p>{/if}
     {/if}
   </header>
+  <div class={['rule', { brief: hasCommittee }]}>
+    {#if Family && picture}<Family.RuleLegend {picture} isBrief={hasCommittee} />{/if}
+  </div>
   <div class="chain"><BlockStrip {view} outlineMine={session.live} /></div>
   <div class="beside">
     {#if session.live}
@@ -96,14 +117,18 @@
         {view}
         nodes={onRing}
         isCommittee={hasCommittee}
+        face={picture?.drawing.face ? face : undefined}
+        captionOf={(publicKey, geometry) => picture?.captionOf(publicKey, geometry)}
         onpick={node => (picked = node.publicKey)}
         onjoin={session.tab.phase === 'simulation' ? () => void joinUnderChosenName(session) : null}
       >
         {#snippet lines(geometry)}
           {#if Live}
-            {#if hasCommittee}<Live.SignerLines {geometry} />{/if}<Live.AllianceLines {geometry} />
+            {#if hasCommittee}<Live.SignerLines {geometry} />{/if}
             {#if Backed}<Backed.LoanArrows {geometry} />{/if}
+            <Live.AllianceLines {geometry} />
           {/if}
+          {#if Family && picture}<Family.RingBadges {picture} {geometry} nodes={onRing} />{/if}
         {/snippet}
         {#snippet mark({ publicKey }, isCrowd)}{#if Live}<Live.StanceMark {publicKey} {isCrowd} />{/if}{/snippet}
       </Ring>
@@ -180,6 +205,11 @@
     background: linear-gradient(90deg, var(--ground), transparent);
     pointer-events: none;
   }
+  /* The rule arrives after the first paint, so its text must not size anything. */
+  .rule {
+    display: none;
+    contain: size;
+  }
   .beside {
     grid-area: beside;
     contain: size;
@@ -254,7 +284,7 @@
       margin-top: var(--gap-1);
     }
   }
-  /* The chance takes the place of the older blocks, so that the newest is between it and the button. */
+  /* The chance or the rule takes the place of the older blocks, so that the newest is between it and the button. */
   @media (min-width: 320px) and (max-width: 959px) {
     .backed .beside {
       display: contents;
@@ -263,15 +293,24 @@
       grid-area: beside;
       place-self: center end;
     }
+    .explained .rule {
+      display: block;
+      grid-area: chain;
+      align-content: center;
+      width: calc(100% - 8.875rem);
+    }
     .chance {
       grid-area: chain;
       align-self: center;
       width: min(100% - 8.75rem, 9rem);
     }
+    .explained .chain {
+      margin-inline-start: calc(100% - 8.5rem);
+    }
     .backed .chain {
       margin-inline-start: min(100% - 8.5rem, 9rem);
     }
-    .backed .chain::before {
+    :is(.backed, .explained) .chain::before {
       content: none;
     }
     /* On a small ring, remarks that are not addressed to the user would cover the loans. */
@@ -356,6 +395,19 @@
       align-content: start;
       margin-top: var(--gap-4);
       font-size: var(--step-0);
+    }
+    .rule {
+      display: block;
+      grid-area: crowd;
+      align-content: center;
+    }
+    .rule.brief {
+      grid-area: beside;
+      align-content: start;
+      margin: var(--gap-4) 0 0 6rem;
+    }
+    .backed .rule.brief {
+      margin-top: 4.25rem;
     }
     .crowd {
       grid-area: crowd;

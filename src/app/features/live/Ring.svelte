@@ -31,6 +31,7 @@
    * - `isCommittee`: the nodes are a committee, which is shown whole however small that makes them.
    * - `onjoin`: if set, the ring has a free slot, and pressing it calls this function.
    * - `lines` is drawn between the nodes, and `mark` on each of them.
+   * - `face` takes the place of the proposals on the dial, and `captionOf` that of a node's role.
    */
   let {
     view,
@@ -39,7 +40,9 @@
     isCommittee = false,
     onjoin = null,
     lines,
-    mark
+    mark,
+    face,
+    captionOf
   }: {
     view: NodeState
     nodes: readonly RingNode[]
@@ -48,6 +51,8 @@
     onjoin?: (() => void) | null
     lines?: Snippet<[RingGeometry]> | undefined
     mark?: Snippet<[node: RingNode, isCrowd: boolean]> | undefined
+    face?: Snippet | undefined
+    captionOf?: ((publicKey: string, geometry: RingGeometry) => string | undefined) | undefined
   } = $props()
   const { session } = useApp()
 
@@ -117,6 +122,7 @@
     }))
   )
   const positionByKey = $derived(new Map(onRing.map((node, i) => [node.publicKey, positions[i]!])))
+  const geometry = $derived({ positions: positionByKey, radius, size })
   const seatPx = $derived(isCommittee && isCrowd ? (OCCUPIED_RADIANS * radius) / (onRing.length - 1) : Infinity)
   /** The seats are too small to press, and the list of nodes takes their place. */
   const isTight = $derived(seatPx < MIN_SEAT_PX)
@@ -204,6 +210,14 @@
   const eyesOf = (node: RingNode) => (node.online || node.cut ? 'open' : node.index === null ? 'closed' : 'crossed')
   const isOwn = (node: RingNode) => node.mine && session.live
   const roleOf = (node: RingNode) => (isOwn(node) ? t.you : node.kind && t.now.kind[node.kind])
+  /** A caption leaves no room for another node's role. */
+  function subtitleOf(node: RingNode): string {
+    if (node.cut) return t.now.state.cut
+    const role = roleOf(node)
+    const caption = captionOf?.(node.publicKey, geometry)
+    if (caption === undefined) return role ?? ''
+    return isOwn(node) ? `${role} · ${caption}` : caption
+  }
   /**
    * Returns the direction in which an avatar looks. Avatars normally look at the centre of the
    * ring. Just after a block has won, they look towards the chain.
@@ -246,23 +260,24 @@
   <div class="ring" data-measured bind:clientWidth={size} {@attach seen.watch}>
     {#if size > 0}
       <Dial {radius} {size} {share} />
-      {@render lines?.({ positions: positionByKey, radius, size })}
+      {@render lines?.(geometry)}
       <VoteDots {view} positions={positionByKey} {radius} isStatic={() => skipsAnimation() || !seen.isVisible} />
-      <div class="centre">
+      <div class={['centre', { pictured: face }]}>
         {#if nodes.length === 0}
           <p class="label wait">{slow ? t.now.loadingSlow : t.now.loading}</p>
         {:else}
           <p class="label when">{text.clock[remainingMs > 0 ? 0 : 1]}</p>
           <p class="time" translate="no">{countdown(remainingMs)}</p>
           {#if round}
-            <p class="label height">{t.now.forBlock(round.height)}</p>
-            <p class="proposers" aria-hidden="true">
-              {#each proposals.slice(0, MAX_PROPOSERS_SHOWN) as { proposer, votes } (proposer)}
-                <span class={{ behind: votes < leadingVotes }} data-proposer={proposer} {@attach animateProposal}>
-                  <Avatar publicKey={proposer} size="16px" />
-                </span>
-              {/each}
-            </p>
+            {#if face}<div class="face">{@render face()}</div>{:else}
+              <p class="label height">{t.now.forBlock(round.height)}</p>
+              <p class="proposers" aria-hidden="true">
+                {#each proposals.slice(0, MAX_PROPOSERS_SHOWN) as { proposer, votes } (proposer)}
+                  <span class={{ behind: votes < leadingVotes }} data-proposer={proposer} {@attach animateProposal}>
+                    <Avatar publicKey={proposer} size="16px" />
+                  </span>
+                {/each}
+              </p>{/if}
             {#if isBetweenRounds && loneDecider !== null && head?.height === finalHeight}
               <p class="label votes">{loneDecider}</p>
               <p class="label votes">{t.now.madeFinal(finalHeight)}</p>
@@ -284,6 +299,7 @@
         {#each onRing as node, i (node.publicKey)}
           {@const bubble = bubbles?.get(node.publicKey)}
           {@const role = roleOf(node)}
+          {@const subtitle = subtitleOf(node)}
           <li
             class={{ own: isOwn(node) }}
             style:left="{size / 2 + positions[i]!.x * radius}px"
@@ -305,7 +321,7 @@
               <Avatar publicKey={node.publicKey} size="var(--face)" eyes={eyesOf(node)} gaze={gazeOf(positions[i]!)} />
             </button>
             <span class="name" aria-hidden="true" translate="no" dir="auto">{node.name}</span>
-            {#if role}<span class="kind" aria-hidden="true">{node.cut ? t.now.state.cut : role}</span>{/if}
+            {#key subtitle}{#if subtitle}<span class="kind" aria-hidden="true">{subtitle}</span>{/if}{/key}
             {@render mark?.(node, isCrowd)}
           </li>
         {/each}
@@ -398,6 +414,13 @@
     font: 700 clamp(1.75rem, 11cqi, 3.5rem) / 1.1 var(--sans);
     font-variant-numeric: tabular-nums;
     letter-spacing: -0.02em;
+  }
+  .pictured .time {
+    font-size: clamp(0.875rem, 5.5cqi, 1.5rem);
+  }
+  .face {
+    width: max(28cqi, 4.5rem);
+    aspect-ratio: 3 / 2;
   }
   li {
     position: absolute;
@@ -532,7 +555,13 @@
     display: none;
   }
   @container (max-width: 400px) {
-    .height {
+    .height,
+    .pictured .when {
+      display: none;
+    }
+  }
+  @container (max-width: 340px) {
+    .pictured .votes {
       display: none;
     }
   }
@@ -548,6 +577,15 @@
       font-size: 0.75rem;
       line-height: 1.1;
       text-align: center;
+    }
+    /* A stance's second line would cover the name of the node above. Activity gives the reasons. */
+    li :global(.stance) {
+      bottom: calc(100% - 4px);
+      box-sizing: content-box;
+      max-height: 1lh;
+      padding-block: 0;
+      overflow: hidden;
+      line-height: 1.4;
     }
     .centre .time {
       background: none;

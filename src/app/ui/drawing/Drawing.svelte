@@ -4,7 +4,7 @@
   import type { Mark, Marks } from './marks'
 
   /** Draws marks so that they fill their container. The container describes them to a screen reader. */
-  let { marks, height = HEIGHT }: { marks: Marks; height?: number } = $props()
+  let { marks, width = WIDTH, height = HEIGHT }: { marks: Marks; width?: number; height?: number } = $props()
 </script>
 
 {#snippet draw(list: Mark[])}
@@ -43,7 +43,7 @@
   {/each}
 {/snippet}
 
-<svg class="drawing" viewBox="0 0 {WIDTH} {height}" aria-hidden="true">{@render draw(flatten(marks))}</svg>
+<svg class="drawing" viewBox="0 0 {width} {height}" aria-hidden="true">{@render draw(flatten(marks))}</svg>
 
 <style>
   svg {

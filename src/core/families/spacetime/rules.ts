@@ -228,6 +228,8 @@ export function countedPlotsOf(parent: WorldState, heartbeatTtl: number, owner: 
   return (byOwner.get(toHex(owner)) ?? []).map(({ plot }) => plot)
 }
 
+const leavesOf = (plots: readonly NumberedPlot[]): number => plots.reduce((sum, { plot }) => sum + plot.leaves, 0)
+
 function permilleOf(ms: number, permille: number): number {
   return Math.floor((ms * permille) / PERMILLE)
 }
@@ -355,7 +357,7 @@ function createSpacetime(config: ChainConfig, genesis: Genesis, proofs: ProofSou
     const ticket = rank === null ? null : { rank, claim: NO_CLAIM }
     const own = spaceOf(parent).byOwner.get(toHex(self))
     if (own === undefined) return ticket
-    const size = own.reduce((sum, { plot }) => sum + plot.leaves, 0) / (parent.features.pagedPlots ? PAGE_LEAVES : 1)
+    const size = leavesOf(own) / (parent.features.pagedPlots ? PAGE_LEAVES : 1)
     const first = Math.min(Math.floor(openRank / slots), lastWindow)
     const end = ticket === null ? lastWindow : Math.min(lastWindow, Math.floor(ticket.rank / slots))
     let left = SCAN_BUDGET_LEAVES
@@ -414,6 +416,7 @@ function createSpacetime(config: ChainConfig, genesis: Genesis, proofs: ProofSou
     // slot.
     graceSlots: 2 * slots,
     ranking: parent => (spaceOf(parent).leaves === 0n ? ticketsOf(parent) : []),
+    space: parent => new Map([...spaceOf(parent).byOwner].map(([owner, plots]) => [owner, leavesOf(plots)])),
     turnOf(parent, self, clock) {
       const turns = turnsOf(parent)
       const key = `${toHex(self)}/${firstOpenRank(clock)}/${proofs.version}`

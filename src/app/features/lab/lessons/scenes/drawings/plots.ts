@@ -21,7 +21,7 @@ import {
 import type { Marks, Point } from '#app/ui/drawing/marks'
 import { firstNodes, WREN } from '#app/features/lab/scriptedFaults'
 import { avatarOf, colourOf, memberOf, nameOf } from '../cast'
-import { namedPortrait } from './things'
+import { CYLINDER, namedPortrait } from './things'
 
 const text = pictureText.plots
 
@@ -60,7 +60,6 @@ function onTarget(node: number, index: number, score: number): Point {
   return moved(TARGET.centre, distance * Math.cos(angle), distance * Math.sin(angle))
 }
 
-const CYLINDER = 'M-27-14v29a27 6 0 0 0 54 0v-29a27 6 0 0 0-54 0a27 6 0 0 0 54 0'
 const RIDGES = 'M-7 4v-4a7 7 0 0 1 14 0v3M-3.5 7v-7a3.5 3.5 0 0 1 7 0v6M0 0v8'
 const CROSSHAIR = group(TARGET.centre, path('M-7 0h14M0-7v14', { stroke: COLOUR.text, width: 2 }))
 const FINGERPRINT_SIZE = [24, 24] as const

@@ -4,9 +4,11 @@ import type { Member } from '#app/ui/drawing/figures'
 import { box, COLOUR, disc, group, label, line, moved, path } from '#app/ui/drawing/marks'
 import type { Marks, Point } from '#app/ui/drawing/marks'
 
-const GOLD = '#ffd23f'
+export const GOLD = '#ffd23f'
 /** The fill of something that belongs to nobody in particular. */
 export const GREY = '#c9ccd6'
+/** The outline of a disk, 54 by 41 units. */
+export const CYLINDER = 'M-27-14v29a27 6 0 0 0 54 0v-29a27 6 0 0 0-54 0a27 6 0 0 0 54 0'
 
 export const coin = (at: Point, radius = 9): Marks =>
   group(

@@ -1,0 +1,13 @@
+<script lang="ts" module>
+  /**
+   * The parts of a family's picture on the Live screen. They load together, after the first screen, and the size check
+   * measures them as a screen because this is a component file.
+   */
+  import DialFace from './DialFace.svelte'
+  import { LivePicture } from './livePicture.svelte'
+  import RingBadges from './RingBadges.svelte'
+  import RuleLegend from './RuleLegend.svelte'
+
+  /* eslint-disable no-import-assign -- The rule takes an export in a component for an assignment. */
+  export { DialFace, LivePicture, RingBadges, RuleLegend }
+</script>
