@@ -407,7 +407,7 @@
       margin: var(--gap-4) 0 0 6rem;
     }
     .backed .rule.brief {
-      margin-top: 4.25rem;
+      margin-top: 5.25rem;
     }
     .crowd {
       grid-area: crowd;

@@ -122,7 +122,7 @@
     }))
   )
   const positionByKey = $derived(new Map(onRing.map((node, i) => [node.publicKey, positions[i]!])))
-  const geometry = $derived({ positions: positionByKey, radius, size })
+  const geometry = $derived({ positions: positionByKey, radius, size, isCrowd, width: availableWidth })
   const seatPx = $derived(isCommittee && isCrowd ? (OCCUPIED_RADIANS * radius) / (onRing.length - 1) : Infinity)
   /** The seats are too small to press, and the list of nodes takes their place. */
   const isTight = $derived(seatPx < MIN_SEAT_PX)

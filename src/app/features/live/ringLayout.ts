@@ -42,6 +42,10 @@ export interface RingGeometry {
   positions: ReadonlyMap<Hex, RingPosition>
   radius: number
   size: number
+  /** Set if the avatars are small and unnamed, also when only a few of the nodes fit. */
+  isCrowd?: boolean
+  /** The width that is free for the ring, if that is more than `size`. */
+  width?: number
 }
 
 /**

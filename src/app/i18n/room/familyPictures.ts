@@ -51,6 +51,8 @@ export const pictureText = {
   },
   caption: {
     turn: 'has the turn',
+    hadTurn: 'had the turn',
+    wasLeader: 'was leader',
     next: 'next in line',
     leader: 'leader',
     backup: (place: number) => `backup ${place}`,

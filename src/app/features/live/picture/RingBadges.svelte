@@ -22,9 +22,7 @@
     )
   )
   /** The ring rebuilds its nodes with every status, but the search for places is repeated only if the layout differs. */
-  const layout = $derived(
-    JSON.stringify([[...seats], [...geometry.positions.values()], geometry.size, geometry.radius])
-  )
+  const layout = $derived(JSON.stringify([[...seats], [...geometry.positions.values()], geometry]))
   const places = $derived.by(() => {
     void layout
     return untrack(() => badgePlaces(geometry, publicKey => seats.get(publicKey)!))

@@ -1,6 +1,6 @@
 /** Finds a place beside each node for its badge, where it covers no avatar, name, clock or other badge. */
 import type { Hex } from '#bridge/hex'
-import { dialRadius, RING_CROWD_THRESHOLD, type RingGeometry } from '../ringLayout'
+import { dialRadius, type RingGeometry } from '../ringLayout'
 import { BADGE_SIZE } from './emblems'
 
 /** A rectangle in pixels, by its centre relative to the ring's, and half of its width and height. */
@@ -48,7 +48,7 @@ function optionsOf(scales: number[], turns: number[]): Option[] {
   return scales.flatMap(scale => turns.map(turn => ({ scale, turn })))
 }
 
-const densityOf = ({ positions }: RingGeometry) => (positions.size > RING_CROWD_THRESHOLD ? 'crowded' : 'roomy')
+const densityOf = ({ isCrowd }: RingGeometry) => (isCrowd === true ? 'crowded' : 'roomy')
 
 const coversDial = ({ x, y, halfWidth, halfHeight }: Area, radius: number): boolean =>
   Math.hypot(Math.max(0, Math.abs(x) - halfWidth), Math.max(0, Math.abs(y) - halfHeight)) < dialRadius(radius)
@@ -89,10 +89,10 @@ export function takenAreas(geometry: RingGeometry, seatOf: (publicKey: Hex) => S
 }
 
 function placeAll(geometry: RingGeometry, seatOf: (publicKey: Hex) => Seat, options: Option[]): Map<Hex, Area> {
-  const { positions, radius, size } = geometry
+  const { positions, radius, size, width = size } = geometry
   const density = densityOf(geometry)
   const taken = takenAreas(geometry, seatOf)
-  const maxX = Math.max(size / 2, ...[...positions.values()].map(({ x }) => Math.abs(x) * radius + SIDE_REACH_PX))
+  const maxX = Math.max(width / 2, ...[...positions.values()].map(({ x }) => Math.abs(x) * radius + SIDE_REACH_PX))
   function isFree(area: Area): boolean {
     const { x, y, halfWidth: half } = area
     const isInside = Math.abs(x) + half <= maxX && y - half >= TOP_MARGIN_PX - size / 2 && y + half <= size / 2

@@ -6,7 +6,7 @@ import type { Avatar } from '#app/ui/avatars/avatars'
 import { COLOUR, face, group, label, moved, type Marks, type Point, type Size } from '#app/ui/drawing/marks'
 import * as emblem from './emblems'
 import { ORIGIN } from './emblems'
-import { fractionOfHex, type PictureFacts } from './pictureFacts'
+import { fractionOfHex, type PictureFacts, type Rule } from './pictureFacts'
 
 export interface PictureDrawing {
   /** Drawn around the origin, within `FACE_SIZE`. Without it, the dial keeps its plain face. */
@@ -32,6 +32,8 @@ const PAGE_BYTES = 256
 /** The score at the target's rim, as the number of better scores expected. It covers the first three slots. */
 const RIM_SCORE = 9
 
+const BLANK_TICKET = drawTicket(ORIGIN, GOLD, '', 0.75)
+
 const faceLabel = (words: string): Marks => label([0, 21], words, { isBold: true, size: 11, colour: COLOUR.text })
 
 function drawLottery({ height, winner, entrants }: FactsOf<'lottery'>, avatarOf: AvatarOf): PictureDrawing {
@@ -47,7 +49,7 @@ function drawLottery({ height, winner, entrants }: FactsOf<'lottery'>, avatarOf:
   const key: PictureDrawing['key'] = [[emblem.smallBlock(ORIGIN, GREY, 16), text.key.block]]
   const drawing = { badges: new Map(badges), captions: new Map<Hex, string>(), key }
   if (first?.isLeader) key.push([emblem.crown(ORIGIN), text.key.leader])
-  if (entrants.some(({ ticket }) => ticket !== null)) key.push([drawTicket(ORIGIN, GOLD, '', 0.75), text.key.ticket])
+  if (entrants.some(({ ticket }) => ticket !== null)) key.push([BLANK_TICKET, text.key.ticket])
   if (shown === undefined) return drawing
   const { publicKey, ticket, isLeader } = shown
   const isLowest = shown === first && ticket !== null
@@ -158,6 +160,21 @@ function drawSync({ height, order, inSync }: FactsOf<'sync'>, avatarOf: AvatarOf
   }
 }
 
+/** What a block's first rank says about its proposer. In a race or under proof of space, it says nothing certain. */
+const FIRST_RANK: Partial<Record<Rule, [badge: Marks, caption: string]>> = {
+  lottery: [BLANK_TICKET, text.face.lowest],
+  backed: [BLANK_TICKET, text.face.lowest],
+  leaderFirst: [emblem.crown(ORIGIN), text.caption.wasLeader],
+  sync: [emblem.crown(ORIGIN), text.caption.wasLeader],
+  turns: [emblem.turnMark, text.caption.hadTurn]
+}
+
+function drawWinner({ height, winner, rankedFirstUnder }: FactsOf<'winner'>, avatarOf: AvatarOf): PictureDrawing {
+  const plain: [Marks, string] = [emblem.smallBlock(ORIGIN, avatarOf(winner).fill, 20), text.face.won(height)]
+  const [badge, caption] = (rankedFirstUnder && FIRST_RANK[rankedFirstUnder]) ?? plain
+  return { badges: new Map([[winner, badge]]), captions: new Map([[winner, caption]]), key: [] }
+}
+
 export function drawPicture(facts: PictureFacts, avatarOf: AvatarOf): PictureDrawing {
   switch (facts.kind) {
     case 'lottery':
@@ -168,14 +185,8 @@ export function drawPicture(facts: PictureFacts, avatarOf: AvatarOf): PictureDra
       return drawSpace(facts, avatarOf)
     case 'sync':
       return drawSync(facts, avatarOf)
-    case 'winner': {
-      const badge = emblem.smallBlock(ORIGIN, avatarOf(facts.winner).fill, 20)
-      return {
-        badges: new Map([[facts.winner, badge]]),
-        captions: new Map(),
-        key: [[badge, text.face.won(facts.height)]]
-      }
-    }
+    case 'winner':
+      return drawWinner(facts, avatarOf)
     case 'none':
       return { badges: new Map(), captions: new Map(), key: [] }
   }

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { BlockView, Candidate, RoundView } from '#bridge/views/chain'
 import { avatarAt } from '#app/ui/avatars/avatars'
 import { wordsOf } from '#app/ui/drawing/marks'
-import { ringPositions } from '../ringLayout'
+import { RING_CROWD_THRESHOLD, ringPositions } from '../ringLayout'
 import { badgePlaces, hasRoomForCaption, overlap, takenAreas } from './badgePlaces'
 import { drawPicture } from './drawPicture'
 import { pictureFacts, ruleOf, type PictureView } from './pictureFacts'
@@ -16,7 +16,7 @@ function viewOf(name: string, round: Partial<RoundView> | null = {}, winner = 'a
   const [family = '', mode = ''] = name.split(':')
   const rules = { family, mode }
   const blocks = [
-    { hash: 'won', height: 8, proposer: winner, status: 'final' },
+    { hash: 'won', height: 8, proposer: winner, rank: winner === 'ada' ? 0 : 1, status: 'final' },
     { hash: 'lost', height: 8, proposer: 'cy', status: 'stale' }
   ] as BlockView[]
   return {
@@ -107,8 +107,15 @@ describe('the picture of spacetime', () => {
   })
 })
 
-it.each(['midnight:backed', 'chaos', 'spacetime', 'vision'])('shows a light node only the winner under %s', rules => {
-  expect(wordsIn(viewOf(rules, null))).toEqual({ face: [], badges: { ada: '' }, captions: {} })
+it.each([
+  ['midnight:backed', 'lowest ticket'],
+  ['chaos', 'had the turn'],
+  ['spacetime', 'won #8'],
+  ['vision', 'was leader']
+])('shows a light node under %s only the winner, and what its rank proves', (rules, caption) => {
+  const { face, captions } = wordsIn(viewOf(rules, null))
+  expect([face, captions]).toEqual([[], { ada: caption }])
+  expect(wordsIn(viewOf(rules, null, 'ben')).captions).toEqual({ ben: 'won #8' })
 })
 
 it('has no picture for rules that it does not know', () => {
@@ -119,7 +126,8 @@ describe('the places of the badges', () => {
   const ring = (count: number, radius: number, stretch: number) => ({
     positions: new Map(ringPositions(count).map(({ x, y }, i) => [`${i}`, { x: x * stretch, y }])),
     radius,
-    size: 2 * radius + 92
+    size: 2 * radius + 92,
+    isCrowd: count > RING_CROWD_THRESHOLD
   })
   const seatOf = (key: string) => ({ name: 'Maple-71', hasRole: key === '0', hasHalo: key === '0' })
 

@@ -24,7 +24,7 @@ interface Entrant {
 export type PictureFacts =
   | { kind: 'none' }
   /** All that a node without rounds knows, such as a light node. */
-  | { kind: 'winner'; height: number; winner: Hex }
+  | { kind: 'winner'; height: number; winner: Hex; rankedFirstUnder: Rule | null }
   /** `entrants` are in the order of their ranks. */
   | { kind: 'lottery'; height: number; winner: Hex | null; entrants: Entrant[] }
   | { kind: 'turns'; height: number; order: Hex[] }
@@ -80,7 +80,15 @@ export function pictureFacts(view: PictureView): PictureFacts {
   if (rule === null) return { kind: 'none' }
   // Only a final block has won. A notarised one is normally final a moment later.
   const head = chain?.blocks.find(({ hash, height }) => hash === chain.finalHash && height > 0)
-  if (round === null) return head ? { kind: 'winner', height: head.height, winner: head.proposer } : { kind: 'none' }
+  if (round === null) {
+    if (head === undefined) return { kind: 'none' }
+    return {
+      kind: 'winner',
+      height: head.height,
+      winner: head.proposer,
+      rankedFirstUnder: head.rank === 0 ? rule : null
+    }
+  }
   // A proposer without a ticket is listed only because its block came after all the ranked turns.
   const order = round.candidates.filter(({ ticket }) => ticket !== '').map(({ proposer }) => proposer)
   if (rule === 'turns') return { kind: 'turns', height: round.height, order }
