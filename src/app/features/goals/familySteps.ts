@@ -1,10 +1,20 @@
 /** The one thing to try under proof of space, and the one under proof of sync. */
 import type { Hex } from '#bridge/hex'
-import type { ChainView, RoundView } from '#bridge/views/chain'
+import type { ChainView, RoundView, SpaceRoundView } from '#bridge/views/chain'
 import type { PeerView } from '#bridge/views/network'
+import type { Status } from '#bridge/views/status'
 import { leaderCutText as cutText, plotStepText as plotText } from '../../i18n/room/familySteps'
-import type { GoalFacts } from './goals'
+import type { AgentNames } from '../../session/agentRoster'
 import type { Step, StepAction } from './step'
+
+export interface FamilyFacts {
+  status: Status
+  names: AgentNames
+  /** The room's plots, if they decide who proposes and this node takes part in the rounds. */
+  space?: SpaceRoundView | undefined
+  /** How far the user has come with cutting off a leader. Set only in a testnet. */
+  leaderCut?: CutStage | undefined
+}
 
 /** The smallest plot that a user can create. An agent's automatic plot is far smaller. */
 const MIN_PLOT_BYTES = 1024 * 1024
@@ -16,7 +26,7 @@ const TO_PLOTS: StepAction = { kind: 'link', label: plotText.toPlots, href: '#/n
 export const morePlotsStep: Step = { ...plotText.more, action: TO_PLOTS }
 
 /** Leads to a first plot, and explains the wait until it counts. */
-export function plotStep({ space, status }: GoalFacts): Step | null {
+export function plotStep({ space, status }: FamilyFacts): Step | null {
   if (space === undefined) return null
   const counted = space.miners.find(({ owner }) => owner === status.publicKey)?.bytes ?? 0
   if (counted >= MIN_PLOT_BYTES) return null
@@ -56,7 +66,7 @@ export function afterCut(stage: Extract<CutStage, { kind: 'cut' }>, { round, cha
   return leadsAgain ? { ...stage, heights: [...heights, round.height] } : stage
 }
 
-export function leaderCutStep({ leaderCut: stage, status, names }: GoalFacts): Step | null {
+export function leaderCutStep({ leaderCut: stage, status, names }: FamilyFacts): Step | null {
   if (stage === undefined || status.family !== 'vision') return null
   const nameOf = (key: Hex) => names.get(key) ?? '?'
   const reconnect: StepAction = { kind: 'endCut', label: cutText.reconnect }

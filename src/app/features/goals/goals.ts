@@ -5,7 +5,6 @@ import { castMemberOf } from '#bridge/social/practiceNodes'
 import type { GoalsView } from '#bridge/social/standings'
 import type { AgentView } from '#bridge/views/agents'
 import type { LentWin } from '#bridge/views/backing'
-import type { SpaceRoundView } from '#bridge/views/chain'
 import type { Status } from '#bridge/views/status'
 import { committeeText } from '../../i18n/node/committee'
 import { companyText } from '../../i18n/room/company'
@@ -21,16 +20,13 @@ import { isHall } from '../live/ringLayout'
 import { adviceFor, hasOpinions } from '../live/turnSummary'
 import { voteText } from '../node/voteText'
 import { waitForOwnBlock } from '../room/committeeTurn'
-import type { AgentNames } from '../../session/agentRoster'
 import { goalsIn, goalTextIn } from './backedGoals'
-import { leaderCutStep, morePlotsStep, plotStep, type CutStage } from './familySteps'
+import { leaderCutStep, morePlotsStep, plotStep, type FamilyFacts } from './familySteps'
 import { type Goal, type Step, type StepAction } from './step'
 
-export interface GoalFacts {
-  status: Status
+export interface GoalFacts extends FamilyFacts {
   me: AgentView | null
   agents: readonly AgentView[]
-  names: AgentNames
   /** What there is to offer or report about bots, in a room that is too small to vote in. */
   company: { host: PracticeHost; step: CompanyStep } | null
   /** The node's measurements. Null on a light node, and until they have arrived. */
@@ -44,10 +40,6 @@ export interface GoalFacts {
   win: DecisiveWin | null
   /** The same in a room with backing. */
   lentWin?: LentWin | null
-  /** The room's plots, if they decide who proposes and this node takes part in the rounds. */
-  space?: SpaceRoundView | undefined
-  /** How far the user has come with cutting off a leader. Set only in a testnet. */
-  leaderCut?: CutStage | undefined
   isInChaosTestnet: boolean
   /** Whether the user has reached a goal that only the chaos family offers. */
   hasPlayedChaos: boolean
