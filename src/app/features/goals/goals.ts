@@ -20,15 +20,13 @@ import { isHall } from '../live/ringLayout'
 import { adviceFor, hasOpinions } from '../live/turnSummary'
 import { voteText } from '../node/voteText'
 import { waitForOwnBlock } from '../room/committeeTurn'
-import type { AgentNames } from '../../session/agentRoster'
 import { goalsIn, goalTextIn } from './backedGoals'
+import { leaderCutStep, morePlotsStep, plotStep, type FamilyFacts } from './familySteps'
 import { type Goal, type Step, type StepAction } from './step'
 
-export interface GoalFacts {
-  status: Status
+export interface GoalFacts extends FamilyFacts {
   me: AgentView | null
   agents: readonly AgentView[]
-  names: AgentNames
   /** What there is to offer or report about bots, in a room that is too small to vote in. */
   company: { host: PracticeHost; step: CompanyStep } | null
   /** The node's measurements. Null on a light node, and until they have arrived. */
@@ -186,6 +184,8 @@ function isSuggested(goal: Goal, facts: GoalFacts): boolean {
   const { status, agents, isAlly, isInClass, onlyWatches } = facts
   // The class panel reports the vote, and a student must not be sent out of the room.
   if (isInClass && (goal === 'vote' || needsChaos(goal, facts))) return false
+  // Only space wins blocks under proof of space, and an ally would seem to be a way to win them.
+  if (status.family === 'spacetime' && (ACTIONS[goal] === TO_ALLIES || needsChaos(goal, facts))) return false
   // A user who has come back from the testnet is not sent there again.
   if (facts.hasPlayedChaos && needsChaos(goal, facts)) return false
   // With two allies, a block wins without either one.
@@ -204,7 +204,10 @@ function isSuggested(goal: Goal, facts: GoalFacts): boolean {
   return goal !== 'join' && (!awaitsTurn || status.quorum.validators <= MAX_VALIDATORS_TO_AWAIT_TURN)
 }
 
-/** A room that is too small comes first, then a block that the user's move won, a turn just lost, then the next goal. */
+/**
+ * A room that is too small comes first, then a block that the user's move won, a turn just lost, the family's
+ * own thing to try, then the next goal.
+ */
 export function nextStep(reached: readonly Goal[], facts: GoalFacts): Step {
   const { company, status, ownTurn, hasTie, win, lentWin } = facts
   const isUninvited = status.registration.registeredAt === null && status.room.membership === 'invited'
@@ -225,7 +228,10 @@ export function nextStep(reached: readonly Goal[], facts: GoalFacts): Step {
   const open = goalsIn(status).filter(goal => !reached.includes(goal))
   const goal = open.find(each => isSuggested(each, facts))
   if (advice && (ownTurn.outcome === 'heldBack' || goal === undefined)) return { title: text.winNextTurn, ...advice }
+  const toTry = leaderCutStep(facts) ?? (goal === 'vote' ? null : plotStep(facts))
+  if (toTry !== null) return toTry
   if (goal !== undefined) return { ...goalStep(goal, facts), ...(needsChaos(goal, facts) && { title: text.toChaos }) }
+  if (status.family === 'spacetime' && status.role !== 'light') return morePlotsStep
   if (hasBacking(status))
     return open.length === 0
       ? { ...backedGoalText.allReached, action: TO_AGENT }
