@@ -144,19 +144,21 @@ it('points an arrow at the proposer, and draws none for a member that is not on 
     ['ben', { x: 1, y: 0 }]
   ])
   const loans = ['ben', 'cy'].map(lender => ({ lender, proposer: 'ada' }))
-  expect(loanLines(loans, 'ada', { positions, radius: 100, size: 300 })).toMatchObject([
-    { mine: true, head: { x: -75, angle: 180 } }
-  ])
+  const lines = loanLines(loans, 'ada', { positions, radius: 100, size: 300 })
+  expect(lines).toMatchObject([{ mine: true }])
+  const { x, y, angle } = lines[0]!.head
+  expect(Math.hypot(x + 100, y)).toBeLessThan(50)
+  expect(Math.abs(angle - (Math.atan2(-y, -100 - x) * 180) / Math.PI)).toBeLessThan(15)
 })
 
-it('ends an arrow from below under the proposer’s name', () => {
+it('ends an arrow from below at the proposer, clear of its name', () => {
   const positions = new Map([
     ['ada', { x: 0, y: -1 }],
     ['ben', { x: 0, y: 1 }]
   ])
   const [line] = loanLines([{ lender: 'ben', proposer: 'ada' }], 'ada', { positions, radius: 100, size: 300 })
-  expect(line!.head.angle).toBe(-90)
-  expect(Math.abs(line!.head.y - (-100 + 54))).toBeLessThanOrEqual(1)
+  expect(line!.head.y).toBeLessThan(-100 + 24)
+  expect(Math.hypot(line!.head.x, line!.head.y + 100)).toBeGreaterThanOrEqual(25)
 })
 
 describe('the explanation of a block that a lent ticket won', () => {

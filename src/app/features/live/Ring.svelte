@@ -15,6 +15,7 @@
     type RingNode
   } from './ringLayout'
   import { decidedHead } from '../chain/winnerStory'
+  import { hasCountdown } from './roomProgress'
   import { speechBubbles } from './feedEvents'
   import { readFollowerDial, RAPID_INTERVAL_MS, readDial } from './dialReading'
   import { glide, batchChange, scheduleChange } from '../../ui/motion'
@@ -145,6 +146,7 @@
     [...(round?.candidates ?? [])].filter(c => c.hash !== null).sort((a, b) => a.rank - b.rank)
   )
   const leadingVotes = $derived(Math.max(0, ...(round?.candidates.map(c => c.votes) ?? [])))
+  const isHalted = $derived(view.status !== null && !hasCountdown(view.status))
   const isBetweenRounds = $derived(leadingVotes === 0 && remainingMs > 0)
   const finalHeight = $derived(view.status?.finalHeight ?? 0)
   const finalisedBy = $derived(view.status?.finalisedBy)
@@ -158,7 +160,7 @@
     !isCrowd &&
       head !== null &&
       head.height > 0 &&
-      head.status !== 'tentative' &&
+      head.status === 'final' &&
       share < CELEBRATION_FRACTION &&
       !isStatic()
       ? head.proposer
@@ -259,15 +261,15 @@
 <section aria-label={t.now.nodes} bind:clientWidth={availableWidth}>
   <div class="ring" data-measured bind:clientWidth={size} {@attach seen.watch}>
     {#if size > 0}
-      <Dial {radius} {size} {share} />
+      <Dial {radius} {size} share={isHalted ? 0 : share} />
       {@render lines?.(geometry)}
       <VoteDots {view} positions={positionByKey} {radius} isStatic={() => skipsAnimation() || !seen.isVisible} />
       <div class={['centre', { pictured: face }]}>
         {#if nodes.length === 0}
           <p class="label wait">{slow ? t.now.loadingSlow : t.now.loading}</p>
         {:else}
-          <p class="label when">{text.clock[remainingMs > 0 ? 0 : 1]}</p>
-          <p class="time" translate="no">{countdown(remainingMs)}</p>
+          <p class="label when">{isHalted ? t.now.noCountdown : text.clock[remainingMs > 0 ? 0 : 1]}</p>
+          <p class="time" translate="no">{isHalted ? '–:––' : countdown(remainingMs)}</p>
           {#if round}
             {#if face}<div class="face">{@render face()}</div>{:else}
               <p class="label height">{t.now.forBlock(round.height)}</p>
