@@ -33,7 +33,7 @@ export const FEATURES = {
   },
   families: {
     sources: ['src/core/families/', `${PAGE}/live/`, `${PAGE}/why/`],
-    specs: ['turns', 'families', 'firstWin']
+    specs: ['familyPictures', 'turns', 'families', 'firstWin']
   },
   recovery: {
     sources: ['src/node/recovery/'],
@@ -125,7 +125,7 @@ export const FEATURES = {
   rooms: { sources: [`${PAGE}/room/`, `${PAGE}/goals/`], specs: ['room', 'emptyRoom', 'conflictRule', 'firstWin'] },
   'memes and alliances': {
     sources: [`${PAGE}/memes/`, `${PAGE}/alliances/`, `${PAGE}/backing/`, 'src/core/social/', 'src/node/social/'],
-    specs: ['memes', 'alone', 'conflicts', 'backing']
+    specs: ['memes', 'alone', 'conflicts', 'backing', 'studioOnPhone']
   },
   agents: {
     sources: [`${PAGE}/agent/`, 'src/agent/', 'src/node/runtime/agent/', 'public/agents/', 'workers/agent.'],
