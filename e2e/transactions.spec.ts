@@ -93,7 +93,7 @@ async function reload(page: Page, cutPeers: string[] = []): Promise<void> {
 async function pay(sender: Page, recipient: Page, amount: string): Promise<Locator> {
   await showScreen(sender, '#/you')
   const form = region(sender, 'Send units')
-  await form.getByRole('radio', { name: 'Someone else' }).check()
+  await form.getByRole('radio', { name: 'A public key' }).check()
   await form.getByLabel('Their public key').fill(await keyOf(recipient))
   await form.getByLabel('Amount').fill(amount)
   await form.getByRole('button', { name: 'Send' }).dblclick()

@@ -5,6 +5,7 @@
   import { useApp } from '../../shell/appContext'
   import AgentLabel from '../../ui/AgentLabel.svelte'
   import { allianceForecast } from '../backing/forecastSentences'
+  import { hasBacking } from '../backing/hasBacking'
   import { Submission } from '../transactions/submission.svelte'
   import SubmissionStatus from '../transactions/SubmissionStatus.svelte'
   import AllianceDetails from './AllianceDetails.svelte'
@@ -36,6 +37,10 @@
   const likes = $derived(askable && view.characterOf(askable.publicKey)?.likes)
   const forecastId = $derived(alliance?.status === 'offered' ? alliance.id : askable?.publicKey)
   const forecast = $derived(forecastId === undefined ? '' : allianceForecast(view.social?.backing, forecastId, agents))
+  /** A forecast comes and goes with the agent's chances, so its lines are reserved. */
+  const mayForecast = $derived(
+    session.full && hasBacking(view.status) && (candidate !== null || forecastId !== undefined)
+  )
   const disabled = $derived(submission.isPending)
   const hasFailed = $derived(submission.refusal !== '' || (submission.id !== null && !submission.isAccepted))
 
@@ -89,7 +94,7 @@
       {/if}
     {/if}
   </div>
-  {#if forecast !== ''}<p class="forecast small">{forecast}</p>{/if}
+  {#if mayForecast || forecast !== ''}<p class="forecast small">{forecast}</p>{/if}
   {#if showsDetails && alliance !== null}<AllianceDetails {alliance} />{/if}
   {#if dialog === 'propose' && candidate !== null}
     <ProposeAllianceDialog publicKey={candidate.publicKey} onclose={() => (dialog = null)} />
@@ -120,11 +125,13 @@
     overflow-wrap: anywhere;
   }
   .forecast {
+    min-height: 1lh;
     font-weight: 600;
     overflow-wrap: anywhere;
   }
   @container (max-width: 34rem) {
-    li:has(.button):not(:has(.forecast)) .note {
+    li:has(.button) .note,
+    .forecast {
       min-height: 2lh;
     }
   }

@@ -67,7 +67,7 @@
 {:else if social === null}
   <p class="muted">{text.loading}</p>
 {:else}
-  {#if isBacked}<div class="card"><OwnChance /></div>{/if}
+  {#if isBacked}<div class="card chance"><OwnChance /></div>{/if}
   <div class="cards">
     <section class="card stack" aria-labelledby="allies">
       <h2 id="allies" tabindex="-1" {@attach revealWhenLinked(router, 'suggestions', 'reasons', 'answers')}>
@@ -113,6 +113,16 @@
 {/if}
 
 <style>
+  /* The chance arrives late, and its sentences change as people do. */
+  .chance {
+    align-content: center;
+    min-height: 5rem;
+  }
+  @media (max-width: 599px) {
+    .chance {
+      min-height: 7.25rem;
+    }
+  }
   h2:focus-visible {
     outline: none;
   }

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { untrack } from 'svelte'
   import type { TransactionIntent } from '#bridge/api'
   import type { Hex } from '#bridge/hex'
   import { cleanPastedHex } from '#core/encoding/pastedText'
@@ -6,7 +7,9 @@
   import { useApp } from '../../shell/appContext'
   import AgentLabel from '../../ui/AgentLabel.svelte'
   import AgentSearch from '../../ui/AgentSearch.svelte'
+  import type { Named } from '../../ui/findAgents'
   import { formatBalance } from '../../ui/formatAmount'
+  import { keepOrder } from '../../ui/keepOrder'
   import { withClassNames } from '../classroom/classNames'
   import { openClass } from '../classroom/openClass.svelte'
   import AmountForm from './AmountForm.svelte'
@@ -21,13 +24,20 @@
 
   /** The most agents listed, which is enough for a class. A search finds the others. */
   const MAX_AGENTS_LISTED = 36
+  /** A phone shows this many without scrolling in a list of two rows. */
+  const MAX_AGENTS_IN_SHORT_LIST = 3
   const OTHER = 'other'
 
   let chosen = $state('')
   let typed = $state('')
   let isForTrust = $state(false)
   const { me, recipients } = $derived(session.node)
-  const agents = $derived(withClassNames(recipients, openClass.board))
+  let listed: Named[] = []
+  const agents = $derived.by(
+    () => (listed = keepOrder(listed, withClassNames(recipients, openClass.board), MAX_AGENTS_LISTED))
+  )
+  /** The list's height is chosen once, so that an arrival does not move the fields below it. */
+  const isTall = untrack(() => agents.length > MAX_AGENTS_IN_SHORT_LIST)
   const needsKey = $derived(recipient === undefined && (chosen === OTHER || agents.length === 0))
 
   function intent(amount: string): TransactionIntent | string {
@@ -46,26 +56,31 @@
   hint={recipient !== undefined && me ? text.owned(formatBalance(me.balance)) : ''}
 >
   {#snippet children(errorId)}
-    {#if recipient === undefined && agents.length > 0}
+    {#snippet keyField()}
+      <label for={id}>{text.key}</label>
+      <input {id} class="mono" bind:value={typed} {...VERBATIM} aria-describedby={errorId} />
+    {/snippet}
+    {#if recipient === undefined}
       <fieldset>
         <legend>{text.to}</legend>
         <AgentSearch {agents} limit={MAX_AGENTS_LISTED} chosen={[chosen]}>
           {#snippet children(found)}
-            <div class="recipients actions" style:margin-top="var(--gap-2)">
-              {#each [...found.toSorted( (a, b) => a.name.localeCompare(b.name) ), { publicKey: OTHER, name: text.other }] as { publicKey, name } (publicKey)}
-                <label class="button">
-                  <input type="radio" name={id} value={publicKey} bind:group={chosen} />
-                  {#if publicKey === OTHER}{name}{:else}<AgentLabel {publicKey} {name} />{/if}
-                </label>
-              {/each}
-            </div>{/snippet}
+            <div class={['recipients', agents.length === 0 ? 'stack' : 'actions', { isTall }]}>
+              {#if agents.length === 0}{@render keyField()}
+              {:else}
+                {#each [{ publicKey: OTHER, name: text.other }, ...found] as { publicKey, name } (publicKey)}
+                  <label class="button">
+                    <input type="radio" name={id} value={publicKey} bind:group={chosen} />
+                    {#if publicKey === OTHER}{name}{:else}<AgentLabel {publicKey} {name} />{/if}
+                  </label>
+                {/each}
+              {/if}
+            </div>
+          {/snippet}
         </AgentSearch>
       </fieldset>
     {/if}
-    {#if needsKey}
-      <label for={id}>{text.key}</label>
-      <input {id} class="mono" bind:value={typed} {...VERBATIM} aria-describedby={errorId} />
-    {/if}
+    {#if chosen === OTHER}{@render keyField()}{/if}
     <label class="check">
       <input type="checkbox" bind:checked={isForTrust} />
       <span>{text.forTrust} <span class="below muted small">{text.forTrustNote}</span></span>
@@ -74,10 +89,16 @@
 </AmountForm>
 
 <style>
-  /* A large room scrolls. The height cuts a row in half, which shows that there is more. */
-  .recipients:has(:nth-child(9)) {
-    max-height: 11.5rem;
+  /* A longer list scrolls. Each height cuts a row in half, which shows that there is more. */
+  .recipients {
+    align-content: start;
+    height: 8.25rem;
+    margin: var(--gap-1) calc(-1 * var(--gap-1)) 0;
+    padding: var(--gap-1);
     overflow-y: auto;
+  }
+  .isTall {
+    height: 11.5rem;
   }
   .button {
     max-width: 100%;

@@ -26,7 +26,7 @@ export const accountText = {
     heading: 'Send units',
     headingTo: (name: string) => `Send units to ${isolate(name)}`,
     to: 'To',
-    other: 'Someone else',
+    other: 'A public key',
     key: 'Their public key',
     noRecipient: 'Choose who gets the units.',
     badKey: 'A public key has 64 hex digits. The recipient can copy it from their Node screen.',
