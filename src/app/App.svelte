@@ -18,9 +18,11 @@
   import SectionTabs from './shell/SectionTabs.svelte'
   import StatusBar from './shell/StatusBar.svelte'
   import ThemeButton from './shell/ThemeButton.svelte'
+  import Toast from './shell/Toast.svelte'
   import { appView } from './features/apps/appView.svelte'
   import { acceptAppDrop } from './features/apps/droppedFile.svelte'
   import { openClass } from './features/classroom/openClass.svelte'
+  import { classCardSpace } from './features/classroom/classCardSpace.svelte'
   import LiveScreen from './features/live/LiveScreen.svelte'
   import JoinPanel from './features/room/JoinPanel.svelte'
   import RejoinCard from './features/room/RejoinCard.svelte'
@@ -120,6 +122,7 @@
     if (tab.isUnresponsive) return 'unresponsive'
     return tab.divergence ?? (session.live && settings.earlier !== null ? 'earlier' : null)
   })
+  const reservesClassCard = $derived(session.live && classCardSpace.isAwaited && appView.title === null)
   const hasFinalBlock = $derived(session.live && (session.node.status?.finalHeight ?? 0) > 0)
   $effect(() => {
     // The user did not request these modules, so a failure must not show the banner.
@@ -198,6 +201,7 @@
   {#if session.tab.resubmission !== null}
     {#await import('./features/room/ResubmissionCard.svelte') then { default: Resubmission }}<Resubmission />{/await}
   {/if}
+  {#if reservesClassCard}<div class="card" style:height="{classCardSpace.reserved}px"></div>{/if}
   {#if session.live}
     {#await LAZY_COMPONENTS.notices() then { default: Notices }}<Notices />{/await}
   {/if}
@@ -243,13 +247,7 @@
   {/if}
 </main>
 
-<div
-  class={['toast', app.announcer.isOnScreen ? 'visually-hidden' : app.announcer.text !== '' && 'shown']}
-  role="status"
-  aria-live="polite"
->
-  {app.announcer.text}
-</div>
+<Toast />
 {#if overlay.open !== null}
   {#await DIALOGS[overlay.open]() then { default: Opened }}
     <Opened onclose={() => (overlay.open = null)} />
@@ -329,26 +327,6 @@
   main:focus {
     outline: none;
   }
-  .toast {
-    position: fixed;
-    inset: auto var(--gap-4) calc(var(--gap-4) + env(safe-area-inset-bottom));
-    z-index: 6;
-    width: fit-content;
-    max-width: min(36rem, calc(100vw - 2rem));
-    margin-inline: auto;
-    border-radius: 1.5rem;
-    background: var(--text);
-    color: var(--ground);
-    font-weight: 550;
-    pointer-events: none;
-  }
-  .toast.shown {
-    padding: var(--gap-3) var(--gap-5);
-  }
-  /* Hide the toast while a dialog is open, because the dialog displays the announcement itself. */
-  :global(body:has(dialog[open])) .toast {
-    visibility: hidden;
-  }
   /* The status does not fit beside the tabs, so it goes above them. */
   @media (max-width: 899px) {
     .title {
@@ -366,9 +344,6 @@
     }
     main {
       padding: var(--gap-4) var(--gap-3) calc(6.5rem + env(safe-area-inset-bottom));
-    }
-    .toast {
-      bottom: calc(5rem + env(safe-area-inset-bottom));
     }
   }
   /* A running application takes the rest of the window. A swipe must neither scroll the page nor reload it. */

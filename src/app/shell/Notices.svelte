@@ -2,6 +2,7 @@
   import { onMount } from 'svelte'
   import { watchAgentResults } from '../features/agent/agentResults.svelte'
   import { appView } from '../features/apps/appView.svelte'
+  import { classCardSpace, rememberClassCardHeight } from '../features/classroom/classCardSpace.svelte'
   import { Student } from '../features/classroom/student/student.svelte'
   import StudentPanel from '../features/classroom/student/StudentPanel.svelte'
   import { watchServerDisk } from '../features/connection/serverDisk.svelte'
@@ -14,6 +15,7 @@
   import { useApp } from './appContext'
   import ConditionBanner from './ConditionBanner.svelte'
   import NoticesOverApp from './NoticesOverApp.svelte'
+  import { isPartOfStartUp } from './startUp'
   import { watchCondition } from './watchCondition.svelte'
 
   /**
@@ -21,12 +23,22 @@
    * panel and the outcomes of the user's transactions.
    */
   const app = useApp()
-  const { session, router } = app
+  const { session, router, clock } = app
   const student = new Student(app)
   const condition = watchCondition(app)
   /** The Testnet screen has its own summary, and a banner that comes and goes would move its table. */
   const hasOwnSummary = $derived(router.route.screen === 'testnet' && session.settings.isInTestnet)
   const showsBanner = $derived(!hasOwnSummary && (!student.explainsRoom || serverLink.isIsolated))
+  $effect(() => {
+    if (student.isInClass || student.client.hasAsked) classCardSpace.isAwaited = false
+    if (student.client.hasAsked && student.me === null) rememberClassCardHeight(0)
+  })
+  const startedAt = clock.seconds
+  let hasSettled = $state(false)
+  $effect(() => {
+    if (condition.current.kind === 'fine' && session.node.status?.isCurrent) hasSettled = true
+  })
+  const isStarting = $derived(!hasSettled && isPartOfStartUp(condition.current, clock.seconds - startedAt))
   onMount(() => watchServerLink(session.tab))
   watchServerDisk(session.tab)
   resumePracticeNodes(session)
@@ -37,8 +49,9 @@
 </script>
 
 {#snippet notices()}
-  {#if showsBanner}<ConditionBanner condition={condition.current} />{/if}
+  <!-- A banner comes and goes by itself, so it is below the answers that it would move. -->
   <StudentPanel {student} />
+  {#if showsBanner && (!isStarting || appView.showsNotices)}<ConditionBanner condition={condition.current} />{/if}
 {/snippet}
 
 {#if appView.title === null}

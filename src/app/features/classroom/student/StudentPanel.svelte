@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { untrack } from 'svelte'
   import { withoutFences } from '#bridge/classroom/questionParts'
   import { headcountOf } from '#core/classroom/hall'
   import { needsVolunteer } from '#core/classroom/readiness'
@@ -10,11 +11,13 @@
   import { pauseText } from '#app/i18n/classroom/pausedRoom'
   import { avatarAt } from '#app/ui/avatars/avatars'
   import Avatar from '#app/ui/avatars/Avatar.svelte'
+  import { holdHeight } from '#app/ui/holdHeight'
   import FailedPart from '#app/shell/FailedPart.svelte'
   import { appHref } from '#app/shell/routes'
   import { appView } from '../../apps/appView.svelte'
   import NewAddressForm from '../address/NewAddressForm.svelte'
   import { connectionLostText, rulesText } from '../boardText'
+  import { classCardSpace, rememberClassCardHeight } from '../classCardSpace.svelte'
   import RefusedStudent from '../joining/RefusedStudent.svelte'
   import RejoinButton from '../joining/RejoinButton.svelte'
   import { pauseDetail } from '../pauseDetail'
@@ -47,6 +50,21 @@
   /** The vote's sentence changes by itself, so it goes below the buttons that it would otherwise move. */
   const isVoteBelow = $derived(running !== null || question !== null || board?.outcome != null)
   const isSlim = $derived(!isVoteBelow && !needsName && !mayHaveMoved && !board?.isOver && !isPenalised)
+
+  /** What the card shows. Within one phase only its sentences change, and it keeps its height. */
+  const phase = $derived(
+    String([isSlim, isQuestionOpen, needsName, question?.id, running?.since, leftApp?.id, pause === null, isOverApp])
+  )
+  let height = $state(0)
+  $effect(() => {
+    if (height > 0 && !isOverApp) rememberClassCardHeight(height)
+  })
+  function takeReservedSpace(card: HTMLElement): void {
+    untrack(() => {
+      if (classCardSpace.reserved > 0 && !isOverApp) card.style.minHeight = `${classCardSpace.reserved}px`
+      classCardSpace.reserved = 0
+    })
+  }
 </script>
 
 {#snippet voteStatus()}
@@ -92,7 +110,13 @@
   {#if question && isQuestionOpen}{s.newQuestion(withoutFences(question.text), question.options.length)}{/if}
 </p>
 {#if board && me}
-  <section class={['class', !isOverApp && ['card', isSlim && 'slim']]} aria-label={c.title}>
+  <section
+    class={['class', !isOverApp && ['card', isSlim && 'slim']]}
+    aria-label={c.title}
+    bind:offsetHeight={height}
+    {@attach takeReservedSpace}
+    {@attach holdHeight(() => phase)}
+  >
     <header class={['flow', 'apart', isVoteBelow && 'fixed']}>
       <!-- A notice below a question is out of sight on a phone. Here it takes no extra space. -->
       {#if isQuestionOpen && pause}
@@ -164,6 +188,7 @@
 <style>
   .class {
     display: grid;
+    align-content: start;
     gap: var(--gap-3);
     border-color: var(--accent);
   }

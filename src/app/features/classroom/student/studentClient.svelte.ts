@@ -130,6 +130,8 @@ export class StudentClient {
   lostSince = $state<number | null>(null)
   /** Whether this tab founded the room, in which case it hosts the class and is not a student. */
   isHost = $state(false)
+  /** Whether the page has learned if there is a class, or has failed to. */
+  hasAsked = $state(false)
   /** The student's latest tap on an answer, which the class may not have yet. */
   tapped = $state.raw<ClassUpdate['answer']>()
   /** The student's input that the class has not confirmed. Each request carries it, so no older input comes last. */
@@ -166,6 +168,7 @@ export class StudentClient {
   async #poll(): Promise<void> {
     while (!this.#isStopped) {
       await this.#sync()
+      this.hasAsked ||= this.board !== null || this.lostSince !== null || !this.#isStarting
       await new Promise(resolve => setTimeout(resolve, this.#pauseMs))
     }
   }

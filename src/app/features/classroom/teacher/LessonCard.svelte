@@ -7,6 +7,7 @@
   import { classText as c } from '#app/i18n/classroom/classroom'
   import { questionText as q } from '#app/i18n/classroom/questions'
   import { simulatedText } from '#app/i18n/classroom/simulatedStudents'
+  import { holdHeight } from '#app/ui/holdHeight'
   import QuestionDetails from '../questions/QuestionDetails.svelte'
   import { answeredText, headline, resultText } from '../boardText'
   import type { SendCommand } from '../classClient.svelte'
@@ -63,9 +64,17 @@
   const isIdle = $derived(step === 0 && !board.isOver)
   const isOwnQuestionRevealed = $derived(ownQuestion?.counts != null)
   const nextQuestion = $derived(isIdle || isOwnQuestionRevealed ? prepared[nextPosition] : undefined)
+  /** Advice goes away as students arrive. The card keeps its height until the teacher takes a step. */
+  const phase = $derived(String([step, board.question?.id, isOwnQuestionRevealed, board.isOver, nextPosition]))
 </script>
 
-<section class="card lesson stack wide" bind:this={card} tabindex="-1" aria-label={c.lesson}>
+<section
+  class="card lesson stack wide"
+  bind:this={card}
+  tabindex="-1"
+  aria-label={c.lesson}
+  {@attach holdHeight(() => phase)}
+>
   {#if !ownQuestion}<ol class="steps">
       {#each c.steps as name, i (name)}<li
           class={{ now: step === i + 1 }}
@@ -137,6 +146,7 @@
 
 <style>
   .lesson {
+    align-content: start;
     outline: none;
     overflow-wrap: anywhere;
     scroll-margin-block: var(--gap-3);

@@ -136,7 +136,7 @@
     <div>
       <a class="back" href="#/">‹ {c.mainPage}</a>
       <h1 tabindex="-1" translate="no">{c.code(board.joinCode)}</h1>
-      <p class="muted">
+      <p class="muted attendance">
         {attendanceText(board)}
         {#if board.pupils.length > 0}<strong>{voterCountText(board)}</strong>{/if}
         {rulesText(board)}
@@ -347,6 +347,15 @@
   }
   header {
     grid-column: 1 / -1;
+  }
+  /* The sentence grows with the first student, which must not move the buttons. */
+  .attendance {
+    min-height: 2lh;
+  }
+  @media (max-width: 499px), (min-width: 1080px) and (max-width: 1239px) {
+    .attendance {
+      min-height: 3lh;
+    }
   }
   header > :first-child {
     flex: 1 1 20rem;
