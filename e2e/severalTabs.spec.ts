@@ -45,7 +45,10 @@ describe('tabs of one browser', () => {
       const [idle, busy] = [await openPage(context, `${url}#/memes`), await openPage(context, `${url}#/memes`)]
       pages.push(idle, busy)
       await idle.locator('.studio').waitFor()
-      await busy.getByLabel('Text', { exact: true }).first().check({ force: true })
+      await busy
+        .locator('label', { has: busy.getByRole('radio', { name: 'Text', exact: true }) })
+        .first()
+        .click()
       const draftText = 'half an hour of work'
       await busy.locator('.side textarea').fill(draftText)
       const isStored = () =>

@@ -3,7 +3,7 @@
  * closes the tab and another's browser crashes. New students replace them before the next test.
  */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { Classroom, FINAL_MS, press } from './support/classroom'
+import { Classroom, FINAL_MS, press, withFrozenBoard } from './support/classroom'
 import { serverStatus } from './support/node'
 import { crashTab } from './support/tabFaults'
 import { reporter } from './support/report'
@@ -54,13 +54,13 @@ describe('a class that loses a third of its students', () => {
         await press(teacher, 'Run it now')
         const [closing, crashing] = students.splice(0, CLASS_SIZE / 3)
         await teacher.getByText(/seconds? left\./).waitFor()
-        if (experiment === 'Byzantine node') await room!.asStudent(closing!, () => press(closing!, 'I volunteer'))
-        await closing!.context().close()
-        await crashTab(crashing!)
-        // The Byzantine experiment has ended by itself if its volunteer was caught before leaving.
-        await teacher
-          .getByRole('button', { name: 'Back to normal' })
-          .evaluateAll((found: HTMLElement[]) => found[0]?.click())
+        // The Byzantine experiment ends by itself if its volunteer is caught before leaving, which removes the button.
+        await withFrozenBoard(teacher, async () => {
+          if (experiment === 'Byzantine node') await room!.asStudent(closing!, () => press(closing!, 'I volunteer'))
+          await closing!.context().close()
+          await crashTab(crashing!)
+          await press(teacher, 'Back to normal')
+        })
         const { finalHeight } = await serverStatus(server.url)
         await waitFor(
           'blocks finalised by the remaining nodes',

@@ -79,7 +79,7 @@ it('keeps the QR code black on white, however the page is recoloured', async () 
 
 describe('the meme studio', () => {
   async function choose(page: Page, bytes: Uint8Array): Promise<string> {
-    await page.getByRole('radio', { name: 'Photo' }).check({ force: true })
+    await page.locator('label', { has: page.getByRole('radio', { name: 'Photo' }) }).click()
     const picker = page.locator('.own')
     const remove = picker.getByRole('button', { name: 'Remove the picture' })
     if (await remove.isVisible()) await remove.click()

@@ -7,6 +7,7 @@ import { serverStatus, waitForAgreement } from '../support/node'
 import { waitFor } from '../support/wait'
 import type { Browser } from './support/browser'
 import { ENGINES } from './support/driver'
+import { movesDuring } from './support/movement'
 import { INSECURE_HOST, SECURE_HOST } from './support/proxy'
 import { useRoom, type Room } from './support/room'
 import type { Tab } from './support/tab'
@@ -90,9 +91,12 @@ async function pay(sender: Tab, recipientName: string): Promise<void> {
   // A light node that has just started cannot pay before a peer has proved its account.
   await sender.until('its account', async () => (await window.quorumble!.status())?.registration.registeredAt != null)
   await sender.show('#/you')
-  await sender.click(new RegExp(`^${recipientName}`))
-  await sender.fill(/^Amount/, '1.5')
-  await sender.click(/^Send$/)
+  const moves = await movesDuring([sender], 'form .button', async () => {
+    await sender.click(new RegExp(`^${recipientName}`))
+    await sender.fill(/^Amount/, '1.5')
+    await sender.click(/^Send$/)
+  })
+  expect(moves).toEqual([])
   await sender.waitForText(/Final in block/, CONSENSUS_MS)
 }
 
@@ -239,12 +243,8 @@ describe.each([
 
   it('runs a second tab of each browser as another agent, and keeps both through a reload', async () => {
     const seconds = await Promise.all(room.browsers.map(browser => joinInNewTab(browser, room.url)))
-    const names = await Promise.all(seconds.map(async tab => (await tab.status()).name))
     await inEveryTab(async (first, index) => {
       const second = seconds[index]!
-      // Each newcomer lengthens the list of recipients, which would move the button under a click.
-      await second.show('#/you')
-      for (const name of names) await second.waitForText(new RegExp(name), CONSENSUS_MS)
       const agents = await Promise.all([first, second].map(tab => tab.status()))
       expect(agents[1]!.agentId, first.engine).not.toBe(agents[0]!.agentId)
       await pay(second, agents[0]!.name)

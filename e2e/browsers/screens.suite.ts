@@ -88,7 +88,7 @@ const SCREENS: Screen[] = [
   },
   {
     name: 'meme',
-    reach: tab => tab.run(() => document.querySelector<HTMLElement>('[data-testid=progress] a')!.click()),
+    reach: tab => tab.click(/./, '[data-testid=progress]'),
     ready: 'canvas[data-painted]'
   },
   { name: 'gallery', reach: '#/memes/gallery', ready: 'canvas[data-painted]' },

@@ -5,6 +5,7 @@
 import { describe, expect, it } from 'vitest'
 import { waitFor } from '../support/wait'
 import type { Point } from './support/driver'
+import { movesDuring } from './support/movement'
 import { CLASS_MS, PhoneClass } from './support/phoneClass'
 import { drawnColours } from './support/screenshots'
 import type { Tab } from './support/tab'
@@ -83,8 +84,8 @@ describe('a class of WebKit, Firefox and Chromium phones', () => {
       expect(device, phone.engine).toEqual({ isSecureContext: false, innerWidth: 390, innerHeight: 664 })
     }
     await room.photograph('1-join')
-    await room.join()
-    await room.waitForAllVotes()
+    const arrive = () => room.join().then(() => room.waitForAllVotes())
+    expect(await movesDuring([room.teacher], '.tiles li:first-child .tile', arrive)).toEqual([])
     await room.projector.waitForText(/4 of 4 devices vote on blocks/)
     await room.everyone(({ phone }) => phone.waitForText(/This device votes on blocks/))
   })
@@ -100,7 +101,7 @@ describe('a class of WebKit, Firefox and Chromium phones', () => {
     await teach(/^Ask it now/)
     await room.everyone(({ phone }) => phone.waitForText(/How many of seven/))
     await room.photograph('2-question')
-    await room.answer('Five', 'Four')
+    expect(await movesDuring(room.phones, '.app-frame iframe', () => room.answer('Five', 'Four'))).toEqual([])
     await teach(/^Show the results/)
     await room.projector.waitForText(/✓\scorrect/)
     await teach(/^Done$/)
@@ -176,14 +177,17 @@ describe('a class of WebKit, Firefox and Chromium phones', () => {
   })
 
   it('returns each student to the wall after a reload', async () => {
-    for (const { name, phone } of room.students) {
-      const { agentId } = await phone.status()
-      expect(await phone.errors(), name).toEqual([])
-      await phone.reload()
-      expect((await phone.status()).agentId, name).toBe(agentId)
-    }
-    await expectSamePicture(6)
-    await room.waitForAllVotes()
+    const moves = await movesDuring(room.phones, '.app-frame iframe', async () => {
+      for (const { name, phone } of room.students) {
+        const { agentId } = await phone.status()
+        expect(await phone.errors(), name).toEqual([])
+        await phone.reload()
+        expect((await phone.status()).agentId, name).toBe(agentId)
+      }
+      await expectSamePicture(6)
+      await room.waitForAllVotes()
+    })
+    expect(moves).toEqual([])
   })
 
   it('carries on while pages are hidden, and catches them up when they return', async () => {

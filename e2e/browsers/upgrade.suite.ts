@@ -90,8 +90,7 @@ function checkUpgrade(room: { server: RunningServer }, setting: Setting): void {
     await everyone(async phone => {
       const payment = await phone.run(intent => window.quorumble!.submit(intent), { kind: 'transfer', to, amount: '1' })
       expect(payment, phone.engine).toMatchObject({ ok: true })
-      // The notice about the lost connection moves the frame, so a real tap could miss it.
-      await listOn(phone).run(() => document.querySelector('button')!.click())
+      await listOn(phone).click(/^Send$/)
       await listOn(phone).waitForText(new RegExp(`, ${BURST} pending`))
     })
   }

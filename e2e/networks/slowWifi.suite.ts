@@ -41,7 +41,7 @@ const pictureOn = (page: Page) =>
 
 /** Each student paints in a colour of their own, so only the chain's order can make the pictures agree. */
 async function paint(page: Page, colour: number, x: number): Promise<void> {
-  await appIn(page).locator('#palette input').nth(colour).check({ force: true })
+  await appIn(page).locator('#palette input').nth(colour).check()
   await wallOn(page).tap({ position: { x, y: 20 } })
 }
 

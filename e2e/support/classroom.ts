@@ -107,16 +107,8 @@ export class Classroom {
    * Keeps the projector view on its current state while `action` runs. An experiment ends by itself,
    * so a slow check of its screen could otherwise outlast it.
    */
-  async withFrozenProjector(action: () => Promise<void>): Promise<void> {
-    await this.projector.route(/\/api\/class\?/, async route => {
-      const response = await route.fetch()
-      await route.fulfill({ response, json: { ...(await response.json()), board: null } })
-    })
-    try {
-      await action()
-    } finally {
-      await this.projector.unrouteAll({ behavior: 'wait' })
-    }
+  withFrozenProjector(action: () => Promise<void>): Promise<void> {
+    return withFrozenBoard(this.projector, action)
   }
 
   /** Waits until the projector view shows `state` under the names of exactly `count` students. */
@@ -128,6 +120,19 @@ export class Classroom {
       all => all.filter(each => each === state).length === count,
       VOTES_MS
     )
+  }
+}
+
+/** Keeps the projector view or the teacher's screen on its current state while `action` runs. Commands still arrive. */
+export async function withFrozenBoard(page: Page, action: () => Promise<void>): Promise<void> {
+  await page.route(/\/api\/class(\?|$)/, async route => {
+    const response = await route.fetch()
+    await route.fulfill({ response, json: { ...(await response.json()), board: null } })
+  })
+  try {
+    await action()
+  } finally {
+    await page.unrouteAll({ behavior: 'wait' })
   }
 }
 

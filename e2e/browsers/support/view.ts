@@ -1,14 +1,10 @@
 /** Reads and operates one document, which is a tab's page or an application's frame. */
 import { waitFor } from '../../support/wait'
+import { aimAtControl, clickOutcome } from './clickScripts'
 import type { Engine, Point, TabDriver } from './driver'
-import { clickOutcome, findControl, watchClick } from './pageScripts'
 
 /** Timeout for something to appear on the page, on an idle machine. */
 const APPEAR_MS = 30_000
-
-/** How long a click may take to reach the document. One on a disabled control never does. */
-const CLICK_MS = 1000
-const MAX_CLICKS = 3
 
 export abstract class View {
   constructor(
@@ -62,23 +58,18 @@ export abstract class View {
     return pattern.exec(shown)![0]
   }
 
-  /** Clicks or taps a control, once it has stopped moving. A live page can still move it away, and then gets another click. */
+  /**
+   * Clicks or taps a control once, as a user does.
+   * @throws if the click misses, with what has moved
+   */
   async click(label: RegExp, within = 'body'): Promise<void> {
-    const locate = async () => [await this.run(findControl, label.source, within)]
-    for (let clicks = 0; clicks < MAX_CLICKS; clicks++) {
-      const [centre] = await this.#settle(`the control ${label}`, locate)
-      await this.run(watchClick, label.source)
-      await this.driver.click(...centre!)
-      if (!(await this.#hasClickMissed())) return
-    }
-    throw new Error(`The control ${label} moved away from ${MAX_CLICKS} clicks in ${this.engine}.`)
-  }
-
-  /** A document that does not answer has probably been left by the click. */
-  async #hasClickMissed(): Promise<boolean> {
-    const read = () => this.run(clickOutcome).catch(() => 'hit')
-    const outcome = await waitFor('the click', read, each => each !== 'awaited', CLICK_MS).catch(() => 'awaited')
-    return outcome === 'missed'
+    const locate = async () => [await this.run(aimAtControl, label.source, within)]
+    const [centre] = await this.#settle(`the control ${label}`, locate)
+    await this.driver.click(...centre!)
+    // A document that does not answer has probably been left by the click.
+    const read = () => this.run(clickOutcome).catch(() => ({ hasArrived: true, fault: null }))
+    const { fault } = await waitFor(`the click on ${label} in ${this.engine}`, read, each => each.hasArrived, APPEAR_MS)
+    if (fault !== null) throw new Error(`The click on ${label} missed in ${this.engine}. ${fault}`)
   }
 
   /** Clicks the field that has this label, and types into it. */
