@@ -91,7 +91,7 @@ async function pay(sender: Tab, recipientName: string): Promise<void> {
   // A light node that has just started cannot pay before a peer has proved its account.
   await sender.until('its account', async () => (await window.quorumble!.status())?.registration.registeredAt != null)
   await sender.show('#/you')
-  const moves = await movesDuring([sender], 'form .button', async () => {
+  const moves = await movesDuring([sender], '.recipients, form .button.primary', async () => {
     await sender.click(new RegExp(`^${recipientName}`))
     await sender.fill(/^Amount/, '1.5')
     await sender.click(/^Send$/)

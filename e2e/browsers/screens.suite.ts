@@ -88,7 +88,7 @@ const SCREENS: Screen[] = [
   },
   {
     name: 'meme',
-    reach: tab => tab.click(/./, '[data-testid=progress]'),
+    reach: click(/^See it/),
     ready: 'canvas[data-painted]'
   },
   { name: 'gallery', reach: '#/memes/gallery', ready: 'canvas[data-painted]' },

@@ -43,24 +43,29 @@
                 {text.name.change}
               </button>
             </div>
-            {#if me}<p>
+            <p class="balance">
+              {#if me}
                 <strong>{text.units(formatBalance(me.balance))}</strong><ProofLink
                   subject={`agent/${me.publicKey}`}
                   what={proofLinkText.balance}
                 />
-              </p>{/if}
+              {/if}
+            </p>
           </div>
         </div>
-        {#if me && tag}<p>{text.namesake(me.name, tag)}</p>{/if}
-        <p class="muted small">{!me ? text.noBalance : session.full ? text.rewards : text.noRewards}</p>
-        {#if me && finalisedBy}<p class="muted small">{finalisedBy}</p>{/if}
-        {#if turn}<p class="muted small">{committeeText.onlySeatsPropose} {turn.sentence} {turn.advice}</p>{/if}
-        <p class="muted small">{text.keyNote} <a href="#/node">{text.saveKey}</a></p>
       </section>
       <section class="card" aria-label={text.send.heading}>
         <h2>{text.send.heading}</h2>
         <SendForm />
       </section>
+      <!-- These sentences arrive late and change by themselves, so they follow the form that they would move. -->
+      <div class="card stack">
+        {#if me && tag}<p>{text.namesake(me.name, tag)}</p>{/if}
+        <p class="muted small">{!me ? text.noBalance : session.full ? text.rewards : text.noRewards}</p>
+        {#if me && finalisedBy}<p class="muted small">{finalisedBy}</p>{/if}
+        {#if turn}<p class="muted small">{committeeText.onlySeatsPropose} {turn.sentence} {turn.advice}</p>{/if}
+        <p class="muted small">{text.keyNote} <a href="#/node">{text.saveKey}</a></p>
+      </div>
       {#if status.room.membership === 'stake'}<DisclosureList><DepositCard /></DisclosureList>{/if}
     </div>
     <section class="card" aria-label={transactionText.list.title}>
@@ -85,6 +90,10 @@
     font-size: var(--step-2);
     font-variant-numeric: tabular-nums;
     overflow-wrap: anywhere;
+  }
+  .balance {
+    align-content: center;
+    min-height: var(--target);
   }
   .who .link {
     min-height: var(--target);
