@@ -237,6 +237,10 @@ describe.each([
       const hasAll = (memes: { creator: string }[]) =>
         authors.every(author => memes.some(meme => meme.creator === author))
       await waitFor(`a final meme from every engine in ${tab.engine}`, finalMemes, hasAll, CONSENSUS_MS)
+      // An open gallery holds back new memes, so open it again.
+      await tab.show('#/memes')
+      await tab.waitForElement('.studio')
+      await tab.show('#/memes/gallery')
       for (const engine of ENGINES) await tab.until(`the meme from ${engine}`, isPainted, captionOf(engine))
     }
   })

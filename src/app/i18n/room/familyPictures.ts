@@ -7,6 +7,7 @@ export interface RuleText {
   detail?: string
 }
 
+/** The number of bytes in a kibibyte. */
 const KIB = 1024
 const LOWEST_WINS = 'The lowest ticket wins.'
 

@@ -7,6 +7,7 @@ export const ORIGIN: Point = [0, 0]
 /** The side of the square that holds a badge. */
 export const BADGE_SIZE = 34
 
+/** Tickets are padded to this many digits, so that all have the same width. */
 const TICKET_DIGITS = 3
 
 export const numberedTicket = (at: Point, number: number, hasWon: boolean, scale = 0.9): Marks =>

@@ -31,6 +31,7 @@ export type PictureFacts =
   | ({ kind: 'space'; height: number; winner: Hex | null } & Pick<SpaceRoundView, 'miners' | 'proofs'>)
   | { kind: 'sync'; height: number; order: Hex[]; inSync: Hex[] }
 
+/** The picture scales each ticket to a whole number below this one. */
 const TICKET_NUMBERS = 1000
 const MIDNIGHT_RULES: Record<string, Rule> = {
   lowestHash: 'lottery',
