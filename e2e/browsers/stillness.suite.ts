@@ -4,7 +4,7 @@ import { serverStatus } from '../support/node'
 import { teacherUrlOf } from '../support/teacherUrl'
 import { waitFor } from '../support/wait'
 import { LAPTOP, PHONE } from './support/driver'
-import { movesDuring } from './support/movement'
+import { movesDuring } from './support/movesDuring'
 import { CLASS_MS } from './support/phoneClass'
 import { INSECURE_HOST } from './support/proxy'
 import { useRoom } from './support/room'
@@ -103,7 +103,7 @@ describe('the screens of a class', () => {
     await teacher.driver.resize(LAPTOP)
     await teacher.open(room.url + new URL(await teacherUrlOf(room.server)).hash)
     await teacher.waitForElement('.tile')
-    await teacher.run(async () => void (await document.fonts.ready))
+    await teacher.run(() => document.fonts.ready.then(() => undefined))
     const arrive = () => Promise.all([join(ada, 'Ada'), join(ben, 'Ben'), join(cy, 'Cy')])
     const moves = await movesDuring([teacher], '.tiles li:first-child .tile, header .button', arrive)
     expect(moves).toEqual([])

@@ -5,7 +5,7 @@
 import { describe, expect, it } from 'vitest'
 import { waitFor } from '../support/wait'
 import type { Point } from './support/driver'
-import { movesDuring } from './support/movement'
+import { movesDuring } from './support/movesDuring'
 import { CLASS_MS, PhoneClass } from './support/phoneClass'
 import { drawnColours } from './support/screenshots'
 import type { Tab } from './support/tab'

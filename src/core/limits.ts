@@ -147,6 +147,8 @@ export const MAX_ERAS = 1 << 24
  * reaches the limit in three days.
  */
 export const MAX_ALLIANCES = 4096
+/** The recent offers and alliances that a node lists for its page. Its agent's older ones are found through its record. */
+export const MAX_ALLIANCES_SHOWN = 64
 /**
  * Maximum number of alliances per agent: this keeps an agent's record below 600 bytes. An alliance
  * can have the same number of members.

@@ -2,7 +2,6 @@
  * Finds layout shift in every engine, by comparing the positions of elements from frame to frame. Chromium's own
  * entries excuse a shift by the time since the last input, which depends on the machine's load.
  */
-import type { Tab } from './tab'
 
 declare global {
   interface Window {
@@ -59,19 +58,4 @@ export function recordMovement(): void {
   } catch {
     // A blank page has no storage.
   }
-}
-
-/** Returns a sentence for each time that an element which matches `selector` moves in a tab while `meanwhile` runs. */
-export async function movesDuring(
-  tabs: readonly Tab[],
-  selector: string,
-  meanwhile: () => Promise<unknown>
-): Promise<string[]> {
-  for (const tab of tabs) await tab.run(wanted => window.movement.watch(wanted), selector)
-  await meanwhile()
-  const reports = tabs.map(async tab => {
-    const { seen, moves } = await tab.run(() => window.movement.stop())
-    return (seen === 0 ? [`Nothing matched "${selector}".`] : moves).map(move => `${tab.engine}: ${move}`)
-  })
-  return (await Promise.all(reports)).flat()
 }

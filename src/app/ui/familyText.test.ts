@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { Candidate } from '#bridge/views/chain'
 import { FAMILIES } from '#core/families/registry'
 import { t } from '../i18n'
+import { explainRanking } from '../i18n/room/rankingExplanations'
 import { describeRules, familyName, familyText, modeName, rulesName, scheduledChangeText } from './familyText'
 import { isKnownInAdvance } from '../features/chain/proposerRanking'
 
@@ -46,7 +47,7 @@ describe('UI text for consensus families', () => {
         ...text.clock,
         text.emptyIn('0:07'),
         text.willPropose,
-        text.why,
+        explainRanking(rules, false),
         text.emptyLine
       ].join(' ')
       expect(allText, rules.family).not.toMatch(/midnight|ticket/i)
@@ -63,8 +64,9 @@ describe('UI text for consensus families', () => {
 
   it('describes proposer selection as a lottery when the proof-of-space (spacetime) family has no registered disk space', () => {
     const rules = { family: 'spacetime', mode: 'proofOfSpace' }
-    expect(familyText(rules, lotteryRanking).why).toMatch(/ticket/)
-    expect(familyText(rules, []).why).not.toMatch(/ticket/)
+    expect(familyText(rules, lotteryRanking).first('Ada', false, 3)).toMatch(/lottery/)
+    expect(explainRanking(rules, true)).toMatch(/ticket/)
+    expect(explainRanking(rules, false)).not.toMatch(/ticket/)
     expect(familyText({ family: 'chaos', mode: 'rotation' }, lotteryRanking)).toEqual(
       familyText({ family: 'chaos', mode: 'rotation' })
     )

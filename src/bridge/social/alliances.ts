@@ -7,12 +7,6 @@ import type { Hex } from '../hex'
 import type { BackingView } from '../views/backing'
 import type { StandingsView } from './standings'
 
-/**
- * The number of recent offers and alliances shown. This agent's older alliances are found through
- * its own record.
- */
-export const MAX_ALLIANCES_SHOWN = 64
-
 export type AlliancePurpose = 'blockProduction' | 'mutualVote' | 'memePromotion' | 'defence' | 'custom'
 export type AllianceStatus = 'offered' | 'active' | 'expired' | 'broken' | 'lapsed'
 

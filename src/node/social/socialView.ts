@@ -2,10 +2,9 @@
  * Derives the view of alliances, trust, drama and suggested allies from the latest state. The view
  * is computed once per state.
  */
-import { MAX_ALLIANCES_SHOWN } from '#bridge/social/alliances'
 import type { AllySuggestion, DramaView, SocialView, TrustView } from '#bridge/social/alliances'
 import { equalBytes, cachedHex, toHex } from '#core/encoding/bytes'
-import { MAX_ALLIANCES } from '#core/limits'
+import { MAX_ALLIANCES, MAX_ALLIANCES_SHOWN } from '#core/limits'
 import { nameFromBytes } from '#core/names'
 import { AGENT_ACTIVE, ALLIANCE_ACTIVE, ALLIANCE_OFFERED } from '#core/schema'
 import type { AgentRecord, AllianceRecord, DramaEvent } from '#core/schema'

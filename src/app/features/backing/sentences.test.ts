@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { MAX_ALLIANCES_SHOWN, type AllianceView } from '#bridge/social/alliances'
+import type { AllianceView } from '#bridge/social/alliances'
+import { MAX_ALLIANCES_SHOWN } from '#core/limits'
 import type { BackingView, Loan, ProposerChance } from '#bridge/views/backing'
 import type { BlockView, ChainView } from '#bridge/views/chain'
 import type { Status } from '#bridge/views/status'

@@ -3,7 +3,8 @@
   import { t } from '../../i18n'
   import { whyText } from '../../i18n/room/why'
   import { useApp } from '../../shell/appContext'
-  import { familyText } from '../../ui/familyText'
+  import { explainRanking } from '../../i18n/room/rankingExplanations'
+  import { isKnownInAdvance } from '../chain/proposerRanking'
   import ProposerRankingTable from '../chain/ProposerRankingTable.svelte'
   import Avatar from '../../ui/avatars/Avatar.svelte'
   import NoBreakText from '../../ui/NoBreakText.svelte'
@@ -50,7 +51,7 @@
       <details>
         <summary>{whyText.numbers}</summary>
         {#if step.numbers === 'line'}
-          <p class="small">{familyText(rules, detail.candidates).why}</p>
+          <p class="small">{explainRanking(rules, isKnownInAdvance(detail.candidates))}</p>
           <ProposerRankingTable
             candidates={detail.candidates}
             {rules}

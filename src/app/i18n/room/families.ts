@@ -25,8 +25,6 @@ export interface FamilyText {
   willPropose: string
   /** The heading of the column that shows the value that determined the ranking. */
   ticket: string
-  /** Explains the ranking in the "Why?" panel. */
-  why: string
   /** Shown in place of an empty proposer ranking. */
   emptyLine: string
   first: (name: string, mine: boolean, height: number) => string
@@ -57,7 +55,6 @@ export const ANY_FAMILY: Omit<FamilyText, 'name'> = {
   emptyIn: time => `No blocks yet; the first is due in ${time}.`,
   willPropose: 'This node will propose its first block when its turn comes.',
   ticket: 'Ticket',
-  why: 'The room’s rules rank all proposers, and the highest-ranked block that arrives in time wins.',
   emptyLine: 'No proposers are ranked yet.',
   first: (name, mine) => `${mine ? 'You were' : `${name} was`} ranked first.`,
   only: (name, mine) => (mine ? 'You were the only proposer.' : `${name} was the only proposer.`),
@@ -69,10 +66,6 @@ export const ANY_FAMILY: Omit<FamilyText, 'name'> = {
 
 const byTicket: FamilyText['first'] = (name, mine, height) =>
   `${subject(name, mine)} won the lottery for block #${height}.`
-
-const AT_ONCE =
-  'Nodes normally propose at the same time. New members wait for a turn, and in a room of more than seven validators all take turns while blocks are not becoming final.'
-const BEST_TWO = 'In such a room, only the two best-ranked nodes send a block unless the round is late.'
 
 const LEADER: Partial<FamilyText> = {
   first: (name, mine) =>
@@ -89,7 +82,6 @@ export const FAMILIES: Record<string, FamilyTextOverrides> = {
     clock: ['Next turn in', 'Round running'],
     emptyIn: time => `No blocks yet; the first turn starts in ${time}.`,
     ticket: 'Position in the order',
-    why: 'Proposers take turns in a random order. The order is shuffled again once every proposer has had a turn. If a proposer misses its time slot, the next one may propose. The shuffle uses a shared random value that does not depend on what a block contains, so a node cannot get a better position by changing its block.',
     first: (name, mine) => `It was ${mine ? 'your' : `${name}’s`} turn, and the block arrived in time.`,
     fallback: (name, mine, skipped) => `${subject(name, mine)} took over because ${skipped} missed the turn.`,
     modes: { rotation: { mode: 'rotation' } }
@@ -104,27 +96,23 @@ export const FAMILIES: Record<string, FamilyTextOverrides> = {
       'Your node enters the lottery in every round once it has been a member for a few blocks, and the winner’s block is chosen.',
     waitsForTurn: false,
     first: byTicket,
-    why: `Each node’s lottery ticket is the hash of its key and a shared random value (the beacon). The smallest ticket ranks first. Neither depends on what a block contains, so a node cannot get a better ticket by changing its block. ${AT_ONCE} ${BEST_TWO}`,
     modes: {
       lowestHash: { mode: 'lowest ticket' },
       backed: {
         mode: 'backing',
         summary: 'A lottery with lent tickets',
-        rule: 'Each proposer draws a lottery ticket, members lend more to their allies or for memes, and the smallest ticket ranks first.',
-        why: `Each proposer has a ticket of its own, the hash of its key and a shared random value (the beacon). A member lends one more to its allies and to the authors of memes that it has lately loved or liked. A proposer is ranked by the smallest ticket that it holds. At most half of the tickets are lent ones, and none adds a vote. ${AT_ONCE} ${BEST_TWO}`
+        rule: 'Each proposer draws a lottery ticket, members lend more to their allies or for memes, and the smallest ticket ranks first.'
       },
       vrf: {
         mode: 'leader first',
         summary: 'A leader, then a lottery',
         rule: 'All nodes may propose a block; a randomly chosen leader ranks first, and a lottery ranks the others.',
-        why: `A leader is chosen at random from the list of members. The list is fixed before the leader is chosen, so no node can change the list in order to win. The leader’s block ranks first, and the others follow in the order of their lottery tickets, which are random numbers. ${AT_ONCE} ${BEST_TWO}`,
         ...LEADER
       },
       firstToQuorum: {
         mode: 'first to quorum',
         summary: 'A race for votes',
         rule: 'Every node may propose a block, and the first block to collect enough votes wins.',
-        why: `Each validator votes immediately for the first block that it receives. If more blocks arrive, the validator votes for those too, but waits before each vote. Rank matters only once finality falls behind, so nodes with fast connections win more often, and blocks take longer to become final. ${AT_ONCE} In such a room, only two nodes start the race, unless the room has older rules.`,
         first: (name, mine) => `${possessive(name, mine)} block was the first to collect enough votes.`,
         fallback: (name, mine) => `${possessive(name, mine)} block was the first to collect enough votes.`,
         places: false
@@ -135,7 +123,6 @@ export const FAMILIES: Record<string, FamilyTextOverrides> = {
         willPropose: ANY_FAMILY.willPropose,
         waitsForTurn: true,
         rule: 'One randomly chosen leader proposes a block, and the other nodes propose only if the leader does not.',
-        why: 'A leader is chosen at random from a member list that was fixed before the draw. At first only the leader may propose a block. If it does not, the other nodes may propose one after another, in the order of their lottery tickets, which are random numbers.',
         ...LEADER
       }
     }
@@ -148,7 +135,6 @@ export const FAMILIES: Record<string, FamilyTextOverrides> = {
     emptyIn: time => `No blocks yet; the first challenge ends in ${time}.`,
     willPropose:
       'This node will propose its first block when its reserved disk space holds a value close enough to a random number, the challenge.',
-    why: 'Each node reserves disk space and fills it with precomputed values. For each block, the node looks for the stored value closest to a random number, the challenge. The closer its value, the earlier the node may propose. The ranking is unknown until the nodes’ proofs arrive.',
     emptyLine: 'No proof of disk space has arrived yet, so the ranking of proposers is still unknown.',
     first: (name, mine) => `${possessive(name, mine)} proof of space was closest to the challenge.`,
     only: (name, mine) => `${possessive(name, mine)} proof of space was the only one to arrive in time.`,
@@ -156,7 +142,6 @@ export const FAMILIES: Record<string, FamilyTextOverrides> = {
       `${possessive(name, mine)} block won because a better proof from ${skipped} did not arrive in time.`,
     modes: { proofOfSpace: { mode: 'proof of space' } },
     drawn: {
-      why: 'No node has usable registered disk space in this room yet, so a lottery chooses the proposer for now. Each node’s ticket is the hash of its key and a shared random value, and the smallest ticket ranks first.',
       first: byTicket,
       only: ANY_FAMILY.only,
       fallback: ANY_FAMILY.fallback
@@ -171,7 +156,6 @@ export const FAMILIES: Record<string, FamilyTextOverrides> = {
     willPropose:
       'This node will propose its first block in its next time slot, if it is in sync with its peers (proof of sync).',
     ticket: 'Draw',
-    why: 'A leader and several backup proposers are chosen at random from the members that were recently online. The leader has the first time slot, and each backup proposes only if no earlier block has arrived. A node uses its slot only if it has stayed within two blocks of its peers, a check called proof of sync. If they all miss their slots, a new leader and new backups are chosen.',
     first: LEADER.first,
     only: (name, mine) =>
       mine ? 'You were the only proposer in the draw.' : `${name} was the only proposer in the draw.`,
