@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { resubmissionText as text } from '../../i18n/room/rejoin'
+  import { resubmissionText as text } from '../../i18n/room/resubmission'
   import { useApp } from '../../shell/appContext'
 
   /**

@@ -2,7 +2,6 @@
  * Text for the notices shown when the room, its rules or the page's code changed while this tab was
  * away, or when its node does not respond.
  */
-import type { ResubmissionReport } from '#bridge/chain/resubmission'
 import { byteSize } from '../../ui/format'
 
 export const returningText = {
@@ -57,15 +56,4 @@ export const returningText = {
   saved: (bytes: number) =>
     `Saved (${byteSize(bytes)}). Keep this file private, because anyone who has it can act as your agent.`,
   fileName: (name: string) => `quorumble-${name}.node`
-}
-
-export const resubmissionText = {
-  heading: 'Your discarded transactions',
-  running:
-    'Checking which of your transfers the room’s chain does not include. If your discarded chain was longer, this waits until the room’s chain is as long. Keep this page open.',
-  summary: ({ resubmitted, alreadyIncluded, failed }: ResubmissionReport) =>
-    `Resubmitted: ${resubmitted}. Already in the room’s chain: ${alreadyIncluded}. Not resubmitted: ${failed.reduce((sum, { count }) => sum + count, 0)}.`,
-  failed: (count: number, reason: string) => `${count} not resubmitted: ${reason}`,
-  nothing: 'The resubmission did not finish.',
-  close: 'Close'
 }
