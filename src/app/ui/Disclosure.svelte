@@ -30,6 +30,9 @@
   } = $props()
   const { router } = useApp()
 
+  /** How long a section that a link has opened stays at the top of the window while its content arrives. */
+  const FOLLOW_GROWTH_MS = 2000
+
   let details: HTMLDetailsElement
   let wasOpenBeforePrinting = false
   const stateKey = $derived(`disclosure/${id}`)
@@ -44,7 +47,21 @@
     requestAnimationFrame(() => {
       details?.querySelector('summary')?.focus({ preventScroll: true })
       details?.scrollIntoView({ block: 'start' })
+      if (details) followGrowth(details)
     })
+  }
+
+  /** The content may arrive later, and only then is the page long enough to scroll that far. The user's input ends this. */
+  function followGrowth(section: HTMLElement) {
+    const observer = new ResizeObserver(() => section.scrollIntoView({ block: 'start' }))
+    observer.observe(section)
+    const input = new AbortController()
+    function stop() {
+      observer.disconnect()
+      input.abort()
+    }
+    for (const type of ['pointerdown', 'wheel', 'keydown']) addEventListener(type, stop, { signal: input.signal })
+    setTimeout(stop, FOLLOW_GROWTH_MS)
   }
 
   /** Following a link to the current address causes no navigation. */

@@ -4,7 +4,7 @@ import type { PeerView } from '#bridge/views/network'
 import type { Status } from '#bridge/views/status'
 import { FakeNetwork } from '../../testing/fakeBackend'
 import { afterCut, leaderToCut } from './familySteps'
-import { nextStep, type GoalFacts } from './goals'
+import { goalStep, nextStep, type GoalFacts } from './goals'
 import { GOALS } from './step'
 
 const { status: base, agents } = new FakeNetwork(4).slices()
@@ -84,4 +84,12 @@ describe('cutting off the leader', () => {
       height: 5
     })
   })
+})
+
+it('sends a visitor to the bots if no node of their chaos testnet answers offers', () => {
+  const room = { ...base.room, families: [{ name: 'chaos', modes: [], parameters: { tasteSlots: 2 } }] }
+  const stepWith = agents =>
+    goalStep('ally', facts({ family: 'chaos', room }, { leaderCut: { kind: 'untried' }, agents }))
+  expect(stepWith([]).action).toEqual({ kind: 'openChaos' })
+  expect(stepWith([{ name: 'GiggleBot', isBot: true }]).action).toMatchObject({ kind: 'link' })
 })

@@ -67,11 +67,17 @@ const ACTIONS: Partial<Record<Goal, StepAction>> = {
   lead: TO_ALLIES
 }
 
+/** A testnet's plain nodes answer no offers. Only a testnet has a `leaderCut`. */
+const lacksBots = ({ leaderCut, isInChaosTestnet, agents }: GoalFacts): boolean =>
+  leaderCut !== undefined && !isInChaosTestnet && !agents.some(({ isBot }) => isBot)
+
 /** Memes and alliances are first met where they decide blocks. Afterwards, and in a class, they are used for influence. */
-function needsChaos(goal: Goal, { status, isInChaosTestnet, isInClass, hasPlayedChaos }: GoalFacts): boolean {
+function needsChaos(goal: Goal, facts: GoalFacts): boolean {
+  const { status, isInChaosTestnet, isInClass, hasPlayedChaos } = facts
   if (hasBacking(status)) return false
   // A server approves every block, so even in its chaos room an ally may never be needed.
   if (goal === 'allyBlock') return !isInChaosTestnet
+  if (goal === 'ally' && hasOpinions(status) && lacksBots(facts)) return true
   if (hasOpinions(status)) return false
   if (goal === 'critic' || goal === 'memeBlock') return true
   // A follower waits for a seat in a large room, which it would miss in a testnet.

@@ -245,7 +245,14 @@
     }
     .empty {
       min-height: 3.25rem;
-      max-width: 14rem;
+    }
+  }
+  /* A phone has room for only one block beside the rule or the chance. */
+  @media (max-width: 719px) {
+    .empty {
+      width: 7.75rem;
+      font-size: 0.75rem;
+      line-height: 1.2;
     }
   }
 </style>

@@ -13,7 +13,7 @@ export const chainText = {
   own: (n: number) => `${plural(n, 'recent block')} of yours`,
   found: (n: number, what: string) => `${plural(n, 'block')} for “${isolate(what)}”`,
   nothing: (what: string) =>
-    `No block here matches “${isolate(what)}”. Try a block’s number, its proposer’s name, the first digits of its hash, or a transaction’s whole ID.`,
+    `No block here matches “${isolate(what)}”. Try a number that the chain has reached, a proposer’s name, the first digits of its hash, or a transaction’s whole ID.`,
   pendingTransaction: 'That transaction is pending, so no final block contains it yet.',
   droppedTransaction: (why: string) => `That transaction is in no block. ${why}`,
   clear: 'Show all',

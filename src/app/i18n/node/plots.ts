@@ -11,7 +11,7 @@ export const spaceText = {
   heading: 'Disk space',
   summary: ({ counts, votes, plots }: SpaceView): string =>
     counts || votes
-      ? `${plural(plots.length, 'plot')} on this device; more space earns more`
+      ? `${plots.length === 0 ? 'You have created no plot' : `${plural(plots.length, 'plot')} on this device`}; more space earns more`
       : 'Not used by the present rules',
   /** Explains what disk space is used for in the current room. */
   lead: ({ counts, votes, share, expectedWaitMs }: SpaceView): string => {

@@ -25,7 +25,7 @@ export const leaderCutText = {
   }),
   tookOver: (backup: string | null, leader: string, height: number) => ({
     title: `${backup === null ? 'You' : isolate(backup)} took over block #${height}.`,
-    how: `The leader, ${isolate(leader)}, is cut off. It leaves the draw once it is out of sync.`
+    how: `${isolate(leader)} led that block but was cut off. A node that is out of sync leaves the draw.`
   }),
   reconnect: 'Reconnect it'
 }

@@ -78,7 +78,7 @@ export const goalText = {
   needsFullNode: 'This needs a full node, which stores the chain and votes.',
   toChaos: 'Make your moves count',
   needsChaos:
-    'In a chaos testnet, an ally or a meme can win you a block. It runs in this browser, with its own account and agent. You can come back.',
+    'In a chaos testnet with bots, an ally or a meme can win you a block. It runs in this browser, with its own account and agent. You can come back.',
   askAlly: (name: string) => ({
     title: `Ally with ${isolate(name)}`,
     how: 'The bots hold back their votes for a stranger’s block, so a rival can take your turn. An ally votes sooner.'

@@ -26,7 +26,7 @@ const SWAYS: Record<Sway, string> = { meme: 'the meme', ally: 'the alliance', tr
 export const persuasionText = {
   own: 'Your last turn',
   noOwn:
-    'Validators here judge each block, and hold back their vote if they dislike it. Choose a bot on the ring to see what it wants.',
+    'Validators here judge each block, and hold back their vote if they dislike it. Choose one on the ring to see what it wants.',
   light: 'Validators here judge each block, but only a full node receives their opinions.',
   /** Above the final height, the rival's block is only notarised and can still be replaced. */
   outcome({ height, outcome }: Pick<JudgedBlockView, 'height' | 'outcome'>, winner: string, finalHeight: number) {
