@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto'
 import { beforeEach, describe, expect, it } from 'vitest'
 import { ClassState } from './classState'
+import { FrameLog } from './frameLog'
 import { parseClassRecord } from '../runtime/classroom/classRecord'
 import { MAX_QUESTIONS } from './questionHistory'
 import { pronounceableCodeOf } from './pronounceableCode'
@@ -71,6 +72,63 @@ describe('ClassState', () => {
     classState.execute({ kind: 'normal' }, now)
     return classState.board(now).outcome.verdict
   }
+
+  describe('whose projector is rewound', () => {
+    const isRewound = () => classState.board(now).rewoundTo !== null
+    beforeEach(() => void classState.execute({ kind: 'wind', to: now - 5000 }, now))
+
+    it.each([
+      { kind: 'ask', about: null, text: 'Is five a quorum?', options: ['Yes', 'No'] },
+      { kind: 'begin', name: 'out', who: [] },
+      { kind: 'normal' },
+      { kind: 'reveal' },
+      { kind: 'clear' },
+      { kind: 'invite' },
+      { kind: 'end' }
+    ])('returns to the present with the step $kind', command => {
+      expect(classState.execute(command, now).ok).toBe(true)
+      expect(isRewound()).toBe(false)
+    })
+
+    it('returns to the present when the teacher shows an application', () => {
+      const before = classState.refreshBoard(now, null)
+      expect(classState.refreshBoard(now, before).rewoundTo).not.toBeNull()
+      expect(classState.refreshBoard(now, before, undefined, { id: 'wall', launch: 'first' }).rewoundTo).toBeNull()
+    })
+
+    it('stays in the past after a refused step, and while the teacher keeps order', () => {
+      expect(classState.execute({ kind: 'begin', name: 'campaign', who: [] }, now).ok).toBe(false)
+      classState.execute({ kind: 'order', namesHidden: true }, now)
+      expect(isRewound()).toBe(true)
+    })
+
+    it('still records its history, as the present', () => {
+      const log = new FrameLog()
+      const board = classState.board(now)
+      log.record(board, now)
+      log.record(board, now + 2000)
+      expect(log.after(0, false).map(frame => frame.board.rewoundTo)).toEqual([null])
+    })
+  })
+
+  it('counts the votes in a final block’s certificate, and still marks a student whose vote came later', () => {
+    const room = snapshot(voters, 2)
+    room.finals[0].signers = without(5, 6)
+    classState.update(room, now)
+    const { pupils, tally } = classState.board(now)
+    expect(tally).toMatchObject({ status: 'final', votes: 5, total: 7 })
+    expect(pupils.map(({ voted }) => voted)).toEqual(Array(6).fill(true))
+  })
+
+  it.each([
+    [4, 1],
+    [5, undefined]
+  ])('counts the vote of excluded student %i only if the certificate has it', (student, excluded) => {
+    const room = { ...snapshot(voters, 2), convicted: [key(student)] }
+    room.finals[0].signers = without(5, 6)
+    classState.update(room, now)
+    expect(classState.board(now).tally.excluded).toBe(excluded)
+  })
 
   describe('whose room drops two students twice', () => {
     const dropTwice = (meanwhile = () => {}) => {

@@ -34,6 +34,7 @@ import { pronounceableCodeOf } from './pronounceableCode'
 import { DURATIONS_MS, ExperimentRun, stretchOf } from './experimentRun'
 import type { Attendance } from './experimentRun'
 import { chooseTargets } from './experimentTargets'
+import { isLessonStep } from './handledRequests'
 import { OverloadWatch } from './overloadWatch'
 import { checkQuestion } from './preparedQuestions'
 import { QuestionHistory } from './questionHistory'
@@ -238,6 +239,17 @@ export class ClassState {
    */
   execute(command: TeacherCommand, now: number): Result<null> {
     this.#recordQuestion()
+    const result = this.#apply(command, now)
+    if (result.ok && (isLessonStep(command) || command.kind === 'invite')) this.endReplay()
+    return result
+  }
+
+  /** Returns the projector to the present. The phones never leave it, so every new step must do this. */
+  endReplay(): void {
+    this.#rewoundTo = null
+  }
+
+  #apply(command: TeacherCommand, now: number): Result<null> {
     switch (command.kind) {
       case 'begin':
         return this.#begin(command, now)
@@ -607,6 +619,7 @@ export class ClassState {
     simulated?: ClassBoard['simulated'],
     app?: ClassBoard['app']
   ): ClassBoard {
+    if (before !== null && app?.launch !== before.app?.launch) this.endReplay()
     const board = { ...this.board(now), simulated }
     board.app = this.waitingActions.shownOn(board, app)
     const earlier = new Map(before?.pupils.map(student => [student.publicKey, student]))

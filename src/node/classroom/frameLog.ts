@@ -9,11 +9,14 @@ const FRAME_MS = 1000
 
 export class FrameLog {
   readonly #frames: { whole: ClassFrame; packed: ClassFrame }[] = []
+  #lastRecorded: ClassBoard | null = null
 
   record(board: ClassBoard, now: number): void {
     const last = this.#frames.at(-1)?.whole
-    if (last?.board === board || (last !== undefined && now - last.at < FRAME_MS) || board.rewoundTo !== null) return
-    const whole = { at: now, board }
+    if (board === this.#lastRecorded || (last !== undefined && now - last.at < FRAME_MS)) return
+    this.#lastRecorded = board
+    // The class continues during a replay, which is no part of its history.
+    const whole = { at: now, board: { ...board, rewoundTo: null, woundTo: null } }
     this.#frames.push({ whole, packed: packFrame(whole, last) })
     while (now - this.#frames[0]!.whole.at > HISTORY_MS) this.#frames.shift()
   }

@@ -1,10 +1,13 @@
 /** Carries out each of the teacher's commands once, although the page repeats one whose reply it has not got. */
 import type { TeacherMessage } from '#bridge/classroom/classRequests'
+import type { TeacherCommand } from '#bridge/classroom/classroom'
 
 /** A page repeats only its latest few commands. */
 const MAX_REMEMBERED = 64
 /** The commands that decide what the class sees. */
 const STEPS = ['ask', 'reveal', 'clear', 'begin', 'normal', 'end']
+
+export const isLessonStep = ({ kind }: TeacherCommand): boolean => STEPS.includes(kind)
 
 /** Notices a step of the lesson that arrives after a later one from the same screen, and would undo it. */
 export class LessonSteps {
@@ -12,9 +15,13 @@ export class LessonSteps {
 
   /** @returns false if the step has been overtaken */
   admit({ do: command, sequence }: TeacherMessage): boolean {
-    if (sequence === undefined || !STEPS.includes(command?.kind ?? '')) return true
+    if (sequence === undefined || command === undefined) return true
     const { screen, number } = sequence
-    if (number < (this.#latestByScreen.get(screen) ?? 0)) return false
+    const isOvertaken = number < (this.#latestByScreen.get(screen) ?? 0)
+    // A late rewind would hide the step that has overtaken it, but a rewind makes no step obsolete.
+    if (command.kind === 'wind') return !isOvertaken
+    if (!isLessonStep(command)) return true
+    if (isOvertaken) return false
     this.#latestByScreen.delete(screen)
     this.#latestByScreen.set(screen, number)
     for (const old of [...this.#latestByScreen.keys()].slice(0, -MAX_REMEMBERED)) this.#latestByScreen.delete(old)

@@ -11,13 +11,14 @@ const OVERDUE_MS = 3000
 
 export interface CountedVotes {
   tally: ClassTally
-  /** Whether the validator has voted for the block. Undefined for an agent outside its set. */
+  /** Whether the validator has voted for the block, even if too late for its certificate. Undefined for an agent outside its set. */
   hasVoted(publicKey: Hex): boolean | undefined
 }
 
 /**
  * Counts the votes for the latest final block or, once the next block is overdue, for the block
- * that is closest to a quorum.
+ * that is closest to a quorum. A final block has the votes of its certificate, as on every phone.
+ * The votes that arrive besides those differ from node to node.
  * @returns null if the host has no votes to show
  */
 export function countVotes(room: RoomSnapshot, latest: VerifiedBlock | null, now: number): CountedVotes | null {
@@ -25,13 +26,14 @@ export function countVotes(room: RoomSnapshot, latest: VerifiedBlock | null, now
   const block = isOverdue && room.leading !== null && room.leading.voters.length > 0 ? room.leading : latest
   if (block === null || block.weights.size === 0) return null
   const total = totalWeight(block.weights)
-  const votes = totalWeight(block.weights, block.voters)
+  const counted = block === latest ? (block.signers ?? []) : block.voters
+  const votes = totalWeight(block.weights, counted)
   const needed = quorumWeight(total)
   const status = block !== latest ? 'waiting' : votes >= needed ? 'final' : block.isRecovery ? 'checkpoint' : null
   if (status === null) return null
   const excluded = totalWeight(
     block.weights,
-    room.convicted.filter(key => block.voters.includes(key))
+    room.convicted.filter(key => counted.includes(key))
   )
   return {
     tally: { height: block.height, status, votes, total, needed, ...(excluded > 0 && { excluded }) },

@@ -387,9 +387,9 @@ describe('a Byzantine node', () => {
     const { cast, equivocation } = room.board.outcome!
     expect([cast.affected.length, cast.others.length, equivocation.signer]).toEqual([1, 5, keyOf(4)])
     expect(new Set(equivocation.hashes).size).toBe(2)
-    expect(room.board.tally, 'the set was decided before the conviction').toMatchObject({ total: 6, excluded: 1 })
+    expect(room.board.tally, 'the set was decided before the conviction').toMatchObject({ votes: 5, total: 6 })
     await room.run(20, board => board.tally!.total < 6)
-    expect(room.board.tally).toMatchObject({ votes: 5, total: 5 })
+    expect(room.board.tally).toMatchObject({ votes: 4, total: 5 })
     expect(room.board.tally!.excluded).toBeUndefined()
     expect(await room.finish()).toEqual({ state: 'conclusive', finding: 'caught', answer: 1 })
   })
