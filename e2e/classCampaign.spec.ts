@@ -29,7 +29,7 @@ it('shows that the most popular student wins tickets, but still needs a quorum',
     await press(teacher, 'Ask the class')
     await room.asStudent(ben, () => press(ben, /Yes, with the most tickets/))
     await room.waitForProjector('the prediction', /1 of \d have answered/)
-    await press(teacher, /^Campaign$/)
+    await press(teacher, 'Run it now')
     await room.waitForProjector('the equal draw', 'No ticket is lent')
 
     await room.asStudent(ada, async () => {

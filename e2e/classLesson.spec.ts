@@ -68,7 +68,7 @@ describe('a classroom lesson', () => {
       expect(await audit(projector, 'projector, question')).toEqual([])
       await projector.setViewportSize({ width: 1280, height: 720 })
 
-      await press(teacher, /^Split the room/)
+      await press(teacher, 'Run it now')
       const phone = students[FIRST_PHONE_INDEX]!
       await at(phone, () => phone.getByText(/^You are in the (left|right) half, which has 3 of 7 votes/).waitFor())
       await waitForProjector('the split room', 'Cannot finalise blocks', PARTITION_MS)

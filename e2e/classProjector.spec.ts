@@ -37,7 +37,7 @@ it('shows missing votes, keeps the question and the chain in view, explains a wr
   await press(teacher, 'Ask the class')
   await room.asStudent(phone, () => press(phone, /No, not until it returns/))
   await room.waitForProjector('the answer', '1 of 1 have answered')
-  await press(teacher, /^Disconnect one/)
+  await press(teacher, 'Run it now')
   const running = await room.waitForProjector('blocks without one vote', /is final with 3 of 4 votes/)
   expect(running).toContain('Do blocks still become final?')
   expect(await chain.getByRole('listitem').count()).toBeGreaterThan(1)

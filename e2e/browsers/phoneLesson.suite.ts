@@ -37,7 +37,7 @@ describe('a lesson with phones only', () => {
     await teach(new RegExp(`^${experiment}`))
     await teach(/^Ask the class/)
     await lesson.answer(answer, wrong)
-    await teach(new RegExp(`^${experiment}$`))
+    await teach(/^Run it now/)
     await lesson.waitForBoard('the experiment to begin', board => board.experiment !== null)
     await during?.()
     // An experiment that has no result ends by itself, and the projector view then says why.

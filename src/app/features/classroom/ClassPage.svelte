@@ -43,13 +43,14 @@
     if (view === 'past' || (view === 'projector' && rewoundTo !== null)) void classHistory.fetch()
   })
   const lastFrameAt = $derived(classHistory.frames.at(-1)?.at ?? now)
-  const shownBoard = $derived(
-    view === 'past'
-      ? classHistory.boardAt(at ?? lastFrameAt)
-      : rewoundTo === null
-        ? (client?.board ?? null)
-        : client!.withCurrentAddress(classHistory.boardAt(rewoundTo) ?? client!.board!)
-  )
+  const shownBoard = $derived.by(() => {
+    if (client === null) return classHistory.boardAt(at ?? lastFrameAt)
+    const live = client.board
+    if (live === null || rewoundTo === null) return live
+    const past = classHistory.boardAt(rewoundTo) ?? live
+    // Names that the teacher has hidden since then must not come back.
+    return client.withCurrentAddress({ ...past, namesHidden: live.namesHidden })
+  })
   const agoMs = $derived(view === 'past' ? lastFrameAt - (at ?? lastFrameAt) : rewoundTo === null ? 0 : now - rewoundTo)
   const remainingMs = $derived(
     shownBoard?.experiment && agoMs < 1500 ? Math.max(0, shownBoard.experiment.until - now) : null

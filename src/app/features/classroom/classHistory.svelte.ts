@@ -6,7 +6,7 @@ import { untrack } from 'svelte'
 import * as v from 'valibot'
 import { packFrame } from '#bridge/classroom/classFrames'
 import { ClassFrames } from '#bridge/classroom/classReplies'
-import type { ClassBoard, ClassFrame } from '#bridge/classroom/classroom'
+import type { ClassBoard, ClassFrame, ExperimentName } from '#bridge/classroom/classroom'
 import { decodeTextFile } from '#bridge/text/fileText'
 import { parseJson } from '#bridge/parse'
 import { MAX_LISTED_STUDENTS } from '#core/classroom/hall'
@@ -29,6 +29,13 @@ const REQUEST_TIMEOUT_MS = 7000
  * How long snapshots of the class (frames) are retained. The server retains them for the same time.
  */
 const RETENTION_MS = 600_000
+
+/** An experiment, with the times of the first and the last frame in which it runs. */
+interface RecordedExperiment {
+  name: ExperimentName
+  from: number
+  to: number
+}
 
 export class ClassHistory {
   frames = $state.raw<readonly ClassFrame[]>([])
@@ -90,11 +97,18 @@ export class ClassHistory {
     return (this.frames.findLast(frame => frame.at <= time) ?? this.frames[0])?.board ?? null
   }
 
-  /** The times at which an experiment started or ended, for the markers on the slider. */
-  get markers(): number[] {
-    return this.frames.flatMap(({ at, board }, i) => {
-      const previous = this.frames[i - 1]?.board
-      return previous !== undefined && previous.experiment?.since !== board.experiment?.since ? [at] : []
-    })
+  /** The experiments that have ended, oldest first, for the marks on the slider. */
+  get experiments(): RecordedExperiment[] {
+    const ended: RecordedExperiment[] = []
+    let from: number | null = null
+    for (const [i, { at, board }] of this.frames.entries()) {
+      const next = this.frames[i + 1]
+      if (board.experiment === null || next === undefined) continue
+      from ??= at
+      if (next.board.experiment?.since === board.experiment.since) continue
+      ended.push({ name: board.experiment.name, from, to: at })
+      from = null
+    }
+    return ended
   }
 }

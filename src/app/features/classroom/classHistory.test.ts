@@ -95,3 +95,13 @@ it('refuses a packed frame that refers to students who do not exist', async () =
   const file = new File([JSON.stringify({ format: 'quorumble-class', packedFrames })], 'class.json')
   expect(await new ClassHistory().open(file)).toBe('not-a-class')
 })
+
+it('lists the experiments that have ended, also if one follows another at once', () => {
+  const [split, out, lie] = ['split', 'out', 'lie'].map((name, since) => ({ name, since }))
+  const history = new ClassHistory()
+  history.frames = [null, split, split, out, null, lie, lie].map((experiment, at) => ({ at, board: { experiment } }))
+  expect(history.experiments).toEqual([
+    { name: 'split', from: 1, to: 2 },
+    { name: 'out', from: 3, to: 3 }
+  ])
+})

@@ -251,6 +251,8 @@ export const classText = {
   happened: 'What happened',
   right: 'correct',
   votesNeeded: (n: number) => `Quorum: ${plural(n, 'vote')}`,
+  votes: (n: number) => plural(n, 'vote'),
+  laterVotes: '(later ones omitted)',
   together: 'Reconnected',
   blocksOf: (blocks: number, finals: number) =>
     finals > 0 ? plural(finals, 'final block') : `${plural(blocks, 'tentative block')} reported, none final`,

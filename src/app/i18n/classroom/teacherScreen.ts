@@ -5,6 +5,11 @@ export const teacherText = {
   stillSending: 'Your command is still on its way. The network is slow.',
   notSent: 'The class did not respond. When it is back, this screen shows whether your command has arrived.',
   dismiss: 'Dismiss',
+  replay: {
+    notice: (time: string) => `The projector shows the class as it was ${time}. The phones show the present.`,
+    end: 'End the replay',
+    experiment: (mark: number, name: string) => `Replay ${mark}: ${name}`
+  },
   overload: {
     heading: 'The room cannot keep up.',
     cause: 'Devices are awake, but their votes arrive too late to count.',

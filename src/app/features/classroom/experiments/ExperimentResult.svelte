@@ -18,17 +18,22 @@
   const facts = $derived(outcome === null ? [] : resultFacts(outcome, board.voters, board.committee !== undefined))
   const fullWidthVotes = $derived(Math.max(1, outcome?.voters ?? 0, outcome?.afterVotes ?? 0))
   const shareOf = (votes: number) => `${(100 * votes) / fullWidthVotes}%`
+  /** A bar with a smaller share of the width has its text beside it. */
+  const MIN_LABELLED_SHARE = 0.3
 </script>
 
 {#snippet voteBars(outcome: Outcome, lanes: Lane[])}
   {#if lanes.length > 0}
     <div class="lanes">
       {#each lanes as { isFinal, label, note, votes } (label)}
+        {@const isShort = votes < MIN_LABELLED_SHARE * fullWidthVotes}
         <div class={{ right: isFinal }}>
           <p class="label">
             <strong>{label}</strong>{#if note}&ensp;<span class="note">{note}</span>{/if}
           </p>
-          <div class="lane"><span class={{ none: votes === 0 }} style:width={shareOf(votes)}>{votes}</span></div>
+          <div class="lane">
+            <span style:width={shareOf(votes)}>{isShort ? '' : c.votes(votes)}</span>{isShort ? c.votes(votes) : ''}
+          </div>
         </div>
       {/each}
       <div class="line" style:left={shareOf(outcome.needed)}><span>{c.votesNeeded(outcome.needed)}</span></div>
@@ -103,14 +108,6 @@
     color: var(--muted);
     font-size: 1.4em;
   }
-  .lane span {
-    display: block;
-    min-width: 0.3em;
-    height: 1.5em;
-    border-radius: 0.3em;
-    background: var(--edge);
-    transition: width 0.42s;
-  }
   .right .lane span {
     background: var(--good);
   }
@@ -121,20 +118,20 @@
     padding-top: 1.9em;
   }
   .lane {
+    display: flex;
+    gap: 0.4em;
     margin: 0.2em 0;
     font-size: 1.6em;
+    font-weight: 700;
+    line-height: 1.5;
+    white-space: nowrap;
   }
   .lane span {
-    min-width: 1.6em;
-    padding-inline-start: 0.5em;
+    border-radius: 0.3em;
     background: var(--muted);
     color: var(--ground);
-    font-weight: 700;
-    line-height: 1.5em;
-  }
-  .lane .none {
-    background: none;
-    color: var(--text);
+    text-indent: 0.5em;
+    transition: width 0.42s;
   }
   /* The label covers the quorum line where the two cross. */
   .label {

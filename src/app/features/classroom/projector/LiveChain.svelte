@@ -21,7 +21,7 @@
           <span class="votes" style:width="{(100 * tally.votes) / tally.total}%"></span>
           <span class="quorum" style:left="{(100 * tally.needed) / tally.total}%"></span>
         </div>
-        <p class="needed">{c.votesNeeded(tally.needed)}</p>
+        <p class="needed">{c.votesNeeded(tally.needed)} {tally.status === 'final' ? c.laterVotes : ''}</p>
       {/if}
     </div>
   {/if}

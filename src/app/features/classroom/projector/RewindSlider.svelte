@@ -1,6 +1,7 @@
 <script lang="ts">
   import { notUnicodeMessage } from '#bridge/text/fileText'
   import { classText as c } from '#app/i18n/classroom/classroom'
+  import { teacherText } from '#app/i18n/classroom/teacherScreen'
   import { saveFile } from '#app/ui/saveFile'
   import type { ClassHistory } from '../classHistory.svelte'
 
@@ -29,6 +30,8 @@
    * of the class.
    */
   const end = $derived(first + STEP_MS * Math.ceil((last - first) / STEP_MS))
+  const { experiments } = $derived(classHistory)
+  const shareOf = (ms: number) => `${(100 * ms) / Math.max(1, end - first)}%`
   let problem = $state<string | null>(null)
 
   async function openFile(event: Event & { currentTarget: HTMLInputElement }) {
@@ -43,7 +46,7 @@
 
 <div class="wind">
   {#if classHistory.frames.length > 1}
-    <div class="track">
+    <div>
       <input
         type="range"
         aria-label={c.rewind}
@@ -55,15 +58,21 @@
         oninput={event =>
           onseek(event.currentTarget.valueAsNumber >= last - STEP_MS ? null : event.currentTarget.valueAsNumber)}
       />
-      <div class="turns" aria-hidden="true">
-        {#each classHistory.markers as marker (marker)}
-          <span style:left="{(100 * (marker - first)) / Math.max(1, last - first)}%"></span>
+      <div class="marks" aria-hidden="true">
+        {#each experiments as { from, to }, i (from)}
+          <span style:left={shareOf(from - first)} style:width={shareOf(to - from)}>{i + 1}</span>
         {/each}
       </div>
       <p class="small muted"><span>{c.ago(last - first)}</span><span>{c.ago(last - (at ?? last))}</span></p>
     </div>
   {/if}
   <div class="actions">
+    <!-- An experiment's last moment shows the most, such as all blocks of each half. -->
+    {#each experiments as { name, from, to }, i (from)}
+      <button class="button" type="button" onclick={() => onseek(to)}>
+        {teacherText.replay.experiment(i + 1, c.experiments[name].name)}
+      </button>
+    {/each}
     {#if classHistory.frames.length > 0}
       <button class="button" type="button" onclick={() => saveFile('quorumble-class.json', classHistory.text)}>
         {c.saveClass}
@@ -83,28 +92,24 @@
     display: grid;
     gap: var(--gap-2);
   }
-  .track {
-    position: relative;
-  }
   input[type='range'] {
     padding: 0;
     border: 0;
     background: none;
     accent-color: var(--accent);
   }
-  .turns {
-    position: absolute;
-    inset: 6px 10px auto;
-    height: 32px;
-    pointer-events: none;
+  .marks {
+    position: relative;
+    height: 1.6em;
+    margin-inline: 8px;
+    font-size: var(--step-small);
   }
-  .turns span {
+  .marks span {
     position: absolute;
-    width: 3px;
-    height: 100%;
-    border-radius: 2px;
-    background: var(--text);
-    opacity: 0.55;
+    min-width: 1ch;
+    border-top: 4px solid var(--accent);
+    font-weight: 650;
+    text-align: center;
   }
   p {
     display: flex;

@@ -121,6 +121,8 @@
       <!-- A notice below a question is out of sight on a phone. Here it takes no extra space. -->
       {#if isQuestionOpen && pause}
         <span class="where small near">{pauseText.stillAnswer}</span>
+      {:else if board.rewoundTo !== null && !vote?.isTurnNear}
+        <span class="where small near">{s.replay}</span>
       {:else if isVoteBelow && vote?.isTurnNear && vote.advice}
         <span class="where small near">
           {hallText.turnIsNear}

@@ -19,6 +19,8 @@
     now: number
     /** 0 is idle, 1 collects answers, 2 runs an experiment, and 3 compares. */
     step: number
+    /** Whether the teacher has chosen an experiment, whose tile then has the next step. */
+    hasPicked: boolean
     prepared: PreparedList['questions']
     sendCommand: SendCommand
     onbegin: (name: ExperimentName) => void
@@ -29,7 +31,7 @@
    * The state of the lesson on the teacher's screen, with a single button for the next step, which
    * also ends any running experiment. Between steps, it offers the next prepared question.
    */
-  let { board, now, step, prepared, sendCommand, onbegin, onask, children }: Props = $props()
+  let { board, now, step, hasPicked, prepared, sendCommand, onbegin, onask, children }: Props = $props()
   let card: HTMLElement
 
   /** Brings the card into view after a question or an experiment was started further down the page. */
@@ -55,7 +57,7 @@
     const endLabel = running?.name === 'campaign' ? c.endCampaign : c.backToNormal
     if (running !== null) return { label: endLabel, run: () => sendCommand({ kind: 'normal' }) }
     if (board.outcome?.verdict?.state === 'checking') return { label: c.checking, run: null }
-    if (step === 1 && about !== null) return { label: c.experiments[about].name, run: () => onbegin(about) }
+    if (step === 1 && about !== null) return { label: c.doIt, run: () => onbegin(about) }
     if (board.question?.counts === null)
       return { label: ownQuestion ? q.reveal : c.compare, run: () => sendCommand({ kind: 'reveal' }) }
     return step === 0 ? null : { label: c.doneWith, run: () => sendCommand({ kind: 'clear' }) }
@@ -64,6 +66,10 @@
   const isIdle = $derived(step === 0 && !board.isOver)
   const isOwnQuestionRevealed = $derived(ownQuestion?.counts != null)
   const nextQuestion = $derived(isIdle || isOwnQuestionRevealed ? prepared[nextPosition] : undefined)
+  /** The questions follow the experiments, so they lead only once the teacher has begun to ask them. */
+  const isQuestionNext = $derived(
+    nextQuestion !== undefined && (isOwnQuestionRevealed || (!hasPicked && nextPosition > 0))
+  )
   /** Advice goes away as students arrive. The card keeps its height until the teacher takes a step. */
   const phase = $derived(String([step, board.question?.id, isOwnQuestionRevealed, board.isOver, nextPosition]))
 </script>
@@ -115,7 +121,12 @@
       {/if}
     </div>
     {#if nextStep !== null}
-      <button class="button primary big" type="button" disabled={nextStep.run === null} onclick={nextStep.run}>
+      <button
+        class={['button', 'big', { primary: !isQuestionNext }]}
+        type="button"
+        disabled={nextStep.run === null}
+        onclick={nextStep.run}
+      >
         {nextStep.label}
       </button>
     {/if}
@@ -137,7 +148,7 @@
         <p class="small muted">{q.prepared.next}</p>
         <p><strong><bdi>{partsOf(nextQuestion.text).heading}</bdi></strong></p>
       </div>
-      <button class={['button', 'big', { primary: step === 0 }]} type="button" onclick={() => onask(nextQuestion)}>
+      <button class={['button', 'big', { primary: isQuestionNext }]} type="button" onclick={() => onask(nextQuestion)}>
         {q.prepared.askNumber(nextPosition + 1)}
       </button>
     </div>

@@ -41,6 +41,8 @@
   const HISTORY_POLL_MS = 5000
   /** After this long without a reply, the teacher is told that a command is still on its way. */
   const SLOW_COMMAND_MS = 3000
+  /** A shorter time would be worded as "now". */
+  const MIN_REPLAY_AGE_MS = 2000
 
   // After a reload, the split's tile opens again if the teacher had arranged its halves.
   let picked = $state<ExperimentName | null>(loadArrangedHalves() === null ? null : 'split')
@@ -203,6 +205,7 @@
       {board}
       {now}
       {step}
+      hasPicked={picked !== null}
       prepared={client.prepared?.questions ?? []}
       {sendCommand}
       onbegin={begin}
@@ -237,16 +240,23 @@
               <strong>{title}</strong><span class="small muted">{what}</span>
             </button>
             {#if picked === name && running === null}
-              {@const warning = step === 1 && about === name ? null : readinessFor(name)}
+              {@const isAsked = step === 1 && about === name}
+              {@const hasPrediction = options.length > 0}
+              {@const warning = isAsked ? null : readinessFor(name)}
               {#if name === 'split'}<PartitionEditor {board} bind:left={chosen} />{/if}
               {#if warning}<ReadinessNotice {board} {sendCommand} unready={warning} />{/if}
+              <!-- After the first step, the lesson card has the highlighted button. -->
               <div class="actions">
-                {#if options.length > 0 && about !== name}
-                  <button class="button" type="button" onclick={() => ask(name)}>
+                {#if hasPrediction && !isAsked}
+                  <button class={['button', { primary: step === 0 }]} type="button" onclick={() => ask(name)}>
                     {c.askIt}
                   </button>
                 {/if}
-                <button class={['button', { primary: about !== name }]} type="button" onclick={() => begin(name)}>
+                <button
+                  class={['button', { primary: step === 0 && !hasPrediction }]}
+                  type="button"
+                  onclick={() => begin(name)}
+                >
                   {c.doIt}
                 </button>
               </div>
@@ -323,10 +333,18 @@
       />
     </div>
   </aside>
-  {#if rejection}<div class="card rejection flow apart">
-      <p class="error" role="alert">{rejection}</p>
-      <button class="button" type="button" onclick={() => (rejection = '')}>{teacherText.dismiss}</button>
-    </div>{/if}
+  <div class="notices stack">
+    {#if board.rewoundTo !== null}<div class="card replay flow apart">
+        <p role="status">{teacherText.replay.notice(c.ago(Math.max(MIN_REPLAY_AGE_MS, now - board.rewoundTo)))}</p>
+        <button class="button" type="button" onclick={() => sendCommand({ kind: 'wind', to: null })}
+          >{teacherText.replay.end}</button
+        >
+      </div>{/if}
+    {#if rejection}<div class="card rejection flow apart">
+        <p class="error" role="alert">{rejection}</p>
+        <button class="button" type="button" onclick={() => (rejection = '')}>{teacherText.dismiss}</button>
+      </div>{/if}
+  </div>
 </div>
 
 <style>
@@ -413,12 +431,19 @@
     border-color: var(--accent);
     background: var(--accent-soft);
   }
-  /* The control that was refused may be anywhere on this long page. */
-  .rejection {
+  /* The teacher may be anywhere on this long page. */
+  .notices {
     position: sticky;
     bottom: max(var(--gap-3), env(safe-area-inset-bottom));
     z-index: 2;
     grid-column: 1 / -1;
+  }
+  .replay {
+    padding-block: var(--gap-2);
+    border-color: var(--warn);
+    background: var(--warn-soft);
+  }
+  .rejection {
     border-color: var(--bad);
   }
   /* This device is a phone already. */
