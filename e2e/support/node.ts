@@ -39,6 +39,7 @@ export interface NodeStatus {
   validator: boolean
   registration: { registeredAt: number | null }
   quorum: { validators: number; weight: number; present: number; needed: number }
+  finalisedBy?: { signers: number; validators: number } | null
   mempool: number
   storage?: { state: 'ok' | 'low' | 'full' | 'failing' }
 }
