@@ -116,7 +116,7 @@ it('keeps the projector and a phone in agreement from the first minute of the pl
       await room.waitForProjector('the first experiment', /is disconnected\.\s+Replay:/)
       await teacher.getByRole('button', { name: 'End the replay' }).click()
       await mirror.idle()
-      await teacher.getByRole('button', { name: 'Replay 2: Split the room' }).click()
+      await teacher.getByRole('button', { name: /^Replay \d: Split the room/ }).click()
       await room.waitForProjector('the split', /The room is split\.\s+Replay:/)
       await teacher.getByText(/^The projector shows the class as it was/).waitFor()
       await mirror.panel.getByText('The projector shows a replay.').waitFor()

@@ -28,7 +28,16 @@ class Room {
     const voters = [...weights.keys()]
     const lenders = Object.values(this.lent).reduce((sum, tickets) => sum + tickets, 0)
     const held = new Map(voters.map((voter, n) => [voter, 1 + (this.lent[n] ?? 0)]))
-    const final = { height, hash: key(height), proposer: key(0), timestamp: this.now, voters, weights, ...block }
+    const final = {
+      height,
+      hash: key(height),
+      proposer: key(0),
+      timestamp: this.now,
+      voters,
+      signers: voters,
+      weights,
+      ...block
+    }
     return {
       networkId: key(777),
       address: '',
@@ -83,7 +92,7 @@ function campaigning(lent, students = 3) {
 describe('a campaign', () => {
   it('compares the most popular student’s votes with those that made that student’s block final', () => {
     const room = campaigning({ 1: 1, 2: 3 })
-    room.run(6, { proposer: key(2), lender: key(3), voters: keysUpTo(2) })
+    room.run(6, { proposer: key(2), lender: key(3), signers: keysUpTo(2) })
     const height = room.height
     expect(room.board.experiment.hasResult).toBe(false)
     room.run(4, { proposer: key(1) })
@@ -107,7 +116,7 @@ describe('a campaign', () => {
   it.each([
     ['nobody lends', {}, 20, {}, 'no-favourite'],
     ['only the server holds lent tickets', { 0: 2 }, 20, {}, 'no-favourite'],
-    ['no block has a quorum of its own', { 1: 2 }, 20, { voters: [key(1)] }, 'no-favourite'],
+    ['no block has a quorum of its own', { 1: 2 }, 20, { signers: null }, 'no-favourite'],
     ['it ends after a few draws', { 1: 2 }, 9, {}, 'too-short'],
     ['the favourite’s deposit is a quorum', { 1: 2 }, 20, { weights: new Map([[key(1), 9]]) }, 'own-quorum']
   ])('is inconclusive if %s', (_, lent, blocks, block, reason) => {

@@ -62,8 +62,8 @@ export class CampaignLog {
     this.#favourite = students[0] ?? null
   }
 
-  #recordSupport({ height, proposer, voters, weights }: VerifiedBlock): void {
-    const votes = totalWeight(weights, voters)
+  #recordSupport({ height, proposer, signers, weights }: VerifiedBlock): void {
+    const votes = totalWeight(weights, signers ?? [])
     // A block that a checkpoint or a descendant made final shows nothing about its own votes.
     if (!isQuorum(votes, totalWeight(weights))) return
     for (const [publicKey, held] of this.#draw.held) {

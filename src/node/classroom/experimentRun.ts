@@ -293,7 +293,7 @@ export class ExperimentRun {
     if (this.#checkpointDuring === null) this.#checkpointAfter ??= newCheckpoint
     const block = finals.findLast(({ timestamp }) => timestamp > endedAt)
     if (block === undefined || this.#checkpointAfter !== null) return
-    const votes = totalWeight(block.weights, block.voters)
+    const votes = totalWeight(block.weights, block.signers ?? [])
     if (isQuorum(votes, totalWeight(block.weights))) this.#afterVotes = votes
   }
 

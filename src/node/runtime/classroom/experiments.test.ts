@@ -197,7 +197,7 @@ describe('splitting the room', () => {
     expect(await room.finish()).toEqual({ state: 'conclusive', finding: 'neither-half', answer: 2 })
     expect(room.board.outcome!.halves!.some(({ dropped }) => dropped! > 0)).toBe(true)
     expect(room.board.outcome!.resumedByCheckpoint).toBe(false)
-    expect(room.board.outcome!.afterVotes).toBeGreaterThanOrEqual(5)
+    expect(room.board.outcome!.afterVotes).toBe(room.board.outcome!.needed)
   })
 
   it('reports the checkpoint if too few nodes reconnect for a quorum', async () => {
