@@ -40,6 +40,24 @@ describe('tabs of one browser', () => {
       expect(back.map(each => each.agentId)).toEqual(agents)
     }))
 
+  it('offer an invited tab the last agent’s name only if no other tab runs that agent', () =>
+    visit('invitation', async ({ url, context, pages }) => {
+      const first = await joinTab(context, url)
+      const { name, networkId } = await status(first)
+      const invitation = `${url}#/room/${networkId}`
+      const second = await openPage(context, invitation)
+      pages.push(second)
+      await second.getByLabel('Your name in this room').fill('Robin')
+      await second.getByRole('button', { name: 'Join as Robin' }).click()
+      await waitForStatus(second, 'an agent with its own name', each => each.name === 'Robin', BACK_MS)
+
+      await showScreen(first, `#/room/${networkId}`)
+      await first.reload()
+      pages.push(first)
+      await first.getByRole('button', { name: `Join as ${name}` }).click()
+      await waitForStatus(first, 'the first agent again', each => each.name === name, BACK_MS)
+    }))
+
   it('keep the newest meme draft, regardless of which tab leaves the meme editor last', () =>
     visit('drafts', async ({ url, context, pages }) => {
       const [idle, busy] = [await openPage(context, `${url}#/memes`), await openPage(context, `${url}#/memes`)]

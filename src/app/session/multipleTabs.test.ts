@@ -53,6 +53,18 @@ describe('settings', () => {
     expect(watcher.wasNode).toBe(false)
   })
 
+  it('stops offering the last agent’s name once another tab has joined as that agent', () => {
+    const open = () => new Settings(browser, '', fakeStorage())
+    open().change({ name: 'Moth' })
+    const [first, second] = [open(), open()]
+    first.change({ theme: 'dark' })
+    fireStorageEvent('quorumble.settings')
+    expect(second.name).toBe('Moth')
+    first.change({ wasNode: true, name: 'Moth', place: 'quorumble/ab/0' })
+    fireStorageEvent('quorumble.settings')
+    expect([first.name, second.name, open().name]).toEqual(['Moth', null, 'Moth'])
+  })
+
   it('keeps each tab’s room and identity across a reload, and starts a new tab with the latest values', () => {
     const tabs = [fakeStorage(), fakeStorage()]
     const open = (tab: number) => new Settings(browser, '', tabs[tab])

@@ -140,14 +140,19 @@ export class Settings {
       ...loadFields(storage, STORAGE_KEY),
       ...pick(loadFields(tab, STORAGE_KEY), PER_TAB_KEYS)
     })
-    onStorageChange(STORAGE_KEY, () =>
-      Object.assign(this, pick(parseSettings(loadFields(storage, STORAGE_KEY)), SHARED_KEYS))
-    )
+    onStorageChange(STORAGE_KEY, () => this.#followOtherTab(parseSettings(loadFields(storage, STORAGE_KEY))))
     Object.assign(this, stored)
     this.transports = transportsFromQuery(search) ?? stored.transports
     const query = new URLSearchParams(search)
     this.role = parseRole(query.get('role')) ?? stored.role
     this.place ??= query.get('identity')
+  }
+
+  #followOtherTab(latest: Stored): void {
+    Object.assign(this, pick(latest, SHARED_KEYS))
+    // Another tab has joined as the agent that this one was offering, so this one needs a name of its own.
+    const hasOwnAgent = this.wasNode || this.place !== null
+    if (!hasOwnAgent && latest.wasNode && latest.name === this.name) this.name = null
   }
 
   /** Applies the changes and persists them. */

@@ -17,6 +17,7 @@ import type { ExternalFiles } from '#node/storage/store/backendStore'
 import { Transaction } from '#node/storage/store/transaction'
 import type { StorageBackend, Step } from '#node/storage/store/transaction'
 import { newWriterId } from '../writerId'
+import { databaseName } from './databaseName'
 import { errorName, toStoreError } from './idbErrors'
 import { databaseExists, openDatabase } from './idbOpen'
 import { SCHEMA_VERSION, upgrade } from './idbSchema'
@@ -25,22 +26,6 @@ import { runQuery, applyChanges } from './idbTables'
 import type { IdbTransaction } from './idbTables'
 import { atomicallyAfterCleanup } from './idbTransaction'
 import { createTransactionQueue } from './transactionQueue'
-
-/**
- * Hex digits of the network id in a database name. 64 bits are enough to distinguish the networks
- * of one origin.
- */
-const NETWORK_ID_DIGITS = 16
-
-/**
- * Returns the database name of one stored identity: `quorumble/<first 16 hex digits of the network
- * id>/<slot>`. The lock that reserves the identity for a tab has the same name.
- * @param agentId precedes the slot if all slots belong to one agent, as the browser library's do
- */
-export function databaseName(networkId: string, slot: number, agentId?: string): string {
-  const place = agentId === undefined ? slot : `${agentId}/${slot}`
-  return `quorumble/${networkId.slice(0, NETWORK_ID_DIGITS)}/${place}`
-}
 
 /**
  * Opens the database of one identity, creating it if necessary.

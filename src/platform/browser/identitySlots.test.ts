@@ -1,6 +1,6 @@
 import 'fake-indexeddb/auto'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { databaseName } from './idbStore'
+import { databaseName } from './databaseName'
 import { takeSlot } from './identitySlots'
 import type { HeldSlot } from './identitySlots'
 import { withOriginDatabase } from './originDb'

@@ -9,7 +9,7 @@
  */
 import { StoreError } from '#node/ports'
 import { toStoreError } from './idbErrors'
-import { databaseName } from './idbStore'
+import { databaseName } from './databaseName'
 import { SlotLease } from './slotLease'
 import { SlotPresence } from './slotPresence'
 import { hasWebLocks, tryLock } from './webLocks'

@@ -4,7 +4,8 @@
  * browser, so the highest final chain among them is authoritative.
  */
 import { databaseExists } from '#platform/browser/idbOpen'
-import { databaseName, openIdbStore } from '#platform/browser/idbStore'
+import { databaseName } from '#platform/browser/databaseName'
+import { openIdbStore } from '#platform/browser/idbStore'
 import { NO_OWNER_RECORD } from '#node/storage/store/backendStore'
 import type { Identity, NodeStore } from '#node/ports'
 import { exportStore, importIntoStore, verifyNodeFile } from './nodeFiles'

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { checkpointText } from '../../i18n/node/checkpoint'
   import { joinText } from '../../i18n/room/joinRoom'
+  import { dropNameIfInUse } from '../../session/inheritedName'
   import { useApp } from '../../shell/appContext'
   import { roomHref, type Route } from '../../shell/routes'
   import { chosenName, joinUnderChosenName, nameToJoinUnder, selectSuggestion } from './chosenName.svelte'
@@ -24,6 +25,9 @@
   let hasSubmitted = $state(false)
   const registeredName = $derived(nameToJoinUnder(session))
 
+  const checkName = () => void dropNameIfInUse(session, route.networkId)
+  $effect(checkName)
+
   async function join(event: SubmitEvent) {
     event.preventDefault()
     hasSubmitted = registeredName !== null
@@ -31,6 +35,9 @@
     if (hasSubmitted && session.live) router.go('#/')
   }
 </script>
+
+<!-- Another tab may have joined while this one was in the background. -->
+<svelte:window onfocus={checkName} />
 
 <div class="room stack far">
   <h1 tabindex="-1">{joinText.heading}</h1>

@@ -1,0 +1,17 @@
+/** Names the stored identities. The page uses this too, so it is apart from the store's code. */
+
+/**
+ * Hex digits of the network id in a database name. 64 bits are enough to distinguish the networks
+ * of one origin.
+ */
+const NETWORK_ID_DIGITS = 16
+
+/**
+ * Returns the database name of one stored identity: `quorumble/<first 16 hex digits of the network
+ * id>/<slot>`. The lock that reserves the identity for a tab has the same name.
+ * @param agentId precedes the slot if all slots belong to one agent, as the browser library's do
+ */
+export function databaseName(networkId: string, slot: number, agentId?: string): string {
+  const place = agentId === undefined ? slot : `${agentId}/${slot}`
+  return `quorumble/${networkId.slice(0, NETWORK_ID_DIGITS)}/${place}`
+}
