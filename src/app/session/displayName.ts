@@ -14,6 +14,8 @@ export function rememberDisplayName(name: string): void {
   inMemory = name
   try {
     browserStorage('sessionStorage')?.setItem(STORAGE_KEY, name)
+    // A reopened tab finds only this copy.
+    browserStorage()?.setItem(STORAGE_KEY, name)
   } catch {
     // After a reload, a class that does not know this student yet shows the on-chain name.
   }
@@ -21,6 +23,7 @@ export function rememberDisplayName(name: string): void {
 
 /** Returns the typed name from which the node's name was derived, or else the node's name. */
 export function displayNameOf(nodeName: string): string {
-  const typed = inMemory ?? browserStorage('sessionStorage')?.getItem(STORAGE_KEY) ?? ''
+  const stored = browserStorage('sessionStorage')?.getItem(STORAGE_KEY) ?? browserStorage()?.getItem(STORAGE_KEY)
+  const typed = inMemory ?? stored ?? ''
   return onChainName(typed) === nodeName ? typed : nodeName
 }

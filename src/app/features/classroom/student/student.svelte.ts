@@ -13,7 +13,8 @@ import { serverLink } from '../../connection/serverLink.svelte'
 import { classModeration } from '../../memes/classModeration.svelte'
 import { followShownApp } from '../apps/followShownApp.svelte'
 import { keepsPace } from '../boardText'
-import { getNamedRoom } from '../joining/namedRoom'
+import { isNamedKey, rememberNamedKey } from '../joining/namedKeys'
+import { getNamedRoom, rememberNamedRoom } from '../joining/namedRoom'
 import { openClass } from '../openClass.svelte'
 import { BlocksAtEnd } from './blocksAtEnd'
 import { ownVote } from './ownVote'
@@ -99,6 +100,7 @@ export class Student {
     this.lostTurn = watchLostTurn(session)
     onDestroy(() => this.client.stop())
     followShownApp(router, () => this.me && this.board)
+    this.#keepNameWithKey()
     this.#shareWithScreens()
     this.#attend()
     this.#countBlocksAtEnd()
@@ -120,6 +122,20 @@ export class Student {
     if (this.isPenalised) return 'excluded'
     // A student may ignore this for the whole lesson, so it must hide no other reason.
     return this.needsName ? 'name' : null
+  }
+
+  /** Spares a student who closes the tab and opens it again a second question for the name. */
+  #keepNameWithKey(): void {
+    const publicKey = $derived(this.me?.publicKey)
+    const room = $derived(this.board?.networkId)
+    $effect.pre(() => {
+      if (publicKey === undefined || room === undefined) return
+      if (this.namedRoomId === room) rememberNamedKey(browserStorage(), publicKey)
+      else if (isNamedKey(browserStorage(), publicKey)) {
+        rememberNamedRoom(room)
+        this.namedRoomId = room
+      }
+    })
   }
 
   #shareWithScreens(): void {
