@@ -44,7 +44,7 @@ const plannedHalves = (count: number) =>
       room.teacher
         .locator('.sides section')
         .evaluateAll(halves =>
-          halves.map(half => [...half.querySelectorAll('button')].map(button => button.innerText.trim()))
+          halves.map(half => [...half.querySelectorAll<HTMLElement>('.name')].map(name => name.innerText.trim()))
         ),
     halves => halves.flat().length === count,
     VOTES_MS

@@ -66,7 +66,7 @@ describe('a teacher', () => {
     ]
     const chip = left.getByRole('button').first()
     await chip.scrollIntoViewIfNeeded()
-    const name = (await chip.innerText()).trim()
+    const name = (await chip.locator('.name').innerText()).trim()
     const [from, to] = [(await chip.boundingBox())!, (await right.boundingBox())!]
     await teacher.mouse.move(from.x + 20, from.y + 20)
     await teacher.mouse.down()

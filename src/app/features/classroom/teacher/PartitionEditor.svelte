@@ -18,6 +18,7 @@
    * hall splits only its validators.
    */
   let { board, left = $bindable() }: { board: ClassBoard; left: Hex[] } = $props()
+  const id = $props.id()
   /** Shorter movements count as a press, because a finger is never perfectly still. */
   const DRAG_THRESHOLD_PX = 8
 
@@ -112,12 +113,14 @@
       <ul>
         {#each students as student (student.publicKey)}
           {@const moved = drag?.key === student.publicKey && drag.over >= 0}
+          {@const hasNoVote = votesOf([student]) === 0}
           <li>
             <button
-              class={['button', moved && 'moved']}
+              class={['button', moved && 'moved', hasNoVote && 'no-vote']}
               type="button"
               data-key={student.publicKey}
               aria-label={c.move(student.name, c.halves[1 - i]!)}
+              aria-describedby={hasNoVote ? `${id}-${student.publicKey}` : undefined}
               style:translate={moved ? `${drag!.by[0]}px ${drag!.by[1]}px` : undefined}
               onpointerdown={event => startDrag(event, student.publicKey)}
               onpointermove={updateDrag}
@@ -126,7 +129,10 @@
               onclick={event => press(event, student.publicKey, 1 - i)}
             >
               <Avatar known={avatarAt(student.face ?? student.place)} size="28px" eyes={eyesOf(student)} />
-              <span translate="no" dir="auto">{student.name}</span>
+              <span class="label">
+                <span class="name" translate="no" dir="auto">{student.name}</span>
+                {#if hasNoVote}<span class="small muted" id="{id}-{student.publicKey}">{c.states.noVote}</span>{/if}
+              </span>
             </button>
           </li>
         {/each}
@@ -189,7 +195,18 @@
     touch-action: pan-y;
     user-select: none;
   }
-  .button span {
+  .no-vote {
+    border-style: dashed;
+  }
+  .label {
+    display: grid;
+    line-height: 1.2;
+    text-align: start;
+  }
+  .label .small {
+    font-weight: 400;
+  }
+  .label span {
     overflow: hidden;
     text-overflow: ellipsis;
     white-space: nowrap;
