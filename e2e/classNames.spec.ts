@@ -1,7 +1,12 @@
-/** Tests what a student sees when a name is in another script, is invalid or is set by the teacher. */
+/**
+ * Tests what a student sees when a name is in another script, is invalid or is set by the teacher, and
+ * how the class lists a student who returns, is away or has no vote.
+ */
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { Classroom, press, VOTES_MS } from './support/classroom'
+import { status } from './support/node'
+import { hideTab, openPage, showTab } from './support/page'
 import { startServer } from './support/server'
 import type { RunningServer } from './support/server'
 import { waitFor } from './support/wait'
@@ -98,4 +103,58 @@ it('neither cuts a long name on the projector nor breaks it above a phone’s qu
     const panel = phone.getByRole('region', { name: 'Class', exact: true })
     expect(await panel.evaluate(element => element.scrollWidth - element.clientWidth)).toBe(0)
   })
+})
+
+const teach = (command: object) =>
+  fetch(`${server.url}/api/class`, {
+    method: 'POST',
+    body: JSON.stringify({ teacher: room.address.split('teacher=')[1], do: command })
+  })
+
+it('asks a second tab for a name, but not a tab that its student has closed and opened again', async () => {
+  await teach({ kind: 'clear' })
+  const closed = await room.enter('Noor')
+  const { publicKey } = await status(closed)
+  await closed.close()
+  const reopened = await openPage(closed.context(), server.url)
+  await reopened.getByRole('button', { name: 'Change my name' }).waitFor()
+  expect(await status(reopened)).toMatchObject({ publicKey })
+  expect(await reopened.getByLabel('Your name, shown to the class').count()).toBe(0)
+
+  const second = await openPage(closed.context(), server.url)
+  await second.getByRole('button', { name: 'That’s me' }).waitFor()
+  await closed.context().close()
+})
+
+it('counts a phone as asleep, and not as thinking, while its hidden page still reports', async () => {
+  await room.projector.setViewportSize({ width: 1280, height: 720 })
+  const phone = await room.enter('Omar', { phone: true })
+  const asked = await teach({ kind: 'ask', about: null, text: 'Tea?', options: ['Yes', 'No'] })
+  expect(asked.status).toBe(200)
+  const lesson = () => room.teacher.locator('.lesson').innerText()
+  const isThinking = (text: string) => /Still thinking: .*Omar/.test(text)
+  await waitFor('the phone among those who think', lesson, isThinking, VOTES_MS)
+  await hideTab(phone)
+  await waitFor(
+    'only the others to think',
+    lesson,
+    text => text.includes('Still thinking') && !isThinking(text),
+    VOTES_MS
+  )
+  await showTab(phone)
+  await waitFor('the phone to think again', lesson, isThinking, VOTES_MS)
+})
+
+it('marks the students without a vote in the planned halves', async () => {
+  await room.enter('Wanda', { watches: true })
+  await room.teacher.reload()
+  await press(room.teacher, /^Split the room/)
+  const chipOf = (name: string) => room.teacher.locator('.sides button', { hasText: name })
+  await chipOf('Wanda').getByText('not voting').waitFor()
+  await waitFor(
+    'a voter without the mark',
+    () => chipOf(LONG).innerText(),
+    text => text.trim() === LONG,
+    VOTES_MS
+  )
 })

@@ -25,6 +25,16 @@ describe('Roster', () => {
     expect(roster.isPresent(ANNA, 0)).toBe(true)
   })
 
+  it('lists a hidden phone as asleep while it reports, and lets no other key claim its place', () => {
+    const roster = rosterOf([ANNA])
+    roster.recordAway(ANNA, true)
+    roster.checkIn(ANNA, 1000)
+    expect(roster.list([], 1000)[0]).toMatchObject({ state: 'asleep' })
+    expect(roster.list([], 1000)[0]).not.toHaveProperty('canReturn')
+    roster.recordAway(ANNA, false)
+    expect(roster.list([], 1000)[0]).toMatchObject({ state: 'here' })
+  })
+
   it.each([
     [
       'María del Carmen Fernández de la Torre',

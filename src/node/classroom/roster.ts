@@ -57,6 +57,8 @@ export interface Member {
   hasNode: boolean
   /** Why the student's node cannot connect, according to the page's last report. */
   blocked?: WebSocketBlock | undefined
+  /** Whether the page's last report came from a phone on which it was hidden. */
+  isAway?: boolean
   /** Whether the host runs this student's node. Simulated students are not saved. */
   isSimulated: boolean
   /** Whether the student takes part in the current experiment. */
@@ -147,9 +149,10 @@ export class Roster {
       : this.#keysWhere(({ keys }) => keys?.includes(publicKey) === true)[0]
   }
 
+  /** Whether the student's page and node are in contact with the class, even if the page is hidden. */
   isPresent(publicKey: Hex, now: number): boolean {
     const member = this.#members.get(publicKey)
-    return member !== undefined && !member.isRemoved && stateOf(member, now) === 'here'
+    return member !== undefined && !member.isRemoved && isInContact(member, now)
   }
 
   /** Returns the number of students who have joined since this time. */
@@ -183,6 +186,12 @@ export class Roster {
   recordBlock(publicKey: Hex, blocked: WebSocketBlock | undefined): void {
     const member = this.#members.get(publicKey)
     if (member !== undefined) member.blocked = blocked
+  }
+
+  /** Records whether a phone's page is hidden. The student is then listed as asleep, although the page reports. */
+  recordAway(publicKey: Hex, isAway: boolean): void {
+    const member = this.#members.get(publicKey)
+    if (member !== undefined) member.isAway = isAway
   }
 
   /** Returns why `checkIn` would refuse this student, or null if it would not. */
@@ -385,6 +394,7 @@ export class Roster {
       member.chosenBefore = member.chosen
       member.isSameDevice = isProven && (member.keys === undefined || member.isSameDevice === true)
     }
+    member.isAway = false
     member.keys = distinct.length > 1 ? distinct : undefined
     if (member.option !== null) member.optionKey ??= from
     this.#members.delete(from)
@@ -437,9 +447,11 @@ const newMember = (now: number): Member => ({
 
 const isReporting = ({ seenAt }: Member, now: number): boolean => now - seenAt <= ASLEEP_AFTER_MS
 
+const isInContact = (member: Member, now: number): boolean => isReporting(member, now) && member.blocked === undefined
+
 function stateOf(member: Member, now: number): ClassStudent['state'] {
   if (now - member.seenAt > GONE_AFTER_MS) return 'gone'
-  return isReporting(member, now) && member.blocked === undefined ? 'here' : 'asleep'
+  return isInContact(member, now) && member.isAway !== true ? 'here' : 'asleep'
 }
 
 const lacksNode = ({ hasNode, joinedAt }: Member, now: number): boolean => !hasNode && now - joinedAt >= NODE_START_MS

@@ -254,6 +254,7 @@ export class ClassHost {
     // A removed student's page keeps polling, so that it notices when the teacher brings it back.
     if (state.roster.isRemoved(publicKey)) return reply(this.#updateFor(publicKey, message))
     state.roster.recordBlock(publicKey, message.blocked)
+    state.roster.recordAway(publicKey, message.isAway === true)
     if (message.wasAway === true || message.blocked !== undefined) state.overload.excuse(publicKey, this.init.now())
     state.waitingActions.report(publicKey, message.pendingActions ?? 0)
     if (message.appError !== undefined) state.appErrors.report(publicKey, message.appError)

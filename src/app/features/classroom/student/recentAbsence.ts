@@ -9,4 +9,7 @@ let returnedAt = Date.now()
 const stepsAside = suspendsHiddenPages(navigator)
 if (stepsAside) document.addEventListener('visibilitychange', () => (returnedAt = Date.now()))
 
-export const wasJustAway = (): boolean => (stepsAside && document.hidden) || Date.now() - returnedAt < REPORTED_MS
+/** Whether this is a phone's hidden page, which may run for minutes although its student sees nothing. */
+export const isAway = (): boolean => stepsAside && document.hidden
+
+export const wasJustAway = (): boolean => isAway() || Date.now() - returnedAt < REPORTED_MS

@@ -16,7 +16,7 @@ import type { Hex } from '#bridge/hex'
 import type { Status } from '#bridge/views/status'
 import type { TabNode } from '#app/session/node/tabNode.svelte.js'
 import { studentLink } from '../../apps/studentLink'
-import { wasJustAway } from './recentAbsence'
+import { isAway, wasJustAway } from './recentAbsence'
 import { reportedBlock } from '../../connection/serverLink.svelte'
 import { askClass, onTabClassEvent, setHasServer } from '../classTransport'
 import { getPlaceClaim, setPlaceClaim } from '../joining/placeClaim'
@@ -252,6 +252,7 @@ export class StudentClient {
         appError: studentLink.firstError?.launch === this.board?.app?.launch ? studentLink.firstError : undefined,
         blocked: reportedBlock(),
         wasAway: wasJustAway(),
+        isAway: isAway(),
         ...message
       })
     )
