@@ -7,7 +7,7 @@ export const classAppText = {
   heading: 'Applications',
   more: 'One that you show opens on every device and on the projector. The devices keep voting, so try “Split the room”.',
   classOver: 'The class has ended, so no application is shown until you continue it.',
-  offers: 'Offered, and seen only by you',
+  offers: 'Not on the list yet, and seen only by you',
   seeOffers: (count: number) => `See ${count} offered ${count === 1 ? 'application' : 'applications'}`,
   noOffers: 'Students can offer their own files on their Apps screen.',
   show: 'Show',
@@ -16,6 +16,7 @@ export const classAppText = {
   reset: 'Reset',
   withdraw: 'Withdraw',
   decline: 'Decline',
+  discard: 'Discard',
   accept: 'Add to the list',
   ownFile: 'From your device',
   sameName: (title: string) =>
