@@ -86,6 +86,8 @@ const SIM_STARTERS = '^(workers/sim[.]worker|server/cli/(command|agent/tryComman
 const SERVER_ADAPTERS = '^src/platform/(server/|crypto/nodeFast[.]ts$)'
 /** The only file in the page that connects the WebRTC bridge. */
 const RTC_WIRE = '^src/app/[^.]*rtcWire[.]ts$'
+/** The only file in the page that asks other tabs which stored identity they hold. */
+const INHERITED_NAME = '^src/app/session/inheritedName[.]ts$'
 
 /**
  * The folders of src/node, from the lowest layer to the highest. A file may import only its own
@@ -364,7 +366,7 @@ module.exports = {
     ...layer(
       'app',
       'The page may import only the bridge, the host of applications, the agent configuration schema, core types and its UI libraries. A single file connects the WebRTC bridge.',
-      { path: '^src/app/', pathNot: [RTC_WIRE] },
+      { path: '^src/app/', pathNot: [RTC_WIRE, INHERITED_NAME] },
       {
         to: [
           '^src/app/',
@@ -386,6 +388,12 @@ module.exports = {
       'The file that connects the WebRTC bridge may import only the page, the bridge and browser adapters.',
       { path: RTC_WIRE },
       { to: ['^src/app/', '^src/bridge/', '^src/platform/browser/'] }
+    ),
+    ...layer(
+      'app-inherited-name',
+      'The file that asks other tabs for their identities may import only the page and the two adapters that it needs.',
+      { path: INHERITED_NAME },
+      { to: ['^src/app/', '^src/platform/browser/(databaseName|slotPresence)[.]ts$'] }
     ),
     {
       name: 'secret-keys-use-library-curve',

@@ -92,10 +92,11 @@ describe('a class with applications', () => {
 
   /** Presses a button while the lesson card is out of sight, and expects the page to return to the card. */
   async function teachFromBelow(name: string): Promise<void> {
-    await room.teacher.getByRole('button', { name }).evaluate(button => button.scrollIntoView())
+    const onTile = room.teacher.getByRole('region', { name: 'Experiments' }).getByRole('button', { name })
+    await onTile.evaluate(button => button.scrollIntoView())
     const cardTop = async () => (await room.teacher.locator('.lesson').boundingBox())!.y
     expect(await cardTop()).toBeLessThan(0)
-    await teach(name)
+    await onTile.click()
     await waitFor('the lesson card to come into view', cardTop, top => top >= 0, FINAL_MS)
   }
 

@@ -105,7 +105,7 @@ it('runs the halves that the teacher has dragged into place before a reload, and
 
     await teacher.reload()
     expect(await plannedHalves(6)).toEqual(arranged)
-    await press(teacher, /^Split the room/)
+    await press(teacher, 'Run it now')
     expect(await runningHalves()).toEqual(arranged.map(half => half.toSorted()))
     await waitForResult(teacher)
     await press(teacher, 'Back to normal')

@@ -65,6 +65,8 @@ export const StudentMessage = v.object({
   appError: v.optional(v.object({ launch: AppId, text: v.pipe(v.string(), v.maxLength(MAX_APP_ERROR_LENGTH)) })),
   /** Set if the node has just been away for a reason of its own, such as a locked phone or a reloaded page. */
   wasAway: v.optional(v.boolean()),
+  /** Set while a phone's page is hidden, so that its student sees no question and its node does not vote. */
+  isAway: v.optional(v.boolean()),
   /** Sent in every message while the student's node cannot connect to the room. */
   blocked: v.optional(WebSocketBlockSchema),
   name: v.optional(v.string()),

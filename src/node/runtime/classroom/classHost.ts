@@ -281,6 +281,7 @@ export class ClassHost {
         this.#steps.admit(message) ? this.#execute(node, state, command) : OVERTAKEN
       )
       if (failure !== null) return { status: 409, body: failure }
+      if (command.kind === 'rules' || command.kind === 'restart') state.endReplay()
       this.#refresh()
       this.#save()
     }

@@ -54,7 +54,7 @@
     {@render button(appText.tryIt, ontry)}
     {#if onwatch}{@render button(text.watch, onwatch)}{/if}
     {#if status === 'offered'}
-      {@render button(text.decline, () => send({ kind: 'withdraw', id }))}
+      {@render button(app.author === null ? text.discard : text.decline, () => send({ kind: 'withdraw', id }))}
       {@render button(text.accept, () => accept('accept'))}
     {:else}
       {@render button(text.reset, () => (confirming = 'reset'))}
