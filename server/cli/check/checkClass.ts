@@ -1,6 +1,7 @@
 /** Grades the submissions of a class on all cores, and writes the table, the feedback and the gradebook. */
+import { stat } from 'node:fs/promises'
 import { availableParallelism } from 'node:os'
-import { resolve } from 'node:path'
+import { dirname, resolve } from 'node:path'
 import { setImmediate } from 'node:timers/promises'
 import { toCsv, toCsvLine } from '#bridge/text/csv'
 import { printableJson } from '#bridge/text/printableJson'
@@ -28,7 +29,7 @@ const MOODLE_IDS =
   'The ids from Moodle are participant or group numbers. Imported as user ids, they could grade the wrong people. Give --gradebook the assignment’s grading worksheet instead.'
 
 /** The flags of `quorumble check` that concern a class. */
-type Options = Partial<Record<'out' | 'feedback' | 'file' | 'layout' | 'gradebook' | 'column', string>> & {
+type Options = Partial<Record<'out' | 'feedback' | 'file' | 'layout' | 'gradebook' | 'column' | 'graded', string>> & {
   json?: boolean
 }
 
@@ -36,6 +37,7 @@ type Options = Partial<Record<'out' | 'feedback' | 'file' | 'layout' | 'gradeboo
 export async function checkClass(paths: readonly string[], search: Search, options: Options): Promise<number> {
   const { out, feedback } = options
   if (out !== undefined) verifyTableName(out, options.gradebook)
+  if (options.graded !== undefined) await verifyCopyName(options.graded, options)
   const gradebook = options.gradebook === undefined ? null : await readGradebook(options.gradebook, options.column)
   const submissions = await findSubmissions(paths, options.file, options.layout)
   if (gradebook !== null) verifyClass(gradebook, submissions)
@@ -68,9 +70,22 @@ export async function checkClass(paths: readonly string[], search: Search, optio
   if (gradebook !== null) {
     const counted = table.rows.filter(({ counts }) => counts)
     const scored = counted.map(({ submission, grade }) => ({ ...submission, score: grade.score }))
-    for (const line of await fillGradebook(gradebook, scored, sumOfPoints(search.stages))) printError(line)
+    for (const line of await fillGradebook(gradebook, scored, sumOfPoints(search.stages), options.graded))
+      printError(line)
   }
   return output.isIncomplete ? EXIT.cannotRun : Math.max(...grades.map(exitCodeOf))
+}
+
+/** A search can take an hour, so this runs before it. */
+async function verifyCopyName(graded: string, { gradebook, out }: Options): Promise<void> {
+  if (!/\.csv$/i.test(graded)) throw new StartError(`--graded is '${graded}'. Give a name that ends in .csv.`)
+  const isSame = (other?: string): boolean =>
+    other !== undefined && resolve(other).toLowerCase() === resolve(graded).toLowerCase()
+  if (isSame(gradebook) || isSame(out))
+    throw new StartError('--graded would replace the gradebook or the table of --out. Give it another name.')
+  const folder = await stat(dirname(graded)).catch(() => null)
+  if (!folder?.isDirectory())
+    throw new StartError(`--graded is in the folder ${dirname(graded)}, which does not exist. Create it first.`)
 }
 
 function verifyTableName(out: string, gradebook?: string): void {

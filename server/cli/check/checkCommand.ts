@@ -74,6 +74,7 @@ const CHECK_FLAGS = {
     help: 'fill in a gradebook from Canvas or a grading worksheet from Moodle, and save it with -graded added to its name'
   },
   column: { value: '<title>', help: "the assignment in Canvas's gradebook, if that has several" },
+  graded: { value: '<file>', help: 'save the filled gradebook under this name, such as one for each assignment' },
   gradescope: { value: '<file>', help: "grade the files as one student's, and write Gradescope's results.json" },
   help: HELP_FLAG
 } as const satisfies FlagTable
@@ -139,6 +140,8 @@ function refuseConflicts(flags: Flags): void {
   if (flags.file?.trim() === '') throw new StartError('--file is empty. Give a name such as protocol.js.')
   if (flags.column !== undefined && flags.gradebook === undefined)
     throw new StartError('--column names an assignment in a gradebook. Give --gradebook too.')
+  if (flags.graded !== undefined && flags.gradebook === undefined)
+    throw new StartError('--graded names the filled copy of a gradebook. Give --gradebook too.')
 }
 
 async function readSearch(flags: Flags): Promise<Search> {

@@ -133,6 +133,33 @@ describe('grading', { tags: 'slow', timeout: scaledTimeout(120_000) }, () => {
     expect(readFileSync(at('book-graded.csv'), 'utf8')).toBe(book('2.50'))
   })
 
+  it('fills in two assignments of one Canvas table, each into its own file', async () => {
+    const at = folderWith({
+      't.toml': STAGED,
+      'book.csv': 'Student,ID,SIS Login ID,Section,One (7),Two (8)\n    Points Possible,,,,7.50,15.00\nA,1,ada,S,,\n',
+      'class/ada.js': FRAGILE
+    })
+    const fill = (table, column, graded) =>
+      check(
+        at('class'),
+        '--assignment',
+        at('t.toml'),
+        '--gradebook',
+        at(table),
+        '--column',
+        column,
+        '--graded',
+        at(graded)
+      )
+    await fill('book.csv', 'One', 'one.csv')
+    await fill('book.csv', 'Two', 'two.csv')
+    expect(readFileSync(at('one.csv'), 'utf8')).toMatch(/Section,One \(7\)\n[^]*ada,S,2.50\n$/)
+    expect(readFileSync(at('two.csv'), 'utf8')).toMatch(/Section,Two \(8\)\n[^]*ada,S,5.00\n$/)
+    expect((await fill('one.csv', 'Two', 'both.csv')).err).toContain('the table that you downloaded, and --graded')
+    expect((await fill('book.csv', 'Two', 'book.csv')).err).toContain('would replace the gradebook')
+    expect((await fill('book.csv', 'Two', 'missing/two.csv')).err).toContain('does not exist')
+  })
+
   it.each([
     ['PK\x03\x04\xff\0', 'is a Word or other office document'],
     ['{\\rtf1 format = 1}', 'is formatted text (RTF)'],

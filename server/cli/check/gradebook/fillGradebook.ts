@@ -26,8 +26,16 @@ export function verifyClass(gradebook: Gradebook, authors: Author[]): void {
   throw new StartError(`No submission belongs to a student in ${gradebook.path}. ${remedy}`)
 }
 
-/** @returns the lines of a report for the teacher */
-export async function fillGradebook(gradebook: Gradebook, submissions: Scored[], maxScore: number): Promise<string[]> {
+/**
+ * @param copy the file to write
+ * @returns the lines of a report for the teacher
+ */
+export async function fillGradebook(
+  gradebook: Gradebook,
+  submissions: Scored[],
+  maxScore: number,
+  copy = `${gradebook.path.replace(/\.csv$/i, '')}-graded.csv`
+): Promise<string[]> {
   const find = studentFinder(gradebook)
   const scoresOf = new Map(gradebook.students.map(student => [student, [] as number[]]))
   for (const submission of submissions)
@@ -56,7 +64,6 @@ export async function fillGradebook(gradebook: Gradebook, submissions: Scored[],
     }
   }
 
-  const copy = `${gradebook.path.replace(/\.csv$/i, '')}-graded.csv`
   await writeOutput(copy, gradebook.withGrades(grades))
   const unknown = submissions.filter(submission => find(submission).length === 0)
   const scaled = maximum === maxScore ? '' : `, scaled from ${maxScore} to ${maximum} points`

@@ -132,6 +132,16 @@ describe('a grading worksheet from Moodle', () => {
     expect((await fill(german(''), folders({ 'Ada Li_11': '2.55' }))).text).toBe(german(grade))
   })
 
+  it('in another language takes late work by a login, but not by a department', async () => {
+    const german = (grade = '') =>
+      [
+        'ID,Vollständiger Name,Anmeldename,Abteilung,Status,Bewertung,Bestwertung,Geändert',
+        `Teilnehmer/in 12,Zoë Ångström,zang,cyt,-,${grade},10.00,-`,
+        `Teilnehmer/in 15,Cy Tanaka,cyt,cyt,-,${grade},10.00,-`
+      ].join('\n')
+    expect((await fill(german(), { 'zang.js': '7', 'cyt.js': '7' })).text).toBe(german('7.00'))
+  })
+
   it('gives a group’s grade only to the one group of that name', async () => {
     const groups = ['Group 1.1', 'Physics', 'Group 11', 'Late', 'A/B', 'A:B']
     const rows = groups.map(

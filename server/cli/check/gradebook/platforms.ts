@@ -92,7 +92,13 @@ function chooseAssignment(assignments: string[], wanted?: string): string {
   if (chosen !== undefined && matching.length === 1) return chosen
   const called = wanted === undefined ? '' : ` called "${wanted}"`
   const choices = assignments.map(title => `"${title}"`).join(', ')
-  throw new StartError(`It has ${matching.length || 'no'} assignments${called}. Give --column one of ${choices}.`)
+  const remedy =
+    assignments.length === 1
+      ? ' A filled copy holds only its own assignment. To fill another, give --gradebook the table that you downloaded, and --graded a new name for the result.'
+      : ''
+  throw new StartError(
+    `It has ${matching.length || 'no'} assignments${called}. Give --column one of ${choices}.${remedy}`
+  )
 }
 
 function readMoodle(header: string[], rows: Cell[][]): ClassList {
@@ -105,7 +111,10 @@ function readMoodle(header: string[], rows: Cell[][]): ClassList {
     throw new StartError(`Its maximum grade is "${maximum}", which is no number. Download it again.`)
   // Moodle puts the group after the status, which is directly before the grade unless the assignment has markers.
   const groupAt = isEnglish(header) ? header.indexOf('Group') : gradeAt - 1
-  const isLogin = (text: string, i: number): boolean => text.includes('@') || LOGIN_HEADING.test(header[i] ?? '')
+  const hasLogins = header.map((title, i) =>
+    isEnglish(header) ? LOGIN_HEADING.test(title) : i > 1 && i < groupAt && identifiesStudents(rows, i)
+  )
+  const isLogin = (text: string, i: number): boolean => text.includes('@') || hasLogins[i] === true
   const students = rows.flatMap(cells => {
     // With anonymous submissions, Moodle leaves out the name, and the status takes its place.
     const texts = textsOf(cells.slice(0, gradeAt))
@@ -117,6 +126,12 @@ function readMoodle(header: string[], rows: Cell[][]): ClassList {
       : { id, name, identifier, logins: texts.filter(isLogin), group: texts[groupAt], grade }
   })
   return { platform: 'moodle', column: header[gradeAt] ?? '', maximum, students }
+}
+
+/** Without a heading to go by, a login differs from a department or a status in that no two students share it. */
+function identifiesStudents(rows: Cell[][], column: number): boolean {
+  const texts = rows.map(cells => cells[column]?.text.trim() ?? '').filter(text => text !== '')
+  return new Set(texts).size === texts.length
 }
 
 /**
