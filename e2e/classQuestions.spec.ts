@@ -145,16 +145,16 @@ describe('the teacher’s own questions', () => {
       await student.getByRole('button', { name: 'Change my name' }).waitFor()
     }))
 
-  it('are chosen from a workbook that has unknown headings, an unusable row and more than fit', () =>
+  it('are chosen from a workbook that has unknown headings, keys from 0, an unusable row and more than fit', () =>
     report('bank', async () => {
       const code = Array.from({ length: 16 }, (_, line) => `votes += ${line} // counts another quorum of votes`)
       const answers = ['A', 'B', 'C', 'D', 'E', 'F'].map(letter => `${letter}: ${'a long answer '.repeat(16)}`.trim())
       const rows = [
         ['Woche 4'],
         ['Frage', ...answers.map((_, i) => `Antwort ${i + 1}`), 'Richtig'],
-        [`What does it print?\n\`\`\`\n${code.join('\n')}\n\`\`\``, ...answers, 2],
+        [`What does it print?\n\`\`\`\n${code.join('\n')}\n\`\`\``, ...answers, 1],
         ['Without answers?'],
-        ...Array.from({ length: 60 }, (_, i) => [`Is ${i} a quorum?`, 'Yes', 'No', '', '', '', '', 1])
+        ...Array.from({ length: 60 }, (_, i) => [`Is ${i} a quorum?`, 'Yes', 'No', '', '', '', '', i % 2])
       ]
       await showPreparedQuestions(teacher)
       const file = { name: 'bank.xlsx', buffer: Buffer.from(workbookOf({ Quiz: rows })), mimeType: 'application/zip' }
@@ -163,12 +163,18 @@ describe('the teacher’s own questions', () => {
       await teacher.getByLabel('Column 8: Richtig').selectOption('Which is correct')
       expect(await audit(teacher, 'the choice of columns')).toEqual([])
       await teacher.getByRole('button', { name: 'Use these columns' }).click()
+      await teacher.getByText('What do the numbers of the correct answers mean?').waitFor()
+      expect(await audit(teacher, 'the meaning of the keys')).toEqual([])
+      await teacher.getByRole('button', { name: '0 is the first answer' }).click()
       await teacher.getByText('1 cannot be used').waitFor()
       await teacher.getByText('The list has room for 43').waitFor()
       for (const name of ['What does it print?', 'Is 59 a quorum?'])
         await teacher.getByRole('checkbox', { name }).check()
       await teacher.getByRole('button', { name: 'Save 2 of 62 questions' }).click()
       await teacher.getByText('0 of 9 asked').waitFor()
+      await teacher.getByRole('button', { name: 'Save the ticked questions' }).waitFor()
+      await teacher.getByRole('button', { name: 'Clear the text' }).click()
+      expect(await teacher.getByLabel('New questions').inputValue()).toBe('')
 
       await askPrepared(teacher, 8)
       for (const page of [student, room.projector])

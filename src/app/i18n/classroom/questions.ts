@@ -16,7 +16,6 @@ import {
   MAX_LISTED_QUESTIONS,
   MAX_QUESTIONS_FILE_BYTES,
   MAX_QUESTIONS_TEXT_LENGTH,
-  MAX_WORKBOOK_ROWS,
   MAX_WORKBOOK_XML_BYTES
 } from '../../features/classroom/questions/questionLimits'
 import { plural } from '../en'
@@ -63,6 +62,8 @@ const problems: Readonly<Record<QuestionProblem['code'], (problem: QuestionProbl
     `${quote(text)} is neither multiple choice nor true or false. Remove it, or add wrong answers with ~.`,
   'gift-markup': ({ text }) =>
     `${quote(text)} has a picture, a formula or other formatting that the class would not see. Write it as plain text.`,
+  'unclear-star': ({ text }) =>
+    `The * in ${quote(text)} may be code, or may mark the correct answer. If it is code, letter the answers and add a line such as “Answer: B”, or a column “Correct”. If it is a mark, put it first, with a space after it.`,
   'unknown-key': ({ text }) => `It is not clear which answer ${quote(text)} means. Write its letter, such as B.`
 }
 
@@ -73,7 +74,7 @@ const fileProblems: Readonly<Record<FileProblem, string>> = {
   'rich-text': `is formatted text (RTF). ${SAVE_AS_TEXT}`,
   'not-text': 'is not a text file. Choose a plain text file (.txt), or paste the questions here.',
   'too-large': `is larger than ${MAX_QUESTIONS_FILE_BYTES / 1e6} MB. Export a part of it, or copy the questions and paste them here.`,
-  'workbook-too-large': `expands to more than ${MAX_WORKBOOK_XML_BYTES / 1e6} MB, or has cells beyond row ${MAX_WORKBOOK_ROWS} or column ZZ. Copy the rows of the questions and paste them here.`,
+  'workbook-too-large': `expands to more than ${MAX_WORKBOOK_XML_BYTES / 1e6} MB, or has a sheet that is too large to search for questions. Copy the rows of the questions and paste them here.`,
   'bad-workbook': 'is damaged, or is not an Excel workbook. Copy its questions and paste them here.',
   'no-reader': 'needs a part of this page that did not load. Check the connection and reload, or paste the rows here.',
   empty: 'is empty. Save it in your editor and open it again.',
@@ -97,6 +98,12 @@ export const questionText = {
     use: 'Use these columns',
     incomplete: 'Choose the question, at least two answers, and at most one column that names the correct one.'
   },
+  keys: {
+    heading: 'What do the numbers of the correct answers mean?',
+    more: 'The table can be read in more than one way. Your choice replaces these numbers with letters.',
+    meanings: { 'from-0': '0 is the first answer', 'from-1': '1 is the first answer', text: 'They are the answers' },
+    example: (question: string, answer: string) => `Then the answer to ${quote(question)} is ${quote(answer)}.`
+  },
   prepared: {
     title: 'Your own questions',
     progress: (asked: number, all: number) => `${asked} of ${all} asked`,
@@ -107,7 +114,11 @@ export const questionText = {
     open: 'Open a text file or spreadsheet',
     askNow: 'Ask it now',
     save: (n: number) => (n === 1 ? 'Save the question' : 'Save the questions'),
-    saveSome: (ticked: number, all: number) => `Save ${ticked} of ${all} questions`,
+    saveSome: (ticked: number, all: number) =>
+      ticked === 0 ? 'Save the ticked questions' : `Save ${ticked} of ${all} questions`,
+    clear: 'Clear the text',
+    finalStars:
+      'A * at the end of an answer is read as the mark of the correct one. To keep it, add a line “Answer: B”.',
     saving: 'Saving…',
     partlySaved: (n: number) =>
       `${plural(n, 'question')} saved. The whole text is still above, so you can mend or tick others.`,

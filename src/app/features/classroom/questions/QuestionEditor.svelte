@@ -7,6 +7,7 @@
   import { pickedFiles } from '#app/ui/pickedFiles'
   import type { ClassClient } from '../classClient.svelte'
   import ColumnPicker from './ColumnPicker.svelte'
+  import KeyPicker from './KeyPicker.svelte'
   import { checkQuestions, formatQuestions } from './parseQuestions'
   import { readQuestionFile } from './questionFile'
   import QuestionPreview from './QuestionPreview.svelte'
@@ -37,7 +38,8 @@
   let failure = $state('')
   let caution = $state('')
   let isSaving = $state(false)
-  const { entries, skipped, table } = $derived(checkQuestions(text))
+  let isPartlySaved = $state(false)
+  const { entries, skipped, table, keyChoices, hasFinalStars } = $derived(checkQuestions(text))
   const problems = $derived(entries.filter(isProblem))
   const questions = $derived(entries.flatMap(entry => (isProblem(entry) ? [] : entry)))
   const freePlaces = $derived(MAX_PREPARED_QUESTIONS - (replaces ? 0 : saved.length))
@@ -59,6 +61,7 @@
     if (replaces) storeUnsaved(replaces, null)
     else text = caution = failure = ''
     ticks.clear()
+    isPartlySaved = false
     onclose()
   }
 
@@ -80,6 +83,7 @@
     if (read.isLegacy) caution = p.legacy(file.name)
     if (read.sheet !== undefined) caution = p.sheet(read.sheet)
     text = read.text
+    isPartlySaved = false
     ticks.clear()
   }
 
@@ -91,6 +95,7 @@
   /** The text stays, because the teacher may want to mend the other questions. */
   function noteSaved() {
     caution = p.partlySaved(chosen.length)
+    isPartlySaved = true
     tick(chosen, false)
   }
 
@@ -152,10 +157,12 @@
         {#if problems.length > 0}<span class="error">{p.unusable(problems.length)}</span>{/if}
         {#if !doAllFit}{p.choose(freePlaces)}{/if}
         {#if skipped.length > 0}{p.skipped(skipped)}{/if}
+        {#if hasFinalStars}{p.finalStars}{/if}
       </p>
     {/if}
   </div>
   {#if table}{#key table}<ColumnPicker {table} onpick={picked => (text = picked)} />{/key}{/if}
+  {#if keyChoices}<KeyPicker choices={keyChoices} onpick={picked => (text = picked)} />{/if}
   {#if entries.length > 0 && (questions.length > 0 || table === undefined)}
     <QuestionPreview
       {entries}
@@ -176,6 +183,7 @@
             ? p.save(questions.length)
             : p.saveSome(chosen.length, entries.length)}{/if}
     </button>
+    {#if isPartlySaved && !isEmpty}<button class="button" type="button" onclick={close}>{p.clear}</button>{/if}
     {#if offersAsking}<button class="button" type="button" onclick={askNow}>{p.askNow}</button>{/if}
     <label class="button">
       {p.open}<input class="visually-hidden" type="file" onchange={event => openFile(event.currentTarget)} />

@@ -2,7 +2,7 @@
 import { withCode } from '#bridge/classroom/questionParts'
 import { isProblem, problem } from './reading'
 import type { Reading, ReadQuestion } from './reading'
-import { asks, isStatement, readAnswer, tidied } from './textLines'
+import { asks, isStatement, readAnswer, readAnswerKey, readQuestion, tidied } from './textLines'
 
 /** The lines of a text from `start` up to `end`, which is excluded. */
 interface CodeBlock {
@@ -15,6 +15,7 @@ const FENCE = /^\s*(`{3,}|~{3,})\s*[\w+#-]*\s*$/
 const INDENTED = /^(?: {4}|\t)/
 /** An assignment, a call, a comment, or the end of a statement. */
 const SIGN_OF_CODE = /[;{}]\s*$|[\w\])] ?[-+*/:]?= ?\S|\w\(.*\)|^\s*\/\/|^\s*(?:if|for|while|def|else)\b.*:\s*$/
+const ANNOUNCES_CODE = /^consider\b|\b(?:this|following) (?:\w+ )?(?:(?:pseudo-?)?code|program|algorithm|log|trace):$/i
 const UNSAFE = /[^\P{Cc}\n]|\p{Bidi_Control}/gu
 
 const isBlank = (line: string): boolean => line.trim() === ''
@@ -96,6 +97,23 @@ export function questionTextOf(text: string, otherCode: readonly string[] = []):
   return withCode(prose.join(''), joinedCode([...blocks.map(({ code }) => code), ...otherCode]))
 }
 
+/** Whether a line has the mark of a correct answer, which `*p = 1` and `*p++;` only resemble. */
+function marksAnswer(line: string): boolean {
+  const { isTicked, leadingStars } = readAnswer(tidied(line), false)
+  const resemblesMark = /^\s*\*+[\w(].*=|;\s*$/.test(line)
+  return readAnswerKey(tidied(line)) !== null || (!resemblesMark && (isTicked || leadingStars > 0))
+}
+
+/** Lines between a colon and a question are either that question's code, or the answers to the line with the colon. */
+function isCodeOfQuestionBelow(code: string, above: string, below: string): boolean {
+  if (!above.endsWith(':') || !asks(below)) return false
+  const lines = code.split('\n')
+  const areTwoQuestions = readQuestion(above).isAnnounced && readQuestion(below).isAnnounced
+  const hasMark = !code.includes('/*') && lines.some(marksAnswer)
+  if (areTwoQuestions || hasMark) return false
+  return ANNOUNCES_CODE.test(above) || lines.some(line => SIGN_OF_CODE.test(line))
+}
+
 /** Reads a text of several questions without its code, and then gives each block to the question that it stands in. */
 export function readAroundCode(text: string, read: (withoutCode: string) => Reading): Reading {
   const lines = text.split('\n')
@@ -104,12 +122,12 @@ export function readAroundCode(text: string, read: (withoutCode: string) => Read
     return from
   }
   // Plain answers may be indented or look like code too, so a list or a question must follow.
-  const blocks = codeBlocksOf(lines, ({ end }, lineAbove) => {
+  const blocks = codeBlocksOf(lines, ({ end, code }, lineAbove) => {
     const below = lines[nextFilled(end)] ?? ''
     const isBelowAnswer = isListed(lineAbove) && !/^\W*\d/.test(lineAbove)
     const startsAnswers =
       isListed(below) && !/^\W*\d/.test(below) && !(/^\s*\*/.test(below) && !/^\W*a[.)]/i.test(below))
-    return !isBelowAnswer && (startsAnswers || (lineAbove.endsWith(':') && asks(tidied(below))))
+    return !isBelowAnswer && (startsAnswers || isCodeOfQuestionBelow(code, lineAbove, tidied(below)))
   })
   if (blocks.length === 0) return read(text)
 

@@ -18,6 +18,8 @@ const MAX_LINE_LENGTH = 4000
 export interface CheckedQuestions extends Omit<Reading, 'results'> {
   /** Each question in order, or its problem. */
   entries: (OwnQuestion | QuestionProblem)[]
+  /** Whether an asterisk at the end of any answer was taken for its mark. */
+  hasFinalStars: boolean
 }
 
 function readAnyFormat(given: string): Reading {
@@ -38,11 +40,12 @@ function readAnyFormat(given: string): Reading {
 }
 
 export function checkQuestions(text: string): CheckedQuestions {
-  const { results, skipped, table } = readAnyFormat(text)
+  const { results, skipped, ...doubts } = readAnyFormat(text)
   const entries = results.slice(0, MAX_LISTED_QUESTIONS).map(withinLimits)
   const surplus = results[MAX_LISTED_QUESTIONS]
   if (surplus !== undefined) entries.push(problem('too-many-questions', surplus.line, '', results.length))
-  return { entries, skipped: skipped.toSorted((a, b) => a - b), table }
+  const hasFinalStars = results.some(result => !isProblem(result) && result.hasFinalStar)
+  return { entries, skipped: skipped.toSorted((a, b) => a - b), hasFinalStars, ...doubts }
 }
 
 /** Like `checkQuestions`, but with the usable questions and the problems apart. */

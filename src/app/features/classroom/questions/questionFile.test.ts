@@ -2,7 +2,7 @@ import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate'
 import { expect, it } from 'vitest'
 import { workbookOf } from '#scripts/test/workbook'
 import { readQuestionFile } from './questionFile'
-import { MAX_QUESTIONS_FILE_BYTES, MAX_WORKBOOK_XML_BYTES } from './questionLimits'
+import { MAX_QUESTIONS_FILE_BYTES, MAX_QUESTIONS_TEXT_LENGTH } from './questionLimits'
 
 const read = (text: string, encoding: 'utf8' | 'utf16le' | 'latin1') =>
   readQuestionFile(new Blob([Buffer.from(text, encoding)]))
@@ -41,7 +41,7 @@ it('skips a hidden sheet, and keeps a superscript', async () => {
   const raised = '<r><t>2</t></r><r><rPr><vertAlign val="superscript"/><sz val="11"/></rPr><t>8</t></r>'
   const edited = Object.entries(unzipSync(workbookOf({ Old: [['Old']], New: [['28']] }))).map(([name, part]) => [
     name,
-    strToU8(strFromU8(part).replace('name="Old"', '$& state="hidden"').replace('<t>28</t>', raised))
+    strToU8(strFromU8(part).replace('state="visible"', 'state="hidden"').replace('<t>28</t>', raised))
   ])
   expect(await readQuestionFile(new Blob([zipSync(Object.fromEntries(edited))]))).toEqual({
     text: '2^8',
@@ -61,8 +61,7 @@ function withFalseSizes(archive: Uint8Array): Buffer {
 }
 
 it.each([
-  ['workbook-too-large', () => withFalseSizes(workbookOf({ Quiz: [['x'.repeat(MAX_WORKBOOK_XML_BYTES)]] }))],
-  ['workbook-too-large', () => workbookOf({ Quiz: Object.assign([], { 1_000_000: ['far'] }) })],
+  ['workbook-too-large', () => withFalseSizes(workbookOf({ Quiz: [['x'.repeat(MAX_QUESTIONS_TEXT_LENGTH)]] }))],
   ['bad-workbook', () => zipSync({ 'xl/workbook.xml': strToU8('<') })],
   ['document', () => zipSync({ 'word/document.xml': strToU8('<a/>') })]
 ])('refuses an archive as %s', async (problem, bytes) => {

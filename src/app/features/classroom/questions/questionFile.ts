@@ -2,18 +2,9 @@
 import { decodeTextFile, documentFormatOf } from '#bridge/text/fileText'
 import type { DocumentFormat } from '#bridge/text/fileText'
 import { MAX_QUESTIONS_FILE_BYTES } from './questionLimits'
-import { readRows } from './spreadsheetRows'
-import { formatTable } from './tableColumns'
+import type { WorkbookProblem } from './workbook/workbook'
 
-export type FileProblem =
-  | DocumentFormat
-  | 'not-text'
-  | 'too-large'
-  | 'empty'
-  | 'unreadable'
-  | 'workbook-too-large'
-  | 'bad-workbook'
-  | 'no-reader'
+export type FileProblem = DocumentFormat | 'not-text' | 'too-large' | 'unreadable' | WorkbookProblem | 'no-reader'
 
 /**
  * `isLegacy` means that the file is not Unicode, so that its encoding is a guess. `sheet` names the one that was read,
@@ -21,17 +12,10 @@ export type FileProblem =
  */
 export type QuestionFile = { text: string; isLegacy: boolean; sheet?: string } | { problem: FileProblem }
 
-/** Takes the first sheet that has questions, or else the first that has anything. */
 async function readWorkbookFile(bytes: Uint8Array): Promise<QuestionFile> {
-  const reader = await import('./workbook').catch(() => null)
-  const sheets = (await reader?.readSheets(bytes)) ?? 'no-reader'
-  if (typeof sheets === 'string') return { problem: sheets }
-  const filled = sheets
-    .map(({ name, rows }) => ({ name, text: formatTable(rows).trimEnd() }))
-    .filter(({ text }) => text !== '')
-  const chosen = filled.find(({ text }) => readRows(text) !== null) ?? filled[0]
-  if (chosen === undefined) return { problem: 'empty' }
-  return { text: chosen.text, isLegacy: false, ...(filled.length > 1 && { sheet: chosen.name }) }
+  const reader = await import('./workbook/workbook').catch(() => null)
+  const read = reader?.readWorkbook(bytes) ?? 'no-reader'
+  return typeof read === 'string' ? { problem: read } : { ...read, isLegacy: false }
 }
 
 export async function readQuestionFile(file: Blob): Promise<QuestionFile> {

@@ -1,5 +1,6 @@
 /** What the reader of each format returns. */
 import type { OwnQuestion } from '#bridge/classroom/classroom'
+import type { NumberMeaning } from './keyColumn'
 
 export interface QuestionProblem {
   code:
@@ -15,6 +16,7 @@ export interface QuestionProblem {
     | 'answer-too-long'
     | 'several-correct'
     | 'unknown-key'
+    | 'unclear-star'
     | 'separate-key'
     | 'needs-header'
     | 'unknown-column'
@@ -34,6 +36,8 @@ export interface ReadQuestion extends OwnQuestion {
   line: number
   /** The line of each answer, where a format has one for each. */
   answerLines?: number[]
+  /** Whether an asterisk at the end of an answer was taken for its mark. */
+  hasFinalStar?: boolean
 }
 
 /** A table whose columns the teacher must assign. */
@@ -43,12 +47,22 @@ export interface UnclearTable {
   hasHeadings: boolean
 }
 
+/** One way to read the numbers in a table's column of correct answers. */
+export interface KeyChoice {
+  meaning: NumberMeaning
+  /** A question that is in doubt, and the answer that would be correct. */
+  example: { question: string; answer: string }
+  /** The table with letters in place of those numbers. */
+  table: string
+}
+
 export interface Reading {
   /** One for each question, in order. */
   results: (ReadQuestion | QuestionProblem)[]
   /** The numbers of the lines that were left out as headings or remarks. */
   skipped: number[]
   table?: UnclearTable
+  keyChoices?: KeyChoice[]
 }
 
 export const problem = (

@@ -4,10 +4,13 @@ import type { OwnQuestion } from '#bridge/classroom/classroom'
 import { readTable } from '#bridge/text/csvReader'
 import type { Separator } from '#bridge/text/csvReader'
 import { questionTextOf } from './codeBlocks'
+import { judgeKeys } from './keyColumn'
+import type { KeyedRow } from './keyColumn'
 import { letterOf } from './letterOf'
 import { isProblem, problem } from './reading'
-import type { QuestionProblem, Reading, ReadQuestion, UnclearTable } from './reading'
-import { areCounted, labelOf, rolesOf } from './tableColumns'
+import type { KeyChoice, QuestionProblem, Reading, ReadQuestion, UnclearTable } from './reading'
+import { mayBePointer } from './starsInCode'
+import { areCounted, formatTable, labelOf, rolesOf } from './tableColumns'
 import type { ColumnRole } from './tableColumns'
 import { asks, tidied } from './textLines'
 
@@ -77,7 +80,7 @@ export function readUnknownTable(text: string): Reading | null {
       row.cells.some(cell => /\p{L}{2}/u.test(cell)) &&
       !row.raw.slice(1).every(cell => cell.startsWith(' '))
     const full = all.filter(isRow)
-    const width = full.at(-1)?.raw.length
+    const width = usualWidth(full)
     const start = all.findIndex(row => isRow(row) && row.raw.length === width)
     const rows = all.slice(start)
     const alike = rows.filter(({ raw }) => raw.length === width)
@@ -97,6 +100,14 @@ export function readUnknownTable(text: string): Reading | null {
     }
   }
   return null
+}
+
+/** A title is shorter than the rows below it, and an editor may trim the empty cells from the last one. */
+function usualWidth(rows: readonly Row[]): number | undefined {
+  const counts = new Map<number, number>()
+  for (const { raw } of rows) counts.set(raw.length, (counts.get(raw.length) ?? 0) + 1)
+  const byFrequency = [...counts].sort(([widthA, countA], [widthB, countB]) => countB - countA || widthB - widthA)
+  return byFrequency[0]?.[0]
 }
 
 const tableOf = (rows: readonly Row[], hasHeadings: boolean): UnclearTable => ({
@@ -146,19 +157,30 @@ function readBelowHeader(header: Row, rows: Row[]): Omit<Reading, 'skipped'> {
   if (headed !== undefined) return { results: [problem('unknown-column', header.line, headingOf(headed))], table }
 
   const filled = rows.filter(({ cells }) => [...questions, ...answers].some(i => cells[i]))
-  const results = filled.map(({ line, cells, raw }) => {
+  const keyed = filled.map(({ cells, raw }) => ({
+    text: questionTextOf(questions.map(i => raw[i] ?? '').join('\n')),
+    answers: answers.map(i => cells[i] ?? ''),
+    key: key === undefined ? '' : (cells[key] ?? '')
+  }))
+  const judged = judgeKeys(keyed, labels)
+  const results = filled.map(({ line, cells }, at) => {
     const stray = unknown.find(i => cells[i])
     if (stray !== undefined) return problem('unknown-column', line, cells[stray])
-    const text = questionTextOf(questions.map(i => raw[i] ?? '').join('\n'))
-    return questionOf(
-      line,
-      text,
-      answers.map(i => cells[i] ?? ''),
-      key === undefined ? undefined : (cells[key] ?? ''),
-      labels
-    )
+    const row = keyed[at]!
+    return key === undefined ? markedByAsterisk(line, row.text, row.answers) : withKey(line, row, judged.columns[at])
   })
-  return { results, ...(unknown.length > 0 && { table }) }
+
+  const letterAt = (column: number): string => (/^[A-J]$/.test(labels[column]!) ? labels[column]! : letterOf(column))
+  const keyChoices = judged.choices.map(({ meaning, columns: chosen }): KeyChoice => {
+    const at = chosen.findIndex((column, i) => column !== undefined && judged.columns[i] === undefined)
+    const lettered = filled.map(({ raw }, i) => (chosen[i] === undefined ? raw : raw.with(key!, letterAt(chosen[i]))))
+    return {
+      meaning,
+      example: { question: keyed[at]!.text, answer: keyed[at]!.answers[chosen[at]!]! },
+      table: formatTable([header.raw, ...lettered])
+    }
+  })
+  return { results, ...(unknown.length > 0 && { table }), ...(keyChoices.length > 0 && { keyChoices }) }
 }
 
 /** The question comes first. The last cell names the correct answer if it is its letter, or repeats it. */
@@ -168,48 +190,37 @@ function readWithoutHeader({ line, cells, raw }: Row): ReadQuestion | QuestionPr
   const last = rest.at(-1) ?? ''
   const before = rest.slice(0, -1)
   if (isNumbering(text)) return problem('needs-header', line, text || last)
-  if (before.length < 2) return questionOf(line, text, rest)
+  if (before.length < 2) return markedByAsterisk(line, text, rest)
 
   const isLetter = (cell: string): boolean => /^[a-f]$/i.test(cell)
-  const mayBePosition = before.some((_, i) => last === String(i + 1))
+  const mayBePosition = /^\d$/.test(last) && Number(last) <= before.length
   const mayBeOneMoreLetter = isLetter(last) && before.some(isLetter)
   if (mayBePosition || mayBeOneMoreLetter) return problem('needs-header', line, last)
-  return isLetter(last) || before.includes(last) ? questionOf(line, text, before, last) : questionOf(line, text, rest)
+  if (!isLetter(last) && !before.includes(last)) return markedByAsterisk(line, text, rest)
+  const row = { text, answers: before, key: last }
+  return withKey(line, row, judgeKeys([row], []).columns[0])
 }
 
-/**
- * @param answers one for each column, so some may be empty
- * @param key the cell that names the correct answer. Without such a column, an asterisk marks it.
- * @param labels the letters or digits in the headings of the answers
- */
-function questionOf(
+/** @param column the position among `answers` that the key names, if that is clear */
+function withKey(
   line: number,
-  text: string,
-  answers: string[],
-  key?: string,
-  labels = answers.map((_, i) => letterOf(i))
+  { text, answers, key }: KeyedRow & { text: string },
+  column: number | undefined
 ): ReadQuestion | QuestionProblem {
-  const filled = answers.flatMap((option, column) => (option === '' ? [] : { option, column }))
-  const options = filled.map(({ option }) => option)
-  if (key === undefined) return markedByAsterisk({ line, text, options, correct: null })
+  const options = answers.filter(answer => answer !== '')
   if (key === '') return { line, text, options, correct: null }
-
-  const byLabel = filled.findIndex(({ column }) => labels[column] === key.toUpperCase())
-  const byLetter = byLabel >= 0 ? byLabel : filled.findIndex(({ column }) => letterOf(column) === key.toUpperCase())
-  if (byLetter >= 0) return { line, text, options, correct: byLetter }
-  const byPosition = filled.findIndex(({ column }) => String(column + 1) === key)
-  const byText = options.findIndex(option => option.toLowerCase() === key.toLowerCase())
-  const [correct, other] = new Set([byPosition, byText].filter(position => position >= 0))
-  const isClear = correct !== undefined && other === undefined
-  if (isClear) return { line, text, options, correct }
-  return /^\w(?: ?[,;] ?\w)+$/.test(key) ? problem('several-correct', line, text) : problem('unknown-key', line, key)
+  if (column !== undefined) return { line, text, options, correct: answers.slice(0, column).filter(Boolean).length }
+  const namesSeveral = /^\w(?: ?[,;] ?[^\W0])+$/.test(key)
+  return namesSeveral ? problem('several-correct', line, text) : problem('unknown-key', line, key)
 }
 
-function markedByAsterisk(question: ReadQuestion): ReadQuestion | QuestionProblem {
-  const [correct = null, other] = question.options.flatMap((option, i) => (/^\*[^*]/.test(option) ? i : []))
-  if (other !== undefined) return problem('several-correct', question.line, question.text)
-  const options = question.options.map((option, i) => (i === correct ? option.slice(1).trim() : option))
-  return { ...question, options, correct }
+/** Without a column of keys, an asterisk before an answer marks it. */
+function markedByAsterisk(line: number, text: string, answers: string[]): ReadQuestion | QuestionProblem {
+  const filled = answers.filter(answer => answer !== '')
+  const [correct = null, other] = filled.flatMap((option, i) => (/^\*[^*]/.test(option) ? i : []))
+  if (other !== undefined) return problem('several-correct', line, text)
+  if (correct !== null && mayBePointer(filled[correct]!, filled)) return problem('unclear-star', line, filled[correct])
+  return { line, text, options: filled.map((option, i) => (i === correct ? option.slice(1).trim() : option)), correct }
 }
 
 /** Writes questions as CSV, which can hold any text. */

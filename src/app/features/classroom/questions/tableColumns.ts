@@ -8,17 +8,22 @@ export type ColumnRole = 'question' | 'answer' | 'right' | 'key' | 'ignored'
 const ROLES: readonly [ColumnRole, RegExp][] = [
   [
     'ignored',
-    /^(?:question )?(?:#$|(?:no|nr|number|id|type|points?|marks?|time|topic|(?:answer )?explanation|feedback|notes?)\b)/i
+    /^(?:question )?(?:#$|(?:no|nr|number|id|type|points?|marks?|time|topic|(?:answer |(?:in)?correct )?(?:explanation|feedback)|notes?)\b)/i
   ],
   ['answer', /^(?:[a-j1-9][.)]?$|(?:answer|option|choice)[ _]?[a-j\d]\b)/i],
-  ['key', /^(?:(?:correct|right|solution|(?:answer )?key)(?![a-z])|answer$)/i],
+  ['key', /^(?:(?:correct|right|solution|(?:answer ?)?key)(?:answer|option)?(?![a-z])|answer(?: index| letter)?$)/i],
   ['question', /^(?:questions?|prompt|q)(?: text)?(?:$| [-(])/i]
 ]
 const ANSWER_LABEL = /^(?:(?:answer|option|choice)[ _]?)?([a-j\d])/i
 
 const WRONG_ANSWER = /^(?:incorrect|wrong)[ _]/i
 
-const plain = (heading: string): string => heading.replace(/ ?:$/, '').replaceAll('_', ' ')
+/** Programs write headings as `correct_answer` or `CorrectAnswer`. */
+const plain = (heading: string): string =>
+  heading
+    .replace(/ ?:$/, '')
+    .replaceAll('_', ' ')
+    .replace(/([a-z])([A-Z])/g, '$1 $2')
 
 const roleOf = (heading: string): ColumnRole | undefined =>
   ROLES.find(([, pattern]) => pattern.test(plain(heading)))?.[0]
@@ -48,10 +53,10 @@ export const areCounted = (cell = '', next = ''): boolean =>
 export function suggestedRoles(first: readonly string[], width: number): ColumnRole[] {
   const known = rolesOf(first) ?? []
   const isCounted = (i: number): boolean => areCounted(first[i], first[i + 1]) || areCounted(first[i - 1], first[i])
-  const hasWrongAnswers = first.some(heading => WRONG_ANSWER.test(heading))
+  const hasWrongAnswers = first.some(heading => WRONG_ANSWER.test(plain(heading)))
   return Array.from({ length: width }, (_, i) => {
     if (known[i] === 'key' && hasWrongAnswers) return 'right'
-    return known[i] ?? (isCounted(i) || WRONG_ANSWER.test(first[i] ?? '') ? 'answer' : 'ignored')
+    return known[i] ?? (isCounted(i) || WRONG_ANSWER.test(plain(first[i] ?? '')) ? 'answer' : 'ignored')
   })
 }
 

@@ -65,8 +65,9 @@ export const tidied = (text: string): string =>
 /** Word pastes its bullets and ticks as characters of the Symbol and Wingdings fonts. */
 const BULLET = /^(?:[•◦▪▫■‣⁃·○●➢\uf0a7\uf0b7\uf0d8] ?|[-–—+] |[-–—](?=\p{L}{2})|(?:\[ ?\]|\( \)|[☐□]) ?)/u
 const LEADING_TICK = /^(?:[[(][x*✓✔][\])]|[✓✔✅☑☒\uf0fc]\ufe0f?|[[(]correct[\])]) ?/iu
+/** Directly after a name, as in `a[x]`, the brackets are an index. */
 const TRAILING_TICK =
-  /(?:[✓✔✅☑\uf0fc]\ufe0f?|\[[x✓✔]\]| \([x*✓✔]\)|[[(](?:correct|right)(?: answer)?[\])]\.?|(?:<-+|←| [-–—]) ?correct(?: answer)?)$/iu
+  /(?:[✓✔✅☑\uf0fc]\ufe0f?|\[[✓✔]\]|\B\[x\]| \([x*✓✔]\)|[[(](?:correct|right)(?: answer)?[\])]\.?|(?:<-+|←| [-–—]) ?correct(?: answer)?)$/iu
 /** Word corrects "(c)" to a copyright sign. */
 const LETTER = /^(?:[([]?(\p{L}|[ivx]{2,3}|[IVX]{2,3})(?:[)\]）．]|[.:](?!\p{L}\.))|([A-F]) [-–—] |(©)) ?(?=\S)/u
 /** The first letter of the Latin, Cyrillic, Greek, Hebrew and Arabic alphabets, and the Roman 1. */

@@ -4,6 +4,7 @@ import { draftsOf } from './questionDrafts'
 import type { Draft } from './questionDrafts'
 import { problem } from './reading'
 import type { QuestionProblem, Reading, ReadQuestion } from './reading'
+import { mayBePointer, mayEndInCode } from './starsInCode'
 import { isNumber, linesOf, readAnswer } from './textLines'
 
 type Answer = Draft['answers'][number]
@@ -27,29 +28,65 @@ export function readTypedText(text: string): Reading {
     return draft.answers.length === 0 || isTitleBlock
   }
   const headingLines = drafts.filter(isHeading).flatMap(draft => [draft, ...draft.answers].map(({ line }) => line))
+  const habits = habitsOf(drafts)
   return {
-    results: drafts.filter((draft, i) => !isHeading(draft, i)).map(readDraft),
+    results: drafts.filter((draft, i) => !isHeading(draft, i)).map(draft => readDraft(draft, habits)),
     skipped: [...remarks, ...headingLines]
   }
 }
 
 const isPlain = ({ text, typed, endsInStar }: Answer): boolean => text === typed && !endsInStar
 
-function readDraft(draft: Draft): ReadQuestion | QuestionProblem {
+/** What the whole text says about the marks of each question. */
+interface Habits {
+  /** A key of 0 names no answer, so the numbers in the other keys may count from 0 too. */
+  mayCountFromZero: boolean
+  /** Most questions are marked in another way than by an asterisk at the end. */
+  marksOtherwise: boolean
+}
+
+function habitsOf(drafts: readonly Draft[]): Habits {
+  const starred = drafts.filter(({ answers, key }) => key === undefined && finalStarsOf(answers).length > 0)
+  const marked = drafts.filter(({ answers, key }) => key !== undefined || readMarks(answers, false).marked.length > 0)
+  return {
+    mayCountFromZero: drafts.some(({ answers, key }) => key?.text === '0' && answerNamed('0', answers) < 0),
+    marksOtherwise: marked.length > 2 * starred.length
+  }
+}
+
+/** Returns the answers that only an asterisk at their end marks. */
+function finalStarsOf(answers: Answer[]): Answer[] {
+  const byOtherMarks = readMarks(answers, true).marked
+  return byOtherMarks.length > 0 ? [] : answers.filter(({ endsInStar }) => endsInStar)
+}
+
+/** Returns an answer whose asterisk may be part of its text, in a question without a key. */
+function withUnclearStar(answers: Answer[], { marksOtherwise }: Habits): Answer | undefined {
+  const typed = answers.map(({ afterLabel, typed: line }) => afterLabel ?? line)
+  return (
+    finalStarsOf(answers).find(({ text }) => marksOtherwise || mayEndInCode(text)) ??
+    answers.find((_, i) => mayBePointer(typed[i]!, typed))
+  )
+}
+
+function readDraft(draft: Draft, habits: Habits): ReadQuestion | QuestionProblem {
   const { key, line, text } = draft
   if (isListOfKeys(draft)) return problem('separate-key', line)
   const answers = withSignsKept(draft.answers)
   const question = { line, text, answerLines: answers.map(answer => answer.line) }
   const { options, marked } = readMarks(answers, key !== undefined)
+  const unclear = key === undefined ? withUnclearStar(answers, habits) : undefined
+  if (unclear !== undefined) return problem('unclear-star', unclear.line, unclear.afterLabel ?? unclear.typed)
   if (key === undefined || answers.length < 2)
     return marked.length > 1
       ? problem('several-correct', line, text)
-      : { ...question, options, correct: marked[0] ?? null }
+      : { ...question, options, correct: marked[0] ?? null, hasFinalStar: finalStarsOf(answers).length > 0 }
 
   const isAnswerText = options.includes(key.text)
   if (SEVERAL_LETTERS.test(key.text) && !isAnswerText) return problem('several-correct', key.line, text)
   const correct = answerNamed(key.text, answers)
-  if (correct < 0) return problem('unknown-key', key.line, key.text)
+  const mayBeShifted = habits.mayCountFromZero && isNumber(key.text) && !isAnswerText
+  if (correct < 0 || mayBeShifted) return problem('unknown-key', key.line, key.text)
   // The key is the only mark that is needed, so whatever follows an answer's letter is its text, as in "a) *ptr".
   const literal = answers.map(({ afterLabel }) => afterLabel)
   if (literal.every(option => option !== null)) return { ...question, options: literal, correct }

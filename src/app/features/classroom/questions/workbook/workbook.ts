@@ -1,0 +1,98 @@
+/**
+ * Finds the questions in an Excel workbook, and returns them as the spreadsheet would copy them. Only a teacher who
+ * opens one loads this folder.
+ */
+import { isProblem } from '../reading'
+import { readRows, readUnknownTable } from '../spreadsheetRows'
+import { formatTable } from '../tableColumns'
+import { readSharedTexts } from './cellTexts'
+import { readFormats } from './numberFormats'
+import { readWorksheet } from './worksheet'
+import type { SharedParts } from './worksheet'
+import { TooLarge, XmlArchive } from './xmlArchive'
+
+const WORKBOOK = 'xl/workbook.xml'
+const LINKS = 'xl/_rels/workbook.xml.rels'
+/** The visible sheets that are searched for questions. */
+const MAX_SHEETS = 200
+
+export type WorkbookProblem = 'document' | 'empty' | 'workbook-too-large' | 'bad-workbook'
+
+/** The best content comes first. A sheet that could not be read may hold the questions, so it precedes mere text. */
+const CONTENTS = ['questions', 'table', 'workbook-too-large', 'bad-workbook', 'text', 'empty'] as const
+
+interface Sheet {
+  name: string
+  text: string
+  content: (typeof CONTENTS)[number]
+}
+
+const problemOf = (error: unknown): 'workbook-too-large' | 'bad-workbook' =>
+  error instanceof TooLarge ? 'workbook-too-large' : 'bad-workbook'
+
+/** Lists the visible sheets of cells, in the order of their tabs, and reads what they share. */
+function openWorkbook(archive: XmlArchive): { sheets: { name: string; path: string }[]; shared: SharedParts } {
+  const tabs = new Map<string | undefined, { name: string; path: string }>()
+  const shared: SharedParts = { texts: [], formats: [], countsFrom1904: false }
+  archive.read(WORKBOOK, {
+    open(name, attribute) {
+      if (name === 'workbookPr') shared.countsFrom1904 ||= /^(?:1|true)$/.test(attribute('date1904') ?? '')
+      const isVisibleSheet = name === 'sheet' && (attribute('state') ?? 'visible') === 'visible'
+      if (isVisibleSheet && tabs.size < MAX_SHEETS)
+        tabs.set(attribute('id'), { name: attribute('name') ?? '', path: '' })
+    }
+  })
+  const paths = { sharedStrings: 'xl/sharedStrings.xml', styles: 'xl/styles.xml' }
+  archive.read(LINKS, {
+    open(_, attribute) {
+      const kind = attribute('Type')?.split('/').at(-1)
+      const target = attribute('Target') ?? ''
+      const path = target.startsWith('/') ? target.slice(1) : `xl/${target.replace(/^\.\//, '')}`
+      const tab = tabs.get(attribute('Id'))
+      if (kind === 'worksheet' && tab !== undefined) tab.path = path
+      if (kind === 'sharedStrings' || kind === 'styles') paths[kind] = path
+    }
+  })
+  if (archive.has(paths.sharedStrings)) shared.texts = readSharedTexts(archive, paths.sharedStrings)
+  if (archive.has(paths.styles)) shared.formats = readFormats(archive, paths.styles)
+  return { sheets: [...tabs.values()].filter(({ path }) => path !== ''), shared }
+}
+
+function contentOf(text: string): Sheet['content'] {
+  if (text.trim() === '') return 'empty'
+  const reading = readRows(text) ?? readUnknownTable(text)
+  if (reading === null) return 'text'
+  const hasQuestions = reading.keyChoices !== undefined || reading.results.some(result => !isProblem(result))
+  return hasQuestions ? 'questions' : 'table'
+}
+
+function readSheet(archive: XmlArchive, path: string, shared: SharedParts): Omit<Sheet, 'name'> {
+  try {
+    const text = formatTable(readWorksheet(archive, path, shared))
+    return { text, content: contentOf(text) }
+  } catch (error) {
+    return { text: '', content: problemOf(error) }
+  }
+}
+
+/** @returns the best sheet's text, with its name if another sheet is filled too */
+export function readWorkbook(bytes: Uint8Array): { text: string; sheet?: string } | WorkbookProblem {
+  let best: Sheet = { name: '', text: '', content: 'empty' }
+  let filledCount = 0
+  try {
+    const archive = new XmlArchive(bytes)
+    if (!archive.has(WORKBOOK)) return 'document'
+    const { sheets, shared } = openWorkbook(archive)
+    for (const { name, path } of sheets) {
+      const sheet = { name, ...readSheet(archive, path, shared) }
+      if (sheet.content !== 'empty') filledCount++
+      if (CONTENTS.indexOf(sheet.content) < CONTENTS.indexOf(best.content)) best = sheet
+      if (best.content === 'questions' && filledCount > 1) break
+    }
+  } catch (error) {
+    return problemOf(error)
+  }
+  const { name, text, content } = best
+  const isRead = content === 'questions' || content === 'table' || content === 'text'
+  return isRead ? { text, ...(filledCount > 1 && { sheet: name }) } : content
+}
