@@ -50,6 +50,9 @@
   const chosen = $derived(questions.filter(question => ticks.get(fingerprintOf(question)) ?? doAllFit))
   const isAllChosen = $derived(chosen.length === entries.length)
   const isEmpty = $derived(text.trim() === '')
+  /** Until the teacher has explained a table, each of its rows would show the same problem. */
+  const awaitsChoice = $derived(questions.length === 0 && (table !== undefined || keyChoices !== undefined))
+  const showsPreview = $derived(entries.length > 0 && !awaitsChoice)
   const offersAsking = $derived(onask !== undefined && entries.length <= 1)
 
   $effect(() => {
@@ -151,7 +154,7 @@
     bind:value={text}
     oninput={() => (failure = '')}></textarea>
   <div class="stack" role="status">
-    {#if !isEmpty && entries.length > 0 && (questions.length > 0 || table === undefined)}
+    {#if !isEmpty && showsPreview}
       <p>
         <strong>{p.found(questions.length, questions.filter(({ correct }) => correct !== null).length)}</strong>
         {#if problems.length > 0}<span class="error">{p.unusable(problems.length)}</span>{/if}
@@ -163,7 +166,7 @@
   </div>
   {#if table}{#key table}<ColumnPicker {table} onpick={picked => (text = picked)} />{/key}{/if}
   {#if keyChoices}<KeyPicker choices={keyChoices} onpick={picked => (text = picked)} />{/if}
-  {#if entries.length > 0 && (questions.length > 0 || table === undefined)}
+  {#if showsPreview}
     <QuestionPreview
       {entries}
       ticked={entries.length > 1 && questions.length > 0 ? new Set(chosen.map(fingerprintOf)) : null}

@@ -9,7 +9,7 @@ const KEY = /^ANSWER: ?([A-Z])$/i
 /** @returns null unless the whole text has this format */
 export function readAiken(text: string): Reading | null {
   const results: ReadQuestion[] = []
-  let open: Required<ReadQuestion> | null = null
+  let open: (ReadQuestion & { answerLines: number[] }) | null = null
   for (const [i, line] of text.split('\n').map(tidied).entries()) {
     if (line === '') continue
     if (open === null) {
