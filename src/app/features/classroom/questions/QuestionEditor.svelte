@@ -7,6 +7,7 @@
   import { pickedFiles } from '#app/ui/pickedFiles'
   import type { ClassClient } from '../classClient.svelte'
   import ColumnPicker from './ColumnPicker.svelte'
+  import KeyPicker from './KeyPicker.svelte'
   import { checkQuestions, formatQuestions } from './parseQuestions'
   import { readQuestionFile } from './questionFile'
   import QuestionPreview from './QuestionPreview.svelte'
@@ -37,7 +38,8 @@
   let failure = $state('')
   let caution = $state('')
   let isSaving = $state(false)
-  const { entries, skipped, table } = $derived(checkQuestions(text))
+  let isPartlySaved = $state(false)
+  const { entries, skipped, table, keyChoices, hasFinalStars } = $derived(checkQuestions(text))
   const problems = $derived(entries.filter(isProblem))
   const questions = $derived(entries.flatMap(entry => (isProblem(entry) ? [] : entry)))
   const freePlaces = $derived(MAX_PREPARED_QUESTIONS - (replaces ? 0 : saved.length))
@@ -48,6 +50,9 @@
   const chosen = $derived(questions.filter(question => ticks.get(fingerprintOf(question)) ?? doAllFit))
   const isAllChosen = $derived(chosen.length === entries.length)
   const isEmpty = $derived(text.trim() === '')
+  /** Until the teacher has explained a table, each of its rows would show the same problem. */
+  const awaitsChoice = $derived(questions.length === 0 && (table !== undefined || keyChoices !== undefined))
+  const showsPreview = $derived(entries.length > 0 && !awaitsChoice)
   const offersAsking = $derived(onask !== undefined && entries.length <= 1)
 
   $effect(() => {
@@ -59,6 +64,7 @@
     if (replaces) storeUnsaved(replaces, null)
     else text = caution = failure = ''
     ticks.clear()
+    isPartlySaved = false
     onclose()
   }
 
@@ -80,6 +86,7 @@
     if (read.isLegacy) caution = p.legacy(file.name)
     if (read.sheet !== undefined) caution = p.sheet(read.sheet)
     text = read.text
+    isPartlySaved = false
     ticks.clear()
   }
 
@@ -91,6 +98,7 @@
   /** The text stays, because the teacher may want to mend the other questions. */
   function noteSaved() {
     caution = p.partlySaved(chosen.length)
+    isPartlySaved = true
     tick(chosen, false)
   }
 
@@ -146,17 +154,19 @@
     bind:value={text}
     oninput={() => (failure = '')}></textarea>
   <div class="stack" role="status">
-    {#if !isEmpty && entries.length > 0 && (questions.length > 0 || table === undefined)}
+    {#if !isEmpty && showsPreview}
       <p>
         <strong>{p.found(questions.length, questions.filter(({ correct }) => correct !== null).length)}</strong>
         {#if problems.length > 0}<span class="error">{p.unusable(problems.length)}</span>{/if}
         {#if !doAllFit}{p.choose(freePlaces)}{/if}
         {#if skipped.length > 0}{p.skipped(skipped)}{/if}
+        {#if hasFinalStars}{p.finalStars}{/if}
       </p>
     {/if}
   </div>
   {#if table}{#key table}<ColumnPicker {table} onpick={picked => (text = picked)} />{/key}{/if}
-  {#if entries.length > 0 && (questions.length > 0 || table === undefined)}
+  {#if keyChoices}<KeyPicker choices={keyChoices} onpick={picked => (text = picked)} />{/if}
+  {#if showsPreview}
     <QuestionPreview
       {entries}
       ticked={entries.length > 1 && questions.length > 0 ? new Set(chosen.map(fingerprintOf)) : null}
@@ -176,6 +186,7 @@
             ? p.save(questions.length)
             : p.saveSome(chosen.length, entries.length)}{/if}
     </button>
+    {#if isPartlySaved && !isEmpty}<button class="button" type="button" onclick={close}>{p.clear}</button>{/if}
     {#if offersAsking}<button class="button" type="button" onclick={askNow}>{p.askNow}</button>{/if}
     <label class="button">
       {p.open}<input class="visually-hidden" type="file" onchange={event => openFile(event.currentTarget)} />
