@@ -4,7 +4,7 @@
   import { useApp } from '../../shell/appContext'
   import { memeHref } from '../../shell/routes'
   import Avatar from '../../ui/avatars/Avatar.svelte'
-  import MemeImage from '../memes/MemeImage.svelte'
+  import LazyMemeImage from '../memes/LazyMemeImage.svelte'
   import { makerOf } from '../transactions/makerOf'
 
   /** A meme in the activity list, with its latest reactions. Its picture opens the meme's page. */
@@ -22,7 +22,7 @@
 
 <div class="meme">
   {#if meme.content}
-    <a href={memeHref(meme.id)}><MemeImage id={meme.id} content={meme.content} caption={meme.caption} /></a>
+    <a href={memeHref(meme.id)}><LazyMemeImage id={meme.id} content={meme.content} caption={meme.caption} /></a>
   {/if}
   <div class="about">
     <p class="flow apart">

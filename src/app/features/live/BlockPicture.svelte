@@ -1,5 +1,5 @@
 <script lang="ts">
-  import MemeImage from '../memes/MemeImage.svelte'
+  import LazyMemeImage from '../memes/LazyMemeImage.svelte'
   import { blockMemes } from './blockMemes.svelte'
 
   /** Shows the meme that a block carries, on top of its proposer's avatar. */
@@ -7,7 +7,7 @@
   const meme = $derived(blockMemes.byHeight.get(height))
 </script>
 
-{#if meme?.content}<span><MemeImage id={meme.id} content={meme.content} caption={meme.caption} /></span>{/if}
+{#if meme?.content}<span><LazyMemeImage id={meme.id} content={meme.content} caption={meme.caption} /></span>{/if}
 
 <style>
   span {

@@ -4,6 +4,7 @@
  */
 import type { MemeContentView } from '#bridge/social/memes'
 import { loadFontFor, textOf } from './font'
+import { paintMeme } from './memePainter'
 
 /**
  * The size of the LRU cache. 64 thumbnails of 480 × 480 pixels take about 60 MB and more than fill
@@ -33,8 +34,6 @@ export function thumbnailOf(id: string, content: MemeContentView, use: PictureUs
     return cached
   }
   const thumbnail = queue.then(async () => {
-    // The painter loads with the first meme, so that it is not part of a student's first download.
-    const { paintMeme } = await import('./memePainter')
     await loadFontFor(textOf(content))
     await nextFrame()
     const side = SIDE_PX[use]

@@ -25,6 +25,7 @@ export const liveText = {
 } as const
 
 export const activityText = {
+  loadingMeme: 'A meme is loading',
   heading: 'Activity',
   filter: 'Show',
   filters: [

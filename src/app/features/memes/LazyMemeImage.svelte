@@ -1,0 +1,21 @@
+<script lang="ts">
+  import type { MemeContentView } from '#bridge/social/memes'
+  import { activityText } from '../../i18n/room/live'
+
+  /** Loads the artwork with the first meme, so that it is not part of a student's first download. */
+  let { id, content, caption }: { id: string; content: MemeContentView; caption: string } = $props()
+</script>
+
+{#await import('./MemeImage.svelte')}
+  <div role="img" aria-label={caption || activityText.loadingMeme}></div>
+{:then { default: MemeImage }}
+  <MemeImage {id} {content} {caption} />
+{/await}
+
+<style>
+  div {
+    aspect-ratio: 1;
+    border-radius: var(--radius-small);
+    background: var(--raised);
+  }
+</style>
