@@ -124,7 +124,7 @@ export const proposersText = {
     teacher: {
       goal: 'explain how the selection rule and the timeout decide who can take part.',
       misconception:
-        '“First come, first served” sounds fair. In a network, it measures distance and money. The run shown is close to the mean, and other runs this short are less even: a fair share is not an exact one.',
+        '“First come, first served” sounds fair. In a network, it measures distance and money. The lottery’s counts differ too, but only by chance: a fair share is not an exact one.',
       activity:
         'Students put a slip on your desk, and the first slip wins. Play three rounds and note where the winners sit. Then wait ten seconds and draw a slip at random.',
       discussion: [

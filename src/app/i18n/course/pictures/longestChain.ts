@@ -43,8 +43,8 @@ export const pictureText = {
       `Only length counts, not the number of nodes: the ${losers} miners drop ${plural(dropped, 'block')}.`
   },
   payoffs: {
-    title: 'The defence: keep every miner below a third',
-    condition: 'if honest miners stay on their own block in a tie',
+    title: 'If honest miners keep their block in a tie',
+    condition: 'hiding pays only above a third of the power',
     threshold: 'a third of the hash power',
     power: (power: number) => `${share(power)} of power`,
     rewards: (rewards: number) => `${share(rewards)} rewards`,

@@ -22,11 +22,11 @@ import type { Story } from './story'
 
 const text = proposersScenes.fairness
 
-/** The virtual length of a run that measures a node's share, which is about twenty blocks. */
-const SHARE_RUN_MS = 43_500
+/** The virtual length of a run that measures a node's share, which is about sixty blocks. */
+const SHARE_RUN_MS = 122_000
 /**
  * Otter's extra delay, within the timeout and beyond it. With each of these seeds, Otter has the best ticket
- * for block 1 and the lottery's winners are typical: all within 1.5 blocks of their mean, or within 1 for `slow`.
+ * for block 1 and the lottery's winners are typical: all within two standard deviations of their mean.
  */
 export const SLOWNESS = { slow: { delayMs: 400, seed: 142 }, tooSlow: { delayMs: 1500, seed: 9 } }
 
@@ -66,10 +66,10 @@ function firstRace(run: NamedRun) {
   return { round, hasTickets, winner, start, othersAt, otterAt: Math.max(...arrivals), votedAt, play }
 }
 
-/** Both rules are compared over this many blocks, which is as many as the slower one finalises. */
-export const COMPARED_BLOCKS = 19
+/** Both rules are compared over this many blocks, which is enough to tell a lost share from bad luck. */
+export const COMPARED_BLOCKS = 60
 /** No node wins more blocks than this under either rule. */
-const MOST_WINS = 9
+const MOST_WINS = 20
 
 const startOfRace = raceLanes(firstNodes(5).map(() => ({ fraction: 0 })))
 
@@ -98,7 +98,7 @@ export function tooSlowStory(run: NamedRun): Story {
   const steps = [
     drawnStep(text.further, othersAt, play(start, othersAt)),
     drawnStep(text.timedOut(round.name(winner)), votedAt, play(othersAt, start + TIMEOUT_MS, { decides: true })),
-    countWins(round, OTTER, false).step
+    countWins(round, OTTER, false, COMPARED_BLOCKS).step
   ]
   return { steps, href: momentHref(run, required(finalBlockAt(run.trace, 1), 'a final block').finalAt) }
 }

@@ -124,7 +124,9 @@ const SELFISH_MINING = [
   ],
   [
     /only above a third of the power: (\d+)\s% earns (\d+)\s% and (\d+)\s% earns (\d+)\s%/,
-    ({ attack }, weak, less, strong, more) => {
+    ({ attack, words }, weak, less, strong, more) => {
+      // The second question drops this condition, so the picture must lead with it.
+      expect(words[0]).toMatch(/^If honest miners keep their block in a tie/)
       expect(selfishShare(1 / 3, attack.gammaPercent)).toBeCloseTo(1 / 3)
       expect([+less < +weak, +more > +strong]).toEqual([true, true])
       expect(Math.abs(less / 100 - formulaFor({ ...attack, percent: weak }))).toBeLessThan(0.01)

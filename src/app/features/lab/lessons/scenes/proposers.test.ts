@@ -5,7 +5,7 @@ import { simulate } from '../experiments'
 import { trialRun } from '../flawedRuleExperiment'
 import { loadLesson } from '../loadLesson'
 import { api, checkEvidence, checkScene, votingRun } from '../testing/checkScene'
-import { SLOWNESS, runWithSlowOtter } from './fairness'
+import { COMPARED_BLOCKS, SLOWNESS, runWithSlowOtter } from './fairness'
 
 const blocksAt = (run, height) => run.trace.blocks.filter(block => block.height === height)
 const blockOf = (run, name, height = 1) => run.blockBy(run.nodes(name)[0], height)
@@ -163,14 +163,27 @@ checkScene('fairness', [
   summaryFrom(1)
 ])
 
+/** The standard deviation of a node's wins in a lottery. */
+const deviationOf = (blocks, chance) => Math.sqrt(blocks * chance * (1 - chance))
+
 it.each([
-  ['slow', firstNodes(5), 1],
-  ['tooSlow', [0, 1, 3, 4], 1.5]
-])('shows a typical run of the lottery when Otter is %s', async (slowness, nodes, tolerance) => {
+  ['slow', firstNodes(5)],
+  ['tooSlow', [0, 1, 3, 4]]
+])('shows a typical run of the lottery when Otter is %s', async (slowness, nodes) => {
   const { trace } = await runWithSlowOtter(api, 'lowestHash', SLOWNESS[slowness])
   const winners = winnersFrom({ trace, at: Infinity }, 1)
   const mean = winners.length / nodes.length
-  for (const node of nodes) expect(Math.abs(winsOf(node, winners) - mean)).toBeLessThan(tolerance)
+  const deviation = deviationOf(winners.length, 1 / nodes.length)
+  for (const node of nodes) expect(Math.abs(winsOf(node, winners) - mean)).toBeLessThan(2 * deviation)
+})
+
+it.each([
+  ['firstToQuorum', 'slow'],
+  ['lowestHash', 'tooSlow']
+])('shows a loss that bad luck cannot explain, under %s when Otter is %s', async (mode, slowness) => {
+  const { trace } = await runWithSlowOtter(api, mode, SLOWNESS[slowness])
+  const winners = winnersFrom({ trace, at: Infinity }, 1).slice(0, COMPARED_BLOCKS)
+  expect(winners.length / 5 - winsOf(OTTER, winners)).toBeGreaterThan(3 * deviationOf(winners.length, 1 / 5))
 })
 
 checkEvidence('fairness', [

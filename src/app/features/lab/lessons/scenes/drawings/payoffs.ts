@@ -35,7 +35,7 @@ export function payoffs(shares: readonly Payoff[]): Marks {
     ]
   })
   return [
-    label(TITLE.at, text.title, { isBold: true, size: 15, colour: COLOUR.good }),
+    label(TITLE.at, text.title, { isBold: true, size: 15 }),
     note(moved(TITLE.at, 0, TITLE.noteDrop), text.condition),
     line([0, THRESHOLD_Y], [WIDTH, THRESHOLD_Y], EMPTY),
     tag([MIDDLE, THRESHOLD_Y], text.threshold, 'muted'),
