@@ -32,6 +32,7 @@ export const courseText = {
   printBlocked: 'This course page does not allow printing. Choose “Open in a new tab”, and print the lesson there.',
   restart: 'Start over',
   loading: 'Loading the lesson …',
+  resuming: 'Returning to your place in the lesson…',
   notLoaded: 'The lesson could not be loaded. Check your connection, and then reload the page.',
   steps: { prediction: 'Predict', transfer: 'Apply it' },
   run: 'Run the simulation',

@@ -1,12 +1,13 @@
 <script lang="ts">
-  import { onDestroy, untrack } from 'svelte'
+  import { getAbortSignal, onDestroy, onMount, tick, untrack } from 'svelte'
   import { courseText as text } from '#app/i18n/course/screen'
   import { GLOSSARY } from '#app/i18n/learn/glossary'
   import { useApp } from '#app/shell/appContext'
   import { PROTOCOLS_HREF, glossaryHref } from '../../learn/learnLinks'
   import { LEVELS } from '../levels/levels'
   import { loadCourseProgress } from './courseProgress'
-  import type { Lesson } from './lesson'
+  import type { Lesson, Step } from './lesson'
+  import { savePlace } from './lessonPlace'
   import { attemptsAt } from './lessonState.svelte'
   import LevelLinks from './LevelLinks.svelte'
   import { nonBreaking } from './nonBreaking'
@@ -23,13 +24,25 @@
   let workerFailure = $state<string | null>(null)
   connection.onFailure(message => (workerFailure = message))
 
-  const { prediction, transfer, scene } = untrack(() => attemptsAt(lesson))
+  const attempts = untrack(() => attemptsAt(entry.slug, lesson))
+  const { prediction, transfer, scene } = attempts
+  let questions = $state<Record<Step, Question | undefined>>({ prediction: undefined, transfer: undefined })
+  $effect(() => savePlace(entry.slug, attempts.place))
+  onMount(() => void returnToPlace(getAbortSignal()))
+
   const next = $derived(lessonAfter(entry))
   const levels = $derived(LEVELS.filter(level => level.lesson === entry.slug))
   const done = loadCourseProgress()
   $effect(() => {
     if (transfer.evidence.isWatched) untrack(() => done.add(entry.storedName))
   })
+
+  async function returnToPlace(signal: AbortSignal) {
+    await attempts.resume(connection.api, signal)
+    await tick()
+    if (signal.aborted || transfer.evidence.isWatched) return
+    questions[transfer.outcome === null ? 'prediction' : 'transfer']?.showPlayer()
+  }
 
   function restart() {
     prediction.clear()
@@ -39,7 +52,18 @@
   }
 </script>
 
-<Question step="prediction" attempt={prediction} {scene} api={connection.api} {workerFailure} />
+{#if attempts.isResuming && workerFailure === null}
+  <p class="muted" role="status">{text.resuming}</p>
+{:else}
+  <Question
+    bind:this={questions.prediction}
+    step="prediction"
+    attempt={prediction}
+    {scene}
+    api={connection.api}
+    {workerFailure}
+  />
+{/if}
 {#if prediction.outcome !== null && scene.isWatched}
   <section class="prose stack wide">
     <h2>{text.why}</h2>
@@ -56,7 +80,7 @@
       {/each}
     </dl>
   </details>
-  <Question step="transfer" attempt={transfer} api={connection.api} {workerFailure} />
+  <Question bind:this={questions.transfer} step="transfer" attempt={transfer} api={connection.api} {workerFailure} />
 {/if}
 {#if transfer.evidence.isWatched}
   <section class="prose stack wide">
@@ -85,7 +109,9 @@
       <a class="button primary" {href}>{text.exercise.next(title)}</a>
       <a class="button" href={PROTOCOLS_HREF}>{text.protocols}</a>
     {:else}<a class="button primary" href={next.href}>{text.next(next.title)}</a>{/if}
-    {#if prediction.outcome !== null}<button class="button" type="button" onclick={restart}>{text.restart}</button>{/if}
+    {#if prediction.outcome !== null && !attempts.isResuming}<button class="button" type="button" onclick={restart}
+        >{text.restart}</button
+      >{/if}
   </div>
 {/if}
 {#if levels.length > 0}

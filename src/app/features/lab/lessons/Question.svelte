@@ -49,6 +49,11 @@
     scene?.start()
     // The button disappears, so the focus moves on.
     await tick()
+    showPlayer()
+  }
+
+  /** Brings the run's picture and buttons into view, if there is a run. */
+  export function showPlayer() {
     player?.focus()
   }
 

@@ -4,6 +4,8 @@ import { messageOf } from '#bridge/text/errorMessage'
 import type { QuestionText } from '#app/i18n/course/lessonText'
 import { courseText } from '#app/i18n/course/screen'
 import type { Evidence, Experiment, Lesson, Outcome, Step } from './lesson'
+import { loadPlace, type LessonPlace, type QuestionPlace } from './lessonPlace'
+import type { LessonSlug } from './outline'
 import type { Scene, Story } from './scenes/story'
 
 /** A story, and how far the student has watched it. */
@@ -20,6 +22,13 @@ class Viewing {
   set index(index: number) {
     this.#index = index
     if (index + 1 === this.story?.steps.length) this.isWatched = true
+  }
+
+  /** Returns to a stored step. A later release may tell the story in fewer steps. */
+  resume({ index, isWatched }: QuestionPlace): void {
+    if (this.story === null) return
+    this.isWatched = isWatched
+    this.index = Math.min(index, this.story.steps.length - 1)
   }
 
   rewind(): void {
@@ -123,19 +132,73 @@ export class SceneState extends Viewing {
   }
 }
 
-type Attempts = Record<Step, Attempt> & { scene: SceneState }
+const placeOf = ({ guess, outcome }: Attempt, { index, isWatched }: Viewing): QuestionPlace => ({
+  guess,
+  hasRun: outcome !== null,
+  index,
+  isWatched
+})
+
+/** Both questions of a lesson, and its scene. */
+export class Attempts {
+  readonly prediction: Attempt
+  readonly transfer: Attempt
+  readonly scene: SceneState
+  /** The stored place, until `resume` has repeated its runs. */
+  #stored = $state.raw<LessonPlace | null>(null)
+
+  constructor(lesson: Lesson, place: LessonPlace) {
+    const attempt = (step: Step): Attempt => {
+      const created = new Attempt(lesson.text[step], lesson[step])
+      created.guess = Object.keys(created.text.answers).find(key => key === place[step].guess) ?? null
+      return created
+    }
+    this.prediction = attempt('prediction')
+    this.transfer = attempt('transfer')
+    this.scene = new SceneState(lesson.scene)
+    if (place.prediction.hasRun && this.prediction.guess !== null) this.#stored = place
+  }
+
+  get isResuming(): boolean {
+    return this.#stored !== null
+  }
+
+  get place(): LessonPlace {
+    const { prediction, transfer, scene } = this
+    return (
+      this.#stored ?? {
+        prediction: placeOf(prediction, scene),
+        transfer: placeOf(transfer, transfer.evidence),
+        option: scene.option
+      }
+    )
+  }
+
+  /**
+   * Repeats the runs that the student has seen. If one fails, its question keeps the answer and offers the run again.
+   * @param signal is aborted when the student leaves, so that the next visit resumes instead
+   */
+  async resume(api: SimApi, signal: AbortSignal): Promise<void> {
+    const { prediction, transfer, scene } = this
+    const place = this.#stored
+    if (place === null) return
+    await scene.load(api, Object.keys(scene.control.options).find(key => key === place.option) ?? scene.firstOption)
+    if (scene.isCurrent) await prediction.run(api)
+    if (prediction.outcome !== null && place.transfer.hasRun && transfer.guess !== null) await transfer.run(api)
+    if (signal.aborted) return
+    if (prediction.outcome !== null) scene.resume(place.prediction)
+    transfer.evidence.resume(place.transfer)
+    this.#stored = null
+  }
+}
 
 let latest: { lesson: Lesson; attempts: Attempts } | null = null
 
 /**
- * The attempts at the most recently opened lesson outlive its screen, so that a student can follow
- * a link into a run and come back.
+ * The attempts at the most recently opened lesson outlive its screen, so that a student who follows
+ * a link into a run comes back without waiting. Any other lesson starts from its stored place.
  */
-export function attemptsAt(lesson: Lesson): Attempts {
-  if (latest?.lesson !== lesson) {
-    const attempt = (step: Step): Attempt => new Attempt(lesson.text[step], lesson[step])
-    const scene = new SceneState(lesson.scene)
-    latest = { lesson, attempts: { prediction: attempt('prediction'), transfer: attempt('transfer'), scene } }
-  }
+export function attemptsAt(slug: LessonSlug, lesson: Lesson): Attempts {
+  if (latest?.lesson !== lesson) latest = { lesson, attempts: new Attempts(lesson, loadPlace(slug)) }
   return latest.attempts
 }

@@ -41,7 +41,7 @@
   })
 
   const next = $derived.by(() => {
-    if (index < last) return { label: text.next, go: () => index++ }
+    if (index < last) return { label: text.next, go: advance }
     if (activity !== undefined && position === null) return { label: text.yourTurn, go: startActivity }
     return onend === undefined ? { label: text.again, go: () => (index = 0) } : { label: text.verdict, go: onend }
   })
@@ -49,6 +49,14 @@
   export function focus() {
     nextButton.focus({ preventScroll: true })
     player.scrollIntoView({ block: 'nearest' })
+  }
+
+  /** The last step marks the answers above the player, which makes them taller. The buttons must stay where they are. */
+  async function advance() {
+    const before = nextButton.getBoundingClientRect().top
+    index++
+    await tick()
+    scrollBy({ top: nextButton.getBoundingClientRect().top - before, behavior: 'instant' })
   }
 
   async function startActivity() {
@@ -69,7 +77,7 @@
     if (!['ArrowLeft', 'ArrowRight'].includes(event.key) || event.altKey || event.metaKey) return
     event.preventDefault()
     if (event.key === 'ArrowLeft') back()
-    else index = Math.min(last, index + 1)
+    else if (index < last) void advance()
   }
 </script>
 
