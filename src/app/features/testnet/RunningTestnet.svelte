@@ -8,11 +8,12 @@
   import JoinPanel from '../room/JoinPanel.svelte'
   import FinalityLine from './FinalityLine.svelte'
   import NewTabLink from './NewTabLink.svelte'
+  import SidesPicture from './SidesPicture.svelte'
   import type { Testnet } from './testnet.svelte'
   import type { TestnetPlan } from './testnetPlan'
   import TestnetTable from './TestnetTable.svelte'
 
-  /** The testnet that this tab is in: its rules, its summary, its controls and its nodes. Below a guide, the nodes come first. */
+  /** The testnet that this tab is in: its rules, its summary, its controls and its nodes. Below a guide, a picture of the sides comes first. */
   let {
     testnet,
     plan,
@@ -60,8 +61,12 @@
   </section>
 {/snippet}
 
-{#if !isGuided}{@render rulesAndWaysOut()}{/if}
-<FinalityLine rows={testnet.rows} />
+{#if isGuided}
+  <SidesPicture rows={testnet.rows} />
+{:else}
+  {@render rulesAndWaysOut()}
+  <FinalityLine rows={testnet.rows} />
+{/if}
 <div class="actions toolbar">
   <button class="button primary" type="button" onclick={() => (isPartitioned ? testnet.heal() : testnet.splitInHalf())}>
     {isPartitioned ? text.heal : text.split}
@@ -69,6 +74,7 @@
   <button class="button" type="button" disabled={isFull} onclick={() => testnet.addNode()}>{text.add}</button>
   <NewTabLink text={text.addTab} />
 </div>
+{#if isGuided}<FinalityLine rows={testnet.rows} />{/if}
 {#if isFull}<p class="muted small">{text.full}</p>{/if}
 {#if session.tab.phase === 'failed'}<JoinPanel />{/if}
 <div class="nodes"><TestnetTable {testnet} /></div>

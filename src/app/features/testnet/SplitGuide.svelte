@@ -4,16 +4,19 @@
   import { DEFAULT_TESTNET, type TestnetPlan } from './testnetPlan'
 
   /** Tells a learner who has finished the course's first hour what to do next with a testnet. */
-  let { plan, onstart }: { plan: TestnetPlan | null; onstart: (() => void) | null } = $props()
+  let { plan, finalHeight, onstart }: { plan: TestnetPlan | null; finalHeight: number; onstart: (() => void) | null } =
+    $props()
 
-  let hasSplit = $state(false)
+  /** The final height when the testnet was last split. Only a later final block shows that the chain continues. */
+  let splitHeight = $state<number | null>(null)
   $effect(() => {
-    if (plan?.partition) hasSplit = true
+    if (plan?.partition) splitHeight = finalHeight
   })
   const stage = $derived.by(() => {
     if (plan === null) return 'start'
     if (plan.partition !== null) return 'watch'
-    return hasSplit ? 'done' : 'split'
+    if (splitHeight === null) return 'split'
+    return finalHeight > splitHeight ? 'done' : 'rejoin'
   })
   $effect(() => {
     if (stage === 'done') saveFirstHourEnd()
@@ -22,7 +25,7 @@
 
 <section class="card stack" aria-labelledby="split-guide">
   <h2 id="split-guide">{text.heading}</h2>
-  <p aria-live="polite">{text.stages[stage]}</p>
+  <p class="stage" aria-live="polite">{text.stages[stage]}</p>
   {#if stage === 'start' && onstart !== null}
     <p>
       <button class="button primary" type="button" onclick={onstart}>
@@ -42,5 +45,15 @@
   h2 {
     color: var(--accent);
     font-size: var(--step-0);
+  }
+  /* Reserve three lines, so that the picture and the buttons stay in place when the text changes. */
+  @media (max-width: 479px) {
+    section {
+      gap: var(--gap-1);
+      padding-block: var(--gap-3);
+    }
+    .stage {
+      min-height: 3lh;
+    }
   }
 </style>

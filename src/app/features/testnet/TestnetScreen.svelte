@@ -8,6 +8,7 @@
   import Dialog from '../../ui/Dialog.svelte'
   import { describeRules } from '../../ui/familyText'
   import { FIRST_HOUR_QUERY } from '../lab/lessons/firstHourQuery'
+  import { finalHeightOf } from './finalitySummary'
   import RunningTestnet from './RunningTestnet.svelte'
   import SplitGuide from './SplitGuide.svelte'
   import StartForm from './StartForm.svelte'
@@ -45,7 +46,11 @@
   {@const net = testnet}
   {@const stored = net.plans.filter(plan => plan !== net.plan)}
   {#if endsFirstHour}
-    <SplitGuide plan={net.plan} onstart={net.task === null ? () => start(DEFAULT_TESTNET) : null} />
+    <SplitGuide
+      plan={net.plan}
+      finalHeight={finalHeightOf(net.rows)}
+      onstart={net.task === null ? () => start(DEFAULT_TESTNET) : null}
+    />
   {/if}
   {#if net.problem !== ''}<p class="card error" role="alert">{net.problem}</p>{/if}
   {#if net.task !== null}

@@ -130,6 +130,10 @@
     background: var(--accent);
     color: var(--on-accent);
   }
+  td.final {
+    font-weight: 700;
+  }
+  td.height,
   .down td {
     color: var(--muted);
   }

@@ -130,12 +130,22 @@ export const splitGuideText = {
   stages: {
     start:
       'Start a testnet, a trial network in this browser. Its nodes sign real blocks and votes, and this tab is one of them.',
-    split: 'Wait until blocks are becoming final. Will either half carry on alone? Press “Split in half” to find out.',
+    split: 'Wait for a few final blocks. Will either half carry on alone? Press “Split in half” to find out.',
     watch:
-      'Watch “Final” on each node. It rises only on a side that has a quorum of the votes. Then press “Reconnect”.',
-    done: 'With a quorum again, the nodes continue one chain, and nothing final was undone. That completes the first hour.'
+      'Only a side with a quorum makes blocks final. Any other side just adds tentative ones. Watch, then press “Reconnect”.',
+    rejoin: 'The nodes are connected again. They keep every final block, and now vote on how the chain continues.',
+    done: 'As in lesson 5.2, no final block was undone, and one chain continues. That completes the first hour.'
   },
   toCourse: 'See the whole course'
+}
+
+export const sidesText = {
+  name: 'The chain on each side',
+  all: 'All nodes',
+  final: (height: number) => `Final: #${height}`,
+  tentative: (blocks: number) => `+ ${blocks} tentative`,
+  legend:
+    'A tentative block (dashed) has no quorum yet, and may be dropped with its reward. “Height” and “Balance” count it, so they can fall. “Final” cannot.'
 }
 
 /** Text for the section that adds bots to a room. */
