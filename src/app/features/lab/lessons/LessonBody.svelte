@@ -40,7 +40,9 @@
   async function returnToPlace(signal: AbortSignal) {
     await attempts.resume(connection.api, signal)
     await tick()
-    if (signal.aborted || transfer.evidence.isWatched) return
+    // A frame must not take the focus from its host page, or scroll it.
+    const isFramed = window.parent !== window
+    if (signal.aborted || isFramed || transfer.evidence.isWatched) return
     questions[transfer.outcome === null ? 'prediction' : 'transfer']?.showPlayer()
   }
 
