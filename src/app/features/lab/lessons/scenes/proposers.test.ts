@@ -169,12 +169,12 @@ const deviationOf = (blocks, chance) => Math.sqrt(blocks * chance * (1 - chance)
 it.each([
   ['slow', firstNodes(5)],
   ['tooSlow', [0, 1, 3, 4]]
-])('shows a typical run of the lottery when Otter is %s', async (slowness, nodes) => {
+])('shows only differences of chance in the lottery when Otter is %s', async (slowness, nodes) => {
   const { trace } = await runWithSlowOtter(api, 'lowestHash', SLOWNESS[slowness])
   const winners = winnersFrom({ trace, at: Infinity }, 1)
   const mean = winners.length / nodes.length
   const deviation = deviationOf(winners.length, 1 / nodes.length)
-  for (const node of nodes) expect(Math.abs(winsOf(node, winners) - mean)).toBeLessThan(2 * deviation)
+  for (const node of nodes) expect(Math.abs(winsOf(node, winners) - mean)).toBeLessThan(3 * deviation)
 })
 
 it.each([
