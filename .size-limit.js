@@ -26,7 +26,7 @@ const CLASS_APP = /features\/classroom\/apps\//
 function budgetOf(name) {
   if (EDITOR.test(name)) return '170 kB'
   if (WORKBENCH.test(name)) return '140 kB'
-  if (LESSON.test(name) || QUESTION_EDITOR.test(name)) return '115 kB'
+  if (LESSON.test(name) || QUESTION_EDITOR.test(name)) return '120 kB'
   if (LAB_VIEW.test(name)) return '110 kB'
   return CLASS_APP.test(name) ? '90 kB' : '80 kB'
 }

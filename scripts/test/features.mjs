@@ -89,6 +89,7 @@ export const FEATURES = {
       'classLocks',
       'classHalves',
       'classProjector',
+      'classPlan',
       'teaching',
       'classPhones',
       'classNames',
@@ -100,7 +101,7 @@ export const FEATURES = {
       'studentsReturn'
     ]
   },
-  questions: { sources: [`${PAGE}/classroom/questions/`], specs: ['classQuestions', 'classWifi'] },
+  questions: { sources: [`${PAGE}/classroom/questions/`], specs: ['classQuestions', 'questionCode', 'classWifi'] },
   server: {
     sources: [
       'server/http/',
@@ -138,7 +139,7 @@ export const FEATURES = {
   simulator: { sources: ['src/sim/', 'workers/sim.'], specs: ['lab'], slowTests: ['src/sim/scenarios/'] },
   lab: { sources: [`${PAGE}/lab/`, 'src/sim/lab/'], specs: ['lab', 'labAddress'] },
   levels: { sources: [`${PAGE}/lab/levels/`], specs: ['labLevels'] },
-  lessons: { sources: [`${PAGE}/lab/lessons/`, 'src/app/i18n/course/'], specs: ['labLessons'] },
+  lessons: { sources: [`${PAGE}/lab/lessons/`, 'src/app/i18n/course/'], specs: ['labLessons', 'lessonPlace'] },
   'longest chain': {
     sources: [`${PAGE}/lab/longestChain/`, `${PAGE}/lab/attacks/`, 'src/sim/longestChain/'],
     specs: ['labLongestChain', 'labAttacks']
