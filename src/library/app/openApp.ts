@@ -10,6 +10,7 @@ import { ActionSender } from './actionSender'
 import type { ActionOutbox } from './actionSender'
 import { encodeAction } from './actionText'
 import type { FollowChannel } from './followChannel'
+import type { ChannelPreview, PreviewedAction } from './previewedActions'
 import { parseAction, StateMachine } from './stateMachine'
 import type { AcceptedAction, App, AppOptions, AppSnapshot } from './types'
 
@@ -30,12 +31,16 @@ export interface AppWatcher {
   ): (message: ChannelMessage, refusal: string | null, machine: { state: unknown; working: unknown }) => void
 }
 
+type TriedAction = Pick<PreviewedAction, 'sender' | 'name' | 'text' | 'final'>
+
 interface AppHost<Run extends NodeFeed> {
   listeners: NodeListeners<Run>
   follow: FollowChannel
   outbox: ActionOutbox
   node: Pick<SharedNode, 'status'>
   watcher?: AppWatcher | undefined
+  /** Set on the projector, which shows the actions of one half of a split room. */
+  previewOf?: ((channel: string) => ChannelPreview) | undefined
 }
 
 function checkOptions(options: Partial<AppOptions<unknown, unknown>> | null | undefined): ApiFailure | null {
@@ -66,6 +71,7 @@ class AppCopy<State, Action, Run extends NodeFeed> {
   readonly handle: App<State, Action>
   readonly #machine: StateMachine<State, Action>
   readonly #sender: ActionSender
+  readonly #preview: ChannelPreview | undefined
   readonly #subscribers = new Set<(state: State) => void>()
   readonly #stopping = new AbortController()
   readonly #publicKey: string
@@ -88,6 +94,7 @@ class AppCopy<State, Action, Run extends NodeFeed> {
     this.#machine = new StateMachine(options, initial, text => this.#report(text))
     this.#state = this.#machine.state
     this.#sender = new ActionSender(channel, host, () => this.#notify())
+    this.#preview = host.previewOf?.(channel)
     const read = (get: () => unknown): PropertyDescriptor => ({ get, enumerable: true })
     const calls: Partial<App<State, Action>> = {
       channel,
@@ -113,6 +120,11 @@ class AppCopy<State, Action, Run extends NodeFeed> {
   start(): Promise<ApiResult<null>> {
     const { watcher } = this.host
     this.#onMessage = watcher?.watch(this.handle as App, this.options)
+    const stopPreview = this.#preview?.subscribe(() => {
+      this.#publishState()
+      this.#notify()
+    })
+    if (stopPreview !== undefined) this.#stopping.signal.addEventListener('abort', stopPreview)
     return new Promise(resolve => {
       const end = (failure: ApiFailure): void => {
         resolve(failure)
@@ -179,13 +191,20 @@ class AppCopy<State, Action, Run extends NodeFeed> {
       return { message, refusal }
     })
     const hasChanged = messages.length > 0 || this.#failure !== null
-    this.#state = this.#machine.state
     this.#length += messages.length
+    this.#preview?.noteFinal(messages)
+    if (hasChanged) this.#publishState()
     this.#failure = null
     for (const { message, refusal } of applied)
       if (message.sender === this.#publicKey) this.#sender.noteVerdict(message.nonce, { ...message, refusal })
     if (this.#sender.settle() || hasChanged) this.#notify()
     for (const { message, refusal } of applied) this.#announce(message, refusal)
+  }
+
+  /** Includes the previewed actions that are final for their senders. The machine itself never keeps them. */
+  #publishState(): void {
+    const finals = this.#preview?.final ?? []
+    this.#state = finals.length === 0 ? this.#machine.state : this.#tryOut(finals).state
   }
 
   #announce({ text, sender, name, index, height, time }: ChannelMessage, refusal: string | null): void {
@@ -205,18 +224,33 @@ class AppCopy<State, Action, Run extends NodeFeed> {
 
   get #pending(): { pending: readonly Action[]; state?: { value: State } } {
     return (this.#pendingView ??= {
-      pending: Object.freeze(this.#sender.texts.map(text => JSON.parse(text) as Action))
+      pending: Object.freeze(this.#pendingActions().map(({ text }) => JSON.parse(text) as Action))
     })
+  }
+
+  /** Returns the previewed pending actions, then this node's, and then these further ones of this node. */
+  #pendingActions(further: readonly string[] = []): TriedAction[] {
+    const own = { sender: this.#publicKey, name: this.host.listeners.run?.status().name ?? '' }
+    const texts = [...this.#sender.texts, ...further]
+    return [...(this.#preview?.pending ?? []), ...texts.map(text => ({ ...own, text }))]
   }
 
   /** Applies the pending actions, and then these further ones. The result has the verdict on the last. */
   #try(...further: string[]): { state: State; refusal: string | null } {
-    const texts = [...this.#sender.texts, ...further]
+    const pending = this.#pendingActions(further)
+    if (pending.length === 0) return { state: this.#state, refusal: null }
+    return this.#tryOut([...(this.#preview?.final ?? []), ...pending])
+  }
+
+  #tryOut(actions: readonly TriedAction[]): { state: State; refusal: string | null } {
     const status = this.host.listeners.run?.status()
-    if (texts.length === 0 || status === undefined) return { state: this.#state, refusal: null }
-    const block = { height: status.finalHeight + 1, time: Date.now(), seed: UNKNOWN_SEED, isPending: true } as const
-    const sender = { sender: this.#publicKey, name: status.name }
-    return this.#machine.tryOut(texts.map((text, i) => ({ ...block, ...sender, text, index: this.#length + i })))
+    if (status === undefined) return { state: this.#state, refusal: null }
+    const guesses = { time: Date.now(), seed: UNKNOWN_SEED, isPending: true } as const
+    const inputs = actions.map(({ sender, name, text, final }, i) => {
+      const height = final?.height ?? status.finalHeight + 1
+      return { ...guesses, sender, name, text, height, index: this.#length + i }
+    })
+    return this.#machine.tryOut(inputs)
   }
 
   #previewAction(action: Action): ApiResult<State> {

@@ -4,6 +4,7 @@ import type { FinalHead } from '#bridge/views/light'
 import type { FollowChannel } from '../app/followChannel'
 import { openApp } from '../app/openApp'
 import type { AppWatcher } from '../app/openApp'
+import { ChannelPreview } from '../app/previewedActions'
 import { stateToJson } from '../app/stateJson'
 import { describeError, errorOf } from '../failures'
 import { NodeListeners } from '../nodeListeners'
@@ -22,7 +23,15 @@ export function frameNode(link: HostLink): RunningLightNode {
   const listeners = new NodeListeners(report)
   listeners.follow(link.feed)
   const follow: FollowChannel = (...args) => link.follow(...args)
-  const host = { listeners, follow, node: link.feed, outbox: link.outbox, watcher: verdictReporter(link) }
+  const previewOf = (channel: string) => new ChannelPreview(link.preview, channel)
+  const host = {
+    listeners,
+    follow,
+    node: link.feed,
+    outbox: link.outbox,
+    watcher: verdictReporter(link),
+    previewOf: link.place === 'projector' ? previewOf : undefined
+  }
   const stopping = new AbortController()
 
   function refuse(call: string): ApiFailure {

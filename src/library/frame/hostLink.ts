@@ -6,6 +6,7 @@ import { SliceFeed } from '../sliceFeed'
 import type { Slices } from '../sliceFeed'
 import { FrameOutbox } from './frameOutbox'
 import type { FrameMessage, FramePlace, HostMessage, RoomFacts, Welcome } from './messages'
+import { PreviewList } from './previewList'
 
 type ReaderMessage = Extract<HostMessage, { reader: number }>
 
@@ -17,6 +18,7 @@ export class HostLink {
   readonly place: FramePlace
   readonly feed: SliceFeed
   readonly outbox: FrameOutbox
+  readonly preview = new PreviewList()
   head: RoomFacts['head']
   readonly #readers = new Map<number, (message: ReaderMessage) => void>()
   #nextReader = 0
@@ -77,6 +79,7 @@ export class HostLink {
   #receive(message: HostMessage): void {
     if (message.type === 'ping') this.post({ type: 'pong' })
     else if (message.type === 'entries') this.outbox.take(message.changed)
+    else if (message.type === 'preview') this.preview.replace(message.actions)
     else if (message.type === 'step' || message.type === 'end') this.#readers.get(message.reader)?.(message)
     else if (message.type === 'facts') {
       this.head = message.changed.head ?? this.head

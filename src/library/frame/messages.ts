@@ -9,6 +9,7 @@ import type { ChannelStep } from '#bridge/apps/channels'
 import { Integer } from '#bridge/parse'
 import type { FinalHead } from '#bridge/views/light'
 import type { Status } from '#bridge/views/status'
+import type { PreviewedAction } from '../app/previewedActions'
 import type { OutboxEntry } from '../outbox/outboxStore'
 
 /** The page keeps this many characters of any text from a frame. It is far more than an action can have. */
@@ -73,6 +74,7 @@ export type HostMessage =
   | { type: 'welcome'; place: FramePlace; owner: string; facts: RoomFacts; entries: OutboxEntry[] }
   | { type: 'facts'; changed: Partial<RoomFacts> }
   | { type: 'entries'; changed: OutboxEntry[] }
+  | { type: 'preview'; actions: readonly PreviewedAction[] }
   | { type: 'step'; reader: number; step: ApiResult<ChannelStep> }
   | { type: 'end'; reader: number; failure: ApiFailure }
   | { type: 'ping' }

@@ -4,6 +4,7 @@ import type { FinalHead } from '#bridge/views/light'
 import type { Status } from '#bridge/views/status'
 import type { ActionOutbox } from '../app/actionSender'
 import type { FollowChannel } from '../app/followChannel'
+import type { PreviewFeed } from '../app/previewedActions'
 import type { RoomFacts } from '../frame/messages'
 import type { LaunchChannels } from './launchChannels'
 
@@ -13,6 +14,8 @@ export interface AppSource {
   /** Null if the source can only read. */
   readonly outbox: ActionOutbox | null
   readonly follow: FollowChannel
+  /** Others' actions that the application shows on top of the channel's final ones. */
+  readonly preview?: PreviewFeed
   /** @returns a function that unsubscribes */
   onFacts(listener: () => void): () => void
   /** Lets this launch's actions overtake those that other launches have queued. */

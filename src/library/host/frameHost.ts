@@ -7,6 +7,7 @@ import { MAX_APP_PENDING_ACTIONS } from '#bridge/apps/apps'
 import type { ChannelMessage } from '#bridge/apps/channels'
 import type { DroppedTransaction } from '#bridge/chain/lookups'
 import { parse } from '#bridge/parse'
+import type { PreviewFeed } from '../app/previewedActions'
 import { FrameMessage } from '../frame/messages'
 import type { FramePlace, HostMessage, Member, RoomFacts } from '../frame/messages'
 import { RateLimit } from '../frame/rateLimit'
@@ -107,6 +108,7 @@ export class FrameHost {
     this.#post({ type: 'welcome', place, owner: this.#owner, facts: this.#facts(), entries })
     this.#subscriptions.push(source.onFacts(() => this.#postFacts()))
     if (source.outbox !== null) this.#subscriptions.push(source.outbox.subscribe(changed => this.#postEntries(changed)))
+    if (source.preview !== undefined) this.#forwardPreview(source.preview)
     this.port.onmessage = ({ data }: MessageEvent<unknown>) => {
       if (this.#isClosed) return
       const message = parse(FrameMessage, data)
@@ -114,6 +116,12 @@ export class FrameHost {
       else if (!this.#rate.take()) return this.#closeFlooded()
       if (message.ok) this.#receive(message.value)
     }
+  }
+
+  #forwardPreview(preview: PreviewFeed): void {
+    const post = (): void => this.#post({ type: 'preview', actions: preview.actions })
+    this.#subscriptions.push(preview.subscribe(post))
+    post()
   }
 
   #closeFlooded(): void {
