@@ -1,4 +1,5 @@
 /** The applications that run inside the room's page: their limits, and what the page and the server say of them. */
+import type { HalfAction } from '../classroom/halfActions'
 
 /** The most bytes in an application's file. Code shrinks to about a third on the way, so 100 phones fetch 35 MB at once. */
 export const MAX_APP_BYTES = 1024 * 1024
@@ -52,8 +53,13 @@ export interface RoomApp extends AppSummary {
 
 /** The application that the teacher shows to the class. */
 export interface ShownApp extends RoomApp {
-  /** During a split, the pending actions that the students' pages report in each half, and in neither. */
-  waiting?: { left: number; right: number; neither: number }
+  /**
+   * During a split, the pending actions that the students' pages report in each half, and in neither.
+   * `revision` changes whenever `halves` does.
+   */
+  waiting?: { left: number; right: number; neither: number; revision?: number }
+  /** During a split, the actions of the left and the right half. Only the projector gets them, and not from release 0.8.0. */
+  halves?: [HalfAction[], HalfAction[]]
 }
 
 /** The reply to a command about a class's applications. A student gets empty lists. */

@@ -12,6 +12,7 @@ import { unpackFrames } from './classFrames'
 import { AnsweredQuestionSchema, AskedQuestion } from './classQuestions'
 import { ExperimentNameSchema, OwnQuestion, StudentMessage, WebSocketBlockSchema } from './classRequests'
 import type * as Class from './classroom'
+import { HalfActions } from './halfActions'
 import { Finite, Integer, objectOf, oneOf } from '../parse'
 import type { SimulationView } from './simulatedStudents'
 
@@ -209,7 +210,8 @@ const App = objectOf<Omit<ShownApp, 'replaces'>>({
   title: Text,
   author: v.nullable(Text),
   launch: Text,
-  waiting: v.optional(v.object({ left: Finite, right: Finite, neither: Finite }))
+  waiting: v.optional(v.object({ left: Finite, right: Finite, neither: Finite, revision: Count })),
+  halves: v.optional(v.tuple([HalfActions, HalfActions]))
 })
 
 /** Older hosts and saved classes have only the deprecated names, so these are the ones that are read. */

@@ -7,6 +7,7 @@ import type { ExperimentName } from '#core/classroom/readiness'
 import { MAX_APP_ERROR_LENGTH, MAX_APP_PENDING_ACTIONS } from '../apps/apps'
 import { AppId } from '../apps/appSchemas'
 import { Finite, hexOf, Integer, oneOf, RequestId } from '../parse'
+import { ActionReport } from './halfActions'
 
 /** A public key or a hash. Upper-case digits must not make one key look like two. */
 const Id = v.pipe(hexOf(32), v.toLowerCase())
@@ -61,6 +62,8 @@ export const StudentMessage = v.object({
   report: v.optional(StudentReport),
   /** The number of the student's actions in the application on show that are not final yet. */
   pendingActions: v.optional(v.pipe(Integer, v.toMaxValue(MAX_APP_PENDING_ACTIONS))),
+  /** During a split, the student's actions in the application on show, for the projector. */
+  appActions: v.optional(ActionReport),
   /** The first error of the application on show. */
   appError: v.optional(v.object({ launch: AppId, text: v.pipe(v.string(), v.maxLength(MAX_APP_ERROR_LENGTH)) })),
   /** Set if the node has just been away for a reason of its own, such as a locked phone or a reloaded page. */

@@ -1,19 +1,30 @@
-/** Adds up the pending actions that students' pages report for the application on show. */
+/** Collects what students' pages report of their actions in the application on show, for the projector during a split. */
 import type { RoomApp, ShownApp } from '#bridge/apps/apps'
 import type { ClassBoard } from '#bridge/classroom/classroom'
+import { leadingItems, MAX_HALF_ACTIONS, MAX_HALF_ACTIONS_LENGTH } from '#bridge/classroom/halfActions'
+import type { ActionReport, HalfAction } from '#bridge/classroom/halfActions'
 import type { Hex } from '#bridge/hex'
+import { SIDES } from '#core/classroom/halves'
 
 export class WaitingActions {
   /** Only the students who have some. `shownOn` drops those who are no longer in the class. */
   readonly #counts = new Map<Hex, number>()
+  /** Each student's latest report. `shownOn` drops those that the projector cannot use. */
+  readonly #reports = new Map<Hex, ActionReport>()
+  #halves: [HalfAction[], HalfAction[]] = [[], []]
+  #halvesText = ''
+  #revision = 0
 
-  report(student: Hex, count: number): void {
+  /** @param actions replaces the student's earlier report. A message without one leaves that as it is. */
+  report(student: Hex, count: number, actions?: ActionReport): void {
     if (count > 0) this.#counts.set(student, count)
     else this.#counts.delete(student)
+    if (actions !== undefined) this.#reports.set(student, actions)
   }
 
   /** The counts appear only during a split. Otherwise each would send the whole class a new board. */
-  shownOn({ experiment, isOver, pupils }: ClassBoard, app: RoomApp | undefined): ShownApp | undefined {
+  shownOn(board: ClassBoard, app: RoomApp | undefined): ShownApp | undefined {
+    const { experiment, isOver, pupils } = board
     const present = new Map(pupils.filter(({ state }) => state === 'here').map(each => [each.publicKey, each.part]))
     const waiting = { left: 0, right: 0, neither: 0 }
     for (const [student, count] of this.#counts) {
@@ -21,7 +32,49 @@ export class WaitingActions {
       if (part === undefined) this.#counts.delete(student)
       else waiting[part === 'left' || part === 'right' ? part : 'neither'] += count
     }
+    this.#collectHalves(board, app?.launch)
     if (app === undefined || isOver) return undefined
-    return experiment?.halves ? { ...app, waiting } : app
+    return experiment?.halves ? { ...app, waiting: { ...waiting, revision: this.#revision } } : app
   }
+
+  /** Adds the actions to the latest board. The phones and the history do without them. */
+  forProjector(board: ClassBoard): ClassBoard {
+    if (board.app?.waiting === undefined) return board
+    return { ...board, app: { ...board.app, halves: this.#halves } }
+  }
+
+  #collectHalves({ experiment, pupils }: ClassBoard, launch: string | undefined): void {
+    const inHalves = pupils.filter(({ part }) => part === 'left' || part === 'right')
+    const keys = new Set(inHalves.map(({ publicKey }) => publicKey))
+    for (const [student, report] of this.#reports)
+      if (report.launch !== launch || !keys.has(student)) this.#reports.delete(student)
+
+    const [left = [], right = []] = SIDES.map((side, i) => {
+      const hasFinalised = (experiment?.halves?.[i]?.finals ?? 0) > 0
+      const students = inHalves.filter(({ part }) => part === side)
+      const lists = students.map(({ publicKey, state }) => this.#actionsOf(publicKey, state === 'here', hasFinalised))
+      return leadingItems(inTurns(lists), MAX_HALF_ACTIONS, MAX_HALF_ACTIONS_LENGTH)
+    })
+    const text = JSON.stringify([left, right])
+    if (text === this.#halvesText) return
+    this.#halves = [left, right]
+    this.#halvesText = text
+    this.#revision++
+  }
+
+  /**
+   * @param isHere an absent student's pending actions are left out, as they are in the counts
+   * @param hasFinalised whether the host has verified a final block of the student's half. No action is final before that.
+   */
+  #actionsOf(sender: Hex, isHere: boolean, hasFinalised: boolean): HalfAction[] {
+    return (this.#reports.get(sender)?.actions ?? [])
+      .map(action => ({ ...action, sender, final: hasFinalised ? action.final : undefined }))
+      .filter(({ final }) => isHere || final !== undefined)
+  }
+}
+
+/** Takes one item from each list in turn, so that a student with many actions cannot crowd out the others. */
+function inTurns<T>(lists: readonly T[][]): T[] {
+  const turns = Math.max(0, ...lists.map(({ length }) => length))
+  return Array.from({ length: turns }, (_, turn) => lists.flatMap(list => list.slice(turn, turn + 1))).flat()
 }

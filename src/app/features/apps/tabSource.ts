@@ -4,6 +4,7 @@ import { LaunchChannels } from '#library/host/launchChannels'
 import { storedOutbox } from '#library/host/storedOutbox'
 import { WorkerSource } from '#library/host/workerSource'
 import type { TabNode } from '../../session/node/tabNode.svelte'
+import { ActionReporter } from './actionReporter'
 import { agentCalls, isSameAgent } from './agentCalls'
 import { studentLink } from './studentLink'
 
@@ -39,6 +40,9 @@ export function tabSource(tab: TabNode): AppSource | null {
   closing.signal.addEventListener('abort', unsubscribe)
   current = { source, closing }
   studentLink.pendingActions = launch => new LaunchChannels(launch).ownEntries(current?.source.outbox.open ?? []).length
+  const reporter = new ActionReporter(source.outbox)
+  studentLink.addActions = (board, message) =>
+    board === null || closing.signal.aborted ? message : reporter.addTo(message, board, status.publicKey)
   return source
 }
 
