@@ -2,7 +2,7 @@
 import { writeFile } from 'node:fs/promises'
 import type { Page } from 'playwright-core'
 import { encodeAnimation } from './animation'
-import { paint, press, waitForPicture, withClass, type Screens } from './paintingClass'
+import { paint, press, waitForDots, waitForPicture, withClass, type Screens } from './paintingClass'
 
 const PROJECTOR = { width: 1280, height: 800 }
 const PHONE = { width: 390, height: 664 }
@@ -59,10 +59,15 @@ async function record({ teacher, projector, phones }: Screens): Promise<Buffer> 
   await press(teacher, 'Run it now')
   await projector.locator('.halves').waitFor()
   await Promise.all(phones.filter(phone => !isEarly(phone)).map(({ page, colour }) => paint(page, colour)))
+  await waitForDots(
+    projector,
+    phones.filter(phone => !isEarly(phone)).map(({ colour }) => colour)
+  )
   await teacher.getByText('You can end the experiment now.').waitFor()
-  await take('3. Neither half has a quorum. New pixels wait as dots, and the phones show different things.')
+  await take('3. Neither half has a quorum. New pixels wait as dots, and each half has its own wall.')
 
   await press(teacher, 'Back to normal')
+  await projector.locator('.halves').waitFor({ state: 'detached' })
   for (const page of shown) await waitForPicture(page)
   await take('4. Reconnected, the phones agree on one order, and every screen has the same picture.')
   const shots = frames.map(png => ({ png, durationMs: FRAME_MS }))

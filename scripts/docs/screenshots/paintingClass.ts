@@ -5,6 +5,7 @@ import { INSECURE_HOST, launchBrowser } from '#e2e/support/chromium'
 import { openPage } from '#e2e/support/page'
 import { startServer } from '#e2e/support/server'
 import { teacherUrlOf } from '#e2e/support/teacherUrl'
+import { waitFor } from '#e2e/support/wait'
 
 /** The timeout for each wait. It covers a whole experiment on a busy machine. */
 const TIMEOUT_MS = 120_000
@@ -57,13 +58,24 @@ export async function paint(page: Page, colour: string): Promise<void> {
   }
 }
 
+function pixelsOf(colours: readonly string[]): number {
+  const letters = PICTURE.join('').split('')
+  return letters.filter(letter => colours.some(colour => colour.startsWith(letter))).length
+}
+
+/** Waits until the two walls of a split room together show the picture's pixels of these colours as dots. */
+export async function waitForDots(projector: Page, colours: readonly string[]): Promise<void> {
+  const dotsIn = (half: number) =>
+    appIn(projector.locator('.halves section').nth(half)).locator('#wall .pending').count()
+  const countDots = async () => (await dotsIn(0)) + (await dotsIn(1))
+  await waitFor('the dots of both halves', countDots, dots => dots === pixelsOf(colours), TIMEOUT_MS)
+}
+
 /** Waits until the picture's pixels of these colours are final on a screen. */
 export async function waitForPicture(page: Page, colours = STUDENTS.map(({ colour }) => colour)): Promise<void> {
-  const letters = PICTURE.join('').split('')
-  const pixels = letters.filter(letter => colours.some(colour => colour.startsWith(letter))).length
   await appIn(page)
     .locator('#wall div[style*="background-color: rgb"]')
-    .nth(pixels - 1)
+    .nth(pixelsOf(colours) - 1)
     .waitFor()
 }
 

@@ -3,13 +3,13 @@
   import type { ClassBoard } from '#bridge/classroom/classroom'
   import { ServerSource } from '#library/host/serverSource'
   import { onDestroy } from 'svelte'
-  import { classAppText } from '#app/i18n/classroom/classApps'
   import { declaredServer } from '#app/session/declaredServer'
   import ActionList from '../../apps/ActionList.svelte'
   import { ActionLog } from '../../apps/actionLog.svelte'
   import AppFrame from '../../apps/AppFrame.svelte'
   import HostedFile from '../../apps/HostedFile.svelte'
   import ProjectorScale from '../../apps/ProjectorScale.svelte'
+  import { memberNames } from './memberNames'
 
   /** Shows one launch on a screen without a node. The teacher also gets the list of its actions. */
   let { app, board, place }: { app: RoomApp; board: ClassBoard; place: 'projector' | 'teacher' } = $props()
@@ -18,14 +18,7 @@
   const log = new ActionLog()
   onDestroy(() => watching.abort())
 
-  const hidesNames = $derived(place === 'projector' && board.namesHidden)
-  const names = $derived.by(() => {
-    const earlierKeys = board.pupils.flatMap(({ otherKeys = [], name }) =>
-      otherKeys.map(publicKey => ({ publicKey, name }))
-    )
-    const students = [...board.pupils, ...earlierKeys, ...board.removed]
-    return students.map(({ publicKey, name }) => ({ publicKey, name: hidesNames ? classAppText.hiddenName : name }))
-  })
+  const names = $derived(memberNames(board, place === 'projector' && board.namesHidden))
 </script>
 
 <HostedFile id={app.id}>

@@ -2,19 +2,28 @@
   import type { ClassBoard, PartitionSide } from '#bridge/classroom/classroom'
   import { classAppText } from '#app/i18n/classroom/classApps'
   import { classText as c } from '#app/i18n/classroom/classroom'
+  import { splitAppText } from '#app/i18n/classroom/splitApp'
+  import FailedPart from '#app/shell/FailedPart.svelte'
   import { isQuorumAsleep } from '../boardText'
   import ClassChain from './ClassChain.svelte'
   import StudentGrid from './StudentGrid.svelte'
 
   /**
    * Shows both halves of a partitioned room, with their blocks, their students and whether they
-   * have a quorum. Beside an application, the view is narrow and leaves out the students.
+   * have a quorum. Beside an application, the view is narrow and leaves out the students. With
+   * `app`, each half's copy of that application takes their place.
    */
   let {
     board,
     halves,
-    isNarrow
-  }: { board: ClassBoard; halves: readonly [PartitionSide, PartitionSide]; isNarrow: boolean } = $props()
+    isNarrow,
+    app
+  }: {
+    board: ClassBoard
+    halves: readonly [PartitionSide, PartitionSide]
+    isNarrow: boolean
+    app?: ClassBoard['app']
+  } = $props()
   const waiting = $derived(board.app?.waiting)
   /** Where votes have different weights, a missing vote is not a missing student. */
   const hasEqualVotes = $derived(board.pupils.every(({ weight }) => weight === undefined))
@@ -22,19 +31,43 @@
   const MAX_EMPTY_SEATS = 86
 </script>
 
-<div class={['halves', { narrow: isNarrow }]}>
+<div class={['halves', { narrow: isNarrow, 'with-apps': app !== undefined }]}>
   {#each halves as half, i (i)}
     {@const students = board.pupils.filter(({ part }) => part === (i === 0 ? 'left' : 'right'))}
     {@const missing = half.finals > 0 ? 0 : Math.max(0, board.needed - half.voters)}
+    {@const waitingCount = waiting?.[i === 0 ? 'left' : 'right']}
+    {@const actions = app?.halves?.[i] ?? []}
+    {@const notShown = app ? (waitingCount ?? 0) - actions.filter(({ final }) => final === undefined).length : 0}
     <section>
       <h2>{c.halves[i]} <span>{c.ofVotes(half.voters, board.voters)}</span></h2>
-      <ClassChain {board} blocks={half.blocks} slots={isNarrow ? 3 : 4} shared={{ height: half.sharedHeight }} />
-      {#if !isNarrow}
+      {#if app}
+        <div class="app">
+          {#await import('../apps/HalfApp.svelte') then { default: HalfApp }}
+            {#key app.launch}
+              <HalfApp {app} {board} {actions} title={splitAppText.frameTitle(app.title, c.halves[i]!)} />
+            {/key}
+          {:catch}
+            <FailedPart />
+          {/await}
+        </div>
+      {/if}
+      <ClassChain
+        {board}
+        blocks={half.blocks}
+        slots={app ? 2 : isNarrow ? 3 : 4}
+        shared={{ height: half.sharedHeight }}
+      />
+      {#if !isNarrow && !app}
         <p class="note">{c.tentative}</p>
         <StudentGrid {board} {students} emptySeats={hasEqualVotes && missing <= MAX_EMPTY_SEATS ? missing : 0} isHalf />
       {/if}
-      <div>
-        {#if waiting}<p class="waiting">{classAppText.waiting(i === 0 ? waiting.left : waiting.right)}</p>{/if}
+      {#if waitingCount !== undefined}
+        <p class="waiting">
+          {classAppText.waiting(waitingCount)}
+          {#if notShown > 0}<small>{splitAppText.notShown(notShown)}</small>{/if}
+        </p>
+      {/if}
+      <div class="quorum">
         {#if isQuorumAsleep(board, i)}
           <p class="cannot"><span aria-hidden="true">✕</span> {c.cannotFinal}</p>
           <p class="why">{c.quorumAsleep(board.needed)}</p>
@@ -79,9 +112,13 @@
     line-height: 1.2;
   }
   .waiting {
-    margin-bottom: 0.2em;
     color: var(--warn);
     font-size: 3em;
+  }
+  .waiting small {
+    color: var(--muted);
+    font-size: 0.6em;
+    font-weight: 400;
   }
   .note {
     color: var(--muted);
@@ -124,11 +161,38 @@
     border-top: 0;
   }
   .narrow .waiting {
-    margin: 0;
     font-size: 2em;
   }
   .narrow .divider {
     display: none;
+  }
+  .with-apps section {
+    grid-template: auto minmax(0, 1fr) auto / repeat(6, minmax(0, 1fr));
+    gap: 0.4em 0.8em;
+    align-items: center;
+  }
+  .with-apps h2 {
+    grid-area: 1 / 1 / auto / -1;
+    font-size: 1.7em;
+  }
+  .with-apps .waiting {
+    grid-area: 1 / 1 / auto / -1;
+    justify-self: end;
+    font-size: 1.5em;
+  }
+  .app {
+    grid-area: 2 / 1 / auto / -1;
+    align-self: stretch;
+    min-height: 0;
+  }
+  .with-apps section > :global(ol) {
+    grid-area: 3 / 1 / auto / 3;
+    font-size: 0.8em;
+  }
+  .with-apps .quorum {
+    grid-area: 3 / 3 / auto / -1;
+    font-size: 0.8em;
+    text-wrap: balance;
   }
   @keyframes divider {
     from {
@@ -142,6 +206,14 @@
     }
     .divider {
       display: none;
+    }
+    .with-apps section {
+      display: flex;
+      flex-direction: column;
+      align-items: stretch;
+    }
+    .app {
+      height: 20rem;
     }
   }
 </style>

@@ -90,6 +90,9 @@
   )
   /** A question, its answers and the large QR code need the whole screen. */
   const showsApp = $derived(app !== undefined && !isInviting && !isAboutQuestion)
+  /** During a split, each half has its own copy of the application. A host of release 0.8.0 cannot supply them. */
+  const splitsApp = $derived(showsApp && experiment?.halves != null && app?.halves !== undefined)
+  const isAppBeside = $derived(showsApp && !splitsApp)
   const title = $derived.by(() => {
     if (app === undefined || !showsApp || !isIdle) return headline(board)
     return { heading: classAppText.credit(app.title, board.namesHidden ? null : app.author), more: '' }
@@ -102,7 +105,10 @@
 </script>
 
 <div
-  class={['projector', { 'with-app': showsApp, 'with-result': showsApp && showsResult }]}
+  class={[
+    'projector',
+    { 'with-app': isAppBeside, 'with-split-app': splitsApp, 'with-result': showsApp && showsResult }
+  ]}
   {@attach view => (ownQuestionState === '' ? undefined : fitToScreen(view))}
 >
   <header>
@@ -126,7 +132,7 @@
     {/if}
   </header>
   {#if app}
-    <aside hidden={!showsApp} aria-label={app.title}>
+    <aside hidden={!isAppBeside} aria-label={app.title}>
       {#await import('../apps/WatchedApp.svelte') then { default: WatchedApp }}
         {#key app.launch}<WatchedApp {app} {board} place="projector" />{/key}
       {/await}
@@ -152,7 +158,7 @@
           {:else}<HallCrowd {board} />{/if}
         </div>
       {:else if experiment?.halves}
-        <PartitionView {board} halves={experiment.halves} isNarrow={showsApp} />
+        <PartitionView {board} halves={experiment.halves} isNarrow={isAppBeside} app={splitsApp ? app : undefined} />
       {:else if experiment?.campaign}
         {#await import('../campaign/CampaignView.svelte') then { default: CampaignView }}
           <CampaignView {board} campaign={experiment.campaign} isNarrow={showsApp} />
@@ -317,6 +323,33 @@
     .with-app header :global(section) {
       justify-content: space-between;
       text-align: start;
+    }
+    /* The header takes two lines, and leaves the height to the halves' applications. */
+    .with-split-app {
+      gap: 0.5em;
+      padding: 0.8em 1.4em;
+    }
+    .with-split-app header {
+      grid-template-columns: minmax(0, 1fr);
+    }
+    .with-split-app header > div {
+      display: flex;
+      flex-wrap: wrap;
+      align-items: baseline;
+      column-gap: 1em;
+    }
+    .with-split-app h1 {
+      font-size: 2em;
+    }
+    .with-split-app header p,
+    .with-split-app .outside {
+      font-size: 1.3em;
+    }
+    .with-split-app .counts {
+      flex-basis: 100%;
+    }
+    .with-split-app main {
+      gap: 0.3em;
     }
     .with-details {
       display: grid;

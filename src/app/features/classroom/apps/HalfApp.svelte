@@ -1,0 +1,44 @@
+<script lang="ts">
+  import type { RoomApp } from '#bridge/apps/apps'
+  import type { ClassBoard } from '#bridge/classroom/classroom'
+  import type { HalfAction } from '#bridge/classroom/halfActions'
+  import { PreviewSource } from '#library/host/previewSource'
+  import { ServerSource } from '#library/host/serverSource'
+  import { onDestroy } from 'svelte'
+  import { classAppText } from '#app/i18n/classroom/classApps'
+  import { declaredServer } from '#app/session/declaredServer'
+  import AppFrame from '../../apps/AppFrame.svelte'
+  import HostedFile from '../../apps/HostedFile.svelte'
+  import ProjectorScale from '../../apps/ProjectorScale.svelte'
+  import { memberNames } from './memberNames'
+
+  /** Shows one launch as a half of a split room has it: the last shared state, and then that half's actions. */
+  let {
+    app,
+    board,
+    title,
+    actions
+  }: { app: RoomApp; board: ClassBoard; title: string; actions: readonly HalfAction[] } = $props()
+  const watching = new AbortController()
+  let source = $state.raw<PreviewSource | null>(null)
+  void ServerSource.open(declaredServer().folder, watching.signal).then(server => {
+    if (server !== null) source = new PreviewSource(server)
+  })
+  onDestroy(() => watching.abort())
+
+  const names = $derived(memberNames(board, board.namesHidden))
+  $effect(() => {
+    const nameByKey = new Map(names.map(({ publicKey, name }) => [publicKey, name]))
+    source?.show(actions.map(action => ({ ...action, name: nameByKey.get(action.sender) ?? classAppText.hiddenName })))
+  })
+</script>
+
+<HostedFile id={app.id}>
+  {#snippet children(html)}
+    {#if source}
+      <ProjectorScale>
+        <AppFrame {title} {html} launch={app.launch} {source} place="projector" {names} />
+      </ProjectorScale>
+    {/if}
+  {/snippet}
+</HostedFile>
