@@ -51,6 +51,7 @@ async function split(withAnna: number): Promise<{ annas: FrameLocator; bens: Fra
 
 async function paint(phone: Page, pixel: number): Promise<void> {
   const wall = appIn(phone).locator('#wall')
+  await appIn(phone).getByRole('radio', { name: 'Red' }).check()
   const pixelWidth = (await wall.boundingBox())!.width / SIZE
   const [column, row] = [pixel % SIZE, Math.floor(pixel / SIZE)]
   await wall.tap({ position: { x: (column + 0.5) * pixelWidth, y: (row + 0.5) * pixelWidth } })
@@ -115,6 +116,9 @@ it('shows each half’s waiting strokes on its own wall, and then one wall that 
 it('shows the strokes of a half with a quorum as final on that half’s wall only', async () => {
   await waitForAllVotes()
   const { annas, bens } = await split(SIMULATED)
+  // A block from the split's first moment can still reach both halves.
+  const readFinals = async () => (await command()).board!.experiment!.halves![0].finals
+  await waitFor('a final block of Anna’s half alone', readFinals, finals => finals > 0, FINAL_MS)
   await paint(anna, 300)
   await paint(ben, 400)
   await expectWall(annas, { squares: [50, 100, 101, 200, 300], dots: [] })

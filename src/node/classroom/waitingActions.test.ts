@@ -14,7 +14,16 @@ const reportOf = (actions: ReportedAction[], launch = APP.launch) => ({ launch, 
 
 function splitBoard(parts: Record<string, 'left' | 'right' | null>, leftFinals = 0): ClassBoard {
   const pupils = Object.entries(parts).map(([publicKey, part]) => ({ publicKey, part, state: 'here' }))
-  return { pupils, isOver: false, experiment: { halves: [{ finals: leftFinals }, { finals: 0 }] } } as ClassBoard
+  return {
+    pupils,
+    isOver: false,
+    experiment: {
+      halves: [
+        { finals: leftFinals, sharedHeight: 8 },
+        { finals: 0, sharedHeight: 8 }
+      ]
+    }
+  } as ClassBoard
 }
 
 const projected = (waiting: WaitingActions, board: ClassBoard) =>
@@ -73,6 +82,14 @@ describe('the actions of the halves', () => {
     for (const student of ['anna', 'ben']) waiting.report(student, 0, reportOf([{ ...action(), final }]))
     const halves = projected(waiting, splitBoard({ anna: 'left', ben: 'right' }, 1)).halves!
     expect(halves.map(([first]) => first!.final)).toEqual([final, undefined])
+  })
+
+  it('include, in both halves, an action of a shared block that the suspended host has missed', () => {
+    const waiting = new WaitingActions()
+    const shared = { ...action(), final: { height: 8, position: 0 } }
+    waiting.report('anna', 0, reportOf([shared]))
+    const { halves } = projected(waiting, splitBoard({ anna: 'left', ben: 'right' }))
+    expect(halves).toEqual([[{ ...shared, sender: 'anna' }], [{ ...shared, sender: 'anna' }]])
   })
 
   it('change the board only when they change, and end with the split', () => {

@@ -1,10 +1,19 @@
 /** Collects what students' pages report of their actions in the application on show, for the projector during a split. */
 import type { RoomApp, ShownApp } from '#bridge/apps/apps'
-import type { ClassBoard } from '#bridge/classroom/classroom'
+import type { ClassBoard, ClassStudent } from '#bridge/classroom/classroom'
 import { leadingItems, MAX_HALF_ACTIONS, MAX_HALF_ACTIONS_LENGTH } from '#bridge/classroom/halfActions'
 import type { ActionReport, HalfAction } from '#bridge/classroom/halfActions'
 import type { Hex } from '#bridge/hex'
 import { SIDES } from '#core/classroom/halves'
+import type { Side } from '#core/classroom/halves'
+
+interface Half {
+  side: Side
+  /** The height of the last final block that both halves have. */
+  sharedHeight: number
+  /** Whether the host has verified a later final block of this half. No later action counts as final before that. */
+  hasFinalised: boolean
+}
 
 export class WaitingActions {
   /** Only the students who have some. `shownOn` drops those who are no longer in the class. */
@@ -49,10 +58,10 @@ export class WaitingActions {
     for (const [student, report] of this.#reports)
       if (report.launch !== launch || !keys.has(student)) this.#reports.delete(student)
 
+    const sharedHeight = experiment?.halves?.[0].sharedHeight ?? 0
     const [left = [], right = []] = SIDES.map((side, i) => {
       const hasFinalised = (experiment?.halves?.[i]?.finals ?? 0) > 0
-      const students = inHalves.filter(({ part }) => part === side)
-      const lists = students.map(({ publicKey, state }) => this.#actionsOf(publicKey, state === 'here', hasFinalised))
+      const lists = inHalves.map(student => this.#actionsOf(student, { side, sharedHeight, hasFinalised }))
       return leadingItems(inTurns(lists), MAX_HALF_ACTIONS, MAX_HALF_ACTIONS_LENGTH)
     })
     const text = JSON.stringify([left, right])
@@ -62,14 +71,15 @@ export class WaitingActions {
     this.#revision++
   }
 
-  /**
-   * @param isHere an absent student's pending actions are left out, as they are in the counts
-   * @param hasFinalised whether the host has verified a final block of the student's half. No action is final before that.
-   */
-  #actionsOf(sender: Hex, isHere: boolean, hasFinalised: boolean): HalfAction[] {
-    return (this.#reports.get(sender)?.actions ?? [])
-      .map(action => ({ ...action, sender, final: hasFinalised ? action.final : undefined }))
-      .filter(({ final }) => isHere || final !== undefined)
+  /** Returns those of a student's actions that a half shows. */
+  #actionsOf({ publicKey: sender, part, state }: ClassStudent, half: Half): HalfAction[] {
+    return (this.#reports.get(sender)?.actions ?? []).flatMap(({ final, ...action }): HalfAction[] => {
+      const isShared = final !== undefined && final.height <= half.sharedHeight
+      if (!isShared && part !== half.side) return []
+      if (isShared || (final !== undefined && half.hasFinalised)) return [{ ...action, sender, final }]
+      // The counts leave out an absent student's pending actions too.
+      return state === 'here' ? [{ ...action, sender }] : []
+    })
   }
 }
 

@@ -29,10 +29,11 @@ function reporterOf(open: OutboxEntry[], finished: OutboxEntry[] = []): ActionRe
   })
 }
 
-it('reports the launch’s pending actions, and those that have become final since the split', () => {
+it('reports the launch’s pending actions, and those that are final in blocks which the host may have missed', () => {
   const finalAt = (height: number) => entry(String(height), 'one.wall', { status: 'final', height, index: 2 })
-  const reporter = reporterOf([entry('1'), entry('2', 'two.wall')], [finalAt(10), finalAt(11)])
+  const reporter = reporterOf([entry('1'), entry('2', 'two.wall')], [finalAt(6), finalAt(10), finalAt(11)])
   expect(reporter.addTo(MESSAGE, BOARD, 'anna').appActions?.actions).toEqual([
+    { channel: 'wall', text: '10', final: { height: 10, position: 2 } },
     { channel: 'wall', text: '11', final: { height: 11, position: 2 } },
     { channel: 'wall', text: '1' }
   ])

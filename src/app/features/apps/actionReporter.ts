@@ -9,6 +9,8 @@ import type { OutboxEntry } from '#library/outbox/outboxStore'
 
 /** The most characters of a message with actions and blocks. The class refuses one above 16,384, and the sender adds a few. */
 const MAX_COMBINED_LENGTH = 16_000
+/** The host's node is suspended before the phones apply the split, so it can miss up to this many blocks that both halves share. */
+const UNSEEN_SHARED_BLOCKS = 4
 
 function reportOf({ action, signed, outcome }: OutboxEntry): ReportedAction[] {
   // The node refuses a longer action, but the outbox holds it for a moment.
@@ -38,7 +40,7 @@ export class ActionReporter {
     const sinceSplit = new LaunchChannels(app.launch)
       .ownEntries([...this.#finals, ...this.outbox.open])
       .flatMap(reportOf)
-      .filter(({ final }) => final === undefined || final.height > sharedHeight)
+      .filter(({ final }) => final === undefined || final.height > sharedHeight - UNSEEN_SHARED_BLOCKS)
     const actions = leadingItems(sinceSplit, MAX_REPORTED_ACTIONS, MAX_REPORTED_ACTIONS_LENGTH)
     const combined = { ...message, appActions: { launch: app.launch, actions } }
     if (JSON.stringify(combined).length <= MAX_COMBINED_LENGTH) return combined
