@@ -92,12 +92,16 @@ export function readBundle(dist) {
     const screen = addedBy(chunk, firstScreen)
     return [screen, ...modulesOf(chunk).map(module => addedBy(module, [...firstScreen, ...screen.files]))]
   })
-  // All other lazy modules hold the code that connects the page to its worker and its peers.
-  const supportChunks = Object.values(manifest)
-    .filter(chunk => !isScreen(chunk))
-    .flatMap(modulesOf)
-    .map(chunk => chunk.file)
-  const page = importClosure(dist, [entry.file, ...supportChunks], { wasm: false })
+  // The modules that the page loads by itself, and those that they load, connect it to its worker and its peers.
+  /** @type {(files: string[]) => string[]} */
+  const withSupport = files => {
+    const support = Object.values(manifest)
+      .filter(chunk => files.includes(chunk.file) && !isScreen(chunk))
+      .flatMap(modulesOf)
+    const all = importClosure(dist, [...files, ...support.map(chunk => chunk.file)], { wasm: false })
+    return all.length === files.length ? all : withSupport(all)
+  }
+  const page = withSupport(firstScreen)
   const pageFiles = [...firstScreen, ...lazyChunks.map(chunk => chunk.file)]
   const worker = findWorker(dist, pageFiles, 'node')
   const node = importClosure(dist, [worker], { wasm: true })
