@@ -90,6 +90,7 @@ export const FEATURES = {
       'classHalves',
       'classProjector',
       'classPlan',
+      'classSplitApp',
       'teaching',
       'classPhones',
       'classNames',

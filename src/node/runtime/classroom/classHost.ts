@@ -186,7 +186,10 @@ export class ClassHost {
     this.#resume(node)
     if (call.ask === 'past') return reply(this.#history.after(call.after, call.packed === true))
     if (call.ask === 'board') {
-      if (call.isProjector) this.#keepOpen(node)
+      if (call.isProjector) {
+        const { waitingActions } = this.#keepOpen(node)
+        if (!call.brief) return reply(this.#update(this.#board && waitingActions.forProjector(this.#board), call.since))
+      }
       return reply(this.#update(call.brief ? this.#excerpts.forVisitor(call.name ?? '') : this.#board, call.since))
     }
     if (call.text.length > MAX_MESSAGE_LENGTH) return BODY_TOO_LARGE
@@ -256,7 +259,7 @@ export class ClassHost {
     state.roster.recordBlock(publicKey, message.blocked)
     state.roster.recordAway(publicKey, message.isAway === true)
     if (message.wasAway === true || message.blocked !== undefined) state.overload.excuse(publicKey, this.init.now())
-    state.waitingActions.report(publicKey, message.pendingActions ?? 0)
+    state.waitingActions.report(publicKey, message.pendingActions ?? 0, message.appActions)
     if (message.appError !== undefined) state.appErrors.report(publicKey, message.appError)
     if (message.report !== undefined) state.report(publicKey, readStudentReport(message.report))
     if (message.follows !== undefined) state.setParticipation(publicKey, message.follows)

@@ -244,17 +244,19 @@ export class StudentClient {
     const report = result.ok && result.value !== null && 'blocks' in result.value ? result.value : undefined
     const pendingActions = this.board?.app && studentLink.pendingActions(this.board.app.launch)
     const reply = await request(
-      toClassCall({
-        token,
-        since: this.#since,
-        report,
-        pendingActions,
-        appError: studentLink.firstError?.launch === this.board?.app?.launch ? studentLink.firstError : undefined,
-        blocked: reportedBlock(),
-        wasAway: wasJustAway(),
-        isAway: isAway(),
-        ...message
-      })
+      toClassCall(
+        studentLink.addActions(this.board, {
+          token,
+          since: this.#since,
+          report,
+          pendingActions,
+          appError: studentLink.firstError?.launch === this.board?.app?.launch ? studentLink.firstError : undefined,
+          blocked: reportedBlock(),
+          wasAway: wasJustAway(),
+          isAway: isAway(),
+          ...message
+        })
+      )
     )
     if (reply.status === 200) await this.#applyUpdate(reply.body as ClassUpdate)
     else if (reply.status === 400) return reply.body as Rejection

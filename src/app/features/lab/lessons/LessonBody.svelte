@@ -26,7 +26,7 @@
 
   const attempts = untrack(() => attemptsAt(entry.slug, lesson))
   const { prediction, transfer, scene } = attempts
-  let questions = $state<Record<Step, Question | undefined>>({ prediction: undefined, transfer: undefined })
+  const questions = $state<Record<Step, Question | undefined>>({ prediction: undefined, transfer: undefined })
   $effect(() => savePlace(entry.slug, attempts.place))
   onMount(() => void returnToPlace(getAbortSignal()))
 
