@@ -93,7 +93,7 @@ describe('the options of quorumble check', () => {
   it('are all in the manual', async () => {
     const { code, out } = await check('--help')
     const flags = out.match(/(?<=^ {2})--(?!help)[\w-]+/gm)!
-    expect([code, flags.length]).toEqual([0, 19])
+    expect([code, flags.length]).toEqual([0, 20])
     expect(flags.filter(flag => !manual.includes(flag))).toEqual([])
   })
 })

@@ -78,12 +78,12 @@
                 </span>
               {/if}
             </td>
-            <td data-label={text.column.fill}
-              >{unused ? '' : text.limit(attempt.transactions, attempt.maxTransactions)}</td
-            >
-            <td data-label={text.column.bytes}
-              >{unused ? '' : text.limit(byteSize(attempt.bytes), byteSize(attempt.maxBytes))}</td
-            >
+            <td data-label={text.column.fill}>
+              {unused ? '' : text.limit(attempt.transactions, attempt.maxTransactions)}
+            </td>
+            <td data-label={text.column.bytes}>
+              {unused ? '' : text.limit(byteSize(attempt.bytes), byteSize(attempt.maxBytes))}
+            </td>
             <td class="small" data-label={text.column.left}>{text.leftOut(attempt.full, attempt.refused)}</td>
             <td class="small muted steps" data-label={text.column.steps}>
               {#each stepTimes(attempt) as step (step.name)}

@@ -38,8 +38,8 @@
           <path class="head" d="M0 0l-11-6v12Z" transform="translate({head.x} {head.y}) rotate({head.angle})" />
         </g>
       {/each}
-    {/snippet}</RingLayer
-  >
+    {/snippet}
+  </RingLayer>
 {/if}
 
 <style>

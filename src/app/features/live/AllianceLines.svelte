@@ -46,8 +46,8 @@
           {/if}
         </g>
       {/each}
-    {/snippet}</RingLayer
-  >
+    {/snippet}
+  </RingLayer>
 {/if}
 
 <style>

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
 import { t } from '../../i18n'
+import { explainRanking } from '../../i18n/room/rankingExplanations'
 import { NodeState } from '../../session/nodeState.svelte'
 import { FakeNetwork } from '../../testing/fakeBackend'
 import { familyText } from '../../ui/familyText'
@@ -55,9 +56,9 @@ it('uses neither "midnight" nor "ticket" on the first screen and on Live', () =>
 it.each(['lowestHash', 'vrf', 'firstToQuorum'])(
   'does not claim that all nodes always propose at the same time in the mode %s',
   mode => {
-    const { rule, why } = familyText({ family: 'midnight', mode })
+    const { rule } = familyText({ family: 'midnight', mode })
     expect(rule).not.toContain('same time')
-    expect(why).toContain('take turns')
+    expect(explainRanking({ family: 'midnight', mode }, true)).toContain('take turns')
   }
 )
 

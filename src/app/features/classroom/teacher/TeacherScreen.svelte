@@ -336,9 +336,9 @@
   <div class="notices stack">
     {#if board.rewoundTo !== null}<div class="card replay flow apart">
         <p role="status">{teacherText.replay.notice(c.ago(Math.max(MIN_REPLAY_AGE_MS, now - board.rewoundTo)))}</p>
-        <button class="button" type="button" onclick={() => sendCommand({ kind: 'wind', to: null })}
-          >{teacherText.replay.end}</button
-        >
+        <button class="button" type="button" onclick={() => sendCommand({ kind: 'wind', to: null })}>
+          {teacherText.replay.end}
+        </button>
       </div>{/if}
     {#if rejection}<div class="card rejection flow apart">
         <p class="error" role="alert">{rejection}</p>

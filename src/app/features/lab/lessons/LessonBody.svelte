@@ -111,9 +111,9 @@
       <a class="button primary" {href}>{text.exercise.next(title)}</a>
       <a class="button" href={PROTOCOLS_HREF}>{text.protocols}</a>
     {:else}<a class="button primary" href={next.href}>{text.next(next.title)}</a>{/if}
-    {#if prediction.outcome !== null && !attempts.isResuming}<button class="button" type="button" onclick={restart}
-        >{text.restart}</button
-      >{/if}
+    {#if prediction.outcome !== null && !attempts.isResuming}<button class="button" type="button" onclick={restart}>
+        {text.restart}
+      </button>{/if}
   </div>
 {/if}
 {#if levels.length > 0}
