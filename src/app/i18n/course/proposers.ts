@@ -115,7 +115,7 @@ export const proposersText = {
       },
       expected: 'none',
       reason:
-        'Otter still draws the best ticket as often as before, but its block now arrives after the timeout of 1.2 s. The timeout decides how slow a participant may be and still take part.',
+        'Otter’s chance of the best ticket is the same, although luck changes the counts. But its block now arrives after the timeout of 1.2 s. The timeout decides how slow a participant may be and still take part.',
       moment: 'See Otter’s best ticket lose'
     },
     inPractice:

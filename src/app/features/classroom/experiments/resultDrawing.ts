@@ -98,7 +98,7 @@ function seatsWithout(cutOff: Member[], voters: Avatar[], needed: number): Marks
   const [blockColour] = RIVAL_COLOURS
   const seatsAt: Point = [SPLIT.seats, SPLIT.middle]
   const outsideAt: Point = [SPLIT.outside, SPLIT.middle]
-  const seats = crowd(seatsAt, SEATS_SIZE, needed)
+  const seats = crowd(seatsAt, SEATS_SIZE, Math.max(needed, voters.length))
   const outside = crowd(outsideAt, OUTSIDE_SIZE, cutOff.length)
   return [
     block([16, SPLIT.heading], blockColour, '', 18),

@@ -124,3 +124,12 @@ it('offers the columns of a table whose last row has lost its empty cell', () =>
     'Nr\tAufgabe\tWahl A\tWahl B\tBild|1\tZwei?\tVier\tFünf\ta.png|2\tDrei?\tVier\tFünf\t|3\tVier?\tSechs\tFünf'
   expect(check(text).table.rows).toHaveLength(4)
 })
+
+it.each([
+  ['What does malloc return?|* void *|int|char', 'void *'],
+  ['Which glob matches every log?|log*|* *.log|log?', '*.log'],
+  ['How many?|Four|*Five*|Six', 'Five'],
+  ['How many?|* Four|* *Five|* Six', 'Five']
+])('keeps the asterisks of code in an answer that is marked with one: %s', (text, answer) =>
+  expect(answersOf(text)).toEqual([answer])
+)

@@ -121,9 +121,15 @@ function readMarks(answers: Answer[], hasKey: boolean): { options: string[]; mar
   const isAnyMarked = answers.some(hasClearMark)
   // Beside another kind of mark, an asterisk at the end belongs to its answer, unless it closes one as in "*Five*".
   const endsWithMark = (answer: Answer): boolean =>
-    answer.endsInStar && !hasKey && (startsWithStar(answer) || !isAnyMarked)
+    answer.endsInStar && !hasKey && (startsWithStar(answer) ? !mayEndInCode(answer.text) : !isAnyMarked)
+  function textOf(answer: Answer): string {
+    if (endsWithMark(answer)) return answer.text.replace(/ ?\*+$/, '')
+    // In "* *.log", the first asterisk is the mark unless it is a bullet, and the second is then code.
+    const startsWithCode = bulletStars === 0 && answer.typed.endsWith(`* *${answer.text}`)
+    return startsWithCode ? `*${answer.text}` : answer.text
+  }
   return {
-    options: answers.map(answer => (endsWithMark(answer) ? answer.text.replace(/ ?\*+$/, '') : answer.text)),
+    options: answers.map(textOf),
     marked: answers.flatMap((answer, i) => (hasClearMark(answer) || endsWithMark(answer) ? i : []))
   }
 }
