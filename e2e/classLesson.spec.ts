@@ -133,7 +133,7 @@ describe('a classroom lesson', () => {
       await at(volunteer, async () => {
         await press(volunteer, 'Rejoin as a new node')
         await press(teacher, 'Done')
-        await waitForProjector('the class again', /students are here/)
+        await waitForProjector('the class again, with its locked phone', /6 students have joined[^]*1 device is asleep/)
         await room.waitForStates('excluded', 0)
       })
       expect(await room.projector.locator('.projector').innerText()).not.toContain('Ben 2')
