@@ -186,7 +186,7 @@ describe('an application in a class', () => {
       await expectSameApps('the pause')
 
       await hideTab(phone)
-      await room.waitForStates('not voting', 1)
+      await room.waitForStates('asleep', 1)
       await showTab(phone)
       await allVote()
       await expectSameApps('a hidden page')
