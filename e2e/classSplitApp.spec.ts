@@ -1,7 +1,6 @@
 /** Tests the projector's copy of an application for each half of a split room, with two phones and four simulated students. */
 import type { FrameLocator, Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import type { ClassUpdate, TeacherCommand } from '#bridge/classroom/classroom'
 import { appIn } from './support/apps'
 import { auditView } from './support/axe'
 import { Classroom, FINAL_MS, PHONE, press, VOTES_MS } from './support/classroom'
@@ -19,7 +18,7 @@ let room: Classroom
 let anna: Page
 let ben: Page
 
-async function command(order?: TeacherCommand): Promise<ClassUpdate> {
+async function command(order?: object) {
   const body = JSON.stringify({ teacher: room.address.split('teacher=')[1], do: order })
   const response = await fetch(`${server.url}/api/class`, { method: 'POST', body })
   expect(response.status).toBe(200)

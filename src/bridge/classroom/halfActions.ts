@@ -3,7 +3,7 @@
  * so the students' pages report them for the projector. Nothing here is verified, or reaches the chain.
  */
 import * as v from 'valibot'
-import { MAX_CHANNEL_NAME_BYTES, MAX_POST_BYTES } from '#core/limits'
+import type { MAX_CHANNEL_NAME_BYTES, MAX_POST_BYTES } from '#core/limits'
 import { AppId } from '../apps/appSchemas'
 import { Integer } from '../parse'
 
@@ -16,10 +16,15 @@ export const MAX_HALF_ACTIONS = 1024
 /** The most characters of JSON that those actions take. The projector may download them twice a second. */
 export const MAX_HALF_ACTIONS_LENGTH = 128 * 1024
 
+/** The chain's limit on a channel's name. The bridge imports only the core's types, which keep the two equal. */
+const MAX_CHANNEL_LENGTH: typeof MAX_CHANNEL_NAME_BYTES = 64
+/** The chain's limit on a message in a channel, kept equal in the same way. */
+const MAX_TEXT_LENGTH: typeof MAX_POST_BYTES = 512
+
 const ReportedAction = v.object({
   /** The application's own name for the channel. */
-  channel: v.pipe(v.string(), v.maxLength(MAX_CHANNEL_NAME_BYTES, 'is too long')),
-  text: v.pipe(v.string(), v.maxLength(MAX_POST_BYTES, 'is too long')),
+  channel: v.pipe(v.string(), v.maxLength(MAX_CHANNEL_LENGTH, 'is too long')),
+  text: v.pipe(v.string(), v.maxLength(MAX_TEXT_LENGTH, 'is too long')),
   /** Set once the action is signed. */
   nonce: v.optional(Integer),
   /** Set once the action is final in the student's half: its block, and its position there. */
