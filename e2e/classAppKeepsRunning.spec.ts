@@ -2,7 +2,6 @@
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { expectInView, SHORT_PHONE, statusLineOf } from './support/appOnPhone'
-import { appIn } from './support/apps'
 import { auditView } from './support/axe'
 import { INSECURE_HOST } from './support/chromium'
 import { Classroom, FINAL_MS, press, tabTo } from './support/classroom'
@@ -38,7 +37,9 @@ describe('an application in a class', () => {
   const allVote = () => room.teacher.getByText('4 of 4 devices vote').first().waitFor()
 
   const screens = () => ({ phone, projector: room.projector, teacher: room.teacher })
-  const wallOn = (page: Page) => appIn(page).locator('#wall')
+  /** During a split, the projector also runs a copy for each half. */
+  const ownFrameOn = (page: Page) => page.frameLocator('.app-frame iframe[title="Pixel wall"]').frameLocator('iframe')
+  const wallOn = (page: Page) => ownFrameOn(page).locator('#wall')
 
   /** A restart gives the application a new document, which lacks the mark. */
   async function markApps(): Promise<void> {

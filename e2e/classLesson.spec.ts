@@ -142,7 +142,7 @@ describe('a classroom lesson', () => {
       await slider.press('Home')
       await waitForProjector('the rewound class', /Replay: the class as it was \d+ (s|minutes) ago/)
       await slider.press('End')
-      await waitForProjector('now', /students are here/)
+      await waitForProjector('now', /^6 students have joined/)
       const [file] = await Promise.all([teacher.waitForEvent('download'), press(teacher, 'Save the class as a file')])
       const saved = JSON.parse(await readFile(await file.path(), 'utf8')) as { format: string; frames: unknown[] }
       expect([saved.format, saved.frames.length > 10]).toEqual(['quorumble-class', true])

@@ -6,7 +6,7 @@ import { waitFor } from './wait'
 
 /** Returns the document of the only application within a page or an element. */
 export const appIn = (container: Page | Locator): FrameLocator =>
-  container.frameLocator('.app-frame iframe:not([title$=" half"])').frameLocator('iframe')
+  container.frameLocator('.app-frame iframe').frameLocator('iframe')
 
 /**
  * Waits for an element of an application whose frame may be replaced meanwhile. `locator.waitFor` fails with
