@@ -119,6 +119,7 @@ it('replays the game after an edit, marks the first changed verdict, steps back 
 
     await click('Show that moment')
     for (const name of ['Ada', 'Ben']) await waitAcrossRestart(pastOf(name).getByText('1 from Ada'))
+    await page.getByText('their localStorage does not step back').waitFor()
     await click('Step forward')
     await waitAcrossRestart(pastOf('Ben').getByText('3 from Ada'))
     expect(await audit(page, 'rewound trial')).toEqual([])
@@ -140,6 +141,28 @@ it('replays the game after an edit, marks the first changed verdict, steps back 
     await page.getByText('Projector, which does not step back').waitFor()
     const stepBack = await page.getByRole('button', { name: 'Step back' }).boundingBox()
     expect(stepBack.y, 'the page scrolls up from the list of actions').toBeGreaterThanOrEqual(0)
+  }))
+
+it('shows the application’s title, and runs each javascript: link once', () =>
+  onScreen('links', '#/apps', async ({ page, ada, log }) => {
+    const links = {
+      plain: `href="javascript:note('é%20' + 7 % 4)"`,
+      handler: `href="javascript:void(0)" onclick="note('b')"`,
+      cancelled: `href="javascript:note('never')" onclick="return false"`,
+      stopped: `href="JavaScript:note('c')" onclick="event.stopPropagation()"`,
+      broken: `href="javascript:missing()"`
+    }
+    const anchors = Object.entries(links).map(([name, attributes]) => `<a ${attributes}>${name}</a>`)
+    await openFile(
+      page,
+      `<title>Zo&euml;&rsquo;s links</title><output></output><p>${anchors.join(' ')}</p>
+      <script>const note = text => (document.querySelector('output').value += text)</script>`
+    )
+    await page.getByRole('heading', { name: 'Zoë’s links', level: 1 }).waitFor()
+    for (const name of Object.keys(links)) await ada.getByRole('link', { name }).click()
+    await log.getByText('missing is not defined').waitFor()
+    expect(await ada.locator('output').innerText()).toBe('é 3bc')
+    expect(await page.getByText('An application cannot').count()).toBe(0)
   }))
 
 it('takes a stroke off the pixel wall if the page around the frame refuses it', () =>

@@ -8,13 +8,14 @@ import { expectInView, SHORT_PHONE } from './support/appOnPhone'
 import { appIn, BURST, LIST } from './support/apps'
 import { launchBrowser, sharedBrowser } from './support/chromium'
 import { status } from './support/node'
-import { openPage } from './support/page'
+import { APPEAR_MS, openPage } from './support/page'
 import { FAST_INTERVAL_MS, startServer } from './support/server'
+import { waitFor } from './support/wait'
 
-async function serveList() {
+async function serveList(html = LIST) {
   const folder = mkdtempSync(join(tmpdir(), 'quorumble-app-'))
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }))
-  writeFileSync(join(folder, 'list.html'), LIST)
+  writeFileSync(join(folder, 'list.html'), html)
   const server = await startServer({ args: ['--app', join(folder, 'list.html')], intervalMs: FAST_INTERVAL_MS })
   onTestFinished(() => server.stop())
   return server
@@ -56,6 +57,53 @@ it('sends each queued action once and in order, over a reload and a restart with
     const items = messages.filter(message => message.sender === sender).map(({ text }) => Number(text))
     expect(items).toEqual(Array.from({ length: BURST }, (_, item) => item))
   }
+})
+
+it('shares an application’s localStorage between two tabs, also when both write at once', async () => {
+  const server = await serveList(`<title>Notes</title><output></output><button>Keep</button><script>
+    const show = () => (document.querySelector('output').value = 'Stored: ' + Object.keys(localStorage).sort() + '.')
+    onstorage = event => event.storageArea === localStorage && show()
+    document.querySelector('button').onclick = () => show((localStorage['note' + localStorage.length] = 1))
+    show()
+  </script>`)
+  const context = await (await sharedBrowser()).newContext()
+  onTestFinished(() => context.close())
+  const tabs: Page[] = []
+  while (tabs.length < 2) {
+    const tab = await openPage(context, `${server.url}/#/apps`)
+    await tab.getByRole('link', { name: 'Open: Notes' }).click()
+    const takePart = tab.getByRole('button', { name: 'Take part' })
+    await takePart.or(tab.locator('.app-frame')).first().waitFor()
+    if (await takePart.isVisible()) await takePart.click()
+    await appIn(tab).getByText('Stored: .').waitFor()
+    tabs.push(tab)
+  }
+  const [first, second] = tabs
+  await appIn(first).getByRole('button').click()
+  await appIn(second).getByText('Stored: note0.').waitFor()
+  await appIn(second).getByRole('button').click()
+  await appIn(first).getByText('Stored: note0,note1.').waitFor()
+  await first.reload()
+  await appIn(first).getByText('Stored: note0,note1.').waitFor()
+
+  const writes = 30
+  const outputs = tabs.map(tab => appIn(tab).locator('output'))
+  const writeEach = async (_, { prefix, count }) => {
+    for (let i = 0; i < count; i++) {
+      await new Promise(resolve => setTimeout(resolve, 20 - (Date.now() % 20)))
+      localStorage[`${prefix}-${i}`] = 1
+    }
+  }
+  await Promise.all(outputs.map((output, prefix) => output.evaluate(writeEach, { prefix, count: writes })))
+  const countKeys = () => Promise.all(outputs.map(output => output.evaluate(() => localStorage.length)))
+  await waitFor(
+    'every key in both tabs',
+    countKeys,
+    counts => counts.every(count => count === 2 + 2 * writes),
+    APPEAR_MS
+  )
+  await second.reload()
+  expect(await outputs[1].evaluate(() => localStorage.length)).toBe(2 + 2 * writes)
 })
 
 it('offers a way out after an endless loop has frozen a page that shares its process with the frame', async () => {

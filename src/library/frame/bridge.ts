@@ -8,7 +8,7 @@ import { frameNode } from './frameNode'
 import { readSettings } from './frameSettings'
 import { frameStorage } from './frameStorage'
 import { HostLink } from './hostLink'
-import type { FrameMessage } from './messages'
+import type { FrameMessage, HostMessage } from './messages'
 import { RateLimit } from './rateLimit'
 
 /** Nobody can read more, and a loop of `alert` or `console.log` must not stall the page. */
@@ -32,8 +32,14 @@ if (settings.isTrial) {
   const postLine = limited()
   forwardConsole(text => postLine({ type: 'log', text }))
 }
-const localStorage = frameStorage(settings.stored, entries => post({ type: 'store', entries }))
-Object.defineProperty(window, 'localStorage', { value: localStorage, configurable: true })
+const { storage, take } = frameStorage(settings.stored, post)
+Object.defineProperty(window, 'localStorage', { value: storage, configurable: true })
+port1.addEventListener('message', ({ data }: MessageEvent<HostMessage>) => {
+  if (data.type !== 'stored') return
+  // The event's constructor accepts only the browser's own storage.
+  for (const change of take(data))
+    dispatchEvent(Object.defineProperty(new StorageEvent('storage', change), 'storageArea', { value: storage }))
+})
 
 // A canvas that cancels `mousedown` would otherwise never get the keyboard.
 addEventListener('pointerdown', () => focus(), true)

@@ -73,18 +73,40 @@ function describeViolation({ effectiveDirective, blockedURI }: SecurityPolicyVio
   return `An application cannot load ${blockedURI} in the room. Put scripts and styles into the file itself, and pictures, fonts and sounds as data: URLs.`
 }
 
+/** Chromium ignores a `javascript:` link in a sandbox. Its result never replaces the document here. */
+function runScriptLink(address: string): void {
+  // A `%` that starts no escape is an operator, and `decodeURIComponent` would throw.
+  const code = address.slice('javascript:'.length).replaceAll(/(%[\da-f]{2})+/gi, escapes => {
+    const bytes = Uint8Array.from(escapes.slice(1).split('%'), hex => parseInt(hex, 16))
+    return new TextDecoder().decode(bytes)
+  })
+  // oxlint-disable-next-line no-eval -- the file's own code runs in its own frame
+  setTimeout(() => globalThis.eval(code))
+}
+
 function explainLinks(block: Block): void {
   /** In a `srcdoc` frame, even a link to `#top` would leave the document. */
   function onClick(event: MouseEvent): void {
     const link = event.composedPath().find(target => target instanceof HTMLAnchorElement)
     const href = link?.getAttribute('href')
-    if (link === undefined || href == null || event.defaultPrevented || link.protocol === 'javascript:') return
+    if (link === undefined || href == null || event.defaultPrevented) return
     event.preventDefault()
-    if (link.hasAttribute('download')) block('download')
+    if (link.protocol === 'javascript:') runScriptLink(link.href)
+    else if (link.hasAttribute('download')) block('download')
     else if (href.startsWith('#')) location.hash = href
     else block('link')
   }
-  addEventListener('click', onClick)
+  /** Acts after the file's own handlers, wherever one of them stops the click. */
+  function followClick(click: MouseEvent): void {
+    const path = click.composedPath()
+    if (!path.some(target => target instanceof HTMLAnchorElement)) return
+    const onPassing = (event: Event): void => {
+      if (event === click && (event.cancelBubble || event.currentTarget === window)) onClick(click)
+    }
+    for (const target of path) target.addEventListener('click', onPassing)
+    setTimeout(() => path.forEach(target => target.removeEventListener('click', onPassing)))
+  }
+  addEventListener('click', followClick, true)
   // A download's link is usually not in the document, so its click never reaches the window.
   HTMLAnchorElement.prototype.click = function (this: HTMLAnchorElement): void {
     if (!this.isConnected) this.addEventListener('click', onClick, { once: true })

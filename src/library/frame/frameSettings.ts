@@ -1,4 +1,5 @@
 /** What the bridge must know before the file's first script runs, which is too early for a message. */
+import type { StoredEntries } from './storedEntries'
 
 export interface FrameSettings {
   /** Whether an author is watching, who wants the console's output. */
@@ -6,7 +7,7 @@ export interface FrameSettings {
   /** Whether to hide what only a secure context has, because the class's phones will use plain `http`. */
   hidesSecureFeatures: boolean
   /** The contents of the launch's `localStorage`. */
-  stored: [key: string, value: string][]
+  stored: StoredEntries
 }
 
 /** What the page hands to the loader. */

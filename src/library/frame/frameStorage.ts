@@ -1,28 +1,44 @@
 /** Stands in for `localStorage`, which a frame without an origin lacks. The page keeps the contents. */
 import { MAX_APP_STORE_LENGTH } from '#bridge/apps/apps'
-import type { FrameSettings } from './frameSettings'
+import type { FrameMessage, StoredMessage } from './messages'
+import { changesBetween, fitsStore } from './storedEntries'
+import type { StoreChange, StoredEntries } from './storedEntries'
 
-type Entries = FrameSettings['stored']
+interface FrameStorage {
+  storage: Storage
+  /** Takes over the page's contents, and returns what other tabs have changed. */
+  take: (message: StoredMessage) => StoreChange[]
+}
 
-/** @param save gets the whole contents, once for all the changes of a task */
-export function frameStorage(initial: Entries, save: (entries: Entries) => void): Storage {
+/** @param post is called once for all the changes of a task */
+export function frameStorage(initial: StoredEntries, post: (message: FrameMessage) => void): FrameStorage {
   let items = new Map(initial)
+  let saves = 0
   let isSaveDue = false
 
   function change(edit: (copy: Map<string, string>) => unknown): void {
     const copy = new Map(items)
     edit(copy)
-    if (JSON.stringify([...copy]).length > MAX_APP_STORE_LENGTH) {
-      const message = `An application’s localStorage holds at most ${MAX_APP_STORE_LENGTH} characters in the room.`
+    if (!fitsStore([...copy])) {
+      const message = `An application’s localStorage holds at most ${MAX_APP_STORE_LENGTH} characters in the room, counted as the JSON of its [key, value] pairs.`
       throw new DOMException(message, 'QuotaExceededError')
     }
+    const before = [...items]
     items = copy
     if (isSaveDue) return
     isSaveDue = true
     queueMicrotask(() => {
       isSaveDue = false
-      save([...items])
+      post({ type: 'store', entries: [...items], before, save: ++saves })
     })
+  }
+
+  const take: FrameStorage['take'] = ({ entries, lastSave }) => {
+    // These contents would undo a save that is on its way. The page answers that save with newer ones.
+    if (lastSave !== saves) return []
+    const changes = changesBetween([...items], entries)
+    items = new Map(entries)
+    return changes
   }
 
   const methods = {
@@ -36,7 +52,7 @@ export function frameStorage(initial: Entries, save: (entries: Entries) => void)
     clear: () => change(copy => copy.clear())
   }
   // Items are properties too, as in `localStorage.score = 1`.
-  return new Proxy(Object.create(methods) as Storage, {
+  const storage = new Proxy(Object.create(methods) as Storage, {
     get: (target, key) => (key in target ? (Reflect.get(target, key) as unknown) : items.get(key as string)),
     has: (target, key) => key in target || items.has(key as string),
     set(_, key, value) {
@@ -53,4 +69,5 @@ export function frameStorage(initial: Entries, save: (entries: Entries) => void)
       return value === undefined ? undefined : { value, writable: true, enumerable: true, configurable: true }
     }
   })
+  return { storage, take }
 }

@@ -11,6 +11,8 @@ import type { FinalHead } from '#bridge/views/light'
 import type { Status } from '#bridge/views/status'
 import type { PreviewedAction } from '../app/previewedActions'
 import type { OutboxEntry } from '../outbox/outboxStore'
+import { fitsStore } from './storedEntries'
+import type { StoredEntries } from './storedEntries'
 
 /** The page keeps this many characters of any text from a frame. It is far more than an action can have. */
 const MAX_TEXT_LENGTH = 4096
@@ -29,7 +31,7 @@ const StoredText = v.pipe(v.string(), v.maxLength(MAX_APP_STORE_LENGTH))
 export const StoredEntriesSchema = v.pipe(
   v.custom<unknown[]>(value => Array.isArray(value) && value.length <= MAX_APP_STORE_LENGTH),
   v.array(v.tuple([StoredText, StoredText])),
-  v.check(entries => JSON.stringify(entries).length <= MAX_APP_STORE_LENGTH)
+  v.check(entries => fitsStore(entries))
 )
 
 export const FrameMessage = v.variant('type', [
@@ -47,8 +49,14 @@ export const FrameMessage = v.variant('type', [
   v.object({ type: v.literal('problem'), text: Text, line: v.nullable(Integer), column: v.nullable(Integer) }),
   v.object({ type: v.literal('blocked'), feature: v.picklist(BLOCKED_FEATURES) }),
   v.object({ type: v.literal('log'), text: Text }),
-  // The whole contents of the launch's `localStorage`.
-  v.object({ type: v.literal('store'), entries: StoredEntriesSchema }),
+  // The whole contents of the launch's `localStorage`, after and before the numbered save. A frame of release 0.8.0
+  // sends only `entries`, and a page of that release reads nothing else.
+  v.object({
+    type: v.literal('store'),
+    entries: StoredEntriesSchema,
+    before: v.optional(StoredEntriesSchema),
+    save: v.optional(Integer)
+  }),
   v.object({ type: v.literal('alert'), text: Text }),
   v.object({ type: v.literal('pong') })
 ])
@@ -77,6 +85,9 @@ export type HostMessage =
   | { type: 'preview'; actions: readonly PreviewedAction[] }
   | { type: 'step'; reader: number; step: ApiResult<ChannelStep> }
   | { type: 'end'; reader: number; failure: ApiFailure }
+  /** The contents of `localStorage` with other tabs' changes, and with this frame's up to that save. */
+  | { type: 'stored'; entries: StoredEntries; lastSave: number }
   | { type: 'ping' }
 
+export type StoredMessage = Extract<HostMessage, { type: 'stored' }>
 export type Welcome = Extract<HostMessage, { type: 'welcome' }>

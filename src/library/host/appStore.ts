@@ -1,17 +1,56 @@
 /** Keeps the contents of an application's `localStorage` on the page's side. */
-import type { FrameSettings } from '../frame/frameSettings'
+import type { FrameMessage, StoredMessage } from '../frame/messages'
+import { changesBetween } from '../frame/storedEntries'
+import type { StoredEntries } from '../frame/storedEntries'
 
 export { StoredEntriesSchema } from '../frame/messages'
-
-type StoredEntries = FrameSettings['stored']
+export { changesBetween, fitsStore } from '../frame/storedEntries'
+export type { StoreChange, StoredEntries } from '../frame/storedEntries'
 
 export interface AppStore {
+  /** Returns the same list until the next write or change. */
   read(): StoredEntries
-  write(entries: StoredEntries): void
+  /** @param before what the writer has changed into `entries`. Keys that are the same in both are left alone. */
+  write(entries: StoredEntries, before: StoredEntries): void
+  /**
+   * Calls the listener when another tab has changed the contents.
+   * @returns a function that unsubscribes
+   */
+  subscribe?(listener: () => void): () => void
 }
 
-/** For a trial, and for a screen that only watches. */
+/** For a trial, and for a screen that only watches. It has a single writer. */
 export function memoryStore(initial: StoredEntries = []): AppStore {
   let entries = initial
   return { read: () => entries, write: changed => void (entries = changed) }
+}
+
+/** Keeps the copy in one document of a frame equal to the store. */
+export class StoreLink {
+  readonly close: () => void
+  #lastSave = 0
+
+  /** @param handedOver the contents that the document has started with */
+  constructor(
+    private readonly store: AppStore,
+    handedOver: StoredEntries,
+    private readonly post: (message: StoredMessage) => void
+  ) {
+    this.close = store.subscribe?.(() => this.#postContents()) ?? (() => undefined)
+    this.#correct(handedOver)
+  }
+
+  take({ entries, before = this.store.read(), save = 0 }: Extract<FrameMessage, { type: 'store' }>): void {
+    this.#lastSave = save
+    this.store.write(entries, before)
+    this.#correct(entries)
+  }
+
+  #correct(copy: StoredEntries): void {
+    if (changesBetween(copy, this.store.read()).length > 0) this.#postContents()
+  }
+
+  #postContents(): void {
+    this.post({ type: 'stored', entries: this.store.read(), lastSave: this.#lastSave })
+  }
 }

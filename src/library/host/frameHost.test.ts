@@ -67,6 +67,20 @@ it('limits the channels, and shortens a name that would not fit', async () => {
   expect([...names].filter(name => name.length <= 64)).toHaveLength(MAX_APP_CHANNELS)
 })
 
+it('opens an application once a peer has its earlier actions, and says that it waits', { tags: 'slow' }, async () => {
+  const { api, source } = openSource()
+  const pruned = { ok: false, code: 'channel-pruned', message: 'No node has them.' }
+  api.readChannel.mockResolvedValue(pruned)
+  const { node, events } = await openFrame(source)
+  const opening = node.app(counter('a'))
+  await vi.waitFor(() => expect(events).toEqual([{ type: 'waiting', isWaiting: true }]), 10_000)
+  const messages = [{ sender: 'bb', name: 'Ben', nonce: 0, index: 0, height: 1, time: 0, seed: '00', text: '1' }]
+  api.readChannel.mockResolvedValueOnce({ ok: true, value: { ...EMPTY.value, messages } })
+  const app = await opening
+  expect([app.state, events.at(-1)]).toEqual([1, { type: 'waiting', isWaiting: false }])
+  await vi.waitFor(() => expect(app.failure).toEqual(pruned), 10_000)
+})
+
 it('limits the pending actions, and shows them to a reloaded frame but not to another launch', async () => {
   const { source } = openSource()
   const open = async (launch: string) => (await openFrame(source, launch)).node.app(counter('a'))

@@ -9,7 +9,7 @@ import type { DroppedTransaction } from '#bridge/chain/lookups'
 import { parse } from '#bridge/parse'
 import type { PreviewFeed } from '../app/previewedActions'
 import { FrameMessage } from '../frame/messages'
-import type { FramePlace, HostMessage, Member, RoomFacts } from '../frame/messages'
+import type { FramePlace, HostMessage, Member, RoomFacts, StoredMessage } from '../frame/messages'
 import { RateLimit } from '../frame/rateLimit'
 import { keyOf, randomId } from '../outbox/outboxStore'
 import type { OutboxEntry } from '../outbox/outboxStore'
@@ -20,6 +20,12 @@ import type { LaunchChannels } from './launchChannels'
 const MAX_READERS = 16
 /** The most messages in a period, besides one verdict for each action. The period is long, because a slow device reads few in a second. */
 const FLOOD = { messages: 5000, periodMs: 10_000 }
+
+/**
+ * The failures that last only until the node reaches a peer with the messages, as after a split. They would make
+ * `node.app()` reject, and a player cannot call it again, so a reader that has not opened yet waits instead.
+ */
+const AWAITED_CODES: ReadonlySet<string> = new Set(['channel-pruned', 'bad-reply'])
 
 const TOO_MANY_READERS: ApiFailure = {
   ok: false,
@@ -48,11 +54,13 @@ const failureOf = ({ replacedBy, message }: DroppedTransaction): ApiFailure => (
 
 type Message<Type> = Extract<FrameMessage, { type: Type }>
 
-/** What the screen around a frame is told. Only `actions`, `unsent` and `flood` come from the page and can be trusted. */
+/** What the screen around a frame is told. Only `actions`, `unsent`, `waiting` and `flood` come from the page and can be trusted. */
 export type FrameEvent =
   | Message<'verdict' | 'problem' | 'blocked' | 'alert' | 'log' | 'store' | 'pong'>
   | { type: 'actions'; channel: string; messages: readonly ChannelMessage[] }
   | { type: 'unsent'; failure: ApiFailure }
+  /** Whether an application cannot open yet, because no peer supplies its earlier actions. */
+  | { type: 'waiting'; isWaiting: boolean }
   /** The frame has sent too many messages, and is disconnected. */
   | { type: 'flood' }
 
@@ -69,6 +77,7 @@ export interface FrameHostInit {
 export class FrameHost {
   readonly #owner = randomId()
   readonly #readers = new Map<number, AbortController>()
+  readonly #waitingReaders = new Set<number>()
   /** The frame's number for each of its open actions, by the key of the outbox's entry. */
   readonly #numbers = new Map<string, number>()
   readonly #subscriptions: (() => void)[] = []
@@ -89,6 +98,10 @@ export class FrameHost {
   /** A frame that still runs answers with a `pong` event. */
   ping(): void {
     this.#post({ type: 'ping' })
+  }
+
+  showStore(message: StoredMessage): void {
+    this.#post(message)
   }
 
   /** The outbox still sends the actions that it has accepted. */
@@ -169,16 +182,28 @@ export class FrameHost {
     this.#readers.set(reader, stopping)
     const steps = this.init.source.follow(name.value, stopping.signal, requireSignatures)
     let next = await steps.next()
+    let isOpen = false
     while (next.done !== true && !stopping.signal.aborted) {
       const step = next.value
       const messages = step.ok ? step.value.messages : []
       this.#expectedVerdicts += messages.length
       if (messages.length > 0) this.init.onEvent({ type: 'actions', channel, messages })
-      this.#post({ type: 'step', reader, step })
+      const isWaiting = !isOpen && !step.ok && AWAITED_CODES.has(step.code)
+      this.#setWaiting(reader, isWaiting)
+      if (!isWaiting) this.#post({ type: 'step', reader, step })
+      isOpen ||= step.ok && step.value.progress === null
       next = await steps.next()
     }
     if (next.done === true) this.#post({ type: 'end', reader, failure: next.value })
     this.#readers.delete(reader)
+    this.#setWaiting(reader, false)
+  }
+
+  #setWaiting(reader: number, isWaiting: boolean): void {
+    if (this.#isClosed || isWaiting === this.#waitingReaders.has(reader)) return
+    if (isWaiting) this.#waitingReaders.add(reader)
+    else this.#waitingReaders.delete(reader)
+    this.init.onEvent({ type: 'waiting', isWaiting: this.#waitingReaders.size > 0 })
   }
 
   #send(message: Message<'send'>): void {

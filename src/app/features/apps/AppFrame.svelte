@@ -54,11 +54,13 @@
   /** The latest of each. */
   let alertText = $state<string | null>(null)
   let problem = $state<string | null>(null)
+  let isWaiting = $state(false)
   let frame = $state<HTMLIFrameElement>()
   let connections = $state(0)
 
   function onEvent(event: FrameEvent): void {
     if (event.type === 'alert') alertText = event.text
+    else if (event.type === 'waiting') isWaiting = event.isWaiting
     else onevent?.(event)
     if (place === 'room' && event.type !== 'problem') problem = problemOf(event)?.text ?? problem
   }
@@ -93,7 +95,10 @@
         store,
         isTried,
         names: () => names,
-        onConnected: () => connections++,
+        onConnected: () => {
+          connections++
+          isWaiting = false
+        },
         onEvent,
         onStopped: why => (stopped = why),
         onForbidden: header => (forbiddingHeader = header)
@@ -116,6 +121,8 @@
       {#if problem !== null}<p role="alert">{problem}</p>{/if}
       <button class="link" type="button" onclick={() => (alertText = problem = null)}>{text.dismiss}</button>
     </div>
+  {:else if isWaiting && obstacle === null}
+    <p class="notice caution" role="status">{text.waiting}</p>
   {/if}
 </div>
 

@@ -3,10 +3,13 @@
 
   /** The file in the trial. It outlasts this screen, because the teacher's application can interrupt a trial. */
   let tried = $state.raw<AppFile | null>(null)
+  /** The table of HTML's entities is large, so it loads only for a title that may have one. */
+  let decodeEntities = $state.raw((html: string) => html)
 </script>
 
 <script lang="ts">
   import { untrack } from 'svelte'
+  import { readTitle } from '#bridge/apps/appTitle'
   import type { AppSource } from '#library/host/appSource'
   import { t } from '../../i18n'
   import { appText as text } from '../../i18n/room/apps'
@@ -46,9 +49,12 @@
   })
   const hasChannels = $derived((session.node.status?.room.rules ?? CHANNEL_RULES) >= CHANNEL_RULES)
   const canOffer = $derived(openClass.board !== null && openClass.board.address !== '')
+  const triedTitle = $derived(tried === null ? '' : readTitle(tried, decodeEntities))
 
   function tryFile(file: AppFile): void {
     tried = file
+    if (triedTitle.includes('&'))
+      import('entities/decode').then(({ decodeHTML }) => (decodeEntities = decodeHTML)).catch(() => undefined)
     problem = ''
     router.go(appHref(TRIAL_ID))
   }
@@ -81,7 +87,7 @@
 
 {#if problem && !running}<p class="caution" role="alert">{problem}</p>{/if}
 {#if route.id === TRIAL_ID && tried}
-  {@render heading(tried.fileName)}
+  {@render heading(triedTitle)}
   <Trial file={tried}>
     <FileButton label={text.own.again} onfile={openFile} />
     {#if canOffer}{#key tried}<OfferButton file={tried} />{/key}{/if}
@@ -117,7 +123,7 @@
     <p class="muted">{text.own.more}</p>
     <div class="actions">
       <FileButton label={text.own.choose} onfile={openFile} />
-      {#if tried}<a class="button" href={appHref(TRIAL_ID)}>{text.own.resume(tried.fileName)}</a>{/if}
+      {#if tried}<a class="button" href={appHref(TRIAL_ID)}>{text.own.resume(triedTitle)}</a>{/if}
     </div>
   </section>
 {/if}

@@ -1,6 +1,7 @@
 /** Hands a file to a sandboxed frame, connects the frame to its host, and notices if it stops responding. */
 import { APP_FRAME_FILE } from '#bridge/apps/appSandbox'
 import type { FrameFile } from '#library/frame/frameSettings'
+import { StoreLink } from '#library/host/appStore'
 import type { AppStore } from '#library/host/appStore'
 import { FrameHost } from '#library/host/frameHost'
 import type { FrameEvent, FrameHostInit } from '#library/host/frameHost'
@@ -52,7 +53,10 @@ export function runFrame(
   const running = new AbortController()
   const channels = new LaunchChannels(launch)
   let host: FrameHost | null = null
+  let storeLink: StoreLink | null = null
   let hasLoaded = false
+  /** Whether a document has connected since the file was last handed over. */
+  let hasConnected = false
   let missedPings = 0
   let navigatedAt = -Infinity
   /** The contents of the store that the frame's document starts with. */
@@ -60,7 +64,7 @@ export function runFrame(
 
   function onEvent(event: FrameEvent): void {
     if (event.type === 'pong') missedPings = 0
-    else if (event.type === 'store') store.write(event.entries)
+    else if (event.type === 'store') storeLink?.take(event)
     else if (event.type === 'flood') onStopped('flooded')
     else init.onEvent(event)
   }
@@ -69,6 +73,7 @@ export function runFrame(
     if (source !== frame.contentWindow) return
     if (data === 'ready') {
       hasLoaded = true
+      hasConnected = false
       missedPings = 0
       handedOver = store.read()
       const settings = { isTrial: isTried, hidesSecureFeatures: isTried && phonesUsePlainHttp(), stored: handedOver }
@@ -80,13 +85,21 @@ export function runFrame(
     } else if (port !== undefined) connect(port)
   }
 
+  function disconnect(): void {
+    host?.close()
+    storeLink?.close()
+    host = storeLink = null
+  }
+
   /** An application that reloads itself connects again. If its document has an old store, the frame starts afresh. */
   function connect(port: MessagePort): void {
-    host?.close()
-    host = null
-    if (store.read() !== handedOver) frame.src = APP_FRAME_FILE
+    disconnect()
+    const hasOldStore = hasConnected && store.read() !== handedOver
+    hasConnected = true
+    if (hasOldStore) frame.src = APP_FRAME_FILE
     else {
       host = new FrameHost(port, { ...init, channels, onEvent })
+      storeLink = new StoreLink(store, handedOver, message => host?.showStore(message))
       onConnected()
     }
   }
@@ -113,6 +126,6 @@ export function runFrame(
   return () => {
     clearInterval(timer)
     running.abort()
-    host?.close()
+    disconnect()
   }
 }

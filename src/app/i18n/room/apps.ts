@@ -27,7 +27,7 @@ export const appText = {
     more: 'Drop one HTML file on this page to try it with two players. It stays on this device until you share it. To start, download an example and change its rules.',
     choose: 'Open a file',
     again: 'Open the edited file',
-    resume: (fileName: string) => `Back to ${fileName}`,
+    resume: (title: string) => `Back to ${isolate(title)}`,
     drop: 'Drop the HTML file to try it',
     unreadable: (fileName: string) => `${fileName} cannot be read. Choose one HTML file, not a folder.`
   },
@@ -41,6 +41,7 @@ export const appText = {
   frame: {
     says: 'The application says:',
     dismiss: 'Dismiss',
+    waiting: 'No connected node supplies this application’s earlier actions. It opens as soon as one does.',
     line: (line: number) => `Line ${line}:`,
     place: (line: number, column: number) => `Line ${line}, column ${column}:`,
     blocked: {
@@ -85,7 +86,7 @@ export const appText = {
     connected: (players: number) => `${players} players share a testnet on this device. The room sees none of it.`,
     apart: 'The two sides cannot reach each other. Neither has a quorum, so their actions wait.',
     past: (index: number | undefined, later: number) =>
-      `The players ${index === undefined ? 'at the start' : `after action ${index}`}, with ${actions(later)} still to come. They cannot act here.`,
+      `The players ${index === undefined ? 'at the start' : `after action ${index}`}, with ${actions(later)} still to come. They cannot act here, and their localStorage does not step back.`,
     earlier: 'Step back',
     later: 'Step forward',
     continueHere: 'Delete later actions',
