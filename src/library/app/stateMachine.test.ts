@@ -226,6 +226,18 @@ describe('an object that occurs twice in the initial state', () => {
     expect([JSON.stringify(state).match(/X/g), reports]).toEqual([['X'], []])
   })
 
+  const [ada, ben] = [{ points: 0 }, { points: 0 }]
+  it.each([
+    ['also stands elsewhere', { players: [ada, ben], order: [ada, ben, ben, ada] }, 'initial.players[0]'],
+    ['fills the array, and stands elsewhere', { order: [ada, ada], players: [ada] }, 'initial.players[0]'],
+    ['holds one that stands elsewhere', { players: [ada], order: Array(2).fill({ ada }) }, 'initial.players[0]'],
+    ['alternates with another', { order: [ada, ben, ben, ada] }, 'the others']
+  ])('is copied with one warning if it %s', (_, initial, unchanged) => {
+    const { state, reports } = run(state => void (state.order[0].isFirst = true), initial, texts(0, 0))
+    expect(JSON.stringify(state).match(/isFirst/g)).toHaveLength(1)
+    expect(reports).toEqual([expect.stringContaining(`initial.order[0] does not reach ${unchanged}. If you meant`)])
+  })
+
   it('otherwise stays one object, with one warning that says where', () => {
     const team = { score: 0 }
     const apply = state => void (state.red.score += 1)
