@@ -28,7 +28,7 @@ function budgetOf(name) {
   if (WORKBENCH.test(name)) return '140 kB'
   if (LESSON.test(name) || QUESTION_EDITOR.test(name)) return '120 kB'
   if (LAB_VIEW.test(name)) return '110 kB'
-  return CLASS_APP.test(name) ? '90 kB' : '80 kB'
+  return CLASS_APP.test(name) ? '92 kB' : '80 kB'
 }
 /**
  * Size Limit reads each path as a glob, which needs forward slashes on Windows too.
@@ -59,7 +59,7 @@ export default [
     gzip: true
   })),
   // Besides the light node, it holds the outbox and the undo log of applications.
-  { name: 'browser library, including its worker', path: inDist(['quorumble.js']), limit: '311 kB', gzip: true },
+  { name: 'browser library, including its worker', path: inDist(['quorumble.js']), limit: '312 kB', gzip: true },
   { name: 'script sandbox, including wasm', path: inDist(sandbox), limit: '280 kB', gzip: true },
   { name: 'workbench worker, including wasm and the parser', path: inDist(workbench), limit: '330 kB', gzip: true }
 ]

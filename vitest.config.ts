@@ -26,7 +26,7 @@ const PURE_TESTS = testsIn(
 )
 /** These install the server's polyfills or a fake IndexedDB. */
 const IO_TESTS = testsIn('server', 'workers', 'src')
-/** Opening an application changes the built-in prototypes. */
+/** These send words at the built-in prototypes, so a failure could disturb any other test in the process. */
 const APPLICATION_TESTS = testsIn('src/library/app')
 /** Each of these needs a process of its own. `vi.mock` has no effect on a module that an earlier file has loaded. */
 const ISOLATED_TESTS = [

@@ -22,9 +22,11 @@ function timeActions(take: (index: number) => unknown): number {
   return performance.now() - began
 }
 
-function timeOf<State>(initial: State, apply: (state: State, at: number) => State | undefined, name = ''): number {
+type Apply<State> = (state: State, at: number) => State | undefined
+
+function timeOf<State>(initial: State, apply: Apply<State>, nameOf = (_index: number) => ''): number {
   const machine = new StateMachine({ apply }, initial)
-  return timeActions(index => machine.take({ ...BLOCK, name: index === 0 ? name : '', index, text: String(index) }))
+  return timeActions(index => machine.take({ ...BLOCK, name: nameOf(index), index, text: String(index) }))
 }
 
 function vote(poll: Poll, at: number): undefined {
@@ -58,7 +60,8 @@ export function appStateRows(): Row[] {
   const times: [what: string, ms: number][] = [
     ['that change one of 100,000 objects', acceptedMs],
     ['that do so and are refused', timeOf(poll, voteAndRefuse)],
-    ['that do so after a stranger has sent "constructor"', timeOf(poll, vote, 'constructor')],
+    ['that do so after a stranger has sent "constructor"', timeOf(poll, vote, at => (at === 0 ? 'constructor' : ''))],
+    ['that do so for a player of that name', timeOf(poll, vote, () => 'constructor')],
     ['that push to a list', timeOf<object[]>([], (list, at) => void list.push({ at }))],
     ['that return a longer copy of it', timeOf<object[]>([], (list, at) => [...list, { at }])]
   ]

@@ -12,8 +12,21 @@ function replace(owner: object | undefined, name: string, wrap: (original: never
   return wasOwn ? () => Reflect.set(owner, name, original) : () => Reflect.deleteProperty(owner, name)
 }
 
-/** @param onUnsteadyCall is told of each call whose result differs between readers, such as `Math.random()` */
-export function withApplyGlobals<Outcome>(onUnsteadyCall: (call: string) => void, work: () => Outcome): Outcome {
+const CONSOLE_METHODS = ['log', 'info', 'warn', 'error', 'debug', 'table', 'dir', 'trace']
+
+function mute(): (Restore | null)[] {
+  const silent = () => () => undefined
+  return [...CONSOLE_METHODS.map(name => replace(console, name, silent)), replace(globalThis, 'alert', silent)]
+}
+
+interface ApplyGlobals {
+  /** Is told of each call whose result differs between readers, such as `Math.random()`. */
+  onUnsteadyCall: (call: string) => void
+  /** Whether the console and `alert` show nothing. */
+  isMuted: boolean
+}
+
+export function withApplyGlobals<Outcome>({ onUnsteadyCall, isMuted }: ApplyGlobals, work: () => Outcome): Outcome {
   const watch = (call: string) => (original: (...args: unknown[]) => unknown) =>
     function (this: unknown, ...args: unknown[]): unknown {
       onUnsteadyCall(call)
@@ -35,7 +48,8 @@ export function withApplyGlobals<Outcome>(onUnsteadyCall: (call: string) => void
     replace(Date, 'now', watch('Date.now()')),
     replace(globalThis, 'Date', watchDate),
     replace(globalThis.crypto, 'randomUUID', watch('crypto.randomUUID()')),
-    replace(globalThis, 'structuredClone', cloneHandles)
+    replace(globalThis, 'structuredClone', cloneHandles),
+    ...(isMuted ? mute() : [])
   ]
   try {
     return work()

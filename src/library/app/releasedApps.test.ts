@@ -7,7 +7,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { StateMachine } from './stateMachine'
 
-const RELEASES = { '0.6.0': 'b312a0f4', '0.7.0': '7d81f30b' }
+const RELEASES = { '0.6.0': 'b312a0f4', '0.7.0': '7d81f30b', '0.8.0': '3deaa5f0' }
 const NEW_TEAM = { score: 0 }
 const WORDS = ['hello', 'constructor', 'toString', 'hasOwnProperty', 'push', 'hello']
 
@@ -17,7 +17,10 @@ function move(state, { row, mark }) {
 }
 const MOVES = [0, 1, 1, 9].map((row, at) => ({ row, mark: 'XO'[at % 2] }))
 
-/** `only` names the release that counts, if the other has a fault or the two conflict. */
+const countIn = (counts, word) => void (counts[word] = (counts[word] ?? 0) + 1)
+const [ADA, BEN] = [{ points: 0 }, { points: 0 }]
+
+/** `only` names the one of 0.6.0 and 0.7.0 that counts, if the other has a fault, or 0.8.0 if neither does. */
 const APPS = {
   counter: { initial: 0, apply: (sum, { add }) => sum + add, actions: [{ add: 2 }, null, { add: 40 }] },
   toggle: { initial: false, apply: isOn => !isOn, actions: [0, 0, 0] },
@@ -117,7 +120,41 @@ const APPS = {
     },
     actions: [1, null, null]
   },
-  'false for a refusal': { only: '0.7.0', initial: { n: 0 }, apply: (_, n) => n > 0 && { n }, actions: [1, 0] }
+  'false for a refusal': { only: '0.7.0', initial: { n: 0 }, apply: (_, n) => n > 0 && { n }, actions: [1, 0] },
+  'order of players': {
+    only: '0.8.0',
+    initial: { players: [ADA, BEN], order: [ADA, BEN, BEN, ADA] },
+    apply: (state, turn) => void (state.order[turn].points += 1),
+    actions: [0, 1, 3]
+  },
+  'words of sentences': {
+    only: '0.8.0',
+    initial: { lines: [], counts: {} },
+    apply({ lines: earlier }, line) {
+      const [lines, counts] = [[...earlier, line], {}]
+      for (const word of lines.join(' ').toLowerCase().split(/\W+/)) countIn(counts, word)
+      return { lines, counts }
+    },
+    actions: ['hello', 'A Constructor!', 'bye', 'the constructor']
+  },
+  'word count in a plain object': {
+    only: '0.8.0',
+    initial: { counts: {} },
+    apply: (state, word) => (state.constructor === Object ? countIn(state.counts, word) : { counts: {} }),
+    actions: WORDS
+  },
+  'marks on a grid': {
+    only: '0.8.0',
+    initial: [[0, 0]],
+    apply: (grid, [y, x]) => void (grid[y][x] = 1),
+    actions: [
+      [0, 1],
+      ['push', 'call'],
+      ['concat', 'call'],
+      ['constructor', 'isArray'],
+      ['__proto__', 'marker']
+    ]
+  }
 }
 
 /** Engines word their errors differently, so it has only whether each action was refused. */
@@ -139,7 +176,7 @@ if (process.env.RECORD_APPS !== undefined) {
 
 describe.each(Object.entries(RELEASES))('an application of release %s', (release, commit) => {
   const file = new URL(`../../../vectors/released/${commit}/app-states.json`, import.meta.url)
-  const names = Object.keys(APPS).filter(name => (APPS[name].only ?? release) === release)
+  const names = Object.keys(APPS).filter(name => release === '0.8.0' || (APPS[name].only ?? release) === release)
 
   it.each(names)('reaches the recorded state: %s', name => {
     expect(outcomeOf(APPS[name])).toEqual(JSON.parse(readFileSync(file, 'utf8'))[name])

@@ -5,7 +5,7 @@ import { ApplyMistakes } from './applyMistakes'
 import { prepareInitial } from './initialState'
 import { GuardedState } from './names/guardedState'
 import type { Run } from './names/guardedState'
-import type { ActionRecord } from './state/cell'
+import { printingOnce } from './printOnce'
 import { isObject } from './state/plainData'
 import type { ActionContext, AppOptions } from './types'
 
@@ -76,19 +76,23 @@ export class StateMachine<State, Action> {
 
   /** The state after the latest message. Others may read it, but only until the next message. */
   get working(): State {
-    return this.#state.working
+    return this.#state.tracked.working
   }
 
   /** A frozen copy of the state after the latest message. Its unchanged parts are those of the previous copy. */
   get state(): State {
-    return this.#state.snapshot
+    return this.#state.tracked.snapshot
   }
 
   /** @returns why the message is refused, or null if it is accepted */
   take(input: Input): string | null {
-    if (parseAction(input.text) === null) return 'The message is not JSON.'
+    const parsed = parseAction(input.text)
+    if (parsed === null) return 'The message is not JSON.'
+    const printOnce = printingOnce()
     try {
-      const done = this.#state.change(input, run => (state, record) => this.#apply(state, input, run, record))
+      const done = this.#state.change({ action: parsed.action, name: input.name }, (state, run) =>
+        printOnce(run.record === null, () => this.#apply(state, input, run))
+      )
       if (done.droppedKey !== null) this.#mistakes.noteDroppedKey(input)
       if (done.hasFilledArray) this.#mistakes.noteFilledArray(input)
       return null
@@ -107,19 +111,20 @@ export class StateMachine<State, Action> {
     return { state, refusal }
   }
 
-  #apply(state: State, input: Input, { words, isProbe, guard }: Run, record: Readonly<ActionRecord>): State {
+  #apply(state: State, input: Input, { record, guard, translate = value => value }: Run): State {
     // Each run gets its own copy, because an earlier one may have changed it.
-    const action = JSON.parse(words.text) as Action
-    const context = contextOf({ ...input, name: words.name })
+    const action = translate(JSON.parse(input.text) as Action)
+    const context = contextOf({ ...input, name: translate(input.name) })
+    const isProbe = record === null
     const mistakes = isProbe ? this.#unreportedMistakes : this.#mistakes
     // Each error only records where its call was first made.
     const unsteadyCalls = new Map<string, Error>()
     const onUnsteadyCall = (call: string): void => void unsteadyCalls.set(call, unsteadyCalls.get(call) ?? new Error())
     try {
       const callRules = (): unknown => guard(() => this.rules.apply(state, action, context))
-      const value = withApplyGlobals(onUnsteadyCall, callRules)
+      const value = withApplyGlobals({ onUnsteadyCall, isMuted: isProbe }, callRules)
       if (value === undefined) return state
-      mistakes.checkReturned(input, { state, value, hasWritten: record.writes.size > 0 })
+      mistakes.checkReturned(input, { state, value, hasWritten: !isProbe && record.writes.size > 0 })
       return value as State
     } finally {
       for (const [call, { stack }] of unsteadyCalls) mistakes.noteUnsteadyCall(input, call, stack)

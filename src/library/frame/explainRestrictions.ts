@@ -81,7 +81,7 @@ function runScriptLink(address: string): void {
     return new TextDecoder().decode(bytes)
   })
   // oxlint-disable-next-line no-eval -- the file's own code runs in its own frame
-  setTimeout(() => globalThis.eval(code))
+  setTimeout((): unknown => globalThis.eval(code))
 }
 
 function explainLinks(block: Block): void {
@@ -101,6 +101,7 @@ function explainLinks(block: Block): void {
     const path = click.composedPath()
     if (!path.some(target => target instanceof HTMLAnchorElement)) return
     const onPassing = (event: Event): void => {
+      // oxlint-disable-next-line typescript/no-deprecated -- nothing else tells whether a handler has stopped the event
       if (event === click && (event.cancelBubble || event.currentTarget === window)) onClick(click)
     }
     for (const target of path) target.addEventListener('click', onPassing)

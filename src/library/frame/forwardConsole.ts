@@ -1,4 +1,5 @@
 /** Copies what a file prints to the page, because an author may not know how to find a frame's console. */
+import { isNewLine } from '../app/printOnce'
 import { stateToJson } from '../app/stateJson'
 
 const METHODS = ['log', 'info', 'warn', 'error', 'debug'] as const
@@ -17,8 +18,11 @@ export function forwardConsole(print: (text: string) => void): void {
   for (const method of METHODS) {
     const original = console[method]
     const forward = (...values: unknown[]): void => {
+      // Describing a part of the state can cut the run short, and the next run must then print the line.
+      const text = values.map(describe).join(' ')
+      if (!isNewLine()) return
       original(...values)
-      print(values.map(describe).join(' '))
+      print(text)
     }
     Object.assign(console, { [method]: forward })
   }

@@ -20,7 +20,7 @@ function openTab(launch = 'game', browser = page) {
   const initial = store.read()
   const { storage, take } = frameStorage(initial, message => link.take(message))
   const link = new StoreLink(store, initial, message => changes.push(...take(message)))
-  return { storage, changes, edit: async change => void (await change(storage)) }
+  return { storage, changes, edit: async change => await change(storage) }
 }
 
 beforeEach(() => {
@@ -56,7 +56,7 @@ it('stores only the keys that a tab has changed, even before it hears of the oth
   await second.edit(storage => Object.assign(storage, { volume: 2, both: 2 }))
   announce()
   for (const contents of [afterReload(), first.storage, second.storage])
-    expect({ ...contents }).toEqual({ secret: '1', volume: '2', both: '2' })
+    expect(Object.fromEntries(Object.entries(contents))).toEqual({ secret: '1', volume: '2', both: '2' })
 })
 
 it('tells the other tab of a write and of clear(), which stays in force', async () => {
@@ -116,5 +116,5 @@ it('serves a tab whose browser denies storage', async () => {
   const tab = openTab('game', null)
   await tab.edit(storage => (storage.a = 1))
   await tab.edit(storage => (storage.b = 2))
-  expect({ ...tab.storage }).toEqual({ a: '1', b: '2' })
+  expect(Object.fromEntries(Object.entries(tab.storage))).toEqual({ a: '1', b: '2' })
 })

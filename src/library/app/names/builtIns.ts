@@ -1,64 +1,62 @@
 /**
- * Keeps rules such as `grid[y][x] = mark` from changing a built-in object, whatever `y` and `x` are.
- *
- * A value inherits methods, its `constructor` and `__proto__`. The methods are frozen permanently, and
- * `__proto__` is hidden once a stranger has sent it. Programs do extend constructors and prototypes, so
- * those stay writable, and a change by the rules is undone.
+ * Keeps rules such as `grid[y][x] = mark` from changing a built-in object, whatever `y` and `x` are. Nothing is
+ * frozen, because packages write to built-ins too. The objects that a word leads to are compared afterwards.
  */
 
 export const REACHES_BUILT_IN = 'A name in the action leads to one of JavaScript’s built-in objects.'
 
-const TYPED_ARRAYS = [Int8Array, Int16Array, Int32Array, BigInt64Array, Float32Array, Float64Array]
-const UNSIGNED_ARRAYS = [Uint8Array, Uint8ClampedArray, Uint16Array, Uint32Array, BigUint64Array]
 const CONSTRUCTORS = [
   ...[Object, Function, Array, Map, Set, String, Number, Boolean, BigInt, Date, RegExp, ArrayBuffer],
-  ...TYPED_ARRAYS,
-  ...UNSIGNED_ARRAYS,
+  ...[Int8Array, Int16Array, Int32Array, BigInt64Array, Float32Array, Float64Array],
+  ...[Uint8Array, Uint8ClampedArray, Uint16Array, Uint32Array, BigUint64Array],
   Object.getPrototypeOf(Uint8Array) as typeof Uint8Array
 ]
 
-/** `Object.prototype` is the first, because what is added to it would show in every property descriptor. */
-const BUILT_INS = CONSTRUCTORS.flatMap(constructor => [constructor.prototype as object, constructor])
+/** What "constructor" leads to. `Object.prototype` is restored first, because every descriptor inherits from it. */
+export const CONSTRUCTORS_AND_PROTOTYPES = CONSTRUCTORS.flatMap(each => [each.prototype as object, each])
 
-/** A function of the host program, such as a test's spy, is not ours to freeze. */
-const isNativeFunction = (value: unknown): boolean =>
+const NO_METHODS = ['constructor', 'prototype', 'name', 'length']
+
+/** Where the built-ins have a property, by its name in lower case. */
+const PLACES = new Map<string, [builtIn: object, name: string][]>()
+for (const builtIn of CONSTRUCTORS_AND_PROTOTYPES)
+  for (const name of Object.getOwnPropertyNames(builtIn).filter(name => !NO_METHODS.includes(name)))
+    PLACES.set(name.toLowerCase(), [...(PLACES.get(name.toLowerCase()) ?? []), [builtIn, name]])
+
+/** A polyfill passes for native. A test's spy does not, and must not, because each call changes it. */
+const isNativeFunction = (value: unknown): value is object =>
   typeof value === 'function' && Function.prototype.toString.call(value).includes('[native code]')
 
-let areMethodsFrozen = false
-
-/** Freezes function objects such as `Array.prototype.push`. Programs can still replace them. */
-export function freezeBuiltInMethods(): void {
-  if (areMethodsFrozen) return
-  areMethodsFrozen = true
-  for (const builtIn of BUILT_INS)
-    for (const { value } of Object.values(Object.getOwnPropertyDescriptors(builtIn)))
-      if (isNativeFunction(value) && !BUILT_INS.includes(value as object)) Object.freeze(value)
-}
-
-interface Recorded {
-  readonly builtIn: object
-  readonly properties: readonly { key: string; descriptor: PropertyDescriptor; isAccessor: boolean }[]
-}
-
-function record(builtIn: object): Recorded {
-  const properties = Object.entries(Object.getOwnPropertyDescriptors(builtIn))
-  return {
-    builtIn,
-    properties: properties.map(([key, descriptor]) => ({ key, descriptor, isAccessor: !('value' in descriptor) }))
-  }
-}
+/** Returns the built-in methods that a word of the text names, as "push" does. */
+export const methodsNamedIn = (text: string): object[] =>
+  (text.toLowerCase().match(/\w+/g) ?? [])
+    .flatMap(word => PLACES.get(word) ?? [])
+    .map(([builtIn, name]): unknown => Reflect.getOwnPropertyDescriptor(builtIn, name)?.value)
+    .filter(isNativeFunction)
 
 /** They are read once, because the rules may have overwritten them by the time they are needed. */
 const { getOwnPropertyNames, is: isSame } = Object
 
-function isIntact({ builtIn, properties }: Recorded): boolean {
-  let hasSameValues = true
+type Properties = readonly { key: string; descriptor: PropertyDescriptor; isAccessor: boolean }[]
+const records = new Map<object, Properties>()
+
+function isIntact(builtIn: object, properties: Properties): boolean {
   for (const { key, descriptor, isAccessor } of properties)
-    if (!isAccessor && !isSame(Reflect.get(builtIn, key), descriptor.value)) hasSameValues = false
-  return hasSameValues && getOwnPropertyNames(builtIn).length === properties.length
+    if (!isAccessor && !isSame(Reflect.get(builtIn, key), descriptor.value)) return false
+  return getOwnPropertyNames(builtIn).length === properties.length
 }
 
-function restore({ builtIn, properties }: Recorded): void {
+/** Checking a record is cheaper than making one. `Object.prototype` is different in every call of `apply`. */
+function record(builtIn: object): Properties {
+  const earlier = records.get(builtIn)
+  if (earlier !== undefined && builtIn !== Object.prototype && isIntact(builtIn, earlier)) return earlier
+  const descriptors = Object.entries(Object.getOwnPropertyDescriptors(builtIn))
+  const properties = descriptors.map(([key, descriptor]) => ({ key, descriptor, isAccessor: !('value' in descriptor) }))
+  records.set(builtIn, properties)
+  return properties
+}
+
+function restore(builtIn: object, properties: Properties): void {
   for (const key of getOwnPropertyNames(builtIn)) {
     let isKnown = false
     for (const property of properties) isKnown ||= property.key === key
@@ -67,25 +65,17 @@ function restore({ builtIn, properties }: Recorded): void {
   for (const { key, descriptor } of properties) Reflect.defineProperty(builtIn, key, descriptor)
 }
 
-let records: Recorded[] | undefined
-
-/** Checking a record is cheaper than making one. `Object.prototype` is different in every call of `apply`. */
-const renew = (old: Recorded): Recorded =>
-  old.builtIn !== Object.prototype && isIntact(old) ? old : record(old.builtIn)
-
 /**
- * Runs `work`, and undoes what it does to a constructor or a prototype. Any method may be gone until
- * then, so the check uses none.
+ * Runs `work`, and undoes what it does to these built-ins. Any method may be gone until then, so the check uses none.
  * @throws Error if there was something to undo
  */
-export function protectBuiltIns<Outcome>(work: () => Outcome): Outcome {
-  const before = records?.map(renew) ?? BUILT_INS.map(record)
-  records = before
+export function protect<Outcome>(builtIns: readonly object[], work: () => Outcome): Outcome {
+  const before = builtIns.map(builtIn => ({ builtIn, properties: record(builtIn) }))
   const undoChanges = (): void => {
     let hasChanged = false
-    for (const recorded of before) {
-      if (isIntact(recorded)) continue
-      restore(recorded)
+    for (const { builtIn, properties } of before) {
+      if (isIntact(builtIn, properties)) continue
+      restore(builtIn, properties)
       hasChanged = true
     }
     if (hasChanged) throw new Error(REACHES_BUILT_IN)

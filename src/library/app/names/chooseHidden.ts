@@ -1,96 +1,84 @@
-/**
- * Decides which of the inherited names that strangers have sent are hidden from one action.
- *
- * `counts[word]` needs "constructor" hidden, and `value.constructor === Object` needs it there, but both are
- * the same read to JavaScript. A twin of the application tells them apart. It has got every action with
- * harmless words in place of the names, so whatever reads a name there is the rules' own code. The real
- * run must then read each name as often as the twin predicts.
- */
+/** Applies the rule in `guardedState.ts` to one action, by running it with various changes to `Object.prototype`. */
 import { harmlessFormOf } from './inheritedNames'
 import { interceptName, removeName, watchName } from './objectPrototype'
 import type { OnRead, Restore } from './objectPrototype'
+import { isSameResult } from './twin'
+import type { TrialResult } from './twin'
 
 /** Changes `Object.prototype` for one call of `apply`. */
 export type NameChanges = () => Restore[]
 
-/** Runs the action with these changes, and undoes it. */
-export type DryRun = (changes: NameChanges) => void
-
-export interface NameQuestion {
-  /** The names that this action has sent, or that the state may hold. */
-  readonly known: readonly string[]
-  /** The names that this action has sent. */
+export interface SentWords {
+  /** The action's strings and its sender's name. */
+  readonly texts: readonly string[]
+  /** The inherited names in those. */
   readonly sent: ReadonlySet<string>
-  readonly real: DryRun
-  /** Whether the action gives one of the state's objects this key. */
-  readonly storesAsKey: (name: string) => boolean
-  readonly twin: DryRun
-  /** Does the same as `twin`, and describes the state that it reaches. That costs as much as the state is large. */
-  readonly describeTwin: (changes: NameChanges) => string
+  readonly isInAction: boolean
 }
 
-class Reads {
-  readonly onPrototype = new Set<string>()
-  readonly #counts = new Map<string, number>()
-
-  constructor(run: DryRun, names: readonly string[], change: (name: string, onRead: OnRead) => Restore) {
-    const onRead: OnRead = (name, isOrdinaryObject) => {
-      if (isOrdinaryObject) this.#counts.set(name, this.count(name) + 1)
-      else this.onPrototype.add(name)
-    }
-    run(() => names.map(name => change(name, onRead)))
-  }
-
-  /** How often ordinary objects were asked for the name. */
-  count(name: string): number {
-    return this.#counts.get(name) ?? 0
-  }
+interface NameQuestion extends SentWords {
+  /** The names that were sent, or that the state may hold. */
+  readonly known: readonly string[]
+  /** Runs the action with these changes, and undoes it. */
+  readonly real: (changes: NameChanges) => TrialResult
+  readonly twin: (changes: NameChanges) => TrialResult
 }
+
+const NO_CHANGES: NameChanges = () => []
 
 const maskName = (name: string, onRead?: OnRead): Restore => interceptName(name, undefined, onRead)
 
+/** Runs the action, and counts how often it reads each name from an ordinary object. */
+function countReads<Result>(run: (changes: NameChanges) => Result, names: readonly string[], change = watchName) {
+  const counts = new Map<string, number>()
+  const onPrototype = new Set<string>()
+  const count = (name: string): number => counts.get(name) ?? 0
+  const onRead: OnRead = (name, isOrdinary) => (isOrdinary ? counts.set(name, count(name) + 1) : onPrototype.add(name))
+  return { count, onPrototype, result: run(() => names.map(name => change(name, onRead))) }
+}
+
 /** Counts how often the rules calculate with what they have read, as `counts[word] + 1` does and no library would. */
-function countCalculations(real: DryRun, name: string): number {
+function countCalculations(real: NameQuestion['real'], name: string): number {
   let calculations = 0
   real(() => [interceptName(name, { [Symbol.toPrimitive]: () => calculations++ })])
   return calculations
 }
 
-/** @throws Error if the action needs a name both hidden and there, or if that cannot be ruled out */
-export function chooseHidden({ known, sent, real, storesAsKey, twin, describeTwin }: NameQuestion): NameChanges {
-  if (sent.size === 0) {
-    const plain = new Reads(real, known, watchName)
-    if (known.every(name => plain.count(name) === 0)) return () => []
-  }
-  const own = new Reads(twin, [...new Set([...known, 'constructor'])], watchName)
+/** @throws Error if the action has sent a name that it needs both hidden and there */
+export function chooseHidden({ known, sent, texts, isInAction, real, twin }: NameQuestion): NameChanges {
+  const storesAsKey = ({ newKeys }: TrialResult, name: string) => sent.has(name) && newKeys.has(harmlessFormOf(name))
+  const doesSameAsTwin = (result = twin(NO_CHANGES)): boolean =>
+    !known.some(name => storesAsKey(result, name)) && isSameResult(result, real(NO_CHANGES))
+  if (!isInAction && doesSameAsTwin()) return NO_CHANGES
+
+  const own = countReads(twin, [...new Set([...known, 'constructor'])])
   const isNeeded = (name: string): boolean => own.count(name) > 0
-  const actual = new Reads(real, known, (name, onRead) => (isNeeded(name) ? watchName : maskName)(name, onRead))
+  const actual = countReads(real, known, (name, onRead) => (isNeeded(name) ? watchName : maskName)(name, onRead))
   const staysOnPrototype = (name: string): boolean =>
     own.onPrototype.has(name) ||
     actual.onPrototype.has(name) ||
     // A common test for a plain object asks whether `value.constructor.prototype` has this one, which no getter sees.
     (name === 'isPrototypeOf' && isNeeded('constructor'))
 
-  function isPredicted(name: string): boolean {
+  function isHidden(name: string): boolean {
     const count = actual.count(name)
-    // After `counts.hasOwnProperty = 1`, the rules could never call that method again.
-    if (isNeeded(name)) return count === own.count(name) && !(sent.has(name) && storesAsKey(name))
-    if (count === 0) return true
+    if (count === 0 && !isNeeded(name)) return true
     const word = harmlessFormOf(name)
-    // `in` finds a name that stays on the prototype, which must then make no difference.
-    const isAskedWithIn = (): boolean => describeTwin(() => [maskName(word)]) !== describeTwin(() => [])
-    if (sent.has(name) && staysOnPrototype(name) && isAskedWithIn()) return false
-    // The twin takes another path if the rules have a list of allowed words, and the name is on it.
-    return count <= new Reads(twin, [word], maskName).count(word) || count <= countCalculations(real, name)
+    const lookups = countReads(twin, [word], maskName)
+    const isKey = storesAsKey(own.result, name) || lookups.count(word) > 0
+    // No getter sees `in`, but it now finds the word, as it would find a name that has to stay.
+    const isAskedWithIn = !isSameResult(lookups.result, own.result)
+    const conflicts = isNeeded(name) ? isKey || isAskedWithIn : staysOnPrototype(name) && isAskedWithIn
+    if (conflicts && sent.has(name) && doesSameAsTwin(own.result)) return false
+    if (conflicts && sent.has(name))
+      throw new Error(`This application cannot take the word "${name}" here, because JavaScript gives it a meaning.`)
+
+    const isWholeString = texts.some(text => [text.trim(), text.trim().toLowerCase()].includes(name))
+    if (!isNeeded(name)) return count <= lookups.count(word) || isWholeString || count <= countCalculations(real, name)
+    const mayBeKey = isKey || (isWholeString && count > own.count(name))
+    return mayBeKey && isSameResult(countReads(twin, [name], maskName).result, own.result)
   }
 
-  const unclear = known.filter(name => !isPredicted(name))
-  const conflict = unclear.find(name => sent.has(name))
-  if (conflict !== undefined)
-    throw new Error(`This application cannot take the word "${conflict}" here, because JavaScript gives it a meaning.`)
-  // A name in the state is no reason to refuse an action. It is hidden if the rules' own code can do without it.
-  const isDispensable = (name: string): boolean =>
-    isNeeded(name) && describeTwin(() => [maskName(name)]) === describeTwin(() => [])
-  const hidden = known.filter(name => (unclear.includes(name) ? isDispensable(name) : !isNeeded(name)))
+  const hidden = known.filter(isHidden)
   return () => hidden.map(name => (staysOnPrototype(name) ? maskName(name) : removeName(name)))
 }

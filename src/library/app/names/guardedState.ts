@@ -1,122 +1,137 @@
-/** An application's state, together with what it takes to treat a stranger's "constructor" like any other word. */
-import { stateToJson } from '../stateJson'
+/**
+ * An application's state, in which a stranger's "constructor" is a word like any other.
+ *
+ * Every object inherits a few such names. `counts[word]` needs the name hidden, `value.constructor === Object`
+ * needs it there, and JavaScript cannot tell those reads apart. So an action that gets a name, from its
+ * sender or from the state, is first tried as a *twin*, with a harmless word in the name's place.
+ *
+ * - If the twin looks up only the harmless word, the name is a key, and is hidden from the action.
+ * - If it looks up only the name, the rules need it, and it stays.
+ * - If it looks up both, an action that sends the name is refused. One that finds it in the state has it
+ *   hidden if that does not change the twin's result.
+ * - If the twin takes another path, as when its word fails a check, it tells nothing. The name is then hidden
+ *   only if it is a whole string of the action, or if the rules calculate with what they read under it.
+ *
+ * Watching and hiding a name redefine it on `Object.prototype`, after which the engine must optimise the host's
+ * code again. So a name that is not in the action itself is left alone if the twin does just what the action does.
+ */
 import type { ActionRecord } from '../state/cell'
+import { withLens } from '../state/lens'
+import type { Lens } from '../state/lens'
+import { stringsIn } from '../state/plainData'
 import { TrackedState } from '../state/trackedState'
-import type { Change } from '../state/trackedState'
-import { freezeBuiltInMethods, protectBuiltIns } from './builtIns'
+import { CONSTRUCTORS_AND_PROTOTYPES, methodsNamedIn, protect } from './builtIns'
 import { chooseHidden } from './chooseHidden'
-import type { DryRun, NameChanges } from './chooseHidden'
-import { PROTO, screen } from './inheritedNames'
+import type { NameChanges, SentWords } from './chooseHidden'
+import { namesIn, PROTO } from './inheritedNames'
 import { removeName } from './objectPrototype'
-import { countOwnKeys, harmlessCopy, namesIn } from './stateWords'
-
-/** What a stranger chooses: an action's JSON, and their own name. */
-export interface Words {
-  readonly text: string
-  readonly name: string
-}
+import { AS_IT_IS, AS_TWIN, tryThrough, withHarmlessWords } from './twin'
 
 export interface Run {
-  readonly words: Words
-  /** Whether it only serves the guard, so that the author should hear nothing of it. */
-  readonly isProbe: boolean
+  /** Null if the run only serves the guard, so that the author should hear nothing of it. */
+  readonly record: Readonly<ActionRecord> | null
   /** Must surround the call of `apply`, and nothing else. */
   readonly guard: <Outcome>(call: () => Outcome) => Outcome
+  /** Must be applied to the action and to its sender's name. */
+  readonly translate?: (<Value>(value: Value) => Value) | undefined
 }
 
-/** Returns the change that one action makes. */
-export type Action<State> = (run: Run) => Change<State>
+/** Calls the rules, and returns the next state. */
+export type Action<State> = (state: State, run: Run) => State
 
-function attempt(work: () => unknown): void {
-  try {
-    work()
-  } catch {
-    // Only the real run decides whether the action is refused.
-  }
-}
+const union = <Item>(old: readonly Item[], added: readonly Item[]): readonly Item[] =>
+  added.length === 0 ? old : [...new Set([...old, ...added])]
 
 export class GuardedState<State> {
-  readonly #real: TrackedState<State>
-  /** See `chooseHidden`. It exists from the first name that rules may also read themselves. */
-  #twin: TrackedState<State> | null = null
-  /** The inherited names that the state may hold, because it began with them or strangers have sent them. */
-  #known: ReadonlySet<string>
+  readonly tracked: TrackedState<State>
+  /** What the words of `initial` and of the accepted actions lead to. The state may hold any of those words. */
+  #known: { readonly names: readonly string[]; readonly methods: readonly object[] } = { names: [], methods: [] }
 
   /** @throws UnsupportedValueError */
   constructor(initial: State) {
-    freezeBuiltInMethods()
-    this.#real = new TrackedState(initial)
-    this.#known = namesIn(initial)
-  }
-
-  get working(): State {
-    return this.#real.working
-  }
-
-  get snapshot(): State {
-    return this.#real.snapshot
+    this.tracked = new TrackedState(initial)
+    this.#learn(stringsIn(initial))
   }
 
   /**
+   * @param words what a stranger chooses
    * @returns what the action has done
    * @throws why it is refused. The state is then as it was.
    */
-  change(words: Words, action: Action<State>): Readonly<ActionRecord> {
-    const [text, name] = [screen(words.text), screen(words.name)]
-    const sent = new Set([...text.names, ...name.names])
-    if (sent.size > 0) this.#known = new Set([...this.#known, ...sent])
-    // Rules have no use for `__proto__`, so it is always hidden.
-    const known = [...this.#known].filter(each => each !== PROTO)
-    const runReal = (changes: NameChanges, isProbe = false): Readonly<ActionRecord> =>
-      this.#real.change(action({ words, isProbe, guard: this.#guard(changes, this.#known.has('constructor')) }))
-    if (known.length === 0) return runReal(() => [])
-
-    const twin = (this.#twin ??= new TrackedState(harmlessCopy(this.#real.working)))
-    const harmless = { text: text.harmless, name: name.harmless }
-    const runTwin: DryRun = changes =>
-      attempt(() => twin.change(action({ words: harmless, isProbe: true, guard: this.#guard(changes, false) })))
-    const hideNames = chooseHidden({
-      known,
-      sent,
-      real: changes => this.#real.dryRun(() => attempt(() => runReal(changes, true))),
-      storesAsKey: key =>
-        this.#real.dryRun(() => {
-          const before = countOwnKeys(this.working, key)
-          attempt(() => runReal(() => [], true))
-          return countOwnKeys(this.working, key) > before
-        }),
-      twin: changes => twin.dryRun(() => runTwin(changes)),
-      describeTwin: changes =>
-        twin.dryRun(() => {
-          runTwin(changes)
-          return stateToJson(twin.working)
-        })
-    })
-    const record = runReal(hideNames)
-    runTwin(() => [])
-    return record
+  change(words: { action: unknown; name: string }, action: Action<State>): Readonly<ActionRecord> {
+    const before = this.#known
+    const inAction = stringsIn(words.action)
+    const texts = [...inAction, words.name]
+    const sent = this.#learn(texts)
+    try {
+      const record = sent.size === 0 ? this.#runUntilName(action) : null
+      return record ?? this.#runWithNames({ texts, sent, isInAction: inAction.flatMap(namesIn).length > 0 }, action)
+    } catch (error) {
+      this.#known = before
+      throw error
+    }
   }
 
   /** Runs `work`, undoes all of its changes, and returns a snapshot of what the state would have been. */
   tryOut(work: () => void): State {
-    const [twin, known] = [this.#twin, this.#known]
+    const before = this.#known
     try {
-      return this.#real.tryOut(twin === null ? work : () => twin.dryRun(work))
+      return this.tracked.tryOut(work)
     } finally {
-      this.#twin = twin
-      this.#known = known
+      this.#known = before
     }
   }
 
-  #guard(changes: NameChanges, mayReachConstructors: boolean): Run['guard'] {
-    return call => {
-      const restores = changes()
-      if (this.#known.has(PROTO)) restores.push(removeName(PROTO))
-      try {
-        return mayReachConstructors ? protectBuiltIns(call) : call()
-      } finally {
-        for (const restore of restores) restore()
-      }
+  /** @returns the inherited names in the texts */
+  #learn(texts: readonly string[]): Set<string> {
+    const { names, methods } = this.#known
+    const sent = texts.flatMap(namesIn)
+    this.#known = { names: union(names, sent), methods: union(methods, texts.flatMap(methodsNamedIn)) }
+    return new Set(sent)
+  }
+
+  /** @returns null if it has undone the action, because that was about to get a name from the state */
+  #runUntilName(action: Action<State>): Readonly<ActionRecord> | null {
+    let hasMetName = false
+    const stopAtName = (text = ''): string => {
+      hasMetName ||= namesIn(text).length > 0
+      if (hasMetName) throw new Error('The action starts again, because it reads a name that objects inherit.')
+      return text
     }
+    const guard: Run['guard'] = call => {
+      const outcome = protect(this.#known.methods, call)
+      // The rules may have caught the error.
+      stopAtName()
+      return outcome
+    }
+    const run = () => this.tracked.change((state, record) => action(state, { record, guard }))
+    try {
+      return this.#known.names.length === 0 ? run() : withLens({ show: stopAtName }, run)
+    } catch (error) {
+      if (hasMetName) return null
+      throw error
+    }
+  }
+
+  #runWithNames(words: SentWords, action: Action<State>): Readonly<ActionRecord> {
+    const { tracked } = this
+    const { names, methods } = this.#known
+    const builtIns = [...(names.includes('constructor') ? CONSTRUCTORS_AND_PROTOTYPES : []), ...methods]
+    const guardWith =
+      (changes: NameChanges): Run['guard'] =>
+      call => {
+        // Rules have no use for `__proto__`, so it is always hidden.
+        const restores = [...changes(), ...(names.includes(PROTO) ? [removeName(PROTO)] : [])]
+        try {
+          return protect(builtIns, call)
+        } finally {
+          for (const restore of restores) restore()
+        }
+      }
+    const trial = (lens: Lens, translate?: Run['translate']) => (changes: NameChanges) =>
+      tryThrough(lens, tracked, state => action(state, { record: null, guard: guardWith(changes), translate }))
+    const known = names.filter(name => name !== PROTO)
+    const hideNames = chooseHidden({ ...words, known, real: trial(AS_IT_IS), twin: trial(AS_TWIN, withHarmlessWords) })
+    return tracked.change((state, record) => action(state, { record, guard: guardWith(hideNames) }))
   }
 }

@@ -1,4 +1,4 @@
-/** Finds the names that every object inherits in a stranger's text, and puts harmless words in their place. */
+/** Finds the names that every object inherits in a string, and puts harmless words in their place. */
 
 export const PROTO = '__proto__'
 
@@ -7,45 +7,42 @@ const INHERITED_NAMES = [
   ...['valueOf', PROTO, '__defineGetter__', '__defineSetter__', '__lookupGetter__', '__lookupSetter__']
 ]
 
-/** Rules often split a text into words, drop its punctuation or lower its case. The patterns allow for that. */
-const PATTERNS = INHERITED_NAMES.map(name => {
-  const flags = name === name.toLowerCase() ? 'gi' : 'g'
-  return { name, pattern: new RegExp(name.replaceAll(/\B/g, '[^a-zA-Z_]*'), flags) }
-})
+/** Puts a letter in the place of a word's last but one, in the same case. Few rules notice that. */
+const respell = (word: string, letter: string): string =>
+  word.replace(/[a-z](?=[^a-z]*[a-z]_*$)/i, old => (old === old.toLowerCase() ? letter : letter.toUpperCase()))
 
-/** Most texts match neither, which is quicker to find out than trying each pattern. */
-const ANY_NAME = new RegExp(PATTERNS.map(({ pattern }) => pattern.source).join('|'), 'i')
-const ESCAPE_OR_ACCENT = /\\|[^ -~]/
+/** Returns a word that no object inherits, such as "constructqr". */
+export const harmlessFormOf = (name: string): string => respell(name, 'q')
 
-/** Returns a word that no object inherits. Only its last letter but one differs, which few rules notice. */
-export const harmlessFormOf = (name: string): string =>
-  name.replace(/[a-z](?=[^a-z]*[a-z]_*$)/i, letter => (letter === letter.toLowerCase() ? 'q' : 'Q'))
+/** Rules often split a text into words, drop its punctuation or lower its case. The pattern allows for that. */
+const patternOf = (word: string): RegExp =>
+  new RegExp(word.replaceAll(/\B/g, '[^a-zA-Z_]*'), word === word.toLowerCase() ? 'gi' : 'g')
 
-/** Spells out the letters that a JSON text hides behind an escape or an accent. */
-function normalise(text: string): string {
-  const unescape = (escape: string, code?: string): string => {
-    const character = code === undefined ? escape : String.fromCharCode(parseInt(code, 16)).normalize('NFKD')
-    return /^\w/.test(character) ? character : escape
-  }
-  return text.normalize('NFKD').replaceAll(/\\(?:u([\da-f]{4})|.)/gi, unescape)
+const SPELLINGS = INHERITED_NAMES.map(name => ({
+  name,
+  pattern: patternOf(name),
+  harmlessPattern: patternOf(harmlessFormOf(name)),
+  replacedLetter: name.replaceAll('_', '').slice(-2, -1)
+}))
+
+/** Most texts have no name, which is quicker to find out than trying each pattern. */
+const NAME_OR_ACCENT = new RegExp([...SPELLINGS.map(({ pattern }) => pattern.source), '[^ -~]'].join('|'), 'i')
+
+/** Also finds a name within a sentence, or behind accents. */
+export function namesIn(text: string): string[] {
+  if (!NAME_OR_ACCENT.test(text)) return []
+  const letters = text.normalize('NFKD')
+  return SPELLINGS.filter(({ pattern }) => letters.search(pattern) !== -1).map(({ name }) => name)
 }
 
-export interface Screened {
-  /** The inherited names in the text. */
-  readonly names: readonly string[]
-  /** The text with a harmless word in place of each. */
-  readonly harmless: string
+export function toHarmless(text: string): string {
+  if (namesIn(text).length === 0) return text
+  return SPELLINGS.reduce((result, { pattern }) => result.replaceAll(pattern, harmlessFormOf), text.normalize('NFKD'))
 }
 
-/** @param text an action's JSON, a sender's name or a string of the state */
-export function screen(text: string): Screened {
-  const names: string[] = []
-  if (!ANY_NAME.test(text) && !ESCAPE_OR_ACCENT.test(text)) return { names, harmless: text }
-  let harmless = normalise(text)
-  for (const { name, pattern } of PATTERNS) {
-    if (harmless.search(pattern) === -1) continue
-    names.push(name)
-    harmless = harmless.replaceAll(pattern, harmlessFormOf)
-  }
-  return { names, harmless: names.length === 0 ? text : harmless }
+export function fromHarmless(text: string): string {
+  if (!/q/i.test(text)) return text
+  for (const { harmlessPattern, replacedLetter } of SPELLINGS)
+    text = text.replaceAll(harmlessPattern, word => respell(word, replacedLetter))
+  return text
 }

@@ -1,4 +1,5 @@
 /** Sends the names that JavaScript's objects inherit, as words, keys and senders' names. */
+import { createHash } from 'node:crypto'
 import fc from 'fast-check'
 import { enableMapSet, produce } from 'immer'
 import lodash from 'lodash'
@@ -129,14 +130,6 @@ describe('rules that need "constructor" both hidden and there', () => {
     ])
   })
 
-  it('keep the state if only that word leads them to the merge', () => {
-    const apply = (state, answer, { index }) => (answer === 'constructor' ? note(state, index) : undefined)
-    expect(run(apply, { notes: { old: 1 } }, ['constructor'])).toEqual({
-      json: '{"notes":{"old":1}}',
-      refusals: [CANNOT_TAKE]
-    })
-  })
-
   it('take it if they need it in different actions', () => {
     function apply(state, { join }, { name, index }) {
       if (join) return addOne(state.counts, name)
@@ -162,6 +155,55 @@ describe('rules that need "constructor" both hidden and there', () => {
   })
 })
 
+describe('an action whose twin fails a check', () => {
+  const sha256 = text => createHash('sha256').update(text).digest('hex')
+  const NOTED = { json: '{"notes":{"old":1,"new":1}}', refusals: [null] }
+  const LIBRARIES = [
+    ['lodash’s cloneDeep', state => lodash.merge(lodash.cloneDeep(state), { notes: { new: 1 } })],
+    ['Immer', state => produce(state, draft => void (draft.notes.new = 1))],
+    ['Ramda', state => R.mergeDeepRight(R.clone(state), { notes: { new: 1 } })]
+  ]
+
+  describe.each([...LIBRARIES, ['a merge', state => merge(state, { notes: { new: 1 } })]])('before %s', (_, note) => {
+    it.each([
+      [
+        'an option of a quiz',
+        ({ answer }) => ['a field', 'a constructor'].includes(answer),
+        { answer: 'a constructor' }
+      ],
+      ['a reveal', text => sha256(text) === sha256('Use a copy constructor'), 'Use a copy constructor'],
+      ['words in two fields', ({ orientation }) => orientation === 'north', { do: 'construct', orientation: 'north' }]
+    ])('is accepted: %s', (_, isValid, action) => {
+      function refusing(state, each) {
+        if (!isValid(each)) throw new Error('Not valid.')
+        return note(state)
+      }
+      const ignoring = (state, each) => (isValid(each) ? note(state) : state)
+      for (const apply of [refusing, ignoring]) expect(run(apply, { notes: { old: 1 } }, [action])).toEqual(NOTED)
+    })
+  })
+
+  it.each(LIBRARIES)('is accepted before %s if the name is the whole option', (_, note) => {
+    const apply = (state, answer) => (answer === 'constructor' ? note(state) : state)
+    expect(run(apply, { notes: { old: 1 } }, ['constructor'])).toEqual(NOTED)
+  })
+
+  it('has a name hidden that is a whole string, also from the rules’ own test for a plain object', () => {
+    const apply = (state, answer) => (answer === 'constructor' ? [state.bonus[answer] ?? 0, isPlain(state)] : state)
+    expect(run(apply, { bonus: {} }, ['constructor']).json).toBe('[0,false]')
+  })
+
+  it('leaves the twin of the next action as useful as before', () => {
+    function apply(state, { reveal, note }) {
+      if (reveal !== undefined) return void (state.isOpen = sha256(reveal) === sha256('my constructor'))
+      if (!state.isOpen) throw new Error('Closed.')
+      return merge(state, { notes: { note } })
+    }
+    const { json } = run(apply, { notes: { old: 1 } }, [{ reveal: 'my constructor' }, { note: 'constructor' }])
+    expect(json).toBe('{"notes":{"old":1,"note":"constructor"},"isOpen":true}')
+  })
+})
+
 describe('a name that the state holds', () => {
   it('is an ordinary key if it comes from the initial state', () => {
     const options = ['constructor', 'cat']
@@ -176,6 +218,50 @@ describe('a name that the state holds', () => {
       state.counts[word] = 1
     }
     expect(run(take, initial, ['constructor', 'constructor']).refusals).toEqual([null, 'No.'])
+  })
+
+  it.each([
+    ['an index', ({ list }) => list[0]],
+    ['a spread', ({ list }) => [...list][0]],
+    ['slice', ({ list }) => list.slice(0, 1)[0]],
+    ['find', ({ list }) => list.find(() => true)],
+    ['filter', ({ list }) => list.filter(() => true)[0]],
+    ['reduce', ({ list }) => list.reduce(word => word)],
+    ['join', ({ list }) => list.join(' ')],
+    ['entries', ({ list }) => list.entries().next().value[1]],
+    ['shift', ({ list }) => list.shift()],
+    ['an object’s keys', ({ object }) => Object.keys(object)[0]],
+    ['an object’s values', ({ object }) => Object.values(object)[0]],
+    ['a map’s get', ({ map }) => map.get(0)],
+    ['a map’s entries', ({ map }) => [...map][0][1]],
+    ['a set', ({ set }) => [...set][0]],
+    ['structuredClone', state => structuredClone(state).list[0]],
+    ['JSON', state => JSON.parse(JSON.stringify(state)).list[0]]
+  ])('is an ordinary key if the rules get it through %s', (_, wordOf) => {
+    const word = 'constructor'
+    const initial = {
+      counts: {},
+      list: [word],
+      object: { [word]: word },
+      map: new Map([[0, word]]),
+      set: new Set([word])
+    }
+    function apply(state) {
+      try {
+        addOne(state.counts, wordOf(state))
+      } catch {
+        state.hasFailed = true
+      }
+    }
+    const { json } = run(apply, initial, [0])
+    expect(json).toContain('{"counts":{"constructor":1}')
+    expect(json).not.toContain('hasFailed')
+  })
+
+  it('cannot be stored over a method by a player of that name', () => {
+    // oxlint-disable-next-line no-prototype-builtins -- the usual idiom is what is tested
+    const apply = (players, _, { name }) => void (players[name] = players.hasOwnProperty(name) ? 1 : 0)
+    expect(run(apply, {}, [0], 'hasOwnProperty').refusals).toEqual([expect.stringContaining('cannot take')])
   })
 
   it('is an ordinary key for a later action that also clones the state', () => {
@@ -240,6 +326,12 @@ describe('a path to a built-in object', () => {
       const apply = (state, keys) => writeAt(start(state), keys)
       expect(run(apply, containers, [path.split(' '), ['array', 0, 0]]).refusals).toEqual([expect.any(String), null])
     }
+  })
+
+  it('is refused if an earlier action has put it into the state', () => {
+    const apply = (state, keys) => (keys === null ? writeAt(state, state.path) : void (state.path = keys))
+    for (const word of ['concat', 'reverse', 'constructor'])
+      expect(run(apply, containers, [['array', word, 'marker'], null]).refusals).toEqual([null, expect.any(String)])
   })
 
   it.each(['"\\u0063onstructor"', '"CON-STRUC-TOR"', '"cónstructor"'])('is found in %s', text => {

@@ -1,7 +1,8 @@
 /** The cell of an array. It is the handler of its own proxy. */
 import { fastMethod } from './arrayMethods'
-import { Cell, handOut } from './cell'
+import { Cell, handOut, handOutDescriptor } from './cell'
 import type { Tracker } from './cell'
+import { showElements } from './lens'
 import { checkArrayLength, isObject } from './plainData'
 import { append, copyArray, forEachElement, indexOf, lengthen } from './sparseArrays'
 
@@ -34,7 +35,7 @@ export class ArrayCell extends Cell implements ProxyHandler<unknown[]> {
   /** Does what `Array.prototype.splice` does, for a start that lies within the array. */
   splice(start: number, count: number, inserted: readonly unknown[]): unknown[] {
     const elements = this.#elements
-    const indices = this.noteWrite() as Set<number>
+    const indices = this.noteWrite(start, [count, ...inserted]) as Set<number>
     const removed = elements.slice(start, start + Math.max(0, count))
     if (removed.length === 0 && inserted.length === 0) return removed
     const tailLength = elements.length - start - removed.length
@@ -54,7 +55,7 @@ export class ArrayCell extends Cell implements ProxyHandler<unknown[]> {
     for (const value of inserted) this.noteStored(value)
     forEachElement(removed, value => this.noteRemoved(handOut(value)))
     this.outdate()
-    return copyArray(removed)
+    return showElements(copyArray(removed))
   }
 
   override valuesAt(indices: ReadonlySet<unknown>): unknown[] {
@@ -90,6 +91,11 @@ export class ArrayCell extends Cell implements ProxyHandler<unknown[]> {
     return key !== 'length'
   }
 
+  /** This trap slows down `Object.keys`, so it exists only while it has something to do. */
+  get getOwnPropertyDescriptor(): typeof handOutDescriptor | undefined {
+    return this.holdsTypedArrays ? handOutDescriptor : undefined
+  }
+
   defineProperty(): boolean {
     return this.requirePlainObjects()
   }
@@ -104,7 +110,7 @@ export class ArrayCell extends Cell implements ProxyHandler<unknown[]> {
 
   #write(index: number, value: unknown): void {
     checkArrayLength(index + 1)
-    const indices = this.noteWrite()
+    const indices = this.noteWrite(index, value)
     if (index in this.#elements && Object.is(this.#elements[index], value)) return
     if (isObject(value)) indices.add(index)
     this.noteStored(value)
@@ -123,7 +129,7 @@ export class ArrayCell extends Cell implements ProxyHandler<unknown[]> {
     const { length } = elements
     const wasPresent = index in elements
     const previous = elements[index]
-    this.noteWrite()
+    this.noteWrite(index)
     this.noteRemoved(previous)
     this.outdate(index)
     this.tracker.log.record(() => {
@@ -140,7 +146,7 @@ export class ArrayCell extends Cell implements ProxyHandler<unknown[]> {
     const previous = elements.length
     if (length < previous) this.splice(length, previous - length, [])
     if (length <= previous) return
-    this.noteWrite()
+    this.noteWrite('length', length)
     this.outdate(length - 1)
     this.tracker.log.record(() => (elements.length = previous))
     lengthen(elements, length)

@@ -4,6 +4,7 @@
  */
 import { cellOf } from './cell'
 import type { Cell } from './cell'
+import { callReader } from './lens'
 
 type Method = (this: unknown, ...args: unknown[]) => unknown
 
@@ -37,14 +38,14 @@ const COPIERS = ['toReversed', 'toSorted', 'toSpliced', 'with']
 const VISITORS = ['every', 'filter', 'find', 'findIndex', 'findLast', 'findLastIndex', 'forEach', 'map', 'some']
 
 for (const name of [...READERS, ...COPIERS])
-  speedUp(name, (cell, args, original) => original.apply(cell.readAll(), args))
+  speedUp(name, (cell, args, original) => callReader(original, cell.readAll(), args))
 
 for (const name of VISITORS)
   speedUp(name, (cell, [callback, self], original) => {
     if (typeof callback !== 'function') return original.call(cell.handle, callback)
     // The callback may write to its third argument, so that must be the handle.
     const visit = (value: unknown, index: number): unknown => (callback as Method).call(self, value, index, cell.handle)
-    return original.call(cell.readAll(), visit)
+    return callReader(original, cell.readAll(), [visit])
   })
 
 speedUp('shift', cell => cell.splice(0, 1, [])[0])

@@ -1,4 +1,5 @@
 /** A cell holds one object of an application's state, and records each change to it. See `TrackedState`. */
+import { currentLens, shown } from './lens'
 import { isObject } from './plainData'
 import type { UndoLog } from './undoLog'
 
@@ -52,8 +53,6 @@ export abstract class Cell {
   holders: Set<Link> | null = null
   /** Whether it has ever held a typed array, which `apply` can change without the cell's knowledge. */
   holdsTypedArrays = false
-  /** A proxy's trap, which slows down `{ ...object }`. It exists only while it has something to do. */
-  declare getOwnPropertyDescriptor?: (target: object, key: string | symbol) => PropertyDescriptor | undefined
 
   constructor(readonly tracker: Tracker) {}
 
@@ -75,7 +74,6 @@ export abstract class Cell {
 
   noteTypedArray(): void {
     this.holdsTypedArrays = true
-    this.getOwnPropertyDescriptor = handOutDescriptor
   }
 
   /** Notes that the snapshot no longer shows this position, and so neither do those of the cell's holders. */
@@ -102,7 +100,8 @@ export abstract class Cell {
   }
 
   /** Notes that the running action writes to this cell, and returns the keys under which it has stored objects. */
-  protected noteWrite(): Set<unknown> {
+  protected noteWrite(key?: unknown, value?: unknown): Set<unknown> {
+    currentLens()?.onWrite?.(this.handle, key, value)
     const writes = this.tracker.action?.writes
     const keys = writes?.get(this) ?? new Set()
     writes?.set(this, keys)
@@ -121,7 +120,7 @@ export abstract class Cell {
   /** Prepares for `apply` to read all of these values without a further call. */
   protected handOutAll(values: Iterable<unknown>): void {
     if (!this.holdsTypedArrays) return
-    for (const value of values) handOut(value)
+    for (const value of values) if (isObject(value)) handOut(value)
   }
 
   /** Stops the action, which then runs again on a plain copy of the state. */
@@ -135,11 +134,11 @@ export abstract class Cell {
 /** Returns a value of the state that `apply` is about to get. */
 export function handOut<Value>(value: Value): Value {
   if (ArrayBuffer.isView(value)) cellOf(value.buffer)?.backUpBytes()
-  return value
+  return shown(value)
 }
 
-function handOutDescriptor(target: object, key: string | symbol): PropertyDescriptor | undefined {
+export function handOutDescriptor(target: object, key: string | symbol): PropertyDescriptor | undefined {
   const descriptor = Reflect.getOwnPropertyDescriptor(target, key)
-  handOut(descriptor?.value)
+  if (descriptor !== undefined) descriptor.value = handOut<unknown>(descriptor.value)
   return descriptor
 }

@@ -5,11 +5,12 @@
 import { cellOf, handOut } from './cell'
 import type { Tracker } from './cell'
 import { KeyedCell } from './keyedCell'
+import { callReader } from './lens'
 import { isObject } from './plainData'
 
 type Collection = Map<unknown, unknown> | Set<unknown>
 type Method = (this: unknown, ...args: unknown[]) => unknown
-type Override = (cell: CollectionCell, args: unknown[]) => unknown
+type Override = (cell: CollectionCell, key: unknown, value: unknown) => unknown
 
 /** The keys that an action has added to a collection, in order. They are found by that cell's entry in the action's record. */
 const addedKeys = new WeakMap<ReadonlySet<unknown>, Set<unknown>>()
@@ -71,15 +72,15 @@ export class CollectionCell extends KeyedCell<unknown> {
   }
 
   #noteAdded(key: unknown): void {
-    const keys = this.noteWrite()
+    const keys = this.noteWrite(key)
     const added = addedKeys.get(keys) ?? new Set()
     addedKeys.set(keys, added)
     added.delete(key)
     added.add(key)
   }
 
-  protected hasEntry(key: unknown): boolean {
-    return this.handle.has(key)
+  hasEntry(key: unknown): boolean {
+    return this.#builtIn.has.call(this.handle, key)
   }
 
   protected getEntry(key: unknown): unknown {
@@ -105,15 +106,14 @@ function trackingPrototype(builtIn: Collection, overrides: Record<string, Overri
   const prototype = Object.create(builtIn) as object
   for (const name of Reflect.ownKeys(builtIn)) {
     const original: unknown = Object.getOwnPropertyDescriptor(builtIn, name)?.value
-    if (typeof original !== 'function' || name === 'constructor' || name === 'has') continue
+    if (typeof original !== 'function' || name === 'constructor') continue
     const override = typeof name === 'string' ? overrides[name] : undefined
     const method: Method = function (...args) {
       const cell = cellOf(this)
-      if (cell instanceof CollectionCell) {
-        if (override !== undefined) return override(cell, args)
-        cell.prepareRead()
-      }
-      return (original as Method).apply(this, args)
+      if (!(cell instanceof CollectionCell)) return (original as Method).apply(this, args)
+      if (override !== undefined) return override(cell, cell.storedKey(args[0]), args[1])
+      cell.prepareRead()
+      return callReader(original as Method, cell.handle, args)
     }
     Object.defineProperty(prototype, name, { value: Object.freeze(method), writable: true, configurable: true })
   }
@@ -121,24 +121,25 @@ function trackingPrototype(builtIn: Collection, overrides: Record<string, Overri
 }
 
 const SHARED_OVERRIDES: Record<string, Override> = {
-  delete: (cell, [key]) => cell.remove(key),
+  has: (cell, key) => cell.hasEntry(key),
+  delete: (cell, key) => cell.remove(key),
   clear: cell => cell.clear()
 }
 
 const MAP_PROTOTYPE = trackingPrototype(Map.prototype, {
   ...SHARED_OVERRIDES,
-  get: (cell, [key]) => cell.read(key),
-  set(cell, [key, value]) {
+  get: (cell, key) => cell.read(key),
+  set(cell, key, value) {
     cell.write(key, value)
     return cell.handle
   },
-  getOrInsert: (cell, [key, value]) => cell.readOrInsert(key, () => value),
-  getOrInsertComputed: (cell, [key, compute]) => cell.readOrInsert(key, () => (compute as Method)(key))
+  getOrInsert: (cell, key, value) => cell.readOrInsert(key, () => value),
+  getOrInsertComputed: (cell, key, compute) => cell.readOrInsert(key, () => (compute as Method)(key))
 })
 
 const SET_PROTOTYPE = trackingPrototype(Set.prototype, {
   ...SHARED_OVERRIDES,
-  add(cell, [key]) {
+  add(cell, key) {
     cell.write(key, undefined)
     return cell.handle
   }

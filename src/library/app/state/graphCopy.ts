@@ -3,6 +3,7 @@
  * recursion, because the depth at which the stack overflows differs between readers.
  */
 import { cellOf } from './cell'
+import { currentLens } from './lens'
 import { checkArrayLength, isObject, keysOf, kindOf, refuseValue, tagOf } from './plainData'
 import type { Kind } from './plainData'
 import { copyArray, forEachElement } from './sparseArrays'
@@ -57,7 +58,8 @@ export class GraphCopy {
     const original = cell?.handle ?? value
     const known = this.copies.get(original)
     if (known !== undefined) return known
-    const source = cell?.contents() ?? value
+    // Only the handle shows the strings as a lens has them.
+    const source = currentLens() === null ? (cell?.contents() ?? value) : value
     const kind = kindOf(source) ?? refuseValue(source)
     if (Array.isArray(source)) checkArrayLength(source.length)
     const draft = Array.isArray(source) ? this.rules.draftArray?.(source, original) : undefined

@@ -1,16 +1,16 @@
 /** The cell of a plain object. It is the handler of its own proxy. */
-import { handOut } from './cell'
+import { handOut, handOutDescriptor } from './cell'
 import type { Tracker } from './cell'
 import { KeyedCell } from './keyedCell'
+import { currentLens, shown } from './lens'
 
 type Key = string | symbol
 type Fields = Record<Key, unknown>
 
 export class ObjectCell extends KeyedCell<Key> implements ProxyHandler<Fields> {
   readonly handle: Fields
-  /** This trap slows down `{ ...object }`, so it exists only from the first deletion on. */
-  ownKeys?: () => Key[]
   readonly #fields: Fields
+  #hasDeleted = false
 
   constructor(tracker: Tracker, fields: object) {
     super(tracker)
@@ -26,20 +26,40 @@ export class ObjectCell extends KeyedCell<Key> implements ProxyHandler<Fields> {
   get(fields: Fields, key: Key): unknown {
     // Anyone can send this key, so it must never lead to the prototype.
     if (key === '__proto__' && !this.hasEntry(key)) return undefined
-    return handOut(fields[key])
+    return handOut(fields[this.storedKey(key)])
   }
 
   set(fields: Fields, key: Key, value: unknown, receiver: unknown): boolean {
     // The receiver is another object if it has the handle as its prototype.
     if (receiver !== this.handle) return Reflect.set(fields, key, value, receiver)
-    this.write(key, value)
+    this.write(this.storedKey(key), value)
     return true
   }
 
   deleteProperty(_: Fields, key: Key): boolean {
-    this.ownKeys ??= () => Reflect.ownKeys(this.contents())
-    this.remove(key)
+    this.#hasDeleted = true
+    this.remove(this.storedKey(key))
     return true
+  }
+
+  has(fields: Fields, key: Key): boolean {
+    return this.storedKey(key) in fields
+  }
+
+  /** This trap slows down `{ ...object }`, so it exists only while it has something to do. */
+  get ownKeys(): (() => Key[]) | undefined {
+    if (!this.#hasDeleted && currentLens() === null) return undefined
+    return () => {
+      const keys = [...new Set(Reflect.ownKeys(this.contents()).map(shown))]
+      currentLens()?.onKeys?.(keys)
+      return keys
+    }
+  }
+
+  /** So does this one. */
+  get getOwnPropertyDescriptor(): ProxyHandler<Fields>['getOwnPropertyDescriptor'] {
+    if (!this.holdsTypedArrays && currentLens()?.original === undefined) return undefined
+    return (fields, key) => handOutDescriptor(fields, this.storedKey(key))
   }
 
   defineProperty(): boolean {

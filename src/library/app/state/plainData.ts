@@ -49,6 +49,30 @@ export function keysOf(fields: object): (string | symbol)[] {
   return symbols.length === 0 ? Object.keys(fields) : [...Object.keys(fields), ...symbols]
 }
 
+/** Returns an object's keys with their values. A set's members count as both. */
+export function entriesOf(value: object): [unknown, unknown][] {
+  const kind = kindOf(value)
+  if (kind === 'map' || kind === 'set') return [...(value as Map<unknown, unknown>).entries()]
+  if (kind !== 'array') return Object.entries(value)
+  const entries: [number, unknown][] = []
+  forEachElement(value as unknown[], (element, at) => entries.push([at, element]))
+  return entries
+}
+
+/** Returns the strings within a value, at any depth, including keys. */
+export function stringsIn(root: unknown): string[] {
+  const strings = new Set<string>()
+  const objects = new Set<object>()
+  const add = (value: unknown): void => {
+    if (typeof value === 'string') strings.add(value)
+    else if (isObject(value) && !ArrayBuffer.isView(value)) objects.add(value)
+  }
+  add(root)
+  // The loop also visits the objects that it adds.
+  for (const object of objects) for (const entry of entriesOf(object)) entry.forEach(add)
+  return [...strings]
+}
+
 /** Returns the objects that a value holds directly, in order. They include a map's keys and a typed array's buffer. */
 export function objectsIn(value: object): object[] {
   const objects: object[] = []

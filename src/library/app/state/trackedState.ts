@@ -135,8 +135,26 @@ export class TrackedState<State> {
     }
   }
 
-  /** Runs `work`, and then undoes all of its changes. */
-  dryRun<Outcome>(work: () => Outcome): Outcome {
+  /** Runs a change only to observe it. It is undone, and what it throws is ignored. */
+  probe(change: Change<State>): void {
+    try {
+      this.#dryRun(() => this.change(change))
+    } catch {
+      // Only the real run decides whether the action is refused.
+    }
+  }
+
+  /** Runs `work`, undoes all of its changes, and returns a snapshot of what the state would have been. */
+  tryOut(work: () => void): State {
+    // An object that the trial does not change must be the same in its snapshot as in the real one.
+    this.#snapshots.publish(this.#root)
+    return this.#dryRun(() => {
+      work()
+      return previewSnapshot(this.#root)
+    })
+  }
+
+  #dryRun<Outcome>(work: () => Outcome): Outcome {
     const root = this.#root
     this.#tracker.log.begin()
     try {
@@ -145,16 +163,6 @@ export class TrackedState<State> {
       this.#tracker.log.rollBack()
       this.#root = root
     }
-  }
-
-  /** Does the same, and returns a snapshot of what the state would have been. */
-  tryOut(work: () => void): State {
-    // An object that the trial does not change must be the same in its snapshot as in the real one.
-    this.#snapshots.publish(this.#root)
-    return this.dryRun(() => {
-      work()
-      return previewSnapshot(this.#root)
-    })
   }
 
   #attempt(action: ActionRecord, change: (state: State) => State): void {
