@@ -165,6 +165,36 @@ it('shows the application’s title, and runs each javascript: link once', () =>
     expect(await page.getByText('An application cannot').count()).toBe(0)
   }))
 
+it('prints each line of `apply` once for each player, with the words that were sent, and warns of a copied object', () =>
+  onScreen('words', '#/apps', async ({ page, ada, ben, log }) => {
+    await openFile(
+      page,
+      `<output></output><button>constructor</button><button>cat</button>
+      <script type="module">
+        import { startNode } from '/quorumble.js'
+        const [a, b] = [{}, {}]
+        const app = await (await startNode()).app({
+          channel: 'words',
+          initial: { counts: {}, players: [a, b], order: [a, b, b, a] },
+          apply(state, word, { isPending }) {
+            if (!isPending) console.log('got', word)
+            state.counts = { ...state.counts, [word]: (state.counts[word] ?? 0) + 1 }
+          }
+        })
+        app.subscribe(({ counts }) => (document.querySelector('output').value = JSON.stringify(counts)))
+        for (const button of document.querySelectorAll('button')) button.onclick = () => app.send(button.textContent)
+      </script>`
+    )
+    await ada.getByText('{}').waitFor()
+    for (const name of ['constructor', 'cat']) await ada.getByRole('button', { name }).click()
+    for (const player of [ada, ben]) await player.getByText('{"constructor":1,"cat":1}').waitFor()
+    const printed = log.getByRole('log')
+    await printed.getByText('got cat').nth(1).waitFor()
+    const lines = (await printed.innerText()).match(/got \w+/g)
+    expect(lines.sort()).toEqual(['got cat', 'got cat', 'got constructor', 'got constructor'])
+    expect(await log.getByText('does not reach initial.players[0]').count()).toBe(1)
+  }))
+
 it('takes a stroke off the pixel wall if the page around the frame refuses it', () =>
   onScreen('full wall', '#/apps', async ({ page, click, ada }) => {
     await click('Try: Pixel wall')

@@ -69,10 +69,13 @@ export function chooseHidden({ known, sent, texts, isInAction, real, twin }: Nam
     // No getter sees `in`, but it now finds the word, as it would find a name that has to stay.
     const isAskedWithIn = !isSameResult(lookups.result, own.result)
     const conflicts = isNeeded(name) ? isKey || isAskedWithIn : staysOnPrototype(name) && isAskedWithIn
-    if (conflicts && sent.has(name) && doesSameAsTwin(own.result)) return false
-    if (conflicts && sent.has(name))
+    if (conflicts && sent.has(name)) {
+      // A library that copies the state also looks up its keys, which does no harm.
+      if (doesSameAsTwin(own.result)) return false
       throw new Error(`This application cannot take the word "${name}" here, because JavaScript gives it a meaning.`)
+    }
 
+    // More reads than the twin's mean that it has taken another path.
     const isWholeString = texts.some(text => [text.trim(), text.trim().toLowerCase()].includes(name))
     if (!isNeeded(name)) return count <= lookups.count(word) || isWholeString || count <= countCalculations(real, name)
     const mayBeKey = isKey || (isWholeString && count > own.count(name))
