@@ -104,7 +104,8 @@ describe('SimService: on-screen simulation', () => {
         expect(slices.status?.room.families).toEqual(
           FAMILIES.map(each => ({
             name: each.name,
-            modes: [...each.modes],
+            // A simulated room gets the rules with backing only if it starts with it.
+            modes: each.modes.filter(offered => offered !== 'backed' || mode === 'backed'),
             parameters: parametersOf(each, each.defaultConfig(0))
           }))
         )
