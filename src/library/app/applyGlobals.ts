@@ -1,4 +1,5 @@
 /** Changes a few globals while `apply` runs. It is synchronous, so no other code sees them. */
+import { printIfNew } from './printOnce'
 import { withoutHandles } from './state/trackedState'
 
 type Restore = () => void
@@ -12,21 +13,24 @@ function replace(owner: object | undefined, name: string, wrap: (original: never
   return wasOwn ? () => Reflect.set(owner, name, original) : () => Reflect.deleteProperty(owner, name)
 }
 
-const CONSOLE_METHODS = ['log', 'info', 'warn', 'error', 'debug', 'table', 'dir', 'trace']
+export const CONSOLE_METHODS = ['log', 'info', 'warn', 'error', 'debug', 'table', 'dir', 'trace'] as const
 
-function mute(): (Restore | null)[] {
-  const silent = () => () => undefined
-  return [...CONSOLE_METHODS.map(name => replace(console, name, silent)), replace(globalThis, 'alert', silent)]
+function filterOutput(): (Restore | null)[] {
+  const once =
+    (original: (...values: unknown[]) => void) =>
+    (...values: unknown[]): void =>
+      printIfNew(() => original(...values))
+  return [...CONSOLE_METHODS.map(name => replace(console, name, once)), replace(globalThis, 'alert', once)]
 }
 
 interface ApplyGlobals {
   /** Is told of each call whose result differs between readers, such as `Math.random()`. */
   onUnsteadyCall: (call: string) => void
-  /** Whether the console and `alert` show nothing. */
-  isMuted: boolean
+  /** Whether the action may run again. Otherwise the console stays as it is, and names the line of each call. */
+  mayRepeat: boolean
 }
 
-export function withApplyGlobals<Outcome>({ onUnsteadyCall, isMuted }: ApplyGlobals, work: () => Outcome): Outcome {
+export function withApplyGlobals<Outcome>({ onUnsteadyCall, mayRepeat }: ApplyGlobals, work: () => Outcome): Outcome {
   const watch = (call: string) => (original: (...args: unknown[]) => unknown) =>
     function (this: unknown, ...args: unknown[]): unknown {
       onUnsteadyCall(call)
@@ -49,7 +53,7 @@ export function withApplyGlobals<Outcome>({ onUnsteadyCall, isMuted }: ApplyGlob
     replace(globalThis, 'Date', watchDate),
     replace(globalThis.crypto, 'randomUUID', watch('crypto.randomUUID()')),
     replace(globalThis, 'structuredClone', cloneHandles),
-    ...(isMuted ? mute() : [])
+    ...(mayRepeat ? filterOutput() : [])
   ]
   try {
     return work()

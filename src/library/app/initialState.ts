@@ -23,6 +23,12 @@ const partsOf = (holder: object): object[] => (ArrayBuffer.isView(holder) ? [] :
 
 function describeStep(holder: object, part: object, isLast: boolean): string {
   if (Array.isArray(holder)) return `[${isLast ? holder.lastIndexOf(part) : holder.indexOf(part)}]`
+  if (holder instanceof Map) {
+    const keys = [...holder]
+      .filter(([key, value]) => value === part && typeof key === 'string')
+      .map(([key]): unknown => key)
+    if (keys.length > 0) return `.get(${JSON.stringify(keys.at(isLast ? -1 : 0))})`
+  }
   const keys = Object.keys(holder).filter(key => Reflect.get(holder, key) === part)
   return keys.length === 0 ? '[…]' : `.${keys.at(isLast ? -1 : 0)}`
 }
@@ -73,7 +79,7 @@ function describeSurprise(copied: readonly CopiedElement[], holders: Holders): s
     if (isFill && elsewhere === undefined) continue
     const arrayPath = pathTo(array, holders)
     const unchanged = elsewhere === undefined ? 'the others' : pathTo(elsewhere, holders)
-    return `${arrayPath} repeats an object, so each occurrence has become its own copy, and a change to ${arrayPath}[${at}] does not reach ${unchanged}. If you meant one object, store its index or id in the array. If you meant copies, make them with structuredClone().`
+    return `${arrayPath} repeats an object, so each occurrence has become its own copy, and a change to ${arrayPath}[${at}] does not reach ${unchanged}. If you meant one object, store its index or id in the array. If you meant copies, call structuredClone() on each element.`
   }
   return null
 }

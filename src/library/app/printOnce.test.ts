@@ -1,6 +1,6 @@
 import { freeze } from 'immer'
 import { afterEach, expect, it, vi } from 'vitest'
-import { isNewLine } from './printOnce'
+import { printIfNew } from './printOnce'
 import { StateMachine } from './stateMachine'
 
 const input = action => ({ text: JSON.stringify(action), index: 0, name: 'Ada', sender: 'ab', seed: '' })
@@ -13,7 +13,7 @@ it.each([
   ['freezes the state', 'cat', state => freeze(state.other)]
 ])('prints each line of an action that %s once', (_, word, use) => {
   const lines = []
-  const print = line => isNewLine() && lines.push(line)
+  const print = line => printIfNew(() => lines.push(line))
   function apply(state, each) {
     print(`before ${each}`)
     use(state)
@@ -30,4 +30,20 @@ it('keeps the twin’s words from any console', () => {
   const log = vi.spyOn(console, 'log').mockImplementation(() => undefined)
   new StateMachine({ apply: (_, word) => console.log(word) }, {}).take(input('a constructor'))
   expect(log.mock.calls).toEqual([['a constructor']])
+})
+
+it('prints neither a line twice nor the error that restarts an action, and shows the state as it is', () => {
+  const lines = []
+  vi.spyOn(console, 'log').mockImplementation(value => lines.push(JSON.stringify(value)))
+  function apply(state) {
+    console.log(state)
+    try {
+      state.last = state.words[0]
+    } catch (error) {
+      console.log(error.message)
+    }
+    console.log('done')
+  }
+  new StateMachine({ apply }, { words: ['constructor'] }).take(input(0))
+  expect(lines).toEqual(['{"words":["constructor"]}', '"done"'])
 })

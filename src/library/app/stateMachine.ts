@@ -122,7 +122,7 @@ export class StateMachine<State, Action> {
     const onUnsteadyCall = (call: string): void => void unsteadyCalls.set(call, unsteadyCalls.get(call) ?? new Error())
     try {
       const callRules = (): unknown => guard(() => this.rules.apply(state, action, context))
-      const value = withApplyGlobals({ onUnsteadyCall, isMuted: isProbe }, callRules)
+      const value = withApplyGlobals({ onUnsteadyCall, mayRepeat: this.#state.knowsNames }, callRules)
       if (value === undefined) return state
       mistakes.checkReturned(input, { state, value, hasWritten: !isProbe && record.writes.size > 0 })
       return value as State

@@ -1,8 +1,7 @@
 /** Copies what a file prints to the page, because an author may not know how to find a frame's console. */
-import { isNewLine } from '../app/printOnce'
+import { CONSOLE_METHODS } from '../app/applyGlobals'
+import { printIfNew } from '../app/printOnce'
 import { stateToJson } from '../app/stateJson'
-
-const METHODS = ['log', 'info', 'warn', 'error', 'debug'] as const
 
 function describe(value: unknown): string {
   if (typeof value !== 'object' || value === null || value instanceof Error) return String(value)
@@ -15,15 +14,13 @@ function describe(value: unknown): string {
 }
 
 export function forwardConsole(print: (text: string) => void): void {
-  for (const method of METHODS) {
-    const original = console[method]
-    const forward = (...values: unknown[]): void => {
-      // Describing a part of the state can cut the run short, and the next run must then print the line.
-      const text = values.map(describe).join(' ')
-      if (!isNewLine()) return
-      original(...values)
-      print(text)
-    }
+  for (const method of CONSOLE_METHODS) {
+    const original: (...values: unknown[]) => void = console[method]
+    const forward = (...values: unknown[]): void =>
+      printIfNew(() => {
+        original(...values)
+        print(values.map(describe).join(' '))
+      })
     Object.assign(console, { [method]: forward })
   }
 }

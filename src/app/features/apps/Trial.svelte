@@ -130,7 +130,7 @@
     background: var(--accent-soft);
   }
   .past p {
-    flex: 1 1 14rem;
+    flex: 1 1 22rem;
   }
   @container (min-width: 36rem) {
     .players {

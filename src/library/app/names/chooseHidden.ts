@@ -24,6 +24,7 @@ interface NameQuestion extends SentWords {
   readonly twin: (changes: NameChanges) => TrialResult
 }
 
+const REASON = 'JavaScript gives it a meaning. Use another word or name, or ask the author to keep words in a Map.'
 const NO_CHANGES: NameChanges = () => []
 
 const maskName = (name: string, onRead?: OnRead): Restore => interceptName(name, undefined, onRead)
@@ -49,6 +50,7 @@ export function chooseHidden({ known, sent, texts, isInAction, real, twin }: Nam
   const storesAsKey = ({ newKeys }: TrialResult, name: string) => sent.has(name) && newKeys.has(harmlessFormOf(name))
   const doesSameAsTwin = (result = twin(NO_CHANGES)): boolean =>
     !known.some(name => storesAsKey(result, name)) && isSameResult(result, real(NO_CHANGES))
+  // The engine optimises the host's code again after each change to `Object.prototype`, so needless ones are avoided.
   if (!isInAction && doesSameAsTwin()) return NO_CHANGES
 
   const own = countReads(twin, [...new Set([...known, 'constructor'])])
@@ -72,13 +74,14 @@ export function chooseHidden({ known, sent, texts, isInAction, real, twin }: Nam
     if (conflicts && sent.has(name)) {
       // A library that copies the state also looks up its keys, which does no harm.
       if (doesSameAsTwin(own.result)) return false
-      throw new Error(`This application cannot take the word "${name}" here, because JavaScript gives it a meaning.`)
+      throw new Error(`This application cannot take the word "${name}" here, because ${REASON}`)
     }
 
     // More reads than the twin's mean that it has taken another path.
     const isWholeString = texts.some(text => [text.trim(), text.trim().toLowerCase()].includes(name))
-    if (!isNeeded(name)) return count <= lookups.count(word) || isWholeString || count <= countCalculations(real, name)
-    const mayBeKey = isKey || (isWholeString && count > own.count(name))
+    const isTakenForKey = isWholeString && (actual.result.hasCrashed !== true || real(NO_CHANGES).newKeys.has(name))
+    if (!isNeeded(name)) return count <= lookups.count(word) || isTakenForKey || count <= countCalculations(real, name)
+    const mayBeKey = isKey || (isTakenForKey && count > own.count(name))
     return mayBeKey && isSameResult(countReads(twin, [name], maskName).result, own.result)
   }
 

@@ -1,20 +1,17 @@
 /**
  * An application's state, in which a stranger's "constructor" is a word like any other.
  *
- * Every object inherits a few such names. `counts[word]` needs the name hidden, `value.constructor === Object`
- * needs it there, and JavaScript cannot tell those reads apart. So an action that gets a name, from its
- * sender or from the state, is first tried as a *twin*, with a harmless word in the name's place.
+ * Every object inherits a few such *names*. `counts[word]` needs the name hidden, `value.constructor === Object`
+ * needs it there, and JavaScript cannot tell those reads apart. So an action that meets a name is first tried as
+ * a *twin*, with a harmless word in the name's place. What the twin looks up on objects decides:
  *
- * - If the twin looks up only the harmless word, the name is a key, and is hidden from the action.
- * - If it looks up only the name, the rules need it, and it stays.
- * - If it looks up both, an action that sends the name is refused. One that finds it in the state has it
- *   hidden if that does not change the twin's result.
- * - If the twin takes another path, as when its word fails a check, it tells nothing. The name is then hidden
- *   only if it is a whole string of the action, or if the rules calculate with what they read under it.
- *
- * Watching and hiding a name redefine it on `Object.prototype`, after which the engine must optimise the host's
- * code again. So a name that is not in the action itself is left alone if the twin does just what the action does.
+ * - Only the harmless word: the name is a key, so it is hidden while the action runs.
+ * - Only the name: the rules need it, so it stays.
+ * - Both: the action is refused. If the name only comes from the state, it is hidden if the twin can do without it.
+ * - Neither, as when the harmless word fails a check: the name is hidden if it is a whole string of the action
+ *   and that crashes nothing, or if the rules count with it.
  */
+import { muteThisRun } from '../printOnce'
 import type { ActionRecord } from '../state/cell'
 import { withLens } from '../state/lens'
 import type { Lens } from '../state/lens'
@@ -53,8 +50,11 @@ export class GuardedState<State> {
     this.#learn(stringsIn(initial))
   }
 
+  get knowsNames(): boolean {
+    return this.#known.names.length > 0
+  }
+
   /**
-   * @param words what a stranger chooses
    * @returns what the action has done
    * @throws why it is refused. The state is then as it was.
    */
@@ -95,8 +95,9 @@ export class GuardedState<State> {
     let hasMetName = false
     const stopAtName = (text = ''): string => {
       hasMetName ||= namesIn(text).length > 0
-      if (hasMetName) throw new Error('The action starts again, because it reads a name that objects inherit.')
-      return text
+      if (!hasMetName) return text
+      muteThisRun()
+      throw new Error('The action starts again, because it reads a name that objects inherit.')
     }
     const guard: Run['guard'] = call => {
       const outcome = protect(this.#known.methods, call)
@@ -106,7 +107,7 @@ export class GuardedState<State> {
     }
     const run = () => this.tracked.change((state, record) => action(state, { record, guard }))
     try {
-      return this.#known.names.length === 0 ? run() : withLens({ show: stopAtName }, run)
+      return withLens(this.knowsNames ? { show: stopAtName } : null, run)
     } catch (error) {
       if (hasMetName) return null
       throw error

@@ -29,12 +29,20 @@ const PACKAGES = {
   })(require(${JSON.stringify(require.resolve('sinon'))}))`
 }
 
-/** A process of its own keeps the polyfills from the other tests. */
-async function runHost(before: string, after: string) {
+/** Runs code that returns JSON in a process of its own, which keeps the polyfills from the other tests. */
+async function runAlone(code: string) {
   const program = `
     import { createRequire } from 'node:module'
     import { StateMachine } from ${JSON.stringify(new URL('../stateMachine.ts', import.meta.url).href)}
     const require = createRequire(import.meta.url)
+    const input = action => ({ text: JSON.stringify(action), index: 0, name: 'Ada', seed: '' })
+    console.log(JSON.stringify((() => { ${code} })()))`
+  const options = ['--import', 'tsx', '--input-type=module', '--eval', program]
+  return JSON.parse((await promisify(execFile)(process.execPath, options)).stdout)
+}
+
+const runHost = (before: string, after: string) =>
+  runAlone(`
     function apply(state, [word, key]) {
       if (key !== undefined) state.grid[word][key] = 1
       else state.counts[word] = (state.counts[word] ?? 0) + 1
@@ -43,16 +51,13 @@ async function runHost(before: string, after: string) {
     const machine = new StateMachine({ apply }, { counts: {}, grid: [[0]] })
     const play = () =>
       [['constructor'], ['push'], ['push', 'marker'], ['constructor', 'marker']].map(
-        action => machine.take({ text: JSON.stringify(action), index: 0, name: 'Ada', seed: '' }) === null
+        action => machine.take(input(action)) === null
       )
     const accepted = play()
     const worksAfter = (${after})
     accepted.push(...play())
     const isMarked = 'marker' in [].push || 'marker' in Array
-    console.log(JSON.stringify({ works: worksBefore && worksAfter, accepted, counts: machine.state.counts, isMarked }))`
-  const options = ['--import', 'tsx', '--input-type=module', '--eval', program]
-  return JSON.parse((await promisify(execFile)(process.execPath, options)).stdout)
-}
+    return { works: worksBefore && worksAfter, accepted, counts: machine.state.counts, isMarked }`)
 
 describe.each(Object.entries(PACKAGES))('%s', (_, use) => {
   it.each([
@@ -72,6 +77,23 @@ describe.each(Object.entries(PACKAGES))('%s', (_, use) => {
       )
     }
   )
+})
+
+it('tracks the methods that a late polyfill gives maps and sets', { tags: 'costly' }, async () => {
+  const result = await runAlone(`
+    function apply({ map, set }, word) {
+      map.getOrInsert(word, 1)
+      set.addAll(word)
+      if (word === 'refused') throw new Error('No.')
+    }
+    const machine = new StateMachine({ apply }, { map: new Map(), set: new Set() })
+    const before = machine.state
+    require(${JSON.stringify(require.resolve('core-js'))})
+    machine.take(input('kept'))
+    machine.take(input('refused'))
+    machine.tryOut([input('tried')])
+    return [before, machine.state, machine.working].map(({ map, set }) => [...map.keys(), ...set])`)
+  expect(result).toEqual([[], ['kept', 'kept'], ['kept', 'kept']])
 })
 
 it('freezes no built-in method', () => {

@@ -188,6 +188,23 @@ describe('an action whose twin fails a check', () => {
     expect(run(apply, { notes: { old: 1 } }, ['constructor'])).toEqual(NOTED)
   })
 
+  it.each([
+    // oxlint-disable-next-line no-prototype-builtins -- the usual idiom is what is tested
+    ['hasOwnProperty', action => action.hasOwnProperty('why')],
+    ['hasOwnProperty', action => ({}).hasOwnProperty.call(action, 'why')],
+    ['toString', action => `${action}`],
+    ['constructor', action => action.constructor.name]
+  ])('is accepted if the option %s goes into a map, and the rules would crash without the name', (option, use) => {
+    const voteWith = count => (state, action) => {
+      if (action.option !== option) throw new Error('No such option.')
+      use(action)
+      count(state, action.option)
+    }
+    const inMap = voteWith((votes, word) => votes.set(word, 1))
+    expect(run(inMap, new Map(), [{ option }]).refusals).toEqual([null])
+    expect(run(voteWith(addOne), {}, [{ option }])).toEqual({ json: '{}', refusals: [expect.any(String)] })
+  })
+
   it('has a name hidden that is a whole string, also from the rules’ own test for a plain object', () => {
     const apply = (state, answer) => (answer === 'constructor' ? [state.bonus[answer] ?? 0, isPlain(state)] : state)
     expect(run(apply, { bonus: {} }, ['constructor']).json).toBe('[0,false]')

@@ -14,6 +14,7 @@ export interface TrialResult {
   readonly items: readonly unknown[]
   /** The keys that it has given an object, except those that it may have copied from another. */
   readonly newKeys: ReadonlySet<unknown>
+  readonly hasCrashed?: boolean
 }
 
 export const isSameResult = (a: TrialResult, b: TrialResult): boolean =>
@@ -47,15 +48,15 @@ function describe(writes: readonly unknown[][], returned: unknown, listed: Reado
 }
 
 export function tryThrough<State>(lens: Lens, tracked: TrackedState<State>, run: (state: State) => State): TrialResult {
-  let result: TrialResult = { items: [], newKeys: new Set() }
+  let result: TrialResult | undefined
   const writes: unknown[][] = []
   const listed = new Set<unknown>()
   const onKeys = (keys: unknown[]): void => keys.forEach(key => listed.add(key))
-  withLens({ ...lens, onKeys, onWrite: (...write) => writes.push(write) }, () =>
+  const error = withLens({ ...lens, onKeys, onWrite: (...write) => writes.push(write) }, () =>
     tracked.probe(state => {
       result = describe(writes, run(state), listed)
       return state
     })
   )
-  return result
+  return result ?? { items: [], newKeys: new Set(), hasCrashed: error instanceof TypeError }
 }

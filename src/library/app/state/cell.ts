@@ -24,6 +24,8 @@ export interface Tracker {
   readonly log: UndoLog
   /** Null while `apply` is not running. */
   action: ActionRecord | null
+  /** Whether the state has ever held a map or a set. */
+  hasCollections: boolean
 }
 
 /** Says that the last published snapshot of `holder` has that of `child` at this position. */

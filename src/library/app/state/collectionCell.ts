@@ -23,6 +23,7 @@ export class CollectionCell extends KeyedCell<unknown> {
   constructor(tracker: Tracker, collection: Collection) {
     super(tracker)
     const isMap = collection instanceof Map
+    tracker.hasCollections = true
     this.#builtIn = isMap ? Map.prototype : Set.prototype
     Object.setPrototypeOf(collection, isMap ? MAP_PROTOTYPE : SET_PROTOTYPE)
     this.handle = this.register(Object.preventExtensions(collection))
@@ -33,8 +34,9 @@ export class CollectionCell extends KeyedCell<unknown> {
     return this.handle
   }
 
-  /** Prepares for a built-in method that reads all entries. */
-  prepareRead(): void {
+  /** Prepares for a built-in method that has no override, and may use all entries. */
+  prepareCall(onlyReads: boolean): void {
+    if (!onlyReads && this.tracker.action !== null) this.requirePlainObjects()
     this.restoreOrder()
     this.handOutAll(this.entryKeys())
     this.handOutAll(this.#builtIn.values.call(this.handle))
@@ -101,23 +103,28 @@ export class CollectionCell extends KeyedCell<unknown> {
   }
 }
 
-/** Any built-in method that has no override is taken to read all entries. */
-function trackingPrototype(builtIn: Collection, overrides: Record<string, Override>): object {
-  const prototype = Object.create(builtIn) as object
+/** The methods that only read. Any other without an override, such as a polyfill's `addAll`, may write past the cell. */
+const READERS: readonly PropertyKey[] = [
+  ...['keys', 'values', 'entries', 'forEach', Symbol.iterator, 'union', 'intersection', 'difference'],
+  ...['symmetricDifference', 'isSubsetOf', 'isSupersetOf', 'isDisjointFrom']
+]
+
+/** Gives `prototype` a tracking version of each built-in method that it lacks. */
+function trackMethods(prototype: object, builtIn: Collection, overrides: Record<string, Override>): void {
   for (const name of Reflect.ownKeys(builtIn)) {
+    if (Object.hasOwn(prototype, name) || name === 'constructor') continue
     const original: unknown = Object.getOwnPropertyDescriptor(builtIn, name)?.value
-    if (typeof original !== 'function' || name === 'constructor') continue
+    if (typeof original !== 'function') continue
     const override = typeof name === 'string' ? overrides[name] : undefined
     const method: Method = function (...args) {
       const cell = cellOf(this)
       if (!(cell instanceof CollectionCell)) return (original as Method).apply(this, args)
       if (override !== undefined) return override(cell, cell.storedKey(args[0]), args[1])
-      cell.prepareRead()
+      cell.prepareCall(READERS.includes(name))
       return callReader(original as Method, cell.handle, args)
     }
     Object.defineProperty(prototype, name, { value: Object.freeze(method), writable: true, configurable: true })
   }
-  return prototype
 }
 
 const SHARED_OVERRIDES: Record<string, Override> = {
@@ -126,7 +133,7 @@ const SHARED_OVERRIDES: Record<string, Override> = {
   clear: cell => cell.clear()
 }
 
-const MAP_PROTOTYPE = trackingPrototype(Map.prototype, {
+const MAP_OVERRIDES: Record<string, Override> = {
   ...SHARED_OVERRIDES,
   get: (cell, key) => cell.read(key),
   set(cell, key, value) {
@@ -135,12 +142,26 @@ const MAP_PROTOTYPE = trackingPrototype(Map.prototype, {
   },
   getOrInsert: (cell, key, value) => cell.readOrInsert(key, () => value),
   getOrInsertComputed: (cell, key, compute) => cell.readOrInsert(key, () => (compute as Method)(key))
-})
+}
 
-const SET_PROTOTYPE = trackingPrototype(Set.prototype, {
+const SET_OVERRIDES: Record<string, Override> = {
   ...SHARED_OVERRIDES,
   add(cell, key) {
     cell.write(key, undefined)
     return cell.handle
   }
-})
+}
+
+const MAP_PROTOTYPE = Object.create(Map.prototype) as object
+const SET_PROTOTYPE = Object.create(Set.prototype) as object
+let trackedCount = 0
+
+/** Call it before each action on a state with a map or a set, because a polyfill can add methods at any time. */
+export function trackNewMethods(): void {
+  const count = Object.getOwnPropertyNames(Map.prototype).length + Object.getOwnPropertyNames(Set.prototype).length
+  if (count === trackedCount) return
+  trackedCount = count
+  trackMethods(MAP_PROTOTYPE, Map.prototype, MAP_OVERRIDES)
+  trackMethods(SET_PROTOTYPE, Set.prototype, SET_OVERRIDES)
+}
+trackNewMethods()

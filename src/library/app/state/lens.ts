@@ -19,7 +19,7 @@ let current: Lens | null = null
 
 export const currentLens = (): Lens | null => current
 
-export function withLens<Outcome>(lens: Lens, work: () => Outcome): Outcome {
+export function withLens<Outcome>(lens: Lens | null, work: () => Outcome): Outcome {
   const outer = current
   current = lens
   try {

@@ -23,7 +23,7 @@ import { ArrayCell } from './arrayCell'
 import { BufferCell, TypedArrayCell } from './bytesCells'
 import { cellOf, handOut } from './cell'
 import type { ActionRecord, Cell, Tracker } from './cell'
-import { CollectionCell } from './collectionCell'
+import { CollectionCell, trackNewMethods } from './collectionCell'
 import { GraphCopy } from './graphCopy'
 import type { ArrayDraft } from './graphCopy'
 import { ObjectCell } from './objectCell'
@@ -98,7 +98,7 @@ function unchangedElements({ longestRead, writes }: ActionRecord): readonly unkn
 }
 
 export class TrackedState<State> {
-  readonly #tracker: Tracker = { log: new UndoLog(), action: null }
+  readonly #tracker: Tracker = { log: new UndoLog(), action: null, hasCollections: false }
   readonly #snapshots = new SnapshotPublisher()
   #root: State
 
@@ -135,12 +135,13 @@ export class TrackedState<State> {
     }
   }
 
-  /** Runs a change only to observe it. It is undone, and what it throws is ignored. */
-  probe(change: Change<State>): void {
+  /** Runs a change only to observe it, and undoes it. Returns what it has thrown, if anything. */
+  probe(change: Change<State>): unknown {
     try {
       this.#dryRun(() => this.change(change))
-    } catch {
-      // Only the real run decides whether the action is refused.
+      return undefined
+    } catch (error) {
+      return error
     }
   }
 
@@ -167,6 +168,7 @@ export class TrackedState<State> {
 
   #attempt(action: ActionRecord, change: (state: State) => State): void {
     const tracker = this.#tracker
+    if (tracker.hasCollections) trackNewMethods()
     tracker.log.begin()
     tracker.action = action
     try {
