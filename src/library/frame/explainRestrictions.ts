@@ -81,7 +81,7 @@ function runScriptLink(address: string): void {
     return new TextDecoder().decode(bytes)
   })
   // oxlint-disable-next-line no-eval -- the file's own code runs in its own frame
-  setTimeout((): unknown => globalThis.eval(code))
+  setTimeout(() => globalThis.eval(code) as unknown)
 }
 
 function explainLinks(block: Block): void {

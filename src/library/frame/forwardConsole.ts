@@ -15,7 +15,7 @@ function describe(value: unknown): string {
 
 export function forwardConsole(print: (text: string) => void): void {
   for (const method of CONSOLE_METHODS) {
-    const original: (...values: unknown[]) => void = console[method]
+    const original = console[method] as (...values: unknown[]) => void
     const forward = (...values: unknown[]): void =>
       printIfNew(() => {
         original(...values)

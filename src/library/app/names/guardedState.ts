@@ -92,7 +92,7 @@ export class GuardedState<State> {
 
   /** @returns null if it has undone the action, because that was about to get a name from the state */
   #runUntilName(action: Action<State>): Readonly<ActionRecord> | null {
-    let hasMetName = false
+    let hasMetName = false as boolean
     const stopAtName = (text = ''): string => {
       hasMetName ||= namesIn(text).length > 0
       if (!hasMetName) return text
