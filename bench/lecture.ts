@@ -3,7 +3,7 @@
  * wake (lectureMix.ts), and how many blocks the server finalises alone. Every invariant is checked on the way.
  */
 import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
-import { measureLecture } from '#sim/testing/lectures'
+import { DEFAULT_ROOM, measureLecture } from '#sim/testing/lectures'
 import type { LectureResult } from '#sim/testing/lectures'
 import { MODEL_VRF } from '#sim/engine/modelVrf'
 import { formatNumber } from './report'
@@ -20,7 +20,7 @@ const CLASS_SIZES = (process.env.QUORUMBLE_LECTURE ?? '12,30,60,150').split(',')
 
 function rows(students: number, lostPermille: number, laptops = 0): Row[] {
   const results = SEEDS.map(seed =>
-    measureLecture({ seed, students, lectureMs: LECTURE_MS, lostPermille, laptops }, platform)
+    measureLecture({ seed, students, lectureMs: LECTURE_MS, lostPermille, laptops }, platform, DEFAULT_ROOM)
   )
   const each = (format: (result: LectureResult) => string): string => results.map(format).join(', ')
   const lecture = `${students} students${laptops > 0 ? `, ${laptops} with laptops` : ''}, ${lostPermille / 10} % of goodbyes lost`

@@ -2,7 +2,7 @@
 import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
 import { MODEL_VRF } from '#sim/engine/modelVrf'
 import { slowClassRun } from '#sim/faults/wifiMix'
-import { measureRun } from '#sim/testing/lectures'
+import { DEFAULT_ROOM, measureRun } from '#sim/testing/lectures'
 import type { LectureResult } from '#sim/testing/lectures'
 import { formatNumber } from './report'
 import type { Report, Row } from './report'
@@ -15,7 +15,9 @@ const BAD_MS = PERIOD.until - PERIOD.at
 const platform = { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true }
 
 function row(students: number): Row {
-  const results = SEEDS.map(seed => measureRun(slowClassRun({ seed, students, period: PERIOD }), platform))
+  const results = SEEDS.map(seed =>
+    measureRun(slowClassRun({ seed, students, period: PERIOD }, DEFAULT_ROOM), platform)
+  )
   const each = (format: (result: LectureResult) => string): string => results.map(format).join(', ')
   return {
     what: `${students} students: longest wait for a final block, and recoveries; time beyond 5 s`,

@@ -70,9 +70,9 @@ export interface SlowClass {
   period: Span
 }
 
-/** A default room in which nothing goes wrong except that the network and some devices are slow. */
-export function slowClassRun({ seed, students, period }: SlowClass): Run {
-  const scenario = lectureScenario({ seed, nodes: students + 1 }, period.until)
+/** A room in which nothing goes wrong except that the network and some devices are slow. */
+export function slowClassRun({ seed, students, period }: SlowClass, changes: Partial<Scenario> = {}): Run {
+  const scenario = lectureScenario({ seed, nodes: students + 1, ...changes }, period.until)
   return { scenario, plan: planBadWifi(new Random(seed, streams.wifi), scenario, period) }
 }
 

@@ -1,5 +1,6 @@
 /** Runs a lecture (lectureMix.ts or wifiMix.ts), and measures what its projector would show. */
 import type { BlockEntry } from '#core/chain/blockTree'
+import { MODE_BACKED } from '#core/families/midnight/rules'
 import type { NodeCore } from '#node/full/nodeCore'
 import { finalisedByView } from '#node/views/finalisedByView'
 import type { Run } from '../engine/runFile'
@@ -14,6 +15,9 @@ const OVERDUE_AFTER_MS = 5000
 const STEP_MS = 100
 /** By this time every student has arrived and can vote. Before, the server may be alone for lack of members. */
 const CLASS_PRESENT_MS = 70_000
+
+/** A server's new room has backing, whereas a scenario by default has none. */
+export const DEFAULT_ROOM: Partial<Scenario> = { mode: MODE_BACKED }
 
 export interface LectureResult {
   /** The time for which the server's next final block was overdue. */
