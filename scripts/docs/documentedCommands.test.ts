@@ -64,8 +64,8 @@ const RUN_ELSEWHERE: Record<string, string> = {
   'npm run test:all': '.github/workflows/nightly.yml',
   'npm run build': 'scripts/test/runTests.mjs',
   'npm pack': 'e2e/support/installed.ts',
-  'npm install --ignore-scripts ./quorumble-0.8.0.tgz': 'e2e/support/installed.ts',
-  'npm install --global --prefix /usr/local ./quorumble-0.8.0.tgz': 'Containerfile',
+  'npm install --ignore-scripts ./quorumble-0.9.0.tgz': 'e2e/support/installed.ts',
+  'npm install --global --prefix /usr/local ./quorumble-0.9.0.tgz': 'Containerfile',
   'npm run sim:long -- --minutes 60': '.github/workflows/nightly.yml'
 }
 

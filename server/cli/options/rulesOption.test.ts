@@ -70,7 +70,7 @@ it('replaces a room that has a committee with one of the chosen rules', () => {
 })
 
 it('says which releases can join', () => {
-  expect(rulesNotice(10)).toBe('The room uses rules 10, which no earlier release supports.')
+  expect(rulesNotice(10)).toBe('The room uses rules 10, which releases from 0.9.0 on support.')
   expect(rulesNotice(9)).toBe('The room uses rules 9, which releases from 0.6.0 on support.')
   expect(rulesNotice(8)).toBe('The room uses rules 8, which releases from 0.5.0 on support.')
   expect(rulesNotice(7)).toMatch(/from 0\.2\.0 on.*no committee/)

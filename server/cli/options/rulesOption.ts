@@ -2,12 +2,13 @@
 import { featuresOf, FIRST_VERSION, HIGHEST_UPGRADE, RULES_VERSION, STATE_VERSION } from '#core/state/version'
 import { StartError } from '../startError'
 
-/** Each release that introduced rules, with the newest rules that it supports. Rules 10 are unreleased. */
+/** Each release that introduced rules, with the newest rules that it supports. */
 const RELEASES = [
   { release: '0.1.0', rules: 3 },
   { release: '0.2.0', rules: 7 },
   { release: '0.5.0', rules: 8 },
-  { release: '0.6.0', rules: 9 }
+  { release: '0.6.0', rules: 9 },
+  { release: '0.9.0', rules: 10 }
 ]
 
 /** Which rules suit which releases, for the help and for errors. */
