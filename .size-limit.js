@@ -59,7 +59,7 @@ export default [
     gzip: true
   })),
   // Besides the light node, it holds the outbox and the undo log of applications.
-  { name: 'browser library, including its worker', path: inDist(['quorumble.js']), limit: '313 kB', gzip: true },
+  { name: 'browser library, including its worker', path: inDist(['quorumble.js']), limit: '299 kB', gzip: true },
   { name: 'script sandbox, including wasm', path: inDist(sandbox), limit: '280 kB', gzip: true },
   { name: 'workbench worker, including wasm and the parser', path: inDist(workbench), limit: '330 kB', gzip: true }
 ]

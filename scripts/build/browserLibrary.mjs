@@ -22,6 +22,29 @@ const withoutSecp256k1 = {
 }
 
 /**
+ * The Merkle tree package brings version 1 of `@noble/hashes` for `sha256` alone. Version 2, which the
+ * library holds already, exports the same function from another file.
+ */
+const ONE_SHA256 = { '@noble/hashes/sha256': fileURLToPath(import.meta.resolve('@noble/hashes/sha2.js')) }
+
+/**
+ * The SHA-256 package lists the bytes of its wasm in decimal. The same bytes in hex gzip better than
+ * in decimal or base64.
+ * @type {import('vite').Plugin}
+ */
+const wasmInHex = {
+  name: 'wasm-in-hex',
+  transform: {
+    filter: { id: /as-sha256[\\/]lib[\\/]wasm(Simd)?Code\.js$/ },
+    handler: code =>
+      code.replace(/Uint8Array\.from\(\[([\d,\s]+)\]\)/, (_, /** @type {string} */ list) => {
+        const hex = Buffer.from(list.match(/\d+/g)?.map(Number) ?? []).toString('hex')
+        return `Uint8Array.from('${hex}'.match(/../g), pair => parseInt(pair, 16))`
+      })
+  }
+}
+
+/**
  * @param {string} source a path from the project's root
  * @param {'es' | 'iife'} format
  * @param {Record<string, string>} constants the strings that replace global names
@@ -33,7 +56,8 @@ export async function bundle(source, format, constants, plugin) {
     configFile: false,
     publicDir: false,
     logLevel: 'warn',
-    plugins: [plugin, withoutSecp256k1],
+    plugins: [plugin, withoutSecp256k1, wasmInHex],
+    resolve: { alias: ONE_SHA256 },
     define: Object.fromEntries(Object.entries(constants).map(([name, text]) => [name, JSON.stringify(text)])),
     build: {
       write: false,

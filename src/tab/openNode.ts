@@ -12,7 +12,7 @@ import { NewerRulesError } from '#node/storage/restoreTree'
 import { loadChain } from '#node/storage/storedChain'
 import type { StoredChain } from '#node/storage/storedChain'
 import { startingCheckpoint } from '#node/runtime/light/startingCheckpoint'
-import { LightRuntime } from '#node/runtime/light/lightRuntime'
+import { TabLightRuntime } from '#node/runtime/light/tabLightRuntime'
 import { peerIdOfPublicKey } from '#node/peerIds'
 import type { Identity, NodeStore } from '#node/ports'
 import { NodeRuntime } from '#node/runtime/nodeRuntime'
@@ -61,7 +61,7 @@ export interface KeyedStore {
 type ProgressListener = (message: string, keyedStore?: KeyedStore) => void
 
 export interface OpenedNode {
-  runtime: NodeRuntime | LightRuntime
+  runtime: NodeRuntime | TabLightRuntime
   store: NodeStore
   network: DeferredNetwork
   /**
@@ -184,7 +184,7 @@ export async function openNode(
   const arrivals: OpenedNode['arrivals'] = { log: null }
   const runtime =
     role === 'light'
-      ? await LightRuntime.open({ ...shared, checkpoint, hasScreen: true }, chain)
+      ? await TabLightRuntime.open({ ...shared, checkpoint, hasScreen: true }, chain)
       : await NodeRuntime.open(
           {
             ...shared,

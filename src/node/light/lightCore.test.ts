@@ -145,6 +145,12 @@ describe('a light node', () => {
     expect(packed).toEqual(whole)
   })
 
+  it('refuses to check a block if it has no checker of witnesses', () => {
+    const light = new TestLightNode(createCluster(), LIGHT, [1], { checker: undefined })
+    light.give({ type: 'checkBlock', id: 1, block: { hash: [], height: 1 } })
+    expect(light.done).toMatchObject([{ id: 1, result: { ok: false, code: 'light' } }])
+  })
+
   it('resends its handshake to a peer after the first one is lost, even when other peers are available', () => {
     const cluster = createCluster()
     cluster.run(4000)

@@ -17,6 +17,7 @@ import type { HeaderUpdate } from '#core/light/headerUpdate'
 import type { StateHeader } from '#core/light/schema'
 import type { Checkpoint, LightNetwork, TrustedState } from '#core/light/stateHeader'
 import { parseSubject } from '#core/proofs/subject'
+import { fail } from '#core/result'
 import { ROLE_LIGHT } from '#core/schema'
 import type { AgentRecord, ChainConfig, Genesis } from '#core/schema'
 import { PROTOCOL_MAJOR } from '#core/encoding/wire'
@@ -42,6 +43,7 @@ import { MAX_POLL_INTERVAL_MS, PollSchedule } from './pollSchedule'
 import { RecentBlocks } from './recentBlocks'
 import type { LightEffect, LightInput } from './messages'
 import { StallDetector } from './stallDetector'
+import type { WitnessChecker } from './witnessChecker'
 
 /**
  * Of every this many polls for the newest block, one goes to the room's authority. The replies show
@@ -70,6 +72,8 @@ export interface LightOptions {
   journal?: string | undefined
   /** Verifies a signature. Defaults to the reference ZIP-215 check. */
   verify?: (check: SignatureCheck) => boolean
+  /** Without it, the node refuses `checkBlock`. */
+  checker?: WitnessChecker | undefined
 }
 
 export class LightCore {
@@ -80,6 +84,7 @@ export class LightCore {
    */
   readonly trust: TrustTracker
   readonly #lookups: LookupQueue
+  readonly #checker: WitnessChecker | undefined
   readonly #finder: FinalBlockFinder
   /** This node's own agent and its transactions. */
   readonly account: Account
@@ -101,11 +106,21 @@ export class LightCore {
   #greetCounter = 0
   #pollsSinceAuthority = 0
 
-  constructor({ genesis, signer, name, checkpoint, steps = [], journal, verify = verifyZip215 }: LightOptions) {
+  constructor({
+    genesis,
+    signer,
+    name,
+    checkpoint,
+    steps = [],
+    journal,
+    verify = verifyZip215,
+    checker
+  }: LightOptions) {
     this.#context = new LightContext(genesis, signer)
     this.trust = new TrustTracker(this.#context, checkpoint ?? null, steps)
     const rules = { genesis, networkId: this.network.networkId, familyOf: createFamilyResolver(genesis), vrf: ECVRF }
     this.#lookups = new LookupQueue(this.#context, this.trust, rules, verify)
+    this.#checker = checker
     this.account = new Account(this.#context, name, journal)
     this.#finder = new FinalBlockFinder(this.#context, this.trust, this.#lookups)
     this.recent = new RecentBlocks(this.#context)
@@ -283,9 +298,11 @@ export class LightCore {
         return this.#polls.pollWithin(now, 0)
       case 'checkBlock': {
         const done = (result: BlockChecked): void => context.effect({ type: 'blockChecked', id: input.id, result })
+        const checker = this.#checker
+        if (checker === undefined) return done(fail('light', 'this node does not check blocks'))
         // The check would fail under unknown rules, and blame the peer or the validators.
         const newer = newerConfigFailure(this.config)
-        return newer === null ? this.#lookups.start({ block: input.block, done }, now) : done(newer)
+        return newer === null ? this.#lookups.start({ block: input.block, checker, done }, now) : done(newer)
       }
     }
   }

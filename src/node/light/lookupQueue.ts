@@ -8,7 +8,6 @@ import type { ChainRules } from '#core/chain/execute'
 import type { SignatureCheck } from '#core/crypto/ed25519'
 import type { StateHeader } from '#core/light/schema'
 import { MAX_REQUESTS } from '#core/limits'
-import { reexecuteBlock, openBlockWitness } from '#core/proofs/blockWitness'
 import { isRecent } from '#core/proofs/prove'
 import type { ProofReply, StateProof } from '#core/proofs/proofSchema'
 import { BAD_SENDER_SIGNATURE, senderCheck } from '#core/proofs/senderSignature'
@@ -21,13 +20,13 @@ import { fail, ok } from '#core/result'
 import type { Failure, Result } from '#core/result'
 import type { BlockRecord, Transaction } from '#core/schema'
 import { blockHash } from '#core/crypto/signing'
-import { unpackWitness } from '#core/state/packedWitness'
 import { historiesCanConflict } from '../network/historyConflicts'
 import type { PeerId } from '../ports'
 import { LINK_FAILURES } from './trustTracker'
 import type { TrustTracker } from './trustTracker'
 import type { LightContext } from './lightContext'
 import type { CheckedBlock, LookupResult } from './messages'
+import type { WitnessChecker } from './witnessChecker'
 
 /** Maximum number of peers to ask for one value before the lookup fails. */
 const MAX_ATTEMPTS = 3
@@ -51,7 +50,7 @@ const QUEUE_TIMEOUT_MS = 15_000
 /** A value or block to look up. `done` is called exactly once. */
 type LookupRequest =
   | { subject: Subject; done: (result: Result<LookupResult>) => void }
-  | { block: WitnessRequest; done: (result: Result<CheckedBlock>) => void }
+  | { block: WitnessRequest; checker: WitnessChecker; done: (result: Result<CheckedBlock>) => void }
 type Lookup = LookupRequest & { attempts: number; since: number }
 type ValueLookup = Extract<Lookup, { subject: Subject }>
 type BlockLookup = Extract<Lookup, { block: WitnessRequest }>
@@ -241,14 +240,14 @@ export class LookupQueue {
 
   #takePacked(lookup: BlockLookup, from: PeerId, { found: [packed], code }: PackedWitnessReply): void {
     if (packed === undefined) return this.#retry(lookup, peerFailure(code))
-    const witness = unpackWitness(packed.witness)
+    const witness = lookup.checker.unpack(packed.witness)
     if (witness.ok) this.#takeWitness(lookup, from, { found: [{ ...packed, witness: witness.value }], code })
     else this.#penaliseAndRetry(from, lookup, witness)
   }
 
   #takeWitness(lookup: BlockLookup, from: PeerId, { found: [witness], code }: WitnessReply): void {
     if (witness === undefined) return this.#retry(lookup, peerFailure(code))
-    const opened = openBlockWitness(this.rules, lookup.block, witness)
+    const opened = lookup.checker.open(this.rules, lookup.block, witness)
     if (!opened.ok) return this.#penaliseAndRetry(from, lookup, opened)
     this.#whenTrusted(lookup, from, witness.proof.header, () =>
       this.#finishWitness(lookup, from, witness, opened.value.state.height)
@@ -256,7 +255,7 @@ export class LookupQueue {
   }
 
   #finishWitness(lookup: BlockLookup, from: PeerId, witness: BlockWitness, provedAt: number): void {
-    const verdict = reexecuteBlock(this.rules, witness, this.verify)
+    const verdict = lookup.checker.reexecute(this.rules, witness, this.verify)
     if (!verdict.ok) return this.#penaliseAndRetry(from, lookup, verdict)
     const { finding, height } = verdict.value
     if (finding !== null) this.context.event({ kind: 'broken', height, code: finding.code })

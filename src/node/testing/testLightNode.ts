@@ -10,6 +10,7 @@ import { lightIngressContext } from '../light/ingressContext'
 import { LightCore } from '../light/lightCore'
 import type { LightOptions } from '../light/lightCore'
 import type { LightEffect, LightEvent, LightInput } from '../light/messages'
+import { WITNESS_CHECKER } from '../light/witnessChecker'
 import { answerProof } from '../queries/proofService'
 import { witnessReply } from '../queries/witnessService'
 import type { Effect, RequestName } from '../base/messages'
@@ -46,7 +47,13 @@ export class TestLightNode {
     readonly tamper: Tamper = (_peer, _name, bytes) => bytes
   ) {
     const { genesis } = cluster.network
-    this.core = new LightCore({ genesis, signer: signerAt(number), name: `Light ${number}`, ...options })
+    this.core = new LightCore({
+      genesis,
+      signer: signerAt(number),
+      name: `Light ${number}`,
+      checker: WITNESS_CHECKER,
+      ...options
+    })
     this.core.agents.isShown = true
     this.#ingress = new Ingress(lightIngressContext(this.core))
     this.give({ type: 'links', peers: peers.map(String) })

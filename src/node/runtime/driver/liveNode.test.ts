@@ -12,7 +12,7 @@ import { TEST_TIME } from '#core/testing/network'
 import { encodeMessage, MESSAGES } from '#core/encoding/wire'
 import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
 import { MemoryStore } from '#platform/memoryStore'
-import { LightRuntime } from '../light/lightRuntime'
+import { TabLightRuntime } from '../light/tabLightRuntime'
 import { RequestError, StoreError } from '../../ports'
 import type { Network, NetworkHandlers, PeerLink } from '../../ports'
 import { NodeRuntime } from '../nodeRuntime'
@@ -61,8 +61,8 @@ class LiveRoom {
     return NodeRuntime.open({ ...this.#optionsOf(index), ...changes })
   }
 
-  light(index: number, changes: Partial<RuntimeOptions> = {}): Promise<LightRuntime> {
-    return LightRuntime.open({ ...this.#optionsOf(index), ...changes })
+  light(index: number, changes: Partial<RuntimeOptions> = {}): Promise<TabLightRuntime> {
+    return TabLightRuntime.open({ ...this.#optionsOf(index), ...changes })
   }
 
   async open(): Promise<NodeRuntime[]> {

@@ -10,7 +10,7 @@ import { formatProofFile, buildProofFile } from '#core/proofs/proofFile'
 import { fail } from '#core/result'
 import type { Failure, Result } from '#core/result'
 import type { Block } from '#core/schema'
-import type { BlockAudit, BlockCheck } from '#bridge/chain/audit'
+import type { BlockAudit } from '#bridge/chain/audit'
 import type { ChannelCursor, ChannelStep } from '#bridge/apps/channels'
 import type { CertificateCheck } from '#bridge/chain/blockVotes'
 import type { SharedCheckpoint, TransactionIntent } from '#bridge/api'
@@ -28,7 +28,6 @@ import type { CheckpointTrustView, FinalHead } from '#bridge/views/light'
 import type { MiningStatus } from '#bridge/views/production'
 import type { Status } from '#bridge/views/status'
 import type { NodeSlices } from '#bridge/views/update'
-import { badBlockId } from '../../queries/findBlock'
 import { loadChain } from '../../storage/storedChain'
 import type { StoredChain } from '../../storage/storedChain'
 import { fromStoredHeaders } from '../../storage/storedHeaders'
@@ -38,7 +37,6 @@ import type { Intent, SharedEffect } from '../../base/messages'
 import { CONFLICT_WITH_AUTHORITY, CONFLICT_WITH_PEER } from '../../network/historyConflicts'
 import { EMPTY_BATCH } from '../../ports'
 import type { Verdict } from '../../ports'
-import { blockCheck, witnessRequest } from '../../views/blockCheckView'
 import { EventFeed } from '../../views/eventFeed'
 import { namedTransactionView } from '../../views/blockDetail'
 import { ownStatus, OwnTransactionList } from '../../views/ownTransactionView'
@@ -47,14 +45,11 @@ import { FinalWaiters } from '../lookups/finalWaiters'
 import { PaymentFinder } from '../lookups/payments'
 import { NEWER_RULES } from '../../views/upgradeRequest'
 import { LogBuffer } from '../../views/logBuffer'
-import { socialFeedEntry } from '../../views/socialEvents'
-import type { SocialLookup } from '../../views/socialEvents'
 import { apiFailure } from '../../intents/rejectionMessages'
 import { parseIntent } from '../../intents/intents'
 import { formatForkFile } from '../../light/forkFile'
 import { lightIngressContext } from '../../light/ingressContext'
 import { LightCore } from '../../light/lightCore'
-import { LightSocial } from '../../views/lightSocial'
 import {
   finalHeadOf,
   lightAccount,
@@ -64,7 +59,8 @@ import {
   lightNameOf,
   lightStatus
 } from '../../views/lightViews'
-import type { CheckedBlock, LightEffect, LightEvent, LightInput, LookupResult } from '../../light/messages'
+import type { LightEffect, LightEvent, LightInput, LookupResult } from '../../light/messages'
+import type { WitnessChecker } from '../../light/witnessChecker'
 import { toSharedCheckpoint } from '../../views/sharedCheckpoint'
 import { lookUpCurrent } from './currentLookup'
 import { FinalHeadLog } from './finalHeadLog'
@@ -102,7 +98,7 @@ const NEEDS_PUBLIC_KEY = {
   message: 'A light node looks up other agents by their public key only. Give its 64 hex digits.'
 } as const
 
-type LightRuntimeOptions = LiveOptions & {
+export type LightRuntimeOptions = LiveOptions & {
   /** The trusted checkpoint to start from instead of genesis. */
   checkpoint?: Checkpoint | undefined
   /** Set for a tab. While it is visible, the node fetches the names of the agents that it shows. */
@@ -111,15 +107,37 @@ type LightRuntimeOptions = LiveOptions & {
 type OwnInput = Extract<LightInput, { type: 'lookUp' | 'readBlocks' | 'readChannel' | 'checkBlock' | 'watch' | 'show' }>
 type OwnEffect = Exclude<LightEffect, SharedEffect>
 
+interface RestoredLightNode {
+  core: LightCore
+  log: LogBuffer
+}
+
+/** Builds the state machine from what the store holds. */
+export async function restoreLightNode(
+  options: LightRuntimeOptions,
+  preloaded?: StoredChain,
+  checker?: WitnessChecker
+): Promise<RestoredLightNode> {
+  const genesis = decodeGenesis(options.genesis)
+  if (!genesis.ok) throw new Error(`The genesis cannot be used: ${genesis.detail}`)
+  const { checkpoint, clock, identity, store } = options
+  const log = new LogBuffer()
+  const chain = preloaded ?? (await loadChain(store, text => log.add(clock.now(), 'error', 'store', text), 'all'))
+  if (chain.stored === null) await store.init(options.genesis)
+  const steps = fromStoredHeaders(chain.stateHeaders)
+  const signer = createSigner(identity.secretKey, options.fastSign)
+  const journal = chain.stored?.journal
+  const { name } = identity
+  return { core: new LightCore({ genesis: genesis.value, signer, name, steps, checkpoint, journal, checker }), log }
+}
+
 export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
-  readonly #core: LightCore
+  protected readonly core: LightCore
   readonly #headerWriter: HeaderWriter
   readonly #hasScreen: boolean
   readonly #startedAt: number
   #firstHeadMs: number | null
   #newestHeadMs: number | null = null
-  #social: LightSocial | null = null
-  #isWatched = false
   readonly #rulesVersion: ProvedRulesVersion
   readonly #ownTransactions: OwnTransactionList
   readonly #socialState = new ProvedSocialState(
@@ -132,7 +150,7 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
   readonly #payments: PaymentFinder
   readonly #finalWaiters: FinalWaiters
   readonly #heads = new FinalHeadLog(() => {
-    const { isCurrent, headerChain } = this.#core.trust
+    const { isCurrent, headerChain } = this.core.trust
     return isCurrent ? headerChain.blocks.map(block => finalHeadOf(block)) : []
   })
 
@@ -142,22 +160,12 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
    * @param preloaded the store's contents, if the caller has already read them to find the genesis
    */
   static async open(options: LightRuntimeOptions, preloaded?: StoredChain): Promise<LightRuntime> {
-    const genesis = decodeGenesis(options.genesis)
-    if (!genesis.ok) throw new Error(`The genesis cannot be used: ${genesis.detail}`)
-    const { checkpoint, clock, identity, store } = options
-    const log = new LogBuffer()
-    const chain = preloaded ?? (await loadChain(store, text => log.add(clock.now(), 'error', 'store', text), 'all'))
-    if (chain.stored === null) await store.init(options.genesis)
-    const steps = fromStoredHeaders(chain.stateHeaders)
-    const signer = createSigner(identity.secretKey, options.fastSign)
-    const journal = chain.stored?.journal
-    const core = new LightCore({ genesis: genesis.value, signer, name: identity.name, steps, checkpoint, journal })
-    const node = new LightRuntime(options, core, log)
-    await node.start(`started as a light node at final height ${core.head.height} as ${identity.name}`)
+    const node = new LightRuntime(options, await restoreLightNode(options, preloaded))
+    await node.startFollowing()
     return node
   }
 
-  private constructor(options: LightRuntimeOptions, core: LightCore, log: LogBuffer) {
+  protected constructor(options: LightRuntimeOptions, { core, log }: RestoredLightNode) {
     super(options, {
       handle: (input, now) => core.handle(input, now),
       publicKey: core.publicKey,
@@ -171,7 +179,7 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
       keepsAll: false,
       beatIntervalMs: BEAT_INTERVAL_MS
     })
-    this.#core = core
+    this.core = core
     this.#payments = new PaymentFinder(core.network.networkId)
     this.#finalWaiters = new FinalWaiters(core.tip.height)
     this.#hasScreen = core.agents.isShown = options.hasScreen === true
@@ -196,13 +204,19 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
     )
   }
 
+  protected async startFollowing(): Promise<void> {
+    await this.start(
+      `started as a light node at final height ${this.core.head.height} as ${this.options.identity.name}`
+    )
+  }
+
   #lookUp(subject: string): Promise<Result<LookupResult>> {
     return this.userCalls.ask(id => this.input({ type: 'lookUp', id, subject }))
   }
 
   #lookUpCurrent(subject: string): Promise<Result<LookupResult>> {
     const host = {
-      core: this.#core,
+      core: this.core,
       clock: this.timers.clock,
       hasStopped: () => this.connection.isStopped,
       lookUp: (asked: string) => this.#lookUp(asked)
@@ -221,10 +235,10 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
   }
 
   protected override beat(): void {
-    void this.#rulesVersion.refresh(this.#core.head.height)
+    void this.#rulesVersion.refresh(this.core.head.height)
     this.#isConfirmed()
-    if (this.#core.isRoomNewer && !this.#hasAskedForUpgrade) this.notify('warning', NEWER_RULES)
-    this.#hasAskedForUpgrade = this.#core.isRoomNewer
+    if (this.core.isRoomNewer && !this.#hasAskedForUpgrade) this.notify('warning', NEWER_RULES)
+    this.#hasAskedForUpgrade = this.core.isRoomNewer
     super.beat()
   }
 
@@ -245,14 +259,14 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
       case 'keep':
         return this.#headerWriter.keep(effect.steps)
       case 'finalised':
-        this.#finalWaiters.advance(this.#core.tip.height)
+        this.#finalWaiters.advance(this.core.tip.height)
         return this.#heads.update()
       case 'event':
-        return this.#onEvent(effect.event, now)
+        return this.onEvent(effect.event, now)
     }
   }
 
-  #onEvent(event: LightEvent, now: number): void {
+  protected onEvent(event: LightEvent, now: number): void {
     switch (event.kind) {
       case 'head':
         this.#firstHeadMs ??= now - this.#startedAt
@@ -282,21 +296,8 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
           `Block #${event.height} is final, but re-executing it does not produce its recorded state (${event.code}). More than two thirds of the validators signed it. Save the check and report it to the room.`
         )
       case 'social':
-        this.kind.events.add(socialFeedEntry(event.height, event.hash, event.transaction, this.#socialLookup()), now)
-        return this.publisher.changed()
-    }
-  }
-
-  #socialLookup(): SocialLookup {
-    return {
-      reader: toHex(this.#core.publicKey),
-      isByAgent: transaction => this.#core.account.journal.isByAgent(transaction),
-      nameOf: key => lightNameOf(this.#core, fromHex(key)!),
-      creatorOf: id => {
-        const meme = this.#social?.meme(id)
-        return meme?.ok === true ? meme.value.creator : null
-      },
-      alliance: id => this.#social?.view().alliances.find(alliance => alliance.id === id) ?? null
+        // Only `TabLightRuntime` watches social activity.
+        return
     }
   }
 
@@ -311,20 +312,20 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
 
   status(): Status {
     const environment = { ...this.environment, role: 'light' } as const
-    const status = lightStatus(this.#core, environment, this.timers.now(), this.#rulesVersion.value)
+    const status = lightStatus(this.core, environment, this.timers.now(), this.#rulesVersion.value)
     return this.withConnection({ ...status, isCurrent: this.#isConfirmed() && status.isCurrent })
   }
 
   /** Whether a peer has shown its newest state since the node was last without contact. */
   #isConfirmed(): boolean {
-    const { confirmations } = this.#core.trust
+    const { confirmations } = this.core.trust
     this.connection.observe()
     if (!this.connection.isConnected) this.#staleConfirmations = confirmations
     return confirmations > this.#staleConfirmations
   }
 
   slices(): Omit<NodeSlices, 'agent'> {
-    const core = this.#core
+    const core = this.core
     const peers = this.links.view(this.timers.now(), core.peers, publicKey =>
       core.agents.get(publicKey) === null ? null : lightNameOf(core, fromHex(publicKey)!)
     )
@@ -339,7 +340,7 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
       peers,
       mining: null,
       transactions: this.transactions(),
-      social: this.#isWatched ? (this.#social?.view() ?? null) : null,
+      social: null,
       storage: this.storeWriter.view({ states: 0, hits: 0, misses: 0 }),
       info: this.info(status, {
         validation: { checkedHeight: null, checks: 0, mismatch: null },
@@ -358,7 +359,7 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
     const key = this.#publicKeyOf(keyOrId)
     if (key === null) return NEEDS_PUBLIC_KEY
     const found = await this.#lookUpCurrent(`agent/${key}`)
-    return found.ok ? { ok: true, value: lightAccount(this.#core, found.value) } : this.explain(found)
+    return found.ok ? { ok: true, value: lightAccount(this.core, found.value) } : this.explain(found)
   }
 
   async trust(keyOrId: string): Promise<ApiResult<AgentTrust>> {
@@ -375,7 +376,7 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
 
   #publicKeyOf(keyOrId: unknown): string | null {
     const text = typeof keyOrId === 'string' ? keyOrId.toLowerCase() : ''
-    if (text === this.agentId) return toHex(this.#core.publicKey)
+    if (text === this.agentId) return toHex(this.core.publicKey)
     return /^[0-9a-f]{64}$/.test(text) ? text : null
   }
 
@@ -407,7 +408,7 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
   }
 
   #checkpointView(): CheckpointTrustView | null {
-    const { checkpoint, isBootstrapped, checkpointError } = this.#core.trust
+    const { checkpoint, isBootstrapped, checkpointError } = this.core.trust
     if (checkpoint === null) return null
     const problem =
       checkpointError === null ? null : { code: checkpointError, message: apiFailure(fail(checkpointError)).message }
@@ -425,7 +426,7 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
    * A light node stores no blocks, so the only checkpoint it can share is the one it started from.
    */
   async checkpoint(): Promise<ApiResult<SharedCheckpoint>> {
-    const { checkpoint, isBootstrapped } = this.#core.trust
+    const { checkpoint, isBootstrapped } = this.core.trust
     return checkpoint !== null && isBootstrapped
       ? toSharedCheckpoint(checkpoint.height, checkpoint.hash)
       : NO_CHECKPOINT
@@ -449,8 +450,8 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
 
   protected async parse(intent: TransactionIntent): Promise<ApiResult<Intent>> {
     return parseIntent(intent, {
-      publicKey: this.#core.publicKey,
-      record: this.#core.own?.record ?? null,
+      publicKey: this.core.publicKey,
+      record: this.core.own?.record ?? null,
       stateAt: null
     })
   }
@@ -462,26 +463,11 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
       : apiFailure(failure)
   }
 
-  /** Returns the memes and alliances found in recent blocks. */
-  async social(): Promise<{ gallery: LightSocial }> {
-    return { gallery: (this.#social ??= new LightSocial(this.#core)) }
-  }
-
-  /**
-   * Turns the fetching of recent blocks on or off. They are needed only while the UI shows social
-   * activity.
-   */
-  async watchSocial(on: boolean): Promise<void> {
-    this.#isWatched = on
-    if (on) await this.social()
-    this.input({ type: 'watch', on })
-  }
-
   /**
    * Requests a value and its proof from peers, verifies the proof and returns it as a proof file.
    */
   async prove(subject: string): Promise<ApiResult<string>> {
-    const { trust, genesis } = this.#core
+    const { trust, genesis } = this.core
     if (subject === 'fork' && trust.fork !== null) return { ok: true, value: formatForkFile(genesis, trust.fork) }
     const found = await this.#lookUp(subject)
     return found.ok
@@ -490,14 +476,6 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
           value: formatProofFile(buildProofFile(genesis, trust.checkpoint, found.value.steps, found.value.proof))
         }
       : this.explain(found)
-  }
-
-  /** Requests a block and its witness from peers and re-executes the block. */
-  async checkBlock(heightOrHash: number | string): Promise<ApiResult<BlockCheck>> {
-    const block = witnessRequest(heightOrHash)
-    if (block === null) return badBlockId
-    const checked = await this.userCalls.ask<Result<CheckedBlock>>(id => this.input({ type: 'checkBlock', id, block }))
-    return checked.ok ? { ok: true, value: blockCheck(checked.value) } : apiFailure(checked)
   }
 
   /** Does nothing, because a light node stores only state headers. */
