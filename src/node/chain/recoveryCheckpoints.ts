@@ -1,5 +1,5 @@
 /**
- * Creates, validates and applies recovery checkpoints (R14, R15).
+ * Applies, stores and publishes recovery checkpoints (R14, R15).
  *
  * Only the authority named in the genesis may sign a checkpoint, which declares a block final and
  * names the validators that follow it. A node rejects a checkpoint whose block does not descend
@@ -9,18 +9,20 @@
 import { equalBytes, fromHex, toHex } from '#core/encoding/bytes'
 import type { BlockEntry } from '#core/chain/blockTree'
 import { decode, encode } from '#core/encoding/codec'
-import { survivors } from '#core/consensus/committee'
-import { agentsWithWeight } from '#core/consensus/validatorSet'
-import { HEIGHT_WINDOW, MAX_TENTATIVE_HEIGHTS, MAX_VALIDATORS } from '#core/limits'
-import { assert, fail, ok } from '#core/result'
-import type { Failure, Result } from '#core/result'
-import { AGENT_ACTIVE, CheckpointPayload, Transaction } from '#core/schema'
+import { HEIGHT_WINDOW } from '#core/limits'
+import { fail, ok } from '#core/result'
+import type { Result } from '#core/result'
+import { CheckpointPayload, Transaction } from '#core/schema'
 import type { Block } from '#core/schema'
 import { signTransaction, transactionId } from '#core/crypto/signing'
-import { agentsWithKeys } from '#core/state/agentOrdering'
-import { spaceOf } from '#core/state/provedSpace'
 import { isAuthority } from '#core/transactions/rule'
 import { TX_CHECKPOINT } from '#core/transactions/dispatcher'
+import { assertInvariants } from './checkpointState'
+import type { AcceptedCheckpoint, ApplicableCheckpoint, CheckpointState, OwnCheckpoint } from './checkpointState'
+import { classifyCheckpoint, DUPLICATE_CHECKPOINT } from './classifyCheckpoint'
+import type { CheckpointVerdict } from './classifyCheckpoint'
+import { composeCheckpoint } from './composeCheckpoint'
+import type { CheckpointRequest } from './composeCheckpoint'
 import type { NodeContext } from '../base/nodeContext'
 import { EMPTY_BATCH } from '../ports'
 import type { FinalPointer } from '../ports'
@@ -31,55 +33,44 @@ import type { FinalPointer } from '../ports'
  */
 const MAX_PENDING = HEIGHT_WINDOW
 
-/**
- * The input for a new recovery checkpoint: the block to declare final, and the agents to leave out
- * of the new validator set.
- */
-export interface CheckpointRequest {
-  target: BlockEntry
-  /**
-   * The public keys (hex) of agents to leave out of the new validator set even if they are online.
-   */
-  without: ReadonlySet<string>
-}
-
-export interface AcceptedCheckpoint {
-  /** The height of the block that the checkpoint finalises. The new set votes above it. */
-  height: number
-  validatorCount: number
-}
-
-/** A checkpoint whose block this node has executed, and which descends from its final block. */
-interface ApplicableCheckpoint {
-  transaction: Transaction
-  payload: CheckpointPayload
-  entry: BlockEntry
-}
-
 export class RecoveryCheckpoints {
-  /** The newest checkpoint that is in effect on this node and not yet included in a final block. */
-  active: Transaction | null = null
-  #appliedHash: string | null = null
-  /**
-   * Recovery checkpoints whose block this node has not executed yet, keyed by that block's hash.
-   */
+  /** Only `#change` replaces the state. */
+  #state: CheckpointState
+  /** The checkpoints that arrived too early to take effect, keyed by the hash of their block. */
   readonly #pending = new Map<string, { height: number; transaction: Transaction }>()
-  /** A checkpoint that this node has signed but cannot publish until it is stored. */
-  #unpublished: Transaction | null = null
-  /** The unpublished checkpoint, if it has not taken effect yet. */
-  #signed: ApplicableCheckpoint | null = null
-  /** The id of the operator's request that is answered when `#signed` takes effect. */
-  #requestId: number | null = null
-  /**
-   * An upper bound on the heights of all recovery checkpoints that this node has seen. A node whose
-   * final block has reached this height has applied all those checkpoints.
-   */
-  newestHeight: number
-  /** The last checkpoint accepted since the node started. */
-  last: AcceptedCheckpoint | null = null
 
   constructor(readonly context: NodeContext) {
-    this.newestHeight = context.tree.final.height
+    this.#state = { applied: null, own: null, newestHeight: context.tree.final.height }
+  }
+
+  #change(changes: Partial<CheckpointState>): void {
+    const next = { ...this.#state, ...changes }
+    assertInvariants(this.#state, next, this.#isAuthority)
+    this.#state = next
+  }
+
+  get #isAuthority(): boolean {
+    return isAuthority(this.context.genesis, this.context.publicKey)
+  }
+
+  /** The newest checkpoint that is in effect on this node and not yet included in a final block. */
+  get active(): Transaction | null {
+    return this.#state.applied?.active ?? null
+  }
+
+  #setActive(active: Transaction | null): void {
+    const { applied } = this.#state
+    if (applied !== null) this.#change({ applied: { ...applied, active } })
+  }
+
+  /** The last checkpoint accepted since the node started. */
+  get last(): AcceptedCheckpoint | null {
+    return this.#state.applied?.summary ?? null
+  }
+
+  /** See {@link CheckpointState.newestHeight}. */
+  get newestHeight(): number {
+    return this.#state.newestHeight
   }
 
   /**
@@ -113,17 +104,23 @@ export class RecoveryCheckpoints {
     const transaction = bytes === null ? null : decode(Transaction, bytes)
     const payload = transaction?.ok === true ? decode(CheckpointPayload, transaction.value.payload) : null
     if (transaction?.ok !== true || payload?.ok !== true) return
-    const { genesis, features, publicKey, tree } = this.context
-    this.#activate({ transaction: transaction.value, payload: payload.value, entry: tree.final }, now)
-    if (features.recovery && isAuthority(genesis, publicKey)) this.#unpublished = transaction.value
+    const { features, tree } = this.context
+    const isOwn = features.recovery && this.#isAuthority
+    const own: OwnCheckpoint | null = isOwn ? { stage: 'applied', transaction: transaction.value } : null
+    this.#activate({ transaction: transaction.value, payload: payload.value, entry: tree.final }, own, now)
   }
 
-  /** At start-up, `entry` may be a descendant of the block that the checkpoint finalises. */
-  #activate({ transaction, payload: { height, hash, validators }, entry }: ApplicableCheckpoint, now: number): void {
-    this.newestHeight = Math.max(this.newestHeight, height)
-    this.last = { height, validatorCount: validators.length }
-    this.#appliedHash = toHex(hash)
-    this.active = transaction
+  /**
+   * At start-up, `entry` may be a descendant of the block that the checkpoint finalises.
+   * @param own this node's unpublished checkpoint after the change
+   */
+  #activate({ transaction, payload, entry }: ApplicableCheckpoint, own: OwnCheckpoint | null, now: number): void {
+    const { height, hash, validators } = payload
+    this.#change({
+      applied: { hash: toHex(hash), summary: { height, validatorCount: validators.length }, active: transaction },
+      own,
+      newestHeight: Math.max(this.newestHeight, height)
+    })
     this.context.rounds.applyCheckpoint(entry, validators, block => includesCheckpoint(block, transaction), now)
   }
 
@@ -133,7 +130,7 @@ export class RecoveryCheckpoints {
    * checkpoint, included in a block that the active one finalised. `active` then stays set.
    */
   noteIncluded({ payload }: Transaction): void {
-    if (this.active !== null && equalBytes(this.active.payload, payload)) this.active = null
+    if (this.active !== null && equalBytes(this.active.payload, payload)) this.#setActive(null)
   }
 
   /**
@@ -141,9 +138,9 @@ export class RecoveryCheckpoints {
    * earlier ones.
    */
   forget(): void {
-    this.active = null
+    this.#setActive(null)
     this.#pending.clear()
-    this.newestHeight = Math.max(this.newestHeight, this.context.tree.final.height)
+    this.#change({ newestHeight: Math.max(this.newestHeight, this.context.tree.final.height) })
   }
 
   /**
@@ -181,28 +178,38 @@ export class RecoveryCheckpoints {
   /**
    * Retries pending checkpoints, oldest first. Call this before the consensus rules advance, so
    * that they do not use the old validator set for a block that includes a checkpoint (R15).
-   * @returns whether a checkpoint took effect
+   * @returns whether a checkpoint took effect or was renewed
    */
   retry(now: number): boolean {
     if (this.#pending.size === 0) return false
     const waiting = [...this.#pending.values()].sort((a, b) => a.height - b.height)
     this.#pending.clear()
-    return waiting.map(({ transaction }) => this.take(transaction, now)).includes(null)
+    const results = waiting.map(({ transaction }) => this.take(transaction, now))
+    return results.some(result => result.ok)
   }
 
-  /** Applies a checkpoint that a peer has sent or a block includes. */
-  take(transaction: Transaction, now: number): Failure | null {
+  /**
+   * Applies a checkpoint that a peer has sent or a block includes. One that is too early fails with
+   * `unknown-parent`, and waits for `retry`.
+   */
+  take(transaction: Transaction, now: number): Result<'applied' | 'renewed'> {
+    const verdict = classifyCheckpoint(transaction, this.#state, this.context)
+    if (verdict.kind === 'applicable') {
+      this.#apply(verdict.checkpoint, now)
+      return ok('applied')
+    }
+    return this.#handleInapplicable(verdict)
+  }
+
+  #apply(checkpoint: ApplicableCheckpoint, now: number): void {
     const { context } = this
-    const checked = this.#check(transaction)
-    if (checked?.ok !== true) return checked
-    const { entry } = checked.value
+    const { entry } = checkpoint
     const wasFinal = entry === context.tree.final
-    this.#activate(checked.value, now)
+    this.#activate(checkpoint, this.#state.own, now)
     // The checkpointed block is already final, so no commit will follow to store the checkpoint.
     // Store it here, because the new validator set must be saved before this node votes under it.
     if (wasFinal) context.effect({ type: 'commit', batch: { ...EMPTY_BATCH, final: this.finalPointer(entry) } })
-    this.#reportApplied(checked.value)
-    return null
+    this.#reportApplied(checkpoint)
   }
 
   #reportApplied({ entry: { height, hash }, payload }: ApplicableCheckpoint): void {
@@ -210,42 +217,21 @@ export class RecoveryCheckpoints {
     this.context.event({ kind: 'anchored', height, hash, validators: payload.validators.length })
   }
 
-  /**
-   * Decides whether a checkpoint can take effect now, and retains one that may do so later.
-   * @returns null if it only renews the active checkpoint
-   */
-  #check(transaction: Transaction): Result<ApplicableCheckpoint> | null {
-    const { context } = this
-    const payload = decode(CheckpointPayload, transaction.payload)
-    if (!payload.ok) return payload
-    if (!isAuthority(context.genesis, transaction.sender)) return fail('not-authority')
-    const { height, hash } = payload.value
-    const key = toHex(hash)
-    if (this.#appliedHash === key) {
-      // The incoming recovery checkpoint may be the active one, signed again with a higher nonce
-      // (see `renew`).
-      const active = this.active
-      if (active === null || !equalBytes(transaction.payload, active.payload) || transaction.nonce <= active.nonce)
-        return fail('duplicate', 'that block already has a checkpoint')
-      this.active = transaction
-      return null
+  /** Acts on a checkpoint that changes neither the final block nor the validator set now. */
+  #handleInapplicable(verdict: Exclude<CheckpointVerdict, { kind: 'applicable' }>): Result<'renewed'> {
+    switch (verdict.kind) {
+      case 'renewal':
+        this.#setActive(verdict.transaction)
+        return ok('renewed')
+      case 'early':
+        if (this.#pending.size < MAX_PENDING) this.#pending.set(verdict.hash, verdict)
+        return fail('unknown-parent')
+      case 'conflicting':
+        this.context.event({ kind: 'anchor-refused', height: verdict.height, hash: verdict.hash })
+        return fail('conflicts-with-final', 'the checkpointed block does not descend from this node’s final block')
+      case 'refused':
+        return verdict.failure
     }
-    const { final } = context.tree
-    const finalThere = context.finalAt(height)
-    if (finalThere !== null && finalThere !== key) return this.#reject(height, key)
-    if (height < final.height) return fail('below-final')
-    const entry = context.tree.get(key)
-    if (entry === undefined || context.tree.stateOf(entry) === null || this.#signed !== null) {
-      if (this.#pending.size < MAX_PENDING) this.#pending.set(key, { height, transaction })
-      return fail('unknown-parent')
-    }
-    if (!context.tree.isAncestor(final, entry)) return this.#reject(height, key)
-    return ok({ transaction, payload: payload.value, entry })
-  }
-
-  #reject(height: number, hash: string): Failure {
-    this.context.event({ kind: 'anchor-refused', height, hash })
-    return fail('conflicts-with-final', 'the checkpointed block does not descend from this node’s final block')
   }
 
   /**
@@ -258,31 +244,30 @@ export class RecoveryCheckpoints {
     const { context } = this
     const active = this.toIncludeAfter(context.head)
     const own = context.agent(context.publicKey)
-    if (
-      active === null ||
-      own === null ||
-      !isAuthority(context.genesis, context.publicKey) ||
-      own.nonce <= active.nonce
-    )
-      return
-    this.active = signTransaction(context.networkId, { ...active, nonce: own.nonce }, context.signer)
-    context.publish('tx', 'transaction', this.active)
+    if (active === null || own === null || !this.#isAuthority || own.nonce <= active.nonce) return
+    const renewed = signTransaction(context.networkId, { ...active, nonce: own.nonce }, context.signer)
+    this.#setActive(renewed)
+    context.publish('tx', 'transaction', renewed)
   }
 
   /**
    * Signs a recovery checkpoint as the authority, and starts to store it. The checkpoint finalises a
    * block and makes the recently seen agents the new validators. Consensus is suspended until
    * `publishStored`, so that nothing can contradict what is being written.
+   * @param requestId the operator's request to answer when the checkpoint takes effect
    */
-  submit(now: number, request: CheckpointRequest): Result<{ id: string }> {
+  submit(now: number, request: CheckpointRequest, requestId: number | null = null): Result<{ id: string }> {
     if (this.hasUnpublished) return fail('duplicate', 'the previous checkpoint is still being stored')
-    const transaction = this.#compose(now, request)
+    const transaction = composeCheckpoint(this.context, request, now)
     if (!transaction.ok) return transaction
-    const checked = this.#check(transaction.value) ?? fail('duplicate', 'that block already has a checkpoint')
-    if (!checked.ok) return checked
-    this.#signed = checked.value
-    this.#unpublished = transaction.value
-    this.context.rounds.storeCheckpoint(checked.value.entry, transaction.value)
+    const verdict = classifyCheckpoint(transaction.value, this.#state, this.context)
+    if (verdict.kind !== 'applicable') {
+      const handled = this.#handleInapplicable(verdict)
+      return handled.ok ? DUPLICATE_CHECKPOINT : handled
+    }
+    const { checkpoint } = verdict
+    this.#change({ own: { stage: 'signed', checkpoint, requestId } })
+    this.context.rounds.storeCheckpoint(checkpoint.entry, transaction.value)
     return ok({ id: toHex(transactionId(transaction.value)) })
   }
 
@@ -291,9 +276,8 @@ export class RecoveryCheckpoints {
    * answered once the checkpoint has taken effect.
    */
   force(requestId: number, now: number): void {
-    const result = this.submit(now, { target: this.context.head, without: new Set() })
-    if (result.ok) this.#requestId = requestId
-    else this.context.effect({ type: 'submitted', id: requestId, result })
+    const result = this.submit(now, { target: this.context.head, without: new Set() }, requestId)
+    if (!result.ok) this.context.effect({ type: 'submitted', id: requestId, result })
   }
 
   /**
@@ -301,17 +285,18 @@ export class RecoveryCheckpoints {
    * stored yet.
    */
   get published(): Transaction | null {
-    return this.#unpublished === null ? this.active : null
+    return this.hasUnpublished ? null : this.active
   }
 
   /** Whether a checkpoint signed by this node is still waiting to be stored. */
   get hasUnpublished(): boolean {
-    return this.#unpublished !== null
+    return this.#state.own !== null
   }
 
   /** The first round of the validators that the unpublished checkpoint names. */
   get firstRound(): number {
-    return this.#signed === null ? this.context.rounds.round : this.#signed.entry.height + 1
+    const { own } = this.#state
+    return own?.stage === 'signed' ? own.checkpoint.entry.height + 1 : this.context.rounds.round
   }
 
   /**
@@ -319,69 +304,24 @@ export class RecoveryCheckpoints {
    * with it are stored.
    */
   publishStored(): void {
-    if (this.#unpublished === null) return
     this.applySigned()
-    this.context.publish('tx', 'transaction', this.#unpublished)
-    this.#unpublished = null
+    const { own } = this.#state
+    if (own?.stage !== 'applied') return
+    this.context.publish('tx', 'transaction', own.transaction)
+    this.#change({ own: null })
   }
 
   /** Lets the checkpoint that `submit` has signed take effect on this node, if it has not yet. */
   applySigned(): void {
     const { context } = this
-    const signed = this.#signed
-    const id = this.#requestId
-    if (signed === null) return
-    this.#signed = this.#requestId = null
-    this.#activate(signed, context.now)
-    this.#reportApplied(signed)
-    if (id !== null)
-      context.effect({ type: 'submitted', id, result: ok({ id: toHex(transactionId(signed.transaction)) }) })
-  }
-
-  #compose(now: number, { target, without }: CheckpointRequest): Result<Transaction> {
-    const { context } = this
-    if (!isAuthority(context.genesis, context.publicKey))
-      return fail('not-authority', 'only the authority of this network can sign a checkpoint')
-    let head = target
-    // Limit how far above the final block the checkpoint can be. An honest node never builds more
-    // than `MAX_TENTATIVE_HEIGHTS` blocks without a quorum.
-    while (head.height > context.tree.final.height + MAX_TENTATIVE_HEIGHTS) head = context.tree.get(head.parent)!
-    const { state } = head
-    assert(state !== null, 'the block to checkpoint must have been executed')
-    const own = state.agent(context.publicKey)
-    if (own === null || head.height === 0) return fail('too-early', 'the chain has no block to checkpoint yet')
-    const since = context.presentSince(now)
-    const eligible = context.recentlySeen.filter(key => context.isPresent(key, since) && !without.has(key))
-    const present = agentsWithKeys(
-      state,
-      eligible.map(key => fromHex(key)!)
-    )
-      .map(({ record }) => record)
-      .filter(({ status }) => status === AGENT_ACTIVE)
-    // Keep only the agents that have voting weight under the room's membership rule. In a room
-    // where weight comes from an invitation, stake or disk space, a new key must not gain weight
-    // just because other validators have left.
-    const { committeeSize, membership } = context.genesis
-    const weighed = agentsWithWeight(present, spaceOf(state), head.height, membership)
-    const voters = committeeSize === 0 ? weighed.slice(0, MAX_VALIDATORS) : survivors(weighed, state, context.genesis)
-    const named = voters.map(({ agent, weight }) => ({ publicKey: agent.publicKey, weight }))
-    const self = named.filter(({ publicKey }) => equalBytes(publicKey, context.publicKey))
-    // If fewer than `minCommittee` validators remain, the authority becomes the only one. A set of
-    // two or three would lose its quorum as soon as one more member left. Nor would it be safer,
-    // because the authority can replace it with another checkpoint.
-    const isTooFew = state.features.recovery && named.length < context.genesis.minCommittee && self.length > 0
-    // If no agent qualifies, make the authority the only validator. The authority can always vote
-    // at the heights after its own checkpoint, even if its protection against double signing has
-    // blocked its votes so far.
-    const validators = isTooFew ? self : named.length > 0 ? named : [{ publicKey: context.publicKey, weight: 1 }]
-    const payload = encode(CheckpointPayload, { height: head.height, hash: head.hashBytes, validators })
-    return ok(
-      signTransaction(
-        context.networkId,
-        { kind: TX_CHECKPOINT, sender: context.publicKey, nonce: own.nonce, fee: 0n, payload },
-        context.signer
-      )
-    )
+    const { own } = this.#state
+    if (own?.stage !== 'signed') return
+    const { checkpoint, requestId } = own
+    const { transaction } = checkpoint
+    this.#activate(checkpoint, { stage: 'applied', transaction }, context.now)
+    this.#reportApplied(checkpoint)
+    if (requestId !== null)
+      context.effect({ type: 'submitted', id: requestId, result: ok({ id: toHex(transactionId(transaction)) }) })
   }
 }
 

@@ -80,7 +80,9 @@ export class GossipHandler {
   /** Also takes the transactions of a request, and those of blocks that left the chain. */
   takeTransaction(transaction: Transaction, now: number): Failure | null {
     const { checkpoints, keeper } = this.#parts
-    return transaction.kind === TX_CHECKPOINT ? checkpoints.take(transaction, now) : keeper.add(transaction)
+    if (transaction.kind !== TX_CHECKPOINT) return keeper.add(transaction)
+    const taken = checkpoints.take(transaction, now)
+    return taken.ok ? null : taken
   }
 
   /**
