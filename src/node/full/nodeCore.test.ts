@@ -61,8 +61,10 @@ describe('a cluster of nodes', () => {
       const shared = Math.min(finals.length, cluster.finals(node).length)
       expect(shared).toBeGreaterThanOrEqual(9)
       expect(cluster.finals(node).slice(0, shared)).toEqual(finals.slice(0, shared))
-      if (cluster.cores[node]!.tree.final.hash === cluster.cores[0]!.tree.final.hash)
-        expect(rootOf(cluster.cores[node]!)).toBe(rootOf(cluster.cores[0]!))
+      // The nodes may have different final blocks, so compare the newest one that both have.
+      const [ours, theirs] = [cluster.cores[0]!.tree, cluster.cores[node]!.tree]
+      const { hash } = ours.final.height <= theirs.final.height ? ours.final : theirs.final
+      expect(toHex(theirs.get(hash)!.state!.root), `node ${node}`).toBe(toHex(ours.get(hash)!.state!.root))
     }
   })
 
@@ -222,8 +224,7 @@ describe('opening from a store', () => {
       { kind: 'propose', height, hash: 'ab', parent: root.hash }
     ]
     const opened = reopen(cluster, { ...stored, votes: rows })
-    expect(opened.ok).toBe(true)
-    if (!opened.ok) return
+    if (!opened.ok) throw new Error(opened.code)
     const record = opened.value.rounds.record(height)
     expect([...record.ownNotarisations]).toEqual([other.hash])
     expect(record.proposedOn.has(root.hash)).toBe(true)
@@ -245,9 +246,15 @@ describe('opening from a store', () => {
     const heights = cluster.cores.map(core => core.tree.final.height)
     expect(Math.min(...heights)).toBeGreaterThan(10)
     for (const store of cluster.stores) {
-      for (const a of store.rows)
-        for (const b of store.rows)
-          if (a.height === b.height && a.kind === 'finalise' && b.kind !== 'propose') expect(b.hash).toBe(a.hash)
+      const finalised = store.rows.filter(({ kind }) => kind === 'finalise')
+      expect(finalised.length, 'every node should have voted to finalise').toBeGreaterThan(0)
+      for (const { height, hash } of finalised) {
+        const votes = store.rows.filter(row => row.height === height && row.kind !== 'propose')
+        expect(
+          votes.filter(row => row.hash !== hash),
+          `height ${height}`
+        ).toEqual([])
+      }
     }
     const finals = new Map<number, string>()
     for (const events of cluster.events) {
@@ -257,6 +264,7 @@ describe('opening from a store', () => {
         finals.set(event.height, event.hash)
       }
     }
+    expect(finals.size, 'the nodes should have reported their final blocks').toBeGreaterThan(10)
   })
 
   it('fails with the error damaged-store when the stored chain is inconsistent', () => {
