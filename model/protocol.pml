@@ -305,7 +305,7 @@ inline resume(v) {
   endAbstention(v)
 }
 
-/* ---- Checkpoints (R14): coordinator.ts, abstentionLedger.ts, recoveryMode.ts, recoveryCheckpoints.ts ---- */
+/* ---- Checkpoints (R14): coordinator.ts, abstentionLedger.ts, recoveryMode.ts, composeCheckpoint.ts, classifyCheckpoint.ts ---- */
 
 /* Sets `abstainers` to every node that the authority could count as abstaining in this round. */
 hidden byte abstainers;
