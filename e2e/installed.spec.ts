@@ -2,7 +2,7 @@
 import { copyFile, readdir, writeFile } from 'node:fs/promises'
 import { join as path } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { sharedBrowser } from './support/chromium'
 import { install } from './support/installed'
 import type { Installed, Source } from './support/installed'
@@ -11,18 +11,60 @@ import { join, waitForStatus } from './support/node'
 import { openPage } from './support/page'
 import { withReport } from './support/report'
 import { strictTypeErrors } from './support/strictTypes'
+import { scaleTimeout } from './support/wait'
 
 /** The timeout for the first final blocks, at the default block interval of two seconds. */
 const FINAL_MS = 60_000
 
+/**
+ * A user's program. A light node allies with a proposer, and the program prints the first final block that the lent
+ * ticket wins. That ticket is one of three in a draw, so it practically always wins one of 60.
+ */
+const ALLIANCE = `
+  import { startNode } from 'quorumble'
+  const join = process.argv[1]
+  const get = async path => (await fetch(join + '/api/' + path)).json()
+  const valueOf = result => {
+    if (!result.ok) throw new Error(result.message)
+    return result.value
+  }
+  const perform = async (node, intent) => valueOf(await node.waitForTransaction(valueOf(await node.submit(intent)).id))
+  const pause = () => new Promise(resolve => setTimeout(resolve, 200))
+  setTimeout(() => { throw new Error('No lent ticket has won a block.') }, Number(process.argv[2])).unref()
+
+  const ada = await startNode({ join, name: 'Ada', agent: false })
+  const ben = await startNode({ join, name: 'Ben', role: 'light' })
+  for (const node of [ada, ben]) while (node.status().registration.registeredAt === null) await pause()
+  const terms = { durationBlocks: 5000, supportVote: false, exclusive: false, memeBoost: 0, rewardShare: 0, breakPenalty: 0 }
+  await perform(ben, { kind: 'propose-alliance', members: [ada.status().publicKey], purpose: 'blockProduction', label: '', terms })
+  let offer
+  while (!(offer = (await get('alliances')).items[0]) || ada.status().finalHeight < ben.status().finalHeight) await pause()
+  await perform(ada, { kind: 'accept-alliance', alliance: offer.id })
+
+  let block
+  for (let height = ada.status().finalHeight; !block?.lender; height++) {
+    while ((await get('status')).finalHeight < height) await pause()
+    block = await get('blocks/' + height)
+  }
+  console.log(JSON.stringify(block))
+  await Promise.all([ada.stop(), ben.stop()])`
+/** The timeout for that program, which allows for its transactions and 60 more blocks. */
+const ALLIANCE_MS = 180_000
+
 describe('the installed package', () => {
   const sources: Source[] = ['npm pack', 'git URL', 'Containerfile']
+  const installations = new Map<Source, Installed>()
   let packed: Installed
 
+  async function installOnce(source: Source): Promise<Installed> {
+    if (!installations.has(source)) installations.set(source, await install(source))
+    return installations.get(source)!
+  }
+
   beforeAll(async () => {
-    packed = await install('npm pack')
+    packed = await installOnce('npm pack')
   })
-  afterAll(() => packed?.remove())
+  afterAll(() => Promise.all([...installations.values()].map(each => each.remove())))
 
   it('has types that pass a strict check', async () => {
     for (const resolution of ['node16', 'bundler'] as const)
@@ -41,10 +83,20 @@ describe('the installed package', () => {
       expect(await packed.node(`--input-type=${type}`, '-e', `${load}; ${use}`)).toEqual({ code: 0, output })
   })
 
+  it.each(['npm pack', 'git URL'] as const)('lets an alliance win a block in a default room, via %s', async source => {
+    const installed = await installOnce(source)
+    const server = await installed.serve('--data', path(installed.home, 'alliance'))
+    onTestFinished(async () => void (await server.stop()))
+    const timeout = String(scaleTimeout(ALLIANCE_MS))
+    const { code, output } = await installed.node('--input-type=module', '-e', ALLIANCE, server.url, timeout)
+    expect(code, output).toBe(0)
+    expect(JSON.parse(output)).toMatchObject({ status: 'final', proposerName: 'Ada', lenderName: 'Ben' })
+  })
+
   it.each(sources)(
     'serves a room that survives a restart, and a testnet with an application, when installed via %s',
     async source => {
-      const installed = source === 'npm pack' ? packed : await install(source)
+      const installed = await installOnce(source)
       const context = await (await sharedBrowser()).newContext()
       const pages: Awaited<ReturnType<typeof openPage>>[] = []
       let server: Awaited<ReturnType<typeof installed.serve>> | null = null
@@ -126,7 +178,6 @@ describe('the installed package', () => {
       } finally {
         await context.close()
         await server?.stop()
-        if (installed !== packed) await installed.remove()
       }
     }
   )

@@ -1,18 +1,21 @@
 /** Tests that the page can open the Chromium profiles and saved classes that releases wrote. */
 import { execFileSync } from 'node:child_process'
-import { mkdtemp, readFile, rm } from 'node:fs/promises'
+import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { chromium, type BrowserContext, type Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
+import { appIn } from './support/apps'
 import { launchOptions } from './support/chromium'
+import { Classroom, press } from './support/classroom'
 import { hashAt, waitForStatus } from './support/node'
 import { openPage, showScreen } from './support/page'
 import { waitForPlots } from './support/plots'
 import { withReport } from './support/report'
 import { startServer } from './support/server'
 import { startStaticServer, type StaticServer } from './support/staticServer'
+import { downloadResults, showPreparedQuestions } from './support/teacher'
 import { scaleTimeout, waitFor } from './support/wait'
 
 /** Browser storage is tied to an origin, so the page must be served at its original address. */
@@ -36,6 +39,19 @@ async function openProfile(profile: string, port: number, original = ORIGINAL_HO
   const context = await chromium.launchPersistentContext(profile, options)
   context.setDefaultTimeout(scaleTimeout(START_MS))
   return context
+}
+
+/** Starts a release's room, and a browser with that release's profile for the address `original`. */
+async function openRoomWithProfile(release: string, room: string, profileName: string, original: string) {
+  const folder = await unpack(`${release}/server/${room}.tar.gz`)
+  onTestFinished(() => remove(folder))
+  const profile = await unpack(`${release}/browser/${profileName}.tar.gz`)
+  onTestFinished(() => remove(profile))
+  const server = await startServer({ dataDir: join(folder, 'data') })
+  onTestFinished(() => server.stop())
+  const context = await openProfile(profile, server.port, original)
+  onTestFinished(() => context.close())
+  return { server, context }
 }
 
 let host: StaticServer
@@ -351,17 +367,7 @@ describe('browser data from release b312a0f4', () => {
 describe('browser data from release 7d81f30b', () => {
   const HOST = '127.0.0.1:8330'
 
-  async function openRoom() {
-    const folder = await unpack('7d81f30b/server/midnight-outbox.tar.gz')
-    onTestFinished(() => remove(folder))
-    const profile = await unpack('7d81f30b/browser/profile-outbox-8330.tar.gz')
-    onTestFinished(() => remove(profile))
-    const server = await startServer({ dataDir: join(folder, 'data') })
-    onTestFinished(() => server.stop())
-    const context = await openProfile(profile, server.port, HOST)
-    onTestFinished(() => context.close())
-    return { server, context }
-  }
+  const openRoom = () => openRoomWithProfile('7d81f30b', 'midnight-outbox', 'profile-outbox-8330', HOST)
 
   it('sends each action of the pixel wall’s outbox once and in order', async () => {
     const { server, context } = await openRoom()
@@ -380,5 +386,76 @@ describe('browser data from release 7d81f30b', () => {
     await tab.getByText('Replay: the class as it was').waitFor()
     await tab.getByRole('slider').press('End')
     await tab.getByText('#49').first().waitFor()
+  })
+})
+
+describe('browser data from release 3deaa5f0', () => {
+  const HOST = '127.0.0.1:8260'
+  const text = (name: string) => readFile(sample(`3deaa5f0/${name}`), 'utf8')
+
+  /** Starts the class as if it had just been taught, because a server resumes only a recent one. */
+  async function resumeClass(): Promise<Classroom> {
+    const folder = await unpack('3deaa5f0/server/midnight-class-code.tar.gz')
+    onTestFinished(() => remove(folder))
+    const file = join(folder, 'data', 'class.json')
+    await writeFile(file, (await readFile(file, 'utf8')).replace(/"taughtAt":\d+/, `"taughtAt":${Date.now()}`))
+    const server = await startServer({ dataDir: join(folder, 'data') })
+    onTestFinished(() => server.stop())
+    const room = await Classroom.open(server)
+    onTestFinished(() => room.close())
+    return room
+  }
+
+  it('restores the agent, the private stores of its applications and its place in the course', async () => {
+    const { context } = await openRoomWithProfile('3deaa5f0', 'midnight-apps', 'profile-stores-8260', HOST)
+    const tab = await openPage(context, `http://${HOST}/#/apps/536fdfd93961`)
+    await appIn(tab).getByText('Notes: 2, secret: Å <b>7</b> 🎲').waitFor()
+    await appIn(tab).getByText('Sum 2, 0 pending').waitFor()
+    await waitForStatus(
+      tab,
+      'Lin, at a new final block',
+      each => each.name === 'Lin' && each.finalHeight > 108,
+      START_MS
+    )
+
+    await showScreen(tab, '#/learn')
+    await tab.getByRole('link', { name: 'Continue: 2.1 A network partition' }).waitFor()
+    await showScreen(tab, '#/apps/dice')
+    await appIn(tab).getByText('hash 682a69 · secret hidden').waitFor()
+    const secret = await appIn(tab)
+      .locator('body')
+      .evaluate(() => localStorage.getItem(localStorage.key(0)!))
+    expect(secret).toBe('c027876554bfb541df2e1ef1ee8650524d446093e463f048f2ac579ad4325800')
+    await showScreen(tab, '#/apps/0fde7f0a0c8c')
+    await appIn(tab).getByText('11926 rows').waitFor()
+  })
+
+  it('gives the teacher the same results, and the drafts in the tab’s session', async () => {
+    const { teacher } = await resumeClass()
+    await teacher.getByText('2 of 6 asked').waitFor()
+    await showPreparedQuestions(teacher)
+    await teacher.getByText('Which cell is <u>text</u>?').first().waitFor()
+    expect(await downloadResults(teacher)).toBe(await text('class/results.csv'))
+
+    const items = JSON.parse(await text('browser/teacher-session-storage.json')) as Record<string, string>
+    await teacher.addInitScript(all => void (window === top && Object.assign(sessionStorage, all)), items)
+    await teacher.reload()
+    const drafts = () =>
+      teacher.locator('textarea').evaluateAll(all => all.map(each => (each as HTMLTextAreaElement).value))
+    const poll = { timeout: scaleTimeout(START_MS) }
+    await expect.poll(drafts, poll).toContainEqual(expect.stringMatching(/^1\. What does this code print\?/))
+    await press(teacher, /^Cancel$/)
+    await expect.poll(drafts, poll).toContain('Is this draft kept?\n* Yes\nNo')
+    expect(await teacher.evaluate('window.ran')).toBeUndefined()
+  })
+
+  it('opens the saved class', async () => {
+    const room = await resumeClass()
+    const tab = await room.visit(`${room.server.url}/#/class/past`)
+    await tab.getByLabel('Open a saved class').setInputFiles(sample('3deaa5f0/class/quorumble-class.json'))
+    await tab.getByText('Replay: the class as it was').waitFor()
+    await tab.getByRole('slider').press('End')
+    await tab.getByText('#125').first().waitFor()
+    await tab.getByText('Zoë').first().waitFor()
   })
 })

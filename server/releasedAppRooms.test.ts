@@ -1,12 +1,17 @@
 /**
- * Checks that the server and the library open what release 7d81f30b wrote: hosted applications, a class that shows a
- * student's offer, and an outbox with pending work.
+ * Checks that the server and the library open what the releases since 7d81f30b wrote: hosted applications, classes
+ * with an application on show, and outboxes with pending work.
  * @module-tag slow
  */
 import '#platform/server/polyfills'
+import { createHash } from 'node:crypto'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { beforeAll, expect, it, onTestFinished } from 'vitest'
+import { beforeAll, describe, expect, it, onTestFinished } from 'vitest'
+import { CREDENTIAL_HEADER } from '#bridge/apps/apps'
+import { classMessageHash } from '#core/classroom/classSigning'
+import { toHex } from '#core/encoding/bytes'
+import { signerAt } from '#core/testing/network'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'
 import { readOptions } from './cli/options/options'
 import { replayRecording } from './cli/replay'
@@ -14,31 +19,39 @@ import { verifyProofFile } from './cli/verifyCommand'
 import { startNode } from './library/library'
 import { openNode } from './node/openNode'
 import { startServer } from './server'
-import { fieldsOf, RELEASE_7D81F30B as samples } from './testing/released'
+import { fieldsOf, RELEASE_3DEAA5F0, RELEASE_7D81F30B } from './testing/released'
 
 const POLL = { timeout: scaledTimeout(60_000), interval: 50 }
 const LONG = { timeout: scaledTimeout(120_000) }
-/** The last final block of each data folder. */
+/** The last final block of each release's data folders. */
 const ROOMS = {
-  apps: { height: 16, hash: 'd04ea740a8882a4b21bc0f0ee263e3f8c8467131b27db264827c277c43f436c2' },
-  'class-offer': { height: 51, hash: '3fadbe9f4d30910be37ff38a846a4a1a1242dee6a6c1b1dceac080fa887372b9' },
-  outbox: { height: 29, hash: 'e6d1808bd936932cc6c3ac859855a91059c65dc8147051f641e8e3451712e540' }
+  '7d81f30b': {
+    apps: { height: 16, hash: 'd04ea740a8882a4b21bc0f0ee263e3f8c8467131b27db264827c277c43f436c2' },
+    'class-offer': { height: 51, hash: '3fadbe9f4d30910be37ff38a846a4a1a1242dee6a6c1b1dceac080fa887372b9' },
+    outbox: { height: 29, hash: 'e6d1808bd936932cc6c3ac859855a91059c65dc8147051f641e8e3451712e540' }
+  },
+  '3deaa5f0': {
+    apps: { height: 107, hash: '20057dded94a850075130871d62f9fbbb90e270a1a280637291d216b6d23f98d' },
+    'class-code': { height: 128, hash: 'e417aee202c80e672f9d62c70ee0a2b449bef4e6628b286846422c09aaf66765' },
+    cancelled: { height: 43, hash: '184283a3d4147ca238591467365fb19e5a3a4513c66c73acd2a99d199b990802' }
+  }
 }
 const TALLY = { initial: 0, apply: (sum, { add }) => sum + Math.max(0, add) }
 
-const json = name => JSON.parse(samples.text(`http/${name}.json`))
-
-async function resume(room) {
+async function resume(samples, room) {
+  const final = ROOMS[samples.release][room]
   const folder = samples.unpack(`server/midnight-${room}.tar.gz`)
   const options = { ...readOptions(['--data', join(folder, 'data'), '--host', '127.0.0.1'], {}), port: 0 }
   const server = await startServer(options, openNode, join(folder, 'no page'))
   onTestFinished(() => server.stop())
   const url = `http://127.0.0.1:${server.port}`
   const get = async path => (await fetch(new URL(path, url))).json()
-  expect(await get(`/api/blocks/${ROOMS[room].height}`)).toMatchObject({ ...ROOMS[room], status: 'final' })
+  const post = async (path, body, headers) =>
+    (await fetch(new URL(path, url), { method: 'POST', body: JSON.stringify(body), headers })).json()
+  expect(await get(`/api/blocks/${final.height}`)).toMatchObject({ ...final, status: 'final' })
   const { finalHeight } = await get('/api/status')
   await expect.poll(async () => (await get('/api/status')).finalHeight, POLL).toBeGreaterThan(finalHeight)
-  return { folder, url, get }
+  return { folder, url, secret: server.secret, get, post }
 }
 
 async function joinLight(options) {
@@ -47,68 +60,170 @@ async function joinLight(options) {
   return node
 }
 
-beforeAll(() => samples.setClock())
-
-it('serves the same applications, launches and messages, and every field of the release', LONG, async () => {
-  const { url, get } = await resume('apps')
-  expect(await get('/api/apps')).toMatchObject(json('api-apps'))
-  expect(await get('/api/apps/378d49f5718c')).toMatchObject(json('api-apps-id'))
-  const { height: _height, ...launch } = json('api-channels-launch')
-  expect(await get(`/api/channels/${launch.channel}`)).toMatchObject(launch)
-  expect(Object.keys(await get('/api/status'))).toEqual(expect.arrayContaining(Object.keys(json('api-status'))))
+/** Returns the routes and fields of a released OpenAPI description that the current one lacks. */
+function lostFrom(released, current) {
   const namesOf = ({ paths, components }) => [
     ...Object.entries(paths).flatMap(([path, methods]) => Object.keys(methods).map(method => `${method} ${path}`)),
     ...fieldsOf(components.schemas).flatMap(
       field => /^\.(\w+).*\.properties\.(\w+)$/.exec(field)?.slice(1).join('.') ?? []
     )
   ]
-  const current = new Set(namesOf(await get('/api/openapi.json')))
-  expect(namesOf(json('openapi')).filter(name => !current.has(name))).toEqual([])
+  const names = new Set(namesOf(current))
+  return namesOf(released).filter(name => !names.has(name))
+}
 
-  const reader = await joinLight({ join: url })
-  expect(await reader.app({ channel: launch.channel, ...TALLY })).toMatchObject({ state: 42, length: 3 })
-  expect(Object.keys(reader.status())).toEqual(expect.arrayContaining(Object.keys(json('library-status-light'))))
-})
+/** Returns the fields of a released answer, at any depth, that the current one lacks. */
+function missingFields(released, current) {
+  const fields = new Set(fieldsOf(current))
+  return fieldsOf(released).filter(field => !fields.has(field))
+}
 
-it('resumes the class with the student’s application on show', LONG, async () => {
-  const { get } = await resume('class-offer')
-  expect((await get('/api/class')).board.app).toMatchObject({
-    id: 'e0c2fd904c25',
-    author: 'Zoë',
-    launch: 'eb2c287bd90b'
+describe('the data of release 7d81f30b', () => {
+  const samples = RELEASE_7D81F30B
+  const json = name => JSON.parse(samples.text(`http/${name}.json`))
+  beforeAll(() => samples.setClock())
+
+  it('serves the same applications, launches and messages, and every field of the release', LONG, async () => {
+    const { url, get } = await resume(samples, 'apps')
+    expect(await get('/api/apps')).toMatchObject(json('api-apps'))
+    expect(await get('/api/apps/378d49f5718c')).toMatchObject(json('api-apps-id'))
+    const { height: _height, ...launch } = json('api-channels-launch')
+    expect(await get(`/api/channels/${launch.channel}`)).toMatchObject(launch)
+    expect(Object.keys(await get('/api/status'))).toEqual(expect.arrayContaining(Object.keys(json('api-status'))))
+    expect(lostFrom(json('openapi'), await get('/api/openapi.json'))).toEqual([])
+
+    const reader = await joinLight({ join: url })
+    expect(await reader.app({ channel: launch.channel, ...TALLY })).toMatchObject({ state: 42, length: 3 })
+    expect(Object.keys(reader.status())).toEqual(expect.arrayContaining(Object.keys(json('library-status-light'))))
   })
-  expect((await get('/api/apps/e0c2fd904c25')).html).toBe(samples.text('apps/tally.html'))
+
+  it('resumes the class with the student’s application on show', LONG, async () => {
+    const { get } = await resume(samples, 'class-offer')
+    expect((await get('/api/class')).board.app).toMatchObject({
+      id: 'e0c2fd904c25',
+      author: 'Zoë',
+      launch: 'eb2c287bd90b'
+    })
+    expect((await get('/api/apps/e0c2fd904c25')).html).toBe(samples.text('apps/tally.html'))
+  })
+
+  it('sends each action of a program’s outbox once, and completes its payment', LONG, async () => {
+    const { folder, url } = await resume(samples, 'outbox')
+    const zoe = await joinLight({ join: url, data: join(folder, 'zoe') })
+    const tally = await zoe.app({ channel: 'tally', ...TALLY })
+    await expect.poll(() => [tally.state, tally.length, tally.pending.length], POLL).toEqual([920, 41, 0])
+    const payment = '8cf777be75a7a52384f7b0888a6aa1fec75082363060f04870b4edbc2e254d14'
+    await expect.poll(() => zoe.transaction(payment), POLL).toMatchObject({ value: { status: 'final' } })
+    expect(await zoe.account()).toMatchObject({ value: { balance: '98500' } })
+  })
+
+  it('replays the recording of the room with applications', async () => {
+    const data = join(samples.unpack('server/midnight-apps.tar.gz'), 'data')
+    const file = join(data, '..', 'recording.jsonl')
+    writeFileSync(file, samples.text('recording/midnight-apps.jsonl.gz'))
+    expect(await replayRecording(readOptions(['--data', data], {}), file)).toContain(
+      '108 steps replayed, and all of them match'
+    )
+  })
+
+  it.each([
+    ['payment.json', /4aabad16.* paid .*9dad7206.* 1\.5 in final block #15/s],
+    ['action.json', /9dad7206.* posted .* in final block #13/s],
+    ['agent.json', /Zoë Ångström.* has a balance of 98\.5 as of final block #15/]
+  ])('verifies the proof %s', async (name, claim) => {
+    const verdict = await verifyProofFile([samples.path(`proofs/${name}`)])
+    expect(verdict).toMatchObject({ exitCode: 0, output: expect.stringMatching(claim) })
+  })
+
+  it('gives the same verdict on a proof as JSON', async () => {
+    const { output } = await verifyProofFile([samples.path('proofs/payment.json'), '--json'])
+    expect(JSON.parse(output)).toMatchObject(JSON.parse(samples.text('proofs/payment-verdict.json')))
+  })
 })
 
-it('sends each action of a program’s outbox once, and completes its payment', LONG, async () => {
-  const { folder, url } = await resume('outbox')
-  const zoe = await joinLight({ join: url, data: join(folder, 'zoe') })
-  const tally = await zoe.app({ channel: 'tally', ...TALLY })
-  await expect.poll(() => [tally.state, tally.length, tally.pending.length], POLL).toEqual([920, 41, 0])
-  const payment = '8cf777be75a7a52384f7b0888a6aa1fec75082363060f04870b4edbc2e254d14'
-  await expect.poll(() => zoe.transaction(payment), POLL).toMatchObject({ value: { status: 'final' } })
-  expect(await zoe.account()).toMatchObject({ value: { balance: '98500' } })
-})
+describe('the data of release 3deaa5f0', () => {
+  const samples = RELEASE_3DEAA5F0
+  const json = name => JSON.parse(samples.text(`http/${name}.json`))
+  beforeAll(() => samples.setClock())
 
-it('replays the recording of the room with applications', async () => {
-  const data = join(samples.unpack('server/midnight-apps.tar.gz'), 'data')
-  const file = join(data, '..', 'recording.jsonl')
-  writeFileSync(file, samples.text('recording/midnight-apps.jsonl.gz'))
-  expect(await replayRecording(readOptions(['--data', data], {}), file)).toContain(
-    '108 steps replayed, and all of them match'
-  )
-})
+  it('serves the same applications and messages, and every field of the release', LONG, async () => {
+    const { url, get } = await resume(samples, 'apps')
+    expect(await get('/api/apps')).toMatchObject(json('api-apps'))
+    expect((await get('/api/apps/536fdfd93961')).html).toBe(samples.text('apps/notes.html'))
+    const { html } = await get('/api/apps/0fde7f0a0c8c')
+    expect([Buffer.byteLength(html), createHash('sha256').update(html).digest('hex')]).toEqual([
+      1_048_576,
+      'e133f19c013c1e4c5eab9cfc69179d00794bbb7b9f01696676946740758fd774'
+    ])
+    const games = await Promise.all(['4348dc0564b9', 'b05001ffa458'].map(id => get(`/api/apps/${id}`)))
+    expect(games[0].html).not.toBe(games[1].html)
 
-it.each([
-  ['payment.json', /4aabad16.* paid .*9dad7206.* 1\.5 in final block #15/s],
-  ['action.json', /9dad7206.* posted .* in final block #13/s],
-  ['agent.json', /Zoë Ångström.* has a balance of 98\.5 as of final block #15/]
-])('verifies the proof %s', async (name, claim) => {
-  const verdict = await verifyProofFile([samples.path(`proofs/${name}`)])
-  expect(verdict).toMatchObject({ exitCode: 0, output: expect.stringMatching(claim) })
-})
+    const status = await get('/api/status')
+    expect(status).toMatchObject({ networkId: json('api-status').networkId, room: { rules: 9 } })
+    expect(missingFields(json('api-status'), status)).toEqual([])
+    expect(lostFrom(json('openapi'), await get('/api/openapi.json'))).toEqual([])
+    const reader = await joinLight({ join: url })
+    expect(await reader.app({ channel: '43de8de64a01.notes', ...TALLY })).toMatchObject({ state: 2, length: 2 })
+  })
 
-it('gives the same verdict on a proof as JSON', async () => {
-  const { output } = await verifyProofFile([samples.path('proofs/payment.json'), '--json'])
-  expect(JSON.parse(output)).toMatchObject(JSON.parse(samples.text('proofs/payment-verdict.json')))
+  it('gives the teacher the same list of applications while a file is staged', LONG, async () => {
+    const { secret, get, post } = await resume(samples, 'apps')
+    const html = '<!doctype html><title>Game</title><script>// A third game</script>'
+    const list = await post(
+      '/api/class/apps',
+      { kind: 'stage', file: { fileName: 'index.html', html } },
+      { [CREDENTIAL_HEADER]: secret }
+    )
+    const released = json('api-class-apps-staged')
+    expect(missingFields(released, list)).toEqual([])
+    expect(list.hosted).toMatchObject((await get('/api/apps')).items)
+    expect(list.offers).toMatchObject([{ title: 'Game', replaces: 'Game' }])
+  })
+
+  it('resumes the class with its prepared questions and its application', LONG, async () => {
+    const { secret, get, post } = await resume(samples, 'class-code')
+    const update = await post('/api/class', { teacher: secret })
+    const released = json('api-class-teacher')
+    const { revision, questions } = released.prepared
+    expect(update.prepared).toMatchObject({ revision, questions })
+    expect(update.board).toMatchObject({ networkId: released.board.networkId, pupils: [{ name: 'Zoë' }] })
+    expect((await get(`/api/apps/${released.board.app.id}`)).html).toBe(samples.text('apps/failing.html'))
+
+    // The release gave its update while that application was on show, and had failed for a student.
+    await post('/api/class/apps', { kind: 'show', id: released.board.app.id }, { [CREDENTIAL_HEADER]: secret })
+    const [signer, text] = [signerAt(5), JSON.stringify({ at: Date.now(), name: 'Ben' })]
+    const signature = toHex(signer.sign(classMessageHash(update.board.networkId, text)))
+    const { token } = await post('/api/class', { text, publicKey: toHex(signer.publicKey), signature })
+    await post('/api/class', { token, appError: { launch: released.board.app.launch, text: released.appErrors.first } })
+    const later = await post('/api/class', { teacher: secret })
+    expect(later).toMatchObject({ board: { app: released.board.app }, appErrors: released.appErrors })
+    // Only a student whose node is registering has `votesSoon`.
+    expect(missingFields(released, later).filter(field => !field.includes('.votesSoon'))).toEqual([])
+  })
+
+  it('keeps a light node’s cancelled payment, drops the next one and completes the one behind it', LONG, async () => {
+    const { folder, url } = await resume(samples, 'cancelled')
+    const zoe = await joinLight({ join: url, data: join(folder, 'zoe') })
+    const entryOf = id => zoe.transactions().find(each => each.id === id)
+    const [unregistered, behind] = [
+      'd48248645348ae3bd4bd21d3138ff5337d28fe7ed2db4658eda21bc602a10ccb',
+      'c044208a8f21b1f938af6822acd13b30a420c57941cd8f85027cd7000b64d0a2'
+    ]
+    await expect
+      .poll(() => [entryOf(unregistered)?.status, entryOf(behind)?.status], POLL)
+      .toEqual(['dropped', 'final'])
+    await expect.poll(() => zoe.account(), POLL).toMatchObject({ value: { balance: '98000' } })
+    const released = json('library-transactions')
+    expect(released.map(({ id }) => entryOf(id))).toMatchObject(released)
+    expect(missingFields(json('library-status-light'), zoe.status())).toEqual([])
+  })
+
+  it('replays the recording of the room with cancelled payments', async () => {
+    const data = join(samples.unpack('server/midnight-cancelled.tar.gz'), 'data')
+    const file = join(data, '..', 'recording.jsonl')
+    writeFileSync(file, samples.text('recording/midnight-cancelled.jsonl.gz'))
+    expect(await replayRecording(readOptions(['--data', data], {}), file)).toContain(
+      '271 steps replayed, and all of them match'
+    )
+  })
 })

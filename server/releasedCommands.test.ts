@@ -11,6 +11,7 @@ import { verifyProofFile } from './cli/verifyCommand'
 import { checkProtocol } from './library/library'
 import {
   fieldsOf,
+  RELEASE_3DEAA5F0,
   RELEASE_7D81F30B,
   RELEASE_83BDF80B as samples,
   RELEASE_A177DE3B,
@@ -185,6 +186,10 @@ describe('quorumble check, given the files of 7d81f30b,', () => {
     expect(graded).toMatch(/Zoë.*,20\.00\r?$/m)
     expect(graded).toMatch(/Ben.*,4\.00\r?$/m)
     expect(graded.match(/\(\d+\)/g)).toEqual(['(72)'])
+  })
+
+  it('writes the same file for Canvas as release 3deaa5f0 did', async () => {
+    expect(await gradebookOf('canvas', '--column', '72')).toBe(RELEASE_3DEAA5F0.text('workbench/canvas-graded.csv'))
   })
 })
 

@@ -5,7 +5,8 @@
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { pathToFileURL } from 'node:url'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { BURST, LIST } from '../support/apps'
 import { serverStatus } from '../support/node'
 import { findRelease } from '../support/release'
@@ -202,4 +203,45 @@ describe.runIf(release)('an upgrade of the server from which another site loads 
     }
   })
   checkUpgrade(room, { phonesOf: () => room.tabs, listOn: phone => phone })
+})
+
+describe.runIf(release)('an upgrade of a room with a tab that votes and a program’s light node', () => {
+  const room = useRoom(['Chromium'], INSECURE_HOST, { serverOptions: releasedServer('program') })
+
+  it('keeps the chain and its rules, and both nodes continue without a restart', async () => {
+    const tab = room.tabs[0]!
+    await tab.open(room.url)
+    await tab.run(() => window.quorumble!.join())
+    await tab.until('its vote', async () => (await window.quorumble!.status())?.validator === true)
+    const { startNode } = await import(pathToFileURL(release!.library).href)
+    const light = await startNode({ join: room.server.url, name: 'Lin', role: 'light' })
+    onTestFinished(() => light.stop())
+    const isRegistered = ({ ok }: { ok: boolean }) => ok
+    await waitFor('the light node’s account', () => light.account(), isRegistered, CLASS_MS)
+    const before = await get(room.server, 'status')
+
+    await room.server.stop()
+    room.server = await startServer({ port: room.server.port, dataDir: room.server.dataDir })
+    const intent = { kind: 'transfer', to: before.publicKey, amount: '1' } as const
+    expect(await tab.run(payment => window.quorumble!.submit(payment), intent)).toMatchObject({ ok: true })
+    const sent = await light.submit(intent)
+    expect(sent).toMatchObject({ ok: true })
+    expect(await light.waitForTransaction(sent.value.id, { timeoutMs: CLASS_MS })).toMatchObject({ ok: true })
+    const payers = await waitFor(
+      'both payments',
+      () => finalPayers(room.server),
+      all => all.length >= 2,
+      CLASS_MS
+    )
+    expect(payers.sort()).toEqual([(await tab.status()).publicKey, light.status().publicKey].sort())
+
+    const after = await get(room.server, 'status')
+    expect(after).toMatchObject({ networkId: before.networkId, room: { rules: before.room.rules } })
+    expect(await get(room.server, `blocks/${before.finalHeight}`)).toMatchObject({ hash: before.finalHash })
+    for (const read of [() => tab.status(), () => light.status()]) {
+      const status = await waitFor('a later final block', read, each => each.finalHeight > after.finalHeight, CLASS_MS)
+      expect(status.version).toBe(release!.version)
+    }
+    expect((await tab.status()).validator).toBe(true)
+  })
 })

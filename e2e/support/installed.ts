@@ -51,6 +51,8 @@ export async function npm(cwd: string, ...args: string[]): Promise<void> {
 export interface Installed {
   /** The folder that the package was installed into. */
   folder: string
+  /** The home folder of the programs, in which they may write. */
+  home: string
   /** The path of the installed `quorumble` program. */
   program: string
   /** The names of all installed packages. */
@@ -129,6 +131,7 @@ export async function install(source: Source): Promise<Installed> {
   )
   return {
     folder,
+    home,
     program,
     packages,
     remove,

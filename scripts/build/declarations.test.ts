@@ -57,7 +57,8 @@ it('generates type declarations that let a sample script using the library pass 
 
 it.each([
   ['0.6.0', 'b312a0f4'],
-  ['0.7.0', '7d81f30b']
+  ['0.7.0', '7d81f30b'],
+  ['0.8.0', '3deaa5f0']
 ])('compiles a program that was written for release %s', (_, commit) => {
   const program = readFileSync(join(root, 'vectors/released', commit, 'types/consumer.mts'), 'utf8')
   expect(typeErrors(program)).toEqual([])

@@ -58,6 +58,7 @@ export const RELEASE_83BDF80B = new Samples('83bdf80b', 1_798_583_700_000)
 export const RELEASE_A177DE3B = new Samples('a177de3b', 1_798_669_500_000)
 export const RELEASE_B312A0F4 = new Samples('b312a0f4', 1_798_733_000_000)
 export const RELEASE_7D81F30B = new Samples('7d81f30b', 1_798_817_100_000)
+export const RELEASE_3DEAA5F0 = new Samples('3deaa5f0', 1_799_040_700_000)
 
 /**
  * Lists every field of a JSON value as `path: type`. A null field has no type, and all items of an

@@ -1,7 +1,8 @@
-/** Checks that the files of questions that release 7d81f30b read still give the same questions. */
+/** Checks that the files of questions that releases read still give the same questions. */
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { parseQuestions } from './parseQuestions'
+import { readQuestionFile } from './questionFile'
 
 const questionsOf = name => parseQuestions(readFileSync(`vectors/released/7d81f30b/class/${name}`, 'utf8')).questions
 const rightAnswerOf = ({ options, correct }) => options[correct]
@@ -18,4 +19,19 @@ it('reads the rows of a spreadsheet', () => {
 
 it('reads GIFT', () => {
   expect(questionsOf('questions.gift.txt').map(rightAnswerOf)).toEqual(['Four', 'False', 'Lamport'])
+})
+
+it.each([
+  ['questions-code.txt', 0, ['<i>2</i>', 'Only i']],
+  ['questions.xlsx', 2, ['=1+1', 'Three']],
+  ['questions-code.gift.txt', 4, ['Three times, once for each vote']]
+])('reads %s as release 3deaa5f0 did', async (name, first, rightAnswers) => {
+  const sample = path => readFileSync(`vectors/released/3deaa5f0/${path}`)
+  const { text } = await readQuestionFile(new Blob([sample(`class/${name}`)]))
+  const { questions } = parseQuestions(text)
+  expect(questions.map(rightAnswerOf)).toEqual(rightAnswers)
+  const saved = JSON.parse(sample('http/api-class-teacher.json')).prepared.questions
+  expect(questions).toMatchObject(
+    saved.slice(first, first + rightAnswers.length).map(({ isAsked: _isAsked, ...question }) => question)
+  )
 })
