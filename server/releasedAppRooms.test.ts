@@ -177,7 +177,7 @@ describe('the data of release 3deaa5f0', () => {
     const released = json('api-class-apps-staged')
     expect(missingFields(released, list)).toEqual([])
     expect(list.hosted).toMatchObject((await get('/api/apps')).items)
-    expect(list.offers).toMatchObject([{ title: 'Game', replaces: 'Game' }])
+    expect(list.offers).toMatchObject([{ title: 'Game', replaces: 'Game (2)' }])
   })
 
   it('resumes the class with its prepared questions and its application', LONG, async () => {

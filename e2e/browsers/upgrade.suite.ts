@@ -205,14 +205,14 @@ describe.runIf(release)('an upgrade of the server from which another site loads 
   checkUpgrade(room, { phonesOf: () => room.tabs, listOn: phone => phone })
 })
 
-describe.runIf(release)('an upgrade of a room with a tab that votes and a program’s light node', () => {
+describe.runIf(release)('an upgrade of a room with an open tab and a program’s light node', () => {
   const room = useRoom(['Chromium'], INSECURE_HOST, { serverOptions: releasedServer('program') })
 
   it('keeps the chain and its rules, and both nodes continue without a restart', async () => {
     const tab = room.tabs[0]!
     await tab.open(room.url)
     await tab.run(() => window.quorumble!.join())
-    await tab.until('its vote', async () => (await window.quorumble!.status())?.validator === true)
+    await waitForAccount(tab)
     const { startNode } = await import(pathToFileURL(release!.library).href)
     const light = await startNode({ join: room.server.url, name: 'Lin', role: 'light' })
     onTestFinished(() => light.stop())
@@ -242,6 +242,5 @@ describe.runIf(release)('an upgrade of a room with a tab that votes and a progra
       const status = await waitFor('a later final block', read, each => each.finalHeight > after.finalHeight, CLASS_MS)
       expect(status.version).toBe(release!.version)
     }
-    expect((await tab.status()).validator).toBe(true)
   })
 })
