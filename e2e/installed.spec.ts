@@ -86,7 +86,9 @@ describe('the installed package', () => {
   it.each(['npm pack', 'git URL'] as const)('lets an alliance win a block in a default room, via %s', async source => {
     const installed = await installOnce(source)
     const server = await installed.serve('--data', path(installed.home, 'alliance'))
-    onTestFinished(async () => void (await server.stop()))
+    onTestFinished(async () => {
+      await server.stop()
+    })
     const timeout = String(scaleTimeout(ALLIANCE_MS))
     const { code, output } = await installed.node('--input-type=module', '-e', ALLIANCE, server.url, timeout)
     expect(code, output).toBe(0)

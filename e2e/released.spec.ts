@@ -438,7 +438,7 @@ describe('browser data from release 3deaa5f0', () => {
     expect(await downloadResults(teacher)).toBe(await text('class/results.csv'))
 
     const items = JSON.parse(await text('browser/teacher-session-storage.json')) as Record<string, string>
-    await teacher.addInitScript(all => void (window === top && Object.assign(sessionStorage, all)), items)
+    await teacher.addInitScript(all => void Object.assign(window === top ? sessionStorage : {}, all), items)
     await teacher.reload()
     const drafts = () =>
       teacher.locator('textarea').evaluateAll(all => all.map(each => (each as HTMLTextAreaElement).value))
