@@ -12,8 +12,41 @@ import type { QuestionsInput } from './questions'
 
 const isCorrected = ({ after, meant }: Difference): boolean => isDeepStrictEqual(after, meant)
 
+const isProblem = (entry: unknown): boolean => String(entry).startsWith('problem: ')
+const isDoubt = (entry: unknown): boolean => entry === 'problem: unknown-key' || entry === 'problem: unclear-star'
+
 const questions: Accepted<QuestionsInput>[] = [
-  { reason: 'The release misread or refused a question that is now read exactly as it was meant.', applies: isCorrected }
+  {
+    reason: 'The release misread or refused a question that is now read exactly as it was meant.',
+    applies: isCorrected
+  },
+  {
+    reason: 'The release misread or refused a question whose key or asterisk is now shown as in doubt.',
+    applies: ({ before, after, meant }) => isDoubt(after) && before !== meant
+  },
+  {
+    reason: 'The release did not know the heading "CorrectAnswer", and read no question below it.',
+    applies: ({ before }, { format }) =>
+      'keyHeading' in format && format.keyHeading === 'CorrectAnswer' && [before].flat().every(isProblem)
+  },
+  {
+    reason: 'The release took indented answers below a colon for the code of the next question.',
+    applies: ({ before, after }, { format, questions: all }) =>
+      format.type === 'typed' &&
+      all.some(({ text }) => text.endsWith(':')) &&
+      String(before).includes('```') &&
+      !String(after).includes('```')
+  },
+  {
+    reason:
+      'The marks in "a[x]*", and in "*p" beside "&p", are in doubt. Where they were code, the release misread them.',
+    applies: ({ after, meant }) => {
+      if (after !== 'problem: unclear-star' || typeof meant !== 'string') return false
+      const [, options, correct] = JSON.parse(meant) as [string, string[], number | null]
+      const answer = options[correct ?? -1]
+      return answer === 'a[x]' || (answer === 'p' && options.includes('&p'))
+    }
+  }
 ]
 
 const gradebooks: Accepted<GradebookInput>[] = [
@@ -41,6 +74,10 @@ const agents: Accepted<AgentFile>[] = [
 ]
 
 const http: Accepted<HttpRequest>[] = [
+  {
+    reason: '/healthz and /metrics now also answer with a final slash, for which the release had no route.',
+    applies: (_, { path }) => path === '/healthz/' || path === '/metrics/'
+  },
   {
     reason: 'A page of another origin may now read /healthz.',
     applies: ({ path, before }, { route }) =>

@@ -22,7 +22,7 @@ function run({ actions, prefix }: Job): string[] {
     const message = { index, height: index, time: index, sender: 'aa', seed: '5e'.repeat(32) }
     const refusal = machine.take({ ...message, name: marked(name), text })
     const { state } = machine
-    const json = JSON.stringify({ ...state, map: [...state.map], set: [...state.set] }).replaceAll('~', '')
+    const json = JSON.stringify({ ...state, map: [...state.map], set: [...state.set] }).replaceAll('qq', '')
     return `${refusal === null ? 'accepted' : 'refused'} ${json}`
   })
 }

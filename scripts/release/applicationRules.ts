@@ -85,6 +85,6 @@ export interface Action {
 
 export interface Job {
   actions: Action[]
-  /** A mark before each word, which makes it harmless and is left out of the results. */
-  prefix: '' | '~'
+  /** Letters before each word, which make it harmless and are left out of the results. */
+  prefix: '' | 'qq'
 }

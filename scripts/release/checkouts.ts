@@ -31,6 +31,7 @@ export function sourceFile(checkout: string, path: string): string {
 export async function load<T>(checkout: string, path: string, name: string): Promise<T> {
   const file = sourceFile(checkout, path)
   const exported = ((await import(pathToFileURL(file).href)) as Record<string, T | undefined>)[name]
-  if (exported === undefined) throw new Error(`${file} does not export ${name}. If it has moved, update scripts/release.`)
+  if (exported === undefined)
+    throw new Error(`${file} does not export ${name}. If it has moved, update scripts/release.`)
   return exported
 }

@@ -5,11 +5,11 @@ import { compare } from './driver'
 import type { Accepted } from './driver'
 
 const run = (changed: (n: number) => unknown, accepted: Accepted<number>[] = [], runs = 100) =>
-  compare(
-    { inputs: fc.nat(1000), observe: async n => ({ results: [{ n, list: [1] }, changed(n)] }) },
-    accepted,
-    { name: 'numbers', seed: 1, runs }
-  )
+  compare({ inputs: fc.nat(1000), observe: async n => ({ results: [{ n, list: [1] }, changed(n)] }) }, accepted, {
+    name: 'numbers',
+    seed: 1,
+    runs
+  })
 const planted = (n: number) => ({ n: Math.min(n, 499), list: [1] })
 
 it('reports a planted difference with its smallest input, and a command that finds it again', async () => {

@@ -24,7 +24,7 @@ const NAMES = ['Ada Li', 'Zoë Ng', "Dee O'Hara", 'José de la Cruz', 'Bo Wu', '
 const MOODLE = {
   en: 'Participant|Identifier|Full name|Username|Email address|Department|Status|Group|Grade|Maximum grade|Grade can be changed',
   de: 'Teilnehmer/in|ID|Vollständiger Name|Anmeldename|E-Mail-Adresse|Abteilung|Status|Gruppe|Bewertung|Bestwertung|Bewertung kann geändert werden',
-  fr: 'Participant|Identifiant|Nom complet|Nom d’utilisateur|Adresse de courriel|Département|Statut|Groupe|Note|Note maximale|La note peut être modifiée'
+  fr: 'Participant|Identifiant|Nom complet|Identifiant de connexion|Adresse de courriel|Département|Statut|Groupe|Note|Note maximale|La note peut être modifiée'
 }
 
 const students = fc.record({

@@ -1,5 +1,6 @@
 /** HTTP requests to each route of the release's OpenAPI description, with valid and odd parameters. */
 import { readFileSync } from 'node:fs'
+import { setTimeout as sleep } from 'node:timers/promises'
 import fc from 'fast-check'
 import { forBoth, sourceFile } from './checkouts'
 import type { Pair } from './checkouts'
@@ -10,6 +11,10 @@ import type { Server } from './servers'
 
 /** How long a server may take to answer. */
 const ANSWER_MS = 15_000
+/** The wait after a request that met a rate limit. */
+const RETRY_MS = 500
+/** How often such a request is repeated. */
+const RETRIES = 20
 
 export interface HttpRequest {
   route: string
@@ -61,15 +66,23 @@ async function bodyOf(response: Response, { route, path, method }: HttpRequest):
   const json = JSON.parse(text) as Record<string, unknown>
   if (route === '/api/openapi.json' && response.ok)
     return Object.fromEntries(Object.keys(json['paths'] as object).map(name => [name, true]))
+  // Whether a transaction is waiting depends on the moment.
+  if (route === '/api/transactions' && response.ok && Array.isArray(json['items'])) json['items'] = []
   // A channel says at which height it was read.
   if (route.startsWith('/api/channels/') && response.ok) json['height'] = typeof json['height']
   return steady(json, response.ok && STORED.test(path))
 }
 
-async function answerOf({ url }: Server, request: HttpRequest): Promise<unknown> {
+async function answerOf({ url }: Pick<Server, 'url'>, request: HttpRequest, retries = RETRIES): Promise<unknown> {
   const { route, method, path, headers, body } = request
   const signal = AbortSignal.timeout(ANSWER_MS)
   const response = await fetch(url + path, { method, headers, body, signal, redirect: 'manual' })
+  // Each server reaches a rate limit at a slightly different moment.
+  if (response.status === 429 && retries > 0) {
+    await response.body?.cancel()
+    await sleep(RETRY_MS)
+    return answerOf({ url }, request, retries - 1)
+  }
   const kept = Object.fromEntries(HEADERS.map(name => [name, response.headers.get(name)]))
   return { [route]: { status: response.status, headers: kept, body: await bodyOf(response, request) } }
 }
@@ -80,7 +93,8 @@ async function validValues({ url }: Server): Promise<Record<string, string[]>> {
   const found = (text: string, field: string): string[] => [
     ...new Set([...text.matchAll(new RegExp(`"(?:${field})":\\s*"([^"]+)"`, 'g'))].flatMap(([, value]) => value ?? []))
   ]
-  const heights = [...Array(SAMPLE.height + 1).keys()].map(String)
+  // The sample's last block is left out, because each server gives it another child.
+  const heights = [...Array(SAMPLE.height).keys()].map(String)
   const blocks = (await Promise.all(heights.map(height => textOf(`/api/blocks/${height}`)))).join('')
   const apps = await textOf('/api/apps')
   const [agent, id] = [found(blocks, 'proposer|sender|from'), found(blocks, 'id')]

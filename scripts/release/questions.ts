@@ -150,6 +150,13 @@ function bytesOf(input: QuestionsInput): Uint8Array {
   return workbookOf({ ...(input.format.hasCover && { Cover: [['Distributed systems']] }), Quiz: rows })
 }
 
+/** The driver shows an example for each style that differs. */
+function styleOf({ format }: QuestionsInput): string {
+  if (format.type === 'gift') return 'gift'
+  if (format.type === 'typed') return `typed (${format.mark.endsWith(': ') ? format.key : format.mark.trim()})`
+  return `${format.type} (${format.keyHeading === null ? '*' : format.key})`
+}
+
 /** One text for each question, so that it is right or wrong as a whole. */
 const summary = (entry: Question | { code: string }): string =>
   'code' in entry ? `problem: ${entry.code}` : JSON.stringify([entry.text, entry.options, entry.correct])
@@ -171,8 +178,9 @@ export const questions: Kind<QuestionsInput> = {
       show: input => `${textOf(input)}\n  (${input.format.type}, ${JSON.stringify(input.saving)})`,
       async observe(input) {
         const file = new Blob([new Uint8Array(bytesOf(input))])
-        const results = await forBoth(readers, async read => ({ [input.format.type]: await read(file) }))
-        return { results, meant: { [input.format.type]: input.questions.map(summary) } }
+        const style = styleOf(input)
+        const results = await forBoth(readers, async read => ({ [style]: await read(file) }))
+        return { results, meant: { [style]: input.questions.map(summary) } }
       }
     }
   }
