@@ -133,3 +133,8 @@ it.each([
 ])('keeps the asterisks of code in an answer that is marked with one: %s', (text, answer) =>
   expect(answersOf(text)).toEqual([answer])
 )
+
+it.each(['1,000', '1.000'])('takes the key %s for an answer’s text, and not for the first position', key => {
+  const { entries } = checkQuestions(`Question;A;B;Correct\nHow many nodes?;10;${key};${key}`)
+  expect(entries).toEqual([{ text: 'How many nodes?', options: ['10', key], correct: 1 }])
+})

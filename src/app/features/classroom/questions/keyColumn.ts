@@ -20,8 +20,8 @@ export interface JudgedKeys {
   choices: { meaning: NumberMeaning; columns: (number | undefined)[] }[]
 }
 
-/** Programs export a whole number as 2.0 too. */
-const numberOf = (key: string): number => (/^\d+(?:[.,]0+)?$/.test(key) ? parseInt(key, 10) : NaN)
+/** Programs export a whole number as 2.0 too, but 2,000 and 2.000 are thousands. */
+const numberOf = (key: string): number => (/^\d+(?:[.,](?!000$)0+)?$/.test(key) ? parseInt(key, 10) : NaN)
 
 /** Returns the column that a key names under each meaning. */
 function columnsNamed({ key, answers }: KeyedRow, labels: readonly string[]): Record<Meaning, number | undefined> {
