@@ -34,8 +34,24 @@ const questions: Accepted<QuestionsInput>[] = [
     applies: ({ before, after }, { format, questions: all }) =>
       format.type === 'typed' &&
       all.some(({ text }) => text.endsWith(':')) &&
-      String(before).includes('```') &&
+      (String(before).includes('```') || before === 'problem: too-few-answers') &&
       !String(after).includes('```')
+  },
+  {
+    reason: 'The release refused a key that names two answers. The other keys now settle it, and none of them is 0.',
+    applies: ({ before }, { format, questions: all }) =>
+      before === 'problem: unknown-key' &&
+      'keyHeading' in format &&
+      format.key === 'from 0' &&
+      all.every(({ correct }) => correct !== 0)
+  },
+  {
+    reason: 'If a key is 0, the teacher says whether numbers are the answers themselves or count from 0.',
+    applies: ({ after }, { format, questions: all }) =>
+      after === 'problem: unknown-key' &&
+      'keyHeading' in format &&
+      format.key === 'text' &&
+      all.some(({ options, correct }) => options[correct ?? -1] === '0')
   },
   {
     reason:
@@ -56,10 +72,23 @@ const gradebooks: Accepted<GradebookInput>[] = [
   }
 ]
 
+const withoutNotes = (result: unknown): string => String(result).replace(/"notes":.*(?="dice")/, '')
+
 const applications: Accepted<Action[]>[] = [
   {
     reason: 'An action with a word such as "constructor" now has the result that it has with a harmless word.',
     applies: isCorrected
+  },
+  {
+    reason: 'No correction, but a limit that APPS.md states: after a check for "constructor", a test of it is false.',
+    applies: ({ before, after, meant }, actions) =>
+      String(before).startsWith('refused') &&
+      withoutNotes(after) === withoutNotes(meant) &&
+      actions.some(
+        ({ name, steps }) =>
+          steps.some(([step]) => step === 'merge') &&
+          steps.some(([step, word]) => step.startsWith('need') && (word ?? name) === 'constructor')
+      )
   }
 ]
 

@@ -10,8 +10,8 @@ const OPTIONS = ['apple', 'constructor', 'a constructor', 'toString']
 const StateMachine = await load<Machine>(process.argv[2] ?? '', 'src/library/app/stateMachine.ts', 'StateMachine')
 
 /** Returns the state after each action, and whether the action was refused. */
-function run({ actions, prefix }: Job): string[] {
-  const marked = (text: string): string => text.replaceAll(/\S+/g, `${prefix}$&`)
+function run({ actions, infix }: Job): string[] {
+  const marked = (text: string): string => text.replaceAll(/(\S{3})(\S*)/g, `$1${infix}$2`)
   const options = OPTIONS.map(marked)
   const apply: Apply = (state, steps, { name, random }) => {
     for (const [step, word] of steps) STEPS[step](state, word ?? name, { random, options })

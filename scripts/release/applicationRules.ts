@@ -85,6 +85,6 @@ export interface Action {
 
 export interface Job {
   actions: Action[]
-  /** Letters before each word, which make it harmless and are left out of the results. */
-  prefix: '' | 'qq'
+  /** Letters inside each word, which make it harmless and are left out of the results. */
+  infix: '' | 'qq'
 }

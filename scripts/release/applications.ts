@@ -43,8 +43,8 @@ export const applications: Kind<Action[]> = {
       inputs: fc.array(actions, { minLength: 1, maxLength: 5 }),
       show: input => JSON.stringify(input),
       async observe(input) {
-        const [before, after] = await forBoth(sides, ({ run }) => run({ actions: input, prefix: '' }))
-        const meant = await sides[0].run({ actions: input, prefix: 'qq' })
+        const [before, after] = await forBoth(sides, ({ run }) => run({ actions: input, infix: '' }))
+        const meant = await sides[0].run({ actions: input, infix: 'qq' })
         // Whatever follows the first difference starts from another state.
         const first = before.findIndex((result, i) => result !== after[i])
         const at = (results: string[]) => ({ [`${before.at(first)?.split(' ')[0]}Before`]: results.at(first) })

@@ -78,14 +78,16 @@ export async function compare<Input>(
 
   async function describe(input: Input, difference: Difference, run: number): Promise<string[]> {
     let smallest = { input, difference }
+    let skipped = 0
     const staysAway = async (candidate: Input): Promise<boolean> => {
+      if (skipped++ < run) return true
       const { open } = await judge(candidate)
       if (open === undefined || placeOf(open) !== placeOf(difference)) return true
       smallest = { input: candidate, difference: open }
       return false
     }
-    const limits = { numRuns: 1, interruptAfterTimeLimit: SHRINK_MS }
-    await fc.check(fc.asyncProperty(inputs, staysAway), { seed, path: String(run), ...limits })
+    const limits = { numRuns: run + 1, interruptAfterTimeLimit: SHRINK_MS }
+    await fc.check(fc.asyncProperty(inputs, staysAway), { seed, ...limits })
     const { path, before, after, meant } = smallest.difference
     return [
       `DIFFERENT ${name}, at ${path}:`,
@@ -104,7 +106,7 @@ export async function compare<Input>(
   const samples = fc.sample(
     fc.property(inputs, () => true),
     { seed, numRuns: runs }
-  )
+  ) as [Input][]
   for (const [run, [input]] of samples.entries()) {
     const { open, reasons } = await judge(input)
     for (const reason of new Set(reasons)) counts.set(reason, (counts.get(reason) ?? 0) + 1)
