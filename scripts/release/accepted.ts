@@ -55,12 +55,12 @@ const questions: Accepted<QuestionsInput>[] = [
   },
   {
     reason:
-      'The marks in "a[x]*", and in "*p" beside "&p", are in doubt. Where they were code, the release misread them.',
+      'The marks in "a[x]*" and "int*", and in "*p" beside "&p", are in doubt. Where they were code, the release misread them.',
     applies: ({ after, meant }) => {
       if (after !== 'problem: unclear-star' || typeof meant !== 'string') return false
       const [, options, correct] = JSON.parse(meant) as [string, string[], number | null]
       const answer = options[correct ?? -1]
-      return answer === 'a[x]' || (answer === 'p' && options.includes('&p'))
+      return answer === 'a[x]' || answer === 'int' || (answer === 'p' && options.includes('&p'))
     }
   }
 ]
