@@ -138,3 +138,9 @@ it.each(['1,000', '1.000'])('takes the key %s for an answer’s text, and not fo
   const { entries } = checkQuestions(`Question;A;B;Correct\nHow many nodes?;10;${key};${key}`)
   expect(entries).toEqual([{ text: 'How many nodes?', options: ['10', key], correct: 1 }])
 })
+
+it('does not doubt a final asterisk because of other questions’ pointers', () => {
+  const pointers = 'Which is the address?\nA. &p*\nB. *p\n\n'.repeat(2)
+  const { entries } = checkQuestions(`${pointers}Which is final?\nA. The first*\nB. Both`)
+  expect(entries.at(-1)).toEqual({ text: 'Which is final?', options: ['The first', 'Both'], correct: 0 })
+})

@@ -45,9 +45,23 @@ interface Habits {
   marksOtherwise: boolean
 }
 
+/** The asterisk of `*p` beside `&p` says nothing about how the teacher marks answers. */
+function isClearlyMarked(answers: Answer[]): boolean {
+  const texts = answers.map(({ text }) => text.replace(/ ?\*+$/, ''))
+  const hasPointer = answers.some(
+    ({ leadingStars }, i) =>
+      leadingStars > 0 &&
+      mayBePointer(
+        `*${texts[i]}`,
+        texts.filter((_, other) => other !== i)
+      )
+  )
+  return !hasPointer && readMarks(answers, false).marked.length > 0
+}
+
 function habitsOf(drafts: readonly Draft[]): Habits {
   const starred = drafts.filter(({ answers, key }) => key === undefined && finalStarsOf(answers).length > 0)
-  const marked = drafts.filter(({ answers, key }) => key !== undefined || readMarks(answers, false).marked.length > 0)
+  const marked = drafts.filter(({ answers, key }) => key !== undefined || isClearlyMarked(answers))
   return {
     mayCountFromZero: drafts.some(({ answers, key }) => key?.text === '0' && answerNamed('0', answers) < 0),
     marksOtherwise: marked.length > 2 * starred.length
