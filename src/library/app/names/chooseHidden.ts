@@ -48,8 +48,9 @@ function countCalculations(real: NameQuestion['real'], name: string): number {
 /** @throws Error if the action has sent a name that it needs both hidden and there */
 export function chooseHidden({ known, sent, texts, isInAction, real, twin }: NameQuestion): NameChanges {
   const storesAsKey = ({ newKeys }: TrialResult, name: string) => sent.has(name) && newKeys.has(harmlessFormOf(name))
+  // Two runs that both change nothing may have stopped at different checks.
   const doesSameAsTwin = (result = twin(NO_CHANGES)): boolean =>
-    !known.some(name => storesAsKey(result, name)) && isSameResult(result, real(NO_CHANGES))
+    result.items.length > 1 && !known.some(name => storesAsKey(result, name)) && isSameResult(result, real(NO_CHANGES))
   // The engine optimises the host's code again after each change to `Object.prototype`, so needless ones are avoided.
   if (!isInAction && doesSameAsTwin()) return NO_CHANGES
 

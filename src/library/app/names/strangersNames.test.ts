@@ -210,6 +210,17 @@ describe('an action whose twin fails a check', () => {
     expect(run(apply, { bonus: {} }, ['constructor']).json).toBe('[0,false]')
   })
 
+  it('takes a player’s name as a key before that check', () => {
+    const isAllowed = (voted, name) => !voted[name] && ['Ada', 'constructor'].includes(name)
+    const ignoring = (voted, _, { name }) => (isAllowed(voted, name) ? { ...voted, [name]: true } : voted)
+    function refusing(voted, _, { name }) {
+      if (!isAllowed(voted, name)) throw new Error('No.')
+      voted[name] = true
+    }
+    for (const apply of [ignoring, refusing])
+      expect(run(apply, {}, [0], 'constructor').json).toBe('{"constructor":true}')
+  })
+
   it('leaves the twin of the next action as useful as before', () => {
     function apply(state, { reveal, note }) {
       if (reveal !== undefined) return void (state.isOpen = sha256(reveal) === sha256('my constructor'))

@@ -10,7 +10,7 @@ export const AS_TWIN: Lens = { show: toHarmless, original: fromHarmless }
 export const AS_IT_IS: Lens = { show: text => text }
 
 export interface TrialResult {
-  /** All that the run has stored or returned, with harmless words. It is empty if the run was refused. */
+  /** What the run has returned, then all that it has stored, with harmless words. It is empty after a refusal. */
   readonly items: readonly unknown[]
   /** The keys that it has given an object, except those that it may have copied from another. */
   readonly newKeys: ReadonlySet<unknown>
