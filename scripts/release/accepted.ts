@@ -15,6 +15,8 @@ const isCorrected = ({ after, meant }: Difference): boolean => isDeepStrictEqual
 const isProblem = (entry: unknown): boolean => String(entry).startsWith('problem: ')
 const isDoubt = (entry: unknown): boolean => entry === 'problem: unknown-key' || entry === 'problem: unclear-star'
 
+const withoutKey = (entry: unknown): string => String(entry).replace(/,\w+\]$/, '')
+
 const questions: Accepted<QuestionsInput>[] = [
   {
     reason: 'The release misread or refused a question that is now read exactly as it was meant.',
@@ -23,6 +25,32 @@ const questions: Accepted<QuestionsInput>[] = [
   {
     reason: 'The release misread or refused a question whose key or asterisk is now shown as in doubt.',
     applies: ({ before, after, meant }) => isDoubt(after) && before !== meant
+  },
+  {
+    reason: 'The release lost a question. Each is now read as it was meant, or shown as in doubt.',
+    applies: ({ before, after, meant }) =>
+      Array.isArray(before) &&
+      Array.isArray(after) &&
+      Array.isArray(meant) &&
+      before.length < meant.length &&
+      meant.every((entry, at) => after[at] === entry || isDoubt(after[at]))
+  },
+  {
+    reason: 'The release misread a text, which is now right. Both read keys from 0 that have no 0 as counting from 1.',
+    applies: ({ before, after, meant }, { format, questions: all }) =>
+      withoutKey(before) !== withoutKey(meant) &&
+      'key' in format &&
+      format.key === 'from 0' &&
+      all.every(({ correct }) => correct !== 0) &&
+      withoutKey(after) === withoutKey(meant)
+  },
+  {
+    reason: 'If every key is both a position and an answer’s text, the teacher says which. The release guessed.',
+    applies: ({ after }, { format, questions: all }) =>
+      after === 'problem: unknown-key' &&
+      'key' in format &&
+      format.key === 'from 1' &&
+      all.every(({ options, correct }) => correct === null || options.includes(String(correct + 1)))
   },
   {
     reason: 'The release did not know the heading "CorrectAnswer", and read no question below it.',
@@ -80,6 +108,11 @@ const applications: Accepted<Action[]>[] = [
     applies: isCorrected
   },
   {
+    reason: 'An action that needs a word both as a key and as JavaScript’s own is refused. The release miscounted it.',
+    applies: ({ before, after, meant }) =>
+      String(before).startsWith('accepted') && before !== meant && String(after).startsWith('refused')
+  },
+  {
     reason: 'No correction, but a limit that APPS.md states: after a check for "constructor", a test of it is false.',
     applies: ({ before, after, meant }, actions) =>
       String(before).startsWith('refused') &&
@@ -87,7 +120,8 @@ const applications: Accepted<Action[]>[] = [
       actions.some(
         ({ name, steps }) =>
           steps.some(([step]) => step === 'merge') &&
-          steps.some(([step, word]) => step.startsWith('need') && (word ?? name) === 'constructor')
+          steps.some(([step]) => step.startsWith('need')) &&
+          [name, ...steps.map(([, word]) => word)].includes('constructor')
       )
   }
 ]

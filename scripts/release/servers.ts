@@ -9,7 +9,7 @@ import { findFreePort } from '#platform/server/freePort'
 import { sourceFile, THIS_CHECKOUT } from './checkouts'
 
 /** A room with applications, channels and transactions, and the height of its last final block. */
-export const SAMPLE = { file: 'vectors/released/7d81f30b/server/midnight-apps.tar.gz', height: 16 }
+export const SAMPLE = { file: 'vectors/released/3deaa5f0/server/midnight-apps.tar.gz', height: 107 }
 /** How long a server may take to start and finalise a block. */
 const START_MS = 90_000
 /** The time between two looks at a starting server. */
