@@ -123,6 +123,28 @@ it('deletes none of an archive’s blocks when it imports a file without history
   expect(await heightsIn('archive')).toEqual(range(1, height))
 })
 
+it('says that a folder keeps its later blocks, and warns of a fork in a new folder', { tags: 'slow' }, async () => {
+  vi.spyOn(console, 'log').mockReturnValue()
+  onTestFinished(() => vi.restoreAllMocks())
+  async function runServer(blocks: number) {
+    const server = await serve(options('ahead', '--block-interval', '100'))
+    await server.finalises(blocks)
+    const { finalHeight, finalHash } = server.node.status()
+    await server.stop()
+    return { finalHeight, finalHash }
+  }
+  await runServer(3)
+  await run('ahead', '--export', path('old.file'), '--with-key')
+  const later = await runServer(10)
+  expect(await run('ahead', '--import', path('old.file'))).toMatch(/keeps its own later blocks, up to final block \d+/)
+  const restarted = await serve(options('ahead'))
+  await expect.poll(() => restarted.node.status().finalHeight, POLL).toBeGreaterThan(later.finalHeight)
+  expect(await (await restarted.get(`/api/blocks/${later.finalHeight}`)).json()).toMatchObject({
+    hash: later.finalHash
+  })
+  expect(await run('elsewhere', '--import', path('old.file'))).toContain('can fork the room')
+})
+
 it('keeps the blocks on both sides of a gap, and names what the server lacked', async () => {
   copyOfRoom('gaps')
   await removeBlocks('gaps', 100, 119)

@@ -21,7 +21,7 @@ import { StartError } from '../startError'
 import { isBackup, readFrames } from './backupFile'
 import { exportTo } from './exportNode'
 import { HistoryWalk, readHistoryPage } from './history'
-import { closedHeightsNote, historyNote, progressPrinter } from './summary'
+import { closedHeightsNote, FORK_NOTE, historyNote, laterBlocksNote, progressPrinter } from './summary'
 
 /** A file that has been verified to its end. Its history is read again when it is stored. */
 export interface VerifiedFile {
@@ -132,7 +132,12 @@ export async function importInto(
     )
     const walk = await walkHistory(verified, 'Importing', page => store.commit(page))
     await endImport(dataDirectory)
-    return `Imported the node up to final block ${contents.final.height}, as agent ${agentIdText(identity)}.${keyNote} ${historyNote(walk)} Start the server to continue.${await closedHeightsNote(store)}`
+    const imported = `Imported the node up to final block ${contents.final.height}, as agent ${agentIdText(identity)}.`
+    const notes = [`${imported}${keyNote}`, historyNote(walk), 'Start the server to continue.']
+    if (existing === null && contents.key !== null) notes.push(FORK_NOTE)
+    if (existing !== null && existing.final.height > contents.final.height)
+      notes.push(laterBlocksNote(existing.final.height))
+    return `${notes.join(' ')}${await closedHeightsNote(store)}`
   } catch (error) {
     if (!(error instanceof StoreError) || error.code !== 'full') throw error
     throw new StartError(`${error.message} The import is incomplete. Free some space, and import the file again.`)

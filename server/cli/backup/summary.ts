@@ -28,6 +28,12 @@ export function historyNote({ count, gaps, heights, lowestHeight }: HistoryWalk)
   return `The file has all balances, names and other state, but its history lacks ${lacks.join(' and ')}, with their transactions and receipts.`
 }
 
+export const laterBlocksNote = (height: number): string =>
+  `The folder keeps its own later blocks, up to final block ${height}, so the import takes nothing back.`
+
+export const FORK_NOTE =
+  'If the room has run on since the export, connect a full node that has the later blocks. Otherwise the server can fork the room, and nodes that saw those blocks can no longer follow it.'
+
 export async function closedHeightsNote(store: NodeStore): Promise<string> {
   const closedUpTo = await store.closedUpTo()
   const finalHeight = (await store.load())!.final.height
