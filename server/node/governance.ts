@@ -86,6 +86,8 @@ function submitWhenEligible(node: NodeRuntime, requests: readonly OperatorReques
 async function submitAll(node: NodeRuntime, requests: readonly OperatorRequest[]): Promise<void> {
   for (const { intent, acceptedMessage, rejectedMessage } of requests) {
     const result = await node.submit(intent)
-    printLine(result.ok ? acceptedMessage : `${rejectedMessage}: ${result.message}`)
+    printLine(
+      result.ok ? acceptedMessage : `${rejectedMessage}: ${result.message.replace(/^The request was rejected: /, '')}`
+    )
   }
 }

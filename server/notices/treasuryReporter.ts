@@ -43,7 +43,7 @@ function describe({ isEmpty, remainingMs, remainingGrants }: TreasuryOutlook): s
   const loss = remainingGrants === Infinity ? 'blocks pay no rewards' : 'newcomers get no grant and cannot pay'
   if (isEmpty) return `The room's treasury is empty, so ${loss}.`
   if (remainingMs < TREASURY_HORIZON_MS)
-    return `At the present rewards, the room's treasury will be empty in ${roughDuration(remainingMs)}. From then on, ${loss}.`
+    return `With the present members and rewards, the room's treasury will be empty in ${roughDuration(remainingMs)}. From then on, ${loss}.`
   return `The room's treasury is running out. The number of grants that it can still pay to newcomers is ${remainingGrants}.`
 }
 
