@@ -174,6 +174,8 @@ async function openWhyDialog(page: Page, within: string): Promise<void> {
 async function closeDialog(page: Page): Promise<void> {
   await page.getByRole('dialog').waitFor({ timeout: TIMEOUT_MS })
   await page.keyboard.press('Escape')
+  // The browser reports the closing later, and that would also close a dialog that had opened meanwhile.
+  await page.locator('dialog').waitFor({ state: 'detached', timeout: TIMEOUT_MS })
 }
 
 async function captureScreens(camera: Camera, page: Page, otherTab: Page): Promise<void> {
@@ -190,7 +192,7 @@ async function captureScreens(camera: Camera, page: Page, otherTab: Page): Promi
   await camera.take(page, 'room', '.strip a[data-status="final"]')
   await openWhyDialog(page, LATEST_BLOCK)
   await camera.take(page, 'why-won', 'dialog')
-  await page.keyboard.press('Escape')
+  await closeDialog(page)
   await page.getByRole('button', { name: /^Lighthouse, online/ }).click()
   await camera.take(page, 'node-dialog', 'dialog form')
   await closeDialog(page)
@@ -261,7 +263,7 @@ async function captureFailures(camera: Camera, server: RunningServer, tabs: read
   await camera.take(page, 'cut-off')
   await openWhyDialog(page, '.banner')
   await camera.take(page, 'why-cut-off', 'dialog')
-  await page.keyboard.press('Escape')
+  await closeDialog(page)
   await page
     .getByRole('button', { name: /^Reconnect/ })
     .first()
@@ -285,10 +287,10 @@ async function captureFailures(camera: Camera, server: RunningServer, tabs: read
   await camera.take(page, 'no-quorum')
   await openWhyDialog(page, '.banner')
   await camera.take(page, 'why-no-quorum', 'dialog')
-  await page.keyboard.press('Escape')
+  await closeDialog(page)
   await openWhyDialog(page, LATEST_BLOCK)
   await camera.take(page, 'why-not-final', 'dialog')
-  await page.keyboard.press('Escape')
+  await closeDialog(page)
   for (const tab of tabs.slice(1)) await tab.context().close()
   await page.context().setOffline(true)
   await page.getByText('This device is offline').waitFor({ timeout: TIMEOUT_MS })
