@@ -159,7 +159,7 @@ const PLAYS: readonly Play[] = [
   {
     prepare: async controls => {
       await controls.press('Compare the rules')
-      await controls.page.getByText('drawn from the nodes that were recently online').first().waitFor()
+      await controls.page.getByText('drawn from the nodes recently online').first().waitFor()
     },
     wrong: [press(/Chaos/, 'radio')],
     reason: 'Under “Chaos”, Fern can still be ranked first',
