@@ -12,6 +12,13 @@ import { waitFor } from './support/wait'
 const NAMES = ['Anna', 'Ben', 'Cleo']
 const NAME_FIELD = 'Your name, shown to the class'
 
+async function resultRows(teacher: Page): Promise<string[][]> {
+  const download = teacher.waitForEvent('download')
+  await press(teacher, 'Download results (CSV)')
+  const rows = (await readFile(await (await download).path(), 'utf8')).trim().split(/\r?\n/).slice(1)
+  return rows.map(row => row.replaceAll('"', '').split(',').slice(0, 5))
+}
+
 /** Fills a class in which every student votes and has answered, closes it and moves the server. */
 async function movedClass() {
   const server = await startServer()
@@ -39,9 +46,12 @@ async function movedClass() {
   await room.waitForStates('✓ answered', NAMES.length)
   await teach({ kind: 'clear' })
   await room.teacher.getByLabel('Close the class to new students').check()
+  // The rows follow the chain's registry, in which those who join within one block have no particular order.
+  const rows = await resultRows(room.teacher)
+  expect([...rows].sort(([a], [b]) => a!.localeCompare(b!))).toEqual(NAMES.map(name => [name, '1', '0', '0', 'Yes']))
   const newUrl = network.move()
   await room.waitForProjector('the pause', 'The room is paused.', VOTES_MS)
-  return { room, oldPages, newUrl }
+  return { room, oldPages, newUrl, rows }
 }
 
 /** @param asWhom the absent student whose place the form must offer */
@@ -60,21 +70,16 @@ async function scanAndReturn(url: string, oldPage: Page, name: string): Promise<
   return page
 }
 
-async function expectSameClass({ server, teacher }: Classroom, pages: Page[]): Promise<void> {
+async function expectSameClass({ server, teacher }: Classroom, pages: Page[], rowsBefore: string[][]): Promise<void> {
   for (const page of pages) await waitForStatus(page, 'a vote for the returned student', s => s.validator, VOTES_MS)
   const { finalHeight } = await serverStatus(server.url)
   const read = () => serverStatus(server.url)
   await waitFor('more final blocks', read, now => now.finalHeight > finalHeight + 2, FINAL_MS)
-  const download = teacher.waitForEvent('download')
-  await press(teacher, 'Download results (CSV)')
-  const rows = (await readFile(await (await download).path(), 'utf8')).trim().split(/\r?\n/).slice(1)
-  expect(rows.map(row => row.replaceAll('"', '').split(',').slice(0, 5))).toEqual(
-    NAMES.map(name => [name, '1', '0', '0', 'Yes'])
-  )
+  expect(await resultRows(teacher)).toEqual(rowsBefore)
 }
 
 it('gives students who scan the new code their places back, and the teacher continues in one step', async () => {
-  const { room, oldPages, newUrl } = await movedClass()
+  const { room, oldPages, newUrl, rows } = await movedClass()
   const { teacher } = room
   const { registeredAt } = (await status(oldPages[1]!)).registration
   const pages: Page[] = []
@@ -82,7 +87,7 @@ it('gives students who scan the new code their places back, and the teacher cont
   await teacher.getByText(/(?=.*Anna)(?=.*Ben)(?=.*Cleo).* are back/).waitFor()
   await room.asStudent(pages[0]!, () => pages[0]!.getByText('once the teacher continues it').waitFor())
   await press(teacher, 'Continue with those present')
-  await expectSameClass(room, pages)
+  await expectSameClass(room, pages, rows)
 
   await teacher.getByRole('button', { name: 'More about Anna' }).click()
   await press(teacher, 'Not the same student')
@@ -95,7 +100,7 @@ it('gives students who scan the new code their places back, and the teacher cont
 })
 
 it('needs no forced restart if a third of the votes follow from their old pages', async () => {
-  const { room, oldPages, newUrl } = await movedClass()
+  const { room, oldPages, newUrl, rows } = await movedClass()
   const [anna, ...others] = oldPages as [Page, ...Page[]]
   const { finalHeight } = await serverStatus(room.server.url)
   await showTab(anna)
@@ -108,5 +113,5 @@ it('needs no forced restart if a third of the votes follow from their old pages'
 
   const pages = [anna]
   for (const [i, page] of others.entries()) pages.push(await scanAndReturn(newUrl, page, NAMES[i + 1]!))
-  await expectSameClass(room, pages)
+  await expectSameClass(room, pages, rows)
 })
