@@ -70,6 +70,11 @@ it(
     for (const registration of registrations) await untilFinal(registration)
 
     const newcomer = signers.pop()!
+    // Rewards begin only with a later epoch, and a fast machine fills the mempool before that.
+    await vi.waitFor(async () => {
+      const response = await fetch(`http://127.0.0.1:${server.port}/api/agents/${toHex(newcomer.publicKey)}`)
+      expect(Number(((await response.json()) as { balance: string }).balance)).toBeGreaterThan(0)
+    }, WAIT)
     let isFlooding = true
     // The flood skips a nonce, so that no block makes room, however slowly this machine sends.
     let sent = 0
