@@ -50,7 +50,7 @@ export const STEPS = {
   count: (state, word) => add(state.counts, word),
   countInCopy: (state, word) => (state.counts = { ...state.counts, [word]: (state.counts[word] ?? 0) + 1 }),
   countEach: (state, text) => text.split(' ').forEach(word => add(state.counts, word)),
-  forget: (state, word) => delete state.counts[word],
+  forget: (state, word) => Reflect.deleteProperty(state.counts, word),
   once(state, word) {
     demand(!(word in state.used))
     state.used[word] = true

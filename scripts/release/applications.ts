@@ -50,7 +50,9 @@ export const applications: Kind<Action[]> = {
         const at = (results: string[]) => ({ [`${before.at(first)?.split(' ')[0]}Before`]: results.at(first) })
         return { results: [at(before), at(after)], meant: at(meant) }
       },
-      close: async () => void (await forBoth(sides, ({ stop }) => stop()))
+      async close() {
+        await forBoth(sides, ({ stop }) => stop())
+      }
     }
   }
 }

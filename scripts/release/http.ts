@@ -144,8 +144,9 @@ export const http: Kind<HttpRequest> = {
     const description = readFileSync(sourceFile(checkouts[0], 'docs/openapi.json'), 'utf8')
     const { paths } = JSON.parse(description) as { paths: Record<string, Record<string, Operation>> }
     const starts = [startServer(checkouts[0]), startServer(checkouts[1])] as const
-    const close = async (): Promise<void> =>
-      void (await Promise.allSettled(starts.map(async start => (await start).stop())))
+    const close = async (): Promise<void> => {
+      await Promise.allSettled(starts.map(async start => (await start).stop()))
+    }
     try {
       const servers: Pair<Server> = await Promise.all(starts)
       const valid = await validValues(servers[0])
