@@ -3,7 +3,7 @@
  * the only validator.
  */
 import { CHAOS_ROOM } from '#bridge/social/practiceNodes'
-import { fromHex } from '#core/encoding/bytes'
+import { fromHex, toHex } from '#core/encoding/bytes'
 import { MEMBERSHIP_INVITED, MEMBERSHIP_OPEN, MEMBERSHIP_SPACE, MEMBERSHIP_STAKE } from '#core/consensus/validatorSet'
 import { DAY_MS } from '#core/families/midnight/parameters'
 import { checkConfig, configWith, familyModule, FAMILIES } from '#core/families/registry'
@@ -49,6 +49,7 @@ export type GenesisOptions = Pick<
   | 'conflicts'
   | 'carriesOn'
   | 'rules'
+  | 'recovery'
 >
 type Admission = Pick<NetworkOptions, 'membership' | 'founders' | 'plots' | 'blockReward'>
 
@@ -71,6 +72,11 @@ const ADMISSIONS: Record<Membership, (founder: Founder, rules: number) => Admiss
   })
 }
 
+/** Whether the options leave a server free to anchor its new room (R23), if it is the room's authority. */
+function isAnchoredBy({ carriesOn, leakAfter, recovery = 'anchored', rules }: GenesisOptions): boolean {
+  return recovery === 'anchored' && leakAfter === null && carriesOn && featuresOf(rules ?? RULES_VERSION).anchor
+}
+
 /**
  * Builds a genesis with the server as its only founding member. If the room's administrator
  * (authority) has a different key, it registers later, when its tab connects. As a second founder,
@@ -88,14 +94,16 @@ export function firstGenesis(
 ): Genesis {
   const { authority, carriesOn, rules, committeeSize, conflicts = 'majority', leakAfter, membership } = options
   const config = firstConfig(options)
-  const schemaVersion = rules ?? (carriesOn ? rulesVersionFor(config) : STATE_VERSION)
+  const isAnchored = isAnchoredBy(options) && (authority === null || authority === toHex(founder.publicKey))
+  const newestRules = isAnchored ? RULES_VERSION : rulesVersionFor(config)
+  const schemaVersion = rules ?? (carriesOn ? newestRules : STATE_VERSION)
   const ruleParameters = {
     ...(featuresOf(schemaVersion).recovery ? RECOVERABLE_PARAMETERS : LEGACY_PARAMETERS),
     schemaVersion
   }
   const recoveryRules =
     leakAfter === null
-      ? { authority: authority === null ? founder.publicKey : fromHex(authority)! }
+      ? { authority: authority === null ? founder.publicKey : fromHex(authority)!, anchored: Number(isAnchored) }
       : { leakAfter, minCommittee: 1 }
   const checked = checkGenesis(
     createGenesis({

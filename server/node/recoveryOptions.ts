@@ -6,16 +6,13 @@ import { FIRST_VERSION } from '#core/state/version'
 import { StartError } from '../cli/startError'
 import type { ServerOptions } from '../cli/options/options'
 
-/**
- * @throws StartError if `--recovery` asks for a less safe kind of recovery than the room's genesis
- *   allows
- */
+/** @throws StartError if `--recovery` asks for a mode that the room's genesis rules out */
 export function checkRecovery(genesis: Genesis, { recovery }: Pick<ServerOptions, 'recovery'>): void {
-  const allowed = recoveryModeOf(genesis, FIRST_VERSION.recovery, recovery)
-  if (recovery === undefined || recovery === allowed) return
-  const cause = allowed === 'none' ? 'it has no authority' : 'only open rooms may use crash-safe recovery'
+  const actual = recoveryModeOf(genesis, FIRST_VERSION.recovery, recovery)
+  if (recovery === undefined || recovery === actual) return
+  const cause = { none: 'has no authority', proven: 'has no anchor', anchored: 'is anchored' }[actual]
   throw new StartError(
-    `--recovery ${recovery} is weaker than this room allows: ${cause}. Use --recovery ${allowed}, or leave the option out.`
+    `This room ${cause}, so it cannot have --recovery ${recovery}. Leave the option out, or add --new-network to set the room aside and create another.`
   )
 }
 

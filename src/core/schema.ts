@@ -178,7 +178,12 @@ export const Genesis = new ContainerType({
    * The number of heights without a final block after which the inactivity leak lets the remaining
    * validators continue alone (R12). Zero disables the leak.
    */
-  leakAfter: U32,
+  leakAfter: U16,
+  /**
+   * 1 if the authority is the room's anchor (R23), and otherwise 0. Before rules version 11 these
+   * were the high bytes of `leakAfter`, which were always zero.
+   */
+  anchored: U16,
   membership: U8,
   authority: Bytes32,
   treasury: Amount,

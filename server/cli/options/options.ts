@@ -207,16 +207,16 @@ export function readOptions(
 
 /** Rejects conflicting options before any room is archived or created. */
 function rejectConflictingOptions(options: ServerOptions): void {
-  const { carriesOn, committeeSize, leakAfter, membership, newNetwork, recovery, reopen } = options
+  const { authority, carriesOn, committeeSize, leakAfter, newNetwork, recovery, reopen } = options
   if (committeeSize !== null && (leakAfter !== null || !carriesOn))
     throw new StartError(
       `Every member votes in a room with ${carriesOn ? '--leak' : '--no-carry-on'}, so it has no --committee. Leave out one of the two options.`
     )
   if (reopen !== null && newNetwork)
     throw new StartError('--reopen and --new-network both choose the room. Give only one of them.')
-  if (recovery === 'crash-safe' && (membership ?? 'open') !== 'open')
+  if (recovery === 'anchored' && (authority !== null || !carriesOn))
     throw new StartError(
-      `--recovery crash-safe is weaker than --membership ${membership} allows. Use --recovery proven or none.`
+      `A room with ${carriesOn ? '--authority' : '--no-carry-on'} has no anchor, so it cannot have --recovery anchored. Leave out one of the two options.`
     )
   if ((recovery ?? 'none') !== 'none' && leakAfter !== null)
     throw new StartError(

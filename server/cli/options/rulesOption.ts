@@ -8,7 +8,8 @@ const RELEASES = [
   { release: '0.2.0', rules: 7 },
   { release: '0.5.0', rules: 8 },
   { release: '0.6.0', rules: 9 },
-  { release: '0.9.0', rules: 10 }
+  { release: '0.9.0', rules: 10 },
+  { release: '0.10.0', rules: 11 }
 ]
 
 /** Which rules suit which releases, for the help and for errors. */
@@ -44,6 +45,7 @@ export function rejectOptionsThatRulesLack({ rules, carriesOn, committeeSize, re
       `--no-carry-on chooses rules ${STATE_VERSION}, but --rules is ${rules}. Leave out one of the two options.`
     )
   if (committeeSize !== null && !featuresOf(rules).committee) throw needs('--committee', FIRST_VERSION.committee)
+  if (recovery === 'anchored' && !featuresOf(rules).anchor) throw needs('--recovery anchored', FIRST_VERSION.anchor)
   if ((recovery ?? 'none') !== 'none' && !featuresOf(rules).recovery)
     throw needs(`--recovery ${recovery}`, FIRST_VERSION.recovery)
 }

@@ -1,5 +1,5 @@
 /** The server's flags and environment variables, and the help that is derived from them. */
-import { RULES_VERSION, RULES_WITHOUT_BACKING } from '#core/state/version'
+import { RULES_VERSION } from '#core/state/version'
 import { formatFlags, HELP_FLAG } from './flags'
 import type { FlagTable } from './flags'
 import { LOG_FLAG } from '../nodeLog'
@@ -118,7 +118,7 @@ export const SERVER_FLAGS = {
     value: '<version>',
     env: 'QUORUMBLE_RULES',
     help:
-      `the rules version of a new room (default: ${RULES_VERSION}, or ${RULES_WITHOUT_BACKING} for a family without backing), so that older nodes can join; no room is then upgraded. ` +
+      `the rules version of a new room (default: ${RULES_VERSION}), so that older nodes can join; no room is then upgraded. ` +
       `Releases support rules ${RULES_OF_RELEASES}`
   },
   'carry-on': {
@@ -132,8 +132,8 @@ export const SERVER_FLAGS = {
     value: '<mode>',
     env: 'QUORUMBLE_RECOVERY',
     help:
-      'automatic recovery: none, proven or crash-safe. The default is crash-safe in open rooms and proven in ' +
-      'others; only a stricter mode can be chosen'
+      'how a new room replaces missing validators. With anchored (the default) it always can, and no block is ' +
+      'final without this server. With proven, no server is special, but about two thirds must be present. none turns that off'
   },
   'anchor-after': {
     value: '<seconds|off>',

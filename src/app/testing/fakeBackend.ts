@@ -92,7 +92,7 @@ export class FakeNetwork {
         authority: null,
         leakAfter: null,
         carriesOn: true,
-        recovery: 'crash-safe',
+        recovery: 'proven',
         promptPace: true,
         pools: true,
         scheduled: null,

@@ -25,10 +25,11 @@ export interface RoomRules {
   carriesOn: boolean
   /**
    * The condition under which the room's administrator (its authority) replaces the validator set
-   * automatically. The authority's node reports the condition that it uses. Other nodes report the
-   * most permissive condition that the genesis allows.
+   * automatically. It is `anchored` if no block is final without the authority's vote, so that it
+   * can always do so (R23), and `proven` if enough validators must first stop voting. Only the
+   * authority's own node knows whether its operator has turned `proven` into `none`.
    */
-  recovery: 'none' | 'proven' | 'crash-safe'
+  recovery: 'none' | 'proven' | 'anchored'
   /**
    * Whether a change of block interval takes effect promptly (R10). If true, the first block after
    * the change comes at the next multiple of the new interval. A shorter interval also applies as

@@ -91,6 +91,14 @@ export interface Status {
    */
   quorum: { validators: number; weight: number; present: number; needed: number }
   /**
+   * The state of the room's anchor, the server without whose vote no block is final. It is absent if
+   * the room has none.
+   * - `seated`: the anchor votes.
+   * - `awaited`: it has its seat but is silent, so finality waits for it.
+   * - `handed-over`: it has given up its seat, and the other validators finalise on their own.
+   */
+  anchor?: 'seated' | 'awaited' | 'handed-over'
+  /**
    * While finality is stalled, the time of the latest final block, in Unix ms by this device's
    * clock. Null if blocks are being finalised, as far as this node knows.
    */
@@ -196,10 +204,16 @@ export interface CommitteeTurnView {
 }
 
 /**
- * Describes a room that has paused for lack of a quorum. It resumes when enough validators return,
- * or when its operator intervenes.
+ * Describes a room that has paused. It resumes when those that it waits for return, or when its
+ * operator intervenes.
  */
 export interface PauseView {
+  /**
+   * - `quorum`: too few validators are present.
+   * - `anchor`: the room's anchor has its seat but is silent.
+   * - `restored`: this node is the room's authority, and signs nothing because its data is a backup.
+   */
+  cause: 'quorum' | 'anchor' | 'restored'
   /**
    * When the round stalled, by this device's clock, in milliseconds since 1970. After sleep or a
    * change of the clock, it is the time at which the node noticed the stall again.

@@ -2,7 +2,7 @@
  * Creates and validates a genesis, which holds a network's parameters and its state before the
  * first block. The node that opens a network creates the genesis, and its hash is the network id.
  */
-import { toHex } from '../encoding/bytes'
+import { equalBytes, toHex } from '../encoding/bytes'
 import { nameToBytes } from '../names'
 import { isAcceptableKey } from '../crypto/ed25519'
 import { taggedHash } from '../crypto/hash'
@@ -63,6 +63,7 @@ export const DEFAULT_PARAMETERS = {
   heartbeatTtl: 16,
   minCommittee: 4,
   leakAfter: 0,
+  anchored: 0,
   membership: MEMBERSHIP_OPEN,
   authority: new Uint8Array(32),
   treasury: DEFAULT_TREASURY,
@@ -103,9 +104,9 @@ export function defaultRoomConfig(rules = RULES_VERSION): ChainConfig {
   return playgroundConfig(featuresOf(rules).backing ? backedConfig() : undefined)
 }
 
-/** Returns the rules version of a new room with this configuration. */
+/** Returns the rules version of a new room with this configuration. An anchored room always has the latest. */
 export const rulesVersionFor = (config: Pick<ChainConfig, 'family' | 'mode'>): number =>
-  needsBacking(config) ? FIRST_VERSION.backing : RULES_WITHOUT_BACKING
+  needsBacking(config) ? RULES_VERSION : RULES_WITHOUT_BACKING
 
 export type NetworkOptions = {
   name: string
@@ -124,6 +125,7 @@ export type NetworkOptions = {
     | 'minCommittee'
     | 'committeeSize'
     | 'leakAfter'
+    | 'anchored'
     | 'membership'
     | 'authority'
     | 'registrationGrant'
@@ -177,7 +179,10 @@ export function checkGenesis(genesis: Genesis): Result<Genesis> {
   if (genesis.lookahead < 1 || genesis.lookahead > MAX_LOOKAHEAD_EPOCHS)
     return reject(`the look-ahead must be from 1 to ${MAX_LOOKAHEAD_EPOCHS} epochs (got ${genesis.lookahead})`)
   const ruleError =
-    checkConfigRules(genesis.config, genesis.schemaVersion) ?? checkLeak(genesis) ?? checkCommittee(genesis)
+    checkConfigRules(genesis.config, genesis.schemaVersion) ??
+    checkLeak(genesis) ??
+    checkCommittee(genesis) ??
+    checkAnchor(genesis)
   if (ruleError !== null) return reject(ruleError)
   if (!MEMBERSHIPS.includes(genesis.membership)) return reject(`membership type ${genesis.membership} is unknown`)
   if (genesis.conflictStrategy < STRATEGY_MAJORITY || genesis.conflictStrategy > STRATEGY_SOCIAL)
@@ -229,6 +234,14 @@ function checkCommittee({ committeeSize, leakAfter, minCommittee, schemaVersion 
   return committeeSize < minCommittee || committeeSize > MAX_VALIDATORS
     ? `the committee must have from ${minCommittee} to ${MAX_VALIDATORS} seats (got ${committeeSize})`
     : null
+}
+
+function checkAnchor({ anchored, agents: [founder], authority, schemaVersion }: Genesis): string | null {
+  if (anchored === 0) return null
+  if (anchored !== 1) return `the field "anchored" must be 0 or 1 (got ${anchored})`
+  if (!featuresOf(schemaVersion).anchor) return `an anchor needs rules version ${FIRST_VERSION.anchor}`
+  const isFounder = founder !== undefined && equalBytes(founder.publicKey, authority)
+  return isFounder ? null : 'the authority of an anchored room must be its first founder'
 }
 
 /** Fails with `newer-rules` if a later release created the genesis. */

@@ -3,6 +3,7 @@
  * member and holds the elections. seats.ts fills the seats, from the queue in seatQueue.ts.
  */
 import { cachedHex, equalBytes } from '../encoding/bytes'
+import { MAX_VALIDATORS } from '../limits'
 import { AGENT_ACTIVE, AGENT_LEFT } from '../schema'
 import type { AgentRecord, Genesis, ValidatorEntry } from '../schema'
 import { expectedAgents, isListed } from '../state/attendance'
@@ -11,7 +12,9 @@ import { calledKeys, guestsOf, seatingOf } from '../state/seating'
 import type { Seating } from '../state/seating'
 import type { StateReader, WorldState } from '../state/worldState'
 import { hasLightMark } from '../transactions/lightMark'
+import { anchorOf, withAnchorSeat } from './anchor'
 import { keyOf, Seats, SeatsOfRules8 } from './seats'
+import type { Electorate } from './seats'
 import { answerBlocks, awayLifetime, readyBlocks, rotationPeriod, waitingLifetime } from './seatTiming'
 import { agentsWithWeight, MEMBERSHIP_OPEN, MEMBERSHIP_STAKE, selectCommittee } from './validatorSet'
 
@@ -100,13 +103,36 @@ export interface Election {
 }
 
 /**
- * Decides the next validator set.
+ * Decides the next validator set. An anchor is in it if and only if it is in the last one (R23). Its
+ * heartbeats do not count, because proposers could censor them, or include one after it has stopped.
  * @param state the state of the last block of an epoch, after its transactions
  * @param members the agents that `memberPredicate` accepts
  */
 export function elect(state: StateReader, members: readonly AgentRecord[], height: number, genesis: Genesis): Election {
+  const isPresent = state.presencePredicate(height, genesis.heartbeatTtl)
+  const anchor = anchorOf(genesis)
+  if (anchor === null) return electAmong(state, { members, present: members.filter(isPresent) }, height, genesis)
+  const seat = state
+    .decidedSets()
+    .sets.at(-1)!
+    .find(entry => keyOf(entry) === anchor)
+  const seated = seat === undefined ? [] : [state.agent(seat.publicKey)!]
+  const others = members.filter(agent => keyOf(agent) !== anchor)
+  const candidates = { members: [...seated, ...others], present: [...seated, ...others.filter(isPresent)] }
+  const { set, seating } = electAmong(state, candidates, height, genesis)
+  return { set: seat === undefined ? set : withAnchorSeat(set, seat, seatLimit(genesis)), seating }
+}
+
+/** Returns the greatest size of a validator set. */
+export const seatLimit = ({ committeeSize }: Genesis): number => committeeSize || MAX_VALIDATORS
+
+function electAmong(
+  state: StateReader,
+  { members, present }: Omit<Electorate, 'away'>,
+  height: number,
+  genesis: Genesis
+): Election {
   const last = state.decidedSets().sets.at(-1)!
-  const present = members.filter(state.presencePredicate(height, genesis.heartbeatTtl))
   const select = (agents: readonly AgentRecord[]): readonly ValidatorEntry[] => {
     const set = selectCommittee(agents, spaceOf(state), height, genesis, state.features.guardedExpiry ? last : null)
     return set.length > 0 ? set : last

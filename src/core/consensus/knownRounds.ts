@@ -10,6 +10,8 @@ import type { Failure } from '../result'
 import { VOTE_FINALISE, VOTE_NOTARISE } from '../schema'
 import type { Certificate, FallbackStatus, Vote } from '../schema'
 import type { ValidatorSet } from '../state/worldState'
+import { anchorOf, checkAnchorVote, hasSeat } from './anchor'
+import { AnchorLock } from './anchorLock'
 import { checkCertificate } from './certificates'
 import type { ConsensusAction } from './consensusAction'
 import { DecidedSets } from './decidedSets'
@@ -40,6 +42,9 @@ export class KnownRounds {
    * a checkpoint is being stored.
    */
   protected checkpointBranch: ReadonlySet<string> | null = null
+  /** Null unless this node is the room's anchor (R23). */
+  readonly anchorLock: AnchorLock | null
+  readonly #anchor: string | null
   readonly #selfHex: string
 
   constructor(
@@ -47,6 +52,8 @@ export class KnownRounds {
     self: Uint8Array
   ) {
     this.#selfHex = toHex(self)
+    this.#anchor = anchorOf(tree.rules.genesis)
+    this.anchorLock = this.#anchor === this.#selfHex ? new AnchorLock(tree, this.#selfHex) : null
     this.sets = new DecidedSets(tree.rules.genesis.epochLength)
     this.forks = new ForkChoice(tree)
     this.leak = new Leak(tree, this.forks.bestFirst)
@@ -96,6 +103,11 @@ export class KnownRounds {
     return this.setAt(height)?.weights.has(this.#selfHex) ?? false
   }
 
+  /** Whether the room has an anchor with a seat. Only a checkpoint changes that, for all later heights at once (R23). */
+  get isAnchorSeated(): boolean {
+    return hasSeat(this.#anchor, this.setAt(this.tree.final.height + 1)!)
+  }
+
   /**
    * Whether this is the last height whose validator set is known, so that no round can follow it
    * until another block is final (R9).
@@ -135,7 +147,9 @@ export class KnownRounds {
     const counted = record.count(vote, set, this.tree, now)
     if (counted === 'duplicate') return DUPLICATE
     if (counted === 'too-many') return fail(counted)
-    if (counted !== null) this.recordCertificate(counted)
+    if (counted !== null && checkAnchorVote(counted, set, this.#anchor) === null) this.recordCertificate(counted)
+    // The anchor may be waiting for this vote before it signs its own.
+    if (record.ownFinalisation === null && this.anchorLock?.completesQuorum(record, hash, set)) this.dirty = true
     const conflict = record.contradiction(vote)
     if (conflict !== null) {
       this.actions.push({ do: 'voteEvidence', first: conflict.first, second: conflict.second })
@@ -152,7 +166,7 @@ export class KnownRounds {
     if (certificate.height <= this.tree.final.height) return BELOW_FINAL
     const set = this.#setFor(certificate.height, toHex(certificate.hash))
     if (set === null) return UNKNOWN_SET
-    const bad = checkCertificate(certificate, set)
+    const bad = checkCertificate(certificate, set) ?? checkAnchorVote(certificate, set, this.#anchor)
     if (bad !== null) return bad
     return this.recordCertificate(certificate) ? null : DUPLICATE
   }
@@ -192,13 +206,18 @@ export class KnownRounds {
     else this.addCertificate(certificate)
   }
 
+  protected commitToFinalise(record: RoundRecord, hash: string): void {
+    record.ownFinalisation = hash
+    this.anchorLock?.lockOn({ height: record.height, hash })
+  }
+
   /** Restores one of this node's vote records from storage at start-up. */
   restore(row: VoteRow): void {
     this.dirty = true
     const record = this.record(row.height)
     if (row.kind === 'propose') record.proposedOn.add(row.parent)
     else if (row.kind === 'notarise') record.ownNotarisations.add(row.hash)
-    else record.ownFinalisation = row.hash
+    else this.commitToFinalise(record, row.hash)
     // A stored vote at a height with no decided validator set must have been cast during an
     // inactivity leak. Such a vote shows that the node had already abandoned all lower rounds
     // (R12).
@@ -217,8 +236,12 @@ export class KnownRounds {
     return (
       entry.height > this.tree.final.height &&
       (this.peek(entry.height)?.notarisations.has(entry.hash) ?? false) &&
-      this.tree.stateOf(entry) !== null
+      this.#mayBuildOn(entry)
     )
+  }
+
+  #mayBuildOn(entry: BlockEntry): boolean {
+    return this.tree.stateOf(entry) !== null && this.anchorLock?.allows(entry) !== false
   }
 
   /**
@@ -232,7 +255,7 @@ export class KnownRounds {
     const entries: BlockEntry[] = []
     for (const hash of this.peek(height)?.notarisations.keys() ?? []) {
       const entry = this.tree.get(hash)
-      if (entry?.height === height && this.tree.stateOf(entry) !== null) entries.push(entry)
+      if (entry?.height === height && this.#mayBuildOn(entry)) entries.push(entry)
     }
     return entries.length > 1 ? entries.sort(this.forks.bestFirst) : entries
   }
@@ -247,6 +270,7 @@ export class KnownRounds {
     if (record === undefined) return false
     return (
       record.ownNotarisations.has(hash) ||
+      record.ownFinalisation === hash ||
       record.proofOf(hash) !== null ||
       record.fallback?.wanted.includes(hash) === true
     )

@@ -8,15 +8,16 @@ import { AGENT_LEFT } from '../schema'
 import type { AgentRecord, Genesis } from '../schema'
 import { hasLightMark } from '../transactions/lightMark'
 import { recoveryModeOf } from './recoveryMode'
-import { lastVoteHeight } from './validatorSet'
+import { lastVoteHeight, MEMBERSHIP_OPEN } from './validatorSet'
 
 /**
  * Whether an agent has left before its first set began, without having acted as a proposer, or has
- * sent nothing but a light node's registration. The rule applies only in an open room with an
- * authority. Elsewhere a light node has no weight, or nobody could replace the set.
+ * sent nothing but a light node's registration. The rule applies only in an open room with proven
+ * recovery. Elsewhere a light node has no weight, nobody could replace the set, or an anchor can anyway.
  */
 export function isNonVoter(agent: AgentRecord | null, genesis: Genesis, rulesVersion: number): boolean {
-  if (agent === null || agent.registeredAt === 0 || recoveryModeOf(genesis, rulesVersion) !== 'crash-safe') return false
+  if (genesis.membership !== MEMBERSHIP_OPEN || recoveryModeOf(genesis, rulesVersion) !== 'proven') return false
+  if (agent === null || agent.registeredAt === 0) return false
   const { status, nonce, lastHeartbeat, registeredAt, blocksMade, producer } = agent
   if (nonce === 1) return hasLightMark(agent)
   // A leave sets `lastHeartbeat` to its own height.

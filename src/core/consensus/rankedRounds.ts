@@ -27,6 +27,7 @@
  * - R15: `followsCheckpoint`
  * - R16: `#hasProposed`
  * - R18: `#notariseAgreed`
+ * - R23: `#finaliseAsAnchor`
  *
  * R11 follows from the other rules. The node implements R7 (fetching from peers) and R14
  * (recovery).
@@ -40,6 +41,7 @@ import { VOTE_NOTARISE } from '../schema'
 import type { Certificate, Header, Transaction, ValidatorEntry } from '../schema'
 import type { Features } from '../state/version'
 import type { ValidatorSet } from '../state/worldState'
+import type { AnchorLock } from './anchorLock'
 import type { ConsensusAction } from './consensusAction'
 import { stepToRow } from './fallbackMessages'
 import { childrenOf, countsFrom, familyAt } from './forkChoice'
@@ -120,6 +122,8 @@ export interface RankedRoundsOptions {
    * on the way, and a rival would only add traffic and split the votes.
    */
   patience?: () => number
+  /** Returns the height up to which this key may have signed more than its database knows (R6). */
+  closedUpTo?: () => number
 }
 
 export class RankedRounds extends KnownRounds {
@@ -128,6 +132,7 @@ export class RankedRounds extends KnownRounds {
   readonly #proposeFrom: NonNullable<RankedRoundsOptions['proposeFrom']>
   readonly #finalElsewhere: (height: number) => boolean
   readonly #patience: () => number
+  readonly #closedUpTo: () => number
   #round = 0
   #wakeAt = Infinity
   /** The node neither votes nor proposes before this time (ms). */
@@ -147,6 +152,7 @@ export class RankedRounds extends KnownRounds {
     this.#proposeFrom = options.proposeFrom ?? (() => 0)
     this.#finalElsewhere = options.finalElsewhere ?? (() => false)
     this.#patience = options.patience ?? (() => 1)
+    this.#closedUpTo = options.closedUpTo ?? (() => 0)
     this.#enter(tree.final.height + 1, now)
   }
 
@@ -192,6 +198,7 @@ export class RankedRounds extends KnownRounds {
     assert(!this.isSuspended, 'the authority stores one checkpoint at a time')
     assert(this.tree.isAncestor(this.tree.final, entry), 'a checkpoint extends the final chain')
     this.checkpointBranch = new Set(this.tree.path(this.tree.final, entry).map(({ hash }) => hash))
+    this.anchorLock?.release()
     this.actions.push({ do: 'storeCheckpoint', entry, checkpoint })
     this.dirty = true
   }
@@ -371,7 +378,8 @@ export class RankedRounds extends KnownRounds {
     this.#enterNewest(now, isActive)
     if (!isActive) return
     this.#finaliseKnown()
-    this.#finalisePrevious()
+    if (this.anchorLock === null) this.#finalisePrevious()
+    else this.#finaliseAsAnchor(this.anchorLock)
     this.#repeatFailedWrites(now)
     this.#propose(now)
     this.#notarise(now)
@@ -782,7 +790,7 @@ export class RankedRounds extends KnownRounds {
     } else {
       assert(record.notarisations.has(entry.hash), 'only a notarised block is finalised (R5)')
       assert(this.mayFinalise(record, entry.hash), 'a validator never finalises after notarising another block (R5)')
-      record.ownFinalisation = entry.hash
+      this.commitToFinalise(record, entry.hash)
     }
     this.#store(kind, entry)
   }
@@ -861,7 +869,7 @@ export class RankedRounds extends KnownRounds {
     const winner = this.#winnerOf(record)
     if (winner === undefined) return
     this.actions.push({ do: 'notarised', entry: winner, certificate: record.notarisations.get(winner.hash)! })
-    this.#finalise(record, winner)
+    if (this.anchorLock === null) this.#finalise(record, winner)
   }
 
   /** Returns the first executed block of the round that this node saw notarised. */
@@ -882,6 +890,26 @@ export class RankedRounds extends KnownRounds {
     if (record?.left !== true || record.ownFinalisation !== null || record.height <= this.tree.final.height) return
     const winner = this.#winnerOf(record)
     if (winner !== undefined) this.#finalise(record, winner)
+  }
+
+  /**
+   * Casts the anchor's finalisations, each of which locks it (R23). Honest validators can notarise
+   * two blocks of a height, and a lock on the one that they abandon would cost a recovery. So the
+   * anchor signs at once only for an unrivalled best block. Otherwise it signs last, when its vote
+   * makes the block final.
+   */
+  #finaliseAsAnchor(lock: AnchorLock): void {
+    const { final } = this.tree
+    // A restored database may lack a lock.
+    if (this.#closedUpTo() > final.height) return
+    for (const tip of this.notarisedAt(this.#round - 1))
+      for (const entry of this.tree.path(final, tip)) {
+        const record = this.record(entry.height)
+        const set = this.setAt(entry.height)
+        if (set === null || !record.notarisations.has(entry.hash) || !lock.allows(entry)) continue
+        const isClearWinner = entry === tip && entry.header.rank === 0 && !record.isContested
+        if (isClearWinner || lock.completesQuorum(record, entry.hash, set)) this.#finalise(record, entry)
+      }
   }
 
   /**

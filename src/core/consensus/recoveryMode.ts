@@ -1,41 +1,30 @@
-/**
- * Defines when the room's administrator (its authority) may replace a validator set (R14). Each
- * recovery mode sets how much voting weight must first commit to stop voting (abstain).
- */
+/** Defines when the room's authority may replace a validator set (R14). */
 import { isZeroKey } from '../chain/genesis'
 import type { Genesis } from '../schema'
 import { featuresOf } from '../state/version'
-import { MEMBERSHIP_OPEN } from './validatorSet'
-
-/** The recovery modes, from the strictest to the most permissive. */
-export const RECOVERY_MODES = ['none', 'proven', 'crash-safe'] as const
-export type RecoveryMode = (typeof RECOVERY_MODES)[number]
+import { anchorOf } from './anchor'
 
 /**
- * Returns the room's recovery mode, which is the condition for replacing the validator set
- * automatically. The genesis fixes the most permissive mode allowed, so every node knows how many
- * Byzantine validators the room tolerates.
- * The `crash-safe` mode assumes that no validator is Byzantine. Only rooms with open membership
- * allow it. They lose nothing by that assumption, because any user could already register enough
- * keys to hold a third of the weight.
- * @param limit the operator's choice, which can only make the mode stricter
+ * - `none`: never by itself.
+ * - `proven`: once so many validators abstain that the old set can finalise nothing more.
+ * - `anchored`: at any time while it has a seat, because nothing is final without its vote (R23).
+ *   After a handover, the same as `proven`.
  */
-export function recoveryModeOf(
-  { authority, membership }: Genesis,
-  rulesVersion: number,
-  limit: RecoveryMode = 'crash-safe'
-): RecoveryMode {
-  if (isZeroKey(authority) || !featuresOf(rulesVersion).recovery) return 'none'
-  return limit === 'crash-safe' && membership !== MEMBERSHIP_OPEN ? 'proven' : limit
+export const RECOVERY_MODES = ['none', 'proven', 'anchored'] as const
+export type RecoveryMode = (typeof RECOVERY_MODES)[number]
+
+/** @param choice the operator's choice, which can only turn recovery off in a room without an anchor */
+export function recoveryModeOf(genesis: Genesis, rulesVersion: number, choice?: RecoveryMode): RecoveryMode {
+  if (anchorOf(genesis) !== null) return 'anchored'
+  const hasRecovery = !isZeroKey(genesis.authority) && featuresOf(rulesVersion).recovery
+  return hasRecovery && choice !== 'none' ? 'proven' : 'none'
 }
 
 /**
- * Returns whether so much voting weight has committed to stop voting (abstain) that the other
- * validators cannot form a quorum. In `crash-safe` mode this takes a third of the total weight. In
- * `proven` mode it takes about two thirds, because just under a third may be Byzantine validators
- * that only pretend to abstain.
+ * Returns whether so much voting weight abstains that the other validators cannot form a quorum.
+ * This takes about two thirds, because just under a third may be Byzantine and only pretend to abstain.
  */
-export function blocksQuorum(mode: RecoveryMode, abstaining: number, total: number): boolean {
-  const byzantine = mode === 'proven' ? Math.ceil(total / 3) - 1 : 0
-  return mode !== 'none' && 3 * (abstaining - byzantine) >= total
+export function blocksQuorum(abstaining: number, total: number): boolean {
+  const byzantine = Math.ceil(total / 3) - 1
+  return 3 * (abstaining - byzantine) >= total
 }

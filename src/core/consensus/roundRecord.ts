@@ -71,6 +71,11 @@ export class RoundRecord {
 
   constructor(readonly height: number) {}
 
+  /** Whether validators have voted for more than one block. */
+  get isContested(): boolean {
+    return this.#isContested || this.notarisations.size > 1
+  }
+
   ballot(kind: number, hash: string): Ballot | undefined {
     return (kind === VOTE_NOTARISE ? this.notarise : this.finalise).get(hash)
   }

@@ -6,10 +6,12 @@
  * height. An attacker can forge all of that with new keys, so the header must also link to a
  * trusted state. It links if its signing set is one of the trusted sets, or if its signers hold at
  * least a third of one of them. In both cases an honest member of a real set has signed, and honest
- * members sign only the real chain.
+ * members sign only the real chain. While a trusted set seats an anchor (R23), the other members count
+ * for nothing: the anchor must have signed the header, or handed the room over to its signers.
  */
 import { equalBytes, cachedHex } from '../encoding/bytes'
 import { decode } from '../encoding/codec'
+import { anchorOf, checkAnchorVote, hasSeat } from '../consensus/anchor'
 import { certificateChecks, checkCertificate, inspectCertificate } from '../consensus/certificates'
 import { epochOf } from '../consensus/validatorSet'
 import type { SignatureCheck } from '../crypto/ed25519'
@@ -40,6 +42,8 @@ export interface LightNetwork {
   epochLength: number
   /** The key whose recovery checkpoints may replace validator sets, or null if there is none. */
   authority: Uint8Array | null
+  /** The authority's key in hex if it is the room's anchor, and otherwise null. */
+  anchor: string | null
   /** What the rules of the genesis have. The room may have upgraded since, up to `HIGHEST_UPGRADE`. */
   features: Features
 }
@@ -50,6 +54,7 @@ export function lightNetwork(genesis: Genesis): LightNetwork {
     networkId: networkIdOf(genesis),
     epochLength,
     authority: isZeroKey(authority) ? null : authority,
+    anchor: anchorOf(genesis),
     features: featuresOf(genesis.schemaVersion)
   }
 }
@@ -81,6 +86,8 @@ export interface InspectedHeader {
   /** The validator set of the certified height, according to the header's own state. */
   signedBy: ValidatorSet
   signers: readonly string[]
+  /** The anchor's key if the room has one and it is not among the signers. */
+  absentAnchor: string | null
   /**
    * The recovery checkpoint, if any, with the height that the authority declared final and the
    * replacement set.
@@ -201,8 +208,8 @@ export function inspectStateHeader(network: LightNetwork, header: StateHeader): 
   }
   const signedBy = setOf(state, epochOf(last.height, network.epochLength))
   if (signedBy === null) return fail('unknown-set', 'the state does not name the set of the certified height')
-  const weight = checkCertificate(certificate, signedBy)
-  if (weight !== null) return weight
+  const votes = checkCertificate(certificate, signedBy) ?? checkAnchorVote(certificate, signedBy, network.anchor)
+  if (votes !== null) return votes
   const recovery = inspectRecoveryCheckpoint(network, header)
   if (!recovery.ok) return recovery
   return ok({
@@ -210,6 +217,7 @@ export function inspectStateHeader(network: LightNetwork, header: StateHeader): 
     state,
     signedBy,
     signers: certificate.signatures.map(({ voter }) => cachedHex(voter)),
+    absentAnchor: hasSeat(network.anchor, signedBy) ? null : network.anchor,
     recovery: recovery.value?.recovery ?? null,
     checks: [...certificateChecks(network.networkId, certificate), ...(recovery.value?.checks ?? [])]
   })
@@ -268,8 +276,9 @@ export function holdsThird(weight: number, total: number): boolean {
   return 3 * weight >= total
 }
 
-export const holdsThirdOf = (set: ValidatorSet, signers: readonly string[]): boolean =>
-  holdsThird(weightIn(set, signers), set.total)
+/** Whether a header's signers include an honest member of `set`: a third of it, and its anchor if that has a seat. */
+export const isVouchedFor = ({ signers, absentAnchor }: InspectedHeader, set: ValidatorSet): boolean =>
+  !hasSeat(absentAnchor, set) && holdsThird(weightIn(set, signers), set.total)
 
 /**
  * The reason why a header is trusted. There are three: its validator set was already trusted, a
@@ -294,15 +303,15 @@ export function linkStateHeader(trusted: TrustedState, next: InspectedHeader): R
   if (known !== null && equalSets(known, next.signedBy))
     return ok({ kind: 'known-set', set: known, weight: weightIn(known, next.signers) })
   const { recovery } = next
-  if (recovery !== null && recovery.height >= trusted.height && holdsThirdOf(recovery.set, next.signers))
+  if (recovery !== null && recovery.height >= trusted.height && isVouchedFor(next, recovery.set))
     return ok({ kind: 'anchor', set: recovery.set, weight: weightIn(recovery.set, next.signers) })
   // Reject a header that contradicts a trusted validator set, even if a third of that set signed
   // it.
   if (known !== null) return fail('different-set', `the trusted state names a different set for epoch ${known.epoch}`)
-  for (const set of trusted.sets.toReversed()) {
-    const weight = weightIn(set, next.signers)
-    if (holdsThird(weight, set.total)) return ok({ kind: 'third', set, weight })
-  }
+  const set = trusted.sets.findLast(each => isVouchedFor(next, each))
+  if (set !== undefined) return ok({ kind: 'third', set, weight: weightIn(set, next.signers) })
+  if (trusted.sets.some(each => hasSeat(next.absentAnchor, each)))
+    return fail('not-linked', 'the room’s anchor has neither signed nor handed the room over')
   return fail('not-linked', 'the signers hold less than a third of every trusted set')
 }
 

@@ -10,6 +10,7 @@
 import { PostPayload } from '../channels/schema'
 import { decode } from '../encoding/codec'
 import { equalBytes, fromUtf8, toHex } from '../encoding/bytes'
+import { anchorOf, checkAnchorVote } from '../consensus/anchor'
 import { certificateChecks, certificateWeight } from '../consensus/certificates'
 import { epochOf } from '../consensus/validatorSet'
 import type { SignatureCheck } from '../crypto/ed25519'
@@ -559,7 +560,8 @@ class ProofChecker {
       { pointer: `/chain/${i}/header`, label: 'header', value: entry.header },
       this.#genesisInput()
     ]
-    this.#addStep(section, 'quorum', inputs, quorumFailure(certificate, set), null, quorumText(certificate, set))
+    const failure = quorumFailure(certificate, set, this.#genesis && anchorOf(this.#genesis))
+    this.#addStep(section, 'quorum', inputs, failure, null, quorumText(certificate, set))
   }
 
   #checkRecoveryCheckpoint(i: number, recovery: string): void {
@@ -690,13 +692,14 @@ function hashFailure(computed: Result<Uint8Array>, stated: string, what: string)
 
 function quorumFailure(
   certificate: StateHeader['certificate'],
-  set: ValidatorSet | null
+  set: ValidatorSet | null,
+  anchor: string | null
 ): ReturnType<typeof fail> | null {
   if (set === null) return fail('unknown-set', 'the state does not list a validator set for the certified height')
   const weight = certificateWeight(certificate, set)
   if (weight === null) return fail('certificate-stranger', 'a signer is not in the validator set for that height')
   return isQuorum(weight, set.total)
-    ? null
+    ? checkAnchorVote(certificate, set, anchor)
     : fail('certificate-weight', `weight ${weight} of ${set.total} is not a quorum`)
 }
 

@@ -4,11 +4,12 @@
  * a forger of one link can invent every later header, so the weakest link decides.
  */
 import { decodeGenesis } from '../chain/genesis'
+import { hasSeat } from '../consensus/anchor'
 import { toHex } from '../encoding/bytes'
 import { finalisedByVotes } from '../light/finalisedBy'
 import type { FinalisedBy } from '../light/finalisedBy'
 import { genesisTrust, holdsThird, inspectStateHeader, lightNetwork, linkStateHeader } from '../light/stateHeader'
-import type { InspectedHeader, TrustedState } from '../light/stateHeader'
+import type { InspectedHeader, LightNetwork, TrustedState } from '../light/stateHeader'
 import { assert } from '../result'
 import { isQuorum } from '../state/worldState'
 import type { ValidatorSet } from '../state/worldState'
@@ -64,7 +65,8 @@ function fewestKeysOf(
 }
 
 /** Lists the ways in which validators could have forged the link to `next` without the authority. */
-function waysToForge(trusted: TrustedState, next: InspectedHeader, authority: string | null): WeakLink[] {
+function waysToForge(trusted: TrustedState, next: InspectedHeader, network: LightNetwork): WeakLink[] {
+  const authority = network.authority && toHex(network.authority)
   const link = linkStateHeader(trusted, next)
   assert(link.ok, 'every header of a valid proof links to the one before')
   const { kind, set: linkedSet } = link.value
@@ -73,7 +75,7 @@ function waysToForge(trusted: TrustedState, next: InspectedHeader, authority: st
   const sets = kind === 'third' ? trusted.sets : [linkedSet]
   const isEnough = kind === 'third' ? holdsThird : isQuorum
   return sets.flatMap(set => {
-    const keys = fewestKeysOf(set, authority, isEnough)
+    const keys = hasSeat(network.anchor, set) ? null : fewestKeysOf(set, authority, isEnough)
     return keys === null ? [] : [{ height: next.state.height, kind, keys, validators: set.weights.size }]
   })
 }
@@ -97,7 +99,7 @@ export function proofBacking(file: ProofFile): ProofBacking {
     const trusted = headers[i - 1]?.state ?? start
     return trusted === null ? [] : [{ trusted, next }]
   })
-  const ways = links.flatMap(({ trusted, next }) => waysToForge(trusted, next, authority))
+  const ways = links.flatMap(({ trusted, next }) => waysToForge(trusted, next, network))
   const [weakestLink = null] = ways.sort((a, b) => a.keys - b.keys)
   const canAuthorityForge = authority !== null && links.length > 0
 

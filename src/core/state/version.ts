@@ -4,8 +4,8 @@ export const STATE_VERSION = 3
  * The latest version of the rules. A network starts with the version in its genesis and upgrades by
  * transaction. Every block is therefore validated by the rules under which it was built.
  */
-export const RULES_VERSION = 10
-/** The version of a new room without backing. Version 10 adds nothing else, so earlier releases can join such a room. */
+export const RULES_VERSION = 11
+/** The version of a new room with neither backing nor an anchor, which are all that later versions add. */
 export const RULES_WITHOUT_BACKING = 9
 /**
  * The newest version to which an older room upgrades. Version 8 needs a committee size in the
@@ -67,7 +67,10 @@ export const FIRST_VERSION = {
   channels: 9,
 
   /** The state records recent loves and likes, and the midnight family has the mode `backed` (R22). */
-  backing: 10
+  backing: 10,
+
+  /** The genesis may make the authority the room's anchor, without whose vote nothing is final (R23). */
+  anchor: 11
 } as const
 
 /** Which features a version of the rules has. */

@@ -4,6 +4,7 @@
  */
 import { toHex } from '../encoding/bytes'
 import { newerConfigFailure, UNKNOWN_FAMILY_OR_MODE } from '../chain/newerRules'
+import { anchorOf } from '../consensus/anchor'
 import { inspectCertificate } from '../consensus/certificates'
 import { epochOf } from '../consensus/validatorSet'
 import { checkConfig, checkConfigRules } from '../families/registry'
@@ -47,6 +48,9 @@ export const configure: Rule<ConfigurePayload> = {
     if (epoch > latest) return reject('bad-config', `the latest epoch for a change is ${latest}`)
     if (state.scheduled !== null)
       return reject('already-scheduled', 'another configuration change is already scheduled')
+    // Free keys can be a quorum, and could otherwise slow an anchored room to one block a day (R23).
+    if (anchorOf(genesis) !== null && !isAuthority(genesis, transaction.sender))
+      return reject('not-authority', 'only the authority can change the configuration of an anchored room')
     const set = validatorSet(0, state.decidedSets().sets[0]!)
     const weight = approvals.reduce((sum, { voter }) => sum + (set.weights.get(toHex(voter)) ?? 0), 0)
     if (!isAuthority(genesis, transaction.sender) && !isQuorum(weight, set.total))
@@ -106,6 +110,9 @@ export const checkpoint: Rule<CheckpointPayload> = {
       return reject('not-authority', 'only the authority of this network can issue a recovery checkpoint')
     if (payload.height >= height || payload.height + MAX_RANGE_BLOCKS < height || !isAncestor(state, payload))
       return reject('bad-anchor', 'the checkpoint block is not a recent ancestor')
+    // A proposer could otherwise unseat the anchor with a handover that a later checkpoint has replaced (R23).
+    if (anchorOf(genesis) !== null && payload.height !== height - 1)
+      return reject('bad-anchor', 'in an anchored room, only the child of the checkpoint block can carry it')
     if (genesis.committeeSize > 0 && payload.validators.length > genesis.committeeSize)
       return reject('bad-validators', `the committee has only ${genesis.committeeSize} seats`)
     return payload.validators.every(({ publicKey }) => state.agent(publicKey) !== null)

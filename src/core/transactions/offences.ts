@@ -2,16 +2,18 @@
  * Transaction rules for evidence of equivocation: two signatures that an honest validator never
  * produces together. The evidence is conclusive, so no vote is held on it.
  */
-import { compareBytes, equalBytes } from '../encoding/bytes'
+import { anchorOf } from '../consensus/anchor'
+import { cachedHex, compareBytes, equalBytes } from '../encoding/bytes'
 import { EVIDENCE_WINDOW } from '../limits'
 import { assert } from '../result'
 import { AGENT_PENALISED, EvidencePayload, VOTE_FINALISE, VoteEvidencePayload } from '../schema'
+import type { Genesis } from '../schema'
 import { blockHash, proposalBytes, voteBytes } from '../crypto/signing'
 import { recordDrama } from '../state/drama'
 import { reject } from './rule'
 import type { Rule } from './rule'
 import { revokeAllTrust } from '../state/trust'
-import type { StateEdit } from '../state/worldState'
+import type { StateEdit, StateReader } from '../state/worldState'
 
 /** Penalises a proposer that signed two different headers with the same height and parent. */
 export const evidence: Rule<EvidencePayload> = {
@@ -29,15 +31,13 @@ export const evidence: Rule<EvidencePayload> = {
       message: proposalBytes(networkId, blockHash(networkId, header)),
       signature
     })),
-  check({ state, height, networkId }, _transaction, { first, second }) {
+  check({ state, height, genesis, networkId }, _transaction, { first, second }) {
     // Require the two block hashes in ascending order, so that each offence has exactly one
     // encoding.
     if (compareBytes(blockHash(networkId, first.header), blockHash(networkId, second.header)) >= 0)
       return reject('bad-evidence', 'the headers are equal or out of order')
     if (first.header.height > height || first.header.height + EVIDENCE_WINDOW < height) return reject('stale-evidence')
-    const accused = state.agent(first.header.proposer)
-    if (accused === null || accused.status === AGENT_PENALISED) return reject('already-penalised')
-    return null
+    return checkAccused(state, first.header.proposer, genesis)
   },
   apply({ state, height }, _transaction, { first }) {
     penalise(state, first.header.proposer, height)
@@ -70,15 +70,23 @@ export const voteEvidence: Rule<VoteEvidencePayload> = {
       message: voteBytes(networkId, vote),
       signature: vote.signature
     })),
-  check({ state, height }, _transaction, { first }) {
+  check({ state, height, genesis }, _transaction, { first }) {
     if (first.height > height || first.height + EVIDENCE_WINDOW < height) return reject('stale-evidence')
-    const accused = state.agent(first.voter)
-    if (accused === null || accused.status === AGENT_PENALISED) return reject('already-penalised')
-    return null
+    return checkAccused(state, first.voter, genesis)
   },
   apply({ state, height }, _transaction, { first }) {
     penalise(state, first.voter, height)
   }
+}
+
+/**
+ * An anchor cannot be penalised, because it could then sign no checkpoint, and the room would never
+ * recover again. An honest one signs a height twice after a forced restart from a backup.
+ */
+function checkAccused(state: StateReader, publicKey: Uint8Array, genesis: Genesis): ReturnType<typeof reject> | null {
+  if (cachedHex(publicKey) === anchorOf(genesis)) return reject('bad-evidence', 'the room’s anchor cannot be penalised')
+  const accused = state.agent(publicKey)
+  return accused === null || accused.status === AGENT_PENALISED ? reject('already-penalised') : null
 }
 
 /**

@@ -255,6 +255,11 @@ export class NodeContext extends Outbox<Exclude<Effect, SharedEffect>, PendingRe
     return this.rounds.round > this.silentAt
   }
 
+  /** Whether this node is an anchor whose key has signed above the final block in its database (R23). */
+  get isRestoredAnchor(): boolean {
+    return this.rounds.anchorLock !== null && this.closedUpTo > this.tree.final.height
+  }
+
   /**
    * Records that the store did not admit a vote record, so this node will not sign its message.
    * @param outcome null if the store failed

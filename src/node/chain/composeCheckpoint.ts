@@ -2,7 +2,8 @@
 import { equalBytes, fromHex } from '#core/encoding/bytes'
 import type { BlockEntry } from '#core/chain/blockTree'
 import { encode } from '#core/encoding/codec'
-import { survivors } from '#core/consensus/committee'
+import { anchorOf, withAnchorSeat } from '#core/consensus/anchor'
+import { seatLimit, survivors } from '#core/consensus/committee'
 import { agentsWithWeight } from '#core/consensus/validatorSet'
 import { MAX_TENTATIVE_HEIGHTS, MAX_VALIDATORS } from '#core/limits'
 import { assert, fail, ok } from '#core/result'
@@ -27,17 +28,15 @@ export interface CheckpointRequest {
    * The public keys (hex) of agents to leave out of the new validator set even if they are online.
    */
   without: ReadonlySet<string>
+  /** Whether the anchor gives up its seat (R23). It keeps it if too few others are present. */
+  isHandover?: boolean
 }
 
-export function composeCheckpoint(
-  context: NodeContext,
-  { target, without }: CheckpointRequest,
-  now: number
-): Result<Transaction> {
+export function composeCheckpoint(context: NodeContext, request: CheckpointRequest, now: number): Result<Transaction> {
   const { genesis, publicKey, tree } = context
   if (!isAuthority(genesis, publicKey))
     return fail('not-authority', 'only the authority of this network can sign a checkpoint')
-  let block = target
+  let block = request.target
   // Limit how far above the final block the checkpoint can be. An honest node never builds more
   // than `MAX_TENTATIVE_HEIGHTS` blocks without a quorum.
   while (block.height > tree.final.height + MAX_TENTATIVE_HEIGHTS) block = tree.get(block.parent)!
@@ -45,7 +44,7 @@ export function composeCheckpoint(
   assert(state !== null, 'the block to checkpoint must have been executed')
   const own = state.agent(publicKey)
   if (own === null || height === 0) return fail('too-early', 'the chain has no block to checkpoint yet')
-  const validators = chooseValidators(context, { height, state }, without, now)
+  const validators = chooseValidators(context, { height, state }, request, now)
   const payload = encode(CheckpointPayload, { height, hash: hashBytes, validators })
   const unsigned = { kind: TX_CHECKPOINT, sender: publicKey, nonce: own.nonce, fee: 0n, payload }
   return ok(signTransaction(context.networkId, unsigned, context.signer))
@@ -55,7 +54,7 @@ export function composeCheckpoint(
 function chooseValidators(
   context: NodeContext,
   { height, state }: { height: number; state: WorldState },
-  without: ReadonlySet<string>,
+  { without, isHandover }: CheckpointRequest,
   now: number
 ): ValidatorEntry[] {
   const since = context.presentSince(now)
@@ -69,18 +68,21 @@ function chooseValidators(
   // Keep only the agents that have voting weight under the room's membership rule. In a room
   // where weight comes from an invitation, stake or disk space, a new key must not gain weight
   // just because other validators have left.
-  const { committeeSize, membership } = context.genesis
+  const { genesis } = context
+  const { committeeSize, membership } = genesis
   const weighed = agentsWithWeight(present, spaceOf(state), height, membership)
-  const voters = committeeSize === 0 ? weighed.slice(0, MAX_VALIDATORS) : survivors(weighed, state, context.genesis)
+  const voters = committeeSize === 0 ? weighed.slice(0, MAX_VALIDATORS) : survivors(weighed, state, genesis)
   const named = voters.map(({ agent, weight }) => ({ publicKey: agent.publicKey, weight }))
-  const self = named.filter(({ publicKey }) => equalBytes(publicKey, context.publicKey))
+  const isSelf = ({ publicKey }: ValidatorEntry): boolean => equalBytes(publicKey, context.publicKey)
+  const others = named.filter(entry => !isSelf(entry))
+  if (isHandover && others.length >= genesis.minCommittee) return others
+  const self = named.find(isSelf) ?? { publicKey: context.publicKey, weight: 1 }
+  const set = anchorOf(genesis) === null ? named : [...withAnchorSeat(named, self, seatLimit(genesis))]
   // If fewer than `minCommittee` validators remain, the authority becomes the only one. A set of
   // two or three would lose its quorum as soon as one more member left. Nor would it be safer,
   // because the authority can replace it with another checkpoint.
-  const isTooFew = state.features.recovery && named.length < context.genesis.minCommittee && self.length > 0
-  if (isTooFew) return self
-  // If no agent qualifies, make the authority the only validator. The authority can always vote
-  // at the heights after its own checkpoint, even if its protection against double signing has
-  // blocked its votes so far.
-  return named.length > 0 ? named : [{ publicKey: context.publicKey, weight: 1 }]
+  const isTooFew = state.features.recovery && set.length < genesis.minCommittee && set.some(isSelf)
+  // The authority can always vote at the heights after its own checkpoint, even if its protection
+  // against double signing has blocked its votes so far.
+  return isTooFew || set.length === 0 ? [self] : set
 }

@@ -276,7 +276,13 @@ export class RecoveryCheckpoints {
    * answered once the checkpoint has taken effect.
    */
   force(requestId: number, now: number): void {
-    const result = this.submit(now, { target: this.context.head, without: new Set() }, requestId)
+    const { head, rounds } = this.context
+    const locked = rounds.anchorLock?.block ?? head
+    const result = this.submit(
+      now,
+      { target: locked.height > head.height ? locked : head, without: new Set() },
+      requestId
+    )
     if (!result.ok) this.context.effect({ type: 'submitted', id: requestId, result })
   }
 

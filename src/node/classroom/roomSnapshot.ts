@@ -83,12 +83,13 @@ export function roomSnapshotOf(
 
 /** Returns the least weight that either is a quorum, or lets the authority replace the others (R14). */
 export function votesToResume(recovery: RecoveryMode, total: number): number {
+  if (recovery === 'none') return quorumWeight(total)
   // Weights can be deposits, which are too large to count through.
   let tooFew = 0
   let enough = quorumWeight(total)
   while (enough - tooFew > 1) {
     const middle = Math.floor((tooFew + enough) / 2)
-    if (blocksQuorum(recovery, middle, total)) enough = middle
+    if (blocksQuorum(middle, total)) enough = middle
     else tooFew = middle
   }
   return enough
@@ -96,7 +97,7 @@ export function votesToResume(recovery: RecoveryMode, total: number): number {
 
 /** Whether the room's rules let validators with the weight `present` replace all the others. */
 export const canRecover = ({ hasLeak, recovery }: RoomSnapshot, present: number, total: number): boolean =>
-  hasLeak || blocksQuorum(recovery, present, total)
+  hasLeak || recovery === 'anchored' || (recovery === 'proven' && blocksQuorum(present, total))
 
 /** Returns the combined weight of these keys, or of the whole set if `keys` is omitted. */
 export const totalWeight = (weights: Weights, keys: Iterable<Hex> = weights.keys()): number =>

@@ -156,7 +156,12 @@ export class NodeCore {
     const taste = (header: Header): number => this.#evaluator.delaySlotsFor(header) ?? options.taste?.(header) ?? 0
     const finalElsewhere = (height: number): boolean => context.peers.maxLead(height) > 0
     const patience = (): number => context.patience
-    this.rounds = new Rounds(this.tree, { self: signer.publicKey, proposeFrom, taste, finalElsewhere, patience }, now)
+    const closedUpTo = (): number => context.closedUpTo
+    this.rounds = new Rounds(
+      this.tree,
+      { self: signer.publicKey, proposeFrom, taste, finalElsewhere, patience, closedUpTo },
+      now
+    )
     const context = new NodeContext(
       this.rules,
       signer,
@@ -420,6 +425,16 @@ export class NodeCore {
     return this.#abstention.active !== null && !this.leaving && this.#recovery === null
   }
 
+  /** Whether this node is an anchor that signs nothing, because its database may lack something that it has signed (R23). */
+  get isRestoredAnchor(): boolean {
+    return this.#context.isRestoredAnchor
+  }
+
+  /** Whether this node is an anchor that could give up its seat to the validators that are present (R23). */
+  get canHandOver(): boolean {
+    return this.#recovery?.canHandOver(this.now) ?? false
+  }
+
   /** The last recovery checkpoint that this node has accepted since it started. */
   get lastCheckpoint(): AcceptedCheckpoint | null {
     return this.#checkpoints.last
@@ -427,7 +442,7 @@ export class NodeCore {
 
   /**
    * The condition under which the authority signs a recovery checkpoint automatically. The genesis
-   * sets it, but the authority's operator may choose a stricter one. Other nodes do not know that
+   * sets it, but the authority's operator may turn it off. Other nodes do not know that
    * choice and report the genesis setting.
    */
   get recoveryMode(): RecoveryMode {
@@ -600,10 +615,11 @@ export class NodeCore {
     return this.#ownTransactions.submit(intent, now, byAgent)
   }
 
-  /** The authority stays, because no other node could recover the room without it. */
+  /** An anchor steps aside by handing the room over (R23). Any other authority stays, because only it can recover the room. */
   #stepAside(isAside: boolean): void {
     const context = this.#context
-    if (isAside === context.isAside || this.#recovery !== null) return
+    if (this.#recovery !== null) return this.#recovery.handOver(isAside)
+    if (isAside === context.isAside) return
     context.isAside = isAside
     context.upkeepAt = 0
     if (isAside) this.#abstention.sayGoodbye()

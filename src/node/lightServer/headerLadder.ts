@@ -8,7 +8,7 @@
  */
 import { decodeTrusted, encode } from '#core/encoding/codec'
 import { FULL_PATH_HEADERS, MAX_PATH_HEADERS, StateHeader } from '#core/light/schema'
-import { equalSets, holdsThirdOf } from '#core/light/stateHeader'
+import { equalSets, isVouchedFor } from '#core/light/stateHeader'
 import type { InspectedHeader, TrustedState } from '#core/light/stateHeader'
 import type { Features } from '#core/state/version'
 import type { ValidatorSet } from '#core/state/worldState'
@@ -63,9 +63,9 @@ export class HeaderLadder {
   }
 
   /** Whether a node that needs the top header can link `next` without it. */
-  canSkipTop({ signers }: InspectedHeader): boolean {
+  canSkipTop(next: InspectedHeader): boolean {
     const skipped = this.#skipped
-    return skipped !== null && skipped.length <= MAX_SKIPPED_SETS && skipped.every(set => holdsThirdOf(set, signers))
+    return skipped !== null && skipped.length <= MAX_SKIPPED_SETS && skipped.every(set => isVouchedFor(next, set))
   }
 
   /**

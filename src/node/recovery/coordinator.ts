@@ -5,6 +5,10 @@
  * the old validator sets can finalise nothing more, and the authority signs a checkpoint that names
  * a new set. Timeouts decide when it tries, but only the abstentions, or a set's
  * non-voters (R19), decide whether it is safe.
+ *
+ * An anchor with a seat needs no abstentions, because nothing is final without its vote (R23). It
+ * still calls for them, to learn who can vote after the checkpoint. It also gives up and takes back
+ * its seat through a checkpoint, at the moments that `AnchorSeat` chooses.
  */
 import { cachedHex, fromHex, toHex } from '#core/encoding/bytes'
 import type { BlockEntry } from '#core/chain/blockTree'
@@ -24,10 +28,12 @@ import type { RecoveryCheckpoints } from '../chain/recoveryCheckpoints'
 import type { NodeContext } from '../base/nodeContext'
 import { PRESENCE_SLOTS } from '../network/peerContact'
 import { AbstentionLedger } from './abstentionLedger'
+import { AnchorSeat } from './anchorSeat'
 import { ForcedRestartTimer } from './forcedRestartTimer'
 import { publishAbstentionMessage } from './ownAbstention'
 import type { OwnAbstention } from './ownAbstention'
 import { ReturnWatch } from './returnWatch'
+import { weightOf } from './weightOf'
 
 /**
  * A round is overdue this many slots after its start. The delay gives a reloading tab time to
@@ -58,14 +64,13 @@ const MAX_CONGESTED_ROUND_SLOTS = 100
  * the call for several seconds, and a validator that answers late loses its seat.
  */
 const ANSWER_SLOTS_PER_PATIENCE = 5
+/** The validators get this many slots to answer a call that only changes the anchor's seat, so that none is dropped. */
+const SEAT_CHANGE_ANSWER_SLOTS = 3
 /** How often an overdue round is examined. */
 const POLL_MS = 250
 
 export interface RecoveryOptions {
-  /**
-   * Overrides the condition for automatic recovery. It can only make the condition stricter than
-   * the one in the genesis.
-   */
+  /** `none` turns automatic recovery off, unless the room is anchored. Other values change nothing. */
   recovery?: RecoveryMode
   /**
    * How long the room may be stuck before the authority forces a restart without proof that this is
@@ -78,16 +83,27 @@ export interface RecoveryOptions {
   renewsRules?: boolean
 }
 
+/** The authority's current request that validators stop voting. */
+interface Call {
+  round: number
+  startedAt: number
+  sentAt: number
+  isSent: boolean
+  /**
+   * The validators that had neither voted nor abstained, if the round had already stalled for long
+   * when the call started. They are left out of the new validator set.
+   */
+  idle: readonly string[]
+  /** Whether the room was working, and the anchor only wants to give up its seat or take it back. */
+  isSeatChange: boolean
+}
+
 export class RecoveryCoordinator {
   protected readonly ledger: AbstentionLedger
   readonly #forcedRestart: ForcedRestartTimer
+  readonly #seat: AnchorSeat
   #returns = new ReturnWatch()
-  /**
-   * The authority's current request that validators stop voting, or null. If the round had already
-   * stalled for long when the request started, `idle` lists the validators that had neither voted
-   * nor abstained. They are left out of the new validator set.
-   */
-  #call: { startedAt: number; sentAt: number; isSent: boolean; idle: readonly string[] } | null = null
+  #call: Call | null = null
   /** When this node started, or was last interrupted. Validators' silence counts from this time. */
   #awakeSince: number
   /** When a running node calls `tick` again at the latest. */
@@ -118,6 +134,7 @@ export class RecoveryCoordinator {
     this.#awakeSince = context.now
     this.#storedUpTo = Math.max(0, ...rows.filter(row => row.kind === 'rest').map(row => row.height))
     this.ledger = new AbstentionLedger(context.genesis, this.#storedUpTo)
+    this.#seat = new AnchorSeat(context, this.ledger)
     this.#forcedRestart = new ForcedRestartTimer(context, options.anchorAfterMs ?? Infinity)
   }
 
@@ -135,7 +152,8 @@ export class RecoveryCoordinator {
 
   /** The longest wait for the answers to a call. It ends as soon as every present validator has answered. */
   get #answerWaitMs(): number {
-    return (1 + ANSWER_SLOTS_PER_PATIENCE * (this.context.patience - 1)) * this.#slotMs
+    const slots = this.#call?.isSeatChange === true ? SEAT_CHANGE_ANSWER_SLOTS : 1
+    return (slots + ANSWER_SLOTS_PER_PATIENCE * (this.context.patience - 1)) * this.#slotMs
   }
 
   /**
@@ -150,6 +168,16 @@ export class RecoveryCoordinator {
   protected get forgottenUpTo(): number {
     const { closedUpTo, genesis } = this.context
     return Math.min(closedUpTo, highestStartUpTo(Math.max(closedUpTo, this.ledger.releasedUpTo), genesis))
+  }
+
+  /** Makes an anchor give up its seat as soon as it can, or take it back. Any other authority ignores this. */
+  handOver(isOn: boolean): void {
+    this.#seat.isHandingOver = isOn && this.mode === 'anchored'
+    this.#due.at = 0
+  }
+
+  canHandOver(now: number): boolean {
+    return this.#seat.hasSuccessors(validator => this.#isPresent(validator, now))
   }
 
   receive({ what, signer, height: from, until, number, about }: RestMessage): void {
@@ -195,9 +223,11 @@ export class RecoveryCoordinator {
     const { rounds, tree, features } = this.context
     this.#discountInterruption(now)
     if (this.checkpoints.hasUnpublished) return this.#persistCheckpoint(now)
+    this.#seat.updatePresence()
     if (this.own.isLeaving || tree.final.height === 0 || !(features.recovery || this.#forcedRestart.isEnabled))
       return Infinity
-    if (now >= this.#due.at || rounds.round !== this.#due.round)
+    // A working round lasts only a few message delays, so a change of seat cannot wait for the next poll.
+    if (now >= this.#due.at || rounds.round !== this.#due.round || this.#call?.isSeatChange === true)
       this.#due = { round: rounds.round, at: this.#examineRound(now) }
     this.#expectedAt = Math.min(this.#due.at, now + PRESENCE_SLOTS * this.#slotMs)
     return this.#due.at
@@ -244,12 +274,32 @@ export class RecoveryCoordinator {
     const isStuck =
       now >= overdueAt && ((this.#isLongStalled(now) && !this.#isCongested(now, start)) || !this.#hasQuorum(now))
     const mayRecover = !this.#isHealing(now) && isStuck
-    if (mayRecover && this.#isEnough(validator => this.#abstains(validator) || this.#isPresent(validator, now), now))
-      this.#recover(now)
-    else this.#endCall()
+    const mayAnswer = (validator: string): boolean => this.#abstains(validator) || this.#isPresent(validator, now)
+    const changesSeat = this.#call?.isSeatChange === true || (!isStuck && this.#isSeatChangeDue(now))
+    if (!(mayRecover || changesSeat) || !this.#isEnough(mayAnswer, now)) this.#endCall()
+    else if (!mayRecover && this.#call === null && this.#seat.isQuietUntil(start, now)) this.#handOverBetweenRounds(now)
+    else this.#recover(now, !mayRecover)
     if (this.#forcedRestart.hasExpired(now, isStuck, SILENCE_SLOTS * this.#slotMs))
       this.#checkpoint(now, this.#target(now) ?? this.context.head)
-    return this.checkpoints.hasUnpublished ? now : Math.max(start + OVERDUE_SLOTS * this.#slotMs, now + POLL_MS)
+    if (this.checkpoints.hasUnpublished) return now
+    return Math.max(this.#seat.isChangeWanted ? 0 : start + OVERDUE_SLOTS * this.#slotMs, now + POLL_MS)
+  }
+
+  /** An anchor that has just started or woken first learns who is present, because its checkpoint omits all others. */
+  #isSeatChangeDue(now: number): boolean {
+    if (!this.#seat.isChangeWanted || this.context.blocksBehind > 0) return false
+    if (now < this.#awakeSince + AWAY_SLOTS * this.#slotMs) return false
+    return this.#hasQuorum(now) && (!this.#seat.isHandingOver || this.canHandOver(now))
+  }
+
+  /**
+   * Hands a slow room over at its final block, where nobody has voted or proposed above it yet. A
+   * return needs abstentions, so it waits for the next round.
+   */
+  #handOverBetweenRounds(now: number): void {
+    const { rounds, tree } = this.context
+    const hasCheckpoint = this.checkpoints.last?.height === tree.final.height
+    if (this.#seat.isHandingOver && rounds.lag === 0 && !hasCheckpoint) this.#checkpoint(now, tree.final)
   }
 
   /**
@@ -321,9 +371,10 @@ export class RecoveryCoordinator {
 
   #abstains(validator: string): boolean {
     const { publicKey, rounds } = this.context
-    return validator === cachedHex(publicKey)
-      ? this.ledger.covers(this.own.stored, rounds.round)
-      : this.ledger.get(validator, rounds.round) !== null
+    if (validator !== cachedHex(publicKey)) return this.ledger.get(validator, rounds.round) !== null
+    // After a restart, the anchor may have voted above its round. Its lock accounts for those votes.
+    const { stored } = this.own
+    return rounds.isAnchorSeated ? (stored?.until ?? 0) >= rounds.round : this.ledger.covers(stored, rounds.round)
   }
 
   /** Returns every validator set that could finalise in this round or notarise in the next. */
@@ -334,11 +385,18 @@ export class RecoveryCoordinator {
 
   /** Whether the old sets can finalise nothing more if the validators that `abstains` selects do. */
   #isEnough(abstains: (validator: string) => boolean, now: number): boolean {
+    const { isRestoredAnchor, publicKey, rounds } = this.context
+    if (this.mode === 'none' || isRestoredAnchor) return false
+    if (rounds.isAnchorSeated) return abstains(cachedHex(publicKey))
     const sets = this.setsToBlock()
     return (
-      (sets.length > 0 && sets.every(set => blocksQuorum(this.mode, weightOf(set, abstains), set.total))) ||
+      (sets.length > 0 && sets.every(set => this.blocksQuorum(weightOf(set, abstains), set.total))) ||
       this.#isBlockedByNonVoters(abstains, now)
     )
+  }
+
+  protected blocksQuorum(abstaining: number, total: number): boolean {
+    return blocksQuorum(abstaining, total)
   }
 
   /**
@@ -356,24 +414,28 @@ export class RecoveryCoordinator {
       !this.#hasVoted(validator) && (abstains(validator) || !this.#isPresent(validator, now))
     const withholds = (validator: string): boolean =>
       isSilent(validator) && isCertainToWithhold(tree, parent, fromHex(validator)!)
-    return blocksQuorum(this.mode, weightOf(set, withholds), set.total)
+    return blocksQuorum(weightOf(set, withholds), set.total)
   }
 
-  #recover(now: number): void {
+  #recover(now: number, isSeatChange: boolean): void {
     const { context, own } = this
     const { round } = context.rounds
     const target = this.#target(now)
     // A validator cannot revoke its abstention, so call for abstentions only when a checkpoint can
-    // follow immediately.
-    if (target === null) return
+    // follow immediately. In a working room, the next block is about to come.
+    if (target === null && !isSeatChange) return
     const validators = [...(context.rounds.setAt(round)?.weights.keys() ?? [])]
     const idle = () => validators.filter(validator => !this.#hasVoted(validator) && !this.#abstains(validator))
     const call = (this.#call ??= {
+      round,
       startedAt: now,
       sentAt: -Infinity,
       isSent: false,
-      idle: this.#isLongStalled(now) ? idle() : []
+      idle: this.#isLongStalled(now) ? idle() : [],
+      isSeatChange
     })
+    // The round has ended after all, and the answers so far do not cover the next one.
+    if (call.round !== round) Object.assign(call, { round, startedAt: now, sentAt: -Infinity, isSent: false })
     // The authority stores its own abstention before it calls on the others. A database restored
     // from an old copy may lack a checkpoint that the authority has already signed. Such a database
     // rejects the write, which stops the authority from signing a conflicting checkpoint.
@@ -384,7 +446,7 @@ export class RecoveryCoordinator {
       if (isReady) publishAbstentionMessage(context, { what: ABSTENTION_CALL, height: round, until: round })
       else own.begin(round)
     }
-    if (!isReady) return
+    if (!isReady || target === null || (isSeatChange && !this.#seat.isUnextended(target, now))) return
     const silent = validators.filter(validator => !this.#abstains(validator))
     const isAnswerExpected =
       now < call.startedAt + this.#answerWaitMs && silent.some(validator => this.#isPresent(validator, now))
@@ -410,6 +472,15 @@ export class RecoveryCoordinator {
    * branch on the round's candidate with the most votes. Either descends from a notarised block.
    */
   #target(now: number): BlockEntry | null {
+    const { anchorLock, forks, round } = this.context.rounds
+    // After a restart, the anchor may lack the certificates that lead to the block on which it is locked.
+    const locked = anchorLock?.block
+    if (locked != null && locked.height >= round) return forks.deepestOn(locked, time => time <= now)
+    const target = this.#bestBlock(now)
+    return target === null || anchorLock?.isKeptBy(target) === false ? null : target
+  }
+
+  #bestBlock(now: number): BlockEntry | null {
     const { rounds, tree, head } = this.context
     if (head.height >= rounds.round) return head
     const parents = rounds.notarisedAt(rounds.round - 1).map(({ hash }) => hash)
@@ -438,12 +509,7 @@ export class RecoveryCoordinator {
     const without = new Set(
       [...lastSeen.agentIndex.numbers.keys()].filter(agent => !isMember(agent) || !this.#isPresent(agent, now))
     )
-    if (this.checkpoints.submit(now, { target, without }).ok) this.#call = null
+    const isHandover = this.#seat.isHandingOver
+    if (this.checkpoints.submit(now, { target, without, isHandover }).ok) this.#call = null
   }
-}
-
-function weightOf({ weights }: ValidatorSet, counts: (validator: string) => boolean): number {
-  let sum = 0
-  for (const [validator, weight] of weights) if (counts(validator)) sum += weight
-  return sum
 }

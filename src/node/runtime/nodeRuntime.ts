@@ -268,6 +268,12 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
     return effects
   }
 
+  /** Whether this node is the room's anchor, and enough other validators are present to take over (R23). */
+  get canHandOver(): boolean {
+    return this.#core.canHandOver
+  }
+
+  /** An anchor steps aside by handing the room over, and returns by taking its seat back. */
   stepAside(isAside: boolean): void {
     this.input({ type: 'stepAside', isAside })
   }

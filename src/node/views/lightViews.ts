@@ -16,6 +16,7 @@ import type { BlockView, ChainView } from '#bridge/views/chain'
 import type { FinalHead } from '#bridge/views/light'
 import type { PauseView, Status } from '#bridge/views/status'
 import { agentCharacter, agentView } from './agentViews'
+import { lightAnchorState } from './anchorState'
 import { lenderView } from './lenderView'
 import { familyViews, modeName, roomOf } from './nodeViews'
 import type { NodeEnvironment } from './nodeViews'
@@ -80,6 +81,7 @@ export function lightStatus(
   const family = FAMILIES.find(({ id }) => id === config.family)
   const hash = toHex(head.hash)
   const divergence = core.trust.hasDiverged ? 'chain' : core.isRoomNewer ? 'rules' : null
+  const anchor = lightAnchorState(core)
   const registration = {
     registeredAt: core.own?.record?.registeredAt ?? null,
     votesFrom: null,
@@ -130,6 +132,7 @@ export function lightStatus(
       present: presentWeight(core, environment.peers.length),
       needed: quorumWeight(set.total)
     },
+    ...(anchor && { anchor }),
     stalledSince: core.stalledSince,
     paused: lightPause(core, environment.peers.length),
     mempool: core.account.waiting.length,
@@ -153,6 +156,7 @@ function lightPause(core: LightCore, links: number): PauseView | null {
     ? [...core.head.sets[0]!.weights.keys()].filter(voter => core.peers.linkTo(voter) === null)
     : []
   return {
+    cause: lightAnchorState(core) === 'awaited' ? 'anchor' : 'quorum',
     since,
     missing: missing.map(publicKey => ({ publicKey, name: lightNameOf(core, fromHex(publicKey)!) })),
     newcomers:

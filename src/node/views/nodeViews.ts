@@ -42,6 +42,7 @@ import { finalCertificate } from './finalityView'
 import { lenderView } from './lenderView'
 import { acceptanceOf } from './proposalAcceptance'
 import { gateReason, isInPool } from './miningView'
+import { anchorState } from './anchorState'
 import { pauseView } from './pauseView'
 import { reasonOf } from './eligibilityReasons'
 import { holdoutsOf, ownSkipOn } from '../queries/setbacks'
@@ -126,6 +127,7 @@ export function statusView(core: NodeCore, environment: NodeEnvironment, at: num
   const reason = reasonFor(core, environment, now)
   const eligible = core.hasTurn() && ['eligible', 'no-quorum', 'called'].includes(reason.reasonCode)
   const registration = registrationView(core)
+  const anchor = anchorState(core, now)
   return {
     networkId: toHex(core.networkId),
     family: core.rounds.family.name,
@@ -155,6 +157,7 @@ export function statusView(core: NodeCore, environment: NodeEnvironment, at: num
     committee: committeeView(core),
     ...(core.isFollowing && { isFollowing: true }),
     quorum: { validators, weight, present, needed: quorumWeight(weight) },
+    ...(anchor && { anchor }),
     stalledSince: core.stalled ? final.header.timestamp - (now - at) : null,
     paused: pauseView(core, at, publicKey => nameOf(core, publicKey)),
     mempool: core.mempool.size,

@@ -1,6 +1,7 @@
 import type { PauseView } from '#bridge/views/status'
 import { fromHex } from '#core/encoding/bytes'
 import type { NodeCore } from '../full/nodeCore'
+import { anchorState } from './anchorState'
 import { SILENCE_SLOTS } from '../recovery/coordinator'
 
 /**
@@ -25,7 +26,9 @@ export function pauseView(core: NodeCore, at: number, nameOf: (publicKey: Uint8A
   if (awakeMs < RECOVERY_SLOTS * state.config.slotMs) return null
   const silentSince = now - SILENCE_SLOTS * state.config.slotMs
   const validators = [...(rounds.setAt(rounds.round) ?? state.currentSet).weights.keys()]
+  const isAnchorAwaited = anchorState(core, now) === 'awaited'
   return {
+    cause: core.isRestoredAnchor ? 'restored' : isAnchorAwaited ? 'anchor' : 'quorum',
     since: core.localTime(Math.max(stalledAt, now - awakeMs)),
     missing: validators
       .filter(key => !core.isPresent(key, silentSince))

@@ -64,6 +64,10 @@ export class CertificateChecks {
     const weightIn = ({ weights }: ValidatorSet): number =>
       voters.reduce((sum, voter) => sum + (weights.get(voter) ?? 0), 0)
     const isQuorumOf = (known: ValidatorSet): boolean => areDistinct && 3 * weightIn(known) > 2 * known.total
+    const { anchored, authority } = this.#rules.genesis
+    const anchor = cachedHex(authority)
+    if (kind === 'finalise' && anchored === 1 && set.weights.has(anchor) && !voters.includes(anchor))
+      throw new Violation('S3', `node ${node}: the certificate at height ${height} lacks the anchor's vote`)
     if (isQuorumOf(set)) return
     // Votes cast before a recovery checkpoint arrived may form a notarisation under the previous
     // validator set. That set can itself come from an earlier checkpoint. This is safe because a

@@ -74,7 +74,7 @@ export class Checkers {
     const keys = options.keys ?? rules.genesis.agents.map(({ publicKey }) => publicKey)
     this.#nodes = new Map(keys.map((publicKey, node) => [cachedHex(publicKey), node]))
     this.#chain = new ReferenceChain(rules)
-    this.#validators = new ReferenceValidators(this.#chain, rules.genesis.epochLength)
+    this.#validators = new ReferenceValidators(this.#chain, rules.genesis)
     this.#reported = new ReportedFinals(this.#chain)
     this.#blocks = new BlockChecks(rules, this.#chain, options)
     this.committee = new CommitteeChecks(rules)

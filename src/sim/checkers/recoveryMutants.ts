@@ -2,7 +2,6 @@
  * Deliberate bugs in the rules by which a room recovers after losing its quorum (R14).
  * recoveryMutants.test.ts defines the faults that expose each one.
  */
-import type { RecoveryMode } from '#core/consensus/recoveryMode'
 import { RecoveryCoordinator } from '#node/recovery/coordinator'
 import type { Mutant } from '../engine/scenario'
 
@@ -14,9 +13,9 @@ class ForcesRestart extends RecoveryCoordinator {
   }
 }
 
-class AlwaysCrashSafe extends RecoveryCoordinator {
-  override get mode(): RecoveryMode {
-    return 'crash-safe'
+class TrustsEveryAbstention extends RecoveryCoordinator {
+  protected override blocksQuorum(abstaining: number, total: number): boolean {
+    return 3 * abstaining >= total
   }
 }
 
@@ -66,9 +65,9 @@ export const RECOVERY_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'crash-safe-for-proven',
-    breaks: 'an invited room recovers on a third of the weight',
+    breaks: 'a room without an anchor recovers on a third of the weight',
     finds: ['S1', 'S3'],
-    coordinator: AlwaysCrashSafe
+    coordinator: TrustsEveryAbstention
   },
   {
     name: 'forgotten-release',

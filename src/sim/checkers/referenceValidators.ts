@@ -2,7 +2,7 @@
 import { toHex } from '#core/encoding/bytes'
 import { decode } from '#core/encoding/codec'
 import { CheckpointPayload } from '#core/schema'
-import type { Block } from '#core/schema'
+import type { Block, Genesis } from '#core/schema'
 import type { ValidatorSet } from '#core/state/worldState'
 import { TX_CHECKPOINT } from '#core/transactions/dispatcher'
 import type { ReferenceChain } from './referenceChain'
@@ -10,14 +10,16 @@ import type { ReferenceChain } from './referenceChain'
 export class ReferenceValidators {
   readonly #chain: ReferenceChain
   readonly #epochLength: number
+  readonly #isAnchored: boolean
   /** The recovery checkpoints in ascending order of height. */
   readonly #checkpoints: { height: number; hash: string; set: ValidatorSet; carriedAt: number }[] = []
   /** Recovery checkpoints that were dropped because the authority lost its storage. */
   readonly #forgottenCheckpoints: { height: number; hash: string; set: ValidatorSet; carriedAt: number }[] = []
 
-  constructor(chain: ReferenceChain, epochLength: number) {
+  constructor(chain: ReferenceChain, { epochLength, anchored }: Genesis) {
     this.#chain = chain
     this.#epochLength = epochLength
+    this.#isAnchored = anchored === 1
   }
 
   /**
@@ -44,7 +46,11 @@ export class ReferenceValidators {
     const epoch = Math.floor((height - 1) / epochLength)
     const decider = Math.max(0, Math.min(this.#chain.height, (epoch - 1) * epochLength))
     const applicable = this.#checkpoints.filter(each => height > each.height && decider < each.carriedAt)
-    return [...applicable.map(({ set }) => set), ...[this.#decidedAt(decider, epoch) ?? []].flat()]
+    // An anchor's checkpoint stops no old set, which can notarise until its look-ahead ends (R23).
+    const replaced = this.#checkpoints.flatMap(each =>
+      this.#isAnchored && each.height < height ? (this.#decidedAt(each.height, epoch) ?? []) : []
+    )
+    return [...applicable.map(({ set }) => set), ...[this.#decidedAt(decider, epoch) ?? []].flat(), ...replaced]
   }
 
   #decidedAt(decider: number, epoch: number): ValidatorSet | undefined {

@@ -3,8 +3,8 @@
  * monitor decides which checks apply to it and where a violation goes.
  */
 import type { ChainRules } from '#core/chain/execute'
+import { anchorOf, hasSeat } from '#core/consensus/anchor'
 import type { VoteRow } from '#core/consensus/voteGuard'
-import { recoveryModeOf } from '#core/consensus/recoveryMode'
 import { epochOf } from '#core/consensus/validatorSet'
 import { cachedHex, equalBytes, fromHex, toHex } from '#core/encoding/bytes'
 import { CheckpointPayload, Transaction } from '#core/schema'
@@ -262,17 +262,17 @@ export class RunMonitor {
 
   /**
    * Whether the honest nodes that can reach the authority are enough to finalise or recover in every
-   * upcoming set. That takes a third of the weight in the crash-safe mode, and otherwise a quorum.
+   * upcoming set. An anchor with a seat is enough by itself.
    */
   #canProgress(awakeNodes: readonly SimNode[]): boolean {
-    const { network, rules, scenario } = this.#host
+    const { network, rules } = this.#host
     const isCutOff = (index: number): boolean => network.isPartitioned(0, index) || network.isPartitioned(index, 0)
     const reachable = keysOf(
       awakeNodes.filter(({ index, adversary }) => adversary?.isActive !== true && !isCutOff(index))
     )
-    const isCrashSafe = recoveryModeOf(rules.genesis, rules.genesis.schemaVersion, scenario.recovery) === 'crash-safe'
+    const anchor = anchorOf(rules.genesis)
     return this.#upcomingSets().every(set =>
-      isCrashSafe ? 3 * weightIn(set, reachable) >= set.total : 3 * weightIn(set, reachable) > 2 * set.total
+      hasSeat(anchor, set) ? reachable.has(anchor!) : 3 * weightIn(set, reachable) > 2 * set.total
     )
   }
 

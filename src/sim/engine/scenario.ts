@@ -13,7 +13,7 @@ import { familyModule } from '#core/families/registry'
 import { isBacked } from '#core/families/midnight/rules'
 import type { Genesis, Header } from '#core/schema'
 import type { Personality } from '#core/social/personalities'
-import { RULES_WITHOUT_BACKING } from '#core/state/version'
+import { featuresOf, RULES_VERSION, RULES_WITHOUT_BACKING } from '#core/state/version'
 import type { NodeOptions } from '#node/full/nodeOptions'
 import type { CommitBatch } from '#node/ports'
 import type { Invariant } from '../checkers/violation'
@@ -133,6 +133,7 @@ export interface Scenario {
    * `NodeOptions`, as are the next three fields.
    */
   anchorAfterMs?: number | null
+  /** Defaults to `anchored` in a `visitors` room whose rules allow it, and to `proven` in any other. */
   recovery?: NodeOptions['recovery']
   renewsRules?: boolean
   isTab?: boolean
@@ -426,8 +427,17 @@ const configIdOf = ({ family, mode }: Rules) => ({ family: familyModule(family)?
 /** Whether members can lend tickets (R22). */
 export const hasBacking = (rules: Rules): boolean => isBacked(configIdOf(rules))
 
+type Anchoring = Partial<Pick<Scenario, 'visitors' | 'recovery' | 'leakAfter' | 'rules'>>
+
+/** Whether node 0 is the room's anchor (R23). */
+export function isAnchored({ visitors, recovery, leakAfter = 0, rules = RULES_VERSION }: Anchoring): boolean {
+  const isWanted = recovery === undefined ? visitors === true : recovery === 'anchored'
+  return isWanted && leakAfter === 0 && featuresOf(rules).anchor
+}
+
 /** Returns the rules version of a scenario that names none. */
-export const defaultRulesOf = (rules: Rules): number => rulesVersionFor(configIdOf(rules))
+export const defaultRulesOf = (scenario: Rules & Anchoring): number =>
+  isAnchored({ ...scenario, rules: RULES_VERSION }) ? RULES_VERSION : rulesVersionFor(configIdOf(scenario))
 
 /** The fields of a scenario that a `visitors` room takes from the server's defaults instead. */
 const SERVER_PARAMETERS = ['epochLength', 'lookahead', 'heartbeatTtl', 'minCommittee', 'membership'] as const

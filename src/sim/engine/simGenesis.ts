@@ -12,7 +12,7 @@ import { featuresOf, FIRST_VERSION, RULES_WITHOUT_BACKING, STATE_VERSION } from 
 import type { ChainConfig, Genesis, Plot } from '#core/schema'
 import { foundersPlot } from '#node/production/foundersPlot'
 import type { Random } from './random'
-import { hasBacking, isWeighted } from './scenario'
+import { hasBacking, isAnchored, isWeighted } from './scenario'
 import type { Scenario } from './scenario'
 
 /**
@@ -121,7 +121,9 @@ export function genesisOf(scenario: Scenario, signers: readonly Signer[], random
     ...(byStake ? { blockReward: MIN_DEPOSIT / 10n } : {}),
     // Unless the room has an inactivity leak, node 0 is the authority, which may change the
     // consensus family and issue recovery checkpoints.
-    ...(scenario.leakAfter > 0 ? { leakAfter: scenario.leakAfter } : { authority: signers[0]!.publicKey }),
+    ...(scenario.leakAfter > 0
+      ? { leakAfter: scenario.leakAfter }
+      : { authority: signers[0]!.publicKey, anchored: Number(isAnchored(scenario)) }),
     ...(scenario.plots ? { plots: plotsOf(scenario, founders) } : {}),
     ...overrides
   })

@@ -137,10 +137,9 @@ const facesOf = (signatures: readonly Pick<SignatureView, 'voter' | 'name'>[] = 
       }
 
 /** Lists what can undo a final block in this room, other than a Byzantine third. */
-function exceptionsOf({ authority, recovery, leakAfter }: NonNullable<BlockFacts['room']>): string[] {
+function exceptionsOf({ authority, leakAfter }: NonNullable<BlockFacts['room']>): string[] {
   const exceptions = [
     ...(authority === null ? [] : [text.exceptions.authority]),
-    ...(recovery === 'crash-safe' ? [text.exceptions.crashSafe] : []),
     ...(leakAfter === null ? [] : [text.exceptions.leak])
   ]
   return exceptions.length === 0 ? [] : [text.exceptions.intro, ...exceptions]

@@ -62,10 +62,10 @@ export const roomText = {
         'The authority replaces missing validators once enough validators have promised to stop voting. Until then the room pauses. So many must promise that the rest cannot form a quorum, even if Byzantine validators break their promise.',
         BELOW_A_THIRD
       ],
-      'crash-safe': [
-        'crash-safe',
-        'The authority replaces missing validators once validators with a third of the votes have promised to stop voting. Until then the room pauses.',
-        'Final blocks survive all crashes and partitions. During a recovery, one Byzantine validator can be enough to fork the chain (split it into two conflicting histories).'
+      anchored: [
+        'anchored',
+        'No block is final without the server’s vote, so the server can replace any number of missing validators. While the server is away, finality waits for it.',
+        'While the server has its seat, nobody else can undo a final block, however many keys they hold.'
       ]
     } satisfies Record<RoomRules['recovery'], [string, string, string]>,
     leak: (heights: number, intervalMs: number): [string, string, string] => [

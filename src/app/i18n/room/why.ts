@@ -74,7 +74,6 @@ export const whyText = {
     exceptions: {
       intro: 'In this room, finality has limits.',
       authority: 'Its authority is trusted, and can force a restart that discards this block.',
-      crashSafe: 'While the room recovers from a pause, one Byzantine validator can be enough to fork the chain.',
       leak: 'If a partition outlasts the inactivity leak, both sides can finalise blocks.'
     },
     finalNote:

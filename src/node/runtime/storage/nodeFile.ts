@@ -10,6 +10,7 @@
  */
 import { concat, equalBytes, fromHex, fromUtf8, toHex, utf8 } from '#core/encoding/bytes'
 import { decode, encode } from '#core/encoding/codec'
+import { anchorOf, checkAnchorVote } from '#core/consensus/anchor'
 import { certificateChecks, checkCertificate, inspectCertificate } from '#core/consensus/certificates'
 import { epochOf } from '#core/consensus/validatorSet'
 import { createSigner } from '#core/crypto/ed25519'
@@ -412,7 +413,10 @@ async function checkCertificates(
       spans.findLast(({ above, upTo }) => above < stored.height && stored.height <= upTo)?.set ??
       validatorSetAt(core, stored.height)
     if (set === null) continue
-    const bad = inspectCertificate(certificate.value) ?? checkCertificate(certificate.value, set)
+    const bad =
+      inspectCertificate(certificate.value) ??
+      checkCertificate(certificate.value, set) ??
+      checkAnchorVote(certificate.value, set, anchorOf(core.genesis))
     if (bad !== null)
       return fail('bad-certificate', `A certificate at height ${stored.height} in this file is invalid: ${bad.code}.`)
     const verdicts = await verifier.verifyAll(certificateChecks(core.networkId, certificate.value))

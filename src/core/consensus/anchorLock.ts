@@ -1,0 +1,58 @@
+/**
+ * Keeps everything that the anchor signs on one chain (R23).
+ *
+ * Once the anchor has signed a block's finalisation, that block may be final on another node. The
+ * other validators may be one person with many keys, who can notarise a rival. So the anchor is
+ * *locked* on the block, and ignores every branch without it.
+ */
+import type { BlockEntry, BlockTree } from '../chain/blockTree'
+import { VOTE_FINALISE } from '../schema'
+import { isQuorum } from '../state/worldState'
+import type { ValidatorSet } from '../state/worldState'
+import type { RoundRecord } from './roundRecord'
+
+export class AnchorLock {
+  /** The highest block whose finalisation the anchor has committed to. All lower ones are its ancestors. */
+  #highest = { height: 0, hash: '' }
+
+  /** @param anchor the anchor's public key in hex */
+  constructor(
+    readonly tree: BlockTree,
+    readonly anchor: string
+  ) {}
+
+  /** The locked block, unless it is final already or a damaged database has lost it. */
+  get block(): BlockEntry | null {
+    return this.#isOpen ? (this.tree.get(this.#highest.hash) ?? null) : null
+  }
+
+  get #isOpen(): boolean {
+    return this.#highest.height > this.tree.final.height
+  }
+
+  lockOn({ height, hash }: { height: number; hash: string }): void {
+    if (height > this.#highest.height) this.#highest = { height, hash }
+  }
+
+  /** The anchor's own checkpoint replaces the lock. Only a forced one can contradict it. */
+  release(): void {
+    this.#highest = { height: 0, hash: '' }
+  }
+
+  /** Whether a block is an ancestor or a descendant of the locked one. */
+  allows(entry: BlockEntry): boolean {
+    if (!this.#isOpen) return true
+    const { block, tree } = this
+    return block !== null && (tree.isAncestor(block, entry) || tree.isAncestor(entry, block))
+  }
+
+  /** Whether making this block the final one would keep the locked block final too. */
+  isKeptBy(entry: BlockEntry): boolean {
+    return this.allows(entry) && entry.height >= this.#highest.height
+  }
+
+  /** Whether the others' finalisations need only the anchor's to be a quorum. */
+  completesQuorum(record: RoundRecord, hash: string, { weights, total }: ValidatorSet): boolean {
+    return isQuorum(record.weightOf(VOTE_FINALISE, hash) + (weights.get(this.anchor) ?? 0), total)
+  }
+}
