@@ -35,6 +35,7 @@ import { nextRoomOptions, resumedRoomOptions, retireRoom, sameRulesOptions } fro
 import { PracticeNodes } from './node/practiceNodes'
 import { localMultiaddr } from './node/publicMultiaddrs'
 import type { ServerNode } from './node/serverNode'
+import type { StopCause } from './cli/process/shutdown'
 import { StartError } from './cli/startError'
 import { explainNewerRules } from './node/newerRulesError'
 import type { ServerOptions } from './cli/options/options'
@@ -57,6 +58,8 @@ export interface OpenedNode {
   acceptWebSocket: AcceptWebSocket
   /** Lets a class control the node. If omitted, the node cannot host a class. */
   controls?: HostControls
+  /** Lets the other validators finalise without this server, if it is their anchor and they are enough. */
+  handOver?(): Promise<void>
 }
 
 /** Starts a node on this store. The node closes the store when it stops. */
@@ -70,8 +73,11 @@ export interface RunningServer {
   pageIsBuilt: boolean
   /** The secret in the teacher's URL. */
   secret: string
-  /** Stops the node and then closes the port. */
-  stop(): Promise<void>
+  /**
+   * Stops the node and then closes the port. After an interrupt, it first hands the room over. Any
+   * other stop may be a restart, after which only a server that has kept its seat can always resume.
+   */
+  stop(cause?: StopCause): Promise<void>
 }
 
 /**
@@ -122,13 +128,14 @@ export async function startServer(
       practice = new PracticeNodes({ node: room.node, pool: students, isClassRunning, hasBrowser })
     endSupervision = supervise(room, roomOptions, { isClassRunning, replaceRoom })
   }
-  const closeRoom = async (): Promise<void> => {
+  const closeRoom = async (cause?: StopCause): Promise<void> => {
     const previous = opened
     const leaving = students
     practice?.close()
     opened = students = practice = null
     endSupervision?.()
     await leaving?.close()
+    if (cause === 'interrupt') await previous?.handOver?.()
     await previous?.node.stop()
   }
   const openRoom = async (roomOptions: ServerOptions): Promise<void> =>
@@ -227,11 +234,11 @@ export async function startServer(
     networkId: started.node.networkId,
     pageIsBuilt: files.size > 0,
     secret,
-    stop: async () => {
+    stop: async cause => {
       await address.stop()
       classroom.end()
       await changing
-      await closeRoom()
+      await closeRoom(cause)
       await front.close()
       await classFile.settled
       await apps.settled

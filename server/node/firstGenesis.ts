@@ -73,7 +73,7 @@ const ADMISSIONS: Record<Membership, (founder: Founder, rules: number) => Admiss
 }
 
 /** Whether the options leave a server free to anchor its new room (R23), if it is the room's authority. */
-function isAnchoredBy({ carriesOn, leakAfter, recovery = 'anchored', rules }: GenesisOptions): boolean {
+export function isAnchoredBy({ carriesOn, leakAfter, recovery = 'anchored', rules }: GenesisOptions): boolean {
   return recovery === 'anchored' && leakAfter === null && carriesOn && featuresOf(rules ?? RULES_VERSION).anchor
 }
 

@@ -25,12 +25,13 @@ import { loadFastVrf } from './fastVrf'
 import { firstGenesis } from './firstGenesis'
 import { reopenClosedHeights } from './forcedRestart'
 import { scheduleGovernance } from './governance'
+import { handOver } from './handover'
 import { openServerPlots } from '../threads/plotThread'
 import { ensurePlots } from '../threads/plotTotal'
 import { identityFactory, openServerKey } from './serverKey'
 import { issueIceServers } from '../http/iceServers'
 import { StartError } from '../cli/startError'
-import { checkRecovery, recoveryWarnings } from './recoveryOptions'
+import { checkRecovery, missingAnchorNotice, recoveryWarnings } from './recoveryOptions'
 import { publicMultiaddrs } from './publicMultiaddrs'
 import { UNATTENDED_SERVER } from './unattended'
 import { refuseUnfinishedImport } from './unfinishedImport'
@@ -118,6 +119,8 @@ export async function openNode(
   if (ignoredWarning !== null) printError(ignoredWarning)
   if (options.rules === node.status().room.rules) printLine(rulesNotice(options.rules))
   for (const warning of recoveryWarnings(node.status().room, options)) printError(warning)
+  const anchorNotice = missingAnchorNotice(node.status().room, options)
+  if (anchorNotice !== null) printLine(anchorNotice)
   scheduleGovernance(node, options)
   if (options.plotBytes !== null) void ensurePlots(node, options.plotBytes, options.dataDirectory)
   const controls = {
@@ -125,7 +128,7 @@ export async function openNode(
     setSuspended: createSuspendSwitch({ network, runtime: node }, systemClock),
     submit: (intent: TransactionIntent) => node.submit(intent)
   }
-  return { node, acceptWebSocket: accept, controls }
+  return { node, acceptWebSocket: accept, controls, handOver: () => handOver(node, printLine) }
 }
 
 async function createAndStoreGenesis(

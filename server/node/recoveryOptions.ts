@@ -5,6 +5,8 @@ import type { Genesis } from '#core/schema'
 import { FIRST_VERSION } from '#core/state/version'
 import { StartError } from '../cli/startError'
 import type { ServerOptions } from '../cli/options/options'
+import { isAnchoredBy } from './firstGenesis'
+import type { GenesisOptions } from './firstGenesis'
 
 /** @throws StartError if `--recovery` asks for a mode that the room's genesis rules out */
 export function checkRecovery(genesis: Genesis, { recovery }: Pick<ServerOptions, 'recovery'>): void {
@@ -13,6 +15,19 @@ export function checkRecovery(genesis: Genesis, { recovery }: Pick<ServerOptions
   const cause = { none: 'has no authority', proven: 'has no anchor', anchored: 'is anchored' }[actual]
   throw new StartError(
     `This room ${cause}, so it cannot have --recovery ${recovery}. Leave the option out, or add --new-network to set the room aside and create another.`
+  )
+}
+
+/** Tells the operator of an older room, who has not chosen to do without an anchor, how to get one. */
+export function missingAnchorNotice(
+  room: RoomRules,
+  options: GenesisOptions & Pick<ServerOptions, 'join'>
+): string | null {
+  const wouldBeAnchored = isAnchoredBy(options) && options.authority === null && options.join === null
+  if (room.recovery === 'anchored' || room.authority?.mine !== true || !wouldBeAnchored) return null
+  return (
+    'This room has no anchor, so it pauses if about a third of its validators vanish at once, and a third of the keys can fork it. ' +
+    'For an anchored room, start once with --new-network, which sets this one aside. To keep it as it is, give --recovery proven.'
   )
 }
 

@@ -2,8 +2,9 @@
 import type { EventEmitter } from 'node:events'
 import { holdOutputOnFullDisk } from '#platform/server/redirectedOutput'
 import { hasParentExited, onParentExit, PARENT_EXIT_MESSAGE } from './parentExit.mjs'
+import { HANDOVER_TIMEOUT_MS } from '../../node/handover'
 import { StartError } from '../startError'
-import { exitCodeFor, STOP_SIGNALS, surviveClosedTerminal } from './stopSignals.mjs'
+import { exitCodeFor, INTERRUPT_MESSAGE, STOP_SIGNALS, surviveClosedTerminal } from './stopSignals.mjs'
 
 /**
  * Time allowed for the node to shut down and the store to close. After much longer, a process
@@ -19,6 +20,10 @@ const REPEAT_GRACE_MS = 1000
 const HANG_UP_MESSAGE =
   'Quorumble is stopping, because its terminal was closed (SIGHUP). To keep it running, start it with setsid or as a service. Node ignores nohup.'
 
+/** An `interrupt` is Ctrl-C. Anything else is a `request`, such as a process manager's SIGTERM. */
+export type StopCause = 'interrupt' | 'request'
+type Stop = (cause: StopCause) => Promise<void>
+
 /** The parts of `process` that a shutdown uses. */
 interface StoppableProcess extends Pick<EventEmitter, 'on'> {
   /** False once the IPC channel has closed, and undefined if there never was one. */
@@ -32,17 +37,17 @@ interface StoppableProcess extends Pick<EventEmitter, 'on'> {
  * Starts a service and stops it at shutdown. A shutdown does not wait for a service that is still
  * starting, which may be retrying a server that is down. The stores survive such an exit.
  */
-export async function runUntilShutdown<Service extends { stop(): Promise<void> }>(
+export async function runUntilShutdown<Service extends { stop: Stop }>(
   start: () => Promise<Service>
 ): Promise<Service> {
   let service: Service | null = null
   holdOutputOnFullDisk()
-  onShutdown(async () => service?.stop())
+  onShutdown(async cause => service?.stop(cause))
   return (service = await start())
 }
 
 /** Calls `stop` when this process is asked to stop, or npm has been terminated, and then exits. */
-export function onShutdown(stop: () => Promise<void>): void {
+export function onShutdown(stop: Stop): void {
   surviveClosedTerminal()
   const shutDown = handleShutdown(process, stop)
   onParentExit(() => shutDown(PARENT_EXIT_MESSAGE))
@@ -67,7 +72,7 @@ export function endWithParent(): void {
  * exits.
  * @returns a function that starts the same shutdown, and prints its reason unless one is under way
  */
-export function handleShutdown(host: StoppableProcess, stop: () => Promise<void>): (reason: string) => void {
+export function handleShutdown(host: StoppableProcess, stop: Stop): (reason: string) => void {
   let stopping = false
   let interrupted = false
   const fail = (reason: unknown): void => {
@@ -85,13 +90,15 @@ export function handleShutdown(host: StoppableProcess, stop: () => Promise<void>
     // Timers run before pending signals, so after a busy second the repeat may still be waiting.
     // `setImmediate` lets it through first.
     setTimeout(() => setImmediate(allowForcedExit), REPEAT_GRACE_MS)
+    const timeoutMs = STOP_TIMEOUT_MS + (interrupted ? HANDOVER_TIMEOUT_MS : 0)
     setTimeout(
-      () => fail(`Shutdown did not finish within ${STOP_TIMEOUT_MS / 1000} s, so the process was terminated.`),
-      STOP_TIMEOUT_MS
+      () => fail(`Shutdown did not finish within ${timeoutMs / 1000} s, so the process was terminated.`),
+      timeoutMs
     )
-    stop().then(() => host.exit(0), fail)
+    stop(interrupted ? 'interrupt' : 'request').then(() => host.exit(0), fail)
   }
   host.on('SIGINT', () => (interrupted = true))
+  host.on('message', message => (interrupted ||= message === INTERRUPT_MESSAGE))
   for (const signal of STOP_SIGNALS) host.on(signal, () => shutDown(signal === 'SIGHUP' ? HANG_UP_MESSAGE : undefined))
   host.on('disconnect', () => {
     // A script that is killed closes the channel a moment before this process gets another parent.

@@ -241,7 +241,25 @@ export class KnownRounds {
   }
 
   #mayBuildOn(entry: BlockEntry): boolean {
-    return this.tree.stateOf(entry) !== null && this.anchorLock?.allows(entry) !== false
+    return this.tree.stateOf(entry) !== null && this.isOnLiveBranch(entry) && this.anchorLock?.allows(entry) !== false
+  }
+
+  /**
+   * Whether certificates for this executed block count. An anchor's checkpoint does not wait for the
+   * old set to stop (R23), and votes do not name their set. Old votes on a branch that the checkpoint
+   * has cut off could otherwise pass for a certificate of the new set.
+   */
+  protected isOnLiveBranch(entry: BlockEntry): boolean {
+    return this.#anchor === null || (this.tree.isAncestor(this.tree.final, entry) && this.followsCheckpoint(entry))
+  }
+
+  /**
+   * Returns whether this block's branch contains the pending recovery checkpoint, if there is one.
+   * A validator votes only for such blocks (R15).
+   */
+  protected followsCheckpoint(entry: BlockEntry): boolean {
+    const { final } = this.tree
+    return !final.state!.features.recovery || this.pendingCheckpoint.isOnBranch(() => this.tree.path(final, entry))
   }
 
   /**

@@ -24,7 +24,7 @@
  * - R10: part of `timeOf`
  * - R12: `#startLeak`
  * - R13: `beginAbstention`
- * - R15: `followsCheckpoint`
+ * - R15: `KnownRounds.followsCheckpoint`
  * - R16: `#hasProposed`
  * - R18: `#notariseAgreed`
  * - R23: `#finaliseAsAnchor`
@@ -933,14 +933,6 @@ export class RankedRounds extends KnownRounds {
   }
 
   /**
-   * Returns whether this block's branch contains the pending recovery checkpoint, if there is one.
-   * A validator votes only for such blocks (R15).
-   */
-  protected followsCheckpoint(entry: BlockEntry): boolean {
-    return !this.#features.recovery || this.pendingCheckpoint.isOnBranch(() => this.tree.path(this.tree.final, entry))
-  }
-
-  /**
    * Finalises the highest valid block that has a finalisation certificate, along with its ancestors
    * (R5).
    */
@@ -948,12 +940,13 @@ export class RankedRounds extends KnownRounds {
     const known = [...this.records.open()].filter(
       ({ finalisation, height }) => finalisation !== null && height > this.tree.final.height
     )
-    for (const { finalisation } of known.sort((a, b) => b.height - a.height)) {
+    for (const record of known.sort((a, b) => b.height - a.height)) {
+      const { finalisation } = record
       const entry = this.tree.get(cachedHex(finalisation!.hash))
       // A Byzantine quorum can sign a block's hash with another height.
       if (entry?.height !== finalisation!.height || this.tree.stateOf(entry) === null) continue
-      this.#makeFinal(entry, finalisation)
-      return
+      if (this.isOnLiveBranch(entry)) return this.#makeFinal(entry, finalisation)
+      record.finalisation = null
     }
   }
 

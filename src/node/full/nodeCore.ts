@@ -61,6 +61,7 @@ import { ConsensusSigner } from '../voting/consensusSigner'
 import type { ProofOfSync, SyncFacts } from '../production/proofOfSync'
 import { DamagedStoreError, NewerRulesError, restoreTree } from '../storage/restoreTree'
 import { RecoveryCoordinator } from '../recovery/coordinator'
+import type { HandoverStage } from '../recovery/coordinator'
 import { OwnAbstention } from '../recovery/ownAbstention'
 import { SnapshotManager } from '../storage/snapshotManager'
 import { StateSync } from '../sync/stateSync'
@@ -433,6 +434,10 @@ export class NodeCore {
   /** Whether this node is an anchor that could give up its seat to the validators that are present (R23). */
   get canHandOver(): boolean {
     return this.#recovery?.canHandOver(this.now) ?? false
+  }
+
+  get handover(): HandoverStage | null {
+    return this.#recovery?.handoverStage(this.now) ?? null
   }
 
   /** The last recovery checkpoint that this node has accepted since it started. */

@@ -83,6 +83,8 @@ export interface RecoveryOptions {
   renewsRules?: boolean
 }
 
+export type HandoverStage = 'too-few' | 'pending' | 'done'
+
 /** The authority's current request that validators stop voting. */
 interface Call {
   round: number
@@ -178,6 +180,16 @@ export class RecoveryCoordinator {
 
   canHandOver(now: number): boolean {
     return this.#seat.hasSuccessors(validator => this.#isPresent(validator, now))
+  }
+
+  /** How far a handover has come, or would get if it were asked for now. Null unless this node is an anchor. */
+  handoverStage(now: number): HandoverStage | null {
+    const { genesis, rounds, tree } = this.context
+    if (this.mode !== 'anchored') return null
+    if (this.#call !== null || this.checkpoints.hasUnpublished) return 'pending'
+    if (!rounds.isAnchorSeated) return 'done'
+    const isLargeEnough = rounds.setAt(tree.final.height + 1)!.weights.size > genesis.minCommittee
+    return this.canHandOver(now) || (isLargeEnough && !this.#knowsWhoIsPresent(now)) ? 'pending' : 'too-few'
   }
 
   receive({ what, signer, height: from, until, number, about }: RestMessage): void {
@@ -285,10 +297,13 @@ export class RecoveryCoordinator {
     return Math.max(this.#seat.isChangeWanted ? 0 : start + OVERDUE_SLOTS * this.#slotMs, now + POLL_MS)
   }
 
-  /** An anchor that has just started or woken first learns who is present, because its checkpoint omits all others. */
+  /** A node that has just started or woken must listen for a while. A checkpoint would omit those that it has not heard. */
+  #knowsWhoIsPresent(now: number): boolean {
+    return now >= this.#awakeSince + AWAY_SLOTS * this.#slotMs
+  }
+
   #isSeatChangeDue(now: number): boolean {
-    if (!this.#seat.isChangeWanted || this.context.blocksBehind > 0) return false
-    if (now < this.#awakeSince + AWAY_SLOTS * this.#slotMs) return false
+    if (!this.#seat.isChangeWanted || this.context.blocksBehind > 0 || !this.#knowsWhoIsPresent(now)) return false
     return this.#hasQuorum(now) && (!this.#seat.isHandingOver || this.canHandOver(now))
   }
 
