@@ -45,7 +45,7 @@ proctype Follower() {
     :: kind == RESUME -> REQUIRE(abstainsUntil[node] == 0 || MAY_RESUME(node)); resume(node)
     :: kind == CHECKPOINT ->
       FIND_PARENT(collectAbstainers(height[witness] + 1),
-        MAY_RECOVER(witness, first) && HAS_PROOF(witness));
+        MAY_CHECKPOINT_ALONE(first) || (MAY_RECOVER(witness, first) && HAS_PROOF(witness)));
       signCheckpoint(first, second);
       storeCheckpoint()
     :: kind == LEARN -> REQUIRE(MAY_LEARN(node, first)); learn(node, first)

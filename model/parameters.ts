@@ -30,9 +30,10 @@ export interface Block {
 export interface Network {
   /** The voting weight of each node. */
   weights: readonly number[]
-  /** Whether the last node is Byzantine. */
-  byzantine?: boolean
-  mode: 'crash-safe' | 'proven'
+  /** The number of Byzantine nodes, which are the last ones. */
+  byzantine?: number
+  /** Whether the authority is the room's anchor (R23). It starts with a seat if the first set names it. */
+  anchored?: boolean
   epochLength: number
   lookahead: number
   /**
@@ -48,15 +49,16 @@ export interface Network {
 export const maskOf = (set: NodeSet): number => set.reduce((mask, node) => mask | (1 << node), 0)
 
 export function parametersHeader(network: Network, more: Record<string, number> = {}): string {
-  const { weights, byzantine = false, blocks } = network
+  const { weights, byzantine = 0, anchored = false, blocks } = network
+  const honest = weights.length - byzantine
   const heights = [0]
   for (const { parent } of blocks) heights.push(heights[parent]! + 1)
   const masks = network.initialSets.map(maskOf)
   const values = {
     NODES: weights.length,
-    HONEST_NODES: weights.length - Number(byzantine),
-    BYZANTINE: byzantine ? maskOf([weights.length - 1]) : 0,
-    PROVEN: Number(network.mode === 'proven'),
+    HONEST_NODES: honest,
+    BYZANTINE: maskOf([...weights.keys()].slice(honest)),
+    ANCHORED: Number(anchored),
     EPOCH_LENGTH: network.epochLength,
     LOOKAHEAD: network.lookahead,
     BLOCKS: heights.length,

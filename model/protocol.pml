@@ -9,6 +9,10 @@
  * answer to the authority's request (a call) or the goodbye of a validator that is leaving. A
  * release from the authority lets a validator vote again after its goodbye.
  *
+ * In an anchored room (R23) the authority is the anchor. While it has a seat, no block is final
+ * without its vote, and it needs no abstentions for a checkpoint. A checkpoint that omits it is a
+ * handover, after which the room follows the rules of a room without an anchor.
+ *
  * A message that was sent stays available forever, and no node has to act on it. That covers loss,
  * delay, duplication, partitions and crashes. A node has no round counter: it may act in the round
  * after any block that it can show to be notarised or final. That covers a node that restarts in an
@@ -96,19 +100,21 @@ byte released[NODES];
 byte renewed[NODES];
 byte distrustsUpTo;
 byte storedUpTo;
+/* The highest block whose finalisation the anchor has signed. It is in the database. */
+byte locked;
 /*
  * signedUpTo is the authority's watermark file, which survives the loss of its database. After such
  * a loss, the authority neither votes nor recovers up to closedUpTo, and may have forgotten
- * checkpoints up to forgottenUpTo. The real file also counts votes and proposals. Leaving them out
- * closes fewer heights, and so only allows more steps.
+ * checkpoints up to forgottenUpTo. The real file counts every vote and proposal, and the model only
+ * an anchor's finalisations. That closes fewer heights, and so only allows more steps.
  */
 byte signedUpTo;
 byte closedUpTo;
 byte forgottenUpTo;
 #if DATA_LOSSES
-#define RAISE_WATERMARK(from) signedUpTo = MAX(signedUpTo, LAST_VOTE_HEIGHT(from))
+#define RAISE_WATERMARK(h) signedUpTo = MAX(signedUpTo, h)
 #else
-#define RAISE_WATERMARK(from) skip
+#define RAISE_WATERMARK(h) skip
 #endif
 
 /* ---- Validator sets (R9): validatorSet.ts, decidedSets.ts, pendingCheckpoint.ts ---- */
@@ -116,10 +122,19 @@ byte forgottenUpTo;
 #define EPOCH_OF(h) (((h) - 1) / EPOCH_LENGTH)
 #define LAST_VOTE_HEIGHT(h) ((EPOCH_OF(h) + LOOKAHEAD + 1) * EPOCH_LENGTH)
 #define DECIDER(b, h) ANCESTOR(b, MAX(0, (EPOCH_OF(h) - LOOKAHEAD) * EPOCH_LENGTH))
+
+/* Whether the anchor has a seat after checkpoint k. No election changes that (R23). */
+#define IS_SEATED(k) (ANCHORED && HAS(((k) == 0 -> INITIAL_SET(1) : members[k]), AUTHORITY))
+#if ANCHORED && !defined(BUG_ELECTION_DROPS_ANCHOR)
+#define ELECTED(b) (IS_SEATED(carried[b]) -> elected[b] | BIT(AUTHORITY) : elected[b] & ~BIT(AUTHORITY))
+#else
+#define ELECTED(b) elected[b]
+#endif
+
 /* The validator set of height h on the branch of b, for a node that knows checkpoint k. */
 #define SET_AT(k, b, h) \
   (carried[DECIDER(b, h)] < (k) -> members[k] : \
-    (DECIDER(b, h) == 0 -> INITIAL_SET(h) : elected[DECIDER(b, h)]))
+    (DECIDER(b, h) == 0 -> INITIAL_SET(h) : ELECTED(DECIDER(b, h))))
 #define SET_OF(k, b) SET_AT(k, b, height[b])
 #define IS_DECIDED(k, b) EXTENDS(finalTip[k], DECIDER(b, height[b]))
 
@@ -135,8 +150,27 @@ byte forgottenUpTo;
 
 /* The model assumes that a Byzantine validator has signed every possible vote and abstention. */
 #define IS_QUORUM(voters, set) (3 * weight[((voters) | BYZANTINE) & (set)] > 2 * weight[set])
+
+/*
+ * Votes do not name their set, and the members of a set that the anchor names need not have
+ * abstained. Their earlier votes must not count as that set's, so in an anchored room a certificate
+ * counts only on a branch that carries the newest checkpoint.
+ */
+#if ANCHORED && !defined(BUG_COUNTS_EARLIER_VOTES)
+#define IS_COUNTED(k, b) (carried[b] >= (k))
+#else
+#define IS_COUNTED(k, b) true
+#endif
 #define IS_CERTIFIED(k, b, voters) \
-  (IS_OPEN(k, b) && IS_DECIDED(k, b) && IS_QUORUM(voters, SET_OF(k, b)))
+  (IS_COUNTED(k, b) && IS_OPEN(k, b) && IS_DECIDED(k, b) && IS_QUORUM(voters, SET_OF(k, b)))
+
+#if ANCHORED && !defined(BUG_NO_ANCHOR_VOTE)
+#define LACKS_ANCHOR(k, b) (!HAS(finalisers[b], AUTHORITY) && HAS(SET_OF(k, b), AUTHORITY))
+#else
+#define LACKS_ANCHOR(k, b) false
+#endif
+#define IS_FINALISED(k, b) \
+  ((finalisers[b] | BYZANTINE) != 0 && IS_CERTIFIED(k, b, finalisers[b]) && !LACKS_ANCHOR(k, b))
 #define IS_PARENT(k, p) \
   ((p) == target[k] || (p) == finalTip[k] || IS_CERTIFIED(k, p, notarisers[p]))
 
@@ -158,13 +192,46 @@ inline countFinalisations() {
   for (view : 0 .. published) {
     for (candidate : 1 .. BLOCKS - 1) {
       if
-      :: finalisers[candidate] != 0 && IS_CERTIFIED(view, candidate, finalisers[candidate]) ->
-        makeFinal(view, candidate)
+      :: IS_FINALISED(view, candidate) -> makeFinal(view, candidate)
       :: else
       fi
     }
   }
   skip
+}
+
+/* ---- The anchor's lock (R23) ---- */
+
+/*
+ * A restored anchor has forgotten its lock and its checkpoints. It signs again once a block at its
+ * watermark is final for it, and then only on that block's chain.
+ */
+#define ANCHOR_TIP finalTip[known[AUTHORITY]]
+#ifdef BUG_RESTORED_ANCHOR_SIGNS
+#define HAS_CAUGHT_UP(b) (height[b] > closedUpTo)
+#else
+#define HAS_CAUGHT_UP(b) (height[ANCHOR_TIP] >= closedUpTo && EXTENDS(b, ANCESTOR(ANCHOR_TIP, closedUpTo)))
+#endif
+
+#ifdef BUG_NO_LOCK
+#define ANCHOR_MAY_FINALISE(b) HAS_CAUGHT_UP(b)
+#else
+#define ANCHOR_MAY_FINALISE(b) (HAS_CAUGHT_UP(b) && (EXTENDS(b, locked) || EXTENDS(locked, b)))
+#endif
+
+#if defined(BUG_CHECKPOINT_BELOW_LOCK)
+#define ANCHOR_MAY_CHECKPOINT(b) ANCHOR_MAY_FINALISE(b)
+#elif defined(BUG_CHECKPOINT_IGNORES_LOCK)
+#define ANCHOR_MAY_CHECKPOINT(b) HAS_CAUGHT_UP(b)
+#else
+#define ANCHOR_MAY_CHECKPOINT(b) (HAS_CAUGHT_UP(b) && EXTENDS(b, locked))
+#endif
+
+#define IS_ANCHOR(v) (ANCHORED && (v) == AUTHORITY)
+
+inline lock(b) {
+  locked = (height[b] > height[locked] -> b : locked);
+  RAISE_WATERMARK(height[b])
 }
 
 /* ---- Votes (R3, R5, R15): rankedRounds.ts ---- */
@@ -208,14 +275,19 @@ inline notarise(v, b) {
   HAS(notarisedTwo[height[b]] | (notarisedOne[height[b]] & ~notarisers[b]), v)
 #endif
 #define MAY_FINALISE(v, b) \
-  (notarisers[b] != 0 && !NOTARISED_ANOTHER(v, b) && R15_FINALISE(v, b) && MAY_VOTE(v, b) && \
-    IS_QUORUM(notarisers[b], SET_OF(known[v], b)))
+  ((notarisers[b] | BYZANTINE) != 0 && !NOTARISED_ANOTHER(v, b) && R15_FINALISE(v, b) && \
+    MAY_VOTE(v, b) && IS_QUORUM(notarisers[b], SET_OF(known[v], b)) && \
+    (!IS_ANCHOR(v) || ANCHOR_MAY_FINALISE(b)))
 
 inline finalise(v, b) {
   printf("node %d finalises block %d\n", v, b);
   finalisers[b] = finalisers[b] | BIT(v);
   finalisedOne[height[b]] = finalisedOne[height[b]] | BIT(v);
   firstUnsigned[v] = MAX(firstUnsigned[v], height[b] + 1);
+  if
+  :: IS_ANCHOR(v) -> lock(b)
+  :: else
+  fi;
   countFinalisations()
 }
 
@@ -288,7 +360,7 @@ inline release(v) {
 #ifndef BUG_FORGETS_RELEASE
   storedUpTo = MAX(storedUpTo, LAST_VOTE_HEIGHT(abstainsFrom[v]));
 #endif
-  RAISE_WATERMARK(abstainsFrom[v]);
+  RAISE_WATERMARK(LAST_VOTE_HEIGHT(abstainsFrom[v]));
 #if defined(BUG_RESUMES_EARLY)
   releaseNeeds[v] = 1
 #elif defined(BUG_RELEASES_AFTER_RESTORE)
@@ -324,12 +396,12 @@ inline collectAbstainers(round) {
   skip
 }
 
-#if defined(BUG_FORCED_RESTART)
+#if defined(BUG_FORCED_RESTART) || defined(BUG_RETURNS_WITHOUT_PROOF)
 #define IS_BLOCKED(set) true
-#elif PROVEN && !defined(BUG_CRASH_SAFE)
-#define IS_BLOCKED(set) (3 * (weight[abstainers & (set)] - (weight[set] - 1) / 3) >= weight[set])
-#else
+#elif defined(BUG_ONE_THIRD)
 #define IS_BLOCKED(set) (3 * weight[abstainers & (set)] >= weight[set])
+#else
+#define IS_BLOCKED(set) (3 * (weight[abstainers & (set)] - (weight[set] - 1) / 3) >= weight[set])
 #endif
 
 #ifdef BUG_CURRENT_SET_ONLY
@@ -353,15 +425,36 @@ inline collectAbstainers(round) {
 #define AUTHORITY_ABSTAINS(round) (firstUnsigned[AUTHORITY] <= (round) && closedUpTo < (round))
 #endif
 
-/* In the round after p, the authority may checkpoint any descendant b of p, notarised or not. */
+#define MAY_CHECKPOINT(b) \
+  (!isUnstored && published < CHECKPOINTS && IS_OPEN(known[AUTHORITY], b) && \
+    (!ANCHORED || ANCHOR_MAY_CHECKPOINT(b)))
+
+/* A seated anchor needs no proof, and its block need not extend a notarised one. */
+#define MAY_CHECKPOINT_ALONE(b) (IS_SEATED(known[AUTHORITY]) && MAY_CHECKPOINT(b))
+
+/*
+ * With a proof for the round after p, the authority may checkpoint any descendant b of p, notarised
+ * or not. An anchor needs this only when it is in no set, so its own abstention does not matter.
+ */
 #define MAY_RECOVER(p, b) \
-  (!isUnstored && published < CHECKPOINTS && (b) != (p) && EXTENDS(b, p) && \
-    AUTHORITY_ABSTAINS(height[p] + 1) && IS_OPEN(known[AUTHORITY], b) && \
-    IS_PARENT(known[AUTHORITY], p))
+  (!IS_SEATED(known[AUTHORITY]) && MAY_CHECKPOINT(b) && (b) != (p) && EXTENDS(b, p) && \
+    (ANCHORED || AUTHORITY_ABSTAINS(height[p] + 1)) && IS_PARENT(known[AUTHORITY], p))
+
+/*
+ * The watermark after a checkpoint at height h. An anchor relies only on its being above h: a final
+ * block at that height carries the checkpoint, so a restored anchor learns of its own handover.
+ */
+#if defined(BUG_WATERMARK_AT_CHECKPOINT)
+#define WATERMARK_AFTER(h) (h)
+#elif ANCHORED
+#define WATERMARK_AFTER(h) ((h) + 1)
+#else
+#define WATERMARK_AFTER(h) LAST_VOTE_HEIGHT((h) + 1)
+#endif
 
 inline publish() {
   published++;
-  RAISE_WATERMARK(height[target[published]] + 1);
+  RAISE_WATERMARK(WATERMARK_AFTER(height[target[published]]));
   printf("the authority publishes checkpoint %d\n", published);
   makeFinal(published, target[published]);
   countFinalisations()
@@ -397,6 +490,9 @@ inline restartAuthority() {
   fi;
   isUnstored = false;
   for (i : 0 .. NODES - 1) { released[i] = 0; renewed[i] = 0 }
+#ifdef BUG_FORGETS_LOCK
+  locked = 0;
+#endif
   distrustsUpTo = storedUpTo
 }
 
@@ -415,6 +511,7 @@ inline forgetCheckpoints(closed) {
 inline restoreAuthority() {
   printf("the authority's database is restored or emptied\n");
   storedUpTo = 0;
+  locked = 0;
   forgetCheckpoints(signedUpTo)
 }
 

@@ -99,7 +99,6 @@ export class Recorder {
     const { epochLength, lookahead } = authority.genesis
     const network: Network = {
       weights: this.#keys.map(() => 1),
-      mode: authority.recoveryMode === 'proven' ? 'proven' : 'crash-safe',
       epochLength,
       lookahead,
       initialSets: [this.#initialSet],

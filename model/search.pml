@@ -41,7 +41,7 @@ proctype NodeAndBlock(byte id) {
   do
   :: d_step { IS_RUNNING && MAY_NOTARISE(NODE, BLOCK) -> notarise(NODE, BLOCK) }
   :: d_step { IS_RUNNING && MAY_FINALISE(NODE, BLOCK) -> finalise(NODE, BLOCK) }
-#if CHECKPOINTS > 0
+#if LAST_RECOVERY_ROUND > 0
   :: ABSTAIN(1)
 #endif
 #if LAST_RECOVERY_ROUND > 1
@@ -67,18 +67,22 @@ proctype Node(byte id) {
 }
 
 /*
- * Signs a checkpoint if enough validators abstain. Unless the authority can restart, signing and
- * storing are one step, because nothing can observe the state in between.
+ * Unless the authority can restart, signing and storing a checkpoint are one step, because nothing
+ * can observe the state in between.
  */
+inline issueCheckpoint(b, set) {
+  signCheckpoint(b, set);
+#if !RESTARTS
+  storeCheckpoint();
+  clearLedger()
+#endif
+}
+
+/* Signs a checkpoint if enough validators abstain. */
 inline recover(p, b, set) {
   collectAbstainers(height[p] + 1);
   if
-  :: HAS_PROOF(p) ->
-    signCheckpoint(b, set);
-#if !RESTARTS
-    storeCheckpoint();
-    clearLedger()
-#endif
+  :: HAS_PROOF(p) -> issueCheckpoint(b, set)
   :: else
   fi
 }
@@ -86,6 +90,9 @@ inline recover(p, b, set) {
 proctype Recovery(byte p, b, set) {
   do
   :: d_step { MAY_RECOVER(p, b) -> recover(p, b, set) }
+#if ANCHORED
+  :: d_step { p == 0 && MAY_CHECKPOINT_ALONE(b) -> issueCheckpoint(b, set) }
+#endif
   od
 }
 
@@ -105,7 +112,7 @@ inline allowCheckpoints(set) {
   for (m : 0 .. BLOCKS - 1) {
     for (n : 1 .. BLOCKS - 1) {
       if
-      :: height[m] < LAST_RECOVERY_ROUND && n != m && EXTENDS(n, m) -> run Recovery(m, n, set)
+      :: (m == 0 || height[m] < LAST_RECOVERY_ROUND) && n != m && EXTENDS(n, m) -> run Recovery(m, n, set)
       :: else
       fi
     }
