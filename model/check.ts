@@ -6,7 +6,7 @@ import { BUGS, CONFIGURATIONS } from './configurations'
 import type { Configuration } from './configurations'
 import type { Trace } from './recorder'
 import { folderOf, checkTrace, search } from './spin'
-import { record, TRACE_SCENARIOS } from './traces'
+import { record, shortfallOf, TRACE_SCENARIOS } from './traces'
 import type { TraceScenario } from './traces'
 
 interface Check {
@@ -39,12 +39,8 @@ function traceChecks(scenario: TraceScenario): Check[] {
     replay,
     run(name) {
       const { result, detail } = checkTrace(name, trace())
-      const missing = scenario.expects.filter(kind => !trace().events.some(event => event[0] === kind))
-      if (missing.length > 0)
-        return {
-          ok: false,
-          detail: `the run has no ${missing.join(' or ')} event; adjust its scenario in model/traces.ts`
-        }
+      const shortfall = shortfallOf(scenario, trace())
+      if (shortfall !== null) return { ok: false, detail: `${shortfall}; adjust its scenario in model/traces.ts` }
       return { ok: result === 'accepted', detail: `${result}: ${detail}` }
     }
   }

@@ -34,7 +34,7 @@ export interface Trace {
   events: readonly TraceEvent[]
 }
 
-const AUTHORITY = 0
+export const AUTHORITY = 0
 /**
  * The most blocks that a trace may contain. The model stores block numbers in a byte, and its loops
  * count one past the last block.
@@ -96,9 +96,10 @@ export class Recorder {
 
   get trace(): Trace {
     const authority = this.room.core(AUTHORITY)
-    const { epochLength, lookahead } = authority.genesis
+    const { anchored, epochLength, lookahead } = authority.genesis
     const network: Network = {
       weights: this.#keys.map(() => 1),
+      anchored: anchored === 1,
       epochLength,
       lookahead,
       initialSets: [this.#initialSet],

@@ -4,7 +4,8 @@
  */
 import type { Scenario } from '#sim/engine/scenario'
 import { defaultRoom, range } from '#sim/testing/defaultRoom'
-import { Recorder } from './recorder'
+import { maskOf } from './parameters'
+import { AUTHORITY, Recorder } from './recorder'
 import type { EventKind, Room, Trace, TraceEvent } from './recorder'
 
 export interface TraceScenario {
@@ -15,8 +16,13 @@ export interface TraceScenario {
   play: (room: Room, recorder: Recorder) => void
   /** Events that the run must contain to be a meaningful test. */
   expects: readonly EventKind[]
+  /** The checkpoints that the run must contain, in order. */
+  checkpoints: readonly CheckpointKind[]
   corruptions?: readonly Corruption[]
 }
+
+/** A handover takes the authority's seat, a return gives it back, and a recovery leaves it as it was. */
+type CheckpointKind = 'recovery' | 'handover' | 'return'
 
 interface Corruption {
   name: string
@@ -28,6 +34,8 @@ interface Corruption {
 const JOIN_SECONDS = 24
 
 const without = (kind: EventKind) => (events: readonly TraceEvent[]) => events.filter(event => event[0] !== kind)
+const withoutAnchorVotes = (events: readonly TraceEvent[]) =>
+  events.filter(([kind, node]) => kind !== 'FINALISE' || node !== AUTHORITY)
 
 export const TRACE_SCENARIOS: readonly TraceScenario[] = [
   {
@@ -39,15 +47,17 @@ export const TRACE_SCENARIOS: readonly TraceScenario[] = [
       sim.heal(cut)
       pass(12)
     },
-    expects: ['ABSTAIN', 'CHECKPOINT', 'LEARN'],
+    expects: ['ABSTAIN', 'LEARN'],
+    checkpoints: ['recovery'],
     corruptions: [
-      { name: 'no-abstentions', apply: without('ABSTAIN'), rejectedAt: 'CHECKPOINT' },
+      { name: 'no-anchor-votes', apply: withoutAnchorVotes, rejectedAt: 'FINAL' },
       { name: 'no-finalisations', apply: without('FINALISE'), rejectedAt: 'FINAL' }
     ]
   },
   {
     name: 'goodbye-and-restart',
     nodes: 4,
+    changes: { recovery: 'proven' },
     play(room, recorder) {
       room.leave([1], 300)
       room.pass(4)
@@ -56,22 +66,26 @@ export const TRACE_SCENARIOS: readonly TraceScenario[] = [
       room.leave([2, 3])
       room.pass(14)
     },
-    expects: ['RELEASE', 'RESUME', 'RESTART', 'CHECKPOINT'],
+    expects: ['RELEASE', 'RESUME', 'RESTART'],
+    checkpoints: ['recovery'],
     corruptions: [{ name: 'no-release', apply: without('RELEASE'), rejectedAt: 'RESUME' }]
   },
   {
     name: 'second-goodbye',
     nodes: 4,
+    changes: { recovery: 'proven' },
     play(room) {
       // The checkpoint needs the second goodbye that node 1 says in the round, after the first was released.
-      for (const node of [2, 3]) room.sim.crash(node, null, 'kept')
+      room.sim.crash(3, null, 'kept')
+      room.leave([2])
       for (const isAside of [true, false, true]) {
         room.sim.give(1, { type: 'stepAside', isAside })
         room.pass(isAside ? 0.2 : 2)
       }
       room.pass(14)
     },
-    expects: ['RELEASE', 'RESUME', 'CHECKPOINT'],
+    expects: ['RELEASE', 'RESUME'],
+    checkpoints: ['recovery'],
     corruptions: [{ name: 'no-release', apply: without('RELEASE'), rejectedAt: 'RESUME' }]
   },
   {
@@ -84,7 +98,52 @@ export const TRACE_SCENARIOS: readonly TraceScenario[] = [
       room.leave([2, 3])
       room.pass(14)
     },
-    expects: ['ABSTAIN', 'CHECKPOINT', 'LEARN']
+    expects: ['ABSTAIN', 'LEARN'],
+    checkpoints: ['recovery', 'recovery'],
+    corruptions: [{ name: 'no-abstentions', apply: without('ABSTAIN'), rejectedAt: 'CHECKPOINT' }]
+  },
+  {
+    name: 'handover-and-return',
+    nodes: 8,
+    play({ sim, pass }) {
+      for (const node of [5, 6, 7]) sim.crash(node, null, 'kept')
+      pass(16)
+      for (const isAside of [true, false]) {
+        sim.give(0, { type: 'stepAside', isAside })
+        pass(8)
+      }
+    },
+    expects: ['ABSTAIN', 'LEARN'],
+    checkpoints: ['recovery', 'handover', 'return'],
+    // Only the return needs the abstentions.
+    corruptions: [{ name: 'no-abstentions', apply: without('ABSTAIN'), rejectedAt: 'CHECKPOINT' }]
+  },
+  {
+    name: 'handover-and-restart',
+    nodes: 5,
+    play({ sim, pass }, recorder) {
+      sim.give(0, { type: 'stepAside', isAside: true })
+      pass(4)
+      recorder.restartAuthority(4000)
+      pass(16)
+    },
+    expects: ['RESTART', 'ABSTAIN'],
+    checkpoints: ['handover', 'return']
+  },
+  {
+    name: 'handover-between-rounds',
+    nodes: 5,
+    // At this pace, the anchor hands over at its final block and calls for no abstentions.
+    changes: { blockIntervalMs: 6000 },
+    play({ sim, pass }) {
+      pass(50)
+      for (const isAside of [true, false]) {
+        sim.give(0, { type: 'stepAside', isAside })
+        pass(24)
+      }
+    },
+    expects: ['LEARN'],
+    checkpoints: ['handover', 'return']
   }
 ]
 
@@ -95,4 +154,23 @@ export function record({ nodes, changes, play }: TraceScenario): Trace {
   room.pass(JOIN_SECONDS)
   play(room, recorder)
   return recorder.trace
+}
+
+/** Says why a trace does not test what its scenario is for, or returns null if it does. */
+export function shortfallOf({ expects, checkpoints }: TraceScenario, { events }: Trace): string | null {
+  const missing = expects.filter(kind => !events.some(event => event[0] === kind))
+  if (missing.length > 0) return `the run has no ${missing.join(' or ')} event`
+  const [found, wanted] = [checkpointsIn(events).join(', '), checkpoints.join(', ')]
+  return found === wanted ? null : `the run has the checkpoints [${found}] instead of [${wanted}]`
+}
+
+function checkpointsIn(events: readonly TraceEvent[]): CheckpointKind[] {
+  const seats = events
+    .filter(([kind]) => kind === 'CHECKPOINT')
+    .map(([, , , members]) => (Number(members) & maskOf([AUTHORITY])) !== 0)
+  return seats.map((isSeated, index) => {
+    const wasSeated = seats[index - 1] ?? true
+    if (isSeated === wasSeated) return 'recovery'
+    return isSeated ? 'return' : 'handover'
+  })
 }
