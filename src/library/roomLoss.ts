@@ -8,6 +8,8 @@ import type { NodeFeed } from './nodeSource'
 
 const NEWER_RULES = 'The room has switched to rules that this version does not support. Upgrade Quorumble.'
 
+const OTHER_CHAIN = 'The room has finalised other blocks than this node. Start the node again without its stored chain.'
+
 const REMEDY =
   "If the room has been replaced since you stored the checkpoint, start the node without 'checkpoint', or with one of the new room."
 
@@ -26,15 +28,17 @@ export function checkpointFailure({ slices }: Update): ApiFailure | null {
   return cause === undefined ? null : { ok: false, code, message: `${cause(checkpoint.height)} ${REMEDY}` }
 }
 
-/** Returns the failure of a node whose room has been replaced, or needs a later release. */
-export function roomLoss({ connection, divergence }: Status): ApiFailure | null {
+/** Returns the failure of a node that cannot follow its room, however long the caller waits. */
+export function roomLoss({ connection, divergence, reason, reasonCode }: Status): ApiFailure | null {
   if (connection?.state === 'room-replaced') return { ok: false, code: connection.state, message: connection.message }
-  return divergence === 'rules' ? { ok: false, code: 'diverged', message: NEWER_RULES } : null
+  if (divergence === 'rules') return { ok: false, code: 'diverged', message: NEWER_RULES }
+  if (reasonCode === 'fork') return { ok: false, code: 'fork', message: reason }
+  return divergence === 'chain' ? { ok: false, code: 'diverged', message: OTHER_CHAIN } : null
 }
 
 /**
  * Waits for a step of a stream that needs a new final block.
- * @throws if the room is replaced first, needs a later release, or does not have the node's checkpoint
+ * @throws if the node can no longer follow its room, or the room does not have the node's checkpoint
  */
 export async function unlessRoomIsLost<Run extends NodeFeed, T>(
   listeners: NodeListeners<Run>,

@@ -19,22 +19,12 @@ const MAX_TIMER_MS = 2 ** 31 - 1
 
 const ABORTED: ApiFailure = { ok: false, code: 'aborted', message: 'The wait was aborted.' }
 
-/** Returns the failure of a node that cannot follow its room, however long the caller waits. */
-export function lastingFailure(status: Status): ApiFailure | null {
-  const { divergence, reasonCode, reason } = status
-  const loss = roomLoss(status)
-  if (loss !== null) return loss
-  if (reasonCode === 'fork') return { ok: false, code: 'fork', message: reason }
-  if (divergence === null) return null
-  const message = 'The room has finalised other blocks than this node. Start the node again without its stored chain.'
-  return { ok: false, code: 'diverged', message }
-}
-
 /** `defaultMs` applies if the caller gives no timeout. It allows for the time that the node takes to connect. */
 type Deadline = NodeWaitOptions & { defaultMs?: number }
 
-function causeOfDelay({ connection, isCurrent, stalledSince, finalHeight }: Status): string {
+function causeOfDelay({ connection, isCurrent, stalledSince, finalHeight, reason, reasonCode }: Status): string {
   if (connection !== null && connection.state !== 'connected') return connection.message
+  if (reasonCode === 'ahead-of-peers') return reason
   if (!isCurrent) return `The node is catching up, and has reached block #${finalHeight}.`
   return stalledSince === null ? '' : `The room has finalised nothing since block #${finalHeight}.`
 }
@@ -90,7 +80,7 @@ export async function waitFor<Run extends NodeFeed, T>(
     new Promise<ApiResult<T>>(settle => {
       const attempt = async (run: Run, update?: Update): Promise<void> => {
         const status = run.status()
-        const result = (await check(status, run)) ?? lastingFailure(status) ?? (update && checkpointFailure(update))
+        const result = (await check(status, run)) ?? roomLoss(status) ?? (update && checkpointFailure(update))
         if (result != null) settle(result)
       }
       unsubscribe = listeners.listen(

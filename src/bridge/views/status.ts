@@ -28,6 +28,7 @@ export type ReasonCode =
   | 'no-turn'
   | 'no-seat'
   | 'below-watermark'
+  | 'ahead-of-peers'
 
 /** The shape of `quorumble.status()` and of `GET /api/status`. */
 export interface Status {

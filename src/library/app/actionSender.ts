@@ -10,7 +10,7 @@ import type { Outbox } from '../outbox/outbox'
 import { isQueued, keyOf } from '../outbox/outboxStore'
 import type { OutboxEntry } from '../outbox/outboxStore'
 import type { SharedNode } from '../runningNode'
-import { lastingFailure } from '../waits'
+import { roomLoss } from '../roomLoss'
 import type { AcceptedAction } from './types'
 
 /** The most actions that one tab has pending in a channel. They take about two minutes at 2 s per block. */
@@ -129,7 +129,7 @@ export class ActionSender {
     const ownCount = [...this.#pending.values()].filter(({ entry }) => entry.tab === outbox.tab).length
     if (ownCount >= MAX_PENDING_ACTIONS) return BUSY
     try {
-      return this.#failure ?? lastingFailure(node.status())
+      return this.#failure ?? roomLoss(node.status())
     } catch (error) {
       // A testnet's node throws while it is crashed.
       return { ok: false, code: 'crashed', message: (error as Error).message }

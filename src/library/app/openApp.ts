@@ -5,7 +5,8 @@ import { badOption, describeError, errorOf, STOPPED } from '../failures'
 import type { NodeListeners } from '../nodeListeners'
 import type { NodeFeed } from '../nodeSource'
 import type { NodeWaitOptions, SharedNode } from '../runningNode'
-import { lastingFailure, withDeadline } from '../waits'
+import { roomLoss } from '../roomLoss'
+import { withDeadline } from '../waits'
 import { ActionSender } from './actionSender'
 import type { ActionOutbox } from './actionSender'
 import { encodeAction } from './actionText'
@@ -140,7 +141,7 @@ class AppCopy<State, Action, Run extends NodeFeed> {
   /** A node whose room is gone gets no further block, so the channel's reader would wait for ever. */
   #watchRoom(end: (failure: ApiFailure) => void): void {
     const unsubscribe = this.host.listeners.listen((_, run) => {
-      const failure = lastingFailure(run.status())
+      const failure = roomLoss(run.status())
       if (failure !== null) end(failure)
     })
     if (this.#stopping.signal.aborted) unsubscribe()

@@ -10,7 +10,7 @@ import type { Status } from '#bridge/views/status'
 import { STOPPED } from '../failures'
 import type { NodeListeners } from '../nodeListeners'
 import type { SendingNode } from '../nodeSource'
-import { lastingFailure } from '../waits'
+import { roomLoss } from '../roomLoss'
 import { NONCE_UNKNOWN } from './earlierRun'
 import type { EarlierRun } from './earlierRun'
 import { adoptionsOf } from './journalSync'
@@ -58,7 +58,7 @@ export class OutboxSigner {
   async signNext(run: Run): Promise<boolean> {
     const { submissions } = this.host
     const status = run.status()
-    const failure = lastingFailure(status)
+    const failure = roomLoss(status)
     if (failure?.code === 'room-replaced') submissions.failAll(failure)
     const hasWaitedEnough = ({ isOverdue }: WaitingSubmission): boolean => isOverdue || failure !== null
 

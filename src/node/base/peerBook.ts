@@ -54,6 +54,8 @@ export interface PeerState {
 const DISTRUST_AFTER = 3
 /** A lag of this many final blocks cannot be explained by ordinary network delay. */
 const FAR_BEHIND_BLOCKS = 64
+/** A healthy peer may be this many final blocks behind, because each node finalises at its own moment. */
+const USUAL_LAG_BLOCKS = 2
 /** The maximum number of times in a row that a failing peer is passed over for a request. */
 const MAX_SKIPPED_TURNS = 16
 
@@ -216,6 +218,11 @@ export class PeerBook {
 
   conflictsWith(peer: PeerId): boolean {
     return this.#peers.get(peer)?.conflicts ?? false
+  }
+
+  /** Whether the peer's last report was further behind this node than a healthy peer's is. */
+  lags(peer: PeerId): boolean {
+    return (this.#peers.get(peer)?.lead ?? 0) < -USUAL_LAG_BLOCKS
   }
 
   /** Returns the peers that are not known to be light nodes. */

@@ -54,6 +54,7 @@ export class FeedReader {
     const ancestors = this.#ancestorsFromTip(update)
     const rejection = ancestors === null ? trust.acceptIfOnChain(header, from) : trust.accept(header, ancestors)
     if (rejection !== null) return false
+    this.context.peers.noteFinalHeight(from, update.certificate.height, chain.head.height)
     if (chain.tip.height > height) {
       trust.noteCurrent()
       this.onApplied(update, now)

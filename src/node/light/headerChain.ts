@@ -175,12 +175,14 @@ export class HeaderChain {
   }
 
   /**
-   * Compares a block with the trusted chain by hashes alone. `same` means that the block is on the
-   * chain or directly extends it.
+   * Compares a block with the trusted chain, without regard to its certificate. `same` means that the
+   * block is on the chain or directly extends it.
    */
   compare({ state, header: { header } }: InspectedHeader): 'same' | 'conflicting' | 'unknown' {
     const own = this.hashAt(state.height)
     if (own !== null) return equalBytes(own, state.hash) ? 'same' : 'conflicting'
+    // Timestamps never fall along a chain (R10), so this needs no hash from that height.
+    if (state.height < this.head.height && state.timestamp > this.head.timestamp) return 'conflicting'
     const parent = this.hashAt(state.height - 1)
     if (parent === null) return 'unknown'
     if (!equalBytes(parent, header.parent)) return 'conflicting'

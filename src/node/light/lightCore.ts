@@ -402,7 +402,7 @@ export class LightCore {
     const index = this.#greetCounter++ % Math.max(1, strangers.length)
     for (const stranger of peer === null ? strangers : strangers.slice(index, index + 1)) this.#greet(stranger)
     if (peer === null) return
-    if (!this.#isCurrent) return this.trust.advance(peer)
+    if (!this.#isCurrent || this.peers.lags(peer)) return this.trust.advance(peer)
     this.recent.fetchNext(peer, this.head)
     // A follower polls only while its feed is silent, so it expects no news and asks for the least. An
     // unregistered agent gets no proof of its record that could carry the header.

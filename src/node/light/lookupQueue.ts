@@ -183,8 +183,9 @@ export class LookupQueue {
    * Checks whether a lagging peer is on a different chain. It looks up the trusted block at the
    * peer's height for comparison.
    */
-  #compareOlder(peer: PeerId, { header }: StateHeader, now: number): void {
+  #compareOlder(peer: PeerId, shown: StateHeader, now: number): void {
     const { trust, context } = this
+    const { header } = shown
     if (this.#isComparing || !historiesCanConflict(context.genesis)) return
     if (peer !== context.authority && !isRecent(header.height, trust.headerChain.head.height)) return
     this.#isComparing = true
@@ -194,7 +195,7 @@ export class LookupQueue {
         found.ok &&
         !equalBytes((found.value.value as BlockRecord).hash, blockHash(context.network.networkId, header))
       )
-        trust.noteConflict(peer)
+        trust.noteConflict(peer, shown)
     }
     this.start({ subject: { kind: 'block', height: header.height }, done }, now)
   }

@@ -7,6 +7,7 @@ import { equalBytes, fromUtf8, utf8 } from '#core/encoding/bytes'
 import { HeaderSync } from '#core/light/headerSync'
 import { equalSets, genesisTrust, inspectStateHeader, linkStateHeader, trustCheckpoint } from '#core/light/stateHeader'
 import type { Checkpoint, InspectedHeader, TrustedState } from '#core/light/stateHeader'
+import { MAX_HEIGHT } from '#core/light/schema'
 import type { StateHeader } from '#core/light/schema'
 import type { ProofReply } from '#core/proofs/proofSchema'
 import { formatSubject } from '#core/proofs/subject'
@@ -31,6 +32,10 @@ export const LINK_FAILURES: ReadonlySet<string> = new Set(['different-set', 'not
 /** Error codes from a peer that has no final block above the requested height. */
 const NOT_AHEAD: ReadonlySet<string> = new Set(['not-yet', 'nothing-final'])
 
+/** Asks for a peer's newest header alone. `MAX_HEIGHT` would ask for the whole path to it. */
+const NEWEST_HEADER = { above: 0, height: MAX_HEIGHT - 1 }
+
+const LAGGING = fail('not-later', 'the peer lacks final blocks that this node has')
 const BUSY = fail('busy', 'too many requests are in flight')
 const OTHER_HISTORY = fail('other-history', 'the peer has finalised different blocks from this node')
 
@@ -86,6 +91,16 @@ export class TrustTracker {
   /** True while a header request is in flight. Other requests may depend on its result. */
   get isSyncing(): boolean {
     return this.#pendingAncestryProofs > 0 || this.context.inFlight('stateHeaderRequest')
+  }
+
+  /**
+   * True while every full peer lacks final blocks that this node has, as a restored server does. None of
+   * them can then confirm that the head is on the room's chain.
+   */
+  get isAheadOfPeers(): boolean {
+    const { peers } = this.context
+    const sources = peers.all().filter(({ light, publicKey }) => !light && publicKey !== null)
+    return sources.length > 0 && sources.every(({ peer }) => peers.lags(peer))
   }
 
   /**
@@ -161,8 +176,28 @@ export class TrustTracker {
    * @param onDone called with null on success, or with the failure
    */
   syncFrom(peer: PeerId, onDone: SyncCallback): void {
-    if (this.#checksAncestry) this.#proveAncestry(peer, onDone)
+    if (this.context.peers.lags(peer)) this.#checkLaggingPeer(peer, onDone)
+    else if (this.#checksAncestry) this.#proveAncestry(peer, onDone)
     else this.#syncHeaders(peer, onDone)
+  }
+
+  /**
+   * A peer that is behind can prove nothing about the head. Its own newest header shows whether it has
+   * caught up, or is finalising other blocks.
+   */
+  #checkLaggingPeer(peer: PeerId, onDone: SyncCallback): void {
+    const { context } = this
+    const asked = context.ask(peer, 'stateHeaderRequest', NEWEST_HEADER, answer => {
+      if (!answer.ok) return onDone(answer)
+      const newest = answer.value.headers.at(-1)
+      if (newest === undefined) return onDone(LAGGING)
+      const rejection = this.acceptIfOnChain(newest, peer)
+      if (rejection === OTHER_HISTORY || rejection?.code === 'fork') return onDone(rejection)
+      context.peers.noteFinalHeight(peer, newest.certificate.height, this.headerChain.head.height)
+      if (context.peers.lags(peer)) onDone(LAGGING)
+      else this.syncFrom(peer, onDone)
+    })
+    if (!asked) onDone(BUSY)
   }
 
   /**
@@ -233,7 +268,7 @@ export class TrustTracker {
       case 'same':
         return this.accept(header)
       case 'conflicting':
-        return this.#isEquivocation(inspected.value) ? this.accept(header) : this.noteConflict(from)
+        return this.#isEquivocation(inspected.value) ? this.accept(header) : this.noteConflict(from, header)
       case 'unknown':
         return fail(
           header.header.height > this.headerChain.head.height ? 'ancestry-unknown' : 'not-later',
@@ -292,7 +327,8 @@ export class TrustTracker {
       this.context.reportInvalidReply(peer, opened.code)
       return onDone(opened)
     }
-    if (!equalBytes((opened.value.value as BlockRecord).hash, base.hash)) return onDone(this.noteConflict(peer))
+    if (!equalBytes((opened.value.value as BlockRecord).hash, base.hash))
+      return onDone(this.noteConflict(peer, proof.header))
     const hasMoved = this.headerChain.head !== base
     const rejection = hasMoved ? this.acceptIfOnChain(proof.header, peer) : this.accept(proof.header)
     if (rejection === null) {
@@ -338,15 +374,27 @@ export class TrustTracker {
   /**
    * Records that the peer has finalised a block that conflicts with the trusted chain. The peer is
    * not penalised.
+   * @param shown the peer's conflicting header, whose signatures are verified
    */
-  noteConflict(peer: PeerId): Failure {
-    const isAuthority = peer === this.context.authority
+  noteConflict(peer: PeerId, shown: StateHeader): Failure {
+    const { authority } = this.context
+    const isAuthority = authority === null ? this.#isLaterVoteOfAuthority(shown) : peer === authority
     if (isAuthority ? !this.hasDiverged : !this.#hasSeenConflict) this.context.event({ kind: 'conflict', isAuthority })
     this.#hasSeenConflict = true
     this.hasDiverged ||= isAuthority
     this.context.peers.noteConflict(peer)
     this.#noteDeadEnd(peer)
     return OTHER_HISTORY
+  }
+
+  /**
+   * Whether the authority has finalised this block since the tip. A block that it signed earlier proves
+   * nothing against the tip, because anyone can keep one from a history that a forced restart has ended.
+   */
+  #isLaterVoteOfAuthority({ header, certificate }: StateHeader): boolean {
+    const { authority } = this.context.network
+    if (authority === null || header.timestamp <= this.headerChain.tip.timestamp) return false
+    return certificate.signatures.some(({ voter }) => equalBytes(voter, authority))
   }
 
   #emitHead(): void {

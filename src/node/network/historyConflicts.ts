@@ -14,7 +14,7 @@ export const historiesCanConflict = ({ authority, leakAfter }: Genesis): boolean
 
 /** The warning for a node whose history conflicts with the authority's. */
 export const CONFLICT_WITH_AUTHORITY =
-  'The room’s authority has finalised different blocks from this node, usually because its operator forced a restart. ' +
+  'The room’s authority has finalised different blocks from this node, usually because its operator forced a restart or restored a backup. ' +
   'This node keeps its own history until you rejoin the room.'
 
 /** The warning for a node whose history conflicts with that of a peer other than the authority. */

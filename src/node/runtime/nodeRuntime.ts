@@ -401,6 +401,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
     const isCurrent = this.#isCurrent()
     // The room has not paused. It continues without this node.
     if (divergence === 'rules') Object.assign(status, { reason: NEWER_RULES, paused: null })
+    if (divergence === 'chain') status.reason = CONFLICT_WITH_AUTHORITY
     // oxlint-disable-next-line typescript/no-deprecated -- the name that earlier releases offered
     return this.withConnection({ ...status, isCurrent, divergence, parted: divergence, conflictingPeers })
   }

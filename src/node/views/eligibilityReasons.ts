@@ -38,6 +38,8 @@ const REASONS = {
     'This node cannot save its votes safely, so it does not vote. See Storage on the Node screen for the cause and the fix.',
   light:
     'This light node does not vote. It stores no blocks and relies on the validators’ signatures for what it shows. It can become a full node at any time.',
+  'ahead-of-peers': (height: number) =>
+    `This node has seen block #${height} become final, but none of its peers has that block. The server may have been restored from a backup. Tell the person who runs the room.`,
   fork: 'Two certificates conflict: different blocks are final at the same height, so more than a third of the validators broke the rules. This tab no longer trusts any peer. Tell the person who runs the room.'
 } satisfies Record<ReasonCode, string | ((...facts: never[]) => string)>
 

@@ -15,6 +15,7 @@ import type { AgentView } from '#bridge/views/agents'
 import type { BlockView, ChainView } from '#bridge/views/chain'
 import type { FinalHead } from '#bridge/views/light'
 import type { PauseView, Status } from '#bridge/views/status'
+import { CONFLICT_WITH_AUTHORITY } from '../network/historyConflicts'
 import { agentCharacter, agentView } from './agentViews'
 import { lightAnchorState } from './anchorState'
 import { lenderView } from './lenderView'
@@ -58,10 +59,12 @@ export function distinctLightNameOf(core: LightCore, publicKey: Uint8Array): str
 
 function reasonFor(core: LightCore, peers: number): Pick<Status, 'reason' | 'reasonCode'> {
   if (core.trust.fork !== null) return reasonOf('fork')
+  if (core.trust.hasDiverged) return { reasonCode: 'light', reason: CONFLICT_WITH_AUTHORITY }
   if (core.isRoomNewer) return { reasonCode: 'light', reason: NEWER_RULES }
   if (core.trust.checkpointError !== null)
     return reasonOf('syncing', 'cannot sync from the link’s checkpoint; see the light node card for the reason')
   if (peers === 0) return reasonOf('alone')
+  if (core.trust.isBootstrapped && core.trust.isAheadOfPeers) return reasonOf('ahead-of-peers', core.tip.height)
   if (!core.trust.isBootstrapped)
     return reasonOf('syncing', 'asking peers for the block that the link names as its checkpoint')
   return core.head.height === 0
@@ -112,7 +115,7 @@ export function lightStatus(
     finalisedBy: core.trust.headerChain.blocks.at(-1)?.finalisedBy ?? null,
     stateRoot: toHex(head.stateRoot),
     peers: environment.peers,
-    isCurrent: core.trust.isCurrent && core.trust.fork === null && divergence === null,
+    isCurrent: core.trust.isCurrent && !core.trust.isAheadOfPeers && core.trust.fork === null && divergence === null,
     connection: null,
     eligible: false,
     syncing: null,

@@ -24,7 +24,8 @@ export function explainOwnVote({ status, me, agents }: OwnVoteFacts): Answer {
     help
   })
   const { committee, registration, reasonCode, reason, room, quorum } = status
-  if (status.role === 'light') return answer(reasonCode === 'fork' ? reason : text.light, text.lightHelp)
+  if (status.role === 'light')
+    return answer(reasonCode === 'fork' || reasonCode === 'ahead-of-peers' ? reason : text.light, text.lightHelp)
   const size = committee && committeeText.size(committee.seats, committee.members)
   if (isVoting(status) && size !== null)
     return answer(`${voteText(status, me, agents)} ${size} ${whyText.room.need(quorum.needed, quorum.weight)}`)

@@ -2,7 +2,8 @@ import { describe, expect, it, vi } from 'vitest'
 import { VerificationCache } from '#core/crypto/verificationCache'
 import { createSyncVerifier } from '#core/crypto/verifier'
 import { encode } from '#core/encoding/codec'
-import { ConfigurePayload, UpgradePayload } from '#core/schema'
+import { ConfigurePayload, ROLE_FULL, UpgradePayload } from '#core/schema'
+import type { Hello } from '#core/schema'
 import { signTransaction } from '#core/crypto/signing'
 import { applyTransaction, TX_CONFIGURE, TX_UPGRADE } from '#core/transactions/dispatcher'
 import { RULES_VERSION } from '#core/state/version'
@@ -109,6 +110,18 @@ describe('DivergenceMonitor on a follower', () => {
     expect(ask).not.toHaveBeenCalled()
     monitor.follow(120_000)
     expect(ask).toHaveBeenCalledOnce()
+  })
+
+  it('compares chains at once, and again and again, while the authority is behind it', () => {
+    const core = room(LONG_MS).cores[0]!
+    vi.spyOn(core, 'isFollowing', 'get').mockReturnValue(true)
+    const restored = { publicKey: signerAt(1).publicKey, role: ROLE_FULL, height: 2, finalHeight: 2 } as Hello
+    core.peers.noteHello('1', restored, core.tree.final.height)
+    const ask = vi.fn<DivergenceMonitor['ask']>(async () => ({ ok: false }))
+    const store = { range: async () => [], certificate: async () => null }
+    const monitor = new DivergenceMonitor(core, store, ask, () => undefined)
+    for (const now of [0, 500, 2000]) monitor.follow(now)
+    expect(ask).toHaveBeenCalledTimes(2)
   })
 })
 

@@ -25,6 +25,8 @@ import { finalBlockAt } from './serveRange'
 
 /** The interval between comparisons with the authority's chain while it stays connected. */
 const AUTHORITY_CHECK_MS = 15_000
+/** The interval while the authority is behind this node. After a restore, its next block may conflict. */
+const LAGGING_AUTHORITY_CHECK_MS = 2000
 /** A follower compares chains only after this long without a final block, because a server has hundreds. */
 const FOLLOWER_CHECK_MS = 60_000
 /** The interval between comparisons with other peers, which are checked in turn. */
@@ -38,7 +40,7 @@ export class DivergenceMonitor {
   divergence: Status['divergence'] = null
   /** The authority's peer id at the last check. */
   #authorityPeer: PeerId | null = null
-  #nextAuthorityCheckAt = 0
+  #authorityCheckedAt = 0
   /** The result of the last comparison with each connected peer. */
   #surveyed = new Map<PeerId, { at: number; conflicts: boolean }>()
   #surveyAt = 0
@@ -75,20 +77,22 @@ export class DivergenceMonitor {
     if (this.divergence === 'rules' && !hasNewerRules(core)) this.divergence = null
     if (this.divergence !== null) return
     // The clock may have been set back since these checks were scheduled.
-    this.#nextAuthorityCheckAt = Math.min(this.#nextAuthorityCheckAt, now + AUTHORITY_CHECK_MS)
+    this.#authorityCheckedAt = Math.min(this.#authorityCheckedAt, now)
     this.#surveyAt = Math.min(this.#surveyAt, now + SURVEY_MS)
     if (hasNewerRules(core)) return this.#report('rules')
     const { authority } = core.genesis
     const peer = isAuthority(core.genesis, core.publicKey) ? null : core.peers.linkTo(toHex(authority))
     if (peer !== null && core.peers.conflictsWith(peer)) return this.#report('chain')
-    if (core.isFollowing && !this.#isFollowerDue(now)) return
+    const isLagging = peer !== null && core.peers.lags(peer)
+    if (core.isFollowing && !isLagging && !this.#isFollowerDue(now)) return
     if (historiesCanConflict(core.genesis)) this.#survey(now, peer)
-    if (peer === null || (peer === this.#authorityPeer && now < this.#nextAuthorityCheckAt)) {
+    const dueAt = this.#authorityCheckedAt + (isLagging ? LAGGING_AUTHORITY_CHECK_MS : AUTHORITY_CHECK_MS)
+    if (peer === null || (peer === this.#authorityPeer && now < dueAt)) {
       if (peer === null) this.#authorityPeer = null
       return
     }
     this.#authorityPeer = peer
-    this.#nextAuthorityCheckAt = now + AUTHORITY_CHECK_MS
+    this.#authorityCheckedAt = now
     void this.#checkAuthority(peer)
   }
 
