@@ -49,9 +49,10 @@ export class LightService {
    * block become final. It then uses the stored certificate of its last final block.
    */
   provableState(): ProvableState | null {
-    const { final } = this.#context.tree
+    const { tree } = this.#context
+    const { final } = tree
     const certificate = this.#context.rounds.peek(final.height)?.finalisation ?? null
-    if (certificate !== null) this.headers.resume(final, certificate)
+    if (certificate !== null) this.headers.resume(final, certificate, tree.get(final.parent))
     return this.headers.newest()
   }
 

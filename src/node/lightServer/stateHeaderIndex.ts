@@ -211,11 +211,13 @@ export class StateHeaderIndex {
 
   /**
    * After a restart, sets the newest provable state from the stored final block and its
-   * certificate.
+   * certificate. A paused room may get no other for a long time.
+   * @param parent is proved in place of a block that ends an epoch
    */
-  resume(entry: BlockEntry, certificate: Certificate): void {
-    if (this.#newest === null && !isLastOfEpoch(entry.height, this.#genesis.epochLength))
-      this.#newest = { entry, certificate, descendants: [] }
+  resume(entry: BlockEntry, certificate: Certificate, parent?: BlockEntry): void {
+    if (this.#newest !== null) return
+    if (!isLastOfEpoch(entry.height, this.#genesis.epochLength)) this.#newest = { entry, certificate, descendants: [] }
+    else if (parent !== undefined) this.#newest = { entry: parent, certificate, descendants: [entry] }
   }
 
   /**
