@@ -2,6 +2,7 @@ import { defineConfig } from 'vitest/config'
 import type { ProjectConfig } from 'vitest/node'
 import { svelte } from '@sveltejs/vite-plugin-svelte'
 import { ByDuration } from './scripts/test/byDuration.mjs'
+import { TEST_ENVIRONMENT } from './scripts/test/testEnvironment.mjs'
 import { skippedFiles } from './scripts/test/testPlan.mjs'
 import { scaledTimeout } from './scripts/test/timeouts.mjs'
 import { WORKERS } from './scripts/test/workers.mjs'
@@ -68,6 +69,7 @@ export default defineConfig({
   plugins: [svelte()],
   test: {
     environment: 'node',
+    env: TEST_ENVIRONMENT,
     pool: 'forks',
     // A simulation allocates mostly short-lived objects, so a large young generation means fewer
     // collections.

@@ -2,6 +2,7 @@ import { availableParallelism } from 'node:os'
 import { fileURLToPath } from 'node:url'
 import { defineConfig } from 'vitest/config'
 import { ByDuration } from '../scripts/test/byDuration.mjs'
+import { TEST_ENVIRONMENT } from '../scripts/test/testEnvironment.mjs'
 import { skippedFiles } from '../scripts/test/testPlan.mjs'
 
 /**
@@ -23,6 +24,7 @@ export default defineConfig({
     exclude: skippedFiles('e2e'),
     tags: [{ name: 'quick', description: 'Also runs in `npm test`; other specs run only in `npm run test:all`.' }],
     environment: 'node',
+    env: TEST_ENVIRONMENT,
     globalSetup: ['e2e/support/setup.ts'],
     pool: 'forks',
     // Files that run in the same process share one browser.

@@ -205,9 +205,9 @@ async function rejoin(url, data, role) {
 }
 
 /** Starts a server on a data folder. */
-async function serve(data, environment = {}) {
+async function serve(data, environment = {}, args = []) {
   const server = await startServer(
-    { ...readOptions(['--data', data, '--host', '127.0.0.1'], environment), port: 0 },
+    { ...readOptions(['--data', data, '--host', '127.0.0.1', ...args], environment), port: 0 },
     openNode,
     join(data, 'no page')
   )
@@ -221,8 +221,8 @@ async function serve(data, environment = {}) {
  * Starts a server on a data folder and the nodes in the `members` folder beside it, if there is one.
  * Waits until the server has found `final` and finalised a new block.
  */
-async function resume(data, final, environment = {}) {
-  const server = await serve(data, environment)
+async function resume(data, final, environment = {}, args = []) {
+  const server = await serve(data, environment, args)
   const { url, get } = server
   expect(await get(`/api/blocks/${final.height}`)).toMatchObject({ ...final, status: 'final' })
   const { finalHeight } = await get('/api/status')
@@ -507,7 +507,7 @@ for (const expected of RELEASES)
       ])('imports the node export file %s, including its key, and continues the chain', async (name, environment) => {
         const data = scratchFolder()
         await exportOrImport(readOptions(['--data', data, '--import', samples.path(`nodes/${name}`)], environment))
-        const { get } = await resume(data, expected.exported)
+        const { get } = await resume(data, expected.exported, {}, ['--re-anchor'])
         expect((await get('/api/status')).agentId).toBe(expected.agentId)
       })
 

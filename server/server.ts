@@ -31,6 +31,7 @@ import { FrontServer } from './http/frontServer'
 import { createHttpApi } from './http/httpApi'
 import { issueIceServers } from './http/iceServers'
 import { createMetrics } from './http/metrics'
+import { classControls } from './node/forcedRestart'
 import { nextRoomOptions, resumedRoomOptions, retireRoom, sameRulesOptions } from './node/newRoom'
 import { PracticeNodes } from './node/practiceNodes'
 import { localMultiaddr } from './node/publicMultiaddrs'
@@ -60,6 +61,10 @@ export interface OpenedNode {
   controls?: HostControls
   /** Lets the other validators finalise without this server, if it is their anchor and they are enough. */
   handOver?(): Promise<void>
+  /** Whether the node signs nothing until its operator has decided about a restore. */
+  isRestored?: boolean
+  /** Call it once the node has stopped. It never rejects. */
+  afterStop?(): Promise<void>
 }
 
 /** Starts a node on this store. The node closes the store when it stops. */
@@ -114,6 +119,12 @@ export async function startServer(
   const serve = (room: OpenedNode, roomOptions: ServerOptions): void => {
     opened = room
     servedOptions = roomOptions
+    const isClassRunning = (): boolean => classroom.isRunning(room.node)
+    // The keys of the simulated students were restored too, and may be a quorum.
+    if (room.isRestored !== true) startStudents(room, isClassRunning)
+    endSupervision = supervise(room, roomOptions, { isClassRunning, replaceRoom })
+  }
+  const startStudents = (room: OpenedNode, isClassRunning: () => boolean): void => {
     students = new ServerStudentPool({
       node: room.node,
       folder: simulatedDirectory(options.dataDirectory, room.node.networkId),
@@ -122,11 +133,9 @@ export async function startServer(
       isSuspended: () => classroom.isSuspended,
       startThread: startStudentThread
     })
-    const isClassRunning = (): boolean => classroom.isRunning(room.node)
     const hasBrowser = (): boolean => gate.hasBrowser
     if (options.practiceNodes)
       practice = new PracticeNodes({ node: room.node, pool: students, isClassRunning, hasBrowser })
-    endSupervision = supervise(room, roomOptions, { isClassRunning, replaceRoom })
   }
   const closeRoom = async (cause?: StopCause): Promise<void> => {
     const previous = opened
@@ -137,6 +146,7 @@ export async function startServer(
     await leaving?.close()
     if (cause === 'interrupt') await previous?.handOver?.()
     await previous?.node.stop()
+    await previous?.afterStop?.()
   }
   const openRoom = async (roomOptions: ServerOptions): Promise<void> =>
     serve(await openNodeOrCloseStore(await openStore(roomOptions), roomOptions, openOnPort), roomOptions)
@@ -170,13 +180,15 @@ export async function startServer(
       console.error(`No room could be opened: ${(error as Error).message} Fix the cause and restart the server.`)
     })
   }
+  const reopenByForce = (): Promise<string | null> =>
+    changeRoom({ ...resumedRoomOptions(servedOptions, null), forcesRestart: true }, async () => null)
   const address = new AdvertisedAddress(options)
   const publicHosts = options.publicUrl === undefined ? [] : [new URL(options.publicUrl).hostname]
   const classFile = new ClassFile(options.dataDirectory)
   const apps = new HostedApps(options.dataDirectory)
   const classroom = new ClassService({
     node,
-    controls: () => opened?.controls ?? null,
+    controls: () => opened && classControls(opened, reopenByForce),
     simulated: () => students,
     secret: () => secret,
     address,
@@ -217,6 +229,7 @@ export async function startServer(
     started = await openNodeOrCloseStore(await openStore(options), options, openOnPort)
     secret = await loadOrCreateTeacherSecret(options.dataDirectory).catch(async (error: unknown) => {
       await started.node.stop()
+      await started.afterStop?.()
       throw error
     })
     // Start serving only after the teacher's secret has been read. Until then the API returns 503,

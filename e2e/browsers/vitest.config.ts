@@ -1,6 +1,7 @@
 import { availableParallelism } from 'node:os'
 import { fileURLToPath } from 'node:url'
 import { defineConfig } from 'vitest/config'
+import { TEST_ENVIRONMENT } from '../../scripts/test/testEnvironment.mjs'
 
 /**
  * The timeout of a whole test. Every wait has its own deadline and message, so this only ends a
@@ -21,6 +22,7 @@ const LONG = '{phoneLesson,installed,upgrade}'
 
 export const SUITE_OPTIONS = {
   environment: 'node',
+  env: TEST_ENVIRONMENT,
   pool: 'forks',
   testTimeout: HANG_TIMEOUT_MS,
   hookTimeout: HANG_TIMEOUT_MS,

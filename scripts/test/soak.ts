@@ -87,7 +87,9 @@ async function fillDisk(): Promise<void> {
 async function restart(signal: NodeJS.Signals, meanwhile = async () => server.dataDir): Promise<void> {
   await server.kill(signal)
   console.log(server.output().trim().replaceAll(/^/gm, '  | '))
-  server = await startServer({ port, dataDir: await meanwhile(), args })
+  const dataDir = await meanwhile()
+  const isRestore = dataDir !== server.dataDir
+  server = await startServer({ port, dataDir, args: isRestore ? [...args, '--re-anchor'] : args })
 }
 
 async function backUpAndRestore(): Promise<string> {

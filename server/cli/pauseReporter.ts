@@ -31,7 +31,7 @@ export class PauseReporter {
     if (paused === null) return []
     this.#pausedAt = finalHeight
     const lines = [`The room is paused at final block ${finalHeight}. ${missingText(paused)}`, ...choices(status)]
-    if (this.isReplaceable(status))
+    if (paused.cause !== 'restored' && this.isReplaceable(status))
       lines.push(
         `  If no class is running and a newcomer is waiting after ${NEW_ROOM_AFTER_MS / 1000} s, the server starts a new room (--no-auto-new-room prevents that).`
       )
@@ -39,7 +39,9 @@ export class PauseReporter {
   }
 }
 
-function missingText({ missing }: PauseView): string {
+function missingText({ cause, missing }: PauseView): string {
+  if (cause === 'restored')
+    return 'This server does not vote, because its data may be a backup that lacks later blocks.'
   if (missing.length === 0) return 'The validators are connected, but too few of them can vote.'
   const names = missing.slice(0, MAX_NAMES).map(({ name }) => name)
   const more = missing.length > MAX_NAMES ? ` and ${missing.length - MAX_NAMES} more` : ''

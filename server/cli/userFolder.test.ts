@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { userFolder } from './userFolder'
+import { stateFolder, userFolder } from './userFolder'
 
 describe('userFolder', () => {
   it.each([
@@ -23,4 +23,13 @@ describe('userFolder', () => {
     expect(userFolder({ LOCALAPPDATA: 'D:\\local' }, 'win32', 'C:\\Users\\ada')).toBe('D:\\local\\Quorumble')
     expect(userFolder({}, 'win32', 'C:\\Users\\ada')).toBe('C:\\Users\\ada\\AppData\\Local\\Quorumble')
   })
+})
+
+it.each([
+  ['linux', { HOME: '/home/ada' }, '/home/ada/.local/state/quorumble'],
+  ['darwin', { HOME: '/Users/ada', XDG_STATE_HOME: '/srv/state' }, '/srv/state/quorumble'],
+  ['linux', { HOME: '', XDG_STATE_HOME: 'relative' }, undefined],
+  ['win32', { LOCALAPPDATA: 'D:\\local' }, 'D:\\local\\Quorumble State']
+] as const)('the state folder on %s with %j is %s', (platform, env, folder) => {
+  expect(stateFolder(env, platform)).toBe(folder)
 })

@@ -1,5 +1,5 @@
 /**
- * Locates the per-user data folder of the installed command, which does not depend on the working
+ * Locates the per-user folders of the installed command, which do not depend on the working
  * directory.
  */
 import { posix, win32 } from 'node:path'
@@ -25,6 +25,21 @@ export function userFolder(
   // The XDG specification requires a relative path to be ignored.
   if (env.XDG_DATA_HOME?.startsWith('/')) return path.join(env.XDG_DATA_HOME, 'quorumble')
   return inHome('.local', 'share', 'quorumble')
+}
+
+/**
+ * Returns the folder for what must outlive a restore of the data folder, and is therefore never inside the default one.
+ * It is undefined if the environment names no home.
+ */
+export function stateFolder(env: Environment, platform: NodeJS.Platform = process.platform): string | undefined {
+  const path = platform === 'win32' ? win32 : posix
+  const under = (base = '', ...parts: string[]) => (path.isAbsolute(base) ? path.join(base, ...parts) : undefined)
+  return (
+    under(env.XDG_STATE_HOME, 'quorumble') ??
+    (platform === 'win32'
+      ? under(env.LOCALAPPDATA, 'Quorumble State')
+      : under(env.HOME, '.local', 'state', 'quorumble'))
+  )
 }
 
 /** @throws StartError if there is no default folder */

@@ -42,6 +42,24 @@ export async function reopenClosedHeights(store: NodeStore): Promise<void> {
 }
 
 /**
+ * Returns the controls that a class gets. A restored server can sign again only once it has been opened as with
+ * `--re-anchor`, so the teacher's forced restart does that.
+ * @param reopenByForce resolves to null, or to the reason why it failed
+ */
+export function classControls(
+  { node, controls }: { node: Pick<ServerNode, 'status'>; controls?: HostControls },
+  reopenByForce: () => Promise<string | null>
+): HostControls | null {
+  if (controls === undefined) return null
+  const submit: HostControls['submit'] = async intent => {
+    if (intent.kind !== 'reanchor' || node.status().paused?.cause !== 'restored') return controls.submit(intent)
+    const message = await reopenByForce()
+    return message === null ? { ok: true, value: { id: '' } } : { ok: false, code: 'room-unchanged', message }
+  }
+  return { ...controls, submit }
+}
+
+/**
  * Waits for the room to pause, then submits one recovery checkpoint. Rejects if `signal` aborts.
  * @returns a description of the outcome for the operator
  */

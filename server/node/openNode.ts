@@ -11,6 +11,8 @@ import { createSigner, publicKeyOf } from '#core/crypto/ed25519'
 import { decodeGenesis } from '#core/chain/genesis'
 import { Genesis } from '#core/schema'
 import { networkIdOf } from '#core/crypto/signing'
+import { isAuthority } from '#core/transactions/rule'
+import { watermarkFileName } from '#node/storage/watermarkFileName'
 import { loadChain } from '#node/storage/storedChain'
 import { createSuspendSwitch } from '#node/runtime/driver/suspendNode'
 import type { Identity, Network, NodeStore } from '#node/ports'
@@ -33,6 +35,8 @@ import { issueIceServers } from '../http/iceServers'
 import { StartError } from '../cli/startError'
 import { checkRecovery, missingAnchorNotice, recoveryWarnings } from './recoveryOptions'
 import { publicMultiaddrs } from './publicMultiaddrs'
+import { readOriginMark } from './restore/originMark'
+import { RestoreGuard } from './restore/restoreGuard'
 import { UNATTENDED_SERVER } from './unattended'
 import { refuseUnfinishedImport } from './unfinishedImport'
 import { findRoom } from './roomDiscovery'
@@ -63,6 +67,8 @@ export async function openNode(
   const onInput = options.record === null ? undefined : recordToFile(options.record)
   await openServerKey(store, options)
   const identity = await store.identity(identityFactory(options))
+  // A damaged database is moved aside with its mark.
+  const originMark = await readOriginMark(options.dataDirectory)
   const chain = await loadChain(store, text => printError(text))
   const room = options.join === null ? null : await findRoom(options.join)
   const genesisBytes = chain.stored?.genesis ?? room?.genesis ?? (await createAndStoreGenesis(store, identity, options))
@@ -82,6 +88,9 @@ export async function openNode(
     )
   checkRecovery(genesis.value, options)
   await warnOfClockStep(chain.stored, Date.now(), process.stderr.isTTY)
+  const guard = isAuthority(genesis.value, publicKeyOf(identity.secretKey))
+    ? await RestoreGuard.open(options, watermarkFileName(genesisBytes, identity), originMark)
+    : null
   if (options.forcesRestart) await reopenClosedHeights(store)
   const { network, accept } = await createRelayNetwork({
     secretKey: identity.secretKey,
@@ -99,6 +108,7 @@ export async function openNode(
     genesis: genesisBytes,
     role: options.role,
     isRelay: true,
+    isRestored: guard?.isRestored === true,
     ...UNATTENDED_SERVER,
     anchorAfterMs: options.anchorAfterMs,
     recovery: options.recovery,
@@ -113,6 +123,7 @@ export async function openNode(
     ...(onInput && { onInput })
   }
   const node = await NodeRuntime.open(runtime, chain)
+  guard?.follow()
   printLog(node.log, options.log)
   const ignoredWarning =
     chain.stored === null && room === null ? null : ignoredOptionsWarning(node.status().room, options)
@@ -128,7 +139,14 @@ export async function openNode(
     setSuspended: createSuspendSwitch({ network, runtime: node }, systemClock),
     submit: (intent: TransactionIntent) => node.submit(intent)
   }
-  return { node, acceptWebSocket: accept, controls, handOver: () => handOver(node, printLine) }
+  return {
+    node,
+    acceptWebSocket: accept,
+    controls,
+    handOver: () => handOver(node, printLine),
+    isRestored: runtime.isRestored,
+    afterStop: async () => guard?.close()
+  }
 }
 
 async function createAndStoreGenesis(

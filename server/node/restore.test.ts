@@ -57,8 +57,9 @@ it.each(['propose', 'notarise', 'finalise'])(
     let signed
     await stopAfter(row => (signed = row).kind === kind && row.height === 3)
     expect(await backUp('first')).not.toContain('--re-anchor')
-    expect(await restore('second')).not.toContain('--re-anchor')
-    const server = await serve(options('second'))
+    await restore('second')
+    const server = await serve(options('second', '--re-anchor'))
+    expect(output).not.toContain('vote again at heights')
     await server.finalises(3)
     expect((await server.node.block(3)).value.hash).toBe(signed.hash)
   }
@@ -77,11 +78,11 @@ it(
       }
     )
     await backUp('first')
-    expect(await restore('second')).not.toContain('--re-anchor')
+    await restore('second')
     const store = await openStore(options('second'))
     expect((await store.load()).final.anchor).toBeDefined()
     await store.close()
-    await (await serve(options('second'))).finalises(3)
+    await (await serve(options('second', '--re-anchor'))).finalises(3)
   }
 )
 
@@ -95,7 +96,7 @@ it(
     await store.replaceIdentity(await store.identity(freshServerIdentity), { height: 3, promises: 9 })
     await store.close()
     await backUp('first')
-    expect(await restore('second')).toMatch(/up to height 3 .* --re-anchor\. Stop every other copy/)
+    expect(await restore('second')).toMatch(/signs nothing .* --new-network .* --re-anchor/)
 
     const silent = await serve(options('second'))
     await expect.poll(() => output, POLL).toContain('The room is paused at final block 2.')

@@ -69,9 +69,10 @@ it('export and import preserve the stored votes of a node that was stopped in th
   await store.castVote(row, [])
   await store.close()
   await exportOrImport(options('first', '--export', path('open.file'), '--with-key'))
-  expect(await exportOrImport(options('moved', '--import', path('open.file')))).not.toContain('--re-anchor')
+  expect(await exportOrImport(options('moved', '--import', path('open.file')))).toContain('signs nothing')
   const moved = await openStore(options('moved'))
   expect((await moved.load())!.votes).toEqual([row])
+  expect(await moved.closedUpTo()).toBe(0)
   await moved.close()
 })
 

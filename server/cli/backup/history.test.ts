@@ -95,7 +95,7 @@ it(
     const restarted = await serve(options('live'))
     const before = await answersOf(restarted)
     await restarted.stop()
-    const restored = await serve(options('restored'))
+    const restored = await serve(options('restored', '--re-anchor'))
     expect(before[0]).toMatchObject({ status: 'final' })
     expect(await answersOf(restored)).toEqual(before)
     await restored.finalises(3)

@@ -3,9 +3,12 @@ import { createReadStream, rmSync } from 'node:fs'
 import { mkdtemp, readFile, stat } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { decodeGenesis } from '#core/chain/genesis'
+import { publicKeyOf } from '#core/crypto/ed25519'
 import { VerificationCache } from '#core/crypto/verificationCache'
 import { createAsyncVerifier } from '#core/crypto/verifier'
 import { equalBytes, fromHex } from '#core/encoding/bytes'
+import { isAuthority } from '#core/transactions/rule'
 import { StoreError } from '#node/ports'
 import type { CommitBatch, NodeStore } from '#node/ports'
 import { MAX_NODE_FILE_BYTES, readNodeFile, storeNodeContents } from '#node/runtime/storage/nodeFile'
@@ -14,6 +17,8 @@ import { sealKey } from '#node/storage/keyLock'
 import { agentIdText } from '#node/storage/watermarkFileName'
 import { createNodeFastVerifier } from '#platform/crypto/nodeFast'
 import { describeWriteFailure, PRIVATE_MODE, writeNewFile } from '#platform/server/atomicFile'
+import { markAsRestored } from '../../node/restore/originMark'
+import { RESTORED_NOTE } from '../../node/restore/restoreGuard'
 import { joiningServerIdentity, sealRandom } from '../../node/serverKey'
 import { beginImport, endImport } from '../../node/unfinishedImport'
 import type { ServerOptions } from '../options/options'
@@ -124,7 +129,10 @@ export async function importInto(
         `${dataDirectory} holds a different room and its key. Choose another folder with --data, or add --new-network to set that room aside.`
       )
     const keyNote = existing === null ? '' : await saveReplacedKey(store, contents, dataDirectory, passphrase)
+    const isOwnPast = keyNote === '' && existing !== null && existing.final.height >= contents.final.height
+    const isRestore = hasAuthorityKey(contents) && !isOwnPast
     await beginImport(dataDirectory)
+    if (isRestore) await markAsRestored(dataDirectory, 'imported')
     await store.init(contents.genesis)
     const batch = await keepingHistory(store, contents.batch)
     const identity = await storeNodeContents(store, { ...contents, batch }, joiningServerIdentity, key =>
@@ -133,7 +141,9 @@ export async function importInto(
     const walk = await walkHistory(verified, 'Importing', page => store.commit(page))
     await endImport(dataDirectory)
     const imported = `Imported the node up to final block ${contents.final.height}, as agent ${agentIdText(identity)}.`
-    const notes = [`${imported}${keyNote}`, historyNote(walk), 'Start the server to continue.']
+    const notes = [`${imported}${keyNote}`, historyNote(walk)]
+    if (isRestore) return [...notes, RESTORED_NOTE].join(' ')
+    notes.push('Start the server to continue.')
     if (existing === null && contents.key !== null) notes.push(FORK_NOTE)
     if (existing !== null && existing.final.height > contents.final.height)
       notes.push(laterBlocksNote(existing.final.height))
@@ -142,6 +152,11 @@ export async function importInto(
     if (!(error instanceof StoreError) || error.code !== 'full') throw error
     throw new StartError(`${error.message} The import is incomplete. Free some space, and import the file again.`)
   }
+}
+
+function hasAuthorityKey({ genesis, key }: NodeContents): boolean {
+  const decoded = decodeGenesis(genesis)
+  return key !== null && decoded.ok && isAuthority(decoded.value, publicKeyOf(key.identity.secretKey))
 }
 
 /**

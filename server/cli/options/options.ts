@@ -35,7 +35,7 @@ import { readPassphrase } from './passphraseOption'
 import { readRules, rejectOptionsThatRulesLack } from './rulesOption'
 import { DEFAULT_DATA_DIRECTORY, SERVER_FLAGS } from './serverFlags'
 import { StartError } from '../startError'
-import { requireUserFolder } from '../userFolder'
+import { requireUserFolder, stateFolder } from '../userFolder'
 
 export interface ServerOptions {
   host: string
@@ -51,6 +51,8 @@ export interface ServerOptions {
   /** The STUN and TURN servers that pages use for direct links. */
   iceServers?: readonly IceServerSetting[]
   dataDirectory: string
+  /** A folder outside the data folder, by which the server notices a restore. */
+  stateDirectory?: string | undefined
   /** Whether to archive the current room's data and create a new room. */
   newNetwork: boolean
   /** The folder name of an archived room that should replace the current one. */
@@ -173,6 +175,7 @@ export function readOptions(
     appFiles: flags.app === undefined ? undefined : splitPaths(flags.app),
     iceServers: readIceServers(flags['ice-server'], env),
     dataDirectory: flags.data || requireUserFolder(dataDirectory),
+    stateDirectory: stateFolder(env),
     newNetwork: flags['new-network'] ?? false,
     reopen: flags.reopen ?? null,
     autoNewRoom: flags['auto-new-room'] ?? true,

@@ -152,7 +152,7 @@ export const SERVER_FLAGS = {
   },
   're-anchor': {
     help:
-      'force a paused room to restart with those present. ' +
+      'force a paused or restored room to restart with those present. ' +
       'History is kept, but blocks finalised elsewhere would be lost'
   },
   export: { value: '<file>', help: 'export the node and its history to a file and exit' },

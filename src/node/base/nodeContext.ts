@@ -88,6 +88,8 @@ export class NodeContext extends Outbox<Exclude<Effect, SharedEffect>, PendingRe
    * cover heights at which the node has not tried to sign yet.
    */
   closedUpTo = 0
+  /** Whether this node is a restored authority, which signs nothing at any height (see `NodeOptions`). */
+  isRestored = false
   /** Whether this node is a server, which sends feeds to its followers. */
   isRelay = false
   /** Whether this node gets final blocks from a server's feed, and no gossip. */
@@ -252,7 +254,7 @@ export class NodeContext extends Outbox<Exclude<Effect, SharedEffect>, PendingRe
    * absent even though it is running.
    */
   get canSign(): boolean {
-    return this.rounds.round > this.silentAt
+    return !this.isRestored && this.rounds.round > this.silentAt
   }
 
   /** Whether this node is an anchor whose key has signed above the final block in its database (R23). */

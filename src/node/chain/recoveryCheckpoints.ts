@@ -49,8 +49,9 @@ export class RecoveryCheckpoints {
     this.#state = next
   }
 
+  /** A restored authority treats checkpoints as any other node does. */
   get #isAuthority(): boolean {
-    return isAuthority(this.context.genesis, this.context.publicKey)
+    return !this.context.isRestored && isAuthority(this.context.genesis, this.context.publicKey)
   }
 
   /** The newest checkpoint that is in effect on this node and not yet included in a final block. */

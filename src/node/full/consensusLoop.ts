@@ -30,6 +30,14 @@ interface Parts {
   finalBlocks: Pick<FinalBlockHandler, 'takeFinalised'>
 }
 
+/** The actions that lead to a signature. */
+const SIGNING_ACTIONS: ReadonlySet<ConsensusAction['do']> = new Set([
+  'propose',
+  'store',
+  'storeAgain',
+  'fallbackStatus'
+])
+
 export class ConsensusLoop {
   readonly #parts: Parts
 
@@ -54,6 +62,7 @@ export class ConsensusLoop {
 
   #perform(action: ConsensusAction, now: number): void {
     const { context, consensusSigner, fallbackSigner, ownTransactions, evaluator } = this.#parts
+    if (context.isRestored && SIGNING_ACTIONS.has(action.do)) return
     switch (action.do) {
       case 'propose':
         // Where opinions count, a meme waits for the agent's own turn. A stand-in block is usually

@@ -52,7 +52,7 @@ import type { Effect, Input, Intent } from '../base/messages'
 import type { OpinionIndex } from '../voting/opinionIndex'
 import type { TransactionJournal } from '../transactions/journal'
 import { MempoolKeeper } from '../transactions/mempoolKeeper'
-import { OwnTransactions } from '../transactions/ownTransactions'
+import { OwnTransactions, RESTORED } from '../transactions/ownTransactions'
 import type { PeerBook } from '../base/peerBook'
 import type { Stored } from '../ports'
 import { Production } from '../production/production'
@@ -87,6 +87,8 @@ export class NodeCore {
   readonly rules: ChainRules
   readonly tree: BlockTree
   readonly rounds: RankedRounds
+  /** When this node started, by the device's clock, and what was final then. */
+  readonly opened: { at: number; finalHeight: number }
   /** Proofs of space found in this agent's on-disk plots. */
   readonly #proofs = new ProofCache()
   readonly #context: NodeContext
@@ -110,7 +112,7 @@ export class NodeCore {
   readonly #abstention: OwnAbstention
   /**
    * Coordinates recovery after validators leave. It is null unless this node is the room's
-   * authority.
+   * authority and may sign.
    */
   readonly #recovery: RecoveryCoordinator | null
   readonly #snapshots: SnapshotManager
@@ -173,6 +175,7 @@ export class NodeCore {
       options.agentIndex
     )
     context.closedUpTo = options.closedUpTo ?? 0
+    context.isRestored = options.isRestored === true
     context.isRelay = options.isRelay === true
     this.#context = context
     this.production = new Production(options.personality ?? null)
@@ -205,9 +208,10 @@ export class NodeCore {
     this.#fallbackSigner = new FallbackSigner(context, finality)
     const Coordinator = options.coordinator ?? RecoveryCoordinator
     this.#abstention = new OwnAbstention(context)
-    this.#recovery = isAuthority(genesis, signer.publicKey)
-      ? new Coordinator(context, this.#checkpoints, this.#abstention, options, stored?.votes ?? [])
-      : null
+    this.#recovery =
+      isAuthority(genesis, signer.publicKey) && !context.isRestored
+        ? new Coordinator(context, this.#checkpoints, this.#abstention, options, stored?.votes ?? [])
+        : null
     this.#presenceFilter = this.#recovery === null ? null : new PresenceFilter(context)
     this.#snapshots = new SnapshotManager(context, options.role === 'full', stored)
     this.#evaluator = new BlockEvaluator({
@@ -216,7 +220,7 @@ export class NodeCore {
       networkId: this.networkId,
       signer,
       stalled: () => this.stalled,
-      personality: () => this.production.personality,
+      personality: () => (context.isRestored ? null : this.production.personality),
       holdsBack: proposer => this.production.holdsBack(proposer)
     })
     // Each handler's own type limits it to the components and methods that it needs.
@@ -258,12 +262,14 @@ export class NodeCore {
       renewsRules: options.renewsRules === true
     })
     this.#restore(stored, now)
+    this.opened = { at: now, finalHeight: this.tree.final.height }
     this.#policy.start()
   }
 
   /** Restores the checkpoint, certificates and own votes that were not final when the node stopped. */
   #restore(stored: Stored | null, now: number): void {
-    const rows = stored?.votes ?? []
+    // Restoring a vote signs it again.
+    const rows = this.#context.isRestored ? [] : (stored?.votes ?? [])
     // The abstention comes first, because the checkpoint may end it.
     this.#abstention.restore(rows)
     this.#checkpoints.restore(stored?.final.anchor, now)
@@ -426,9 +432,9 @@ export class NodeCore {
     return this.#abstention.active !== null && !this.leaving && this.#recovery === null
   }
 
-  /** Whether this node is an anchor that signs nothing, because its database may lack something that it has signed (R23). */
-  get isRestoredAnchor(): boolean {
-    return this.#context.isRestoredAnchor
+  /** Whether this node is an authority that does not vote, because its data may lack something that it has signed. */
+  get isRestored(): boolean {
+    return this.#context.isRestored || this.#context.isRestoredAnchor
   }
 
   /** Whether this node is an anchor that could give up its seat to the validators that are present (R23). */
@@ -570,6 +576,7 @@ export class NodeCore {
         context.upkeepAt = 0
         return
       case 'submit':
+        if (context.isRestored) return context.effect({ type: 'submitted', id: input.id, result: RESTORED })
         if (input.intent.kind === 'reanchor') return this.#checkpoints.force(input.id, now)
         return context.effect({
           type: 'submitted',

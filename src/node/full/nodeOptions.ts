@@ -43,6 +43,11 @@ export interface NodeOptions extends RecoveryOptions {
   /** The store's watermark: the height up to which it refuses every vote and proposal (R6). */
   closedUpTo?: number
   /**
+   * Set for an authority whose data may be a backup, with no watermark to bound what its key has signed since. The
+   * node follows and serves the chain, and signs nothing.
+   */
+  isRestored?: boolean
+  /**
    * Replaces the implementation of the consensus rules. Only the simulator sets this option and the
    * next three. It uses them to substitute deliberately flawed rules, a cheaper VRF, and caches
    * that all nodes in the process share.

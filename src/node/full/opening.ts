@@ -16,6 +16,7 @@ export interface Opening {
   renewsRules: boolean
   isRelay: boolean
   isTab: boolean
+  isRestored: boolean
   /** The encoded state headers. */
   stateHeaders: readonly Uint8Array[]
   stored: Stored | null

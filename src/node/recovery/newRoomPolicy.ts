@@ -12,5 +12,7 @@ export const NEW_ROOM_AFTER_MS = 120_000
 
 /** @param now the current time, on the same clock as `paused.since` */
 export function shouldStartNewRoom(paused: PauseView | null, now: number): boolean {
-  return paused !== null && paused.newcomers > 0 && now >= paused.since + NEW_ROOM_AFTER_MS
+  // After a restore, the choice is the operator's.
+  if (paused === null || paused.cause === 'restored') return false
+  return paused.newcomers > 0 && now >= paused.since + NEW_ROOM_AFTER_MS
 }

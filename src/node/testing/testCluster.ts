@@ -16,6 +16,7 @@ import { CACHED_VRF, withSigningCache } from '#core/testing/cachedCrypto'
 import { Ingress, isRejection } from '../network/ingress'
 import type { CoreEvent, Effect, Input, Intent, RequestName } from '../base/messages'
 import type { NodeCore } from '../full/nodeCore'
+import type { NodeOptions } from '../full/nodeOptions'
 import { restoreCore } from '../full/restoreCore'
 import type { StoredChain } from '../ports'
 import { rangeReply } from '../runtime/network/serveRange'
@@ -71,7 +72,7 @@ export class TestCluster {
    * Starts a node, or restarts it.
    * @param chain what `stores[node].load()` returns, or null to start from the genesis
    */
-  open(node: number, chain: StoredChain | null, name: string | null = null): void {
+  open(node: number, chain: StoredChain | null, name: string | null = null, options: Partial<NodeOptions> = {}): void {
     const personality = this.setup.personality?.(node)
     const opened = restoreCore(
       {
@@ -81,6 +82,7 @@ export class TestCluster {
         personality,
         isRelay: node === this.setup.server,
         rules: { vrf: CACHED_VRF },
+        ...options,
         closedUpTo: this.stores[node]!.closedUpTo()
       },
       chain ?? { stored: null, stateHeaders: [] },

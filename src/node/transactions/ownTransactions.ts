@@ -45,6 +45,8 @@ const MAX_REQUESTS_FOR_BACKLOG = MAX_REQUESTS / 2
  */
 export const heartbeatLag = (genesis: Pick<Genesis, 'heartbeatTtl'>): number => Math.floor(heartbeatWindow(genesis) / 2)
 
+export const RESTORED = fail('restored', 'this node’s data may be a backup, so it signs nothing')
+
 type SignedIntent = Exclude<Intent, { kind: 'reanchor' }>
 
 export class OwnTransactions {
@@ -125,6 +127,7 @@ export class OwnTransactions {
   /** Checks and signs a transaction for `adopt`. Nothing is sent or recorded. */
   presign(intent: Intent, unsent: readonly Transaction[], lowestNonce: number): Result<Transaction> {
     assert(intent.kind === 'compose', 'only a composed transaction can be signed in advance')
+    if (this.context.isRestored) return RESTORED
     const transaction = this.#sign(intent, Math.max(lowestNonce, this.#freshNonce(intent.transaction)))
     const failure = new Rehearsal(this.context, [...this.#pendingBefore(transaction), ...unsent]).try(transaction)
     return failure === null || this.#awaitsDisplaced(transaction) ? ok(transaction) : failure
@@ -144,6 +147,7 @@ export class OwnTransactions {
   }
 
   sendRoutine(intent: SignedIntent, now: number): void {
+    if (this.context.isRestored) return
     const composed = this.#compose(intent)
     if (composed.ok) this.#send(this.#sign(composed.value, this.#freeNonce()), now)
   }
@@ -160,7 +164,7 @@ export class OwnTransactions {
    */
   releaseAttached(): void {
     const { held } = this.journal
-    if (held === undefined) return
+    if (held === undefined || this.context.isRestored) return
     const { kind, fee, payload } = held.transaction
     const transaction = this.#sign({ transaction: kind, fee, payload }, this.#freshNonce(kind))
     const failure = this.#checkAfterPending(transaction)
@@ -329,7 +333,7 @@ export class OwnTransactions {
     const pooled = new Map(mempool.of(publicKey).map(transaction => [transaction.nonce, transaction]))
     const wanted = [...entries].filter(([, { cancelled }]) => mayCancel || cancelled === null).map(([nonce]) => nonce)
     const last = Math.min(Math.max(...wanted, ...(mayCancel ? pooled.keys() : [])), first + MAX_MEMPOOL_PER_SENDER - 1)
-    if (last < first) return
+    if (last < first || context.isRestored) return
     // A node that is catching up would judge by an old state.
     const isCurrent = context.blocksBehind <= 1
     const rehearsal = new Rehearsal(context)
@@ -393,6 +397,7 @@ export class OwnTransactions {
 
   #mayReport(offender: Uint8Array): boolean {
     const { context } = this
+    if (context.isRestored) return false
     return context.agent(context.publicKey)?.status === AGENT_ACTIVE && !equalBytes(offender, context.publicKey)
   }
 

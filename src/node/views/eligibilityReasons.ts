@@ -43,6 +43,10 @@ const REASONS = {
   fork: 'Two certificates conflict: different blocks are final at the same height, so more than a third of the validators broke the rules. This tab no longer trusts any peer. Tell the person who runs the room.'
 } satisfies Record<ReasonCode, string | ((...facts: never[]) => string)>
 
+/** The `below-watermark` reason of a restored authority, which does not return by itself. */
+export const RESTORED_REASON =
+  'This node’s data may be a backup that lacks the room’s newest blocks, so it does not propose or vote. The person who runs it must start a new room or force a restart.'
+
 type FactsOf<C extends ReasonCode> = (typeof REASONS)[C] extends (...facts: infer F) => string ? F : []
 
 export function reasonOf<C extends ReasonCode>(code: C, ...facts: FactsOf<C>): Pick<Status, 'reason' | 'reasonCode'> {

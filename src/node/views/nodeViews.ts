@@ -44,7 +44,7 @@ import { acceptanceOf } from './proposalAcceptance'
 import { gateReason, isInPool } from './miningView'
 import { anchorState } from './anchorState'
 import { pauseView } from './pauseView'
-import { reasonOf } from './eligibilityReasons'
+import { reasonOf, RESTORED_REASON } from './eligibilityReasons'
 import { holdoutsOf, ownSkipOn } from '../queries/setbacks'
 import { isWaitingForSeat } from '../queries/ownSeat'
 import { conflictRuleOf } from '../base/conflictStrategies'
@@ -93,6 +93,7 @@ function reasonFor(core: NodeCore, environment: NodeEnvironment, now: number): P
     )
   if (core.syncTarget > core.tree.final.height + 2)
     return reasonOf('syncing', `final block ${core.tree.final.height} of ${core.syncTarget}`)
+  if (core.isRestored) return { reasonCode: 'below-watermark', reason: RESTORED_REASON }
   const invited = mayRegister(core.genesis, core.publicKey)
   if (core.rejoinHeight !== null && waitsOnlyForWatermark(core, record))
     return reasonOf('below-watermark', core.rejoinHeight)

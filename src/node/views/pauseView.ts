@@ -14,6 +14,7 @@ const RECOVERY_SLOTS = SILENCE_SLOTS + 2
 export function pauseView(core: NodeCore, at: number, nameOf: (publicKey: Uint8Array) => string): PauseView | null {
   // A follower cannot tell a paused room from a silent server, and would miss every validator.
   if (core.isFollowing) return null
+  if (core.isRestored) return restoredPause(core, at)
   const { rounds, tree } = core
   const now = core.roomTime(at)
   const state = tree.final.state!
@@ -28,11 +29,22 @@ export function pauseView(core: NodeCore, at: number, nameOf: (publicKey: Uint8A
   const validators = [...(rounds.setAt(rounds.round) ?? state.currentSet).weights.keys()]
   const isAnchorAwaited = anchorState(core, now) === 'awaited'
   return {
-    cause: core.isRestoredAnchor ? 'restored' : isAnchorAwaited ? 'anchor' : 'quorum',
+    cause: isAnchorAwaited ? 'anchor' : 'quorum',
     since: core.localTime(Math.max(stalledAt, now - awakeMs)),
     missing: validators
       .filter(key => !core.isPresent(key, silentSince))
       .map(publicKey => ({ publicKey, name: nameOf(fromHex(publicKey)!) })),
     newcomers: core.newcomers(now)
   }
+}
+
+/** A restored authority reports the pause from its start, unless it sees the others finalise new blocks without it. */
+function restoredPause(core: NodeCore, at: number): PauseView | null {
+  const { opened, tree } = core
+  const now = core.roomTime(at)
+  const finalAt = core.localTime(tree.final.header.timestamp)
+  const hasNewBlock = tree.final.height > opened.finalHeight && finalAt >= opened.at
+  if (hasNewBlock && !core.stalled) return null
+  const since = hasNewBlock ? finalAt : opened.at
+  return { cause: 'restored', since: Math.min(since, at), missing: [], newcomers: core.newcomers(now) }
 }

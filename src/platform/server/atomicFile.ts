@@ -106,7 +106,7 @@ async function unlinkIfFile(path: string): Promise<void> {
   if ((await stat(path).catch(() => null))?.isFile()) await unlink(path)
 }
 
-async function syncFolder(path: string): Promise<void> {
+export async function syncFolder(path: string): Promise<void> {
   const folder = await open(path, 'r')
   await folder.sync().finally(() => folder.close())
 }

@@ -66,6 +66,7 @@ export function createRecorder(
           renewsRules: input.renewsRules,
           isRelay: input.isRelay,
           isTab: input.isTab,
+          isRestored: input.isRestored,
           closedUpTo: input.closedUpTo,
           personality: input.personality,
           stateHeaders: input.stateHeaders.map(toHex),
@@ -132,6 +133,7 @@ export interface PlaybackOptions extends Omit<
   | 'renewsRules'
   | 'isRelay'
   | 'isTab'
+  | 'isRestored'
   | 'closedUpTo'
 > {
   /** The signer of the recorded node. */
@@ -227,6 +229,7 @@ function openRecordedNode(
     renewsRules: step.renewsRules === true,
     isRelay: step.isRelay === true,
     isTab: step.isTab === true,
+    isRestored: step.isRestored === true,
     closedUpTo: Number(step.closedUpTo ?? 0),
     personality: step.personality as Personality,
     stateHeaders: (step.stateHeaders as string[]).map(header => fromHex(header)!)

@@ -31,13 +31,14 @@ export interface CoreOptions {
   personality?: Personality
   /**
    * How long the room may be stuck before the authority forces a restart. See `NodeOptions` for
-   * this option and the next four.
+   * this option and the next five.
    */
   anchorAfterMs?: number | null
   recovery?: RecoveryMode
   renewsRules?: boolean
   isRelay?: boolean
   isTab?: boolean
+  isRestored?: boolean
 }
 
 /**
@@ -61,7 +62,8 @@ export async function openCore(
     recovery,
     renewsRules = false,
     isRelay = false,
-    isTab = false
+    isTab = false,
+    isRestored = false
   }: CoreOptions,
   now: number,
   warn: (text: string) => void,
@@ -81,7 +83,18 @@ export async function openCore(
     if (isAuthority(decoded.value, signer.publicKey)) throw error
     return 0
   })
-  const settings = { name, personality, role, anchorAfterMs, recovery, renewsRules, isRelay, isTab, closedUpTo }
+  const settings = {
+    name,
+    personality,
+    role,
+    anchorAfterMs,
+    recovery,
+    renewsRules,
+    isRelay,
+    isTab,
+    isRestored,
+    closedUpTo
+  }
   const open = (from: StoredChain) => restoreCore({ ...settings, genesis: decoded.value, signer }, from, now)
   let opened = open(chain)
   if (!opened.ok && opened.code === 'newer-rules')

@@ -1,0 +1,119 @@
+/**
+ * Notices at the start that an authority's data has been restored, and leaves the evidence for the next start. No peer
+ * can show that a backup is the newest, because the authority may have finalised blocks alone.
+ */
+import { readFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { newestRecord } from '#node/storage/store/watermarkStore'
+import { printError } from '#platform/server/output'
+import type { ServerOptions } from '../../cli/options/options'
+import { WATERMARKS_FOLDER } from '../dataDirectory'
+import { markAsOriginal, markAsRestored } from './originMark'
+import { OutsideCounts } from './outsideCounts'
+import { restoreShownBy } from './restoreEvidence'
+import type { OriginMark, RestoreKind } from './restoreEvidence'
+
+/** How often the count outside the data folder catches up. No vote waits for it. */
+const COUNT_INTERVAL_MS = 2000
+
+const FINDINGS: Record<RestoreKind, (folder: string) => string> = {
+  imported: folder => `The room in ${folder} was imported from a backup.`,
+  'rolled-back': folder => `The room in ${folder} is older than the one that last ran on this machine.`,
+  copied: folder => `The room in ${folder} is a copy, such as a restored backup or a folder from another machine.`
+}
+
+/** What a restored server does, and what its operator can do. */
+export const RESTORED_NOTE =
+  'The room may have finalised later blocks, so the server signs nothing and only serves its chain. ' +
+  'Start it once with --new-network for a new room, or with --re-anchor to continue this one, which can fork the room.'
+
+const FORCED_NOTE =
+  '--re-anchor continues it all the same. Any later blocks are lost, and the nodes that have them must rejoin.'
+
+type GuardOptions = Pick<ServerOptions, 'dataDirectory' | 'forcesRestart' | 'stateDirectory'>
+
+export class RestoreGuard {
+  /** The restore because of which the node must sign nothing. */
+  #restore: RestoreKind | null = null
+  readonly #counts: OutsideCounts | null
+  #timer: NodeJS.Timeout | undefined
+  #writing: Promise<void> | null = null
+  #writtenVotes = 0
+
+  private constructor(
+    private readonly options: GuardOptions,
+    private readonly watermarkName: string
+  ) {
+    this.#counts = options.stateDirectory === undefined ? null : new OutsideCounts(options.stateDirectory)
+  }
+
+  /**
+   * Examines the data folder and tells the operator of a restore. Call it once the store has read its watermark, and
+   * before the node starts.
+   */
+  static async open(options: GuardOptions, watermarkName: string, mark: OriginMark | null): Promise<RestoreGuard> {
+    const guard = new RestoreGuard(options, watermarkName)
+    await guard.#examine(mark)
+    return guard
+  }
+
+  get isRestored(): boolean {
+    return this.#restore !== null
+  }
+
+  /** Keeps the outside count up to date while the node runs. */
+  follow(): void {
+    if (this.isRestored || this.#counts === null) return
+    this.#timer = setInterval(() => {
+      this.#writing ??= this.#updateCount().finally(() => (this.#writing = null))
+    }, COUNT_INTERVAL_MS).unref()
+  }
+
+  /** Call it after the node has stopped. */
+  async close(): Promise<void> {
+    clearInterval(this.#timer)
+    await this.#writing
+    await this.#leaveEvidence({ hasStopped: true })
+  }
+
+  async #examine(mark: OriginMark | null): Promise<void> {
+    const { dataDirectory, forcesRestart } = this.options
+    const outside = (await this.#counts?.read(this.watermarkName)) ?? null
+    const restore = restoreShownBy({ votes: (await this.#readVotes()) ?? 0, mark, outside })
+    if (restore !== null)
+      printError(`${FINDINGS[restore](dataDirectory)} ${forcesRestart ? FORCED_NOTE : RESTORED_NOTE}`)
+    this.#restore = forcesRestart ? null : restore
+    await this.#leaveEvidence({ hasStopped: false })
+    await this.#counts?.prune()
+  }
+
+  async #leaveEvidence({ hasStopped }: { hasStopped: boolean }): Promise<void> {
+    const { dataDirectory } = this.options
+    // On a full disk, the evidence that showed the restore still stands at the next start.
+    if (this.#restore !== null) return markAsRestored(dataDirectory, this.#restore).catch(() => undefined)
+    await markAsOriginal(dataDirectory)
+    const votes = await this.#readVotes()
+    await this.#writeCount(votes ?? this.#writtenVotes, hasStopped && votes !== null)
+  }
+
+  async #updateCount(): Promise<void> {
+    const votes = await this.#readVotes()
+    if (votes !== null && votes > this.#writtenVotes) await this.#writeCount(votes, false)
+  }
+
+  async #writeCount(votes: number, isExact: boolean): Promise<void> {
+    this.#writtenVotes = votes
+    await this.#counts?.write(this.watermarkName, { votes, isExact })
+  }
+
+  /**
+   * The database flushes each vote record before the watermark counts it, so a power cut cannot leave the folder behind
+   * this number.
+   * @returns null if the watermark file cannot be read
+   */
+  async #readVotes(): Promise<number | null> {
+    const path = join(this.options.dataDirectory, WATERMARKS_FOLDER, this.watermarkName)
+    const contents = await readFile(path).catch(() => null)
+    return contents === null ? null : newestRecord(contents).promises
+  }
+}
