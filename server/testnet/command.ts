@@ -29,14 +29,16 @@ export const TESTNET_FLAGS = {
     value: '<name[:mode]>',
     help: 'chaos, midnight (default), spacetime or vision. Parameters may follow: --family vision,backups=3'
   },
-  recovery: { help: 'let nodes that join become validators, and replace validators that have gone' },
+  recovery: {
+    help: 'let nodes that join become validators, and node 0 replace those that have gone; finality then needs node 0'
+  },
   conflicts: {
     value: '<rule>',
     help: 'how disputes are decided: by majority (default), or with opinions weighted by personality or influence'
   },
   rules: {
     value: '<version>',
-    help: `the rules version (default: ${RULES_WITHOUT_BACKING}, or ${RULES_VERSION} with backing); use 8 for nodes of 0.5.0, and 7 for earlier ones`
+    help: `the rules version (default: ${RULES_WITHOUT_BACKING}, or ${RULES_VERSION} with backing or --recovery); use 8 for nodes of 0.5.0, and 7 for earlier ones`
   },
   data: { value: '<folder>', help: 'store the chain in this folder and resume from it (default: in memory)' },
   port: { value: '<number>', help: `TCP port; 0 picks a free one (default: ${DEFAULT_PORT})` },

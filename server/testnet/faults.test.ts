@@ -94,6 +94,26 @@ describe("a testnet's faults", TESTNET_TEST, () => {
     expect(await balances(net)).toEqual(['999', '1001', '1000'])
   })
 
+  it('finalises nothing while node 0 is down if recovery is on, and resumes when it returns', async () => {
+    const net = await testnet({ recovery: true })
+    await advance(net, 3)
+    await net.crash(0)
+    const transfer = net.transfer({ from: net.accounts[0], to: net.accounts[1], amount: 1 })
+    const lag = () => net.nodes[1]!.status().height - net.nodes[1]!.status().finalHeight
+    await expect.poll(lag, TESTNET_TEST).toBeGreaterThan(5)
+    await net.restart(0)
+    await transfer
+    await net.checkAgreement()
+  })
+
+  it('continues without node 0 if recovery is on under rules without an anchor', async () => {
+    const net = await testnet({ recovery: true, rules: 9 })
+    await advance(net, 3)
+    await net.crash(0)
+    await net.transfer({ from: net.accounts[0], to: net.accounts[1], amount: 1 })
+    await net.checkAgreement()
+  })
+
   it('refuses faults that name no valid nodes', async () => {
     const net = await testnet({ nodes: 2 })
     await expect(net.crash(2)).rejects.toThrow('The node index must be an integer from 0 to 1 (got 2).')

@@ -29,7 +29,8 @@ export interface TestnetOptions {
   parameters?: Record<string, number>
   /**
    * If true, the testnet follows the rules of an ordinary room: nodes that join become validators,
-   * and node 0 replaces validators that have gone. By default the validator set is fixed.
+   * and node 0 replaces validators that have gone. From rules 11, node 0 is the anchor, so nothing
+   * is final while it is down or cut off. By default the validator set is fixed.
    */
   recovery?: boolean
   /** How the opinions on a dispute are weighted. The default is `majority`. */

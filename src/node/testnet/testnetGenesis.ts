@@ -7,6 +7,9 @@
  *   chain and proposes blocks, but cannot take the quorum with it when it leaves.
  * - The minimum committee is the whole set, so a validator stays in it when its heartbeat
  *   expires, however long it is away.
+ *
+ * With recovery it is a room like a server's, whose anchor (R23) is the first validator. That one can
+ * then replace any number of crashed validators. Under rules without anchors, recovery must be proven.
  */
 import type { ConflictRule } from '#bridge/views/room'
 import { checkGenesis, createGenesis, rulesVersionFor } from '#core/chain/genesis'
@@ -17,6 +20,7 @@ import { fail, ok } from '#core/result'
 import type { Result } from '#core/result'
 import type { ChainConfig, Genesis } from '#core/schema'
 import { TIERS } from '#core/state/stake'
+import { featuresOf, FIRST_VERSION } from '#core/state/version'
 import { CONFLICT_STRATEGIES } from '../base/conflictStrategies'
 import { foundersPlot } from '../production/foundersPlot'
 
@@ -46,12 +50,12 @@ export interface TestnetRules {
   mode: string | null
   parameters: Readonly<Record<string, number>>
   blockIntervalMs: number
-  /** If true, membership is open and the first validator is the authority. */
+  /** If true, membership is open and the first validator is the authority and, if the rules allow, the anchor. */
   recovery: boolean
   conflicts: ConflictRule
   /** The amount that an agent receives when it registers. */
   grant: bigint
-  /** The rules version. The default is the oldest that has everything the family needs. */
+  /** The rules version. The default is the oldest that has everything the family and `recovery` need. */
   version?: number
 }
 
@@ -66,7 +70,7 @@ export function testnetGenesis(
 ): Result<Genesis> {
   const config = testnetConfig(rules, validators.length)
   if (!config.ok) return config
-  const schemaVersion = rules.version ?? rulesVersionFor(config.value)
+  const schemaVersion = rules.version ?? (rules.recovery ? FIRST_VERSION.anchor : rulesVersionFor(config.value))
   const genesis = createGenesis({
     name: 'Testnet',
     schemaVersion,
@@ -81,6 +85,7 @@ export function testnetGenesis(
       ? {
           ...RECOVERY_PARAMETERS,
           authority: validators[0]!.publicKey,
+          anchored: Number(featuresOf(schemaVersion).anchor),
           minCommittee: Math.min(validators.length, FAULT_TOLERANT_SET)
         }
       : { ...FIXED_SET_PARAMETERS, minCommittee: validators.length })
