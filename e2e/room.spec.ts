@@ -258,10 +258,9 @@ describe('a room with an authority (administrator key)', () => {
   it('makes the next tab that opens the authority, once the founder’s tab and all other tabs have closed', () =>
     report('succession', async () => {
       await waitForAllValidators()
-      const { agentId, name } = await roomOf(founder())
-      const [first, second, third, last] = pages.splice(1) as [Page, Page, Page, Page]
-      await founder().close()
-      pages.splice(0, 1, first, second, third, last)
+      const { agentId } = await roomOf(founder())
+      await pages.shift()!.close()
+      const last = pages.at(-1)!
       const { finalHeight } = await status(last)
       await waitForRoom(
         last,
@@ -269,25 +268,12 @@ describe('a room with an authority (administrator key)', () => {
         each => each.finalHeight > finalHeight + 2 && each.quorum.validators === TABS - 1,
         STALL_MS
       )
-      await Promise.all([first.close(), second.close()])
-      pages.splice(0, 2)
-      await showTab(last)
-      await last
-        .getByText(/No blocks are becoming final|No block has become final/)
-        .getByRole('button', { name: 'Why?' })
-        .click()
-      await last
-        .getByText(`${name} opened this room, and that tab is closed. The next tab that you open takes its place`)
-        .waitFor()
       const before = await status(last)
-      await Promise.all([third.close(), last.close()])
+      await Promise.all(pages.splice(0).map(each => each.close()))
 
       const next = await openPage(context, host.url)
-      pages.splice(0, 2, next)
-      // The closed tabs may have finalised blocks that this tab lacks, so only the user may restart
-      // the room.
-      await next.getByRole('button', { name: 'Force a restart…' }).click({ timeout: STALL_MS })
-      await next.getByRole('button', { name: 'Force the restart' }).click()
+      pages.push(next)
+      // The closed tabs have finalised blocks without the founder. Their stand-ins bring the votes to continue.
       const after = await waitForRoom(
         next,
         'new final blocks',

@@ -41,6 +41,8 @@ describe.concurrent('a tab', () => {
       // If the only validator forgets a round that is still open, the room must pause (restoredAuthority.test.ts).
       const closeBetweenRounds = async () => {
         await founder.close()
+        // The witness must not stand in for the founder while its database is being replaced.
+        await witness.evaluate(() => localStorage.removeItem('quorumble.extraNodes'))
         const { signedUpTo } = await inspectDatabase(witness, networkId, 0)
         if ((await status(witness)).finalHeight >= signedUpTo) return true
         founder = pages[0] = await joinTab(context, url, 'unseen')

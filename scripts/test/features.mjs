@@ -124,6 +124,10 @@ export const FEATURES = {
     sources: [`${PAGE}/testnet/`, 'server/testnet/', 'src/node/testnet/'],
     specs: ['testnet', 'testnetCommand', 'installedTestnet']
   },
+  'closing tabs': {
+    sources: ['src/app/session/node/standIns', 'src/app/session/node/storedNodes', 'src/tab/awaitedPlaces'],
+    specs: ['closingTabs', 'room', 'emptyRoom']
+  },
   rooms: { sources: [`${PAGE}/room/`, `${PAGE}/goals/`], specs: ['room', 'emptyRoom', 'conflictRule', 'firstWin'] },
   'memes and alliances': {
     sources: [`${PAGE}/memes/`, `${PAGE}/alliances/`, `${PAGE}/backing/`, 'src/core/social/', 'src/node/social/'],

@@ -104,6 +104,11 @@ export interface StartOptions {
    * or null, the node takes the first identity that is not in use.
    */
   place?: string | null
+  /**
+   * Runs the agent at `place` in the stead of its closed tab. The start fails if that agent is in use
+   * or has been erased, and the worker fails as soon as another node wants it.
+   */
+  isStandIn?: boolean
   /** How disputes are decided if this start founds the origin's own network. The default is `majority`. */
   conflicts?: ConflictRule
   /** Runs as this worker node of the browser's testnet, whose identity no tab takes otherwise. */
@@ -375,6 +380,12 @@ export interface NodeApi extends ApplicationCalls {
    *   once the goodbye has gone out, and the node sends nothing after it.
    */
   leave(canWait?: boolean): Promise<void>
+  /**
+   * Returns the stored identities that the stalled room waits for and that no tab runs: the
+   * authority's first, and then those of validators. It is empty unless this is a full node in a stall.
+   * @param stored the public key at each `StartOptions.place`
+   */
+  awaitedPlaces(stored: Record<string, unknown>): Promise<string[]>
   /** Erases this agent's database. The caller must get the user's confirmation first. */
   erase(): Promise<ApiResult<null>>
   /**

@@ -43,6 +43,7 @@ import type { OwnAgent } from '#node/runtime/agent/ownAgent'
 import { forgetOriginGenesis } from '#platform/browser/originDb'
 import { enableLibp2pLogging } from '#platform/libp2p/logging'
 import { sayGoodbye } from '#platform/network/sayGoodbye'
+import { awaitedPlaces } from './awaitedPlaces'
 import { handleClassRequest, signForClass } from './classroom/classCommands'
 import { changeKeyProtection } from './storage/keyProtection'
 import {
@@ -317,6 +318,10 @@ export class NodeService implements NodeApi {
   get #fullRuntime(): NodeRuntime | null {
     const runtime = this.#node?.runtime
     return runtime !== undefined && 'agent' in runtime ? runtime : null
+  }
+
+  async awaitedPlaces(stored: Record<string, unknown>): Promise<string[]> {
+    return this.#fullRuntime === null ? [] : awaitedPlaces(this.#fullRuntime, stored)
   }
 
   async stepAside(isAside: boolean): Promise<void> {

@@ -106,6 +106,7 @@ export async function openNode(
     openStore(networkId, missing, {
       own: options.place,
       only: options.testnetWorker === undefined ? undefined : reservedSlot(options.testnetWorker),
+      isBorrowed: options.isStandIn,
       temporary: options.temporary,
       onLost,
       onWaiting: () => wait.warnBlockedByTab()
@@ -137,7 +138,11 @@ export async function openNode(
     await slot?.release()
     throw error
   })
-  const identity = await wait.for(store.identity(() => (isFirstSlot ? founder : null) ?? createIdentity(options.name)))
+  const newIdentity = (): Identity => {
+    if (options.isStandIn) throw new StartFailure('unavailable', 'This browser no longer stores that agent.')
+    return (isFirstSlot ? founder : null) ?? createIdentity(options.name)
+  }
+  const identity = await wait.for(store.identity(newIdentity))
   if (slot?.slot === 0 && founder !== null) await wait.for(clearPendingFounder()).catch(() => undefined)
   onProgress(`This tab is ${identity.name}. Connecting to peers…`, { store, networkId })
   // The host that served the page can be reached without the local network permission.

@@ -11,7 +11,7 @@
   import { watchGoals } from '../features/goals/reachedGoals.svelte'
   import { quietenBotsInClass, resumePracticeNodes } from '../features/live/practiceNodes.svelte'
   import OutcomeAnnouncer from '../features/transactions/OutcomeAnnouncer.svelte'
-  import { recallExtraNodesWhenPaused } from '../session/node/recallExtraNodes.svelte'
+  import { standInForClosedTabs } from '../session/node/standIns'
   import { useApp } from './appContext'
   import ConditionBanner from './ConditionBanner.svelte'
   import NoticesOverApp from './NoticesOverApp.svelte'
@@ -42,7 +42,7 @@
   onMount(() => watchServerLink(session.tab))
   watchServerDisk(session.tab)
   resumePracticeNodes(session)
-  recallExtraNodesWhenPaused(session)
+  onMount(() => standInForClosedTabs(session))
   quietenBotsInClass(session)
   watchGoals(session)
   watchAgentResults(session)

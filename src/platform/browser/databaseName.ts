@@ -6,6 +6,9 @@
  */
 const NETWORK_ID_DIGITS = 16
 
+/** Returns what the names of all stored identities of a network begin with. */
+export const databasePrefix = (networkId: string): string => `quorumble/${networkId.slice(0, NETWORK_ID_DIGITS)}/`
+
 /**
  * Returns the database name of one stored identity: `quorumble/<first 16 hex digits of the network
  * id>/<slot>`. The lock that reserves the identity for a tab has the same name.
@@ -13,5 +16,5 @@ const NETWORK_ID_DIGITS = 16
  */
 export function databaseName(networkId: string, slot: number, agentId?: string): string {
   const place = agentId === undefined ? slot : `${agentId}/${slot}`
-  return `quorumble/${networkId.slice(0, NETWORK_ID_DIGITS)}/${place}`
+  return `${databasePrefix(networkId)}${place}`
 }

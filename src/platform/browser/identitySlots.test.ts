@@ -53,6 +53,24 @@ afterEach(async () => {
 describe.each(['lock', 'lease'] as const)('stored identities (slots) that tabs reserve with a %s', by => {
   beforeEach(() => vi.stubGlobal('navigator', by === 'lock' ? { locks: new FakeLocks() } : {}))
 
+  it('lends a free slot, but neither a held one nor any other', async () => {
+    const { name } = await take()
+    await expect(takeSlot(network, { own: name, isBorrowed: true })).rejects.toThrow('Another tab')
+    await expect(takeSlot(network, { own: 'of another network', isBorrowed: true })).rejects.toThrow()
+    open.push(await takeSlot(network, { own: databaseName(network, 2), isBorrowed: true }))
+    expect(open.at(-1)!.slot).toBe(2)
+  })
+
+  it('makes a borrower give its slot up to a tab that wants it, but not to another borrower', async () => {
+    const own = databaseName(network, 0)
+    const onLost = vi.fn(() => void borrowed.release())
+    const borrowed = await takeSlot(network, { own, isBorrowed: true, onLost })
+    await expect(takeSlot(network, { own, isBorrowed: true })).rejects.toThrow('Another tab')
+    expect(onLost).not.toHaveBeenCalled()
+    expect((await take()).slot).toBe(0)
+    expect(onLost).toHaveBeenCalledOnce()
+  })
+
   it('gives the first tab the first stored identity (slot 0), and each further tab the next free one', async () => {
     expect(await take()).toMatchObject({ slot: 0, by })
     expect((await take()).slot).toBe(1)

@@ -5,7 +5,8 @@
  *
  * A slot is held by a Web Lock, or by a lease where there are none (slotLease.ts). It is never
  * taken from a tab that still exists. A tab that was just reloaded or killed keeps its slot for a
- * moment, so a held slot is retried until it becomes free or its holder answers a probe.
+ * moment, so a held slot is retried until it becomes free or its holder answers a probe. A node that
+ * has only borrowed a slot does not answer, but stops, so that the tab which asks gets the slot.
  */
 import { StoreError } from '#node/ports'
 import { toStoreError } from './idbErrors'
@@ -57,11 +58,13 @@ export interface SlotRequest {
   own?: string | null
   /** Takes this slot and no other, and waits for its holder to release it. */
   only?: number
+  /** Takes `own` and no other slot, and only if it is free. `onLost` is called as soon as another node wants it. */
+  isBorrowed?: boolean
   /** Chooses among the slots of this agent, whose tabs share a key but not a database. */
   agentId?: string
   /**
-   * Called when another tab has taken over this tab's leased identity, in which case the node must
-   * stop. Never called with Web Locks.
+   * Called when another tab has taken over this tab's leased identity, or wants a borrowed one. The
+   * node must then stop.
    */
   onLost?: () => void
   /**
@@ -78,7 +81,7 @@ export interface SlotRequest {
  *   one, or any other code if a lease cannot be stored
  */
 export async function takeSlot(networkId: string, request: SlotRequest = {}): Promise<HeldSlot> {
-  const { own, only, agentId, onLost, onWaiting } = request
+  const { own, only, isBorrowed = false, agentId, onLost, onWaiting } = request
   const names = Array.from({ length: MAX_SLOTS }, (_, slot) => databaseName(networkId, slot, agentId))
   const presence = new SlotPresence()
   const lost = (): void => {
@@ -91,11 +94,11 @@ export async function takeSlot(networkId: string, request: SlotRequest = {}): Pr
 
   const acquire = async (name: string): Promise<(() => Promise<void>) | null> => {
     // Where all slots belong to one agent, any other will do.
-    const isNeeded = name === own && agentId === undefined
+    const isNeeded = name === own && agentId === undefined && !isBorrowed
     for (let probes = 0; probes < (isNeeded ? MAX_OWN_SLOT_PROBES : MAX_PROBES); probes++) {
       if (probes === MAX_PROBES) onWaiting?.()
       const unlock = await tryTake(name)
-      if (unlock !== null || (await presence.probe(name))) return unlock
+      if (unlock !== null || (await presence.probe(name, isBorrowed ? 'borrow' : 'take'))) return unlock
     }
     if (!isNeeded) return null
     throw new StoreError(
@@ -118,7 +121,7 @@ export async function takeSlot(networkId: string, request: SlotRequest = {}): Pr
 
   const hold = (slot: number, unlock: () => Promise<void>): HeldSlot => {
     const name = databaseName(networkId, slot, agentId)
-    presence.hold(name)
+    presence.hold(name, isBorrowed ? lost : undefined)
     const release = async (): Promise<void> => {
       presence.close()
       await unlock()
@@ -128,10 +131,12 @@ export async function takeSlot(networkId: string, request: SlotRequest = {}): Pr
 
   try {
     if (only !== undefined) return hold(only, await waitFor(databaseName(networkId, only, agentId)))
-    for (const name of names.toSorted((a, b) => Number(b === own) - Number(a === own))) {
+    const ownFirst = names.toSorted((a, b) => Number(b === own) - Number(a === own))
+    for (const name of isBorrowed ? names.filter(each => each === own) : ownFirst) {
       const unlock = await acquire(name)
       if (unlock !== null) return hold(names.indexOf(name), unlock)
     }
+    if (isBorrowed) throw new StoreError('unavailable', 'Another tab of this site runs this node.')
     throw new StoreError(
       'unavailable',
       `${MAX_SLOTS} tabs of this site are already open in this network. Close some of them, then try again.`

@@ -11,8 +11,17 @@ import { openChannel } from './openChannel'
  */
 const PROBE_TIMEOUT_MS = 300
 
+/**
+ * Why a tab asks. It matters only to a node that has borrowed the slot:
+ * - `take`: the tab wants the slot, so the borrower gives it up.
+ * - `borrow`: the tab would only borrow it too, so the borrower answers.
+ * - `look`: the tab wants to know whether it could take the slot, so the borrower stays silent.
+ */
+type Purpose = 'take' | 'borrow' | 'look'
+
 interface Probe {
   kind: 'ask' | 'answer'
+  purpose?: Purpose
   /** The name of the stored identity (slot) whose holder is probed. */
   name: string
   /** Identifies the tab that sent the probe. */
@@ -31,22 +40,27 @@ export class SlotPresence {
    */
   readonly #answered = new Set<string>()
   #held: string | null = null
+  #onWanted: (() => void) | undefined
   #onAnswer: (() => void) | null = null
 
   constructor() {
     this.#channel?.addEventListener('message', event => this.#receive(event.data as Probe))
   }
 
-  /** Makes this tab answer other tabs' liveness probes for this identity (slot) from now on. */
-  hold(name: string): void {
+  /**
+   * Makes this tab answer other tabs' liveness probes for this identity (slot) from now on.
+   * @param onWanted marks the slot as borrowed, and is called when a tab wants to take it
+   */
+  hold(name: string, onWanted?: () => void): void {
     this.#held = name
+    this.#onWanted = onWanted
   }
 
   /**
    * Returns whether the slot's holder has answered, waiting at most `PROBE_TIMEOUT_MS`. Only one
    * probe may run at a time.
    */
-  async probe(name: string): Promise<boolean> {
+  async probe(name: string, purpose: Purpose = 'look'): Promise<boolean> {
     await new Promise<void>(resolve => {
       const timer = setTimeout(resolve, PROBE_TIMEOUT_MS)
       this.#onAnswer = () => {
@@ -54,7 +68,7 @@ export class SlotPresence {
         clearTimeout(timer)
         resolve()
       }
-      this.#send({ kind: 'ask', name, token: this.token })
+      this.#send({ kind: 'ask', purpose, name, token: this.token })
     })
     return this.#answered.has(name)
   }
@@ -64,8 +78,11 @@ export class SlotPresence {
     this.#channel?.close()
   }
 
-  #receive({ kind, name, token }: Probe): void {
-    if (kind === 'ask' && name === this.#held) this.#send({ kind: 'answer', name, token })
+  #receive({ kind, purpose, name, token }: Probe): void {
+    if (kind === 'ask' && name === this.#held) {
+      if (this.#onWanted === undefined || purpose === 'borrow') this.#send({ kind: 'answer', name, token })
+      else if (purpose === 'take') this.#onWanted()
+    }
     if (kind !== 'answer' || token !== this.token) return
     this.#answered.add(name)
     this.#onAnswer?.()
@@ -74,4 +91,10 @@ export class SlotPresence {
   #send(probe: Probe): void {
     this.#channel?.postMessage(probe)
   }
+}
+
+/** Whether a running node holds this slot, as its own or borrowed. */
+export async function isSlotInUse(name: string): Promise<boolean> {
+  const presence = new SlotPresence()
+  return presence.probe(name, 'borrow').finally(() => presence.close())
 }

@@ -135,8 +135,14 @@ export class Membership {
     }
   }
 
+  /** The reports of the worker nodes and stand-ins that this tab runs. */
   get #workerReports(): NodeReport[] {
-    return (this.#workers ?? []).map(worker => worker.report)
+    const standIns = (this.session.tab.standIns?.list ?? []).flatMap(({ phase, place, view }): NodeReport[] =>
+      phase === 'live'
+        ? [{ worker: null, phase: 'running', problem: null, status: view.status, identity: place, isStandIn: true }]
+        : []
+    )
+    return [...(this.#workers ?? []).map(worker => worker.report), ...standIns]
   }
 
   #publish(): void {

@@ -14,6 +14,8 @@ export interface NodeReport {
   status: Status | null
   /** For a tab's own node, the stored identity that it holds or is opening. */
   identity?: string | null
+  /** Whether the node is that of a closed tab, which another tab runs until it has left (standIns.ts). */
+  isStandIn?: boolean
 }
 
 /** A tab that has not answered for this long is frozen or gone. */

@@ -11,6 +11,7 @@ import { messageOf } from '#bridge/text/errorMessage'
 import { MAX_TESTNET_WORKERS, type TestnetChoice } from '#bridge/testnet'
 import { testnetText } from '../../i18n/node/testnet'
 import { browserStorage, saveJson } from '../../session/browserStorage'
+import { forgetNodesOf } from '../../session/node/storedNodes'
 import type { Session } from '../../session/session.svelte'
 import { TESTNET_STORAGE_KEY } from '../../session/settings.svelte'
 import { chosenName, nameToJoinUnder } from '../room/chosenName.svelte'
@@ -131,6 +132,7 @@ export class Testnet {
       if (isOwn) await Promise.all([this.#membership?.close(), this.#exit()])
       const erased = await this.#callWorker(api => api.eraseTestnet(plan.networkId))
       if (!erased.ok) throw new Error(erased.message)
+      forgetNodesOf(plan.networkId)
       browserStorage()?.removeItem(plan.key)
       this.#reload()
     })

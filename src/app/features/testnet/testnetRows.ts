@@ -13,6 +13,8 @@ export interface NodeRow extends NodeReport {
   peers: number
 }
 
+const placeOf = ({ isStandIn }: NodeReport): NodeRow['place'] => (isStandIn ? 'closedTab' : 'otherTab')
+
 /** Lists this tab's node, then the worker nodes, then the nodes of the other tabs, open or closed. */
 export function rowsOf(plan: TestnetPlan, own: NodeReport, others: readonly NodeReport[]): NodeRow[] {
   const rowOf = (report: NodeReport, key: string, place: NodeRow['place'], planned: TestnetMember | null): NodeRow => {
@@ -41,12 +43,12 @@ export function rowsOf(plan: TestnetPlan, own: NodeReport, others: readonly Node
     .map(({ member, identity }) => {
       const starting = others.find(report => report.status === null && report.identity === identity)
       const report = tabs.get(member.peerId) ?? starting
-      if (report !== undefined) return rowOf(report, identity, 'otherTab', member)
+      if (report !== undefined) return rowOf(report, identity, placeOf(report), member)
       const closed: NodeReport = { worker: null, phase: 'stopped', problem: null, status: null, identity }
       return rowOf(closed, identity, 'closedTab', member)
     })
   for (const { member } of plan.tabs) tabs.delete(member.peerId)
-  const newcomers = [...tabs].map(([peerId, report]) => rowOf(report, peerId, 'otherTab', null))
+  const newcomers = [...tabs].map(([peerId, report]) => rowOf(report, peerId, placeOf(report), null))
   const ownMember = plan.tabs.find(isOwn)?.member ?? null
   return [rowOf(own, 'this tab', 'thisTab', ownMember), ...workers, ...remembered, ...newcomers]
 }

@@ -81,8 +81,12 @@ export class TabNode implements NodeClient {
    * none.
    */
   lastIntent = $state.raw<TransactionIntent | null>(null)
+  /** The stored identity that the running node holds (`StartOptions.place`), or null if it runs in memory. */
+  place: string | null = null
   /** The extra nodes in this tab. Null until a screen that starts them has loaded their code. */
   extras = $state.raw<ExtraNodes | null>(null)
+  /** The nodes that this tab runs in the stead of closed tabs (standIns.ts). Null while it may run none. */
+  standIns: ExtraNodes | null = null
   /** Takes over `cut` while the tab is in the testnet, whose partition covers all its nodes. */
   cutHandler: ((peerIds: string[]) => void) | null = null
   /** How disputes are decided if a start founds this browser's own room. */
@@ -378,8 +382,15 @@ export class TabNode implements NodeClient {
   async setVisible(visible: boolean): Promise<void> {
     this.#isVisible = visible
     if (this.#environment.suspendsHiddenPages) this.#stepAside(!visible)
+    // A suspended stand-in could not give its identity back.
+    if (this.mayBeSuspended) this.standIns?.terminateAll()
     this.extras?.setVisible(visible)
     await this.query(api => api.setVisible(visible))
+  }
+
+  /** Whether the page is hidden on a device that may then suspend it without warning. */
+  get mayBeSuspended(): boolean {
+    return this.#environment.suspendsHiddenPages === true && !this.#isVisible
   }
 
   /** A tab that holds the room's authority is suspended with all its nodes, so none of them steps aside. */
@@ -540,6 +551,7 @@ export class TabNode implements NodeClient {
 
   #onStarted(status: Status, place: string | null = null): void {
     this.view.status ??= status
+    this.place = place
     this.phase = 'live'
     this.isRestarting = false
     // Request persistent storage now that there is data to lose. If the browser shows a prompt, the
@@ -625,6 +637,7 @@ export class TabNode implements NodeClient {
   #closeWorker(): void {
     this.#serverWatch.stop()
     this.#requests.cancelAll()
+    this.standIns?.terminateAll()
     this.isUnresponsive = false
     if (this.#connection !== null) closeNodeWorker({ connection: this.#connection, rtc: this.#rtc })
     this.#connection = this.#rtc = null
