@@ -344,6 +344,13 @@ export class Checkers {
     this.#forgetAbove(Math.max(0, ...this.#finalHeights.values()))
   }
 
+  /** Records that the operator lets a restored anchor sign again up to this height, which is a forced restart. */
+  recordReopenedHeights(upTo: number): void {
+    this.recordForcedRestart()
+    this.allowForcedRestart()
+    this.#signingRecords.excuseAuthorityUpTo(upTo)
+  }
+
   #forgetAbove(height: number): void {
     if (height >= this.height) return
     this.#chain.removeAbove(height)

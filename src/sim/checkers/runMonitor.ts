@@ -25,6 +25,7 @@ import { OutcomeChecks } from './outcomeChecks'
 import { RoomWatch } from './roomWatch'
 import { TurnWatch } from './turnWatch'
 import { Violation } from './violation'
+import type { Invariant } from './violation'
 
 /**
  * Virtual time between checks for long pauses (L7) and for validators that were wrongly dropped
@@ -34,6 +35,9 @@ export const ROOM_CHECK_INTERVAL_MS = 1000
 
 /** A hall that lacks validators counts as abandoned once it has stalled for this long after the last fault. */
 const MAX_EXCUSED_STALL_MS = 15_000
+
+/** The invariants that a third of the weight can break even in an anchored room. */
+const FAIRNESS: readonly Invariant[] = ['T2', 'L5', 'L8']
 
 const keysOf = (nodes: readonly SimNode[]): Set<string> =>
   new Set(nodes.map(({ signer }) => cachedHex(signer.publicKey)))
@@ -61,7 +65,7 @@ export class RunMonitor {
   readonly outcomes = new OutcomeChecks(height => this.checkers.hashAt(height))
   readonly room: RoomWatch
   /**
-   * True if the run ended because Byzantine nodes held a third of a validator set (`stopsAtBound`),
+   * True if the run ended because Byzantine nodes held a third of a set without an anchor (`stopsAtBound`),
    * because the authority would have had to sign heights again, or because too much of a hall's
    * committee has left permanently.
    */
@@ -85,6 +89,11 @@ export class RunMonitor {
   #maxClockLeadMs = 0
   #hasManualFaults = false
   /**
+   * Whether Byzantine nodes have held a third of an anchored set. Safety must still hold, and blocks must
+   * still become final. But such nodes can censor, take honest members' seats and delay every block.
+   */
+  #isCaptured = false
+  /**
    * True while no fault has occurred or is planned. Only then does the simulation check that no
    * step towards finality waits for a timer (L4).
    */
@@ -107,6 +116,7 @@ export class RunMonitor {
       checked,
       (height, transactions) => {
         this.#check(() => this.outcomes.checkFinalBlock(height, transactions))
+        if (this.#isCaptured) this.inclusion.forget()
         this.inclusion.finalBlock(height, this.checkers.timestampAt(height), transactions)
       },
       // `reachMs`, the time for a block to reach every node, covers three messages: the
@@ -128,13 +138,15 @@ export class RunMonitor {
   }
 
   #check(check: () => void): void {
-    if (this.#host.platform.skipsChecks === true) return
-    if (this.#host.observer.violation === undefined) return check()
+    const { observer, platform } = this.#host
+    if (platform.skipsChecks === true) return
     try {
       check()
     } catch (error) {
       if (!(error instanceof Violation)) throw error
-      this.#host.observer.violation(error)
+      if (this.#isCaptured && FAIRNESS.includes(error.invariant)) return
+      if (observer.violation === undefined) throw error
+      observer.violation(error)
     }
   }
 
@@ -250,7 +262,9 @@ export class RunMonitor {
     for (const set of this.#upcomingSets()) {
       const seats = [...adversaries].filter(key => set.weights.has(key)).length
       this.#mostByzantineSeats = Math.max(this.#mostByzantineSeats, seats)
-      if (this.#host.scenario.stopsAtBound && 3 * weightIn(set, adversaries) >= set.total) this.isOutOfBound = true
+      if (3 * weightIn(set, adversaries) < set.total) continue
+      if (hasSeat(anchorOf(this.#host.rules.genesis), set)) this.#isCaptured = true
+      else if (this.#host.scenario.stopsAtBound) this.isOutOfBound = true
     }
   }
 

@@ -20,6 +20,16 @@ export class SigningHistory {
   readonly #records = new Map<number, Map<number, HeightRecords>>()
   /** Records below this height have been discarded. */
   #oldestHeight = 0
+  /** The height up to which node 0 may contradict itself. */
+  #excusedUpTo = 0
+
+  excuseAuthorityUpTo(height: number): void {
+    this.#excusedUpTo = Math.max(this.#excusedUpTo, height)
+  }
+
+  #isExcused(node: number, height: number): boolean {
+    return node === 0 && height <= this.#excusedUpTo
+  }
 
   #recordsOf(node: number, height: number): HeightRecords {
     let nodes = this.#records.get(height)
@@ -38,6 +48,7 @@ export class SigningHistory {
         `node ${node} stored a vote to ${kind} ${hash.slice(0, 8)} at height ${height} that conflicts with an earlier vote`
       )
     }
+    if (this.#isExcused(node, height)) Object.assign(records, { notarise: new Set(), finalise: null })
     if (records.finalise !== null && records.finalise !== hash) failConflict()
     if (kind === 'notarise') records.notarise.add(hash)
     else {
@@ -50,7 +61,7 @@ export class SigningHistory {
   proposed(node: number, height: number, parent: string, hash: string): void {
     const { proposed } = this.#recordsOf(node, height)
     const known = proposed.get(parent)
-    if (known !== undefined && known !== hash)
+    if (known !== undefined && known !== hash && !this.#isExcused(node, height))
       throw new Violation(
         'S5',
         `node ${node} proposed ${hash.slice(0, 8)} at height ${height} after proposing ${known.slice(0, 8)} on the same parent`
@@ -66,6 +77,7 @@ export class SigningHistory {
     const records = this.#records.get(height)?.get(node)
     return (
       height < this.#oldestHeight ||
+      this.#isExcused(node, height) ||
       (kind === 'notarise' ? records?.notarise.has(hash) === true : records?.finalise === hash)
     )
   }

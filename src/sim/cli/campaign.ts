@@ -1,11 +1,11 @@
 /** Turns the command-line options into a campaign: the runs for a range of seeds. */
 import { MEMBERSHIP_SPACE, MEMBERSHIP_STAKE } from '#core/consensus/validatorSet'
 import { FAMILIES } from '#core/families/registry'
-import { featuresOf, FIRST_VERSION, HIGHEST_UPGRADE } from '#core/state/version'
+import { featuresOf, FIRST_VERSION, HIGHEST_UPGRADE, RULES_VERSION } from '#core/state/version'
 import { attackRun, defaultFamilyFor } from '../adversaries/attacks'
 import { MUTANTS } from '../checkers/mutants'
 import type { Run } from '../engine/runFile'
-import { BREAKS, LEAKS, STANDARD, createScenario, defaultRulesOf, hasBacking } from '../engine/scenario'
+import { BREAKS, LEAKS, STANDARD, createScenario, hasBacking } from '../engine/scenario'
 import { checkCommitteeSize, checkMode } from '../engine/simGenesis'
 import { planFaults } from '../faults/faultPlan'
 import { hallMixRun } from '../faults/hallMix'
@@ -61,7 +61,8 @@ export function planCampaign(options: Options): Campaign {
     if (mode < 0) reject(`The family ${name} has no mode "${options.mode}". Choose one of: ${modes.join(', ')}.`)
     return Array.from({ length: options.seeds }, (_, i) => ({ family: name, mode, seed: firstSeed + i }))
   })
-  const { rules = defaultRulesOf(jobs[0]!) } = options
+  const { rules } = options
+  const features = featuresOf(rules ?? RULES_VERSION)
   if ((attack === 'lender' || liars.includes('lender')) && !hasBacking(jobs[0]!))
     reject('The behaviour lender attacks backing. Add --mode backed.')
 
@@ -73,7 +74,11 @@ export function planCampaign(options: Options): Campaign {
       '--visitors can only be combined with --family, --mode, --byzantine, --adversaries, --minutes and the seed options. --attack accepts the same options except --adversaries, plus --nodes and --leaks.'
     )
   const needsFixedMix =
-    rules < HIGHEST_UPGRADE || plots || breaks || leaks || (mutant !== null && MUTANTS.includes(mutant))
+    (rules ?? RULES_VERSION) < HIGHEST_UPGRADE ||
+    plots ||
+    breaks ||
+    leaks ||
+    (mutant !== null && MUTANTS.includes(mutant))
   const mix = options.mix ?? (needsFixedMix ? 'fixed' : 'room')
   if (mix !== 'fixed' && needsFixedMix)
     reject(
@@ -84,8 +89,7 @@ export function planCampaign(options: Options): Campaign {
 
   const isCrowded = mix === 'hall' || mix === 'lecture' || mix === 'wifi'
   if (isCrowded && reportsRoomStats) reject(`--mix ${mix} cannot be combined with --visitors or --attack.`)
-  if (options.channels && !featuresOf(rules).channels)
-    reject(`--channels needs --rules ${FIRST_VERSION.channels} or newer.`)
+  if (options.channels && !features.channels) reject(`--channels needs --rules ${FIRST_VERSION.channels} or newer.`)
   if (options.weights !== undefined && mix !== 'hall') reject('--weights needs --mix hall.')
   if (isCrowded && mix !== 'hall' && (options.byzantine ?? 0) > 0)
     reject(`--mix ${mix} has no Byzantine nodes. Use --mix hall.`)
@@ -163,7 +167,7 @@ export function planCampaign(options: Options): Campaign {
 
   const drawn = isCrowded
     ? { nodes: 'by seed', byzantine: mix === 'hall' ? 'by seed' : '0' }
-    : { nodes: '4-7', byzantine: '0-1' }
+    : { nodes: '4-7', byzantine: 'by seed' }
   return {
     jobs,
     reportsRoomStats,

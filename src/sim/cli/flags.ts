@@ -97,7 +97,11 @@ export const FLAGS = {
   ),
   weights: valued('NAME', weighting, 'weight the votes of --mix hall by stake or by space'),
   nodes: valued('N', integer(1), 'the number of nodes (default: 4; by seed, 4 to 7 in a room and 10 to 23 in a hall)'),
-  byzantine: valued('N', integer(0), 'how many are Byzantine (default: 1; in a room or a hall, none on odd seeds)'),
+  byzantine: valued(
+    'N',
+    integer(0),
+    'how many are Byzantine (default: 1; in a room or a hall, none on odd seeds and up to all but two on every fourth)'
+  ),
   committee: valued(
     'N',
     integer(0),
@@ -113,7 +117,7 @@ export const FLAGS = {
   rules: valued(
     'N',
     integer(STATE_VERSION, RULES_VERSION),
-    `the rules version (default: ${RULES_WITHOUT_BACKING}, or ${RULES_VERSION} with --mode backed); those below ${HIGHEST_UPGRADE} imply --mix fixed`
+    `the rules version (default: ${RULES_VERSION}, or ${RULES_WITHOUT_BACKING} with neither an anchor nor backing); those below ${HIGHEST_UPGRADE} imply --mix fixed`
   ),
   mutant: valued('NAME', mutant, 'inject a deliberate bug; most imply --mix fixed'),
   plots: toggle("register the founders' plots before the first block; implies --mix fixed"),

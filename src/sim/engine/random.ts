@@ -31,6 +31,8 @@ export const streams = {
   phones: 70,
   channels: 71,
   wifi: 72,
+  freeKeys: 73,
+  handovers: 74,
   visits: 100
 } as const
 

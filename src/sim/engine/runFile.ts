@@ -95,6 +95,8 @@ export function isLegacyRun(text: string): boolean {
 
 function parseScenario(fields: Record<string, unknown>): Scenario {
   const { mutant: mutantName, ...plain } = fields
+  // Releases up to 0.9.0 had this mode. Their rooms now recover only when that is proven.
+  if (plain.recovery === 'crash-safe') plain.recovery = 'proven'
   for (const [name, field] of Object.entries(plain)) {
     const reason = validateField(name, field)
     if (reason !== null) throw new Error(`The scenario field "${name}" ${reason} (got ${JSON.stringify(field)}).`)

@@ -24,7 +24,8 @@ import {
   castVote,
   closeAfterCheckpoint,
   readSigningWatermark,
-  reconcileWithWatermark
+  reconcileWithWatermark,
+  reopenHeights
 } from '#node/storage/store/voteRecords'
 import { maxWatermark, EMPTY_WATERMARK } from '#node/storage/store/watermarkStore'
 import { finalBlocks, storeGenesis, storeJournal, load, loadChain } from '#node/storage/store/chainQueries'
@@ -153,6 +154,11 @@ export class SimStore {
    */
   wipe(backup: boolean): void {
     this.#disk.wipe(backup)
+  }
+
+  /** Lets the key sign above the final block again, as `--re-anchor` does. The node must be offline. */
+  reopenHeights(): void {
+    this.#disk.open(reopenHeights)
   }
 
   /** Discards the chain, as a node does if a record is unreadable. The node must be offline. */

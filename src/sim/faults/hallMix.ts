@@ -1,8 +1,8 @@
 /**
  * Plans a lecture hall: a room with more members than seats (R20). Most members arrive in a
  * burst. They reload, lock their phones and leave, alone and together, with and without a goodbye, and
- * partitions cut some of them off from the server. With Byzantine members, the server recovers the
- * room only in the `proven` mode.
+ * partitions cut some of them off from the server. On most seeds the server is an anchor, which
+ * also hands the room over, and is sometimes restored from a backup.
  */
 import { MEMBERSHIP_SPACE } from '#core/consensus/validatorSet'
 import { DEFAULT_COMMITTEE_SIZE } from '#core/limits'
@@ -10,10 +10,11 @@ import { Random, streams } from '../engine/random'
 import type { Run } from '../engine/runFile'
 import { STANDARD, createScenario } from '../engine/scenario'
 import { isFounder } from '../engine/simGenesis'
-import { planAdversaries, WRITES } from './faultPlan'
+import { byzantineCountOf, planHandovers, recoveryOf } from './anchorFaults'
+import { planAdversaries, planOperatorRestarts, WRITES } from './faultPlan'
 import type { Fault } from './faultPlan'
 import { planAnyLock, planGlances } from './phoneLocks'
-import { closeLinksDuring, FAULTY_SHARE, GOODBYE_MS, MIN_SETTLE_MS } from './roomMix'
+import { closeLinksDuring, FAULTY_SHARE, GOODBYE_MS, MIN_SETTLE_MS, OPERATOR_MS } from './roomMix'
 import type { RoomMixOptions } from './roomMix'
 
 type Range = readonly [number, number]
@@ -58,7 +59,7 @@ export function hallMixRun(options: HallMixOptions): Run {
   const tolerated = Math.floor(
     committeeSize >= MIN_SEATS_FOR_SAMPLING ? nodes / 10 : (Math.min(nodes, committeeSize || nodes) - 1) / 3
   )
-  const byzantine = options.byzantine ?? (options.seed % 2 === 0 ? tolerated : 0)
+  const byzantine = options.byzantine ?? byzantineCountOf(options, nodes, tolerated)
   const healAtMs = Math.floor(options.virtualMs * FAULTY_SHARE)
   const scenario = createScenario('fault-free', {
     ...options,
@@ -68,7 +69,7 @@ export function hallMixRun(options: HallMixOptions): Run {
     // Free keys can take any share of an open room's seats.
     liars: options.liars.length > 1 ? options.liars.filter(kind => kind !== 'sybil') : options.liars,
     lateLiarMilli: 500,
-    ...(byzantine > 0 && { recovery: 'proven' }),
+    recovery: recoveryOf(options),
     hall: true,
     visitors: true,
     stopsAtBound: true,
@@ -85,7 +86,19 @@ export function hallMixRun(options: HallMixOptions): Run {
     virtualMs: healAtMs + Math.max(MIN_SETTLE_MS, options.virtualMs - healAtMs)
   })
   const planner = new HallPlanner(random, nodes, nodes - byzantine, healAtMs, node => isFounder(scenario, node))
-  return { scenario, plan: [...planAdversaries(scenario, random), ...planner.plan(scenario.virtualMs)] }
+  const adversaries = planAdversaries(scenario, random)
+  const faults = [
+    ...planner.plan(scenario.virtualMs),
+    ...planHandovers(scenario, { at: healAtMs >> 2, until: healAtMs })
+  ]
+  const restore = planner.planRestore()
+  if (restore.length === 0) return { scenario, plan: [...adversaries, ...faults] }
+  // The room waits for its operator after a restore, so the limit on pauses does not apply.
+  const times = { healAtMs: healAtMs + OPERATOR_MS, pauseLimitMs: 0 }
+  return {
+    scenario: { ...scenario, ...times },
+    plan: [...adversaries, ...faults, ...restore, ...planOperatorRestarts(restore, healAtMs)]
+  }
 }
 
 class HallPlanner {
@@ -133,6 +146,14 @@ class HallPlanner {
         { kind: 'delay', milli: 50, ms: 2500, at: 0, until: endMs }
       )
     return this.#faults
+  }
+
+  /** In one run in five, the server's database is replaced by a backup or an empty one. */
+  planRestore(): Fault[] {
+    const { random } = this
+    return random.chance(200)
+      ? [{ kind: 'wipe', node: 0, backup: random.chance(700), ...this.#span([500, 20_000]) }]
+      : []
   }
 
   #span(length: Range): Span {

@@ -131,11 +131,22 @@ export class NodeFaults implements FaultTarget {
   /** A second request at the same moment is rejected, as a real operator's request would be. */
   forceRestart(ifPaused: boolean): void {
     const server = this.#host.nodes[0]!
-    if (ifPaused && needsReopenedHeights(this.#host.nodes)) this.#monitor.isOutOfBound = true
+    const { rounds, tree } = server.core
+    const isRestoredAnchor = rounds.anchorLock !== null && server.store.closedUpTo() > tree.final.height
+    if (ifPaused && isRestoredAnchor) this.#reopenHeights(server)
+    else if (ifPaused && needsReopenedHeights(this.#host.nodes)) this.#monitor.isOutOfBound = true
     else if (ifPaused ? pauseOf(server, this.#host.now) !== null : server.core.stalled) {
       if (ifPaused) this.#monitor.checkers.recordForcedRestart()
       this.#host.give(0, { type: 'submit', intent: { kind: 'reanchor' } })
     }
+  }
+
+  /** Restarts a restored anchor as `--re-anchor` does. Nothing becomes final until it may sign again. */
+  #reopenHeights(server: SimNode): void {
+    if (pauseOf(server, this.#host.now) === null || !this.switchOff(0, 'kept')) return
+    this.#monitor.checkers.recordReopenedHeights(server.store.closedUpTo())
+    server.store.reopenHeights()
+    this.switchOn(0)
   }
 
   corrupt(index: number): void {

@@ -1,10 +1,10 @@
 /**
  * Plans the simulator's default set of random faults, which stress recovery from a lost quorum. The
- * simulated room has an authority and the genesis parameters of `npm start`. Without Byzantine
- * nodes, the room is open to anyone and uses the `crash-safe` recovery mode, which tolerates only
- * crashes and partitions. With Byzantine nodes it is invitation-only, so that it uses the `proven`
- * mode, which also tolerates them.
+ * simulated room has the genesis parameters of `npm start`, and on most seeds an anchor, which must
+ * keep it safe against any number of Byzantine nodes. Without an anchor, a room with Byzantine nodes is
+ * invitation-only, so that they start below a third.
  */
+import { byzantineCountOf, planHandovers, recoveryOf } from './anchorFaults'
 import { planOperatorRestarts, planAdversaries, WRITES } from './faultPlan'
 import type { Fault } from './faultPlan'
 import { planAnyLock, planGlances } from './phoneLocks'
@@ -37,7 +37,7 @@ export const MIN_SETTLE_MS = 90_000
  * Time allowed for the operator to force a restart after the authority was restored from a backup.
  * Liveness is required only afterwards.
  */
-const OPERATOR_MS = 30_000
+export const OPERATOR_MS = 30_000
 
 export interface RoomMixOptions extends Pick<
   Scenario,
@@ -45,7 +45,7 @@ export interface RoomMixOptions extends Pick<
 > {
   /** The number of nodes. If null, the seed picks a number from 4 to 7. */
   nodes: number | null
-  /** The number of Byzantine nodes. If null, even seeds have one and odd seeds have none. */
+  /** The number of Byzantine nodes. If null, the seed picks a number (`byzantineCountOf`). */
   byzantine: number | null
 }
 
@@ -55,20 +55,25 @@ export interface RoomMixOptions extends Pick<
  */
 export function roomMixRun(options: RoomMixOptions): Run {
   const random = new Random(options.seed, streams.roomMix)
-  const byzantine = options.byzantine ?? 1 - (options.seed % 2)
-  const drawnNodes = Math.max(random.between(4, 7), 3 * byzantine + 1)
+  const drawnNodes = Math.max(random.between(4, 7), 3 * (options.byzantine ?? 0) + 1)
   const members = options.nodes ?? drawnNodes
-  const isOpen = byzantine === 0
+  const byzantine = options.byzantine ?? byzantineCountOf(options, members, 1)
+  const recovery = recoveryOf(options)
+  const isOpen = byzantine === 0 || recovery === 'anchored'
+  // A key that runs on both sides of each partition is the likeliest to fork a room.
+  const usesClones = options.liars.length > 1 && byzantine > 0 && random.chance(300)
   const room = createScenario('fault-free', {
     ...options,
     nodes: members,
     byzantine,
+    recovery,
+    ...(usesClones && { liars: ['clone'] }),
     lateLiarMilli: 500,
     heartbeatTtl: 16,
     minCommittee: 4,
     visitors: isOpen,
     servers: random.between(1, 3),
-    stopsAtBound: !isOpen,
+    stopsAtBound: byzantine > 0,
     taste: random.chance(500),
     clockOffsetMs: STANDARD.clockOffsetMs,
     transfersPerMinute: 6,
@@ -83,13 +88,14 @@ export function roomMixRun(options: RoomMixOptions): Run {
   // These faults have a stream of their own, so that a seed's other faults do not depend on them.
   const stressPlanner = new Planner(new Random(options.seed, streams.roomStress), members, clones, planner.endMs)
   const phonePlanner = new Planner(new Random(options.seed, streams.phones), members, clones, planner.endMs)
-  const faults = [...planner.plan(), ...stressPlanner.planStress(), ...phonePlanner.planPhones()]
+  const handovers = planHandovers(room, { at: FIRST_FAULT_MS, until: planner.endMs })
+  const faults = [...planner.plan(), ...stressPlanner.planStress(), ...phonePlanner.planPhones(), ...handovers]
   const lastFaultAt = Math.max(planner.endMs, ...faults.map(fault => ('until' in fault ? fault.until : fault.at)))
   const operator = planOperatorRestarts(faults, lastFaultAt)
   const healAtMs = lastFaultAt + (operator.length > 0 ? OPERATOR_MS : 0)
   const virtualMs = healAtMs + Math.max(MIN_SETTLE_MS, options.virtualMs - planner.endMs)
   const arrival = (): number => random.below(random.chance(700) ? 2 * FIRST_FAULT_MS : planner.endMs >> 1)
-  const visits = range(1, isOpen ? members - 1 : 0).map((node): Fault => ({
+  const visits = range(1, isOpen ? members + clones - 1 : 0).map((node): Fault => ({
     kind: 'visit',
     node,
     writes: 'kept',

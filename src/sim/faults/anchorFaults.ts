@@ -1,0 +1,47 @@
+/** Plans what the room mix and the hall mix add for an anchored room (R23): free keys and handovers. */
+import { Random, streams } from '../engine/random'
+import { isAnchored } from '../engine/scenario'
+import type { Scenario } from '../engine/scenario'
+import type { Fault } from './faultPlan'
+
+/** The time in which a server that is stopped with Ctrl-C has usually handed over. A shorter one interrupts that. */
+const HANDOVER_MS = 8000
+/** The time in which a server that has returned has usually taken its seat back. */
+const RETURN_MS = 15_000
+
+/** One seed in five has no anchor, so that proven recovery is tested too. */
+export function recoveryOf({ seed, rules }: Pick<Scenario, 'seed' | 'rules'>): 'anchored' | 'proven' {
+  return seed % 5 !== 0 && isAnchored({ recovery: 'anchored', rules }) ? 'anchored' : 'proven'
+}
+
+/**
+ * Odd seeds have no Byzantine nodes. On every fourth seed of an anchored room, one person holds any
+ * number of keys, short of the server's and one honest visitor's.
+ * @param tolerated the number that a room without an anchor tolerates
+ */
+export function byzantineCountOf(options: Pick<Scenario, 'seed' | 'rules'>, nodes: number, tolerated: number): number {
+  const { seed } = options
+  if (seed % 2 === 1) return 0
+  if (seed % 4 === 2 || recoveryOf(options) !== 'anchored') return tolerated
+  return new Random(seed, streams.freeKeys).between(tolerated, Math.max(tolerated, nodes - 2))
+}
+
+/**
+ * In half of all runs, the server hands the room over. It keeps running, as in a class's split, or
+ * stops, and is sometimes stopped again soon after its return.
+ * @param span the time in which the handovers begin and end
+ */
+export function planHandovers(scenario: Scenario, span: { at: number; until: number }): Fault[] {
+  const random = new Random(scenario.seed, streams.handovers)
+  if (!isAnchored(scenario) || random.chance(500)) return []
+  const faults: Fault[] = []
+  for (let at = random.between(span.at, span.until); at < span.until;) {
+    const stopsAt = at + random.between(HANDOVER_MS >> 3, 2 * HANDOVER_MS)
+    const until = Math.min(span.until, stopsAt + random.between(500, 40_000))
+    faults.push({ kind: 'hide', node: 0, at, until })
+    if (stopsAt < until && random.chance(600))
+      faults.push({ kind: 'crash', node: 0, writes: 'kept', at: stopsAt, until })
+    at = until + random.between(1, random.chance(400) ? RETURN_MS : span.until)
+  }
+  return faults
+}
