@@ -1,8 +1,9 @@
 /** @module-tag slow */
-/** Tests a room whose voters are spread over two servers and have no direct links. */
+/** Stops a server of a room whose voters are spread over two servers and have no direct links. */
 import '#platform/server/polyfills'
 import { join } from 'node:path'
 import { expect, it, onTestFinished, vi } from 'vitest'
+import * as output from '#platform/server/output'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'
 import { readOptions } from '../cli/options/options'
 import { startNode } from '../library/library'
@@ -12,38 +13,86 @@ import { openNode } from './openNode'
 
 const eventually = () => ({ timeout: scaledTimeout(60_000), interval: 250 })
 
-it.each(['first', 'second'])(
-  'keeps finalising blocks with all remaining voters when the %s server stops',
-  { timeout: scaledTimeout(150_000) },
-  async lost => {
-    const folder = scratchFolder()
-    const running = new Map()
-    const voters = []
-    onTestFinished(async () => {
-      await Promise.all(voters.map(voter => voter.stop()))
-      await Promise.all([...running.values()].map(server => server.stop()))
-    })
-    const serve = async (name, ...args) => {
-      const options = { ...readOptions(['--data', join(folder, name), ...args], {}), port: 0 }
-      running.set(name, await startServer(options, openNode, join(folder, 'no page')))
-      return `http://127.0.0.1:${running.get(name).port}`
-    }
-    const first = await serve('first')
-    const second = await serve('second', '--join', first)
-    for (const url of [first, first, second, second]) voters.push(await startNode({ join: url }))
-    const statuses = () => voters.map(voter => voter.status())
-    await vi.waitFor(
-      () => expect(statuses().map(({ quorum }) => quorum.validators)).toEqual([6, 6, 6, 6]),
-      eventually()
-    )
-
-    await running.get(lost).stop()
-    running.delete(lost)
-    const height = Math.max(...statuses().map(({ finalHeight }) => finalHeight))
-    await vi.waitFor(
-      () => expect(statuses().every(({ finalHeight }) => finalHeight >= height + 4)).toBe(true),
-      eventually()
-    )
-    expect(statuses().map(({ validator }) => validator)).toEqual([true, true, true, true])
+/** Starts two servers, and four voters of which each server has two. */
+async function startRoom(...firstArgs) {
+  const folder = scratchFolder()
+  const running = new Map()
+  const voters = []
+  const printed = vi.spyOn(output, 'printLine')
+  onTestFinished(async () => {
+    printed.mockRestore()
+    await Promise.all(voters.map(voter => voter.stop()))
+    await Promise.all([...running.values()].map(({ server }) => server.stop()))
+  })
+  const serve = async (name, args, port = 0) => {
+    const options = { ...readOptions(['--data', join(folder, name), ...args], {}), port }
+    const server = await startServer(options, openNode, join(folder, 'no page'))
+    running.set(name, { server, args })
+    return `http://127.0.0.1:${server.port}`
   }
-)
+  const first = await serve('first', ['--block-interval', '1000', ...firstArgs])
+  const second = await serve('second', ['--join', first])
+  for (const url of [first, first, second, second]) voters.push(await startNode({ join: url }))
+  const each = read => voters.map(voter => read(voter.status()))
+  const expectAll = (read, value) => vi.waitFor(() => expect(each(read)).toEqual(voters.map(() => value)), eventually())
+  await expectAll(({ quorum }) => quorum.validators, 6)
+  return {
+    voters,
+    expectAll,
+    printed: () => printed.mock.calls.join('\n'),
+    expectProgress() {
+      const height = Math.max(...each(({ finalHeight }) => finalHeight))
+      return expectAll(({ finalHeight, validator }) => finalHeight >= height + 4 && validator, true)
+    },
+    /** @returns a function that starts the server again */
+    async stop(name, cause) {
+      const { server, args } = running.get(name)
+      running.delete(name)
+      await server.stop(cause)
+      return () => serve(name, args, server.port)
+    }
+  }
+}
+
+const LIMIT = { timeout: scaledTimeout(150_000) }
+
+it.each([
+  ['the second server', 'second', []],
+  ['the first server of a room without an anchor', 'first', ['--recovery', 'proven']]
+])('keeps finalising blocks with all remaining voters when %s stops', LIMIT, async (_, lost, args) => {
+  const room = await startRoom(...args)
+  await room.stop(lost)
+  await room.expectProgress()
+})
+
+it('hands the room over on an interrupt, says so, and takes its seat back after a restart', LIMIT, async () => {
+  const room = await startRoom()
+  const restart = await room.stop('first', 'interrupt')
+  expect(room.printed()).toContain('The room is handed over to 5 validators')
+  await room.expectAll(({ anchor }) => anchor, 'handed-over')
+  await room.expectProgress()
+  await restart()
+  await room.expectAll(({ anchor, quorum }) => `${anchor} ${quorum.validators}`, 'seated 6')
+  await room.expectProgress()
+})
+
+it('keeps its seat on any other stop, and a payment waits for its return', LIMIT, async () => {
+  const room = await startRoom()
+  const [, , payer, payee] = room.voters
+  const restart = await room.stop('first', 'request')
+  await room.expectAll(({ anchor }) => anchor, 'awaited')
+  const { value } = await payer.submit({ kind: 'transfer', to: payee.status().publicKey, amount: '1000' })
+  expect((await payer.transaction(value.id)).value.status).toBe('pending')
+  await restart()
+  await vi.waitFor(async () => expect((await payee.transaction(value.id)).value?.status).toBe('final'), eventually())
+  await room.expectProgress()
+})
+
+it('says that it keeps its seat on an interrupt if too few others vote', LIMIT, async () => {
+  const room = await startRoom()
+  for (const voter of room.voters.splice(0, 2)) await voter.stop()
+  await room.expectAll(({ quorum }) => quorum.validators, 4)
+  await room.stop('first', 'interrupt')
+  expect(room.printed()).toContain('The room was not handed over, because fewer than 4 others vote.')
+  await room.expectAll(({ anchor }) => anchor, 'awaited')
+})

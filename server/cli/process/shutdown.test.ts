@@ -3,7 +3,7 @@ import { EventEmitter } from 'node:events'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { handleShutdown, STOP_TIMEOUT_MS } from './shutdown'
 import { StartError } from '../startError'
-import { askToStop } from './stopSignals.mjs'
+import { askToStop, INTERRUPT_MESSAGE } from './stopSignals.mjs'
 
 beforeEach(() => {
   vi.useFakeTimers()
@@ -38,6 +38,18 @@ it.each([
   expect(stop).toHaveBeenCalledOnce()
   expect(host.exit.mock.calls).toEqual([[0]])
   expect(console.error).not.toHaveBeenCalled()
+})
+
+it.each([
+  ['Ctrl-C', [['SIGINT']], 'interrupt'],
+  ['Ctrl-C that the launching script passes on', [['message', INTERRUPT_MESSAGE], ['disconnect']], 'interrupt'],
+  ['a process manager', [['SIGTERM']], 'request'],
+  ['a process manager that stops the launching script', [['disconnect']], 'request'],
+  ['a closed terminal', [['SIGHUP']], 'request']
+])('tells the service whether the cause was an interrupt, on %s', (_, events, cause) => {
+  const { host, stop } = start(0)
+  for (const [event, ...details] of events) host.emit(event, ...details)
+  expect(stop.mock.calls).toEqual([[cause]])
 })
 
 it('stops once on a closed terminal or console, and says how to keep running', async () => {

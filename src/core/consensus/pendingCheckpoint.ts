@@ -22,6 +22,10 @@ export class PendingCheckpoint {
     this.#checkpoint = checkpoint
   }
 
+  get isPending(): boolean {
+    return this.#checkpoint !== null
+  }
+
   drop(): void {
     this.#checkpoint = null
   }

@@ -469,7 +469,7 @@ export class RankedRounds extends KnownRounds {
     const family = this.#familyOn(parent)
     const ranked = this.#votesByArrival(family)
       ? clock.start + this.#arrivalRank(entry) * clock.slotMs
-      : family.voteTime(parent.state!, entry.header, clock)
+      : this.#withoutDeparted(family.voteTime(parent.state!, entry.header, clock), parent, clock)
     const patience = this.#patience()
     const patient = patience > 1 && ranked > clock.start ? clock.start + (ranked - clock.start) * patience : ranked
     const time = Math.min(patient, this.#soloDeadline(parent, clock))
@@ -488,6 +488,19 @@ export class RankedRounds extends KnownRounds {
     const height = parent.height + 1
     const isAlone = this.isValidator(height) && this.setAt(height)?.weights.size === 1
     return isAlone && parent.state!.features.shortLoneWait ? start + MAX_SOLO_WAIT_SLOTS * slotMs : Infinity
+  }
+
+  /**
+   * Brings a time forward by the slots of the best-ranked proposers that an anchor's checkpoint has just
+   * dropped (R23). They stay in the ranking for one more round, and may be most of the room.
+   */
+  #withoutDeparted(time: number, parent: BlockEntry, { start, slotMs }: RoundClock): number {
+    if (!this.pendingCheckpoint.isPending || parent !== this.tree.final || !this.isAnchorSeated) return time
+    const { weights } = this.setAt(parent.height + 1)!
+    const departed = this.#familyOn(parent)
+      .ranking(parent.state!)
+      .findIndex(({ publicKey }) => weights.has(cachedHex(publicKey)))
+    return departed > 0 ? Math.min(time, Math.max(start, time - departed * slotMs)) : time
   }
 
   /** Returns the number of slots by which this node delays its vote for a block (R8). */
@@ -635,11 +648,12 @@ export class RankedRounds extends KnownRounds {
       this.#familyOn(parent).proposalTime(parent.state!, turn, this.#self, clock),
       this.#soloDeadline(parent, clock)
     )
-    return Math.max(
+    const latest = Math.max(
       time + deferralSlots * clock.slotMs,
       this.#afterRivals(parent, turn, clock),
       this.#reserveTime(parent, turn, clock, time)
     )
+    return this.#withoutDeparted(latest, parent, clock)
   }
 
   /**

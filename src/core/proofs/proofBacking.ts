@@ -70,13 +70,16 @@ function waysToForge(trusted: TrustedState, next: InspectedHeader, network: Ligh
   const link = linkStateHeader(trusted, next)
   assert(link.ok, 'every header of a valid proof links to the one before')
   const { kind, set: linkedSet } = link.value
-  if (kind === 'anchor') return []
+  // The authority has appointed the signers. After a handover, a third of them could also forge the link.
+  if (kind === 'anchor' && network.anchor === null) return []
   // A third of any set in the trusted state would have done, not only of the one that this link uses.
   const sets = kind === 'third' ? trusted.sets : [linkedSet]
-  const isEnough = kind === 'third' ? holdsThird : isQuorum
+  const isEnough = kind === 'known-set' ? isQuorum : holdsThird
   return sets.flatMap(set => {
     const keys = hasSeat(network.anchor, set) ? null : fewestKeysOf(set, authority, isEnough)
-    return keys === null ? [] : [{ height: next.state.height, kind, keys, validators: set.weights.size }]
+    return keys === null
+      ? []
+      : [{ height: next.state.height, kind: kind === 'known-set' ? kind : 'third', keys, validators: set.weights.size }]
   })
 }
 
