@@ -88,7 +88,7 @@ describe('four tabs and a server', () => {
   let pages: Page[] = []
 
   beforeAll(async () => {
-    server = await startServer({ by: 'npm start', intervalMs: BLOCK_INTERVAL_MS })
+    server = await startServer({ by: 'npm start', intervalMs: BLOCK_INTERVAL_MS, args: ['--recovery', 'proven'] })
     const browser = await sharedBrowser()
     contexts = await Promise.all(Array.from({ length: 4 }, () => browser.newContext({ reducedMotion: 'reduce' })))
     const insecure = `http://${INSECURE_HOST}:${server.port}`

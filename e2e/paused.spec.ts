@@ -11,7 +11,7 @@ import { FAST_INTERVAL_MS, startServer } from './support/server'
 import { waitFor } from './support/wait'
 
 it('every screen reports that a class has lost its quorum, and the page labels the blocks that a forced restart then finalises', async () => {
-  const server = await startServer({ intervalMs: FAST_INTERVAL_MS })
+  const server = await startServer({ intervalMs: FAST_INTERVAL_MS, args: ['--recovery', 'proven'] })
   const room = await Classroom.open(server)
   const report = reporter(
     () => room.pages,

@@ -101,7 +101,8 @@ async function pay(sender: Page, recipient: Page, amount: string): Promise<Locat
 }
 
 beforeAll(async () => {
-  server = await startServer({ by: 'npm start' })
+  // These splits leave no side a quorum, whereas an anchor would go on alone.
+  server = await startServer({ by: 'npm start', args: ['--recovery', 'proven'] })
   context = await (
     await sharedBrowser()
   ).newContext({ viewport: { width: 1280, height: 900 }, reducedMotion: 'reduce' })

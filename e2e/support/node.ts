@@ -20,6 +20,7 @@ const FINAL_EVENT_MS = 60_000
  */
 export interface NodeStatus {
   networkId: string
+  publicKey: string
   agentId: string
   role: 'light' | 'full' | 'archive'
   peerId: string
@@ -40,6 +41,7 @@ export interface NodeStatus {
   registration: { registeredAt: number | null }
   quorum: { validators: number; weight: number; present: number; needed: number }
   finalisedBy?: { signers: number; validators: number } | null
+  anchor?: 'seated' | 'awaited' | 'handed-over'
   mempool: number
   storage?: { state: 'ok' | 'low' | 'full' | 'failing' }
 }

@@ -36,8 +36,8 @@ export const FEATURES = {
     specs: ['familyPictures', 'turns', 'families', 'firstWin']
   },
   recovery: {
-    sources: ['src/node/recovery/'],
-    specs: ['paused', 'leaving', 'studentsLeave'],
+    sources: ['src/node/recovery/', 'src/node/views/anchorState.'],
+    specs: ['anchor', 'paused', 'leaving', 'studentsLeave'],
     slowTests: ['src/sim/scenarios/']
   },
   sync: { sources: ['src/core/sync/', 'src/node/sync/'], specs: ['stateSync', 'longChain'] },

@@ -22,10 +22,12 @@ const ABORTED: ApiFailure = { ok: false, code: 'aborted', message: 'The wait was
 /** `defaultMs` applies if the caller gives no timeout. It allows for the time that the node takes to connect. */
 type Deadline = NodeWaitOptions & { defaultMs?: number }
 
-function causeOfDelay({ connection, isCurrent, stalledSince, finalHeight, reason, reasonCode }: Status): string {
+function causeOfDelay(status: Status): string {
+  const { anchor, connection, isCurrent, stalledSince, finalHeight, reason, reasonCode } = status
   if (connection !== null && connection.state !== 'connected') return connection.message
   if (reasonCode === 'ahead-of-peers') return reason
   if (!isCurrent) return `The node is catching up, and has reached block #${finalHeight}.`
+  if (anchor === 'awaited') return `Finality has waited for the room’s server since block #${finalHeight}.`
   return stalledSince === null ? '' : `The room has finalised nothing since block #${finalHeight}.`
 }
 

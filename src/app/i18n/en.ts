@@ -90,7 +90,7 @@ export const en = {
 
   now: {
     heading: (nodes: number) =>
-      `These ${NUMBERS[nodes] ?? nodes} computers must agree on the next block, with nobody in charge.`,
+      `These ${NUMBERS[nodes] ?? nodes} computers must agree on the next block, even if some fail.`,
     join: 'Take part',
     watch: 'Just watch',
     play: 'Play',

@@ -3,6 +3,7 @@
   import { conditionText as text } from '../i18n/shell/problemBanner'
   import { pauseText } from '../i18n/classroom/pausedRoom'
   import { linkProblemText, serverLinkText } from '../i18n/classroom/serverLink'
+  import { anchorText } from '../i18n/room/anchor'
   import { whyText } from '../i18n/room/why'
   import { useApp } from './appContext'
   import { sectionOf, showsSimulation } from './sections'
@@ -20,7 +21,17 @@
   let { condition }: { condition: Condition } = $props()
   const { session, clock, overlay, router } = useApp()
   /** The node problems for which the "Why?" panel can explain the state of the room. */
-  const ROOM_CONDITIONS = new Set<Condition['kind']>(['paused', 'no-quorum', 'called', 'standstill', 'cut'])
+  const ROOM_CONDITIONS = new Set<Condition['kind']>([
+    'paused',
+    'no-quorum',
+    'called',
+    'standstill',
+    'cut',
+    'handed-over'
+  ])
+  const hasAnswer = $derived(
+    ROOM_CONDITIONS.has(condition.kind) || (condition.kind === 'no-server-link' && condition.isAnchorAwaited)
+  )
 
   /** The most names listed. Without a limit, a whole class leaving would fill the screen. */
   const MAX_NAMES = 4
@@ -52,9 +63,11 @@
     check: '#/check'
   }
   const DIALOG_REMEDIES = new Set<Remedy>(['force-restart', 'new-room', 'invite'])
-  const waitingText = $derived(
-    missing.length === 0 ? '' : whyText.room.waitingFor(missing.slice(0, MAX_NAMES), missing.length - MAX_NAMES)
-  )
+  const isAnchorSeated = $derived(session.node.status?.anchor === 'seated')
+  const waitingText = $derived.by(() => {
+    if (isAnchorSeated) return anchorText.replaces
+    return missing.length === 0 ? '' : whyText.room.waitingFor(missing.slice(0, MAX_NAMES), missing.length - MAX_NAMES)
+  })
   const since = $derived.by(() => {
     const stalledSince = session.node.status?.stalledSince ?? null
     return stalledSince === null ? null : whyText.time(stalledSince, clock.seconds)
@@ -76,6 +89,18 @@
       ownNetwork: session.tab.ownNetwork
     })
 
+  function describePause({ cause, missing: names }: Extract<Condition, { kind: 'paused' }>): string {
+    if (cause === 'anchor') return `${anchorText.waits} ${anchorText.kept}`
+    if (cause === 'restored') return `${pauseText.heading} ${anchorText.restored} ${anchorText.restoredHelp}`
+    const { quorum, reasonCode, room } = session.node.status!
+    if (reasonCode === 'called') return `${pauseText.heading} ${recoveryText()}`
+    const start = `${pauseText.heading} ${whyText.room.nothingFinal(since)}.`
+    if (isAnchorSeated) return `${start} ${anchorText.replaces}`
+    // While enough are online, the names change from moment to moment, and none of them is the cause.
+    if (names.length === 0 || quorum.present >= quorum.needed) return `${start} ${pauseText.resumesWhenVoting}`
+    return `${start} ${pauseText.missing(names)} ${room.leakAfter === null ? anchorText.needsTwoThirds : pauseText.resumes}`
+  }
+
   function describeCondition(c: Condition): string {
     switch (c.kind) {
       case 'fine':
@@ -87,6 +112,7 @@
       case 'connecting':
         return serverLinkText.connecting
       case 'no-server-link':
+        if (c.isAnchorAwaited) return `${anchorText.waits} ${anchorText.kept}`
         return `${c.isIsolated ? serverLinkText.isolated : serverLinkText.directOnly} ${linkProblemText[c.problem].cause}`
       case 'asleep':
         return text.asleep(c.sleptMs, c.behind)
@@ -94,14 +120,10 @@
         return text.syncing(c.behind)
       case 'fetching':
         return text.fetching(c.sync)
-      case 'paused': {
-        const { quorum, reasonCode } = session.node.status!
-        if (reasonCode === 'called') return `${pauseText.heading} ${recoveryText()}`
-        // While enough are online, the names change from moment to moment, and none of them is the cause.
-        const namesCause = c.missing.length > 0 && quorum.present < quorum.needed
-        const remedy = namesCause ? `${pauseText.missing(c.missing)} ${pauseText.resumes}` : pauseText.resumesWhenVoting
-        return `${pauseText.heading} ${whyText.room.nothingFinal(since)}. ${remedy}`
-      }
+      case 'paused':
+        return describePause(c)
+      case 'handed-over':
+        return anchorText.handedOver
       case 'server-disk-full':
         return `${pauseText.heading} ${pauseText.diskFull} ${pauseText.tellOperator}`
       case 'no-quorum':
@@ -125,15 +147,16 @@
 </script>
 
 {#if isShown}
-  <div class="banner">
+  <div class={['banner', { calm: condition.kind === 'handed-over' }]}>
     <p>
-      <span aria-hidden="true">◔</span>
+      {#if condition.kind !== 'handed-over'}<span aria-hidden="true">◔</span>{/if}
       {#if showsSimulation(router.route)}{t.inPlace[session.settings.isInTestnet ? 'testnet' : 'room']}{/if}
       {describeCondition(condition)}
+      {#if hasAnswer}<WhyButton about={{ about: 'room' }} />{/if}
       {#if condition.kind === 'no-server-link'}
-        <span class="remedy below">{linkProblemText[condition.problem].remedy} {serverLinkText.retries}</span>
+        {@const { cause, remedy } = linkProblemText[condition.problem]}
+        <span class="remedy below">{condition.isAnchorAwaited ? cause : remedy} {serverLinkText.retries}</span>
       {/if}
-      {#if ROOM_CONDITIONS.has(condition.kind)}<WhyButton about={{ about: 'room' }} />{/if}
     </p>
     {#if condition.kind === 'fetching' && condition.sync.total > 0}
       <progress value={condition.sync.done} max={condition.sync.total} aria-label={text.fetched}></progress>
@@ -183,6 +206,14 @@
     min-height: var(--target);
     align-content: center;
     font-weight: 550;
+  }
+  .calm {
+    padding-block: 0;
+    border-color: var(--accent);
+    background: var(--accent-soft);
+  }
+  .calm p {
+    font-weight: 400;
   }
   p span {
     color: var(--warn);

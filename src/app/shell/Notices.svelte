@@ -36,7 +36,7 @@
   const startedAt = clock.seconds
   let hasSettled = $state(false)
   $effect(() => {
-    if (condition.current.kind === 'fine' && session.node.status?.isCurrent) hasSettled = true
+    if (['fine', 'handed-over'].includes(condition.current.kind) && session.node.status?.isCurrent) hasSettled = true
   })
   const isStarting = $derived(!hasSettled && isPartOfStartUp(condition.current, clock.seconds - startedAt))
   onMount(() => watchServerLink(session.tab))

@@ -5,9 +5,10 @@
 import type { ChainView } from '#bridge/views/chain'
 import type { StorageView, ValidationView } from '#bridge/views/diagnostics'
 import type { PeerView } from '#bridge/views/network'
-import type { Status, SyncingView } from '#bridge/views/status'
+import type { PauseView, Status, SyncingView } from '#bridge/views/status'
 import type { LinkProblem } from '../features/connection/diagnoseServerLink'
 import type { ServerLink } from '../features/connection/serverLink.svelte'
+import { awaitsAnchor, mayHaveStopped } from '../features/room/awaitsAnchor'
 
 export type Condition =
   | { kind: 'fine' }
@@ -20,7 +21,7 @@ export type Condition =
   | { kind: 'offline'; sinceMs: number }
   /** The node has no link to another device, and the cause is not known yet. */
   | { kind: 'connecting' }
-  | { kind: 'no-server-link'; problem: LinkProblem; isIsolated: boolean }
+  | { kind: 'no-server-link'; problem: LinkProblem; isIsolated: boolean; isAnchorAwaited: boolean }
   /** The tab was suspended (for example, on a locked phone) and has fallen behind. */
   | { kind: 'asleep'; sleptMs: number; behind: number }
   | { kind: 'syncing'; behind: number }
@@ -29,7 +30,7 @@ export type Condition =
    * The room has stalled and no automatic recovery has followed. `missing` lists the names of the
    * absent validators.
    */
-  | { kind: 'paused'; missing: readonly string[] }
+  | { kind: 'paused'; cause: PauseView['cause']; missing: readonly string[] }
   /** The room has stalled, and its server cannot vote because its disk is full. */
   | { kind: 'server-disk-full' }
   | { kind: 'no-quorum'; present: number; weight: number; needed: number }
@@ -48,6 +49,8 @@ export type Condition =
    * uses the room's time for that.
    */
   | { kind: 'clock'; roomAheadMs: number }
+  /** The room works without its anchor. This is news, and no problem. */
+  | { kind: 'handed-over' }
   | { kind: 'storage-denied' }
   | { kind: 'storage-full'; usedBytes: number; quotaBytes: number }
 
@@ -75,11 +78,6 @@ export interface ConditionInput {
 const STORAGE_FULL_RATIO = 0.9
 /** Smallest clock skew that is reported. Users would not notice less than a minute. */
 export const CLOCK_SKEW_WARNING_MS = 60_000
-/**
- * The problems that a stopped server also causes. A room survives that, so they are reported only
- * by a node that has no peers left.
- */
-const SERVER_MAY_HAVE_STOPPED = new Set<LinkProblem>(['server-down', 'unreachable', 'relay-silent'])
 
 export function conditionOf(input: ConditionInput): Condition {
   const { status, peers, storage, validation } = input
@@ -87,10 +85,18 @@ export function conditionOf(input: ConditionInput): Condition {
   if (!input.browserOnline && peers.length === 0) return { kind: 'offline', sinceMs: input.noPeersMs }
   // A node that cannot connect sees every other vote as missing, so this cause comes first.
   const { problem, isIsolated } = input.serverLink
+  const isAnchorAwaited = awaitsAnchor(status, input.serverLink)
+  // A node that still has peers reports what a stopped server means for the room instead.
+  const isLinkToBlame = peers.length === 0 || !mayHaveStopped(input.serverLink)
   if (problem === 'connecting') {
     if (peers.length === 0) return { kind: 'connecting' }
-  } else if (problem !== null && (peers.length === 0 || !SERVER_MAY_HAVE_STOPPED.has(problem)))
-    return { kind: 'no-server-link', problem, isIsolated }
+  } else if (problem !== null && isLinkToBlame)
+    return {
+      kind: 'no-server-link',
+      problem,
+      isIsolated,
+      isAnchorAwaited: isAnchorAwaited && mayHaveStopped(input.serverLink)
+    }
   // Until a new link has carried the server's greeting, which takes seconds on slow Wi-Fi, its vote seems missing.
   if (peers.length > 0 && peers.every(({ transport, publicKey }) => transport === 'websocket' && publicKey === null))
     return { kind: 'connecting' }
@@ -99,7 +105,9 @@ export function conditionOf(input: ConditionInput): Condition {
   if (status.syncing !== null) return { kind: 'fetching', sync: status.syncing }
   if (status.reasonCode === 'syncing') return { kind: 'syncing', behind }
   if (input.isServerDiskFull && !isCutOff(peers)) return { kind: 'server-disk-full' }
-  if (input.missingInPause !== null && !isCutOff(peers)) return { kind: 'paused', missing: input.missingInPause }
+  if (isAnchorAwaited && !isCutOff(peers)) return { kind: 'paused', cause: 'anchor', missing: [] }
+  if (input.missingInPause !== null && !isCutOff(peers))
+    return { kind: 'paused', cause: status.paused?.cause ?? 'quorum', missing: input.missingInPause }
   if (storage?.kind === 'memory') return { kind: 'storage-denied' }
   if (storage !== null && isStorageNearlyFull(storage))
     return { kind: 'storage-full', usedBytes: storage.usedBytes!, quotaBytes: storage.quotaBytes! }
@@ -112,7 +120,7 @@ export function conditionOf(input: ConditionInput): Condition {
   if (peers.length === 0) return { kind: 'alone' }
   const { roomAheadMs } = status
   if (Math.abs(roomAheadMs) >= CLOCK_SKEW_WARNING_MS) return { kind: 'clock', roomAheadMs }
-  return { kind: 'fine' }
+  return { kind: status.anchor === 'handed-over' ? 'handed-over' : 'fine' }
 }
 
 export const isStorageNearlyFull = ({ usedBytes, quotaBytes }: StorageView): boolean =>

@@ -69,9 +69,37 @@ describe('conditionOf', () => {
     expect(kind({ serverLink: { problem: 'unreachable', isIsolated: false } })).toBe('fine')
     expect(kind({ serverLink: { problem: 'refused', isIsolated: false } })).toBe('no-server-link')
   })
+  it('says that finality waits for the anchor, and blames no other validator', () => {
+    const waits = { kind: 'paused', cause: 'anchor', missing: [] }
+    const awaited = { anchor: 'awaited', quorum } as const
+    expect(conditionOf(input({ statusOverrides: awaited, missingInPause: ['Ada'] }))).toEqual(waits)
+    expect(kind({ statusOverrides: awaited, peers: [{ ...peer(1), cut: true }] })).toBe('cut')
+
+    const serverLink = { problem: 'unreachable', isIsolated: false } as const
+    const seated = { anchor: 'seated', height: slices.status.finalHeight } as const
+    expect(kind({ statusOverrides: seated, serverLink })).toBe('fine')
+    expect(conditionOf(input({ statusOverrides: { ...seated, quorum }, serverLink }))).toEqual(waits)
+  })
+  it.each([
+    ['seated', 'unreachable', true],
+    ['awaited', 'refused', false],
+    ['handed-over', 'unreachable', false],
+    [undefined, 'unreachable', false]
+  ] as const)(
+    'tells an isolated node whether finality waits (anchor %s, server %s)',
+    (anchor, problem, isAnchorAwaited) =>
+      expect(
+        conditionOf(input({ statusOverrides: { anchor }, peers: [], serverLink: { problem, isIsolated: true } }))
+      ).toMatchObject({ kind: 'no-server-link', isAnchorAwaited })
+  )
+  it('mentions a handover only if there is no problem', () => {
+    expect(kind({ statusOverrides: { anchor: 'handed-over' } })).toBe('handed-over')
+    expect(kind({ statusOverrides: { anchor: 'handed-over', quorum } })).toBe('no-quorum')
+  })
   it('reports a paused room rather than a storage problem when both occur', () =>
     expect(conditionOf(input({ missingInPause: ['Ada'], storage: memory, statusOverrides: { quorum } }))).toEqual({
       kind: 'paused',
+      cause: 'quorum',
       missing: ['Ada']
     }))
   it('reports no problem when the online validators form exactly a quorum', () =>

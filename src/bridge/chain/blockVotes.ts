@@ -26,6 +26,8 @@ export interface CertificateCheck {
    * node no longer has the validator set of that height.
    */
   weight: { signed: number; total: number; needed: number } | null
+  /** Whether the room's anchor is among those signers. Absent unless it has a seat in that set (R23). */
+  hasAnchorVote?: boolean
   /** Whether the hash that the votes name covers this block's header and transactions. */
   coversBlock: boolean
 }

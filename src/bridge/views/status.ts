@@ -95,7 +95,8 @@ export interface Status {
    * The state of the room's anchor, the server without whose vote no block is final. It is absent if
    * the room has none.
    * - `seated`: the anchor votes.
-   * - `awaited`: it has its seat but is silent, so finality waits for it.
+   * - `awaited`: it has its seat, and finality waits for it. This node has not heard it for some
+   *   seconds, or the next final block is later than any recovery explains.
    * - `handed-over`: it has given up its seat, and the other validators finalise on their own.
    */
   anchor?: 'seated' | 'awaited' | 'handed-over'
@@ -211,7 +212,7 @@ export interface CommitteeTurnView {
 export interface PauseView {
   /**
    * - `quorum`: too few validators are present.
-   * - `anchor`: the room's anchor has its seat but is silent.
+   * - `anchor`: the room's anchor is `awaited`.
    * - `restored`: this node is the room's authority, and signs nothing because its data is a backup.
    */
   cause: 'quorum' | 'anchor' | 'restored'
@@ -220,7 +221,7 @@ export interface PauseView {
    * change of the clock, it is the time at which the node noticed the stall again.
    */
   since: number
-  /** Validators from which this node has received nothing recently. */
+  /** Validators from which this node has received nothing recently. If the cause is `anchor`, only the anchor. */
   missing: { publicKey: Hex; name: string }[]
   /** The number of connected peers whose registration is not yet in a final block. */
   newcomers: number

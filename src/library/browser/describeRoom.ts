@@ -31,13 +31,15 @@ function finalityOf({ finalisedBy, finalHeight }: Status): string {
 }
 
 function obstacleOf(status: Status): string | null {
-  const { connection, finalHeight, finalisedBy, publicKey, stalledSince } = status
+  const { anchor, connection, finalHeight, finalisedBy, publicKey, stalledSince } = status
   const isReconnecting = connection?.state === 'connecting' && finalisedBy != null
   // A class's server keeps silent while the teacher splits or pauses the room.
   if (connection?.state === 'server-silent' || isReconnecting)
     return 'No new block reaches this device. The room may be split or paused, or the server may be out of reach.'
   if (connection !== null && connection.state !== 'connected') return connection.message
   if (isUninvited(status)) return `You can only watch until the room’s administrator invites ${publicKey}.`
+  if (anchor === 'awaited')
+    return `No block has become final since block ${finalHeight}. Finality waits for the server, and pending actions are kept.`
   if (stalledSince === null) return null
   return `No block has become final since block ${finalHeight}. Too few votes are arriving, as in a split.`
 }

@@ -1,6 +1,7 @@
 /** Reports who voted for a block, and verifies its certificate again on request. */
 import { equalBytes, fromHex, toHex } from '#core/encoding/bytes'
 import type { BlockEntry } from '#core/chain/blockTree'
+import { anchorOf, hasSeat } from '#core/consensus/anchor'
 import { certificateChecks, checkCertificate } from '#core/consensus/certificates'
 import { verifyZip215 } from '#core/crypto/ed25519'
 import { blockHash, transactionRoot } from '#core/crypto/signing'
@@ -97,6 +98,7 @@ export function checkFinalisation(
       .map(({ publicKey }) => toHex(publicKey))
   )
   const set = signingSet(core, finalisation, parent)
+  const anchor = anchorOf(core.genesis)
   return {
     ok: true,
     value: {
@@ -108,6 +110,7 @@ export function checkFinalisation(
         total: set.total,
         needed: quorumWeight(set.total)
       },
+      ...(set !== null && hasSeat(anchor, set) && { hasAnchorVote: signers.has(anchor!) }),
       coversBlock: coversBlock(core, finalisation, block)
     }
   }

@@ -13,7 +13,7 @@ const REASONS = [
   reasonOf('not-synced', '3 blocks behind the network.'),
   reasonOf('no-turn'),
   reasonOf('no-seat', 32, 460),
-  reasonOf('no-quorum', 1, 4, 3),
+  reasonOf('no-quorum', { present: 1, weight: 4, needed: 3 }),
   reasonOf('called', 'Lighthouse'),
   reasonOf('left', false),
   reasonOf('resting'),

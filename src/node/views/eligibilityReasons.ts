@@ -18,10 +18,14 @@ const REASONS = {
     'This agent has no turn to propose yet. It gets turns a few blocks after registering, for as long as it stays online. Keep this tab open.',
   'no-seat': (seats: number, votesFrom: number | null) =>
     `Only the ${seats} members of the committee propose and vote, and this agent is waiting for a seat.${votesFrom === null ? '' : ` Its turn should come at block #${votesFrom}.`} Until then, it checks every final block.`,
-  'no-quorum': (present: number, weight: number, needed: number) =>
-    present >= needed
+  'no-quorum': (lacking: 'anchor' | Omit<Status['quorum'], 'validators'>) => {
+    if (lacking === 'anchor')
+      return 'Finality waits for the server, because no block of this room is final without its vote. Pending transactions are kept.'
+    const { present, weight, needed } = lacking
+    return present >= needed
       ? `${present} of ${weight} votes are online, but too few arrive in time. The devices or the network may be overloaded. Slower blocks can help.`
-      : `${present} of ${weight} votes are online, but ${needed} are needed. New blocks are tentative until enough validators return.`,
+      : `${present} of ${weight} votes are online, but ${needed} are needed. New blocks are tentative until enough validators return.`
+  },
   called: (authority: string) =>
     `No block can become final until ${authority} is back. Validators have promised to stop voting while missing validators are replaced, and only ${authority} can let them vote again.`,
   left: (isRejoining: boolean) =>
@@ -40,7 +44,7 @@ const REASONS = {
     'This light node does not vote. It stores no blocks and relies on the validators’ signatures for what it shows. It can become a full node at any time.',
   'ahead-of-peers': (height: number) =>
     `This node has seen block #${height} become final, but none of its peers has that block. The server may have been restored from a backup. Tell the person who runs the room.`,
-  fork: 'Two certificates conflict: different blocks are final at the same height, so more than a third of the validators broke the rules. This tab no longer trusts any peer. Tell the person who runs the room.'
+  fork: 'Two certificates conflict: different blocks are final at the same height, so the room’s authority or more than a third of the validators broke the rules. This tab no longer trusts any peer. Tell the person who runs the room.'
 } satisfies Record<ReasonCode, string | ((...facts: never[]) => string)>
 
 /** The `below-watermark` reason of a restored authority, which does not return by itself. */

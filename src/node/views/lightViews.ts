@@ -84,7 +84,7 @@ export function lightStatus(
   const family = FAMILIES.find(({ id }) => id === config.family)
   const hash = toHex(head.hash)
   const divergence = core.trust.hasDiverged ? 'chain' : core.isRoomNewer ? 'rules' : null
-  const anchor = lightAnchorState(core)
+  const anchor = lightAnchorState(core, now)
   const registration = {
     registeredAt: core.own?.record?.registeredAt ?? null,
     votesFrom: null,
@@ -137,7 +137,7 @@ export function lightStatus(
     },
     ...(anchor && { anchor }),
     stalledSince: core.stalledSince,
-    paused: lightPause(core, environment.peers.length),
+    paused: lightPause(core, environment.peers.length, anchor === 'awaited'),
     mempool: core.account.waiting.length,
     version: environment.version,
     at: now,
@@ -150,16 +150,17 @@ export function lightStatus(
  * so it has no other sign of a pause. It can name the missing validators only while it is connected
  * to every peer in the room.
  */
-function lightPause(core: LightCore, links: number): PauseView | null {
+function lightPause(core: LightCore, links: number, isAnchorAwaited: boolean): PauseView | null {
   const since = core.stalledSince
   const peers = core.peers.all()
   const hasSource = peers.some(({ light, key, conflicts }) => !light && key !== null && !conflicts)
   if (since === null || !hasSource || core.trust.hasDiverged) return null
-  const missing = seesEveryone(core, links)
+  const unlinked = seesEveryone(core, links)
     ? [...core.head.sets[0]!.weights.keys()].filter(voter => core.peers.linkTo(voter) === null)
     : []
+  const missing = isAnchorAwaited ? [core.network.anchor!] : unlinked
   return {
-    cause: lightAnchorState(core) === 'awaited' ? 'anchor' : 'quorum',
+    cause: isAnchorAwaited ? 'anchor' : 'quorum',
     since,
     missing: missing.map(publicKey => ({ publicKey, name: lightNameOf(core, fromHex(publicKey)!) })),
     newcomers:

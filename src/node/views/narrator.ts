@@ -9,6 +9,7 @@ import { allianceView } from '../social/allianceView'
 import { reactionRemark } from '../social/memeReactions'
 import { isSocial, socialTransactionsForFeed } from '../base/socialTransactions'
 import { hasLightMark } from '#core/transactions/lightMark'
+import { anchorState } from './anchorState'
 import { EventFeed } from './eventFeed'
 import type { FeedEntry } from './eventFeed'
 import { MembershipDigest, SeatWatch } from './membershipNews'
@@ -248,13 +249,14 @@ function describeEvent(core: NodeCore, event: CoreEvent, audience: Audience): Fe
         height: event.height,
         hash: event.hash
       }
-    case 'anchored':
-      return {
-        kind: 'warning',
-        text: `The room continues from a checkpoint at #${event.height}, with ${event.validators === 1 ? 'one voter' : `${event.validators} voters`}.`,
-        height: event.height,
-        hash: event.hash
-      }
+    case 'anchored': {
+      const voters = event.validators === 1 ? 'one voter' : `${event.validators} voters`
+      const text =
+        anchorState(core, core.now) === 'handed-over'
+          ? `The server has handed the room over to ${voters} at #${event.height}.`
+          : `The room continues from a checkpoint at #${event.height}, with ${voters}.`
+      return { kind: 'warning', text, height: event.height, hash: event.hash }
+    }
     case 'anchor-refused':
       return {
         kind: 'warning',

@@ -82,7 +82,12 @@ function waitsOnlyForWatermark(core: NodeCore, record: AgentRecord | null): bool
   return record.status === AGENT_ACTIVE ? !core.stalled : [AGENT_LEFT, AGENT_INVITED].includes(record.status)
 }
 
-function reasonFor(core: NodeCore, environment: NodeEnvironment, now: number): Pick<Status, 'reason' | 'reasonCode'> {
+function reasonFor(
+  core: NodeCore,
+  environment: NodeEnvironment,
+  paused: Status['paused'],
+  now: number
+): Pick<Status, 'reason' | 'reasonCode'> {
   const record = core.agent(core.publicKey)
   const { present, weight } = core.presence(now)
   if (!environment.storeSound) return reasonOf('store-doubtful')
@@ -105,11 +110,12 @@ function reasonFor(core: NodeCore, environment: NodeEnvironment, now: number): P
   // A follower cannot tell why blocks have stopped, and needs no peers to be in sync with.
   if (isWaitingForSeat(core) && (core.isFollowing || !core.stalled))
     return reasonOf('no-seat', core.genesis.committeeSize, registrationView(core).votesFrom)
+  if (paused?.cause === 'anchor') return reasonOf('no-quorum', 'anchor')
   if (core.stalled && !core.isFollowing) {
     const needed = quorumWeight(weight)
     return core.isAwaitingAuthority && present >= needed
       ? reasonOf('called', nameOf(core, core.genesis.authority))
-      : reasonOf('no-quorum', present, weight, needed)
+      : reasonOf('no-quorum', { present, weight, needed })
   }
   const sync = core.sync.latest
   if (sync !== null && !sync.eligible) return reasonOf('not-synced', gateReason(sync))
@@ -125,7 +131,8 @@ export function statusView(core: NodeCore, environment: NodeEnvironment, at: num
   const { final } = core.tree
   const head = core.head()
   const { weight, present, validators } = core.presence(now)
-  const reason = reasonFor(core, environment, now)
+  const paused = pauseView(core, at, publicKey => nameOf(core, publicKey))
+  const reason = reasonFor(core, environment, paused, now)
   const eligible = core.hasTurn() && ['eligible', 'no-quorum', 'called'].includes(reason.reasonCode)
   const registration = registrationView(core)
   const anchor = anchorState(core, now)
@@ -159,8 +166,8 @@ export function statusView(core: NodeCore, environment: NodeEnvironment, at: num
     ...(core.isFollowing && { isFollowing: true }),
     quorum: { validators, weight, present, needed: quorumWeight(weight) },
     ...(anchor && { anchor }),
-    stalledSince: core.stalled ? final.header.timestamp - (now - at) : null,
-    paused: pauseView(core, at, publicKey => nameOf(core, publicKey)),
+    stalledSince: core.stalled || anchor === 'awaited' ? final.header.timestamp - (now - at) : null,
+    paused,
     mempool: core.mempool.size,
     syncing: syncingView(core, now),
     divergence: null,

@@ -1,5 +1,5 @@
 import type { PauseView } from '#bridge/views/status'
-import { fromHex } from '#core/encoding/bytes'
+import { fromHex, toHex } from '#core/encoding/bytes'
 import type { NodeCore } from '../full/nodeCore'
 import { anchorState } from './anchorState'
 import { SILENCE_SLOTS } from '../recovery/coordinator'
@@ -12,11 +12,19 @@ const RECOVERY_SLOTS = SILENCE_SLOTS + 2
 
 /** @param at the current time by this device's clock */
 export function pauseView(core: NodeCore, at: number, nameOf: (publicKey: Uint8Array) => string): PauseView | null {
+  const { genesis, rounds, tree } = core
+  const now = core.roomTime(at)
+  // Only the anchor is missed, because it can replace all the others.
+  if (anchorState(core, now) === 'awaited')
+    return {
+      cause: 'anchor',
+      since: core.localTime(Math.max(rounds.startOf(tree.final), now - core.uninterruptedMs(now))),
+      missing: [{ publicKey: toHex(genesis.authority), name: nameOf(genesis.authority) }],
+      newcomers: core.newcomers(now)
+    }
   // A follower cannot tell a paused room from a silent server, and would miss every validator.
   if (core.isFollowing) return null
   if (core.isRestored) return restoredPause(core, at)
-  const { rounds, tree } = core
-  const now = core.roomTime(at)
   const state = tree.final.state!
   const stalledAt = core.stalled ? rounds.stalledSince(now) : null
   const isCatchingUp = core.stateSync !== null || core.syncTarget > 0
@@ -27,9 +35,8 @@ export function pauseView(core: NodeCore, at: number, nameOf: (publicKey: Uint8A
   if (awakeMs < RECOVERY_SLOTS * state.config.slotMs) return null
   const silentSince = now - SILENCE_SLOTS * state.config.slotMs
   const validators = [...(rounds.setAt(rounds.round) ?? state.currentSet).weights.keys()]
-  const isAnchorAwaited = anchorState(core, now) === 'awaited'
   return {
-    cause: isAnchorAwaited ? 'anchor' : 'quorum',
+    cause: 'quorum',
     since: core.localTime(Math.max(stalledAt, now - awakeMs)),
     missing: validators
       .filter(key => !core.isPresent(key, silentSince))

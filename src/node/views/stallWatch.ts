@@ -2,6 +2,7 @@
 import { quorumWeight } from '#core/state/worldState'
 import type { CoreEvent } from '../base/messages'
 import type { NodeCore } from '../full/nodeCore'
+import { anchorState } from './anchorState'
 import type { FeedEntry } from './eventFeed'
 
 /**
@@ -39,8 +40,10 @@ export class StallWatch {
  * Counts the votes that have arrived. The validators who are online would be a poor guide, because
  * those whose loss caused the stall may still count as online when it is detected.
  */
-function stallCause({ peers, rounds }: NodeCore, height: number): string {
+function stallCause(core: NodeCore, height: number): string {
+  const { peers, rounds } = core
   if (peers.all().length === 0) return 'this node is not connected to any other'
+  if (anchorState(core, core.now) === 'awaited') return 'finality waits for the server'
   const set = rounds.setAt(height)
   if (set === null) return 'its voters are not decided yet'
   const ballots = [...(rounds.peek(height)?.notarise.values() ?? [])]

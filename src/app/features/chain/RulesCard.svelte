@@ -42,10 +42,11 @@
   isPrinted
 >
   {#if status && room}
+    {@const recovery =
+      status.anchor === 'handed-over' ? roomText.card.handedOver : roomText.card.recoveries[room.recovery]}
     {@const [mode, behaviour, tolerance] =
-      room.leakAfter === null
-        ? roomText.card.recoveries[room.recovery]
-        : roomText.card.leak(room.leakAfter, room.blockIntervalMs)}
+      room.leakAfter === null ? recovery : roomText.card.leak(room.leakAfter, room.blockIntervalMs)}
+    {@const isAnchorSeated = room.recovery === 'anchored' && status.anchor !== 'handed-over'}
     {@const [membership, weighting] = roomText.card.memberships[room.membership]}
     {#if room.scheduled}
       <p class="scheduled" role="status">
@@ -85,7 +86,11 @@
     <dl>
       {@render rule(roomText.card.family, rulesName(status, room.families), familyText(status).rule)}
       <Field name={roomText.card.pace} value={roomText.card.paceValue(room.blockIntervalMs)} />
-      {@render rule(roomText.card.membership, membership, weighting)}
+      {@render rule(
+        roomText.card.membership,
+        membership,
+        isAnchorSeated ? `${weighting} ${roomText.card.anchoredAttacker}` : weighting
+      )}
       {#if status.committee}
         {@const { seats, members, rotationBlocks } = status.committee}
         {@render rule(
@@ -100,7 +105,11 @@
         conflictRuleText.notes[room.terms.conflicts]
       )}
       {@render rule(roomText.card.recovery, mode, behaviour)}
-      {@render rule(roomText.card.tolerance, tolerance, room.leakAfter === null ? roomText.card.byzantine : '')}
+      {@render rule(
+        roomText.card.tolerance,
+        tolerance,
+        room.leakAfter === null && !isAnchorSeated ? roomText.card.byzantine : ''
+      )}
       {#if authority}
         {@render rule(
           roomText.card.authority,

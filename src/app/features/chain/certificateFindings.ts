@@ -9,7 +9,11 @@ export interface Finding {
 
 /** @param height the height of the block that was checked */
 export function certificateFindings(check: CertificateCheck, height: number): Finding[] {
-  const { certifiedHeight, signatures, validSigners, weight, coversBlock } = check
+  const { certifiedHeight, signatures, validSigners, weight, hasAnchorVote, coversBlock } = check
+  const anchorFindings: Finding[] =
+    hasAnchorVote === undefined
+      ? []
+      : [{ verdict: hasAnchorVote ? 'passed' : 'failed', sentence: text.anchorVote(hasAnchorVote) }]
   return [
     validSigners === signatures
       ? { verdict: 'passed', sentence: text.signatures(signatures) }
@@ -20,6 +24,7 @@ export function certificateFindings(check: CertificateCheck, height: number): Fi
           verdict: weight.signed >= weight.needed ? 'passed' : 'failed',
           sentence: text.weight(weight.signed, weight.total, weight.needed)
         },
+    ...anchorFindings,
     coversBlock
       ? { verdict: 'passed', sentence: certifiedHeight === height ? text.covers : text.coversAncestor(certifiedHeight) }
       : { verdict: 'failed', sentence: text.otherBlock }

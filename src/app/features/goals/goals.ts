@@ -121,7 +121,10 @@ function companyStepOf(
       return { title: validator ? companyText.othersVoteSoon : own, how: companyText.inAdvance }
     }
     case 'voting':
-      return { title: companyText.voting, how: companyText.quorum(quorum.needed, quorum.validators) }
+      return {
+        title: companyText.voting,
+        how: companyText.quorum(quorum.needed, quorum.validators, status.anchor === 'seated')
+      }
   }
 }
 

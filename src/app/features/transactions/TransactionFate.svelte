@@ -1,8 +1,12 @@
 <script lang="ts">
   import type { Hex } from '#bridge/hex'
   import { transactionText as text } from '../../i18n/chain/transactions'
+  import { anchorText } from '../../i18n/room/anchor'
   import { useApp } from '../../shell/appContext'
+  import { isCutOff } from '../../shell/nodeCondition'
   import { blockHref, proofHref } from '../../shell/routes'
+  import { serverLink } from '../connection/serverLink.svelte'
+  import { awaitsAnchor } from '../room/awaitsAnchor'
   import { isQuorumLost } from '../room/governance'
 
   /**
@@ -28,8 +32,9 @@
     isDescribed ? session.node.transactions.find(each => each.id === id)?.transaction.text : undefined
   )
   const obstacle = $derived.by(() => {
-    const { status } = session.node
+    const { status, peers } = session.node
     if (status === null) return null
+    if (awaitsAnchor(status, serverLink) && !isCutOff(peers)) return anchorText.waits
     return isQuorumLost(status) ? text.noQuorum : status.reasonCode === 'alone' ? text.noPeers : null
   })
 </script>

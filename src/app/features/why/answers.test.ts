@@ -65,12 +65,28 @@ describe('explanation of a block’s status', () => {
   it.each([
     [{ authority: null, recovery: 'none', leakAfter: null }, []],
     [{ authority: 'a', recovery: 'proven', leakAfter: null }, ['force a restart']],
-    [{ authority: 'a', recovery: 'crash-safe', leakAfter: null }, ['force a restart', 'one Byzantine validator']],
+    [{ authority: 'a', recovery: 'anchored', leakAfter: null }, ['force a restart']],
     [{ authority: null, recovery: 'none', leakAfter: 16 }, ['inactivity leak']]
   ] as const)('names every exception to finality in a room with %j', (room, exceptions) => {
     const { text } = about({ room }).steps.at(-1)!
     expect(text!.match(/force a restart|one Byzantine validator|inactivity leak/g) ?? []).toEqual(exceptions)
   })
+
+  it('rests a final block on the anchor only if the anchor voted for it', () => {
+    const guarantee = (authority: number, anchor: Status['anchor']) => {
+      const { publicKey, name } = network.nodes[authority]!
+      const room = { authority: { publicKey, name, mine: false }, recovery: 'anchored', leakAfter: null } as const
+      return about({ room, anchor }).steps.at(-1)!.text
+    }
+    expect(guarantee(0, 'handed-over')).toMatch(/^No block is final without the server’s vote/)
+    expect(guarantee(5, 'seated')).toContain('more than a third')
+    expect(guarantee(0, undefined)).toContain('more than a third')
+  })
+
+  it('says that a pending block waits for the anchor', () =>
+    expect(about({ block: { ...block, status: 'notarised' }, anchor: 'awaited' }).sentence).toBe(
+      'Finality waits for the server.'
+    ))
 
   it('names the descendant block when a block became final through that descendant’s votes', () => {
     const finalisation = { ...detail.finalisation, height: 10 }
@@ -208,6 +224,41 @@ describe('explanation of a stalled room', () => {
       'Moth-42 opened this room and could force a restart without the missing validators, which may lose final blocks.'
     )
     expect(help).toContain('Wren-88, Quill-3 and Otter-61')
+  })
+
+  const withAnchor = (change: Partial<Status>, isCut = false) =>
+    explainRoom({
+      status: { ...stuck, room: { ...stuck.room, authority: founder(0) }, ...change },
+      agents: away,
+      ownNetwork: false,
+      isCut,
+      isAnchorAwaited: change.anchor === 'awaited'
+    })
+
+  it('blames no validator while the anchor is awaited, unless the user has cut the tab off', () => {
+    const answer = withAnchor({ anchor: 'awaited' })
+    expect(answer.sentence).toBe('Finality waits for the server.')
+    expect(JSON.stringify(answer)).not.toMatch(/offline|Wren-88/)
+    expect(withAnchor({ anchor: 'awaited' }, true).sentence).toBe(whyText.room.cut)
+  })
+
+  it('asks nobody to return while the anchor can replace them', () => {
+    const { steps, help } = withAnchor({ anchor: 'seated' })
+    expect([steps[2]!.text, help]).toEqual(['The server replaces missing validators by itself.', null])
+  })
+
+  it('says that a room which was handed over needs two thirds', () => {
+    const { steps, help } = withAnchor({ anchor: 'handed-over' })
+    expect(steps[0]).toMatchObject({
+      title: expect.stringContaining('handed'),
+      text: expect.stringContaining('two thirds')
+    })
+    expect(help).toContain('Wren-88')
+  })
+
+  it('says that a restored authority signs nothing', () => {
+    const paused = { cause: 'restored', since: 1, missing: [], newcomers: 0 } satisfies Status['paused']
+    expect(withAnchor({ paused }).sentence).toContain('runs from a backup')
   })
 
   it('addresses the user as "you" when the user is the stalled room’s authority', () =>

@@ -6,6 +6,8 @@ import type { BlockDetail } from '#bridge/views/chain'
 import type { Session } from '../../session/session.svelte'
 import { isCutOff } from '../../shell/nodeCondition'
 import { serverDisk } from '../connection/serverDisk.svelte'
+import { serverLink } from '../connection/serverLink.svelte'
+import { awaitsAnchor } from '../room/awaitsAnchor'
 import { explainBlock } from './explainBlock'
 import { explainOwnVote } from './explainOwnVote'
 import { explainRoom } from './explainRoom'
@@ -24,11 +26,12 @@ export function buildAnswer(
   const { status, agents, me, peers } = view
   const isCut = isCutOff(peers)
   const ownNetwork = live && tab.ownNetwork
+  const isAnchorAwaited = live && status !== null && awaitsAnchor(status, serverLink)
   if (question.about !== 'block') {
     if (status === null) return null
     return question.about === 'me'
       ? explainOwnVote({ status, me, agents })
-      : explainRoom({ status, agents, ownNetwork, isCut, isServerDiskFull: live && serverDisk.isFull })
+      : explainRoom({ status, agents, ownNetwork, isCut, isAnchorAwaited, isServerDiskFull: live && serverDisk.isFull })
   }
   const block = view.blocks.get(question.hash) ?? detail
   if (block === null) return null
@@ -44,6 +47,7 @@ export function buildAnswer(
     agents,
     quorum: status?.quorum ?? null,
     room: status?.room ?? null,
+    anchor: isAnchorAwaited ? 'awaited' : status?.anchor,
     isCut,
     ownNetwork,
     live,

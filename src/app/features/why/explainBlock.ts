@@ -6,6 +6,7 @@ import type { BlockDetail, BlockView, SignatureView } from '#bridge/views/chain'
 import type { FamilyRules, RoomRules } from '#bridge/views/room'
 import type { Status } from '#bridge/views/status'
 import { byCheckpointText } from '../../i18n/chain/finalisedBy'
+import { anchorText } from '../../i18n/room/anchor'
 import { whyText } from '../../i18n/room/why'
 import { displayStatus } from '../chain/blockStatus'
 import { familyText } from '../../ui/familyText'
@@ -13,6 +14,7 @@ import type { ProposerRanking } from '../chain/proposerRanking'
 import { hasVoted } from '../chain/voteSummary'
 import { winnerText, type Viewer } from '../chain/winnerText'
 import type { Answer, StepParticipant, Step } from './answer'
+import { AWAITED_ANCHOR } from './explainAnchor'
 import { missingVoters, type AbsenceFacts } from './missingVoters'
 
 const text = whyText.block
@@ -31,6 +33,7 @@ export interface BlockFacts extends AbsenceFacts {
   /** The block that became final at this height, if there is one. */
   winningBlock: BlockView | null
   quorum: Status['quorum'] | null
+  anchor?: Status['anchor']
   /** Whether this is a live room. Only then is the user's agent called "you". */
   live: boolean
   viewer?: Viewer
@@ -81,7 +84,8 @@ export function explainBlock(facts: BlockFacts): Answer {
       steps: [...first, ...finalitySteps(facts)],
       help: null
     }
-  return { question: text.waits(name, mine), ...explainPending(facts, first) }
+  const pending = facts.anchor === 'awaited' && !facts.isCut ? AWAITED_ANCHOR : explainPending(facts, first)
+  return { question: text.waits(name, mine), ...pending }
 }
 
 const candidatesOf = ({ detail, line }: BlockFacts) =>
@@ -145,6 +149,13 @@ function exceptionsOf({ authority, leakAfter }: NonNullable<BlockFacts['room']>)
   return exceptions.length === 0 ? [] : [text.exceptions.intro, ...exceptions]
 }
 
+/** Whether a final block needed the anchor's vote. Without its certificate, the anchor's present state decides. */
+function isAnchoredBlock({ anchor, detail, room }: BlockFacts): boolean {
+  if (anchor === undefined) return false
+  const signatures = detail?.finalisation?.signatures
+  return signatures?.some(({ voter }) => voter === room?.authority?.publicKey) ?? anchor !== 'handed-over'
+}
+
 /** Returns the steps from the first vote on a final block to its finality. */
 function finalitySteps(facts: BlockFacts): Step[] {
   const { block, detail, live, room } = facts
@@ -155,7 +166,8 @@ function finalitySteps(facts: BlockFacts): Step[] {
   })
   const proof = detail?.finalisation?.height === block.height ? detail.finalisation : null
   const signer = proof?.signatures.length === 1 && proof.weight === proof.totalWeight ? proof.signatures[0]! : null
-  if (signer === null && block.totalWeight !== 1) return [firstPhaseStep(facts), commitStep(facts), end(text.finalNote)]
+  const guarantee = isAnchoredBlock(facts) ? `${anchorText.rule} ${anchorText.term}` : text.finalNote
+  if (signer === null && block.totalWeight !== 1) return [firstPhaseStep(facts), commitStep(facts), end(guarantee)]
   const isUser = live && signer !== null && signer.voter === facts.viewer?.me
   return [
     { state: 'done', title: text.sole(signer?.name ?? null, isUser), text: text.soleNote },
@@ -223,6 +235,6 @@ function explainPending(facts: BlockFacts, first: readonly Step[]): Omit<Answer,
   return {
     sentence: have >= need ? (isAhead ? text.withNext : text.second) : text.notYetSentence(need - have, need, all),
     steps: [...first, ...phases, { state: 'later', title: text.then, text: won ? text.withNext : text.thenNote }],
-    help: isStuck ? help : null
+    help: isStuck && (facts.isCut || facts.anchor !== 'seated') ? help : null
   }
 }

@@ -2,9 +2,11 @@
 import type { AgentView } from '#bridge/views/agents'
 import type { Status } from '#bridge/views/status'
 import { pauseText } from '../../i18n/classroom/pausedRoom'
+import { anchorText } from '../../i18n/room/anchor'
 import { whyText } from '../../i18n/room/why'
 import { absentAuthority, isQuorumLost, whoCanRecover } from '../room/governance'
-import type { Answer } from './answer'
+import type { Answer, Step } from './answer'
+import { explainAnchor } from './explainAnchor'
 import { missingVoters } from './missingVoters'
 
 const text = whyText.room
@@ -17,12 +19,22 @@ export interface RoomFacts {
   /** Whether the user has cut this tab off from all peers. */
   isCut: boolean
   isServerDiskFull?: boolean
+  isAnchorAwaited?: boolean
 }
 
 export function explainRoom(facts: RoomFacts): Answer {
+  const { status, isCut, isAnchorAwaited = false } = facts
+  if (isCut) return explainQuorum(facts)
+  if (facts.isServerDiskFull === true) return explainFullDisk(status)
+  const answer = explainAnchor(status, isAnchorAwaited) ?? explainQuorum(facts)
+  if (status.anchor !== 'handed-over') return answer
+  const handover: Step = { state: 'done', title: anchorText.handedOver, text: anchorText.handedOverNote }
+  return { ...answer, steps: [handover, ...answer.steps] }
+}
+
+function explainQuorum(facts: RoomFacts): Answer {
   const { status, agents, isCut, ownNetwork } = facts
   const { present, needed, weight } = status.quorum
-  if (facts.isServerDiskFull === true && !isCut) return explainFullDisk(status)
   if (status.reasonCode === 'called') return explainUnfinishedRecovery(facts)
   if (status.isFollowing && !isCut)
     return status.stalledSince === null ? explainFollowedRoom(status) : explainUnseenStall(facts)
@@ -31,6 +43,7 @@ export function explainRoom(facts: RoomFacts): Answer {
   if (!isStuck && !isCut && status.role === 'light' && status.stalledSince !== null) return explainUnseenStall(facts)
   const { faces, help } = missingVoters({ agents, isCut, ownNetwork, room: status.room })
   const canForceRestart = !isCut && !ownNetwork && status.room.authority?.mine === true && isQuorumLost(status)
+  const needsHelp = isCut || status.anchor !== 'seated'
   const note = isStuck && !isCut ? recoveryNote(facts) : null
   return {
     question: isStuck ? text.stuck : text.fine,
@@ -44,7 +57,7 @@ export function explainRoom(facts: RoomFacts): Answer {
       { state: isStuck ? 'missing' : 'done', title: text.here(present, weight), faces },
       ...(isStuck ? [{ state: 'later' as const, title: text.then, ...(note === null ? {} : { text: note }) }] : [])
     ],
-    help: isStuck ? (canForceRestart ? text.waitOrRestart : help) : null
+    help: isStuck && needsHelp ? (canForceRestart ? text.waitOrRestart : help) : null
   }
 }
 
@@ -74,10 +87,10 @@ function explainFollowedRoom({ quorum }: Status): Answer {
 }
 
 /** Explains a room that is paused although enough validators are reachable. */
-function explainPausedWithQuorum({ quorum, room }: Status): Answer {
+function explainPausedWithQuorum({ anchor, quorum, room }: Status): Answer {
   return {
     question: text.stuck,
-    sentence: `${pauseText.heading} ${pauseText.resumesWhenVoting}`,
+    sentence: `${pauseText.heading} ${anchor === 'seated' ? anchorText.replaces : pauseText.resumesWhenVoting}`,
     steps: [
       { state: 'done', title: text.need(quorum.needed, quorum.weight), text: text.needNote },
       { state: 'missing', title: text.tooFewVote }
@@ -140,6 +153,7 @@ function explainUnseenStall({ status, agents, ownNetwork }: RoomFacts): Answer {
  */
 function recoveryNote({ status, agents, ownNetwork }: RoomFacts): string | null {
   const { room } = status
+  if (status.anchor === 'seated') return anchorText.replaces
   if (!isQuorumLost(status) && status.role !== 'light') return ownNetwork ? text.reopen : null
   const name = room.authority?.name ?? ''
   switch (whoCanRecover(room, agents, ownNetwork)) {

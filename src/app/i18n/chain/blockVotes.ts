@@ -58,6 +58,8 @@ export const certificateText = {
     `Only ${valid} of ${plural(all, 'signature')} are valid and from different signers.`,
   weight: (signed: number, total: number, needed: number) =>
     `The signers hold ${signed} of ${plural(total, 'vote')}. A quorum, more than two thirds, needs ${needed}.`,
+  anchorVote: (hasSigned: boolean) =>
+    `The server is ${hasSigned ? '' : 'not '}among them. This room needs its vote too.`,
   noSet: 'Your node no longer has the validator set of that height, so it cannot count the quorum again.',
   covers: 'The signed hash covers this block’s transactions and its parent’s hash.',
   coversAncestor: (height: number) =>
@@ -65,7 +67,8 @@ export const certificateText = {
   otherBlock: 'The signed hash does not lead to this block’s header and transactions.',
   proof: 'See the full proof, step by step',
   notFinal: 'Not final yet',
-  notFinalNote: 'A block becomes final when it, or a block that builds on it, has a quorum of commit votes.',
+  notFinalNote:
+    'A block becomes final when it, or a block that builds on it, has a quorum of commit votes. In an anchored room, the server’s must be among them.',
   stale: 'A stale block',
   staleNote:
     'A competing block became final, so this one never will. Its transactions count only if a final block includes them.',

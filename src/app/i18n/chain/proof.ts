@@ -120,7 +120,7 @@ export const proofText = {
     ],
     signatures: [
       'Who has signed',
-      'Each signature is a validator’s vote to finalise this block, or a later block that builds on it. More than two thirds of the voting weight is required.'
+      'Each signature is a validator’s vote to finalise this block, or a later block that builds on it. More than two thirds of the voting weight is required. In an anchored room, so is the server’s vote while it has its seat.'
     ],
     link: [
       'Why these validators are trusted',

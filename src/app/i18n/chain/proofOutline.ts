@@ -50,7 +50,7 @@ export const outlineText = {
       ],
       [
         'Light client',
-        'A program that checks such proofs and the validators’ signatures instead of executing blocks, as this page does. It trusts its starting point, the room’s authority, and that Byzantine validators hold less than a third of the voting weight in every set that it relies on. Often the server is the only validator.'
+        'A program that checks such proofs and the validators’ signatures instead of executing blocks, as this page does. It trusts its starting point, the room’s authority, and that Byzantine validators hold less than a third of the voting weight in every set that it relies on, unless the server anchors that set. Often the server is the only validator.'
       ]
     ],
     lesson: 'Lesson: light clients'

@@ -75,7 +75,7 @@ export const safetyText = {
       },
       expected: 'never',
       reason:
-        'The three see only silence, exactly as they would in a partition. They cannot know that no other side exists, so they may not shrink the quorum by themselves. A class’s experiment “Disconnect a third” ends differently, because a class’s list is not fixed. Its server can replace the missing validators, after enough of the others have promised to stop voting in the old set. Lesson 6.2 explains that.',
+        'The three see only silence, exactly as they would in a partition. They cannot know that no other side exists, so they may not shrink the quorum by themselves. A class’s experiment “Disconnect a third” ends differently, because a class’s list is not fixed. Its server can replace the missing validators, because no block is final without its vote. Lesson 6.2 explains that.',
       moment: 'See the three still waiting'
     },
     inPractice:

@@ -288,7 +288,7 @@ export const GLOSSARY = {
   checkpoint: {
     term: 'Checkpoint',
     definition:
-      'A block that nodes accept as a fixed starting point. In Quorumble, a recovery checkpoint is the signed statement of the room’s authority that a block is final and that new validators take over after it.'
+      'A block that nodes accept as a fixed starting point. In Quorumble, a recovery checkpoint is the signed statement of the room’s authority that a block is final and that new validators take over after it. An anchor, a server without whose vote no block is final, can safely sign one at any time.'
   },
   'weak-subjectivity': {
     term: 'Weak subjectivity',

@@ -108,7 +108,7 @@ export const CHAPTERS: readonly Chapter[] = [
       'Proposed. When the next block is due, a proposer selects transactions, executes them and signs a block header that contains the result.',
       'Announced. Peers forward the proposed block to each other, together with the certificate (the signed votes) of the previous block.',
       'Notarised. Each validator executes the best-ranked block that arrived in time, and votes for it. A block with more than two thirds of the votes is notarised, and the next round begins.',
-      'Final. A validator that voted for no other block at this height (position in the chain) now sends a second vote, the commit vote. With more than two thirds of the commit votes, the block and all blocks before it are final, and can no longer be replaced. This is called finality.'
+      'Final. A validator that voted for no other block at this height (position in the chain) now sends a second vote, the commit vote. With more than two thirds of the commit votes, the block and all blocks before it are final, and can no longer be replaced. This is called finality. A room that a server founded normally needs the server’s commit vote among them.'
     ],
     stats: ({ quorum, room, round }) => [
       ['A block every', interval(room.blockIntervalMs)],
@@ -126,17 +126,23 @@ export const CHAPTERS: readonly Chapter[] = [
     id: 'security',
     heading: 'What a Byzantine node can do',
     text: [
-      'A Byzantine node is one that breaks the rules. While such nodes hold less than a third of the votes, two different blocks cannot become final at the same height, except during a recovery (see below). This guarantee is called safety. Each block would need more than two thirds of the votes, so at least one honest validator would have to back both (quorum intersection). An honest validator never commits to one block and votes for another at that height.',
+      'A Byzantine node is one that breaks the rules. While such nodes hold less than a third of the votes, two different blocks cannot become final at the same height. This guarantee is called safety. Each block would need more than two thirds of the votes, so at least one honest validator would have to back both (quorum intersection). An honest validator never commits to one block and votes for another at that height.',
       'A Byzantine node can stay silent, send messages late, withhold its own block or delay its vote on every block. These attack liveness, the guarantee that new blocks keep becoming final. They cannot break safety, and with less than a third of the votes they normally only slow the chain down.',
       'A Byzantine node can also sign two conflicting blocks or votes, which is called equivocation. Any node that sees both signatures submits them as proof, and the offender loses its vote, its deposit and half of its balance. This penalty is called slashing.',
       'A Byzantine node cannot sign in another agent’s name or change a block without changing its hash. If no group of connected validators holds more than two thirds of the votes, because of absences or a partition, no block becomes final. The chain resumes when enough of them return, or when the room’s authority (usually its creator) signs a checkpoint, a statement that appoints new validators.',
-      'The authority can replace missing validators automatically. First, enough validators must sign a promise to stop voting, so that the old validators cannot finalise a competing chain. In a room that anyone can join, one validator that breaks this promise can be enough to fork the chain (split it into two conflicting histories). If the person who runs the room forces a restart instead, final blocks can be lost.',
+      'A server is normally the anchor of the room that it founds: a final block needs its vote as well as a quorum. Nobody else can then undo a final block, however many keys they hold, and it can replace any number of missing validators. In return, it is trusted, and finality waits while it is away. A room without an anchor, or one that the server has handed over, pauses unless about two thirds are present or have said goodbye. In any room, a restart that the authority forces can lose final blocks.',
       'In a small room, or while phones are locked, the server is often the only validator. It can then leave out or reorder transactions, and show two people different histories. A full node rejects a block that breaks the rules, but a light node executes no blocks, so the server could also show it false balances and names.'
     ],
-    stats: ({ quorum, room }) => [
-      ['Byzantine votes tolerated', `fewer than a third: ${tolerated(quorum.weight)} of ${votes(quorum.weight)}`],
-      ['What an attacker needs', MEMBERSHIP[room.membership]]
-    ],
+    stats: ({ anchor, quorum, room }) =>
+      anchor === 'seated' || anchor === 'awaited'
+        ? [
+            ['To undo a final block, an attacker needs', 'the server’s key'],
+            ['To delay or censor', MEMBERSHIP[room.membership]]
+          ]
+        : [
+            ['Byzantine votes tolerated', `fewer than a third: ${tolerated(quorum.weight)} of ${votes(quorum.weight)}`],
+            ['What an attacker needs', MEMBERSHIP[room.membership]]
+          ],
     terms: ['byzantine-fault', 'safety', 'quorum-intersection', 'liveness', 'equivocation', 'partition', 'checkpoint'],
     links: [
       ['What this room tolerates', '#/chain?open=room'],

@@ -369,7 +369,7 @@ export const protocolsText = {
       'Votes are weighted, and the rule that ranks proposers can be exchanged. By default all nodes propose at once.',
       'A validator may briefly delay its vote for a block that it dislikes, and nodes build tentative blocks while there is no quorum.',
       'The validator set can change, and is known only a limited number of blocks ahead. If finality falls that far behind, the validators first agree on one block, much as in PBFT, and vote only for that one.',
-      'A room’s authority can replace missing validators by a recovery checkpoint. The authority is trusted, and in an open room one Byzantine validator can be enough to fork the chain during a recovery. A restart that the operator forces can discard final blocks.'
+      'A room’s authority can replace missing validators by a recovery checkpoint. It is trusted, and a restart that it forces can discard final blocks. A server normally anchors its room: no block is final without its vote, so finality waits while it is away.'
     ]
   },
   paxos: {

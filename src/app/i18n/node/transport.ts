@@ -2,7 +2,7 @@
 import type { Transport } from '#bridge/views/network'
 
 export const transportText = {
-  webrtc: ['direct', 'A direct browser-to-browser connection over WebRTC. It keeps working if the server stops.'],
+  webrtc: ['direct', 'A direct browser-to-browser connection over WebRTC. It stays open if the server stops.'],
   tab: ['tab', 'A connection to another node in this browser, which needs no network.'],
   websocket: ['server', 'A WebSocket connection to a server that also runs a node.'],
   relayed: [

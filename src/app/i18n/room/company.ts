@@ -3,8 +3,7 @@ import { plural } from '../en'
 
 export const companyText = {
   findCompany: 'Find some company',
-  serverVotesAlone: (needed: number) =>
-    `Only the server votes for now: agreeing with nobody in charge takes ${needed} nodes.`,
+  serverVotesAlone: (needed: number) => `Only the server votes for now: sharing the vote takes ${needed} nodes.`,
   onlyProposes: (needed: number) =>
     `Your node proposes blocks by itself, but only the server votes until the room has ${needed} nodes.`,
   youVoteAlone: (needed: number) => `You decide alone until the room has ${needed} nodes.`,
@@ -27,8 +26,8 @@ export const companyText = {
   othersVoteSoon: 'The bots vote in a few blocks.',
   inAdvance: 'Nodes vote by themselves. The voters, called validators, are chosen a few blocks in advance.',
   voting: 'You vote now.',
-  quorum: (needed: number, validators: number) =>
-    `Your node does it by itself. Each block needs the votes of ${needed} of the ${validators} nodes. A final block is permanent.`,
+  quorum: (needed: number, validators: number, needsServer: boolean) =>
+    `Your node does it by itself. Each block needs the votes of ${needed} of the ${validators} nodes${needsServer ? ', including the server' : ''}. A final block is permanent.`,
   unreachable: 'The server did not answer. Check your connection and try again.',
   notConnected: 'The server has no connection to your node yet. Try again in a moment.'
 }

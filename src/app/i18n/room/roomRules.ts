@@ -36,6 +36,7 @@ export const roomText = {
         'Votes are weighted by the disk space that each agent has proved in roughly the last hundred blocks. An attacker would need more than a quarter of the room’s space. (Up to version 5 of the rules, agents can claim space without proving it.)'
       ]
     } satisfies Record<RoomRules['membership'], [string, string]>,
+    anchoredAttacker: 'While the server has its seat, such an attacker can only delay or censor.',
     committee: 'Committee',
     seats: (seats: number, members: number) => `${seats} seats for ${members} members`,
     rotation: (ms: number) =>
@@ -59,15 +60,20 @@ export const roomText = {
       none: ['none', 'Without a quorum the room pauses until enough validators return.', BELOW_A_THIRD],
       proven: [
         'proven',
-        'The authority replaces missing validators once enough validators have promised to stop voting. Until then the room pauses. So many must promise that the rest cannot form a quorum, even if Byzantine validators break their promise.',
+        'The authority replaces missing validators only if about two thirds of all validators are present or have said goodbye. Otherwise the room pauses until enough return.',
         BELOW_A_THIRD
       ],
       anchored: [
         'anchored',
-        'No block is final without the server’s vote, so the server can replace any number of missing validators. While the server is away, finality waits for it.',
+        'The server is this room’s anchor: a final block needs a quorum and the server’s vote. It can replace any number of missing validators. While it is away, finality waits for it, unless it has handed the room over.',
         'While the server has its seat, nobody else can undo a final block, however many keys they hold.'
       ]
     } satisfies Record<RoomRules['recovery'], [string, string, string]>,
+    handedOver: [
+      'anchored, but handed over',
+      'The server has given up its seat. Until it takes it back, a quorum of the others is enough, and the room pauses unless about two thirds are present or have said goodbye.',
+      BELOW_A_THIRD
+    ] satisfies [string, string, string],
     leak: (heights: number, intervalMs: number): [string, string, string] => [
       `inactivity leak after ${heights} non-final blocks, about ${duration(heights * intervalMs)}`,
       'If no block becomes final for that long, the online validators continue without the others. More than half of all validators must be online. Validators that announced that they were leaving are not counted. (In protocol version 3, a third is enough.)',
@@ -112,7 +118,7 @@ export const roomText = {
     same: 'The room already uses these rules. Choose different ones.',
     busy: (height: number) =>
       `A change is already scheduled for block #${height}. You can request another change after that.`,
-    noQuorum: 'Too few validators are online for a quorum, so the change will wait until enough of them return.',
+    noQuorum: 'No blocks are becoming final, so the change will wait until the room resumes.',
     do: 'Change it',
     from: (height: number, blocks: number) =>
       blocks > 0

@@ -69,7 +69,7 @@ export const whyText = {
       'This tab verified the result from a certificate, and has no list of the validators that voted for this block.',
     final: 'The block is therefore final.',
     byCheckpoint:
-      'The room had no quorum, so its authority (usually its creator) signed a checkpoint that declares the block final.',
+      'The room’s authority (usually its server) changed the validators, with a checkpoint that declares the block final.',
     /** The ways in which a room's settings weaken finality. */
     exceptions: {
       intro: 'In this room, finality has limits.',
@@ -134,7 +134,7 @@ export const whyText = {
     authorityCanRestart: (name: string) =>
       `${isolate(name)} opened this room and could force a restart without the missing validators, which may lose final blocks.`,
     authorityRecovers: (name: string) =>
-      `${isolate(name)} opened this room and can replace the missing validators automatically. First, enough online validators must promise to stop voting, so that the missing ones cannot finalise a competing chain. If too few promise, the room pauses until the missing ones return or its operator forces a restart.`,
+      `${isolate(name)} opened this room and can replace missing validators, but only if about two thirds are present or have said goodbye. Otherwise the missing ones could finalise a competing chain, so the room pauses until they return or its operator forces a restart.`,
     whenBack: (name: string) =>
       `${isolate(name)} opened this room and is offline. The room resumes when enough validators return. Once ${isolate(name)} is back, that node may be able to replace the missing validators.`,
     nextTab: (name: string) =>

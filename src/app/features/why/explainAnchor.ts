@@ -1,0 +1,23 @@
+/** Explains a room whose anchor is awaited or runs from a backup. */
+import type { Status } from '#bridge/views/status'
+import { anchorText as text } from '../../i18n/room/anchor'
+import { whyText } from '../../i18n/room/why'
+import type { Answer } from './answer'
+
+export const AWAITED_ANCHOR: Omit<Answer, 'question'> = {
+  sentence: text.waits,
+  steps: [
+    { state: 'done', title: text.rule, text: text.term },
+    { state: 'missing', title: text.noVote },
+    { state: 'later', title: text.resumes, text: text.resumesNote }
+  ],
+  help: text.help
+}
+
+/** @returns null unless the authority is what the room waits for */
+export function explainAnchor({ paused }: Status, isAnchorAwaited: boolean): Answer | null {
+  const question = whyText.room.stuck
+  if (paused?.cause === 'restored')
+    return { question, sentence: `${text.restored} ${text.restoredNote}`, steps: [], help: text.restoredHelp }
+  return isAnchorAwaited ? { question, ...AWAITED_ANCHOR } : null
+}
