@@ -7,19 +7,18 @@ import { hashAt, joinTab, serverStatus, status, waitForStatus } from './support/
 import { hideTab, showScreen, showTab } from './support/page'
 import { withReport } from './support/report'
 import { FAST_INTERVAL_MS, startServer } from './support/server'
-import { scaleTimeout, waitFor } from './support/wait'
+import { waitFor } from './support/wait'
 
 /** Enough to take a quorum without the server, and for the server to hand the room over. */
 const VOTERS = 4
 /** Enough for a change of the validator set, or for every tab to find a restarted server. */
 const SETTLE_MS = 90_000
 const PHONE = { viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true }
-const WAITS = 'Finality waits for the server.'
+const WAITS = 'Finality waits for the server'
 
 async function openTab(url: string, device: BrowserContextOptions = {}): Promise<Page> {
   const context = await (await sharedBrowser()).newContext({ reducedMotion: 'reduce', ...device })
   onTestFinished(() => context.close())
-  context.setDefaultTimeout(scaleTimeout(SETTLE_MS))
   return joinTab(context, url, 'unseen')
 }
 
@@ -72,6 +71,7 @@ it('says that finality waits for a killed server, keeps the payments, and report
         await showTab(page)
         await showScreen(page, '#/you')
         await page.getByRole('region', { name: 'Send units' }).waitFor()
+        await page.locator('link[href*="WhyPanel"]').waitFor({ state: 'attached' })
       }
       await allVote()
       const light = await waitForStatus(

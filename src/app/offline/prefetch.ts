@@ -47,8 +47,11 @@ export async function prefetchLazyModules(
       await load().catch(onFailure)
     }
   }
-  if (!isStudent)
-    return loadInTurn([LAZY_COMPONENTS, dialogs, SCREEN_LOADERS].flatMap(group => Object.values<Loader>(group)))
+  if (!isStudent) {
+    const all = [LAZY_COMPONENTS, dialogs, SCREEN_LOADERS].flatMap(group => Object.values<Loader>(group))
+    // The banner about a stopped server leads to “Why?”, so that comes first.
+    return loadInTurn([...new Set([dialogs.why, ...all])])
+  }
   const classHasJoined = sleep(CLASS_DELAY_MS + Math.random() * CLASS_SPREAD_MS)
   await sleep(NEXT_IN_CLASS_MS.from + Math.random() * NEXT_IN_CLASS_MS.spread)
   while (openClass.board?.isFilling === true) await sleep(NEXT_IN_CLASS_MS.from)

@@ -112,7 +112,7 @@
       case 'connecting':
         return serverLinkText.connecting
       case 'no-server-link':
-        if (c.isAnchorAwaited) return `${anchorText.waits} ${anchorText.kept}`
+        if (c.isAnchorAwaited) return `${anchorText.waitsUnlessHandedOver} ${anchorText.kept}`
         return `${c.isIsolated ? serverLinkText.isolated : serverLinkText.directOnly} ${linkProblemText[c.problem].cause}`
       case 'asleep':
         return text.asleep(c.sleptMs, c.behind)
@@ -155,7 +155,7 @@
       {#if hasAnswer}<WhyButton about={{ about: 'room' }} />{/if}
       {#if condition.kind === 'no-server-link'}
         {@const { cause, remedy } = linkProblemText[condition.problem]}
-        <span class="remedy below">{condition.isAnchorAwaited ? cause : remedy} {serverLinkText.retries}</span>
+        <span class="remedy below">{condition.isAnchorAwaited ? cause : `${remedy} ${serverLinkText.retries}`}</span>
       {/if}
     </p>
     {#if condition.kind === 'fetching' && condition.sync.total > 0}

@@ -54,6 +54,8 @@ describe('the state of the anchor (R23)', () => {
     expect(watch(full)).toEqual(['seated', 'awaited'])
     expect(full()).toMatchObject({
       ...WAITS_FOR_ANCHOR,
+      validator: true,
+      quorum: { weight: 5, needed: 4 },
       reason: expect.stringMatching(/^Finality waits for the server/)
     })
   })

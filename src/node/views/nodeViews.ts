@@ -42,6 +42,7 @@ import { finalCertificate } from './finalityView'
 import { lenderView } from './lenderView'
 import { acceptanceOf } from './proposalAcceptance'
 import { gateReason, isInPool } from './miningView'
+import { weightOf } from '../recovery/weightOf'
 import { anchorState } from './anchorState'
 import { pauseView } from './pauseView'
 import { reasonOf, RESTORED_REASON } from './eligibilityReasons'
@@ -125,12 +126,24 @@ function reasonFor(
   )
 }
 
+/** While the anchor is away, the rounds go on until one has no validator set yet (R9). The last set then stands for it. */
+const decidedRound = ({ rounds }: NodeCore): number =>
+  rounds.isAnchorSeated && rounds.setAt(rounds.round) === null ? rounds.round - 1 : rounds.round
+
+function presenceView(core: NodeCore, now: number): ReturnType<NodeCore['presence']> {
+  const round = decidedRound(core)
+  const set = round === core.rounds.round ? null : core.rounds.setAt(round)
+  if (set === null) return core.presence(now)
+  const since = core.presentSince(now)
+  return { validators: set.weights.size, weight: set.total, present: weightOf(set, key => core.isPresent(key, since)) }
+}
+
 /** @param at the current time in ms by this node's clock */
 export function statusView(core: NodeCore, environment: NodeEnvironment, at: number): Status {
   const now = core.roomTime(at)
   const { final } = core.tree
   const head = core.head()
-  const { weight, present, validators } = core.presence(now)
+  const { weight, present, validators } = presenceView(core, now)
   const paused = pauseView(core, at, publicKey => nameOf(core, publicKey))
   const reason = reasonFor(core, environment, paused, now)
   const eligible = core.hasTurn() && ['eligible', 'no-quorum', 'called'].includes(reason.reasonCode)
@@ -158,7 +171,7 @@ export function statusView(core: NodeCore, environment: NodeEnvironment, at: num
     eligible,
     ...reason,
     ...(reason.reasonCode === 'left' && !core.leaving && { isReturning: true }),
-    validator: core.rounds.isValidator(core.rounds.round),
+    validator: core.rounds.isValidator(decidedRound(core)),
     registration,
     // oxlint-disable-next-line typescript/no-deprecated -- the name that earlier releases offered
     seat: registration,

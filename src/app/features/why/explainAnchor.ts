@@ -8,7 +8,7 @@ export const AWAITED_ANCHOR: Omit<Answer, 'question'> = {
   sentence: text.waits,
   steps: [
     { state: 'done', title: text.rule, text: text.term },
-    { state: 'missing', title: text.noVote },
+    { state: 'missing', title: text.noVote, text: text.noVoteNote },
     { state: 'later', title: text.resumes, text: text.resumesNote }
   ],
   help: text.help

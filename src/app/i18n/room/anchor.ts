@@ -1,10 +1,13 @@
 /** Text about a room's anchor, the server without whose vote no block is final, and about a room that has none. */
 export const anchorText = {
   waits: 'Finality waits for the server.',
-  kept: 'Pending transactions are kept until it is back.',
+  /** A device without peers would not have heard of a handover. */
+  waitsUnlessHandedOver: 'Finality waits for the server, unless it has handed the room over.',
+  kept: 'Pending transactions are kept.',
   rule: 'No block is final without the server’s vote.',
   term: 'The server is this room’s anchor. That keeps anyone else from undoing a final block, however many keys they hold.',
   noVote: 'No vote from the server reaches this device.',
+  noVoteNote: 'A device that reaches no other node cannot tell whether the room goes on without it.',
   resumes: 'When the server is back, the room resumes by itself.',
   resumesNote: 'Pending transactions are kept, so do not send them again.',
   help: 'Keep this page open. If the wait lasts, check your connection and tell the person who runs the server.',

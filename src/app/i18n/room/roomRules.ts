@@ -83,7 +83,7 @@ export const roomText = {
     byzantine: 'A Byzantine validator is one that breaks the rules.',
     forced: 'Forced restart',
     forcedTolerance:
-      'No guarantee: a forced restart discards any blocks that the missing validators finalised on their own.',
+      'No guarantee: a forced restart discards any final blocks that the authority does not have.',
     trusted: 'You have to trust the room’s authority, because it can force a restart.',
     /** @param name the new family, or null if it stays the same */
     scheduled: (name: string | null, height: number, blocks: number) =>
