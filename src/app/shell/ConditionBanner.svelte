@@ -122,6 +122,8 @@
         return text.fetching(c.sync)
       case 'paused':
         return describePause(c)
+      case 'ahead-of-peers':
+        return session.node.status!.reason
       case 'handed-over':
         return anchorText.handedOver
       case 'server-disk-full':

@@ -31,6 +31,8 @@ export type Condition =
    * absent validators.
    */
   | { kind: 'paused'; cause: PauseView['cause']; missing: readonly string[] }
+  /** A light node has seen a final block that its peers lack, as after the server's restore. */
+  | { kind: 'ahead-of-peers' }
   /** The room has stalled, and its server cannot vote because its disk is full. */
   | { kind: 'server-disk-full' }
   | { kind: 'no-quorum'; present: number; weight: number; needed: number }
@@ -105,6 +107,7 @@ export function conditionOf(input: ConditionInput): Condition {
   if (status.syncing !== null) return { kind: 'fetching', sync: status.syncing }
   if (status.reasonCode === 'syncing') return { kind: 'syncing', behind }
   if (input.isServerDiskFull && !isCutOff(peers)) return { kind: 'server-disk-full' }
+  if (status.reasonCode === 'ahead-of-peers' && status.stalledSince !== null) return { kind: 'ahead-of-peers' }
   if (isAnchorAwaited && !isCutOff(peers)) return { kind: 'paused', cause: 'anchor', missing: [] }
   if (input.missingInPause !== null && !isCutOff(peers))
     return { kind: 'paused', cause: status.paused?.cause ?? 'quorum', missing: input.missingInPause }

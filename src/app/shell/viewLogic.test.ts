@@ -92,6 +92,10 @@ describe('conditionOf', () => {
         conditionOf(input({ statusOverrides: { anchor }, peers: [], serverLink: { problem, isIsolated: true } }))
       ).toMatchObject({ kind: 'no-server-link', isAnchorAwaited })
   )
+  it('does not promise a light node that a server which lacks its final block will resume the room', () =>
+    expect(kind({ statusOverrides: { anchor: 'awaited', reasonCode: 'ahead-of-peers', stalledSince: 1 } })).toBe(
+      'ahead-of-peers'
+    ))
   it('mentions a handover only if there is no problem', () => {
     expect(kind({ statusOverrides: { anchor: 'handed-over' } })).toBe('handed-over')
     expect(kind({ statusOverrides: { anchor: 'handed-over', quorum } })).toBe('no-quorum')

@@ -82,8 +82,7 @@ export const roomText = {
     tolerance: 'Tolerance',
     byzantine: 'A Byzantine validator is one that breaks the rules.',
     forced: 'Forced restart',
-    forcedTolerance:
-      'No guarantee: a forced restart discards any final blocks that the authority does not have.',
+    forcedTolerance: 'No guarantee: a forced restart discards any final blocks that the authority does not have.',
     trusted: 'You have to trust the room’s authority, because it can force a restart.',
     /** @param name the new family, or null if it stays the same */
     scheduled: (name: string | null, height: number, blocks: number) =>
