@@ -260,7 +260,7 @@ describe('an application in a class', () => {
       await markApps()
       const box = await frameBox()
       await server.kill()
-      await lineSays(/^The server is not responding$/)
+      await lineSays(/^Finality waits for the server$/)
       expect(await frameBox()).toEqual(box)
       server = await startServer({ port: server.port, dataDir: server.dataDir })
       await paintUntilFinal(20)

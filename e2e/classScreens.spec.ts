@@ -111,7 +111,7 @@ it(
   'tells a phone about a lost seat, a near turn and a pause, and the projector whose phones to unlock',
   { timeout: 600_000 },
   async () => {
-    const room = await openClass(['--committee', '5'])
+    const room = await openClass(['--committee', '5', '--recovery', 'proven'])
     const stopCrowd = startCrowd(room.server, ['--students', '12', '--within', '1'])
     onTestFinished(stopCrowd)
     await room.waitForProjector('a full committee', 'The committee is 4 students and the server. 8 wait', CROWD_MS)

@@ -20,8 +20,8 @@ async function resultRows(teacher: Page): Promise<string[][]> {
 }
 
 /** Fills a class in which every student votes and has answered, closes it and moves the server. */
-async function movedClass() {
-  const server = await startServer()
+async function movedClass(args: string[] = []) {
+  const server = await startServer({ args })
   onTestFinished(() => server.stop())
   const network = await openMovingNetwork(server.port)
   onTestFinished(() => network.close())
@@ -50,7 +50,6 @@ async function movedClass() {
   const rows = await resultRows(room.teacher)
   expect([...rows].sort(([a], [b]) => a!.localeCompare(b!))).toEqual(NAMES.map(name => [name, '1', '0', '0', 'Yes']))
   const newUrl = network.move()
-  await room.waitForProjector('the pause', 'The room is paused.', VOTES_MS)
   return { room, oldPages, newUrl, rows }
 }
 
@@ -78,8 +77,9 @@ async function expectSameClass({ server, teacher }: Classroom, pages: Page[], ro
   expect(await resultRows(teacher)).toEqual(rowsBefore)
 }
 
-it('gives students who scan the new code their places back, and the teacher continues in one step', async () => {
-  const { room, oldPages, newUrl, rows } = await movedClass()
+it('gives students who scan the new code their places back, and the teacher continues a room without an anchor in one step', async () => {
+  const { room, oldPages, newUrl, rows } = await movedClass(['--recovery', 'proven'])
+  await room.waitForProjector('the pause', 'The room is paused.', VOTES_MS)
   const { teacher } = room
   const { registeredAt } = (await status(oldPages[1]!)).registration
   const pages: Page[] = []
@@ -99,17 +99,15 @@ it('gives students who scan the new code their places back, and the teacher cont
   await room.asStudent(pages[1]!, () => pages[1]!.getByText(joined).waitFor())
 })
 
-it('needs no forced restart if a third of the votes follow from their old pages', async () => {
+it('needs no forced restart in an anchored room, whether students follow from their old pages or scan the new code', async () => {
   const { room, oldPages, newUrl, rows } = await movedClass()
   const [anna, ...others] = oldPages as [Page, ...Page[]]
-  const { finalHeight } = await serverStatus(room.server.url)
+  await room.waitForProjector('the recovery', 'The server decides alone. 3 devices are asleep.', VOTES_MS)
   await showTab(anna)
   await anna.getByLabel('New class code or address').fill(new URL(newUrl).host)
   await press(anna, 'Follow the class')
   await anna.waitForURL(`${newUrl}/**`)
   await join(anna, null, 'Anna')
-  const read = () => serverStatus(room.server.url)
-  await waitFor('the room to recover by itself', read, now => now.finalHeight > finalHeight + 2, FINAL_MS)
 
   const pages = [anna]
   for (const [i, page] of others.entries()) pages.push(await scanAndReturn(newUrl, page, NAMES[i + 1]!))

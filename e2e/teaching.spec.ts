@@ -10,6 +10,7 @@ import { serverStatus, status } from './support/node'
 import { reporter } from './support/report'
 import { startServer } from './support/server'
 import type { RunningServer } from './support/server'
+import { crashTab } from './support/tabFaults'
 import { waitFor } from './support/wait'
 
 const NAMES = ['Anna', 'Ben', 'Mira', 'Omar']
@@ -198,10 +199,14 @@ describe('a teacher', () => {
       await press(teacher, 'Run it now')
       await room!.waitForProjector('the split room', 'Left half')
       await teacher.context().close()
-      for (const student of students.slice(2)) await student.context().close()
+      for (const student of students.slice(2)) await crashTab(student)
       // The URL of the teacher's screen works on any other device.
       room!.teacher = await room!.visit(address)
       await press(room!.teacher, 'Back to normal')
+      // The server has handed the room over, so it cannot replace half of the validators by itself.
+      await room!.waitForProjector('the pause', 'The room is paused.', VOTES_MS)
+      await press(room!.teacher, 'Force a restart…')
+      await press(room!.teacher, 'Force the restart')
       await room!.waitForProjector('the recovery', 'resumed by a recovery checkpoint', VOTES_MS)
       await press(room!.teacher, 'Done')
       await expectProgress()

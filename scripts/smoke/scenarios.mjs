@@ -136,7 +136,7 @@ async function classroom(installation) {
     },
     'finalises nothing in a split, and resumes after it': async () => {
       await board({ kind: 'begin', name: 'split' })
-      await until('the result', ({ experiment }) => experiment === null || experiment.hasResult)
+      await until('the result', ({ experiment, outcome }) => outcome !== null || experiment?.hasResult === true)
       await board({ kind: 'normal' })
       const { outcome } = await until('the verdict', now => now.outcome?.verdict?.state !== 'checking')
       assert.deepEqual(

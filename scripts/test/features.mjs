@@ -90,6 +90,8 @@ export const FEATURES = {
       'classHalves',
       'classProjector',
       'classPlan',
+      'classAnchor',
+      'classVanishes',
       'classSplitApp',
       'teaching',
       'classPhones',

@@ -24,7 +24,7 @@ import { systemClock } from '#platform/systemClock'
 import { createRelayNetwork } from '#platform/server/relayNode'
 import { createServerComputeThread } from '../threads/computeThread'
 import { loadFastVrf } from './fastVrf'
-import { firstGenesis } from './firstGenesis'
+import { firstGenesis, isAnchoredBy } from './firstGenesis'
 import { reopenClosedHeights } from './forcedRestart'
 import { scheduleGovernance } from './governance'
 import { handOver } from './handover'
@@ -137,6 +137,8 @@ export async function openNode(
   const controls = {
     signer: createSigner(identity.secretKey, nodeFastSign),
     setSuspended: createSuspendSwitch({ network, runtime: node }, systemClock),
+    setHandedOver: (on: boolean) => node.stepAside(on),
+    anchorsNextRoom: isAnchoredBy(options) && options.authority === null,
     submit: (intent: TransactionIntent) => node.submit(intent)
   }
   return {

@@ -100,7 +100,7 @@ async function run(
   isDone = (board: ClassBoard) => board.experiment?.hasResult
 ) {
   await send({ kind: 'begin', name, who })
-  await until(board => board.experiment === null || isDone(board))
+  await until(board => (board.experiment === null ? board.handover === undefined : isDone(board)))
   await send({ kind: 'normal' })
   return (await until(({ outcome }) => outcome!.verdict!.state !== 'checking')).outcome!
 }

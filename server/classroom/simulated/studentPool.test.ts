@@ -9,7 +9,7 @@ import { RETAINED_BLOCKS } from './departedStudents'
 import { ServerStudentPool } from './studentPool'
 
 const STORED = ['1', '2'].map(digit => digit.repeat(64))
-const ROOM = { ...fakeStatus.room, authority: { mine: true }, carriesOn: true, recovery: 'crash-safe' }
+const ROOM = { ...fakeStatus.room, authority: { mine: true }, carriesOn: true, recovery: 'anchored' }
 
 describe('ServerStudentPool', () => {
   let folder, status, validators, threads, isSuspended

@@ -68,6 +68,7 @@ const Side = objectOf<Class.PartitionSide>({
   dropped: v.nullable(Finite)
 })
 const Halves = v.nullable(v.tuple([Side, Side]))
+const Anchor = v.optional(oneOf<NonNullable<Class.ClassBoard['anchor']>>({ seated: true, 'handed-over': true }))
 
 const OBSTACLES: Record<Obstacle, true> = {
   paused: true,
@@ -77,6 +78,7 @@ const OBSTACLES: Record<Obstacle, true> = {
   'no-turns': true,
   'no-vote': true,
   'empty-half': true,
+  'needs-anchor': true,
   'quorum-kept': true,
   'quorum-lost': true
 }
@@ -154,6 +156,7 @@ const Outcome = objectOf<Class.Outcome>({
   name: ExperimentNameSchema,
   verdict: v.optional(Verdict),
   halves: Halves,
+  anchor: Anchor,
   hit: Finite,
   hitVotes: Count,
   finals: Finite,
@@ -236,6 +239,11 @@ const BoardFields = objectOf<Omit<Class.ClassBoard, 'joinCode' | 'rewoundTo'>>({
   voters: Finite,
   needed: Finite,
   otherVotes: Count,
+  anchor: Anchor,
+  handoverVotes: Count,
+  handover: v.optional(
+    oneOf<NonNullable<Class.ClassBoard['handover']>>({ leaving: true, returning: true, failed: true })
+  ),
   hasTurns: Flag,
   blockIntervalMs: Finite,
   family: Text,
@@ -245,6 +253,9 @@ const BoardFields = objectOf<Omit<Class.ClassBoard, 'joinCode' | 'rewoundTo'>>({
   paused: v.nullish(
     objectOf<Class.ClassPause>({
       missing: Texts,
+      cause: v.optional(
+        oneOf<NonNullable<Class.ClassPause['cause']>>({ recovering: true, anchor: true, restored: true })
+      ),
       returned: v.optional(Texts),
       votesToResume: v.optional(Finite),
       isDiskFull: v.optional(v.literal(true))
@@ -320,6 +331,7 @@ const UpdateFields = objectOf<Omit<Class.ClassUpdate, 'signedCommand'>>({
   score: v.optional(objectOf<Class.ClassScore>({ right: Finite, all: Finite, missed: Count })),
   saveFailure: v.optional(Text),
   hasBacking: Flag,
+  noAnchor: v.optional(v.object({ isNextAnchored: v.boolean() })),
   appErrors: v.optional(v.object({ devices: Finite, first: Text })),
   answer: StudentMessage.entries.answer,
   follows: Flag

@@ -207,6 +207,8 @@ export interface Outcome {
   /** Classes saved by older versions do not have this field, and their outcomes are unverified. */
   verdict?: Verdict
   halves: [PartitionSide, PartitionSide] | null
+  /** The state of the room's anchor during a split. Unset for other experiments, and without an anchor. */
+  anchor?: ClassBoard['anchor']
   /** The number of nodes that were taken offline, slowed down or made Byzantine. */
   hit: number
   /** The number of votes that these nodes held, without those of students who opted out. */
@@ -293,6 +295,13 @@ export interface ClassResults {
 export interface ClassPause {
   /** The names of the missing validators. */
   missing: string[]
+  /**
+   * Unset if the room waits for the missing validators.
+   * - `recovering`: the room's anchor is about to replace them.
+   * - `anchor`: the anchor is another server than the class's, and is silent.
+   * - `restored`: the server runs from a backup, and signs nothing until its operator has decided.
+   */
+  cause?: 'recovering' | 'anchor' | 'restored'
   /** Those of `missing` who are back in the class with a new key, which has no vote yet. */
   returned?: string[]
   /** The votes that must be present for the room to resume by itself. */
@@ -362,6 +371,15 @@ export interface ClassBoard {
   needed: number
   /** The votes of the validators that are online but are not students, such as the server. */
   otherVotes?: number
+  /** Unset in a room without an anchor. While the anchor is `seated`, no block is final without its vote. */
+  anchor?: 'seated' | 'handed-over'
+  /** The server's votes, while it is an anchor that would give them up for a split. */
+  handoverVotes?: number
+  /**
+   * Set while the teacher's experiment waits for the server, which is `leaving` its seat for a split
+   * or `returning` to it after one. It is `failed` if the split was given up, until the next step.
+   */
+  handover?: 'leaving' | 'returning' | 'failed'
   /** Whether the room's rules name a first proposer, whose block the validators wait for. */
   hasTurns?: boolean
   blockIntervalMs: number
@@ -451,6 +469,8 @@ export interface ClassUpdate {
   saveFailure?: string
   /** Sent only to the teacher, while the room has backing, which a campaign needs. */
   hasBacking?: boolean
+  /** Sent only to the teacher, by a server whose room pauses when many vanish, because it has no anchor. */
+  noAnchor?: { isNextAnchored: boolean }
   /** Sent only to the teacher, once the application on show has raised an error on a student's device. */
   appErrors?: AppErrors
   /** The student's own answer to the current question, as the class has recorded it. */

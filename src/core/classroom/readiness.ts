@@ -19,6 +19,7 @@ export type ExperimentName = 'split' | 'out' | 'third' | 'slow' | 'pause' | 'lie
  * - `no-turns`: the room's rules name no first proposer for the others to wait for.
  * - `no-vote`: a chosen student has no vote.
  * - `empty-half`: one half of a partition has no vote.
+ * - `needs-anchor`: one half has a quorum, but the anchor cannot hand over, and is in neither half.
  * - `quorum-kept`: the fault should break the quorum, but the others are still one.
  * - `quorum-lost`: the room should tolerate the fault, but the others do not form a quorum.
  */
@@ -30,6 +31,7 @@ export type Obstacle =
   | 'no-turns'
   | 'no-vote'
   | 'empty-half'
+  | 'needs-anchor'
   | 'quorum-kept'
   | 'quorum-lost'
 
@@ -60,6 +62,9 @@ export interface Electorate {
   paused?: object | null
   /** Set if only a committee votes. More students then add no votes. */
   committee?: object
+  anchor?: 'seated' | 'handed-over'
+  /** The server's votes, while it is an anchor that could hand the room over. */
+  handoverVotes?: number
 }
 
 /**
@@ -77,12 +82,27 @@ const sum = (weights: readonly number[]): number => weights.reduce((total, weigh
 /** Repeats the rule of `worldState.ts`, so that the page does not load the state's code. */
 const isQuorum = (weight: number, total: number): boolean => 3 * weight > 2 * total
 
+/** Returns the room as a split will find it, which is without the server's votes if it hands over first (R23). */
+export function roomToSplit(room: Electorate): Electorate & { needed: number } {
+  const { anchor, handoverVotes = 0, otherVotes } = room
+  const voters = room.voters - handoverVotes
+  return {
+    ...room,
+    anchor: handoverVotes > 0 ? 'handed-over' : anchor,
+    handoverVotes: undefined,
+    voters,
+    needed: Math.floor((2 * voters) / 3) + 1,
+    otherVotes: otherVotes && Math.max(0, otherVotes - handoverVotes)
+  }
+}
+
 /**
  * @param chosen the students that the teacher has selected, or the left half of a partition. If it
  *   is empty, the host chooses at random.
  * @returns null if the experiment is ready
  */
-export function readinessOf(name: ExperimentName, room: Electorate, chosen: readonly string[] = []): Unready | null {
+export function readinessOf(name: ExperimentName, board: Electorate, chosen: readonly string[] = []): Unready | null {
+  const room = name === 'split' ? roomToSplit(board) : board
   const blocked = (obstacle: Obstacle | null): Unready | null => obstacle && { obstacle, missingVoters: 0 }
   if (room.paused != null) return blocked('paused')
   if (name === 'pause') return null
@@ -126,7 +146,11 @@ function hasEnoughVoters(name: ExperimentName, weights: number[], otherVotes: nu
 
 function obstacleOfChoice(name: ExperimentName, chosen: number[], students: number, room: Electorate): Obstacle | null {
   const weight = sum(chosen)
-  if (name === 'split') return weight === 0 || weight === students ? 'empty-half' : null
+  if (name === 'split') {
+    if (weight === 0 || weight === students) return 'empty-half'
+    const hasQuorumHalf = isQuorum(Math.max(weight, students - weight), room.voters)
+    return hasQuorumHalf && room.anchor === 'seated' ? 'needs-anchor' : null
+  }
   if (weight === 0) return 'no-vote'
   if (name === 'third') return isQuorum(room.voters - weight, room.voters) ? 'quorum-kept' : null
   return isQuorum(students + (room.otherVotes ?? 0) - weight, room.voters) ? null : 'quorum-lost'

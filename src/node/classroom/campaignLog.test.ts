@@ -43,7 +43,7 @@ class Room {
       address: '',
       family: 'midnight',
       blockIntervalMs: 1000,
-      recovery: 'crash-safe',
+      recovery: 'anchored',
       agents: members.map((publicKey, n) => ({ publicKey, name: `Member ${n}`, online: true })),
       self: key(0),
       missing: null,

@@ -19,7 +19,7 @@ const snapshot = (voters, height, timestamp = START, signers = voters) => ({
   blockIntervalMs: 1000,
   roomAheadMs: 0,
   hasEqualVotes: true,
-  recovery: 'crash-safe',
+  recovery: 'anchored',
   hasLeak: false,
   hasTurns: true,
   agents: voters.map((publicKey, i) => ({ publicKey, name: i === 0 ? 'Lighthouse' : `Moth-${i}`, online: true })),
@@ -321,9 +321,18 @@ describe('ClassState', () => {
     })
 
     it.each([
+      [{ recovery: 'anchored', pauseCause: 'quorum' }, 'recovering'],
+      [{ recovery: 'anchored', pauseCause: 'restored' }, 'restored'],
+      [{ recovery: 'anchored', pauseCause: 'anchor' }, 'anchor'],
+      [{ recovery: 'proven', pauseCause: 'quorum' }, undefined]
+    ])('with %j gives the cause %s', (rules, cause) => {
+      pause([1, 2, 3], rules)
+      expect(classState.board(now).paused.cause).toBe(cause)
+    })
+
+    it.each([
       ['none', [1, 2, 3]],
-      ['proven', [1, 2, 3]],
-      ['crash-safe', [1, 2, 3, 4, 5]]
+      ['proven', [1, 2, 3]]
     ])('has halted if the recovery mode %s cannot replace the students %j', (recovery, numbers) => {
       pause(numbers, { recovery })
       expect(verdictAtEnd()).toMatchObject({ finding: 'halted' })
@@ -520,7 +529,7 @@ describe('ClassState', () => {
       { ...snapshot(voters, 1), missing: [1, 9].map(n => ({ publicKey: key(n), name: `Moth-${n}` })) },
       now
     )
-    expect(classState.board(now).paused).toEqual({ missing: ['Ada', 'Moth-9'] })
+    expect(classState.board(now).paused).toEqual({ missing: ['Ada', 'Moth-9'], cause: 'recovering' })
     classState.execute({ kind: 'begin', name: 'split', who: [] }, now)
     expect(classState.board(now).paused).toBeNull()
     classState.execute({ kind: 'normal' }, now)

@@ -15,6 +15,7 @@ import type {
   ClassUpdate,
   NetworkCommand,
   ClassStudent,
+  ExperimentName,
   StudentReport,
   TeacherCommand
 } from '#bridge/classroom/classroom'
@@ -32,8 +33,10 @@ import type { NamedMember } from './campaignLog'
 import { classBlockOf, FinalBlockLog } from './finalBlockLog'
 import { pronounceableCodeOf } from './pronounceableCode'
 import { DURATIONS_MS, ExperimentRun, stretchOf } from './experimentRun'
-import type { Attendance } from './experimentRun'
-import { chooseTargets } from './experimentTargets'
+import type { Attendance, ExperimentPlan } from './experimentRun'
+import { chooseTargets, leftAfterHandover, planHalves } from './experimentTargets'
+import type { PlannedHalves } from './experimentTargets'
+import { Handover } from './handover'
 import { isLessonStep } from './handledRequests'
 import { OverloadWatch } from './overloadWatch'
 import { checkQuestion } from './preparedQuestions'
@@ -72,6 +75,16 @@ const NO_BACKING = fail(
 
 type AskedQuestion = NonNullable<SavedClass['question']>
 
+interface ExperimentRequest {
+  name: ExperimentName
+  who?: readonly Hex[]
+  halves?: PlannedHalves
+}
+
+interface Plan extends ExperimentPlan, Pick<ExperimentRequest, 'halves'> {
+  participants: ReadonlySet<Hex> | null
+}
+
 export class ClassState {
   readonly roster: Roster
   readonly waitingActions = new WaitingActions()
@@ -79,6 +92,7 @@ export class ClassState {
   readonly overload = new OverloadWatch()
   readonly #finals = new FinalBlockLog()
   readonly #seats = new SeatingChart()
+  readonly #handover = new Handover<ExperimentRequest>()
   #experiment: ExperimentRun | null = null
   /** The students that the experiment can act on, or null if it can act on all, including late ones. */
   #participants: ReadonlySet<Hex> | null = null
@@ -176,7 +190,22 @@ export class ClassState {
     const isExtended = this.#running !== null && this.#running.until > until
     if (this.#experiment?.affected !== affected || isExtended) this.#commandSerial++
     if (this.#running !== null && now >= this.#running.until) this.#end(now)
+    this.#followHandover(now)
     this.#recordQuestion()
+  }
+
+  #followHandover(now: number): void {
+    const handover = this.#handover
+    const request = handover.update(this.snapshot, this.#finals.latest, now)
+    if (request !== null) {
+      const plan = this.#plan(request, now)
+      if (plan.ok) this.#start(plan.value, now)
+      else if (handover.isWanted) handover.fail()
+    }
+    // The halves first finalise a block on their own, or the server's checkpoint would seem to have ended the stall.
+    const isPaused = this.snapshot.missing !== null && now >= this.#reconnectedAt
+    const isReconnecting = this.#experiment?.hasResumed === false && !isPaused
+    if (handover.isWanted && !this.#isBusy && !isReconnecting) handover.cancel()
   }
 
   /**
@@ -255,6 +284,7 @@ export class ClassState {
         return this.#begin(command, now)
       case 'normal':
         if (this.#running !== null) this.#end(now)
+        else if (this.#handover.isWaiting) this.#handover.cancel()
         return ok(null)
       case 'ask':
         return this.#openQuestion(command)
@@ -264,6 +294,7 @@ export class ClassState {
       case 'clear':
         this.#question = null
         if (this.#experiment?.isOver === true) this.#experiment = null
+        if (!this.#isBusy) this.#handover.cancel()
         return ok(null)
       case 'rename':
         return this.roster.rename(command.who, command.name, true)
@@ -308,7 +339,7 @@ export class ClassState {
   }
 
   #openQuestion({ about, correct = null, options, text }: Extract<TeacherCommand, { kind: 'ask' }>): Result<null> {
-    if (this.#running !== null) return fail('busy', 'an experiment is still running, so end it first')
+    if (this.#isBusy) return fail('busy', 'an experiment is still running, so end it first')
     // Only its experiment decides a prediction.
     const checked = checkQuestion({ text, options, correct: about === null ? correct : null })
     if (!checked.ok) return checked
@@ -316,6 +347,7 @@ export class ClassState {
     this.#question = { id: ++this.#lastQuestionId, about, ...question, isRevealed: false }
     this.#isOver = false
     this.#experiment = null
+    this.#handover.cancel()
     this.#showsJoinCode = false
     for (const member of this.roster.members.values()) member.option = null
     this.#recordQuestion()
@@ -323,7 +355,15 @@ export class ClassState {
   }
 
   #begin({ name, who }: Extract<TeacherCommand, { kind: 'begin' }>, now: number): Result<null> {
-    if (this.#running !== null) return fail('busy', 'another experiment is still running, so end it first')
+    if (this.#isBusy) return fail('busy', 'another experiment is still running, so end it first')
+    const plan = this.#plan({ name, who }, now)
+    if (!plan.ok) return plan
+    const { halves } = plan.value
+    if (!this.#handover.defer({ name, who, halves }, this.snapshot, now)) this.#start(plan.value, now)
+    return ok(null)
+  }
+
+  #plan({ halves, name, who }: ExperimentRequest, now: number): Result<Plan> {
     if (name === 'campaign' && this.snapshot.draw === undefined) return NO_BACKING
     const board = this.board(now)
     // In a hall, the others only follow the server, so a split leaves them where the server is.
@@ -333,7 +373,7 @@ export class ClassState {
       name,
       { ...board, pupils },
       {
-        who,
+        who: halves === undefined ? who : leftAfterHandover(halves, pupils),
         lastHeight: this.finalHeight + Math.ceil(DURATIONS_MS[name] / board.blockIntervalMs),
         randomInt: this.randomInt,
         canRecover: (present, total) => canRecover(this.snapshot, present, total)
@@ -342,18 +382,22 @@ export class ClassState {
     if (!targets.ok) return targets
     const obstacle = readinessOf(name, board, targets.value)?.obstacle ?? null
     const keys = pupils.map(({ publicKey }) => publicKey)
-    const plan = {
+    return ok({
       name,
       targets: targets.value,
       present: keys.filter(key => this.roster.isPresent(key, now)),
-      obstacle
-    }
+      obstacle,
+      participants: isValidatorsOnly ? new Set(keys) : null,
+      halves: name === 'split' ? planHalves(targets.value, { ...board, pupils }) : undefined
+    })
+  }
+
+  #start(plan: Plan, now: number): void {
     this.#showsJoinCode = false
-    this.#participants = isValidatorsOnly ? new Set(keys) : null
+    this.#participants = plan.participants
     this.#experiment = new ExperimentRun(plan, this.snapshot, this.#finals, this.#attendance, now)
     for (const member of this.roster.members.values()) member.follows = true
     this.#commandSerial++
-    return ok(null)
   }
 
   #end(now: number): void {
@@ -367,6 +411,7 @@ export class ClassState {
     if (this.#running !== null) this.#end(now)
     this.#recordQuestion()
     this.#question = this.#experiment = null
+    this.#handover.cancel()
     this.#showsJoinCode = false
   }
 
@@ -392,6 +437,10 @@ export class ClassState {
 
   get #running(): ExperimentRun | null {
     return this.#experiment?.isOver === false ? this.#experiment : null
+  }
+
+  get #isBusy(): boolean {
+    return this.#running !== null || this.#handover.isWaiting
   }
 
   /** The running experiment, unless it leaves the network alone. */
@@ -438,6 +487,11 @@ export class ClassState {
    */
   get shouldSuspendHost(): boolean {
     return this.#running?.name === 'split' || this.#running?.name === 'pause'
+  }
+
+  /** Whether the server must be without its seat in an anchored room, which is the case around a split. */
+  get shouldHandOver(): boolean {
+    return this.#handover.isWanted
   }
 
   /**
@@ -514,7 +568,7 @@ export class ClassState {
    * the server's node is suspended for an experiment, because that node then cannot see the room.
    */
   #paused(students: readonly ClassStudent[], now: number): ClassPause | null {
-    const { isDiskFull, missing, votesToResume } = this.snapshot
+    const { isDiskFull, missing, pauseCause, recovery, votesToResume } = this.snapshot
     if (missing === null || this.shouldSuspendHost || now < this.#reconnectedAt) return null
     const entries = missing.map(({ publicKey, name }) => {
       const holder = this.roster.holderOf(publicKey)
@@ -522,9 +576,12 @@ export class ClassState {
       const isBack = student !== undefined && holder !== publicKey && student.canReturn !== true
       return { name: student?.name ?? name, isBack: isBack && !this.roster.isRemoved(student.publicKey) }
     })
-    const returned = entries.filter(({ isBack }) => isBack).map(({ name }) => name)
+    const ordinaryCause = recovery === 'anchored' ? 'recovering' : undefined
+    const cause = pauseCause === 'anchor' || pauseCause === 'restored' ? pauseCause : ordinaryCause
+    const returned = entries.filter(({ isBack }) => isBack && cause === undefined).map(({ name }) => name)
     return {
       missing: entries.map(({ name }) => name),
+      cause,
       votesToResume,
       ...(returned.length > 0 && { returned }),
       ...(isDiskFull === true && { isDiskFull })
@@ -541,7 +598,8 @@ export class ClassState {
   }
 
   board(now: number): ClassBoard {
-    const { address, agents, blockIntervalMs, family, hasTurns, networkId, pending } = this.snapshot
+    const { address, agents, anchor, blockIntervalMs, canHandOver, family, hasTurns, networkId, pending } =
+      this.snapshot
     const weights = this.#running?.partition?.weights ?? this.snapshot.weights
     const counted = this.shouldSuspendHost ? null : countVotes(this.snapshot, this.#finals.latest, now)
     const others = this.roster.index(agents).online.filter(({ publicKey }) => !this.roster.members.has(publicKey))
@@ -576,6 +634,9 @@ export class ClassState {
         weights,
         others.map(({ publicKey }) => publicKey)
       ),
+      anchor,
+      handoverVotes: canHandOver === true ? weights.get(server.publicKey) : undefined,
+      handover: this.#handover.view,
       hasTurns,
       blockIntervalMs,
       family,

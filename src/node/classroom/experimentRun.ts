@@ -149,6 +149,11 @@ export class ExperimentRun {
     return this.#endedAt !== null
   }
 
+  /** Whether a block that was proposed after the experiment has become final. */
+  get hasResumed(): boolean {
+    return this.#blocksAfter > 0
+  }
+
   /** The validator set that the experiment is about. */
   get weights(): Weights {
     return this.partition?.weights ?? this.campaign?.favourite?.weights ?? this.#weights
@@ -383,8 +388,8 @@ export class ExperimentRun {
   }
 
   get #halves(): Experiment['halves'] {
-    const isHealed = this.#blocksAfter > 0
-    return this.partition && [this.partition.view('left', isHealed), this.partition.view('right', isHealed)]
+    const { hasResumed, partition } = this
+    return partition && [partition.view('left', hasResumed), partition.view('right', hasResumed)]
   }
 
   /**
@@ -421,6 +426,7 @@ export class ExperimentRun {
       name: this.name,
       verdict: this.#verdict,
       halves: this.#halves,
+      anchor: this.partition?.room.anchor,
       hit: this.affected.size,
       hitVotes: this.name === 'lie' ? totalWeight(this.weights, this.affected) : this.#hitVotes,
       finals: this.#finals,

@@ -41,7 +41,7 @@ beforeAll(() => {
       roomAheadMs: 0,
       hasEqualVotes: true,
       everyoneVotes: false,
-      recovery: 'crash-safe',
+      recovery: 'anchored',
       hasLeak: false,
       hasTurns: true,
       agents: all.map((publicKey, n) => ({ publicKey, name: `Student ${n}`, online: weights.has(publicKey) })),

@@ -2,11 +2,11 @@ import { expect, it } from 'vitest'
 import { votesToResume } from './roomSnapshot'
 
 it.each([
-  ['crash-safe', 5, 2],
-  ['crash-safe', 32, 11],
+  ['anchored', 32, 0],
+  ['proven', 6, 3],
   ['proven', 32, 21],
   ['none', 32, 22],
-  ['crash-safe', 3e12, 1e12]
+  ['proven', 3e12, 2e12 - 1]
 ] as const)('a paused room with %s recovery and %i votes resumes with %i (R14)', (recovery, total, votes) =>
   expect(votesToResume(recovery, total)).toBe(votes)
 )

@@ -1,6 +1,7 @@
 /** The room as the host's own node sees it. No field comes from a student's report. */
+import type { ClassBoard } from '#bridge/classroom/classroom'
 import type { Hex } from '#bridge/hex'
-import type { Status } from '#bridge/views/status'
+import type { PauseView, Status } from '#bridge/views/status'
 import type { NodeSlices } from '#bridge/views/update'
 import { blocksQuorum } from '#core/consensus/recoveryMode'
 import type { RecoveryMode } from '#core/consensus/recoveryMode'
@@ -18,7 +19,14 @@ export interface RoomSnapshot extends FinalityView {
   hasEqualVotes: boolean
   /** Whether the rules have no committee. */
   everyoneVotes: boolean
+  /** The condition for a recovery at present. It is `proven` while the anchor has handed the room over. */
   recovery: RecoveryMode
+  /** Unset in a room without an anchor (R23). */
+  anchor?: ClassBoard['anchor']
+  /** Whether the host's own node is that anchor. */
+  isHostAnchor?: boolean
+  /** Whether the host is the anchor, and enough validators are present to take over. */
+  canHandOver?: boolean
   /** Whether an inactivity leak eventually removes absent validators (R12). */
   hasLeak: boolean
   /** All registered agents, in order of registration. */
@@ -29,12 +37,14 @@ export interface RoomSnapshot extends FinalityView {
   missing: readonly { publicKey: Hex; name: string }[] | null
   /** The votes that must be present for a paused room to resume by itself. */
   votesToResume?: number
+  pauseCause?: PauseView['cause']
   isDiskFull?: boolean
 }
 
 /** The host's own node, which observes the room and belongs to no student. */
 export interface HostNode {
   readonly networkId: string
+  readonly canHandOver?: boolean
   status(): Status
   slices(): Pick<NodeSlices, 'agents' | 'chain' | 'peers'>
   /** A light node counts no votes, so it lacks this method. */
@@ -60,8 +70,9 @@ export function roomSnapshotOf(
   address: string,
   above: number
 ): RoomSnapshot {
-  const { family, networkId, paused, publicKey, room, roomAheadMs, storage } = node.status()
+  const { anchor, family, networkId, paused, publicKey, room, roomAheadMs, storage } = node.status()
   const finality = node.finality?.(above) ?? NO_VOTES
+  const recovery = anchor === 'handed-over' ? 'proven' : room.recovery
   return {
     ...finality,
     networkId,
@@ -71,18 +82,23 @@ export function roomSnapshotOf(
     roomAheadMs,
     hasEqualVotes: room.membership === 'open' || room.membership === 'invited',
     everyoneVotes: room.terms.committeeSize === null,
-    recovery: room.recovery,
+    recovery,
+    anchor: anchor === 'awaited' ? 'seated' : anchor,
+    isHostAnchor: anchor !== undefined && room.authority?.mine === true,
+    canHandOver: node.canHandOver,
     hasLeak: room.leakAfter !== null,
     agents,
     self: publicKey,
     missing: paused?.missing ?? null,
+    pauseCause: paused?.cause,
     isDiskFull: storage?.state === 'full',
-    votesToResume: paused === null ? undefined : votesToResume(room.recovery, totalWeight(finality.weights))
+    votesToResume: paused === null ? undefined : votesToResume(recovery, totalWeight(finality.weights))
   }
 }
 
 /** Returns the least weight that either is a quorum, or lets the authority replace the others (R14). */
 export function votesToResume(recovery: RecoveryMode, total: number): number {
+  if (recovery === 'anchored') return 0
   if (recovery === 'none') return quorumWeight(total)
   // Weights can be deposits, which are too large to count through.
   let tooFew = 0

@@ -13,6 +13,10 @@
   let { pause, board, onrestart, onnewroom }: Props = $props()
   const text = pauseText.restart
   let isConfirming = $state(false)
+  const isRestored = $derived(pause.cause === 'restored')
+  const effects = $derived(isRestored ? [text.effects[0], pauseText.restoredRisk] : text.effects)
+  /** An anchor recovers the room by itself, and no other server can restart it. */
+  const offersRestart = $derived(pause.cause === undefined || isRestored)
   const focus = (element: HTMLElement) => element.focus()
 
   function restart() {
@@ -36,19 +40,21 @@
       <button class="button primary" type="button" onclick={restart}>{pauseText.afterReturn.confirm}</button>
       <button class="button" type="button" onclick={onnewroom}>{pauseText.newRoom}</button>
     </div>
-  {:else if isConfirming}
+  {:else if isConfirming && offersRestart}
     <h3 tabindex="-1" {@attach focus}>{text.title}</h3>
     <ul>
-      {#each text.effects as sentence (sentence)}<li>{sentence}</li>{/each}
+      {#each effects as sentence (sentence)}<li>{sentence}</li>{/each}
     </ul>
-    <p>{text.advice}</p>
+    {#if !isRestored}<p>{text.advice}</p>{/if}
     <div class="actions">
       <button class="button" type="button" onclick={() => (isConfirming = false)}>{text.wait}</button>
       <button class="button danger" type="button" onclick={restart}>{text.confirm}</button>
     </div>
   {:else}
     <div class="actions">
-      <button class="button" type="button" onclick={() => (isConfirming = true)}>{text.open}</button>
+      {#if offersRestart}
+        <button class="button" type="button" onclick={() => (isConfirming = true)}>{text.open}</button>
+      {/if}
       <button class="button" type="button" onclick={onnewroom}>{pauseText.newRoom}</button>
     </div>
   {/if}

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { verdictOf } from '#node/classroom/verdict'
 import { classText } from '../../i18n/classroom/classroom'
-import { correctAnswer, headline, isQuorumAsleep, listedStateText, resultText, stateText } from './boardText'
+import { correctAnswer, headline, listedStateText, quorumHindrance, resultText, stateText } from './boardText'
 import { voterCountText } from './classStatus'
 
 const outcome = (name, verdict) => ({ name, verdict, voters: 7, needed: 5 })
@@ -120,8 +120,9 @@ it('notices a half whose quorum depends on sleeping devices', () => {
       { part: 'left', state, votes: true }
     ]
   })
-  expect([0, 1].map(half => isQuorumAsleep(board('asleep'), half))).toEqual([true, false])
-  expect(isQuorumAsleep(board('here'), 0)).toBe(false)
+  expect([0, 1].map(half => quorumHindrance(board('asleep'), half))).toEqual([expect.stringContaining('asleep'), null])
+  expect(quorumHindrance(board('here'), 0)).toBeNull()
+  expect(quorumHindrance({ ...board('here'), anchor: 'seated' }, 0)).toContain('needs the server’s vote')
 })
 
 it('names the disconnected student unless names are hidden', () => {

@@ -5,6 +5,7 @@
 import type { ClassBoard, ClassStudent, Experiment, Outcome } from '#bridge/classroom/classroom'
 import { partsOf } from '#bridge/classroom/questionParts'
 import { headcountOf } from '#core/classroom/hall'
+import { roomToSplit } from '#core/classroom/readiness'
 import { classText as c } from '../../i18n/classroom/classroom'
 import { hallText } from '../../i18n/classroom/hall'
 import { rosterText } from '../../i18n/classroom/roster'
@@ -43,6 +44,7 @@ function experimentText(experiment: Experiment, board: ClassBoard): Headline {
   const { now, nowMore } = c.experiments[name]
   const { live } = c
   if (name === 'split' && board.committee !== undefined) return { heading: hallText.split, more: hallText.splitMore }
+  if (name === 'split' && board.anchor !== undefined) return { heading: now, more: c.splitAnchor.running[board.anchor] }
   const targets = board.pupils.filter(({ part }) => part === 'out' || part === 'slow' || part === 'liar')
   const isCaught = (convicted ?? 0) > 0
   if (targets.length === 0 && isCaught) return { heading: c.results.findings.caught, more: live.caught }
@@ -60,11 +62,17 @@ function experimentText(experiment: Experiment, board: ClassBoard): Headline {
   return { heading: live.out(who, targets.length), more: recoveryText(experiment) ?? nowMore }
 }
 
-/** Whether a half of the split room (0 is the left) holds a quorum only with its sleeping devices. */
-export function isQuorumAsleep(board: ClassBoard, half: number): boolean {
+/** Says why a half of the split room (0 is the left) cannot use its quorum. Returns null if it can, or has none. */
+export function quorumHindrance(board: ClassBoard, half: number): string | null {
   const votes = board.experiment?.halves?.[half]?.voters ?? 0
-  return votes >= board.needed && headcountOf(board).awakeVotes[half]! < board.needed
+  if (votes < board.needed) return null
+  if (board.anchor === 'seated') return c.needsAnchor
+  return headcountOf(board).awakeVotes[half]! < board.needed ? c.quorumAsleep(board.needed) : null
 }
+
+/** Says what the teacher's experiment is waiting for, or returns null if none is waiting. */
+export const handoverText = ({ handover }: ClassBoard): string | null =>
+  handover === undefined || handover === 'failed' ? null : c.handover[handover]
 
 /** Returns the main heading and its subtitle, shared by all screens of a class. */
 export function headline(board: ClassBoard): Headline {
@@ -72,9 +80,15 @@ export function headline(board: ClassBoard): Headline {
   if (isOver) return { heading: c.over, more: c.overMore }
   if (experiment !== null) return experimentText(experiment, board)
   if (outcome !== null) return resultText(outcome)
-  if (question !== null) return { heading: partsOf(question.text).heading, more: '' }
+  const waiting = handoverText(board)
+  if (question !== null) {
+    const willHandOver = question.about === 'split' && board.handoverVotes !== undefined
+    const { needed, voters } = roomToSplit(board)
+    const more = waiting ?? (willHandOver ? c.splitAnchor.quorum(needed, voters) : '')
+    return { heading: partsOf(question.text).heading, more }
+  }
   const invitation = board.address === '' ? c.anotherTab : c.open
-  return { heading: attendanceText(board), more: needsUnlocking(board) ? c.unlock : invitation }
+  return { heading: attendanceText(board), more: waiting ?? (needsUnlocking(board) ? c.unlock : invitation) }
 }
 
 export const rulesText = ({ blockIntervalMs, family }: ClassBoard): string =>

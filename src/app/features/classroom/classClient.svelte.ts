@@ -52,6 +52,7 @@ export class ClassClient {
   saveFailure = $state('')
   /** Whether the room has backing. Only the teacher is told. */
   hasBacking = $state(false)
+  noAnchor = $state.raw<ClassUpdate['noAnchor']>()
   appErrors = $state.raw<ClassUpdate['appErrors']>()
   /** The prepared questions, or null on the projector and with a host that keeps none. */
   prepared = $state.raw<PreparedList | null>(null)
@@ -155,6 +156,7 @@ export class ClassClient {
       this.#unconfirmed = null
       this.saveFailure = saveFailure
       this.hasBacking = hasBacking === true
+      this.noAnchor = (body as ClassUpdate).noAnchor
       this.appErrors = appErrors
       if (prepared !== undefined) this.prepared = prepared
       this.aheadMs = now - Date.now()

@@ -40,6 +40,14 @@ it('names nobody while names are hidden', () => {
   expect(pauseDetail(afterReturn, boardWith(), true)).toMatch(/^1 student is back .* 1 validator is missing/)
 })
 
+it.each([
+  ['recovering', /^The server is replacing/],
+  ['anchor', /^Finality waits/],
+  ['restored', /^The server’s data may be a backup/]
+])('asks for no phones if the cause is %s', (cause, sentence) => {
+  expect(pauseDetail({ missing: NAMES, cause }, boardWith())).toMatch(sentence)
+})
+
 it('points a phone in a hall to the projector, because its board lacks the others', () => {
   expect(pauseDetail({ missing: NAMES }, { needed: 4, pupils: [], excerpt: {} })).toMatch(/^The projector says/)
 })

@@ -22,6 +22,7 @@ function countHolding(votes: number, students: readonly ClassStudent[]): number 
 
 export function pauseDetail(pause: ClassPause, board: ClassBoard, namesHidden = false): string {
   if (pause.isDiskFull) return text.diskFull
+  if (pause.cause !== undefined) return text.causes[pause.cause]
   const { missing, returned = [] } = pause
   const absence = (names: readonly string[]): string =>
     namesHidden ? text.missingCount(names.length) : text.missing(names)

@@ -85,6 +85,7 @@ const reasons: Readonly<Record<InconclusiveReason, string>> = {
   'no-turns': 'The room’s rules name no first proposer, so no node waits for another’s turn.',
   'no-vote': 'The chosen student had no vote, so the room did not depend on that node.',
   'empty-half': 'One half had no votes, so the validators were not split.',
+  'needs-anchor': 'One half held a quorum, but a block also needed the vote of the server, which was in neither half.',
   'quorum-kept': 'Less than a third of the votes were disconnected, so the others still formed a quorum.',
   'quorum-lost': 'The other validators did not form a quorum, so this was more than one tolerable fault.',
   'opted-out': 'Students left the experiment, so the fault was not in force for long enough.',
@@ -156,6 +157,8 @@ const obstacles: Readonly<Record<Obstacle, string>> = {
   'no-turns': 'The room’s rules name no first proposer, so no node would wait for a slow one.',
   'no-vote': 'The selected student has no vote, so the room would not notice.',
   'empty-half': 'One half has no votes, so the validators would not be split.',
+  'needs-anchor':
+    'One half has a quorum, but a block also needs the server’s vote. The server can give that up only when four others vote.',
   'quorum-kept': 'The selected students hold less than a third of the votes, so the others still form a quorum.',
   'quorum-lost': 'Without the selected students, the others do not form a quorum.'
 }
@@ -243,6 +246,7 @@ export const classText = {
   missing: (needed: number, have: number) =>
     `A quorum is ${plural(needed, 'vote')}, and this half needs ${needed - have} more.`,
   enough: (needed: number) => `A quorum is ${plural(needed, 'vote')}, and this half has enough.`,
+  needsAnchor: 'This half has a quorum, but a block also needs the server’s vote.',
   quorumAsleep: (needed: number) =>
     `A quorum is ${plural(needed, 'vote')}, and too many devices in this half are asleep.`,
   left: (ms: number) => `${seconds(ms)} left`,
@@ -267,6 +271,27 @@ export const classText = {
       : `The checkpoint kept ${n} validators. The others vote again soon after they are back.`,
   withoutAuthority: 'The lesson “Two thirds of which votes?” has no authority, so there the others keep waiting.',
   votesNow: (then: number, now: number) => `The room had ${plural(then, 'vote')} then, and has ${now} now.`,
+  splitAnchor: {
+    planned: 'The server gives up its vote for the split.',
+    quorum: (needed: number, all: number) =>
+      `The server gives up its vote for this, so a quorum will be ${ofVotes(needed, all)}.`,
+    running: {
+      seated: 'No messages pass between the halves, and the server’s vote is in neither.',
+      'handed-over': 'No messages pass between the halves. The server has given up its vote.'
+    },
+    ended: {
+      seated: 'The server kept its vote, because it takes four other validators to run the room without it.',
+      'handed-over': 'The server gave up its vote for the split. At other times, no block is final without it.'
+    }
+  },
+  handover: {
+    leaving: 'The server is handing the room over…',
+    returning: 'The server is taking its vote back…',
+    more: 'The experiment starts by itself after the next few blocks.',
+    failed:
+      'The split has not started, because the other validators did not take the room over in time. Ask the class to unlock their phones, and run it again.',
+    cancel: 'Cancel'
+  },
   finalSoon: 'Waiting for the next final block.',
   dropped: (half: string, n: number, reported: number) =>
     `The room discarded ${n === reported ? 'the' : `${n} of the`} ${plural(reported, 'tentative block')} of the ${half.toLowerCase()}${n === reported ? '' : ', and kept the rest'}.`,

@@ -23,6 +23,14 @@ export const pauseText = {
   resumes: 'The room resumes by itself when enough validators return.',
   resumesWhenVoting: 'The room resumes by itself when enough validators vote.',
   diskFull: 'The server’s disk is full, so the server cannot vote. The room resumes by itself once there is space.',
+  causes: {
+    recovering: 'The server is replacing the missing validators, and the room then resumes by itself.',
+    anchor: 'Finality waits for the server that founded the room, because no block is final without its vote.',
+    restored:
+      'The server’s data may be a backup, so it signs nothing until the teacher starts a new room or forces a restart.'
+  },
+  restoredRisk:
+    'The room may have finalised blocks after the backup was made. A restart can lose them, whereas a new room cannot contradict them.',
   freeDisk: 'Delete or move some other files on the computer that runs the server, and leave the server running.',
   tellOperator: 'Tell the person who runs the server.',
   enoughPresent: 'Enough validators are here, and the room resumes by itself once their nodes are in step again.',

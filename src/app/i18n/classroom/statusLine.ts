@@ -25,6 +25,7 @@ export const statusLineText = {
   removed: 'You were removed from the class',
   refused: 'You are not in the class',
   lost: 'The server is not responding',
+  awaitsServer: 'Finality waits for the server',
   question: 'The teacher asks a question',
   answered: (letter: string) => `You answered ${letter}`,
   result: 'The experiment has ended',

@@ -7,6 +7,7 @@ export const studentText = {
   in: (joinCode: string, n: number) =>
     `Class ${joinCode}, ${n === 0 ? 'no students yet' : `${plural(n, 'student')} here`}`,
   replay: 'The projector shows a replay.',
+  awaitsServer: 'Finality waits for the server, because no block is final without its vote.',
   joinHeading: 'Join the class',
   joinLead: 'Your device becomes a node in the class’s network. It will propose blocks and vote on them.',
   alreadyHere: 'Already here',

@@ -5,6 +5,8 @@ export const teacherText = {
   stillSending: 'Your command is still on its way. The network is slow.',
   notSent: 'The class did not respond. When it is back, this screen shows whether your command has arrived.',
   dismiss: 'Dismiss',
+  noAnchor: 'This room pauses if more than about a third of its voters vanish at once.',
+  nextIsAnchored: '“Next class” opens an anchored room, which this server can resume without them.',
   replay: {
     notice: (time: string) => `The projector shows the class as it was ${time}. The phones show the present.`,
     end: 'End the replay',

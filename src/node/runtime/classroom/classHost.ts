@@ -81,6 +81,10 @@ export interface HostControls {
   signer: Signer
   /** Suspends the node so that it neither sends nor receives messages, or resumes it. */
   setSuspended(on: boolean): void
+  /** Makes the room's anchor give up its seat, or take it back (R23). Only a server can be an anchor. */
+  setHandedOver?(on: boolean): void
+  /** Whether the room that `ClassInit.next` opens has an anchor. Only a server sets it. */
+  anchorsNextRoom?: boolean
   submit(intent: TransactionIntent): Promise<ApiResult<{ id: string }>>
 }
 
@@ -137,6 +141,7 @@ export class ClassHost {
   #wallOffset: number | null = null
   #stopPolling: (() => void) | null = null
   #isSuspended = false
+  #isHandedOver = false
   #isResumed = false
   #hasPollFailed = false
 
@@ -156,6 +161,7 @@ export class ClassHost {
   /** Discards the current class, so that the next one starts empty. */
   forget(): void {
     this.#setSuspended(false)
+    this.#setHandedOver(false)
     this.#state = this.#board = this.#cachedCommand = null
     this.#sessions.clear()
     this.#simulated.dismissAll()
@@ -295,7 +301,11 @@ export class ClassHost {
       appErrors: state.appErrors.summaryOf(this.#board?.app?.launch)
     }
     const backing = this.#state?.snapshot.draw !== undefined && { hasBacking: true }
-    return reply({ ...this.#update(this.#board, since), ...results, prepared, ...problems, ...backing })
+    const isNextAnchored = this.init.controls()?.anchorsNextRoom
+    // With a leak, the room resumes by itself without an anchor.
+    const mayPause = this.#state?.snapshot.anchor === undefined && !state.snapshot.hasLeak
+    const noAnchor = mayPause && isNextAnchored !== undefined && { noAnchor: { isNextAnchored } }
+    return reply({ ...this.#update(this.#board, since), ...results, prepared, ...problems, ...backing, ...noAnchor })
   }
 
   /** @returns the reason for the failure, or null on success */
@@ -408,6 +418,7 @@ export class ClassHost {
     if (state === null) return
     const now = this.init.now()
     this.#setSuspended(state.shouldSuspendHost)
+    this.#setHandedOver(state.shouldHandOver)
     this.#simulated.forgetDeparted(state)
     const app = this.init.shownApp?.(state.snapshot.networkId)
     this.#board = state.refreshBoard(now, this.#board, this.#simulated.view(state), app)
@@ -420,6 +431,12 @@ export class ClassHost {
     if (this.#isSuspended === on) return
     this.#isSuspended = on
     this.init.controls()?.setSuspended(on)
+  }
+
+  #setHandedOver(on: boolean): void {
+    if (this.#isHandedOver === on) return
+    this.#isHandedOver = on
+    this.init.controls()?.setHandedOver?.(on)
   }
 
   /** All students get the same command, so it is built and signed once however many ask. */

@@ -8,12 +8,14 @@ import type { ClassBoard, ClassUpdate, StudentReport, TeacherCommand } from '#br
 import { createGenesis } from '#core/chain/genesis'
 import type { NetworkOptions } from '#core/chain/genesis'
 import { classMessageHash } from '#core/classroom/classSigning'
+import { roomToSplit } from '#core/classroom/readiness'
 import { createSigner } from '#core/crypto/ed25519'
 import { VerificationCache } from '#core/crypto/verificationCache'
 import { createAsyncVerifier } from '#core/crypto/verifier'
 import { toHex } from '#core/encoding/bytes'
 import { encode } from '#core/encoding/codec'
 import { Genesis } from '#core/schema'
+import { RULES_VERSION } from '#core/state/version'
 import { TEST_TIME } from '#core/testing/network'
 import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
 import { MemoryStore } from '#platform/memoryStore'
@@ -38,7 +40,7 @@ const signerOf = (index: number) => createSigner(secretOf(index), nodeFastSign)
 const keyOf = (index: number): string => toHex(signerOf(index).publicKey)
 const peerOf = (index: number): PeerId => peerIdOfPublicKey(signerOf(index).publicKey)
 
-/** The host is node 0. With five students there are six votes, and the quorum is five. */
+/** The host is node 0. With five students there are six votes and a quorum of five, or five and four after a handover. */
 const STUDENTS = [1, 2, 3, 4, 5]
 
 class LiveClass {
@@ -59,7 +61,16 @@ class LiveClass {
     const members = [0, ...students].map(i => ({ publicKey: signerOf(i).publicKey, name: `Agent ${i}` }))
     const founders = members.slice(0, rules.committeeSize ?? members.length)
     const options = { name: 'class', time: TEST_TIME, salt: new Uint8Array(32), founders }
-    const genesis = encode(Genesis, createGenesis({ ...options, authority: founders[0]!.publicKey, ...rules }))
+    const genesis = encode(
+      Genesis,
+      createGenesis({
+        ...options,
+        authority: founders[0]!.publicKey,
+        schemaVersion: RULES_VERSION,
+        anchored: 1,
+        ...rules
+      })
+    )
     for (const [i, { name }] of members.entries()) {
       const clock: Clock = { now: () => this.clock.now(), after: (ms, callback) => this.clock.after(ms, callback) }
       const network = this.#network(peerOf(i))
@@ -92,7 +103,12 @@ class LiveClass {
     let count = 0
     this.host = new ClassHost({
       node: () => runtime,
-      controls: () => ({ signer: signerOf(0), setSuspended, submit: intent => runtime.submit(intent) }),
+      controls: () => ({
+        signer: signerOf(0),
+        setSuspended,
+        setHandedOver: on => runtime.stepAside(on),
+        submit: intent => runtime.submit(intent)
+      }),
       isTeacher: secret => secret === 'secret',
       address: () => '',
       now: () => this.clock.now(),
@@ -136,6 +152,12 @@ class LiveClass {
     return this.post({ teacher: 'secret', do: command })
   }
 
+  /** Starts an experiment, which may first wait for the host to give up its seat or take it back. */
+  async begin(name: string, who: string[] = []): Promise<void> {
+    await this.teach({ kind: 'begin', name, who } as TeacherCommand)
+    await this.run(60, board => board.experiment !== null || board.handover === 'failed')
+  }
+
   async follow(student: number, follows: boolean): Promise<void> {
     if (!follows) this.disobedient.add(student)
     await this.post({ token: this.tokens.get(student), follows })
@@ -173,7 +195,7 @@ let room: LiveClass
 async function begin(name: string, who: number[] = [], rules: Partial<NetworkOptions> = {}): Promise<void> {
   room = new LiveClass()
   await room.open(rules)
-  await room.teach({ kind: 'begin', name, who: who.map(keyOf) } as TeacherCommand)
+  await room.begin(name, who.map(keyOf))
 }
 afterEach(async () => {
   room.host.end()
@@ -200,12 +222,110 @@ describe('splitting the room', () => {
     expect(room.board.outcome!.afterVotes).toBe(room.board.outcome!.needed)
   })
 
+  it('hands the room over first, so that a half with a quorum finalises blocks (R23)', async () => {
+    room = new LiveClass()
+    await room.open({})
+    expect(roomToSplit(room.board)).toMatchObject({ voters: 5, needed: 4 })
+    await room.teach({ kind: 'begin', name: 'split', who: [1, 2, 3, 4].map(keyOf) })
+    expect(room.board).toMatchObject({ handover: 'leaving', experiment: null })
+    await room.run(60, board => (board.experiment?.halves![0].finals ?? 0) > 1)
+    expect(room.board).toMatchObject({ anchor: 'handed-over', voters: 5, needed: 4 })
+    expect(await room.finish()).toMatchObject({ finding: 'bigger-half' })
+    expect(room.board.outcome).toMatchObject({ anchor: 'handed-over', voters: 5, needed: 4 })
+  })
+
+  it.each([
+    ['the teacher ends it', () => room.teach({ kind: 'normal' })],
+    ['its time is up', () => room.run(120, board => board.outcome !== null)],
+    ['the class ends', () => room.teach({ kind: 'end' })],
+    ['the class closes', async () => (room.host.forget(), room.tokens.clear(), room.clock.runFor(60_000))]
+  ])('gives the server its seat back when %s', async (_, end) => {
+    await begin('split')
+    await room.run(10)
+    expect(room.nodes[1]!.status().anchor).toBe('handed-over')
+    await end()
+    await room.run(60, () => room.nodes.every(node => node.status().anchor === 'seated'))
+    expect(room.nodes.map(node => node.status().anchor)).toEqual(room.nodes.map(() => 'seated'))
+    expect(room.board.outcome?.resumedByCheckpoint).not.toBe(true)
+  })
+
+  it('starts the next experiment only once the server has its seat again', async () => {
+    await begin('split')
+    await room.run(10)
+    await room.teach({ kind: 'normal' })
+    await room.teach({ kind: 'begin', name: 'out', who: [keyOf(2)] })
+    expect(room.board).toMatchObject({ handover: 'returning', experiment: null })
+    await room.run(60, board => board.experiment?.hasResult === true)
+    expect(room.board.anchor).toBe('seated')
+    expect(await room.finish()).toMatchObject({ finding: 'continued' })
+  })
+
+  it('can be repeated at once', async () => {
+    await begin('split')
+    await room.run(10)
+    await room.finish()
+    await room.begin('split', [1, 2, 3, 4].map(keyOf))
+    await room.run(30, hasResult)
+    expect(await room.finish()).toMatchObject({ finding: 'bigger-half' })
+  })
+
+  it('is given up if the others do not take over in time', async () => {
+    room = new LiveClass()
+    await room.open({})
+    await room.crash([3, 4, 5])
+    await room.begin('split')
+    expect(room.board).toMatchObject({ handover: 'failed', experiment: null, anchor: 'seated', paused: null })
+    await room.teach({ kind: 'clear' })
+    expect(room.board.handover).toBeUndefined()
+  })
+
+  it('leaves the server its seat if the teacher cancels during the handover', async () => {
+    room = new LiveClass()
+    await room.open({})
+    await room.teach({ kind: 'begin', name: 'split' })
+    await room.run(30, board => board.anchor === 'handed-over')
+    await room.teach({ kind: 'normal' })
+    await room.run(30)
+    expect(room.board).toMatchObject({ handover: undefined, experiment: null, anchor: 'seated', voters: 6 })
+  })
+
+  it('needs no handover in a room without an anchor', async () => {
+    room = new LiveClass()
+    await room.open({ anchored: 0 })
+    await room.teach({ kind: 'begin', name: 'split' })
+    await room.run(12)
+    expect(await room.finish()).toMatchObject({ finding: 'neither-half' })
+    expect(room.board.outcome).toMatchObject({ anchor: undefined, voters: 6 })
+  })
+
+  it('runs with the server’s seat in a class of three, which cannot take over', async () => {
+    room = new LiveClass()
+    await room.open({}, [1, 2, 3])
+    await room.teach({ kind: 'begin', name: 'split' })
+    await room.run(12)
+    expect(await room.finish()).toMatchObject({ finding: 'neither-half' })
+    expect(room.board.outcome).toMatchObject({ anchor: 'seated', voters: 4, needed: 3, resumedByCheckpoint: false })
+  })
+
   it('reports the checkpoint if too few nodes reconnect for a quorum', async () => {
     await begin('split', [1, 2])
     await room.run(12)
-    await room.crash([3, 4, 5])
+    await room.crash([4, 5])
     expect(await room.finish()).toMatchObject({ finding: 'neither-half' })
-    expect(room.board.outcome).toMatchObject({ resumedByCheckpoint: true, validatorsLeft: 1, afterVotes: undefined })
+    expect(room.board.outcome).toMatchObject({ resumedByCheckpoint: true, validatorsLeft: 4, afterVotes: undefined })
+  })
+
+  it('pauses if most vanish while the room is handed over, until the teacher forces a restart', async () => {
+    await begin('split', [1, 2])
+    await room.run(12)
+    await room.crash([3, 4, 5])
+    await room.teach({ kind: 'normal' })
+    await room.run(60, board => board.paused !== null)
+    expect(room.board.paused).toMatchObject({ cause: undefined, votesToResume: 3 })
+    const restarted = room.teach({ kind: 'restart' })
+    await room.run(30, board => board.paused === null && board.anchor === 'seated')
+    await restarted
+    expect(room.board).toMatchObject({ paused: null, anchor: 'seated' })
   })
 
   it('ignores final blocks that students make up', async () => {
@@ -263,8 +383,8 @@ describe('splitting the room', () => {
       await begin('split', [1, 2], weighted)
       await room.run(30, board => board.experiment!.halves![0].finals > 1)
       expect(room.board).toMatchObject({
-        voters: 105,
-        needed: 71,
+        voters: 104,
+        needed: 70,
         experiment: {
           halves: [
             { voters: 101, finals: expect.toSatisfy(finals => finals >= 2) },
@@ -273,6 +393,15 @@ describe('splitting the room', () => {
         }
       })
       expect(await room.finish()).toEqual({ state: 'conclusive', finding: 'bigger-half', answer: 0 })
+    })
+
+    it('is inconclusive if that half lacks the vote of a server that cannot hand over', async () => {
+      room = new LiveClass()
+      await room.open({ ...weighted, founders: weighted.founders.slice(0, 4) }, [1, 2, 3])
+      await room.begin('split', [keyOf(1)])
+      await room.run(12)
+      expect(room.board.experiment!.halves![0].finals).toBe(0)
+      expect(await room.finish()).toEqual(inconclusive('needs-anchor'))
     })
 
     it('finds that half’s certificates after the heal if the pages send none, as older pages do', async () => {
@@ -285,10 +414,14 @@ describe('splitting the room', () => {
   })
 })
 
-describe.each(['split', 'pause'])('a short %s after students have crashed', name => {
+// A split would wait for a handover in an anchored room.
+describe.each([
+  ['split', 0],
+  ['pause', 1]
+])('a short %s after students have crashed', (name, anchored) => {
   async function outcomeAfter(crashed: number[], seconds: number) {
     room = new LiveClass()
-    await room.open({})
+    await room.open({ anchored })
     await room.crash(crashed)
     await room.run(seconds)
     await room.teach({ kind: 'begin', name, who: name === 'split' ? [keyOf(1)] : [] } as TeacherCommand)
@@ -357,8 +490,20 @@ describe('disconnecting a third', () => {
     expect(room.board.outcome).toMatchObject({ voters: 6, hitVotes: 2 })
   })
 
+  it('pauses a room without an anchor if too few remain to prove a recovery', async () => {
+    await begin('third', [1, 2, 3, 4], { anchored: 0 })
+    await room.run(45, hasResult)
+    expect(await room.finish()).toMatchObject({ finding: 'halted' })
+  })
+
+  it('recovers an anchored room however many are disconnected', async () => {
+    await begin('third', STUDENTS)
+    await room.run(45, hasResult)
+    expect(await room.finish()).toMatchObject({ finding: 'recovered' })
+  })
+
   it('pauses a room that has no authority', async () => {
-    await begin('third', [], { authority: new Uint8Array(32) })
+    await begin('third', [], { authority: new Uint8Array(32), anchored: 0 })
     await room.run(45, hasResult)
     expect(await room.finish()).toEqual({ state: 'conclusive', finding: 'halted', answer: 2 })
     expect(room.nodes[0]!.log.lines().map(({ text }) => text)).toContainEqual(
@@ -429,25 +574,44 @@ describe('in a class with more students than seats', () => {
   const numberOf = (key: string): number => [...room.tokens.keys()].find(i => keyOf(i) === key)!
   const soonestToLeave = () => seated().toSorted((a, b) => a.seatUntil! - b.seatUntil!)[0]!
 
-  /** Seven seats rotate among the server and eleven students. */
-  async function openHall(): Promise<void> {
+  /** The seats rotate among the server and eleven students. */
+  async function openHall(seats = 7): Promise<void> {
     room = new LiveClass()
-    await room.open({ committeeSize: 7 }, [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11])
+    await room.open({ committeeSize: seats }, [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11])
     await room.run(60, board => board.committee?.change !== undefined)
-    expect(room.board.committee).toMatchObject({ seats: 7, members: 12 })
+    expect(room.board.committee).toMatchObject({ seats, members: 12 })
   }
 
   it('splits only the committee, and neither half finalises a block', async () => {
     await openHall()
-    await room.teach({ kind: 'begin', name: 'split' })
+    await room.begin('split')
     await room.run(12)
     const { experiment, pupils } = room.board
     expect(experiment!.halves!.map(({ voters }) => voters)).toEqual([3, 3])
     const outside = pupils.filter(({ part }) => part === null)
     expect(outside.length).toBeGreaterThan(2)
-    expect(outside.every(({ isWaiting }) => isWaiting)).toBe(true)
+    expect(outside.filter(({ votes, votesSoon }) => votes || votesSoon)).toEqual([])
     expect(await room.finish()).toMatchObject({ finding: 'neither-half' })
   })
+
+  it.each([0, 1, 2, 3])(
+    'lets a half with a bare quorum finalise blocks, %i blocks after a change of seat',
+    async blocks => {
+      // The quorum rises from five to six when a student takes the server's seat.
+      await openHall(8)
+      const { finalHeight } = room.nodes[0]!.status()
+      await room.run(30, board => board.blocks.at(-1)!.height >= finalHeight + blocks)
+      const half = seated().slice(0, roomToSplit(room.board).needed)
+      await room.begin(
+        'split',
+        half.map(({ publicKey }) => publicKey)
+      )
+      await room.run(30, hasResult)
+      expect(await room.finish()).toMatchObject({ finding: 'bigger-half' })
+      await room.run(60, board => board.anchor === 'seated' && board.voters === 8)
+      expect(room.board.committee!.holders).toContain(keyOf(0))
+    }
+  )
 
   it.each([
     ['out', 'continued'],

@@ -26,7 +26,7 @@ const snapshot = (voters, convicted = []) => ({
   blockIntervalMs: 1000,
   roomAheadMs: 0,
   hasEqualVotes: true,
-  recovery: 'crash-safe',
+  recovery: 'anchored',
   hasLeak: false,
   hasTurns: true,
   agents: voters.map(publicKey => ({ publicKey, name: 'Moth', online: true })),

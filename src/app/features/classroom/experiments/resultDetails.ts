@@ -81,10 +81,11 @@ function experimentFacts(outcome: Outcome): string[] {
  * @param hasCommittee whether students are waiting for the seats that a checkpoint has emptied
  */
 export function resultFacts(outcome: Outcome, votersNow: number, hasCommittee = false): string[] {
-  const { name, validatorsLeft, voters } = outcome
+  const { anchor, name, validatorsLeft, voters } = outcome
   if (name === 'campaign') return []
   const facts = experimentFacts(outcome)
   if (validatorsLeft !== undefined)
     return [...facts, (hasCommittee ? hallText.refilled : c.validatorsLeft)(validatorsLeft)]
+  if (anchor !== undefined) return [...facts, c.splitAnchor.ended[anchor]]
   return name === 'pause' || voters === votersNow ? facts : [...facts, c.votesNow(voters, votersNow)]
 }

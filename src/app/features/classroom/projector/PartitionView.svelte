@@ -4,7 +4,7 @@
   import { classText as c } from '#app/i18n/classroom/classroom'
   import { splitAppText } from '#app/i18n/classroom/splitApp'
   import FailedPart from '#app/shell/FailedPart.svelte'
-  import { isQuorumAsleep } from '../boardText'
+  import { quorumHindrance } from '../boardText'
   import ClassChain from './ClassChain.svelte'
   import StudentGrid from './StudentGrid.svelte'
 
@@ -38,6 +38,7 @@
     {@const waitingCount = waiting?.[i === 0 ? 'left' : 'right']}
     {@const actions = app?.halves?.[i] ?? []}
     {@const notShown = app ? (waitingCount ?? 0) - actions.filter(({ final }) => final === undefined).length : 0}
+    {@const hindrance = quorumHindrance(board, i)}
     <section>
       <h2>{c.halves[i]} <span>{c.ofVotes(half.voters, board.voters)}</span></h2>
       {#if app}
@@ -68,9 +69,9 @@
         </p>
       {/if}
       <div class="quorum">
-        {#if isQuorumAsleep(board, i)}
+        {#if hindrance !== null}
           <p class="cannot"><span aria-hidden="true">✕</span> {c.cannotFinal}</p>
-          <p class="why">{c.quorumAsleep(board.needed)}</p>
+          <p class="why">{hindrance}</p>
         {:else if missing === 0}
           <p class="can"><span aria-hidden="true">✓</span> {c.canFinal}</p>
           <p class="why">{c.enough(board.needed)}</p>

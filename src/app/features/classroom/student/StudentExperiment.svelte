@@ -4,7 +4,7 @@
   import { classText as c } from '#app/i18n/classroom/classroom'
   import { hallText } from '#app/i18n/classroom/hall'
   import { studentText as s } from '#app/i18n/classroom/student'
-  import { headline, isQuorumAsleep, recoveryText } from '../boardText'
+  import { headline, quorumHindrance, recoveryText } from '../boardText'
   import type { StudentClient } from './studentClient.svelte'
 
   interface Props {
@@ -28,11 +28,7 @@
     <h2>{s.stepped}</h2>
   {:else if half !== null && running.halves}
     <h2>{s.halves(c.halves[half]!, running.halves[half]!.voters, board.voters)}</h2>
-    <p>
-      {isQuorumAsleep(board, half)
-        ? c.quorumAsleep(board.needed)
-        : s.canMake(board.needed, running.halves[half]!.voters)}
-    </p>
+    <p>{quorumHindrance(board, half) ?? s.canMake(board.needed, running.halves[half]!.voters)}</p>
   {:else if running.halves && isHall(board)}
     <h2>{headline(board).heading}</h2>
     <p>{hallText.outsideSplit}</p>

@@ -32,7 +32,7 @@
   let { student }: { student: Student } = $props()
   const { session, clock, router } = useApp()
   const { client, board, me, question, vote, pause, experiment: running } = $derived(student)
-  const { awaitsRestart, isPenalised, isQuestionOpen, needsName } = $derived(student)
+  const { awaitsRestart, awaitsServer, isPenalised, isQuestionOpen, needsName } = $derived(student)
 
   const isOverApp = $derived(appView.title !== null)
   /** The application that the teacher shows, if the student has left it. */
@@ -135,6 +135,7 @@
         <strong translate="no" dir="auto">{me.name}</strong>
       </span>
     </header>
+    {#if awaitsServer}<p role="status"><strong>{s.awaitsServer}</strong></p>{/if}
     {#if mayHaveMoved}<NewAddressForm name={me.name} />
     {:else if client.lostSince !== null}<p class="caution" role="status">{connectionLostText(board)}</p>
     {:else if awaitsRestart}<p class="caution" role="status">{s.back.awaitsRestart}</p>

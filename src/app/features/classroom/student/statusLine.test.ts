@@ -12,6 +12,7 @@ const voter: LineFacts = {
   client,
   vote: { state: 'votes', why: '' },
   answer: null,
+  awaitsServer: false,
   mayLock: false,
   isInClass: true,
   isRemoved: false,
@@ -38,6 +39,7 @@ describe('the line above an application', () => {
     ['Split: you are in neither half', inSplit(null)],
     ['You have left the experiment', { ...inSplit('left'), client: { ...client, follows: false } }],
     ['The server is not responding', { ...inSplit('left'), client: { ...client, lostSince: 1 } }],
+    ['Finality waits for the server', { awaitsServer: true, client: { ...client, lostSince: 1 } }],
     ['You were removed from the class', { me: null, isRemoved: true }],
     ['You are not in the class', { board: null, me: null, client: { ...client, refusal: { code: '', message: '' } } }]
   ])('says “%s”', (text, facts) => {

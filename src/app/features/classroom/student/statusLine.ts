@@ -4,13 +4,22 @@ import { classText } from '#app/i18n/classroom/classroom'
 import { statusLineText as text } from '#app/i18n/classroom/statusLine'
 import type { Condition } from '#app/shell/nodeCondition'
 import type { StatusLine } from '../../apps/appView.svelte'
-import { isQuorumAsleep } from '../boardText'
+import { quorumHindrance } from '../boardText'
 import { letterOf } from '../questions/letterOf'
 import type { Student } from './student.svelte'
 
 export type LineFacts = Pick<
   Student,
-  'board' | 'me' | 'vote' | 'mayLock' | 'isInClass' | 'isRemoved' | 'isPenalised' | 'isQuestionOpen' | 'answer'
+  | 'board'
+  | 'me'
+  | 'vote'
+  | 'mayLock'
+  | 'isInClass'
+  | 'isRemoved'
+  | 'isPenalised'
+  | 'isQuestionOpen'
+  | 'answer'
+  | 'awaitsServer'
 > & { client: Pick<Student['client'], 'follows' | 'lostSince' | 'refusal'> }
 
 /** A line whose button is the usual one unless it has its own. */
@@ -26,17 +35,18 @@ function experimentLine({ halves, name }: Experiment, board: ClassBoard, { part 
   if (halves === null) return plain(experiment.other(classText.experiments[name].name))
   if (part === null) return warn(experiment.neitherHalf)
   const half = part === 'left' ? 0 : 1
-  const hasQuorum = halves[half].voters >= board.needed && !isQuorumAsleep(board, half)
+  const hasQuorum = halves[half].voters >= board.needed && quorumHindrance(board, half) === null
   return { text: experiment.half(classText.halves[half], hasQuorum), tone: hasQuorum ? 'plain' : 'warn' }
 }
 
 /** Returns what goes before the node's own problems, or null. */
-function classLine({ answer, board, client, isPenalised, isQuestionOpen, isRemoved, me }: LineFacts): Line | null {
+function classLine(student: LineFacts): Line | null {
+  const { answer, awaitsServer, board, client, isPenalised, isQuestionOpen, isRemoved, me } = student
   if (client.refusal !== null) return warn(text.refused)
   if (isRemoved) return warn(text.removed)
   if (board === null || me === null) return isPenalised ? warn(text.excluded) : null
   if (isPenalised) return { ...warn(text.excluded), button: text.buttons.rejoin }
-  if (client.lostSince !== null) return warn(text.lost)
+  if (client.lostSince !== null) return warn(awaitsServer ? text.awaitsServer : text.lost)
   if (board.isOver) return plain(text.over)
   if (isQuestionOpen && answer === null) return { ...plain(text.question), button: text.buttons.answer }
   if (board.experiment !== null)

@@ -58,10 +58,15 @@ export class Student {
   )
   /** Whether the room is paused and waits for the key that this student had before. */
   readonly awaitsRestart = $derived(this.me !== null && this.board?.paused?.returned?.includes(this.me.name) === true)
+  /** Whether finality waits for the room's anchor. While the server answers, its board knows better why blocks stall. */
+  readonly awaitsServer = $derived.by(
+    () => this.me !== null && this.client.lostSince !== null && this.#session.node.status?.anchor === 'awaited'
+  )
   /** Whether the class panel says why the room has stopped, so that the banner need not. */
   readonly explainsRoom = $derived(
     (this.experiment !== null && this.experiment.name !== 'campaign') ||
       this.awaitsRestart ||
+      this.awaitsServer ||
       this.pause !== null ||
       this.isRemoved
   )

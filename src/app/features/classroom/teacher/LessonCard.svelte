@@ -9,7 +9,7 @@
   import { simulatedText } from '#app/i18n/classroom/simulatedStudents'
   import { holdHeight } from '#app/ui/holdHeight'
   import QuestionDetails from '../questions/QuestionDetails.svelte'
-  import { answeredText, headline, resultText } from '../boardText'
+  import { answeredText, handoverText, headline, resultText } from '../boardText'
   import type { SendCommand } from '../classClient.svelte'
   import { presentStudents } from '../presentStudents'
   import AnswerBars from '../questions/AnswerBars.svelte'
@@ -42,6 +42,7 @@
   }
 
   const running = $derived(board.experiment)
+  const waiting = $derived(handoverText(board))
   const about = $derived(board.question?.about ?? null)
   const ownQuestion = $derived(step === 1 && about === null ? board.question : null)
   const unanswered = $derived(
@@ -56,6 +57,7 @@
   const nextStep = $derived.by(() => {
     const endLabel = running?.name === 'campaign' ? c.endCampaign : c.backToNormal
     if (running !== null) return { label: endLabel, run: () => sendCommand({ kind: 'normal' }) }
+    if (waiting !== null) return { label: c.handover.cancel, run: () => sendCommand({ kind: 'normal' }) }
     if (board.outcome?.verdict?.state === 'checking') return { label: c.checking, run: null }
     if (step === 1 && about !== null) return { label: c.doIt, run: () => onbegin(about) }
     if (board.question?.counts === null)
@@ -100,6 +102,10 @@
               ? c.hasResult
               : c.noResultYet}{/if}
         </p>
+      {:else if waiting}
+        <h2>{waiting}</h2>
+        <p class="muted">{c.handover.more}</p>
+        <progress aria-label={waiting}></progress>
       {:else if board.outcome}
         <h2>{resultText(board.outcome).heading}</h2>
         <p class="muted">{resultText(board.outcome).more}</p>
@@ -122,7 +128,7 @@
     </div>
     {#if nextStep !== null}
       <button
-        class={['button', 'big', { primary: !isQuestionNext }]}
+        class={['button', 'big', { primary: !isQuestionNext && waiting === null }]}
         type="button"
         disabled={nextStep.run === null}
         onclick={nextStep.run}
@@ -131,6 +137,7 @@
       </button>
     {/if}
   </div>
+  {#if board.handover === 'failed'}<p class="caution" role="alert">{c.handover.failed}</p>{/if}
   {#if ownQuestion?.counts}<div class="bars">
       <AnswerBars question={ownQuestion} correct={ownQuestion.correct ?? null} />
     </div>{/if}
@@ -192,6 +199,10 @@
     min-height: 56px;
     padding-inline: var(--gap-5);
     font-size: var(--step-1);
+  }
+  progress {
+    width: min(100%, 24rem);
+    accent-color: var(--accent);
   }
   .bars {
     max-width: 30rem;

@@ -4,6 +4,7 @@
   import type { Hex } from '#bridge/hex'
   import { isHall } from '#core/classroom/hall'
   import { SIDES } from '#core/classroom/halves'
+  import { roomToSplit } from '#core/classroom/readiness'
   import Avatar from '#app/ui/avatars/Avatar.svelte'
   import { classText as c } from '#app/i18n/classroom/classroom'
   import { avatarAt } from '#app/ui/avatars/avatars'
@@ -22,6 +23,7 @@
   /** Shorter movements count as a press, because a finger is never perfectly still. */
   const DRAG_THRESHOLD_PX = 8
 
+  const { needed, voters } = $derived(roomToSplit(board))
   const holders = $derived(board.committee?.holders ?? [])
   const candidates = $derived(
     board.pupils
@@ -39,7 +41,7 @@
   $effect.pre(() => {
     const before = untrack(() => plan)
     const inherited = withSuccessors(before, lastHolders, holders)
-    plan = isEdited ? withNewcomers(inherited, present, board.needed) : evenHalves(inherited, present)
+    plan = isEdited ? withNewcomers(inherited, present, needed) : evenHalves(inherited, present)
     lastHolders = holders.map((key, seat) => key ?? lastHolders[seat] ?? null)
   })
   // Sleeping students get a half too, because they can wake while the command is on its way.
@@ -109,7 +111,7 @@
 <div class={['sides', { rotating: board.committee !== undefined }]} bind:this={area}>
   {#each sides as students, i (i)}
     <section class={{ over: drag?.over === i }} aria-label={c.halves[i]}>
-      <h3>{c.halves[i]} <span class="small muted">{c.ofVotes(votesOf(students), board.voters)}</span></h3>
+      <h3>{c.halves[i]} <span class="small muted">{c.ofVotes(votesOf(students), voters)}</span></h3>
       <ul>
         {#each students as student (student.publicKey)}
           {@const moved = drag?.key === student.publicKey && drag.over >= 0}
@@ -141,7 +143,10 @@
   {/each}
 </div>
 <p class="flow">
-  <span class="small muted">{hasEmptyHalf ? c.randomHalves : c.sidesHow(board.needed)}</span>
+  <span class="small muted">
+    {#if board.handoverVotes !== undefined}{c.splitAnchor.planned}{/if}
+    {hasEmptyHalf ? c.randomHalves : c.sidesHow(needed)}
+  </span>
   <button class="button plain" type="button" onclick={shuffle}>{c.deal}</button>
 </p>
 

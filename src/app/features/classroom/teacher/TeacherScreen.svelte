@@ -13,7 +13,7 @@
   import { teacherText } from '#app/i18n/classroom/teacherScreen'
   import type { ClassClient } from '../classClient.svelte'
   import { ClassHistory } from '../classHistory.svelte'
-  import { connectionLostText, rulesText } from '../boardText'
+  import { connectionLostText, handoverText, rulesText } from '../boardText'
   import { attendanceText, voterCountText } from '../classStatus'
   import { presentStudents } from '../presentStudents'
   import AddressPicker from '../address/AddressPicker.svelte'
@@ -73,12 +73,19 @@
 
   const offered = $derived<readonly ExperimentName[]>(client.hasBacking ? [...c.order, 'campaign'] : c.order)
   const running = $derived(board.experiment)
+  /** Whether an experiment runs, or waits for the server to give up its seat or take it back. */
+  const isBusy = $derived(running !== null || handoverText(board) !== null)
+  // The teacher's choice outlasts a handover, so that the same halves can be run again if it fails.
+  const runningName = $derived(running?.name)
+  $effect(() => {
+    if (runningName === untrack(() => picked)) unpick()
+  })
   const about = $derived(board.question?.about ?? null)
   /**
    * The lesson step: 0 is idle, 1 collects predictions, 2 runs the experiment, and 3 compares the
    * predictions with the outcome.
    */
-  const step = $derived(running !== null ? 2 : board.outcome !== null ? 3 : board.question !== null ? 1 : 0)
+  const step = $derived(isBusy ? 2 : board.outcome !== null ? 3 : board.question !== null ? 1 : 0)
   const present = $derived(presentStudents(board))
 
   const lacksCommittee = $derived(
@@ -105,10 +112,13 @@
     rejection = failure === '' ? teacherText.notSent : (failure ?? '')
     return failure === null
   }
+  function unpick() {
+    picked = null
+    chosen = []
+  }
   async function begin(name: ExperimentName) {
     if (await sendCommand({ kind: 'begin', name, who: picked === name ? chosen : [] })) {
-      picked = null
-      chosen = []
+      if (handoverText(board) === null) unpick()
       await lessonCard.show()
     }
   }
@@ -192,6 +202,10 @@
   <main class="stack far">
     {#if client.saveFailure}<p class="caution" role="alert">{client.saveFailure}</p>{/if}
     {#if lacksCommittee}<p class="caution">{hallText.noCommittee}</p>{/if}
+    {#if client.noAnchor}<p class="small muted">
+        {teacherText.noAnchor}
+        {#if client.noAnchor.isNextAnchored}{teacherText.nextIsAnchored}{/if}
+      </p>{/if}
     {#if board.paused}
       <PausedRoom
         {board}
@@ -226,7 +240,7 @@
             class={[
               'card',
               picked === name && 'picked',
-              picked === name && name === 'split' && 'wide',
+              picked === name && name === 'split' && !isBusy && 'wide',
               running?.name === name && 'running'
             ]}
           >
@@ -234,12 +248,12 @@
               class="tile"
               type="button"
               aria-pressed={picked === name}
-              disabled={running !== null}
+              disabled={isBusy}
               onclick={() => ((picked = picked === name ? null : name), (chosen = []))}
             >
               <strong>{title}</strong><span class="small muted">{what}</span>
             </button>
-            {#if picked === name && running === null}
+            {#if picked === name && !isBusy}
               {@const isAsked = step === 1 && about === name}
               {@const hasPrediction = options.length > 0}
               {@const warning = isAsked ? null : readinessFor(name)}
