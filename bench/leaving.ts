@@ -36,6 +36,7 @@ function measureStall(seed: number, leavers: number, withGoodbye: boolean): numb
     createScenario('fault-free', {
       seed,
       nodes: VISITORS + 1,
+      recovery: 'anchored',
       minCommittee: 4,
       heartbeatTtl: 16,
       membership: MEMBERSHIP_OPEN,
@@ -76,6 +77,6 @@ export function leaving(): Report {
   return {
     title: `Virtual time until the server finalises two more blocks, worst of ${SEEDS.length} seeds`,
     ratioOf: 'vs two block intervals',
-    rows: [3, 5, 6, 8].flatMap(leavers => [row(leavers, true), row(leavers, false)])
+    rows: [3, 5, 6, 8, 9].flatMap(leavers => [row(leavers, true), row(leavers, false)])
   }
 }

@@ -12,7 +12,7 @@ import { readOptions } from '../cli/options/options'
 import { StartError } from '../cli/startError'
 
 const keys = [signerAt(1).publicKey, signerAt(2).publicKey]
-const defaults = { family: null, blockIntervalMs: null, authority: null, leakAfter: null }
+const defaults = readOptions([], {})
 const unique = { time: 1_767_225_600_000, salt: new Uint8Array(32) }
 
 describe('firstGenesis', () => {
@@ -35,9 +35,22 @@ describe('firstGenesis', () => {
         expect([...weights.keys()]).toEqual([toHex(server)])
         expect(total).toBeGreaterThan(0)
         expect(toHex(genesis.authority)).toBe(toHex(authority ?? server))
+        expect(genesis.anchored).toBe(authority === null ? 1 : 0)
       }
     }
   )
+
+  it.each([
+    [[], 1],
+    [['--family', 'chaos'], 1],
+    [['--recovery', 'anchored'], 1],
+    [['--recovery', 'proven'], 0],
+    [['--recovery', 'none'], 0],
+    [['--rules', '10'], 0],
+    [['--leak', '40'], 0]
+  ])('with the options %j sets `anchored` to %i', (args, anchored) => {
+    expect(firstGenesis({ publicKey: keys[0]!, name: 'Server' }, readOptions(args, {}), unique).anchored).toBe(anchored)
+  })
 
   it('sets the genesis time to the preceding midnight in a room that produces one block per day', () => {
     const family = { name: 'midnight', mode: null, parameters: { daily: 1 } }

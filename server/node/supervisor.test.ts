@@ -212,9 +212,23 @@ describe('recovery options', () => {
     expect((await (await server.get('/api/status')).json()).room.recovery).toBe('none')
     expect(output).not.toContain('Warning')
     await server.stop()
-    await expect(serve(data, '--recovery', 'crash-safe')).rejects.toThrow(
-      /weaker than this room allows.*--recovery proven/
-    )
+    await expect(serve(data, '--recovery', 'anchored')).rejects.toThrow(/This room has no anchor.*--new-network/)
+  })
+
+  it('cannot take the anchor from a stored room', async () => {
+    const data = scratchFolder()
+    await (await serve(data)).stop()
+    expect(output).not.toContain('no anchor')
+    await expect(serve(data, '--recovery', 'proven')).rejects.toThrow(/This room is anchored.*--new-network/)
+  })
+
+  it('tell the operator of an older room how to get an anchor, unless it was declined', async () => {
+    const data = scratchFolder()
+    await (await serve(data, '--rules', '10')).stop()
+    await (await serve(data, '--recovery', 'proven')).stop()
+    expect(output).not.toContain('no anchor')
+    await serve(data)
+    expect(output).toMatch(/This room has no anchor.*--new-network/)
   })
 
   it.each([

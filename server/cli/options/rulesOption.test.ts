@@ -23,8 +23,8 @@ const genesisOf = (options: ServerOptions) =>
   })
 
 it('creates a room with any supported rules, by default the newest that it needs', () => {
-  expect(genesisOf(optionsOf('--family', 'midnight')).schemaVersion).toBe(RULES_WITHOUT_BACKING)
-  expect(genesisOf(optionsOf('--family', 'midnight:backed')).schemaVersion).toBe(10)
+  expect(genesisOf(optionsOf('--family', 'midnight', '--recovery', 'proven')).schemaVersion).toBe(RULES_WITHOUT_BACKING)
+  expect(genesisOf(optionsOf('--family', 'midnight')).schemaVersion).toBe(11)
   for (let rules = STATE_VERSION; rules <= RULES_VERSION; rules++)
     expect(genesisOf(optionsOf('--rules', String(rules)))).toMatchObject({
       schemaVersion: rules,
@@ -37,7 +37,7 @@ it('creates a room with any supported rules, by default the newest that it needs
 
 it('gives a room backing unless the operator chooses a family or older rules', () => {
   const hasBacking = (...args) => isBacked(genesisOf(optionsOf(...args)).config)
-  expect(genesisOf(optionsOf()).schemaVersion).toBe(10)
+  expect(genesisOf(optionsOf()).schemaVersion).toBe(11)
   expect(hasBacking()).toBe(true)
   expect(hasBacking('--block-interval', '1000', '--membership', 'stake')).toBe(true)
   expect(hasBacking('--rules', '10')).toBe(true)
