@@ -3,7 +3,8 @@
  *
  * Once the anchor has signed a block's finalisation, that block may be final on another node. The
  * other validators may be one person with many keys, who can notarise a rival. So the anchor is
- * *locked* on the block, and ignores every branch without it.
+ * *locked* on the block, and ignores every branch without it. Those keys can also notarise a block
+ * that is dated years ahead, so the anchor ignores a block until its own clock has reached it (R10).
  */
 import type { BlockEntry, BlockTree } from '../chain/blockTree'
 import { VOTE_FINALISE } from '../schema'
@@ -14,6 +15,9 @@ import type { RoundRecord } from './roundRecord'
 export class AnchorLock {
   /** The highest block whose finalisation the anchor has committed to. All lower ones are its ancestors. */
   #highest = { height: 0, hash: '' }
+
+  /** The notarised blocks whose time has come. They stay here if the clock is set back. */
+  readonly #timely = new WeakSet<BlockEntry>()
 
   /** @param anchor the anchor's public key in hex */
   constructor(
@@ -39,8 +43,17 @@ export class AnchorLock {
     this.#highest = { height: 0, hash: '' }
   }
 
+  noteTimely(entry: BlockEntry): void {
+    this.#timely.add(entry)
+  }
+
+  /** Whether the anchor may build on a notarised block, and finalise it. */
+  accepts(entry: BlockEntry): boolean {
+    return this.#allows(entry) && (entry.height <= this.#highest.height || this.#timely.has(entry))
+  }
+
   /** Whether a block is an ancestor or a descendant of the locked one. */
-  allows(entry: BlockEntry): boolean {
+  #allows(entry: BlockEntry): boolean {
     if (!this.#isOpen) return true
     const { block, tree } = this
     return block !== null && (tree.isAncestor(block, entry) || tree.isAncestor(entry, block))
@@ -48,7 +61,7 @@ export class AnchorLock {
 
   /** Whether making this block the final one would keep the locked block final too. */
   isKeptBy(entry: BlockEntry): boolean {
-    return this.allows(entry) && entry.height >= this.#highest.height
+    return this.#allows(entry) && entry.height >= this.#highest.height
   }
 
   /** Whether the others' finalisations need only the anchor's to be a quorum. */

@@ -241,7 +241,8 @@ export class KnownRounds {
   }
 
   #mayBuildOn(entry: BlockEntry): boolean {
-    return this.tree.stateOf(entry) !== null && this.isOnLiveBranch(entry) && this.anchorLock?.allows(entry) !== false
+    if (this.tree.stateOf(entry) === null || !this.isOnLiveBranch(entry)) return false
+    return this.anchorLock === null || !this.isAnchorSeated || this.anchorLock.accepts(entry)
   }
 
   /**

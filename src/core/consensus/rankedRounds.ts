@@ -374,6 +374,7 @@ export class RankedRounds extends KnownRounds {
 
   #applyRules(now: number): void {
     this.#finaliseKnown()
+    if (this.anchorLock !== null) this.#noteTimelyBlocks(this.anchorLock, now)
     const isActive = this.#isTimeReached(this.#passiveUntil, now)
     this.#enterNewest(now, isActive)
     if (!isActive) return
@@ -386,6 +387,15 @@ export class RankedRounds extends KnownRounds {
     this.#wantBodies(now)
     this.#proposeTentatively(now)
     this.#startLeak(now)
+  }
+
+  #noteTimelyBlocks(lock: AnchorLock, now: number): void {
+    for (const { notarisations } of this.records.open())
+      for (const hash of notarisations.keys()) {
+        const entry = this.tree.get(hash)
+        const isTimely = entry !== undefined && this.#isTimeReached(countsFrom(entry, this.tree.final), now)
+        if (isTimely) lock.noteTimely(entry)
+      }
   }
 
   /** Returns whether `time` has been reached. If not, schedules a re-evaluation for that time. */
@@ -653,7 +663,10 @@ export class RankedRounds extends KnownRounds {
       this.#afterRivals(parent, turn, clock),
       this.#reserveTime(parent, turn, clock, time)
     )
-    return this.#withoutDeparted(latest, parent, clock)
+    // Recovery needs a block (R14), and free keys can rank the anchor behind any number of absent proposers.
+    const isAnchor = this.anchorLock !== null && this.isAnchorSeated
+    const stallsAt = isAnchor ? clock.start + TENTATIVE_AFTER_SLOTS * parent.state!.config.slotMs : Infinity
+    return Math.min(this.#withoutDeparted(latest, parent, clock), stallsAt)
   }
 
   /**
@@ -920,7 +933,7 @@ export class RankedRounds extends KnownRounds {
       for (const entry of this.tree.path(final, tip)) {
         const record = this.record(entry.height)
         const set = this.setAt(entry.height)
-        if (set === null || !record.notarisations.has(entry.hash) || !lock.allows(entry)) continue
+        if (set === null || !record.notarisations.has(entry.hash) || !lock.accepts(entry)) continue
         const isClearWinner = entry === tip && entry.header.rank === 0 && !record.isContested
         if (isClearWinner || lock.completesQuorum(record, entry.hash, set)) this.#finalise(record, entry)
       }

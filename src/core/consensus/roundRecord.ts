@@ -113,11 +113,13 @@ export class RoundRecord {
     return known ? null : certificateOf(vote.kind, vote.height, vote.hash, ballot.inOrder())
   }
 
-  /** @returns False if an equivalent certificate is already recorded. */
+  /** @returns False if an equivalent certificate is already recorded, or too many others are. */
   addCertificate(certificate: Certificate): boolean {
     const hash = cachedHex(certificate.hash)
     if (certificate.kind === VOTE_FINALISE ? this.finalisation !== null : this.notarisations.has(hash)) return false
     if (certificate.kind === VOTE_FINALISE) this.finalisation = certificate
+    // The tree keeps every notarised block, and in an anchored room a quorum may be Byzantine.
+    else if (this.notarisations.size >= MAX_PROPOSALS_PER_HEIGHT) return false
     else this.notarisations.set(hash, certificate)
     return true
   }

@@ -42,8 +42,12 @@ function committeeProposers(parent: WorldState, seating: Seating): AgentRecord[]
 export function eligibleAgents(parent: WorldState, ttl: number): readonly AgentRecord[] {
   const isPresent = parent.presencePredicate(parent.height + 1, ttl)
   const seating = seatingOf(parent)
-  const seated = seating === null ? [] : committeeProposers(parent, seating).filter(isPresent)
+  const committee = seating === null ? [] : committeeProposers(parent, seating)
+  const seated = committee.filter(isPresent)
   if (seated.length > 0) return seated
+  // Free keys without a seat could otherwise put any number of absent proposers before the anchor (R23).
+  const silent = parent.features.anchor ? committee.filter(isUnpenalised) : []
+  if (silent.length > 0) return silent
   const agents = expectedAgents(parent)
   const alive = agents.filter(isPresent)
   if (alive.length > 0) return alive

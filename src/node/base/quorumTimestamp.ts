@@ -5,9 +5,11 @@
  * Fast clocks may be corrected in the middle of a round. The next block must still follow its
  * notarised parent (R10), and a validator cannot replace its proposal (R16), so the room would halt
  * until the clocks reached those timestamps again. A quorum includes honest validators, so Byzantine
- * ones cannot raise this time.
+ * ones cannot raise this time. In an anchored room a quorum may be Byzantine, so while the anchor has
+ * its seat, only it goes beyond the final block, to times that its own clock has shown (R23).
  */
 import type { BlockTree } from '#core/chain/blockTree'
+import type { AnchorLock } from '#core/consensus/anchorLock'
 import type { RankedRounds } from '#core/consensus/rankedRounds'
 import { cachedHex } from '#core/encoding/bytes'
 import { isQuorum } from '#core/state/worldState'
@@ -23,11 +25,23 @@ export class QuorumTimestamp {
 
   /** The timestamp, or 0 if there is none. */
   get value(): number {
-    const { round } = this.rounds
+    const { anchorLock, isAnchorSeated, round } = this.rounds
+    if (isAnchorSeated) return anchorLock === null ? 0 : this.#seenByAnchor(anchorLock)
     const proposals = this.tree.at(round).length
     if (round !== this.#cached.round || proposals !== this.#cached.proposals)
       this.#cached = { round, proposals, timestamp: Math.max(this.#notarisedAt(round - 1), this.#proposedAt(round)) }
     return this.#cached.timestamp
+  }
+
+  #seenByAnchor({ block }: AnchorLock): number {
+    const { round } = this.rounds
+    const own = this.tree.proposedBy({ height: round, proposer: this.tree.rules.genesis.authority })
+    return Math.max(
+      block?.header.timestamp ?? 0,
+      ...this.rounds.notarisedAt(round - 1).map(({ header }) => header.timestamp),
+      // The anchor may propose before its slot.
+      ...own.map(({ header, seenAt }) => Math.min(header.timestamp, seenAt))
+    )
   }
 
   #notarisedAt(height: number): number {

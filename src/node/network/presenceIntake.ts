@@ -3,6 +3,8 @@ import { cachedHex } from '#core/encoding/bytes'
 import { fail } from '#core/result'
 import type { Failure } from '#core/result'
 import type { Presence } from '#core/schema'
+import { validatorSet } from '#core/state/worldState'
+import type { ValidatorSet } from '#core/state/worldState'
 import type { PeerContact } from './peerContact'
 import type { PresenceFilter } from './presenceFilter'
 import type { NodeContext } from '../base/nodeContext'
@@ -16,9 +18,11 @@ interface Parts {
 
 export class PresenceIntake {
   readonly #parts: Parts
+  readonly #anchorAlone: ValidatorSet
 
   constructor(parts: Parts) {
     this.#parts = parts
+    this.#anchorAlone = validatorSet(0, [{ publicKey: parts.context.genesis.authority, weight: 1 }])
   }
 
   /** @returns a failure if the message should not be forwarded */
@@ -38,12 +42,13 @@ export class PresenceIntake {
 
   /**
    * Aligns this node's estimate of the room's shared clock with the clocks of the online
-   * validators. The change applies from the next input.
+   * validators. While an anchor has its seat, only its clock counts, because the others may all be one
+   * person's keys (R23). The change applies from the next input.
    */
   #adjustClock(now: number): void {
     const { context } = this.#parts
-    const { clock, features, publicKey } = context
-    const set = context.rounds.setAt(context.rounds.round)
+    const { clock, features, publicKey, rounds } = context
+    const set = rounds.isAnchorSeated ? this.#anchorAlone : rounds.setAt(rounds.round)
     if (set !== null && features.sharedClock)
       clock.update(clock.toLocal(now), cachedHex(publicKey), set, context.tree.final.height)
   }

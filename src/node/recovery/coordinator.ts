@@ -314,7 +314,8 @@ export class RecoveryCoordinator {
   #handOverBetweenRounds(now: number): void {
     const { rounds, tree } = this.context
     const hasCheckpoint = this.checkpoints.last?.height === tree.final.height
-    if (this.#seat.isHandingOver && rounds.lag === 0 && !hasCheckpoint) this.#checkpoint(now, tree.final)
+    const isSettled = rounds.lag === 0 && rounds.anchorLock?.isKeptBy(tree.final) === true
+    if (this.#seat.isHandingOver && isSettled && !hasCheckpoint) this.#checkpoint(now, tree.final)
   }
 
   /**

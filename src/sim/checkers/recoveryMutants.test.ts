@@ -9,16 +9,17 @@ import {
   forgetCheckpoint,
   loseCheckpointInCrash,
   partitionWithClones,
+  PROVEN,
   replayReleasedGoodbye,
   restartBelowOwnVote,
   votingRoom
 } from '../testing/recoverySchedules'
 
-const roomOfFour = mutant => votingRoom(4, { mutant, latencyMs: [20, 40] })
+const roomOfFour = (mutant, changes = {}) => votingRoom(4, { mutant, latencyMs: [20, 40], ...changes })
 
 const FAULTS = {
   'forced-restart-by-default'(mutant) {
-    const room = roomOfFour(mutant)
+    const room = roomOfFour(mutant, PROVEN)
     room.sim.partition([0])
     room.pass(140)
   },

@@ -11,12 +11,15 @@ describe('the hall mix', () => {
     for (const run of [...small, large]) expect(decodeRun(encodeRun(run))).toEqual(run)
   })
 
-  it('has more members than seats, and Byzantine ones only with proven recovery', () => {
+  it('has more members than seats, and more Byzantine ones than a committee tolerates only with an anchor', () => {
     for (const { scenario } of small) {
       expect(scenario.nodes).toBeGreaterThan(2 * scenario.committeeSize)
-      expect(3 * scenario.byzantine).toBeLessThan(scenario.committeeSize)
-      expect(scenario.recovery).toBe(scenario.byzantine > 0 ? 'proven' : undefined)
     }
+    const captured = small.filter(({ scenario }) => 3 * scenario.byzantine >= scenario.committeeSize)
+    expect(new Set(captured.map(({ scenario }) => scenario.recovery))).toEqual(new Set(['anchored']))
+    expect(small.some(({ scenario }) => scenario.recovery === 'proven' && scenario.byzantine > 0)).toBe(true)
+    for (const kind of ['hide', 'wipe'])
+      expect(captured.some(({ plan }) => plan.some(fault => fault.kind === kind && fault.node === 0))).toBe(true)
     expect(large.scenario).toMatchObject({ committeeSize: 32, byzantine: 30 })
   })
 

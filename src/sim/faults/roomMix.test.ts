@@ -33,6 +33,15 @@ describe('the plan of randomised room faults', () => {
     expect(Math.max(...lengths)).toBeGreaterThan(1_800_000)
   })
 
+  it('mixes free keys, handovers and restores in anchored rooms, and also has rooms without an anchor', () => {
+    const onServer = (plan, kind) => plan.some(fault => fault.kind === kind && fault.node === 0)
+    const captured = runs.filter(({ scenario }) => 2 * scenario.byzantine > scenario.nodes - scenario.clones)
+    expect(captured.some(({ plan }) => onServer(plan, 'hide') && onServer(plan, 'wipe'))).toBe(true)
+    expect(captured.some(({ scenario }) => scenario.clones > 0)).toBe(true)
+    expect(captured.every(({ scenario }) => scenario.recovery === 'anchored')).toBe(true)
+    expect(runs.some(({ scenario }) => scenario.recovery === 'proven' && scenario.byzantine > 0)).toBe(true)
+  })
+
   it('includes a forced restart by the operator only if the authority was restored', () => {
     for (const { plan } of runs)
       expect(plan.some(({ kind }) => kind === 'anchor')).toBe(
@@ -87,7 +96,7 @@ it(
 )
 
 it('ends a run in which a lone authority has lost blocks that no other node has (seed 247983837)', () => {
-  const { scenario, plan } = roomMixRun({ ...options, nodes: 5, seed: 247_983_837, byzantine: 0 })
+  const { scenario, plan } = roomMixRun({ ...options, nodes: 5, seed: 247_983_837, byzantine: 0, rules: 9 })
   const simulation = new Simulation(scenario, { vrf: MODEL_VRF, trustOwn: true }, {}, plan)
   simulation.run()
   expect(simulation.isOutOfBound).toBe(true)

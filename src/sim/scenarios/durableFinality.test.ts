@@ -25,8 +25,8 @@ describe('an automatic checkpoint (R14)', () => {
 
   it.each(Object.entries(DATA_LOSSES))('is not replaced if the only node that has it %s', (_, lose) => {
     const room = roomWithBackup()
-    room.leave([1])
-    for (const node of [2, 3]) room.sim.crash(node, null)
+    room.leave([1, 2])
+    room.sim.crash(3, null)
     passUntil(room, () => room.checkpoints.length > 0)
     room.sim.crash(0, null, 'lost')
     lose(room.sim.nodes[0]!.store)

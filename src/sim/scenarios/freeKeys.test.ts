@@ -3,9 +3,9 @@
  * honest visitor. The simulator's checkers fail a test at the first conflicting final block.
  */
 import { describe, expect, it } from 'vitest'
-import { signVote } from '#core/crypto/signing'
+import { presenceBytes, signVote } from '#core/crypto/signing'
 import { VOTE_FINALISE, VOTE_NOTARISE } from '#core/schema'
-import { certificateFor, makeBlock } from '#core/testing/network'
+import { certificateFor, compose, makeBlock, signerAt } from '#core/testing/network'
 import { anchoredRoom } from '../testing/anchoredRoom'
 import { range } from '../testing/defaultRoom'
 
@@ -50,7 +50,9 @@ function capturedRoom() {
   } while (!KEYS.some(leads))
   for (const node of KEYS) sim.crash(node, null)
   sim.partition([0])
-  const { genesis, networkId, rules, tree } = room.core(0)
+  const { genesis, networkId, rules, rounds, tree } = room.core(0)
+  // A block counts from a slot before it is due.
+  sim.runUntil(rounds.dueAt(tree.final) - genesis.config.slotMs + 100)
   const signers = KEYS.map(node => sim.nodes[node].signer)
   const network = { genesis, networkId, rules, signers, tree }
   const gossip = (node, kind, value) => {
@@ -60,12 +62,13 @@ function capturedRoom() {
   return {
     ...room,
     base: tree.final,
+    network,
     gossip,
     /** Returns the blocks that the keys can propose on a parent, best first. */
-    blocksOn(parent) {
+    blocksOn(parent, options = {}) {
       const ranking = rules.familyOf(parent.state).ranking(parent.state)
       const ranks = ranking.flatMap(({ publicKey }, rank) => (KEYS.includes(sim.indexOfKey(publicKey)) ? [rank] : []))
-      return ranks.map(rank => makeBlock(network, parent, { rank }))
+      return ranks.map(rank => makeBlock(network, parent, { rank, ...options }))
     },
     notarise(node, block) {
       const { header, signature, transactions } = block
@@ -112,7 +115,7 @@ describe('five keys of seven', () => {
     room.notarise(0, signed)
     expect(room.signedByAnchor(signed)).toBe(signed.hash)
     interrupt(room)
-    room.pass(1.5)
+    room.pass(2)
 
     const [child] = room.blocksOn(rival)
     for (const block of [rival, child]) room.notarise(0, block)
@@ -126,9 +129,74 @@ describe('five keys of seven', () => {
     const room = capturedRoom()
     const [, loser, winner] = room.blocksOn(room.base)
     const [child] = room.blocksOn(winner)
-    for (const block of [loser, winner, child]) room.notarise(0, block)
+    for (const block of [loser, winner]) room.notarise(0, block)
+    room.pass(2)
+    room.notarise(0, child)
     room.voteToFinalise(0, child)
     expect([room.core(0).tree.final.hash, room.checkpoints]).toEqual([child.hash, []])
+  })
+})
+
+describe('five keys of seven that have gone', () => {
+  const YEAR_MS = 365 * 86_400_000
+  const expectTrueTime = room => {
+    room.sim.heal('all')
+    room.resume(0, 20)
+    room.resume(1, 20)
+    for (const node of [0, 1]) expect(Math.abs(room.core(node).roomTime(0))).toBeLessThan(1000)
+  }
+
+  it('have not moved room time with their clocks', () => {
+    const room = capturedRoom()
+    const { height, hashBytes: finalHash } = room.base
+    for (const signer of room.network.signers) {
+      const unsigned = {
+        sender: signer.publicKey,
+        time: room.sim.now + YEAR_MS,
+        height,
+        finalHeight: height,
+        finalHash
+      }
+      const signature = signer.sign(
+        presenceBytes(room.network.networkId, { ...unsigned, signature: new Uint8Array(64) })
+      )
+      for (const node of [0, 1]) room.gossip(node, 'presence', { ...unsigned, signature })
+    }
+    expectTrueTime(room)
+  })
+
+  it('have not moved it with blocks, even notarised ones', () => {
+    const room = capturedRoom()
+    const timestamp = room.core(0).rounds.dueAt(room.base) + YEAR_MS
+    for (const block of room.blocksOn(room.base, { timestamp }))
+      for (const node of [0, 1]) {
+        room.notarise(node, block)
+        room.voteToFinalise(node, block)
+      }
+    expectTrueTime(room)
+  })
+
+  it('have not ranked hundreds of absent keys before the anchor', () => {
+    const room = capturedRoom()
+    const { networkId, signers } = room.network
+    const { rounds, tree } = room.core(0)
+    /** Finalises one of the keys' blocks before the honest nodes propose theirs. */
+    const finalise = transactionsOf => {
+      const parent = tree.final
+      const nonceOf = ({ publicKey }) => parent.state.agent(publicKey).nonce
+      const [block] = room.blocksOn(parent, { transactions: transactionsOf(parent, nonceOf) })
+      room.sim.runUntil(Math.max(room.sim.now, rounds.dueAt(parent) - 1000))
+      room.notarise(0, block)
+      room.voteToFinalise(0, block)
+      expect(tree.final.hash).toBe(block.hash)
+    }
+    const heartbeats = ({ height, hashBytes }, nonceOf) =>
+      signers.map(signer => compose.heartbeat(networkId, signer, nonceOf(signer), height, hashBytes))
+    const registrations = range(1000, 1199).map(number => compose.register(networkId, signerAt(number), 'Key'))
+    for (let block = 0; block < 21; block++)
+      finalise((...facts) => [...heartbeats(...facts), ...(block === 18 ? registrations : [])])
+    finalise((_, nonceOf) => signers.map(signer => compose.leave(networkId, signer, nonceOf(signer))))
+    room.resume(0, 20)
   })
 })
 

@@ -6,7 +6,7 @@ import { expect, it } from 'vitest'
 import { MEMBERSHIP_OPEN } from '#core/consensus/validatorSet'
 import { ABSTENTION_CALL } from '#core/schema'
 import { defaultRoom } from '../testing/defaultRoom'
-import { votingRoom } from '../testing/recoverySchedules'
+import { PROVEN, votingRoom } from '../testing/recoverySchedules'
 
 /** Suspends the authority, and runs until it may wake. */
 function suspend({ sim, pass }: ReturnType<typeof defaultRoom>, seconds: number): void {
@@ -14,11 +14,11 @@ function suspend({ sim, pass }: ReturnType<typeof defaultRoom>, seconds: number)
   pass(seconds)
 }
 
-/** The authority is a third of this room, so it needs no answer to recover it. */
+/** The authority is this room's anchor, so it needs no answer to recover it. */
 function roomOfThree() {
-  const room = defaultRoom(3, { visitors: false, membership: MEMBERSHIP_OPEN })
+  const room = defaultRoom(3, { visitors: false, recovery: 'anchored', membership: MEMBERSHIP_OPEN })
   room.pass(5)
-  expect(room.core(0).recoveryMode).toBe('crash-safe')
+  expect(room.core(0).recoveryMode).toBe('anchored')
   return room
 }
 
@@ -69,8 +69,8 @@ it('does not count its sleep towards a stall while the validators are present', 
 })
 
 it('recovers a room although its clock was set back just after a validator reconnected', () => {
-  const room = votingRoom(7)
-  for (const node of [2, 3, 4, 5, 6]) room.sim.crash(node, null)
+  const room = votingRoom(6, PROVEN)
+  for (const node of [2, 3, 4, 5]) room.sim.crash(node, null)
   room.pass(15)
   room.sim.nodes[0].clock.step(3_600_000)
   wake(room)

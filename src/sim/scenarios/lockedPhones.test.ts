@@ -7,7 +7,7 @@ import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
 import { MODEL_VRF } from '../engine/modelVrf'
 import { defaultRoom, range } from '../testing/defaultRoom'
 import { measureLecture } from '../testing/lectures'
-import { failWrites, passUntil, votingRoom } from '../testing/recoverySchedules'
+import { failWrites, passUntil, PROVEN, votingRoom } from '../testing/recoverySchedules'
 
 const platform = { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true }
 
@@ -95,8 +95,8 @@ describe('phones that step aside', () => {
     expect(room.checkpoints).toHaveLength(1)
   })
 
-  it('keep a user who has left outside, and the authority inside', () => {
-    const room = votingRoom(6)
+  it('keep a user who has left outside, and an authority that is no anchor inside', () => {
+    const room = votingRoom(6, PROVEN)
     room.sim.submit(1, { kind: 'leave' })
     setHidden(room, [0, 1], true)
     room.pass(6)
@@ -129,10 +129,10 @@ describe('phones that step aside', () => {
 })
 
 describe('R13: goodbyes and releases that cross', () => {
-  /** Seven validators, of which five have vanished. The authority needs two of those to recover. */
+  /** Six validators, of which four have vanished. The authority needs two more abstentions to recover. */
   function pausedRoom() {
-    const room = votingRoom(7)
-    for (const node of range(2, 6)) room.sim.crash(node, null, 'kept')
+    const room = votingRoom(6, PROVEN)
+    for (const node of range(2, 5)) room.sim.crash(node, null, 'kept')
     room.pass(20)
     return room
   }

@@ -1,5 +1,5 @@
 /**
- * Tests recovery (R13 to R15) with default settings. The simulator's checkers fail a test at the
+ * Tests recovery (R13 to R15), mostly in rooms without an anchor. The simulator's checkers fail a test at the
  * first conflicting final block.
  */
 import { describe, expect, it } from 'vitest'
@@ -9,6 +9,7 @@ import { signVote } from '#core/crypto/signing'
 import { pauseView } from '#node/views/pauseView'
 import { defaultRoom, range } from '../testing/defaultRoom'
 import {
+  PROVEN,
   STUCK_HEIGHT,
   partitionWithClones,
   replayReleasedGoodbye,
@@ -20,12 +21,12 @@ const pauseAt = (room, node) => pauseView(room.core(node), room.sim.now, () => '
 const expectOneChain = (room, nodes) =>
   expect(Math.max(...nodes.map(room.height)) - Math.min(...nodes.map(room.height))).toBeLessThanOrEqual(1)
 
-describe('a server that is partitioned from the majority', () => {
+describe('a server that is no anchor and is partitioned from the majority', () => {
   it(
     'stops finalising and lists the missing validators during the partition, and catches up afterwards',
     { tags: 'slow' },
     () => {
-      const room = votingRoom(7)
+      const room = votingRoom(7, PROVEN)
       const partition = room.sim.partition([0, 1])
       room.pass(10)
       expect(room.growth(0, 140)).toBe(0)
@@ -42,7 +43,7 @@ describe('a server that is partitioned from the majority', () => {
     'does not restart the chain when a newcomer joins, if the majority kept finalising without the server and has since left',
     { tags: 'slow' },
     () => {
-      const room = votingRoom(5, {}, 1)
+      const room = votingRoom(5, PROVEN, 1)
       room.sim.crash(0, null, 'kept')
       room.pass(20)
       room.leave(range(1, 4))
@@ -56,7 +57,7 @@ describe('a server that is partitioned from the majority', () => {
   )
 
   it('counts only time with at least one connected peer towards the --anchor-after timeout for a forced restart', () => {
-    const room = votingRoom(5, { anchorAfterMs: 30_000, latencyMs: [100, 200] })
+    const room = votingRoom(5, { ...PROVEN, anchorAfterMs: 30_000, latencyMs: [100, 200] })
     const partition = room.sim.partition([0])
     room.sim.give(0, { type: 'links', peers: [] })
     room.pass(50)
@@ -75,7 +76,7 @@ describe('a server that is partitioned from the majority', () => {
     (_, local, checkpoints) => {
       // Only two of the seven validators can offer to abstain, which is too few for automatic
       // recovery.
-      const room = votingRoom(7, { anchorAfterMs: 30_000 })
+      const room = votingRoom(7, { ...PROVEN, anchorAfterMs: 30_000 })
       room.sim.partition([0, 1])
       room.sim.partition([2, 3])
       room.sim.give(0, { type: 'links', peers: ['1'], local })
@@ -85,7 +86,7 @@ describe('a server that is partitioned from the majority', () => {
   )
 
   it('does not start a recovery when it runs on an old copy of its database', { tags: 'slow' }, () => {
-    const room = defaultRoom(6)
+    const room = defaultRoom(6, PROVEN)
     room.pass(10)
     // The simulator's backup is the database as of the last start.
     room.sim.crash(0, 500, 'kept')
@@ -108,8 +109,7 @@ describe('recovery modes', () => {
   it.each([
     // Columns: recovery mode, number of validators, number of validators that crash, whether the
     // chain recovers.
-    ['crash-safe', 6, 4, true],
-    ['crash-safe', 7, 5, false],
+    ['anchored', 6, 5, true],
     ['proven', 6, 3, true],
     ['proven', 6, 4, false],
     ['none', 6, 2, false]
@@ -171,9 +171,9 @@ describe('a restarted authority', () => {
   )
 })
 
-describe('a room whose server has stopped', () => {
+describe('a room without an anchor whose server has stopped', () => {
   it('keeps finalising when a validator leaves and returns', () => {
-    const room = votingRoom(5)
+    const room = votingRoom(5, PROVEN)
     room.sim.crash(0, null, 'kept')
     room.pass(10)
     room.leave([4], 3000)
@@ -182,8 +182,8 @@ describe('a room whose server has stopped', () => {
   })
 
   it('keeps finalising when the server stopped just after a recovery', () => {
-    const room = votingRoom(7)
-    const partition = room.sim.partition([4, 5, 6])
+    const room = votingRoom(9, PROVEN)
+    const partition = room.sim.partition([5, 6, 7, 8])
     for (let step = 0; step < 600 && room.core(1).rounds.abstention === null; step++) room.pass(0.05)
     room.pass(0.4)
     room.sim.crash(0, null, 'kept')

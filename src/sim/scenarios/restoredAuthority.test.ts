@@ -9,7 +9,15 @@ import { RULES_WITHOUT_BACKING, STATE_VERSION } from '#core/state/version'
 import { TX_UPGRADE } from '#core/transactions/dispatcher'
 import { RecoveryCoordinator } from '#node/recovery/coordinator'
 import { defaultRoom, range } from '../testing/defaultRoom'
-import { DATA_LOSSES, forgetCheckpoint, passUntil, roomWithBackup, votingRoom } from '../testing/recoverySchedules'
+import {
+  DATA_LOSSES,
+  forgetCheckpoint,
+  leaveAndReturn,
+  PROVEN,
+  passUntil,
+  roomWithBackup,
+  votingRoom
+} from '../testing/recoverySchedules'
 
 /** Collects the gossip messages that a node sends from now on. */
 function recordGossip(room, node) {
@@ -53,23 +61,20 @@ describe.each(Object.entries(DATA_LOSSES))('an authority that %s', (_, lose) => 
 
   it('does not count a late copy of a goodbye that it released earlier', () => {
     const room = roomWithBackup({ latencyMs: [20, 40] })
-    const sent = recordGossip(room, 1)
-    room.leave([1], 300)
-    room.pass(2)
-    expect(room.core(1).rounds.abstention).toBeNull()
+    const replayGoodbyes = leaveAndReturn(room, [1, 2])
     room.sim.crash(0, null, 'kept')
     lose(room.sim.nodes[0].store)
     room.join([0])
     room.pass(1)
     room.sim.partition([0])
-    room.sim.give(0, { type: 'gossip', from: '1', message: sent.find(({ kind }) => kind === 'rest') })
+    replayGoodbyes()
     expect(room.growth(1, 30)).toBeGreaterThan(5)
     expect(room.checkpoints).toEqual([])
   })
 })
 
 it('an authority that restarts with an unpublished checkpoint raises its watermark before it publishes the checkpoint', () => {
-  const room = roomWithBackup({ diskMs: [300, 300], latencyMs: [10, 20] })
+  const room = roomWithBackup({ recovery: 'anchored', diskMs: [300, 300], latencyMs: [10, 20] })
   for (const node of [2, 3]) room.sim.crash(node, null)
   for (let step = 0; step < 1000 && !room.core(0).rounds.isSuspended; step++) room.pass(0.02)
   room.sim.crash(0, null, 'kept')
@@ -256,10 +261,10 @@ describe.each([7, RULES_WITHOUT_BACKING])('under rules %i', rules => {
 
 describe('an authority that loses its database while half of the validators are missing', () => {
   function loseDatabase(secondsIntoStall, mutant) {
-    const room = votingRoom(4, { mutant })
+    const room = votingRoom(6, { ...PROVEN, mutant })
     // The next round has not begun yet.
     room.pass(1)
-    for (const node of [2, 3]) room.sim.crash(node, null, 'kept')
+    for (const node of [3, 4, 5]) room.sim.crash(node, null, 'kept')
     room.pass(secondsIntoStall)
     room.sim.crash(0, null, 'kept')
     room.sim.nodes[0].store.wipe(false)
@@ -281,7 +286,7 @@ describe('an authority that loses its database while half of the validators are 
   )
 
   for (const [ending, endWait] of Object.entries({
-    'they return': room => room.join([2, 3]),
+    'they return': room => room.join([3, 4, 5]),
     'the operator forces a restart': room => room.sim.submit(0, { kind: 'reanchor' })
   }))
     itGuardsAgainst(

@@ -12,7 +12,7 @@ import { DATA_LOSSES, votingRoom } from './recoverySchedules'
 type Room = ReturnType<typeof defaultRoom>
 
 /**
- * - `crashes`: partitions, goodbyes and power cuts in an open room.
+ * - `crashes`: partitions, goodbyes and power cuts in an open room, which is anchored on odd seeds.
  * - `data loss`: the same, and the authority loses its chain.
  * - `clones`: an invited room of four, in which one key runs on two nodes.
  */
@@ -26,7 +26,8 @@ const STREAM = 1000
 
 function openRoom(trial: RecoveryTrial, seed: number, random: Random): Room {
   const changes = { seed, family: random.pick(FAMILIES), diskMs: [1, random.pick([5, 80])] as [number, number] }
-  if (trial !== 'clones') return votingRoom(random.between(4, 6), changes, 1)
+  const recovery = seed % 2 === 0 ? 'proven' : 'anchored'
+  if (trial !== 'clones') return votingRoom(random.between(4, 6), { ...changes, recovery }, 1)
   const plan = [3, 4].map((node): Fault => ({ kind: 'liar', node, lie: 'clone', at: 0 }))
   const invited = { visitors: false, membership: MEMBERSHIP_INVITED, heartbeatTtl: 16, minCommittee: 4 }
   const room = defaultRoom(5, { ...changes, ...invited, byzantine: 1, clones: 1, stopsAtBound: true }, plan)

@@ -18,6 +18,9 @@ type Changes = Partial<Scenario>
 type Gossip = MessageOf<GossipName>
 type AdmittedGossip = Extract<Input, { type: 'gossip' }>['message']
 
+/** A room without an anchor. Of four equal validators, three must abstain before it recovers, and of six also three. */
+export const PROVEN = { recovery: 'proven' } as const
+
 /** Creates a room in which a server and `count - 1` visitors are all validators. */
 export function votingRoom(count: number, changes: Changes = {}, spareNodes = 0): Room {
   const room = defaultRoom(count + spareNodes, changes)
@@ -54,16 +57,14 @@ export function failWrites(room: Room, node: number, fails: (row: VoteRow) => bo
 
 /**
  * Crashes the authority while it writes a checkpoint for its own tentative blocks, which relies on
- * the goodbye of node 1. Then lets all validators return.
+ * the goodbyes of nodes 1 and 2. Then lets all validators return.
  */
 export function loseCheckpointInCrash(changes: Changes = {}, writes: Writes = 'lost'): Room {
-  const room = votingRoom(4, { diskMs: [20, 20], ...changes })
+  const room = votingRoom(4, { ...PROVEN, diskMs: [20, 20], ...changes })
   const before = room.height(0)
-  const partition = room.sim.partition([2, 3])
-  room.sim.submit(1, { kind: 'leave' })
+  const partition = room.sim.partition([3])
   const repair = failWrites(room, 0, ({ kind }) => kind === 'rest')
-  room.pass(0.3)
-  room.sim.crash(1, null, 'kept')
+  room.leave([1, 2])
   room.pass(20)
   repair()
   const { store } = room.sim.nodes[0]!
@@ -72,7 +73,7 @@ export function loseCheckpointInCrash(changes: Changes = {}, writes: Writes = 'l
   if (store.peek()!.final.height < before + 4) throw new Error('The checkpoint should finalise tentative blocks.')
   room.sim.crash(0, 1000, writes)
   room.sim.heal(partition)
-  room.join([1])
+  room.join([1, 2])
   room.pass(40)
   return room
 }
@@ -103,29 +104,35 @@ export function partitionWithClones(members: number, byzantine: number, changes:
 }
 
 /**
- * Restarts the authority in isolation. Then replays the departure message of a validator that the
+ * Restarts the authority in isolation. Then replays the goodbyes of two validators that the
  * authority had already allowed to vote again.
  */
 export function replayReleasedGoodbye(changes: Changes = {}): Room {
-  const room = votingRoom(4, { latencyMs: [20, 40], ...changes })
-  let goodbye: Gossip | undefined
-  room.observer.sent = ({
-    from,
-    message: {
-      reading: { decoded }
-    }
-  }) => {
-    if (from === 1 && decoded.ok && decoded.value.kind === 'rest') goodbye ??= decoded.value
-  }
-  room.leave([1], 300)
-  room.pass(2)
-  if (goodbye === undefined || room.core(1).rounds.abstention !== null)
-    throw new Error('Node 1 should have sent a goodbye and been released from it.')
+  const room = votingRoom(4, { ...PROVEN, latencyMs: [20, 40], ...changes })
+  const replayGoodbyes = leaveAndReturn(room, [1, 2])
   room.sim.partition([0])
   room.sim.crash(0, 1000, 'kept')
   room.pass(1.5)
-  room.sim.give(0, { type: 'gossip', from: '1', message: goodbye as AdmittedGossip })
+  replayGoodbyes()
   return room
+}
+
+/** @returns a function that gives the authority late copies of the goodbyes */
+export function leaveAndReturn(room: Room, nodes: readonly number[]): () => void {
+  const goodbyes = new Map<number, Gossip>()
+  room.observer.sent = ({ from, message }) => {
+    const { decoded } = message.reading
+    const isGoodbye = nodes.includes(from) && !goodbyes.has(from) && decoded.ok && decoded.value.kind === 'rest'
+    if (isGoodbye) goodbyes.set(from, decoded.value)
+  }
+  room.leave(nodes, 300)
+  room.pass(2)
+  if (nodes.some(node => !goodbyes.has(node) || room.core(node).rounds.abstention !== null))
+    throw new Error('Each node should have sent a goodbye and been released from it.')
+  return () => {
+    for (const [from, message] of goodbyes)
+      room.sim.give(0, { type: 'gossip', from: String(from), message: message as AdmittedGossip })
+  }
 }
 
 /** Makes the authority forget its chain while it is offline. Its watermark survives. */
@@ -136,11 +143,11 @@ export const DATA_LOSSES = {
 } satisfies Record<string, (store: SimStore) => void>
 
 /**
- * Creates a room of four validators and a spare node. The simulator's backup is the database at the
+ * Creates a room of four validators and a spare node, by default without an anchor. The simulator's backup is the database at the
  * last start, so the authority's backup predates the other validators.
  */
 export function roomWithBackup(changes: Changes = {}): Room {
-  const room = defaultRoom(5, changes)
+  const room = defaultRoom(5, { ...PROVEN, ...changes })
   room.pass(4)
   room.sim.crash(0, 500, 'kept')
   room.pass(1)
@@ -150,20 +157,20 @@ export function roomWithBackup(changes: Changes = {}): Room {
 }
 
 /**
- * Lets a checkpoint rely on the goodbye of node 1 while nodes 2 and 3 are partitioned. Only the
- * offline node 4 still has that checkpoint when the authority has lost its data and node 1 returns.
+ * Lets a checkpoint rely on the goodbyes of nodes 1 and 2 while node 3 is partitioned. Only the
+ * offline node 4 still has that checkpoint when the authority has lost its data and they return.
  */
 export function forgetCheckpoint(lose: (store: SimStore) => void, changes: Changes = {}): Room {
   const room = roomWithBackup(changes)
-  const partition = room.sim.partition([2, 3])
-  room.leave([1])
+  const partition = room.sim.partition([3])
+  room.leave([1, 2])
   room.join([4])
   room.pass(20)
   if (room.checkpoints.length !== 1) throw new Error('The authority should have signed one checkpoint.')
   for (const node of [4, 0]) room.sim.crash(node, null, 'kept')
   lose(room.sim.nodes[0]!.store)
   room.sim.heal(partition)
-  room.join([0, 1])
+  room.join([0, 1, 2])
   return room
 }
 
@@ -172,21 +179,22 @@ export const STUCK_HEIGHT = 15
 
 /**
  * Makes the authority vote at the height after `STUCK_HEIGHT` and then restart at a lower height
- * than that vote.
+ * than that vote. Node 1 is stuck, and so is node 4, a second copy of the Byzantine node 3.
  */
 export function restartBelowOwnVote(changes: Changes = {}): Room {
   let isLossy = true
   const isLost = (to: number, message: Gossip): boolean => {
     if (message.kind !== 'announce' && message.kind !== 'vote' && message.kind !== 'certificate') return false
     const { height } = message.kind === 'announce' ? message.value.header : message.value
-    if (!isLossy || height < STUCK_HEIGHT || to > 1) return false
-    if (to === 1) return message.kind !== 'announce' || height > STUCK_HEIGHT
+    if (!isLossy || height < STUCK_HEIGHT || to === 2 || to === 3) return false
+    if (to !== 0) return message.kind !== 'announce' || height > STUCK_HEIGHT
     return height === STUCK_HEIGHT
       ? message.kind !== 'announce' || message.value.header.rank === 0
       : message.kind === 'vote' && message.value.kind === VOTE_FINALISE
   }
   const untouched = { changed: null, isSilenced: false, isDouble: false, lateMs: 0, sent: () => undefined }
-  const room: Room = defaultRoom(4, { latencyMs: [20, 40], ...changes }, [], {
+  const plan = [3, 4].map((node): Fault => ({ kind: 'liar', node, lie: 'clone', at: 0 }))
+  const room: Room = defaultRoom(5, { ...PROVEN, byzantine: 1, clones: 1, latencyMs: [20, 40], ...changes }, plan, {
     randomFor: () => room.sim.network.random,
     withholds: (_from, kind) => isLossy && kind === 'roundsReply' && room.height(0) >= STUCK_HEIGHT - 1,
     intercept: (_from, to, { reading }) => ({
@@ -196,8 +204,10 @@ export function restartBelowOwnVote(changes: Changes = {}): Room {
     })
   })
   room.join([1, 2, 3])
+  passUntil(room, () => room.height(0) >= STUCK_HEIGHT - 3)
+  room.join([4])
   for (let step = 0; step < 3000 && room.height(2) <= STUCK_HEIGHT; step++) room.pass(0.02)
-  room.sim.partition([0, 1])
+  room.sim.partition([0, 1, 4])
   isLossy = false
   // Without this block, a restart drops the next one. Earlier releases did not store it.
   const removeBlocks = [room.core(2).tree.final.parent]

@@ -4,8 +4,10 @@ import { decodeTrusted, encode } from '#core/encoding/codec'
 import { VerificationCache } from '#core/crypto/verificationCache'
 import { createAsyncVerifier, createSyncVerifier } from '#core/crypto/verifier'
 import { decodeGenesis } from '#core/chain/genesis'
-import { Block, Genesis } from '#core/schema'
-import { signerAt, TEST_TIME } from '#core/testing/network'
+import { signTransaction } from '#core/crypto/signing'
+import { Block, Certificate, CheckpointPayload, Genesis, VOTE_FINALISE } from '#core/schema'
+import { certificateFor, createNetwork, makeBlock, signerAt, TEST_TIME } from '#core/testing/network'
+import { TX_CHECKPOINT } from '#core/transactions/dispatcher'
 import { createNodeFastVerifier } from '#platform/crypto/nodeFast'
 import { MemoryDatabase, MemoryStore } from '#platform/memoryStore'
 import { exportNode, storeNodeContents, readNodeFile } from './nodeFile'
@@ -14,6 +16,7 @@ import { NodeCore } from '../../full/nodeCore'
 import { EMPTY_BATCH } from '../../ports'
 import type { NodeStore } from '../../ports'
 import { SNAPSHOT_EVERY } from '../../storage/snapshotManager'
+import { storedBlock } from '../../storage/storedBlock'
 import { TestCluster } from '../../testing/testCluster'
 
 const fast = createNodeFastVerifier()
@@ -228,6 +231,29 @@ describe('node export and import', () => {
       ok: true,
       value: { final: (await checkpointed.load())!.final }
     })
+  })
+
+  it.each([
+    ['the authority', 0, true],
+    ['anyone else', 1, false]
+  ])('accepts a validator set from a checkpoint only with a true signature (signed by %s)', async (_, signer, ok) => {
+    const network = createNetwork(4, { authority: signerAt(0).publicKey })
+    const first = makeBlock(network, network.tree.final)
+    const validators = [{ publicKey: signerAt(1).publicKey, weight: 1 }]
+    const payload = encode(CheckpointPayload, { height: 1, hash: first.hashBytes, validators })
+    const unsigned = { kind: TX_CHECKPOINT, sender: signerAt(0).publicKey, nonce: 0, fee: 0n, payload }
+    const { signature } = signTransaction(network.networkId, unsigned, signerAt(signer))
+    const last = makeBlock(network, first, { transactions: [{ ...unsigned, signature }] })
+    const bytes = encode(Certificate, certificateFor(network, [signerAt(1)], last, VOTE_FINALISE))
+    const source = new MemoryStore()
+    await source.init(encode(Genesis, network.genesis))
+    await source.commit({
+      ...EMPTY_BATCH,
+      blocks: [first, last].map(storedBlock),
+      final: { height: 2, hash: last.hash },
+      certificates: [{ kind: 'finalise', height: 2, hash: last.hash, bytes }]
+    })
+    expect((await read((await exportNode(source, { kind: 'none' })).value)).ok).toBe(ok)
   })
 
   it('fails to export a store that holds no genesis', async () => {

@@ -5,8 +5,8 @@
  * certificates from that snapshot on. It can also hold the key and its signing history (R6),
  * optionally encrypted with a passphrase.
  *
- * An import trusts nothing in the file. It checks states against their roots, replays the blocks,
- * and verifies the certificate of the last block.
+ * An import trusts only the file's snapshot, which nothing links to the genesis. It checks states
+ * against their roots, replays the blocks, and verifies their checkpoints and certificates.
  */
 import { concat, equalBytes, fromHex, fromUtf8, toHex, utf8 } from '#core/encoding/bytes'
 import { decode, encode } from '#core/encoding/codec'
@@ -20,10 +20,10 @@ import { decodeGenesis } from '#core/chain/genesis'
 import { fail, ok } from '#core/result'
 import type { Failure, Result } from '#core/result'
 import { Block, Certificate, CheckpointPayload, VOTE_FINALISE, VOTE_NOTARISE } from '#core/schema'
-import type { Genesis } from '#core/schema'
+import type { Genesis, Transaction } from '#core/schema'
 import { blockHash, networkIdOf } from '#core/crypto/signing'
 import { isAuthority } from '#core/transactions/rule'
-import { TX_CHECKPOINT } from '#core/transactions/dispatcher'
+import { inspectTransaction, TX_CHECKPOINT } from '#core/transactions/dispatcher'
 import { validatorSet } from '#core/state/worldState'
 import type { ValidatorSet } from '#core/state/worldState'
 import { ByteListType, ByteVectorType, ContainerType, ListCompositeType, UintNumberType } from '#core/encoding/ssz'
@@ -366,6 +366,7 @@ interface CheckpointSpan {
   above: number
   upTo: number
   set: ValidatorSet
+  transaction: Transaction
 }
 
 function checkpointSpans({ blocks }: Stored, genesis: Genesis): CheckpointSpan[] {
@@ -374,11 +375,13 @@ function checkpointSpans({ blocks }: Stored, genesis: Genesis): CheckpointSpan[]
     const checkpoints = block.ok
       ? block.value.transactions.filter(({ kind, sender }) => kind === TX_CHECKPOINT && isAuthority(genesis, sender))
       : []
-    return checkpoints.flatMap(({ payload }) => {
-      const checkpoint = decode(CheckpointPayload, payload)
+    return checkpoints.flatMap(transaction => {
+      const checkpoint = decode(CheckpointPayload, transaction.payload)
       if (!checkpoint.ok) return []
       const { height: above, validators } = checkpoint.value
-      return [{ above, upTo: height, set: validatorSet(epochOf(above + 1, genesis.epochLength), validators) }]
+      return [
+        { above, upTo: height, set: validatorSet(epochOf(above + 1, genesis.epochLength), validators), transaction }
+      ]
     })
   })
 }
@@ -396,6 +399,14 @@ async function checkCertificates(
   const { certificates } = chain
   const verified: StoredCertificate[] = []
   const spans = checkpointSpans(chain, core.genesis)
+  for (const { transaction, upTo } of spans) {
+    const checks = inspectTransaction(core.networkId, transaction)
+    if (!checks.ok || !(await verifier.verifyAll(checks.value)).every(Boolean))
+      return fail(
+        'bad-certificate',
+        `The recovery checkpoint in block ${upTo} of this file is not signed by the room’s authority.`
+      )
+  }
   for (const stored of certificates) {
     const certificate = decode(Certificate, stored.bytes)
     const kind = stored.kind === 'finalise' ? VOTE_FINALISE : VOTE_NOTARISE
