@@ -104,9 +104,9 @@ export function defaultRoomConfig(rules = RULES_VERSION): ChainConfig {
   return playgroundConfig(featuresOf(rules).backing ? backedConfig() : undefined)
 }
 
-/** Returns the rules version of a new room with this configuration. An anchored room always has the latest. */
+/** Returns the rules version of a new room with this configuration and no anchor. */
 export const rulesVersionFor = (config: Pick<ChainConfig, 'family' | 'mode'>): number =>
-  needsBacking(config) ? RULES_VERSION : RULES_WITHOUT_BACKING
+  needsBacking(config) ? FIRST_VERSION.backing : RULES_WITHOUT_BACKING
 
 export type NetworkOptions = {
   name: string

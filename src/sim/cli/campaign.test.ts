@@ -11,17 +11,17 @@ function firstRun(args: string) {
 }
 
 it.each([
-  '--mix room',
-  '--mix fixed',
-  '--mix hall',
-  '--mix lecture',
-  '--mix wifi',
-  '--visitors class',
-  '--attack echo'
-])('saves a run of %s with rules 10 and a social load if it has backing, and with rules 9 if not', kind => {
+  ['--mix room', 11, 11],
+  ['--mix fixed', 9, 10],
+  ['--mix hall', 11, 11],
+  ['--mix lecture', 11, 11],
+  ['--mix wifi', 11, 11],
+  ['--visitors class', 11, 11],
+  ['--attack echo', 9, 10]
+])('saves a run of %s with rules %i, or with rules %i and a social load if it has backing', (kind, rules, backed) => {
   const { scenario } = decodeRun(encodeRun(firstRun(`${kind} --family midnight --mode backed`)))
-  expect([scenario.rules, scenario.socialPerMinute > 0]).toEqual([10, true])
-  expect(decodeRun(encodeRun(firstRun(`${kind} --family midnight`))).scenario.rules).toBe(9)
+  expect([scenario.rules, scenario.socialPerMinute > 0]).toEqual([backed, true])
+  expect(decodeRun(encodeRun(firstRun(`${kind} --family midnight`))).scenario.rules).toBe(rules)
 })
 
 it.each([

@@ -6,7 +6,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { FAMILIES } from '#core/families/registry'
-import { HIGHEST_UPGRADE, RULES_WITHOUT_BACKING } from '#core/state/version'
+import { HIGHEST_UPGRADE, RULES_VERSION, RULES_WITHOUT_BACKING } from '#core/state/version'
 import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
 import { openSandbox } from '#platform/sandbox/quickjs'
 import { FLAWED_RULES } from '../flawedRules/index'
@@ -48,7 +48,9 @@ function expectRecorded(name, actual) {
 
 // Odd seeds have visitors; even seeds have a Byzantine node.
 it.each(
-  [HIGHEST_UPGRADE, RULES_WITHOUT_BACKING].flatMap(rules => FAMILIES.map(({ name }, index) => [name, rules, index + 1]))
+  [HIGHEST_UPGRADE, RULES_WITHOUT_BACKING, RULES_VERSION].flatMap(rules =>
+    FAMILIES.map(({ name }, index) => [name, rules, index + 1])
+  )
 )(
   'a simulated run of the %s consensus family under rules %i with random faults still produces its recorded event log hash (seed %i)',
   (family, rules, seed) => {
@@ -61,13 +63,11 @@ it.each(
       liars: ADVERSARY_KINDS,
       virtualMs: 30_000,
       mutant: null,
-      blockIntervalMs: 4000
+      blockIntervalMs: 4000,
+      rules
     })
-    const { simulation } = runRoom({ ...run, scenario: { ...run.scenario, rules } }, platform)
-    expectRecorded(
-      `room mix: ${family}${rules === RULES_WITHOUT_BACKING ? ', current rules' : ''}`,
-      simulation.result().logHash
-    )
+    const { simulation } = runRoom(run, platform)
+    expectRecorded(`room mix: ${family}, rules ${rules}`, simulation.result().logHash)
   }
 )
 

@@ -622,8 +622,8 @@ export class TabNode implements NodeClient {
 
   async #stopNode(): Promise<void> {
     this.#generation++
-    // A hung worker must not block the page, so it is terminated after the timeout. The store is
-    // crash-safe.
+    // A hung worker must not block the page, so it is terminated after the timeout. The store
+    // survives that.
     const timeout = new Promise(resolve => setTimeout(resolve, STOP_TIMEOUT_MS))
     try {
       await Promise.race([this.#connection?.api.stop(), timeout])
