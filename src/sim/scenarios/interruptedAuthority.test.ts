@@ -34,7 +34,8 @@ it.each([3, 4.5, 5.5, 8, 600])(
       wake(room)
       room.pass(3)
       room.sim.heal(partition)
-      expect(room.growth(0, 12.7)).toBeGreaterThan(2)
+      // A poll that the partition swallowed must time out before a split vote can be mended.
+      expect(room.growth(0, 20.7)).toBeGreaterThan(2)
     }
     expect(room.checkpoints).toEqual([])
   }

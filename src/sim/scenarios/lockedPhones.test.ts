@@ -171,18 +171,18 @@ describe('R13: goodbyes and releases that cross', () => {
 })
 
 describe('a hall that wakes', { tags: 'slow' }, () => {
-  it('resumes as soon as a third is present, although phones keep waking one by one', () => {
-    const plan = range(1, 15).map(node => sleep(node, 30, 60 + 4 * node))
-    const room = roomWith(16, plan)
-    room.runTo(79)
-    expect(room.checkpoints, 'five of sixteen are present').toEqual([])
-    room.runTo(83)
+  it('without an anchor resumes as soon as that is proven, although phones keep waking one by one', () => {
+    const plan = range(1, 14).map(node => sleep(node, 30, 60 + 4 * node))
+    const room = roomWith(15, plan, PROVEN)
+    room.runTo(91)
+    expect(room.checkpoints, 'eight of fifteen are present').toEqual([])
+    room.runTo(95)
     expect(room.checkpoints).toHaveLength(1)
   })
 
-  it('resumes at once for a phone whose goodbye was lost', () => {
+  it('without an anchor resumes at once for phones whose goodbyes were lost', () => {
     const cut = { kind: 'partition', left: [0], oneWay: false, at: 25_000, until: 26_000 }
-    const room = roomWith(5, [cut, ...range(1, 4).flatMap(node => lock(node, 25.1, node === 1 ? 60 : 200))])
+    const room = roomWith(5, [cut, ...range(1, 4).flatMap(node => lock(node, 25.1, node <= 2 ? 60 : 200))], PROVEN)
     room.runTo(60)
     expect(room.checkpoints).toEqual([])
     room.runTo(64)
@@ -207,17 +207,21 @@ it.each([
   [15, 8],
   [12, 4],
   [24, 6]
-])('R20: %i members on %i seats continue without their server, whenever it stops', { tags: 'slow' }, (nodes, seats) => {
-  for (const stopsAt of [40.05, 42.6, 44.05, 46.2]) {
-    const room = roomWith(nodes, [], { committeeSize: seats, hall: true })
-    room.runTo(stopsAt)
-    room.sim.crash(0, null, 'kept')
-    room.pass(50)
-    const { height } = room.sim.checkers
-    room.pass(12)
-    expect(room.sim.checkers.height - height, `stopped at ${stopsAt} s`).toBeGreaterThan(3)
+])(
+  'R20: %i members on %i seats and no anchor continue without their server, whenever it stops',
+  { tags: 'slow' },
+  (nodes, seats) => {
+    for (const stopsAt of [40.05, 42.6, 44.05, 46.2]) {
+      const room = roomWith(nodes, [], { ...PROVEN, committeeSize: seats, hall: true })
+      room.runTo(stopsAt)
+      room.sim.crash(0, null, 'kept')
+      room.pass(50)
+      const { height } = room.sim.checkers
+      room.pass(12)
+      expect(room.sim.checkers.height - height, `stopped at ${stopsAt} s`).toBeGreaterThan(3)
+    }
   }
-})
+)
 
 describe('a lecture of 20 phones on 8 seats', { tags: 'slow' }, () => {
   const lecture = { seed: 1, students: 20, lectureMs: 400_000 }
@@ -231,8 +235,13 @@ describe('a lecture of 20 phones on 8 seats', { tags: 'slow' }, () => {
     expect(result.blocksByServerAlone).toBeLessThan(result.blocks)
   })
 
-  it('stalls without goodbyes, rather than risk a fork', () => {
+  it('resumes within 20 s without goodbyes', () => {
     const result = measureLecture({ ...lecture, lostPermille: 1000 }, platform, { committeeSize: 8 })
-    expect(result.longestMs).toBeGreaterThan(15_000)
+    expect(result.longestMs).toBeLessThan(20_000)
+  })
+
+  it('stalls without goodbyes and without an anchor, rather than risk a fork', () => {
+    const result = measureLecture({ ...lecture, lostPermille: 1000 }, platform, { ...PROVEN, committeeSize: 8 })
+    expect(result.longestMs).toBeGreaterThan(20_000)
   })
 })

@@ -162,11 +162,7 @@ describe('a restarted authority', () => {
     'does not count itself among the validators that stopped voting at a height if it voted at a later height before the restart (seed %i)',
     seed => {
       const room = restartBelowOwnVote({ seed })
-      expect([room.core(0).rounds.round, room.height(2), room.checkpoints]).toEqual([
-        STUCK_HEIGHT,
-        STUCK_HEIGHT + 1,
-        []
-      ])
+      expect([room.height(0), room.height(2), room.checkpoints]).toEqual([STUCK_HEIGHT - 1, STUCK_HEIGHT + 1, []])
     }
   )
 })
