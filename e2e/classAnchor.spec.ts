@@ -45,9 +45,11 @@ it('hands the room over for a split, takes it back after the split’s end or a 
       expect(await audit(teacher, 'teacher, handover')).toEqual([])
     })
     await phone.getByText(/which has 2 of 4 votes/).waitFor()
+    // The split runs until its time is up, which is long enough for the server to think the room paused.
     await room.waitForProjector('the result', 'A quorum was 3 of 4 votes, and each side', 3 * VOTES_MS)
     await press(teacher, 'Done')
     await allVote()
+    expect(server.output()).not.toMatch(/is paused|restart the server/)
 
     await press(teacher, /^Split the room/)
     await press(teacher, 'Run it now')

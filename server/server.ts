@@ -122,7 +122,11 @@ export async function startServer(
     const isClassRunning = (): boolean => classroom.isRunning(room.node)
     // The keys of the simulated students were restored too, and may be a quorum.
     if (room.isRestored !== true) startStudents(room, isClassRunning)
-    endSupervision = supervise(room, roomOptions, { isClassRunning, replaceRoom })
+    endSupervision = supervise(room, roomOptions, {
+      isClassRunning,
+      isStallDeliberate: () => classroom.explainsStall,
+      replaceRoom
+    })
   }
   const startStudents = (room: OpenedNode, isClassRunning: () => boolean): void => {
     students = new ServerStudentPool({

@@ -68,6 +68,11 @@ export class ClassService {
     return this.#host.isSuspended
   }
 
+  /** Whether a class experiment is the reason why no block becomes final. */
+  get explainsStall(): boolean {
+    return this.#host.explainsStall
+  }
+
   /**
    * Returns whether a class is in progress, including one that began before the server restarted.
    */

@@ -26,6 +26,8 @@ const RESUME_AFTER_STORAGE_MS = 120_000
 
 interface Host {
   isClassRunning(): boolean
+  /** Whether a class's experiment has stopped the room, which then needs no remedy. */
+  isStallDeliberate?(): boolean
   replaceRoom(status: Status): void
 }
 
@@ -50,6 +52,7 @@ export function supervise(
     if (isStorageFailing(status)) storageFailedAt = performance.now()
     // Neither a forced restart nor a new room is a remedy for a full disk.
     if (status.paused !== null && performance.now() < storageFailedAt + RESUME_AFTER_STORAGE_MS) return
+    if (status.paused !== null && host.isStallDeliberate?.() === true) return
     for (const line of reporter.update(status)) printLine(line)
     for (const line of notices.flatMap(notice => notice.update(status))) printLine(line)
     if (shouldStartNewRoom(status.paused, status.at) && mayReplaceRoom(status, options) && !host.isClassRunning())

@@ -489,6 +489,11 @@ export class ClassState {
     return this.#running?.name === 'split' || this.#running?.name === 'pause'
   }
 
+  /** Whether an experiment has stopped the room on purpose, or has ended so recently that the nodes still reconnect. */
+  explainsStall(now: number): boolean {
+    return this.shouldSuspendHost || now < this.#reconnectedAt
+  }
+
   /** Whether the server must be without its seat in an anchored room, which is the case around a split. */
   get shouldHandOver(): boolean {
     return this.#handover.isWanted
@@ -569,7 +574,7 @@ export class ClassState {
    */
   #paused(students: readonly ClassStudent[], now: number): ClassPause | null {
     const { isDiskFull, missing, pauseCause, recovery, votesToResume } = this.snapshot
-    if (missing === null || this.shouldSuspendHost || now < this.#reconnectedAt) return null
+    if (missing === null || this.explainsStall(now)) return null
     const entries = missing.map(({ publicKey, name }) => {
       const holder = this.roster.holderOf(publicKey)
       const student = students.find(each => each.publicKey === holder)

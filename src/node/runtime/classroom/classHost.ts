@@ -158,6 +158,11 @@ export class ClassHost {
     return this.#isSuspended
   }
 
+  /** Whether an experiment is the reason why no block becomes final. */
+  get explainsStall(): boolean {
+    return this.#state?.explainsStall(this.init.now()) === true
+  }
+
   /** Discards the current class, so that the next one starts empty. */
   forget(): void {
     this.#setSuspended(false)
