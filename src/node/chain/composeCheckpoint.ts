@@ -71,11 +71,14 @@ function chooseValidators(
   const { genesis } = context
   const { committeeSize, membership } = genesis
   const weighed = agentsWithWeight(present, spaceOf(state), height, membership)
-  const voters = committeeSize === 0 ? weighed.slice(0, MAX_VALIDATORS) : survivors(weighed, state, genesis)
-  const named = voters.map(({ agent, weight }) => ({ publicKey: agent.publicKey, weight }))
-  const isSelf = ({ publicKey }: ValidatorEntry): boolean => equalBytes(publicKey, context.publicKey)
-  const others = named.filter(entry => !isSelf(entry))
-  if (isHandover && others.length >= genesis.minCommittee) return others
+  const seat = (candidates: typeof weighed): ValidatorEntry[] => {
+    const voters = committeeSize === 0 ? candidates.slice(0, MAX_VALIDATORS) : survivors(candidates, state, genesis)
+    return voters.map(({ agent, weight }) => ({ publicKey: agent.publicKey, weight }))
+  }
+  const isSelf = ({ publicKey }: { publicKey: Uint8Array }): boolean => equalBytes(publicKey, context.publicKey)
+  const successors = isHandover ? seat(weighed.filter(({ agent }) => !isSelf(agent))) : null
+  if (successors !== null && successors.length >= genesis.minCommittee) return successors
+  const named = seat(weighed)
   const self = named.find(isSelf) ?? { publicKey: context.publicKey, weight: 1 }
   const set = anchorOf(genesis) === null ? named : [...withAnchorSeat(named, self, seatLimit(genesis))]
   // If fewer than `minCommittee` validators remain, the authority becomes the only one. A set of

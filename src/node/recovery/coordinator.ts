@@ -154,8 +154,14 @@ export class RecoveryCoordinator {
 
   /** The longest wait for the answers to a call. It ends as soon as every present validator has answered. */
   get #answerWaitMs(): number {
-    const slots = this.#call?.isSeatChange === true ? SEAT_CHANGE_ANSWER_SLOTS : 1
-    return (slots + ANSWER_SLOTS_PER_PATIENCE * (this.context.patience - 1)) * this.#slotMs
+    return (this.#answerSlots + ANSWER_SLOTS_PER_PATIENCE * (this.context.patience - 1)) * this.#slotMs
+  }
+
+  /** A handover that would fail without the late validators waits for them until they count as missing. */
+  get #answerSlots(): number {
+    if (this.#call?.isSeatChange !== true) return 1
+    const needsLate = this.#seat.isHandingOver && !this.#seat.hasSuccessors(validator => this.#abstains(validator))
+    return needsLate ? SILENCE_SLOTS : SEAT_CHANGE_ANSWER_SLOTS
   }
 
   /**

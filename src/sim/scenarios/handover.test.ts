@@ -58,6 +58,14 @@ describe('a handover', () => {
     room.resume(1, 20)
   })
 
+  it('waits for a slow validator that it cannot do without', () => {
+    const room = anchoredRoom(5)
+    room.sim.nodes[4].frozenUntil = room.sim.now + 5500
+    room.handOver()
+    room.secondsUntil(() => room.core(0).handover === 'done', HANDOVER_SECONDS)
+    expect([room.checkpoints.length, room.voters()]).toEqual([1, 4])
+  })
+
   it.each([4, 5])('does not happen if only three of %i can take over, and the room continues', members => {
     const room = anchoredRoom(members)
     for (const node of range(4, members - 1)) room.sim.crash(node, null)
