@@ -75,6 +75,9 @@ export class ReferenceValidators {
     for (const { kind, payload } of transactions) {
       const named = kind === TX_CHECKPOINT ? decode(CheckpointPayload, payload) : null
       if (named?.ok !== true) continue
+      // A backup may hold a checkpoint that no other node had, and that was therefore dropped here.
+      const forgotten = this.#forgottenCheckpoints.findLast(({ hash }) => hash === toHex(named.value.hash))
+      if (forgotten !== undefined) this.recordRecoveryCheckpoint(forgotten)
       // A checkpoint in a block also supersedes all earlier checkpoints that were never included in
       // a block.
       const checkpointIndex = this.#checkpoints.findIndex(({ hash }) => hash === toHex(named.value.hash))

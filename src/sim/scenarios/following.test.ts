@@ -14,6 +14,7 @@ import { composeIntent } from '#node/transactions/payloads'
 import { pauseOf } from '../engine/simNode'
 import type { Scenario } from '../engine/scenario'
 import { range } from '../testing/defaultRoom'
+import { PROVEN } from '../testing/recoverySchedules'
 import { received, sent, switches, watchedRoom } from '../testing/watchedRoom'
 
 type Room = ReturnType<typeof watchedRoom>
@@ -241,7 +242,7 @@ describe('newcomers', () => {
   })
 
   it('join gossip at once in a small paused room, where the server sees them', () => {
-    const room = watchedRoom(6, { committeeSize: 32 })
+    const room = watchedRoom(6, { ...PROVEN, committeeSize: 32 })
     room.join(range(1, 4))
     room.pass(30)
     for (const node of range(1, 4)) room.sim.crash(node, null, 'kept')
@@ -281,8 +282,18 @@ describe('a stuck committee', () => {
     ).toBeLessThanOrEqual(1)
   })
 
-  it('pauses the room until the operator restarts it, and followers then fill the seats', () => {
+  it('is replaced by the anchor, and followers then fill the seats', () => {
     const room = crowdedRoom()
+    room.pass(1)
+    const followers = loseCommittee(room)
+    room.pass(60)
+    expect(room.core(0).rounds.setAt(room.core(0).rounds.round)!.weights.size).toBe(4)
+    expect(room.growth(0, 10)).toBe(5)
+    expect(lagOf(room, followers)).toBeLessThanOrEqual(1)
+  })
+
+  it('pauses a room without an anchor until the operator restarts it, and followers then fill the seats', () => {
+    const room = crowdedRoom(16, PROVEN)
     room.pass(1)
     const followers = loseCommittee(room)
     room.pass(60)
@@ -311,7 +322,7 @@ describe('a stuck committee', () => {
   })
 
   it('is replaced by --anchor-after although only followers are connected', () => {
-    const room = crowdedRoom(16, { anchorAfterMs: 20_000 })
+    const room = crowdedRoom(16, { ...PROVEN, anchorAfterMs: 20_000 })
     room.pass(1)
     loseCommittee(room)
     room.pass(45)
@@ -319,7 +330,7 @@ describe('a stuck committee', () => {
   })
 
   it('leaves a newcomer following, but the server counts it for a new room', () => {
-    const room = watchedRoom(12)
+    const room = watchedRoom(12, PROVEN)
     room.join(range(1, 10))
     room.pass(31)
     loseCommittee(room)

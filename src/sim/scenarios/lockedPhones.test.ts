@@ -180,9 +180,10 @@ describe('a hall that wakes', { tags: 'slow' }, () => {
     expect(room.checkpoints).toHaveLength(1)
   })
 
-  it('without an anchor resumes at once for phones whose goodbyes were lost', () => {
+  it('without an anchor resumes at once for a phone whose goodbye was lost', () => {
     const cut = { kind: 'partition', left: [0], oneWay: false, at: 25_000, until: 26_000 }
-    const room = roomWith(5, [cut, ...range(1, 4).flatMap(node => lock(node, 25.1, node <= 2 ? 60 : 200))], PROVEN)
+    // The server, node 1 and the returning node 2 are enough for a proven recovery.
+    const room = roomWith(5, [cut, ...range(2, 4).flatMap(node => lock(node, 25.1, node === 2 ? 60 : 200))], PROVEN)
     room.runTo(60)
     expect(room.checkpoints).toEqual([])
     room.runTo(64)
