@@ -7,7 +7,6 @@
  * that is dated years ahead, so the anchor ignores a block until its own clock has reached it (R10).
  */
 import type { BlockEntry, BlockTree } from '../chain/blockTree'
-import { VOTE_FINALISE } from '../schema'
 import { isQuorum } from '../state/worldState'
 import type { ValidatorSet } from '../state/worldState'
 import type { RoundRecord } from './roundRecord'
@@ -64,8 +63,8 @@ export class AnchorLock {
     return this.#allows(entry) && entry.height >= this.#highest.height
   }
 
-  /** Whether the others' finalisations need only the anchor's to be a quorum. */
-  completesQuorum(record: RoundRecord, hash: string, { weights, total }: ValidatorSet): boolean {
-    return isQuorum(record.weightOf(VOTE_FINALISE, hash) + (weights.get(this.anchor) ?? 0), total)
+  /** Whether the others' votes of this kind need only the anchor's to be a quorum. */
+  completesQuorum(record: RoundRecord, kind: number, hash: string, { weights, total }: ValidatorSet): boolean {
+    return isQuorum(record.weightOf(kind, hash) + (weights.get(this.anchor) ?? 0), total)
   }
 }

@@ -149,7 +149,8 @@ export class KnownRounds {
     if (counted === 'too-many') return fail(counted)
     if (counted !== null && checkAnchorVote(counted, set, this.#anchor) === null) this.recordCertificate(counted)
     // The anchor may be waiting for this vote before it signs its own.
-    if (record.ownFinalisation === null && this.anchorLock?.completesQuorum(record, hash, set)) this.dirty = true
+    if (record.ownFinalisation === null && this.anchorLock?.completesQuorum(record, vote.kind, hash, set))
+      this.dirty = true
     const conflict = record.contradiction(vote)
     if (conflict !== null) {
       this.actions.push({ do: 'voteEvidence', first: conflict.first, second: conflict.second })

@@ -37,7 +37,7 @@ import type { BlockEntry, BlockTree } from '../chain/blockTree'
 import { HEIGHT_WINDOW, RETAINED_FINAL_BLOCKS, MAX_TENTATIVE_HEIGHTS } from '../limits'
 import type { Family, RoundClock, Turn } from '../families/family'
 import { assert } from '../result'
-import { VOTE_NOTARISE } from '../schema'
+import { VOTE_FINALISE, VOTE_NOTARISE } from '../schema'
 import type { Certificate, Header, Transaction, ValidatorEntry } from '../schema'
 import type { Features } from '../state/version'
 import type { ValidatorSet } from '../state/worldState'
@@ -720,8 +720,18 @@ export class RankedRounds extends KnownRounds {
       }
       if (this.isLastKnown(this.#round)) return this.#notariseAgreed(record, entry, now)
       best = entry
-      if (!record.ownNotarisations.has(entry.hash)) this.#vote('notarise', record, entry)
+      if (!record.ownNotarisations.has(entry.hash) && !this.#votesLast(record, entry))
+        this.#vote('notarise', record, entry)
     }
+  }
+
+  /**
+   * Whether the anchor keeps its notarisation until that completes a quorum (R23). On a slow network, a
+   * block below the best rank often loses. A vote for it would forbid the finalisation that the winner needs.
+   */
+  #votesLast(record: RoundRecord, entry: BlockEntry): boolean {
+    if (this.anchorLock === null || !this.isAnchorSeated || entry.header.rank === 0) return false
+    return !this.anchorLock.completesQuorum(record, VOTE_NOTARISE, entry.hash, this.setAt(record.height)!)
   }
 
   /**
@@ -935,7 +945,7 @@ export class RankedRounds extends KnownRounds {
         const set = this.setAt(entry.height)
         if (set === null || !record.notarisations.has(entry.hash) || !lock.accepts(entry)) continue
         const isClearWinner = entry === tip && entry.header.rank === 0 && !record.isContested
-        if (isClearWinner || lock.completesQuorum(record, entry.hash, set)) this.#finalise(record, entry)
+        if (isClearWinner || lock.completesQuorum(record, VOTE_FINALISE, entry.hash, set)) this.#finalise(record, entry)
       }
   }
 

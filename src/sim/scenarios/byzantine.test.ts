@@ -68,11 +68,18 @@ describe('Byzantine nodes', () => {
     expect(Math.min(...finalHeights(simulation))).toBeGreaterThan(20)
   })
 
-  it('cannot register sybils in an invitation-only room, and cannot stall an open room with them', () => {
+  it('cannot register sybils in an invitation-only room, and cannot stall an open, anchored room with them', () => {
     const agents = (simulation: Simulation) => simulation.nodes[0]!.core.tree.final.state!.agents().length
     const invited = new Simulation(faultFreeScenario({ seed: 3, byzantine: 1, liars: ['sybil'] }), platform)
     const open = new Simulation(
-      faultFreeScenario({ seed: 3, byzantine: 1, liars: ['sybil'], membership: MEMBERSHIP_OPEN, virtualMs: 200_000 }),
+      faultFreeScenario({
+        seed: 3,
+        byzantine: 1,
+        liars: ['sybil'],
+        membership: MEMBERSHIP_OPEN,
+        recovery: 'anchored',
+        virtualMs: 200_000
+      }),
       platform
     )
     invited.runUntil(SIM_EPOCH_MS + 100_000)

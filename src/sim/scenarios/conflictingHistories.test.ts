@@ -29,11 +29,11 @@ const statusOf = (core: LightCore) =>
   lightStatus(core, { peerId: 'phone', name: 'Phone', role: 'light', peers: [], version: '' }, 0)
 
 /**
- * Creates a forked room. The server is partitioned from the majority and forces a restart of the
+ * Creates a forked room, which has no anchor. The server is partitioned from the majority and forces a restart of the
  * chain, so both sides of the partition finalise blocks.
  */
 function forkedRoom(withPhones: boolean) {
-  const room = defaultRoom(NODES)
+  const room = defaultRoom(NODES, { recovery: 'proven' })
   const { sim, observer } = room
   const finals = sim.nodes.map(() => new Map<number, string>())
   observer.violation = () => undefined

@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { MEMBERSHIP_OPEN } from '#core/consensus/validatorSet'
 import { toHex } from '#core/encoding/bytes'
 import { Bottleneck, costOf } from '../testing/bottleneck'
+import { SILENCE_SLOTS } from '#node/recovery/coordinator'
 import { CountedRoom } from '../testing/countedRoom'
 import { range } from '../testing/defaultRoom'
 
@@ -93,17 +94,14 @@ describe('a large room', () => {
     }
   })
 
-  it('recovers from the loss of six validators as soon as with rules 7 (R14)', () => {
-    const [current, earlier] = [{}, { rules: 7 }].map(changes => {
-      const { room } = healthyRoom({ ...changes, membership: MEMBERSHIP_OPEN })
-      const { sim } = room
-      const crashedAt = sim.now
-      for (const node of range(10, 15)) sim.crash(node, null, 'kept')
-      while (sim.checkpoints === 0 && sim.now < crashedAt + 60_000) room.run(0.1)
-      const { rounds } = sim.nodes[0].core
-      expect(rounds.setAt(rounds.round).weights.size).toBe(10)
-      return sim.now - crashedAt
-    })
-    expect(current).toBeLessThanOrEqual(earlier + SLOT_MS / 4)
+  it('recovers from the loss of six validators as soon as they count as missing (R14)', () => {
+    const { room } = healthyRoom({ membership: MEMBERSHIP_OPEN, recovery: 'anchored' })
+    const { sim } = room
+    const crashedAt = sim.now
+    for (const node of range(10, 15)) sim.crash(node, null, 'kept')
+    while (sim.checkpoints === 0 && sim.now < crashedAt + 60_000) room.run(0.1)
+    const { rounds } = sim.nodes[0].core
+    expect(rounds.setAt(rounds.round).weights.size).toBe(10)
+    expect(sim.now - crashedAt).toBeLessThanOrEqual((SILENCE_SLOTS + 1) * SLOT_MS)
   })
 })

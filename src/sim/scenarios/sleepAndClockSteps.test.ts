@@ -76,7 +76,7 @@ describe('an unattended server', () => {
     ['has its clock set back an hour', -HOUR_MS]
   ])('gives the members of a paused room the full time to return after it %s', (_, stepMs) => {
     const sleep: Fault = { kind: 'sleep', node: 0, at: 2 * MINUTE_MS, until: 2 * MINUTE_MS + HOUR_MS }
-    const room = openRoom({ nodes: 6, visitors: true }, stepMs === 0 ? [sleep] : [])
+    const room = openRoom({ nodes: 6, visitors: true, recovery: 'proven' }, stepMs === 0 ? [sleep] : [])
     const { simulation, pass } = room
     for (const member of [1, 2, 3, 4]) simulation.restart(member)
     pass(MINUTE_MS)
