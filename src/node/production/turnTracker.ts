@@ -38,15 +38,16 @@ export class TurnTracker {
     const reportsHeights = (publicKey: Uint8Array): boolean => this.context.agent(publicKey) !== null
     const parent = rounds.notarisedAt(rounds.round - 1)[0] ?? tree.final
     const self = toHex(this.context.publicKey)
-    const solo =
+    const isOnlyVoter =
       voters?.has(self) === true &&
       [...voters.keys()].every(voter => voter === self || isCertainToWithhold(tree, parent, fromHex(voter)!))
+    const solo = isOnlyVoter || (rounds.anchorLock !== null && rounds.isAnchorSeated)
     const leads = peers.leads(tree.final.height, reportsHeights, publicKey => voters?.has(publicKey) ?? false)
     return {
       localHeight: head.height,
       tipHash: head.hash,
-      // If this node is the only validator that votes (R19), nothing becomes final without it. It
-      // therefore counts as in sync whatever its peers report.
+      // If this node is the anchor (R23) or the only validator that votes (R19), nothing becomes final
+      // without it. It therefore counts as in sync whatever its peers report.
       leads: solo ? leads.map(() => 0) : leads,
       solo
     }

@@ -28,6 +28,10 @@ describe('a room whose members vanish without a goodbye', () => {
     loseAndResume(21, gone, { committeeSize: 8 })
   )
 
+  it.each(['chaos', 'midnight', 'vision'])('resumes under %s when no peer is left', family =>
+    loseAndResume(6, 5, { family })
+  )
+
   // Under spacetime, the first block waits for a proof from the little space that is left.
   it.each(['chaos', 'midnight', 'vision'].flatMap(name => [1, 2, 3].map(seed => [name, seed])))(
     'resumes under %s when they are 27 of 30 (seed %i)',

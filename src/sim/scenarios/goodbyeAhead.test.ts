@@ -8,7 +8,7 @@ import { defaultRoom, range } from '../testing/defaultRoom'
 it.each(FAMILIES.map(({ name }) => name))('a %s room recovers if only the leaver saw the last quorum', family => {
   const random = new Random(1, 0)
   let drops: ((from: number, to: number, kind: string) => boolean) | null = null
-  const room = defaultRoom(4, { family }, [], {
+  const room = defaultRoom(5, { family, recovery: 'proven' }, [], {
     randomFor: () => random,
     // After failed requests, the authority can pass over the leaver for longer than it stays.
     withholds: (_, kind) => drops !== null && kind === 'roundsReply',
@@ -18,10 +18,10 @@ it.each(FAMILIES.map(({ name }) => name))('a %s room recovers if only the leaver
     }
   })
   const round = (node: number) => room.core(node).rounds.round
-  room.join(range(1, 3))
+  room.join(range(1, 4))
   room.pass(60)
   const stuck = round(1) + 1
-  while (range(0, 3).some(node => room.height(node) < stuck - 1)) room.pass(0.01)
+  while (range(0, 4).some(node => room.height(node) < stuck - 1)) room.pass(0.01)
 
   // The network fails in the middle of a round, whose votes reach only node 1.
   drops = (_, to, kind) => (kind === 'vote' || round(1) > stuck) && to !== 1

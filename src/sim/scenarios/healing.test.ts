@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { decodeMessage, messageBytes } from '#core/encoding/wire'
 import { NO_AUTHORITY } from '../engine/scenario'
 import { defaultRoom, range } from '../testing/defaultRoom'
-import { passUntil } from '../testing/recoverySchedules'
+import { passUntil, PROVEN } from '../testing/recoverySchedules'
 
 const SPLIT_AT_MS = 30_000
 
@@ -12,9 +12,9 @@ const SPLIT_AT_MS = 30_000
  * Splits five students into halves while the server's node is suspended, as a class does. Each
  * student's links return `delays` seconds after the split ends, or never if the delay is null.
  */
-function healAfterSplit(splitSeconds: number, delays: readonly (number | null)[], seed: number) {
+function healAfterSplit(splitSeconds: number, delays: readonly (number | null)[], seed: number, changes = PROVEN) {
   const endsAt = SPLIT_AT_MS + 1000 * splitSeconds
-  const room = defaultRoom(6, { seed }, [{ kind: 'sleep', node: 0, at: SPLIT_AT_MS, until: endsAt }])
+  const room = defaultRoom(6, { seed, ...changes }, [{ kind: 'sleep', node: 0, at: SPLIT_AT_MS, until: endsAt }])
   const start = room.sim.now
   room.join(range(1, 5))
   room.sim.runUntil(start + SPLIT_AT_MS)
@@ -30,7 +30,7 @@ function healAfterSplit(splitSeconds: number, delays: readonly (number | null)[]
   return room
 }
 
-describe('a split of six validators', () => {
+describe('a split of six validators without an anchor', () => {
   it.each([
     [30, [2, 9, 10, 11, 12], 1],
     [30, [12, 12, 13, 14, 15], 2],
@@ -62,6 +62,13 @@ describe('a split of six validators', () => {
     }
     expect(room.checkpoints).toHaveLength(1)
   })
+})
+
+it('an anchor that hears nobody after a split resumes alone, and seats everyone again when the links return', () => {
+  const room = healAfterSplit(30, [12, 12, 13, 14, 15], 2, {})
+  expect(room.checkpoints).toHaveLength(1)
+  passUntil(room, () => room.core(0).presence(room.sim.now).validators === 6, 40)
+  expect(room.growth(1, 10)).toBeGreaterThan(3)
 })
 
 it('L1: a returning validator gets a whole tentative chain, which becomes final at once', () => {

@@ -8,7 +8,7 @@ import { MAX_RESUBMITTED, readOwnHistory, resubmit } from '#node/runtime/resubmi
 import { defaultRoom } from '../testing/defaultRoom'
 
 it('after a fork, a node resubmits only the transfers that the surviving chain lacks, and only once their original nonces can no longer be used', async () => {
-  const { sim, observer, core, pass, join } = defaultRoom(5)
+  const { sim, observer, core, pass, join } = defaultRoom(5, { recovery: 'proven' })
   // The fork is intentional, so ignore the violation that the simulator reports.
   observer.violation = () => undefined
   const blocks = new Map()

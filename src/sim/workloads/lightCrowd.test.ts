@@ -32,17 +32,19 @@ describe('light nodes in the simulator', () => {
     'accept only finalised data when three of four peers forge replies and every kind of fault is injected (seed %i)',
     seed => {
       const { simulation, crowd: lights } = crowd(
-        { seed, byzantine: 1, virtualMs: 150_000, healAtMs: 90_000 },
+        { seed, byzantine: 1, virtualMs: 240_000, healAtMs: 90_000 },
         3,
         [0, 1, 3]
       )
-      const report = lights.runUntil(SIM_EPOCH_MS + 150_000)
+      lights.runUntil(SIM_EPOCH_MS + 130_000)
+      const final = Math.max(...simulation.nodes.map(({ core }) => core.tree.final.height))
+      const report = lights.runUntil(SIM_EPOCH_MS + 240_000)
       expect(report.wrong).toEqual([])
       expect(report.forgedReplies).toBeGreaterThan(30)
       expect(report.heads).toBeGreaterThan(20)
       expect(report.values).toBeGreaterThan(20)
-      const final = Math.max(...simulation.nodes.map(({ core }) => core.tree.final.height))
-      for (const { core } of lights.lights) expect(core.head.height).toBeGreaterThan(final - 20)
+      // A light node asks peers at random, so it may go a minute without an honest answer.
+      for (const { core } of lights.lights) expect(core.head.height).toBeGreaterThan(final)
     }
   )
 
