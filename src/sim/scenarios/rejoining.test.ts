@@ -15,7 +15,7 @@ const MAJORITY = range(1, NODES - 1)
  * when it forces a restart. They then discard their chain and rejoin.
  */
 function rejoinedRoom(family: string, lead: number) {
-  const room = defaultRoom(NODES, { family, heartbeatTtl: 16, minCommittee: 4 })
+  const room = defaultRoom(NODES, { family, heartbeatTtl: 16, minCommittee: 4, recovery: 'proven' })
   const { sim, observer, core, height, pass } = room
   room.join(MAJORITY)
   pass(30)
