@@ -74,7 +74,7 @@ describe('R19: a room whose set is blocked by light nodes', () => {
 
   it.each<[string, Partial<Scenario>, number]>([
     ['recovery is switched off', { recovery: 'none' }, 3],
-    ['most of them have not left, and so may be full nodes beyond a partition', {}, 1]
+    ['most of them have not left, and so may be full nodes beyond a partition', { recovery: 'proven' }, 1]
   ])('stays paused if %s', (_, changes, leaves) => {
     const room = haltedRoom(0, 3, changes, leaves)
     expect(room.growth(0, 90)).toBe(0)
