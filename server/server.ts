@@ -291,8 +291,10 @@ export async function withStore<T>(options: ServerOptions, work: (store: NodeSto
 
 /** The caller must have locked the data folder. */
 export async function openStore(options: ServerOptions): Promise<NodeStore> {
-  if (options.newNetwork) await setRoomAside(options.dataDirectory, new Date())
-  else if (options.reopen != null) await reopenRoom(options.dataDirectory, options.reopen, new Date())
+  if (options.newNetwork) {
+    const name = await setRoomAside(options.dataDirectory, new Date())
+    if (name !== null) printError(`The old room is set aside. To bring it back, start with --reopen ${name}`)
+  } else if (options.reopen != null) await reopenRoom(options.dataDirectory, options.reopen, new Date())
   const directory = storeDirectory(options.dataDirectory)
   try {
     return await openLevelStore(

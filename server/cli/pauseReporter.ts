@@ -13,6 +13,7 @@ export class PauseReporter {
   /** The final height at which the pause was reported. */
   #pausedAt: number | null = null
   #hasAskedForUpgrade = false
+  #hasReportedCatchUp = false
 
   /** @param isReplaceable returns whether the server would start a new room for a newcomer */
   constructor(readonly isReplaceable: (status: Status) => boolean) {}
@@ -24,6 +25,7 @@ export class PauseReporter {
     this.#hasAskedForUpgrade = status.divergence === 'rules'
     if (this.#hasAskedForUpgrade) return hadAsked ? [] : [NEWER_RULES]
     if (this.#pausedAt !== null) {
+      if (paused?.cause === 'restored') return this.#reportCatchUp(status, this.#pausedAt)
       if (paused !== null || finalHeight <= this.#pausedAt) return []
       this.#pausedAt = null
       return [`The room has resumed: block ${finalHeight} is final.`]
@@ -36,6 +38,15 @@ export class PauseReporter {
         `  If no class is running and a newcomer is waiting after ${NEW_ROOM_AFTER_MS / 1000} s, the server starts a new room (--no-auto-new-room prevents that).`
       )
     return lines
+  }
+
+  /** A restored server still fetches the blocks that its peers have, which a forced restart then keeps. */
+  #reportCatchUp({ finalHeight, isCurrent }: Status, restoredAt: number): string[] {
+    if (this.#hasReportedCatchUp || finalHeight <= restoredAt || !isCurrent) return []
+    this.#hasReportedCatchUp = true
+    return [
+      `The server has fetched the final blocks up to ${finalHeight} from its peers. A forced restart keeps them, and forks the room only if an absent node has a later one.`
+    ]
   }
 }
 

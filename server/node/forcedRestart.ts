@@ -96,7 +96,7 @@ export async function forceRestart(
   do {
     status = await poll()
     if (status.finalHeight > checkpoint.finalHeight)
-      return `The forced restart succeeded: block ${status.finalHeight} is final, and the connected members are now the validators.`
+      return `The forced restart succeeded: block ${status.finalHeight} is final. Connected members that do not vote yet get their seats by themselves.`
   } while (awake.read(status.at) < deadline)
   return `The forced restart failed: no block after ${checkpoint.finalHeight} became final. Restart with --re-anchor again, or with --new-network for a new room.`
 }

@@ -12,13 +12,15 @@ const DELIVERY_MS = 1500
 const WAITS = 'Nothing becomes final until this server is back, and the room then continues by itself.'
 const IF_ALL_LEAVE =
   'This server takes its seat back when it returns. If a third of them have gone by then, the room may be paused, and the server will say what to do.'
+const STAYS_PAUSED = 'The room was handed over earlier, and stays paused until enough of its validators return.'
 
 type Anchor = Pick<NodeRuntime, 'status' | 'stepAside' | 'handover' | 'finalAbove'>
 
-/** Does nothing unless the node is the anchor of a room with other validators. */
+/** Does nothing unless the node is the anchor of a room with other nodes. */
 export async function handOver(node: Anchor, print: (line: string) => void): Promise<void> {
-  const { anchor, quorum, room } = node.status()
-  if (node.handover === null || (anchor === 'seated' && quorum.validators === 1)) return
+  const { anchor, paused, peers, quorum, room } = node.status()
+  if (node.handover === null || (anchor === 'seated' && quorum.validators === 1 && peers.length === 0)) return
+  if (anchor === 'handed-over' && paused !== null) return print(STAYS_PAUSED)
   const deadline = AbortSignal.timeout(HANDOVER_TIMEOUT_MS)
   node.stepAside(true)
   const wasPending = node.handover === 'pending'

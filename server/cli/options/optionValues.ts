@@ -54,7 +54,9 @@ export const COMMITTEE_SEATS = { min: 4, max: MAX_VALIDATORS, default: DEFAULT_C
 export function readRecovery(text: string | undefined): RecoveryMode | undefined {
   const mode = RECOVERY_MODES.find(each => each === text)
   if (text && mode === undefined)
-    throw new StartError(`Unknown recovery mode "${text}". Choose one of: ${RECOVERY_MODES.join(', ')}.`)
+    throw new StartError(
+      `Unknown recovery mode "${text}". Leave the option out for an anchored room, or choose one of: ${RECOVERY_MODES.join(', ')}.`
+    )
   return mode
 }
 

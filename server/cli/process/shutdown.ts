@@ -16,7 +16,10 @@ export const STOP_TIMEOUT_MS = 8_000
  * and npm forwards it again, so one key press can arrive twice.
  */
 const REPEAT_GRACE_MS = 1000
+/** A shutdown with a handover is usually over by this time, so an earlier hint would only cut it short. */
+const SLOW_STOP_MS = 6000
 
+const SLOW_STOP_MESSAGE = 'Still shutting down. Press Ctrl-C again to quit at once.'
 const HANG_UP_MESSAGE =
   'Quorumble is stopping, because its terminal was closed (SIGHUP). To keep it running, start it with setsid or as a service. Node ignores nohup.'
 
@@ -80,7 +83,6 @@ export function handleShutdown(host: StoppableProcess, stop: Stop): (reason: str
     host.exit(1)
   }
   const allowForcedExit = (): void => {
-    if (interrupted) console.error('Still shutting down. Press Ctrl-C again to quit at once.')
     host.on('SIGINT', () => host.exit(exitCodeFor('SIGINT')))
   }
   const shutDown = (reason?: string): void => {
@@ -90,6 +92,7 @@ export function handleShutdown(host: StoppableProcess, stop: Stop): (reason: str
     // Timers run before pending signals, so after a busy second the repeat may still be waiting.
     // `setImmediate` lets it through first.
     setTimeout(() => setImmediate(allowForcedExit), REPEAT_GRACE_MS)
+    if (interrupted) setTimeout(() => console.error(SLOW_STOP_MESSAGE), SLOW_STOP_MS)
     const timeoutMs = STOP_TIMEOUT_MS + (interrupted ? HANDOVER_TIMEOUT_MS : 0)
     setTimeout(
       () => fail(`Shutdown did not finish within ${timeoutMs / 1000} s, so the process was terminated.`),

@@ -210,7 +210,7 @@
     font-weight: 550;
   }
   .calm {
-    padding-block: 0;
+    padding-block: var(--gap-1);
     border-color: var(--accent);
     background: var(--accent-soft);
   }

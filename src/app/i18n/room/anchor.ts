@@ -7,10 +7,10 @@ export const anchorText = {
   rule: 'No block is final without the server’s vote.',
   term: 'The server is this room’s anchor. That keeps anyone else from undoing a final block, however many keys they hold.',
   noVote: 'No vote from the server reaches this device.',
-  noVoteNote: 'A device that reaches no other node cannot tell whether the room goes on without it.',
-  resumes: 'When the server is back, the room resumes by itself.',
+  noVoteNote: 'The server is off or out of reach, or it has been restored from a backup and waits for its operator.',
+  resumes: 'When the server votes again, the room resumes by itself.',
   resumesNote: 'Pending transactions are kept, so do not send them again.',
-  help: 'Keep this page open. If the wait lasts, check your connection and tell the person who runs the server.',
+  help: 'Keep this page open. If the wait lasts, tell the person who runs the server.',
   replaces: 'The server replaces missing validators by itself.',
   handedOver: 'The server has handed the room over to the other validators.',
   handedOverNote:
