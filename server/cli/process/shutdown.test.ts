@@ -63,9 +63,11 @@ it('stops once on a closed terminal or console, and says how to keep running', a
 })
 
 it('offers to quit a slow shutdown with a second Ctrl-C, which exits with code 130', async () => {
-  const { host } = start(5000)
+  const { host } = start(10_000)
   host.emit('SIGINT')
-  await vi.advanceTimersByTimeAsync(2000)
+  await vi.advanceTimersByTimeAsync(3000)
+  expect(console.error, 'during a usual handover').not.toHaveBeenCalled()
+  await vi.advanceTimersByTimeAsync(4000)
   expect(console.error).toHaveBeenCalledWith(expect.stringContaining('Press Ctrl-C again'))
   host.emit('SIGTERM')
   expect(host.exit).not.toHaveBeenCalled()
