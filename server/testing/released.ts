@@ -59,6 +59,7 @@ export const RELEASE_A177DE3B = new Samples('a177de3b', 1_798_669_500_000)
 export const RELEASE_B312A0F4 = new Samples('b312a0f4', 1_798_733_000_000)
 export const RELEASE_7D81F30B = new Samples('7d81f30b', 1_798_817_100_000)
 export const RELEASE_3DEAA5F0 = new Samples('3deaa5f0', 1_799_040_700_000)
+export const RELEASE_6670D1E3 = new Samples('6670d1e3', 1_799_120_400_000)
 
 /**
  * Lists every field of a JSON value as `path: type`. A null field has no type, and all items of an
