@@ -86,8 +86,8 @@ const SIM_STARTERS = '^(workers/sim[.]worker|server/cli/(command|agent/tryComman
 const SERVER_ADAPTERS = '^src/platform/(server/|crypto/nodeFast[.]ts$)'
 /** The only file in the page that connects the WebRTC bridge. */
 const RTC_WIRE = '^src/app/[^.]*rtcWire[.]ts$'
-/** The only file in the page that asks other tabs which stored identity they hold. */
-const INHERITED_NAME = '^src/app/session/inheritedName[.]ts$'
+/** The only files in the page that deal with the stored identities of other tabs. */
+const STORED_IDENTITIES = '^src/app/session/(inheritedName|node/storedNodes)[.]ts$'
 
 /**
  * The folders of src/node, from the lowest layer to the highest. A file may import only its own
@@ -366,7 +366,7 @@ module.exports = {
     ...layer(
       'app',
       'The page may import only the bridge, the host of applications, the agent configuration schema, core types and its UI libraries. A single file connects the WebRTC bridge.',
-      { path: '^src/app/', pathNot: [RTC_WIRE, INHERITED_NAME] },
+      { path: '^src/app/', pathNot: [RTC_WIRE, STORED_IDENTITIES] },
       {
         to: [
           '^src/app/',
@@ -390,9 +390,9 @@ module.exports = {
       { to: ['^src/app/', '^src/bridge/', '^src/platform/browser/'] }
     ),
     ...layer(
-      'app-inherited-name',
-      'The file that asks other tabs for their identities may import only the page and the two adapters that it needs.',
-      { path: INHERITED_NAME },
+      'app-stored-identities',
+      'The files that deal with other tabs’ identities may import only the page and the two adapters that they need.',
+      { path: STORED_IDENTITIES },
       { to: ['^src/app/', '^src/platform/browser/(databaseName|slotPresence)[.]ts$'] }
     ),
     {

@@ -436,7 +436,7 @@ export function isAnchored({ visitors, recovery, leakAfter = 0, rules = RULES_VE
 }
 
 /** Returns the rules version of a scenario that names none. */
-export const defaultRulesOf = (scenario: Rules & Anchoring): number =>
+const defaultRulesOf = (scenario: Rules & Anchoring): number =>
   isAnchored({ ...scenario, rules: RULES_VERSION }) ? RULES_VERSION : rulesVersionFor(configIdOf(scenario))
 
 /** The fields of a scenario that a `visitors` room takes from the server's defaults instead. */

@@ -390,7 +390,7 @@ export class TabNode implements NodeClient {
 
   /** Whether the page is hidden on a device that may then suspend it without warning. */
   get mayBeSuspended(): boolean {
-    return this.#environment.suspendsHiddenPages === true && !this.#isVisible
+    return this.#environment.suspendsHiddenPages && !this.#isVisible
   }
 
   /** A tab that holds the room's authority is suspended with all its nodes, so none of them steps aside. */
