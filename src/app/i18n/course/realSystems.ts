@@ -62,7 +62,7 @@ export const realSystemsText = {
     },
     explanation: [
       'Quorum intersection holds within one validator set. Changing the set, or reconfiguration, must therefore be a decision of the old set: it finalises a block that names its successors, and stops. A timeout is no substitute, because it cannot tell validators that have left from validators that are cut off.',
-      'Quorumble itself forked in this way in a test, so one side must now wait. In the repair shown here, the server waits unless about two thirds have promised to stop voting. A server’s room normally makes the other choice, and is anchored: no block is final without the server’s vote. The five then wait and can safely be replaced, but everyone depends on the server. An operator can still force a restart, and accepts the risk of losing final blocks.',
+      'Quorumble once forked in this way, so one side must wait. Here the server waits unless about two thirds promise to stop voting. A server’s room is normally anchored instead: no block is final without the server’s vote. The five then wait and can safely be replaced, but everyone depends on the server. An operator can still force a restart, and accepts the risk of losing final blocks.',
       'Changing sets also affects newcomers. Former validators still have their keys and could sign a false past, so a new node needs a recent checkpoint from a source that it trusts. This is called weak subjectivity.'
     ],
     terms: ['reconfiguration', 'checkpoint', 'weak-subjectivity'],
