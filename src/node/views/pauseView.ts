@@ -45,13 +45,13 @@ export function pauseView(core: NodeCore, at: number, nameOf: (publicKey: Uint8A
   }
 }
 
-/** A restored authority reports the pause from its start, unless it sees the others finalise new blocks without it. */
+/** A restored authority reports the pause from its start, unless the others can and do finalise blocks without it. */
 function restoredPause(core: NodeCore, at: number): PauseView | null {
   const { opened, tree } = core
   const now = core.roomTime(at)
   const finalAt = core.localTime(tree.final.header.timestamp)
   const hasNewBlock = tree.final.height > opened.finalHeight && finalAt >= opened.at
-  if (hasNewBlock && !core.stalled) return null
+  if (hasNewBlock && !core.stalled && !core.rounds.isAnchorSeated) return null
   const since = hasNewBlock ? finalAt : opened.at
   return { cause: 'restored', since: Math.min(since, at), missing: [], newcomers: core.newcomers(now) }
 }
