@@ -62,11 +62,10 @@ export class ReferenceValidators {
    * set that follows it.
    */
   recordRecoveryCheckpoint(checkpoint: { height: number; hash: string; set: ValidatorSet }): void {
-    // An authority that has lost its storage receives its own checkpoints again from its peers. One that
-    // lost a checkpoint in a crash, before it was published, may name another set for the same block.
-    const known = this.#checkpoints.find(({ hash }) => hash === checkpoint.hash)
-    if (known === undefined) this.#checkpoints.push({ ...checkpoint, carriedAt: Infinity })
-    else if (known.carriedAt === Infinity) known.set = checkpoint.set
+    // An authority that has lost its storage receives its own checkpoints again from its peers.
+    if (this.isCheckpointed(checkpoint.hash)) return
+    this.#checkpoints.push({ ...checkpoint, carriedAt: Infinity })
+    this.#checkpoints.sort((a, b) => a.height - b.height)
   }
 
   /**
@@ -79,7 +78,7 @@ export class ReferenceValidators {
       if (named?.ok !== true) continue
       // A backup may hold a checkpoint that no other node had, and that was therefore dropped here.
       const forgotten = this.#forgottenCheckpoints.findLast(({ hash }) => hash === toHex(named.value.hash))
-      if (forgotten !== undefined && !this.isCheckpointed(forgotten.hash)) this.recordRecoveryCheckpoint(forgotten)
+      if (forgotten !== undefined) this.recordRecoveryCheckpoint(forgotten)
       // A checkpoint in a block also supersedes all earlier checkpoints that were never included in
       // a block.
       const checkpointIndex = this.#checkpoints.findIndex(({ hash }) => hash === toHex(named.value.hash))
@@ -104,6 +103,6 @@ export class ReferenceValidators {
   /** Registers a dropped recovery checkpoint again, if it names this block above the reference chain. */
   restoreCheckpoint(hash: string): void {
     const checkpoint = this.#forgottenCheckpoints.find(each => each.hash === hash && each.height > this.#chain.height)
-    if (checkpoint !== undefined && !this.isCheckpointed(hash)) this.recordRecoveryCheckpoint(checkpoint)
+    if (checkpoint !== undefined) this.recordRecoveryCheckpoint(checkpoint)
   }
 }

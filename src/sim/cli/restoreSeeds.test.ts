@@ -1,0 +1,23 @@
+/**
+ * Repeats runs of the room mix in which the anchor lost data and the verdict was once wrong.
+ * @module-tag slow
+ */
+import { parseArgs } from 'node:util'
+import { expect, it } from 'vitest'
+import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
+import { MODEL_VRF } from '../engine/modelVrf'
+import { runRoom } from '../engine/runRoom'
+import { planCampaign } from './campaign'
+import { FLAGS, readOptions } from './flags'
+
+const platform = { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true }
+
+it.each([
+  ['a backup holds a checkpoint that no other node has', 'midnight', 777_006],
+  ['a crash loses the second of two checkpoints that no other node has', 'chaos', 543_010_672],
+  ['the anchor is restored while its clock is behind', 'chaos', 543_010_656]
+])('a run passes in which %s (%s, seed %i)', (_, family, seed) => {
+  const args = `--mix room --family ${family} --minutes 2 --seeds 1 --seed-start ${seed}`.split(' ')
+  const campaign = planCampaign(readOptions(parseArgs({ args, options: FLAGS }).values))
+  expect(runRoom(campaign.createRun(campaign.jobs[0]), platform).report.failures).toEqual([])
+})
