@@ -3,8 +3,10 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
+import { serverStatus } from '../support/node'
 import { startServer, type RunningServer } from '../support/server'
 import { startUserSite, type UserSite } from '../support/userSite'
+import { waitFor } from '../support/wait'
 import { Browser } from './support/browser'
 import { ENGINES, type Engine } from './support/driver'
 import { INSECURE_HOST, startProxy, type Proxy } from './support/proxy'
@@ -15,6 +17,7 @@ const INTERVAL_MS = 500
 const ROUNDS = 6
 /** The actions that an application sends just before a reload. */
 const BURST = 10
+const CATCH_UP_MS = 60_000
 
 /** What the scripts of the two pages below provide. */
 declare const list: { state: string[]; send(item: string): Promise<{ ok: boolean }> }
@@ -105,7 +108,14 @@ describe.each(ENGINES)('the outbox in %s', engine => {
     const tab = await (await launch(engine)).newTab()
     await tab.open(serverUrl())
     await tab.click(/^Take part$/)
-    await tab.status()
+    // On a slow machine the room is old enough for a snapshot, whose banner moves the list when it goes.
+    const { finalHeight } = await serverStatus(server.url)
+    await waitFor(
+      'the tab to catch up',
+      () => tab.status(),
+      status => status.finalHeight >= finalHeight,
+      CATCH_UP_MS
+    )
     await tab.show('#/apps')
     await tab.click(/^Open: List/)
     return tab
