@@ -69,6 +69,8 @@ describe.each(ENGINES)('a learner with a phone in %s', engine => {
     await tab.click(/^New to consensus/)
     await tab.click(/^Start the course/)
     await playLesson(tab, 1)
+    // The next lesson's scene pushes the link down when it appears.
+    await tab.until('the next scene', () => document.querySelector('main')!.textContent.includes('Two and three'))
     await tab.click(/^All lessons/)
     await tab.waitForText(/✓\sdone/)
   })
