@@ -95,7 +95,7 @@ export function firstGenesis(
   const { authority, carriesOn, rules, committeeSize, conflicts = 'majority', leakAfter, membership } = options
   const config = firstConfig(options)
   const isAnchored = isAnchoredBy(options) && (authority === null || authority === toHex(founder.publicKey))
-  const newestRules = isAnchored ? RULES_VERSION : rulesVersionFor(config)
+  const newestRules = rulesVersionFor(config, { isAnchored })
   const schemaVersion = rules ?? (carriesOn ? newestRules : STATE_VERSION)
   const ruleParameters = {
     ...(featuresOf(schemaVersion).recovery ? RECOVERABLE_PARAMETERS : LEGACY_PARAMETERS),

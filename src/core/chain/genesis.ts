@@ -104,9 +104,11 @@ export function defaultRoomConfig(rules = RULES_VERSION): ChainConfig {
   return playgroundConfig(featuresOf(rules).backing ? backedConfig() : undefined)
 }
 
-/** Returns the rules version of a new room with this configuration and no anchor. */
-export const rulesVersionFor = (config: Pick<ChainConfig, 'family' | 'mode'>): number =>
-  needsBacking(config) ? FIRST_VERSION.backing : RULES_WITHOUT_BACKING
+/** Returns the rules version of a new room. It is the oldest that the room needs, so that older nodes can join. */
+export function rulesVersionFor(config: Pick<ChainConfig, 'family' | 'mode'>, { isAnchored = true } = {}): number {
+  if (isAnchored) return RULES_VERSION
+  return needsBacking(config) ? FIRST_VERSION.backing : RULES_WITHOUT_BACKING
+}
 
 export type NetworkOptions = {
   name: string
@@ -146,7 +148,12 @@ export function createGenesis(options: NetworkOptions): Genesis {
   // Rooms that weight votes by stake pay nothing to newly registered agents. Keys are free, so an
   // attacker could otherwise combine the grants of many keys into one deposit.
   const grant = parameters.membership === MEMBERSHIP_STAKE ? { registrationGrant: 0n } : {}
-  const chosen = { ...DEFAULT_PARAMETERS, schemaVersion: rulesVersionFor(config), ...grant, ...parameters }
+  const chosen = {
+    ...DEFAULT_PARAMETERS,
+    schemaVersion: rulesVersionFor(config, { isAnchored: false }),
+    ...grant,
+    ...parameters
+  }
   const isBounded = featuresOf(chosen.schemaVersion).committee && chosen.leakAfter === 0
   return {
     ...chosen,

@@ -14,7 +14,12 @@ const TERMS = { durationBlocks: 5000, supportVote: 0, exclusive: 0, memeBoost: 0
 
 function openRoom(mode: number): Room {
   const config = playgroundConfig(midnight.defaultConfig(mode))
-  return new Room(2, { schemaVersion: rulesVersionFor(config), config, epochLength: 2, lookahead: 2 })
+  return new Room(2, {
+    schemaVersion: rulesVersionFor(config, { isAnchored: false }),
+    config,
+    epochLength: 2,
+    lookahead: 2
+  })
 }
 
 function allyWithServer(room: Room, member: number): void {

@@ -20,7 +20,7 @@ import { fail, ok } from '#core/result'
 import type { Result } from '#core/result'
 import type { ChainConfig, Genesis } from '#core/schema'
 import { TIERS } from '#core/state/stake'
-import { featuresOf, FIRST_VERSION } from '#core/state/version'
+import { featuresOf } from '#core/state/version'
 import { CONFLICT_STRATEGIES } from '../base/conflictStrategies'
 import { foundersPlot } from '../production/foundersPlot'
 
@@ -70,7 +70,7 @@ export function testnetGenesis(
 ): Result<Genesis> {
   const config = testnetConfig(rules, validators.length)
   if (!config.ok) return config
-  const schemaVersion = rules.version ?? (rules.recovery ? FIRST_VERSION.anchor : rulesVersionFor(config.value))
+  const schemaVersion = rules.version ?? rulesVersionFor(config.value, { isAnchored: rules.recovery })
   const genesis = createGenesis({
     name: 'Testnet',
     schemaVersion,

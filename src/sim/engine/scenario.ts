@@ -437,7 +437,7 @@ export function isAnchored({ visitors, recovery, leakAfter = 0, rules = RULES_VE
 
 /** Returns the rules version of a scenario that names none. */
 const defaultRulesOf = (scenario: Rules & Anchoring): number =>
-  isAnchored({ ...scenario, rules: RULES_VERSION }) ? RULES_VERSION : rulesVersionFor(configIdOf(scenario))
+  rulesVersionFor(configIdOf(scenario), { isAnchored: isAnchored({ ...scenario, rules: RULES_VERSION }) })
 
 /** The fields of a scenario that a `visitors` room takes from the server's defaults instead. */
 const SERVER_PARAMETERS = ['epochLength', 'lookahead', 'heartbeatTtl', 'minCommittee', 'membership'] as const

@@ -58,7 +58,7 @@ export class LendingChain {
     const config = playgroundConfig(midnight.defaultConfig(mode))
     const { rules, signers, tree } = createNetwork(proposers, {
       config,
-      schemaVersion: rulesVersionFor(config),
+      schemaVersion: rulesVersionFor(config, { isAnchored: false }),
       heartbeatTtl: HEARTBEAT_TTL
     })
     this.rules = { ...rules, ...mutant?.rules?.(rules), vrf: MODEL_VRF }

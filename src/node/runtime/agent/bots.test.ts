@@ -60,7 +60,7 @@ class Room {
       name: 'bots',
       time: TEST_TIME,
       salt: new Uint8Array(32),
-      schemaVersion: rulesVersionFor(config),
+      schemaVersion: rulesVersionFor(config, { isAnchored: false }),
       config: family === 'chaos' ? { ...config, ...CHAOS_ROOM } : config,
       founders: names.map((name, index) => ({ publicKey: keyOf(index), name })),
       plots: family === 'spacetime' ? names.map((_, index) => foundersPlot(keyOf(index), RULES_VERSION)) : []
