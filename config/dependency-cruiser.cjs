@@ -391,9 +391,9 @@ module.exports = {
     ),
     ...layer(
       'app-stored-identities',
-      'The files that deal with other tabs’ identities may import only the page and the two adapters that they need.',
+      'The files that deal with other tabs’ identities may import only the page, the bridge and the two adapters that they need.',
       { path: STORED_IDENTITIES },
-      { to: ['^src/app/', '^src/platform/browser/(databaseName|slotPresence)[.]ts$'] }
+      { to: ['^src/app/', '^src/bridge/', '^src/platform/browser/(databaseName|slotPresence)[.]ts$'] }
     ),
     {
       name: 'secret-keys-use-library-curve',
