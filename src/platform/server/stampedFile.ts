@@ -1,5 +1,5 @@
 /**
- * Small JSON files that can tell whether they have been copied. Each is created anew at every write, and holds its
+ * Small JSON files that can tell whether they have been copied. Every write creates a new file, which holds its
  * own inode number and birth time. A rename keeps both, and so do a reboot and a mount in another container. A copy
  * has other values, and so has a later file that old contents are written over.
  */

@@ -1,4 +1,4 @@
-/** Tests that an anchored room (R23) comes back by itself, whoever has gone. */
+/** Tests that an anchored room (R23) resumes by itself after any number of validators have gone. */
 import { describe, expect, it } from 'vitest'
 import { transferOf } from '#node/transactions/payloads'
 import { anchorState } from '#node/views/anchorState'
