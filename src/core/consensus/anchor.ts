@@ -7,12 +7,21 @@ import { cachedHex } from '../encoding/bytes'
 import { fail } from '../result'
 import type { Failure } from '../result'
 import { VOTE_FINALISE } from '../schema'
-import type { Certificate, Genesis, ValidatorEntry } from '../schema'
+import type { Certificate, Genesis, Header, ValidatorEntry } from '../schema'
 import type { Members } from './certificates'
 
 /** Returns the anchor's public key in hex, or null if the room has none. */
 export const anchorOf = ({ anchored, authority }: Pick<Genesis, 'anchored' | 'authority'>): string | null =>
   anchored === 1 ? cachedHex(authority) : null
+
+/**
+ * Where a block is dated by its rank, the anchor holds every rank from this one, besides its own.
+ * A recovery needs a block, and would otherwise wait for the turns of everyone who has left.
+ */
+export const FIRST_STANDBY_RANK = 2
+
+export const holdsStandbyRank = (genesis: Genesis, { proposer, rank }: Pick<Header, 'proposer' | 'rank'>): boolean =>
+  rank >= FIRST_STANDBY_RANK && anchorOf(genesis) === cachedHex(proposer)
 
 export const hasSeat = (anchor: string | null, set: Members): boolean =>
   anchor !== null && set.weights.get(anchor) !== undefined

@@ -41,6 +41,7 @@ import { VOTE_FINALISE, VOTE_NOTARISE } from '../schema'
 import type { Certificate, Header, Transaction, ValidatorEntry } from '../schema'
 import type { Features } from '../state/version'
 import type { ValidatorSet } from '../state/worldState'
+import { FIRST_STANDBY_RANK } from './anchor'
 import type { AnchorLock } from './anchorLock'
 import type { ConsensusAction } from './consensusAction'
 import { stepToRow } from './fallbackMessages'
@@ -563,13 +564,27 @@ export class RankedRounds extends KnownRounds {
   }
 
   /**
+   * Returns the anchor's standby turn if that is earlier than its own (R23). It starts when the round
+   * stalls, or sooner after a checkpoint, when the ranking is still full of those who have left.
+   */
+  #orStandbyTurn(parent: BlockEntry, own: Turn | null): Turn | null {
+    if (this.anchorLock === null || !this.isAnchorSeated) return own
+    const family = this.#familyOn(parent)
+    const waitSlots = this.pendingCheckpoint.isPending
+      ? FIRST_STANDBY_RANK
+      : Math.max(TENTATIVE_AFTER_SLOTS, family.graceSlots)
+    const standby = family.standbyTurn?.(parent.state!, this.clockOn(parent), waitSlots)
+    return standby !== undefined && standby.rank < (own?.rank ?? Infinity) ? standby : own
+  }
+
+  /**
    * Proposes a block on the best notarised parent, if this node may propose in the round and its
    * proposal time has come (R2).
    */
   #propose(now: number): void {
     const parent = this.notarisedAt(this.#round - 1)[0]
     if (parent === undefined || this.#hasProposed(this.record(this.#round), parent)) return
-    const turn = this.turnOn(parent)
+    const turn = this.#orStandbyTurn(parent, this.turnOn(parent))
     if (turn === null || !this.#isTimeReached(this.#proposalTime(parent, turn, now), now)) return
     if (!this.#isOutranked(parent, turn, now)) this.#useTurn(parent, turn, false, now)
   }

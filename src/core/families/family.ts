@@ -111,6 +111,11 @@ export interface Family {
    */
   turnOf(parent: WorldState, self: Uint8Array, clock: RoundClock): Turn | null
   /**
+   * Returns a turn for the room's anchor (R23) that starts `waitSlots` into the round. Only a family
+   * that dates blocks by their rank needs this. In any other, the anchor can use its own turn early.
+   */
+  standbyTurn?(parent: WorldState, clock: RoundClock, waitSlots: number): Turn
+  /**
    * Checks that the evidence in `header.claim` entitles the proposer to `header.rank`, and that the
    * timestamp matches that rank (R1).
    */

@@ -9,10 +9,15 @@ import { range } from '../testing/defaultRoom'
 /** The virtual seconds within which the README promises that a room resumes. */
 const RESUME_SECONDS = 20
 
+/** Vision's lottery and spacetime's plots count a newcomer only after up to 32 blocks. */
+const MATURITY_SECONDS = 80
+const FAMILIES = ['chaos', 'midnight', 'spacetime', 'vision']
+
 const lastOf = (members, count) => range(members - count, members - 1)
 
 function loseAndResume(members, gone, changes = {}) {
   const room = anchoredRoom(members, changes)
+  if (['vision', 'spacetime'].includes(changes.family)) room.pass(MATURITY_SECONDS)
   for (const node of lastOf(members, gone)) room.sim.crash(node, null)
   room.resume(0, RESUME_SECONDS)
   expect(room.growth(0, 20)).toBeGreaterThan(2)
@@ -28,15 +33,12 @@ describe('a room whose members vanish without a goodbye', () => {
     loseAndResume(21, gone, { committeeSize: 8 })
   )
 
-  it.each(['chaos', 'midnight', 'vision'])('resumes under %s when no peer is left', family =>
-    loseAndResume(6, 5, { family })
-  )
+  it.each(FAMILIES)('resumes under %s when no peer is left', family => loseAndResume(6, 5, { family }))
 
-  // Under spacetime, the first block waits for a proof from the little space that is left.
-  it.each(['chaos', 'midnight', 'vision'].flatMap(name => [1, 2, 3].map(seed => [name, seed])))(
-    'resumes under %s when they are 27 of 30 (seed %i)',
+  it.each(FAMILIES.flatMap(family => [27, 30].flatMap(gone => [1, 2, 3].map(seed => [family, gone, seed]))))(
+    'resumes under %s when they are %i of 30 (seed %i)',
     { tags: 'slow' },
-    (family, seed) => loseAndResume(31, 27, { family, seed })
+    (family, gone, seed) => loseAndResume(31, gone, { family, seed })
   )
 })
 

@@ -8,6 +8,7 @@
  * Several owners may have a proof for the same slot. They propose before the slot starts, and
  * voting starts with the slot. Every validator has therefore seen the best block when it votes.
  */
+import { holdsStandbyRank } from '../../consensus/anchor'
 import { equalBytes, toHex } from '../../encoding/bytes'
 import { decode, decodeTrusted, encode } from '../../encoding/codec'
 import { rootFromPath } from '../../encoding/merkle'
@@ -267,6 +268,7 @@ function createSpacetime(config: ChainConfig, genesis: Genesis, proofs: ProofSou
   }
 
   function checkTicket(parent: WorldState, header: Pick<Header, 'proposer' | 'rank'>): Failure | null {
+    if (holdsStandbyRank(genesis, header)) return null
     const from = firstTicketRank(parent)
     if (header.rank < from)
       return fail(
@@ -424,6 +426,7 @@ function createSpacetime(config: ChainConfig, genesis: Genesis, proofs: ProofSou
       if (turn === undefined) turns.set(key, (turn = findTurn(parent, self, clock)))
       return turn
     },
+    standbyTurn: (_parent, clock, waitSlots) => ({ rank: firstOpenRank(clock) + waitSlots, claim: NO_CLAIM }),
     checkTurn(parent, header) {
       if (header.timestamp !== parent.timestamp + blockIntervalMs + header.rank * slotMs)
         return fail('off-slot', 'the block’s timestamp is not the start of its rank’s slot')

@@ -8,6 +8,7 @@
  * - Locally (`gate` below): a node proposes only if it has enough responsive peers and its height
  *   has matched theirs in several consecutive checks. Other nodes cannot verify this.
  */
+import { holdsStandbyRank } from '../../consensus/anchor'
 import { compareBytes, equalBytes } from '../../encoding/bytes'
 import { decode, decodeTrusted, encode } from '../../encoding/codec'
 import { memo } from '../../memo'
@@ -195,6 +196,11 @@ function drawOn(
   return { pool, size, timeoutMs, baseSeed: seedOf(0), listOf: rotation => (lists[rotation] ??= draw(rotation)) }
 }
 
+const turnAt = ({ size }: Draw, rank: number): Turn => ({
+  rank,
+  claim: encode(VisionClaim, positionOfRank(rank, size))
+})
+
 function readClaim(header: Pick<Header, 'claim'>): ListPosition | null {
   const claim = decode(VisionClaim, header.claim)
   return claim.ok ? claim.value : null
@@ -275,7 +281,12 @@ function create(config: ChainConfig, genesis: Genesis): Family {
     turnOf(parent, self, clock): Turn | null {
       const draw = drawFor(parent)
       const rank = rankOf(parent, self, firstOpenRank(scaledClock(clock, draw)))
-      return rank === null ? null : { rank, claim: encode(VisionClaim, positionOfRank(rank, draw.size)) }
+      return rank === null ? null : turnAt(draw, rank)
+    },
+
+    standbyTurn(parent, clock, waitSlots) {
+      const draw = drawFor(parent)
+      return turnAt(draw, firstOpenRank(scaledClock(clock, draw)) + waitSlots)
     },
 
     checkTurn(parent, header) {
@@ -283,7 +294,7 @@ function create(config: ChainConfig, genesis: Genesis): Family {
       const { size } = drawFor(parent)
       if (position === null || position.slot >= size || rankOfPosition(position, size) !== header.rank)
         return fail('bad-claim', 'the claim is malformed or does not match the block’s rank')
-      if (rankOf(parent, header.proposer, header.rank) !== header.rank)
+      if (!holdsStandbyRank(genesis, header) && rankOf(parent, header.proposer, header.rank) !== header.rank)
         return fail('bad-rank', 'the proposer does not hold this slot')
       return header.timestamp === timeOfRank(parent, header.rank)
         ? null
