@@ -315,18 +315,21 @@ export class Checkers {
    * Records that a node's storage was wiped or restored from an old backup. If the node is the
    * authority, blocks that no other node had finalised are removed from the reference chain. Only
    * a forced restart may replace those that were reported as final.
+   * @param keptHeight the final height in the backup
    */
-  recordStorageLoss(node: number): void {
+  recordStorageLoss(node: number, keptHeight = 0): void {
     if (!featuresOf(this.#rules.genesis.schemaVersion).recovery) return
-    this.#forgetUnshared(node)
+    this.#forgetUnshared(node, keptHeight)
     if (this.#mayForceRestart) this.#reported.forgetLost()
   }
 
-  #forgetUnshared(node: number): void {
+  #forgetUnshared(node: number, keptHeight = 0): void {
     const { genesis } = this.#rules
     const key = [...this.#nodes].find(([, index]) => index === node)?.[0]
     if (key !== toHex(genesis.authority)) return
-    this.#forgetAbove(Math.max(0, ...[...this.#finalHeights].map(([index, height]) => (index === node ? 0 : height))))
+    this.#forgetAbove(
+      Math.max(0, ...[...this.#finalHeights].map(([index, height]) => (index === node ? keptHeight : height)))
+    )
   }
 
   /** Gives up the guarantee for blocks that only the authority's lost database held. */

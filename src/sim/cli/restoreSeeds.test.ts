@@ -14,6 +14,7 @@ const platform = { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign,
 
 it.each([
   ['a backup holds a checkpoint that no other node has', 'midnight', 777_006],
+  ['a backup holds final blocks that no other node has', 'midnight', 885_480_657],
   ['a crash loses the second of two checkpoints that no other node has', 'chaos', 543_010_672],
   ['the anchor is restored while its clock is behind', 'chaos', 543_010_656]
 ])('a run passes in which %s (%s, seed %i)', (_, family, seed) => {

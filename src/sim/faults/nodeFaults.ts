@@ -79,7 +79,7 @@ export class NodeFaults implements FaultTarget {
   wipe(index: number, backup: boolean): void {
     const node = this.#host.nodes[index]!
     node.store.wipe(backup)
-    if (node.adversary === null) this.#monitor.checkers.recordStorageLoss(node.index)
+    if (node.adversary === null) this.#monitor.checkers.recordStorageLoss(node.index, node.store.peek()?.final.height)
   }
 
   /** Crashes the authority in the middle of a recovery. */
