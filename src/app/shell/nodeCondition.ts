@@ -116,10 +116,12 @@ export function conditionOf(input: ConditionInput): Condition {
     return { kind: 'storage-full', usedBytes: storage.usedBytes!, quotaBytes: storage.quotaBytes! }
   if (isCutOff(peers)) return { kind: 'cut', peers: new Set(peers.map(({ peerId }) => peerId)).size }
   const { present, weight, needed } = status.quorum
-  if (status.isFollowing && status.stalledSince !== null) return { kind: 'standstill' }
-  if (weight > 0 && present < needed && !status.isFollowing) return { kind: 'no-quorum', present, weight, needed }
+  const isStalled = status.stalledSince !== null
+  if (status.isFollowing && isStalled) return { kind: 'standstill' }
+  // A node that has just joined the rounds has not heard every validator yet, although blocks become final.
+  if (isStalled && present < needed) return { kind: 'no-quorum', present, weight, needed }
   if (status.reasonCode === 'called') return { kind: 'called' }
-  if (status.role === 'light' && status.stalledSince !== null) return { kind: 'standstill' }
+  if (status.role === 'light' && isStalled) return { kind: 'standstill' }
   if (peers.length === 0) return { kind: 'alone' }
   const { roomAheadMs } = status
   if (Math.abs(roomAheadMs) >= CLOCK_SKEW_WARNING_MS) return { kind: 'clock', roomAheadMs }

@@ -37,6 +37,7 @@ describe('conditionOf', () => {
   const kind = (change: Parameters<typeof input>[0]) => conditionOf(input(change)).kind
   const memory: StorageView = { ...slices.storage, kind: 'memory' }
   const quorum = { validators: 7, weight: 7, present: 3, needed: 5 }
+  const stalled = { quorum, stalledSince: 1 }
 
   it('reports the condition "fine" for a healthy node', () => expect(kind({})).toBe('fine'))
   it('reports a mismatch between the node’s state and the quorum-signed state before any other problem', () => {
@@ -52,8 +53,10 @@ describe('conditionOf', () => {
     expect(kind({ peers: [], statusOverrides: { quorum: { validators: 1, weight: 1, present: 1, needed: 1 } } })).toBe(
       'alone'
     ))
+  it('reports no missing votes while blocks become final', () =>
+    expect(kind({ statusOverrides: { quorum } })).toBe('fine'))
   it('reports the online, total and required validator weights when there is no quorum', () =>
-    expect(conditionOf(input({ statusOverrides: { quorum } }))).toEqual({
+    expect(conditionOf(input({ statusOverrides: stalled }))).toEqual({
       kind: 'no-quorum',
       present: 3,
       weight: 7,
@@ -98,7 +101,7 @@ describe('conditionOf', () => {
     ))
   it('mentions a handover only if there is no problem', () => {
     expect(kind({ statusOverrides: { anchor: 'handed-over' } })).toBe('handed-over')
-    expect(kind({ statusOverrides: { anchor: 'handed-over', quorum } })).toBe('no-quorum')
+    expect(kind({ statusOverrides: { anchor: 'handed-over', ...stalled } })).toBe('no-quorum')
   })
   it('reports a paused room rather than a storage problem when both occur', () =>
     expect(conditionOf(input({ missingInPause: ['Ada'], storage: memory, statusOverrides: { quorum } }))).toEqual({
@@ -131,7 +134,7 @@ describe('conditionOf', () => {
     expect(conditionOf(input({ statusOverrides }))).toEqual({ kind: 'clock', roomAheadMs: 600_000 })
     expect(kind({ statusOverrides: { roomAheadMs: -60_000 } })).toBe('clock')
     expect(kind({ statusOverrides: { roomAheadMs: 59_999 } })).toBe('fine')
-    expect(kind({ statusOverrides: { ...statusOverrides, quorum } })).toBe('no-quorum')
+    expect(kind({ statusOverrides: { ...statusOverrides, ...stalled } })).toBe('no-quorum')
     expect(conditionText.clock(600_000, false)).toMatch(/^This computer’s clock is 10 minutes behind the room’s[.]/)
     expect(conditionText.clock(-7_200_000, true)).toMatch(/^This phone’s clock is 2 hours ahead of the room’s[.]/)
     expect(conditionText.clock(365 * 86_400_000, true)).toMatch(
