@@ -206,16 +206,26 @@ export class RecoveryCheckpoints {
     const { context } = this
     const { entry } = checkpoint
     const wasFinal = entry === context.tree.final
+    const wasSeated = context.rounds.isAnchorSeated
     this.#activate(checkpoint, this.#state.own, now)
     // The checkpointed block is already final, so no commit will follow to store the checkpoint.
     // Store it here, because the new validator set must be saved before this node votes under it.
     if (wasFinal) context.effect({ type: 'commit', batch: { ...EMPTY_BATCH, final: this.finalPointer(entry) } })
-    this.#reportApplied(checkpoint)
+    this.#reportApplied(checkpoint, wasSeated)
   }
 
-  #reportApplied({ entry: { height, hash }, payload }: ApplicableCheckpoint): void {
-    this.context.upkeepAt = 0
-    this.context.event({ kind: 'anchored', height, hash, validators: payload.validators.length })
+  /** @param wasSeated whether the anchor had a seat before the checkpoint (R23) */
+  #reportApplied({ entry: { height, hash }, payload }: ApplicableCheckpoint, wasSeated: boolean): void {
+    const { context } = this
+    const isAnchorBack = !wasSeated && context.rounds.isAnchorSeated
+    context.upkeepAt = 0
+    context.event({
+      kind: 'anchored',
+      height,
+      hash,
+      validators: payload.validators.length,
+      ...(isAnchorBack && { isAnchorBack })
+    })
   }
 
   /** Acts on a checkpoint that changes neither the final block nor the validator set now. */
@@ -325,8 +335,9 @@ export class RecoveryCheckpoints {
     if (own?.stage !== 'signed') return
     const { checkpoint, requestId } = own
     const { transaction } = checkpoint
+    const wasSeated = context.rounds.isAnchorSeated
     this.#activate(checkpoint, { stage: 'applied', transaction }, context.now)
-    this.#reportApplied(checkpoint)
+    this.#reportApplied(checkpoint, wasSeated)
     if (requestId !== null)
       context.effect({ type: 'submitted', id: requestId, result: ok({ id: toHex(transactionId(transaction)) }) })
   }

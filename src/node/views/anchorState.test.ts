@@ -106,4 +106,14 @@ describe('the state of the anchor (R23)', () => {
     const event = cluster.events[1]!.find(({ kind }) => kind === 'anchored')!
     expect(new Narrator('owner').narrate(core, event, 0)).toMatch(/^The server has handed the room over to 4 voters/)
   })
+
+  it('is seated again when the server takes its seat back, which the feed says', () => {
+    const { cluster, full, watch } = anchoredRoom()
+    cluster.give(0, { type: 'stepAside', isAside: true })
+    watch(full, 20)
+    cluster.give(0, { type: 'stepAside', isAside: false })
+    expect(watch(full, 20)).toEqual(['handed-over', 'seated'])
+    const event = cluster.events[1]!.findLast(({ kind }) => kind === 'anchored')!
+    expect(new Narrator('owner').narrate(cluster.cores[1]!, event, 0)).toMatch(/^The server signs every final block/)
+  })
 })

@@ -249,14 +249,8 @@ function describeEvent(core: NodeCore, event: CoreEvent, audience: Audience): Fe
         height: event.height,
         hash: event.hash
       }
-    case 'anchored': {
-      const voters = event.validators === 1 ? 'one voter' : `${event.validators} voters`
-      const text =
-        anchorState(core, core.now) === 'handed-over'
-          ? `The server has handed the room over to ${voters} at #${event.height}.`
-          : `The room continues from a checkpoint at #${event.height}, with ${voters}.`
-      return { kind: 'warning', text, height: event.height, hash: event.hash }
-    }
+    case 'anchored':
+      return describeCheckpoint(core, event)
     case 'anchor-refused':
       return {
         kind: 'warning',
@@ -272,6 +266,16 @@ function describeEvent(core: NodeCore, event: CoreEvent, audience: Audience): Fe
     case 'claim':
       return null
   }
+}
+
+function describeCheckpoint(core: NodeCore, event: Extract<CoreEvent, { kind: 'anchored' }>): FeedEntry {
+  const { height, hash, validators } = event
+  const voters = validators === 1 ? 'one voter' : `${validators} voters`
+  if (event.isAnchorBack)
+    return { kind: 'seat', text: `The server signs every final block again, after #${height}.`, height, hash }
+  if (anchorState(core, core.now) === 'handed-over')
+    return { kind: 'seat', text: `The server has handed the room over to ${voters} at #${height}.`, height, hash }
+  return { kind: 'warning', text: `The room continues from a checkpoint at #${height}, with ${voters}.`, height, hash }
 }
 
 /**

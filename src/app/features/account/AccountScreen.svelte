@@ -62,6 +62,7 @@
       <div class="card stack">
         {#if me && tag}<p>{text.namesake(me.name, tag)}</p>{/if}
         <p class="muted small">{!me ? text.noBalance : session.full ? text.rewards : text.noRewards}</p>
+        {#if me && status.stalledSince !== null && status.height > status.finalHeight}<p>{text.tentative}</p>{/if}
         {#if me && finalisedBy}<p class="muted small">{finalisedBy}</p>{/if}
         {#if turn}<p class="muted small">{committeeText.onlySeatsPropose} {turn.sentence} {turn.advice}</p>{/if}
         <p class="muted small">{text.keyNote} <a href="#/node">{text.saveKey}</a></p>

@@ -15,6 +15,11 @@ describe('voteOutlook (R9)', () => {
   ) => ({ validator, registration: { ...baseRegistration, ...overrides }, room: { membership } }) as Status
   const withDeposit = (deposit: string) => ({ ...me, deposit })
 
+  it('names no height that the chain has passed', () => {
+    const at = height => voteOutlook({ ...room('open', { votesFrom: 25 }), height }, me).kind
+    expect([at(24), at(25), at(40)]).toEqual(['from', 'later', 'later'])
+  })
+
   it('reports that a validator votes, whichever rule assigns the voting weights', () =>
     expect(voteOutlook(room('stake', {}, true), withDeposit('0')).kind).toBe('voting'))
 

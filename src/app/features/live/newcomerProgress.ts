@@ -20,16 +20,18 @@ export type VoteOutlook =
   | { kind: 'later' }
 
 export function voteOutlook(
-  status: Pick<Status, 'validator' | 'registration' | 'room' | 'committee'>,
+  status: Pick<Status, 'validator' | 'registration' | 'room' | 'committee' | 'height'>,
   me: AgentView | null
 ): VoteOutlook {
-  const { validator, registration, room, committee } = status
+  const { validator, registration, room, committee, height } = status
   if (validator) return { kind: 'voting' }
   if (committee?.turn) return { kind: 'in-turn' }
   if (room.membership === 'space') return { kind: 'needs-space' }
   if (room.membership === 'stake' && (me?.deposit ?? '0') === '0') return { kind: 'needs-deposit' }
   if (committee) return { kind: 'in-turn' }
-  if (registration.votesFrom !== null) return { kind: 'from', height: registration.votesFrom }
+  // Tentative blocks can pass that height while finality waits.
+  if (registration.votesFrom !== null)
+    return registration.votesFrom <= height ? { kind: 'later' } : { kind: 'from', height: registration.votesFrom }
   return registration.members < registration.membersNeeded
     ? { kind: 'too-few', members: registration.members, needed: registration.membersNeeded }
     : { kind: 'later' }

@@ -8,6 +8,7 @@ export const accountText = {
     `Someone else here has your name, so you appear as ${isolate(name)} (${tag}). Those are the first digits of your key.`,
   noBalance: 'You get a balance once a block has recorded your registration.',
   rewards: 'Units are play money. Blocks pay rewards, so your balance can rise without a transfer.',
+  tentative: 'This balance includes blocks that are not final yet, so it may still change.',
   noRewards: 'Units are play money. Blocks pay their rewards to full nodes, and this tab is a light node.',
   saveKey: 'Save your key',
   keyNote: 'The account belongs to a key that this browser may delete.',
