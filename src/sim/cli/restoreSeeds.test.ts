@@ -1,5 +1,5 @@
 /**
- * Repeats runs of the room mix in which the anchor lost data and the verdict was once wrong.
+ * Repeats runs of the room and hall mixes in which the anchor lost data and the verdict was once wrong.
  * @module-tag slow
  */
 import { parseArgs } from 'node:util'
@@ -12,13 +12,22 @@ import { FLAGS, readOptions } from './flags'
 
 const platform = { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true }
 
+function run(mix, family, seed) {
+  const args = `--mix ${mix} --family ${family} --minutes 2 --seeds 1 --seed-start ${seed}`.split(' ')
+  const campaign = planCampaign(readOptions(parseArgs({ args, options: FLAGS }).values))
+  return runRoom(campaign.createRun(campaign.jobs[0]), platform)
+}
+
 it.each([
   ['a backup holds a checkpoint that no other node has', 'midnight', 777_006],
   ['a backup holds final blocks that no other node has', 'midnight', 885_480_657],
   ['a crash loses the second of two checkpoints that no other node has', 'chaos', 543_010_672],
   ['the anchor is restored while its clock is behind', 'chaos', 543_010_656]
 ])('a run passes in which %s (%s, seed %i)', (_, family, seed) => {
-  const args = `--mix room --family ${family} --minutes 2 --seeds 1 --seed-start ${seed}`.split(' ')
-  const campaign = planCampaign(readOptions(parseArgs({ args, options: FLAGS }).values))
-  expect(runRoom(campaign.createRun(campaign.jobs[0]), platform).report.failures).toEqual([])
+  expect(run('room', family, seed).report.failures).toEqual([])
+})
+
+it('a run ends where a forced restart would abandon final blocks that only followers have', () => {
+  const { report, simulation } = run('hall', 'midnight', 782_623_854)
+  expect([report.failures, simulation.isOutOfBound]).toEqual([[], true])
 })

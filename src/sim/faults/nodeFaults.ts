@@ -143,7 +143,12 @@ export class NodeFaults implements FaultTarget {
 
   /** Restarts a restored anchor as `--re-anchor` does. Nothing becomes final until it may sign again. */
   #reopenHeights(server: SimNode): void {
-    if (pauseOf(server, this.#host.now) === null || !this.switchOff(0, 'kept')) return
+    if (pauseOf(server, this.#host.now) === null) return
+    // A server cannot fetch from its followers, so the restart abandons the final blocks that only they have.
+    const isAhead = ({ core }: SimNode): boolean => core.tree.final.height > server.core.tree.final.height
+    const ahead = this.#host.nodes.filter(isAhead)
+    if (ahead.length > 0 && ahead.every(({ core }) => core.isFollowing)) this.#monitor.isOutOfBound = true
+    if (this.#monitor.isOutOfBound || !this.switchOff(0, 'kept')) return
     this.#monitor.checkers.recordReopenedHeights(server.store.closedUpTo())
     server.store.reopenHeights()
     this.switchOn(0)
