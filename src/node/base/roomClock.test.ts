@@ -28,6 +28,17 @@ function settle(errors: Record<string, number>, weights: Record<string, number>,
 }
 
 describe('RoomClock', () => {
+  it('follows a clock that was set back with its next sample, as the other nodes do', () => {
+    const clock = new RoomClock()
+    const anchorAlone = setOf({ anchor: 1 })
+    clock.addSample('anchor', sample(1_077_000, 1), 1_000_000)
+    clock.update(1_000_000, 'self', anchorAlone, 1)
+    expect(clock.ahead).toBe(77_000)
+    clock.addSample('anchor', sample(1_002_000, 2), 1_002_000)
+    clock.update(1_002_000, 'self', anchorAlone, 2)
+    expect(clock.ahead).toBe(0)
+  })
+
   it('adopts the time of the only validator when the local clock is ten minutes off', () => {
     const [server, visitor] = settle({ server: 0, visitor: -600_000 }, { server: 1 })
     expect(server).toBe(0)

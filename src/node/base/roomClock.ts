@@ -164,7 +164,8 @@ export class RoomClock {
     if (clock <= samples[base + CLOCK]! && finalHeight <= samples[base + FINAL_HEIGHT]!) return
     const ahead = clock - own
     const isOld = Math.abs(own - samples[base + AT]!) > SAMPLE_WINDOW_MS
-    if (!this.#hasSample(base) || ahead >= samples[base + AHEAD]! || isOld) {
+    const wasSetBack = clock < samples[base + CLOCK]!
+    if (!this.#hasSample(base) || ahead >= samples[base + AHEAD]! || isOld || wasSetBack) {
       samples[base + AHEAD] = ahead
       samples[base + AT] = own
     }
