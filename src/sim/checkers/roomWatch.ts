@@ -173,6 +173,11 @@ export class RoomWatch {
     }
   }
 
+  /** Lets a node propose again at every height, as a forced restart does. */
+  forgetProposals(node: number): void {
+    for (const nodes of this.#proposed.values()) nodes.delete(node)
+  }
+
   /**
    * Records that an honest node proposed on a notarised parent in its current round.
    * @throws Violation (L6) if the node has already proposed on a different parent at this height

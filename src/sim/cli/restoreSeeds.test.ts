@@ -27,7 +27,10 @@ it.each([
   expect(run('room', family, seed).report.failures).toEqual([])
 })
 
-it('a run ends where a forced restart would abandon final blocks that only followers have', () => {
-  const { report, simulation } = run('hall', 'midnight', 782_623_854)
+it.each([
+  ['followers', 782_623_854],
+  ['departed members', 201_939_246]
+])('a run ends where a forced restart would abandon final blocks that only %s have', (_, seed) => {
+  const { report, simulation } = run('hall', 'midnight', seed)
   expect([report.failures, simulation.isOutOfBound]).toEqual([[], true])
 })

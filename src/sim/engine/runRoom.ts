@@ -93,7 +93,7 @@ export function runRoom(run: Run, platform: SimPlatform): { simulation: Simulati
   }
   const isDead = (): boolean => simulation.room.pauseMs >= DEAD_AFTER_MS
   try {
-    while (elapsed() < run.scenario.virtualMs && !isDead()) {
+    while (elapsed() < run.scenario.virtualMs && !isDead() && !simulation.isOutOfBound) {
       lightNodes.runUntil(simulation.now + Math.min(STEP_MS, run.scenario.virtualMs - elapsed()))
       if (!run.scenario.visitors) continue
       newcomers.sample(simulation, elapsed())
@@ -105,7 +105,7 @@ export function runRoom(run: Run, platform: SimPlatform): { simulation: Simulati
       simulation = new Simulation(next.scenario, platform, observer, next.plan)
       lightNodes = new LightArrivals(simulation)
     }
-    if (!isDead()) simulation.checkEndOfRun()
+    if (!isDead() && !simulation.isOutOfBound) simulation.checkEndOfRun()
   } catch (error) {
     if (!(error instanceof Violation)) throw error
     recordFailure(error)

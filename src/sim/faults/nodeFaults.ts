@@ -143,13 +143,13 @@ export class NodeFaults implements FaultTarget {
 
   /** Restarts a restored anchor as `--re-anchor` does. Nothing becomes final until it may sign again. */
   #reopenHeights(server: SimNode): void {
-    if (pauseOf(server, this.#host.now) === null) return
-    // A server cannot fetch from its followers, so the restart abandons the final blocks that only they have.
-    const isAhead = ({ core }: SimNode): boolean => core.tree.final.height > server.core.tree.final.height
-    const ahead = this.#host.nodes.filter(isAhead)
-    if (ahead.length > 0 && ahead.every(({ core }) => core.isFollowing)) this.#monitor.isOutOfBound = true
-    if (this.#monitor.isOutOfBound || !this.switchOff(0, 'kept')) return
-    this.#monitor.checkers.recordReopenedHeights(server.store.closedUpTo())
+    if (pauseOf(server, this.#host.now) === null || !this.switchOff(0, 'kept')) return
+    const { checkers } = this.#monitor
+    checkers.recordReopenedHeights(server.store.closedUpTo())
+    // A server cannot fetch from its followers or from those who have left. The restart abandons what only they have.
+    const reachable = this.#host.nodes.filter(node => node === server || (node.online && !node.core.isFollowing))
+    if (reachable.every(({ core }) => core.tree.final.height < checkers.height)) this.#monitor.isOutOfBound = true
+    this.#monitor.room.forgetProposals(server.index)
     server.store.reopenHeights()
     this.switchOn(0)
   }
