@@ -178,12 +178,8 @@ describe('four tabs and a server', () => {
   it('finalise blocks only on the administrator’s (authority’s) side of a partition, and lose no final block when the partition heals', () =>
     report('split', async () => {
       await waitForDirectLinks(pages)
-      await waitFor(
-        'all four tabs to be validators',
-        () => Promise.all(pages.map(page => status(page))),
-        all => all.every(each => each.validator),
-        SET_CHANGE_MS
-      )
+      // Recovery must be proven, which takes three of the five: the server and the two tabs on its side.
+      await waitForValidators(pages, 5)
       const ids = await Promise.all(pages.map(async page => (await status(page)).peerId))
       const serverPeerId = (await serverStatus(server.url)).peerId
       const peersToCut = (i: number): string[] => (i < 2 ? [ids[2]!, ids[3]!, serverPeerId] : [ids[0]!, ids[1]!])
