@@ -3,7 +3,7 @@ import type { Failure } from '#core/result'
 
 export type Reason = Pick<Failure, 'code' | 'detail'>
 
-/** The end of a transaction's life cycle. It never changes once it is known. */
+/** The end of a transaction's life cycle. Only a forced restart that discards its block changes it. */
 export type Outcome =
   | { status: 'final'; height: number; blockHash: string; index: number }
   /** `replacedBy` is the final transaction that took its nonce, if there is one. */

@@ -137,6 +137,7 @@ export class TransactionJournal {
 
   /** Finishes the entries whose nonces this final block has used. */
   noteFinalBlock({ height, hash, transactions }: FinalBlock): void {
+    this.#reopenDiscarded(height, hash)
     const pending = this.#entries.filter(({ outcome, isHeld }) => outcome === null && !isHeld)
     if (pending.length === 0) return
     for (const [index, included] of transactions.entries()) {
@@ -150,6 +151,16 @@ export class TransactionJournal {
           ? { status: 'final', height, blockHash: hash, index }
           : { status: 'failed', reason, replacedBy: idOf(included) }
       )
+    }
+  }
+
+  /** After a forced restart, another block can take the height of an entry's. The new chain then decides again. */
+  #reopenDiscarded(height: number, hash: string): void {
+    for (const [i, entry] of this.#entries.entries()) {
+      const { outcome } = entry
+      if (outcome?.status !== 'final' || outcome.height !== height || outcome.blockHash === hash) continue
+      this.#entries[i] = { ...entry, outcome: null, usedBy: null }
+      this.#isChanged = true
     }
   }
 
