@@ -1,4 +1,7 @@
 /** Tests what the members of an anchored room see while its server is away, with and without a handover (R23). */
+import { cp, mkdtemp, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
 import type { BrowserContextOptions, Page } from 'playwright-core'
 import { expect, it, onTestFinished } from 'vitest'
 import { auditView } from './support/axe'
@@ -110,6 +113,39 @@ it('says that finality waits for a killed server, keeps the payments, and report
       await banner(laptop).getByText('The server has handed the room over').waitFor()
       const { height } = await status(laptop)
       await waitForStatus(laptop, 'final blocks without the server', each => each.finalHeight > height + 2, SETTLE_MS)
+    }
+  )
+})
+
+it('tells a laptop and a phone that their server runs from a backup', async () => {
+  const first = await startServer({ intervalMs: FAST_INTERVAL_MS })
+  const backup = await mkdtemp(join(tmpdir(), 'quorumble-backup-'))
+  let server = first
+  onTestFinished(async () => {
+    await server.stop()
+    await first.stop()
+    await rm(backup, { recursive: true, force: true })
+  })
+  const pages = [await openTab(first.url), await openTab(first.url, PHONE)]
+
+  await withReport(
+    'restored anchor',
+    () => pages,
+    () => server.output(),
+    async () => {
+      for (const page of pages) {
+        await showTab(page)
+        await waitForStatus(page, 'its registration', each => each.registration.registeredAt !== null, SETTLE_MS)
+      }
+      await first.kill('SIGTERM')
+      await cp(first.dataDir, backup, { recursive: true })
+      server = await startServer({ port: first.port, dataDir: backup })
+      for (const page of pages) {
+        await banner(page).getByText('The server’s data may be a backup').waitFor()
+        await banner(page).getByRole('button', { name: /^Why/ }).click()
+        await page.getByRole('dialog').getByText('The operator starts a new room, or forces a restart.').waitFor()
+        expect(await auditView(page, 'a restored server')).toEqual([])
+      }
     }
   )
 })

@@ -87,7 +87,7 @@ export async function forceRestart(
     // Stop waiting if the room is not paused. Otherwise `--re-anchor` would stay active and force a
     // restart during some later partition.
     if (status.paused === null && (steps >= RUNNING_STEPS || isIdle))
-      return `The chain continues (final block ${status.finalHeight}), so no checkpoint was needed.`
+      return `The chain continues from this server’s blocks (final block ${status.finalHeight}), without a checkpoint.`
   }
   const result = await submit({ kind: 'reanchor' })
   if (!result.ok) return `The forced restart was rejected: ${result.message}`

@@ -200,7 +200,7 @@ describe('operator messages', () => {
         submit,
         new AbortController().signal
       )
-    ).toContain('no checkpoint')
+    ).toContain('without a checkpoint')
     expect(submit).not.toHaveBeenCalled()
   })
 })

@@ -28,7 +28,7 @@ export const RESTORED_NOTE =
   'Start it once with --new-network for a new room, or with --re-anchor to continue this one, which can fork the room.'
 
 const FORCED_NOTE =
-  '--re-anchor continues it all the same. If any node has later final blocks, those are lost and that node must rejoin.'
+  'The forced restart continues it all the same. If any node has later final blocks, those are lost and that node must rejoin.'
 
 type GuardOptions = Pick<ServerOptions, 'dataDirectory' | 'forcesRestart' | 'stateDirectory'>
 

@@ -65,7 +65,8 @@
   const DIALOG_REMEDIES = new Set<Remedy>(['force-restart', 'new-room', 'invite'])
   const isAnchorSeated = $derived(session.node.status?.anchor === 'seated')
   const waitingText = $derived.by(() => {
-    if (isAnchorSeated) return anchorText.replaces
+    const isAnchorMissing = missing.includes(session.node.status?.room.authority?.name ?? '')
+    if (isAnchorSeated && !isAnchorMissing) return anchorText.replaces
     return missing.length === 0 ? '' : whyText.room.waitingFor(missing.slice(0, MAX_NAMES), missing.length - MAX_NAMES)
   })
   const since = $derived.by(() => {
@@ -91,11 +92,14 @@
 
   function describePause({ cause, missing: names }: Extract<Condition, { kind: 'paused' }>): string {
     if (cause === 'anchor') return `${anchorText.waits} ${anchorText.kept}`
-    if (cause === 'restored') return `${pauseText.heading} ${anchorText.restored} ${anchorText.restoredHelp}`
     const { quorum, reasonCode, room } = session.node.status!
+    if (cause === 'restored')
+      return room.authority?.mine === true
+        ? `${pauseText.heading} ${anchorText.restored} ${anchorText.restoredHelp}`
+        : `${pauseText.heading} ${anchorText.serverRestored}`
     if (reasonCode === 'called') return `${pauseText.heading} ${recoveryText()}`
+    if (isAnchorSeated) return `${whyText.room.nothingFinal(since)}. ${anchorText.replaces}`
     const start = `${pauseText.heading} ${whyText.room.nothingFinal(since)}.`
-    if (isAnchorSeated) return `${start} ${anchorText.replaces}`
     // While enough are online, the names change from moment to moment, and none of them is the cause.
     if (names.length === 0 || quorum.present >= quorum.needed) return `${start} ${pauseText.resumesWhenVoting}`
     return `${start} ${pauseText.missing(names)} ${room.leakAfter === null ? anchorText.needsTwoThirds : pauseText.resumes}`

@@ -5,8 +5,8 @@
   import { classCardSpace, rememberClassCardHeight } from '../features/classroom/classCardSpace.svelte'
   import { Student } from '../features/classroom/student/student.svelte'
   import StudentPanel from '../features/classroom/student/StudentPanel.svelte'
-  import { watchServerDisk } from '../features/connection/serverDisk.svelte'
   import { serverLink } from '../features/connection/serverLink.svelte'
+  import { watchServerTrouble } from '../features/connection/serverTrouble.svelte'
   import { watchServerLink } from '../features/connection/watchServerLink'
   import { watchGoals } from '../features/goals/reachedGoals.svelte'
   import { quietenBotsInClass, resumePracticeNodes } from '../features/live/practiceNodes.svelte'
@@ -40,7 +40,7 @@
   })
   const isStarting = $derived(!hasSettled && isPartOfStartUp(condition.current, clock.seconds - startedAt))
   onMount(() => watchServerLink(session.tab))
-  watchServerDisk(session.tab)
+  watchServerTrouble(session.tab)
   resumePracticeNodes(session)
   onMount(() => standInForClosedTabs(session))
   quietenBotsInClass(session)

@@ -8,6 +8,7 @@ import type { PeerView } from '#bridge/views/network'
 import type { PauseView, Status, SyncingView } from '#bridge/views/status'
 import type { LinkProblem } from '../features/connection/diagnoseServerLink'
 import type { ServerLink } from '../features/connection/serverLink.svelte'
+import type { ServerTrouble } from '../features/connection/serverTrouble.svelte'
 import { awaitsAnchor, mayHaveStopped } from '../features/room/awaitsAnchor'
 
 export type Condition =
@@ -65,7 +66,7 @@ export interface ConditionInput {
   /** `navigator.onLine`. */
   browserOnline: boolean
   serverLink: ServerLink
-  isServerDiskFull: boolean
+  serverTrouble: ServerTrouble
   /** Time since a peer was last connected. */
   noPeersMs: number
   /** The duration of this tab's last suspension, in ms. It is 0 once the node has caught up. */
@@ -106,8 +107,9 @@ export function conditionOf(input: ConditionInput): Condition {
   if (input.sleptMs > 0 && behind > 0) return { kind: 'asleep', sleptMs: input.sleptMs, behind }
   if (status.syncing !== null) return { kind: 'fetching', sync: status.syncing }
   if (status.reasonCode === 'syncing') return { kind: 'syncing', behind }
-  if (input.isServerDiskFull && !isCutOff(peers)) return { kind: 'server-disk-full' }
+  if (input.serverTrouble === 'disk-full' && !isCutOff(peers)) return { kind: 'server-disk-full' }
   if (status.reasonCode === 'ahead-of-peers' && status.stalledSince !== null) return { kind: 'ahead-of-peers' }
+  if (input.serverTrouble === 'restored' && !isCutOff(peers)) return { kind: 'paused', cause: 'restored', missing: [] }
   if (isAnchorAwaited && !isCutOff(peers)) return { kind: 'paused', cause: 'anchor', missing: [] }
   if (input.missingInPause !== null && !isCutOff(peers))
     return { kind: 'paused', cause: status.paused?.cause ?? 'quorum', missing: input.missingInPause }

@@ -99,6 +99,11 @@ describe('conditionOf', () => {
     expect(kind({ statusOverrides: { anchor: 'awaited', reasonCode: 'ahead-of-peers', stalledSince: 1 } })).toBe(
       'ahead-of-peers'
     ))
+  it('says that the server was restored, rather than that finality waits for it', () =>
+    expect(conditionOf(input({ serverTrouble: 'restored', statusOverrides: { anchor: 'awaited' } }))).toMatchObject({
+      kind: 'paused',
+      cause: 'restored'
+    }))
   it('mentions a handover only if there is no problem', () => {
     expect(kind({ statusOverrides: { anchor: 'handed-over' } })).toBe('handed-over')
     expect(kind({ statusOverrides: { anchor: 'handed-over', ...stalled } })).toBe('no-quorum')

@@ -1,6 +1,6 @@
 import { online } from 'svelte/reactivity/window'
-import { serverDisk } from '../features/connection/serverDisk.svelte'
 import { serverLink } from '../features/connection/serverLink.svelte'
+import { serverTrouble } from '../features/connection/serverTrouble.svelte'
 import { missingInPause } from '../features/room/pauseDetection'
 import type { App } from './appContext'
 import { conditionOf } from './nodeCondition'
@@ -20,7 +20,7 @@ export function watchCondition({ session, clock }: App): { readonly current: Con
       validation: info?.validation ?? null,
       browserOnline: online.current !== false,
       serverLink,
-      isServerDiskFull: serverDisk.isFull,
+      serverTrouble: serverTrouble.current,
       noPeersMs: lastPeerAt === 0 ? 0 : Math.max(0, clock.seconds - lastPeerAt),
       sleptMs: clock.sleptMs,
       missingInPause: missingInPause(status, agents, clock.seconds, clock.awakeSince)

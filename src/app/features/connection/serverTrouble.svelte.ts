@@ -1,4 +1,5 @@
-/** Learns whether a room has stalled because its server's disk is full, which no peer message says. */
+/** Learns whether a room has stalled because its server's disk is full or was restored, which no peer message says. */
+import type { Status } from '#bridge/views/status'
 import { declaredServer } from '../../session/declaredServer'
 import type { TabNode } from '../../session/node/tabNode.svelte'
 
@@ -7,20 +8,24 @@ const POLL_INTERVAL_MS = 5000
 /** A server that is slower than this to answer is asked again. */
 const REQUEST_TIMEOUT_MS = 20_000
 
-export const serverDisk = $state({ isFull: false })
+export type ServerTrouble = 'disk-full' | 'restored' | null
 
-async function isServerDiskFull(): Promise<boolean> {
+export const serverTrouble = $state<{ current: ServerTrouble }>({ current: null })
+
+async function askServer(): Promise<ServerTrouble> {
   try {
-    const url = new URL('healthz', declaredServer().folder)
+    const url = new URL('api/status', declaredServer().folder)
     const response = await fetch(url, { signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS) })
-    return ((await response.json()) as { storage?: unknown }).storage === 'full'
+    const { paused, storage } = (await response.json()) as Partial<Status>
+    if (storage?.state === 'full') return 'disk-full'
+    return paused?.cause === 'restored' ? 'restored' : null
   } catch {
-    return false
+    return null
   }
 }
 
-/** Keeps `serverDisk` up to date. Call it while a component initialises. */
-export function watchServerDisk(tab: TabNode): void {
+/** Keeps `serverTrouble` up to date. Call it while a component initialises. */
+export function watchServerTrouble(tab: TabNode): void {
   const shouldAsk = $derived.by(() => {
     const { status } = tab.view
     if (status === null || status.networkId !== tab.server?.networkId) return false
@@ -34,15 +39,15 @@ export function watchServerDisk(tab: TabNode): void {
     let isStopped = false
     let timer = setTimeout(() => void ask(), POLL_INTERVAL_MS)
     async function ask(): Promise<void> {
-      const isFull = await isServerDiskFull()
+      const trouble = await askServer()
       if (isStopped) return
-      serverDisk.isFull = isFull
+      serverTrouble.current = trouble
       timer = setTimeout(() => void ask(), POLL_INTERVAL_MS)
     }
     return () => {
       isStopped = true
       clearTimeout(timer)
-      serverDisk.isFull = false
+      serverTrouble.current = null
     }
   })
 }

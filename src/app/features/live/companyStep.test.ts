@@ -31,6 +31,9 @@ describe('companyStep', () => {
       { kind: 'voting' }
     ]))
 
+  it('does not say that bots are joining while their server is off', () =>
+    expect(companyStep(statusWith({ anchor: 'awaited' }), online(1), 9)).toBeNull())
+
   it('does not report success to a sole validator before the others vote', () =>
     expect(companyStep(statusWith({ validator: true }, 1, 1), online(4), 9)).toEqual({ kind: 'waiting', blocks: null }))
 

@@ -50,6 +50,8 @@ export function companyStep(
   requestedAt: number | null
 ): CompanyStep | null {
   const { height, quorum, registration, validator } = status
+  // The bots run on the server, and stop with it.
+  if (status.anchor === 'awaited') return null
   // A light node may not know the members yet.
   if (
     status.committee ||

@@ -5,7 +5,7 @@
 import type { BlockDetail } from '#bridge/views/chain'
 import type { Session } from '../../session/session.svelte'
 import { isCutOff } from '../../shell/nodeCondition'
-import { serverDisk } from '../connection/serverDisk.svelte'
+import { serverTrouble } from '../connection/serverTrouble.svelte'
 import { serverLink } from '../connection/serverLink.svelte'
 import { awaitsAnchor } from '../room/awaitsAnchor'
 import { explainBlock } from './explainBlock'
@@ -31,7 +31,14 @@ export function buildAnswer(
     if (status === null) return null
     return question.about === 'me'
       ? explainOwnVote({ status, me, agents })
-      : explainRoom({ status, agents, ownNetwork, isCut, isAnchorAwaited, isServerDiskFull: live && serverDisk.isFull })
+      : explainRoom({
+          status,
+          agents,
+          ownNetwork,
+          isCut,
+          isAnchorAwaited,
+          serverTrouble: live ? serverTrouble.current : null
+        })
   }
   const block = view.blocks.get(question.hash) ?? detail
   if (block === null) return null

@@ -14,6 +14,13 @@ export const AWAITED_ANCHOR: Omit<Answer, 'question'> = {
   help: text.help
 }
 
+export const RESTORED_SERVER: Answer = {
+  question: whyText.room.stuck,
+  sentence: text.serverRestored,
+  steps: [{ state: 'later', title: text.operatorChooses, text: text.operatorChoosesNote }],
+  help: text.help
+}
+
 /** @returns null unless the authority is what the room waits for */
 export function explainAnchor({ paused }: Status, isAnchorAwaited: boolean): Answer | null {
   const question = whyText.room.stuck

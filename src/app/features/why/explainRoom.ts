@@ -4,9 +4,10 @@ import type { Status } from '#bridge/views/status'
 import { pauseText } from '../../i18n/classroom/pausedRoom'
 import { anchorText } from '../../i18n/room/anchor'
 import { whyText } from '../../i18n/room/why'
+import type { ServerTrouble } from '../connection/serverTrouble.svelte'
 import { absentAuthority, isQuorumLost, whoCanRecover } from '../room/governance'
 import type { Answer, Step } from './answer'
-import { explainAnchor } from './explainAnchor'
+import { explainAnchor, RESTORED_SERVER } from './explainAnchor'
 import { missingVoters } from './missingVoters'
 
 const text = whyText.room
@@ -18,14 +19,15 @@ export interface RoomFacts {
   ownNetwork: boolean
   /** Whether the user has cut this tab off from all peers. */
   isCut: boolean
-  isServerDiskFull?: boolean
+  serverTrouble?: ServerTrouble
   isAnchorAwaited?: boolean
 }
 
 export function explainRoom(facts: RoomFacts): Answer {
   const { status, isCut, isAnchorAwaited = false } = facts
   if (isCut) return explainQuorum(facts)
-  if (facts.isServerDiskFull === true) return explainFullDisk(status)
+  if (facts.serverTrouble === 'disk-full') return explainFullDisk(status)
+  if (facts.serverTrouble === 'restored') return RESTORED_SERVER
   const answer = explainAnchor(status, isAnchorAwaited) ?? explainQuorum(facts)
   if (status.anchor !== 'handed-over') return answer
   const handover: Step = { state: 'done', title: anchorText.handedOver, text: anchorText.handedOverNote }

@@ -152,7 +152,7 @@ export const sidesText = {
 export const tabBotsText = {
   heading: 'Bots in this tab',
   summary: (count: number) => (count === 0 ? 'None' : String(count)),
-  note: 'Each bot is one more node in your room, with its own key and vote. If bots hold most of the votes when this tab closes, the room can pause.',
+  note: 'Each bot is one more node in your room, with its own key and vote. If bots hold most of the votes when this tab closes, a room without an anchor can pause.',
   add: 'Add a bot',
   open: 'Open another node in a new tab',
   full: 'This tab cannot run any more bots.',

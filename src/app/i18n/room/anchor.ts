@@ -7,7 +7,7 @@ export const anchorText = {
   rule: 'No block is final without the server’s vote.',
   term: 'The server is this room’s anchor. That keeps anyone else from undoing a final block, however many keys they hold.',
   noVote: 'No vote from the server reaches this device.',
-  noVoteNote: 'The server is off or out of reach, or it has been restored from a backup and waits for its operator.',
+  noVoteNote: 'The server is off, out of reach or unable to vote.',
   resumes: 'When the server votes again, the room resumes by itself.',
   resumesNote: 'Pending transactions are kept, so do not send them again.',
   help: 'Keep this page open. If the wait lasts, tell the person who runs the server.',
@@ -16,6 +16,9 @@ export const anchorText = {
   handedOverNote:
     'Until it takes its seat back, a quorum of them is enough. They need about two thirds present, and fewer than a third may cheat.',
   needsTwoThirds: 'This room needs about two thirds of its validators, and resumes by itself when they are back.',
+  serverRestored: 'The server’s data may be a backup, so it signs nothing until its operator decides how to continue.',
+  operatorChooses: 'The operator starts a new room, or forces a restart.',
+  operatorChoosesNote: 'A forced restart can discard the blocks that became final after the backup.',
   restored: 'This node is the room’s authority and runs from a backup, so it signs nothing.',
   restoredNote: 'It may have signed blocks that the backup lacks, and could contradict them.',
   restoredHelp: 'Start a new room, or force a restart, which can discard final blocks.'
