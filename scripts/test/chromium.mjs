@@ -99,10 +99,11 @@ export function hasUsableSandbox(executable) {
   )
 }
 
-/** Installs the required system libraries too, if that needs no password. */
+/** Installs the required system libraries too, as root or with the user's consent. Playwright calls `sudo` for them. */
 function installFromPlaywright() {
   const cli = join(dirname(createRequire(import.meta.url).resolve('playwright-core/package.json')), 'cli.js')
-  runInstaller([process.execPath, cli, 'install', ...(rootPrefix() === null ? [] : ['--with-deps']), 'chromium'])
+  const withLibraries = process.platform === 'linux' && rootPrefix('Chromium’s system libraries') !== null
+  runInstaller([process.execPath, cli, 'install', ...(withLibraries ? ['--with-deps'] : []), 'chromium'])
 }
 
 /**

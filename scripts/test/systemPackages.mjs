@@ -1,8 +1,9 @@
 // @ts-check
-/** Finds programs on the PATH, and installs Debian packages where that needs no password. */
+/** Finds programs on the PATH, and installs Debian packages as root or with the user's consent. */
 import { spawnSync } from 'node:child_process'
-import { existsSync, readFileSync } from 'node:fs'
+import { closeSync, existsSync, openSync, readFileSync, readSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
+import { isatty } from 'node:tty'
 
 /**
  * The packages whose systemd service would start listening on every interface, with the name of
@@ -16,6 +17,8 @@ const MAX_LOCK_WAIT_SECONDS = 300
 /** The pause between two attempts to get a lock. */
 const LOCK_POLL_SECONDS = 5
 let waitedSeconds = 0
+/** A whole line is read at once, so that no part of an answer is left for the next question. */
+const MAX_ANSWER_BYTES = 4096
 
 /**
  * @param {string[]} commands
@@ -35,15 +38,29 @@ export function failureOf([file = '', ...args]) {
   return status === 0 ? null : (error?.message ?? stderr.trim())
 }
 
+/** Asks at the terminal. Without one, as in a script, the answer is no. @param {string} question */
+function isConfirmed(question) {
+  if (!isatty(0) || !isatty(1)) return false
+  process.stdout.write(`${question} [y/N] `)
+  // Node may have made its own standard input non-blocking.
+  const terminal = openSync('/dev/tty', 'r')
+  try {
+    const answer = Buffer.alloc(MAX_ANSWER_BYTES)
+    return /^y(es)?$/i.test(answer.toString('utf8', 0, readSync(terminal, answer)).trim())
+  } finally {
+    closeSync(terminal)
+  }
+}
+
 /**
- * Returns the command prefix that gains root without a password prompt.
- * @returns {string[] | null} an empty list for root, `sudo -n` if that is allowed, and otherwise
- *   null
+ * Returns the command prefix that gains root for an installation.
+ * @param {string} what what is to be installed
+ * @returns {string[] | null} an empty list for root, `sudo` if the user agrees, and otherwise null
  */
-export function rootPrefix() {
+export function rootPrefix(what) {
   if (process.platform === 'win32') return null
   if (process.getuid?.() === 0) return []
-  return spawnSync('sudo', ['-n', 'true'], { stdio: 'ignore' }).status === 0 ? ['sudo', '-n'] : null
+  return which(['sudo']) && isConfirmed(`The tests need ${what}. Install with sudo?`) ? ['sudo'] : null
 }
 
 /**
@@ -72,15 +89,16 @@ export function runInstaller([file = '', ...args]) {
 }
 
 /**
- * Does nothing without root, or on other systems. That includes Ubuntu, which has no firefox-esr
+ * Only names the command if it gets no root, and does nothing on other systems. That includes Ubuntu, which has no firefox-esr
  * package and whose chromium package is a stub for a snap.
  * @param {string[]} packages
  */
 export function installOnDebian(packages) {
   if (!existsSync('/etc/os-release') || !/^ID=debian$/m.test(readFileSync('/etc/os-release', 'utf8'))) return
-  const prefix = rootPrefix()
-  if (prefix === null) return
-  console.log(`Installing the Debian packages ${packages.join(', ')}.`)
+  const what = `the Debian packages ${packages.join(', ')}`
+  const prefix = rootPrefix(what)
+  if (prefix === null) return console.log(`To install ${what}, run: sudo apt-get install ${packages.join(' ')}`)
+  console.log(`Installing ${what} as root.`)
   const asRoot = (/** @type {string[]} */ ...command) => runInstaller([...prefix, ...command])
   if (!asRoot('apt-get', 'update')) return
   const services = which(['systemctl']) ? packages.flatMap(name => UNWANTED_SERVICES[name] ?? []) : []

@@ -4,6 +4,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
+import { which } from './systemPackages.mjs'
 
 const MODULE = new URL('./systemPackages.mjs', import.meta.url).href
 const isDebian = existsSync('/etc/os-release') && /^ID=debian$/m.test(readFileSync('/etc/os-release', 'utf8'))
@@ -12,20 +13,27 @@ const INSTALL = 'apt-get install -y --no-install-recommends coturn'
 /**
  * Calls the module in a process whose pauses take no time.
  * @param programs the programs on the PATH, each with its exit code or its shell script
+ * @param typed what the user types. Without it, there is no terminal.
  */
-function run(call: string, programs: Record<string, number | string>) {
+function run(call: string, programs: Record<string, number | string>, userId = 0, typed?: string) {
   const folder = mkdtempSync(join(tmpdir(), 'quorumble-packages-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
   const log = join(folder, 'log')
   const addProgram = (name: string, body: string) =>
     writeFileSync(join(folder, name), `#!/bin/sh\n${body}\n`, { mode: 0o755 })
   writeFileSync(log, '')
-  addProgram('sudo', 'shift; "$@"')
   for (const [name, body] of Object.entries(programs))
     addProgram(name, `echo ${name} "$@" >>"${log}"; ${typeof body === 'number' ? `exit ${body}` : body}`)
-  const script = `Atomics.wait = () => 'timed-out'; import('${MODULE}').then(packages => packages.${call})`
+  const script = `process.getuid = () => ${userId}; Atomics.wait = () => 'timed-out'; import('${MODULE}').then(packages => packages.${call})`
+  writeFileSync(join(folder, 'call.mjs'), script)
   const options = { cwd: folder, env: { PATH: folder, LC_ALL: 'de_DE.UTF-8' }, encoding: 'utf8' } as const
-  const { status, stdout, stderr } = spawnSync(process.execPath, ['-e', script], options)
+  const { status, stdout, stderr } =
+    typed === undefined
+      ? spawnSync(process.execPath, ['call.mjs'], options)
+      : spawnSync(which(['script'])!, ['-qec', `"${process.execPath}" call.mjs`, '/dev/null'], {
+          ...options,
+          input: typed
+        })
   expect(status, stderr).toBe(0)
   return { commands: readFileSync(log, 'utf8').split('\n').filter(Boolean), stdout, stderr }
 }
@@ -46,6 +54,26 @@ describe.runIf(isDebian)('installCoturn', () => {
     ['succeeds although apt fails', { 'apt-get': 1 }, ['apt-get update']],
     ['leaves an existing installation alone', { 'apt-get': 0, systemctl: 0, turnserver: 0 }, []]
   ])('%s', (_, programs, commands) => expect(run('installCoturn()', programs).commands).toEqual(commands))
+})
+
+describe.runIf(isDebian)('for an ordinary user', () => {
+  const PROGRAMS = { 'apt-get': 0, sudo: 0 }
+
+  it.each([
+    ['there is no terminal', undefined],
+    ['the user only presses Enter', '\n'],
+    ['the answer is no', 'no\n']
+  ])('only names the command if %s', (_, typed) => {
+    const { commands, stdout } = run('installCoturn()', PROGRAMS, 1000, typed)
+    expect(commands).toEqual([])
+    expect(stdout).toContain('run: sudo apt-get install coturn')
+  })
+
+  it('calls sudo after a yes', () => {
+    const { commands, stdout } = run('installCoturn()', PROGRAMS, 1000, 'y\n')
+    expect(stdout).toContain('coturn. Install with sudo? [y/N]')
+    expect(commands).toEqual(['sudo apt-get update', `sudo ${INSTALL}`])
+  })
 })
 
 describe.runIf(isDebian)('while another program holds a lock of apt', () => {
