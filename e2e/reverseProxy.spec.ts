@@ -105,6 +105,28 @@ it('starts by itself if the server went down just after delivering the HTML', ()
     await takePart(page).waitFor()
   }))
 
+it.each([
+  ['another origin', () => `${origin}/count.js`],
+  ['its own origin', () => `${host.url}count.js`]
+])('ignores the failure of a script that a host has added from %s', (_, scriptUrl) =>
+  report('added script', async () => {
+    const script = `<script defer crossorigin="anonymous" src="${scriptUrl()}"></script>`
+    const html = (await (await fetch(host.url)).text()).replace('</body>', `${script}</body>`)
+    const page = await visit(host.url, async blank => {
+      await blank.route(host.url, route => route.fulfill({ contentType: 'text/html', body: html }))
+      await blank.route(scriptUrl(), route => route.fulfill({ status: 403 }))
+      // A recovery begins with this request, before the page's load event.
+      await blank.addInitScript(`{
+        const send = fetch
+        window.fetch = (url, options) => (options?.method === 'HEAD' && (sessionStorage.recovered = url), send(url, options))
+      }`)
+    })
+    await page.waitForLoadState('load')
+    await takePart(page).waitFor()
+    expect(await page.evaluate(() => sessionStorage.getItem('recovered'))).toBeNull()
+  })
+)
+
 it('leads the visitors of a static site to its default room, also after that room was away', () =>
   report('default room', async () => {
     const folder = await mkdtemp(`${tmpdir()}/quorumble-page-`)

@@ -132,7 +132,8 @@ export class FrontServer {
     return new Promise((resolve, reject) => {
       const onListenError = (error: NodeJS.ErrnoException): void => reject(listenError(error, host, port))
       this.server.once('error', onListenError)
-      this.server.listen(port, host, () => {
+      // In a worker of node:cluster, as under PM2, only an exclusive port is bound without the primary process.
+      this.server.listen({ port, host, exclusive: true }, () => {
         this.server.off('error', onListenError)
         resolve((this.server.address() as AddressInfo).port)
       })
@@ -256,7 +257,7 @@ function requireFreeOnLoopback(port: number): Promise<void> {
     probe.once('error', (error: NodeJS.ErrnoException) =>
       error.code === 'EADDRINUSE' ? reject(listenError(error, '127.0.0.1', port)) : resolve()
     )
-    probe.listen(port, '127.0.0.1', () => probe.close(() => resolve()))
+    probe.listen({ port, host: '127.0.0.1', exclusive: true }, () => probe.close(() => resolve()))
   })
 }
 

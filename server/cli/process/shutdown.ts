@@ -1,6 +1,6 @@
 /** Turns every way of asking a process to stop into one orderly shutdown and an exit code. */
 import type { EventEmitter } from 'node:events'
-import { holdOutputOnFullDisk } from '#platform/server/redirectedOutput'
+import { queueOutput } from '#platform/server/redirectedOutput'
 import { hasParentExited, onParentExit, PARENT_EXIT_MESSAGE } from './parentExit.mjs'
 import { HANDOVER_TIMEOUT_MS } from '../../node/handover'
 import { StartError } from '../startError'
@@ -44,7 +44,7 @@ export async function runUntilShutdown<Service extends { stop: Stop }>(
   start: () => Promise<Service>
 ): Promise<Service> {
   let service: Service | null = null
-  holdOutputOnFullDisk()
+  queueOutput()
   onShutdown(async cause => service?.stop(cause))
   return (service = await start())
 }

@@ -1,12 +1,12 @@
-/** Appends to an open file, such as a log. While the disk is full, it holds the text in memory. */
+/** Appends to an open file, such as a log. While the disk is full or a terminal is held, it keeps the text in memory. */
 import { writeSync } from 'node:fs'
 import { isNoSpace } from './diskSpace'
 
-/** The pause before a write to a full disk is repeated. */
+/** The pause before a refused write is repeated. */
 const RETRY_INTERVAL_MS = 1000
 
 export interface AppendListener {
-  /** Called once when the disk has filled, or after any other error, which drops the text that was waiting. */
+  /** Called once when text begins to wait, or after any other error, which drops the text that was waiting. */
   onFailure(error: unknown): void
   /** Called when all that waited for space has been written. */
   onRecovery(): void
@@ -16,7 +16,7 @@ export interface AppendListener {
 export class AppendingFile {
   readonly #waiting: Uint8Array[] = []
   #waitingBytes = 0
-  /** Set while the disk is full. */
+  /** Set while text is waiting. */
   #retryTimer: NodeJS.Timeout | null = null
   readonly #flush = (): void => this.flush()
 
@@ -29,11 +29,11 @@ export class AppendingFile {
 
   /** @returns false if the bytes were dropped, because too many are waiting */
   append(bytes: Uint8Array): boolean {
-    const isDiskFull = this.#retryTimer !== null
-    if (isDiskFull && this.#waitingBytes + bytes.length > this.maxWaitingBytes) return false
+    const isWaiting = this.#retryTimer !== null
+    if (isWaiting && this.#waitingBytes + bytes.length > this.maxWaitingBytes) return false
     this.#waiting.push(bytes)
     this.#waitingBytes += bytes.length
-    if (!isDiskFull) this.flush()
+    if (!isWaiting) this.flush()
     return true
   }
 
@@ -42,7 +42,8 @@ export class AppendingFile {
     try {
       this.#writeWaiting()
     } catch (error) {
-      return isNoSpace(error) ? this.#waitForSpace(error) : this.#giveUp(error)
+      const isTemporary = isNoSpace(error) || (error as NodeJS.ErrnoException).code === 'EAGAIN'
+      return isTemporary ? this.#waitForSpace(error) : this.#giveUp(error)
     }
     if (this.#retryTimer === null) return
     this.#stopRetrying()

@@ -1,32 +1,44 @@
 /**
- * Writes standard output and standard error when they are redirected to a file. Node's own stream for a file
- * takes a partial write for a whole one, and loses whatever a full disk refuses.
+ * Writes standard output and standard error where Node's own streams fall short. The stream for a file takes a partial
+ * write for a whole one, and loses whatever a full disk refuses. That for a terminal blocks the process after Ctrl-S.
  */
 import { fstatSync, writeFileSync } from 'node:fs'
 import { AppendingFile } from './appendingFile'
 import { isNoSpace } from './diskSpace'
 
-/** The output that a service holds in memory while the disk is full. It is some 10,000 lines. */
+/** The output that a service keeps in memory while it cannot be written. It is some 10,000 lines. */
 const MAX_WAITING_OUTPUT_BYTES = 1024 * 1024
 
 type StandardStream = NodeJS.WriteStream & { fd: number }
 
-/** Returns the standard streams that go to a file, grouped by file. */
-function streamsByFile(): StandardStream[][] {
-  const files = new Map<string, StandardStream[]>()
+/** Returns the standard streams that are wanted, grouped by the file or terminal that they go to. */
+function streamsByTarget(isWanted: (stream: StandardStream) => boolean): StandardStream[][] {
+  const targets = new Map<string, StandardStream[]>()
   for (const stream of [process.stdout, process.stderr]) {
     // A worker thread's streams have no descriptor.
-    const stats = typeof stream.fd === 'number' ? fstatSync(stream.fd, { bigint: true }) : null
-    if (!stats?.isFile()) continue
-    const id = `${stats.dev}/${stats.ino}`
-    files.set(id, [...(files.get(id) ?? []), stream])
+    if (typeof stream.fd !== 'number' || !isWanted(stream)) continue
+    const { dev, ino } = fstatSync(stream.fd, { bigint: true })
+    const id = `${dev}/${ino}`
+    targets.set(id, [...(targets.get(id) ?? []), stream])
   }
-  return [...files.values()]
+  return [...targets.values()]
+}
+
+const goesToFile = ({ fd }: StandardStream): boolean => fstatSync(fd).isFile()
+
+/**
+ * Makes writes to a terminal fail with EAGAIN instead of waiting. Node has no public call for that. A console of Windows
+ * is left alone, because it shows raw bytes in the wrong encoding.
+ * @returns whether the stream is such a terminal
+ */
+function stopBlocking(stream: StandardStream): boolean {
+  const { _handle } = stream as { _handle?: { setBlocking?(isBlocking: boolean): number } }
+  return stream.isTTY && process.platform !== 'win32' && _handle?.setBlocking?.(false) === 0
 }
 
 /** Makes a partial write an error of its stream, so that a command cannot succeed with a truncated result. */
 export function detectPartialOutput(): void {
-  for (const stream of streamsByFile().flat())
+  for (const stream of streamsByTarget(goesToFile).flat())
     stream._write = (bytes: Uint8Array, _encoding, done) => {
       try {
         writeFileSync(stream.fd, bytes)
@@ -37,20 +49,24 @@ export function detectPartialOutput(): void {
     }
 }
 
-/** Keeps a service's log whole while its disk is full, because those lines explain what went wrong. */
-export function holdOutputOnFullDisk(): void {
-  for (const streams of streamsByFile()) {
-    const append = openLog(streams[0]!.fd)
+/**
+ * Keeps a service running and its log whole while the log's disk is full, because those lines explain what went wrong,
+ * and while its terminal is held.
+ */
+export function queueOutput(): void {
+  for (const streams of streamsByTarget(stream => goesToFile(stream) || stopBlocking(stream))) {
+    const append = openLog(streams[0]!)
     for (const stream of streams)
-      stream._write = (bytes: Uint8Array, _encoding, done) => {
-        append(bytes)
+      stream._write = (chunk: Uint8Array | string, encoding, done) => {
+        append(typeof chunk === 'string' ? Buffer.from(chunk, encoding) : chunk)
         done()
       }
   }
 }
 
-function openLog(descriptor: number): (bytes: Uint8Array) => void {
+function openLog({ fd: descriptor, isTTY }: StandardStream): (bytes: Uint8Array) => void {
   const name = descriptor === process.stdout.fd ? 'Standard output' : 'Standard error'
+  const obstacle = isTTY ? 'the terminal was held' : 'the disk was full'
   const report = (text: string): void => void process.stderr.write(`${text}\n`)
   let droppedBytes = 0
   const file = new AppendingFile(descriptor, MAX_WAITING_OUTPUT_BYTES, {
@@ -61,7 +77,7 @@ function openLog(descriptor: number): (bytes: Uint8Array) => void {
         )
     },
     onRecovery() {
-      if (droppedBytes > 0) report(`${name} lost ${droppedBytes} bytes while the disk was full.`)
+      if (droppedBytes > 0) report(`${name} lost ${droppedBytes} bytes while ${obstacle}.`)
       droppedBytes = 0
     }
   })
