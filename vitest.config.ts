@@ -32,7 +32,7 @@ const APPLICATION_TESTS = testsIn('src/library/app')
 /** Each of these needs a process of its own. `vi.mock` has no effect on a module that an earlier file has loaded. */
 const ISOLATED_TESTS = [
   'server/library/library.test.ts',
-  'src/platform/server/{levelDatabase,lockedFiles,polyfills,watermarkFiles}.test.ts'
+  'src/platform/server/{diskSpace,levelDatabase,lockedFiles,polyfills,watermarkFiles}.test.ts'
 ]
 
 /**

@@ -1,9 +1,9 @@
 /** Stores a server's proof-of-space plots as files in a folder of its data directory. */
-import { constants, mkdir, open, readdir, statfs } from 'node:fs/promises'
+import { constants, mkdir, open, readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { PlotError } from '#node/plots/plotStorage'
 import type { PlotFileHandle, PlotFolder } from '#node/plots/plotStorage'
-import { isNoSpace } from './diskSpace'
+import { freeBytes, isNoSpace } from './diskSpace'
 import { removeWithRetry, retryWhileLocked } from './lockedFiles'
 import { isSystemFile } from './systemFiles'
 
@@ -31,11 +31,7 @@ export async function openPlotFolder(path: string): Promise<PlotFolder> {
     names: () => withPlotErrors(path, async () => (await readdir(path)).filter(name => !isSystemFile(name))),
     open: name => withPlotErrors(path, () => openFile(join(path, name))),
     remove: name => withPlotErrors(path, () => removeWithRetry(join(path, name))),
-    free: () =>
-      statfs(path).then(
-        ({ bavail, bsize }) => bavail * bsize,
-        () => Infinity
-      )
+    free: async () => freeBytes(path) ?? Infinity
   }
 }
 
