@@ -2,12 +2,13 @@
  * Defines the layout of the server's data folder and locks it. It also archives ("sets aside") a
  * room's data and reopens archived rooms.
  */
-import { readdir, stat } from 'node:fs/promises'
+import { readdirSync } from 'node:fs'
+import { stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { inUseError, isDatabaseInUse, lockFolder } from '#platform/server/levelDatabase'
 import type { Unlock } from '#platform/server/levelDatabase'
 import { StartError } from '../cli/startError'
-import { isLockError, removeWithRetry, renameWithRetry } from '#platform/server/lockedFiles'
+import { isLockError, renameWithRetry } from '#platform/server/lockedFiles'
 
 /**
  * The folder that records the highest height at which each key has signed. It is outside the
@@ -19,8 +20,8 @@ const STORE_FOLDER = 'node'
 const ASIDE_PREFIX = `${STORE_FOLDER}-until-`
 const AUTOMATIC_SUFFIX = '-auto'
 /**
- * The most rooms that the server keeps after archiving them automatically. A limit is needed
- * because visitors can trigger the archiving repeatedly.
+ * The most rooms that the server archives by itself, after which a paused room stays paused. A limit
+ * is needed because visitors can trigger the archiving repeatedly.
  */
 export const MAX_AUTOMATIC_ROOMS = 20
 
@@ -65,7 +66,7 @@ export async function setRoomAside(
  * @throws StartError
  */
 export async function reopenRoom(dataDirectory: string, name: string, now: Date): Promise<void> {
-  const rooms = await roomsSetAside(dataDirectory)
+  const rooms = roomsSetAside(dataDirectory)
   if (!rooms.includes(name)) {
     const remedy =
       rooms.length === 0 ? 'No room has been set aside there.' : `Give --reopen one of: ${rooms.join(', ')}.`
@@ -81,35 +82,20 @@ export async function reopenRoom(dataDirectory: string, name: string, now: Date)
   }
 }
 
-/**
- * Deletes automatically archived rooms beyond the limit, but never the newest. The smallest go
- * first, so a run of short-lived rooms cannot push out a long history.
- * @param newest the room that was just archived, whose name sorts last only if the clock is right
- * @returns the deleted folder names
- */
-export async function pruneAutomaticRooms(dataDirectory: string, newest: string | null): Promise<string[]> {
-  const names = (await roomsSetAside(dataDirectory)).filter(name => name.endsWith(AUTOMATIC_SUFFIX))
-  if (names.length <= MAX_AUTOMATIC_ROOMS) return []
-  const older = await Promise.all(
-    names
-      .filter(name => name !== newest)
-      .map(async name => ({ name, bytes: await folderBytes(join(dataDirectory, name)) }))
-  )
-  const surplus = older.sort((a, b) => a.bytes - b.bytes).slice(0, names.length - MAX_AUTOMATIC_ROOMS)
-  for (const { name } of surplus) await removeWithRetry(join(dataDirectory, name))
-  return surplus.map(({ name }) => name)
+/** Returns whether the server has archived fewer rooms by itself than it may. */
+export function hasSpaceForAutomaticRoom(dataDirectory: string): boolean {
+  return roomsSetAside(dataDirectory).filter(name => name.endsWith(AUTOMATIC_SUFFIX)).length < MAX_AUTOMATIC_ROOMS
 }
 
 /** Lists the folder names of the archived rooms, oldest first. */
-async function roomsSetAside(dataDirectory: string): Promise<string[]> {
-  const names = await readdir(dataDirectory).catch(() => [])
-  return names.filter(name => name.startsWith(ASIDE_PREFIX)).sort()
-}
-
-async function folderBytes(folder: string): Promise<number> {
-  let bytes = 0
-  for (const name of await readdir(folder, { recursive: true })) bytes += (await stat(join(folder, name))).size
-  return bytes
+function roomsSetAside(dataDirectory: string): string[] {
+  try {
+    return readdirSync(dataDirectory)
+      .filter(name => name.startsWith(ASIDE_PREFIX))
+      .sort()
+  } catch {
+    return []
+  }
 }
 
 async function move(from: string, to: string): Promise<void> {

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import type { Status } from '#bridge/views/status'
 import { fromHex } from '#core/encoding/bytes'
 import { plotFolderName } from '#node/plots/plotStorage'
-import { MAX_AUTOMATIC_ROOMS, pruneAutomaticRooms, setRoomAside } from './dataDirectory'
+import { setRoomAside } from './dataDirectory'
 import type { ServerOptions } from '../cli/options/options'
 import { printError, printLine } from '#platform/server/output'
 import { removeWithRetry } from '#platform/server/lockedFiles'
@@ -58,8 +58,7 @@ export function sameRulesOptions(options: ServerOptions, { family, mode, room }:
 }
 
 /**
- * Archives the stopped room's data, tells the operator, and deletes archived rooms beyond the
- * limit.
+ * Archives the stopped room's data, and tells the operator.
  * @returns the archived room's folder name
  */
 export async function retireRoom(
@@ -70,21 +69,15 @@ export async function retireRoom(
   printLine(
     `The room is paused and a newcomer is waiting, so the server starts a new room. To return to the old one, restart with --reopen ${name}.`
   )
+  if (plotBytes === null) return name
+  // The old room's plots are tied to its key and useless in the new room. If that room is reopened, --plot computes
+  // them again.
+  const plots = join(dataDirectory, plotFolderName(fromHex(publicKey)!))
   try {
-    // Delete the old room's proof-of-space plots, which are tied to its key and useless in the new
-    // room. If that room is reopened, --plot computes them again.
-    if (plotBytes !== null) {
-      await removeWithRetry(join(dataDirectory, plotFolderName(fromHex(publicKey)!)))
-      printLine("The old room's plots fit only its key, so --plot replaces them with plots for the new room.")
-    }
-    for (const deleted of await pruneAutomaticRooms(dataDirectory, name))
-      printLine(
-        `Deleted ${deleted}, the smallest of more than ${MAX_AUTOMATIC_ROOMS} rooms that the server had set aside by itself.`
-      )
+    await removeWithRetry(plots)
+    printLine("The old room's plots fit only its key, so --plot replaces them with plots for the new room.")
   } catch (error) {
-    printError(
-      `Old rooms in ${dataDirectory} could not be cleaned up: ${(error as Error).message}. Delete those that you do not need.`
-    )
+    printError(`The old room's plots cannot be deleted (${(error as Error).message}). Delete ${plots} to free space.`)
   }
   return name
 }

@@ -3,12 +3,12 @@
  * real pauses.
  */
 import '#platform/server/polyfills'
-import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readdirSync, rmdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'
 import { NEW_ROOM_AFTER_MS, shouldStartNewRoom } from '#node/recovery/newRoomPolicy'
-import { MAX_AUTOMATIC_ROOMS, pruneAutomaticRooms } from './dataDirectory'
+import { MAX_AUTOMATIC_ROOMS } from './dataDirectory'
 import { forceRestart } from './forcedRestart'
 import { mayReplaceRoom } from './newRoom'
 import { openNode } from './openNode'
@@ -143,18 +143,23 @@ describe('an unattended server', () => {
     }
   )
 
-  it('deletes the smallest automatically archived rooms when there are too many, but keeps the newest room and all rooms that the operator archived', async () => {
+  it('stays paused and says so once, instead of deleting a room, when it has archived as many as it may', () => {
+    vi.useFakeTimers()
     const data = scratchFolder()
-    // The clock was set back before the newest room, of one byte, got its name.
-    const sizes = [900, 5, 1, ...Array(MAX_AUTOMATIC_ROOMS - 2).fill(50)]
-    const rooms = [['node-until-000', 0], ...sizes.map((bytes, i) => [`node-until-${100 + i}-auto`, bytes])]
-    for (const [name, bytes] of rooms) {
-      mkdirSync(join(data, name))
-      writeFileSync(join(data, name, 'log'), new Uint8Array(bytes))
-    }
-    expect(await pruneAutomaticRooms(data, 'node-until-102-auto')).toEqual(['node-until-101-auto'])
-    expect(existsSync(join(data, 'node-until-101-auto'))).toBe(false)
-    expect(readdirSync(data)).toHaveLength(MAX_AUTOMATIC_ROOMS + 1)
+    const automatic = Array.from({ length: MAX_AUTOMATIC_ROOMS }, (_, i) => `node-until-${100 + i}-auto`)
+    for (const name of ['node-until-000', ...automatic]) mkdirSync(join(data, name))
+    const host = { isClassRunning: () => false, replaceRoom: vi.fn() }
+    const node = { status: () => ({ ...own, paused, at: NEW_ROOM_AFTER_MS }) }
+    onTestFinished(supervise({ node }, readOptions(['--data', data], {}), host))
+    vi.advanceTimersByTime(5000)
+    expect(host.replaceRoom).not.toHaveBeenCalled()
+    expect(readdirSync(data)).toEqual(['node-until-000', ...automatic])
+    expect(output.match(/The room stays paused.*ends in -auto/g)).toHaveLength(1)
+    expect(output).not.toContain('the server starts a new room')
+
+    rmdirSync(join(data, automatic[0]))
+    vi.advanceTimersToNextTimer()
+    expect(host.replaceRoom).toHaveBeenCalledOnce()
   })
 })
 

@@ -5,6 +5,7 @@
 import type { HostControls } from '#node/runtime/classroom/classHost'
 import type { Status } from '#bridge/views/status'
 import { shouldStartNewRoom } from '#node/recovery/newRoomPolicy'
+import { hasSpaceForAutomaticRoom, MAX_AUTOMATIC_ROOMS } from './dataDirectory'
 import { forceRestart } from './forcedRestart'
 import { awaitsFamilyChange } from './governance'
 import { mayReplaceRoom } from './newRoom'
@@ -24,6 +25,9 @@ const WATCH_MS = 1000
  */
 const RESUME_AFTER_STORAGE_MS = 120_000
 
+const roomLimitText = ({ dataDirectory }: ServerOptions): string =>
+  `The room stays paused, because the server has already set ${MAX_AUTOMATIC_ROOMS} rooms aside by itself. To let it start another, move or delete a folder in ${dataDirectory} whose name ends in -auto.`
+
 interface Host {
   isClassRunning(): boolean
   /** Whether a class's experiment has stopped the room, which then needs no remedy. */
@@ -42,7 +46,10 @@ export function supervise(
     forceRestart(node, intent => controls.submit(intent), ended.signal).then(printLine, (error: unknown) => {
       if (!ended.signal.aborted) console.error(error)
     })
-  const reporter = new PauseReporter(status => mayReplaceRoom(status, options))
+  const reporter = new PauseReporter(
+    status => mayReplaceRoom(status, options) && hasSpaceForAutomaticRoom(options.dataDirectory)
+  )
+  let hasReportedLimit = false
   const storageReporter = new StorageReporter(options.dataDirectory)
   let storageFailedAt = -Infinity
   const notices = [new TreasuryReporter(status => awaitsFamilyChange(status, options)), new ClockReporter()]
@@ -55,8 +62,12 @@ export function supervise(
     if (status.paused !== null && host.isStallDeliberate?.() === true) return
     for (const line of reporter.update(status)) printLine(line)
     for (const line of notices.flatMap(notice => notice.update(status))) printLine(line)
-    if (shouldStartNewRoom(status.paused, status.at) && mayReplaceRoom(status, options) && !host.isClassRunning())
-      host.replaceRoom(status)
+    if (status.paused === null) hasReportedLimit = false
+    if (!shouldStartNewRoom(status.paused, status.at) || !mayReplaceRoom(status, options) || host.isClassRunning())
+      return
+    if (hasSpaceForAutomaticRoom(options.dataDirectory)) return host.replaceRoom(status)
+    if (!hasReportedLimit) printError(roomLimitText(options))
+    hasReportedLimit = true
   }, WATCH_MS)
   return () => {
     clearInterval(timer)
