@@ -32,6 +32,7 @@ import { createHttpApi } from './http/httpApi'
 import { issueIceServers } from './http/iceServers'
 import { createMetrics } from './http/metrics'
 import { classControls } from './node/forcedRestart'
+import { refuseLostDatabase } from './node/lostDatabase'
 import { nextRoomOptions, resumedRoomOptions, retireRoom, sameRulesOptions } from './node/newRoom'
 import { PracticeNodes } from './node/practiceNodes'
 import { localMultiaddr } from './node/publicMultiaddrs'
@@ -52,6 +53,8 @@ import { startStudentThread } from './threads/studentThread'
  * file has to stay one level below the package root.
  */
 export const DIST = fileURLToPath(new URL('../dist', import.meta.url))
+
+const START_AFRESH = 'To set aside what is left and start with a new key, add --new-network.'
 
 /** A running node and the handler for its relay's WebSockets. */
 export interface OpenedNode {
@@ -297,12 +300,14 @@ export async function openStore(options: ServerOptions): Promise<NodeStore> {
   } else if (options.reopen != null) await reopenRoom(options.dataDirectory, options.reopen, new Date())
   const directory = storeDirectory(options.dataDirectory)
   try {
+    const mayCreate = options.newNetwork || options.transfer?.kind === 'import'
+    if (!mayCreate) await refuseLostDatabase(options.dataDirectory, directory, 'mark-')
     return await openLevelStore(
       directory,
       watermarksInFolder(join(options.dataDirectory, WATERMARKS_FOLDER), watermarkFileName)
     )
   } catch (error) {
-    if (error instanceof StoreError) throw new StartError(error.message)
-    throw error
+    if (!(error instanceof StoreError)) throw error
+    throw new StartError(error.code === 'damaged' ? `${error.message} ${START_AFRESH}` : error.message)
   }
 }

@@ -3,9 +3,10 @@
  * across restarts and classes.
  */
 import { randomBytes, timingSafeEqual } from 'node:crypto'
-import { mkdir, readFile } from 'node:fs/promises'
+import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { describeWriteFailure, PRIVATE_MODE, writeNewFile, writeUserFile } from '#platform/server/atomicFile'
+import { createPrivateFolder, ignoreFileInGit } from '#platform/server/gitIgnore'
 import { StartError } from '../cli/startError'
 
 const FILE_NAME = 'teacher'
@@ -23,10 +24,11 @@ export async function loadOrCreateTeacherSecret(dataDirectory: string): Promise<
       `${path} cannot be read (${code}). Give the server's user access to it, or delete it to get a new teacher's address.`
     )
   })
+  await ignoreFileInGit(path)
   if (stored !== null && SECRET_PATTERN.test(stored.trim())) return stored.trim()
   const secret = randomBytes(SECRET_BYTES).toString('base64url')
   try {
-    await mkdir(dataDirectory, { recursive: true })
+    await createPrivateFolder(dataDirectory)
     if (stored === null) await writeNewFile(path, `${secret}\n`, PRIVATE_MODE)
     else await writeUserFile(path, `${secret}\n`)
   } catch (error) {

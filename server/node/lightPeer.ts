@@ -53,6 +53,9 @@ export async function openLightPeer({ join, name, dataDirectory, key, ...pins }:
   try {
     const identity = await store.identity(() => fresh)
     const chain = await loadChain(store, text => printError(text), 'all')
+    // This creates the key's watermark file, by which a later start notices that the database has gone.
+    await store.init(room.genesis)
+    await store.closedUpTo()
     const checkpoint = named === null ? undefined : await compareCheckpoint(store, room, named)
     const node = await LightRuntime.open(
       {

@@ -9,17 +9,19 @@ import { checkDisplayName } from '#core/text/displayName'
 import { abbreviate } from '#core/text/graphemes'
 import { badOption } from '#library/failures'
 import { importWatermark, readKeyFile } from '#node/storage/keyFile'
-import { agentIdText, watermarkFileName } from '#node/storage/watermarkFileName'
-import { StoreError } from '#node/ports'
+import { agentIdText, watermarkFileName, watermarkFilePrefix } from '#node/storage/watermarkFileName'
 import type { Identity, Network, NodeStore } from '#node/ports'
 import { createTabNetwork } from '#platform/libp2p/tabNode'
 import type { TabNodeInit } from '#platform/libp2p/tabNode'
 import { MemoryDatabase, MemoryStore } from '#platform/memoryStore'
+import { createPrivateFolder } from '#platform/server/gitIgnore'
+import { toStoreError } from '#platform/server/levelErrors'
 import { openLevelStore } from '#platform/server/levelStore'
 import { openSocket } from '#platform/server/openSocket'
 import { watermarksInFolder } from '#platform/server/watermarkFiles'
 import { startErrorOf } from '../cli/startError'
 import { WATERMARKS_FOLDER } from './dataDirectory'
+import { refuseLostDatabase } from './lostDatabase'
 import type { Room } from './roomDiscovery'
 
 /** @throws StartError if the name is invalid */
@@ -53,7 +55,8 @@ export interface StoreChoice {
  */
 export async function openPeerStore({ dataDirectory, networkId, key, otherKey }: StoreChoice): Promise<NodeStore> {
   const memory = new MemoryDatabase()
-  const open = async () => (dataDirectory === null ? new MemoryStore(memory) : openOnDisk(dataDirectory, networkId))
+  const open = async () =>
+    dataDirectory === null ? new MemoryStore(memory) : openOnDisk(dataDirectory, networkId, key !== undefined)
   if (key === undefined) return open()
   const file = readKeyFile(key)
   if (!file.ok) throw startErrorOf({ code: file.code, message: file.detail })
@@ -78,15 +81,22 @@ export async function openPeerStore({ dataDirectory, networkId, key, otherKey }:
   return open()
 }
 
-async function openOnDisk(dataDirectory: string, networkId: string): Promise<NodeStore> {
+/** @param hasKeyFile whether the key is kept elsewhere, so that a new database loses nothing */
+async function openOnDisk(dataDirectory: string, networkId: string, hasKeyFile: boolean): Promise<NodeStore> {
+  const directory = join(dataDirectory, networkId.slice(0, 16))
   try {
+    await createPrivateFolder(dataDirectory)
+    if (!hasKeyFile) await refuseLostDatabase(dataDirectory, directory, watermarkFilePrefix(networkId))
     return await openLevelStore(
-      join(dataDirectory, networkId.slice(0, 16)),
+      directory,
       watermarksInFolder(join(dataDirectory, WATERMARKS_FOLDER), watermarkFileName)
     )
   } catch (error) {
-    if (error instanceof StoreError) throw startErrorOf({ code: 'bad-data', message: error.message })
-    throw error
+    const { code, message } = toStoreError(error, directory)
+    const startAfresh = hasKeyFile
+      ? `To fetch the chain again with the same key, move ${directory} elsewhere.`
+      : 'To start with a new key, choose another data folder.'
+    throw startErrorOf({ code: 'bad-data', message: code === 'damaged' ? `${message} ${startAfresh}` : message })
   }
 }
 

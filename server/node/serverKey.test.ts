@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { openLevelStore } from '#platform/server/levelStore'
 import { readOptions } from '../cli/options/options'
+import { contentsOfFolder } from '../testing/fileFaults'
 import { StartError } from '../cli/startError'
 import { freshServerIdentity, identityFactory, openServerKey } from './serverKey'
 
@@ -68,6 +69,18 @@ describe('server key', () => {
     const identity = await store.identity(identityFactory(options))
     await store.close()
     expect(identity.name).toMatch(name)
+  })
+
+  it('leaves no plain copy behind when a later start encrypts it', { tags: 'slow' }, async () => {
+    const key = await start(null)
+    await start(null)
+    await start('correct horse')
+    // Compression may interrupt the text, but not each of its parts.
+    for (const [name, text] of Object.entries(contentsOfFolder(root)))
+      expect(
+        key.match(/.{16}/g)!.filter(part => text.includes(part)),
+        name
+      ).toEqual([])
   })
 
   it('is never written in plain text if the server’s first start has a passphrase', async () => {

@@ -14,6 +14,7 @@ import { Genesis } from '#core/schema'
 import { testnetGenesis } from '#node/testnet/testnetGenesis'
 import { validatorIdentity } from '#node/testnet/testnetKeys'
 import { inUseError, isDatabaseInUse, lockFolder } from '#platform/server/levelDatabase'
+import { hasDatabase } from '#platform/server/levelStore'
 import { storeDirectory } from '../node/dataDirectory'
 import { describeWriteFailure, writeAtomically } from '#platform/server/atomicFile'
 import { DEFAULT_SETTINGS, readOptions, show } from './settings'
@@ -94,7 +95,13 @@ async function readManifest(data: string): Promise<ChainPlan | null> {
     return planOf(settings, genesis.value, true)
   } catch (error) {
     if (error instanceof TestnetError && error.code === 'bad-data') throw error
-    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return null
+    if ((error as NodeJS.ErrnoException).code === 'ENOENT') {
+      if (!(await hasDatabase(storeDirectory(join(data, 'node-0'))))) return null
+      throw new TestnetError(
+        'bad-data',
+        `${file} is missing, although a testnet has run in ${data}. Put that file back, or choose another data folder.`
+      )
+    }
     throw new TestnetError(
       'bad-data',
       `${file} cannot be read (${(error as Error).message}). Choose another data folder.`

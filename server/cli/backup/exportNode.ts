@@ -1,6 +1,6 @@
 /** The `--export` command, which writes the node in the data folder to a file. */
 import { existsSync } from 'node:fs'
-import { realpath } from 'node:fs/promises'
+import { realpath, stat } from 'node:fs/promises'
 import { dirname, resolve, sep } from 'node:path'
 import { decodeGenesis } from '#core/chain/genesis'
 import { networkIdOf } from '#core/crypto/signing'
@@ -9,6 +9,7 @@ import { exportNode, MAX_NODE_FILE_BYTES } from '#node/runtime/storage/nodeFile'
 import type { KeyChoice } from '#node/runtime/storage/nodeFile'
 import { writePrivateFile } from '#platform/server/atomicFile'
 import { isNoSpace } from '#platform/server/diskSpace'
+import { ignoreFileInGit } from '#platform/server/gitIgnore'
 import { sealRandom } from '../../node/serverKey'
 import type { Transfer } from '../options/optionValues'
 import { StartError } from '../startError'
@@ -41,6 +42,7 @@ export async function exportTo(store: NodeStore, command: ExportCommand, passphr
   const walk = walkFromSnapshot((await store.load())!)
   const contents = omitsHistory || walk === null ? [node.value] : framed(backupFrames(node.value, store, walk))
   const size = await writeBackup(file, contents)
+  if (withKey && (await stat(file)).isFile()) await ignoreFileInGit(await realpath(file))
   const blocksNote =
     walk === null
       ? 'The file lacks the blocks before the newest snapshot, because this version cannot read the room. Export it with a newer one.'

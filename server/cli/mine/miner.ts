@@ -9,6 +9,7 @@ import { dirname, join, resolve } from 'node:path'
 import type { SpaceView } from '#bridge/space'
 import { defaultName } from '#agent/names'
 import type { NodeRuntime } from '#node/runtime/nodeRuntime'
+import { readKeyFile } from '#node/storage/keyFile'
 import type { MineOptions } from './mineCommand'
 import { readMinerSettings } from './minerSettings'
 import type { MinerSettings } from './minerSettings'
@@ -25,6 +26,7 @@ import { findSharedRoom } from '../../node/roomDiscovery'
 import { newKey } from '../../library/signTransaction'
 import { readOptionalTextFile, readTextFile } from '../textFile'
 import { describeWriteFailure, PRIVATE_MODE, writeNewFile } from '#platform/server/atomicFile'
+import { ignoreFileInGit } from '#platform/server/gitIgnore'
 import { expandHome } from '#platform/server/homePath'
 import { printError, printLine } from '#platform/server/output'
 
@@ -72,7 +74,11 @@ async function loadOrCreateKey({ key: path, plots }: MinerPaths, networkId: stri
   const existing = await readOptionalTextFile(path)
   // A first start that was killed, or that of an earlier release on a full disk, leaves an empty file.
   const isAbandoned = existing === '' && !(await holdsMinerData(plots))
-  if (existing !== null && !isAbandoned) return existing
+  if (existing !== null && !isAbandoned) {
+    const file = readKeyFile(existing)
+    if (!file.ok) throw new StartError(`${path} cannot be used as the miner's key. ${file.detail}`)
+    return existing
+  }
   const created = newKey({ name: defaultName(new Uint8Array(32).map(() => randomInt(256))), networkId })
   if (!created.ok) throw new StartError(created.message)
   try {
@@ -131,6 +137,7 @@ export async function mine(
   await checkDrives(paths)
   const { plots } = paths
   const key = await loadOrCreateKey(paths, room.networkId)
+  await ignoreFileInGit(paths.key)
   const peer = await openPeer({
     join: addresses,
     name: null,

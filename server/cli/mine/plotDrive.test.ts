@@ -51,10 +51,16 @@ describe('the check at a miner’s start', () => {
     await expect(checkDrives(paths)).rejects.toThrow('may not be mounted')
   })
 
-  it('accepts another PlotDirectory, and a key that was deleted from among other files', async () => {
+  it('accepts another PlotDirectory and another PrivateKeyPath', async () => {
+    const { paths } = await afterRun('plots')
+    const others = { plots: join(paths.plots, 'new'), key: `${paths.key}.new` }
+    await expect(checkDrives({ ...paths, ...others })).resolves.toBeUndefined()
+  })
+
+  it('misses a key that has gone from among other files', async () => {
     const { paths } = await afterRun('plots')
     rmSync(paths.key)
-    await expect(checkDrives({ ...paths, plots: join(paths.plots, 'new') })).resolves.toBeUndefined()
+    await expect(checkDrives(paths)).rejects.toThrow(`The key of the last run is missing from ${paths.key}`)
   })
 })
 

@@ -4,8 +4,7 @@
  */
 import { statSync } from 'node:fs'
 import { readdir, stat } from 'node:fs/promises'
-import { dirname, join } from 'node:path'
-import { isHiddenFile } from '#platform/server/systemFiles'
+import { join } from 'node:path'
 import { isPlotFolderName } from '../../threads/plotTotal'
 import { StartError } from '../startError'
 import { listFiles, readPlotList } from './plotList'
@@ -32,7 +31,7 @@ export const holdsMinerData = async (folder: string): Promise<boolean> =>
 
 /**
  * A path that the last run did not use counts as new, so its absence is no fault.
- * @throws StartError if the plot folder or the key's folder has been emptied since the last run
+ * @throws StartError if the plot folder has been emptied or the key has gone since the last run
  */
 export async function checkDrives(paths: MinerPaths): Promise<void> {
   const lists = await Promise.all(listFiles(paths).map(async file => ({ file, list: await readPlotList(file) })))
@@ -44,14 +43,10 @@ export async function checkDrives(paths: MinerPaths): Promise<void> {
     throw missingDrive(`The plots and the chain of the last run are missing from ${paths.plots}.`, plotRecords)
 
   const keyRecords = filesThatRecord(({ privateKeyPath }) => privateKeyPath === paths.key)
-  if (keyRecords.length > 0 && (await isKeyFolderEmpty(paths.key)))
-    throw missingDrive(`The key of the last run is missing from ${dirname(paths.key)}.`, keyRecords)
-}
-
-/** A key that has gone from among other files was deleted on purpose. */
-async function isKeyFolderEmpty(key: string): Promise<boolean> {
-  const hasKey = (await stat(key).catch(() => null)) !== null
-  return !hasKey && (await namesIn(dirname(key))).every(isHiddenFile)
+  if (keyRecords.length > 0 && (await stat(paths.key).catch(() => null)) === null)
+    throw new StartError(
+      `The key of the last run is missing from ${paths.key}, so the miner has written nothing. Its drive may not be mounted. Mount the drive or put the file back, and start the miner again. To start with a new key instead, delete ${keyRecords.join(' and ')}.`
+    )
 }
 
 const missingDrive = (finding: string, records: readonly string[]): StartError =>

@@ -4,6 +4,7 @@ import { mkdir, realpath } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
 import type { ClassicLevel, OpenOptions } from 'classic-level'
 import { StoreError } from '#node/ports'
+import { createPrivateFolder } from './gitIgnore'
 
 export type Level = ClassicLevel<string, Uint8Array>
 /** Releases a lock. It never rejects. */
@@ -89,6 +90,7 @@ export async function lockFolder(folder: string): Promise<Unlock> {
   const directory = join(folder, LOCK_FOLDER)
   const tryToLock = async (): Promise<Level | null> => {
     try {
+      await createPrivateFolder(folder)
       await mkdir(directory, { recursive: true, mode: 0o700 })
       return await openDatabase(directory)
     } catch (error) {

@@ -51,7 +51,7 @@ export function toStoreError(error: unknown, directory: string): StoreError {
   if (codes.includes('LEVEL_CORRUPTION'))
     return new StoreError(
       'damaged',
-      `The database in ${directory} is damaged. Move it elsewhere and start again to download the chain from peers.`
+      `The database in ${directory} is damaged (${text.trim()}). Restore the folder from a backup.`
     )
   if (codes.includes('LEVEL_DATABASE_NOT_OPEN')) return new StoreError('closed', 'The store was closed.')
   return new StoreError('unavailable', `The database in ${directory} failed: ${text.trim()}`)

@@ -21,6 +21,8 @@ import { Transaction } from '#node/storage/store/transaction'
 import type { Changes, StorageBackend, StoreQuery, Removal, Step } from '#node/storage/store/transaction'
 import { Mutex } from '../mutex'
 import { newWriterId } from '../writerId'
+import { ignoreFolderInGit } from './gitIgnore'
+import { forgetLengths, isUnused, recordLengths, refuseDamagedDatabase } from './levelDamage'
 import { destroyDatabase, openDatabase } from './levelDatabase'
 import type { Level } from './levelDatabase'
 import { diskFullError, toStoreError } from './levelErrors'
@@ -44,9 +46,7 @@ import { removeWithRetry, renameWithRetry } from './lockedFiles'
 /** Increment this when the meaning of a key changes, and make `migrate` convert the older data. */
 const FORMAT_VERSION = 2
 
-/** First letters of the keys that hold chain data, which can be fetched again from peers. */
-const CHAIN_KEY_PREFIXES = 'abcefhkntu'.split('')
-
+const IDENTITY_KEY = 'm/identity'
 /** Stores the number of blocks, because counting their keys gets slower as the chain grows. */
 const BLOCK_COUNT_KEY = 'm/blocks'
 /**
@@ -65,8 +65,12 @@ type Operation = { type: 'put'; key: string; value: Uint8Array } | { type: 'del'
 const put = (key: string, value: Uint8Array): Operation => ({ type: 'put', key, value })
 const del = (key: string): Operation => ({ type: 'del', key })
 
+/** Returns whether `openLevelStore` would find a database, whole or not, instead of creating one. */
+export const hasDatabase = async (directory: string): Promise<boolean> =>
+  existsSync(replacementPathOf(directory)) || !(await isUnused(directory).catch(() => false))
+
 /**
- * Opens the store in `directory`, creating the directory if necessary.
+ * Opens the store in `directory`, or creates it if the directory has never held one.
  * @param openWatermark opens the signing watermark, which is stored outside the directory; null if
  *   this store deliberately has none
  * @throws StoreError 'denied' (in use by another process, or no permission), 'damaged', 'full' or
@@ -79,9 +83,11 @@ export async function openLevelStore(directory: string, openWatermark: OpenWater
     // database is complete and holds the secret key.
     if (!existsSync(directory) && existsSync(replacementPathOf(directory)))
       await renameWithRetry(replacementPathOf(directory), directory)
+    await refuseDamagedDatabase(directory)
     // The directory holds the agent's secret key, so only its owner may access it.
     await mkdir(directory, { recursive: true, mode: 0o700 })
     await chmod(directory, 0o700)
+    await ignoreFolderInGit(directory)
     db = await openDatabase(directory)
     const backend = new LevelBackend(directory, db)
     await backend.prepare()
@@ -191,8 +197,13 @@ class LevelBackend implements StorageBackend {
       entries.map(([key]) => key)
     )
     const count = countDelta === 0 ? [] : [put(BLOCK_COUNT_KEY, encodeJson(this.blockCount + countDelta))]
+    const writesKey = entries.some(([key]) => key === IDENTITY_KEY)
+    const replacesKey = writesKey && (await this.db.has(IDENTITY_KEY))
     await this.batch([...removedKeys.map(del), ...entries.map(([key, value]) => put(key, value)), ...count])
     this.blockCount += countDelta
+    // LevelDB would keep the earlier value in its files, which may be the key without its passphrase.
+    if (replacesKey) await this.db.compactRange(IDENTITY_KEY, IDENTITY_KEY)
+    if (writesKey) await recordLengths(this.directory)
   }
 
   /**
@@ -235,13 +246,9 @@ class LevelBackend implements StorageBackend {
     )
   }
 
-  private batch(operations: Operation[]): Promise<void> {
-    return this.watchWrite(this.db.batch(operations, { sync: true }))
-  }
-
-  private async watchWrite(write: Promise<void>): Promise<void> {
+  private async batch(operations: Operation[]): Promise<void> {
     try {
-      await write
+      await this.db.batch(operations, { sync: true })
     } catch (error) {
       this.mustReopen = true
       throw error
@@ -278,17 +285,16 @@ class LevelBackend implements StorageBackend {
 
   /**
    * Discards the chain. This server may hold the room's only complete copy, so the old database is
-   * moved aside intact if possible. The data that must be kept is copied to a new database.
+   * moved aside intact. The data that must be kept is copied to a new database.
    */
   forgetChain(): Promise<void> {
     return this.runExclusive(async () => {
       if (this.mustReopen) await this.reopen()
       if (await this.moveAside()) return
-      // Delete the pointer to the final block first. If the rest is only partly deleted, the next
-      // start discards the chain again.
-      await this.batch(CHAIN_META_KEYS.map(del))
-      this.blockCount = 0
-      for (const prefix of CHAIN_KEY_PREFIXES) await this.watchWrite(this.db.clear(prefixRange(`${prefix}/`)))
+      throw new StoreError(
+        'unavailable',
+        `The chain in ${this.directory} cannot be read, and the folder cannot be moved aside to fetch the chain again. Nothing has been deleted. Free some space, and check the permissions of the folder around it.`
+      )
     })
   }
 
@@ -309,6 +315,7 @@ class LevelBackend implements StorageBackend {
           if (!CHAIN_META_KEYS.includes(key)) stored.push(put(key, value))
       await removeWithRetry(next)
       await mkdir(next, { mode: 0o700 })
+      await ignoreFolderInGit(next)
       replacement = await openDatabase(next)
       await replacement.batch(stored, { sync: true })
       await replacement.close()
@@ -340,6 +347,7 @@ class LevelBackend implements StorageBackend {
   erase(): Promise<void> {
     return this.runExclusive(async () => {
       await this.db.close()
+      await forgetLengths(this.directory)
       await destroyDatabase(this.directory)
       await mkdir(this.directory, { recursive: true, mode: 0o700 })
       this.db = await openDatabase(this.directory)
@@ -350,9 +358,12 @@ class LevelBackend implements StorageBackend {
 
   /** Waits for queued writes to finish before closing. */
   async close(): Promise<void> {
-    const close = (): Promise<void> => {
+    const close = async (): Promise<void> => {
+      if (this.isClosed) return
       this.isClosed = true
-      return this.db.close()
+      // After the lock is released, the directory may belong to another process or be moved.
+      await recordLengths(this.directory)
+      await this.db.close()
     }
     await this.mutex.run(close, tooManyOperations).catch(() => undefined)
   }
