@@ -368,7 +368,7 @@ describe('one visitor', () => {
       console.log(`longest pause with the page blocked for ${BLOCKED_MS} ms: worker ${worker} ms, page ${own} ms`)
     }))
 
-  it('gets a new identity after browser storage is cleared', () =>
+  it('reports a deleted database at each visit, and gets a new identity only when asked', () =>
     report('refresh and wipe', async () => {
       const page = main
       const before = await waitForStatus(
@@ -381,7 +381,13 @@ describe('one visitor', () => {
         each !== null && each.agentId !== '' && each.finalHeight >= before.finalHeight
       await page.goto(`${server.url}/healthz`)
       await page.evaluate(deleteDatabases)
-      await page.goto(`${server.url}/`)
+      const newAgent = page.getByRole('button', { name: 'Start as a new agent' })
+      for (let visit = 0; visit < 2; visit++) {
+        await page.goto(`${server.url}/healthz`)
+        await page.goto(`${server.url}/`)
+        await page.getByText('The browser has deleted this agent’s database').waitFor()
+      }
+      await newAgent.click()
       const fresh = await waitForStatus(page, 'a new agent at the previous height', atTip, JOIN_MS)
       expect(fresh.agentId).not.toBe(before.agentId)
       expect(fresh.networkId).toBe(before.networkId)

@@ -59,6 +59,14 @@ describe.each(['localhost', INSECURE_HOST])('the browser library on %s', host =>
   })
 })
 
+it('asks the browser to keep the storage that holds its key', async () => {
+  await context.addInitScript('StorageManager.prototype.persist = async () => (window.hasAsked = true)')
+  const tab = await open()
+  expect(await tab.evaluate('window.hasAsked')).toBeUndefined()
+  await run(tab, 'start()')
+  expect(await tab.evaluate('window.hasAsked')).toBe(true)
+})
+
 it('replaces a worker that the browser has ended, and continues as the same agent', async () => {
   const tab = await open()
   await run(tab, 'start()')

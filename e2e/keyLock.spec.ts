@@ -1,13 +1,16 @@
 /**
  * Tests protecting a tab's key with a passphrase: what is stored, unlocking at start-up, a crash
- * during a passphrase change, and a forgotten passphrase.
+ * during a passphrase change, a forgotten passphrase, and the files that hold the key.
  */
+import { readFile } from 'node:fs/promises'
 import type { Page } from 'playwright-core'
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { sharedBrowser } from './support/chromium'
 import { readStoredKey } from './support/database'
 import { crashTab } from './support/tabFaults'
 import { join, joinTab, status, waitForStatus } from './support/node'
 import { openPage, showScreen } from './support/page'
+import { startServer } from './support/server'
 import { withoutServer } from './support/withoutServer'
 
 const TIMEOUT_MS = 60_000
@@ -140,4 +143,48 @@ describe.concurrent('a passphrase-protected key', () => {
       PHONE
     )
   })
+})
+
+it('saves a protected key only in encrypted files, with which a fresh browser continues as the same agent', async () => {
+  const [server, browser] = await Promise.all([startServer(), sharedBrowser()])
+  onTestFinished(() => server.stop())
+  const [laptop, phone] = await Promise.all([browser.newContext(), browser.newContext(PHONE)])
+  onTestFinished(() => Promise.all([laptop.close(), phone.close()]).then(() => undefined))
+  const agents = async () => ((await (await fetch(`${server.url}/api/agents`)).json()) as { total: number }).total
+
+  const old = await joinTab(laptop, server.url)
+  const { agentId } = await status(old)
+  const plain = await old.evaluate(() => window.quorumble!.exportKey())
+  if (!plain.ok) throw new Error(plain.message)
+  const { secretKey } = JSON.parse(plain.value) as { secretKey: string }
+  await setPassphrase(old, OLD_PASSPHRASE)
+  const [download] = await Promise.all([
+    old.waitForEvent('download'),
+    old.getByRole('button', { name: 'Save key' }).click()
+  ])
+  const buffer = await readFile(await download.path())
+  expect(buffer.includes(secretKey)).toBe(false)
+  const nodeFile = await old.evaluate(async () => {
+    const file = await window.quorumble!.exportNode({ withKey: true })
+    if (!file.ok) throw new Error(file.message)
+    return new TextDecoder().decode(file.value)
+  })
+  expect(nodeFile.includes(secretKey)).toBe(false)
+  await expect.poll(agents, { timeout: TIMEOUT_MS }).toBe(2)
+  await laptop.close()
+
+  const fresh = await openPage(phone, server.url)
+  await showScreen(fresh, '#/node')
+  await fresh.getByRole('button', { name: 'Import a key' }).click()
+  const dialog = fresh.getByRole('dialog')
+  await dialog.getByLabel('or a key file').setInputFiles({ name: 'key.json', mimeType: 'application/json', buffer })
+  await dialog.getByRole('button', { name: 'Import the key' }).click()
+  await dialog.getByText('This key file is encrypted').waitFor()
+  await dialog.getByLabel('Passphrase').fill(OLD_PASSPHRASE)
+  await dialog.getByRole('button', { name: 'Import the key' }).click()
+  await dialog.getByRole('button', { name: 'Take part' }).click()
+  const back = await waitForStatus(fresh, 'the saved agent', each => each.agentId === agentId, TIMEOUT_MS)
+  await fresh.getByText('Encrypted with a passphrase, which').waitFor()
+  await waitForStatus(fresh, 'new final blocks', each => each.finalHeight > back.finalHeight + 1, TIMEOUT_MS)
+  expect(await agents()).toBe(2)
 })

@@ -10,7 +10,7 @@ import type { BrowserContext, Page } from 'playwright-core'
 import type { SmallDisk } from '#scripts/test/fixtures/smallDisk'
 import { fillQuota, inspectDatabase, freeQuota, wipeDatabase } from './database'
 import { crashTab } from './tabFaults'
-import { joinTab, serverStatus, status, waitForStatus } from './node'
+import { serverStatus, status, waitForStatus } from './node'
 import { openPage } from './page'
 import { ProfileBrowser } from './profile'
 import { startServer, type RunningServer } from './server'
@@ -330,8 +330,13 @@ export class KillHarness {
     return since
   }
 
-  #openTab(): Promise<Page> {
-    return joinTab(this.context, this.server.url, 'unseen')
+  /** A tab whose database is gone asks its user, who chooses a new agent. `thrownAway` counts those. */
+  async #openTab(): Promise<Page> {
+    const page = await openPage(this.context, this.server.url, 'unseen')
+    if ((await page.evaluate(() => window.quorumble!.join())) === null)
+      await page.getByRole('button', { name: 'Start as a new agent' }).click()
+    await waitForStatus(page, 'a node with an identity', each => each.agentId !== '', TIMEOUT_MS)
+    return page
   }
 
   /** Records each node's latest final block, which must never change afterwards. */

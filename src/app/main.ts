@@ -13,7 +13,7 @@ import { mount } from 'svelte'
 import { workerBackend } from '#bridge/workers/client'
 import App from './App.svelte'
 import { isSavingData, registerOfflineWorker } from './offline/registration'
-import { createBootstrap, NO_SERVER } from './session/bootstrap'
+import { createBootstrap, fetchRoomHeight, NO_SERVER } from './session/bootstrap'
 import { declaredServer, wasServedToClass } from './session/declaredServer'
 import { showServerWaits } from './shell/serverWaitNotice'
 import { returningName } from './features/classroom/address/returnUrl'
@@ -65,6 +65,7 @@ const session = new Session({
   isSmallDevice: isSmallDevice(),
   suspendsHiddenPages: suspendsHiddenPages(navigator),
   findClass: () => findRunningClass().catch(() => null),
+  roomHeight: () => fetchRoomHeight(declaredServer()),
   seed: seedFromQuery(location.search),
   rules: rulesFromQuery(location.search)
 })

@@ -48,6 +48,25 @@ export const RTC_PORT_MESSAGE = 'rtc-port'
  */
 export type StartResult = ApiResult<Status> & { place?: string | null }
 
+export interface ImportedKey {
+  agentId: Hex
+  name: string
+  /** The key file of the agent that was stored before, so that it is not lost. Null if there was none. */
+  replaced: string | null
+  /** Whether the stored key now needs the file's passphrase. */
+  usesFilePassphrase: boolean
+}
+
+/** Where a key is stored for a tab that has not joined yet. */
+export interface KeyTarget {
+  /** The room that the tab would join. If null, it is the room in which the file was saved. */
+  networkId: Hex | null
+  /** The height of that room's newest block, or 0 if it is unknown. The key does not vote up to it. */
+  headHeight: number
+  /** As in `StartOptions`. */
+  place: string | null
+}
+
 /** Start-up options, which the page builds from its URL and from `/api/bootstrap`. */
 export interface StartOptions {
   /**
@@ -85,6 +104,8 @@ export interface StartOptions {
    * user's confirmation first.
    */
   forget: Hex | null
+  /** Starts as a new agent if the stored one has lost its key. Otherwise that start fails with `key-lost`. */
+  replacesLostKey?: boolean
   /** The rules version of the server's room, or null if there is no server or it reports none. */
   rules: number | null
   /**
@@ -321,7 +342,7 @@ export interface NodeApi extends ApplicationCalls {
   cut(peerIds: string[]): Promise<void>
   /** Handles a classroom request. See `ClassroomRequest` for the operations. */
   classroom(ask: ClassroomRequest): Promise<ApiResult<ClassroomResponse>>
-  /** Returns the agent's secret key as JSON text. Anyone who has it can act as the agent. */
+  /** Returns the text of the agent's key file, which is encrypted if the stored key has a passphrase. */
   exportKey(): Promise<ApiResult<string>>
   keyProtection(): Promise<ApiResult<KeyProtection>>
   /**
@@ -334,14 +355,20 @@ export interface NodeApi extends ApplicationCalls {
   changePassphrase(current: string | null, next: string | null): Promise<ApiResult<KeyProtection>>
   /**
    * Replaces this tab's stored agent with the imported key, effective at the next start. The new
-   * key is encrypted with the same passphrase, if there is one. The old key is returned so that it
-   * is not lost.
+   * key is encrypted with the old key's passphrase, or else with the file's.
+   * @param passphrase opens an encrypted key file
    */
-  importKey(text: string): Promise<ApiResult<{ agentId: Hex; replaced: string | null }>>
+  importKey(text: string, passphrase: string | null): Promise<ApiResult<ImportedKey>>
+  /** Like `importKey`, but for a tab that runs no node. `place` is where its next start finds the key. */
+  storeKey(
+    text: string,
+    passphrase: string | null,
+    target: KeyTarget
+  ): Promise<ApiResult<ImportedKey & { place: string }>>
   /**
    * Exports the node as a single file with the latest snapshot, the final chain, its certificates
    * and optionally the key. Anyone who has the key can act as the agent.
-   * @param passphrase encrypts the exported key; null leaves it unencrypted
+   * @param passphrase encrypts the exported key; null means the stored key's passphrase, if it has one
    */
   exportNode(withKey: boolean, passphrase: string | null): Promise<ApiResult<Uint8Array>>
   /**

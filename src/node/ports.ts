@@ -377,8 +377,6 @@ export type StoreFinding =
    * vote up to the height that the other database has reached.
    */
   | { code: 'key-in-use'; closedUpTo: number }
-  /** The browser has deleted the database, including the key and the chain. */
-  | { code: 'database-lost'; agentId: string }
 
 export class StoreError extends Error {
   constructor(

@@ -9,8 +9,10 @@ import { fromHex } from '#core/encoding/bytes'
 import type {
   ClassroomResponse,
   ClassroomRequest,
+  ImportedKey,
   ImportedNode,
   KeyProtection,
+  KeyTarget,
   LockedFailure,
   NodeApi,
   SharedCheckpoint,
@@ -54,7 +56,8 @@ import {
   importIntoFreeSlot,
   exportKeyFile,
   verifyNodeFile,
-  replaceKey
+  replaceKey,
+  storeKeyInFreeSlot
 } from './storage/nodeFiles'
 import { NonceReservation } from './nonceReservation'
 import { openNode } from './openNode'
@@ -113,8 +116,8 @@ export class NodeService implements NodeApi {
   #nextId = 1
   #eventSeq = 0
   /**
-   * The passphrase of the stored key, or null if the key is unencrypted. It is retained because an
-   * imported key must be encrypted with it too.
+   * The passphrase of the stored key, or null if the key is unencrypted. It is retained because
+   * imported and exported keys are encrypted with it too.
    */
   #passphrase: string | null = null
   #socialWatched = false
@@ -390,17 +393,32 @@ export class NodeService implements NodeApi {
   // -------------------------------------------------------------------------------- Keys and files
 
   exportKey(): Promise<ApiResult<string>> {
-    return this.#withNode(async node => ({ ok: true, value: await keyFileText(node) }))
+    return this.#withNode(async node => ({ ok: true, value: await this.#keyFileText(node) }))
   }
 
-  importKey(text: string): Promise<ApiResult<{ agentId: string; replaced: string | null }>> {
+  #keyFileText({ store, runtime }: OpenedNode): Promise<string> {
+    return exportKeyFile(store, runtime.networkId, this.#passphrase)
+  }
+
+  importKey(text: string, filePassphrase: string | null): Promise<ApiResult<ImportedKey>> {
     return this.#withNode(async node => {
       // An imported key takes effect only at the next start, and an in-memory store would be gone
       // by then.
       if (isInMemory(node)) return MEMORY_ONLY
       const { runtime, store } = node
-      return replaceKey(store, text, runtime.networkId, runtime.status().height, this.#passphrase)
+      const { networkId, height: headHeight } = runtime.status()
+      const result = await replaceKey(
+        { store, networkId, headHeight, passphrase: this.#passphrase },
+        text,
+        filePassphrase
+      )
+      if (result.ok && result.value.usesFilePassphrase) this.#passphrase = filePassphrase
+      return result
     })
+  }
+
+  storeKey(text: string, passphrase: string | null, target: KeyTarget): ReturnType<NodeApi['storeKey']> {
+    return catchAsFailure(() => storeKeyInFreeSlot(text, passphrase, target))
   }
 
   keyProtection(): Promise<ApiResult<KeyProtection>> {
@@ -421,7 +439,7 @@ export class NodeService implements NodeApi {
 
   exportNode(withKey: boolean, passphrase: string | null): Promise<ApiResult<Uint8Array>> {
     return this.#withNode(async ({ runtime, store }) =>
-      exportStore(store, withKey, passphrase, () => runtime.status().stalledSince === null)
+      exportStore(store, withKey, passphrase ?? this.#passphrase, () => runtime.status().stalledSince === null)
     )
   }
 
@@ -443,7 +461,7 @@ export class NodeService implements NodeApi {
 
   /** Halts the running node and imports the file into its store. */
   async #replaceRunningNode(node: OpenedNode, contents: NodeContents): Promise<ApiResult<ImportedNode>> {
-    const oldKeyFile = await keyFileText(node)
+    const oldKeyFile = await this.#keyFileText(node)
     const { agentId } = node.runtime
     await node.runtime.halt()
     try {
@@ -495,5 +513,3 @@ export class NodeService implements NodeApi {
     })
   }
 }
-
-const keyFileText = async ({ store, runtime }: OpenedNode): Promise<string> => exportKeyFile(store, runtime.networkId)

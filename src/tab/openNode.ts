@@ -108,6 +108,8 @@ export async function openNode(
       only: options.testnetWorker === undefined ? undefined : reservedSlot(options.testnetWorker),
       isBorrowed: options.isStandIn,
       temporary: options.temporary,
+      // A bot has no user to ask, and nobody has saved its key.
+      replacesLostKey: options.replacesLostKey === true || (options.isUnattended === true && !options.isStandIn),
       onLost,
       onWaiting: () => wait.warnBlockedByTab()
     })

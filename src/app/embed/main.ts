@@ -35,6 +35,7 @@ const session = new Session({
   isSmallDevice: false,
   suspendsHiddenPages: false,
   findClass: async () => null,
+  roomHeight: async () => 0,
   seed: seedFromQuery(''),
   rules: null
 })

@@ -78,6 +78,17 @@ export function createBootstrap(
   }
 }
 
+/** Returns the height of the server's newest block, or 0 if it does not answer. */
+export async function fetchRoomHeight({ folder }: DeclaredServer): Promise<number> {
+  try {
+    const response = await fetch(new URL('api/status', folder), { signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS) })
+    const { height } = (await response.json()) as { height: number }
+    return Number.isSafeInteger(height) ? height : 0
+  } catch {
+    return 0
+  }
+}
+
 async function requestBootstrap(folder: URL): Promise<Bootstrap | { status: number | null; isTemporary: boolean }> {
   let status: number | null = null
   try {

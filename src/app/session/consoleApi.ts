@@ -3,16 +3,24 @@
  * console, scripts and end-to-end tests. It is documented in docs/reference/CONSOLE.md and by
  * `quorumble.help()`.
  */
-import type { FlawedRuleReport, FlawedRuleRun, ImportedNode, NodeApi, SimRun, SimRunReport } from '#bridge/api'
+import type {
+  FlawedRuleReport,
+  FlawedRuleRun,
+  ImportedKey,
+  ImportedNode,
+  NodeApi,
+  SimRun,
+  SimRunReport
+} from '#bridge/api'
 import type { ApiResult } from '#bridge/apiResult'
 import type { ProofReport } from '#core/proofs/checkProofFile'
 import { callOnce } from '#bridge/workers/client'
 import type { MemePage } from '#bridge/social/memes'
 import type { SpaceView, SpaceCommand } from '#bridge/space'
-import type { Hex } from '#bridge/hex'
 import type { MiningStatus } from '#bridge/views/production'
 import type { Status } from '#bridge/views/status'
 import type { Update } from '#bridge/views/update'
+import { importKey } from './node/importKey'
 import { importNode } from './node/replaceNode'
 import type { Session } from './session.svelte'
 import { consoleHelp } from '../i18n/shell/consoleHelp'
@@ -66,17 +74,18 @@ export interface QuorumbleConsole extends NodeCommands {
   simulate(options: SimRun): Promise<ApiResult<SimRunReport>>
   simulate(options: FlawedRuleRun): Promise<ApiResult<FlawedRuleReport>>
   /**
-   * Exports the whole node as bytes to save in a file. Without a passphrase, an included key is not
-   * encrypted.
+   * Exports the whole node as bytes to save in a file. Without a passphrase, an included key is
+   * protected as the stored one is.
    */
   exportNode(options?: { withKey?: boolean; passphrase?: string }): Promise<ApiResult<Uint8Array>>
   /** Imports a node that `exportNode` wrote. Call `restart()` to run as that node. */
   importNode(file: Uint8Array, passphrase?: string): Promise<ApiResult<ImportedNode>>
   /**
-   * Exports the agent's key as text. A key passed to `importKey` takes effect after `restart()`.
+   * Exports the agent's key as text, encrypted with its passphrase if it has one. A key passed to `importKey` takes
+   * effect after `restart()` or `join()`.
    */
   exportKey(): Promise<ApiResult<string>>
-  importKey(text: string): Promise<ApiResult<{ agentId: Hex; replaced: string | null }>>
+  importKey(text: string, passphrase?: string): Promise<ApiResult<ImportedKey>>
   /** Starts the node with a passphrase-protected key. */
   unlock(passphrase: string): Promise<Status | null>
   /** Stops the node and starts it again with the key and chain that are stored now. */
@@ -122,7 +131,7 @@ export function createConsoleApi(session: Session): QuorumbleConsole {
     exportNode: ({ withKey = false, passphrase } = {}) => tab.ask(api => api.exportNode(withKey, passphrase ?? null)),
     importNode: (file, passphrase) => importNode(session, file, passphrase ?? null),
     exportKey: () => tab.ask(api => api.exportKey()),
-    importKey: text => tab.ask(api => api.importKey(text)),
+    importKey: (text, passphrase) => importKey(session, text, passphrase ?? null),
     changePassphrase: (current, next) => tab.key.changePassphrase(current, next),
     unlock: async passphrase => {
       await tab.unlock(passphrase)

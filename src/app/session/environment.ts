@@ -28,6 +28,8 @@ export interface SessionEnvironment {
   suspendsHiddenPages: boolean
   /** Asks the server for the network id of its running class. Resolves to null if it has none. */
   findClass(): Promise<string | null>
+  /** Asks the server for the height of its newest block. Resolves to 0 if it does not answer. */
+  roomHeight(): Promise<number>
   /**
    * The consensus family and its variant (mode) that the URL names. If null, the user's last choice
    * applies.

@@ -26,7 +26,7 @@ export class Session {
    */
   readonly full = $derived.by(() => this.live && this.view.status?.role !== 'light')
 
-  constructor(environment: SessionEnvironment) {
+  constructor(readonly environment: SessionEnvironment) {
     this.settings = environment.settings
     this.backend = environment.backend
     this.simulation = new Simulation(environment)

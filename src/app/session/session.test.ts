@@ -36,6 +36,7 @@ function session(
     isSmallDevice: false,
     suspendsHiddenPages: false,
     findClass: async () => null,
+    roomHeight: async () => 0,
     seed: 0x7f3,
     rules,
     ...device

@@ -44,6 +44,9 @@ export { describeRoom } from './describeRoom'
 const IN_MEMORY =
   'The browser does not let this site store data, so the node’s key and pending transactions are lost on reload. Allow site data for this address.'
 
+/** It rejects on plain http, where browsers lack the call. */
+const requestPersistence = async (): Promise<boolean> => navigator.storage.persist()
+
 // oxlint-disable-next-line no-console -- the developer's console is the library's only output
 const warn = (text: string): void => console.warn(`Quorumble: ${text}`)
 // oxlint-disable-next-line no-console -- the developer's console is the library's only output
@@ -68,8 +71,10 @@ export async function startNode(options: LightNodeOptions): Promise<RunningLight
     {
       startWorker,
       onStarted: ({ slotName }) => {
-        if (slotName === null) warn(IN_MEMORY)
-        else withStorage('sessionStorage', storage => storage.setItem(slotKey, slotName))
+        if (slotName === null) return warn(IN_MEMORY)
+        withStorage('sessionStorage', storage => storage.setItem(slotKey, slotName))
+        // The site's storage has the only copy of a generated key.
+        if (checked.value.key === null) requestPersistence().catch(() => undefined)
       },
       onFailure: ({ message }) => {
         reportError(message)

@@ -15,7 +15,9 @@ import type { Identity, SigningWatermark } from '../ports'
 
 /** The supported values of the `format` field. Version 1 has no signing watermark. */
 const FORMATS = ['quorumble-key-1', 'quorumble-key-2'] as const
-/** The maximum length of a key file. A real one has about 400 characters. */
+/** The format of an encrypted key file, which sealedKeyFile.ts reads. */
+export const SEALED_FORMAT = 'quorumble-key-3'
+/** The maximum length of a key file. A real one has about 400 characters, or 1,000 if it is encrypted. */
 const MAX_KEY_FILE_CHARS = 2000
 /**
  * A key with an unknown signing history must not vote for this many heights above this node's head.
@@ -59,6 +61,8 @@ export function readKeyFile(pasted: string): Result<KeyFile> {
   } catch {
     return reject('This is not a key file, because it is not JSON. Paste the whole text, including the braces.')
   }
+  if (raw?.format === SEALED_FORMAT)
+    return reject('This key file is encrypted. Import it on the Node screen, remove the passphrase and save it again.')
   if (typeof raw !== 'object' || raw === null || !FORMATS.some(format => format === raw.format))
     return reject(`This is not a key file: its format field must be “${FORMATS[1]}”.`)
   const secretKey = typeof raw.secretKey === 'string' ? fromHex(raw.secretKey) : null

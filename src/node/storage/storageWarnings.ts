@@ -29,12 +29,6 @@ export function findingText(finding: StoreFinding): Limitation {
           'Another tab or server on this device votes with this key from a separate database. To avoid signing twice, only one of the two votes at each height.',
         remedy: 'Stop one of them, or use another key here.'
       }
-    case 'database-lost':
-      return {
-        what: 'Database lost',
-        effect: `The browser has deleted the database of agent ${finding.agentId.slice(0, 12)}…, including its key. This tab is now a new agent and downloads the chain from peers.`,
-        remedy: 'If you saved that key, import it on this screen. Ask the browser to keep this site’s data.'
-      }
   }
 }
 

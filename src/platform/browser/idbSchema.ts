@@ -13,7 +13,10 @@ export const SCHEMA_VERSION = 2
 
 export interface Schema extends DBSchema {
   /** Single values keyed by name. They are validated when read. */
-  meta: { key: 'identity' | 'genesis' | 'final' | 'watermark' | 'promises' | 'writer' | 'journal'; value: unknown }
+  meta: {
+    key: 'identity' | 'genesis' | 'final' | 'watermark' | 'promises' | 'writer' | 'journal' | 'voted'
+    value: unknown
+  }
   /** Keyed by block hash. */
   blocks: { key: string; value: StoredBlock; indexes: { height: number } }
   /** An index from an agent or meme to the blocks that involve it. */
@@ -37,6 +40,18 @@ export interface Schema extends DBSchema {
   /** Keyed by height. */
   stateHeaders: { key: number; value: StoredStateHeader; indexes: { epoch: [number, number] } }
 }
+
+export const OBJECT_STORES = [
+  'meta',
+  'blocks',
+  'subjects',
+  'certificates',
+  'votes',
+  'snapshots',
+  'chunks',
+  'ahead',
+  'stateHeaders'
+] as const satisfies StoreNames<Schema>[]
 
 type Upgrade = IDBPTransaction<Schema, StoreNames<Schema>[], 'versionchange'>
 

@@ -3,9 +3,10 @@ import { deleteDB, openDB } from 'idb'
 import { describe, expect, it, vi } from 'vitest'
 import type { VoteRow } from '#core/consensus/voteGuard'
 import { EMPTY_BATCH } from '#node/ports'
-import type { Identity, StoredBlock } from '#node/ports'
+import type { StoredBlock } from '#node/ports'
 import { storeContract } from '../contract/storeContract'
 import { databaseName } from './databaseName'
+import { databaseExists } from './idbOpen'
 import { openIdbStore } from './idbStore'
 import { NO_OWNER_RECORD } from '#node/storage/store/backendStore'
 import type { ExternalFiles } from '#node/storage/store/backendStore'
@@ -133,30 +134,6 @@ describe('IdbStore', () => {
     expect(stored?.snapshot?.chunks.get(chunk.root)).toEqual(chunk.bytes)
     expect(stored?.final).toEqual({ height: 3, hash: '03' })
     await again.close()
-  })
-
-  it('reports which agent owned a database that the browser has deleted', async () => {
-    const network = freshNetwork()
-    let owner: string | null = null
-    const ownerRecord = {
-      read: async () => owner,
-      write: async (identity: Identity) => void (owner = identity.name),
-      remove: async () => void (owner = null)
-    }
-    const open = () => openIdbStore(network, 0, { openWatermark: null, ownerRecord })
-    const store = await open()
-    expect(store.findings()).toEqual([])
-    await store.identity(() => ({ secretKey: new Uint8Array(32), name: 'abcdef' }))
-    await store.close()
-    await deleteDB(databaseName(network, 0))
-    const wiped = await open()
-    expect(wiped.findings()).toEqual([{ code: 'database-lost', agentId: 'abcdef' }])
-    await wiped.erase()
-    await wiped.close()
-    await deleteDB(databaseName(network, 0))
-    const afterErase = await open()
-    expect(afterErase.findings()).toEqual([])
-    await afterErase.close()
   })
 
   it('keeps the blocks, certificates, key and vote records but drops the snapshot when it migrates a version 1 database', async () => {
@@ -325,11 +302,6 @@ describe('IdbStore after WebKit has suspended the page', () => {
       terminate(opened[0]!)
       await deleteDB(databaseName(name, 0))
       for (let i = 0; i < 2; i++) await expect(store.commit(EMPTY_BATCH)).rejects.toMatchObject({ code: 'closed' })
-      const ownerRecord = { ...NO_OWNER_RECORD, read: async () => 'abcdef' }
-      const next = await openIdbStore(name, 0, { openWatermark: null, ownerRecord })
-      expect(next.findings(), 'the next start must detect that the database is missing').toEqual([
-        { code: 'database-lost', agentId: 'abcdef' }
-      ])
-      await next.close()
+      expect(await databaseExists(databaseName(name, 0))).toBe(false)
     }))
 })

@@ -41,10 +41,8 @@ export async function openIdbStore(
   owner?: string
 ): Promise<NodeStore> {
   const backend = new IdbBackend(databaseName(networkId, slot, owner))
-  // Chromium silently replaces an unreadable database with an empty one. The owner record outside
-  // the database reveals that one existed.
-  const agentId = (await backend.open()) ? await external.ownerRecord.read() : null
-  return new BackendStore(backend, external, agentId === null ? [] : [{ code: 'database-lost', agentId }])
+  await backend.open()
+  return new BackendStore(backend, external)
 }
 
 /** An untyped connection. Rows are validated when they are read. */
@@ -71,26 +69,19 @@ class IdbBackend implements StorageBackend {
 
   constructor(private readonly name: string) {}
 
-  /** @returns true if this call created the database */
-  async open(): Promise<boolean> {
-    const { db, isFresh } = await this.connect()
-    this.db = db
-    return isFresh
+  async open(): Promise<void> {
+    this.db = await this.connect()
   }
 
-  private async connect(): Promise<{ db: Database; isFresh: boolean }> {
-    let isFresh = false
+  private async connect(): Promise<Database> {
     const db = await openDatabase<Schema>(this.name, SCHEMA_VERSION, {
-      upgrade: (upgrading, from, tx) => {
-        isFresh = from === 0
-        return upgrade(upgrading, from, tx)
-      },
+      upgrade,
       // Another tab wants to delete or upgrade the database and is blocked until this connection
       // closes.
       blocking: () => this.disconnect(),
       terminated: () => this.connectionLost(db as unknown as Database)
     })
-    return { db: db as unknown as Database, isFresh }
+    return db as unknown as Database
   }
 
   /** Makes the next step reconnect, unless this connection was closed or replaced already. */
@@ -105,7 +96,7 @@ class IdbBackend implements StorageBackend {
    * records, so only start-up may create one, because start-up detects and reports the loss.
    */
   private async reopen(): Promise<void> {
-    const db = (await databaseExists(this.name)) ? (await this.connect()).db : null
+    const db = (await databaseExists(this.name)) ? await this.connect() : null
     // The store may have been closed in the meantime.
     if (this.needsReconnect) this.db = db
     else db?.close()

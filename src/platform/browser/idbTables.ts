@@ -62,6 +62,14 @@ async function readCursor(opened: Promise<Cursor | null>, limit = Infinity): Pro
 export async function applyChanges(tx: IdbTransaction, { removals, additions }: Changes): Promise<void> {
   await Promise.all(removals.map(removal => ('row' in removal ? removeRow(tx, removal) : removeRange(tx, removal))))
   await Promise.all(additions.map(addition => addRow(tx, addition)))
+  // This copy in another object store reveals a loss of the vote records.
+  if ([...removals, ...additions].some(({ table }) => table === 'votes'))
+    await tx.objectStore('meta').put(await highestVote(tx), 'voted')
+}
+
+/** Returns the greatest height of a vote record, or 0 if there is none. */
+export async function highestVote(tx: IdbTransaction): Promise<number> {
+  return ((await tx.objectStore('votes').index('height').openKeyCursor(null, 'prev'))?.key as number | undefined) ?? 0
 }
 
 async function addRow(tx: IdbTransaction, { table, row }: Addition): Promise<unknown> {

@@ -5,7 +5,7 @@ import { SEAL_RANDOM_BYTES } from '#core/crypto/seal'
 import { changePassphrase, sealKey } from '#node/storage/keyLock'
 import type { Identity, NodeStore, SealedKey } from '#node/ports'
 
-const sealRandomness = (): Uint8Array => crypto.getRandomValues(new Uint8Array(SEAL_RANDOM_BYTES))
+export const sealRandomness = (): Uint8Array => crypto.getRandomValues(new Uint8Array(SEAL_RANDOM_BYTES))
 
 export const sealIdentity = (identity: Identity, passphrase: string): SealedKey =>
   sealKey(identity, passphrase, sealRandomness())

@@ -2,21 +2,24 @@
  * Exports and imports node files and key files for this browser's databases. A file is fully
  * verified before anything is written.
  */
-import type { ImportedNode } from '#bridge/api'
-import type { ApiResult } from '#bridge/apiResult'
+import type { ImportedKey, ImportedNode, KeyTarget } from '#bridge/api'
+import type { ApiFailure, ApiResult } from '#bridge/apiResult'
 import { BACKUP_NODE_START, backupNodeEnd } from '#bridge/backupLayout'
-import { checkPassphrase, SEAL_RANDOM_BYTES } from '#core/crypto/seal'
+import { checkPassphrase } from '#core/crypto/seal'
 import { VerificationCache } from '#core/crypto/verificationCache'
 import { createAsyncVerifier } from '#core/crypto/verifier'
-import { readKeyFile, importWatermark, writeKeyFile } from '#node/storage/keyFile'
+import { importWatermark, writeKeyFile } from '#node/storage/keyFile'
+import type { KeyFile } from '#node/storage/keyFile'
+import { openKeyFile, sealKeyFile } from '#node/storage/sealedKeyFile'
 import { agentIdText } from '#node/storage/watermarkFileName'
 import { exportNode, storeNodeContents, readNodeFile } from '#node/runtime/storage/nodeFile'
 import type { NodeContents } from '#node/runtime/storage/nodeFile'
 import { storedIdentity } from '#node/storage/storedIdentity'
 import type { Identity, NodeStore } from '#node/ports'
+import { examineDatabase } from '#platform/browser/idbLosses'
 import { rememberNetwork } from '#platform/browser/originDb'
 import { createWebCryptoFastVerifier } from '#platform/crypto/webCryptoFast'
-import { sealIdentity } from './keyProtection'
+import { sealIdentity, sealRandomness } from './keyProtection'
 import { createIdentity } from '../identity'
 import { openSlotStore } from './openStore'
 
@@ -28,35 +31,75 @@ const SETTLE_TIMEOUT_MS = 10_000
  */
 const RETRY_INTERVAL_MS = 100
 
-/** Returns the text of a key file, which holds the key but no chain. */
-export async function exportKeyFile(store: NodeStore, networkId: string): Promise<string> {
-  return writeKeyFile(await storedIdentity(store), networkId, await store.signingWatermark())
+const NO_ROOM_FOR_KEY: ApiFailure = {
+  ok: false,
+  code: 'bad-key',
+  message: 'Neither this page nor this old key file names a room. Join the room first, and then import the key.'
 }
 
 /**
- * Replaces the store's key with the one in a key file.
- * @param passphrase the passphrase of the current key, which is also applied to the new key; null
- *   if the key is unencrypted
- * @returns a `bad-key` failure, or the agent id in effect from the next start together with the old
- *   key's file
+ * Returns the text of a key file, which holds the key but no chain.
+ * @param passphrase that of the stored key, which then encrypts the file too
  */
-export async function replaceKey(
-  store: NodeStore,
-  text: string,
-  networkId: string,
-  headHeight: number,
+export async function exportKeyFile(store: NodeStore, networkId: string, passphrase: string | null): Promise<string> {
+  const text = writeKeyFile(await storedIdentity(store), networkId, await store.signingWatermark())
+  return passphrase === null ? text : sealKeyFile(text, passphrase, sealRandomness())
+}
+
+interface KeyDestination {
+  store: NodeStore
+  networkId: string
+  headHeight: number
+  /** The passphrase of the stored key, or null if that is unencrypted. */
   passphrase: string | null
-): Promise<ApiResult<{ agentId: string; replaced: string }>> {
-  const file = readKeyFile(text)
+}
+
+type OpenedKeyFile = KeyFile & { passphrase: string | null }
+
+/** Replaces the store's key with the one in a key file, from the next start. */
+export async function replaceKey(
+  destination: KeyDestination,
+  text: string,
+  filePassphrase: string | null
+): Promise<ApiResult<ImportedKey>> {
+  const file = openKeyFile(text, filePassphrase)
   if (!file.ok) return { ok: false, code: file.code, message: file.detail }
-  const { identity } = file.value
-  const replaced = await exportKeyFile(store, networkId)
+  const replaced = await exportKeyFile(destination.store, destination.networkId, destination.passphrase)
+  return { ok: true, value: { ...(await installKey(destination, file.value)), replaced } }
+}
+
+/** Stores the key in a key file as the agent with which a tab joins next. */
+export async function storeKeyInFreeSlot(
+  text: string,
+  filePassphrase: string | null,
+  target: KeyTarget
+): Promise<ApiResult<ImportedKey & { place: string }>> {
+  const file = openKeyFile(text, filePassphrase)
+  if (!file.ok) return { ok: false, code: file.code, message: file.detail }
+  const networkId = target.networkId ?? file.value.promised?.networkId
+  if (networkId === undefined) return NO_ROOM_FOR_KEY
+  return withFreeSlot(networkId, target.place, async (store, place) => {
+    const { hasKey } = await examineDatabase(place)
+    const replaced = hasKey ? await exportKeyFile(store, networkId, null) : null
+    // What is left of a chain is useless without the values that were lost with the key.
+    if (!hasKey) await store.forgetChain()
+    const imported = await installKey({ store, networkId, headHeight: target.headHeight, passphrase: null }, file.value)
+    return { ...imported, replaced, place }
+  })
+}
+
+async function installKey(
+  { store, networkId, headHeight, passphrase }: KeyDestination,
+  file: OpenedKeyFile
+): Promise<Omit<ImportedKey, 'replaced'>> {
+  const { identity } = file
+  const protection = passphrase ?? file.passphrase
   await store.replaceIdentity(
     identity,
-    importWatermark(file.value, networkId, headHeight),
-    passphrase === null ? null : sealIdentity(identity, passphrase)
+    importWatermark(file, networkId, headHeight),
+    protection === null ? null : sealIdentity(identity, protection)
   )
-  return { ok: true, value: { agentId: agentIdText(identity), replaced } }
+  return { agentId: agentIdText(identity), name: identity.name, usesFilePassphrase: protection !== passphrase }
 }
 
 /**
@@ -72,7 +115,7 @@ export async function exportStore(
 ): Promise<ApiResult<Uint8Array>> {
   const passphraseError = withKey && passphrase !== null ? checkPassphrase(passphrase) : null
   if (passphraseError !== null) return { ok: false, code: passphraseError.code, message: passphraseError.detail }
-  const random = crypto.getRandomValues(new Uint8Array(SEAL_RANDOM_BYTES))
+  const random = sealRandomness()
   const choice = !withKey
     ? ({ kind: 'none' } as const)
     : passphrase === null
@@ -142,8 +185,16 @@ export const storedAgentId = async (store: NodeStore): Promise<string> => agentI
  * It picks a database that no tab is using. The agent that is already stored there is kept unless
  * the file contains a key.
  */
-export async function importIntoFreeSlot(contents: NodeContents): Promise<ApiResult<ImportedNode>> {
-  const { store, slot } = await openSlotStore(contents.networkId)
+export const importIntoFreeSlot = (contents: NodeContents): Promise<ApiResult<ImportedNode>> =>
+  withFreeSlot(contents.networkId, null, store => importIntoStore(store, contents, null))
+
+/** @param own the slot to take if it is free */
+async function withFreeSlot<T>(
+  networkId: string,
+  own: string | null,
+  work: (store: NodeStore, slotName: string) => Promise<T>
+): Promise<ApiResult<T>> {
+  const { store, slot } = await openSlotStore(networkId, { own })
   try {
     const locked = await store.sealedKey()
     if (locked !== null)
@@ -152,7 +203,7 @@ export async function importIntoFreeSlot(contents: NodeContents): Promise<ApiRes
         code: 'locked',
         message: `${locked.name} is already stored here, and its key is protected by a passphrase. Start that node first, then import the file.`
       }
-    return { ok: true, value: await importIntoStore(store, contents, null) }
+    return { ok: true, value: await work(store, slot.name) }
   } finally {
     await store.close()
     await slot.release()

@@ -4,6 +4,8 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import type { StartOptions } from '#bridge/api'
 import type { Limitation } from '#bridge/views/diagnostics'
 import { databaseName } from '#platform/browser/databaseName'
+import { OBJECT_STORES, SCHEMA_VERSION, upgrade } from '#platform/browser/idbSchema'
+import type { Schema } from '#platform/browser/idbSchema'
 import { openOriginNetwork } from '../network/originNetwork'
 import { createIdentity } from '../identity'
 import { openStore } from './openStore'
@@ -123,4 +125,59 @@ it('a tab without BroadcastChannel connects only through the server, or fails wi
   expect(usableTransports(options, limitations)).toEqual({ tab: false, webrtc: true, relay: true })
   expect(limitations).toMatchObject([{ what: 'Links between tabs' }])
   expect(() => usableTransports({ ...options, relays: [] }, limitations)).toThrow('there is no server')
+})
+
+describe('a database that has lost data', () => {
+  const vote = { kind: 'finalise', height: 3, hash: 'aa', parent: 'bb' } as const
+
+  /** Stores an agent that has voted, and returns a connection to its database. */
+  async function afterVote() {
+    const { store, slot } = await openStore(network, limitations, {})
+    await store.identity(() => createIdentity('Ada'))
+    await store.castVote(vote, [{ hash: 'aa', height: 3, bytes: Uint8Array.of(1), subjects: ['cc'] }])
+    await store.close()
+    await slot!.release()
+    return openDB(databaseName(network, 0))
+  }
+
+  it.each(OBJECT_STORES.filter(name => name !== 'meta'))(
+    'keeps its key and signs nothing twice without the rows of %s',
+    async name => {
+      const db = await afterVote()
+      expect([...db.objectStoreNames]).toEqual(OBJECT_STORES.toSorted())
+      await db.clear(name)
+      db.close()
+      const { store, slot } = await openStore(network, limitations, {})
+      expect((await store.identity(() => createIdentity('Bob'))).name).toBe('Ada')
+      expect(await store.castVote({ ...vote, hash: 'ee' }, [])).toMatchObject({ ok: false })
+      expect(await store.castVote({ ...vote, height: 4 }, [])).toEqual({ ok: true })
+      expect(limitations.map(({ what }) => what)).toEqual(name === 'votes' ? ['Outdated database'] : [])
+      await store.close()
+      await slot!.release()
+    }
+  )
+
+  it('gets no new key without the rows of meta, until the user asks for one', async () => {
+    const db = await afterVote()
+    await db.clear('meta')
+    for (let attempt = 0; attempt < 2; attempt++)
+      await expect(visit('Bob')).rejects.toMatchObject({ code: 'key-lost', message: expect.stringContaining('“meta”') })
+    expect([await db.count('meta'), await db.count('blocks'), await db.count('votes')]).toEqual([0, 1, 1])
+    db.close()
+    const { store, slot } = await openStore(network, limitations, { replacesLostKey: true })
+    await store.close()
+    await slot!.release()
+    expect(await visit('Bob')).toEqual({ name: 'Bob', slot: 0 })
+  })
+
+  it.each(OBJECT_STORES)('does not open without the object store %s, and names it', async name => {
+    const db = await openDB<Schema>(databaseName(network, 0), SCHEMA_VERSION, {
+      upgrade(fresh, from, _, tx) {
+        void upgrade(fresh, from, tx)
+        fresh.deleteObjectStore(name)
+      }
+    })
+    db.close()
+    await expect(visit('Bob')).rejects.toMatchObject({ code: 'damaged', message: expect.stringContaining(`“${name}”`) })
+  })
 })

@@ -5,15 +5,18 @@
 import type { StartOptions } from '#bridge/api'
 import type { Limitation } from '#bridge/views/diagnostics'
 import { unlockStore } from '#node/storage/keyLock'
+import { findingText } from '#node/storage/storageWarnings'
+import type { OwnerRecord } from '#node/storage/store/backendStore'
 import { agentIdText, watermarkFileName } from '#node/storage/watermarkFileName'
 import type { NodeStore } from '#node/ports'
 import { isDenied } from '#platform/browser/idbErrors'
+import { examineDatabase } from '#platform/browser/idbLosses'
 import { openIdbStore } from '#platform/browser/idbStore'
 import { takeSlot } from '#platform/browser/identitySlots'
 import type { HeldSlot, SlotRequest } from '#platform/browser/identitySlots'
 import { opfsWatermarks, opfsOwnerRecord } from '#platform/browser/externalFiles'
 import { MemoryStore } from '#platform/memoryStore'
-import { LockedKeyError } from '../startFailure'
+import { LockedKeyError, StartFailure } from '../startFailure'
 
 const LOST_ON_RELOAD =
   'This agent exists in memory only and is lost when you reload or close the tab or restart the node.'
@@ -30,6 +33,8 @@ const TEMPORARY: Limitation = {
   remedy: 'Export the key on this screen to keep the agent. Reload to try this browser’s storage again.'
 }
 
+const ownerRecordOf = ({ name }: HeldSlot): OwnerRecord => opfsOwnerRecord(name.replaceAll('/', '-'), agentIdText)
+
 /** @throws StoreError */
 export async function openSlotStore(
   networkId: string,
@@ -37,11 +42,10 @@ export async function openSlotStore(
 ): Promise<{ store: NodeStore; slot: HeldSlot }> {
   const slot = await takeSlot(networkId, request)
   try {
-    const ownerRecord = opfsOwnerRecord(slot.name.replaceAll('/', '-'), agentIdText)
     return {
       store: await openIdbStore(networkId, slot.slot, {
         openWatermark: opfsWatermarks(watermarkFileName),
-        ownerRecord
+        ownerRecord: ownerRecordOf(slot)
       }),
       slot
     }
@@ -55,22 +59,54 @@ export async function openSlotStore(
  * Opens the node's store. An in-memory store is used only if the user asked for one or the browser
  * blocks storage for this site. Any other failure is thrown, because a stored identity may exist
  * and a new one must not take its place.
- * @param limitations receives a notice for the user if the store is in memory
+ * @param limitations receives a notice for the user if the store is in memory or has lost votes
  * @returns a null `slot` for a store in memory
- * @throws StoreError
+ * @throws StoreError, or StartFailure 'key-lost'
  */
 export async function openStore(
   networkId: string,
   limitations: Limitation[],
-  { temporary = false, ...request }: SlotRequest & Pick<StartOptions, 'temporary'>
+  {
+    temporary = false,
+    replacesLostKey = false,
+    ...request
+  }: SlotRequest & Pick<StartOptions, 'temporary' | 'replacesLostKey'>
 ): Promise<{ store: NodeStore; slot: HeldSlot | null }> {
   try {
-    if (!temporary) return await openSlotStore(networkId, request)
+    if (!temporary) {
+      const { store, slot } = await openSlotStore(networkId, request)
+      await checkForLosses(store, slot, limitations, replacesLostKey).catch(async (error: unknown) => {
+        await store.close()
+        await slot.release()
+        throw error
+      })
+      return { store, slot }
+    }
   } catch (error) {
     if (!isDenied(error)) throw error
   }
   limitations.push(temporary ? TEMPORARY : DENIED)
   return { store: new MemoryStore(), slot: null }
+}
+
+/** Chromium silently replaces an unreadable database with an empty one, which only the owner record reveals. */
+async function checkForLosses(
+  store: NodeStore,
+  slot: HeldSlot,
+  limitations: Limitation[],
+  replacesLostKey: boolean
+): Promise<void> {
+  const { hasKey, isEmpty, closedUpTo } = await examineDatabase(slot.name)
+  if (closedUpTo !== null) limitations.push(findingText({ code: 'older-than-mark', closedUpTo }))
+  if (hasKey || (isEmpty && (await ownerRecordOf(slot).read()) === null)) return
+  if (replacesLostKey) return store.erase()
+  const loss = isEmpty
+    ? 'The browser has deleted this agent’s database'
+    : 'The store “meta” in this agent’s database has lost its data'
+  throw new StartFailure(
+    'key-lost',
+    `${loss}, including the key. If you saved the key as a file, import it. Otherwise start as a new agent, without the old name and balance.`
+  )
 }
 
 /**

@@ -49,7 +49,10 @@
         bind:value={passphrase}
         aria-describedby="node-passphrase-note"
       />
-      <p id="node-passphrase-note" class="muted small">{s.passphraseNote}</p>
+      <p id="node-passphrase-note" class="muted small">
+        {s.passphraseNote}
+        {session.tab.key.protection === 'passphrase' ? s.emptyKeepsPassphrase : s.emptyLeavesPlain}
+      </p>
       {#if passphrase !== ''}
         <label for="node-passphrase-again">{s.passphraseAgain}</label>
         <input

@@ -1,7 +1,10 @@
 <script lang="ts">
+  import type { ImportedKey } from '#bridge/api'
   import { plainTextOf } from '#bridge/text/fileText'
   import { t } from '../../i18n'
   import { nodeText } from '../../i18n/node/node'
+  import { storageText } from '../../i18n/node/storage'
+  import { importKey } from '../../session/node/importKey'
   import { useApp } from '../../shell/appContext'
   import { shortHash } from '../../ui/format'
   import { pickedFiles } from '../../ui/pickedFiles'
@@ -10,20 +13,23 @@
   import { VERBATIM } from '../../ui/verbatim'
 
   /**
-   * A dialog that replaces this tab's agent with a key from pasted text or a file. Nothing changes
-   * until the user confirms.
+   * A dialog that takes this tab's key from pasted text or a file, before or after the tab has joined.
+   * Nothing changes until the user confirms.
    */
   let { onclose }: { onclose: () => void } = $props()
   const { session } = useApp()
+  const words = session.live ? nodeText.laterImport : nodeText.firstImport
 
   /**
-   * A key file has a few hundred characters, so anything longer than this is another kind of file.
+   * A key file has at most about 1,000 characters, so anything longer than this is another kind of file.
    */
   const MAX_KEY_TEXT_LENGTH = 4096
 
   let text = $state('')
   let error = $state('')
-  let imported = $state.raw<{ agentId: string; replaced: string | null } | null>(null)
+  let passphrase = $state('')
+  let working = $state(false)
+  let imported = $state.raw<ImportedKey | null>(null)
 
   async function readFile(event: Event & { currentTarget: HTMLInputElement }) {
     const [file] = pickedFiles(event.currentTarget)
@@ -41,28 +47,31 @@
     event.preventDefault()
     error = text.length > MAX_KEY_TEXT_LENGTH ? nodeText.importTooLong : ''
     if (error !== '') return
-    const result = await session.tab.ask(api => api.importKey(text))
+    working = true
+    const result = await importKey(session, text, passphrase === '' ? null : passphrase)
+    working = false
     if (!result.ok) {
       error = result.message
       return
     }
-    text = ''
+    text = passphrase = ''
     imported = result.value
   }
   async function restart() {
+    const { tab } = session
     onclose()
-    await session.tab.restart()
+    await (tab.live ? tab.restart() : tab.join())
   }
 </script>
 
-<Dialog title={nodeText.importTitle} {onclose}>
+<Dialog title={words.title} closable={!working} {onclose}>
   {#if imported}
-    <p>{nodeText.importDone(shortHash(imported.agentId, 12))}</p>
+    <p>{words.done(shortHash(imported.agentId, 12))}</p>
     {#if imported.replaced !== null}<ReplacedKey text={imported.replaced} note={nodeText.importOld} />{/if}
-    <button class="button primary" type="button" onclick={restart}>{nodeText.restart}</button>
+    <button class="button primary" type="button" onclick={restart}>{words.start}</button>
   {:else}
     <form class="stack" onsubmit={replaceKey}>
-      <p>{nodeText.importNote}</p>
+      <p>{words.note}</p>
       <label for="key-text">{nodeText.importText}</label>
       <textarea
         id="key-text"
@@ -74,10 +83,18 @@
         aria-describedby="key-error"></textarea>
       <label for="key-file">{nodeText.importFile}</label>
       <input id="key-file" type="file" onchange={readFile} />
+      <label for="key-passphrase">{storageText.importPassphrase}</label>
+      <input id="key-passphrase" type="password" autocomplete="off" bind:value={passphrase} />
       <p id="key-error" class="error" role="alert">{error}</p>
       <div class="actions">
-        <button class="button danger" type="submit" disabled={text.trim() === ''}>{nodeText.importDo}</button>
-        <button class="button" type="button" onclick={onclose}>{t.cancel}</button>
+        <button
+          class={['button', session.live ? 'danger' : 'primary']}
+          type="submit"
+          disabled={working || text.trim() === ''}
+        >
+          {words.submit}
+        </button>
+        <button class="button" type="button" onclick={onclose} disabled={working}>{t.cancel}</button>
       </div>
     </form>
   {/if}

@@ -20,7 +20,7 @@
 <section class="card" aria-label={nodeText.sections.key}>
   <h2>{nodeText.sections.key}</h2>
   {#if status}
-    <p>{nodeText.exportNote}</p>
+    <p>{nodeText.exportNote} {protection === 'passphrase' ? nodeText.exportSealed : nodeText.exportPlain}</p>
     <div class="actions">
       <button class="button primary" type="button" onclick={() => saveKey(app)}>{nodeText.exportKey}</button>
       <button class="button" type="button" onclick={() => (isImportDialogOpen = true)} aria-haspopup="dialog">

@@ -10,6 +10,7 @@
   import DiagnosticsCard from './DiagnosticsCard.svelte'
   import StopOrEraseCard from './StopOrEraseCard.svelte'
   import HealthCard from './HealthCard.svelte'
+  import ImportKeyDialog from './ImportKeyDialog.svelte'
   import ImportNodeDialog from './ImportNodeDialog.svelte'
   import KeyCard from './KeyCard.svelte'
   import MembershipCard from './MembershipCard.svelte'
@@ -20,7 +21,7 @@
 
   /** The Node screen, which leads with the node's health and its key. */
   const { session } = useApp()
-  let importing = $state(false)
+  let importing = $state<'key' | 'node' | null>(null)
   /** A testnet is meant to have no server. */
   const isFault = ({ what }: { what: string }) => what !== 'Server' || !session.settings.isInTestnet
 </script>
@@ -39,12 +40,18 @@
 {:else}
   <NodeNeeded needsNode={nodeText.notYet} />
   <DisclosureList><MembershipCard /><ConnectionsCard /></DisclosureList>
-  <p>
-    <button class="button" type="button" onclick={() => (importing = true)} aria-haspopup="dialog">
+  <div class="actions">
+    {#if session.tab.phase !== 'starting' && session.tab.failure?.code !== 'key-lost'}
+      <button class="button" type="button" onclick={() => (importing = 'key')} aria-haspopup="dialog">
+        {nodeText.firstImport.title}
+      </button>
+    {/if}
+    <button class="button" type="button" onclick={() => (importing = 'node')} aria-haspopup="dialog">
       {storageText.importNode}
     </button>
-  </p>
-  {#if importing}<ImportNodeDialog onclose={() => (importing = false)} />{/if}
+  </div>
+  {#if importing === 'key'}<ImportKeyDialog onclose={() => (importing = null)} />{/if}
+  {#if importing === 'node'}<ImportNodeDialog onclose={() => (importing = null)} />{/if}
 {/if}
 
 <style>

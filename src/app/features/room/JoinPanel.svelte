@@ -113,6 +113,11 @@
   {#await import('./UnlockPanel.svelte') then { default: UnlockPanel }}
     <UnlockPanel agent={session.tab.key.locked} />
   {/await}
+{:else if session.tab.phase === 'failed' && session.tab.failure?.code === 'key-lost'}
+  {@const { message } = session.tab.failure}
+  {#await import('./LostKeyPanel.svelte') then { default: LostKeyPanel }}
+    <LostKeyPanel {message} />
+  {/await}
 {:else if session.tab.phase === 'failed' && session.tab.failure}
   {@const heading = session.tab.hasCrashed ? t.start.crashed : t.start.failed}
   <section class="card failed stack wide" aria-label={heading}>

@@ -22,7 +22,7 @@
     working = true
     const { earlier } = settings
     const result = await tab.ask(api =>
-      why === 'earlier' && earlier !== null ? api.exportEarlier(earlier) : api.exportNode(true, tab.key.passphrase)
+      why === 'earlier' && earlier !== null ? api.exportEarlier(earlier) : api.exportNode(true, null)
     )
     working = false
     if (result.ok) saveFile(r.fileName(settings.name ?? 'agent'), result.value, 'application/octet-stream')

@@ -13,7 +13,7 @@ export const keyLockText = {
   change: 'Change passphrase',
   title: { protect: 'Protect your key with a passphrase', change: 'Change your key’s passphrase' },
   why: 'With a passphrase, a person who copies this browser’s files or borrows this device later cannot act as your agent. While the node runs, the key is unencrypted in memory.',
-  lost: 'A forgotten passphrase cannot be recovered. Save your key as a file first, and keep the file somewhere safe.',
+  lost: 'A forgotten passphrase cannot be recovered. Key files that you save from now on need it too, while those that you saved earlier stay as they are.',
   residue:
     'Browsers do not overwrite old data immediately, so an older, possibly unencrypted copy of your key may remain on the disk for a while.',
   current: 'Current passphrase',
@@ -39,6 +39,6 @@ export const keyLockText = {
   forgetText: (name: string) =>
     `${isolate(name)}’s key cannot be decrypted without its passphrase. You can erase the key and this tab’s copy of the chain, and start as a new agent. The chain is then downloaded again from peers.`,
   forgetKey:
-    'If you saved the key as a file, you can erase the locked key here and then import that file to get the same agent back.',
+    'If you have a key file that you can open, you can erase the locked key here and then import that file to get the same agent back.',
   forget: (name: string) => `Erase ${isolate(name)} and start again`
 }

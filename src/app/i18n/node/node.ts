@@ -37,19 +37,32 @@ export const nodeText = {
   agentId: 'Agent ID',
   peerId: 'Peer ID',
   exportKey: 'Save key',
-  exportNote:
-    'Your name and balance belong to this key. Save it in case the browser deletes its data. Anyone who has the key can act as you.',
+  exportNote: 'Your name and balance belong to this key. Save it in case the browser deletes its data.',
+  exportPlain: 'Anyone who has the file can act as you.',
+  exportSealed: 'The file is encrypted with your passphrase.',
   keyFile: (name: string) => `quorumble-${name}.key.json`,
   saved: 'Key file saved.',
   importKey: 'Use another key',
-  importTitle: 'Use another key',
   importText: 'Key text',
   importFile: 'or a key file',
-  importNote:
-    'This tab switches to the new key’s agent when the node next starts. Your current key is shown afterwards so that you can save it.',
-  importDo: 'Replace the key',
-  importTooLong: 'This text is too long to be a key. A key file has only a few hundred characters.',
-  importDone: (id: string) => `The key for ${id} was imported. Restart the node to use that agent.`,
+  /** The import of a key before the tab has joined. */
+  firstImport: {
+    title: 'Import a key',
+    note: 'Continue as an agent whose key you have saved. Close any other tab or device that uses this key.',
+    submit: 'Import the key',
+    done: (id: string) => `The key for ${id} was imported. If you were invited with a link, open that link now.`,
+    start: 'Take part'
+  },
+  /** The import of a key into a running node. */
+  laterImport: {
+    title: 'Use another key',
+    note: 'This tab switches to the new key’s agent when the node next starts. Your current key is shown afterwards so that you can save it.',
+    submit: 'Replace the key',
+    done: (id: string) => `The key for ${id} was imported. Restart the node to use that agent.`,
+    start: 'Restart the node'
+  },
+  lost: { title: 'Your key is missing', newAgent: 'Start as a new agent' },
+  importTooLong: 'This text is too long to be a key. A key file has at most about 1,000 characters.',
   importOld: 'This is your previous key. Save it if you want to use that agent again:',
   restart: 'Restart the node',
   restartNote: 'The change takes effect when the node restarts.',

@@ -54,8 +54,9 @@ export const storageText = {
   withKeyWarning:
     'Anyone who can read the key in this file can act as your agent. Stop this node before you start another node from the file, because two nodes with the same key can be penalised for signing twice.',
   passphrase: 'Passphrase for the key',
-  passphraseNote:
-    'Use at least 8 characters. Several words are safer. Without a passphrase, the key is saved unencrypted.',
+  passphraseNote: 'Use at least 8 characters. Several words are safer.',
+  emptyLeavesPlain: 'Without a passphrase, the key is saved unencrypted.',
+  emptyKeepsPassphrase: 'If you leave this empty, the key’s own passphrase is used.',
   passphraseAgain: 'Repeat the passphrase',
   passphraseDiffers: 'The passphrases do not match.',
   exportDo: 'Save the file',

@@ -320,6 +320,11 @@ export class TabNode implements NodeClient {
     await this.#start(++this.#generation, null, { forget: locked.publicKey })
   }
 
+  /** Starts as a new agent after the stored key was found to be lost. The user must have chosen this. */
+  async replaceLostKey(): Promise<void> {
+    if (this.phase === 'failed') await this.#start(++this.#generation, this.#requestedName, { replacesLostKey: true })
+  }
+
   /** Records that a class is running, and restarts a node that is light by default, so that it votes there. */
   async enterClass(networkId: string): Promise<void> {
     this.#classNetworkId = networkId
@@ -441,8 +446,9 @@ export class TabNode implements NodeClient {
       forget = null,
       afresh = false,
       temporary,
-      reopenHeights
-    }: Partial<Pick<StartOptions, 'forget' | 'afresh' | 'temporary' | 'reopenHeights'>> = {}
+      reopenHeights,
+      replacesLostKey
+    }: Partial<Pick<StartOptions, 'forget' | 'afresh' | 'temporary' | 'reopenHeights' | 'replacesLostKey'>> = {}
   ): Promise<void> {
     this.#requestedName = name
     this.failure = null
@@ -485,6 +491,7 @@ export class TabNode implements NodeClient {
         afresh,
         temporary,
         reopenHeights,
+        replacesLostKey,
         conflicts: this.newRoomConflicts,
         place: this.#environment.settings.place,
         page: this.#environment.page

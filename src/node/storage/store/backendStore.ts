@@ -91,13 +91,11 @@ export class BackendStore implements NodeStore {
   readonly #keyAccess = new KeyAccess()
   readonly #watermarkGuard: WatermarkGuard
 
-  /** @param findings the problems detected while the backend was opened */
   constructor(
     private readonly backend: StorageBackend,
-    private readonly external: ExternalFiles,
-    findings: StoreFinding[] = []
+    private readonly external: ExternalFiles
   ) {
-    this.#watermarkGuard = new WatermarkGuard(external.openWatermark, backend, this.#keyAccess, findings)
+    this.#watermarkGuard = new WatermarkGuard(external.openWatermark, backend, this.#keyAccess)
   }
 
   async identity(

@@ -23,6 +23,7 @@ interface Owner {
 }
 
 export class WatermarkGuard {
+  readonly findings: StoreFinding[] = []
   #opened: Promise<Opened> | null = null
   #replaced = false
   #handlingOvertake: Promise<void> | null = null
@@ -31,8 +32,7 @@ export class WatermarkGuard {
   constructor(
     private readonly open: OpenWatermark | null,
     private readonly backend: StorageBackend,
-    private readonly keyAccess: KeyAccess,
-    readonly findings: StoreFinding[]
+    private readonly keyAccess: KeyAccess
   ) {}
 
   #addFinding(finding: StoreFinding): void {
