@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { openLevelStore } from '#platform/server/levelStore'
 import { readOptions } from '../cli/options/options'
-import { contentsOfFolder } from '../testing/fileFaults'
+import { contentsOfFolder } from '#scripts/test/fixtures/fileFaults'
 import { StartError } from '../cli/startError'
 import { freshServerIdentity, identityFactory, openServerKey } from './serverKey'
 

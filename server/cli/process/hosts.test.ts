@@ -15,6 +15,8 @@ import { EVENTUALLY } from '../../testing/fullDisk'
 import { scratchFolder } from '../../testing/released'
 
 const LONG = { timeout: scaledTimeout(180_000) }
+/** util-linux's `script` gives a command a terminal. */
+const TERMINAL_PROGRAM = process.platform === 'linux' ? which(['script']) : undefined
 const [CTRL_C, CTRL_Q, CTRL_S] = ['\x03', '\x11', '\x13']
 
 it('a server runs and stops in a worker of a cluster', LONG, async () => {
@@ -39,7 +41,7 @@ it('a server runs and stops in a worker of a cluster', LONG, async () => {
   expect((await exit)[0]).toBe(0)
 })
 
-it.runIf(process.platform === 'linux' && which(['script']))(
+it.runIf(TERMINAL_PROGRAM)(
   'a service continues while its terminal is held, and its lines follow in order',
   LONG,
   async () => {
@@ -56,7 +58,11 @@ it.runIf(process.platform === 'linux' && which(['script']))(
       })
       console.log('ready')`
     )
-    const terminal = spawn('script', ['-qec', `exec "${process.execPath}" --import tsx "${service}"`, '/dev/null'])
+    const terminal = spawn(TERMINAL_PROGRAM!, [
+      '-qec',
+      `exec "${process.execPath}" --import tsx "${service}"`,
+      '/dev/null'
+    ])
     const exit = once(terminal, 'exit')
     onTestFinished(async () => {
       terminal.stdin.write(CTRL_Q + CTRL_C)

@@ -1,14 +1,20 @@
 import { randomBytes } from 'node:crypto'
-import { appendFileSync, cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { appendFileSync, cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { ClassicLevel } from 'classic-level'
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, onTestFinished } from 'vitest'
 import { EMPTY_BATCH } from '#node/ports'
-import { contentsOfFolder, FILE_FAULTS } from '#server/testing/fileFaults'
-import { scratchFolder } from '#server/testing/released'
+import { contentsOfFolder, FILE_FAULTS } from '#scripts/test/fixtures/fileFaults'
 import { refuseDamagedDatabase } from './levelDamage'
 import { isSoundTable } from './levelFormat'
 import { openLevelStore } from './levelStore'
+
+function scratchFolder(): string {
+  const folder = mkdtempSync(join(tmpdir(), 'quorumble-damage-'))
+  onTestFinished(() => rmSync(folder, { recursive: true }))
+  return folder
+}
 
 /** Runs a store for one more block, and returns the name of its key with its final height. */
 async function run(directory: string, nameIfNew = 'Stranger'): Promise<[string, number]> {
@@ -110,8 +116,7 @@ describe('after a crash, a store', () => {
 })
 
 it('finds no fault in a database with compacted tables, compressed indexes and records of many blocks', async () => {
-  const directory = join(scratchFolder(), 'large')
-  mkdirSync(directory)
+  const directory = scratchFolder()
   const db = new ClassicLevel<string, Buffer>(directory, { valueEncoding: 'buffer', writeBufferSize: 200_000 })
   for (let round = 0; round < 12; round++) {
     const keys = Array.from({ length: 100 }, (_, i) => `${'amv'[i % 3]}/${'long'.repeat(20)}/${i}/${round}`)
