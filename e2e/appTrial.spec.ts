@@ -56,13 +56,17 @@ it('names the cause and the line of each mistake', () =>
     await openFile(page, 'const notHtml = true')
     await page.getByText('mine.html has no <script> element.').waitFor()
 
-    await openFile(page, AUCTION.replace('winner: name', 'winner: bid.price > 1 ? state.lot.title : Math.random()'))
+    await openFile(page, AUCTION.replace('winner: name', 'winner: Math.random()'))
     await ada.getByRole('button').click()
-    await log.getByText('The players’ copies differ after action 0.').waitFor()
     await log
       .getByRole('alert')
       .filter({ hasText: /Line \d+:.*apply\(\) called Math.random/s })
       .waitFor()
+
+    const ownKey = 'node.status().publicKey'
+    await openFile(page, AUCTION.replace('winner: name', `winner: bid.price > 1 ? state.lot.title : ${ownKey}`))
+    await log.getByText('The players’ copies differ after action 0.').waitFor()
+    await waitAcrossRestart(ada.getByText(/^1 from /))
     await ada.getByRole('button').click()
     const mistake = await log.getByRole('alert').filter({ hasText: 'TypeError' }).innerText()
     expect(mistake).toMatch(new RegExp(`^Line ${lineOf(AUCTION, 'winner: name')}: return .*state.lot.title`))

@@ -126,7 +126,7 @@ describe('the first application of the guide', () => {
 
   it('reports mistakes in its rules on the console', async () => {
     const server = await serve()
-    const faulty = firstApplication(server.url).replace('winner: name', 'winner: Math.random() + state.lot.title')
+    const faulty = firstApplication(server.url).replace('winner: name', 'winner: Math.random()')
     const page = await visit(saveToDisk(faulty))
     page.on('dialog', dialog => void dialog.dismiss())
     await page.getByRole('button').click()

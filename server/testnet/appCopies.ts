@@ -11,8 +11,6 @@ import type { TestnetError } from './testnetError'
 const MAX_REPLAYS = 24
 /** A long channel is replayed less often, for about this many actions in all. */
 const REPLAYED_ACTIONS = 20_000
-/** Each replay sees the clock later by this much, a little over a day, so that hours and seconds differ too. */
-const REPLAY_DELAY_MS = 90_061_001
 
 interface Copy extends History {
   readonly app: App
@@ -21,17 +19,11 @@ interface Copy extends History {
 }
 
 /** Applies the messages as a latecomer would. */
-function replay({ options }: Copy, messages: readonly ChannelMessage[], delayMs: number): History {
-  const { now } = Date
-  Date.now = () => now() + delayMs
-  try {
-    const machine = new StateMachine(options, options.initial)
-    const record = outcomeRecorder()
-    const outcomes = messages.map(message => record(message, machine.take(message), machine.working))
-    return { name: 'a later replay', outcomes, state: () => machine.working }
-  } finally {
-    Date.now = now
-  }
+function replay({ options }: Copy, messages: readonly ChannelMessage[]): History {
+  const machine = new StateMachine(options, options.initial)
+  const record = outcomeRecorder()
+  const outcomes = messages.map(message => record(message, machine.take(message), machine.working))
+  return { name: 'a later replay', outcomes, state: () => machine.working }
 }
 
 export class AppCopies {
@@ -63,7 +55,7 @@ export class AppCopies {
     const [first] = copies as [Copy]
     const messages = first.outcomes.slice(0, length).map(({ message }) => message)
     const count = Math.min(MAX_REPLAYS, Math.ceil(REPLAYED_ACTIONS / (length + 1)))
-    const replays = Array.from({ length: count }, (_, i) => replay(first, messages, (i + 1) * REPLAY_DELAY_MS))
+    const replays = Array.from({ length: count }, () => replay(first, messages))
     return firstDifference(channel, [...copies, ...replays], length)
   }
 

@@ -94,7 +94,7 @@ export function firstDifference(channel: string, histories: readonly History[], 
         `The copies of ${channel} first differ at action ${index}, which ${name} sent in block ${height}: ${text}.`,
         describe([first.name, other.name], own, outcomeIn(other)),
         ...(agreedBelow < index ? [`The state is large, so the cause may be as early as action ${agreedBelow}.`] : []),
-        'apply() must depend only on its arguments, so use its random() and time instead of Math.random() and Date.now().'
+        'apply() must depend only on its arguments, so look for a variable outside it, or a library with its own clock or random numbers.'
       ]
       return Object.assign(new TestnetError('app-disagreement', sentences.join(' ')), { action: own.message })
     }

@@ -18,7 +18,6 @@ const AUCTION = {
   }
 }
 const LOG = { channel: 'log', initial: [], apply: (log, entry) => void log.push(entry) }
-const IN_AN_HOUR = Date.now() + 3_600_000
 const range = (length: number) => Array.from({ length }, (_, i) => i)
 
 async function testnet(options = {}) {
@@ -58,11 +57,11 @@ it('orders bids from both sides of a partition, and shows each side its own mean
   expect(get(right)).toBe(right.state)
 })
 
-it.each([
-  ['a coin toss', () => Math.random() < 0.5],
-  ['a deadline by the clock', () => Date.now() < IN_AN_HOUR]
-])('names the first action at which %s makes copies differ, even on a single node', async (_, draw) => {
+it('names the first action at which a library’s coin toss makes copies differ, even on a single node', async () => {
   const net = await testnet({ nodes: 1 })
+  // Like lodash, this takes the function before apply() runs.
+  const { random } = Math
+  const draw = () => random() < 0.5
   const apply = (state, action) => ({ game: { turns: [action === 'roll' && draw()] } })
   const game = await net.nodes[0].app({ channel: 'dice', initial: {}, apply })
   await Promise.all(['wait', 'wait', 'roll', 'wait'].map(action => game.send(action)))
@@ -73,7 +72,6 @@ it.each([
     ),
     action: { index: 2, text: '"roll"' }
   })
-  expect(Date.now()).toBeLessThan(IN_AN_HOUR)
 })
 
 it('warns as soon as two copies differ', async () => {
@@ -127,6 +125,8 @@ it('refuses what is past a limit at once, with the cause', async () => {
     message: expect.stringContaining('512 bytes')
   })
   expect(await app.send(undefined)).toMatchObject({ code: 'bad-option' })
+  expect(await app.send({ tags: new Set(['red']) })).toMatchObject({ code: 'bad-option' })
+  expect(app.preview(NaN)).toMatchObject({ code: 'bad-option' })
   expect(app.pending).toEqual([])
   const opened = await Promise.all(range(32).map(i => light.submit({ kind: 'post', channel: `c${i}`, text: '' })))
   await light.waitForTransaction(opened.at(-1).value.id)

@@ -80,7 +80,6 @@ class AppCopy<State, Action, Run extends NodeFeed> {
   #state: State
   #length = 0
   #signaturesChecked = true
-  #hasWarnedOfJson = false
   #failure: ApiFailure | null = null
   /** Computed when first read, and then the same object until the next change, as React requires. */
   #pendingView: { pending: readonly Action[]; state?: { value: State } } | null = null
@@ -263,10 +262,7 @@ class AppCopy<State, Action, Run extends NodeFeed> {
 
   #textToSend(action: Action): ApiResult<string> {
     if (this.#stopping.signal.aborted) return this.#failure ?? STOPPED
-    return encodeAction(action, lost => {
-      if (!this.#hasWarnedOfJson) this.#report(lost)
-      this.#hasWarnedOfJson = true
-    })
+    return encodeAction(action)
   }
 
   async #send(action: Action, wait: NodeWaitOptions): Promise<ApiResult<AcceptedAction>> {

@@ -157,6 +157,9 @@ const APPS = {
   }
 }
 
+/** The verdicts that differ from the recorded ones, because the release accepted an action and lost its data. */
+const CORRECTED = { holes: { refused: 'false,false,true' } }
+
 /** Engines word their errors differently, so it has only whether each action was refused. */
 function outcomeOf({ initial, apply, actions }) {
   const machine = new StateMachine({ apply }, initial)
@@ -179,6 +182,6 @@ describe.each(Object.entries(RELEASES))('an application of release %s', (release
   const names = Object.keys(APPS).filter(name => release === '0.8.0' || (APPS[name].only ?? release) === release)
 
   it.each(names)('reaches the recorded state: %s', name => {
-    expect(outcomeOf(APPS[name])).toEqual(JSON.parse(readFileSync(file, 'utf8'))[name])
+    expect(outcomeOf(APPS[name])).toEqual({ ...JSON.parse(readFileSync(file, 'utf8'))[name], ...CORRECTED[name] })
   })
 })

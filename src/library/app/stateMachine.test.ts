@@ -29,7 +29,7 @@ describe('an application’s state machine', () => {
 
   it('names the mistake in an apply that is async or stores a class', () => {
     expect(run(async () => Promise.reject(new Error('x')), 0, ['1']).refusals[0]).toMatch(/must not be async/)
-    expect(run(() => ({ at: new Date() }), {}, ['1'])).toMatchObject({
+    expect(run(() => ({ at: new Date(0) }), {}, ['1'])).toMatchObject({
       state: {},
       refusals: [expect.stringMatching(/holds a Date/)]
     })
@@ -329,18 +329,43 @@ describe('a mistake in apply', () => {
     }
   })
 
+  const game = () => ({ title: '', moves: ['a', 'b'], players: {}, seen: new Map(), last: null })
+  const rows = () => [[2, 1], [3]]
   it.each([
-    ['a string', (state, action) => (state.title = action), 'a'],
-    ['a map', (state, action) => state.seen.set(action, 1), new Map([['a', 1]])],
-    ['a score', () => 7, 7]
-  ])('only warns when %s replaces the state, which may be meant', (_, apply, expected) => {
-    const { state, reports } = run(apply, { seen: new Map() }, texts('a'))
-    expect([state, reports]).toEqual([expected, [expect.stringContaining('replaced')]])
+    ['an assigned text', game, (state, word) => (state.title = word)],
+    ['an assigned object', game, (state, word) => (state.players[word] = {})],
+    ['an assigned object with one of its keys', game, (state, title) => (state.last = { title })],
+    ['an assigned copy', game, state => (state.last = { ...state })],
+    ['an assigned array', game, state => (state.moves = state.moves.slice(1))],
+    ['a map', game, (state, word) => state.seen.set(word, 1)],
+    ['the target of Object.assign', game, (state, title) => Object.assign(state.players, { title })],
+    ['null', game, () => null],
+    ['a score', game, () => 7],
+    ['a reason', game, () => 'Wait for your turn.'],
+    ['an object with a reason', game, () => ({ error: 'Wait for your turn.' })],
+    ['a dictionary’s first entry', () => ({}), (state, word) => (state[word] = { [word]: 1 })],
+    ['an assigned row', rows, state => (state[1] = [])],
+    ['a sorted row', rows, state => state[0].sort()],
+    ['a popped row', rows, state => state.pop()],
+    ['what splice has removed', rows, state => state.splice(0, 1)],
+    ['the tail that splice has removed', rows, state => state.splice(1)]
+  ])('refuses to replace the state with %s, and says how to mend it', (_, initial, apply) => {
+    const remedy = expect.stringMatching(/instead of a state.*throw an error.*braces/)
+    expect(run(apply, initial(), texts('a'))).toMatchObject({ refusals: [remedy], reports: [remedy] })
+    expect(run(apply, initial(), texts('a')).state).toEqual(initial())
+  })
+
+  it('keeps a state that began as null from an accidental return', () => {
+    const apply = (state, title) => (state === null ? { owner: 'Ada' } : (state.title = title))
+    expect(run(apply, null, texts('a', 'b')).state).toEqual({ owner: 'Ada' })
   })
 
   it.each([
     ['a counter', 0, count => count + 1],
-    ['a lock', { holder: 'ada' }, state => (state === null ? { holder: 'bob' } : null)],
+    ['a dictionary that empties', {}, (state, key) => (Object.keys(state).length === 0 ? { [key]: 1 } : {})],
+    ['a list that keeps its end', [], (list, item) => (list.push(item), list.slice(-2))],
+    ['an undo', { past: [] }, (state, step) => (step === 2 ? state.past.pop() : { past: [{ ...state }] })],
+    ['a lock', null, state => (state === null ? { holder: 'bob' } : null)],
     ['a flag that becomes an object', false, state => (state ? false : {})],
     ['a copy of a changed state', { count: 0 }, state => (state.count++, { ...state })],
     ['the block’s time', {}, (state, _, { time }) => void (state.day = new Date(time).getUTCDay())]
@@ -352,14 +377,26 @@ describe('a mistake in apply', () => {
     ['Math.random()', () => Math.random()],
     ['Date.now()', () => Date.now()],
     ['new Date()', () => new Date().getTime()],
+    ['Date()', () => Date()],
+    ['performance.now()', () => performance.now()],
+    ['crypto.getRandomValues()', () => crypto.getRandomValues(new Uint8Array(1))[0]],
     ['crypto.randomUUID()', () => crypto.randomUUID()]
-  ])('is a call of %s, which still works', (call, apply) => {
-    const globals = () => [Math.random, Date, Date.now, crypto.randomUUID, structuredClone]
+  ])('is a call of %s, which refuses the action', (call, draw) => {
+    const globals = () => [Math.random, Date, Date.now, performance.now, crypto.randomUUID, structuredClone]
     const before = globals()
-    const { state, reports } = run(apply, 0, texts(1, 2))
-    expect(state).toBeTruthy()
-    expect(reports).toEqual([expect.stringContaining(`called ${call}`)])
+    const { state, refusals, reports } = run(list => void list.push('begun', draw()), [], texts(1))
+    const remedy = expect.stringContaining(`called ${call}, which gives each reader another result. Use `)
+    expect([state, refusals, reports]).toEqual([[], [remedy], [remedy]])
     expect(globals()).toEqual(before)
+    expect(draw).not.toThrow()
+  })
+
+  it('is not seen in a console that reads the clock, which only some readers have', () => {
+    const log = vi.spyOn(console, 'log').mockImplementation(() => void new Date(Date.now()))
+    const { refusals } = run(() => console.log('a line'), {}, texts(1))
+    const { calls } = log.mock
+    log.mockRestore()
+    expect([refusals, calls]).toEqual([[null], [['a line']]])
   })
 
   it('is a board that an action makes with fill', () => {
@@ -372,8 +409,13 @@ describe('a mistake in apply', () => {
     expect(reports).toEqual([expect.stringContaining('the map’s set()')])
   })
 
-  it('is a named property on an array', () => {
-    const { reports } = run((votes, _, { sender }) => void (votes[sender] = 1), [], texts(1))
-    expect(reports).toEqual([expect.stringContaining('no index')])
+  it.each([
+    ['the state’s array', state => state.votes],
+    ['a new array', state => (state.votes = [1])],
+    ['a new array with a hole', state => (state.votes = new Array(1))],
+    ['a new map', state => (state.votes = new Map())]
+  ])('is a named property on %s, which refuses the action', (_, holderOf) => {
+    const { state, refusals } = run((state, key) => void (holderOf(state)[key] = 1), { votes: [] }, texts('ada'))
+    expect([state, refusals]).toEqual([{ votes: [] }, [expect.stringMatching(/property "ada".*Use an object/)]])
   })
 })

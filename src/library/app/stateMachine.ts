@@ -6,7 +6,8 @@ import { prepareInitial } from './initialState'
 import { GuardedState } from './names/guardedState'
 import type { Run } from './names/guardedState'
 import { printingOnce } from './printOnce'
-import { isObject } from './state/plainData'
+import { checkReturned } from './returnedState'
+import { isObject, kindOf } from './state/plainData'
 import type { ActionContext, AppOptions } from './types'
 
 /** A message from the channel, or a guess at a pending one. */
@@ -57,8 +58,7 @@ function reasonOf(error: unknown): string {
 export class StateMachine<State, Action> {
   readonly #state: GuardedState<State>
   readonly #mistakes: ApplyMistakes
-  /** Refuses the same actions, and reports nothing. */
-  readonly #unreportedMistakes: ApplyMistakes
+  readonly #initialKeys: readonly string[] | null
 
   /**
    * @param report is told of each kind of mistake in `apply`, once
@@ -70,8 +70,8 @@ export class StateMachine<State, Action> {
     report: (text: string) => void = () => undefined
   ) {
     this.#state = new GuardedState(prepareInitial(initial, report))
-    this.#mistakes = new ApplyMistakes(report, isObject(initial))
-    this.#unreportedMistakes = new ApplyMistakes(() => undefined, isObject(initial))
+    this.#mistakes = new ApplyMistakes(report)
+    this.#initialKeys = isObject(initial) ? (kindOf(initial) === 'object' ? Object.keys(initial) : []) : null
   }
 
   /** The state after the latest message. Others may read it, but only until the next message. */
@@ -91,9 +91,8 @@ export class StateMachine<State, Action> {
     const printOnce = printingOnce()
     try {
       const done = this.#state.change({ action: parsed.action, name: input.name }, (state, run) =>
-        printOnce(run.record === null, () => this.#apply(state, input, run))
+        printOnce(run.isProbe === true, () => this.#apply(state, input, run))
       )
-      if (done.droppedKey !== null) this.#mistakes.noteDroppedKey(input)
       if (done.hasFilledArray) this.#mistakes.noteFilledArray(input)
       return null
     } catch (error) {
@@ -115,19 +114,9 @@ export class StateMachine<State, Action> {
     // Each run gets its own copy, because an earlier one may have changed it.
     const action = translate(JSON.parse(input.text) as Action)
     const context = contextOf({ ...input, name: translate(input.name) })
-    const isProbe = record === null
-    const mistakes = isProbe ? this.#unreportedMistakes : this.#mistakes
-    // Each error only records where its call was first made.
-    const unsteadyCalls = new Map<string, Error>()
-    const onUnsteadyCall = (call: string): void => void unsteadyCalls.set(call, unsteadyCalls.get(call) ?? new Error())
-    try {
-      const callRules = (): unknown => guard(() => this.rules.apply(state, action, context))
-      const value = withApplyGlobals({ onUnsteadyCall, mayRepeat: this.#state.knowsNames }, callRules)
-      if (value === undefined) return state
-      mistakes.checkReturned(input, { state, value, hasWritten: !isProbe && record.writes.size > 0 })
-      return value as State
-    } finally {
-      for (const [call, { stack }] of unsteadyCalls) mistakes.noteUnsteadyCall(input, call, stack)
-    }
+    const returned: unknown = withApplyGlobals(() => guard(() => this.rules.apply(state, action, context)))
+    if (returned === undefined) return state
+    checkReturned({ initialKeys: this.#initialKeys, state, returned, record })
+    return returned as State
   }
 }

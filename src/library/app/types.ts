@@ -38,7 +38,8 @@ export interface AppOptions<State, Action> extends Pick<NodeWaitOptions, 'signal
   initial: State
   /**
    * Returns the next state, or changes `state` and returns nothing. If it throws, the action is refused
-   * and the state stays as it was. It may run more than once for an action, so it must have no other
+   * and the state stays as it was. So it is after a return of anything else, and after a call of a clock or of
+   * `Math.random()`. It may run more than once for an action, so it must have no other
    * effect. Anyone can send any JSON value as an action, whatever its declared type.
    */
   // oxlint-disable-next-line typescript/no-invalid-void-type -- a function without `return` has this type
@@ -90,7 +91,8 @@ export interface App<State = unknown, Action = unknown> {
   readonly failure: ApiFailure | null
   /**
    * Sends an action, which must fit into 512 bytes of JSON, and waits until it is final and `state`
-   * includes it. It fails with `refused` and the error's message if `apply` has thrown. After `timeout`,
+   * includes it. It fails with `bad-option` if JSON would change a value, such as a `Set` or `NaN`.
+   * It fails with `refused` and the error's message if `apply` has thrown. After `timeout`,
    * `aborted`, `interrupted` or `stopped`, the action may still become final.
    *
    * The action survives a reload from this call on. In the room, it does so once the room's page has

@@ -112,7 +112,7 @@ export const appText = {
     unchanged: 'Nothing changed.',
     keyOf: (player: string) => `‹${isolate(player)}’s key›`,
     differ: (index: number) =>
-      `The players’ copies differ after action ${index}. The rules must use only their arguments: no Math.random(), Date.now() or variable of the page.`,
+      `The players’ copies differ after action ${index}. The rules must use only their arguments: no variable of the page, and no library with its own clock or random numbers.`,
     console: 'Console, newest first',
     replayed: (count: number) => `Replayed ${actions(count)}, and no verdict has changed.`,
     changed: (count: number, index: number) =>

@@ -1,91 +1,101 @@
 /** Applies the rule in `guardedState.ts` to one action, by running it with various changes to `Object.prototype`. */
 import { harmlessFormOf } from './inheritedNames'
-import { interceptName, removeName, watchName } from './objectPrototype'
-import type { OnRead, Restore } from './objectPrototype'
+import { interceptName, removeName } from './objectPrototype'
+import type { Restore } from './objectPrototype'
 import { isSameResult } from './twin'
 import type { TrialResult } from './twin'
 
 /** Changes `Object.prototype` for one call of `apply`. */
 export type NameChanges = () => Restore[]
 
-export interface SentWords {
-  /** The action's strings and its sender's name. */
-  readonly texts: readonly string[]
-  /** The inherited names in those. */
-  readonly sent: ReadonlySet<string>
-  readonly isInAction: boolean
-}
+/** Runs the action with these changes, and undoes it. */
+type Trial = (changes: NameChanges) => TrialResult
 
-interface NameQuestion extends SentWords {
-  /** The names that were sent, or that the state may hold. */
+interface NameQuestion {
+  /** The inherited names in the action and in its sender's name. */
+  readonly sent: ReadonlySet<string>
+  /** Those, and the names that the state may hold. */
   readonly known: readonly string[]
-  /** Runs the action with these changes, and undoes it. */
-  readonly real: (changes: NameChanges) => TrialResult
-  readonly twin: (changes: NameChanges) => TrialResult
+  readonly real: Trial
+  readonly twin: Trial
 }
 
 const REASON = 'JavaScript gives it a meaning. Use another word or name, or ask the author to keep words in a Map.'
 const NO_CHANGES: NameChanges = () => []
 
-const maskName = (name: string, onRead?: OnRead): Restore => interceptName(name, undefined, onRead)
-
-/** Runs the action, and counts how often it reads each name from an ordinary object. */
-function countReads<Result>(run: (changes: NameChanges) => Result, names: readonly string[], change = watchName) {
-  const counts = new Map<string, number>()
+/** Runs the action, and notes which of the names it reads from an ordinary object, and which from the prototype. */
+function observe(run: Trial, names: readonly string[], isMasked = false) {
+  const read = new Set<string>()
   const onPrototype = new Set<string>()
-  const count = (name: string): number => counts.get(name) ?? 0
-  const onRead: OnRead = (name, isOrdinary) => (isOrdinary ? counts.set(name, count(name) + 1) : onPrototype.add(name))
-  return { count, onPrototype, result: run(() => names.map(name => change(name, onRead))) }
+  const watch = (name: string): Restore =>
+    interceptName(
+      name,
+      original => {
+        read.add(name)
+        return isMasked ? undefined : original
+      },
+      () => onPrototype.add(name)
+    )
+  return { read, onPrototype, result: run(() => names.map(watch)) }
 }
 
-/** Counts how often the rules calculate with what they have read, as `counts[word] + 1` does and no library would. */
-function countCalculations(real: NameQuestion['real'], name: string): number {
-  let calculations = 0
-  real(() => [interceptName(name, { [Symbol.toPrimitive]: () => calculations++ })])
-  return calculations
-}
-
-/** @throws Error if the action has sent a name that it needs both hidden and there */
-export function chooseHidden({ known, sent, texts, isInAction, real, twin }: NameQuestion): NameChanges {
-  const storesAsKey = ({ newKeys }: TrialResult, name: string) => sent.has(name) && newKeys.has(harmlessFormOf(name))
-  // Two runs that both change nothing may have stopped at different checks.
-  const doesSameAsTwin = (result = twin(NO_CHANGES)): boolean =>
-    result.items.length > 1 && !known.some(name => storesAsKey(result, name)) && isSameResult(result, real(NO_CHANGES))
-  // The engine optimises the host's code again after each change to `Object.prototype`, so needless ones are avoided.
-  if (!isInAction && doesSameAsTwin()) return NO_CHANGES
-
-  const own = countReads(twin, [...new Set([...known, 'constructor'])])
-  const isNeeded = (name: string): boolean => own.count(name) > 0
-  const actual = countReads(real, known, (name, onRead) => (isNeeded(name) ? watchName : maskName)(name, onRead))
-  const staysOnPrototype = (name: string): boolean =>
-    own.onPrototype.has(name) ||
-    actual.onPrototype.has(name) ||
-    // A common test for a plain object asks whether `value.constructor.prototype` has this one, which no getter sees.
-    (name === 'isPrototypeOf' && isNeeded('constructor'))
-
-  function isHidden(name: string): boolean {
-    const count = actual.count(name)
-    if (count === 0 && !isNeeded(name)) return true
-    const word = harmlessFormOf(name)
-    const lookups = countReads(twin, [word], maskName)
-    const isKey = storesAsKey(own.result, name) || lookups.count(word) > 0
-    // No getter sees `in`, but it now finds the word, as it would find a name that has to stay.
-    const isAskedWithIn = !isSameResult(lookups.result, own.result)
-    const conflicts = isNeeded(name) ? isKey || isAskedWithIn : staysOnPrototype(name) && isAskedWithIn
-    if (conflicts && sent.has(name)) {
-      // A library that copies the state also looks up its keys, which does no harm.
-      if (doesSameAsTwin(own.result)) return false
-      throw new Error(`This application cannot take the word "${name}" here, because ${REASON}`)
+/** Runs the action with a zero for each name, and notes whether it calculates with those, as `counts[word] + 1` does. */
+function runWithZeros(real: Trial, names: readonly string[]) {
+  const zeros: { isUsed: boolean }[] = []
+  function newZero(): object {
+    const zero = { isUsed: false }
+    zeros.push(zero)
+    return {
+      [Symbol.toPrimitive]() {
+        zero.isUsed = true
+        return 0
+      }
     }
-
-    // More reads than the twin's mean that it has taken another path.
-    const isWholeString = texts.some(text => [text.trim(), text.trim().toLowerCase()].includes(name))
-    const isTakenForKey = isWholeString && (actual.result.hasCrashed !== true || real(NO_CHANGES).newKeys.has(name))
-    if (!isNeeded(name)) return count <= lookups.count(word) || isTakenForKey || count <= countCalculations(real, name)
-    const mayBeKey = isKey || (isTakenForKey && count > own.count(name))
-    return mayBeKey && isSameResult(countReads(twin, [name], maskName).result, own.result)
   }
+  const result = real(() => names.map(name => interceptName(name, newZero)))
+  return { result, usesAny: zeros.some(({ isUsed }) => isUsed), usesAll: zeros.every(({ isUsed }) => isUsed) }
+}
 
-  const hidden = known.filter(isHidden)
-  return () => hidden.map(name => (staysOnPrototype(name) ? maskName(name) : removeName(name)))
+/** @throws Error if the action has sent a name as a key, and nothing confirms its result with that name hidden */
+export function chooseHidden({ known, sent, real, twin }: NameQuestion): NameChanges {
+  const meant = twin(NO_CHANGES)
+  const plain = real(NO_CHANGES)
+  const isStoredByTwin = (name: string): boolean => sent.has(name) && meant.newKeys.has(harmlessFormOf(name))
+  // Two runs that both change nothing may have stopped at different checks.
+  const isRightAsItIs = meant.items.length > 1 && !known.some(isStoredByTwin) && isSameResult(meant, plain)
+  // The engine optimises the host's code again after each change to `Object.prototype`, so needless ones are avoided.
+  if (isRightAsItIs) return NO_CHANGES
+
+  let isAskedWithIn = false as boolean
+  function isKey(name: string): boolean {
+    const lookups = observe(twin, [harmlessFormOf(name)])
+    // No getter sees `in`, but it now finds the word, which changes the result.
+    const isFound = !isSameResult(lookups.result, meant)
+    isAskedWithIn ||= isFound
+    if (isFound || isStoredByTwin(name) || lookups.read.size > 0) return true
+    // The twin may have stopped at a check that only the real word passes.
+    const isStored = [plain, real(() => [removeName(name)])].some(({ newKeys }) => newKeys.has(name))
+    return isStored || runWithZeros(real, [name]).usesAny
+  }
+  const keys = known.filter(isKey)
+  if (keys.length === 0) return NO_CHANGES
+
+  const ofTwin = observe(twin, keys)
+  const onPrototype = new Set([...ofTwin.onPrototype, ...observe(real, keys, true).onPrototype])
+  const hide: NameChanges = () =>
+    keys.map(name => (onPrototype.has(name) ? interceptName(name, () => undefined) : removeName(name)))
+  const hidden = real(hide)
+  const counted = runWithZeros(real, keys)
+  const references = [meant]
+  // A run that finds the name with `in`, or calculates with the inherited function, is wrong itself.
+  if (!isAskedWithIn && !counted.usesAny) references.push(plain)
+  if (counted.usesAll && !isAskedWithIn) references.push(counted.result)
+  const isConfirmed = references.some(result => isSameResult(result, hidden))
+  const sentKeys = keys.filter(name => sent.has(name))
+  // A stored key would also keep the inherited property from later actions.
+  const conflict = sentKeys.find(name => ofTwin.read.has(name))
+  if (isConfirmed && conflict === undefined) return hide
+  // To refuse an action for a word in the state would let one stranger stop the application for good.
+  if (sentKeys.length === 0) return NO_CHANGES
+  throw new Error(`This application cannot take the word "${conflict ?? sentKeys[0]}" here, because ${REASON}`)
 }

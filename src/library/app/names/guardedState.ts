@@ -3,13 +3,15 @@
  *
  * Every object inherits a few such *names*. `counts[word]` needs the name hidden, `value.constructor === Object`
  * needs it there, and JavaScript cannot tell those reads apart. So an action that meets a name is first tried as
- * a *twin*, with a harmless word in the name's place. What the twin looks up on objects decides:
+ * a *twin*, with a harmless word in the name's place. A name that either of them uses as a key is hidden while
+ * the action runs, but only if the result is then exactly that of a run in which hiding has broken nothing:
  *
- * - Only the harmless word: the name is a key, so it is hidden while the action runs.
- * - Only the name: the rules need it, so it stays.
- * - Both: the action is refused. If the name only comes from the state, it is hidden if the twin can do without it.
- * - Neither, as when the harmless word fails a check: the name is hidden if it is a whole string of the action
- *   and that crashes nothing, or if the rules count with it.
+ * - the twin,
+ * - the action in ordinary JavaScript, or
+ * - the action with a zero in the property's place, if it calculates with every such zero.
+ *
+ * Otherwise, and if the twin needs the property too, the action that sends the name is refused. Any other action runs
+ * as ordinary JavaScript. Whatever is hidden, `protect` undoes and refuses a write to a built-in object.
  */
 import { muteThisRun } from '../printOnce'
 import type { ActionRecord } from '../state/cell'
@@ -19,14 +21,15 @@ import { stringsIn } from '../state/plainData'
 import { TrackedState } from '../state/trackedState'
 import { CONSTRUCTORS_AND_PROTOTYPES, methodsNamedIn, protect } from './builtIns'
 import { chooseHidden } from './chooseHidden'
-import type { NameChanges, SentWords } from './chooseHidden'
+import type { NameChanges } from './chooseHidden'
 import { namesIn, PROTO } from './inheritedNames'
 import { removeName } from './objectPrototype'
 import { AS_IT_IS, AS_TWIN, tryThrough, withHarmlessWords } from './twin'
 
 export interface Run {
-  /** Null if the run only serves the guard, so that the author should hear nothing of it. */
-  readonly record: Readonly<ActionRecord> | null
+  readonly record: Readonly<ActionRecord>
+  /** Whether the run only serves the guard, so that the author should hear nothing of it. */
+  readonly isProbe?: true
   /** Must surround the call of `apply`, and nothing else. */
   readonly guard: <Outcome>(call: () => Outcome) => Outcome
   /** Must be applied to the action and to its sender's name. */
@@ -50,22 +53,16 @@ export class GuardedState<State> {
     this.#learn(stringsIn(initial))
   }
 
-  get knowsNames(): boolean {
-    return this.#known.names.length > 0
-  }
-
   /**
    * @returns what the action has done
    * @throws why it is refused. The state is then as it was.
    */
   change(words: { action: unknown; name: string }, action: Action<State>): Readonly<ActionRecord> {
     const before = this.#known
-    const inAction = stringsIn(words.action)
-    const texts = [...inAction, words.name]
-    const sent = this.#learn(texts)
+    const sent = this.#learn([...stringsIn(words.action), words.name])
     try {
       const record = sent.size === 0 ? this.#runUntilName(action) : null
-      return record ?? this.#runWithNames({ texts, sent, isInAction: inAction.flatMap(namesIn).length > 0 }, action)
+      return record ?? this.#runWithNames(sent, action)
     } catch (error) {
       this.#known = before
       throw error
@@ -107,14 +104,14 @@ export class GuardedState<State> {
     }
     const run = () => this.tracked.change((state, record) => action(state, { record, guard }))
     try {
-      return withLens(this.knowsNames ? { show: stopAtName } : null, run)
+      return withLens(this.#known.names.length > 0 ? { show: stopAtName } : null, run)
     } catch (error) {
       if (hasMetName) return null
       throw error
     }
   }
 
-  #runWithNames(words: SentWords, action: Action<State>): Readonly<ActionRecord> {
+  #runWithNames(sent: ReadonlySet<string>, action: Action<State>): Readonly<ActionRecord> {
     const { tracked } = this
     const { names, methods } = this.#known
     const builtIns = [...(names.includes('constructor') ? CONSTRUCTORS_AND_PROTOTYPES : []), ...methods]
@@ -130,9 +127,11 @@ export class GuardedState<State> {
         }
       }
     const trial = (lens: Lens, translate?: Run['translate']) => (changes: NameChanges) =>
-      tryThrough(lens, tracked, state => action(state, { record: null, guard: guardWith(changes), translate }))
+      tryThrough(lens, tracked, (state, record) =>
+        action(state, { record, isProbe: true, guard: guardWith(changes), translate })
+      )
     const known = names.filter(name => name !== PROTO)
-    const hideNames = chooseHidden({ ...words, known, real: trial(AS_IT_IS), twin: trial(AS_TWIN, withHarmlessWords) })
+    const hideNames = chooseHidden({ sent, known, real: trial(AS_IT_IS), twin: trial(AS_TWIN, withHarmlessWords) })
     return tracked.change((state, record) => action(state, { record, guard: guardWith(hideNames) }))
   }
 }

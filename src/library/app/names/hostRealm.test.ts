@@ -119,8 +119,13 @@ describe('after someone has said "constructor"', () => {
     }
     const machine = new StateMachine({ apply: watched }, Array.isArray(initial) ? ['constructor'] : { constructor: 1 })
     expect([machine.take(input('hello', name)), isRedefined]).toEqual([null, false])
-    machine.take(input('constructor'))
-    expect(isRedefined).toBe(true)
+  })
+
+  it('an action that counts it does redefine Object.prototype', () => {
+    const inherited = []
+    const watched = (counts, word) => (inherited.push('constructor' in {}), count(counts, word))
+    new StateMachine({ apply: watched }, {}).take(input('constructor'))
+    expect(inherited.at(-1)).toBe(false)
   })
 
   function apply(state, { say, at }, { name }) {

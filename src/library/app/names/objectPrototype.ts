@@ -3,9 +3,6 @@ import { REACHES_BUILT_IN } from './builtIns'
 
 export type Restore = () => void
 
-/** Is told of each read of an inherited name. A read on `Object.prototype` itself is not one of an ordinary object. */
-export type OnRead = (name: string, isOrdinaryObject: boolean) => void
-
 /** Does nothing if the prototype is frozen. */
 function redefine(name: string, descriptor: PropertyDescriptor | undefined): Restore {
   const original = Reflect.getOwnPropertyDescriptor(Object.prototype, name)
@@ -21,17 +18,21 @@ function redefine(name: string, descriptor: PropertyDescriptor | undefined): Res
 export const removeName = (name: string): Restore => redefine(name, undefined)
 
 /**
- * Ordinary objects inherit `value` under the name. The prototype itself and functions keep the original,
+ * Ordinary objects inherit what `inherit` returns under the name. The prototype itself and functions keep the original,
  * as `Object.prototype.toString.call(x)` and `Object.hasOwnProperty.call(x, key)` need.
  */
-export function interceptName(name: string, value: unknown, onRead?: OnRead): Restore {
+export function interceptName(
+  name: string,
+  inherit: (original: unknown) => unknown,
+  onOtherRead?: () => void
+): Restore {
   const original: unknown = Reflect.get(Object.prototype, name)
   return redefine(name, {
     configurable: true,
     get(this: unknown): unknown {
-      const isOrdinaryObject = this !== Object.prototype && typeof this !== 'function'
-      onRead?.(name, isOrdinaryObject)
-      return isOrdinaryObject ? value : original
+      if (this !== Object.prototype && typeof this !== 'function') return inherit(original)
+      onOtherRead?.()
+      return original
     },
     // The receiver may be a proxy that allows only assignment, such as Immer's draft.
     set(this: Record<string, unknown>, assigned: unknown): void {
@@ -45,7 +46,3 @@ export function interceptName(name: string, value: unknown, onRead?: OnRead): Re
     }
   })
 }
-
-/** Changes nothing that the rules could notice. */
-export const watchName = (name: string, onRead: OnRead): Restore =>
-  interceptName(name, Reflect.get(Object.prototype, name), onRead)

@@ -158,13 +158,14 @@ describe('rules that need "constructor" both hidden and there', () => {
 describe('an action whose twin fails a check', () => {
   const sha256 = text => createHash('sha256').update(text).digest('hex')
   const NOTED = { json: '{"notes":{"old":1,"new":1}}', refusals: [null] }
+  const noteByMerge = state => merge(state, { notes: { new: 1 } })
   const LIBRARIES = [
     ['lodash’s cloneDeep', state => lodash.merge(lodash.cloneDeep(state), { notes: { new: 1 } })],
     ['Immer', state => produce(state, draft => void (draft.notes.new = 1))],
     ['Ramda', state => R.mergeDeepRight(R.clone(state), { notes: { new: 1 } })]
   ]
 
-  describe.each([...LIBRARIES, ['a merge', state => merge(state, { notes: { new: 1 } })]])('before %s', (_, note) => {
+  describe.each([...LIBRARIES, ['a merge', noteByMerge]])('before %s', (_, note) => {
     it.each([
       [
         'an option of a quiz',
@@ -183,10 +184,13 @@ describe('an action whose twin fails a check', () => {
     })
   })
 
-  it.each(LIBRARIES)('is accepted before %s if the name is the whole option', (_, note) => {
-    const apply = (state, answer) => (answer === 'constructor' ? note(state) : state)
-    expect(run(apply, { notes: { old: 1 } }, ['constructor'])).toEqual(NOTED)
-  })
+  it.each([...LIBRARIES, ['a merge', noteByMerge]])(
+    'is accepted before %s if the name is the whole option',
+    (_, note) => {
+      const apply = (state, answer) => (answer === 'constructor' ? note(state) : state)
+      expect(run(apply, { notes: { old: 1 } }, ['constructor'])).toEqual(NOTED)
+    }
+  )
 
   it.each([
     // oxlint-disable-next-line no-prototype-builtins -- the usual idiom is what is tested
@@ -205,12 +209,24 @@ describe('an action whose twin fails a check', () => {
     expect(run(voteWith(addOne), {}, [{ option }])).toEqual({ json: '{}', refusals: [expect.any(String)] })
   })
 
-  it('has a name hidden that is a whole string, also from the rules’ own test for a plain object', () => {
-    const apply = (state, answer) => (answer === 'constructor' ? [state.bonus[answer] ?? 0, isPlain(state)] : state)
-    expect(run(apply, { bonus: {} }, ['constructor']).json).toBe('[0,false]')
+  describe.each([
+    ['constructor', state => noteByMerge(state)],
+    ['isPrototypeOf', state => (hasPlainPrototype(state) ? noteByMerge(state) : { notes: {} })]
+  ])('never lets the option %s erase what a merge would keep', (option, note) => {
+    it.each([
+      ['count it', state => addOne(state.counts, option)],
+      ['calculate twice with it', ({ counts }, old = counts[option] ?? 0) => (counts[option] = old + old)],
+      ['merge only the first time', ({ counts }) => counts[option] !== undefined || (counts[option] = 1)],
+      ['group by it', state => (state.counts[option] ??= []).push(1)]
+    ])('if the rules %s', (_, use) => {
+      const quiz = (state, answer) => (answer === option ? (use(state), note(state)) : state)
+      const lenientQuiz = (state, answer) => (answer === option ? note(state) : void addOne(state.counts, answer))
+      for (const apply of [quiz, lenientQuiz])
+        expect(JSON.parse(run(apply, { counts: {}, notes: { old: 1 } }, [option]).json).notes.old).toBe(1)
+    })
   })
 
-  it('takes a player’s name as a key before that check', () => {
+  it('is refused with the remedy if the name is a key, and nothing confirms the result', () => {
     const isAllowed = (voted, name) => !voted[name] && ['Ada', 'constructor'].includes(name)
     const ignoring = (voted, _, { name }) => (isAllowed(voted, name) ? { ...voted, [name]: true } : voted)
     function refusing(voted, _, { name }) {
@@ -218,7 +234,7 @@ describe('an action whose twin fails a check', () => {
       voted[name] = true
     }
     for (const apply of [ignoring, refusing])
-      expect(run(apply, {}, [0], 'constructor').json).toBe('{"constructor":true}')
+      expect(run(apply, {}, [0], 'constructor')).toEqual({ json: '{}', refusals: [CANNOT_TAKE] })
   })
 
   it('leaves the twin of the next action as useful as before', () => {
@@ -429,6 +445,7 @@ function reference(actions): string | null {
       )
       state = { ...state, notes: structuredClone(state.notes) }
     }
+    if (state.grid.some(row => Object.keys(row).some(key => key.startsWith('~')))) return null
     return toJson(state).replaceAll('~', '')
   } catch {
     return null

@@ -3,7 +3,7 @@ import { cellOf } from '../state/cell'
 import { withLens } from '../state/lens'
 import type { Lens } from '../state/lens'
 import { entriesOf, isObject, kindOf } from '../state/plainData'
-import type { TrackedState } from '../state/trackedState'
+import type { Change, TrackedState } from '../state/trackedState'
 import { fromHarmless, toHarmless } from './inheritedNames'
 
 export const AS_TWIN: Lens = { show: toHarmless, original: fromHarmless }
@@ -14,7 +14,6 @@ export interface TrialResult {
   readonly items: readonly unknown[]
   /** The keys that it has given an object, except those that it may have copied from another. */
   readonly newKeys: ReadonlySet<unknown>
-  readonly hasCrashed?: boolean
 }
 
 export const isSameResult = (a: TrialResult, b: TrialResult): boolean =>
@@ -47,16 +46,16 @@ function describe(writes: readonly unknown[][], returned: unknown, listed: Reado
   return { items, newKeys }
 }
 
-export function tryThrough<State>(lens: Lens, tracked: TrackedState<State>, run: (state: State) => State): TrialResult {
+export function tryThrough<State>(lens: Lens, tracked: TrackedState<State>, run: Change<State>): TrialResult {
   let result: TrialResult | undefined
   const writes: unknown[][] = []
   const listed = new Set<unknown>()
   const onKeys = (keys: unknown[]): void => keys.forEach(key => listed.add(key))
-  const error = withLens({ ...lens, onKeys, onWrite: (...write) => writes.push(write) }, () =>
-    tracked.probe(state => {
-      result = describe(writes, run(state), listed)
+  withLens({ ...lens, onKeys, onWrite: (...write) => writes.push(write) }, () =>
+    tracked.probe((state, record) => {
+      result = describe(writes, run(state, record), listed)
       return state
     })
   )
-  return result ?? { items: [], newKeys: new Set(), hasCrashed: error instanceof TypeError }
+  return result ?? { items: [], newKeys: new Set() }
 }

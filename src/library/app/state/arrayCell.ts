@@ -3,7 +3,7 @@ import { fastMethod } from './arrayMethods'
 import { Cell, handOut, handOutDescriptor } from './cell'
 import type { Tracker } from './cell'
 import { showElements } from './lens'
-import { checkArrayLength, isObject } from './plainData'
+import { checkArrayLength, isObject, refuseProperty } from './plainData'
 import { append, copyArray, forEachElement, indexOf, lengthen } from './sparseArrays'
 
 type Key = string | symbol
@@ -78,10 +78,9 @@ export class ArrayCell extends Cell implements ProxyHandler<unknown[]> {
 
   set(_: unknown[], key: Key, value: unknown): boolean {
     const index = indexOf(key)
-    const { action } = this.tracker
     if (index !== null) this.#write(index, value)
     else if (key === 'length') this.#resize(Number(value))
-    else if (action !== null) action.droppedKey = String(key)
+    else refuseProperty('array', key)
     return true
   }
 

@@ -55,7 +55,7 @@ speedUp('unshift', (cell, inserted) => {
   return cell.handle.length
 })
 
-speedUp('splice', (cell, args, original) => {
+function splice(cell: TrackedArray, args: unknown[], original: Method): unknown {
   const [start, count, ...inserted] = args
   const isUsual = Number.isInteger(start) && Number.isInteger(count)
   if (!isUsual) return original.apply(cell.handle, args)
@@ -63,4 +63,10 @@ speedUp('splice', (cell, args, original) => {
   const offset = start as number
   const from = offset < 0 ? Math.max(0, length + offset) : Math.min(offset, length)
   return cell.splice(from, count as number, inserted)
+}
+
+speedUp('splice', (cell, args, original) => {
+  const removed = splice(cell, args, original)
+  if (cell.tracker.action !== null) cell.tracker.action.spliced = removed
+  return removed
 })

@@ -13,8 +13,8 @@ export interface ActionRecord {
   hasDetached: boolean
   /** Whether it has tried what a handle cannot do. */
   needsPlainObjects: boolean
-  /** The name of a property that it has set on an array, which keeps only its elements. */
-  droppedKey: string | null
+  /** The elements that its latest `splice` has returned. */
+  spliced: unknown
   /** Whether it has stored an array that repeats a new object, as `fill` makes one. */
   hasFilledArray: boolean
 }

@@ -1,5 +1,5 @@
 /** Says which values an application's state may hold, so that every reader can hold the same. */
-import { forEachElement } from './sparseArrays'
+import { forEachElement, indexOf } from './sparseArrays'
 
 /** The greatest length of an array. Without it, one stranger's index could make every copy of the state take minutes. */
 const MAX_ARRAY_LENGTH = 16_777_216
@@ -34,6 +34,28 @@ export function refuseValue(value: object): never {
   throw new UnsupportedValueError(
     `The state can hold only plain objects, arrays, typed arrays, maps and sets, but it holds a ${name}.`
   )
+}
+
+export function refuseProperty(kind: Kind, key: string | symbol): never {
+  throw new UnsupportedValueError(
+    `The state cannot keep the property "${String(key)}" on this ${kind}, which holds only its elements. Use an object, or a map’s set().`
+  )
+}
+
+/** @throws UnsupportedValueError if an array, a map or a set has a property that its copy would lack */
+export function checkProperties(value: object): void {
+  const kind = kindOf(value)
+  if (kind !== 'array' && kind !== 'map' && kind !== 'set') return
+  const key = namedPropertyOf(value)
+  if (key !== undefined) refuseProperty(kind, key)
+}
+
+/** Returns the first property that is no index. */
+export function namedPropertyOf(value: object): string | undefined {
+  // Listing the keys of a long array is many times slower than counting its values.
+  const isDense = Array.isArray(value) && !value.includes(undefined)
+  if (isDense && Object.values(value).length === value.length) return undefined
+  return Object.keys(value).find(key => !Array.isArray(value) || indexOf(key) === null)
 }
 
 export function checkArrayLength(length: number): void {

@@ -27,7 +27,7 @@ import { CollectionCell, trackNewMethods } from './collectionCell'
 import { GraphCopy } from './graphCopy'
 import type { ArrayDraft } from './graphCopy'
 import { ObjectCell } from './objectCell'
-import { isObject, kindOf, objectsIn, UnsupportedValueError } from './plainData'
+import { checkProperties, isObject, kindOf, objectsIn, UnsupportedValueError } from './plainData'
 import type { Kind } from './plainData'
 import { previewSnapshot, SnapshotPublisher } from './snapshot'
 import { isSparse } from './sparseArrays'
@@ -41,7 +41,7 @@ const newRecord = (): ActionRecord => ({
   longestRead: null,
   hasDetached: false,
   needsPlainObjects: false,
-  droppedKey: null,
+  spliced: null,
   hasFilledArray: false
 })
 
@@ -135,13 +135,12 @@ export class TrackedState<State> {
     }
   }
 
-  /** Runs a change only to observe it, and undoes it. Returns what it has thrown, if anything. */
-  probe(change: Change<State>): unknown {
+  /** Runs a change only to observe it, and undoes it. */
+  probe(change: Change<State>): void {
     try {
       this.#dryRun(() => this.change(change))
-      return undefined
-    } catch (error) {
-      return error
+    } catch {
+      // The change has observed what it needs.
     }
   }
 
@@ -215,6 +214,7 @@ export class TrackedState<State> {
     return new GraphCopy({
       reuse(value, isBufferOfView) {
         const cell = cellOf(value)
+        if (cell === undefined) checkProperties(value)
         const isBareBuffer = cell instanceof BufferCell && isBufferOfView !== true
         return cell?.tracker === tracker && !isBareBuffer ? cell.handle : undefined
       },
