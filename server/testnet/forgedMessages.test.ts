@@ -39,48 +39,28 @@ async function setUp() {
   return { net, join, forge }
 }
 
-/** Makes the server refuse signed requests and answer the probe, as release 0.6.0 does. */
-function imitateOldRelease(): void {
-  const { answer } = ChannelQueries.prototype
-  vi.spyOn(ChannelQueries.prototype, 'answer').mockImplementation(async function (request, isSigned) {
-    const height = Math.min(request.height, 2 ** 31)
-    return isSigned ? fail('unknown-kind') : answer.call(this, { ...request, height }, false)
-  })
-}
-
 const FORGED_POST = encode(PostPayload, { channel: utf8('log'), text: utf8('"forged"') })
 
 it('stops a reader and a newcomer at a message that its sender has not signed', async () => {
   const { join, forge } = await setUp()
   const log = await (await join()).app(LOG)
   await log.send('genuine')
-  expect(log.signaturesChecked).toBe(true)
   await forge(TX_POST, FORGED_POST)
   await vi.waitFor(() => expect(log.failure).toMatchObject({ code: 'bad-signature' }), SOON)
   expect(log.state).toEqual(['genuine'])
   await expect((await join()).app(LOG)).rejects.toMatchObject({ code: 'bad-signature' })
 })
 
-it('does not let a server hide a forgery by going back to release 0.6.0', async () => {
+it('does not let a server hide a forgery from a reader or a newcomer by withholding the signatures', async () => {
   const { join, forge } = await setUp()
   const log = await (await join()).app(LOG)
   await log.send('genuine')
-  imitateOldRelease()
+  const answer = vi.spyOn(ChannelQueries.prototype, 'answer').mockResolvedValue(fail('unknown-kind'))
   await forge(TX_POST, FORGED_POST)
+  await expect((await join()).app(LOG)).rejects.toMatchObject({ code: 'signatures-unavailable' })
   await vi.waitFor(() => expect(log.failure).toMatchObject({ code: 'signatures-unavailable' }), SOON)
   expect(log.state).toEqual(['genuine'])
-})
-
-it('carries on with a server that has always been of release 0.6.0', async () => {
-  const { join } = await setUp()
-  imitateOldRelease()
-  const print = vi.spyOn(console, 'error').mockImplementation(() => undefined)
-  const log = await (await join()).app(LOG)
-  expect(await log.send('unchecked')).toMatchObject({ ok: true })
-  expect(log).toMatchObject({ state: ['unchecked'], failure: null, signaturesChecked: false })
-  expect(print.mock.calls).toEqual([[expect.stringContaining('signatures could not be checked')]])
-  const strict = (await join()).app({ ...LOG, requireSignatures: true })
-  await expect(strict).rejects.toMatchObject({ code: 'signatures-unavailable' })
+  expect(answer.mock.calls.filter(([, isSigned]) => !isSigned)).toEqual([])
 })
 
 it('ends a stream of payments at one that its sender has not signed', async () => {

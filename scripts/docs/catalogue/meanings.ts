@@ -160,8 +160,8 @@ export const MESSAGE_MEANINGS: Record<MessageName, Meaning> = {
     rules: []
   },
   channelRequest: {
-    what: 'Requests a channel’s messages from a number on, up to a final block.',
-    who: 'A reader whose peer has refused signedChannelRequest, or a reader of release 0.6.0.',
+    what: 'Requests a channel’s messages without signatures. Every node refuses it.',
+    who: 'Only a reader of an earlier release.',
     rules: ['R21']
   },
   signedChannelRequest: {
@@ -224,12 +224,12 @@ export const MESSAGE_MEANINGS: Record<MessageName, Meaning> = {
     rules: []
   },
   channelReply: {
-    what: 'A proof of the channel’s length and digest after that block, and a page of its messages.',
-    who: REPLY_SENDER,
+    what: 'A page of a channel’s messages without signatures. No node accepts it.',
+    who: 'Only a node of an earlier release.',
     rules: ['R21']
   },
   signedChannelReply: {
-    what: 'The same as channelReply, with the fee and signature of each message’s transaction.',
+    what: 'A proof of the channel’s length and digest after that block, and a page of its messages, each with the fee and signature of its transaction.',
     who: REPLY_SENDER,
     rules: ['R21']
   },

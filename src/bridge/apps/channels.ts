@@ -27,10 +27,6 @@ export interface ChannelCursor {
   digest: Hex
   /** The final block up to which these messages are all that the channel has. */
   height: number
-  /** Whether the reader has checked the sender's signature on each of these messages. Release 0.6.0 supplies none. */
-  signaturesChecked: boolean
-  /** Whether a server of the room has supplied signatures. If so, the reader takes no more messages without them. */
-  serverSigns: boolean
 }
 
 /** The cursor before the first message. */
@@ -38,9 +34,7 @@ export const START_CURSOR: ChannelCursor = {
   openedAt: 0,
   length: 0,
   digest: '0'.repeat(64),
-  height: 0,
-  signaturesChecked: true,
-  serverSigns: false
+  height: 0
 }
 
 /** The result of one step of reading a channel. */

@@ -93,23 +93,16 @@ export type ChannelProof = ValueOf<typeof ChannelProof>
 export const ChannelRequest = new ContainerType({ channel: ChannelId, height: U32, from: U32 })
 export type ChannelRequest = ValueOf<typeof ChannelRequest>
 
-/**
- * A `channelRequest` for a height that no chain reaches. Release 0.6.0 answers it, and later releases
- * refuse it. A reader can thus tell a peer that knows no `signedChannelRequest` from a busy one.
- */
-export const RELEASE_PROBE: ChannelRequest = { channel: new Uint8Array(CHANNEL_ID_BYTES), height: 0xffff_ffff, from: 0 }
+/** The reply without signatures, which no node sends or accepts. Recordings of earlier releases can hold it. */
+export const ChannelReply = new ContainerType({
+  proof: new ListCompositeType(ChannelProof, 1),
+  batches: new ListCompositeType(Batch, MAX_PAGE_BATCHES)
+})
 
 /**
  * `proof` is empty if the peer does not hold the state at the requested height, and `batches` if it
  * does not hold the first requested message.
  */
-export const ChannelReply = new ContainerType({
-  proof: new ListCompositeType(ChannelProof, 1),
-  batches: new ListCompositeType(Batch, MAX_PAGE_BATCHES)
-})
-export type ChannelReply = ValueOf<typeof ChannelReply>
-
-/** A `ChannelReply` with the senders' signatures. */
 export const SignedChannelReply = new ContainerType({
   proof: ChannelReply.fields.proof,
   batches: new ListCompositeType(SignedBatch, MAX_PAGE_BATCHES)

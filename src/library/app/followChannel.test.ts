@@ -8,13 +8,13 @@ const PROGRESS = { ok: true, value: { messages: [], cursor: START_CURSOR, progre
 const END = failure('channel-expired')
 
 /** @param posts each a sender's letter and a nonce, such as `a1` */
-function step(posts: string[], signaturesChecked = true) {
+function step(posts: string[]) {
   const messages = posts.map(text => ({ text, sender: text[0], nonce: Number(text.slice(1)) }))
-  return { ok: true, value: { messages, cursor: { ...START_CURSOR, signaturesChecked }, progress: null } }
+  return { ok: true, value: { messages, cursor: START_CURSOR, progress: null } }
 }
 
 /** Follows a node that gives these answers, and returns the messages and failures in order. */
-async function follow(answers: object[], requireSignatures = false): Promise<string[]> {
+async function follow(answers: object[]): Promise<string[]> {
   const listeners = new NodeListeners(() => undefined)
   listeners.follow({
     status: () => ({ connection: null, isCurrent: true, divergence: null }),
@@ -22,7 +22,7 @@ async function follow(answers: object[], requireSignatures = false): Promise<str
     unsubscribe: () => undefined,
     readChannel: async () => answers.shift() ?? END
   })
-  const steps = followChannel(listeners, 'a', undefined, requireSignatures)
+  const steps = followChannel(listeners, 'a', undefined)
   const seen: string[] = []
   for (;;) {
     const next = steps.next()
@@ -44,8 +44,7 @@ describe('a sender’s nonces', () => {
   it.each([
     ['repeat within a step', [step(['a1']), step(['b1', 'b1'])]],
     ['repeat in a later step', [step(['a1']), step([]), step(['b1', 'a1'])]],
-    ['fall', [step(['a1']), step(['b2', 'b1'])]],
-    ['repeat in messages without signatures', [step(['a1'], false), step(['a1'], false)]]
+    ['fall', [step(['a1']), step(['b2', 'b1'])]]
   ])('end the reading if they %s', async (_, answers) => {
     expect(await follow([...answers, step(['c1'])])).toEqual(['a1', 'ended by bad-signature'])
   })
@@ -64,14 +63,14 @@ describe('a bad signature', () => {
   })
 })
 
-describe('messages without signatures', () => {
-  const unchecked = () => Array.from({ length: 3 }, () => step(['a1'], false))
+describe('peers that refuse to send signed messages', () => {
+  const refusals = (length: number) => Array.from({ length }, () => failure('signatures-unavailable'))
 
-  it('are passed on by default', async () => {
-    expect(await follow([step(['a1'], false)])).toEqual(['a1'])
+  it('are not reported while they may only be busy', async () => {
+    expect(await follow([...refusals(9), step(['a1']), ...refusals(9), step(['a2'])])).toEqual(['a1', 'a2'])
   })
 
-  it('are withheld if signatures are required, until a peer supplies them', async () => {
-    expect(await follow([...unchecked(), step(['a1'])], true)).toEqual(['signatures-unavailable', 'a1'])
+  it('are reported if they persist, and the reading goes on', async () => {
+    expect(await follow([...refusals(10), step(['a1'])])).toEqual(['signatures-unavailable', 'a1'])
   })
 })

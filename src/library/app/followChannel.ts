@@ -10,38 +10,24 @@ import { RepeatDetector } from './repeatDetector'
 
 /** How often in a row the peers may withhold or forge the messages before that is reported. */
 const MAX_ATTEMPTS = 3
+/** The same for refusals, which a busy server also gives. These take about 25 seconds. */
+const MAX_REFUSALS = 10
 /** The pause after the first failure, which doubles up to the longest. */
 const RETRY_MS = { first: 250, longest: 4000 }
 
 /** The failures that no further attempt can mend. */
 const FINAL_CODES: ReadonlySet<string> = new Set(['bad-channel', 'no-channels', 'channel-expired'])
 /** The failures that a working connection does not explain. */
-const REPORTED_CODES: ReadonlySet<string> = new Set(['channel-pruned', 'bad-reply', 'signatures-unavailable'])
-
-const UNCHECKED: ApiFailure = {
-  ok: false,
-  code: 'signatures-unavailable',
-  message:
-    'No connected node supplies the senders’ signatures for this channel, and requireSignatures is set. Upgrade the server from release 0.6.0, or leave the option out.'
-}
+const REPORTED_CODES: ReadonlySet<string> = new Set(['channel-pruned', 'bad-reply'])
 
 /** `followChannel` for a given node. */
-export type FollowChannel = (
-  channel: string,
-  signal: AbortSignal,
-  requireSignatures?: boolean
-) => AsyncGenerator<ApiResult<ChannelStep>, ApiFailure>
+export type FollowChannel = (channel: string, signal: AbortSignal) => AsyncGenerator<ApiResult<ChannelStep>, ApiFailure>
 
-/**
- * Each step's `cursor.signaturesChecked` says whether all messages so far have had their signatures checked.
- * @param requireSignatures whether a step without that counts as the failure `signatures-unavailable`
- * @returns the failure that has ended it. One that it yields instead may pass.
- */
+/** @returns the failure that has ended it. One that it yields instead may pass. */
 export async function* followChannel<Run extends NodeFeed & Pick<NodeCalls, 'readChannel'>>(
   listeners: NodeListeners<Run>,
   channel: string,
-  signal: NodeWaitOptions['signal'],
-  requireSignatures = false
+  signal: NodeWaitOptions['signal']
 ): AsyncGenerator<ApiResult<ChannelStep>, ApiFailure> {
   // A testnet's validator has no server, and a test that partitions it wants to see what it holds.
   if (listeners.run?.status().connection !== null) {
@@ -50,22 +36,21 @@ export async function* followChannel<Run extends NodeFeed & Pick<NodeCalls, 'rea
   }
   let cursor: ChannelCursor | null = null
   let above = -1
-  /** The failed attempts since the last complete step, and those of them that found a bad signature. */
+  /** The failed attempts since the last complete step, and those of them that found a bad signature or were refused. */
   let failures = 0
   let forgeries = 0
+  let refusals = 0
   const repeats = new RepeatDetector()
   while (listeners.run !== null && signal?.aborted !== true) {
-    const read: ApiResult<ChannelStep> = await listeners.run.readChannel(channel, cursor, above)
-    if (read.ok && read.value.progress !== null) {
-      yield read
+    const step: ApiResult<ChannelStep> = await listeners.run.readChannel(channel, cursor, above)
+    if (step.ok && step.value.progress !== null) {
+      yield step
       continue
     }
-    const isUnchecked: boolean = read.ok && !read.value.cursor.signaturesChecked
-    const step: ApiResult<ChannelStep> = requireSignatures && isUnchecked ? UNCHECKED : read
     if (step.ok) {
       const repeat = repeats.check(step.value.messages)
       if (repeat !== null) return repeat
-      failures = forgeries = 0
+      failures = forgeries = refusals = 0
       cursor = step.value.cursor
       above = step.value.finalHeight
       yield step
@@ -74,6 +59,7 @@ export async function* followChannel<Run extends NodeFeed & Pick<NodeCalls, 'rea
     if (FINAL_CODES.has(step.code)) return step
     // An honest peer may still be connecting, so the first bad signature is not the last word.
     if (step.code === 'bad-signature' && ++forgeries >= MAX_ATTEMPTS) return step
+    if (step.code === 'signatures-unavailable' && ++refusals >= MAX_REFUSALS) yield step
     if (++failures >= MAX_ATTEMPTS && REPORTED_CODES.has(step.code)) yield step
     const timeoutMs = Math.min(RETRY_MS.longest, RETRY_MS.first * 2 ** (failures - 1))
     const { run } = listeners

@@ -20,9 +20,6 @@ const MESSAGES_PER_TASK = 2000
 /** Stands in for the beacon of a block that does not exist yet. */
 const UNKNOWN_SEED = '0'.repeat(64)
 
-const UNCHECKED_WARNING =
-  'the senders’ signatures could not be checked, so the validators could have invented actions. Upgrade the server from release 0.6.0. To refuse such actions, pass requireSignatures: true.'
-
 /** Lets a testnet compare the copies of an application. */
 export interface AppWatcher {
   /** @returns a function that is called after each final message */
@@ -45,11 +42,9 @@ interface AppHost<Run extends NodeFeed> {
 }
 
 function checkOptions(options: Partial<AppOptions<unknown, unknown>> | null | undefined): ApiFailure | null {
-  const { channel, apply, initial, requireSignatures, onAction } = options ?? {}
+  const { channel, apply, initial, onAction } = options ?? {}
   if (typeof channel !== 'string') return badOption('channel', 'a name such as "auction-1"', channel)
   if (typeof apply !== 'function') return badOption('apply', 'a function (state, action, context)', apply)
-  if (requireSignatures != null && typeof requireSignatures !== 'boolean')
-    return badOption('requireSignatures', 'true or false', requireSignatures)
   if (onAction != null && typeof onAction !== 'function') return badOption('onAction', 'a function', onAction)
   return initial === undefined ? badOption('initial', 'the state before the first action', initial) : null
 }
@@ -79,7 +74,6 @@ class AppCopy<State, Action, Run extends NodeFeed> {
   #onMessage: ReturnType<AppWatcher['watch']> | undefined
   #state: State
   #length = 0
-  #signaturesChecked = true
   #failure: ApiFailure | null = null
   /** Computed when first read, and then the same object until the next change, as React requires. */
   #pendingView: { pending: readonly Action[]; state?: { value: State } } | null = null
@@ -110,7 +104,7 @@ class AppCopy<State, Action, Run extends NodeFeed> {
     this.handle = Object.defineProperties(calls as App<State, Action>, {
       state: read(() => this.#state),
       length: read(() => this.#length),
-      signaturesChecked: read(() => this.#signaturesChecked),
+      signaturesChecked: read(() => true),
       failure: read(() => this.#failure),
       pending: read(() => this.#pending.pending),
       pendingState: read(() => (this.#pending.state ??= { value: this.#try().state }).value)
@@ -150,8 +144,7 @@ class AppCopy<State, Action, Run extends NodeFeed> {
   async #follow(onOpened: (result: ApiResult<null>) => void): Promise<ApiFailure> {
     const { signal } = this.#stopping
     await this.#sender.start()
-    const { channel, requireSignatures } = this.options
-    const steps = this.host.follow(channel, signal, requireSignatures)
+    const steps = this.host.follow(this.options.channel, signal)
     for (let isOpen = false; ;) {
       const { done, value: step } = await steps.next()
       if (step.ok && step.value.messages.some(({ sender }) => sender === this.#publicKey))
@@ -172,9 +165,7 @@ class AppCopy<State, Action, Run extends NodeFeed> {
     }
   }
 
-  async #take({ messages, cursor }: ChannelStep): Promise<void> {
-    if (this.#signaturesChecked && !cursor.signaturesChecked) this.#report(UNCHECKED_WARNING)
-    this.#signaturesChecked = cursor.signaturesChecked
+  async #take({ messages }: ChannelStep): Promise<void> {
     this.#takeAtOnce(messages.slice(0, MESSAGES_PER_TASK))
     for (let from = MESSAGES_PER_TASK; from < messages.length; from += MESSAGES_PER_TASK) {
       await new Promise(resolve => setTimeout(resolve))

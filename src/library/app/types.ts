@@ -44,10 +44,7 @@ export interface AppOptions<State, Action> extends Pick<NodeWaitOptions, 'signal
    */
   // oxlint-disable-next-line typescript/no-invalid-void-type -- a function without `return` has this type
   apply(state: NoInfer<State>, action: Action, context: ActionContext): NoInfer<State> | void
-  /**
-   * Whether to fail with `signatures-unavailable` if no node supplies the senders' signatures. A server of
-   * release 0.6.0 has none to give, and a dishonest one can pretend to be such a server.
-   */
+  /** @deprecated It has no effect, because every action's signature is checked. */
   requireSignatures?: boolean | undefined
   /** Is called while the application catches up, with the number of new messages that have arrived. */
   onProgress?: ((progress: { done: number; total: number }) => void) | undefined
@@ -81,7 +78,7 @@ export interface App<State = unknown, Action = unknown> {
   readonly state: State
   /** The number of final messages, including refused ones. */
   readonly length: number
-  /** Whether the sender's own signature has been checked on every one of them. See `requireSignatures`. */
+  /** @deprecated It is always true. */
   readonly signaturesChecked: boolean
   /** This node's own actions that are not final yet, oldest first. */
   readonly pending: readonly Action[]

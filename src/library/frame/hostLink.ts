@@ -48,11 +48,7 @@ export class HostLink {
   }
 
   /** Yields what the page reads from a channel, like `followChannel`. */
-  async *follow(
-    channel: string,
-    signal: AbortSignal,
-    requireSignatures?: boolean
-  ): AsyncGenerator<ApiResult<ChannelStep>, ApiFailure> {
+  async *follow(channel: string, signal: AbortSignal): AsyncGenerator<ApiResult<ChannelStep>, ApiFailure> {
     if (signal.aborted) return STOPPED
     const reader = this.#nextReader++
     const inbox: ReaderMessage[] = []
@@ -67,7 +63,7 @@ export class HostLink {
       deliver({ type: 'end', reader, failure: STOPPED })
     })
     this.#readers.set(reader, deliver)
-    this.post({ type: 'follow', reader, channel, requireSignatures: requireSignatures === true })
+    this.post({ type: 'follow', reader, channel, requireSignatures: true })
     for (;;) {
       const message = inbox.shift()
       if (message === undefined) await new Promise<void>(resolve => (wake = resolve))

@@ -25,7 +25,7 @@ const FLOOD = { messages: 5000, periodMs: 10_000 }
  * The failures that last only until the node reaches a peer with the messages, as after a split. They would make
  * `node.app()` reject, and a player cannot call it again, so a reader that has not opened yet waits instead.
  */
-const AWAITED_CODES: ReadonlySet<string> = new Set(['channel-pruned', 'bad-reply'])
+const AWAITED_CODES: ReadonlySet<string> = new Set(['channel-pruned', 'bad-reply', 'signatures-unavailable'])
 
 const TOO_MANY_READERS: ApiFailure = {
   ok: false,
@@ -174,13 +174,13 @@ export class FrameHost {
   }
 
   /** A reader counts until its last read has returned, so that stopping readers cannot pile up reads. */
-  async #follow({ reader, channel, requireSignatures }: Message<'follow'>): Promise<void> {
+  async #follow({ reader, channel }: Message<'follow'>): Promise<void> {
     if (this.#readers.has(reader)) return
     const name = this.#readers.size < MAX_READERS ? this.init.channels.claim(channel) : TOO_MANY_READERS
     if (!name.ok) return this.#post({ type: 'end', reader, failure: name })
     const stopping = new AbortController()
     this.#readers.set(reader, stopping)
-    const steps = this.init.source.follow(name.value, stopping.signal, requireSignatures)
+    const steps = this.init.source.follow(name.value, stopping.signal)
     let next = await steps.next()
     let isOpen = false
     while (next.done !== true && !stopping.signal.aborted) {

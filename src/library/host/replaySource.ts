@@ -40,10 +40,10 @@ export function continuing(live: AppSource, recorded: readonly RecordedAction[],
     outbox: live.outbox,
     prefer: launch => live.prefer?.(launch),
     onFacts: listener => live.onFacts(listener),
-    async *follow(channel, signal, requireSignatures) {
+    async *follow(channel, signal) {
       const earlier = recordedIn(recorded, channel)
       let unsent = earlier
-      const steps = live.follow(channel, signal, requireSignatures)
+      const steps = live.follow(channel, signal)
       for (;;) {
         const { done, value: step } = await steps.next()
         if (done) return step

@@ -32,8 +32,6 @@ function setUp({ storedFrom = 1, maxBytes = 1e6 } = {}) {
       final: () => ({ height, stateRoot }),
       mayHaveChanged: () => true,
       peers: () => ['server'],
-      isServer: () => true,
-      askUnsigned: () => expect.unreachable('an honest node was asked for unsigned messages'),
       ask: (_, request, take) => service.answer(request, reply => take(ok(reply))),
       reportForgery: () => expect.unreachable('an honest node was blamed')
     }).read(ID, cursor, step => (result = step))

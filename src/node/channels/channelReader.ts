@@ -3,20 +3,20 @@
  * length and digest. The reader returns new messages only once their hash chain leads from its cursor
  * to that digest, so a peer can delay them but cannot omit, reorder or invent one.
  *
- * The validators decide what the digest covers, so the reader also asks for the senders' signatures.
- * It goes without them only if no peer supplies them, and its cursor then says so.
+ * The validators decide what the digest covers, so every message must also have its sender's signature.
  */
 import type { ChannelCursor, ChannelStep } from '#bridge/apps/channels'
 import { EMPTY_DIGEST, nextDigest } from '#core/channels/batches'
 import { openChannelProof } from '#core/channels/channelProof'
-import type { Batch, ChannelHead, ChannelReply } from '#core/channels/schema'
+import { channelId } from '#core/channels/schema'
+import type { Batch, ChannelHead, SignedChannelReply } from '#core/channels/schema'
 import { equalBytes, fromHex, toHex } from '#core/encoding/bytes'
 import { fail, ok } from '#core/result'
 import type { Failure, Result } from '#core/result'
+import { isBadSignature } from '../network/ingress'
 import type { PeerId } from '../ports'
 import { messagesOf } from './channelMessages'
 import type { ChannelSource } from './channelSource'
-import { BAD_SIGNATURE, NO_SIGNATURES, PageFetcher } from './pageFetcher'
 
 /** The most peers that are asked for the same messages before the reader reports a failure. */
 const MAX_PEERS = 8
@@ -28,31 +28,27 @@ const START: ChannelCursor = {
   openedAt: 0,
   length: 0,
   digest: toHex(EMPTY_DIGEST),
-  height: 0,
-  signaturesChecked: true,
-  serverSigns: false
+  height: 0
 }
 
 const NO_PEER = fail('no-peer')
 const NO_STATE = fail('not-yet')
 const PRUNED = fail('channel-pruned')
 const EXPIRED = fail('channel-expired')
+const BAD_SIGNATURE = fail('bad-signature')
+/** A busy peer refuses in the same way as one that has no signatures to give. */
+const NO_SIGNATURES = fail('signatures-unavailable')
 const FORGED = fail('bad-reply', 'the messages do not lead to the channel’s digest')
 const DISPUTED = fail('bad-reply', 'a signature is invalid, but another peer may have the right one')
 /** The failures after which the same peer is unlikely to do better, the most serious first. */
-const LASTING_FAILURES = [BAD_SIGNATURE, FORGED, NO_SIGNATURES, PRUNED]
-
-/** Whom to ask, and whether for the signatures too. */
-interface Attempt {
-  readonly peer: PeerId
-  readonly isSigned: boolean
-}
+const LASTING_FAILURES = [BAD_SIGNATURE, FORGED, PRUNED]
 
 /** Each peer's latest failed attempt. */
-type Failures = Map<PeerId, { isSigned: boolean; failure: Failure }>
+type Failures = Map<PeerId, Failure>
 
 /** The batches that one peer has sent towards a proved head. They are unverified until they reach it. */
-interface Download extends Attempt {
+interface Download {
+  readonly peer: PeerId
   readonly height: number
   readonly head: ChannelHead
   readonly batches: Batch[]
@@ -77,11 +73,8 @@ export class ChannelReader {
    * first page could take turns for ever.
    */
   readonly #downloads = new Map<string, { download: Download; failures: Failures }>()
-  readonly #pages: PageFetcher
 
-  constructor(private readonly source: ChannelSource) {
-    this.#pages = new PageFetcher(source)
-  }
+  constructor(private readonly source: ChannelSource) {}
 
   /**
    * Fetches one page of the messages after the cursor. If the result has `progress`, call it again with
@@ -91,7 +84,6 @@ export class ChannelReader {
   read(id: Uint8Array, after: ChannelCursor | null, done: Done): void {
     const { source } = this
     const cursor = after ?? START
-    this.#pages.serverSigns ||= cursor.serverSigns
     const key = `${toHex(id)}/${cursor.digest}`
     const unfinished = this.#downloads.get(key)
     const step = {
@@ -104,7 +96,7 @@ export class ChannelReader {
     }
     if (unfinished === undefined && this.#isUpToDate(step)) return done(resultOf(step, {}))
     const canContinue = unfinished !== undefined && step.peers.includes(unfinished.download.peer)
-    this.#ask(step, canContinue ? unfinished.download : nextAttempt(step), done)
+    this.#ask(step, canContinue ? unfinished.download.peer : nextPeer(step), done)
   }
 
   #isUpToDate({ id, cursor, final }: Step): boolean {
@@ -112,15 +104,14 @@ export class ChannelReader {
     return cursor.height > 0 && !this.source.mayHaveChanged(id, cursor)
   }
 
-  #ask(step: Step, attempt: Attempt | null, done: Done): void {
+  #ask(step: Step, peer: PeerId | undefined, done: Done): void {
     const unfinished = this.#downloads.get(step.key)
-    if (attempt === null) {
+    if (peer === undefined) {
       unfinished?.failures.clear()
       return done(failureOf(step))
     }
-    const { peer, isSigned } = attempt
     const known = unfinished?.download
-    const isContinued = known?.peer === peer && known.isSigned === isSigned
+    const isContinued = known?.peer === peer
     // Two readers can have the same cursor, so each continues its own copy.
     const download = isContinued ? { ...known, batches: [...known.batches] } : null
     const request = {
@@ -128,22 +119,26 @@ export class ChannelReader {
       height: (download ?? step.final).height,
       from: (download ?? step.cursor).length
     }
-    const take = (page: Result<ChannelReply>): void => {
+    this.source.ask(peer, request, page => {
       // A download survives a lost connection, but no answer that fails to continue it.
       if (page.ok && download !== null) this.#downloads.delete(step.key)
-      const result = page.ok ? this.#take(step, attempt, download, page.value) : page
+      const result = page.ok ? this.#take(step, peer, download, page.value) : nameFailure(page)
       if (result.ok || result === EXPIRED) return done(result)
       if (result === FORGED) this.source.reportForgery(peer, 'bad-channel')
-      step.failures.set(peer, { isSigned, failure: result })
-      this.#ask(step, nextAttempt(step), done)
-    }
-    if (isSigned) this.#pages.fetchSigned(peer, request, take)
-    else this.#pages.fetchUnsigned(peer, request, take)
+      step.failures.set(peer, result)
+      this.#ask(step, nextPeer(step), done)
+    })
   }
 
-  #take(step: Step, { peer, isSigned }: Attempt, download: Download | null, page: ChannelReply): Result<ChannelStep> {
-    if (download !== null) return this.#extend(step, download, page.batches)
+  /** Ingress has verified each signature for this room, and for the channel that its batch names. */
+  #take(step: Step, peer: PeerId, download: Download | null, page: SignedChannelReply): Result<ChannelStep> {
     const { id, cursor, final } = step
+    if (!page.batches.every(({ channel }) => equalBytes(channelId(channel), id))) {
+      this.source.reportForgery(peer, 'bad-channel')
+      return BAD_SIGNATURE
+    }
+    const batches = page.batches.map(({ batch }) => batch)
+    if (download !== null) return this.#extend(step, download, batches)
     const [proof] = page.proof
     if (proof === undefined) return NO_STATE
     const proved = openChannelProof(proof, id, final.stateRoot)
@@ -154,13 +149,10 @@ export class ChannelReader {
     if (cursor.length > 0 && !continuesCursor) return EXPIRED
     if (head !== null) {
       const start = { batches: [], length: cursor.length, digest: fromHex(cursor.digest)! }
-      return this.#extend(step, { peer, isSigned, height: final.height, head, ...start }, page.batches)
+      return this.#extend(step, { peer, height: final.height, head, ...start }, batches)
     }
     this.source.onVerified?.(id, proved.value, [])
-    const { serverSigns } = this.#pages
-    return resultOf(step, {
-      cursor: { ...START, height: final.height, signaturesChecked: isSigned, serverSigns }
-    })
+    return resultOf(step, { cursor: { ...START, height: final.height } })
   }
 
   #extend(step: Step, download: Download, batches: readonly Batch[]): Result<ChannelStep> {
@@ -184,26 +176,18 @@ export class ChannelReader {
     this.source.onVerified?.(step.id, { head }, download.batches)
     return resultOf(step, {
       messages: messagesOf(download.batches, cursor.length),
-      cursor: {
-        openedAt: head.openedAt,
-        length: head.length,
-        digest: toHex(head.digest),
-        height,
-        signaturesChecked: areAllChecked(cursor, download),
-        serverSigns: this.#pages.serverSigns
-      },
+      cursor: { openedAt: head.openedAt, length: head.length, digest: toHex(head.digest), height },
       finalHeight: height
     })
   }
 }
 
-/** Asks every peer for signed messages, before it asks those that have refused for unsigned ones. */
-function nextAttempt({ peers, failures }: Step): Attempt | null {
-  const untried = peers.find(peer => !failures.has(peer))
-  if (untried !== undefined && failures.size < MAX_PEERS) return { peer: untried, isSigned: true }
-  for (const [peer, { isSigned, failure }] of failures)
-    if (isSigned && failure.code === 'refused') return { peer, isSigned: false }
-  return null
+const nextPeer = ({ peers, failures }: Step): PeerId | undefined =>
+  failures.size < MAX_PEERS ? peers.find(peer => !failures.has(peer)) : undefined
+
+function nameFailure(failure: Failure): Failure {
+  if (isBadSignature(failure)) return BAD_SIGNATURE
+  return failure.code === 'refused' ? NO_SIGNATURES : failure
 }
 
 /**
@@ -211,16 +195,11 @@ function nextAttempt({ peers, failures }: Step): Attempt | null {
  * may be the work of a single peer. It counts as a forgery only if no other peer could still answer.
  */
 function failureOf({ peers, failures }: Step): Failure {
-  const all = [...failures.values()].map(({ failure }) => failure)
-  const worst = [...LASTING_FAILURES, NO_STATE].find(failure => all.includes(failure)) ?? NO_PEER
+  const all = [...failures.values()]
+  const worst = [...LASTING_FAILURES, NO_STATE, NO_SIGNATURES].find(failure => all.includes(failure)) ?? NO_PEER
   const hasAskedAll = peers.every(peer => failures.has(peer))
   const isSettled = hasAskedAll && all.every(failure => LASTING_FAILURES.includes(failure))
   return worst === BAD_SIGNATURE && !isSettled ? DISPUTED : worst
-}
-
-function areAllChecked(before: ChannelCursor, { isSigned, batches }: Download): boolean {
-  if (before.length === 0) return isSigned
-  return before.signaturesChecked && (isSigned || batches.length === 0)
 }
 
 const resultOf = ({ cursor, final }: Step, changes: Partial<ChannelStep>): Result<ChannelStep> =>

@@ -1,7 +1,7 @@
 /** What a channel reader needs from its node. */
 import type { ChannelCursor } from '#bridge/apps/channels'
 import type { ProvedChannel } from '#core/channels/channelProof'
-import type { Batch, ChannelReply, ChannelRequest, SignedChannelReply } from '#core/channels/schema'
+import type { Batch, ChannelRequest, SignedChannelReply } from '#core/channels/schema'
 import type { Result } from '#core/result'
 import type { PeerId } from '../ports'
 
@@ -12,12 +12,8 @@ export interface ChannelSource {
   mayHaveChanged(id: Uint8Array, cursor: ChannelCursor): boolean
   /** The nodes to ask, best first. */
   peers(): PeerId[]
-  /** Whether the peer is one of the room's servers, as far as the node knows. */
-  isServer(peer: PeerId): boolean
   /** Sends a `signedChannelRequest`. The reply must have passed ingress, which verifies its signatures. */
   ask(peer: PeerId, request: ChannelRequest, take: (reply: Result<SignedChannelReply>) => void): void
-  /** Sends a `channelRequest`, the only kind that release 0.6.0 knows. */
-  askUnsigned(peer: PeerId, request: ChannelRequest, take: (reply: Result<ChannelReply>) => void): void
   reportForgery(peer: PeerId, code: string): void
   /** Is shown each verified result. */
   onVerified?(id: Uint8Array, channel: ProvedChannel, batches: readonly Batch[]): void

@@ -15,7 +15,7 @@ const SELF = ''
 export function fullNodeSource(
   { tree, peers, genesis }: { tree: Pick<BlockTree, 'final'>; peers: PeerBook; genesis: Genesis },
   service: ChannelService,
-  network: Pick<ChannelSource, 'ask' | 'askUnsigned' | 'reportForgery'>
+  network: Pick<ChannelSource, 'ask' | 'reportForgery'>
 ): ChannelSource {
   const authority = toHex(genesis.authority)
   const isServer = (peer: PeerId): boolean => peer === peers.linkTo(authority)
@@ -29,10 +29,8 @@ export function fullNodeSource(
       const full = peers.all().flatMap(({ peer, light }) => (light ? [] : [peer]))
       return [SELF, ...full.filter(isServer), ...full.filter(peer => !isServer(peer))]
     },
-    isServer,
     ask: (peer, request, take) =>
       peer === SELF ? service.answer(request, reply => take(ok(reply))) : network.ask(peer, request, take),
-    askUnsigned: network.askUnsigned,
     reportForgery: (peer, code) => (peer === SELF ? undefined : network.reportForgery(peer, code))
   }
 }

@@ -1,8 +1,8 @@
-/** Checks what a reader accepts from validators that forge messages, and from peers of either release. */
+/** Checks what a reader accepts from validators that forge messages, and from peers that withhold signatures. */
 import { describe, expect, it } from 'vitest'
 import type { ChannelCursor } from '#bridge/apps/channels'
 import { RECOVERABLE_PARAMETERS } from '#core/chain/genesis'
-import { channelId, RELEASE_PROBE } from '#core/channels/schema'
+import { channelId } from '#core/channels/schema'
 import type { SignedBatch, SignedChannelReply } from '#core/channels/schema'
 import { verifyZip215 } from '#core/crypto/ed25519'
 import { signTransaction } from '#core/crypto/signing'
@@ -18,10 +18,9 @@ import { ChannelService } from './channelService'
 const ID = channelId(utf8('a'))
 const NO_SIGNATURE = new Uint8Array(64)
 
-/** How a peer answers each kind of request, given the honest reply. A string is the code of a failure. */
+/** How a peer answers a request, given the honest reply. A string is the code of a failure. */
 interface Peer {
   signed(honest: SignedChannelReply, from: number): SignedChannelReply | string
-  answersUnsigned?: boolean
 }
 
 const inEachBatch = (change: (batch: SignedBatch) => Partial<SignedBatch>): Peer => ({
@@ -29,8 +28,7 @@ const inEachBatch = (change: (batch: SignedBatch) => Partial<SignedBatch>): Peer
 })
 
 const HONEST: Peer = { signed: honest => honest }
-const OLD: Peer = { signed: () => 'refused', answersUnsigned: true }
-const BUSY: Peer = { signed: () => 'refused' }
+const REFUSING: Peer = { signed: () => 'refused' }
 const SILENT: Peer = { signed: () => 'timeout' }
 const STRIPPING = inEachBatch(() => ({ signatures: [] }))
 const CORRUPTING = inEachBatch(({ signatures }) => ({
@@ -42,7 +40,7 @@ const LURING: Peer = {
     from === 0 ? { ...honest, batches: honest.batches.slice(0, 1) } : CORRUPTING.signed(honest, from)
 }
 
-/** A chain with two messages, and a reader of it. Only a peer with the name `server` counts as one. */
+/** A chain with two messages, and a reader of it. */
 function setUp(initialPeers: Record<string, Peer>) {
   const room = new Room(4, RECOVERABLE_PARAMETERS)
   const { networkId } = room.network
@@ -62,38 +60,28 @@ function setUp(initialPeers: Record<string, Peer>) {
     const message = ingress.admitSync(opened, verifyZip215)
     return isRejection(message) ? fail('bad-reply', message.code) : ok(message.value)
   }
-  const newReader = () =>
-    new ChannelReader({
-      final: () => tree.final.header,
-      mayHaveChanged: () => true,
-      peers: () => Object.keys(links.peers),
-      isServer: peer => peer === 'server',
-      ask: (peer, request, take) =>
-        service.answer(request, honest => take(admit(links.peers[peer].signed(honest, request.from)))),
-      askUnsigned(peer, request, take) {
-        // A busy peer has recovered by now, so only the probe is refused.
-        if (request === RELEASE_PROBE && !links.peers[peer].answersUnsigned) return take(fail('refused'))
-        service.answer(request, ({ proof, batches }) => take(ok({ proof, batches: batches.map(({ batch }) => batch) })))
-      },
-      reportForgery: () => undefined
-    })
-  const firstReader = newReader()
-  const read = (cursor: ChannelCursor | null = null, reader = firstReader, id = ID) => {
+  const reader = new ChannelReader({
+    final: () => tree.final.header,
+    mayHaveChanged: () => true,
+    peers: () => Object.keys(links.peers),
+    ask: (peer, request, take) =>
+      service.answer(request, honest => take(admit(links.peers[peer].signed(honest, request.from)))),
+    reportForgery: () => undefined
+  })
+  const read = (cursor: ChannelCursor | null = null) => {
     for (let steps = 0; steps < 20; steps++) {
       let step
-      reader.read(id, cursor, result => (step = result))
+      reader.read(ID, cursor, result => (step = result))
       if (!step.ok || step.value.progress === null) return step
     }
     throw new Error('The download does not end.')
   }
   finalise(room.post(0, 'a', 'one'))
   finalise(room.post(1, 'a', 'two'))
-  return { room, links, finalise, read, newReader }
+  return { room, links, finalise, read }
 }
 
-const bothMessages = (signaturesChecked: boolean) => ({
-  value: { messages: [{ text: 'one' }, { text: 'two' }], cursor: { signaturesChecked } }
-})
+const BOTH_MESSAGES = { value: { messages: [{ text: 'one' }, { text: 'two' }] } }
 
 describe('R21: a message that the validators have finalised', () => {
   it.each<[string, (room: Room) => Transaction]>([
@@ -138,7 +126,7 @@ describe('R21: a message that the validators have finalised', () => {
   it('is accepted with a fee', () => {
     const { room, finalise, read } = setUp({ server: HONEST })
     finalise(signTransaction(room.network.networkId, { ...room.post(2, 'a', 'paid'), fee: 7n }, room.signers[2]))
-    expect(read()).toMatchObject({ value: { cursor: { length: 3, signaturesChecked: true } } })
+    expect(read()).toMatchObject({ value: { cursor: { length: 3 } } })
   })
 })
 
@@ -149,58 +137,18 @@ describe('peers that lie about signatures', () => {
     expect(setUp({ server: liar }).read()).toMatchObject({ code: 'bad-signature' })
   })
 
-  it.each([...LIARS, ['OLD', OLD]])('do not stop a reader that also has an honest peer (%s)', (_, liar) => {
-    expect(setUp({ server: liar, second: liar, third: HONEST }).read()).toMatchObject(bothMessages(true))
+  it.each([...LIARS, ['REFUSING', REFUSING]])('do not stop a reader that also has an honest peer (%s)', (_, liar) => {
+    expect(setUp({ server: liar, second: liar, third: HONEST }).read()).toMatchObject(BOTH_MESSAGES)
   })
 
   it('are not taken for proof of a forgery while another peer has not answered', () => {
     const { links, read } = setUp({ tab: CORRUPTING, server: SILENT })
     expect(read()).toMatchObject({ code: 'bad-reply' })
     links.peers.server = HONEST
-    expect(read()).toMatchObject(bothMessages(true))
+    expect(read()).toMatchObject(BOTH_MESSAGES)
   })
 
-  it.each(LIARS)('do not keep a reader from a server of release 0.6.0 (%s)', (_, liar) => {
-    expect(setUp({ server: OLD, tab: liar }).read()).toMatchObject(bothMessages(false))
-  })
-})
-
-describe('a server of release 0.6.0', () => {
-  it('is read, and its messages stay unchecked after an upgrade', () => {
-    const { room, links, finalise, read } = setUp({ server: OLD })
-    const before = read()
-    expect(before).toMatchObject(bothMessages(false))
-    links.peers.server = HONEST
-    finalise(room.post(0, 'a', 'three'))
-    expect(read(before.value.cursor)).toMatchObject({ value: { cursor: { length: 3, signaturesChecked: false } } })
-    expect(read()).toMatchObject({ value: { cursor: { length: 3, signaturesChecked: true } } })
-  })
-
-  it('is reported before the channel has a message', () => {
-    const step = setUp({ server: OLD }).read(null, undefined, channelId(utf8('empty')))
-    expect(step).toMatchObject({ value: { cursor: { length: 0, signaturesChecked: false } } })
-  })
-
-  it('is not confused with a newer one that is busy', () => {
-    expect(setUp({ server: BUSY }).read()).toMatchObject({ code: 'no-peer' })
-  })
-
-  it.each([
-    ['a tab that has supplied signatures', 'tab', 'tab'],
-    ['a server that has supplied signatures', 'server', 'server'],
-    ['any peer, once the server has supplied signatures', 'server', 'tab']
-  ])('cannot be imitated by %s', (_, signer, imitator) => {
-    const { links, read } = setUp({ [signer]: HONEST })
-    read(null, undefined, channelId(utf8('another')))
-    links.peers = { [imitator]: OLD }
-    expect(read()).toMatchObject({ code: 'signatures-unavailable' })
-  })
-
-  it('cannot be imitated after the reader’s node has restarted', () => {
-    const { room, links, finalise, read, newReader } = setUp({ server: HONEST })
-    const { cursor } = read().value
-    finalise({ ...room.post(2, 'a', 'x'), signature: NO_SIGNATURE })
-    links.peers = { server: OLD }
-    expect(read(cursor, newReader())).toMatchObject({ code: 'signatures-unavailable' })
+  it('give a newcomer no message if they refuse to send the signatures', () => {
+    expect(setUp({ server: REFUSING, tab: SILENT }).read()).toMatchObject({ code: 'signatures-unavailable' })
   })
 })

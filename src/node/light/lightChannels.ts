@@ -72,17 +72,8 @@ export class LightChannels implements ChannelSource {
     return full.map(({ peer }) => peer)
   }
 
-  /** A follower is linked to servers only. */
-  isServer(peer: PeerId): boolean {
-    return this.context.isFollowing || peer === this.context.authority
-  }
-
   ask(...[peer, request, take]: Parameters<ChannelSource['ask']>): void {
     if (!this.context.ask(peer, 'signedChannelRequest', request, take)) take(fail('busy'))
-  }
-
-  askUnsigned(...[peer, request, take]: Parameters<ChannelSource['askUnsigned']>): void {
-    if (!this.context.ask(peer, 'channelRequest', request, take)) take(fail('busy'))
   }
 
   reportForgery(peer: PeerId, code: string): void {

@@ -9,13 +9,15 @@ const MAX_CACHED_CHANNELS = 16
 /** Consecutive messages, and the cursor behind them. */
 interface ChannelRun {
   messages: { index: number }[]
-  /** Release 0.6.0 checked no signatures, and wrote no `signaturesChecked`. */
-  cursor: { openedAt: number; length: number; signaturesChecked?: boolean }
+  cursor: { openedAt: number; length: number }
 }
+
+/** Earlier releases also stored messages without checking their signatures. Those are fetched again. */
+type StoredRun = ChannelRun & { cursor: { signaturesChecked?: boolean } }
 
 interface Schema extends DBSchema {
   /** Keyed by channel, and by the length of the channel after the run. The runs of two tabs may overlap. */
-  runs: { key: [string, number]; value: ChannelRun }
+  runs: { key: [string, number]; value: StoredRun }
   channels: { key: string; value: { key: string; usedAt: number } }
 }
 
@@ -46,18 +48,16 @@ async function load(db: Database, key: string): Promise<ChannelRun | null> {
   await noteUse(db, key).catch(() => undefined)
   const messages: ChannelRun['messages'] = []
   let cursor: ChannelRun['cursor'] | null = null
-  let signaturesChecked = false
   for (const run of await db.getAll('runs', runsOf(key))) {
     const start = run.messages[0]!.index
     const isSameChannel = cursor === null || run.cursor.openedAt === cursor.openedAt
-    if (!isSameChannel || start > messages.length) continue
-    // A run replaces what it overlaps, and vouches only for its own messages.
+    if (run.cursor.signaturesChecked !== true || !isSameChannel || start > messages.length) continue
+    // A run replaces what it overlaps.
     messages.length = start
     for (const message of run.messages) messages.push(message)
-    signaturesChecked = run.cursor.signaturesChecked === true && (start === 0 || signaturesChecked)
     cursor = run.cursor
   }
-  return cursor && { messages, cursor: { ...cursor, signaturesChecked } }
+  return cursor && { messages, cursor }
 }
 
 export class ChannelStore<Run extends ChannelRun> {
@@ -68,7 +68,8 @@ export class ChannelStore<Run extends ChannelRun> {
   }
 
   append(key: string, run: Run): void {
-    void this.#inTurn(db => db.put('runs', run, [key, run.cursor.length]))
+    const stored = { ...run, cursor: { ...run.cursor, signaturesChecked: true } }
+    void this.#inTurn(db => db.put('runs', stored, [key, run.cursor.length]))
   }
 
   discard(key: string): void {

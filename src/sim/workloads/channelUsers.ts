@@ -172,7 +172,6 @@ export class ChannelUsers {
     const reader = new ChannelReader(
       fullNodeSource(core, service, {
         ask: (peer, request, take) => this.#ask(node, simulation.nodes[Number(peer)]!, request, take),
-        askUnsigned: (_peer, _request, take) => take(fail('refused')),
         reportForgery: () => undefined
       })
     )

@@ -1,13 +1,9 @@
-/**
- * Lets a returning tab fetch only the messages that it has not stored. It also remembers that the room's
- * server supplies signatures, so that the server cannot pretend to be release 0.6.0 after a reload.
- */
+/** Lets a returning tab fetch only the messages that it has not stored. */
 import type { ApiResult } from '#bridge/apiResult'
 import { START_CURSOR } from '#bridge/apps/channels'
 import type { ChannelCursor, ChannelStep } from '#bridge/apps/channels'
 import type { NodeCalls } from '#library/nodeSource'
 import { ChannelStore } from '#platform/browser/channelStore'
-import { updateLibrarySetting } from '#platform/browser/originDb'
 
 type ChannelRun = Pick<ChannelStep, 'messages' | 'cursor'>
 type ReadChannel = NodeCalls['readChannel']
@@ -25,7 +21,6 @@ class ChannelCache {
   readonly #store = new ChannelStore<ChannelRun>()
   /** What has been loaded for the readers that are still catching up. */
   readonly #loaded = new Map<string, ChannelRun | null>()
-  #serverSigns = false
 
   constructor(
     private readonly networkId: string,
@@ -36,7 +31,6 @@ class ChannelCache {
     const step = await this.read(channel, cursor, above)
     if (!step.ok || step.value.progress !== null) return step
     const { messages, cursor: next } = step.value
-    if (next.serverSigns && !this.#serverSigns) await this.#syncServerSigns(true)
     if (messages.length === 0) return step
     const key = this.#keyOf(channel)
     if (cursor.length === 0) this.#store.discard(key)
@@ -45,10 +39,7 @@ class ChannelCache {
   }
 
   async readFromStart(channel: string, above: number): Promise<ApiResult<ChannelStep>> {
-    if (!this.#loaded.has(channel)) {
-      await this.#syncServerSigns(false)
-      this.#loaded.set(channel, await this.#store.load(this.#keyOf(channel)))
-    }
+    if (!this.#loaded.has(channel)) this.#loaded.set(channel, await this.#store.load(this.#keyOf(channel)))
     const stored = this.#loaded.get(channel) ?? null
     const step = stored === null ? await this.#download(channel, above) : await this.#resume(channel, stored, above)
     if (step.ok && step.value.progress === null) this.#loaded.delete(channel)
@@ -56,36 +47,19 @@ class ChannelCache {
   }
 
   #download(channel: string, above: number): Promise<ApiResult<ChannelStep>> {
-    return this.readAfter(channel, { ...START_CURSOR, serverSigns: this.#serverSigns }, above)
+    return this.readAfter(channel, START_CURSOR, above)
   }
 
-  /** Unchecked messages are fetched again once the server supplies signatures, unless it has pruned them. */
   async #resume(channel: string, stored: ChannelRun, above: number): Promise<ApiResult<ChannelStep>> {
-    const serverSigns = this.#serverSigns
-    const isUnchecked = !stored.cursor.signaturesChecked
-    if (isUnchecked && serverSigns) {
-      const checked = await this.#download(channel, above)
-      if (checked.ok || checked.code !== 'channel-pruned') return checked
-    }
     // The stored messages count only once a newer final state has confirmed their digest.
-    const step = await this.readAfter(channel, { ...stored.cursor, height: 0, serverSigns }, above)
+    const step = await this.readAfter(channel, { ...stored.cursor, height: 0 }, above)
     if (!step.ok && MISMATCH_CODES.has(step.code)) {
       this.#loaded.set(channel, null)
       this.#store.discard(this.#keyOf(channel))
       return this.#download(channel, above)
     }
     if (!step.ok || step.value.progress !== null) return step
-    const hasLearntOfSignatures = !serverSigns && this.#serverSigns
-    if (isUnchecked && hasLearntOfSignatures) return this.#resume(channel, stored, above)
     return { ok: true, value: { ...step.value, messages: stored.messages.concat(step.value.messages) } }
-  }
-
-  /** Shares with the site's other tabs and later visits whether the server has supplied signatures. */
-  async #syncServerSigns(hasSigned: boolean): Promise<void> {
-    const name = `server-signs/${this.networkId}`
-    // Like the messages, the fact is only cached, so a failing database must not stop a reader.
-    const stored = await updateLibrarySetting<boolean>(name, known => known === true || hasSigned).catch(() => false)
-    this.#serverSigns ||= stored || hasSigned
   }
 
   #keyOf(channel: string): string {

@@ -1,6 +1,5 @@
 /** Connects a full node's channel service and reader to its store and its peers. */
 import type { ChannelCursor, ChannelPage, ChannelStep } from '#bridge/apps/channels'
-import { RELEASE_PROBE } from '#core/channels/schema'
 import type { ChannelRequest, SignedChannelReply } from '#core/channels/schema'
 import { blockHash } from '#core/crypto/signing'
 import { toHex } from '#core/encoding/bytes'
@@ -39,10 +38,6 @@ export class ChannelQueries {
     )
     this.#reader = new ChannelReader(
       fullNodeSource(core, this.#service, {
-        askUnsigned: (peer, request, take) =>
-          void requests
-            .ask(peer, 'channelRequest', encodeMessage('channelRequest', request))
-            .then(reply => take(reply.ok ? ok((reply.value as MessageOf<'channelReply'>).value) : reply)),
         ask: (peer, request, take) =>
           void requests
             .ask(peer, 'signedChannelRequest', encodeMessage('signedChannelRequest', request))
@@ -58,13 +53,11 @@ export class ChannelQueries {
     this.#service.follow()
   }
 
-  /** @returns an encoded `signedChannelReply` or `channelReply`, or the reason for refusing the request */
+  /** @returns an encoded `signedChannelReply`, or the reason for refusing the request */
   async answer(request: ChannelRequest, isSigned: boolean): Promise<Uint8Array | Failure> {
-    if (request.height === RELEASE_PROBE.height) return fail('supplies-signatures')
-    const { proof, batches } = await new Promise<SignedChannelReply>(resolve => this.#service.answer(request, resolve))
-    return isSigned
-      ? encodeMessage('signedChannelReply', { proof, batches })
-      : encodeMessage('channelReply', { proof, batches: batches.map(({ batch }) => batch) })
+    if (!isSigned) return fail('supplies-signatures')
+    const reply = await new Promise<SignedChannelReply>(resolve => this.#service.answer(request, resolve))
+    return encodeMessage('signedChannelReply', reply)
   }
 
   async step(name: string, cursor: ChannelCursor | null): Promise<Result<ChannelStep>> {
