@@ -160,7 +160,7 @@ async function startLightNode(options: LightNodeOptions): Promise<RunningLightNo
   const { askNextNonce } = await import('./nextNonce')
   const lacksJournal = key !== undefined && dataDirectory === null
   const outbox = {
-    store: await openOutboxStore(dataDirectory, node.status()),
+    store: await openOutboxStore(dataDirectory, node.status(), stop),
     askNextNonce: lacksJournal ? (publicKey: string) => askNextNonce(join, publicKey) : undefined
   }
   return lightNodeHandle(node, { stop, outbox, reportError: printReport, inspectIntent: warnOfUnknownFields })
@@ -180,11 +180,21 @@ async function startFullNode(options: NodeOptions): Promise<RunningNode> {
   const { nodeHandle } = await import('./nodeHandle')
   const dataDirectory = data == null ? null : expandHome(data)
   const peer = await openPeer({ join, name: name ?? null, dataDirectory, ...programOf(agent) })
-  return nodeHandle(peer, undefined, await openOutboxStore(dataDirectory, peer.node.status()))
+  return nodeHandle(peer, undefined, await openOutboxStore(dataDirectory, peer.node.status(), peer.stop))
 }
 
-async function openOutboxStore(dataDirectory: string | null, status: Status): Promise<OutboxStore | undefined> {
-  return dataDirectory === null ? undefined : (await import('./outboxFile')).openOutboxFile(dataDirectory, status)
+/** @param stop ends the node if its outbox cannot be used */
+async function openOutboxStore(
+  dataDirectory: string | null,
+  status: Status,
+  stop: () => Promise<void>
+): Promise<OutboxStore | undefined> {
+  if (dataDirectory === null) return undefined
+  const { openOutboxFile } = await import('./outboxFile')
+  return openOutboxFile(dataDirectory, status).catch(async (error: unknown) => {
+    await stop()
+    throw error
+  })
 }
 
 function programOf(agent: NodeOptions['agent']): Pick<PeerOptions, 'program' | 'onScriptMessage'> {

@@ -1,4 +1,5 @@
 /** Stores a node's outbox in its data folder, so that the next start sends the actions that were queued. */
+import { existsSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import type { Status } from '#bridge/views/status'
@@ -7,23 +8,39 @@ import { PrivateOutboxStore } from '#library/outbox/privateStore'
 import type { OutboxContents } from '#library/outbox/privateStore'
 import { PRIVATE_MODE, writeAtomically } from '#platform/server/atomicFile'
 import { isNoSpace } from '#platform/server/diskSpace'
-import { printError } from '#platform/server/output'
 import { renameWithRetry } from '#platform/server/lockedFiles'
+import { startErrorOf } from '../cli/startError'
 
 /** Increment this when the file's contents change, and migrate the earlier ones. */
 const VERSION = 1
 
-/** The node must be running, because its lock on the folder also protects this file. */
+/**
+ * The node must be running, because its lock on the folder also protects this file.
+ * @throws StartError if the file cannot be used, which then stays as it is
+ */
 export async function openOutboxFile(
   dataDirectory: string,
   { networkId, publicKey }: Pick<Status, 'networkId' | 'publicKey'>
 ): Promise<OutboxStore> {
-  const path = join(dataDirectory, `outbox-${networkId.slice(0, 16)}-${publicKey.slice(0, 16)}.json`)
+  // A file that ends in `.json` would make nodemon restart the program after each action.
+  const path = join(dataDirectory, `outbox-${networkId.slice(0, 16)}-${publicKey.slice(0, 16)}`)
+  await adoptEarlierFile(`${path}.json`, path)
   const save = (contents: OutboxContents) => writeDurably(path, JSON.stringify({ version: VERSION, ...contents }))
   return new PrivateOutboxStore(await readContents(path), save)
 }
 
-/** A file that cannot be used is reported and set aside, because it must not stop the node. */
+/** Releases up to 0.9.0 use the earlier name. Both files exist if one of them has run since an upgrade. */
+async function adoptEarlierFile(earlier: string, path: string): Promise<void> {
+  if (!existsSync(earlier)) return
+  await readContents(earlier)
+  const unsent = (await readContents(path))?.open ?? []
+  if (unsent.length === 0) return renameWithRetry(earlier, path)
+  throw startErrorOf({
+    code: 'bad-data',
+    message: `${path} has unsent actions, and an earlier release has written ${earlier} since. Move that file away until they are sent, and then put it back.`
+  })
+}
+
 async function readContents(path: string): Promise<OutboxContents | undefined> {
   try {
     const file = JSON.parse(await readFile(path, 'utf8')) as Partial<OutboxContents> & { version?: unknown }
@@ -32,9 +49,10 @@ async function readContents(path: string): Promise<OutboxContents | undefined> {
     return { head: file.head, open: file.open }
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined
-    printError(`${path} cannot be used (${(error as Error).message}), so its queued actions are not sent.`)
-    await renameWithRetry(path, `${path}.damaged`).catch(() => undefined)
-    return undefined
+    throw startErrorOf({
+      code: 'bad-data',
+      message: `${path} holds this node’s unsent actions, but cannot be used (${(error as Error).message}). Repair it, or delete it to start without them.`
+    })
   }
 }
 

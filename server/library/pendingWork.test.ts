@@ -2,16 +2,17 @@
  * Checks that what a node in Node.js has accepted for sending takes effect exactly once.
  * @module-tag slow
  */
-import { mkdtemp, readdir, rm, writeFile } from 'node:fs/promises'
+import { mkdtemp, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { testnet, TESTNET_TEST } from '../testing/testnet'
 import { startNode } from './library'
 import type { NodeOptions, RunningNode } from './library'
-import { openOutboxFile } from './outboxFile'
 
 const LIST = { channel: 'list', initial: [] as unknown[], apply: (list: unknown[], item: unknown) => [...list, item] }
+/** The files whose change makes nodemon restart a program. */
+const WATCHED = /\.(json|[cm]?js)$/
 const range = (length: number) => Array.from({ length }, (_, i) => i)
 
 async function start(options: object): Promise<RunningNode> {
@@ -24,6 +25,17 @@ async function folder(): Promise<string> {
   const path = await mkdtemp(join(tmpdir(), 'quorumble-outbox-'))
   onTestFinished(() => rm(path, { recursive: true, force: true }))
   return path
+}
+
+async function stoppedWithUnsentAction(role: string) {
+  const options = { data: await folder(), role, join: (await testnet({ nodes: 1 })).url }
+  const node = await start(options)
+  const app = await node.app(LIST)
+  await app.send('final')
+  void app.send('unsent')
+  await node.stop()
+  const name = (await readdir(options.data)).find(each => each.startsWith('outbox-'))
+  return { options, outbox: join(options.data, name!) }
 }
 
 describe.each(['light', 'full'])('a %s node with a data folder', role => {
@@ -42,16 +54,28 @@ describe.each(['light', 'full'])('a %s node with a data folder', role => {
     expect(again.state).toEqual([...range(100), 'just before the stop', 'after the start'])
     expect(again.pending).toEqual([])
   })
-})
 
-it('sets a damaged outbox file aside, and starts empty', async () => {
-  const data = await folder()
-  const agent = { networkId: 'ab'.repeat(32), publicKey: 'cd'.repeat(32) }
-  await (await openOutboxFile(data, agent)).commit({ revision: 1, nextNonce: 5 }, [])
-  const [name] = await readdir(data)
-  await writeFile(join(data, name!), '{"version":1,')
-  expect(await (await openOutboxFile(data, agent)).read()).toMatchObject({ head: { revision: 0 }, open: [] })
-  expect(await readdir(data)).toEqual([`${name}.damaged`])
+  it('writes no file that nodemon watches, and sends what an earlier release has queued', TESTNET_TEST, async () => {
+    const { options, outbox } = await stoppedWithUnsentAction(role)
+    const watched = async () => (await readdir(options.data, { recursive: true })).filter(name => WATCHED.test(name))
+    expect(await watched()).toEqual([])
+    await rename(outbox, `${outbox}.json`)
+    const app = await (await start(options)).app(LIST)
+    await app.send('new')
+    expect([app.state, await watched()]).toEqual([['final', 'unsent', 'new'], []])
+  })
+
+  it('refuses to start with a damaged outbox, and starts once it is repaired', TESTNET_TEST, async () => {
+    const { options, outbox } = await stoppedWithUnsentAction(role)
+    const whole = await readFile(outbox, 'utf8')
+    await writeFile(outbox, whole.slice(0, 20))
+    await expect(start(options)).rejects.toMatchObject({ code: 'bad-data', message: expect.stringContaining(outbox) })
+    expect(await readFile(outbox, 'utf8')).toBe(whole.slice(0, 20))
+    await writeFile(outbox, whole)
+    const app = await (await start(options)).app(LIST)
+    await app.send('new')
+    expect(app.state).toEqual(['final', 'unsent', 'new'])
+  })
 })
 
 it('lets each run with a key and no data folder pay once during a partition', TESTNET_TEST, async () => {
