@@ -35,12 +35,11 @@ function openSource(signingResult: object | null = null) {
   return { api, source }
 }
 
-async function openFrame(source: WorkerSource, launch = 'one') {
+async function openFrame(source: WorkerSource, launch = 'one', nameMask = () => null) {
   const { port1, port2 } = new MessageChannel()
   const events = []
-  const names = () => [{ publicKey: 'aa', name: 'Ada Lovelace', answered: true }]
   const onEvent = event => events.push(event)
-  const host = new FrameHost(port1, { source, channels: new LaunchChannels(launch), place: 'room', names, onEvent })
+  const host = new FrameHost(port1, { source, channels: new LaunchChannels(launch), place: 'room', nameMask, onEvent })
   onTestFinished(() => host.close())
   return { node: frameNode(await HostLink.open(port2)), port: port2, events }
 }
@@ -127,9 +126,40 @@ it('gives the application the members’ names and nothing else about them', asy
   const { node } = await openFrame(source)
   const { slices } = await new Promise(resolve => node.subscribe(resolve))
   expect(slices.agents).toEqual([
-    { publicKey: 'aa', name: 'Ada Lovelace' },
+    { publicKey: 'aa', name: 'Ada' },
     { publicKey: 'bb', name: 'Ben' }
   ])
+})
+
+it('tells the application neither a name that is not on the chain nor anything about the device', async () => {
+  const { source } = openSource()
+  const status = {
+    ...STATUS,
+    name: 'private name',
+    peerId: 'private id',
+    peers: [{ peerId: 'private peer' }],
+    storage: { message: 'private disk' }
+  }
+  source.take({ status })
+  const { node } = await openFrame(source)
+  expect(node.status()).toMatchObject({ publicKey: 'aa', name: '' })
+  expect(JSON.stringify(node.status())).not.toContain('private')
+  source.take({ status: { ...status, finalHeight: 2 }, agents: [{ publicKey: 'aa', name: 'Ada' }] })
+  await vi.waitFor(() => expect(node.status()).toMatchObject({ finalHeight: 2, name: 'Ada' }), 10_000)
+  expect(JSON.stringify(node.status())).not.toContain('private')
+})
+
+it('hides the members’ names while the projector does', async () => {
+  const { source } = openSource()
+  source.take({ agents: [{ publicKey: 'bb', name: 'Ben' }] })
+  const nameMask = vi.fn(() => 'A student')
+  const { node } = await openFrame(source, 'one', nameMask)
+  const names = []
+  node.subscribe(({ slices }) => names.push(...(slices.agents ?? []).map(({ name }) => name)))
+  await vi.waitFor(() => expect(names).toEqual(['A student']), 10_000)
+  nameMask.mockReturnValue(null)
+  source.take({ status: STATUS })
+  await vi.waitFor(() => expect(names).toEqual(['A student', 'Ben']), 10_000)
 })
 
 it('signs the open application’s action before the queue of an earlier one', async () => {

@@ -15,6 +15,7 @@ import { keyOf, randomId } from '../outbox/outboxStore'
 import type { OutboxEntry } from '../outbox/outboxStore'
 import type { AppSource } from './appSource'
 import type { LaunchChannels } from './launchChannels'
+import { publicMembers, publicStatus } from './publicFacts'
 
 /** The most copies of applications in one frame. Each makes the node read its channel at every block. */
 const MAX_READERS = 16
@@ -69,8 +70,8 @@ export interface FrameHostInit {
   /** It outlives the host, so that a frame which reloads itself gets no further channels. */
   channels: LaunchChannels
   place: FramePlace
-  /** Returns the names that replace or add to the source's, such as those in a class. */
-  names: () => readonly Member[]
+  /** Returns what stands for every member's name while the projector hides them, or null. */
+  nameMask?: () => string | null
   onEvent: (event: FrameEvent) => void
 }
 
@@ -83,9 +84,8 @@ export class FrameHost {
   readonly #subscriptions: (() => void)[] = []
   readonly #rate = new RateLimit(FLOOD.messages, FLOOD.periodMs)
   #expectedVerdicts = 0
-  #sentMembers = ''
-  /** The source's members and the added names at the last comparison. */
-  #compared: { members: readonly Member[]; names: string } | null = null
+  /** The source's members and the mask that the frame has. */
+  #sent: { members: readonly Member[]; mask: string | null } | null = null
   #isClosed = false
 
   constructor(
@@ -154,23 +154,22 @@ export class FrameHost {
   }
 
   #facts(): RoomFacts {
-    const { facts } = this.init.source
-    const named = [...facts.members, ...this.init.names()]
-    const members = new Map(named.map(({ publicKey, name }) => [publicKey, { publicKey, name }]))
-    return { ...facts, members: [...members.values()] }
+    const { members } = this.init.source.facts
+    const mask = this.init.nameMask?.() ?? null
+    this.#sent = { members, mask }
+    return { ...this.#statusAndHead(), members: publicMembers(members, mask) }
+  }
+
+  #statusAndHead(): Omit<RoomFacts, 'members'> {
+    const { status, members, head } = this.init.source.facts
+    return { status: publicStatus(status, members), head }
   }
 
   #postFacts(): void {
-    const { members: known, ...others } = this.init.source.facts
-    const names = JSON.stringify(this.init.names().map(({ publicKey, name }) => [publicKey, name]))
-    // An old room has too many members to compare them after each block.
-    if (this.#compared?.members === known && this.#compared.names === names)
-      return this.#post({ type: 'facts', changed: others })
-    this.#compared = { members: known, names }
-    const { members } = this.#facts()
-    const membersText = JSON.stringify(members)
-    this.#post({ type: 'facts', changed: membersText === this.#sentMembers ? others : { ...others, members } })
-    this.#sentMembers = membersText
+    const { source, nameMask } = this.init
+    // An old room has too many members to send them after each block.
+    const hasMembers = this.#sent?.members === source.facts.members && this.#sent.mask === (nameMask?.() ?? null)
+    this.#post({ type: 'facts', changed: hasMembers ? this.#statusAndHead() : this.#facts() })
   }
 
   /** A reader counts until its last read has returned, so that stopping readers cannot pile up reads. */

@@ -31,7 +31,7 @@ async function openList() {
   } as unknown as AppSource)
   const { port1, port2 } = new MessageChannel()
   const channels = new LaunchChannels('one')
-  const host = new FrameHost(port1, { source, channels, place: 'projector', names: () => [], onEvent: vi.fn() })
+  const host = new FrameHost(port1, { source, channels, place: 'projector', onEvent: vi.fn() })
   onTestFinished(() => host.close())
   const list = await frameNode(await HostLink.open(port2)).app({
     channel: 'list',

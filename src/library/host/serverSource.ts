@@ -8,7 +8,7 @@ import type { ChannelPage, ChannelStep } from '#bridge/apps/channels'
 import type { BlockView } from '#bridge/views/chain'
 import type { Status } from '#bridge/views/status'
 import { STOPPED } from '../failures'
-import type { RoomFacts } from '../frame/messages'
+import type { Member, RoomFacts } from '../frame/messages'
 import { headOf, withConnection } from './appSource'
 import type { AppSource } from './appSource'
 
@@ -45,6 +45,7 @@ export class ServerSource implements AppSource {
       const status = await get<Status>(server, 'status')
       if (status.ok) {
         const source = new ServerSource(server, { status: withConnection(status.value), members: [], head: null })
+        await source.#loadMembers()
         void source.#poll(signal)
         return source
       }
@@ -72,6 +73,7 @@ export class ServerSource implements AppSource {
       if (page.ok) {
         const { height, length, openedAt, next } = page.value
         messages.push(...page.value.messages)
+        this.#addMembers(page.value.messages.map(({ sender, name }) => ({ publicKey: sender, name })))
         from = next
         if (next < length) continue
         const cursor = { ...START_CURSOR, height, length, openedAt }
@@ -87,11 +89,34 @@ export class ServerSource implements AppSource {
     while (!signal.aborted) {
       const status = await get<Status>(this.server, 'status')
       if (status.ok) {
-        this.facts = { ...this.facts, status: withConnection(status.value), head: await this.#headAt(status.value) }
-        for (const listener of this.#listeners) listener()
+        if (status.value.registration.members !== this.facts.status.registration.members) await this.#loadMembers()
+        const head = await this.#headAt(status.value)
+        this.#update({ status: withConnection(status.value), head })
       }
       await pause()
     }
+  }
+
+  /** If a request fails, the members that it would have brought are added when they act. */
+  async #loadMembers(): Promise<void> {
+    for (let after: string | null = ''; after !== null;) {
+      const page: ApiResult<{ items: Member[]; next: string | null }> = await get(this.server, `agents?after=${after}`)
+      if (!page.ok) return
+      this.#addMembers(page.value.items)
+      after = page.value.next
+    }
+  }
+
+  #addMembers(found: readonly Member[]): void {
+    if (found.length === 0) return
+    const { members } = this.facts
+    const byKey = new Map([...members, ...found].map(({ publicKey, name }) => [publicKey, { publicKey, name }]))
+    if (byKey.size > members.length) this.#update({ members: [...byKey.values()] })
+  }
+
+  #update(changed: Partial<RoomFacts>): void {
+    this.facts = { ...this.facts, ...changed }
+    for (const listener of this.#listeners) listener()
   }
 
   async #headAt({ finalHash, stateRoot }: Status): Promise<RoomFacts['head']> {

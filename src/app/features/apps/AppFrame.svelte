@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte'
   import { APP_SANDBOX } from '#bridge/apps/appSandbox'
-  import type { FramePlace, Member } from '#library/frame/messages'
+  import type { FramePlace } from '#library/frame/messages'
   import type { AppSource } from '#library/host/appSource'
   import { memoryStore, type AppStore } from '#library/host/appStore'
   import type { FrameEvent } from '#library/host/frameHost'
@@ -17,7 +17,8 @@
     launch: string
     source: AppSource
     place: FramePlace
-    names?: readonly Member[]
+    /** Stands for every member's name. An application never gets other names than those on the chain. */
+    nameMask?: string | null
     /** The application's `localStorage`. By default it lasts as long as this component. */
     store?: AppStore
     isTried?: boolean
@@ -36,7 +37,7 @@
     launch,
     source,
     place,
-    names = [],
+    nameMask = null,
     store = memoryStore(),
     isTried = place === 'trial',
     takesFocus = false,
@@ -94,7 +95,7 @@
         place,
         store,
         isTried,
-        names: () => names,
+        nameMask: () => nameMask,
         onConnected: () => {
           connections++
           isWaiting = false

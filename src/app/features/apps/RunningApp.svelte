@@ -4,7 +4,6 @@
   import type { AppSource } from '#library/host/appSource'
   import type { FrameEvent } from '#library/host/frameHost'
   import { appText } from '../../i18n/room/apps'
-  import { openClass } from '../classroom/openClass.svelte'
   import AppBar from './AppBar.svelte'
   import AppFrame from './AppFrame.svelte'
   import { appView } from './appView.svelte'
@@ -40,7 +39,6 @@
             launch={app.launch}
             {source}
             place="room"
-            names={openClass.board?.pupils}
             store={untrack(() => deviceStore(source.facts.status.networkId, app.launch))}
             takesFocus={!appView.showsNotices}
             onevent={noteError}

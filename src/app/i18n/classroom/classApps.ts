@@ -5,7 +5,7 @@ const waiting = (count: number) => (count === 1 ? '1 action waits' : `${count} a
 
 export const classAppText = {
   heading: 'Applications',
-  more: 'One that you show opens on every device and on the projector. The devices keep voting, so try “Split the room”.',
+  more: 'One that you show opens on every device and on the projector. The devices keep voting, so try “Split the room”. It shows the names on the chain, and can send them and what students type into it to the outside.',
   classOver: 'The class has ended, so no application is shown until you continue it.',
   offers: 'Not on the list yet, and seen only by you',
   seeOffers: (count: number) => `See ${count} offered ${count === 1 ? 'application' : 'applications'}`,

@@ -5,7 +5,8 @@ const actions = (count: number) => (count === 1 ? '1 action' : `${count.toLocale
 
 export const appText = {
   inRoom: 'In this room',
-  intro: 'The chain puts everyone’s actions into one order, and every device applies the same rules to them.',
+  intro:
+    'The chain puts everyone’s actions into one order, and every device applies the same rules to them. An application can send what you type into it to the outside, but gets nothing private from this page.',
   by: (author: string) => `By ${isolate(author)}`,
   added: 'Added by the room’s host',
   open: 'Open',

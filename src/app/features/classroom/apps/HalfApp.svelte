@@ -10,7 +10,6 @@
   import AppFrame from '../../apps/AppFrame.svelte'
   import HostedFile from '../../apps/HostedFile.svelte'
   import ProjectorScale from '../../apps/ProjectorScale.svelte'
-  import { memberNames } from './memberNames'
 
   /** Shows one launch as a half of a split room has it: the last shared state, and then that half's actions. */
   let {
@@ -26,9 +25,9 @@
   })
   onDestroy(() => watching.abort())
 
-  const names = $derived(memberNames(board, board.namesHidden))
+  const nameMask = $derived(board.namesHidden ? classAppText.hiddenName : null)
   $effect(() => {
-    const nameByKey = new Map(names.map(({ publicKey, name }) => [publicKey, name]))
+    const nameByKey = new Map(source?.facts.members.map(({ publicKey, name }) => [publicKey, nameMask ?? name]))
     source?.show(actions.map(action => ({ ...action, name: nameByKey.get(action.sender) ?? classAppText.hiddenName })))
   })
 </script>
@@ -37,7 +36,7 @@
   {#snippet children(html)}
     {#if source}
       <ProjectorScale>
-        <AppFrame {title} {html} launch={app.launch} {source} place="projector" {names} />
+        <AppFrame {title} {html} launch={app.launch} {source} place="projector" {nameMask} />
       </ProjectorScale>
     {/if}
   {/snippet}

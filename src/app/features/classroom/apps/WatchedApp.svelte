@@ -3,6 +3,7 @@
   import type { ClassBoard } from '#bridge/classroom/classroom'
   import { ServerSource } from '#library/host/serverSource'
   import { onDestroy } from 'svelte'
+  import { classAppText } from '#app/i18n/classroom/classApps'
   import { declaredServer } from '#app/session/declaredServer'
   import ActionList from '../../apps/ActionList.svelte'
   import { ActionLog } from '../../apps/actionLog.svelte'
@@ -18,20 +19,20 @@
   const log = new ActionLog()
   onDestroy(() => watching.abort())
 
-  const names = $derived(memberNames(board, place === 'projector' && board.namesHidden))
+  const nameMask = $derived(place === 'projector' && board.namesHidden ? classAppText.hiddenName : null)
 </script>
 
 <HostedFile id={app.id}>
   {#snippet children(html)}
     {#await opening then source}
       {#if source}
-        {@const frame = { title: app.title, html, launch: app.launch, source, place, names }}
+        {@const frame = { title: app.title, html, launch: app.launch, source, place, nameMask }}
         {#if place === 'projector'}
           <ProjectorScale><AppFrame {...frame} /></ProjectorScale>
         {:else}
           <div>
             <AppFrame {...frame} onevent={event => log.take(place, event)} />
-            <ActionList {log} {html} {names} />
+            <ActionList {log} {html} names={memberNames(board)} />
           </div>
         {/if}
       {/if}
