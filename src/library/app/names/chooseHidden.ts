@@ -23,6 +23,8 @@ interface NameQuestion {
 const REASON = 'JavaScript gives it a meaning. Use another word or name, or ask the author to keep words in a Map.'
 const NO_CHANGES: NameChanges = () => []
 
+const hasWritten = ({ items }: TrialResult): boolean => items.length > 1
+
 /** Runs the action, and notes which of the names it reads from an ordinary object, and which from the prototype. */
 function observe(run: Trial, names: readonly string[], isMasked = false) {
   const read = new Set<string>()
@@ -62,7 +64,7 @@ export function chooseHidden({ known, sent, real, twin }: NameQuestion): NameCha
   const plain = real(NO_CHANGES)
   const isStoredByTwin = (name: string): boolean => sent.has(name) && meant.newKeys.has(harmlessFormOf(name))
   // Two runs that both change nothing may have stopped at different checks.
-  const isRightAsItIs = meant.items.length > 1 && !known.some(isStoredByTwin) && isSameResult(meant, plain)
+  const isRightAsItIs = hasWritten(meant) && !known.some(isStoredByTwin) && isSameResult(meant, plain)
   // The engine optimises the host's code again after each change to `Object.prototype`, so needless ones are avoided.
   if (isRightAsItIs) return NO_CHANGES
 
@@ -74,8 +76,10 @@ export function chooseHidden({ known, sent, real, twin }: NameQuestion): NameCha
     isAskedWithIn ||= isFound
     if (isFound || isStoredByTwin(name) || lookups.read.size > 0) return true
     // The twin may have stopped at a check that only the real word passes.
-    const isStored = [plain, real(() => [removeName(name)])].some(({ newKeys }) => newKeys.has(name))
-    return isStored || runWithZeros(real, [name]).usesAny
+    const without = real(() => [removeName(name)])
+    const passesOnlyWithName = hasWritten(plain) && !hasWritten(without) && without.hasCrashed !== true
+    const isStored = plain.newKeys.has(name) || without.newKeys.has(name)
+    return passesOnlyWithName || isStored || runWithZeros(real, [name]).usesAny
   }
   const keys = known.filter(isKey)
   if (keys.length === 0) return NO_CHANGES

@@ -226,6 +226,15 @@ describe('an action whose twin fails a check', () => {
     })
   })
 
+  it('does not pass a later check for a key that the state lacks', () => {
+    function apply(state, { option, payee }) {
+      if (option !== 'constructor' || !state.accounts[payee]) throw new Error('No.')
+      state.payments++
+    }
+    const actions = ['constructor', 'valueOf', 'ada'].map(payee => ({ option: 'constructor', payee }))
+    expect(run(apply, { accounts: { ada: 1 }, payments: 0 }, actions).refusals).toEqual(['No.', 'No.', null])
+  })
+
   it('is refused with the remedy if the name is a key, and nothing confirms the result', () => {
     const isAllowed = (voted, name) => !voted[name] && ['Ada', 'constructor'].includes(name)
     const ignoring = (voted, _, { name }) => (isAllowed(voted, name) ? { ...voted, [name]: true } : voted)

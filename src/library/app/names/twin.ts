@@ -14,6 +14,7 @@ export interface TrialResult {
   readonly items: readonly unknown[]
   /** The keys that it has given an object, except those that it may have copied from another. */
   readonly newKeys: ReadonlySet<unknown>
+  readonly hasCrashed?: boolean
 }
 
 export const isSameResult = (a: TrialResult, b: TrialResult): boolean =>
@@ -51,11 +52,11 @@ export function tryThrough<State>(lens: Lens, tracked: TrackedState<State>, run:
   const writes: unknown[][] = []
   const listed = new Set<unknown>()
   const onKeys = (keys: unknown[]): void => keys.forEach(key => listed.add(key))
-  withLens({ ...lens, onKeys, onWrite: (...write) => writes.push(write) }, () =>
+  const error = withLens({ ...lens, onKeys, onWrite: (...write) => writes.push(write) }, () =>
     tracked.probe((state, record) => {
       result = describe(writes, run(state, record), listed)
       return state
     })
   )
-  return result ?? { items: [], newKeys: new Set() }
+  return result ?? { items: [], newKeys: new Set(), hasCrashed: error instanceof TypeError }
 }

@@ -135,12 +135,13 @@ export class TrackedState<State> {
     }
   }
 
-  /** Runs a change only to observe it, and undoes it. */
-  probe(change: Change<State>): void {
+  /** Runs a change only to observe it, and undoes it. Returns what it has thrown, if anything. */
+  probe(change: Change<State>): unknown {
     try {
       this.#dryRun(() => this.change(change))
-    } catch {
-      // The change has observed what it needs.
+      return undefined
+    } catch (error) {
+      return error
     }
   }
 
