@@ -14,7 +14,7 @@ type Trial = (changes: NameChanges) => TrialResult
 interface NameQuestion {
   /** The inherited names in the action and in its sender's name. */
   readonly sent: ReadonlySet<string>
-  /** Those, and the names that the state may hold. */
+  /** Those, and the ones that the state may hold. */
   readonly known: readonly string[]
   readonly real: Trial
   readonly twin: Trial
@@ -25,48 +25,33 @@ const NO_CHANGES: NameChanges = () => []
 
 const hasWritten = ({ items }: TrialResult): boolean => items.length > 1
 
-/** Runs the action, and notes which of the names it reads from an ordinary object, and which from the prototype. */
-function observe(run: Trial, names: readonly string[], isMasked = false) {
-  const read = new Set<string>()
-  const onPrototype = new Set<string>()
-  const watch = (name: string): Restore =>
-    interceptName(
-      name,
-      original => {
-        read.add(name)
-        return isMasked ? undefined : original
-      },
-      () => onPrototype.add(name)
-    )
-  return { read, onPrototype, result: run(() => names.map(watch)) }
+/** Runs the action with `inherit` for each name, and notes which it reads from an object, and which from the prototype. */
+function observe(run: Trial, names: readonly string[], inherit?: (name: string) => unknown) {
+  const [read, onPrototype] = [new Set<string>(), new Set<string>()]
+  function onRead(name: string, isOrdinaryObject: boolean): unknown {
+    if (!isOrdinaryObject) return onPrototype.add(name)
+    read.add(name)
+    return inherit?.(name)
+  }
+  return { read, onPrototype, result: run(() => names.map(name => interceptName(name, onRead))) }
 }
 
-/** Runs the action with a zero for each name, and notes whether it calculates with those, as `counts[word] + 1` does. */
+/** Runs the action with a zero for each read, and notes whether it calculates with those, as `counts[word] + 1` does. */
 function runWithZeros(real: Trial, names: readonly string[]) {
-  const zeros: { isUsed: boolean }[] = []
-  function newZero(): object {
-    const zero = { isUsed: false }
-    zeros.push(zero)
-    return {
-      [Symbol.toPrimitive]() {
-        zero.isUsed = true
-        return 0
-      }
-    }
-  }
-  const result = real(() => names.map(name => interceptName(name, newZero)))
-  return { result, usesAny: zeros.some(({ isUsed }) => isUsed), usesAll: zeros.every(({ isUsed }) => isUsed) }
+  const values: (0 | 'unused')[] = []
+  const zeroAt = (at: number): object => ({ [Symbol.toPrimitive]: () => (values[at] = 0) })
+  const { result } = observe(real, names, () => zeroAt(values.push('unused') - 1))
+  return { result, usesAny: values.includes(0), usesAll: !values.includes('unused') }
 }
 
 /** @throws Error if the action has sent a name as a key, and nothing confirms its result with that name hidden */
 export function chooseHidden({ known, sent, real, twin }: NameQuestion): NameChanges {
+  // The engine optimises the host's code again after each change to `Object.prototype`, so the first runs make none.
   const meant = twin(NO_CHANGES)
   const plain = real(NO_CHANGES)
   const isStoredByTwin = (name: string): boolean => sent.has(name) && meant.newKeys.has(harmlessFormOf(name))
   // Two runs that both change nothing may have stopped at different checks.
-  const isRightAsItIs = hasWritten(meant) && !known.some(isStoredByTwin) && isSameResult(meant, plain)
-  // The engine optimises the host's code again after each change to `Object.prototype`, so needless ones are avoided.
-  if (isRightAsItIs) return NO_CHANGES
+  if (hasWritten(meant) && !known.some(isStoredByTwin) && isSameResult(meant, plain)) return NO_CHANGES
 
   let isAskedWithIn = false as boolean
   function isKey(name: string): boolean {
@@ -84,17 +69,17 @@ export function chooseHidden({ known, sent, real, twin }: NameQuestion): NameCha
   const keys = known.filter(isKey)
   if (keys.length === 0) return NO_CHANGES
 
-  const ofTwin = observe(twin, keys)
-  const onPrototype = new Set([...ofTwin.onPrototype, ...observe(real, keys, true).onPrototype])
+  const originals = new Map<string, unknown>(keys.map(name => [name, Reflect.get({}, name)]))
+  const ofTwin = observe(twin, keys, name => originals.get(name))
+  const onPrototype = new Set([...ofTwin.onPrototype, ...observe(real, keys).onPrototype])
   const hide: NameChanges = () =>
     keys.map(name => (onPrototype.has(name) ? interceptName(name, () => undefined) : removeName(name)))
   const hidden = real(hide)
+  const isLike = (result: TrialResult): boolean => isSameResult(result, hidden)
   const counted = runWithZeros(real, keys)
-  const references = [meant]
   // A run that finds the name with `in`, or calculates with the inherited function, is wrong itself.
-  if (!isAskedWithIn && !counted.usesAny) references.push(plain)
-  if (counted.usesAll && !isAskedWithIn) references.push(counted.result)
-  const isConfirmed = references.some(result => isSameResult(result, hidden))
+  const isRightWithoutTwin = counted.usesAny ? counted.usesAll && isLike(counted.result) : isLike(plain)
+  const isConfirmed = isLike(meant) || (isRightWithoutTwin && !isAskedWithIn)
   const sentKeys = keys.filter(name => sent.has(name))
   // A stored key would also keep the inherited property from later actions.
   const conflict = sentKeys.find(name => ofTwin.read.has(name))

@@ -4,14 +4,9 @@
  * Every object inherits a few such *names*. `counts[word]` needs the name hidden, `value.constructor === Object`
  * needs it there, and JavaScript cannot tell those reads apart. So an action that meets a name is first tried as
  * a *twin*, with a harmless word in the name's place. A name that either of them uses as a key is hidden while
- * the action runs, but only if the result is then exactly that of a run in which hiding has broken nothing:
- *
- * - the twin,
- * - the action in ordinary JavaScript, or
- * - the action with a zero in the property's place, if it calculates with every such zero.
- *
- * Otherwise, and if the twin needs the property too, the action that sends the name is refused. Any other action runs
- * as ordinary JavaScript. Whatever is hidden, `protect` undoes and refuses a write to a built-in object.
+ * the action runs, but only if the result is then exactly that of a run in which hiding has broken nothing: the
+ * twin, ordinary JavaScript, or a run that gets zeros for the name and calculates with each. Otherwise, or if the twin
+ * needs the property too, the action that sends the name is refused.
  */
 import { muteThisRun } from '../printOnce'
 import type { ActionRecord } from '../state/cell'

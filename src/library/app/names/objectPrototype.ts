@@ -18,21 +18,17 @@ function redefine(name: string, descriptor: PropertyDescriptor | undefined): Res
 export const removeName = (name: string): Restore => redefine(name, undefined)
 
 /**
- * Ordinary objects inherit what `inherit` returns under the name. The prototype itself and functions keep the original,
+ * Ordinary objects inherit what `onRead` returns under the name. The prototype itself and functions keep the original,
  * as `Object.prototype.toString.call(x)` and `Object.hasOwnProperty.call(x, key)` need.
  */
-export function interceptName(
-  name: string,
-  inherit: (original: unknown) => unknown,
-  onOtherRead?: () => void
-): Restore {
+export function interceptName(name: string, onRead: (name: string, isOrdinaryObject: boolean) => unknown): Restore {
   const original: unknown = Reflect.get(Object.prototype, name)
   return redefine(name, {
     configurable: true,
     get(this: unknown): unknown {
-      if (this !== Object.prototype && typeof this !== 'function') return inherit(original)
-      onOtherRead?.()
-      return original
+      const isOrdinaryObject = this !== Object.prototype && typeof this !== 'function'
+      const value = onRead(name, isOrdinaryObject)
+      return isOrdinaryObject ? value : original
     },
     // The receiver may be a proxy that allows only assignment, such as Immer's draft.
     set(this: Record<string, unknown>, assigned: unknown): void {
