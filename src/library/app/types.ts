@@ -38,15 +38,13 @@ export interface AppOptions<State, Action> extends Pick<NodeWaitOptions, 'signal
   initial: State
   /**
    * Returns the next state, or changes `state` and returns nothing. If it throws, the action is refused
-   * and the state stays as it was. It may run more than once for an action, so it must have no other
+   * and the state stays as it was. So it is after a return of anything else, and after a call of a clock or of
+   * `Math.random()`. It may run more than once for an action, so it must have no other
    * effect. Anyone can send any JSON value as an action, whatever its declared type.
    */
   // oxlint-disable-next-line typescript/no-invalid-void-type -- a function without `return` has this type
   apply(state: NoInfer<State>, action: Action, context: ActionContext): NoInfer<State> | void
-  /**
-   * Whether to fail with `signatures-unavailable` if no node supplies the senders' signatures. A server of
-   * release 0.6.0 has none to give, and a dishonest one can pretend to be such a server.
-   */
+  /** @deprecated It has no effect, because every action's signature is checked. */
   requireSignatures?: boolean | undefined
   /** Is called while the application catches up, with the number of new messages that have arrived. */
   onProgress?: ((progress: { done: number; total: number }) => void) | undefined
@@ -80,7 +78,7 @@ export interface App<State = unknown, Action = unknown> {
   readonly state: State
   /** The number of final messages, including refused ones. */
   readonly length: number
-  /** Whether the sender's own signature has been checked on every one of them. See `requireSignatures`. */
+  /** @deprecated It is always true. */
   readonly signaturesChecked: boolean
   /** This node's own actions that are not final yet, oldest first. */
   readonly pending: readonly Action[]
@@ -90,7 +88,8 @@ export interface App<State = unknown, Action = unknown> {
   readonly failure: ApiFailure | null
   /**
    * Sends an action, which must fit into 512 bytes of JSON, and waits until it is final and `state`
-   * includes it. It fails with `refused` and the error's message if `apply` has thrown. After `timeout`,
+   * includes it. It fails with `bad-option` if JSON would change a value, such as a `Set` or `NaN`.
+   * It fails with `refused` and the error's message if `apply` has thrown. After `timeout`,
    * `aborted`, `interrupted` or `stopped`, the action may still become final.
    *
    * The action survives a reload from this call on. In the room, it does so once the room's page has

@@ -15,6 +15,7 @@ import { keyOf, randomId } from '../outbox/outboxStore'
 import type { OutboxEntry } from '../outbox/outboxStore'
 import type { AppSource } from './appSource'
 import type { LaunchChannels } from './launchChannels'
+import { publicMembers, publicStatus } from './publicFacts'
 
 /** The most copies of applications in one frame. Each makes the node read its channel at every block. */
 const MAX_READERS = 16
@@ -25,7 +26,7 @@ const FLOOD = { messages: 5000, periodMs: 10_000 }
  * The failures that last only until the node reaches a peer with the messages, as after a split. They would make
  * `node.app()` reject, and a player cannot call it again, so a reader that has not opened yet waits instead.
  */
-const AWAITED_CODES: ReadonlySet<string> = new Set(['channel-pruned', 'bad-reply'])
+const AWAITED_CODES: ReadonlySet<string> = new Set(['channel-pruned', 'bad-reply', 'signatures-unavailable'])
 
 const TOO_MANY_READERS: ApiFailure = {
   ok: false,
@@ -69,8 +70,8 @@ export interface FrameHostInit {
   /** It outlives the host, so that a frame which reloads itself gets no further channels. */
   channels: LaunchChannels
   place: FramePlace
-  /** Returns the names that replace or add to the source's, such as those in a class. */
-  names: () => readonly Member[]
+  /** Returns what stands for every member's name while the projector hides them, or null. */
+  nameMask?: () => string | null
   onEvent: (event: FrameEvent) => void
 }
 
@@ -83,9 +84,8 @@ export class FrameHost {
   readonly #subscriptions: (() => void)[] = []
   readonly #rate = new RateLimit(FLOOD.messages, FLOOD.periodMs)
   #expectedVerdicts = 0
-  #sentMembers = ''
-  /** The source's members and the added names at the last comparison. */
-  #compared: { members: readonly Member[]; names: string } | null = null
+  /** The source's members and the mask that the frame has. */
+  #sent: { members: readonly Member[]; mask: string | null } | null = null
   #isClosed = false
 
   constructor(
@@ -154,33 +154,32 @@ export class FrameHost {
   }
 
   #facts(): RoomFacts {
-    const { facts } = this.init.source
-    const named = [...facts.members, ...this.init.names()]
-    const members = new Map(named.map(({ publicKey, name }) => [publicKey, { publicKey, name }]))
-    return { ...facts, members: [...members.values()] }
+    const { members } = this.init.source.facts
+    const mask = this.init.nameMask?.() ?? null
+    this.#sent = { members, mask }
+    return { ...this.#statusAndHead(), members: publicMembers(members, mask) }
+  }
+
+  #statusAndHead(): Omit<RoomFacts, 'members'> {
+    const { status, members, head } = this.init.source.facts
+    return { status: publicStatus(status, members), head }
   }
 
   #postFacts(): void {
-    const { members: known, ...others } = this.init.source.facts
-    const names = JSON.stringify(this.init.names().map(({ publicKey, name }) => [publicKey, name]))
-    // An old room has too many members to compare them after each block.
-    if (this.#compared?.members === known && this.#compared.names === names)
-      return this.#post({ type: 'facts', changed: others })
-    this.#compared = { members: known, names }
-    const { members } = this.#facts()
-    const membersText = JSON.stringify(members)
-    this.#post({ type: 'facts', changed: membersText === this.#sentMembers ? others : { ...others, members } })
-    this.#sentMembers = membersText
+    const { source, nameMask } = this.init
+    // An old room has too many members to send them after each block.
+    const hasMembers = this.#sent?.members === source.facts.members && this.#sent.mask === (nameMask?.() ?? null)
+    this.#post({ type: 'facts', changed: hasMembers ? this.#statusAndHead() : this.#facts() })
   }
 
   /** A reader counts until its last read has returned, so that stopping readers cannot pile up reads. */
-  async #follow({ reader, channel, requireSignatures }: Message<'follow'>): Promise<void> {
+  async #follow({ reader, channel }: Message<'follow'>): Promise<void> {
     if (this.#readers.has(reader)) return
     const name = this.#readers.size < MAX_READERS ? this.init.channels.claim(channel) : TOO_MANY_READERS
     if (!name.ok) return this.#post({ type: 'end', reader, failure: name })
     const stopping = new AbortController()
     this.#readers.set(reader, stopping)
-    const steps = this.init.source.follow(name.value, stopping.signal, requireSignatures)
+    const steps = this.init.source.follow(name.value, stopping.signal)
     let next = await steps.next()
     let isOpen = false
     while (next.done !== true && !stopping.signal.aborted) {

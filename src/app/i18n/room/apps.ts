@@ -5,7 +5,8 @@ const actions = (count: number) => (count === 1 ? '1 action' : `${count.toLocale
 
 export const appText = {
   inRoom: 'In this room',
-  intro: 'The chain puts everyone’s actions into one order, and every device applies the same rules to them.',
+  intro:
+    'The chain puts everyone’s actions into one order, and every device applies the same rules to them. An application can send what you type into it to the outside, but gets nothing private from this page.',
   by: (author: string) => `By ${isolate(author)}`,
   added: 'Added by the room’s host',
   open: 'Open',
@@ -112,7 +113,7 @@ export const appText = {
     unchanged: 'Nothing changed.',
     keyOf: (player: string) => `‹${isolate(player)}’s key›`,
     differ: (index: number) =>
-      `The players’ copies differ after action ${index}. The rules must use only their arguments: no Math.random(), Date.now() or variable of the page.`,
+      `The players’ copies differ after action ${index}. The rules must use only their arguments: no variable of the page, and no library with its own clock or random numbers.`,
     console: 'Console, newest first',
     replayed: (count: number) => `Replayed ${actions(count)}, and no verdict has changed.`,
     changed: (count: number, index: number) =>
