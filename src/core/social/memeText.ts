@@ -106,11 +106,13 @@ export function checkMemeText(text: string, { maxLength, maxLines }: TextRule): 
   return visible ? null : fail('empty-text', 'the text has no visible characters')
 }
 
+const UNLIMITED: TextRule = { maxLength: Infinity, maxLines: Infinity }
+
 /**
- * Normalises user input, removes forbidden characters and truncates it to the limits. The result
- * may be empty.
+ * Normalises user input and removes forbidden characters. If a rule is given, it also truncates the text to its
+ * limits. The result may be empty.
  */
-export function sanitiseMemeText(text: string, { maxLength, maxLines }: TextRule): string {
+export function sanitiseMemeText(text: string, { maxLength, maxLines } = UNLIMITED): string {
   let sanitised = ''
   let length = 0
   let lines = 1

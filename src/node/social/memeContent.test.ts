@@ -4,6 +4,7 @@ import type { MemeContentView, MemeDraft, MemeLayer } from '#bridge/social/memes
 import { fromUtf8 } from '#core/encoding/bytes'
 import { decodeContent, FORMAT_DRAWN, FORMAT_REMIX, FORMAT_TEMPLATE, FORMAT_TEXT } from '#core/social/memeRecipe'
 import { TYPED_TEXT } from '#core/testing/typedText'
+import { CAPTION_RULE, sanitiseMemeText, TAG_RULE } from '#core/social/memeText'
 import { contentView, payloadOfDraft } from './memeContent'
 
 const draft = (content: MemeContentView, change: Partial<MemeDraft> = {}): MemeDraft => ({
@@ -96,6 +97,31 @@ describe('conversion between meme drafts and payloads', () => {
     ],
     ['a template number above 255', draft(picture([], 256))]
   ])('rejects an invalid meme draft: %s', (_, bad) => expect(payloadOfDraft(bad).ok).toBe(false))
+
+  const GM: MemeContentView = { format: 'text', text: 'gm' }
+  const place = { x: 0, y: 0, size: 60, turn: 0, colour: 0 }
+
+  it.each<[string, MemeDraft]>([
+    ['the text can have at most 1000 characters', draft({ format: 'text', text: 'a'.repeat(1001) })],
+    ['on 24 lines', draft({ format: 'text', text: 'a\n'.repeat(25) })],
+    ['the caption can have at most 280', draft(GM, { caption: 'a'.repeat(281) })],
+    ['a tag can have at most 24', draft(GM, { tags: ['a'.repeat(25)] })],
+    ['on one line', draft(GM, { tags: ['a\nb'] })],
+    [
+      'a text layer can have at most 160',
+      draft(picture([{ ...place, kind: 'text', text: 'a'.repeat(161), style: 'bold' }]))
+    ],
+    ['from −128 to 127', draft(picture([{ ...place, kind: 'stroke', steps: [200, 1] }]))],
+    ['“é” is not ASCII', draft({ format: 'ascii', text: 'café' })]
+  ])('refuses a draft that would not be published whole: %s', (reason, long) => {
+    expect(payloadOfDraft(long)).toMatchObject({ ok: false, detail: expect.stringContaining(reason) })
+  })
+
+  it('accepts a text at the limit, whatever blank space follows it', () => {
+    const text = '😀'.repeat(10) + 'a'.repeat(990)
+    const payload = payloadOfDraft(draft({ format: 'text', text: `${text}\n ` }))
+    expect(payload.ok && contentView(payload.value.format, payload.value.recipe)).toEqual({ format: 'text', text })
+  })
 })
 
 describe('arbitrary text in any field', () => {
@@ -111,9 +137,11 @@ describe('arbitrary text in any field', () => {
             { format: 'text', text },
             { format: 'ascii', text }
           ] as MemeContentView[]) {
-            const payload = payloadOfDraft(draft(content, { caption: text, tags: [text] }))
+            const [caption, tag] = [sanitiseMemeText(text, CAPTION_RULE), sanitiseMemeText(text, TAG_RULE)]
+            const payload = payloadOfDraft(draft(content, { caption, tags: [tag] }))
             if (!payload.ok) {
-              expect(payload.code).toMatch(/^(empty-text|text-too-long)$/)
+              const isForeign = content.format === 'ascii' && payload.code === 'bad-text'
+              expect(isForeign ? payload.detail : payload.code).toMatch(/^(empty-text|text-too-long)$|is not ASCII/)
               expect(
                 content.format === 'text' && verdict !== 'open',
                 'text with a visible character must be accepted'

@@ -25,13 +25,35 @@ import {
   TAG_RULE,
   TEXT_RULE
 } from '#core/social/memeText'
+import type { TextRule } from '#core/social/memeText'
 import { MAX_MEME_REFERENCES, MAX_MEME_TAGS, MAX_MEME_TARGETS } from '#core/limits'
 import { fail, ok } from '#core/result'
-import type { Result } from '#core/result'
+import type { Failure, Result } from '#core/result'
 import type { MemePayload } from '#core/schema'
 
 /** The text styles, indexed by their encoded number. */
 const STYLES: readonly TextStyle[] = ['bold', 'outlined', 'mono', 'plate']
+
+/** Refuses a text that would lose its end. Blank space beyond the limits is no loss. */
+function lengthFailure(what: string, text: string, rule: TextRule): Failure | null {
+  if (sanitiseMemeText(text).trimEnd().length <= sanitiseMemeText(text, rule).length) return null
+  const lines = rule.maxLines === 1 ? 'one line' : `${rule.maxLines} lines`
+  return fail('text-too-long', `${what} can have at most ${rule.maxLength} characters on ${lines}, so shorten it`)
+}
+
+function layerFailure(layer: MemeLayer): Failure | null {
+  if (layer.kind === 'text') return lengthFailure('a text layer', layer.text, LAYER_TEXT_RULE)
+  const fitsBytes = layer.kind !== 'stroke' || Int8Array.from(layer.steps).every((step, i) => step === layer.steps[i])
+  return fitsBytes ? null : fail('bad-meme', 'each step of a stroke must be a whole number from −128 to 127')
+}
+
+/** Returns the failures of the parts of the content that would not be published whole. */
+function contentFailures(content: MemeContentView): (Failure | null)[] {
+  if (content.format === 'picture') return content.picture.layers.map(layerFailure)
+  if (content.format === 'text') return [lengthFailure('the text', content.text, TEXT_RULE)]
+  const [foreign] = /[^\s\x20-\x7e]/u.exec(sanitiseMemeText(content.text)) ?? []
+  return foreign === undefined ? [] : [fail('bad-text', `“${foreign}” is not ASCII, so remove it or publish a text`)]
+}
 
 /** @returns null for a text layer without a visible character, which is dropped */
 function layerOf(layer: MemeLayer): Layer | null {
@@ -93,8 +115,14 @@ const parseIds = (list: readonly string[], max: number): Uint8Array[] | null => 
   return keys.length <= max && keys.every(key => key?.length === 32) ? (keys as Uint8Array[]) : null
 }
 
-/** Converts a draft into the payload that would be published on the chain. */
+/** Converts a draft into the payload that would be published on the chain. A meme cannot be taken back, so none is cut short. */
 export function payloadOfDraft({ content, caption, tags, references, targets }: MemeDraft): Result<MemePayload> {
+  const failure = [
+    ...contentFailures(content),
+    lengthFailure('the caption', caption, CAPTION_RULE),
+    ...tags.map(tag => lengthFailure('a tag', tag, TAG_RULE))
+  ].find(each => each !== null)
+  if (failure !== undefined) return failure
   const made = contentOf(content, references.length > 0)
   const recipe = encodeContent(made)
   if (!recipe.ok) return recipe

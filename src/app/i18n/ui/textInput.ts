@@ -18,7 +18,7 @@ export const nameText = {
 
 export const memeInputText = {
   full: (maxLength: number) => `This field is full: it holds ${maxLength} characters, and an emoji counts as several.`,
-  tooManyLines: (maxLines: number) => `Only the first ${maxLines} lines are published. Remove some line breaks.`,
+  tooManyLines: (maxLines: number) => `At most ${maxLines} lines can be published. Remove some line breaks.`,
   dropped:
     'The chain does not accept some of this text, such as hidden characters, regional flags or piled-up accents. They are left out when you publish.'
 }
