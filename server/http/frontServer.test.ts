@@ -229,6 +229,17 @@ describe('FrontServer: limits and errors', () => {
     }
   )
 
+  it('lets a client that sends its whole body first read a refusal, even if the connection then closes', async () => {
+    const body = Buffer.alloc(50_000_000)
+    const socket = connect(port, '127.0.0.1').pause()
+    onTestFinished(() => void socket.destroy())
+    socket.write(`POST /nowhere HTTP/1.1\r\nHost: a\r\nContent-Length: ${body.length}\r\n\r\n`)
+    await new Promise((resolve, reject) =>
+      socket.on('error', reject).write(body, error => (error ? reject(error) : resolve(null)))
+    )
+    expect(Buffer.concat(await socket.toArray()).toString()).toMatch(/^HTTP\/1.1 405 .*method-not-allowed/s)
+  })
+
   it('rejects a GET request with a body, an overlong URL or oversized headers', async () => {
     expect((await rawRequest('/', { headers: { 'content-length': '5' }, body: 'hello' })).status).toBe(413)
     expect((await rawRequest(`/${'a'.repeat(3000)}`)).status).toBe(414)

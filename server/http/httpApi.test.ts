@@ -1,3 +1,6 @@
+import { once } from 'node:events'
+import type { IncomingMessage } from 'node:http'
+import { json } from 'node:stream/consumers'
 import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest'
 import { request } from 'node:http'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'
@@ -194,6 +197,15 @@ describe('GET /api', () => {
       expect((await get(`/api/${name}?after=b`)).body).toEqual({ items: [{ name, after: 'b' }], total: 2, next: null })
     }
   )
+
+  it('reads a body that is far too large to its end, so that the client gets the refusal', async () => {
+    const upload = request(`${base}/api/transactions`, { method: 'POST' }).end(Buffer.alloc(50_000_000))
+    const [[answer]] = await Promise.all([
+      once(upload, 'response') as Promise<[IncomingMessage]>,
+      once(upload, 'finish')
+    ])
+    expect([answer.statusCode, await json(answer)]).toMatchObject([413, { code: 'body-too-large' }])
+  })
 
   it.each([
     ['01ff07\n', 202, { id: 'e'.repeat(64) }],

@@ -5,7 +5,7 @@ const bodies = new WeakMap<IncomingMessage, Promise<string | null>>()
 
 /**
  * Further calls for the same request return the result of the first.
- * @returns null as soon as the body exceeds `maxBytes`, without reading the remainder
+ * @returns null as soon as the body exceeds `maxBytes`, and leaves the remainder for `send` to discard
  */
 export function readRequestBody(request: IncomingMessage, maxBytes: number): Promise<string | null> {
   const body = bodies.get(request) ?? read(request, maxBytes)
@@ -16,7 +16,7 @@ export function readRequestBody(request: IncomingMessage, maxBytes: number): Pro
 async function read(request: IncomingMessage, maxBytes: number): Promise<string | null> {
   const parts: Buffer[] = []
   let length = 0
-  for await (const part of request as AsyncIterable<Buffer>) {
+  for await (const part of request.iterator({ destroyOnReturn: false }) as AsyncIterable<Buffer>) {
     parts.push(part)
     length += part.length
     if (length > maxBytes) return null

@@ -1,5 +1,6 @@
 /** Helpers that send HTTP responses and add the security headers to each of them. */
 import type { IncomingMessage, OutgoingHttpHeaders, ServerResponse } from 'node:http'
+import { finished } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
 import type { ApiError } from './apiTypes'
 import { accepts, bodyPart, gzipOf, MIN_COMPRESSED_BYTES } from './compression'
@@ -67,7 +68,12 @@ export function send(
 ): void {
   const bytes = typeof body === 'string' ? Buffer.from(body) : body
   response.writeHead(status, { ...SECURITY_HEADERS, ...headers, 'content-length': bytes.length })
-  response.end(request.method === 'HEAD' ? undefined : bytes)
+  if (request.method === 'HEAD') return void response.end()
+  if (request.complete || request.method === 'GET') return void response.end(bytes)
+  // Closing a connection with unread data resets it, and a client that is still sending then never sees the answer.
+  // The server's limit on the time for a request ends an upload that goes on and on.
+  response.write(bytes)
+  finished(request.resume(), () => response.end())
 }
 
 /** Compresses an answer of the API if the client accepts gzip and a part is large enough. */
