@@ -1,5 +1,5 @@
 /**
- * The data passed to an agent script: a plain snapshot of one height, frozen inside the sandbox.
+ * The data passed to an agent script: a plain snapshot of one height. Each call gets its own copy.
  * Amounts are in thousandths of a unit, times are milliseconds on the node's clock, and keys and
  * hashes are hex. Dry runs use the same shape for past heights.
  */
@@ -167,7 +167,7 @@ export interface ScriptView {
     readonly weights: Personality['weights']
     readonly weightShift: number
   }
-  /** The `memory` value that the previous decision returned, or null. */
+  /** The `memory` value that the previous decision returned, or null. The script may change it and return it. */
   readonly memory: unknown
 }
 

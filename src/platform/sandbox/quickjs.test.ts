@@ -67,6 +67,49 @@ describe('a script call', () => {
     ).toEqual({ produce: true, note: 'Moth' })
   })
 
+  it('gives each agent its own random numbers', async () => {
+    const sandbox = await openSandbox()
+    const draws = ['aa', 'ab', 'ba'].map(byte => {
+      const view = { ...VIEW, me: { ...ME, key: 'aa'.repeat(31) + byte } }
+      return resultOf(sandbox.run('const decide = () => Math.random()', view))
+    })
+    expect(new Set(draws).size).toBe(3)
+  })
+
+  it('lets the script change its memory in place, and refuses a change that is not returned', async () => {
+    const sandbox = await openSandbox()
+    const run = (fields: string) =>
+      resultOf(
+        sandbox.run(`function decide(view) { view.memory.seen.push(2); return { produce: true, ${fields} } }`, {
+          ...VIEW,
+          memory: { seen: [1] }
+        })
+      )
+    expect(run('memory: view.memory')).toEqual({ produce: true, memory: { seen: [1, 2] } })
+    expect(run('memory: null')).toEqual({ produce: true, memory: null })
+    expect(run('')).toMatchObject({ ok: false, message: expect.stringContaining('changed but not returned') })
+  })
+
+  it.each([
+    ['new Set([7])', 'memory.kept is an instance of Set'],
+    ['[{ prices: new Map() }]', 'memory.kept[0].prices is an instance of Map'],
+    ['new (class Ledger {})()', 'memory.kept is an instance of Ledger'],
+    ['new Uint8Array(2)', 'memory.kept is an instance of Uint8Array'],
+    ['Infinity', 'memory.kept is Infinity'],
+    ['[NaN]', 'memory.kept[0] is NaN'],
+    ['[1, , 3]', 'memory.kept[1] is undefined'],
+    ['Object.assign([], { best: 1 })', 'memory.kept is an array with a named property'],
+    ['{ toJSON: () => 1 }', 'memory.kept.toJSON is a function']
+  ])('refuses a memory that holds %s', async (value, problem) => {
+    const run = (await openSandbox()).run(`const decide = () => ({ produce: true, memory: { kept: ${value} } })`, VIEW)
+    expect(run.result).toMatchObject({ ok: false, message: expect.stringContaining(problem) })
+  })
+
+  it('keeps a memory of plain data', async () => {
+    const source = `const decide = () => ({ memory: [0.5, '', false, null, Object.create(null), { absent: undefined }] })`
+    expect(resultOf((await openSandbox()).run(source, VIEW))).toEqual({ memory: [0.5, '', false, null, {}, {}] })
+  })
+
   it('gives the same result for the same head block, even with Math.random, and a different result for another head block', async () => {
     const sandbox = await openSandbox()
     const source =

@@ -102,16 +102,29 @@ export const INTRINSICS = {
 
 /**
  * Runs before the script and captures the built-ins that the host needs, so that the script cannot
- * tamper with them. `Math.random` is seeded from the script's input, so a dry run gives the same
- * result as the real run. The script's `decide` function is looked up by name and may be a function
+ * tamper with them. `Math.random` is seeded from the head block and the agent's key, so a dry run gives
+ * the same result as the real run, and each agent has its own numbers. The script's `decide` function is looked up by name and may be a function
  * declaration or a constant. `console` collects its lines in `output`, which the host reads after
  * the call. `call` returns false for a promise or a generator, whose JSON would be an empty object.
+ * It throws if the next call would not get the memory as the script has left it.
  */
 const PRELUDE = `(() => {
-  const { parse, stringify } = JSON, { freeze, values } = Object, { toStringTag } = Symbol
-  const frozen = value => {
-    if (typeof value === 'object' && value !== null) { for (const each of values(value)) frozen(each); freeze(value) }
-    return value
+  const { parse, stringify } = JSON, { getPrototypeOf, keys, prototype } = Object, { isArray } = Array
+  const { isFinite } = Number, { toStringTag } = Symbol, Refusal = TypeError
+  const refuse = (path, what) => {
+    throw new Refusal(path + ' is ' + what + ', which JSON cannot keep. Use plain objects, arrays, strings, finite numbers, booleans and null.')
+  }
+  const checkMemory = (value, path) => {
+    if (value === null || typeof value === 'string' || typeof value === 'boolean' || isFinite(value)) return
+    if (typeof value === 'number' || value === undefined) refuse(path, value)
+    if (typeof value !== 'object') refuse(path, 'a ' + typeof value)
+    if (isArray(value)) {
+      for (let i = 0; i < value.length; i++) checkMemory(value[i], path + '[' + i + ']')
+      if (keys(value).length > value.length) refuse(path, 'an array with a named property')
+      return
+    }
+    if (![prototype, null].includes(getPrototypeOf(value))) refuse(path, 'an instance of ' + value.constructor?.name)
+    for (const key of keys(value)) if (value[key] !== undefined) checkMemory(value[key], path + '.' + key)
   }
   const show = value => {
     try { if (typeof value === 'object' && !(value instanceof Error)) return stringify(value) } catch {}
@@ -134,10 +147,16 @@ const PRELUDE = `(() => {
       }
     },
     call(decide, text) {
-      const result = decide(frozen(parse(text))), kind = result?.[toStringTag]
+      const view = parse(text), given = stringify(view.memory)
+      const result = decide(view), kind = result?.[toStringTag]
       if (kind === 'Promise' || kind === 'Generator' || kind === 'AsyncGenerator') return false
       const answer = stringify(result)
-      return typeof answer === 'string' && answer.length > ${MAX_ANSWER_LENGTH} ? '' : answer
+      if (typeof answer !== 'string') return answer
+      if (answer.length > ${MAX_ANSWER_LENGTH}) return ''
+      if (result?.memory !== undefined) checkMemory(result.memory, 'memory')
+      else if (stringify(view.memory) !== given)
+        throw new Refusal('view.memory was changed but not returned. Add memory: view.memory to the decision.')
+      return answer
     }
   }
   return tools
@@ -193,6 +212,9 @@ function heapBytesOf(runtime: QuickJSRuntime, context: QuickJSContext): number {
   return bytes
 }
 
+/** The lab's custom rules run for no agent, so their view has only the head. */
+const seedOf = ({ head, me }: Pick<ScriptView, 'head'> & Partial<ScriptView>): string => (me?.key ?? '') + head.hash
+
 function callDecide(
   context: QuickJSContext,
   meter: FuelMeter,
@@ -210,7 +232,7 @@ function callDecide(
     const seed = context.callFunction(
       own(context.getProp(tools, 'seed')),
       context.undefined,
-      own(context.newString(view?.head.hash ?? ''))
+      own(context.newString(view === null ? '' : seedOf(view)))
     )
     own(context.unwrapResult(seed))
     // The QuickJS library does not check whether its own allocations succeed, so create these
