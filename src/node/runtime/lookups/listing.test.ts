@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { Room } from '#core/testing/room'
 import { listing } from './listing'
 
 type Sources = Parameters<typeof listing>[2]
@@ -35,6 +36,24 @@ describe('listing', () => {
     const page = await listing('peers', 'peer001x', linkedTo(4))
     expect(page.ok && page.value.items.map(item => (item as { peerId: string }).peerId)).toEqual(['peer002', 'peer003'])
     expect(page.ok && page.value.next).toBeNull()
+  })
+
+  it('lists every alliance offer of the state, however many are open', { tags: 'slow' }, async () => {
+    const room = new Room(15)
+    for (let offset = 1; offset <= 7; offset++) {
+      for (let agent = 0; agent < 15; agent++) room.submit(room.alliance(agent, [agent, (agent + offset) % 15]))
+      room.mine()
+    }
+    const core = { publicKey: room.key(0), head: () => room.tip, agent: (key: Uint8Array) => room.state.agent(key) }
+    const pageAfter = async (after: string | null) => {
+      const page = await listing('alliances', after, { core } as unknown as Sources)
+      if (!page.ok) throw new Error(page.message)
+      return page.value
+    }
+    const first = await pageAfter(null)
+    const second = await pageAfter(first.next)
+    const ids = [...first.items, ...second.items].map(item => (item as { id: string }).id)
+    expect([new Set(ids).size, first.total, second.next]).toEqual([105, 105, null])
   })
 
   it('rejects a meme cursor that is not a number', async () => {

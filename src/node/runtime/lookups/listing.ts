@@ -7,9 +7,12 @@ import type { AgentCharacter } from '#bridge/chain/lookups'
 import type { AgentView } from '#bridge/views/agents'
 import type { ListName, ListPage } from '#bridge/views/lists'
 import type { NodeSlices } from '#bridge/views/update'
-import { fromHex } from '#core/encoding/bytes'
+import { fromHex, toHex } from '#core/encoding/bytes'
 import type { NodeCore } from '../../full/nodeCore'
 import { idOf } from '../../transactions/journal'
+import { nameOf } from '../../queries/agentName'
+import { allianceView } from '../../social/allianceView'
+import { latestState } from '../../social/memeView'
 import type { SocialQueries } from '../social/socialQueries'
 import { agentCharacter } from '../../views/agentViews'
 import { transactionView } from '../../views/blockDetail'
@@ -34,7 +37,7 @@ export function listing(
     case 'agents':
       return agentPage(core, slices().agents, after)
     case 'alliances':
-      return page(social.view().alliances, alliance => alliance.id, after)
+      return alliancePage(core, after)
     case 'transactions':
       return page(core.mempool.inArrivalOrder(), idOf, after, transaction => transactionView(core, transaction))
     case 'memes': {
@@ -78,6 +81,18 @@ function agentPage(core: NodeCore, views: readonly AgentView[], after: string | 
     agents.push({ ...view, ...agentCharacter(record), nonce: record.nonce })
   }
   return { ok: true, value: { items: agents, total: views.length, next } }
+}
+
+/** Lists every record of the state. The screens' view has only the newest. */
+function alliancePage(core: NodeCore, after: string | null): ApiResult<ListPage> {
+  const viewer = { self: core.publicKey, nameOf: (key: Uint8Array) => nameOf(core, key) }
+  const records = latestState(core).view.social.alliances.getAllReadonly()
+  return page(
+    records,
+    ({ id }) => toHex(id),
+    after,
+    record => allianceView(viewer, record.toValue())
+  )
 }
 
 /** @param describe applied only to the items of the page */
