@@ -306,6 +306,28 @@ describe('an agent', () => {
       await page.locator('.cm-content').getByText('I am back').waitFor()
     }))
 
+  it('keeps to its spend limit after a page reload, until the user runs it again', () =>
+    report('spend limit', async () => {
+      const to = (await status(page)).room.authority!.publicKey
+      const hasNote = (note: string) => (agent: AgentSlice) => agent.script?.note === note
+      await openEditorTab(page, 'TOML')
+      await pasteIntoEditor(page, 'Configuration as TOML', '[script_config]\nspend_limit = 0.002')
+      await runScript(
+        page,
+        `function decide({ limits: { spendLeft }, memory }) {
+          const paid = (memory ?? 0) + spendLeft
+          const transfers = spendLeft > 0 ? [{ to: '${to}', amount: spendLeft }] : []
+          return { produce: true, transfers, memory: paid, note: spendLeft > 0 ? '' : 'paid ' + paid }
+        }`
+      )
+      await waitForAgent(page, 'the script to spend its limit', hasNote('paid 2'))
+      await page.reload()
+      await waitForNode(page)
+      await waitForAgent(page, 'the script to find nothing left', hasNote('paid 0'))
+      await runButton(page).click()
+      await waitForAgent(page, 'the script to spend its renewed limit', hasNote('paid 2'))
+    }))
+
   const hostile = Object.entries(HOSTILE).map(([name, source]) => ({ name, source }))
   it.each(hostile)(
     'records a failure for the hostile script $name, while its node keeps finalising blocks',

@@ -3,6 +3,7 @@
  * docs/openapi.json are generated from it. A test sends each example to a real server.
  */
 import { CREDENTIAL_HEADER } from '#bridge/apps/apps'
+import { MAX_ALLIANCES, MAX_MEMES } from '#core/limits'
 import { MAX_INDEXED_BLOCKS, MAX_INDEXED_TRANSACTIONS } from '#node/runtime/lookups/finalIndex'
 import { MAX_REMEMBERED_DROPS } from '#node/runtime/lookups/transactionTracker'
 import type { ApiResponses } from './apiTypes'
@@ -118,7 +119,7 @@ export const ENDPOINTS: readonly Endpoint[] = [
     path: '/api/disputes',
     summary: 'List the disputes',
     description:
-      'Lists the open and the latest decided disputes at the latest final block, newest first. To give an opinion, submit a [`judge` intent](CONSOLE.md#what-can-be-submitted) with the `id`.',
+      'Lists all disputes that the state holds at the latest final block, which are the open and the latest decided ones, newest first. To give an opinion, submit a [`judge` intent](CONSOLE.md#what-can-be-submitted) with the `id`.',
     example: '/api/disputes'
   },
   {
@@ -188,7 +189,7 @@ To post, sign the intent \`{ kind: 'post', channel, text }\` and [submit it](#po
     summary: 'List the memes',
     parameters: [AFTER],
     errors: { 400: ['bad-place', OTHER_CODES] },
-    description: 'Lists the memes on the chain, newest first, with their content if this node still stores it.',
+    description: `Lists the memes that the state holds, which are the latest ${count(MAX_MEMES)}, newest first, with their content if this node still stores it. \`total\` counts all that were ever published.`,
     example: '/api/memes'
   },
   {
@@ -197,7 +198,7 @@ To post, sign the intent \`{ kind: 'post', channel, text }\` and [submit it](#po
     path: '/api/alliances',
     summary: 'List the alliances',
     ...LIST,
-    description: 'Lists alliance offers and alliances, with their terms and signers.',
+    description: `Lists the alliance offers and alliances that the state holds, which are the latest ${count(MAX_ALLIANCES)}, with their terms and signers.`,
     example: '/api/alliances'
   },
   {
@@ -221,7 +222,7 @@ To post, sign the intent \`{ kind: 'post', channel, text }\` and [submit it](#po
       429: ['mempool-full', 'mempool-sender-full', 'rate-limited']
     },
     description:
-      'Submits a transaction that was signed elsewhere. The body is the hex-encoded transaction, as returned by `signTransaction` in the [library](../LIBRARY.md). [`sign.mjs`](../examples/sign.mjs) creates a key and signs a registration. Status 202 means that the transaction is in the mempool, not that it is final. Status 429 means that the node has no room for it now: send the same bytes again after the seconds in `Retry-After`.',
+      'Submits a transaction that was signed elsewhere. The body is the hex-encoded transaction, as returned by `signTransaction` in the [library](../LIBRARY.md). [`sign.mjs`](../examples/sign.mjs) creates a key and signs a registration. Status 202 means that the transaction is in the mempool, not that it is final. Status 429 means that the node has no room for it now: send the same bytes again after the seconds in `Retry-After`. Do so too if an answer is lost, because signing again makes another transaction with another id.',
     example: '/api/transactions'
   },
   {

@@ -113,7 +113,7 @@ function listRoute<Page>(name: ListName): (context: RouteContext) => Promise<Rep
 
 function miningStatus(node: ServerNode): ApiResponses['getMiningStatus'] {
   const { reason, reasonCode } = node.status()
-  return { ...node.mining(), reason, reasonCode, candidates: node.slices().round?.candidates ?? [] }
+  return { ...node.mining(), reason, reasonCode, candidates: node.candidates() }
 }
 
 async function miningEvent(node: ServerNode): Promise<string | null> {

@@ -126,7 +126,10 @@ export async function startNode(options: NodeOptions | LightNodeOptions): Promis
   const obstacle =
     runtimeObstacle('startNode') ?? fakeTimersObstacle() ?? domObstacle('startNode') ?? checkNodeOptions(options)
   if (obstacle !== null) throw startErrorOf(obstacle)
-  return options.role === 'light' ? startLightNode(options) : startFullNode(options)
+  const node = await (options.role === 'light' ? startLightNode(options) : startFullNode(options))
+  const { warnOfShortenedName } = await import('./shortenedName')
+  warnOfShortenedName(options.name, node.status().name)
+  return node
 }
 
 async function startLightNode(options: LightNodeOptions): Promise<RunningLightNode> {
@@ -157,13 +160,21 @@ async function startLightNode(options: LightNodeOptions): Promise<RunningLightNo
   const { printReport } = await import('#platform/server/output')
   const dataDirectory = data == null ? null : expandHome(data)
   const { node, stop } = await openLightPeer({ join, name: name ?? null, dataDirectory, key, networkId, checkpoint })
-  const { askNextNonce } = await import('./nextNonce')
+  const { askNextNonce } = await import('./serverHints')
   const lacksJournal = key !== undefined && dataDirectory === null
   const outbox = {
     store: await openOutboxStore(dataDirectory, node.status()),
     askNextNonce: lacksJournal ? (publicKey: string) => askNextNonce(join, publicKey) : undefined
   }
-  return lightNodeHandle(node, { stop, outbox, reportError: printReport, inspectIntent: warnOfUnknownFields })
+  const { ForgottenTransactions } = await import('./forgottenTransactions')
+  const forgotten = new ForgottenTransactions(node, join)
+  return lightNodeHandle(node, {
+    stop,
+    outbox,
+    reportError: printReport,
+    inspectIntent: warnOfUnknownFields,
+    findForgotten: id => forgotten.find(id)
+  })
 }
 
 async function startFullNode(options: NodeOptions): Promise<RunningNode> {
@@ -180,7 +191,9 @@ async function startFullNode(options: NodeOptions): Promise<RunningNode> {
   const { nodeHandle } = await import('./nodeHandle')
   const dataDirectory = data == null ? null : expandHome(data)
   const peer = await openPeer({ join, name: name ?? null, dataDirectory, ...programOf(agent) })
-  return nodeHandle(peer, undefined, await openOutboxStore(dataDirectory, peer.node.status()))
+  const { ForgottenTransactions } = await import('./forgottenTransactions')
+  const forgotten = new ForgottenTransactions(peer.node, join)
+  return nodeHandle(peer, undefined, await openOutboxStore(dataDirectory, peer.node.status()), id => forgotten.find(id))
 }
 
 async function openOutboxStore(dataDirectory: string | null, status: Status): Promise<OutboxStore | undefined> {

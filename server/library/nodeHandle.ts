@@ -3,6 +3,7 @@ import type { NodeRuntime } from '#node/runtime/nodeRuntime'
 import type { BlockDetail } from '#bridge/views/chain'
 import type { AppWatcher } from '#library/app/openApp'
 import { errorOf } from '#library/failures'
+import type { HandleHost } from '#library/nodeSource'
 import type { OutboxStore } from '#library/outbox/outboxStore'
 import { unlessRoomIsLost } from '#library/roomLoss'
 import { sharedMethods } from '#library/sharedMethods'
@@ -14,11 +15,17 @@ import type { RunningNode } from '#library/runningNode'
 import { warnOfUnknownFields } from './unknownFields'
 
 /** @param store the store of the node's outbox. The default is in memory. */
-export function nodeHandle({ node, stop }: Peer, watcher?: AppWatcher, store?: OutboxStore): RunningNode {
+export function nodeHandle(
+  { node, stop }: Peer,
+  watcher?: AppWatcher,
+  store?: OutboxStore,
+  findForgotten?: HandleHost['findForgotten']
+): RunningNode {
   const listeners = new NodeListeners<NodeRuntime>(printReport)
   listeners.follow(node)
   const shared = sharedMethods(() => node, listeners, {
     inspectIntent: warnOfUnknownFields,
+    findForgotten,
     watcher,
     outbox: { store }
   })

@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { fromHex } from '#core/encoding/bytes'
 import { decode } from '#core/encoding/codec'
 import { publicKeyOf } from '#core/crypto/ed25519'
@@ -38,6 +38,13 @@ describe('signing without a node', () => {
     expect(new Set(senders).size).toBe(2)
     expect(newKey({ name: ' ', networkId })).toMatchObject({ ok: false, code: 'bad-name' })
     expect(newKey({ name: 'Ben', networkId: 'ab' })).toMatchObject({ ok: false, code: 'bad-network' })
+  })
+
+  it('says so if the chain stores only the start of a name', () => {
+    const warn = vi.spyOn(process, 'emitWarning').mockReturnValue()
+    onTestFinished(() => warn.mockRestore())
+    for (const name of ['a'.repeat(32), 'b'.repeat(33)]) newKey({ name, networkId })
+    expect(warn.mock.calls.map(([text]) => text)).toEqual([expect.stringContaining(`as "${'b'.repeat(32)}"`)])
   })
 
   it.each([

@@ -9,6 +9,7 @@ import { fromHex, toHex } from '#core/encoding/bytes'
 import type { BlockEntry } from '#core/chain/blockTree'
 import { encode } from '#core/encoding/codec'
 import { createSigner, publicKeyOf } from '#core/crypto/ed25519'
+import { freshNoise } from '#core/crypto/secretKey'
 import { Transaction } from '#core/schema'
 import { signTransaction as sign } from '#core/crypto/signing'
 import { checkDisplayName } from '#core/text/displayName'
@@ -16,6 +17,7 @@ import { readKeyFile, writeKeyFile } from '#node/storage/keyFile'
 import { payloadOf } from '#node/transactions/payloads'
 import { parseIntent } from '#node/intents/intents'
 import { badOption } from '#library/failures'
+import { warnOfShortenedName } from './shortenedName'
 import { warnOfUnknownFields } from './unknownFields'
 
 /**
@@ -45,6 +47,7 @@ export function newKey({ name, networkId }: Partial<Newcomer> = {}): ApiResult<s
   const checked = checkDisplayName(name)
   if (!checked.ok) return { ok: false, code: 'bad-name', message: `This name cannot be used: ${checked.detail}.` }
   if (typeof networkId !== 'string' || fromHex(networkId)?.length !== 32) return BAD_NETWORK
+  warnOfShortenedName(name, checked.onChain)
   const secretKey = getRandomValues(new Uint8Array(32))
   return { ok: true, value: writeKeyFile({ secretKey, name: checked.onChain }, networkId, { height: 0, promises: 0 }) }
 }
@@ -61,7 +64,10 @@ export interface Unsigned {
   intent: TransactionIntent
 }
 
-/** @returns the signed transaction, hex-encoded */
+/**
+ * Each call gives other bytes and another id, so that two holders of one key can tell whose transaction has executed.
+ * @returns the signed transaction, hex-encoded
+ */
 export function signTransaction({ key, networkId, nonce, intent }: Unsigned): ApiResult<string> {
   warnOfUnknownFields(intent)
   if (typeof key !== 'string') return badOption('key', 'the text of a key file, read as UTF-8', key)
@@ -80,10 +86,11 @@ export function signTransaction({ key, networkId, nonce, intent }: Unsigned): Ap
   const composed = payloadOf(parsed.value, null as unknown as BlockEntry, 0)
   if (!composed.ok) return { ok: false, code: composed.code, message: composed.detail }
   const { transaction, fee = 0n, payload } = composed.value
-  return {
-    ok: true,
-    value: toHex(
-      encode(Transaction, sign(network, { kind: transaction, sender, nonce, fee, payload }, createSigner(secretKey)))
-    )
-  }
+  const signed = sign(
+    network,
+    { kind: transaction, sender, nonce, fee, payload },
+    createSigner(secretKey),
+    freshNoise()
+  )
+  return { ok: true, value: toHex(encode(Transaction, signed)) }
 }

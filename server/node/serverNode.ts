@@ -7,7 +7,7 @@ import type { BlockCheck } from '#bridge/chain/audit'
 import type { ChannelPage } from '#bridge/apps/channels'
 import type { AgentAccount, AgentTrust, CustomState, DisputeList, TransactionStatus } from '#bridge/chain/lookups'
 import type { SpaceView } from '#bridge/space'
-import type { BlockDetail } from '#bridge/views/chain'
+import type { BlockDetail, Candidate } from '#bridge/views/chain'
 import type { ListName, ListPage } from '#bridge/views/lists'
 import type { MiningStatus } from '#bridge/views/production'
 import type { Status } from '#bridge/views/status'
@@ -32,6 +32,8 @@ export interface ServerNode {
   readonly storeFailure?: string | null
   status(): Status
   mining(): MiningStatus
+  /** Returns every candidate of the current round. */
+  candidates(): Candidate[]
   slices(): NodeSlices
   /** Returns the number of nodes that follow this one, by feed. */
   followers?(): Readonly<Record<string, number>>

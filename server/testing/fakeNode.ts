@@ -229,6 +229,7 @@ export class FakeNode implements ServerNode {
   miningNow = fakeMining
   status = (): Status => fakeStatus
   mining = (): MiningStatus => this.miningNow
+  candidates = () => this.slicesNow.round?.candidates ?? []
   slices = (): NodeSlices => this.slicesNow
   space: ServerNode['space'] = async () => ({
     ok: true,

@@ -277,8 +277,9 @@ export interface NodeApi extends ApplicationCalls {
   /**
    * Replaces the running agent program from this node's next block, without a restart. If the new
    * program cannot run, the current one stays in place.
+   * @param options `renewsSpendLimit` forgets what earlier scripts have spent. Set it only when the user starts the run.
    */
-  runAgent(program: AgentProgram): Promise<ApiResult<{ fromHeight: number }>>
+  runAgent(program: AgentProgram, options?: { renewsSpendLimit: boolean }): Promise<ApiResult<{ fromHeight: number }>>
   /**
    * Makes this node vote as late as the room allows for the blocks of these proposers, given by their
    * public keys (R8). An empty list ends that. It has no effect in a family without vote delays.

@@ -90,4 +90,6 @@ export interface HandleHost {
   reportError: (text: string) => void
   /** Is shown each transaction before it is submitted, and may warn of unknown fields. */
   inspectIntent?(intent: TransactionIntent): void
+  /** Looks for a transaction of the node's key of which the node has no record. Resolves to null if there is none. */
+  findForgotten?: ((id: string) => Promise<ApiResult<TransactionStatus> | null>) | undefined
 }

@@ -98,7 +98,7 @@ export interface SharedNode {
    * pending until it is final or can never execute, so it is safe to submit a dropped one again.
    */
   transaction(id: string): Promise<ApiResult<TransactionStatus>>
-  /** Lists the pending and the latest finished transactions that this node has signed, newest first. A tab also lists those of the site's other tabs. */
+  /** Lists the pending and the last 64 finished transactions that this node has signed, newest first. A tab also lists those of the site's other tabs. */
   transactions(): OwnTransaction[]
   /**
    * Yields every final payment to an account once and in order, until the node stops. It waits while the

@@ -86,6 +86,32 @@ describe('a wait', () => {
     await change()
     expect(settled).toHaveBeenCalledWith({ ok: false, code: 'dropped', message: dropped.message })
   })
+
+  it('shares one subscription among many transactions, and looks up none that is listed as pending', async () => {
+    const own = Array.from({ length: 500 }, (_, i) => ({ id: `id ${i}`, status: 'pending' }))
+    const transaction = vi.fn(async (id: string) => success(own.find(each => each.id === id)))
+    const { node, change, subscribers } = fakeNode({ transaction, ...{ transactions: () => own } }, 'light')
+    const waits = own.map(({ id }) => node.waitForTransaction(id))
+    await change()
+    await change()
+    expect([subscribers.size, transaction.mock.calls.length]).toEqual([1, own.length])
+    for (const each of own) each.status = 'final'
+    await change()
+    expect(await Promise.all(waits)).toEqual(own.map(success))
+    expect([subscribers.size, transaction.mock.calls.length]).toEqual([0, 2 * own.length])
+  })
+
+  it('gives a transaction of another node time to arrive, however short the blocks are', async () => {
+    const { node, change } = fakeNode({ transaction: async () => failure('unknown-transaction') })
+    await change({ room: { blockIntervalMs: 100 } as Status['room'] })
+    const settled = vi.fn()
+    void node.waitForTransaction('id').then(settled)
+    await change()
+    await change({ finalHeight: 20 })
+    expect(settled).not.toHaveBeenCalled()
+    await change({ finalHeight: 35 })
+    expect(settled).toHaveBeenCalledWith(failure('unknown-transaction'))
+  })
 })
 
 describe('reads', () => {

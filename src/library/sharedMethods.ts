@@ -16,14 +16,15 @@ import { paymentStream } from './paymentStream'
 import { ReadQueue } from './readQueue'
 import { roomLoss } from './roomLoss'
 import type { SharedNode } from './runningNode'
-import { waitFor, waitForTransaction, waitUntilCurrent, waitWhileConnecting } from './waits'
+import { TransactionWaits } from './transactionWaits'
+import { waitFor, waitUntilCurrent, waitWhileConnecting } from './waits'
 
 /** How long a read of the state waits for a full node to catch up. A light node waits as long for a peer. */
 const CATCH_UP_TIMEOUT_MS = 15_000
 
 type Read<Run> = <T>(call: (run: Run) => Promise<ApiResult<T>>) => Promise<ApiResult<T>>
 
-interface Host extends Pick<HandleHost, 'inspectIntent'> {
+interface Host extends Pick<HandleHost, 'inspectIntent' | 'findForgotten'> {
   watcher?: AppWatcher | undefined
   outbox?: OutboxOptions | undefined
 }
@@ -88,7 +89,7 @@ export function sharedMethods<Run extends NodeFeed & NodeCalls>(
     const found = await run.transaction(id)
     if (found.ok || found.code !== 'unknown-transaction') return found
     const isRecalled = await outbox.recall(run, id)
-    return isRecalled ? run.transaction(id) : found
+    return isRecalled ? run.transaction(id) : ((await host.findForgotten?.(id.toLowerCase())) ?? found)
   }
 
   const submit: SharedNode['submit'] = async intent => {
@@ -103,14 +104,17 @@ export function sharedMethods<Run extends NodeFeed & NodeCalls>(
     return outbox.submit(run, intent)
   }
 
+  const transactionWaits = new TransactionWaits(listeners, (run, id) => queue.run(() => findTransaction(run, id)))
   const follow: FollowChannel = (...args) => followChannel(listeners, ...args)
   const methods: Omit<SharedNode, 'stop'> = {
     status: () => current().status(),
     subscribe: listener => whileRunning().subscribe(listener),
     until: async condition => whileRunning().until(condition),
     waitUntilCurrent: async options => waitUntilCurrent(whileRunning(), options ?? {}),
-    waitForTransaction: async (id, options) =>
-      waitForTransaction(whileRunning(), run => queue.run(() => findTransaction(run, id)), options ?? {}),
+    waitForTransaction: async (id, options) => {
+      whileRunning()
+      return transactionWaits.wait(id, options ?? {})
+    },
     payments: options => paymentStream(whileRunning(), { ...options, to: options?.to ?? ownKey() }),
     app: async options =>
       openApp({ listeners: whileRunning(), node: methods, follow, outbox, watcher: host.watcher }, options),

@@ -1,6 +1,5 @@
 /** The waits that both kinds of node offer. They end with a value or a failure, and never reject. */
 import type { ApiFailure, ApiResult } from '#bridge/apiResult'
-import type { FinalTransaction, TransactionStatus } from '#bridge/chain/lookups'
 import type { Status } from '#bridge/views/status'
 import type { Update } from '#bridge/views/update'
 import { isConnecting, MAX_CONNECTING_MS, startConnectingTimeout } from './connectingTimeout'
@@ -12,8 +11,6 @@ import type { NodeWaitOptions } from './runningNode'
 
 /** How long `waitUntilCurrent` waits by default. It is long enough to diagnose a blocked connection. */
 const CURRENT_TIMEOUT_MS = 30_000
-/** For how many final blocks a full node waits to hear of a transaction that was sent through another node. */
-const UNKNOWN_TRANSACTION_BLOCKS = 3
 /** The longest delay of a timer. A longer timeout counts as none. */
 const MAX_TIMER_MS = 2 ** 31 - 1
 
@@ -73,23 +70,23 @@ export async function withDeadline<Run extends NodeFeed, T>(
 /** Runs `check` now and after each update, until it returns a result or the deadline passes. */
 export async function waitFor<Run extends NodeFeed, T>(
   listeners: NodeListeners<Run>,
-  check: (status: Status, run: Run) => ApiResult<T> | null | Promise<ApiResult<T> | null>,
+  check: (status: Status, run: Run) => ApiResult<T> | null,
   options: Deadline,
   late = ''
 ): Promise<ApiResult<T>> {
   let unsubscribe = (): void => undefined
   const work = (first: Run) =>
     new Promise<ApiResult<T>>(settle => {
-      const attempt = async (run: Run, update?: Update): Promise<void> => {
+      const attempt = (run: Run, update?: Update): void => {
         const status = run.status()
-        const result = (await check(status, run)) ?? roomLoss(status) ?? (update && checkpointFailure(update))
+        const result = check(status, run) ?? roomLoss(status) ?? (update && checkpointFailure(update))
         if (result != null) settle(result)
       }
       unsubscribe = listeners.listen(
         (update, run) => attempt(run, update),
         () => settle(STOPPED)
       )
-      void attempt(first)
+      attempt(first)
     })
   return withDeadline(listeners, work, options, late).finally(() => unsubscribe())
 }
@@ -107,30 +104,4 @@ export function waitUntilCurrent<Run extends NodeFeed>(
 ): Promise<ApiResult<Status>> {
   const check = (status: Status): ApiResult<Status> | null => (status.isCurrent ? { ok: true, value: status } : null)
   return waitFor(listeners, check, { timeoutMs, signal, defaultMs }, 'The node is not current.')
-}
-
-export function waitForTransaction<Run extends NodeFeed>(
-  listeners: NodeListeners<Run>,
-  lookUp: (run: Run) => Promise<ApiResult<TransactionStatus>>,
-  options: NodeWaitOptions
-): Promise<ApiResult<FinalTransaction>> {
-  let unknownSince: number | null = null
-  const check = async (status: Status, run: Run): Promise<ApiResult<FinalTransaction> | null> => {
-    const found = await lookUp(run)
-    if (found.ok) {
-      const { value } = found
-      unknownSince = null
-      if (value.status === 'final') return { ok: true, value }
-      return value.status === 'dropped' && value.permanent
-        ? { ok: false, code: 'dropped', message: value.message }
-        : null
-    }
-    // A testnet's node that has crashed answers `stopped`, but may be restarted.
-    if (found.code === 'busy' || found.code === 'stopped') return null
-    if (found.code !== 'unknown-transaction' || status.role === 'light') return found
-    if (!status.isCurrent) return null
-    unknownSince ??= status.finalHeight
-    return status.finalHeight < unknownSince + UNKNOWN_TRANSACTION_BLOCKS ? null : found
-  }
-  return waitFor(listeners, check, options, 'The transaction has no outcome yet, so do not send it again.')
 }

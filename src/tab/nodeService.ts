@@ -355,8 +355,8 @@ export class NodeService implements NodeApi {
     this.#fullRuntime?.agent.holdBack(proposers)
   }
 
-  runAgent(program: AgentProgram): Promise<ApiResult<{ fromHeight: number }>> {
-    return this.#withAgent(agent => agent.run(program))
+  runAgent(program: AgentProgram, options?: { renewsSpendLimit: boolean }): Promise<ApiResult<{ fromHeight: number }>> {
+    return this.#withAgent(agent => agent.run(program, undefined, options?.renewsSpendLimit))
   }
 
   dryRun(program: AgentProgram): Promise<ApiResult<DryRunRow[]>> {

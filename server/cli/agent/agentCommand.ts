@@ -5,8 +5,6 @@
 import { basename, join } from 'node:path'
 import { parseConfig } from '#agent/config/toml'
 import type { AgentProgram } from '#agent/config/config'
-import { MAX_NAME_BYTES } from '#core/limits'
-import { checkDisplayName } from '#core/text/displayName'
 import { formatFlags, HELP_FLAG, readFlags } from '../options/flags'
 import type { Environment, FlagTable, FlagValues } from '../options/flags'
 import { runLightAgent } from './lightAgent'
@@ -15,6 +13,7 @@ import { LOG_FLAG, printEvents, printLog, readLogLevel } from '../nodeLog'
 import type { LogLevel } from '../nodeLog'
 import { StartError } from '../startError'
 import type { LightPeerOptions } from '../../node/lightPeer'
+import { shortenedNameNotice } from '../../library/shortenedName'
 import { openPeer } from '../../node/peer'
 import { readTextFile } from '../textFile'
 import { requireUserFolder } from '../userFolder'
@@ -142,11 +141,8 @@ export async function runAgent(options: AgentOptions | LightAgentOptions): Promi
   const { node, stop } = await openPeer(options)
   const { name, networkId } = node.status()
   printLine(`${name} is in room ${networkId.slice(0, 16)}, data in ${dataDirectory}. Press Ctrl-C to stop.`)
-  const wanted = checkDisplayName(options.name ?? '')
-  if (wanted.ok && wanted.onChain === name && wanted.value !== name)
-    printLine(
-      `The chain stores "${wanted.value}" as "${name}", because it accepts ${MAX_NAME_BYTES} bytes and no joiners.`
-    )
+  const notice = shortenedNameNotice(options.name, name)
+  if (notice !== null) printLine(notice)
   printLog(node.log, log)
   node.subscribe(({ events }) => printEvents(events, node.log, log))
   return { stop }

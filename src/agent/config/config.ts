@@ -55,7 +55,7 @@ export interface ProducerConfig {
   }
   readonly script: {
     /**
-     * The total that a script may spend while it runs, including fees, in thousandths of a unit.
+     * The total that a script may spend, also across restarts, in thousandths of a unit.
      */
     readonly spendLimit: number
   }

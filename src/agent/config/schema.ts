@@ -211,7 +211,7 @@ export const CONFIG_KEYS: readonly ConfigKey[] = [
     key: 'spend_limit',
     kind: { type: 'milli', min: 0, max: MAX_SPEND_THOUSANDTHS, unit: 'units' },
     effect: 'next-block',
-    doc: 'Total that a script may spend while it runs, including fees. 0 forbids spending.',
+    doc: 'Total that a script may spend, also across restarts. 0 forbids spending.',
     aliases: ['script.spend_limit'],
     get: config => config.script.spendLimit,
     set: (config, spendLimit: number) => ({ ...config, script: { spendLimit } })

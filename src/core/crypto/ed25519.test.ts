@@ -1,8 +1,8 @@
 import { Point } from '@noble/ed25519'
-import { createHash } from 'node:crypto'
+import { createHash, createPublicKey, verify } from 'node:crypto'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { fromHex, toHex, utf8 } from '../encoding/bytes'
+import { concat, fromHex, toHex, utf8 } from '../encoding/bytes'
 import {
   createSigner,
   isAcceptableKey,
@@ -13,6 +13,7 @@ import {
   SIGNATURE_BYTES,
   verifyZip215
 } from './ed25519'
+import { freshNoise } from './secretKey'
 
 const hex = (text: string) => fromHex(text) as Uint8Array
 
@@ -210,5 +211,44 @@ describe('isAcceptableKey', () => {
     }
     expect(decodable).toBeGreaterThan(10)
     expect(isAcceptableKey(encode(2n, 0))).toBe(false)
+  })
+})
+
+describe('a signature with noise', () => {
+  const signer = createSigner(new Uint8Array(KEY_BYTES).fill(7))
+  const message = utf8('Pay Ben 1.5')
+  const commitmentOf = (signature: Uint8Array): string => toHex(signature.subarray(0, KEY_BYTES))
+
+  it('is accepted by our verifier and by OpenSSL', () => {
+    const bytes32 = fc.uint8Array({ minLength: 32, maxLength: 32 })
+    fc.assert(
+      fc.property(bytes32, bytes32, fc.uint8Array(), (secret, noise, text) => {
+        const each = createSigner(secret)
+        const signature = each.sign(text, noise)
+        const x = Buffer.from(each.publicKey).toString('base64url')
+        const key = createPublicKey({ key: { kty: 'OKP', crv: 'Ed25519', x }, format: 'jwk' })
+        expect(verify(null, text, key, signature)).toBe(true)
+        expect(verifyZip215({ publicKey: each.publicKey, message: text, signature })).toBe(true)
+      }),
+      { numRuns: 20 }
+    )
+  })
+
+  it('differs with fresh noise, and is repeated with the same noise', () => {
+    const noise = freshNoise()
+    expect(signer.sign(message, noise)).toEqual(signer.sign(message, noise))
+    expect(signer.sign(message, freshNoise())).not.toEqual(signer.sign(message, noise))
+  })
+
+  it('shares its nonce with no signature of another message, even if the noise is stuck', () => {
+    const stuck = new Uint8Array(32)
+    const signatures = [
+      signer.sign(message, stuck),
+      signer.sign(utf8('Pay Ben 2.5'), stuck),
+      signer.sign(concat(stuck, message)),
+      signer.sign(concat(message, stuck))
+    ]
+    expect(new Set(signatures.map(commitmentOf)).size).toBe(signatures.length)
+    expect(() => signer.sign(message, new Uint8Array(0))).toThrow(RangeError)
   })
 })

@@ -37,7 +37,7 @@ import { verify as nobleVerify } from '@noble/ed25519'
 import { equalBytes } from '../encoding/bytes'
 import { curve } from './curve'
 import { GROUP_ORDER, hashToScalar, bigIntToBytes } from './scalars'
-import { publicKeyOf, sign } from './secretKey'
+import { hedgedSigner, publicKeyOf, sign } from './secretKey'
 import { ECVRF } from './vrfScheme'
 import type { VrfScheme } from './vrfScheme'
 
@@ -61,8 +61,11 @@ export interface SignatureCheck {
 /** Signs on behalf of one identity without exposing its secret key. */
 export interface Signer {
   readonly publicKey: Uint8Array
-  /** @returns the 64-byte signature of RFC 8032, which is deterministic for a given message */
-  sign(message: Uint8Array): Uint8Array
+  /**
+   * @param noise from `freshNoise`, to get a signature that no other holder of the key makes. Simulations give none.
+   * @returns the 64-byte signature of RFC 8032, which is deterministic for a given message and noise
+   */
+  sign(message: Uint8Array, noise?: Uint8Array): Uint8Array
   /** @returns this identity's 80-byte VRF proof for the input `alpha` (RFC 9381) */
   prove(alpha: Uint8Array): Uint8Array
 }
@@ -87,9 +90,12 @@ export const isAcceptableKey = (publicKey: Uint8Array): boolean => curve.isAccep
  */
 export function createSigner(secret: Uint8Array, fastSign?: FastSign, vrf: VrfScheme = ECVRF): Signer {
   const seed = secret.slice()
+  const signPlain = fastSign?.(seed) ?? ((message: Uint8Array) => sign(message, seed))
+  let signHedged: ReturnType<typeof hedgedSigner> | undefined
   return {
     publicKey: publicKeyOf(seed),
-    sign: fastSign ? fastSign(seed) : message => sign(message, seed),
+    sign: (message, noise) =>
+      noise === undefined ? signPlain(message) : (signHedged ??= hedgedSigner(seed))(message, noise),
     prove: vrf.prover(seed)
   }
 }

@@ -19,11 +19,36 @@ const { n: order } = Point.CURVE()
 // not export its own conversions.
 const fromLittleEndian = (bytes: Uint8Array): bigint => BigInt(`0x${etc.bytesToHex(Uint8Array.from(bytes).reverse())}`)
 const toLittleEndian = (scalar: bigint): Uint8Array => etc.hexToBytes(scalar.toString(16).padStart(64, '0')).reverse()
+const hashToScalar = (...parts: Uint8Array[]): bigint =>
+  etc.mod(fromLittleEndian(sha512(etc.concatBytes(...parts))), order)
 
 export const publicKeyOf = (secret: Uint8Array): Uint8Array => getPublicKey(secret)
 
 /** Signs as in RFC 8032 §5.1.6. The message should start with a domain tag and the network id. */
 export const sign = (message: Uint8Array, secret: Uint8Array): Uint8Array => nobleSign(message, secret)
+
+/** The length of the random bytes that a hedged signature takes. */
+const NOISE_BYTES = 32
+
+/** Draws the random bytes for one hedged signature. A core never calls this, but gets them in an input. */
+export const freshNoise = (): Uint8Array => etc.randomBytes(NOISE_BYTES)
+
+/**
+ * Creates a signer whose signatures of one message differ, and which every verifier accepts. It follows
+ * RFC 8032 §5.1.6, but also hashes `noise` into the nonce, which no library of ours offers. The nonce still
+ * depends on the secret prefix and the message, so repeated or public noise does not endanger the key.
+ */
+export function hedgedSigner(secret: Uint8Array): (message: Uint8Array, noise: Uint8Array) => Uint8Array {
+  const { scalar, prefix, pointBytes: publicKey } = utils.getExtendedPublicKey(secret)
+  return (message, noise) => {
+    if (noise.length !== NOISE_BYTES) throw new RangeError(`The noise must have ${NOISE_BYTES} bytes.`)
+    // The noise comes first. After the prefix, it would give the nonce of a plain signature of noise ‖ message,
+    // and two signatures with one nonce reveal the key.
+    const nonce = hashToScalar(noise, prefix, message)
+    const r = Point.BASE.multiply(nonce).toBytes()
+    return etc.concatBytes(r, toLittleEndian(etc.mod(nonce + hashToScalar(r, publicKey, message) * scalar, order)))
+  }
+}
 
 /**
  * Multiplies a point by a secret scalar in constant time. The point is encoded and of prime order,
@@ -44,7 +69,7 @@ export function vrfProver(secret: Uint8Array, multiply = nobleMultiply): (alpha:
   return alpha => {
     const h = hashToCurve(NOBLE_CURVE, publicKey, alpha)
     if (h === null) throw new Error('The VRF input does not hash to a curve point.')
-    const nonce = etc.mod(fromLittleEndian(sha512(etc.concatBytes(prefix, h))), order)
+    const nonce = hashToScalar(prefix, h)
     const k = toLittleEndian(nonce)
     const gamma = multiply(toLittleEndian(scalar), h)
     const c = challengeOf(publicKey, h, gamma, multiply(k), multiply(k, h))

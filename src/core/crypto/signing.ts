@@ -114,8 +114,14 @@ export function claimBytes(
   return concat(TAG_CLAIM, networkId, agent, u32le(height), record)
 }
 
-export function signTransaction(networkId: Uint8Array, unsigned: UnsignedTransaction, signer: Signer): Transaction {
-  return { ...unsigned, signature: signer.sign(transactionBytes(networkId, unsigned)) }
+/** @param noise makes the signature unique, and with it the id. See `Signer.sign`. */
+export function signTransaction(
+  networkId: Uint8Array,
+  unsigned: UnsignedTransaction,
+  signer: Signer,
+  noise?: Uint8Array
+): Transaction {
+  return { ...unsigned, signature: signer.sign(transactionBytes(networkId, unsigned), noise) }
 }
 
 export function signVote(networkId: Uint8Array, vote: Pick<Vote, 'kind' | 'height' | 'hash'>, signer: Signer): Vote {

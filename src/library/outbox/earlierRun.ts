@@ -1,6 +1,6 @@
 /**
  * Guards a node that was given a key but has no record of what that key has signed. A transaction of an
- * earlier run may still be pending. An equal one would get the same nonce and id, so two runs would pay once.
+ * earlier run may still be pending. A new one would get the same nonce, so one of the two would be dropped.
  */
 import type { ApiFailure } from '#bridge/apiResult'
 import type { Status } from '#bridge/views/status'

@@ -87,9 +87,10 @@ export function replyTo(request: RequestName): ReplyName {
 export type Intent =
   /**
    * Requests a transaction of the given kind with an encoded payload. If `attach` is set, the node
-   * keeps the transaction for its own next block and does not gossip it earlier.
+   * keeps the transaction for its own next block and does not gossip it earlier. A live node adds
+   * `noise` for the signature, so that an equal request to another holder of the key gets another id.
    */
-  | { kind: 'compose'; transaction: number; payload: Uint8Array; fee?: bigint; attach?: boolean }
+  | { kind: 'compose'; transaction: number; payload: Uint8Array; fee?: bigint; attach?: boolean; noise?: Uint8Array }
   | { kind: 'register'; name: string; personality?: number }
   | { kind: 'leave' }
   | { kind: 'heartbeat' }
@@ -123,6 +124,8 @@ export interface FinalBlock {
 
 export type Input =
   | { type: 'tick' }
+  /** Records in the journal what the agent's scripts have spent, in thousandths. */
+  | { type: 'scriptSpent'; total: number }
   | { type: 'gossip'; from: PeerId; message: Verified<MessageOf<GossipName>> }
   /** A message from the feed that this node follows. */
   | { type: 'feed'; from: PeerId; message: Verified<MessageOf<FeedName>> }

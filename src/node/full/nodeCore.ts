@@ -305,7 +305,7 @@ export class NodeCore {
   }
 
   /** The transactions that this node has accepted from its user, and their outcomes. */
-  get journal(): Pick<TransactionJournal, 'entries' | 'find' | 'isByAgent'> {
+  get journal(): Readonly<Pick<TransactionJournal, 'entries' | 'find' | 'isByAgent' | 'receiptOf' | 'scriptSpent'>> {
     return this.#ownTransactions.journal
   }
 
@@ -583,6 +583,9 @@ export class NodeCore {
           id: input.id,
           result: this.#submit(input.intent, now, input.byAgent)
         })
+      case 'scriptSpent':
+        this.#ownTransactions.journal.scriptSpent = input.total
+        return
       case 'finalBlock':
         return this.#ownTransactions.journal.takeSkippedBlock(input.block)
       case 'configure':

@@ -313,9 +313,9 @@ export class Account {
     return ok(transactions[0]!)
   }
 
-  #sign({ transaction: kind, fee = 0n, payload }: ComposedIntent, nonce: number): Transaction {
+  #sign({ transaction: kind, fee = 0n, payload, noise }: ComposedIntent, nonce: number): Transaction {
     const { network, signer } = this.context
-    return signTransaction(network.networkId, { kind, sender: signer.publicKey, nonce, fee, payload }, signer)
+    return signTransaction(network.networkId, { kind, sender: signer.publicKey, nonce, fee, payload }, signer, noise)
   }
 
   #sendRoutine(transaction: Transaction, now: number): void {

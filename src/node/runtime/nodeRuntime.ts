@@ -5,13 +5,15 @@
 import type { MessageOf } from '#core/encoding/wire'
 import { toHex } from '#core/encoding/bytes'
 import { quorumWeight } from '#core/state/worldState'
+import { ok } from '#core/result'
 import type { Failure, Result } from '#core/result'
+import type { Block } from '#core/schema'
 import type { BlockAudit, BlockCheck } from '#bridge/chain/audit'
 import type { ChannelCursor, ChannelPage, ChannelStep } from '#bridge/apps/channels'
 import type { CertificateCheck } from '#bridge/chain/blockVotes'
 import type { SharedCheckpoint, TransactionIntent } from '#bridge/api'
 import type { ApiFailure, ApiResult } from '#bridge/apiResult'
-import type { BlockDetail } from '#bridge/views/chain'
+import type { BlockDetail, Candidate } from '#bridge/views/chain'
 import type { ListName, ListPage } from '#bridge/views/lists'
 import type { MiningStatus } from '#bridge/views/production'
 import type { Status } from '#bridge/views/status'
@@ -242,6 +244,13 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
         links: () => this.links.transports(),
         input: input => void this.input(input),
         submit: intent => this.submit(intent, 'agent'),
+        spending: {
+          read: () => core.journal.scriptSpent,
+          store: total => {
+            this.input({ type: 'scriptSpent', total })
+            return this.isJournalStored()
+          }
+        },
         log: text => this.writeLog('info', 'agent', text),
         openScripts: options.openScripts ?? null,
         declaresPersonality: true
@@ -445,6 +454,11 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
     return miningView(this.#core, this.#roomNow)
   }
 
+  /** Every candidate of the current round. The `round` slice has only the first. */
+  candidates(): Candidate[] {
+    return roundView(this.#core, Infinity)?.candidates ?? []
+  }
+
   /**
    * The current time on the room's shared clock. The core uses this clock to record when it last
    * saw each agent.
@@ -514,6 +528,13 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
 
   disputes(): Promise<ApiResult<DisputeList>> {
     return this.runUserCall(async () => ({ ok: true, value: finalDisputes(this.#core) }))
+  }
+
+  /** Reads or fetches a run of final blocks. It is empty if neither this node nor a peer has the first. */
+  finalBlocksFrom(height: number): Promise<Result<readonly Block[]>> {
+    return this.userCalls.track(async () =>
+      ok(await finalRun(this.#core, this.options.store, this.#blocks.askPeers, height))
+    )
   }
 
   /** Lists the payments to a public key in a run of final blocks. */

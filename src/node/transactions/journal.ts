@@ -8,18 +8,21 @@
  */
 import { transactionId } from '#core/crypto/signing'
 import { cachedHex, equalBytes } from '#core/encoding/bytes'
+import { GenerationMap } from '#core/generationMap'
 import { MAX_MEMPOOL_PER_SENDER } from '#core/limits'
 import { AGENT_PENALISED } from '#core/schema'
 import type { AgentRecord, Transaction } from '#core/schema'
 import type { AdoptedTransaction, FinalBlock, JournalEffect } from '../base/messages'
 import { formatJournal, parseJournal } from './journalText'
-import type { JournalEntry, Outcome, Reason } from './journalText'
+import type { JournalEntry, Outcome, Reason, Receipt } from './journalText'
 
-/**
- * The number of its own finished transactions that a node lists, for its user and again for its agent.
- * As many can be pending, so one block cannot push out an outcome before it is seen.
- */
+/** The number of its own finished transactions that a node lists and stores, for its user and again for its agent. */
 const MAX_FINISHED_TRANSACTIONS = MAX_MEMPOOL_PER_SENDER
+/**
+ * The most outcomes of its user's older transactions that a node holds in memory, for look-ups by id. The more recent
+ * half always stays.
+ */
+const MAX_REMEMBERED_OUTCOMES = 200_000
 /** The most skipped blocks that a node fetches to find the outcome of one of its transactions. */
 const MAX_SEARCHED_BLOCKS = 1024
 /** The number of final blocks after which a node asks again for a block that no peer supplied. */
@@ -33,7 +36,10 @@ export const isInFlight = ({ outcome, isHeld, usedBy }: JournalEntry): boolean =
 
 export class TransactionJournal {
   #nextNonce = 0
+  #scriptSpent = 0
   #entries: JournalEntry[] = []
+  /** What is left of the user's entries that are no longer listed, by id. */
+  readonly #receipts = new GenerationMap<string, Receipt>(MAX_REMEMBERED_OUTCOMES)
   #isChanged = false
   #finalHeight = 0
   /** For each entry whose block was skipped, the next height to fetch. The search runs downwards. */
@@ -49,6 +55,7 @@ export class TransactionJournal {
     const data = stored === undefined ? null : parseJournal(stored)
     if (data === null) return
     this.#nextNonce = data.nextNonce
+    this.#scriptSpent = data.scriptSpent
     this.#entries = data.entries
     for (const entry of data.entries)
       if (entry.outcome === null && entry.usedBy !== null) this.#searches.set(entry, entry.usedBy)
@@ -77,8 +84,28 @@ export class TransactionJournal {
     return this.#nextNonce
   }
 
+  /** See `JournalData`. */
+  get scriptSpent(): number {
+    return this.#scriptSpent
+  }
+
+  set scriptSpent(total: number) {
+    this.#isChanged ||= total !== this.#scriptSpent
+    this.#scriptSpent = total
+  }
+
+  /** The text that a store holds. */
+  get text(): string {
+    return formatJournal({ nextNonce: this.#nextNonce, entries: this.#entries, scriptSpent: this.#scriptSpent })
+  }
+
   find(id: string): Readonly<JournalEntry> | undefined {
     return this.#entries.find(entry => entry.id === id || idOf(entry.transaction) === id)
+  }
+
+  /** Returns what is known of a transaction of the user's that `find` no longer has. */
+  receiptOf(id: string): Receipt | undefined {
+    return this.#receipts.get(id)
   }
 
   /** Whether the user's agent requested this transaction. False if the journal does not have it. */
@@ -108,8 +135,9 @@ export class TransactionJournal {
    * Adds a transaction that was signed outside the journal, or takes the outcome of one that it has.
    * @returns whether the transaction is new and pending, so that the node must send it
    */
-  adopt({ transaction, submittedAt, outcome }: AdoptedTransaction): boolean {
+  adopt({ transaction, submittedAt, outcome: given }: AdoptedTransaction): boolean {
     const id = idOf(transaction)
+    const outcome = given ?? this.receiptOf(id)?.outcome ?? null
     const isNew = this.find(id) === undefined
     if (isNew) this.add(transaction, { submittedAt, byAgent: false, isHeld: false })
     const entry = this.find(id)
@@ -188,11 +216,7 @@ export class TransactionJournal {
 
   /** Emits what the journal needs from the driver. Call this at the end of every input. */
   emitEffects(outbox: { effect(effect: JournalEffect): void }): void {
-    if (this.#isChanged)
-      outbox.effect({
-        type: 'keepJournal',
-        text: formatJournal({ nextNonce: this.#nextNonce, entries: this.#entries })
-      })
+    if (this.#isChanged) outbox.effect({ type: 'keepJournal', text: this.text })
     this.#isChanged = false
     if (this.#searches.size === 0 || this.#finalHeight < this.#searchAt) return
     this.#searchAt = Infinity
@@ -208,6 +232,7 @@ export class TransactionJournal {
     )
     const forgotten = others.filter(other => !this.#searches.has(other)).slice(0, 1 - MAX_FINISHED_TRANSACTIONS)
     this.#entries = this.#entries.filter(other => !forgotten.includes(other))
+    for (const { id, usedBy, outcome } of entry.byAgent ? [] : forgotten) this.#receipts.set(id, { usedBy, outcome })
     this.#isChanged = true
   }
 }

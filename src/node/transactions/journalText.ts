@@ -27,10 +27,15 @@ export interface JournalEntry {
   outcome: Outcome | null
 }
 
+/** The outcome of an entry, or else the block by which that was decided. */
+export type Receipt = Pick<JournalEntry, 'outcome' | 'usedBy'>
+
 export interface JournalData {
   /** Above every nonce that this node has signed. */
   nextNonce: number
   entries: JournalEntry[]
+  /** What the agent's scripts have spent since the owner last renewed their limit, in thousandths. */
+  scriptSpent: number
 }
 
 /** A journal is written far more often than it gains a transaction. */
@@ -41,17 +46,23 @@ function hexOf(transaction: Transaction): string {
   return hexCache.get(transaction)!
 }
 
-export function formatJournal({ nextNonce, entries }: JournalData): string {
+export function formatJournal({ nextNonce, entries, scriptSpent }: JournalData): string {
   const plain = entries.map(entry => ({ ...entry, transaction: hexOf(entry.transaction) }))
-  return JSON.stringify({ version: VERSION, nextNonce, entries: plain })
+  return JSON.stringify({ version: VERSION, nextNonce, entries: plain, ...(scriptSpent > 0 && { scriptSpent }) })
 }
 
 /** @returns null if the text is damaged or of another version, which must not stop a node */
 export function parseJournal(text: string): JournalData | null {
   try {
-    const { version, nextNonce, entries } = JSON.parse(text) as {
+    const {
+      version,
+      nextNonce,
+      entries,
+      scriptSpent = 0
+    } = JSON.parse(text) as {
       version: unknown
       nextNonce: number
+      scriptSpent?: number
       entries: (Omit<JournalEntry, 'transaction'> & { transaction: string })[]
     }
     if (version !== VERSION || !Number.isSafeInteger(nextNonce)) return null
@@ -59,7 +70,7 @@ export function parseJournal(text: string): JournalData | null {
       const transaction = decode(Transaction, fromHex(entry.transaction)!)
       return transaction.ok ? [{ ...entry, transaction: transaction.value }] : []
     })
-    return { nextNonce, entries: decoded }
+    return { nextNonce, entries: decoded, scriptSpent }
   } catch {
     return null
   }

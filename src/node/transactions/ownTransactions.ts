@@ -166,7 +166,9 @@ export class OwnTransactions {
     const { held } = this.journal
     if (held === undefined || this.context.isRestored) return
     const { kind, fee, payload } = held.transaction
-    const transaction = this.#sign({ transaction: kind, fee, payload }, this.#freshNonce(kind))
+    const nonce = this.#freshNonce(kind)
+    const transaction =
+      nonce === held.transaction.nonce ? held.transaction : this.#sign({ transaction: kind, fee, payload }, nonce)
     const failure = this.#checkAfterPending(transaction)
     if (failure !== null && this.#awaitsDisplaced(transaction)) return
     const refusal = failure ?? this.keeper.add(transaction)
@@ -228,9 +230,9 @@ export class OwnTransactions {
     return (parent === undefined ? undefined : tree.get(parent.parent)) ?? tree.final
   }
 
-  #sign({ transaction: kind, fee = 0n, payload }: Omit<ComposedIntent, 'kind'>, nonce: number): Transaction {
+  #sign({ transaction: kind, fee = 0n, payload, noise }: Omit<ComposedIntent, 'kind'>, nonce: number): Transaction {
     const { networkId, publicKey, signer } = this.context
-    return signTransaction(networkId, { kind, sender: publicKey, nonce, fee, payload }, signer)
+    return signTransaction(networkId, { kind, sender: publicKey, nonce, fee, payload }, signer, noise)
   }
 
   // ---------------------------------------------------------------------------------------- Nonces

@@ -60,7 +60,7 @@ const CHAIN_VIEW_DEPTH = 40
  * blocks per height.
  */
 const MAX_CHAIN_VIEW_BLOCKS = 400
-/** The maximum number of a round's candidates that are listed. */
+/** The maximum number of a round's candidates that a screen gets. */
 const MAX_CANDIDATES_SHOWN = 40
 
 // ------------------------------------------------------------------------------------------ status
@@ -433,7 +433,12 @@ export function chainView(core: NodeCore): ChainView {
   }
 }
 
-export function candidatesOn(core: NodeCore, parent: BlockEntry, state: WorldState): Candidate[] {
+export function candidatesOn(
+  core: NodeCore,
+  parent: BlockEntry,
+  state: WorldState,
+  max = MAX_CANDIDATES_SHOWN
+): Candidate[] {
   const record = core.rounds.peek(parent.height + 1)
   const family = core.rules.familyOf(state)
   // In families that rank blocks by the proposer's own claim, such as a proof of disk space, two
@@ -471,7 +476,7 @@ export function candidatesOn(core: NodeCore, parent: BlockEntry, state: WorldSta
     }
   })
   const ordered = all.sort((a, b) => a.rank - b.rank)
-  return ordered.filter((candidate, i) => i < MAX_CANDIDATES_SHOWN || candidate.mine)
+  return ordered.filter((candidate, i) => i < max || candidate.mine)
 }
 
 export function rulesAfter(core: NodeCore, parent: WorldState): FamilyRules {
@@ -490,7 +495,7 @@ function previousRound(core: NodeCore, winner: BlockEntry): Pick<RoundView, 'pre
 }
 
 /** A follower has no round, because it hears neither proposals nor votes. */
-export function roundView(core: NodeCore): RoundView | null {
+export function roundView(core: NodeCore, maxCandidates?: number): RoundView | null {
   if (core.isFollowing) return null
   const { rounds } = core
   const parent = core.stalled ? core.head() : rounds.notarisedAt(rounds.round - 1)[0]
@@ -502,7 +507,7 @@ export function roundView(core: NodeCore): RoundView | null {
     startAt: core.localTime(rounds.startOf(parent)),
     slotMs: rounds.slotMs,
     blockIntervalMs: rounds.dueAt(parent) - parent.header.timestamp,
-    candidates: candidatesOn(core, parent, parent.state),
+    candidates: candidatesOn(core, parent, parent.state, maxCandidates),
     ...previousRound(core, parent),
     totalWeight: total,
     neededWeight: quorumWeight(total),

@@ -3,7 +3,7 @@ import type { DropReason, OwnTransaction, PendingTransaction, TransactionStatus 
 import type { TransactionView } from '#bridge/views/chain'
 import type { Transaction } from '#core/schema'
 import { STATE_ERRORS } from '#core/transactions/rule'
-import type { JournalEntry, Reason } from '../transactions/journalText'
+import type { JournalEntry, Reason, Receipt } from '../transactions/journalText'
 
 const NO_EFFECT = 'It had no effect and never will.'
 
@@ -50,10 +50,8 @@ export function codeOfMessage(message: string): string | undefined {
 /** Where a node has a pending transaction: in a tentative block, on its way to one, or back in the journal. */
 export type Progress = NonNullable<PendingTransaction['tentative']> | 'sent' | 'waiting'
 
-function delayOf({ isHeld, usedBy, cancelled }: JournalEntry, progress: Progress): string | null {
+function delayOf({ isHeld, cancelled }: JournalEntry, progress: Progress): string | null {
   if (isHeld) return 'It waits for the next block that this node proposes.'
-  if (usedBy !== null)
-    return `Block #${usedBy} or an earlier one has decided its outcome. This node needs that block from a peer.`
   if (typeof progress === 'object') return null
   if (cancelled !== null) return `${causeOf(cancelled)} The node is making sure that it cannot execute.`
   return progress === 'waiting'
@@ -61,8 +59,7 @@ function delayOf({ isHeld, usedBy, cancelled }: JournalEntry, progress: Progress
     : null
 }
 
-export function ownStatus(entry: JournalEntry, progressOf: (transaction: Transaction) => Progress): TransactionStatus {
-  const { id, outcome } = entry
+export function receiptStatus(id: string, { outcome, usedBy }: Receipt): TransactionStatus {
   if (outcome?.status === 'final') return { id, ...outcome }
   if (outcome !== null) {
     const { reason, replacedBy } = outcome
@@ -76,6 +73,13 @@ export function ownStatus(entry: JournalEntry, progressOf: (transaction: Transac
       permanent: true
     }
   }
+  const message = `Block #${usedBy} or an earlier one has decided its outcome. This node needs that block from a peer.`
+  return { id, status: 'pending', tentative: null, message }
+}
+
+export function ownStatus(entry: JournalEntry, progressOf: (transaction: Transaction) => Progress): TransactionStatus {
+  const { id, outcome, usedBy } = entry
+  if (outcome !== null || usedBy !== null) return receiptStatus(id, entry)
   const progress = progressOf(entry.transaction)
   const message = delayOf(entry, progress)
   const tentative = typeof progress === 'object' ? progress : null
@@ -97,10 +101,12 @@ export class OwnTransactionList {
 
   /** Newest first. */
   all(): OwnTransaction[] {
-    return this.journal.entries.map(entry => this.#finished.get(entry) ?? this.#describe(entry)).reverse()
+    return this.journal.entries.map(entry => this.describe(entry)).reverse()
   }
 
-  #describe(entry: JournalEntry): OwnTransaction {
+  describe(entry: JournalEntry): OwnTransaction {
+    const known = this.#finished.get(entry)
+    if (known !== undefined) return known
     const { transaction, submittedAt, byAgent } = entry
     const view = { ...this.statusOf(entry), transaction: this.viewOf(transaction), submittedAt, byAgent }
     // A light node that has just started has yet to learn the names.

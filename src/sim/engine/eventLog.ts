@@ -54,6 +54,7 @@ export function idsOf(input: Input, word: number): Record<string, string | numbe
     case 'finalBlock':
     case 'adopt':
     case 'reserveNonce':
+    case 'scriptSpent':
     case 'proved':
       return {}
     case 'decide':

@@ -75,7 +75,8 @@ const inputCodes: Record<Input['type'], number> = {
   holdBack: 15,
   stepAside: 16,
   adopt: 17,
-  reserveNonce: 18
+  reserveNonce: 18,
+  scriptSpent: 19
 }
 
 /** Callbacks for observing a run. The app's first screen uses them to draw the run. */

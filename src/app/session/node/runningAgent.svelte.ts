@@ -18,11 +18,16 @@ export class RunningAgent {
     this.#node = node
   }
 
-  /** @param program null to run the default program and clear the stored choice */
+  /**
+   * Runs the user's choice, which gets its whole spend limit.
+   * @param program null to run the default program and clear the stored choice
+   */
   async run(program: RememberedProgram | null): Promise<ApiResult<{ fromHeight: number }>> {
     const agentId = this.#node.view.status?.agentId
     if (agentId === undefined) return NOT_A_NODE
-    const result = await this.#node.ask(api => api.runAgent(program ?? { toml: '', script: null }))
+    const result = await this.#node.ask(api =>
+      api.runAgent(program ?? { toml: '', script: null }, { renewsSpendLimit: true })
+    )
     if (!result.ok) return result
     this.program = program
     this.programs?.save(agentId, program)
@@ -42,8 +47,8 @@ export class RunningAgent {
   }
 
   /**
-   * Resumes the program that this agent ran before the tab was closed. A light node proposes no
-   * blocks, so it runs no program.
+   * Resumes the program that this agent ran before the tab was closed, with what is left of its
+   * spend limit. A light node proposes no blocks, so it runs no program.
    */
   resume({ agentId, role }: Status): void {
     const program = role === 'light' ? null : (this.programs?.get(agentId) ?? null)

@@ -170,6 +170,55 @@ describe('a running script', () => {
     expect(runner.view().script).toMatchObject({ spent: 800, problem: expect.stringContaining('rejected') })
   })
 
+  describe('on a node that stores what it has spent', () => {
+    const PROGRAM = { toml: '[script_config]\nspend_limit = 1', script: 'x' }
+    let stored: number
+    /** How many transfers had been sent when each sum reached the store. */
+    let writes: [total: number, sent: number][]
+
+    function restart(isStoreWorking = true): void {
+      const store = async (total: number): Promise<boolean> => {
+        await new Promise(resolve => setImmediate(resolve))
+        if (!isStoreWorking) return false
+        writes.push([(stored = total), sent.length])
+        return true
+      }
+      runner.stop()
+      runner = new AgentRunner({ ...hostOf(async () => sandbox()), spending: { read: () => stored, store } })
+    }
+
+    beforeEach(() => {
+      stored = 0
+      writes = []
+      answer = view =>
+        successfulRun({ produce: true, transfers: view.limits.spendLeft > 0 ? [{ to: friend, amount: 500 }] : [] })
+    })
+
+    it('stores each sum before it sends, and spends no more until its owner renews the limit', async () => {
+      for (let start = 0; start < 2; start++) {
+        restart()
+        await runner.run(PROGRAM)
+        await advance(8000)
+      }
+      expect(writes).toEqual([
+        [500, 0],
+        [1000, 1]
+      ])
+      expect(sent).toHaveLength(2)
+      await runner.run(PROGRAM, undefined, true)
+      await advance(8000)
+      expect(sent).toHaveLength(4)
+    })
+
+    it('sends nothing while the store fails', async () => {
+      restart(false)
+      await runner.run(PROGRAM)
+      await advance(4000)
+      expect(sent).toEqual([])
+      expect(runner.view().script?.problem).toContain('cannot store what the script has spent')
+    })
+  })
+
   it('is disabled after three consecutive aborted calls while the node keeps finalising blocks', async () => {
     answer = () => killed
     await runner.run({ toml: '', script: 'x' })

@@ -53,6 +53,11 @@ export interface AgentHost {
   links(): readonly Pick<PeerLink, 'peerId' | 'transport'>[]
   input(input: Input): void
   submit(intent: TransactionIntent): Promise<ApiResult<{ id: string }>>
+  /**
+   * Keeps the sum that scripts have spent, so that a restart does not renew their limit. `store` resolves with whether
+   * it has succeeded. A simulated node leaves this out, because it never restarts an agent.
+   */
+  spending?: { read(): number; store(total: number): Promise<boolean> }
   log(text: string): void
   /** Loads the script sandbox. Null on platforms that have none. */
   openScripts: (() => Promise<ScriptRunner>) | null
@@ -67,7 +72,7 @@ interface RunningScript {
   source: string
   runner: ScriptRunner
   reporter: ScriptReporter
-  status: ScriptStatus
+  status: Omit<ScriptStatus, 'spent'>
   memory: unknown
   /** The last height for which the script was called. */
   lastAskedHeight: number
@@ -89,10 +94,13 @@ export class AgentRunner {
   /** Null while the default program runs, because the default makes no memes or alliances. */
   #socialAgent: SocialAgent | null = null
   #isSteppingSocial = false
+  /** What all scripts have spent since the owner last renewed the limit, in thousandths. */
+  #spent: number
   readonly #allySearch: LiveAllySearch
   readonly #declarer: PersonalityDeclarer | null
 
   constructor(readonly host: AgentHost) {
+    this.#spent = host.spending?.read() ?? 0
     this.#allySearch = new LiveAllySearch(host)
     this.#declarer = host.declaresPersonality ? new PersonalityDeclarer(host) : null
   }
@@ -106,14 +114,20 @@ export class AgentRunner {
    * Starts a program. It is validated first, so an invalid program changes nothing. An empty
    * program restores the default.
    * @param listener receives the script's output and errors, which also go to the node's log
+   * @param renewsSpendLimit forgets what earlier scripts have spent. Only the owner may ask for that, never a restart.
    * @returns the first height to which the program applies
    */
-  async run({ toml, script }: AgentProgram, listener?: ScriptListener): Promise<ApiResult<{ fromHeight: number }>> {
+  async run(
+    { toml, script }: AgentProgram,
+    listener?: ScriptListener,
+    renewsSpendLimit = false
+  ): Promise<ApiResult<{ fromHeight: number }>> {
     const checked = checkProgram(toml, script, this.host.openScripts !== null)
     if (!checked.ok) return checked
     const runner = script === null ? null : await this.host.openScripts!().catch(() => null)
     if (script !== null && runner === null) return NO_SANDBOX
     this.#endScript()
+    if (renewsSpendLimit) void this.#setSpent(0)
     const { core } = this.host
     this.#program = toml === '' && script === null ? 'default' : 'own'
     this.#fromHeight = core.rounds.round
@@ -213,7 +227,7 @@ export class AgentRunner {
       now: this.host.now(),
       finalHeight: core.tree.final.height,
       peers: this.host.links().length,
-      limits: limitsOf(core, core.production.config, running.status.spent),
+      limits: limitsOf(core, core.production.config, this.#spent),
       memory: running.memory
     })
   }
@@ -222,7 +236,7 @@ export class AgentRunner {
     const { status } = running
     const { fuelMilli, memoryBytes, wallMs } = run
     const { core } = this.host
-    const checkedRun = checkScriptRun(run, core, status.spendLimit - status.spent, core.production.config)
+    const checkedRun = checkScriptRun(run, core, Math.max(0, status.spendLimit - this.#spent), core.production.config)
     running.status = { ...status, fuelMilli, memoryBytes, wallMs, lastHeight: height, problem: checkedRun.problem }
     running.social = checkedRun.decision !== null && checkedRun.decision.social !== null
     running.reporter.output(height, run.output ?? [])
@@ -253,17 +267,26 @@ export class AgentRunner {
 
   /**
    * Submits the script's transfers in the same way as a user's. A transfer that the node rejects
-   * does not count towards the limit on what the script may spend.
+   * does not count towards the limit on what the script may spend. The sum is stored first, so a
+   * crash can only leave it too high.
    */
   async #submitTransfers(running: RunningScript, { transfers }: Decision, height: number): Promise<void> {
     for (const { to, amount } of transfers) {
-      if (running.status.spent + amount > running.status.spendLimit) return
-      running.status.spent += amount
-      const sent = await this.host.submit({ kind: 'transfer', to, amount: String(amount) })
-      if (sent.ok) continue
-      running.status.spent -= amount
+      if (running !== this.#running || this.#spent + amount > running.status.spendLimit) return
+      const storing = this.#setSpent(this.#spent + amount)
+      const isStored = storing === undefined || (await storing)
+      // The owner may have stopped the script or renewed its limit meanwhile.
+      if (running !== this.#running) return
+      const sent = isStored ? await this.host.submit({ kind: 'transfer', to, amount: String(amount) }) : SUM_NOT_STORED
+      if (sent.ok || running !== this.#running) continue
+      void this.#setSpent(this.#spent - amount)
       reportRejection(running, height, `A transfer was rejected: ${sent.message}`)
     }
+  }
+
+  #setSpent(total: number): Promise<boolean> | undefined {
+    this.#spent = total
+    return this.host.spending?.store(total)
   }
 
   /**
@@ -369,7 +392,7 @@ export class AgentRunner {
       social: this.#socialAgent?.life() ?? null,
       program: this.#program,
       fromHeight: this.#fromHeight,
-      script: this.#running === null ? null : { ...this.#running.status }
+      script: this.#running === null ? null : { ...this.#running.status, spent: this.#spent }
     }
   }
 }
@@ -406,6 +429,11 @@ const SOCIAL_INTENT_LABELS: Partial<Record<TransactionIntent['kind'], string>> =
 const NO_SANDBOX = reject(
   'no-sandbox',
   'The script sandbox could not be loaded. Reload the page when its server is reachable.'
+)
+
+const SUM_NOT_STORED = reject(
+  'not-stored',
+  'The node cannot store what the script has spent, so a restart could exceed the spend limit. Free some space.'
 )
 
 function checkProgram(toml: string, script: string | null, sandbox: boolean): ApiResult<ProducerConfig> {
@@ -449,7 +477,7 @@ function personalityOf(core: NodeCore, config: ProducerConfig): Personality {
   return effectivePersonality(config, core.production.defaultPersonality, null) ?? PERSONALITIES[0]!
 }
 
-function initialStatus({ script }: ProducerConfig): ScriptStatus {
+function initialStatus({ script }: ProducerConfig): RunningScript['status'] {
   return {
     state: 'running',
     problem: null,
@@ -458,7 +486,6 @@ function initialStatus({ script }: ProducerConfig): ScriptStatus {
     fuelMilli: 0,
     memoryBytes: 0,
     wallMs: 0,
-    spent: 0,
     spendLimit: script.spendLimit,
     lastHeight: null,
     note: ''

@@ -54,8 +54,12 @@ export class OwnAgent {
   }
 
   /** Applies a program from the next block, without restarting the node. */
-  async run(program: AgentProgram, listener?: ScriptListener): Promise<ApiResult<{ fromHeight: number }>> {
-    return this.#ensureRunner()?.run(program, listener) ?? STOPPED
+  async run(
+    program: AgentProgram,
+    listener?: ScriptListener,
+    renewsSpendLimit?: boolean
+  ): Promise<ApiResult<{ fromHeight: number }>> {
+    return this.#ensureRunner()?.run(program, listener, renewsSpendLimit) ?? STOPPED
   }
 
   async dryRun(program: AgentProgram): Promise<ApiResult<DryRunRow[]>> {

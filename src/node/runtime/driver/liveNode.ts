@@ -8,6 +8,7 @@
 import type { MessageOf } from '#core/encoding/wire'
 import { toHex } from '#core/encoding/bytes'
 import type { FastSign } from '#core/crypto/ed25519'
+import { freshNoise } from '#core/crypto/secretKey'
 import type { AsyncVerifier } from '#core/crypto/verifier'
 import { AssertionFailure, fail } from '#core/result'
 import type { Failure, Result } from '#core/result'
@@ -415,18 +416,33 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
   }
 
   /**
+   * Two holders of one key may choose the same nonce for equal transactions. With equal ids, both would report as
+   * final what has executed once. The kinds that get no noise only set the agent's membership or the room's rules.
+   */
+  async #parseUnique(intent: TransactionIntent): Promise<ApiResult<Intent>> {
+    const parsed = await this.parse(intent)
+    if (!parsed.ok || parsed.value.kind !== 'compose') return parsed
+    return { ok: true, value: { ...parsed.value, noise: freshNoise() } }
+  }
+
+  /**
    * Signs and sends a transaction. Resolves once it is stored, so that a restart cannot lose it, or
    * with `isStored: false` if the store has not managed that yet.
    * @param by `agent` for anything that the user did not ask for, such as the leave of a closing tab
    */
   async submit(intent: TransactionIntent, by: 'user' | 'agent' = 'user'): Promise<ApiResult<Submission>> {
-    const parsed = await this.parse(intent)
+    const parsed = await this.#parseUnique(intent)
     if (!parsed.ok) return parsed
     const result = await this.userCalls.ask<Result<{ id: string }>>(id =>
       this.input({ type: 'submit', id, intent: parsed.value, ...(by === 'agent' && { byAgent: true }) })
     )
     if (!result.ok) return this.explain(result)
-    return (await this.#journalWriter.written()) ? result : { ok: true, value: { ...result.value, isStored: false } }
+    return (await this.isJournalStored()) ? result : { ok: true, value: { ...result.value, isStored: false } }
+  }
+
+  /** Waits a short time for the journal's changes so far to be stored. */
+  protected isJournalStored(): Promise<boolean> {
+    return this.#journalWriter.written()
   }
 
   /**
@@ -437,7 +453,7 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
     requests: readonly SigningRequest[],
     lowestNonce: number
   ): Promise<ApiResult<(ApiResult<SignedTransaction> | null)[]>> {
-    const parsing = requests.map(async ({ intent, window }) => ({ intent: await this.parse(intent), window }))
+    const parsing = requests.map(async ({ intent, window }) => ({ intent: await this.#parseUnique(intent), window }))
     const parsed = await Promise.all(parsing)
     if (this.#halting !== null) return this.explain(STOPPED)
     return { ok: true, value: signRequests(this.kind.signer, parsed, lowestNonce) }

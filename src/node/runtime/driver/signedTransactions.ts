@@ -8,7 +8,6 @@ import { Transaction } from '#core/schema'
 import { TX_POST } from '#core/transactions/dispatcher'
 import type { AdoptedTransaction } from '../../base/messages'
 import { idOf, TransactionJournal } from '../../transactions/journal'
-import { formatJournal } from '../../transactions/journalText'
 import type { JournalEntry, Outcome } from '../../transactions/journalText'
 import { codeOfMessage } from '../../views/ownTransactionView'
 
@@ -40,7 +39,7 @@ export function journalWith(adoptions: readonly Adoption[], publicKey: Uint8Arra
   const missing = adoptions.filter(({ signed }) => journal.find(signed.id) === undefined)
   if (missing.length === 0 || missing.some(({ signed }) => signed.nonce < journal.nextNonce)) return null
   for (const adopted of inNonceOrder(missing)) journal.adopt(adopted)
-  return formatJournal({ nextNonce: journal.nextNonce, entries: [...journal.entries] })
+  return journal.text
 }
 
 /** Decodes the transactions, and leaves out damaged ones. */

@@ -39,7 +39,7 @@ import { EMPTY_BATCH } from '../../ports'
 import type { Verdict } from '../../ports'
 import { EventFeed } from '../../views/eventFeed'
 import { namedTransactionView } from '../../views/blockDetail'
-import { ownStatus, OwnTransactionList } from '../../views/ownTransactionView'
+import { ownStatus, OwnTransactionList, receiptStatus } from '../../views/ownTransactionView'
 import { BAD_TRANSACTION_ID, isTransactionId } from '../lookups/transactionTracker'
 import { FinalWaiters } from '../lookups/finalWaiters'
 import { PaymentFinder } from '../lookups/payments'
@@ -89,7 +89,7 @@ const NOT_OWN_TRANSACTION = {
   ok: false,
   code: 'unknown-transaction',
   message:
-    'A light node knows only its own recent transactions. Switch to a full node, or ask the room’s server, to look up others.'
+    'A light node knows only its own recent transactions, so this one may have executed. Ask a full node or the room’s server.'
 } as const
 
 const NEEDS_PUBLIC_KEY = {
@@ -380,9 +380,14 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
     return /^[0-9a-f]{64}$/.test(text) ? text : null
   }
 
-  /** Lists the payments to a public key in a run of final blocks, which it fetches and verifies whole. */
+  /** Fetches a run of final blocks, and verifies them whole. It is empty if no peer supplies the first. */
+  finalBlocksFrom(from: number): Promise<Result<readonly Block[]>> {
+    return this.userCalls.ask(id => this.input({ type: 'readBlocks', id, from }))
+  }
+
+  /** Lists the payments to a public key in a run of final blocks. */
   async paymentsFrom(to: string, from: number): Promise<ApiResult<PaymentPage>> {
-    const found = await this.userCalls.ask<Result<readonly Block[]>>(id => this.input({ type: 'readBlocks', id, from }))
+    const found = await this.finalBlocksFrom(from)
     return found.ok ? this.#payments.page(to, from, found.value) : apiFailure(found)
   }
 
@@ -399,11 +404,16 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
     return this.#ownTransactions.all()
   }
 
-  async transaction(id: string): Promise<ApiResult<TransactionStatus>> {
-    if (!isTransactionId(id)) return BAD_TRANSACTION_ID
-    const found = this.transactions().find(own => [own.id, own.transaction.id].includes(id.toLowerCase()))
-    if (found === undefined) return NOT_OWN_TRANSACTION
-    const { submittedAt: _submittedAt, byAgent: _byAgent, ...status } = found
+  async transaction(text: string): Promise<ApiResult<TransactionStatus>> {
+    if (!isTransactionId(text)) return BAD_TRANSACTION_ID
+    const id = text.toLowerCase()
+    const { journal } = this.core.account
+    const entry = journal.find(id)
+    if (entry === undefined) {
+      const receipt = journal.receiptOf(id)
+      return receipt === undefined ? NOT_OWN_TRANSACTION : { ok: true, value: receiptStatus(id, receipt) }
+    }
+    const { submittedAt: _submittedAt, byAgent: _byAgent, ...status } = this.#ownTransactions.describe(entry)
     return { ok: true, value: status }
   }
 

@@ -10,7 +10,7 @@ import type { NodeCore } from '../../full/nodeCore'
 import type { NodeStore } from '../../ports'
 import { idOf } from '../../transactions/journal'
 import type { JournalEntry } from '../../transactions/journalText'
-import { ownStatus } from '../../views/ownTransactionView'
+import { ownStatus, receiptStatus } from '../../views/ownTransactionView'
 import { dropReason, isNonceUsed, tipOf } from './dropReason'
 import type { Drop } from './dropReason'
 import { FinalIndex } from './finalIndex'
@@ -67,6 +67,8 @@ export class TransactionTracker {
     const id = text.toLowerCase()
     const own = this.core.journal.find(id)
     if (own !== undefined) return { ok: true, value: { ...this.statusOfOwn(own), id } }
+    const receipt = this.core.journal.receiptOf(id)
+    if (receipt !== undefined) return { ok: true, value: receiptStatus(id, receipt) }
     // A subscriber may call this while an input's effects are performed, before `follow`.
     this.follow()
     let index = this.#openIndex()
