@@ -45,6 +45,19 @@ it('reports as final only the equal payments of two nodes with one key that are 
   expect(await net.balance(to)).toBe('1001')
 })
 
+it('accepts only one of two equal actions that two nodes with one key send with one nonce', TESTNET_TEST, async () => {
+  const net = await testnet({ nodes: 1, blockIntervalMs: 300 })
+  const key = valueOf(await newKey({ name: 'Kiosk', networkId: net.networkId }))
+  const openCounter = async () => {
+    const node = await start(net, { role: 'light', key, data: await temporaryFolder() })
+    return node.app({ channel: 'clicks', initial: 0, apply: count => count + 1 })
+  }
+  const counters = [await openCounter(), await openCounter()]
+  await advance(net, 5)
+  const results = await Promise.all(counters.map(counter => counter.send('click')))
+  expect(results.map(result => (result.ok ? 'accepted' : result.code)).toSorted()).toEqual(['accepted', 'dropped'])
+})
+
 it('refuses the second of two equal payments that one key sends over HTTP', TESTNET_TEST, async () => {
   const net = await testnet({ nodes: 1 })
   const [ada, ben] = net.accounts

@@ -459,7 +459,7 @@ export interface NodeStore {
   commit(batch: CommitBatch): Promise<void>
   /**
    * Replaces the journal of the key's own transactions. It describes one key on one chain, so
-   * `forgetChain` and a change of key discard it.
+   * A change of key discards it, and `forgetChain` all of it but the sum that scripts have spent.
    */
   keepJournal(text: string): Promise<void>
   /**

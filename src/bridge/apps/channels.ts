@@ -9,6 +9,8 @@ export interface ChannelMessage {
   /** The sender's name, which need not be unique. */
   name: string
   nonce: number
+  /** The id of the message's transaction. A node that reads a channel sets it, and the HTTP API does not. */
+  id?: Hex
   text: string
   /** The block that holds the message, and the position of its transaction there. */
   height: number

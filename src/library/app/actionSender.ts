@@ -36,7 +36,7 @@ interface PendingAction {
 }
 
 /** What `apply` made of a final message. */
-export type Verdict = Pick<ChannelMessage, 'text' | 'index' | 'height' | 'position'> & { refusal: string | null }
+export type Verdict = Pick<ChannelMessage, 'id' | 'text' | 'index' | 'height' | 'position'> & { refusal: string | null }
 
 /** What an application needs of an outbox. */
 export type ActionOutbox = Pick<Outbox, 'tab' | 'open' | 'refresh' | 'subscribe' | 'enqueue'>
@@ -179,8 +179,9 @@ export class ActionSender {
   #resultOfApplying({ entry: { signed }, text }: PendingAction): ApiResult<AcceptedAction> | null {
     if (signed === null) return null
     const verdict = this.#verdicts.get(signed.nonce)
-    // Another device with this key may have used the nonce for another message.
-    if (verdict?.text !== text) return null
+    // Another device with this key may have used the nonce for another message, or for an equal one. Only a message that
+    // an earlier release has cached has no id.
+    if (verdict?.text !== text || (verdict.id ?? signed.id) !== signed.id) return null
     const { index, height, position, refusal } = verdict
     if (refusal !== null) return { ok: false, code: 'refused', message: refusal }
     return { ok: true, value: { id: signed.id, index, height, position } }

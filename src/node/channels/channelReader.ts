@@ -9,13 +9,14 @@ import type { ChannelCursor, ChannelStep } from '#bridge/apps/channels'
 import { EMPTY_DIGEST, nextDigest } from '#core/channels/batches'
 import { openChannelProof } from '#core/channels/channelProof'
 import { channelId } from '#core/channels/schema'
-import type { Batch, ChannelHead, SignedChannelReply } from '#core/channels/schema'
+import type { ChannelHead, SignedChannelReply } from '#core/channels/schema'
 import { equalBytes, fromHex, toHex } from '#core/encoding/bytes'
 import { fail, ok } from '#core/result'
 import type { Failure, Result } from '#core/result'
 import { isBadSignature } from '../network/ingress'
 import type { PeerId } from '../ports'
-import { messagesOf } from './channelMessages'
+import { messagesOf, withIds } from './channelMessages'
+import type { IdentifiedBatch } from './channelMessages'
 import type { ChannelSource } from './channelSource'
 
 /** The most peers that are asked for the same messages before the reader reports a failure. */
@@ -51,7 +52,7 @@ interface Download {
   readonly peer: PeerId
   readonly height: number
   readonly head: ChannelHead
-  readonly batches: Batch[]
+  readonly batches: IdentifiedBatch[]
   length: number
   digest: Uint8Array
 }
@@ -137,7 +138,7 @@ export class ChannelReader {
       this.source.reportForgery(peer, 'bad-channel')
       return BAD_SIGNATURE
     }
-    const batches = page.batches.map(({ batch }) => batch)
+    const batches = page.batches.map(withIds)
     if (download !== null) return this.#extend(step, download, batches)
     const [proof] = page.proof
     if (proof === undefined) return NO_STATE
@@ -155,7 +156,7 @@ export class ChannelReader {
     return resultOf(step, { cursor: { ...START, height: final.height } })
   }
 
-  #extend(step: Step, download: Download, batches: readonly Batch[]): Result<ChannelStep> {
+  #extend(step: Step, download: Download, batches: readonly IdentifiedBatch[]): Result<ChannelStep> {
     const { head, height } = download
     const { cursor } = step
     if (batches.length === 0 && download.length < head.length) return PRUNED

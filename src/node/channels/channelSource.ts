@@ -1,9 +1,10 @@
 /** What a channel reader needs from its node. */
 import type { ChannelCursor } from '#bridge/apps/channels'
 import type { ProvedChannel } from '#core/channels/channelProof'
-import type { Batch, ChannelRequest, SignedChannelReply } from '#core/channels/schema'
+import type { ChannelRequest, SignedChannelReply } from '#core/channels/schema'
 import type { Result } from '#core/result'
 import type { PeerId } from '../ports'
+import type { IdentifiedBatch } from './channelMessages'
 
 export interface ChannelSource {
   /** The newest final block that the node trusts. */
@@ -16,5 +17,5 @@ export interface ChannelSource {
   ask(peer: PeerId, request: ChannelRequest, take: (reply: Result<SignedChannelReply>) => void): void
   reportForgery(peer: PeerId, code: string): void
   /** Is shown each verified result. */
-  onVerified?(id: Uint8Array, channel: ProvedChannel, batches: readonly Batch[]): void
+  onVerified?(id: Uint8Array, channel: ProvedChannel, batches: readonly IdentifiedBatch[]): void
 }

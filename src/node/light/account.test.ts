@@ -2,7 +2,6 @@
 import { describe, expect, it } from 'vitest'
 import { VerificationCache } from '#core/crypto/verificationCache'
 import { createSyncVerifier } from '#core/crypto/verifier'
-import { postIn } from '#core/channels/batches'
 import { PostPayload } from '#core/channels/schema'
 import { utf8 } from '#core/encoding/bytes'
 import { signTransaction } from '#core/crypto/signing'
@@ -17,6 +16,7 @@ import { apiFailure } from '../intents/rejectionMessages'
 import { TestLightNode } from '../testing/testLightNode'
 import type { Tamper } from '../testing/testLightNode'
 import { TestCluster } from '../testing/testCluster'
+import { idOf } from '../transactions/journal'
 import { transferOf } from '../transactions/payloads'
 
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
@@ -269,7 +269,7 @@ describe('a light node that adopts signed transactions', () => {
     )
     account.adopt([payment, { transaction: action, submittedAt: 0, outcome: null }], 0)
 
-    account.notePost({ ...postIn(action)!, nonce: 3 }, { height: 99, blockHash: '00', index: 1 })
+    account.notePost(idOf(action), { height: 99, blockHash: '00', index: 1 })
     expect(account.provedNonce).toBe(4)
     account.maintain(0)
     expect(account.waiting.map(({ nonce }) => nonce)).toEqual([2])

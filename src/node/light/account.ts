@@ -226,15 +226,11 @@ export class Account {
   }
 
   /** Takes one of this agent's messages from a verified channel, which saves fetching its block. */
-  notePost(
-    { id, nonce, text }: { id: Uint8Array; nonce: number; text: Uint8Array },
-    place: Parameters<TransactionJournal['noteIncluded']>[1]
-  ): void {
-    const entry = this.journal.inFlight.find(({ transaction }) => transaction.nonce === nonce)
-    const post = entry === undefined ? null : postIn(entry.transaction)
-    if (post === null || !equalBytes(post.id, id) || !equalBytes(post.text, text)) return
-    this.journal.noteIncluded(entry!, place)
-    this.#postedBelow = Math.max(this.#postedBelow, nonce + 1)
+  notePost(id: string, place: Parameters<TransactionJournal['noteIncluded']>[1]): void {
+    const entry = this.journal.inFlight.find(each => each.id === id)
+    if (entry === undefined) return
+    this.journal.noteIncluded(entry, place)
+    this.#postedBelow = Math.max(this.#postedBelow, entry.transaction.nonce + 1)
   }
 
   // ----------------------------------------------------------------------------- new transactions

@@ -4,11 +4,11 @@
  */
 import type { ChannelCursor } from '#bridge/apps/channels'
 import type { ProvedChannel } from '#core/channels/channelProof'
-import type { Batch } from '#core/channels/schema'
 import { equalBytes, toHex } from '#core/encoding/bytes'
 import { isHinted } from '#core/light/headerUpdate'
 import type { HeaderUpdate } from '#core/light/headerUpdate'
 import { fail } from '#core/result'
+import type { IdentifiedBatch } from '../channels/channelMessages'
 import type { ChannelSource } from '../channels/channelSource'
 import type { PeerId } from '../ports'
 import type { Account } from './account'
@@ -81,15 +81,15 @@ export class LightChannels implements ChannelSource {
   }
 
   /** Tells the account about this key's own messages, whose transactions are now known to be final. */
-  onVerified(id: Uint8Array, channel: ProvedChannel, batches: readonly Batch[]): void {
+  onVerified(id: Uint8Array, channel: ProvedChannel, batches: readonly IdentifiedBatch[]): void {
     const { account, context, trust } = this
     account.noteChannel(toHex(id), channel, trust.headerChain.tip.timestamp)
     if (account.journal.inFlight.length === 0) return
     for (const { height, posts } of batches)
-      for (const { sender, nonce, position, text } of posts) {
-        if (!equalBytes(sender, context.signer.publicKey)) continue
+      for (const { sender, position, id: transactionId } of posts) {
+        if (transactionId === undefined || !equalBytes(sender, context.signer.publicKey)) continue
         const hash = trust.headerChain.hashAt(height)
-        if (hash !== null) account.notePost({ id, nonce, text }, { height, blockHash: toHex(hash), index: position })
+        if (hash !== null) account.notePost(transactionId, { height, blockHash: toHex(hash), index: position })
       }
   }
 }

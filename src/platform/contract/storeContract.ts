@@ -119,7 +119,7 @@ const key = (fill: number, name = 'Moth'): Identity => ({ secretKey: new Uint8Ar
 /** A fake passphrase-encrypted key. Stores never decrypt it and only use its public fields. */
 const sealedKey = (fill: number, name = 'Moth'): SealedKey => ({
   name,
-  publicKey: fill.toString(16).padStart(2, '0').repeat(32),
+  publicKey: (fill % 256).toString(16).padStart(2, '0').repeat(32),
   sealed: new Uint8Array(76).fill(fill + 100)
 })
 const GENESIS = Uint8Array.of(1, 2, 3)
@@ -189,6 +189,15 @@ export function storeContract(name: string, harness: StoreHarness): void {
         await store.keepJournal('newest')
         await store.forgetChain()
         expect((await store.load())?.journal).toBeUndefined()
+      })
+
+      it('keeps the sum that scripts have spent when the chain is discarded', async () => {
+        const store = await open(newDatabaseName())
+        await store.identity(() => key(1))
+        await store.init(GENESIS)
+        await store.keepJournal('{"version":1,"nextNonce":7,"entries":[],"scriptSpent":1500}')
+        await store.forgetChain()
+        expect((await store.load())?.journal).toBe('{"version":1,"nextNonce":0,"entries":[],"scriptSpent":1500}')
       })
 
       it('rejects a key that is not 32 bytes long and keeps the old key', async () => {

@@ -28,7 +28,16 @@ import { WatermarkGuard } from './watermarkGuard'
 import { isSealed, KeyAccess } from './keyAccess'
 import { castVote, closeAfterCheckpoint, readSigningWatermark, reopenHeights, replaceIdentity } from './voteRecords'
 import type { OpenWatermark } from './watermarkStore'
-import { finalBlocks, history, storeGenesis, storeJournal, load, loadChain, MAX_READ_BLOCKS } from './chainQueries'
+import {
+  finalBlocks,
+  forgetTransactions,
+  history,
+  storeGenesis,
+  storeJournal,
+  load,
+  loadChain,
+  MAX_READ_BLOCKS
+} from './chainQueries'
 import { checkStorable, validateRecord } from './records'
 import type { Meta } from './records'
 import { storeChunks } from './snapshots'
@@ -242,7 +251,7 @@ export class BackendStore implements NodeStore {
     await this.backend
       .write(tx => closeAfterCheckpoint(tx))
       .catch(() => this.backend.write(tx => closeAfterCheckpoint(tx, false)))
-    await this.keepJournal('')
+    await this.backend.write(forgetTransactions)
     await this.backend.forgetChain()
   }
 

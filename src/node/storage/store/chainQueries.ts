@@ -4,6 +4,7 @@
 import { equalBytes } from '#core/encoding/bytes'
 import { StoreError } from '../../ports'
 import type { HeaderSelection, Stored, StoredBlock, StoredChain, StoredHistory } from '../../ports'
+import { withoutTransactions } from '../../transactions/journalText'
 import { newestSnapshot } from './snapshots'
 import { loadStateHeaders } from './stateHeaders'
 import type { Range, Step, Transaction } from './transaction'
@@ -41,6 +42,11 @@ export function* loadChain(tx: Transaction, headers: HeaderSelection): Step<Stor
 export function* storeJournal(tx: Transaction, text: string): Step<void> {
   const { journal = '' } = yield* tx.meta('journal')
   if (journal !== text) tx.set({ journal: text })
+}
+
+export function* forgetTransactions(tx: Transaction): Step<void> {
+  const { journal = '' } = yield* tx.meta('journal')
+  yield* storeJournal(tx, withoutTransactions(journal))
 }
 
 /** Writes the genesis to an empty database. A database never changes its network. */
