@@ -42,7 +42,7 @@ const SECTIONS: readonly Section[] = [
       'src/core/limits.ts MAX_BLOCK_BYTES MAX_BLOCK_TRANSACTIONS MAX_PAYLOAD_BYTES MAX_MEMPOOL_TRANSACTIONS MAX_MEMPOOL_PER_SENDER EVIDENCE_WINDOW',
       'src/node/transactions/mempoolKeeper.ts NONCE_GAP_BLOCKS',
       'src/node/transactions/displacedTransactions.ts RETURN_BLOCKS',
-      'src/node/transactions/journal.ts MAX_FINISHED_TRANSACTIONS MAX_SEARCHED_BLOCKS',
+      'src/node/transactions/journal.ts MAX_FINISHED_TRANSACTIONS MAX_REMEMBERED_OUTCOMES MAX_SEARCHED_BLOCKS',
       'src/core/limits.ts MAX_PLOTS MAX_PLOTS_PER_OWNER'
     ]
   },
