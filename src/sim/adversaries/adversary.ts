@@ -316,6 +316,8 @@ export class Adversary {
     for (const { header, parentCertificate } of this.#toImpersonate.splice(0)) {
       const parent = this.core.tree.get(toHex(header.parent))
       if (parent?.state == null || header.height <= this.#lastImpersonatedHeight) continue
+      // No block can be built for a proposer that has no account for the reward.
+      if (parent.state.agent(this.signer.publicKey) === null) continue
       this.#lastImpersonatedHeight = header.height
       const own = equalBytes(header.proposer, this.signer.publicKey)
       const old = own && this.#ownPastTurns.length > 0 ? this.random.pick(this.#ownPastTurns) : header

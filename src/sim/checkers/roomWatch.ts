@@ -173,7 +173,7 @@ export class RoomWatch {
     }
   }
 
-  /** Lets a node propose again at every height, as a forced restart does. */
+  /** Lets a node propose again at every height, as a forced restart or a checkpoint on another branch does. */
   forgetProposals(node: number): void {
     for (const nodes of this.#proposed.values()) nodes.delete(node)
   }

@@ -165,6 +165,8 @@ export class RunMonitor {
 
   checkEvent({ index, adversary }: SimNode, event: CoreEvent): void {
     if (adversary === null && event.kind === 'final') this.#check(() => this.checkers.checkReportedFinal(index, event))
+    // An anchor's checkpoint can replace the notarised block on which a node has proposed (R23).
+    if (event.kind === 'anchored' && this.#host.rules.genesis.anchored === 1) this.room.forgetProposals(index)
   }
 
   /** A restart and a downloaded state change the final block without an event. */

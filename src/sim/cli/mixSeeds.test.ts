@@ -1,5 +1,5 @@
 /**
- * Repeats runs of the room and hall mixes in which the anchor lost data and the verdict was once wrong.
+ * Repeats runs of the room and hall mixes whose verdict was once wrong.
  * @module-tag slow
  */
 import { parseArgs } from 'node:util'
@@ -26,6 +26,13 @@ it.each([
 ])('a run passes in which %s (%s, seed %i)', (_, family, seed) => {
   expect(run('room', family, seed).report.failures).toEqual([])
 })
+
+it.each([
+  ['an impostor has not registered yet', 'room', 'chaos', 427_960_378],
+  ['a checkpoint replaces the block on which a member has proposed', 'hall', 'midnight', 856_085_313]
+])('a run passes in which %s (%s, %s, seed %i)', (_, mix, family, seed) =>
+  expect(run(mix, family, seed).report.failures).toEqual([])
+)
 
 it.each([
   ['followers', 782_623_854],
