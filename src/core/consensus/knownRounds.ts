@@ -161,15 +161,31 @@ export class KnownRounds {
 
   /**
    * Records a verified certificate.
+   * @param hasBlocks whether it comes with the blocks that it makes final
    * @returns The reason it was not recorded, or null if it was.
    */
-  addCertificate(certificate: Certificate): Failure | null {
+  addCertificate(certificate: Certificate, hasBlocks = false): Failure | null {
     if (certificate.height <= this.tree.final.height) return BELOW_FINAL
     const set = this.#setFor(certificate.height, toHex(certificate.hash))
     if (set === null) return UNKNOWN_SET
     const bad = checkCertificate(certificate, set) ?? checkAnchorVote(certificate, set, this.#anchor)
     if (bad !== null) return bad
+    if (hasBlocks) this.#dropRivalFinalisation(certificate)
     return this.recordCertificate(certificate) ? null : DUPLICATE
+  }
+
+  /**
+   * A forced restart can discard a block whose finalisation this node has, but never completed. No
+   * peer has that block any more, so the node would wait for it for ever.
+   */
+  #dropRivalFinalisation({ hash, height, kind }: Certificate): void {
+    const record = this.record(height)
+    if (
+      kind === VOTE_FINALISE &&
+      record.finalisation !== null &&
+      cachedHex(record.finalisation.hash) !== cachedHex(hash)
+    )
+      record.finalisation = null
   }
 
   fallbackAt(height: number): Fallback {

@@ -28,6 +28,7 @@ it.each([
 })
 
 it.each([
+  ['a node holds the certificate of a block that a forced restart has discarded', 'room', 'chaos', 663_730_769],
   ['an impostor has not registered yet', 'room', 'chaos', 427_960_378],
   ['a checkpoint replaces the block on which a member has proposed', 'hall', 'midnight', 856_085_313]
 ])('a run passes in which %s (%s, %s, seed %i)', (_, mix, family, seed) =>
