@@ -330,7 +330,7 @@ module.exports = {
           STORE,
           ...CORE_FOR_ADAPTERS,
           ...P2P_LIBRARIES,
-          ...npm('classic-level/', 'libsodium-wrappers-sumo/', 'prom-client/', 'ws/')
+          ...npm('classic-level/', 'crc-32/', 'libsodium-wrappers-sumo/', 'prom-client/', 'snappyjs/', 'ws/')
         ],
         types: ['^src/core/'],
         node: true

@@ -2,6 +2,8 @@
  * Reads as much of LevelDB's files as is needed to verify them. LevelDB describes them in `doc/log_format.md`,
  * `doc/table_format.md` and `db/version_edit.cc`.
  */
+import crc32c from 'crc-32/crc32c.js'
+import snappy from 'snappyjs'
 
 /** A log or a manifest consists of blocks of this size, which no fragment of a record crosses. */
 const LOG_BLOCK_BYTES = 32_768
@@ -18,17 +20,9 @@ const KEY_SUFFIX_BYTES = 8
 /** The tags of the fields in a manifest's records. */
 const TAG = { comparator: 1, log: 2, compactionPointer: 5, deletedTable: 6, newTable: 7 }
 
-const CRC32C_TABLE = Int32Array.from({ length: 256 }, (_, byte) => {
-  let crc = byte
-  for (let bit = 0; bit < 8; bit++) crc = crc & 1 ? 0x82f63b78 ^ (crc >>> 1) : crc >>> 1
-  return crc
-})
-
 /** CRC-32C, rotated and offset as LevelDB stores it. */
 function checksumOf(bytes: Uint8Array): number {
-  let crc = -1
-  for (let at = 0; at < bytes.length; at++) crc = CRC32C_TABLE[(crc ^ bytes[at]!) & 0xff]! ^ (crc >>> 8)
-  crc = ~crc
+  const crc = crc32c.buf(bytes)
   return (((crc >>> 15) | (crc << 17)) + 0xa282ead8) >>> 0
 }
 
@@ -40,10 +34,6 @@ class Fields {
 
   get hasMore(): boolean {
     return this.#at < this.bytes.length
-  }
-
-  fixed(width: number): number {
-    return this.take(width).readUIntLE(0, width)
   }
 
   varint(): number {
@@ -153,7 +143,7 @@ export function isSoundTable(file: Buffer): boolean {
 
 function* valuesIn(block: Buffer): Generator<Buffer> {
   const isCompressed = block.at(-1) !== 0
-  const contents = isCompressed ? unsnappy(block.subarray(0, -1)) : block.subarray(0, -1)
+  const contents = isCompressed ? snappy.uncompress(block.subarray(0, -1)) : block.subarray(0, -1)
   // The entries are followed by a list of offsets, and its length.
   const offsets = contents.readUInt32LE(contents.length - 4)
   const entries = new Fields(contents.subarray(0, -4 * (offsets + 1)))
@@ -162,22 +152,4 @@ function* valuesIn(block: Buffer): Generator<Buffer> {
     entries.take(keyBytes)
     yield entries.take(valueBytes)
   }
-}
-
-/** Decompresses Snappy's raw format, which alternates between literal bytes and copies of earlier output. */
-function unsnappy(compressed: Buffer): Buffer {
-  const input = new Fields(compressed)
-  const output = Buffer.alloc(input.varint())
-  for (let at = 0; input.hasMore;) {
-    const tag = input.fixed(1)
-    const [kind, size] = [tag & 3, tag >> 2]
-    if (kind === 0) {
-      at += input.take(1 + (size < 60 ? size : input.fixed(size - 59))).copy(output, at)
-      continue
-    }
-    const end = at + (kind === 1 ? 4 + (size & 7) : 1 + size)
-    const distance = kind === 1 ? (tag >> 5) * 256 + input.fixed(1) : input.fixed(kind === 2 ? 2 : 4)
-    for (; at < end; at++) output[at] = output[at - distance]!
-  }
-  return output
 }
