@@ -63,7 +63,7 @@ export class HostLink {
       deliver({ type: 'end', reader, failure: STOPPED })
     })
     this.#readers.set(reader, deliver)
-    this.post({ type: 'follow', reader, channel, requireSignatures: true })
+    this.post({ type: 'follow', reader, channel })
     for (;;) {
       const message = inbox.shift()
       if (message === undefined) await new Promise<void>(resolve => (wake = resolve))

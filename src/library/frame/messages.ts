@@ -35,8 +35,7 @@ export const StoredEntriesSchema = v.pipe(
 )
 
 export const FrameMessage = v.variant('type', [
-  // A page of release 0.9.0 that is still open ignores the message without `requireSignatures`.
-  v.object({ type: v.literal('follow'), reader: Integer, channel: Text, requireSignatures: v.boolean() }),
+  v.object({ type: v.literal('follow'), reader: Integer, channel: Text }),
   v.object({ type: v.literal('unfollow'), reader: Integer }),
   v.object({ type: v.literal('send'), number: Integer, channel: Text, text: Text }),
   // What `apply` made of a final action. Only a trial has the state after it.
