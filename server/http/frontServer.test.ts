@@ -278,11 +278,11 @@ describe('FrontServer: limits and errors', () => {
   it.each(['0.0.0.0', '::'])('refuses to listen on %s beside another program on 127.0.0.1', async host => {
     // As on macOS and Windows, the wildcard address does not conflict with the loopback address.
     const { listen } = Server.prototype
-    const spy = vi.spyOn(Server.prototype, 'listen').mockImplementation(function (wanted, address, done) {
-      return listen.call(this, address === host ? 0 : wanted, '127.0.0.1', done)
+    const spy = vi.spyOn(Server.prototype, 'listen').mockImplementation(function (wanted, done) {
+      return listen.call(this, { ...wanted, port: wanted.host === host ? 0 : wanted.port, host: '127.0.0.1' }, done)
     })
     onTestFinished(() => spy.mockRestore())
-    const other = createServer().listen(0, '127.0.0.1')
+    const other = createServer().listen({ port: 0 })
     await once(other, 'listening')
     const taken = (other.address() as AddressInfo).port
     const second = new FrontServer({ files: new Map(), handler: async () => false, gate: new RelayGate(() => null) })

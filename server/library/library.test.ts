@@ -1,4 +1,5 @@
 import { afterEach, expect, it, vi } from 'vitest'
+import { Transaction } from '#core/schema'
 import { newKey, signTransaction, startNode } from './library'
 
 const peer = vi.hoisted(() => ({ height: 0, listeners: new Set<(update) => void>() }))
@@ -63,13 +64,17 @@ it('starts a node with unknown options, and warns about each once', async () => 
   ])
 })
 
-it('signs the same bytes with and without an unknown field', async () => {
+it('signs the same transaction with and without an unknown field', async () => {
   const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => undefined)
   const networkId = '00'.repeat(32)
   const { value: key } = await newKey({ name: 'Ada', networkId })
   const intent = { kind: 'transfer', to: 'cd'.repeat(32), amount: '1' } as const
-  const sign = (extra: object) => signTransaction({ key, networkId, nonce: 0, intent: { ...intent, ...extra } })
-  expect(await sign({ fees: '3' })).toEqual({ ...(await sign({})), ok: true })
+  async function signed(extra: object) {
+    const { value } = await signTransaction({ key, networkId, nonce: 0, intent: { ...intent, ...extra } })
+    const { signature: _, ...fields } = Transaction.deserialize(Buffer.from(value, 'hex'))
+    return fields
+  }
+  expect(await signed({ fees: '3' })).toEqual(await signed({}))
   expect(warn).toHaveBeenCalledExactlyOnceWith(
     "The transfer transaction ignores the unknown field 'fees'. Did you mean fee? It takes kind, to, amount, fee.",
     { code: 'QUORUMBLE_UNKNOWN_OPTION' }

@@ -392,7 +392,7 @@ describe('a mistake in apply', () => {
   })
 
   it('is not seen in a console that reads the clock, which only some readers have', () => {
-    const log = vi.spyOn(console, 'log').mockImplementation(() => void new Date(Date.now()))
+    const log = vi.spyOn(console, 'log').mockImplementation(() => void Date.now())
     const { refusals } = run(() => console.log('a line'), {}, texts(1))
     const { calls } = log.mock
     log.mockRestore()

@@ -11,7 +11,7 @@ const REPLIES = {
 it('knows the chain’s members from every page, and a new sender before it passes on their action', async () => {
   const watching = new AbortController()
   const requests = vi.spyOn(globalThis, 'fetch').mockImplementation(async url => {
-    const reply = REPLIES[String(url).split('/api/')[1]]
+    const reply = REPLIES[(url as URL).href.split('/api/')[1]]
     return Response.json(reply ?? {}, { status: reply === undefined ? 404 : 200 })
   })
   onTestFinished(() => {

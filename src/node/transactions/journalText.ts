@@ -51,12 +51,6 @@ export function formatJournal({ nextNonce, entries, scriptSpent }: JournalData):
   return JSON.stringify({ version: VERSION, nextNonce, entries: plain, ...(scriptSpent > 0 && { scriptSpent }) })
 }
 
-/** Returns what outlasts a discarded chain, which must not renew a spend limit. It is empty if nothing does. */
-export function withoutTransactions(text: string): string {
-  const scriptSpent = parseJournal(text)?.scriptSpent ?? 0
-  return scriptSpent === 0 ? '' : formatJournal({ nextNonce: 0, entries: [], scriptSpent })
-}
-
 /** @returns null if the text is damaged or of another version, which must not stop a node */
 export function parseJournal(text: string): JournalData | null {
   try {

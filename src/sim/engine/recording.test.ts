@@ -130,6 +130,9 @@ describe('recording a live node', () => {
     )
     await clock.runFor(3000)
     const guest = createSigner(new Uint8Array(32).fill(9)).publicKey
+    // The releases that wrote that format put no noise into their signatures.
+    const input = runtime.input.bind(runtime)
+    runtime.input = given => input(given.intent ? { ...given, intent: { ...given.intent, noise: undefined } } : given)
     const sent = runtime.submit({ kind: 'invite', publicKey: toHex(guest), name: 'Bob' })
     await clock.runFor(6000)
     expect(await sent).toMatchObject({ ok: true })

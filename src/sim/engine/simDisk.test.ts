@@ -50,7 +50,7 @@ class SimBackend implements StorageBackend {
 
   /** Wipes the disk, then writes back the metadata and votes that must outlive the chain. */
   async forgetChain(): Promise<void> {
-    const meta = await this.read(tx => tx.meta('identity', 'genesis', 'watermark', 'promises', 'writer'))
+    const meta = await this.read(tx => tx.meta('identity', 'genesis', 'watermark', 'promises', 'writer', 'journal'))
     const votes = await this.read(tx => tx.range('votes'))
     await this.erase()
     await this.write(function* (tx) {

@@ -28,7 +28,14 @@ import {
   reopenHeights
 } from '#node/storage/store/voteRecords'
 import { maxWatermark, EMPTY_WATERMARK } from '#node/storage/store/watermarkStore'
-import { finalBlocks, storeGenesis, storeJournal, load, loadChain } from '#node/storage/store/chainQueries'
+import {
+  finalBlocks,
+  forgetTransactions,
+  storeGenesis,
+  storeJournal,
+  load,
+  loadChain
+} from '#node/storage/store/chainQueries'
 import { storeChunks } from '#node/storage/store/snapshots'
 import type { Step, Transaction } from '#node/storage/store/transaction'
 import { SimDisk } from './simDisk'
@@ -163,10 +170,7 @@ export class SimStore {
 
   /** Discards the chain, as a node does if a record is unreadable. The node must be offline. */
   forgetChain(): void {
-    this.#disk.open(
-      tx => closeAfterCheckpoint(tx),
-      tx => storeJournal(tx, '')
-    )
+    this.#disk.open(tx => closeAfterCheckpoint(tx), forgetTransactions)
     this.#disk.forgetChain()
   }
 

@@ -220,7 +220,7 @@ describe('an action whose twin fails a check', () => {
       ['group by it', state => (state.counts[option] ??= []).push(1)]
     ])('if the rules %s', (_, use) => {
       const quiz = (state, answer) => (answer === option ? (use(state), note(state)) : state)
-      const lenientQuiz = (state, answer) => (answer === option ? note(state) : void addOne(state.counts, answer))
+      const lenientQuiz = (state, answer) => (answer === option ? note(state) : addOne(state.counts, answer))
       for (const apply of [quiz, lenientQuiz])
         expect(JSON.parse(run(apply, { counts: {}, notes: { old: 1 } }, [option]).json).notes.old).toBe(1)
     })

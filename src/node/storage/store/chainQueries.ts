@@ -4,7 +4,6 @@
 import { equalBytes } from '#core/encoding/bytes'
 import { StoreError } from '../../ports'
 import type { HeaderSelection, Stored, StoredBlock, StoredChain, StoredHistory } from '../../ports'
-import { withoutTransactions } from '../../transactions/journalText'
 import { newestSnapshot } from './snapshots'
 import { loadStateHeaders } from './stateHeaders'
 import type { Range, Step, Transaction } from './transaction'
@@ -44,9 +43,19 @@ export function* storeJournal(tx: Transaction, text: string): Step<void> {
   if (journal !== text) tx.set({ journal: text })
 }
 
+/** Empties the journal, except for what scripts have spent, because a discarded chain must not renew their limit. */
 export function* forgetTransactions(tx: Transaction): Step<void> {
   const { journal = '' } = yield* tx.meta('journal')
   yield* storeJournal(tx, withoutTransactions(journal))
+}
+
+function withoutTransactions(text: string): string {
+  try {
+    const journal = JSON.parse(text) as object
+    return 'scriptSpent' in journal ? JSON.stringify({ ...journal, nextNonce: 0, entries: [] }) : ''
+  } catch {
+    return ''
+  }
 }
 
 /** Writes the genesis to an empty database. A database never changes its network. */
