@@ -92,7 +92,7 @@ describe.skipIf(!hasSmallDisks())('on a disk that fills and is freed', () => {
     await new HostedApps(disk.path).add(appOf('Vote'))
     disk.fill()
     const hosted = new HostedApps(disk.path)
-    await hosted.load()
+    hosted.load()
     expect(await hosted.add(appOf('Vote'))).toBeNull()
     for (const name of ['Quiz', 'Poll']) expect((await hosted.add(appOf(name)))?.message).toMatch(DISK_FULL)
     expect([namesIn(disk.path), errors]).toEqual([['apps.json'], [expect.stringContaining(disk.path)]])

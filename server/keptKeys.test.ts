@@ -127,6 +127,15 @@ it(
   }
 )
 
+it.each(['apps.json', 'class.json', 'teacher'])('a server names a broken %s, and changes nothing', LONG, async name => {
+  const home = scratchFolder()
+  await runServer(home)
+  writeFileSync(join(home, 'data', name), '{"version":1')
+  const before = dataIn(home)
+  await expect(runServer(home)).rejects.toThrow(join(home, 'data', name))
+  expect(dataIn(home)).toEqual(before)
+})
+
 describe('without its whole database', () => {
   it('a server starts a new room only with --new-network', LONG, async () => {
     const home = scratchFolder()

@@ -230,17 +230,13 @@ export async function startServer(
   let unlock: Unlock | undefined
   try {
     unlock = await lockDataDirectory(options.dataDirectory)
-    await apps.load()
+    // A damaged file must end the start before the node changes anything.
+    apps.load()
+    classFile.read()
+    secret = await loadOrCreateTeacherSecret(options.dataDirectory)
     await addAppFiles(apps, options.appFiles ?? [])
     await address.start(port)
     started = await openNodeOrCloseStore(await openStore(options), options, openOnPort)
-    secret = await loadOrCreateTeacherSecret(options.dataDirectory).catch(async (error: unknown) => {
-      await started.node.stop()
-      await started.afterStop?.()
-      throw error
-    })
-    // Start serving only after the teacher's secret has been read. Until then the API returns 503,
-    // so no request is checked against a missing secret.
     serve(started, options)
   } catch (error) {
     await address.stop()

@@ -140,14 +140,14 @@ it('gives two students’ equal files different channels, and limits the files a
   expect(offer(-1)).toMatchObject({ code: 'too-many-offers' })
 })
 
-it('sets a damaged file aside, and changes nothing that it cannot store', async () => {
+it('refuses a damaged file, and changes nothing that it cannot store', async () => {
   const errors = vi.spyOn(console, 'error').mockImplementation(() => undefined)
   onTestFinished(() => errors.mockRestore())
   const data = scratchFolder()
   writeFileSync(join(data, 'apps.json'), '{"version":1')
   const hosted = new HostedApps(data)
-  await hosted.load()
-  expect(readdirSync(data)).toEqual(['apps.json.damaged'])
+  expect(() => hosted.load()).toThrow(/apps\.json holds the hosted applications, but is damaged.*move the file away/)
+  expect(readdirSync(data)).toEqual(['apps.json'])
   mkdirSync(join(data, 'apps.json.new'))
   expect(await hosted.add(newApp(fileOf('Vote'), null))).toMatchObject({ code: 'not-saved' })
   expect(hosted.list()).toHaveLength(3)

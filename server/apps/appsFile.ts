@@ -1,12 +1,10 @@
 /** Reads and writes `apps.json`, which holds the applications that a server hosts. */
-import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import * as v from 'valibot'
 import { AppFileSchema, AppId, RoomAppSchema } from '#bridge/apps/appSchemas'
 import { parseJson } from '#bridge/parse'
 import { describeWriteFailure, PRIVATE_MODE, writeAtomically } from '#platform/server/atomicFile'
-import { renameWithRetry } from '#platform/server/lockedFiles'
-import { printError } from '#platform/server/output'
+import { readDataFile } from '../node/dataFile'
 
 const FILE_NAME = 'apps.json'
 /** Increment this when the file's contents change, and migrate the earlier ones. */
@@ -28,23 +26,10 @@ export type AppsRecord = v.InferOutput<typeof AppsRecord>
 
 export const NO_APPS: AppsRecord = { version: VERSION, apps: [], exampleLaunches: {}, shown: null }
 
-/** A file that cannot be used is reported and set aside, because it must not stop the room. */
-export async function readAppsFile(dataDirectory: string): Promise<AppsRecord> {
-  const path = join(dataDirectory, FILE_NAME)
-  try {
-    const record = parseJson(AppsRecord, await readFile(path, 'utf8'))
-    if (record.ok) return record.value
-    throw new Error(record.detail)
-  } catch (error) {
-    const { code, message } = error as NodeJS.ErrnoException
-    // If the data folder is no folder, the room says so when it opens its database.
-    if (code === 'ENOENT' || code === 'ENOTDIR') return NO_APPS
-    const cause = code === undefined ? `is damaged or from a newer version (${message})` : `cannot be read (${code})`
-    printError(`${path} ${cause}, so only the examples are hosted. It is set aside as ${FILE_NAME}.damaged.`)
-    await renameWithRetry(path, `${path}.damaged`).catch(() => undefined)
-    return NO_APPS
-  }
-}
+/** @throws StartError if the file cannot be used */
+export const readAppsFile = (dataDirectory: string): AppsRecord =>
+  readDataFile(join(dataDirectory, FILE_NAME), 'the hosted applications', text => parseJson(AppsRecord, text)) ??
+  NO_APPS
 
 export const writeAppsFile = (dataDirectory: string, record: AppsRecord): Promise<void> =>
   writeAtomically(join(dataDirectory, FILE_NAME), JSON.stringify(record), PRIVATE_MODE)

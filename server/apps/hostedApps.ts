@@ -57,8 +57,8 @@ export class HostedApps {
   constructor(private readonly dataDirectory: string) {}
 
   /** The caller must have locked the data folder. */
-  async load(): Promise<void> {
-    this.#record = await readAppsFile(this.dataDirectory)
+  load(): void {
+    this.#record = readAppsFile(this.dataDirectory)
   }
 
   /** The newest file comes first, and the examples last. */

@@ -58,15 +58,12 @@ describe('ClassFile', () => {
       `lacks the field "${field}"`,
       text => text.replace(`"${field}"`, '"other"')
     ])
-  ])('reports and sets aside a file that %s', async (_, corrupt) => {
+  ])('refuses and keeps a file that %s', async (_, corrupt) => {
     new ClassFile(folder).write(savedClass(1))
     await vi.waitFor(async () => expect(await readFile(path(), 'utf8')).toContain('Anna'), scaledTimeout(5000))
     const damaged = corrupt(await readFile(path(), 'utf8'))
     await writeFile(path(), damaged)
-    const log = vi.spyOn(console, 'error').mockImplementation(() => undefined)
-    onTestFinished(() => log.mockRestore())
-    expect(new ClassFile(folder).read()).toBeNull()
-    expect(log.mock.calls).toEqual([[expect.stringContaining(`${path()} is damaged`)]])
-    expect(await readFile(`${path()}.damaged`, 'utf8')).toBe(damaged)
+    expect(() => new ClassFile(folder).read()).toThrow(`${path()} holds the class and its questions, but is damaged`)
+    expect(await readFile(path(), 'utf8')).toBe(damaged)
   })
 })

@@ -2,13 +2,12 @@
  * Persists the class state in the data folder, so that a server restarted during a lesson can
  * resume the class.
  */
-import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseClassRecord, createClassRecordWriter } from '#node/runtime/classroom/classRecord'
 import type { ClassRecord, ClassStorage } from '#node/runtime/classroom/classRecord'
 import { PRIVATE_MODE, writeAtomically } from '#platform/server/atomicFile'
 import { isNoSpace } from '#platform/server/diskSpace'
-import { renameWithRetrySync } from '#platform/server/lockedFiles'
+import { readDataFile } from '../node/dataFile'
 
 const FILE_NAME = 'class.json'
 
@@ -30,21 +29,12 @@ export class ClassFile implements ClassStorage {
     this.settled = this.#write(record)
   }
 
-  /** Returns null if there is no saved class. A damaged file is reported and set aside. */
+  /**
+   * @returns null if there is no saved class
+   * @throws StartError if the file cannot be used
+   */
   read(): ClassRecord | null {
-    try {
-      const record = parseClassRecord(readFileSync(this.#path, 'utf8'))
-      if (record.ok) return record.value
-      renameWithRetrySync(this.#path, `${this.#path}.damaged`)
-      console.error(
-        `${this.#path} is damaged or from a newer version (${record.detail}), so the class starts empty. The file is now ${FILE_NAME}.damaged.`
-      )
-    } catch (error) {
-      const { code } = error as NodeJS.ErrnoException
-      if (code !== 'ENOENT')
-        console.error(`${this.#path} cannot be used (${code}), so the class starts empty. Check its permissions.`)
-    }
-    return null
+    return readDataFile(this.#path, 'the class and its questions', parseClassRecord)
   }
 
   /** Logs only changes, because the host repeats a failed write until it succeeds. */

@@ -27,6 +27,7 @@ describe('loadOrCreateTeacherSecret', () => {
     expect(await readdir(folder)).toEqual([])
     await writeFile(path(), 'abc')
     await expect(readTeacherSecret(folder)).rejects.toThrow('is damaged')
+    await rm(path())
     const secret = await loadOrCreateTeacherSecret(folder)
     expect(await readTeacherSecret(folder)).toBe(secret)
   })
@@ -42,11 +43,9 @@ describe('loadOrCreateTeacherSecret', () => {
     await expect(loading).rejects.toThrow(`${path()} cannot be ${verb} (E`)
   })
 
-  it.each(['', 'abcdefghijk', '\0'.repeat(22)])('reports and replaces the damaged secret %j', async damaged => {
+  it.each(['', 'abcdefghijk', '\0'.repeat(22)])('refuses and keeps the damaged secret %j', async damaged => {
     await writeFile(path(), damaged)
-    const secret = await loadOrCreateTeacherSecret(folder)
-    expect(vi.mocked(console.error).mock.calls).toEqual([[expect.stringContaining(`${path()} is damaged`)]])
-    expect([isTeacher(secret, secret), isTeacher(secret, damaged)]).toEqual([true, false])
-    expect(await readFile(path(), 'utf8')).toBe(`${secret}\n`)
+    await expect(loadOrCreateTeacherSecret(folder)).rejects.toThrow(`${path()} is damaged. Delete it`)
+    expect(await readFile(path(), 'utf8')).toBe(damaged)
   })
 })

@@ -5,7 +5,7 @@
 import { randomBytes, timingSafeEqual } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { describeWriteFailure, PRIVATE_MODE, writeNewFile, writeUserFile } from '#platform/server/atomicFile'
+import { describeWriteFailure, PRIVATE_MODE, writeNewFile } from '#platform/server/atomicFile'
 import { createPrivateFolder, ignoreFileInGit } from '#platform/server/gitIgnore'
 import { StartError } from '../cli/startError'
 
@@ -14,7 +14,7 @@ const SECRET_PATTERN = /^[\w-]{22}$/
 /** The length of the secret: long enough to be unguessable, and short enough to copy by hand. */
 const SECRET_BYTES = 16
 
-/** @throws StartError if the file exists but cannot be read, or a new one cannot be written */
+/** @throws StartError if the file exists but cannot be used, or a new one cannot be written */
 export async function loadOrCreateTeacherSecret(dataDirectory: string): Promise<string> {
   const path = join(dataDirectory, FILE_NAME)
   const stored = await readFile(path, 'utf8').catch((error: unknown) => {
@@ -25,17 +25,14 @@ export async function loadOrCreateTeacherSecret(dataDirectory: string): Promise<
     )
   })
   await ignoreFileInGit(path)
-  if (stored !== null && SECRET_PATTERN.test(stored.trim())) return stored.trim()
+  if (stored !== null) return secretIn(path, stored)
   const secret = randomBytes(SECRET_BYTES).toString('base64url')
   try {
     await createPrivateFolder(dataDirectory)
-    if (stored === null) await writeNewFile(path, `${secret}\n`, PRIVATE_MODE)
-    else await writeUserFile(path, `${secret}\n`)
+    await writeNewFile(path, `${secret}\n`, PRIVATE_MODE)
   } catch (error) {
     throw new StartError(describeWriteFailure(path, error, "Check the folder's permissions."))
   }
-  if (stored !== null)
-    console.error(`${path} is damaged, so the teacher has a new address. The old one no longer works.`)
   return secret
 }
 
@@ -53,8 +50,12 @@ export async function readTeacherSecret(dataDirectory: string): Promise<string> 
         : `${path} cannot be read (${code}). Run this command as the server's user, and check --data.`
     )
   })
-  if (SECRET_PATTERN.test(stored.trim())) return stored.trim()
-  throw new StartError(`${path} is damaged. Restart the server to get a new teacher's address.`)
+  return secretIn(path, stored)
+}
+
+function secretIn(path: string, text: string): string {
+  if (SECRET_PATTERN.test(text.trim())) return text.trim()
+  throw new StartError(`${path} is damaged. Delete it, and start the server to get a new teacher's address.`)
 }
 
 export const teacherUrl = (pageUrl: string, secret: string): string => `${pageUrl}#/class/teacher=${secret}`
