@@ -7,7 +7,8 @@
 import { createHash } from 'node:crypto'
 import { open } from 'node:fs/promises'
 import type { FileHandle } from 'node:fs/promises'
-import { BACKUP_MAGIC, BACKUP_NODE_START, backupNodeEnd, FRAME_LENGTH_BYTES } from '#bridge/backupLayout'
+import { BACKUP_NODE_START, backupMagic, backupVersion, FRAME_LENGTH_BYTES, MAGIC_BYTES } from '#bridge/backupLayout'
+import type { BackupVersion } from '#bridge/backupLayout'
 import { equalBytes, u32le } from '#core/encoding/bytes'
 import { HASH_BYTES } from '#core/crypto/hash'
 import { MAX_NODE_FILE_BYTES } from '#node/runtime/storage/nodeFile'
@@ -19,13 +20,13 @@ const checksumOf = (previous: Uint8Array, contents: Uint8Array): Uint8Array =>
   createHash('sha256').update(previous).update(contents).digest()
 
 /** Yields the bytes of a backup with these frames, none of which may be empty. */
-export async function* framed(frames: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
-  let checksum: Uint8Array = BACKUP_MAGIC
+export async function* framed(frames: AsyncIterable<Uint8Array>, version: BackupVersion): AsyncGenerator<Uint8Array> {
+  let checksum = backupMagic(version)
   const frame = (contents: Uint8Array): Uint8Array => {
     checksum = checksumOf(checksum, contents)
     return Buffer.concat([u32le(contents.length), contents, checksum])
   }
-  yield BACKUP_MAGIC
+  yield checksum
   for await (const contents of frames) yield frame(contents)
   yield frame(END)
 }
@@ -47,8 +48,9 @@ async function readStart(file: string): Promise<Uint8Array> {
   return readNext(handle, BACKUP_NODE_START).finally(() => handle.close())
 }
 
-/** Whether the file is a backup, and not a node file of version 1 or something else. */
-export const isBackup = async (file: string): Promise<boolean> => backupNodeEnd(await readStart(file)) !== null
+/** Returns null for a node file of version 1, and for anything else that is no backup. */
+export const readBackupVersion = async (file: string): Promise<BackupVersion | null> =>
+  backupVersion(await readStart(file))
 
 /** Whether the file is a node file of any version. */
 export const isNodeFile = async (file: string): Promise<boolean> =>
@@ -67,7 +69,7 @@ export async function* readFrames(file: string): AsyncGenerator<Uint8Array> {
     return bytes
   }
   try {
-    let checksum = await read(BACKUP_MAGIC.length)
+    let checksum = await read(MAGIC_BYTES)
     for (;;) {
       const contents = await read(Buffer.from(await read(FRAME_LENGTH_BYTES)).readUInt32LE())
       checksum = checksumOf(checksum, contents)

@@ -1,4 +1,4 @@
-import { existsSync, mkdtempSync, readdirSync, rmSync, truncateSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
@@ -49,6 +49,24 @@ const storedKey = async (name: string) => {
 beforeAll(async () => {
   await withRoom('first')
   await exportOrImport(options('first', '--export', file, '--with-key'))
+})
+
+it('a backup with the key restores the applications and the class, but overwrites neither', async () => {
+  await withRoom('host')
+  const files = { 'apps.json': '{"apps":"Zoë’s"}', 'class.json': '{"class":1}' }
+  for (const [name, text] of Object.entries(files)) writeFileSync(path(`host/${name}`), text)
+  const exported = await exportOrImport(options('host', '--export', path('host.file'), '--with-key'))
+  expect(exported).toContain('It also holds the hosted applications. It also holds the class')
+  const restore = () => exportOrImport(options('restored', '--import', path('host.file')))
+  const restored = (name: string) => readFileSync(path(`restored/${name}`), 'utf8')
+  await restore()
+  expect(Object.keys(files).map(restored)).toEqual(Object.values(files))
+  writeFileSync(path('restored/class.json'), 'newer')
+  expect(await restore()).toContain('keeps its own class.json')
+  expect(restored('class.json')).toBe('newer')
+
+  await exportOrImport(options('host', '--export', path('public.file')))
+  expect(readFileSync(path('public.file'), 'latin1')).not.toMatch(/apps|class/)
 })
 
 it('--import refuses to overwrite a different room and its key, unless --new-network archives the existing room first', async () => {

@@ -27,7 +27,7 @@ export async function exportOrImport(options: ServerOptions): Promise<string> {
     return await withStore({ ...options, newNetwork }, async store => {
       const sealed = await unlockServerKey(store, options)
       return command.kind === 'export'
-        ? exportTo(store, command, options.passphrase)
+        ? exportTo(store, command, options)
         : importInto(store, verified!, options, sealed)
     })
   } catch (error) {

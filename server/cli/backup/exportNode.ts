@@ -11,9 +11,12 @@ import { writePrivateFile } from '#platform/server/atomicFile'
 import { isNoSpace } from '#platform/server/diskSpace'
 import { ignoreFileInGit } from '#platform/server/gitIgnore'
 import { sealRandom } from '../../node/serverKey'
+import type { ServerOptions } from '../options/options'
 import type { Transfer } from '../options/optionValues'
 import { StartError } from '../startError'
 import { framed, isNodeFile } from './backupFile'
+import { describeCompanionFiles, encodeCompanionFiles, readCompanionFiles } from './companionFiles'
+import type { CompanionFiles } from './companionFiles'
 import { historyPages, HistoryWalk } from './history'
 import { closedHeightsNote, historyNote, progressPrinter } from './summary'
 
@@ -31,7 +34,11 @@ export async function checkExportPaths(file: string, dataDirectory: string): Pro
 }
 
 /** @returns a summary for the operator */
-export async function exportTo(store: NodeStore, command: ExportCommand, passphrase: string | null): Promise<string> {
+export async function exportTo(
+  store: NodeStore,
+  command: ExportCommand,
+  { dataDirectory, passphrase }: Pick<ServerOptions, 'dataDirectory' | 'passphrase'>
+): Promise<string> {
   const { file, omitsHistory, withKey } = command
   const node = await exportNode(store, keyChoice(withKey, passphrase))
   if (!node.ok) throw new StartError(node.detail)
@@ -40,7 +47,9 @@ export async function exportTo(store: NodeStore, command: ExportCommand, passphr
       `The room's state is larger than the ${MAX_NODE_FILE_BYTES / 1024 / 1024} MiB that an import accepts. Copy the data folder instead.`
     )
   const walk = walkFromSnapshot((await store.load())!)
-  const contents = omitsHistory || walk === null ? [node.value] : framed(backupFrames(node.value, store, walk))
+  const isBackup = !omitsHistory && walk !== null
+  const companions = isBackup && withKey ? readCompanionFiles(dataDirectory) : []
+  const contents = isBackup ? backupOf(node.value, companions, store, walk) : [node.value]
   const size = await writeBackup(file, contents)
   if (withKey && (await stat(file)).isFile()) await ignoreFileInGit(await realpath(file))
   const blocksNote =
@@ -53,7 +62,7 @@ export async function exportTo(store: NodeStore, command: ExportCommand, passphr
       ? 'with its key unencrypted: anyone who has the file can act as this agent'
       : 'with its key encrypted by the passphrase'
   const closedNote = withKey ? await closedHeightsNote(store) : ''
-  return `Exported the node to ${file} (${size} bytes), ${keyNote}. ${blocksNote}${closedNote}`
+  return `Exported the node to ${file} (${size} bytes), ${keyNote}. ${blocksNote}${describeCompanionFiles(companions)}${closedNote}`
 }
 
 function keyChoice(withKey: boolean, passphrase: string | null): KeyChoice {
@@ -69,9 +78,21 @@ function walkFromSnapshot({ blocks, genesis, snapshot }: Stored): HistoryWalk | 
   return new HistoryWalk(networkIdOf(decoded.value), first)
 }
 
-async function* backupFrames(node: Uint8Array, store: NodeStore, walk: HistoryWalk): AsyncGenerator<Uint8Array> {
+/** Without other files, it has the version that release 0.9.0 reads. */
+function backupOf(
+  node: Uint8Array,
+  companions: CompanionFiles,
+  store: NodeStore,
+  walk: HistoryWalk
+): AsyncIterable<Uint8Array> {
+  return companions.length === 0
+    ? framed(backupFrames([node], store, walk), 2)
+    : framed(backupFrames([node, encodeCompanionFiles(companions)], store, walk), 3)
+}
+
+async function* backupFrames(first: Uint8Array[], store: NodeStore, walk: HistoryWalk): AsyncGenerator<Uint8Array> {
   const showProgress = progressPrinter('Exporting', walk)
-  yield node
+  yield* first
   for await (const page of historyPages(store, walk)) {
     yield page
     showProgress()

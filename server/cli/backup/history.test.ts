@@ -217,7 +217,7 @@ describe('a damaged backup is refused before anything is written', () => {
       }
     }
     const parts = []
-    for await (const part of framed(forged())) parts.push(part)
+    for await (const part of framed(forged(), 2)) parts.push(part)
     await refuses(Buffer.concat(parts), /history in this file is invalid below block 51/)
   })
 })

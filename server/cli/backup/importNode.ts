@@ -3,16 +3,14 @@ import { createReadStream, rmSync } from 'node:fs'
 import { mkdtemp, readFile, stat } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { decodeGenesis } from '#core/chain/genesis'
-import { publicKeyOf } from '#core/crypto/ed25519'
 import { VerificationCache } from '#core/crypto/verificationCache'
 import { createAsyncVerifier } from '#core/crypto/verifier'
 import { equalBytes, fromHex } from '#core/encoding/bytes'
-import { isAuthority } from '#core/transactions/rule'
 import { StoreError } from '#node/ports'
 import type { CommitBatch, NodeStore } from '#node/ports'
 import { MAX_NODE_FILE_BYTES, readNodeFile, storeNodeContents } from '#node/runtime/storage/nodeFile'
 import type { NodeContents } from '#node/runtime/storage/nodeFile'
+import { restoresAuthority } from '#node/runtime/storage/restoredAuthority'
 import { sealKey } from '#node/storage/keyLock'
 import { agentIdText } from '#node/storage/watermarkFileName'
 import { createNodeFastVerifier } from '#platform/crypto/nodeFast'
@@ -23,7 +21,9 @@ import { joiningServerIdentity, sealRandom } from '../../node/serverKey'
 import { beginImport, endImport } from '../../node/unfinishedImport'
 import type { ServerOptions } from '../options/options'
 import { StartError } from '../startError'
-import { isBackup, readFrames } from './backupFile'
+import { readBackupVersion, readFrames } from './backupFile'
+import { decodeCompanionFiles, restoreCompanionFiles } from './companionFiles'
+import type { CompanionFiles } from './companionFiles'
 import { exportTo } from './exportNode'
 import { HistoryWalk, readHistoryPage } from './history'
 import { closedHeightsNote, FORK_NOTE, historyNote, laterBlocksNote, progressPrinter } from './summary'
@@ -32,16 +32,25 @@ import { closedHeightsNote, FORK_NOTE, historyNote, laterBlocksNote, progressPri
 export interface VerifiedFile {
   file: string
   contents: NodeContents
-  hasHistory: boolean
+  companions: CompanionFiles
+  /** The number of frames before the history, or null if the file has none. */
+  framesBeforeHistory: number | null
 }
 
 /** @throws StartError if any part of the file is invalid */
 export async function verifyFile(given: string, options: ServerOptions): Promise<VerifiedFile> {
   const stats = await stat(given)
   const file = stats.isFIFO() || stats.isSocket() ? await copyOfPipe(given) : given
-  const hasHistory = await isBackup(file)
-  const contents = await verifyNode(await readNodePart(file, hasHistory), file, options)
-  const verified = { file, contents, hasHistory }
+  const version = await readBackupVersion(file)
+  const framesBeforeHistory = version === null ? null : version === 2 ? 1 : 2
+  const [node, companions] =
+    framesBeforeHistory === null ? [await readWholeFile(file)] : await readFirstFrames(file, framesBeforeHistory)
+  const verified: VerifiedFile = {
+    file,
+    contents: await verifyNode(node ?? new Uint8Array(0), file, options),
+    companions: companions === undefined ? [] : decodeCompanionFiles(companions),
+    framesBeforeHistory
+  }
   await walkHistory(verified, 'Verifying', async () => undefined)
   return verified
 }
@@ -57,8 +66,13 @@ async function copyOfPipe(pipe: string): Promise<string> {
   return copy
 }
 
-async function readNodePart(file: string, hasHistory: boolean): Promise<Uint8Array> {
-  if (hasHistory) for await (const frame of readFrames(file)) return frame
+async function readFirstFrames(file: string, count: number): Promise<Uint8Array[]> {
+  const frames: Uint8Array[] = []
+  for await (const frame of readFrames(file)) if (frames.push(frame) === count) break
+  return frames
+}
+
+async function readWholeFile(file: string): Promise<Uint8Array> {
   if ((await stat(file)).size > MAX_NODE_FILE_BYTES)
     throw new StartError(
       `${file} is larger than ${MAX_NODE_FILE_BYTES / 1024 / 1024} MiB and does not start as a backup does. Give the file that --export wrote.`
@@ -91,18 +105,17 @@ async function verifyNode(
 
 /** Verifies each page of the file's history and passes it to `use`. */
 async function walkHistory(
-  { file, contents, hasHistory }: VerifiedFile,
+  { file, contents, framesBeforeHistory }: VerifiedFile,
   activity: string,
   use: (batch: CommitBatch) => Promise<void>
 ): Promise<HistoryWalk> {
   const { blocks, snapshot } = contents.batch
   const first = blocks.find(({ hash }) => hash === snapshot?.snapshot.hash)
   const walk = new HistoryWalk(fromHex(contents.networkId)!, first)
-  if (!hasHistory) return walk
+  if (framesBeforeHistory === null) return walk
   const showProgress = progressPrinter(activity, walk)
   const frames = readFrames(file)
-  // The first frame is the node itself.
-  await frames.next()
+  for (let skipped = 0; skipped < framesBeforeHistory; skipped++) await frames.next()
   for await (const page of frames) {
     await use(readHistoryPage(page, walk))
     showProgress()
@@ -129,8 +142,7 @@ export async function importInto(
         `${dataDirectory} holds a different room and its key. Choose another folder with --data, or add --new-network to set that room aside.`
       )
     const keyNote = existing === null ? '' : await saveReplacedKey(store, contents, dataDirectory, passphrase)
-    const isOwnPast = keyNote === '' && existing !== null && existing.final.height >= contents.final.height
-    const isRestore = hasAuthorityKey(contents) && !isOwnPast
+    const isRestore = await restoresAuthority(store, contents)
     await beginImport(dataDirectory)
     if (isRestore) await markAsRestored(dataDirectory, 'imported')
     await store.init(contents.genesis)
@@ -139,9 +151,10 @@ export async function importInto(
       sealed ? sealKey(key, passphrase!, sealRandom()) : null
     )
     const walk = await walkHistory(verified, 'Importing', page => store.commit(page))
+    const companionNote = await restoreCompanionFiles(verified.companions, dataDirectory)
     await endImport(dataDirectory)
     const imported = `Imported the node up to final block ${contents.final.height}, as agent ${agentIdText(identity)}.`
-    const notes = [`${imported}${keyNote}`, historyNote(walk)]
+    const notes = [`${imported}${companionNote}${keyNote}`, historyNote(walk)]
     if (isRestore) return [...notes, RESTORED_NOTE].join(' ')
     notes.push('Start the server to continue.')
     if (existing === null && contents.key !== null) notes.push(FORK_NOTE)
@@ -152,11 +165,6 @@ export async function importInto(
     if (!(error instanceof StoreError) || error.code !== 'full') throw error
     throw new StartError(`${error.message} The import is incomplete. Free some space, and import the file again.`)
   }
-}
-
-function hasAuthorityKey({ genesis, key }: NodeContents): boolean {
-  const decoded = decodeGenesis(genesis)
-  return key !== null && decoded.ok && isAuthority(decoded.value, publicKeyOf(key.identity.secretKey))
 }
 
 /**
@@ -174,7 +182,7 @@ async function saveReplacedKey(
   if (equalBytes(present.secretKey, key.identity.secretKey)) return ''
   const agent = agentIdText(present)
   const file = join(dataDirectory, `replaced-${agent}.node`)
-  await exportTo(store, { kind: 'export', file, withKey: true, omitsHistory: true }, passphrase)
+  await exportTo(store, { kind: 'export', file, withKey: true, omitsHistory: true }, { dataDirectory, passphrase })
   return ` It replaces agent ${agent}, whose key is saved in ${file}; import that file to undo this.`
 }
 
