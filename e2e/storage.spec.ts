@@ -97,13 +97,21 @@ describe.concurrent('a tab', () => {
           'correct horse'
         )
       ).toMatchObject({ ok: false })
-      expect(await importFile(file, 'correct horse')).toMatchObject({
+      const imported = await importFile(file, 'correct horse')
+      expect(imported).toMatchObject({
         ok: true,
-        value: { networkId: before.networkId, agentId: before.agentId }
+        value: { networkId: before.networkId, agentId: before.agentId, isRestoredAuthority: true }
       })
       await to.goto(`${url}#/room/${before.networkId}`)
       await to.reload()
       await to.locator('.room .button.primary').click()
+      // The room may have gone on elsewhere, so its authority finalises nothing unasked.
+      const paused = await waitForStatus(to, 'the imported room to pause', each => each.paused !== null, BLOCKS_MS)
+      expect(paused.finalHeight).toBe(imported.value.finalHeight)
+      await showScreen(to, '#/')
+      await showTab(to)
+      await to.getByRole('button', { name: 'Force a restart…' }).click()
+      await to.getByRole('dialog').locator('.button.danger').click()
       const after = await waitForStatus(
         to,
         'the imported node to finalise new blocks',

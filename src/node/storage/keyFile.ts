@@ -24,7 +24,7 @@ const MAX_KEY_FILE_CHARS = 2000
  * While there is a quorum, rounds never run further ahead of finality than this. Without a quorum,
  * no conflicting blocks can be finalised.
  */
-const UNKNOWN_HISTORY_MARGIN_HEIGHTS = 16
+export const UNKNOWN_HISTORY_MARGIN_HEIGHTS = 16
 
 export interface KeyFile {
   identity: Identity

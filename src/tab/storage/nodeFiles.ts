@@ -8,12 +8,13 @@ import { BACKUP_NODE_START, backupNodeEnd } from '#bridge/backupLayout'
 import { checkPassphrase } from '#core/crypto/seal'
 import { VerificationCache } from '#core/crypto/verificationCache'
 import { createAsyncVerifier } from '#core/crypto/verifier'
-import { importWatermark, writeKeyFile } from '#node/storage/keyFile'
+import { importWatermark, UNKNOWN_HISTORY_MARGIN_HEIGHTS, writeKeyFile } from '#node/storage/keyFile'
 import type { KeyFile } from '#node/storage/keyFile'
 import { openKeyFile, sealKeyFile } from '#node/storage/sealedKeyFile'
 import { agentIdText } from '#node/storage/watermarkFileName'
 import { exportNode, storeNodeContents, readNodeFile } from '#node/runtime/storage/nodeFile'
 import type { NodeContents } from '#node/runtime/storage/nodeFile'
+import { restoresAuthority } from '#node/runtime/storage/restoredAuthority'
 import { storedIdentity } from '#node/storage/storedIdentity'
 import type { Identity, NodeStore } from '#node/ports'
 import { examineDatabase } from '#platform/browser/idbLosses'
@@ -167,13 +168,30 @@ export async function importIntoStore(
   fallbackIdentity: Identity | null = null
 ): Promise<ImportedNode> {
   const protect = (key: Identity) => (passphrase === null ? null : sealIdentity(key, passphrase))
-  const identity = await storeNodeContents(store, contents, () => fallbackIdentity ?? createIdentity(null), protect)
+  const isRestoredAuthority = await restoresAuthority(store, contents)
+  const stored = isRestoredAuthority ? withSilentKey(contents) : contents
+  const identity = await storeNodeContents(store, stored, () => fallbackIdentity ?? createIdentity(null), protect)
   await rememberNetwork(contents.networkId, contents.genesis, Date.now()).catch(() => undefined)
   return {
     networkId: contents.networkId,
     finalHeight: contents.final.height,
     agentId: agentIdText(identity),
-    replaced: null
+    replaced: null,
+    isRestoredAuthority
+  }
+}
+
+/**
+ * The room may have gone on since the file was saved. With its next heights closed, the authority finalises nothing
+ * until the others have done so without it, or its user forces a restart.
+ */
+function withSilentKey(contents: NodeContents): NodeContents {
+  const { networkId, final } = contents
+  const key = contents.key!
+  const { height, promises } = importWatermark(key, networkId, final.height)
+  return {
+    ...contents,
+    key: { ...key, promised: { networkId, height: height + UNKNOWN_HISTORY_MARGIN_HEIGHTS, promises } }
   }
 }
 

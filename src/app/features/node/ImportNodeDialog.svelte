@@ -66,6 +66,7 @@
 <Dialog title={s.importTitle} closable={!working && done === null} {onclose}>
   {#if done}
     <p>{s.imported(done.finalHeight, shortHash(done.agentId, 12))}</p>
+    {#if done.isRestoredAuthority}<p>{s.importedAuthority}</p>{/if}
     {#if done.replaced !== null}<ReplacedKey text={done.replaced} note={s.importedOld} />{/if}
     <button class="button primary" type="button" onclick={startNode}>{s.go}</button>
   {:else}

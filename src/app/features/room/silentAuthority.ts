@@ -8,4 +8,4 @@ import type { Status } from '#bridge/views/status'
 export const isSilentAuthority = ({ room, paused, publicKey }: Status): boolean =>
   room.authority?.mine === true &&
   paused !== null &&
-  paused.missing.some(validator => validator.publicKey === publicKey)
+  (paused.cause === 'restored' || paused.missing.some(validator => validator.publicKey === publicKey))
