@@ -42,7 +42,7 @@ const inDist = files => files.map(file => `dist/${file}`)
  * classroom and libp2p).
  * The worker is one file, so that a running node never needs the server again.
  */
-const FIRST_PEER_BUDGET = '677 kB'
+const FIRST_PEER_BUDGET = '679 kB'
 
 export default [
   { name: 'JavaScript for the first screen', path: inDist(firstScreen), limit: '90 kB', gzip: true },
@@ -59,7 +59,7 @@ export default [
     gzip: true
   })),
   // Besides the light node, it holds the outbox and the undo log of applications.
-  { name: 'browser library, including its worker', path: inDist(['quorumble.js']), limit: '299 kB', gzip: true },
+  { name: 'browser library, including its worker', path: inDist(['quorumble.js']), limit: '300 kB', gzip: true },
   { name: 'script sandbox, including wasm', path: inDist(sandbox), limit: '280 kB', gzip: true },
   { name: 'workbench worker, including wasm and the parser', path: inDist(workbench), limit: '330 kB', gzip: true }
 ]

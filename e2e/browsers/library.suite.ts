@@ -61,6 +61,30 @@ describe.each(ENGINES)('the browser library in %s', engine => {
     expect(returned.balance).toBe(first.balance - 3)
   })
 
+  it('takes a lost key for no first visit', async () => {
+    const start = (url: string) =>
+      (0, eval)(`import('${url}/quorumble.js')`)
+        .then(({ startNode }) => startNode({ join: url, data: 'loser' }))
+        .then(node => node.stop().then(() => 'started'))
+        .catch(({ code, message }) => `${code}: ${message}`)
+    const loseKey = () =>
+      new Promise(resolve => {
+        indexedDB.open('quorumble').onsuccess = ({ target: { result: database } }) => {
+          const transaction = database.transaction('settings', 'readwrite')
+          const settings = transaction.objectStore('settings')
+          settings.getAllKeys().onsuccess = ({ target }) =>
+            settings.delete(target.result.find(key => key.endsWith('/loser')))
+          transaction.oncomplete = () => resolve(database.close())
+        }
+      })
+    const url = `http://${SECURE_HOST}:${server.port}`
+    site.files.set('/empty', { text: '<!doctype html><title>Empty</title>' })
+    await tab.open(`http://localhost:${site.port}/empty`)
+    expect(await tab.run(start, url)).toBe('started')
+    await tab.run(loseKey)
+    expect(await tab.run(start, url)).toMatch(/^bad-data: The browser has lost this site’s key/)
+  })
+
   it('runs the first application of the guide, whose state survives a reload', async () => {
     const text = firstApplication(`http://${SECURE_HOST}:${server.port}`).replace('auction-1', engine)
     site.files.set('/auction', { text })

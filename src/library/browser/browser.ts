@@ -63,18 +63,21 @@ export async function startNode(options: LightNodeOptions): Promise<RunningLight
   const checked = readOptions(options, location.href, warn)
   if (!checked.ok) throw errorOf(checked)
 
-  const slotKey = `quorumble/library/${checked.value.data}`
+  const storageKey = `quorumble/library/${checked.value.data}`
+  const read = (kind: 'localStorage' | 'sessionStorage') => withStorage(kind, storage => storage.getItem(storageKey))
   // Until there is a handle, the start's own failure ends the node.
   let stopHandle = (): Promise<void> => Promise.resolve()
   const remote = new RemoteNode(
-    { ...checked.value, slotName: withStorage('sessionStorage', storage => storage.getItem(slotKey)) },
+    { ...checked.value, slotName: read('sessionStorage'), roomWithKey: read('localStorage') },
     {
       startWorker,
-      onStarted: ({ slotName }) => {
+      onStarted: ({ slotName, room }) => {
         if (slotName === null) return warn(IN_MEMORY)
-        withStorage('sessionStorage', storage => storage.setItem(slotKey, slotName))
+        withStorage('sessionStorage', storage => storage.setItem(storageKey, slotName))
+        if (checked.value.key !== null) return
+        withStorage('localStorage', storage => storage.setItem(storageKey, room.networkId))
         // The site's storage has the only copy of a generated key.
-        if (checked.value.key === null) requestPersistence().catch(() => undefined)
+        requestPersistence().catch(() => undefined)
       },
       onFailure: ({ message }) => {
         reportError(message)

@@ -14,6 +14,8 @@ export interface WorkerOptions extends JoinOptions {
   key: string | null
   /** The database that this tab used before a reload, which holds its verified headers and its journal. */
   slotName: string | null
+  /** The room for which the site last used a stored key. It is kept outside IndexedDB, and so reveals a loss there. */
+  roomWithKey: string | null
 }
 
 /** What a later worker needs to continue as the same node, even while no server responds. */

@@ -36,6 +36,9 @@ import { readSlotJournals } from './slotJournals'
 
 declare const __APP_VERSION__: string
 
+const LOST_KEY =
+  'The browser has lost this site’s key from IndexedDB. For a new agent, clear the site’s data or pass another data label.'
+
 /** A light node never votes, so it needs no record of its votes outside the database. */
 const NO_EXTERNAL_FILES = { openWatermark: null, ownerRecord: NO_OWNER_RECORD }
 
@@ -92,7 +95,11 @@ export async function openLibraryNode(
 async function chooseIdentity(options: WorkerOptions, networkId: string, offered: Identity): Promise<Identity> {
   if (options.key !== null) return offered
   const setting = `key/${networkId}/${options.data}`
-  const siteIdentity = await unlessDenied(updateLibrarySetting<Identity>(setting, stored => stored ?? offered))
+  const hadKey = options.roomWithKey === networkId
+  const siteIdentity = await unlessDenied(
+    updateLibrarySetting<Identity | undefined>(setting, stored => stored ?? (hadKey ? undefined : offered))
+  )
+  if (siteIdentity === undefined) throw new StartFailure('bad-data', LOST_KEY)
   return siteIdentity ?? offered
 }
 
