@@ -51,15 +51,22 @@ function newTab() {
   return views.push(view) - 1
 }
 
-/** Resolves once the navigation that `start` begins has loaded, or has moved within the document. */
-function navigate(view, start) {
+const isOtherDocument = (view, url) => url.split('#')[0] !== view.uri?.split('#')[0]
+
+/**
+ * Resolves once the navigation that `start` begins has loaded, or has moved within the document.
+ * @param awaitsCommit whether another document must arrive. If a frame of the old one navigates just then, WebKit
+ *   briefly reports that it is not loading.
+ */
+function navigate(view, awaitsCommit, start) {
   return new Promise((resolve, reject) => {
     const end = outcome => {
       for (const handler of handlers) view.disconnect(handler)
       outcome()
     }
     const handlers = [
-      view.connect('notify::is-loading', () => view.isLoading || end(resolve)),
+      view.connect('load-changed', (_view, event) => void (awaitsCommit &&= event !== WebKit.LoadEvent.COMMITTED)),
+      view.connect('notify::is-loading', () => view.isLoading || awaitsCommit || end(resolve)),
       view.connect('load-failed', (_view, _event, url, error) => {
         end(() => reject(new Error(`${url} has not loaded: ${error.message}`)))
         return false
@@ -81,9 +88,10 @@ const METHODS = {
   newTab,
   bringToFront,
   evaluate,
-  goto: (view, url) => navigate(view, () => view.load_uri(url)),
-  reload: view => navigate(view, () => view.reload()),
-  back: view => navigate(view, () => view.go_back()),
+  goto: (view, url) => navigate(view, isOtherDocument(view, url), () => view.load_uri(url)),
+  reload: view => navigate(view, true, () => view.reload()),
+  back: view =>
+    navigate(view, isOtherDocument(view, view.get_back_forward_list().get_back_item().get_uri()), () => view.go_back()),
   resize: (_view, { width, height }) => window.resize(width, height),
   close: view => view.destroy()
 }
