@@ -17,6 +17,7 @@ import { Hall } from '../testing/hall'
 import { headerOver, verifyStateHeader, withSets } from '../testing/lightChain'
 import { certificateFor, signerAt } from '../testing/network'
 import { checkTransaction, TX_CHECKPOINT, TX_CONFIGURE, TX_VOTE_EVIDENCE } from '../transactions/dispatcher'
+import { holdsStandbyRank } from './anchor'
 import { epochOf, MEMBERSHIP_STAKE } from './validatorSet'
 
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: null })
@@ -158,4 +159,17 @@ it.each([
   const { genesis } = new Hall({ schemaVersion: RULES_VERSION, anchored: 1 }).network
   expect(checkGenesis(genesis).ok).toBe(true)
   expect(checkGenesis({ ...genesis, ...change }).detail).toMatch(reason)
+})
+
+describe('a standby turn', () => {
+  const holds = (number, rank, parameters = {}) =>
+    holdsStandbyRank(anchoredHall(parameters).network.genesis, { proposer: signerAt(number).publicKey, rank })
+
+  it('belongs to the anchor from rank 2, so that it never displaces the first two proposers', () => {
+    expect([0, 1, 2, 900].map(rank => holds(0, rank))).toEqual([false, false, true, true])
+  })
+
+  it('belongs to no other member, and to no authority of a room without an anchor', () => {
+    expect([holds(1, 2), holds(0, 2, { anchored: 0 })]).toEqual([false, false])
+  })
 })
