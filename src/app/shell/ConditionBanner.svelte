@@ -35,7 +35,8 @@
 
   /** The most names listed. Without a limit, a whole class leaving would fill the screen. */
   const MAX_NAMES = 4
-  const missing = $derived(presentAndMissing(session.node.agents).missing.map(agent => agent.name))
+  const missingAgents = $derived(presentAndMissing(session.node.agents).missing)
+  const missing = $derived(missingAgents.map(agent => agent.name))
   const awaitedAuthority = $derived(
     session.node.status === null
       ? null
@@ -65,7 +66,8 @@
   const DIALOG_REMEDIES = new Set<Remedy>(['force-restart', 'new-room', 'invite'])
   const isAnchorSeated = $derived(session.node.status?.anchor === 'seated')
   const waitingText = $derived.by(() => {
-    const isAnchorMissing = missing.includes(session.node.status?.room.authority?.name ?? '')
+    const anchor = session.node.status?.room.authority?.publicKey
+    const isAnchorMissing = missingAgents.some(({ publicKey }) => publicKey === anchor)
     if (isAnchorSeated && !isAnchorMissing) return anchorText.replaces
     return missing.length === 0 ? '' : whyText.room.waitingFor(missing.slice(0, MAX_NAMES), missing.length - MAX_NAMES)
   })
