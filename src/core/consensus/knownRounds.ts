@@ -42,6 +42,8 @@ export class KnownRounds {
    * a checkpoint is being stored.
    */
   protected checkpointBranch: ReadonlySet<string> | null = null
+  /** Whether this node has met valid finalisation certificates for two blocks of one height. */
+  hasSeenFork = false
   /** Null unless this node is the room's anchor (R23). */
   readonly anchorLock: AnchorLock | null
   readonly #anchor: string | null
@@ -161,31 +163,17 @@ export class KnownRounds {
 
   /**
    * Records a verified certificate.
-   * @param hasBlocks whether it comes with the blocks that it makes final
+   * @param hasBlocks whether it comes with the blocks that it makes final. It then replaces a rival: a forced restart
+   *   can discard a block whose finalisation this node has, and the node would wait for that block for ever.
    * @returns The reason it was not recorded, or null if it was.
    */
-  addCertificate(certificate: Certificate, hasBlocks = false): Failure | null {
+  addCertificate(certificate: Certificate, { hasBlocks = false } = {}): Failure | null {
     if (certificate.height <= this.tree.final.height) return BELOW_FINAL
     const set = this.#setFor(certificate.height, toHex(certificate.hash))
     if (set === null) return UNKNOWN_SET
     const bad = checkCertificate(certificate, set) ?? checkAnchorVote(certificate, set, this.#anchor)
     if (bad !== null) return bad
-    if (hasBlocks) this.#dropRivalFinalisation(certificate)
-    return this.recordCertificate(certificate) ? null : DUPLICATE
-  }
-
-  /**
-   * A forced restart can discard a block whose finalisation this node has, but never completed. No
-   * peer has that block any more, so the node would wait for it for ever.
-   */
-  #dropRivalFinalisation({ hash, height, kind }: Certificate): void {
-    const record = this.record(height)
-    if (
-      kind === VOTE_FINALISE &&
-      record.finalisation !== null &&
-      cachedHex(record.finalisation.hash) !== cachedHex(hash)
-    )
-      record.finalisation = null
+    return this.recordCertificate(certificate, hasBlocks) ? null : DUPLICATE
   }
 
   fallbackAt(height: number): Fallback {
@@ -208,9 +196,14 @@ export class KnownRounds {
     return null
   }
 
-  protected recordCertificate(certificate: Certificate): boolean {
+  protected recordCertificate(certificate: Certificate, replacesRival = false): boolean {
     this.dirty = true
-    return this.record(certificate.height).addCertificate(certificate)
+    const record = this.record(certificate.height)
+    if (record.isRivalFinalisation(certificate)) {
+      this.hasSeenFork = true
+      if (replacesRival) record.finalisation = null
+    }
+    return record.addCertificate(certificate)
   }
 
   /**

@@ -124,6 +124,11 @@ export class RoundRecord {
     return true
   }
 
+  /** Whether the certificate finalises another block than the recorded one. */
+  isRivalFinalisation({ kind, hash }: Certificate): boolean {
+    return kind === VOTE_FINALISE && this.finalisation !== null && cachedHex(this.finalisation.hash) !== cachedHex(hash)
+  }
+
   /** Returns this block's certificate of either kind, or null if it has none. */
   proofOf(hash: string): Certificate | null {
     const notarisation = this.notarisations.get(hash)

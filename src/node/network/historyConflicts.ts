@@ -17,6 +17,11 @@ export const CONFLICT_WITH_AUTHORITY =
   'The room’s authority has finalised different blocks from this node, usually because its operator forced a restart or restored a backup. ' +
   'This node keeps its own history until you rejoin the room.'
 
+/** The warning for a node that has the finalisation certificates of two blocks of one height. */
+export const CONFLICTING_CERTIFICATES =
+  'Two different blocks have been finalised at one height. Either the room’s operator forced a restart, or its authority or a third of its validators broke the rules. ' +
+  'Ask the person who runs the room before you rejoin it.'
+
 /** The warning for a node whose history conflicts with that of a peer other than the authority. */
 export const CONFLICT_WITH_PEER =
   'A peer reports final blocks that conflict with this node’s, usually because the room was restarted by force. ' +

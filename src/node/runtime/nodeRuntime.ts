@@ -51,12 +51,12 @@ import { LiveNode } from './driver/liveNode'
 import type { LiveOptions, SharedInput } from './driver/liveNode'
 import type { CoreEvent, Effect, Input, Intent, SharedEffect, RequestName } from '../base/messages'
 import type { NodeCore } from '../full/nodeCore'
-import { CONFLICT_WITH_AUTHORITY, CONFLICT_WITH_PEER } from '../network/historyConflicts'
+import { fromStoredHeaders } from '../storage/storedHeaders'
 import { isRejection } from '../network/ingress'
 import { KnownTransactions } from '../network/knownTransactions'
 import { submitPendingQuestion } from '../queries/peerQuestion'
 import { RangeCache } from './network/rangeCache'
-import { DivergenceMonitor } from './network/divergenceMonitor'
+import { DIVERGENCE_WARNINGS, DivergenceMonitor } from './network/divergenceMonitor'
 import type { PeerId, ScriptRunner, Topic, Verdict } from '../ports'
 import { SocialQueries } from './social/socialQueries'
 import { StandingsLedger } from '../social/standings/standingsLedger'
@@ -72,7 +72,6 @@ import { miningLogLine, Narrator } from '../views/narrator'
 import { persuasionView } from '../social/persuasion/persuasionView'
 import { agentsView } from '../views/agentViews'
 import { chainView, roundView, statusView } from '../views/nodeViews'
-import { NEWER_RULES } from '../views/upgradeRequest'
 import { StateSize } from '../views/stateSize'
 import { registeredName } from '../queries/agentName'
 import { apiFailure } from '../intents/rejectionMessages'
@@ -86,11 +85,6 @@ import { StoreEffects } from './storage/storeEffects'
 
 /** How long a leaving node waits for a peer to acknowledge its leave transaction. */
 const GOODBYE_TIMEOUT_MS = 2000
-const DIVERGENCE_WARNINGS = {
-  chain: CONFLICT_WITH_AUTHORITY,
-  peer: CONFLICT_WITH_PEER,
-  rules: NEWER_RULES
-}
 /** How often the node audits a part of its state and measures event loop delay. */
 const BEAT_INTERVAL_MS = 500
 /** A node that is more blocks behind than this may not know the current validator set. */
@@ -155,6 +149,8 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
     const { core, opening } = await openCore(options, now, text => log.add(now, 'error', 'store', text), read)
     options.onInput?.(opening, now, [])
     const node = new NodeRuntime(options, core, log)
+    const newest = fromStoredHeaders(opening.stateHeaders).at(-1)
+    if (newest !== undefined) node.#divergenceMonitor.expectFinal(newest.header)
     await node.start(`started at final height ${core.tree.final.height} as ${opening.name}`)
     return node
   }
@@ -199,8 +195,8 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
     )
     this.#finalWaiters = new FinalWaiters(core.tree.final.height)
     const ask: DivergenceMonitor['ask'] = (to, name, bytes) => this.requests.ask(to, name, bytes)
-    this.#divergenceMonitor = new DivergenceMonitor(core, options.store, ask, divergence =>
-      this.notify('warning', DIVERGENCE_WARNINGS[divergence])
+    this.#divergenceMonitor = new DivergenceMonitor(core, options.store, ask, found =>
+      this.notify('warning', DIVERGENCE_WARNINGS[found])
     )
     this.#auditor = new StateAuditor(
       () => this.timers.now(),
@@ -397,11 +393,11 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
       { ...this.environment, role: this.#role, storeSound: this.storeWriter.isHealthy },
       this.timers.now()
     )
-    const { divergence, conflictingPeers } = this.#divergenceMonitor
+    const { finding, divergence, conflictingPeers } = this.#divergenceMonitor
     const isCurrent = this.#isCurrent()
+    if (finding !== null) status.reason = DIVERGENCE_WARNINGS[finding]
     // The room has not paused. It continues without this node.
-    if (divergence === 'rules') Object.assign(status, { reason: NEWER_RULES, paused: null })
-    if (divergence === 'chain') status.reason = CONFLICT_WITH_AUTHORITY
+    if (finding === 'rules') status.paused = null
     // oxlint-disable-next-line typescript/no-deprecated -- the name that earlier releases offered
     return this.withConnection({ ...status, isCurrent, divergence, parted: divergence, conflictingPeers })
   }

@@ -258,7 +258,7 @@ export class CatchUp {
     const leaks = context.genesis.leakAfter > 0 && context.rounds.setAt(certificate.height) === null
     if (leaks || reply.blocks.some(block => this.checkpoints.isIncludedIn(block)))
       this.intake.takeBlocks(reply.blocks, from, now)
-    const failure = context.rounds.addCertificate(certificate, true)
+    const failure = context.rounds.addCertificate(certificate, { hasBlocks: true })
     // The certificate cannot be verified yet, but a recovery checkpoint in the range has finalised
     // more blocks. The peer's claim to be ahead was therefore true, and the next request starts
     // above the new final block.

@@ -2,12 +2,12 @@ import { describe, expect, it, vi } from 'vitest'
 import { VerificationCache } from '#core/crypto/verificationCache'
 import { createSyncVerifier } from '#core/crypto/verifier'
 import { encode } from '#core/encoding/codec'
-import { ConfigurePayload, ROLE_FULL, UpgradePayload } from '#core/schema'
-import type { Hello } from '#core/schema'
+import { ConfigurePayload, ROLE_FULL, UpgradePayload, VOTE_FINALISE } from '#core/schema'
+import type { Header, Hello } from '#core/schema'
 import { signTransaction } from '#core/crypto/signing'
 import { applyTransaction, TX_CONFIGURE, TX_UPGRADE } from '#core/transactions/dispatcher'
 import { RULES_VERSION } from '#core/state/version'
-import { addBlock, createNetwork, makeBlock, signerAt } from '#core/testing/network'
+import { addBlock, certificateFor, createNetwork, makeBlock, signerAt } from '#core/testing/network'
 import { decodeMessage } from '#core/encoding/wire'
 import { createNodeFastVerifier } from '#platform/crypto/nodeFast'
 import type { NodeCore } from '../../full/nodeCore'
@@ -49,10 +49,10 @@ async function findings(local: TestCluster, remote: TestCluster): Promise<string
  * Lets a node of the `local` cluster compare chains with a peer whose replies come from the
  * `remote` cluster.
  */
-async function compare(local: TestCluster, remote: TestCluster, node: number) {
+async function compare(local: TestCluster, remote: TestCluster, node: number, seenAsLight?: Header) {
   const found: string[] = []
-  const { final } = remote.cores[1]!.tree
   const answer = (bytes: Uint8Array) => {
+    const { final } = remote.cores[1]!.tree
     const asked = decodeMessage(bytes, ['helloRequest', 'rangeRequest'])
     if (!asked.ok) throw new Error(asked.code)
     const { kind, value } = asked.value
@@ -70,6 +70,7 @@ async function compare(local: TestCluster, remote: TestCluster, node: number) {
     async (_to, _name, bytes) => answer(bytes) as never,
     divergence => found.push(divergence)
   )
+  if (seenAsLight !== undefined) monitor.expectFinal(seenAsLight)
   monitor.follow(0)
   await new Promise(resolve => setTimeout(resolve))
   return { found, monitor }
@@ -137,6 +138,57 @@ describe('DivergenceMonitor on an ordinary node', () => {
   )
 })
 
+it('reports a fork as soon as two blocks of one height have a finalisation certificate', async () => {
+  const cluster = room(SHORT_MS)
+  const { networkId, rounds, tree } = cluster.cores[0]!
+  const finalise = (byte: number) => {
+    const block = { height: tree.final.height + 1, hashBytes: new Uint8Array(32).fill(byte) }
+    rounds.addCertificate(certificateFor({ networkId }, [signerAt(0), signerAt(1)], block, VOTE_FINALISE))
+  }
+  finalise(1)
+  finalise(1)
+  expect((await compare(cluster, cluster, 0)).found).toEqual([])
+  finalise(2)
+  const { found, monitor } = await compare(cluster, cluster, 0)
+  expect([found, monitor.divergence]).toEqual([['fork'], 'chain'])
+})
+
+describe('a light node that has become a full one', () => {
+  const seen = room(LONG_MS).cores[0]!.tree.final.header
+
+  /** Returns what it finds, after it has fetched the chain of this room while the room ran on. */
+  async function findingsIn(cluster: TestCluster, ms: number, hasSkippedBlocks = false) {
+    const { found, monitor } = await compare(cluster, cluster, 0, seen)
+    cluster.run(ms)
+    if (hasSkippedBlocks) vi.spyOn(cluster.cores[0]!.tree.final.state!, 'blockRecord').mockReturnValue(null)
+    monitor.follow(60_000)
+    await new Promise(resolve => setTimeout(resolve))
+    return found
+  }
+
+  it.each([
+    ['has not reached its block yet', 3000, false],
+    ['has passed its block', LONG_MS, false],
+    ['has skipped its block', LONG_MS, true]
+  ])('finds nothing if the chain is the same, and %s', async (_, ms, skips) =>
+    expect(await findingsIn(room(SHORT_MS), ms, skips)).toEqual([])
+  )
+
+  it.each([
+    ['passed', false],
+    ['skipped', true]
+  ])('reports another chain that has %s the height of its block', async (_, skips) =>
+    expect(await findingsIn(room(SHORT_MS, true), LONG_MS, skips)).toEqual(['chain'])
+  )
+
+  it('reports a restored chain that is lower but later than its block', async () => {
+    const restored = room(SHORT_MS)
+    restored.now += 60_000
+    expect(await findingsIn(restored, 4000)).toEqual(['chain'])
+    expect(restored.cores[0]!.tree.final.height).toBeLessThan(seen.height)
+  })
+})
+
 it('reports that this release is outdated as soon as a block upgrades the room to rules that the release does not know', () => {
   const network = createNetwork(1, { schemaVersion: RULES_VERSION, authority: signerAt(0).publicKey })
   const { networkId, rules, signers, tree } = network
@@ -149,6 +201,7 @@ it('reports that this release is outdated as soon as a block upgrades the room t
   const found: string[] = []
   const core = {
     tree,
+    rounds: {},
     genesis: network.genesis,
     publicKey: signerAt(5).publicKey,
     peers: { linkTo: () => null, all: () => [] }
@@ -185,7 +238,13 @@ describe('a block that switches to an unknown mode', () => {
     )
     const newer = { ...network, rules: { ...rules, transactions: { check: () => null, apply: applyTransaction } } }
     expect(tree.stateOf(addBlock(tree, makeBlock(newer, tree.final, { transactions: [change] })))).toBeNull()
-    const core = { tree, genesis, publicKey: signerAt(5).publicKey, peers: { linkTo: () => null, all: () => [] } }
+    const core = {
+      tree,
+      genesis,
+      rounds: {},
+      publicKey: signerAt(5).publicKey,
+      peers: { linkTo: () => null, all: () => [] }
+    }
     const store = { range: async () => [], certificate: async () => null }
     const monitor = new DivergenceMonitor(core as unknown as NodeCore, store, async () => ({ ok: false }), vi.fn())
     monitor.follow(0)

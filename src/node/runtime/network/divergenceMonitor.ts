@@ -11,6 +11,7 @@ import { toHex } from '#core/encoding/bytes'
 import { needsNewerRules } from '#core/chain/newerRules'
 import { MAX_RANGE_BLOCKS } from '#core/limits'
 import { ROLE_FULL } from '#core/schema'
+import type { Header } from '#core/schema'
 import { blockHash } from '#core/crypto/signing'
 import { isAuthority } from '#core/transactions/rule'
 import { RULES_VERSION } from '#core/state/version'
@@ -20,7 +21,13 @@ import type { Status } from '#bridge/views/status'
 import type { RequestName } from '../../base/messages'
 import type { NodeCore } from '../../full/nodeCore'
 import type { NodeStore, PeerId } from '../../ports'
-import { historiesCanConflict } from '../../network/historyConflicts'
+import {
+  CONFLICT_WITH_AUTHORITY,
+  CONFLICT_WITH_PEER,
+  CONFLICTING_CERTIFICATES,
+  historiesCanConflict
+} from '../../network/historyConflicts'
+import { NEWER_RULES } from '../../views/upgradeRequest'
 import { finalBlockAt } from './serveRange'
 
 /** The interval between comparisons with the authority's chain while it stays connected. */
@@ -34,10 +41,20 @@ const SURVEY_MS = 3000
 /** The minimum time before the same peer is compared again. */
 const RESURVEY_MS = 30_000
 
+export const DIVERGENCE_WARNINGS = {
+  chain: CONFLICT_WITH_AUTHORITY,
+  fork: CONFLICTING_CERTIFICATES,
+  peer: CONFLICT_WITH_PEER,
+  rules: NEWER_RULES
+}
+
+type Finding = 'chain' | 'fork' | 'rules'
 type Ask = (to: PeerId, name: RequestName, bytes: Uint8Array) => Promise<{ ok: true; value: Message } | { ok: false }>
 
 export class DivergenceMonitor {
-  divergence: Status['divergence'] = null
+  finding: Finding | null = null
+  /** A block that this node has proved final as a light node, until its chain is known to contain it. */
+  #expected: { height: number; hash: string; timestamp: number } | null = null
   /** The authority's peer id at the last check. */
   #authorityPeer: PeerId | null = null
   #authorityCheckedAt = 0
@@ -60,8 +77,19 @@ export class DivergenceMonitor {
      * Called once when this node's chain or rules are found to differ from the room's. It is also
      * called with 'peer' when the first peer with a conflicting history appears.
      */
-    readonly onFound: (found: 'chain' | 'rules' | 'peer') => void
+    readonly onFound: (found: Finding | 'peer') => void
   ) {}
+
+  get divergence(): Status['divergence'] {
+    return this.finding === 'fork' ? 'chain' : this.finding
+  }
+
+  /** A light node that becomes a full one fetches the chain afresh, which may no longer be the one that it has seen. */
+  expectFinal(header: Header): void {
+    const { height, timestamp } = header
+    if (height > this.core.tree.final.height)
+      this.#expected = { height, timestamp, hash: toHex(blockHash(this.core.networkId, header)) }
+  }
 
   /** The number of connected peers whose final history conflicts with this node's. */
   get conflictingPeers(): number {
@@ -74,17 +102,19 @@ export class DivergenceMonitor {
   follow(now: number): void {
     const { core } = this
     // The room may have finalised other blocks, without the change that this node could not follow.
-    if (this.divergence === 'rules' && !hasNewerRules(core)) this.divergence = null
-    if (this.divergence !== null) return
+    if (this.finding === 'rules' && !hasNewerRules(core)) this.finding = null
+    if (this.finding !== null) return
     // The clock may have been set back since these checks were scheduled.
     this.#authorityCheckedAt = Math.min(this.#authorityCheckedAt, now)
     this.#surveyAt = Math.min(this.#surveyAt, now + SURVEY_MS)
     if (hasNewerRules(core)) return this.#report('rules')
+    if (core.rounds.hasSeenFork) return this.#report('fork')
+    if (this.#hasMissedExpected()) return this.#report('chain')
     const { authority } = core.genesis
     const peer = isAuthority(core.genesis, core.publicKey) ? null : core.peers.linkTo(toHex(authority))
     if (peer !== null && core.peers.conflictsWith(peer)) return this.#report('chain')
     const isLagging = peer !== null && core.peers.lags(peer)
-    if (core.isFollowing && !isLagging && !this.#isFollowerDue(now)) return
+    if (core.isFollowing && !isLagging && this.#expected === null && !this.#isFollowerDue(now)) return
     if (historiesCanConflict(core.genesis)) this.#survey(now, peer)
     const dueAt = this.#authorityCheckedAt + (isLagging ? LAGGING_AUTHORITY_CHECK_MS : AUTHORITY_CHECK_MS)
     if (peer === null || (peer === this.#authorityPeer && now < dueAt)) {
@@ -94,6 +124,18 @@ export class DivergenceMonitor {
     this.#authorityPeer = peer
     this.#authorityCheckedAt = now
     void this.#checkAuthority(peer)
+  }
+
+  /** Whether this node's own chain shows that the expected block is lost. After state sync, only a peer can tell. */
+  #hasMissedExpected(): boolean {
+    const expected = this.#expected
+    if (expected === null) return false
+    const final = this.core.tree.final
+    // Timestamps never fall along a chain (R10).
+    if (final.height < expected.height) return final.header.timestamp > expected.timestamp
+    const own = this.#recentFinalAt(expected.height)
+    if (own === expected.hash) this.#expected = null
+    return own !== null && own !== expected.hash
   }
 
   /** A block from a server that extends this node's chain shows that their histories agree. */
@@ -137,16 +179,25 @@ export class DivergenceMonitor {
    * this node cannot finalise.
    */
   noteCheckpointRejected(): void {
-    if (this.divergence === null) this.#report('chain')
+    if (this.finding === null) this.#report('chain')
   }
 
   async #checkAuthority(peer: PeerId): Promise<void> {
-    if ((await this.#contradicts(peer).catch(() => false)) && this.divergence === null) this.#report('chain')
+    const conflicts = await Promise.all([this.#lacksExpected(peer), this.#contradicts(peer)]).catch(() => [false])
+    if (conflicts.includes(true) && this.finding === null) this.#report('chain')
   }
 
-  #report(divergence: 'chain' | 'rules'): void {
-    this.divergence = divergence
-    this.onFound(divergence)
+  async #lacksExpected(peer: PeerId): Promise<boolean> {
+    const expected = this.#expected
+    if (expected === null || this.core.tree.final.height < expected.height) return false
+    const differs = await this.#hasOtherBlock(peer, expected)
+    if (differs === false) this.#expected = null
+    return differs === true
+  }
+
+  #report(finding: Finding): void {
+    this.finding = finding
+    this.onFound(finding)
   }
 
   /**
@@ -169,23 +220,34 @@ export class DivergenceMonitor {
     if (!reply.ok || reply.value.kind !== 'helloReply' || reply.value.value.finalHeight === 0) return false
     const theirHello = reply.value.value
     if (theirHello.finalHeight <= height) {
-      const own = theirHello.finalHeight === height ? hash : await this.#finalAt(theirHello.finalHeight)
+      const own = await this.#finalAt(theirHello.finalHeight)
       return own !== null && own !== toHex(theirHello.finalHash)
     }
+    return (await this.#hasOtherBlock(peer, { height, hash })) === true
+  }
+
+  /** @returns null if the peer shows no block */
+  async #hasOtherBlock(peer: PeerId, { height, hash }: { height: number; hash: string }): Promise<boolean | null> {
     // Request the single block first, which works if it has its own certificate. Otherwise request
     // a range that reaches the next certificate.
     for (const count of [1, MAX_RANGE_BLOCKS]) {
       const range = await this.ask(peer, 'rangeRequest', encodeMessage('rangeRequest', { from: height, count }))
       const first = range.ok && range.value.kind === 'rangeReply' ? range.value.value.blocks[0] : undefined
       if (first !== undefined)
-        return first.header.height === height && toHex(blockHash(networkId, first.header)) !== hash
+        return first.header.height === height && toHex(blockHash(this.core.networkId, first.header)) !== hash
     }
-    return false
+    return null
+  }
+
+  #recentFinalAt(height: number): string | null {
+    const { final } = this.core.tree
+    const record = final.state!.blockRecord(height)
+    return height === final.height ? final.hash : record && toHex(record.hash)
   }
 
   async #finalAt(height: number): Promise<string | null> {
-    const record = this.core.tree.final.state!.blockRecord(height)
-    if (record !== null) return toHex(record.hash)
+    const recent = this.#recentFinalAt(height)
+    if (recent !== null) return recent
     const block = await finalBlockAt(this.store, height)
     return block === null ? null : toHex(blockHash(this.core.networkId, block.header))
   }
