@@ -62,11 +62,6 @@ describe.each(ENGINES)('the browser library in %s', engine => {
   })
 
   it('takes a lost key for no first visit', async () => {
-    const start = (url: string) =>
-      (0, eval)(`import('${url}/quorumble.js')`)
-        .then(({ startNode }) => startNode({ join: url, data: 'loser' }))
-        .then(node => node.stop().then(() => 'started'))
-        .catch(({ code, message }) => `${code}: ${message}`)
     const loseKey = () =>
       new Promise(resolve => {
         indexedDB.open('quorumble').onsuccess = ({ target: { result: database } }) => {
@@ -78,11 +73,18 @@ describe.each(ENGINES)('the browser library in %s', engine => {
         }
       })
     const url = `http://${SECURE_HOST}:${server.port}`
-    site.files.set('/empty', { text: '<!doctype html><title>Empty</title>' })
-    await tab.open(`http://localhost:${site.port}/empty`)
-    expect(await tab.run(start, url)).toBe('started')
+    const text = `<body><script type="module">
+      import { startNode } from '${url}/quorumble.js'
+      startNode({ join: '${url}', data: 'loser' })
+        .then(() => 'Started', ({ code, message }) => code + ': ' + message)
+        .then(outcome => document.body.append(outcome))
+    </script>`
+    site.files.set('/loser', { text })
+    await tab.open(`http://localhost:${site.port}/loser`)
+    await tab.waitForText(/Started/)
     await tab.run(loseKey)
-    expect(await tab.run(start, url)).toMatch(/^bad-data: The browser has lost this site’s key/)
+    await tab.reload()
+    await tab.waitForText(/bad-data: The browser has lost this site’s key/)
   })
 
   it('runs the first application of the guide, whose state survives a reload', async () => {

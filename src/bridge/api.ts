@@ -188,7 +188,7 @@ export interface ImportedNode {
   /** The key file of the previous agent if the import replaced its key, otherwise null. */
   replaced: string | null
   /** Whether the key is the room's authority, which then signs nothing until its user or the other validators act. */
-  isRestoredAuthority: boolean
+  isRestoredAuthority?: boolean
 }
 
 /** @see NodeApi.checkpoint */

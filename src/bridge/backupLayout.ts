@@ -6,10 +6,10 @@
 
 const BACKUP_VERSIONS = [2, 3] as const
 export type BackupVersion = (typeof BACKUP_VERSIONS)[number]
+const FIRST_LINES = { 2: 'quorumble-node-2\n', 3: 'quorumble-node-3\n' }
 
 /** The first bytes of a backup. */
-export const backupMagic = (version: BackupVersion): Uint8Array =>
-  new TextEncoder().encode(`quorumble-node-${version}\n`)
+export const backupMagic = (version: BackupVersion): Uint8Array => new TextEncoder().encode(FIRST_LINES[version])
 export const MAGIC_BYTES = backupMagic(2).length
 /** A frame starts with the length of its contents, as a little-endian u32. */
 export const FRAME_LENGTH_BYTES = 4

@@ -27,7 +27,7 @@ export function readOptions(
   options: LightNodeOptions,
   page: string,
   warn: (text: string) => void
-): ApiResult<Omit<WorkerOptions, 'slotName'>> {
+): ApiResult<Omit<WorkerOptions, 'slotName' | 'roomWithKey'>> {
   const mistake = checkNodeOptions(options)
   if (mistake !== null) return mistake
   const given: Record<string, unknown> = { ...options }
