@@ -247,6 +247,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
             return this.isJournalStored()
           }
         },
+        isCurrent: () => this.#isCurrent(),
         log: text => this.writeLog('info', 'agent', text),
         openScripts: options.openScripts ?? null,
         declaresPersonality: true

@@ -147,6 +147,18 @@ describe('a running script', () => {
     })
   })
 
+  it('is not called, and so pays nothing, until its node has caught up', async () => {
+    let isCurrent = false
+    runner = new AgentRunner({ ...hostOf(async () => sandbox()), isCurrent: () => isCurrent })
+    answer = () => successfulRun({ produce: true, transfers: [{ to: friend, amount: 1 }] })
+    await runner.run({ toml: '[script_config]\nspend_limit = 1', script: 'x' })
+    await advance(6000)
+    expect([views, sent]).toEqual([[], []])
+    isCurrent = true
+    await advance(100)
+    expect([views.map(({ height }) => height), sent.length]).toEqual([[cluster.cores[0]!.rounds.round], 1])
+  })
+
   it('is ignored for a height when its decision exceeds the spend limit', async () => {
     answer = () => successfulRun({ produce: false, transfers: [{ to: friend, amount: 1 }] })
     await runner.run({ toml: '', script: 'x' })

@@ -58,6 +58,8 @@ export interface AgentHost {
    * it has succeeded. A simulated node leaves this out, because it never restarts an agent.
    */
   spending?: { read(): number; store(total: number): Promise<boolean> }
+  /** Whether the node has caught up. A simulated node leaves this out, because it has every block from the start. */
+  isCurrent?(): boolean
   log(text: string): void
   /** Loads the script sandbox. Null on platforms that have none. */
   openScripts: (() => Promise<ScriptRunner>) | null
@@ -195,6 +197,8 @@ export class AgentRunner {
     const { round } = this.host.core.rounds
     if (running === null || running.busy || running.status.state === 'stopped' || running.lastAskedHeight === round)
       return
+    // A payment that the script decided on an old block would be a real one.
+    if (this.host.isCurrent?.() === false) return
     const view = this.#currentView(running)
     if (view === null) return
     running.lastAskedHeight = round
@@ -204,14 +208,13 @@ export class AgentRunner {
 
   async #callScript(running: RunningScript, view: ScriptView): Promise<void> {
     const run = await running.runner.run(running.source, view)
-    running.busy = false
     if (running !== this.#running) return
     const decision = this.#recordRun(running, run, view.height)
     this.host.input({ type: 'decide', height: view.height, decision })
-    if (decision !== null) {
-      await this.#submitTransfers(running, decision, view.height)
-      await this.#submitSocial(running, decision, view.height)
-    }
+    // The next view must show what these transfers leave of the limit.
+    if (decision !== null) await this.#submitTransfers(running, decision, view.height)
+    running.busy = false
+    if (decision !== null) await this.#submitSocial(running, decision, view.height)
     this.follow()
   }
 
