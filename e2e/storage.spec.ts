@@ -105,6 +105,9 @@ describe.concurrent('a tab', () => {
       await to.goto(`${url}#/room/${before.networkId}`)
       await to.reload()
       await to.locator('.room .button.primary').click()
+      // The key is as well protected as it was in the file.
+      await to.getByLabel('Passphrase', { exact: true }).fill('correct horse')
+      await to.keyboard.press('Enter')
       // The room may have gone on elsewhere, so its authority finalises nothing unasked.
       const paused = await waitForStatus(to, 'the imported room to pause', each => each.paused !== null, BLOCKS_MS)
       expect(paused.finalHeight).toBe(imported.value.finalHeight)

@@ -453,19 +453,24 @@ export class NodeService implements NodeApi {
       if (!contents.ok) return contents
       const node = this.#node
       if (node !== null && isInMemory(node)) return MEMORY_ONLY
+      const filePassphrase = contents.value.isKeySealed ? passphrase : null
       if (node === null || node.runtime.networkId !== contents.value.networkId)
-        return importIntoFreeSlot(contents.value)
-      return this.#replaceRunningNode(node, contents.value)
+        return importIntoFreeSlot(contents.value, filePassphrase)
+      return this.#replaceRunningNode(node, contents.value, this.#passphrase ?? filePassphrase)
     })
   }
 
   /** Halts the running node and imports the file into its store. */
-  async #replaceRunningNode(node: OpenedNode, contents: NodeContents): Promise<ApiResult<ImportedNode>> {
+  async #replaceRunningNode(
+    node: OpenedNode,
+    contents: NodeContents,
+    passphrase: string | null
+  ): Promise<ApiResult<ImportedNode>> {
     const oldKeyFile = await this.#keyFileText(node)
     const { agentId } = node.runtime
     await node.runtime.halt()
     try {
-      const imported = await importIntoStore(node.store, contents, this.#passphrase)
+      const imported = await importIntoStore(node.store, contents, passphrase)
       return { ok: true, value: { ...imported, replaced: imported.agentId === agentId ? null : oldKeyFile } }
     } catch (error) {
       // The import may already have replaced the key. In that case `oldKeyFile` is the only copy of

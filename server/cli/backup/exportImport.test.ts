@@ -69,6 +69,16 @@ it('a backup with the key restores the applications and the class, but overwrite
   expect(readFileSync(path('public.file'), 'latin1')).not.toMatch(/apps|class/)
 })
 
+it('--import keeps a key encrypted that the file has encrypted', { tags: 'costly' }, async () => {
+  const withPassphrase = (name: string, ...more: string[]) =>
+    readOptions(['--data', path(name), ...more], { QUORUMBLE_PASSPHRASE: 'correct horse battery' })!
+  await exportOrImport(withPassphrase('first', '--export', path('sealed.file'), '--with-key'))
+  await exportOrImport(withPassphrase('sealed', '--import', path('sealed.file')))
+  const store = await openStore(options('sealed'))
+  expect(await store.sealedKey()).not.toBeNull()
+  await store.close()
+})
+
 it('--import refuses to overwrite a different room and its key, unless --new-network archives the existing room first', async () => {
   const key = await withRoom('another')
   const rejection = await exportOrImport(options('another', '--import', file)).catch((error: unknown) => error)

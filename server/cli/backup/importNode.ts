@@ -125,7 +125,7 @@ async function walkHistory(
 
 /**
  * @param sealed whether the key in the data folder is encrypted, in which case the imported key is
- *   encrypted too
+ *   encrypted too, as it is if the file's was
  * @returns a summary for the operator
  */
 export async function importInto(
@@ -148,7 +148,7 @@ export async function importInto(
     await store.init(contents.genesis)
     const batch = await keepingHistory(store, contents.batch)
     const identity = await storeNodeContents(store, { ...contents, batch }, joiningServerIdentity, key =>
-      sealed ? sealKey(key, passphrase!, sealRandom()) : null
+      sealed || contents.isKeySealed ? sealKey(key, passphrase!, sealRandom()) : null
     )
     const walk = await walkHistory(verified, 'Importing', page => store.commit(page))
     const companionNote = await restoreCompanionFiles(verified.companions, dataDirectory)

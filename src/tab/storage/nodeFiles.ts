@@ -156,8 +156,7 @@ export async function verifyNodeFile(bytes: Uint8Array, passphrase: string | nul
 
 /**
  * Imports a node file into a store. No node may be running on the store.
- * @param passphrase the passphrase of the current key, which is also applied to the imported key;
- *   null if the key is unencrypted
+ * @param passphrase encrypts the imported key; null leaves it unencrypted
  * @param fallbackIdentity the identity to use if neither the store nor the file has a key; null to
  *   generate one
  */
@@ -203,8 +202,11 @@ export const storedAgentId = async (store: NodeStore): Promise<string> => agentI
  * It picks a database that no tab is using. The agent that is already stored there is kept unless
  * the file contains a key.
  */
-export const importIntoFreeSlot = (contents: NodeContents): Promise<ApiResult<ImportedNode>> =>
-  withFreeSlot(contents.networkId, null, store => importIntoStore(store, contents, null))
+export const importIntoFreeSlot = (
+  contents: NodeContents,
+  passphrase: string | null
+): Promise<ApiResult<ImportedNode>> =>
+  withFreeSlot(contents.networkId, null, store => importIntoStore(store, contents, passphrase))
 
 /** @param own the slot to take if it is free */
 async function withFreeSlot<T>(

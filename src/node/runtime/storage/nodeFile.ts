@@ -110,6 +110,8 @@ export interface NodeContents {
   batch: CommitBatch
   /** The exported key, or null if the file has none. */
   key: KeyFile | null
+  /** Whether the key needed a passphrase. It must then be stored encrypted too. */
+  isKeySealed: boolean
   /**
    * Everything that the key has signed above the final block, or null if the file does not record
    * it.
@@ -268,6 +270,7 @@ export async function readNodeFile(
     final: stored.final,
     batch: toCommitBatch({ ...stored, final, blocks: [...stored.blocks, ...blocks], certificates: certificates.value }),
     key: key.value,
+    isKeySealed: file.value.keyKind === KEY_SEALED,
     votes
   })
 }
@@ -476,7 +479,7 @@ export async function storeNodeContents(
   const { key } = contents
   await store.init(contents.genesis)
   await store.commit(contents.batch)
-  const present = await store.identity(() => key?.identity ?? createIdentity())
+  const present = await store.identity(() => key?.identity ?? createIdentity(), protect)
   if (key === null) return present
   const isSameKey = equalBytes(present.secretKey, key.identity.secretKey)
   if (
