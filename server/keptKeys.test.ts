@@ -136,6 +136,19 @@ it.each(['apps.json', 'class.json', 'teacher'])('a server names a broken %s, and
   expect(dataIn(home)).toEqual(before)
 })
 
+it('--reopen leaves the present room in place if the other one is damaged', LONG, async () => {
+  const home = scratchFolder()
+  await runServer(home)
+  rmSync(join(home, 'data', 'node', 'CURRENT'))
+  await (await serve(serverOptions(home, '--new-network'))).stop()
+  const damaged = readdirSync(join(home, 'data')).find(name => name.startsWith('node-until-'))!
+  const before = dataIn(home)
+  await expect(serve(serverOptions(home, '--reopen', damaged))).rejects.toThrow(
+    `${join(damaged, 'CURRENT')} is missing`
+  )
+  expect(dataIn(home)).toEqual(before)
+})
+
 describe('without its whole database', () => {
   it('a server starts a new room only with --new-network', LONG, async () => {
     const home = scratchFolder()

@@ -5,6 +5,7 @@
 import { readdirSync } from 'node:fs'
 import { stat } from 'node:fs/promises'
 import { join } from 'node:path'
+import { refuseDamagedDatabase } from '#platform/server/levelDamage'
 import { inUseError, isDatabaseInUse, lockFolder } from '#platform/server/levelDatabase'
 import type { Unlock } from '#platform/server/levelDatabase'
 import { StartError } from '../cli/startError'
@@ -72,6 +73,9 @@ export async function reopenRoom(dataDirectory: string, name: string, now: Date)
       rooms.length === 0 ? 'No room has been set aside there.' : `Give --reopen one of: ${rooms.join(', ')}.`
     throw new StartError(`${dataDirectory} has no room named "${name}". ${remedy}`)
   }
+  await refuseDamagedDatabase(join(dataDirectory, name)).catch((error: unknown) => {
+    throw new StartError((error as Error).message)
+  })
   const previous = await setRoomAside(dataDirectory, now)
   try {
     await move(join(dataDirectory, name), storeDirectory(dataDirectory))

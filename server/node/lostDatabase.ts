@@ -19,6 +19,6 @@ export async function refuseLostDatabase(
   if (!watermarks.some(name => name.startsWith(watermarkPrefix)) || (await hasDatabase(directory))) return
   throw new StoreError(
     'damaged',
-    `The database ${directory} is missing, although a node has run in ${dataDirectory}. Nothing has been changed. Put that folder back, or restore it from a backup.`
+    `The database ${directory} is missing, although a node has run in ${dataDirectory}. Nothing has been changed. Put that folder back, or restore a backup into a new data folder.`
   )
 }

@@ -50,7 +50,7 @@ export async function refuseDamagedDatabase(directory: string): Promise<void> {
   if ((await findDamage(directory))?.file !== damage.file) throw inUseError(directory)
   throw new StoreError(
     'damaged',
-    `The database cannot be opened, because ${join(directory, damage.file)} is ${damage.fault}. Nothing has been changed. Put that file back, or restore the whole folder from a backup.`
+    `The database cannot be opened, because ${join(directory, damage.file)} is ${damage.fault}. Nothing has been changed. Put that file back, or restore a backup into a new data folder.`
   )
 }
 

@@ -51,7 +51,7 @@ export function toStoreError(error: unknown, directory: string): StoreError {
   if (codes.includes('LEVEL_CORRUPTION'))
     return new StoreError(
       'damaged',
-      `The database in ${directory} is damaged (${text.trim()}). Restore the folder from a backup.`
+      `The database in ${directory} is damaged (${text.trim()}). Restore a backup into a new data folder.`
     )
   if (codes.includes('LEVEL_DATABASE_NOT_OPEN')) return new StoreError('closed', 'The store was closed.')
   return new StoreError('unavailable', `The database in ${directory} failed: ${text.trim()}`)
