@@ -21,7 +21,7 @@ type StartCode =
   | 'worker-blocked'
 
 /** A transaction or an action was not sent, or the wait for it ended. */
-type SendCode = 'dropped' | 'timeout' | 'aborted' | 'interrupted' | 'busy' | 'nonce-unknown'
+type SendCode = 'dropped' | 'timeout' | 'aborted' | 'interrupted' | 'busy' | 'mempool-sender-full' | 'nonce-unknown'
 
 /** A lookup or a stream got no verified answer. */
 type ReadCode =

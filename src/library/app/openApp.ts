@@ -74,6 +74,7 @@ class AppCopy<State, Action, Run extends NodeFeed> {
   #onMessage: ReturnType<AppWatcher['watch']> | undefined
   #state: State
   #length = 0
+  #lastMistake = ''
   #failure: ApiFailure | null = null
   /** Computed when first read, and then the same object until the next change, as React requires. */
   #pendingView: { pending: readonly Action[]; state?: { value: State } } | null = null
@@ -258,6 +259,9 @@ class AppCopy<State, Action, Run extends NodeFeed> {
 
   async #send(action: Action, wait: NodeWaitOptions): Promise<ApiResult<AcceptedAction>> {
     const text = this.#textToSend(action)
+    // It is a mistake in the program, which may never read the result.
+    if (!text.ok && text.code === 'bad-option' && text.message !== this.#lastMistake)
+      this.#report((this.#lastMistake = text.message))
     if (!text.ok) return text
     const late = 'The action is not final yet, so do not send it again.'
     return withDeadline(this.host.listeners, () => this.#sender.send(text.value), wait, late)

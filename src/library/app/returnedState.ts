@@ -4,7 +4,7 @@ import type { ActionRecord } from './state/cell'
 import { isObject, kindOf } from './state/plainData'
 
 const REMEDY =
-  'Return the whole next state or nothing, and throw an error to refuse an action. An arrow function without braces returns its expression.'
+  'Return the whole next state or nothing, and throw an error to refuse an action. An arrow function without braces returns its expression, so add them.'
 
 export interface ApplyCall {
   /** The keys of the initial state, or null if that is no object. */
