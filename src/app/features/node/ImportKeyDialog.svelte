@@ -6,7 +6,6 @@
   import { storageText } from '../../i18n/node/storage'
   import { importKey } from '../../session/node/importKey'
   import { useApp } from '../../shell/appContext'
-  import { shortHash } from '../../ui/format'
   import { pickedFiles } from '../../ui/pickedFiles'
   import Dialog from '../../ui/Dialog.svelte'
   import ReplacedKey from './ReplacedKey.svelte'
@@ -66,7 +65,7 @@
 
 <Dialog title={words.title} closable={!working} {onclose}>
   {#if imported}
-    <p>{words.done(shortHash(imported.agentId, 12))}</p>
+    <p>{words.done(imported.name)}</p>
     {#if imported.replaced !== null}<ReplacedKey text={imported.replaced} note={nodeText.importOld} />{/if}
     <button class="button primary" type="button" onclick={restart}>{words.start}</button>
   {:else}

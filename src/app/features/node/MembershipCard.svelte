@@ -22,6 +22,7 @@
   type Availability = (typeof AVAILABILITIES)[number]
   const availability = $derived(AVAILABILITIES.find(each => each === me?.status))
   const isBack = $derived(status !== null && isReturning(status))
+  const standing = $derived(text[isBack ? 'returning' : (me?.status ?? 'unknown')])
   /** Whether the agent stays out until the user acts. */
   const isOut = $derived(
     (me?.status === 'left' && !isBack) || availability === 'inactive' || availability === 'maintenance'
@@ -34,7 +35,7 @@
 <Disclosure
   id="membership"
   title={nodeText.sections.membership}
-  summary={isLight ? roleText.light : `${roleText.full}, ${text[isBack ? 'returning' : (me?.status ?? 'unknown')]}`}
+  summary={isLight ? roleText.light : status === null ? roleText.full : `${roleText.full}, ${standing}`}
   needsAttention={isOut}
 >
   <p>{isLight ? roleText.lightText : roleText.fullText}</p>

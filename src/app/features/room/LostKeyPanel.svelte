@@ -9,7 +9,7 @@
   let isImporting = $state(false)
 </script>
 
-<section class="card stack" aria-label={nodeText.lost.title}>
+<section class="card stack" aria-label={nodeText.lost.title} {@attach card => card.scrollIntoView({ block: 'center' })}>
   <h2>{nodeText.lost.title}</h2>
   <p>{message}</p>
   <div class="actions">

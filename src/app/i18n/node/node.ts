@@ -50,7 +50,7 @@ export const nodeText = {
     title: 'Import a key',
     note: 'Continue as an agent whose key you have saved. Close any other tab or device that uses this key.',
     submit: 'Import the key',
-    done: (id: string) => `The key for ${id} was imported. If you were invited with a link, open that link now.`,
+    done: (name: string) => `${isolate(name)}’s key was imported. If you were invited with a link, open that link now.`,
     start: 'Take part'
   },
   /** The import of a key into a running node. */
@@ -58,7 +58,7 @@ export const nodeText = {
     title: 'Use another key',
     note: 'This tab switches to the new key’s agent when the node next starts. Your current key is shown afterwards so that you can save it.',
     submit: 'Replace the key',
-    done: (id: string) => `The key for ${id} was imported. Restart the node to use that agent.`,
+    done: (name: string) => `${isolate(name)}’s key was imported. Restart the node to use that agent.`,
     start: 'Restart the node'
   },
   lost: { title: 'Your key is missing', newAgent: 'Start as a new agent' },
