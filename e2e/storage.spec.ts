@@ -112,7 +112,6 @@ describe.concurrent('a tab', () => {
       const paused = await waitForStatus(to, 'the imported room to pause', each => each.paused !== null, BLOCKS_MS)
       expect(paused.finalHeight).toBe(imported.value.finalHeight)
       await showScreen(to, '#/')
-      await showTab(to)
       await to.getByRole('button', { name: 'Force a restart…' }).click()
       await to.getByRole('dialog').locator('.button.danger').click()
       const after = await waitForStatus(
