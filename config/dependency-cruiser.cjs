@@ -377,7 +377,7 @@ module.exports = {
           '^src/core/(classroom/(hall|halves|joinCode|readiness|uniqueName)|limits|text/[a-zA-Z]+|social/(memeText|personalities)|encoding/pastedText)[.]ts$',
           ...npm('svelte/', 'comlink/', 'qr/', 'valibot/', 'virtua/', '@codemirror/', '@lezer/'),
           // The readers of teachers' files.
-          ...npm('entities/', 'fflate/', 'numfmt/', 'saxen/'),
+          ...npm('@zip.js/zip.js/', 'entities/', 'numfmt/', 'saxen/'),
           '[.]css$'
         ],
         types: ['^src/core/', '^src/library/']

@@ -75,7 +75,8 @@ const fileProblems: Readonly<Record<FileProblem, string>> = {
   'not-text': 'is not a text file. Choose a plain text file (.txt), or paste the questions here.',
   'too-large': `is larger than ${MAX_QUESTIONS_FILE_BYTES / 1e6} MB. Export a part of it, or copy the questions and paste them here.`,
   'workbook-too-large': `expands to more than ${MAX_WORKBOOK_XML_BYTES / 1e6} MB, or has a sheet that is too large to search for questions. Copy the rows of the questions and paste them here.`,
-  'bad-workbook': 'is damaged, or is not an Excel workbook. Copy its questions and paste them here.',
+  'bad-workbook':
+    'is damaged, or is not an Excel workbook. Download or save it again, or copy its questions and paste them here.',
   'no-reader': 'needs a part of this page that did not load. Check the connection and reload, or paste the rows here.',
   empty: 'is empty. Save it in your editor and open it again.',
   unreadable: 'cannot be read. Copy it to this device and open it again.'

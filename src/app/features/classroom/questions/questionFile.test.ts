@@ -61,7 +61,8 @@ function withFalseSizes(archive: Uint8Array): Buffer {
 }
 
 it.each([
-  ['workbook-too-large', () => withFalseSizes(workbookOf({ Quiz: [['x'.repeat(MAX_QUESTIONS_TEXT_LENGTH)]] }))],
+  ['workbook-too-large', () => workbookOf({ Quiz: [['x'.repeat(MAX_QUESTIONS_TEXT_LENGTH)]] })],
+  ['bad-workbook', () => withFalseSizes(workbookOf({ Quiz: [['x'.repeat(MAX_QUESTIONS_TEXT_LENGTH)]] }))],
   ['bad-workbook', () => zipSync({ 'xl/workbook.xml': strToU8('<') })],
   ['document', () => zipSync({ 'word/document.xml': strToU8('<a/>') })]
 ])('refuses an archive as %s', async (problem, bytes) => {

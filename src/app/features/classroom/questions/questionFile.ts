@@ -14,7 +14,7 @@ export type QuestionFile = { text: string; isLegacy: boolean; sheet?: string } |
 
 async function readWorkbookFile(bytes: Uint8Array): Promise<QuestionFile> {
   const reader = await import('./workbook/workbook').catch(() => null)
-  const read = reader?.readWorkbook(bytes) ?? 'no-reader'
+  const read = (await reader?.readWorkbook(bytes)) ?? 'no-reader'
   return typeof read === 'string' ? { problem: read } : { ...read, isLegacy: false }
 }
 

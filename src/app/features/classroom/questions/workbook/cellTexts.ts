@@ -45,10 +45,10 @@ export class RichText {
 }
 
 /** Reads the list of texts to which the cells of all sheets refer. */
-export function readSharedTexts(archive: XmlArchive, path: string): string[] {
+export async function readSharedTexts(archive: XmlArchive, path: string): Promise<string[]> {
   const texts: string[] = []
   let current = new RichText()
-  archive.read(path, {
+  await archive.read(path, {
     open: (name, attribute, parent) => current.open(name, attribute, parent),
     text: (text, element) => current.text(text, element),
     close(name) {

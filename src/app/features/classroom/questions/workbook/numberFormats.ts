@@ -49,10 +49,10 @@ function regionalFormat(id: number): string | undefined {
 }
 
 /** Returns the number format of each style, or undefined where it has none. */
-export function readFormats(archive: XmlArchive, path: string): (string | undefined)[] {
+export async function readFormats(archive: XmlArchive, path: string): Promise<(string | undefined)[]> {
   const defined = new Map<number, string>()
   const ids: number[] = []
-  archive.read(path, {
+  await archive.read(path, {
     open(name, attribute, parent) {
       if (name === 'xf' && parent === 'cellXfs' && ids.length < MAX_STYLES) ids.push(Number(attribute('numFmtId')))
       if (name !== 'numFmt' || parent !== 'numFmts' || defined.size >= MAX_FORMATS) return

@@ -9,7 +9,8 @@ const QUIZ = [
   ['Why?', 'No', 'Yes', 'B']
 ]
 const QUIZ_TEXT = 'Question\tA\tB\tCorrect\nWhy?\tNo\tYes\tB'
-const shown = (cell, shared = {}) => readWorkbook(workbookOf({ Quiz: [[cell]] }, shared)).text
+const textOf = async (sheets, shared = {}) => (await readWorkbook(workbookOf(sheets, shared))).text
+const shown = (cell, shared = {}) => textOf({ Quiz: [[cell]] }, shared)
 
 describe('a cell', () => {
   const styles = format =>
@@ -32,14 +33,14 @@ describe('a cell', () => {
     [9.5, '[$€-407]#,##0.00', '€9,50'],
     [46083, 'd mmmm yyyy', '2 March 2026'],
     [2, ';;;', '2']
-  ])('shows %d in the format %j as %s', (value, format, text) => {
-    expect(shown(styled(value), { styles: styles(format) })).toBe(text)
+  ])('shows %d in the format %j as %s', async (value, format, text) => {
+    expect(await shown(styled(value), { styles: styles(format) })).toBe(text)
   })
 
-  it('counts dates from 1904 if the workbook does, but not durations', () => {
+  it('counts dates from 1904 if the workbook does, but not durations', async () => {
     const properties = '<workbookPr date1904="1"/>'
-    expect(shown(styled(1), { styles: styles(14), properties })).toBe('1904-01-02')
-    expect(shown(styled(1), { styles: styles(46), properties })).toBe('24:00:00')
+    expect(await shown(styled(1), { styles: styles(14), properties })).toBe('1904-01-02')
+    expect(await shown(styled(1), { styles: styles(46), properties })).toBe('24:00:00')
   })
 
   it.each([
@@ -49,8 +50,8 @@ describe('a cell', () => {
     ['t="d"', '<v>2026-03-02T00:00:00</v>', '2026-03-02'],
     ['', '<f>1+1</f><v>2</v>', '2'],
     ['', '<f>1+1</f><v/>', '=1+1']
-  ])('with %j and %s shows %s', (attributes, xml, text) => {
-    expect(shown({ attributes, xml })).toBe(text)
+  ])('with %j and %s shows %s', async (attributes, xml, text) => {
+    expect(await shown({ attributes, xml })).toBe(text)
   })
 
   const run = (text, position = 'baseline') => `<r><rPr><vertAlign val="${position}" /></rPr><t>${text}</t></r>`
@@ -59,17 +60,15 @@ describe('a cell', () => {
     [run('log') + run('2', 'subscript') + run(' ') + run('2') + run('n+1', 'superscript'), 'log_2 2^(n+1)'],
     ['<t>定足数</t><rPh><t>テイソクスウ</t></rPh>', '定足数'],
     ['<x:t>a_x000D_\nb</x:t>', '"a\nb"']
-  ])('shows the text %s as %j', (xml, text) => {
-    expect(shown({ attributes: 't="inlineStr"', xml: `<is>${xml}</is>` })).toBe(text)
-    expect(shown({ attributes: 't="s"', xml: '<v>1</v>' }, { sharedStrings: `<si/><si>${xml}</si>` })).toBe(text)
+  ])('shows the text %s as %j', async (xml, text) => {
+    expect(await shown({ attributes: 't="inlineStr"', xml: `<is>${xml}</is>` })).toBe(text)
+    expect(await shown({ attributes: 't="s"', xml: '<v>1</v>' }, { sharedStrings: `<si/><si>${xml}</si>` })).toBe(text)
   })
 
-  it('that is merged counts once in each filled row', () => {
+  it('that is merged counts once in each filled row', async () => {
     const rows = [['Week 4'], ...QUIZ, ['How?', 'No', 'Yes']]
     const after = '<mergeCells><mergeCell ref="A1:D1"/><mergeCell ref="D3:D1048576"/></mergeCells>'
-    expect(readWorkbook(workbookOf({ Quiz: { rows, after } })).text).toBe(
-      `Week 4\t\t\t\n${QUIZ_TEXT}\nHow?\tNo\tYes\tB`
-    )
+    expect(await textOf({ Quiz: { rows, after } })).toBe(`Week 4\t\t\t\n${QUIZ_TEXT}\nHow?\tNo\tYes\tB`)
   })
 })
 
@@ -78,24 +77,23 @@ it.each([
   ['a wide declared range', { Quiz: { rows: QUIZ, before: '<dimension ref="A1:AMJ2"/>' } }],
   ['a hidden sheet of other questions', { Old: { rows: [QUIZ[0], ['Old?', 'a', 'b']], state: 'hidden' }, Quiz: QUIZ }],
   ['a chart', { Chart: { kind: 'chartsheet' }, Quiz: QUIZ }],
-  ['a sheet that is too large', { Data: [['x'.repeat(MAX_QUESTIONS_TEXT_LENGTH)]], Quiz: QUIZ }],
-  ['a damaged sheet', { Data: { moreRows: '<row>' }, Quiz: QUIZ }]
-])('finds the questions in spite of %s', (_, sheets) => {
-  expect(readWorkbook(workbookOf(sheets)).text).toBe(QUIZ_TEXT)
+  ['a sheet that is too large', { Data: [['x'.repeat(MAX_QUESTIONS_TEXT_LENGTH)]], Quiz: QUIZ }]
+])('finds the questions in spite of %s', async (_, sheets) => {
+  expect(await textOf(sheets)).toBe(QUIZ_TEXT)
 })
 
-it('prefers a table with unknown headings to notes, although its last cell is empty', () => {
+it('prefers a table with unknown headings to notes, although its last cell is empty', async () => {
   const rows = [
     ['Aufgabe', 'Wahl A', 'Wahl B', 'Bild'],
     ['Zwei?', 'Vier', 'Fünf', 'a.png'],
     ['Drei?', 'Vier', 'Fünf', '']
   ]
-  const { sheet, text } = readWorkbook(workbookOf({ Notes: [['Read me']], Quiz: rows }))
+  const { sheet, text } = await readWorkbook(workbookOf({ Notes: [['Read me']], Quiz: rows }))
   expect([sheet, checkQuestions(text).table.rows]).toEqual(['Quiz', rows])
 })
 
-it('closes up the space before a distant cell', () => {
+it('closes up the space before a distant cell', async () => {
   const Quiz = { rows: [['near']], moreRows: '<row r="1048576"><c r="XFD1048576"><v>1</v></c></row>' }
-  const rows = readWorkbook(workbookOf({ Quiz })).text.split('\n')
+  const rows = (await textOf({ Quiz })).split('\n')
   expect(rows.map(row => row.replaceAll('\t', '.'))).toEqual(['near.......', '.......', '.......1'])
 })

@@ -18,8 +18,8 @@ const MAX_SHEETS = 200
 
 export type WorkbookProblem = 'document' | 'empty' | 'workbook-too-large' | 'bad-workbook'
 
-/** The best content comes first. A sheet that could not be read may hold the questions, so it precedes mere text. */
-const CONTENTS = ['questions', 'table', 'workbook-too-large', 'bad-workbook', 'text', 'empty'] as const
+/** The best content comes first. A sheet that is too large to read may hold the questions, so it precedes mere text. */
+const CONTENTS = ['questions', 'table', 'workbook-too-large', 'text', 'empty'] as const
 
 interface Sheet {
   name: string
@@ -27,14 +27,13 @@ interface Sheet {
   content: (typeof CONTENTS)[number]
 }
 
-const problemOf = (error: unknown): 'workbook-too-large' | 'bad-workbook' =>
-  error instanceof TooLarge ? 'workbook-too-large' : 'bad-workbook'
-
 /** Lists the visible sheets of cells, in the order of their tabs, and reads what they share. */
-function openWorkbook(archive: XmlArchive): { sheets: { name: string; path: string }[]; shared: SharedParts } {
+async function openWorkbook(
+  archive: XmlArchive
+): Promise<{ sheets: { name: string; path: string }[]; shared: SharedParts }> {
   const tabs = new Map<string | undefined, { name: string; path: string }>()
   const shared: SharedParts = { texts: [], formats: [], countsFrom1904: false }
-  archive.read(WORKBOOK, {
+  await archive.read(WORKBOOK, {
     open(name, attribute) {
       if (name === 'workbookPr') shared.countsFrom1904 ||= /^(?:1|true)$/.test(attribute('date1904') ?? '')
       const isVisibleSheet = name === 'sheet' && (attribute('state') ?? 'visible') === 'visible'
@@ -42,19 +41,22 @@ function openWorkbook(archive: XmlArchive): { sheets: { name: string; path: stri
         tabs.set(attribute('id'), { name: attribute('name') ?? '', path: '' })
     }
   })
-  const paths = { sharedStrings: 'xl/sharedStrings.xml', styles: 'xl/styles.xml' }
-  archive.read(LINKS, {
+  const ifPresent = (path: string): string | null => (archive.has(path) ? path : null)
+  const paths = { sharedStrings: ifPresent('xl/sharedStrings.xml'), styles: ifPresent('xl/styles.xml') }
+  await archive.read(LINKS, {
     open(_, attribute) {
       const kind = attribute('Type')?.split('/').at(-1)
       const target = attribute('Target') ?? ''
       const path = target.startsWith('/') ? target.slice(1) : `xl/${target.replace(/^\.\//, '')}`
       const tab = tabs.get(attribute('Id'))
       if (kind === 'worksheet' && tab !== undefined) tab.path = path
-      if (kind === 'sharedStrings' || kind === 'styles') paths[kind] = path
+      if (kind === 'styles') paths.styles = path
+      // Some programs link to a list of texts that they did not need to write. A cell that refers to it fails.
+      if (kind === 'sharedStrings') paths.sharedStrings = ifPresent(path)
     }
   })
-  if (archive.has(paths.sharedStrings)) shared.texts = readSharedTexts(archive, paths.sharedStrings)
-  if (archive.has(paths.styles)) shared.formats = readFormats(archive, paths.styles)
+  if (paths.sharedStrings !== null) shared.texts = await readSharedTexts(archive, paths.sharedStrings)
+  if (paths.styles !== null) shared.formats = await readFormats(archive, paths.styles)
   return { sheets: [...tabs.values()].filter(({ path }) => path !== ''), shared }
 }
 
@@ -66,31 +68,33 @@ function contentOf(text: string): Sheet['content'] {
   return hasQuestions ? 'questions' : 'table'
 }
 
-function readSheet(archive: XmlArchive, path: string, shared: SharedParts): Omit<Sheet, 'name'> {
+/** @throws if the sheet is damaged, because another sheet must not take its place */
+async function readSheet(archive: XmlArchive, path: string, shared: SharedParts): Promise<Omit<Sheet, 'name'>> {
   try {
-    const text = formatTable(readWorksheet(archive, path, shared))
+    const text = formatTable(await readWorksheet(archive, path, shared))
     return { text, content: contentOf(text) }
   } catch (error) {
-    return { text: '', content: problemOf(error) }
+    if (!(error instanceof TooLarge)) throw error
+    return { text: '', content: 'workbook-too-large' }
   }
 }
 
 /** @returns the best sheet's text, with its name if another sheet is filled too */
-export function readWorkbook(bytes: Uint8Array): { text: string; sheet?: string } | WorkbookProblem {
+export async function readWorkbook(bytes: Uint8Array): Promise<{ text: string; sheet?: string } | WorkbookProblem> {
   let best: Sheet = { name: '', text: '', content: 'empty' }
   let filledCount = 0
   try {
-    const archive = new XmlArchive(bytes)
+    const archive = await XmlArchive.open(bytes)
     if (!archive.has(WORKBOOK)) return 'document'
-    const { sheets, shared } = openWorkbook(archive)
+    const { sheets, shared } = await openWorkbook(archive)
     for (const { name, path } of sheets) {
-      const sheet = { name, ...readSheet(archive, path, shared) }
+      const sheet = { name, ...(await readSheet(archive, path, shared)) }
       if (sheet.content !== 'empty') filledCount++
       if (CONTENTS.indexOf(sheet.content) < CONTENTS.indexOf(best.content)) best = sheet
       if (best.content === 'questions' && filledCount > 1) break
     }
   } catch (error) {
-    return problemOf(error)
+    return error instanceof TooLarge ? 'workbook-too-large' : 'bad-workbook'
   }
   const { name, text, content } = best
   const isRead = content === 'questions' || content === 'table' || content === 'text'

@@ -10,7 +10,7 @@ import { MAX_QUESTIONS_FILE_BYTES, MAX_WORKBOOK_XML_BYTES } from '../questionLim
 const READER = `
   import { readFileSync } from 'node:fs'
   import { readWorkbook } from '${new URL('workbook.ts', import.meta.url).href}'
-  const read = readWorkbook(readFileSync(0))
+  const read = await readWorkbook(readFileSync(0))
   process.stdout.write(typeof read === 'string' ? read : 'read')`
 
 const filling = (xml: string, share = 0.9) => xml.repeat((share * MAX_WORKBOOK_XML_BYTES) / xml.length)

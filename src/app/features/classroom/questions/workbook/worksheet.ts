@@ -40,7 +40,11 @@ function shownText({ type, style, value, formula, inlineText }: StoredCell, shar
   if (type === 'inlineStr') return inlineText.toString()
   if (type === 'str') return unescaped(value)
   if (value === '') return formula === '' ? '' : `=${formula}`
-  if (type === 's') return shared.texts[Number(value)] ?? ''
+  if (type === 's') {
+    const text = shared.texts[Number(value)]
+    if (text === undefined) throw new Error(`The workbook lacks the text ${value}.`)
+    return text
+  }
   if (type === 'b') return value === '1' || value === 'true' ? 'TRUE' : 'FALSE'
   const pattern = shared.formats[style]
   if (type === 'd') {
@@ -51,12 +55,12 @@ function shownText({ type, style, value, formula, inlineText }: StoredCell, shar
 }
 
 /** @throws TooLarge, or another error if the sheet is damaged */
-export function readWorksheet(archive: XmlArchive, path: string, shared: SharedParts): string[][] {
+export async function readWorksheet(archive: XmlArchive, path: string, shared: SharedParts): Promise<string[][]> {
   const grid = new SheetGrid()
   // A row or a cell without an address follows the one before.
   let address: Address = { row: 0, column: 0 }
   let cell: StoredCell | null = null
-  archive.read(path, {
+  await archive.read(path, {
     open(name, attribute, parent) {
       if (cell !== null) cell.inlineText.open(name, attribute, parent)
       else if (name === 'row' && parent === 'sheetData')

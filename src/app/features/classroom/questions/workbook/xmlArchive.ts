@@ -1,17 +1,29 @@
-/** Streams the XML parts of a zip archive. No part is ever held whole, and one that is not asked for is not unpacked. */
+/**
+ * Streams the XML parts of a zip archive, which zip.js unpacks and checks. No part is ever held whole, and one that is
+ * not asked for is not unpacked.
+ */
+import { Uint8ArrayReader, ZipReader } from '@zip.js/zip.js/lib/zip-core-custom.js'
+import type { FileEntry, ZipReaderConstructorOptions } from '@zip.js/zip.js/lib/zip-core-custom.js'
 import { decodeXML } from 'entities/decode'
-import { Inflate, Unzip, UnzipPassThrough } from 'fflate'
 import { Parser } from 'saxen'
 import { MAX_WORKBOOK_XML_BYTES } from '../questionLimits'
 
-/** Deflate expands at most a thousandfold, so one step yields at most 1 MB. */
-const STEP_BYTES = 1024
+/** A workbook has a few parts for each sheet and picture. */
+const MAX_PARTS = 5000
 /** The parser holds a tag or a text until it ends. Excel's longest cell has 32,767 characters. */
 const MAX_BYTES_BETWEEN_TAGS = 2_000_000
 /** The parser holds every open element. A workbook nests about ten. */
 const MAX_DEPTH = 100
-/** The zip format's number for this method of compression. */
-const DEFLATE = 8
+
+const ZIP_OPTIONS: ZipReaderConstructorOptions = {
+  checkCrc32: true,
+  strictness: 'strict',
+  // Some sites append a line break or a page to a download.
+  maxAppendedDataSize: Infinity,
+  // No name is used as a path.
+  filenameValidation: 'tolerant',
+  useWebWorkers: false
+}
 
 /** Ends the reading of a part from within the parser. */
 export class TooLarge extends Error {}
@@ -24,11 +36,6 @@ export interface XmlHandler {
   open(name: string, attribute: Attribute, parent: string): void
   text?(text: string, element: string): void
   close?(name: string): void
-}
-
-/** Hands over a deflated file as it is stored. */
-class KeepDeflated extends UnzipPassThrough {
-  static override compression = DEFLATE
 }
 
 const localName = (name: string): string => name.slice(name.indexOf(':') + 1)
@@ -56,47 +63,56 @@ function parserFor(handler: XmlHandler, onTag: () => void): Parser {
 }
 
 export class XmlArchive {
-  readonly #parts = new Map<string, { isDeflated: boolean; chunks: Uint8Array[] }>()
-  /** Counts what really comes out, because an archive can lie about its sizes. */
+  readonly #parts = new Map<string, FileEntry>()
   #unpackedBytes = 0
 
-  constructor(archive: Uint8Array) {
-    const unzip = new Unzip(file => {
-      const chunks: Uint8Array[] = []
-      this.#parts.set(file.name.toLowerCase(), { isDeflated: file.compression === DEFLATE, chunks })
-      file.ondata = (error, chunk) => {
-        if (error !== null) throw error
-        if (chunk.length > 0) chunks.push(chunk)
-      }
-      file.start()
-    })
-    unzip.register(KeepDeflated)
-    for (let at = 0; at < archive.length; at += STEP_BYTES)
-      unzip.push(archive.subarray(at, at + STEP_BYTES), at + STEP_BYTES >= archive.length)
+  /** @throws TooLarge, or another error if the archive is damaged */
+  static async open(bytes: Uint8Array): Promise<XmlArchive> {
+    const archive = new XmlArchive()
+    const entries = await new ZipReader(new Uint8ArrayReader(bytes), ZIP_OPTIONS).getEntries()
+    if (entries.length > MAX_PARTS) throw new TooLarge()
+    for (const entry of entries) {
+      if (entry.directory) continue
+      // This compares the part's header with the directory. A part with a damaged name would otherwise seem absent.
+      await entry.getData(new WritableStream(), { checkOverlappingEntryOnly: true })
+      archive.#parts.set(entry.filename.toLowerCase(), entry)
+    }
+    return archive
   }
 
   has(path: string): boolean {
     return this.#parts.has(path.toLowerCase())
   }
 
-  /** @throws TooLarge, or another error if the part is missing or damaged */
-  read(path: string, handler: XmlHandler): void {
+  /**
+   * The checksum is known only at the end, so what the handler has collected counts only once this resolves.
+   * @throws TooLarge, or another error if the part is missing or damaged
+   */
+  async read(path: string, handler: XmlHandler): Promise<void> {
     const part = this.#parts.get(path.toLowerCase())
     if (part === undefined) throw new Error(`The archive lacks ${path}.`)
+    // zip.js refuses a part that expands beyond its declared size.
+    if (this.#unpackedBytes + part.uncompressedSize > MAX_WORKBOOK_XML_BYTES) throw new TooLarge()
+    this.#unpackedBytes += part.uncompressedSize
+
     let bytesSinceTag = 0
+    let isTooLarge = false as boolean
     const parser = parserFor(handler, () => (bytesSinceTag = 0))
     const decoder = new TextDecoder()
-    const parse = (bytes: Uint8Array): void => {
-      this.#unpackedBytes += bytes.length
-      if (this.#unpackedBytes > MAX_WORKBOOK_XML_BYTES || bytesSinceTag > MAX_BYTES_BETWEEN_TAGS) throw new TooLarge()
+    function write(bytes: Uint8Array): void {
+      isTooLarge ||= bytesSinceTag > MAX_BYTES_BETWEEN_TAGS
+      // The rest is still unpacked, because only the checksum tells a large part from a damaged one.
+      if (isTooLarge) return
       bytesSinceTag += bytes.length
-      parser.write(decoder.decode(bytes, { stream: true }))
+      try {
+        parser.write(decoder.decode(bytes, { stream: true }))
+      } catch (error) {
+        if (!(error instanceof TooLarge)) throw error
+        isTooLarge = true
+      }
     }
-    const inflate = new Inflate(parse)
-    for (const [i, chunk] of part.chunks.entries()) {
-      if (part.isDeflated) inflate.push(chunk, i === part.chunks.length - 1)
-      else parse(chunk)
-    }
+    await part.getData(new WritableStream({ write }))
+    if (isTooLarge) throw new TooLarge()
     parser.end()
   }
 }
