@@ -10,6 +10,7 @@ import {
 import { partsOf } from '#bridge/classroom/questionParts'
 import { isolate } from '#core/text/direction'
 import { abbreviate } from '#core/text/graphemes'
+import { markOf } from '../../features/classroom/questions/doubtfulCells'
 import type { QuestionProblem } from '../../features/classroom/questions/reading'
 import type { FileProblem } from '../../features/classroom/questions/questionFile'
 import {
@@ -64,7 +65,19 @@ const problems: Readonly<Record<QuestionProblem['code'], (problem: QuestionProbl
     `${quote(text)} has a picture, a formula or other formatting that the class would not see. Write it as plain text.`,
   'unclear-star': ({ text }) =>
     `The * in ${quote(text)} may be code, or may mark the correct answer. If it is code, letter the answers and add a line such as “Answer: B”, or a column “Correct”. If it is a mark, put it first, with a space after it.`,
-  'unknown-key': ({ text }) => `It is not clear which answer ${quote(text)} means. Write its letter, such as B.`
+  'unknown-key': ({ text }) => `It is not clear which answer ${quote(text)} means. Write its letter, such as B.`,
+  'cell-hidden': ({ text }) =>
+    `${quote(text)} is in a hidden row or column. To use the question, show or delete what is hidden, and open the file again.`,
+  'cell-formula': ({ text }) =>
+    `The file has no result for the formula ${quote(text)}. Recalculate and save it in a spreadsheet, or type the result in place of ${markOf('formula')} and the formula.`,
+  'cell-error': ({ text }) =>
+    `${quote(text)} is a spreadsheet’s error. Type the right value in its place. If it is meant as text, put only that text in the cell, in double quotes.`,
+  'cell-format': ({ text }) =>
+    `The file does not say how to show the number ${quote(text)}, which may be a price, a date or a time. Type it as the class should see it, and remove ${markOf('format')}.`,
+  'cell-font': ({ text }) =>
+    `${quote(text)} is partly in a font of pictures, such as Wingdings. Type the signs that you mean, and remove ${markOf('font')}.`,
+  'cell-struck': ({ text }) =>
+    `The cell ${quote(text)} had struck-out text. Check what is left of it, and remove ${markOf('struck')}.`
 }
 
 const SAVE_AS_TEXT = 'Copy its text and paste it here, or save it as plain text (.txt).'

@@ -4,6 +4,7 @@ import type { OwnQuestion } from '#bridge/classroom/classroom'
 import { partsOf, proseLength } from '#bridge/classroom/questionParts'
 import { readAiken } from './aiken'
 import { readAroundCode } from './codeBlocks'
+import { doubtAmong } from './doubtfulCells'
 import { readGift } from './gift'
 import { letterOf } from './letterOf'
 import { MAX_LISTED_QUESTIONS, MAX_QUESTIONS_TEXT_LENGTH } from './questionLimits'
@@ -41,7 +42,7 @@ function readAnyFormat(given: string): Reading {
 
 export function checkQuestions(text: string): CheckedQuestions {
   const { results, skipped, ...doubts } = readAnyFormat(text)
-  const entries = results.slice(0, MAX_LISTED_QUESTIONS).map(withinLimits)
+  const entries = results.slice(0, MAX_LISTED_QUESTIONS).map(result => doubtIn(result) ?? withinLimits(result))
   const surplus = results[MAX_LISTED_QUESTIONS]
   if (surplus !== undefined) entries.push(problem('too-many-questions', surplus.line, '', results.length))
   const hasFinalStars = results.some(result => !isProblem(result) && result.hasFinalStar)
@@ -61,6 +62,9 @@ export function parseQuestions(text: string): {
     skipped
   }
 }
+
+const doubtIn = (read: Reading['results'][number]): QuestionProblem | undefined =>
+  isProblem(read) ? undefined : doubtAmong([read.text, ...read.options], read.line)
 
 function withinLimits(read: Reading['results'][number]): OwnQuestion | QuestionProblem {
   if (isProblem(read)) return read

@@ -2,6 +2,10 @@
 import type { OwnQuestion } from '#bridge/classroom/classroom'
 import type { NumberMeaning } from './keyColumn'
 
+/** The reasons for which a spreadsheet's cell may not say what the teacher means. */
+export const DOUBTS = ['hidden', 'formula', 'error', 'format', 'font', 'struck'] as const
+export type Doubt = (typeof DOUBTS)[number]
+
 export interface QuestionProblem {
   code:
     | 'text-too-long'
@@ -24,6 +28,7 @@ export interface QuestionProblem {
     | 'gift-syntax'
     | 'gift-type'
     | 'gift-markup'
+    | `cell-${Doubt}`
   line: number
   /** The question, answer or key that has the problem. */
   text: string

@@ -4,6 +4,7 @@ import type { OwnQuestion } from '#bridge/classroom/classroom'
 import { readTable } from '#bridge/text/csvReader'
 import type { Separator } from '#bridge/text/csvReader'
 import { questionTextOf } from './codeBlocks'
+import { doubtAmong, isErrorValue, marked, unhidden } from './doubtfulCells'
 import { judgeKeys } from './keyColumn'
 import type { KeyedRow } from './keyColumn'
 import { letterOf } from './letterOf'
@@ -33,12 +34,15 @@ interface Row {
 }
 
 const isFull = ({ cells }: Row): boolean => cells.filter(cell => cell !== '').length >= MIN_CELLS
-const isNumbering = (cell = ''): boolean => /^(?:\d+[.)]?)?$/.test(cell)
+const isNumbering = (cell = ''): boolean => /^(?:\d+[.)]?)?$/.test(unhidden(cell))
 const linesOf = (rows: readonly Row[]): number[] => rows.map(({ line }) => line)
 
 function rowsOf(text: string, separator: Separator): Row[] {
   return readTable(text, separator).map(({ line, cells }) => {
-    const raw = cells.map(cell => cell.text)
+    // An error value in quotes is meant as text.
+    const raw = cells.map(({ text: cell, start, end }) =>
+      isErrorValue(text.slice(start, end).trim()) ? marked('error', cell) : cell
+    )
     const texts = raw.map(tidied)
     return { line, raw, cells: texts.slice(0, texts.findLastIndex(cell => cell !== '') + 1) }
   })
@@ -51,7 +55,7 @@ export function readRows(text: string): Reading | null {
     const firstFull = all.find(isFull)
     // Among other text, a header must name an answer too.
     const isHeader = (row: Row): boolean =>
-      isFull(row) && (rolesOf(row.cells)?.some(role => role === 'answer' || row === firstFull) ?? false)
+      isFull(row) && (rolesOf(row.cells.map(unhidden))?.some(role => role === 'answer' || row === firstFull) ?? false)
     const at = all.slice(0, MAX_ROWS_ABOVE).findIndex(isHeader)
     const isBelowQuestions = all.slice(0, at).some(row => isFull(row) && asks(row.cells[0] ?? ''))
     if (at >= 0 && !isBelowQuestions)
@@ -138,12 +142,13 @@ function startsWithHeadings([first, ...others]: readonly Row[]): boolean {
 }
 
 function readBelowHeader(header: Row, rows: Row[]): Omit<Reading, 'skipped'> {
-  const roles = rolesOf(header.cells) ?? []
+  const headings = header.cells.map(unhidden)
+  const roles = rolesOf(headings) ?? []
   const width = rows.reduce((widest, { cells }) => Math.max(widest, cells.length), header.cells.length)
   const columns = Array.from({ length: width }, (_, i) => i)
   const columnsOf = (wanted: ColumnRole): number[] => columns.filter(i => roles[i] === wanted)
   const [questions, [key]] = [columnsOf('question'), columnsOf('key')]
-  const headingOf = (column: number): string => header.cells[column] ?? ''
+  const headingOf = (column: number): string => headings[column] ?? ''
   // The key names a column by its heading, wherever that stands.
   const answers = columnsOf('answer').sort((a, b) => labelOf(headingOf(a)).localeCompare(labelOf(headingOf(b))))
   const labels = answers.map(column => labelOf(headingOf(column)))
@@ -160,13 +165,19 @@ function readBelowHeader(header: Row, rows: Row[]): Omit<Reading, 'skipped'> {
   const keyed = filled.map(({ cells, raw }) => ({
     text: questionTextOf(questions.map(i => raw[i] ?? '').join('\n')),
     answers: answers.map(i => cells[i] ?? ''),
-    key: key === undefined ? '' : (cells[key] ?? '')
+    key: key === undefined ? '' : unhidden(cells[key] ?? '')
   }))
-  const judged = judgeKeys(keyed, labels)
+  const doubts = keyed.map((row, at) => doubtAmong([row.text, ...row.answers, row.key], filled[at]!.line))
+  // A row with a doubtful cell says nothing about what the other keys mean.
+  const judged = judgeKeys(
+    keyed.map((row, at) => (doubts[at] === undefined ? row : { ...row, key: '' })),
+    labels
+  )
   const results = filled.map(({ line, cells }, at) => {
     const stray = unknown.find(i => cells[i])
     if (stray !== undefined) return problem('unknown-column', line, cells[stray])
-    const row = keyed[at]!
+    const [row, doubt] = [keyed[at]!, doubts[at]]
+    if (doubt !== undefined) return doubt
     return key === undefined ? markedByAsterisk(line, row.text, row.answers) : withKey(line, row, judged.columns[at])
   })
 
@@ -190,6 +201,8 @@ function readWithoutHeader({ line, cells, raw }: Row): ReadQuestion | QuestionPr
   const last = rest.at(-1) ?? ''
   const before = rest.slice(0, -1)
   if (isNumbering(text)) return problem('needs-header', line, text || last)
+  const doubt = doubtAmong(cells, line)
+  if (doubt !== undefined) return doubt
   if (before.length < 2) return markedByAsterisk(line, text, rest)
 
   const isLetter = (cell: string): boolean => /^[a-f]$/i.test(cell)

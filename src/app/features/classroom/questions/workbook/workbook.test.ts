@@ -28,6 +28,9 @@ describe('a cell', () => {
     [1234567, 3, '1,234,567'],
     [1234567, 11, '1.23E+06'],
     [4294967296, 0, '4294967296'],
+    [0.5, 67, '50%'],
+    [46083, 31, '2026-03-02'],
+    [12, 49, '12'],
     [7, '000', '007'],
     [2.5, '0.00&quot; ms&quot;', '2.50 ms'],
     [9.5, '[$€-407]#,##0.00', '€9,50'],
@@ -45,11 +48,11 @@ describe('a cell', () => {
 
   it.each([
     ['t="b"', '<v>1</v>', 'TRUE'],
-    ['t="e"', '<f>1/0</f><v>#DIV/0!</v>', '#DIV/0!'],
+    ['t="e"', '<f>1/0</f><v>#DIV/0!</v>', '[[error]] #DIV/0!'],
     ['t="str"', '<f>A2</f><v>a &lt; b &#x1F642;</v>', 'a < b 🙂'],
     ['t="d"', '<v>2026-03-02T00:00:00</v>', '2026-03-02'],
     ['', '<f>1+1</f><v>2</v>', '2'],
-    ['', '<f>1+1</f><v/>', '=1+1']
+    ['', '<f>1+1</f><v/>', '[[formula]] =1+1']
   ])('with %j and %s shows %s', async (attributes, xml, text) => {
     expect(await shown({ attributes, xml })).toBe(text)
   })
@@ -58,6 +61,8 @@ describe('a cell', () => {
   it.each([
     [`<r><t>2</t></r>${run('1', 'superscript')}${run('0 ', 'superscript')}<r><t>bytes</t></r>`, '2^10 bytes'],
     [run('log') + run('2', 'subscript') + run(' ') + run('2') + run('n+1', 'superscript'), 'log_2 2^(n+1)'],
+    ['<r><t>n </t></r><r><rPr><rFont val="Symbol"/></rPr><t>³ D\uf0b4å</t></r>', 'n ≥ Δ×∑'],
+    ['<r><rPr><strike val="0"/></rPr><t>Four</t></r>', 'Four'],
     ['<t>定足数</t><rPh><t>テイソクスウ</t></rPh>', '定足数'],
     ['<x:t>a_x000D_\nb</x:t>', '"a\nb"']
   ])('shows the text %s as %j', async (xml, text) => {

@@ -6,10 +6,10 @@ import { isProblem } from '../reading'
 import { readRows, readUnknownTable } from '../spreadsheetRows'
 import { formatTable } from '../tableColumns'
 import { readSharedTexts } from './cellTexts'
-import { readFormats } from './numberFormats'
+import { readStyles } from './styles'
 import { readWorksheet } from './worksheet'
 import type { SharedParts } from './worksheet'
-import { TooLarge, XmlArchive } from './xmlArchive'
+import { isTrue, TooLarge, XmlArchive } from './xmlArchive'
 
 const WORKBOOK = 'xl/workbook.xml'
 const LINKS = 'xl/_rels/workbook.xml.rels'
@@ -32,10 +32,11 @@ async function openWorkbook(
   archive: XmlArchive
 ): Promise<{ sheets: { name: string; path: string }[]; shared: SharedParts }> {
   const tabs = new Map<string | undefined, { name: string; path: string }>()
-  const shared: SharedParts = { texts: [], formats: [], countsFrom1904: false }
+  const shared: SharedParts = { texts: [], styles: [], countsFrom1904: false, hasResults: true }
   await archive.read(WORKBOOK, {
     open(name, attribute) {
-      if (name === 'workbookPr') shared.countsFrom1904 ||= /^(?:1|true)$/.test(attribute('date1904') ?? '')
+      if (name === 'workbookPr') shared.countsFrom1904 ||= isTrue(attribute('date1904'))
+      if (name === 'calcPr') shared.hasResults = !isTrue(attribute('fullCalcOnLoad'))
       const isVisibleSheet = name === 'sheet' && (attribute('state') ?? 'visible') === 'visible'
       if (isVisibleSheet && tabs.size < MAX_SHEETS)
         tabs.set(attribute('id'), { name: attribute('name') ?? '', path: '' })
@@ -56,7 +57,7 @@ async function openWorkbook(
     }
   })
   if (paths.sharedStrings !== null) shared.texts = await readSharedTexts(archive, paths.sharedStrings)
-  if (paths.styles !== null) shared.formats = await readFormats(archive, paths.styles)
+  if (paths.styles !== null) shared.styles = await readStyles(archive, paths.styles)
   return { sheets: [...tabs.values()].filter(({ path }) => path !== ''), shared }
 }
 
@@ -64,7 +65,9 @@ function contentOf(text: string): Sheet['content'] {
   if (text.trim() === '') return 'empty'
   const reading = readRows(text) ?? readUnknownTable(text)
   if (reading === null) return 'text'
-  const hasQuestions = reading.keyChoices !== undefined || reading.results.some(result => !isProblem(result))
+  const hasQuestions =
+    reading.keyChoices !== undefined ||
+    reading.results.some(result => !isProblem(result) || result.code.startsWith('cell-'))
   return hasQuestions ? 'questions' : 'table'
 }
 

@@ -29,6 +29,11 @@ it.each([
     'read',
     () => workbookOf({ A: [['x']] }, { sharedStrings: filling(`<si><t>法${'x'.repeat(30)}</t></si>`) })
   ],
+  [
+    'formatted texts',
+    TOO_LARGE,
+    () => workbookOf({ A: [['x']] }, { sharedStrings: filling('<si><r><t>x</t></r><r><rPr/><t>y</t></r></si>') })
+  ],
   ['too much XML', TOO_LARGE, () => workbookOf({ A: { after: filling(`<a>${'x'.repeat(999)}</a>`, 1.1) } })],
   ['filled rows', TOO_LARGE, () => workbookOf({ A: { moreRows: filling('<row><c><v>1</v></c></row>', 0.2) } })],
   ['nested elements', TOO_LARGE, () => workbookOf({ A: { after: filling('<a>', 0.2) } })],

@@ -31,6 +31,8 @@ export class TooLarge extends Error {}
 /** Returns an attribute of the element that has just opened. */
 export type Attribute = (name: string) => string | undefined
 
+export const isTrue = (value?: string): boolean => value === '1' || value === 'true'
+
 /** All names come without their namespace's prefix. */
 export interface XmlHandler {
   open(name: string, attribute: Attribute, parent: string): void
