@@ -56,6 +56,9 @@ describe('the teacher’s own questions', () => {
         teacher.getByLabel('Open a text file').setInputFiles({ name, buffer, mimeType: 'application/octet-stream' })
       await open('quiz.docx', Buffer.from(zipSync({ 'word/document.xml': new Uint8Array(1) })))
       await teacher.getByText('is a Word or other office document.').waitFor()
+      const workbook = Buffer.from(workbookOf({ Quiz: [['Why?', 'So', 'No', 'A']] }))
+      await open('quiz.xlsx', workbook.subarray(0, -1))
+      await teacher.getByText('is damaged, or is not an Excel workbook.').waitFor()
       await open('quiz.txt', Buffer.from('Why?\na) So\nb) No\nAnswer: C'))
       await teacher.getByText(/Line 4\s*: It is not clear which answer/).waitFor()
       await open('quiz.txt', QUIZ)
@@ -145,7 +148,7 @@ describe('the teacher’s own questions', () => {
       await student.getByRole('button', { name: 'Change my name' }).waitFor()
     }))
 
-  it('are chosen from a workbook that has unknown headings, keys from 0, an unusable row and more than fit', () =>
+  it('are chosen from a workbook that has unknown headings, keys from 0, unusable rows and more than fit', () =>
     report('bank', async () => {
       const code = Array.from({ length: 16 }, (_, line) => `votes += ${line} // counts another quorum of votes`)
       const answers = ['A', 'B', 'C', 'D', 'E', 'F'].map(letter => `${letter}: ${'a long answer '.repeat(16)}`.trim())
@@ -154,6 +157,7 @@ describe('the teacher’s own questions', () => {
         ['Frage', ...answers.map((_, i) => `Antwort ${i + 1}`), 'Richtig'],
         [`What does it print?\n\`\`\`\n${code.join('\n')}\n\`\`\``, ...answers, 1],
         ['Without answers?'],
+        ['Of 7?', { xml: '<f>2*2+1</f>' }, 'All', '', '', '', '', 'A'],
         ...Array.from({ length: 60 }, (_, i) => [`Is ${i} a quorum?`, 'Yes', 'No', '', '', '', '', i % 2])
       ]
       await showPreparedQuestions(teacher)
@@ -164,13 +168,18 @@ describe('the teacher’s own questions', () => {
       expect(await audit(teacher, 'the choice of columns')).toEqual([])
       await teacher.getByRole('button', { name: 'Use these columns' }).click()
       await teacher.getByText('What do the numbers of the correct answers mean?').waitFor()
+      const reading = async (name: string) =>
+        (await teacher.getByRole('group', { name }).innerText()).replace(/\s+/g, ' ')
+      expect(await reading('0 is the first answer')).toMatch(/^What does it print\?.* ✓ correct C C: /)
+      expect(await reading('1 is the first answer')).toMatch(/^What does it print\?.* ✓ correct B B: /)
       expect(await audit(teacher, 'the meaning of the keys')).toEqual([])
       await teacher.getByRole('button', { name: '0 is the first answer' }).click()
-      await teacher.getByText('1 cannot be used').waitFor()
+      await teacher.getByText('2 cannot be used').waitFor()
+      await teacher.getByText('The file has no result for the formula').waitFor()
       await teacher.getByText('The list has room for 43').waitFor()
       for (const name of ['What does it print?', 'Is 59 a quorum?'])
         await teacher.getByRole('checkbox', { name }).check()
-      await teacher.getByRole('button', { name: 'Save 2 of 62 questions' }).click()
+      await teacher.getByRole('button', { name: 'Save 2 of 63 questions' }).click()
       await teacher.getByText('0 of 9 asked').waitFor()
       await teacher.getByRole('button', { name: 'Save the ticked questions' }).waitFor()
       await teacher.getByRole('button', { name: 'Clear the text' }).click()

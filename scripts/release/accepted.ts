@@ -13,9 +13,6 @@ import type { QuestionsInput } from './questions'
 const isCorrected = ({ after, meant }: Difference): boolean => isDeepStrictEqual(after, meant)
 
 const isProblem = (entry: unknown): boolean => String(entry).startsWith('problem: ')
-const isDoubt = (entry: unknown): boolean => entry === 'problem: unknown-key' || entry === 'problem: unclear-star'
-
-const withoutKey = (entry: unknown): string => String(entry).replace(/,\w+\]$/, '')
 
 const questions: Accepted<QuestionsInput>[] = [
   {
@@ -23,73 +20,18 @@ const questions: Accepted<QuestionsInput>[] = [
     applies: isCorrected
   },
   {
-    reason: 'The release misread or refused a question whose key or asterisk is now shown as in doubt.',
-    applies: ({ before, after, meant }) => isDoubt(after) && before !== meant
-  },
-  {
-    reason: 'The release lost a question. Each is now read as it was meant, or shown as in doubt.',
-    applies: ({ before, after, meant }) =>
-      Array.isArray(before) &&
-      Array.isArray(after) &&
-      Array.isArray(meant) &&
-      before.length < meant.length &&
-      meant.every((entry, at) => after[at] === entry || isDoubt(after[at]))
-  },
-  {
-    reason: 'The release misread a text, which is now right. Both read keys from 0 that have no 0 as counting from 1.',
-    applies: ({ before, after, meant }, { format, questions: all }) =>
-      withoutKey(before) !== withoutKey(meant) &&
-      'key' in format &&
-      format.key === 'from 0' &&
-      all.every(({ correct }) => correct !== 0) &&
-      withoutKey(after) === withoutKey(meant)
-  },
-  {
-    reason: 'If every key is both a position and an answer’s text, the teacher says which. The release guessed.',
-    applies: ({ after }, { format, questions: all }) =>
-      after === 'problem: unknown-key' &&
-      'key' in format &&
-      format.key === 'from 1' &&
-      all.every(({ options, correct }) => correct === null || options.includes(String(correct + 1)))
-  },
-  {
-    reason: 'The release did not know the heading "CorrectAnswer", and read no question below it.',
-    applies: ({ before }, { format }) =>
-      'keyHeading' in format && format.keyHeading === 'CorrectAnswer' && [before].flat().every(isProblem)
-  },
-  {
-    reason: 'The release took indented answers below a colon for the code of the next question.',
-    applies: ({ before, after }, { format, questions: all }) =>
-      format.type === 'typed' &&
-      all.some(({ text }) => text.endsWith(':')) &&
-      (String(before).includes('```') || before === 'problem: too-few-answers') &&
-      !String(after).includes('```')
-  },
-  {
-    reason: 'The release refused a key that names two answers. The other keys now settle it, and none of them is 0.',
-    applies: ({ before }, { format, questions: all }) =>
-      before === 'problem: unknown-key' &&
-      'keyHeading' in format &&
-      format.key === 'from 0' &&
-      all.every(({ correct }) => correct !== 0)
-  },
-  {
-    reason: 'If a key is 0, the teacher says whether numbers are the answers themselves or count from 0.',
-    applies: ({ after }, { format, questions: all }) =>
-      after === 'problem: unknown-key' &&
-      'keyHeading' in format &&
-      format.key === 'text' &&
-      all.some(({ options, correct }) => options[correct ?? -1] === '0')
+    reason: 'The release misread or refused a question that is now shown as in doubt.',
+    applies: ({ before, after, meant }) => isProblem(after) && before !== meant
   },
   {
     reason:
-      'The marks in "a[x]*" and "int*", and in "*p" beside "&p", are in doubt. Where they were code, the release misread them.',
-    applies: ({ after, meant }) => {
-      if (after !== 'problem: unclear-star' || typeof meant !== 'string') return false
-      const [, options, correct] = JSON.parse(meant) as [string, string[], number | null]
-      const answer = options[correct ?? -1]
-      return answer === 'a[x]' || answer === 'int' || (answer === 'p' && options.includes('&p'))
-    }
+      'The release did not read a table with spaces after its commas. Each row is now right, or shown as in doubt.',
+    applies: ({ after, meant }, { format }) =>
+      'separator' in format &&
+      format.separator === ', ' &&
+      Array.isArray(after) &&
+      Array.isArray(meant) &&
+      meant.every((entry, at) => after[at] === entry || isProblem(after[at]))
   }
 ]
 

@@ -13,7 +13,11 @@ interface Question {
   correct: number | null
 }
 type ReadFile = (file: Blob) => Promise<{ text: string } | { problem: string }>
-type Check = (text: string) => { entries: (Question | { code: string })[] }
+type Check = (text: string) => {
+  entries: (Question | { code: string })[]
+  /** Release 0.9.0 calls the text `table`. */
+  keyChoices?: { meaning: string; text?: string; table?: string }[]
+}
 
 const TEXTS = [
   'Which block is final?',
@@ -70,7 +74,7 @@ const inputs = fc.record({
     }),
     fc.record({
       type: fc.constant('table' as const),
-      separator: fc.constantFrom(',', ';', '\t'),
+      separator: fc.constantFrom(',', ';', '\t', ', '),
       quotesAll: fc.boolean(),
       trimsRows: fc.boolean(),
       ...tableFields
@@ -139,7 +143,7 @@ function textOf({ questions: all, format }: QuestionsInput): string {
   if (format.type === 'gift') return gift(all, format)
   if (format.type === 'workbook') return tableText(rowsOf(all, format), '\t', false)
   const text = tableText(rowsOf(all, format), format.separator, format.quotesAll)
-  return format.trimsRows ? text.replaceAll(/[,;\t]+$/gm, '') : text
+  return format.trimsRows ? text.replaceAll(/[,;\t ]+$/gm, '') : text
 }
 
 function bytesOf(input: QuestionsInput): Uint8Array {
@@ -168,9 +172,12 @@ export const questions: Kind<QuestionsInput> = {
     const readers = await forBoth(checkouts, async checkout => {
       const readFile = await load<ReadFile>(checkout, `${FOLDER}/questionFile.ts`, 'readQuestionFile')
       const check = await load<Check>(checkout, `${FOLDER}/parseQuestions.ts`, 'checkQuestions')
-      return async (file: Blob): Promise<string[]> => {
+      return async (file: Blob, meaning: string): Promise<string[]> => {
         const read = await readFile(file)
-        return 'problem' in read ? [summary({ code: read.problem })] : check(read.text).entries.map(summary)
+        if ('problem' in read) return [summary({ code: read.problem })]
+        // The teacher answers rightly when the preview asks what the keys mean.
+        const choice = check(read.text).keyChoices?.find(each => each.meaning === meaning)
+        return check(choice?.text ?? choice?.table ?? read.text).entries.map(summary)
       }
     })
     return {
@@ -179,7 +186,8 @@ export const questions: Kind<QuestionsInput> = {
       async observe(input) {
         const file = new Blob([new Uint8Array(bytesOf(input))])
         const style = styleOf(input)
-        const results = await forBoth(readers, async read => ({ [style]: await read(file) }))
+        const meaning = 'key' in input.format ? input.format.key.replace(' ', '-') : ''
+        const results = await forBoth(readers, async read => ({ [style]: await read(file, meaning) }))
         return { results, meant: { [style]: input.questions.map(summary) } }
       }
     }

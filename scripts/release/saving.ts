@@ -17,6 +17,6 @@ export function saved(text: string, { lineBreak, ending, encoding }: Saving): Bu
 
 export function tableText(rows: readonly (readonly string[])[], separator: string, quotesAll: boolean): string {
   const cell = (text: string): string =>
-    quotesAll || text.includes(separator) || /["\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text
+    quotesAll || text.includes(separator.charAt(0)) || /["\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text
   return rows.map(row => row.map(cell).join(separator)).join('\n')
 }

@@ -20,10 +20,14 @@ const LINE_BREAK = /\r\n?|\n/g
 
 /**
  * Quotes are removed only if they enclose a whole cell. Any others are text, because spreadsheets copy a cell such as
- * `"Safe" means` as it is.
+ * `"Safe" means` as it is. People type spaces around a comma or a semicolon, so these may stand outside the quotes.
  */
 export function readTable(table: string, separator: Separator): TableRow[] {
-  const cellAndEnding = new RegExp(`(?:"((?:[^"]|"")*)"|([^${separator}\\r\\n]*))(${separator}|\\r\\n?|\\n|$)`, 'gy')
+  const spaces = separator === '\t' ? '' : '[ \\t\\xa0]*'
+  const cellAndEnding = new RegExp(
+    `(?:${spaces}"((?:[^"]|"")*)"${spaces}|([^${separator}\\r\\n]*))(${separator}|\\r\\n?|\\n|$)`,
+    'gy'
+  )
   const rows: TableRow[] = []
   let line = 1
   let row: TableRow = { line, cells: [] }

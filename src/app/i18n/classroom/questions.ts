@@ -114,9 +114,8 @@ export const questionText = {
   },
   keys: {
     heading: 'What do the numbers of the correct answers mean?',
-    more: 'The table can be read in more than one way. Your choice replaces these numbers with letters.',
-    meanings: { 'from-0': '0 is the first answer', 'from-1': '1 is the first answer', text: 'They are the answers' },
-    example: (question: string, answer: string) => `Then the answer to ${quote(question)} is ${quote(answer)}.`
+    more: 'Choose the reading that marks the right answer. It applies to all questions, and replaces the numbers with letters.',
+    meanings: { 'from-0': '0 is the first answer', 'from-1': '1 is the first answer', text: 'They are the answers' }
   },
   prepared: {
     title: 'Your own questions',

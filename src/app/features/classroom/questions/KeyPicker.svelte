@@ -1,21 +1,39 @@
 <script lang="ts">
+  import type { OwnQuestion } from '#bridge/classroom/classroom'
+  import { partsOf } from '#bridge/classroom/questionParts'
   import { questionText } from '#app/i18n/classroom/questions'
-  import type { KeyChoice } from './reading'
+  import { withExamples } from './keyExamples'
+  import MarkedAnswers from './MarkedAnswers.svelte'
+  import QuestionDetails from './QuestionDetails.svelte'
+  import { isProblem, type KeyChoice, type QuestionProblem } from './reading'
 
-  /** Asks the teacher what the numbers in a table's column of correct answers mean. */
-  let { choices, onpick }: { choices: readonly KeyChoice[]; onpick: (text: string) => void } = $props()
+  interface Props {
+    choices: readonly KeyChoice[]
+    entries: readonly (OwnQuestion | QuestionProblem)[]
+    onpick: (text: string) => void
+  }
+  /** Asks the teacher what the numbers of the correct answers mean, and shows one question in each reading. */
+  let { choices, entries, onpick }: Props = $props()
   const text = questionText.keys
 </script>
 
 <fieldset class="stack">
   <legend><strong>{text.heading}</strong></legend>
   <p class="small muted">{text.more}</p>
-  {#each choices as { meaning, example, table } (meaning)}
-    <p class="flow">
-      <button class="button" type="button" onclick={() => onpick(table)}>{text.meanings[meaning]}</button>
-      <span class="small">{text.example(example.question, example.answer)}</span>
-    </p>
-  {/each}
+  <div class="readings">
+    {#each withExamples(choices, entries) as { meaning, example, text: picked } (meaning)}
+      <div class="reading" role="group" aria-label={text.meanings[meaning]}>
+        {#if example && isProblem(example)}
+          <p class="error">{questionText.problem(example)}</p>
+        {:else if example}
+          <p><strong><bdi>{partsOf(example.text).heading}</bdi></strong></p>
+          <QuestionDetails text={example.text} />
+          <MarkedAnswers question={example} />
+        {/if}
+        <button class="button primary" type="button" onclick={() => onpick(picked)}>{text.meanings[meaning]}</button>
+      </div>
+    {/each}
+  </div>
 </fieldset>
 
 <style>
@@ -26,7 +44,21 @@
     border: 1px solid var(--edge);
     border-radius: var(--radius);
   }
-  span {
+  .readings {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, 14rem), 1fr));
+    gap: var(--gap-3);
+  }
+  .reading {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--gap-2);
+    align-content: start;
+    padding: var(--gap-3);
+    border-radius: var(--radius);
+    background: var(--ground);
+  }
+  p {
     overflow-wrap: anywhere;
   }
 </style>

@@ -165,7 +165,7 @@
     {/if}
   </div>
   {#if table}{#key table}<ColumnPicker {table} onpick={picked => (text = picked)} />{/key}{/if}
-  {#if keyChoices}<KeyPicker choices={keyChoices} onpick={picked => (text = picked)} />{/if}
+  {#if keyChoices}<KeyPicker choices={keyChoices} {entries} onpick={picked => (text = picked)} />{/if}
   {#if showsPreview}
     <QuestionPreview
       {entries}

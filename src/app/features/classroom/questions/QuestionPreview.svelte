@@ -3,7 +3,7 @@
   import type { OwnQuestion } from '#bridge/classroom/classroom'
   import { partsOf } from '#bridge/classroom/questionParts'
   import { questionText } from '#app/i18n/classroom/questions'
-  import { letterOf } from './letterOf'
+  import MarkedAnswers from './MarkedAnswers.svelte'
   import QuestionDetails from './QuestionDetails.svelte'
   import { isProblem, type QuestionProblem } from './reading'
 
@@ -59,13 +59,7 @@
             <strong><bdi>{partsOf(text).heading}</bdi></strong>
           </label>
           <QuestionDetails {text} />
-          {#each options as option, k (k)}
-            <p class={['option', { right: k === correct }]}>
-              <strong>{letterOf(k)}</strong>
-              <bdi>{option}</bdi>
-              {#if k === correct}<span class="small">✓&nbsp;{p.correct}</span>{/if}
-            </p>
-          {/each}
+          <MarkedAnswers question={entry} />
           {#if new Set(options).size < options.length}<p class="caution small">{p.sameAnswers}</p>{/if}
           {#if correct === null}<p class="small muted">{p.unscored}</p>{/if}
         </li>
@@ -112,23 +106,5 @@
   }
   .unusable {
     background: var(--bad-soft);
-  }
-  .option {
-    display: flex;
-    gap: var(--gap-2);
-    align-items: baseline;
-    padding: var(--gap-1) var(--gap-3);
-    border: 1px solid var(--edge);
-    border-radius: var(--radius);
-    background: var(--card);
-  }
-  .right {
-    border-color: var(--good);
-    box-shadow: 0 0 0 1px var(--good);
-  }
-  .right span {
-    margin-inline-start: auto;
-    color: var(--good);
-    font-weight: 650;
   }
 </style>

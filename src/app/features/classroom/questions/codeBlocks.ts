@@ -145,7 +145,16 @@ export function readAroundCode(text: string, read: (withoutCode: string) => Read
     line: original(result.line),
     ...(!isProblem(result) && { answerLines: result.answerLines?.map(original) })
   }))
-  return { results: withBlocks(results, blocks, nextFilled), skipped: reading.skipped.map(original) }
+  const keyChoices = reading.keyChoices?.map(choice => {
+    const whole = [...lines]
+    for (const [at, line] of choice.text.split('\n').entries()) whole[original(at + 1) - 1] = line
+    return { ...choice, text: whole.join('\n') }
+  })
+  return {
+    results: withBlocks(results, blocks, nextFilled),
+    skipped: reading.skipped.map(original),
+    ...(keyChoices && { keyChoices })
+  }
 }
 
 /** Code belongs to the question above it, unless its answers have begun. It may also stand first in the next question. */

@@ -1,5 +1,6 @@
 /** Checks that a question which can be read in two ways is either read rightly or shown to be in doubt. */
 import { describe, expect, it } from 'vitest'
+import { withExamples } from './keyExamples'
 import { checkQuestions } from './parseQuestions'
 import { isProblem } from './reading'
 import { suggestedRoles } from './tableColumns'
@@ -10,7 +11,11 @@ const check = (text: string) => checkQuestions(text.replaceAll('|', '\n'))
 const answersOf = (text: string) =>
   check(text).entries.map(entry => (isProblem(entry) ? `[${entry.code}]` : (entry.options[entry.correct] ?? null)))
 const choicesOf = (text: string) =>
-  Object.fromEntries((check(text).keyChoices ?? []).map(({ meaning, table }) => [meaning, answersOf(table)]))
+  Object.fromEntries((check(text).keyChoices ?? []).map(choice => [choice.meaning, answersOf(choice.text)]))
+const examplesOf = (text: string) =>
+  withExamples(check(text).keyChoices, check(text).entries).map(
+    ({ example }) => `${example.text} ${example.options[example.correct]}`
+  )
 const UNCLEAR = '[unknown-key]'
 
 describe('a column of keys', () => {
@@ -25,13 +30,30 @@ describe('a column of keys', () => {
       'from-0': ['Four', 'Five', 'Six', 'Six', null],
       'from-1': [UNCLEAR, 'Four', 'Five', 'Six', null]
     })
-    expect(check(text).keyChoices[0].example).toEqual({ question: 'Question 0?', answer: 'Four' })
+    expect(examplesOf(text)).toEqual(['Question 1? Five', 'Question 1? Four'])
+  })
+
+  it.each([...HEADERS, 'Question,A,B,C,Correct (0-based)'])(
+    'that may count from 0 without a 0 does too, below %s',
+    header => {
+      const text = table(header, 'Four,Five,Six', ['C', 1, 2, 9])
+      expect(answersOf(text)).toEqual(['Six', UNCLEAR, UNCLEAR, UNCLEAR])
+      expect(choicesOf(text)).toEqual({
+        'from-0': ['Six', 'Five', 'Six', UNCLEAR],
+        'from-1': ['Six', 'Four', 'Five', UNCLEAR]
+      })
+      expect(examplesOf(text)).toEqual(['Question 1? Five', 'Question 1? Four'])
+    }
+  )
+
+  it('is shown once for two meanings that agree', () => {
+    expect(examplesOf(table(HEADERS[1], '1,2,3', [1, 2]))).toEqual(['Question 0? 2', 'Question 0? 1'])
   })
 
   it.each(HEADERS)('that fits both the positions and the answers makes the teacher choose, below %s', header => {
     const text = table(header, '3,1,2', [1, 2])
     expect(answersOf(text)).toEqual([UNCLEAR, UNCLEAR])
-    expect(choicesOf(text)).toEqual({ 'from-1': ['3', '1'], text: ['1', '2'] })
+    expect(choicesOf(text)).toEqual({ 'from-0': ['1', '2'], 'from-1': ['3', '1'], text: ['1', '2'] })
   })
 
   it.each([
@@ -40,7 +62,14 @@ describe('a column of keys', () => {
     ['answers, one of which is 0', HEADERS[0], '7,0,1', [7, 0, 1], ['7', '0', '1']],
     ['answers, one of which is a letter', HEADERS[1], 'C,Go,Java', ['Go', 'C'], ['Go', 'C']],
     ['answers that differ in case', HEADERS[1], 'true,True,TRUE', ['True'], ['True']],
-    ['the numbers in the headings', 'Question,Option 0,Option 1,Option 2,Answer', 'x,y,z', [0, 2], ['x', 'z']],
+    [
+      'the numbers in the headings',
+      'Question,Option 0,Option 1,Option 2,Answer',
+      'x,y,z',
+      [0, 2, 3],
+      ['x', 'z', UNCLEAR]
+    ],
+    ['positions beside a letter', HEADERS[1], 'x,y,z', ['A', 1, 3], ['x', 'x', 'z']],
     ['letters and a mistake', HEADERS[1], 'B,A,x', ['A', 'Q'], ['B', UNCLEAR]]
   ])('is read as %s', (_, header, answers, keys, expected) => {
     const text = table(header, answers, keys)
@@ -54,6 +83,30 @@ describe('a column of keys', () => {
   it('leaves typed numbers in doubt too, once one of them is 0', () => {
     const text = 'Why?|So|No|Answer: 0|How?|So|No|Answer: 1|Who?|Me|You|Answer: B'
     expect(answersOf(text)).toEqual([UNCLEAR, UNCLEAR, 'You'])
+    expect(choicesOf(text)).toEqual({ 'from-0': ['So', 'No', 'You'], 'from-1': [UNCLEAR, 'So', 'You'] })
+  })
+
+  it.each([
+    ['Why?|So|No|Answer: 1', ['No'], ['So']],
+    ['Why?|a) So|b) No|**Answer:** 1.', ['No'], ['So']],
+    ['Which?|C|Go|A|Answer: 1', ['Go'], ['C']],
+    ['Who?|Me|You|Answer: B||What is n?|```|n = 1|```|One|Two|Answer: 1', ['You', 'Two'], ['You', 'One']]
+  ])('asks about the typed number in %j', (text, fromZero, fromOne) => {
+    expect(answersOf(text).at(-1)).toBe(UNCLEAR)
+    expect(choicesOf(text)).toEqual({ 'from-0': fromZero, 'from-1': fromOne })
+  })
+
+  it('keeps the code of a question whose typed number it replaces', () => {
+    const text = 'What is n?\n```\nn = 1\n```\n\nOne\nTwo\nAnswer: '
+    expect(checkQuestions(`${text}1`).keyChoices.map(choice => choice.text)).toEqual([`${text}B`, `${text}A`])
+  })
+
+  it.each([
+    ['Why?|1) So|2) No|Answer: 1', ['So']],
+    ['Why?|So|No|Answer: 1|How?|So|No|Answer: 2', ['So', 'No']],
+    ['How many?|3|1|Answer: 1', ['1']]
+  ])('needs no choice for %j', (text, answers) => {
+    expect([answersOf(text), choicesOf(text)]).toEqual([answers, {}])
   })
 
   it.each(['CorrectAnswer', 'correctAnswer', 'CORRECTANSWER', 'AnswerKey', 'answer_index'])(
@@ -81,6 +134,10 @@ describe('an asterisk', () => {
   it('before a name is in doubt beside its address, until a space follows it', () => {
     expect(answersOf('Which?|*p|&p||Which?|* p|&p')).toEqual(['[unclear-star]', 'p'])
     expect(answersOf('Question,A,B|Which?,*p,&p')).toEqual(['[unclear-star]'])
+  })
+
+  it('before a name is not dropped because a key names that answer', () => {
+    expect(answersOf('Which?|- *p|- &p|Answer: A||Which?|a) *p|b) &p|Answer: A')).toEqual(['[unclear-star]', '*p'])
   })
 
   it('at the end is in doubt among questions that are marked otherwise', () => {

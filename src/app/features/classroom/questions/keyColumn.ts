@@ -33,7 +33,7 @@ function columnsNamed({ key, answers }: KeyedRow, labels: readonly string[]): Re
       answers.findIndex((_, column) => letterOf(column) === letter)
     ),
     'from-0': firstFilled(number),
-    'from-1': firstFilled(labels.indexOf(String(number)), number - 1),
+    'from-1': firstFilled(labels.indexOf(String(number)), labels.includes('0') ? -1 : number - 1),
     text: firstFilled(
       answers.indexOf(key),
       answers.findIndex(answer => answer.toLowerCase() === key.toLowerCase())
@@ -41,12 +41,20 @@ function columnsNamed({ key, answers }: KeyedRow, labels: readonly string[]): Re
   }
 }
 
+/** Keys may count from 0 although none is 0, unless one of them makes sense only in another way. */
+function mayCountFromZero(rows: readonly KeyedRow[], named: readonly Record<Meaning, number | undefined>[]): boolean {
+  const numbered = named.filter((_, i) => !Number.isNaN(numberOf(rows[i]!.key)))
+  const fitsOtherwise = (row: (typeof named)[number]): boolean => (row['from-1'] ?? row.text) !== undefined
+  const hasZero = rows.some(({ key }) => numberOf(key) === 0)
+  return hasZero || numbered.every(row => row['from-0'] !== undefined || !fitsOtherwise(row))
+}
+
 /** @param labels the letters or digits in the headings of the answers */
 export function judgeKeys(rows: readonly KeyedRow[], labels: readonly string[]): JudgedKeys {
   const named = rows.map(row => columnsNamed(row, labels))
-  // A heading such as "Option 0" says what a key of 0 means.
-  const hasZero = !labels.includes('0') && rows.some(({ key }) => numberOf(key) === 0)
-  const numberMeanings: NumberMeaning[] = hasZero ? ['from-0', 'from-1', 'text'] : ['from-1', 'text']
+  // A heading such as "Option 0" says what a key of 0 means. "Option 1" does not, because programs count from 0 below it.
+  const mayBeFromZero = !labels.includes('0') && mayCountFromZero(rows, named)
+  const numberMeanings: NumberMeaning[] = mayBeFromZero ? ['from-0', 'from-1', 'text'] : ['from-1', 'text']
   const meanings: Meaning[] = ['letter', ...numberMeanings]
   // A mistyped key fits no meaning, and says nothing about the others.
   const telling = named.filter(row => meanings.some(meaning => row[meaning] !== undefined))
@@ -54,9 +62,6 @@ export function judgeKeys(rows: readonly KeyedRow[], labels: readonly string[]):
   const columnsIf = (meaning: Meaning): (number | undefined)[] => named.map(row => row[meaning])
 
   if (fitting.includes('letter')) return { columns: columnsIf('letter'), choices: [] }
-  // Below "Answer 1", a lone key of 1 is an answer's text only by chance.
-  const isLoneLabel = telling.length === 1 && labels.includes('1') && fitting.includes('from-1')
-  if (isLoneLabel) return { columns: columnsIf('from-1'), choices: [] }
 
   // Zero alone does not prove that the keys count from it, because it may also stand for "none".
   const isOnlyFromZero = fitting.length === 1 && fitting[0] === 'from-0'

@@ -40,7 +40,7 @@ describe('parseQuestions', () => {
     ],
     ['a key in a sentence', 'How many?|Two|Three|Four|The answer is b.|Tea or coffee?|Tea|Coffee'],
     ['a key with a reason', 'How many?|a) Two|b) Three|c) Four|Answer: B, as shown|Tea or coffee?|Tea|Coffee'],
-    ['a key with a position', 'How many?|- Two|- Three|- Four|Answer: 2|Tea or coffee?|- Tea|- Coffee'],
+    ['a key with a position', 'How many?|1) Two|2) Three|3) Four|Answer: 2|Tea or coffee?|- Tea|- Coffee'],
     ['a letter for unlettered answers', 'How many?|Two|Three|Four|Answer B|Tea or coffee?|Tea|Coffee'],
     ['numbers on lines of their own', 'Question 1|How many?|Two|✓ Three|Four|2.|Tea or coffee?|Tea|Coffee'],
     ['numbered answers', '1. How many?|1) Two|2) Three (correct)|3) Four|2. Tea or coffee?|1) Tea|2) Coffee'],
@@ -58,7 +58,7 @@ describe('parseQuestions', () => {
     ['a header in German', 'Frage;A;B;C;Richtig|"How|many?";Two;Three;Four;Three|Tea or coffee?;Tea;Coffee;;'],
     [
       'further columns',
-      'No.,Question,Answer 1,Answer 2,Answer 3,Time limit,Correct answer|1,How many?,Two,Three,Four,20,2|2,Tea or coffee?,Tea,,Coffee,20,'
+      'No.,Question,Answer 1,Answer 2,Answer 3,Time limit,Correct answer|1,How many?,Two,Three,Four,20,B|2,Tea or coffee?,Tea,,Coffee,20,'
     ],
     ['tabs between lettered answers', 'How many?|a) Two\t*b) Three\tc) Four|Tea or coffee?|a) Tea\tb) Coffee'],
     ['GIFT', 'How many? {|~Two|=Three|~Four|}||Tea or coffee?{~Tea ~Coffee}'],
@@ -152,8 +152,8 @@ describe('parseQuestions', () => {
     ['Question,B,A,Correct|Which?,PBFT,Raft,B', 'Which?|Raft|<PBFT>'],
     ['Course:,CS 451,,|Quiz 3,Week 5,Spring,|Question:,A:,B:,Correct:|Which?,Raft,PBFT,B', 'Which?|Raft|<PBFT>'],
     [
-      ',Week 4,,,||,Question - short,Answer 1,Answer 2,Correct answer(s)|1,How many?,2,1,1|2,,,,|3,,,,',
-      'How many?|<2>|1'
+      ',Week 4,,,||,Question - short,Answer 1,Answer 2,Correct answer(s)|1,How many?,Two,One,2|2,,,,|3,,,,',
+      'How many?|Two|<One>'
     ],
     ['[html]How many? {=n<sup>2</sup> ~log<sub>2</sub> 2<sup>n+1</sup>}', 'How many?|<n^2>|log_2 2^(n+1)'],
     ['question_text,option_a,option_b,correct_answer|Which?,Raft,PBFT,b', 'Which?|Raft|<PBFT>'],

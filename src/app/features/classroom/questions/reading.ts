@@ -52,13 +52,11 @@ export interface UnclearTable {
   hasHeadings: boolean
 }
 
-/** One way to read the numbers in a table's column of correct answers. */
+/** One way to read the numbers that name the correct answers. */
 export interface KeyChoice {
   meaning: NumberMeaning
-  /** A question that is in doubt, and the answer that would be correct. */
-  example: { question: string; answer: string }
-  /** The table with letters in place of those numbers. */
-  table: string
+  /** The whole text, with letters in place of those numbers. */
+  text: string
 }
 
 export interface Reading {

@@ -1,14 +1,16 @@
 /** Checks that the files of questions that releases read still give the same questions. */
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
-import { parseQuestions } from './parseQuestions'
+import { checkQuestions, parseQuestions } from './parseQuestions'
 import { readQuestionFile } from './questionFile'
 
-const questionsOf = name => parseQuestions(readFileSync(`vectors/released/7d81f30b/class/${name}`, 'utf8')).questions
+const textOf = name => readFileSync(`vectors/released/7d81f30b/class/${name}`, 'utf8')
+const questionsOf = name => parseQuestions(textOf(name)).questions
 const rightAnswerOf = ({ options, correct }) => options[correct]
 
-it('reads the rows of a spreadsheet', () => {
-  const questions = questionsOf('questions.csv')
+it('reads the rows of a spreadsheet, once the teacher says that its number counts from 1', () => {
+  const { keyChoices } = checkQuestions(textOf('questions.csv'))
+  const { questions } = parseQuestions(keyChoices.find(({ meaning }) => meaning === 'from-1').text)
   expect(questions.map(rightAnswerOf).filter(Boolean)).toHaveLength(2)
   expect([questions.length, questions[1].options, rightAnswerOf(questions[1])]).toEqual([
     3,

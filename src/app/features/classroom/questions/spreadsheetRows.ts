@@ -13,7 +13,7 @@ import type { KeyChoice, QuestionProblem, Reading, ReadQuestion, UnclearTable } 
 import { mayBePointer } from './starsInCode'
 import { areCounted, formatTable, labelOf, rolesOf } from './tableColumns'
 import type { ColumnRole } from './tableColumns'
-import { asks, tidied } from './textLines'
+import { asks, readAnswer, readAnswerKey, tidied } from './textLines'
 
 /** A question and two answers. */
 const MIN_CELLS = 3
@@ -77,12 +77,8 @@ export function readRows(text: string): Reading | null {
 export function readUnknownTable(text: string): Reading | null {
   for (const separator of SEPARATORS) {
     const all = rowsOf(text, separator)
-    // People type a space after a comma, and spreadsheets do not.
     const isRow = (row: Row): boolean =>
-      isFull(row) &&
-      !LIST_ITEM.test(row.cells[0] ?? '') &&
-      row.cells.some(cell => /\p{L}{2}/u.test(cell)) &&
-      !row.raw.slice(1).every(cell => cell.startsWith(' '))
+      isFull(row) && !LIST_ITEM.test(row.cells[0] ?? '') && row.cells.some(cell => /\p{L}{2}/u.test(cell))
     const full = all.filter(isRow)
     const width = usualWidth(full)
     const start = all.findIndex(row => isRow(row) && row.raw.length === width)
@@ -90,6 +86,7 @@ export function readUnknownTable(text: string): Reading | null {
     const alike = rows.filter(({ raw }) => raw.length === width)
     const isBelowQuestion = all.slice(0, start).some(({ cells }) => cells.length === 1 && asks(cells[0] ?? ''))
     if (start < 0 || isBelowQuestion || alike.filter(isRow).length < 2 || 3 * alike.length < 2 * rows.length) continue
+    if (isTypedWithCommas(all.slice(0, start), rows, alike)) continue
     const table = tableOf(rows, startsWithHeadings(rows))
     return {
       results: [
@@ -104,6 +101,26 @@ export function readUnknownTable(text: string): Reading | null {
     }
   }
   return null
+}
+
+/**
+ * Sentences have a space after each comma, and so has a table that was typed by hand.
+ * @param alike those of the rows that have the usual width
+ */
+function isTypedWithCommas(above: readonly Row[], rows: readonly Row[], alike: readonly Row[]): boolean {
+  const spaced = alike.filter(({ raw }) => raw.slice(1).every(cell => cell === '' || cell.startsWith(' ')))
+  if (2 * spaced.length < alike.length) return false
+  const leadsToAnswers = ({ cells }: Row): boolean => asks(cells.at(-1) ?? '') || (cells.at(-1) ?? '').endsWith(':')
+  const isMarked = ({ cells }: Row): boolean => {
+    const line = cells.join(', ')
+    const { hasBullet, isTicked, leadingStars, endsInStar } = readAnswer(line, false)
+    return hasBullet || isTicked || leadingStars > 0 || endsInStar || readAnswerKey(line) !== null
+  }
+  const asking = alike.filter(({ cells }) => cells.slice(0, -2).some(asks))
+  if (2 * asking.length >= alike.length) return false
+  if (above.some(leadsToAnswers) || rows.some(isMarked)) return true
+  const isWholeText = above.length === 0 && alike.length === rows.length && !leadsToAnswers(rows[0]!)
+  return !isWholeText && !startsWithHeadings(rows)
 }
 
 /** A title is shorter than the rows below it, and an editor may trim the empty cells from the last one. */
@@ -183,13 +200,8 @@ function readBelowHeader(header: Row, rows: Row[]): Omit<Reading, 'skipped'> {
 
   const letterAt = (column: number): string => (/^[A-J]$/.test(labels[column]!) ? labels[column]! : letterOf(column))
   const keyChoices = judged.choices.map(({ meaning, columns: chosen }): KeyChoice => {
-    const at = chosen.findIndex((column, i) => column !== undefined && judged.columns[i] === undefined)
     const lettered = filled.map(({ raw }, i) => (chosen[i] === undefined ? raw : raw.with(key!, letterAt(chosen[i]))))
-    return {
-      meaning,
-      example: { question: keyed[at]!.text, answer: keyed[at]!.answers[chosen[at]!]! },
-      table: formatTable([header.raw, ...lettered])
-    }
+    return { meaning, text: formatTable([header.raw, ...lettered]) }
   })
   return { results, ...(unknown.length > 0 && { table }), ...(keyChoices.length > 0 && { keyChoices }) }
 }

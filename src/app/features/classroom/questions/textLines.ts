@@ -59,6 +59,12 @@ export function linesOf(text: string): TextLine[] {
   })
 }
 
+/** Changes some of the lines that `linesOf` has numbered, and keeps all line breaks. */
+export function withLinesChanged(text: string, change: (line: string, number: number) => string): string {
+  const linesAndBreaks = text.split(new RegExp(`(${LINE_BREAK.source})`))
+  return linesAndBreaks.map((piece, i) => (i % 2 === 0 ? change(piece, i / 2 + 1) : piece)).join('')
+}
+
 export const tidied = (text: string): string =>
   text.replace(/\s/g, ' ').replace(INVISIBLE, '').replace(/ {2,}/g, ' ').trim()
 

@@ -3,9 +3,9 @@ import { letterOf } from './letterOf'
 import { draftsOf } from './questionDrafts'
 import type { Draft } from './questionDrafts'
 import { problem } from './reading'
-import type { QuestionProblem, Reading, ReadQuestion } from './reading'
+import type { KeyChoice, QuestionProblem, Reading, ReadQuestion } from './reading'
 import { mayBePointer, mayEndInCode } from './starsInCode'
-import { isNumber, linesOf, readAnswer } from './textLines'
+import { isNumber, linesOf, readAnswer, withLinesChanged } from './textLines'
 
 type Answer = Draft['answers'][number]
 
@@ -29,18 +29,21 @@ export function readTypedText(text: string): Reading {
   }
   const headingLines = drafts.filter(isHeading).flatMap(draft => [draft, ...draft.answers].map(({ line }) => line))
   const habits = habitsOf(drafts)
+  const keyChoices = keyChoicesOf(text, [...habits.unclearKeys])
   return {
     results: drafts.filter((draft, i) => !isHeading(draft, i)).map(draft => readDraft(draft, habits)),
-    skipped: [...remarks, ...headingLines]
+    skipped: [...remarks, ...headingLines],
+    ...(keyChoices.length > 0 && { keyChoices })
   }
 }
 
+const comparable = (text: string): string => text.toLowerCase().replace(/^["“‘'(]|["”’').]+$|\*$/g, '')
 const isPlain = ({ text, typed, endsInStar }: Answer): boolean => text === typed && !endsInStar
 
 /** What the whole text says about the marks of each question. */
 interface Habits {
-  /** A key of 0 names no answer, so the numbers in the other keys may count from 0 too. */
-  mayCountFromZero: boolean
+  /** The questions whose key is a number that may count from 0 or from 1. */
+  unclearKeys: ReadonlySet<Draft>
   /** Most questions are marked in another way than by an asterisk at the end. */
   marksOtherwise: boolean
 }
@@ -63,9 +66,48 @@ function habitsOf(drafts: readonly Draft[]): Habits {
   const starred = drafts.filter(({ answers, key }) => key === undefined && finalStarsOf(answers).length > 0)
   const marked = drafts.filter(({ answers, key }) => key !== undefined || isClearlyMarked(answers))
   return {
-    mayCountFromZero: drafts.some(({ answers, key }) => key?.text === '0' && answerNamed('0', answers) < 0),
+    unclearKeys: new Set(withUnclearKeys(drafts)),
     marksOtherwise: marked.length > 2 * starred.length
   }
+}
+
+const keyNumberOf = ({ key }: Draft): number => Number(/^\d+$/.exec(comparable(key?.text ?? ''))?.[0])
+
+function withUnclearKeys(drafts: readonly Draft[]): Draft[] {
+  const numbered = drafts.filter(draft => {
+    const number = keyNumberOf(draft)
+    const isAnswerText = draft.answers.some(({ text }) => comparable(text) === String(number))
+    return draft.answers.length > 1 && number <= draft.answers.length && !isAnswerText
+  })
+  if (numbered.some(draft => keyNumberOf(draft) === 0)) return numbered
+  // Without a 0, a number before an answer says what the key means, and a key for the last answer must count from 1.
+  const positions = numbered.filter(
+    ({ answers }) => !answers.some(({ label, text }) => isNumber(label) || /^\d/.test(text))
+  )
+  return positions.some(draft => keyNumberOf(draft) === draft.answers.length) ? [] : positions
+}
+
+function keyChoicesOf(text: string, unclear: readonly Draft[]): KeyChoice[] {
+  const byLine = new Map(unclear.map(draft => [draft.key?.line, draft]))
+  function countedFrom(first: number): string {
+    return withLinesChanged(text, (line, number) => {
+      const draft = byLine.get(number)
+      const name = draft && nameOfAnswer(keyNumberOf(draft) - first, withSignsKept(draft.answers))
+      return name === undefined ? line : line.replace(/\d+/, () => name)
+    })
+  }
+  if (unclear.length === 0) return []
+  const choices: KeyChoice[] = [
+    { meaning: 'from-0', text: countedFrom(0) },
+    { meaning: 'from-1', text: countedFrom(1) }
+  ]
+  return choices.filter(choice => choice.text !== text)
+}
+
+/** Returns a key for an answer. That is its letter, unless the letter is another answer's text. */
+function nameOfAnswer(position: number, answers: Answer[]): string | undefined {
+  const answer = answers[position]
+  return answer && [letterOf(position), answer.text].find(name => answerNamed(name, answers) === position)
 }
 
 /** Returns the answers that only an asterisk at their end marks. */
@@ -99,11 +141,14 @@ function readDraft(draft: Draft, habits: Habits): ReadQuestion | QuestionProblem
   const isAnswerText = options.includes(key.text)
   if (SEVERAL_LETTERS.test(key.text) && !isAnswerText) return problem('several-correct', key.line, text)
   const correct = answerNamed(key.text, answers)
-  const mayBeShifted = habits.mayCountFromZero && isNumber(key.text) && !isAnswerText
-  if (correct < 0 || mayBeShifted) return problem('unknown-key', key.line, key.text)
+  if (habits.unclearKeys.has(draft)) return problem('unknown-key', line, key.text)
+  if (correct < 0) return problem('unknown-key', key.line, key.text)
   // The key is the only mark that is needed, so whatever follows an answer's letter is its text, as in "a) *ptr".
   const literal = answers.map(({ afterLabel }) => afterLabel)
   if (literal.every(option => option !== null)) return { ...question, options: literal, correct }
+  const unbulleted = answers.map(({ typed, prefix }) => typed.replace(prefix, ''))
+  const pointer = unbulleted.findIndex(answer => mayBePointer(answer, unbulleted))
+  if (pointer >= 0) return problem('unclear-star', answers[pointer]!.line, unbulleted[pointer])
   const isContradicted = marked.some(position => position !== correct)
   return isContradicted ? problem('several-correct', line, text) : { ...question, options, correct }
 }
@@ -150,7 +195,6 @@ function readMarks(answers: Answer[], hasKey: boolean): { options: string[]; mar
 
 /** Returns the position of the answer that a key names by letter, number or text, or -1. */
 function answerNamed(key: string, answers: Answer[]): number {
-  const comparable = (text: string): string => text.toLowerCase().replace(/^["“‘'(]|["”’').]+$|\*$/g, '')
   const name = comparable(key)
   const byLabel = answers.findIndex(({ label }) => label === name)
   const byText = answers.findIndex(({ text }) => comparable(text) === name)
