@@ -1,12 +1,12 @@
 <script lang="ts">
   import { untrack } from 'svelte'
-  import { questionText } from '#app/i18n/classroom/questions'
+  import { editorText } from '#app/i18n/classroom/questionEditor'
   import type { UnclearTable } from './reading'
   import { suggestedRoles, withHeadings, type ColumnRole } from './tableColumns'
 
   /** Lets the teacher say what each column of a table holds. Use `{#key}` for another table. */
   let { table, onpick }: { table: UnclearTable; onpick: (text: string) => void } = $props()
-  const text = questionText.columns
+  const text = editorText.columns
   const SHOWN_ROWS = 3
   const ROLES: ColumnRole[] = ['ignored', 'question', 'answer', 'right', 'key']
 

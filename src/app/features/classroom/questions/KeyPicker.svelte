@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { OwnQuestion } from '#bridge/classroom/classroom'
   import { partsOf } from '#bridge/classroom/questionParts'
-  import { questionText } from '#app/i18n/classroom/questions'
+  import { editorText } from '#app/i18n/classroom/questionEditor'
   import { withExamples } from './keyExamples'
   import MarkedAnswers from './MarkedAnswers.svelte'
   import QuestionDetails from './QuestionDetails.svelte'
@@ -14,7 +14,7 @@
   }
   /** Asks the teacher what the numbers of the correct answers mean, and shows one question in each reading. */
   let { choices, entries, onpick }: Props = $props()
-  const text = questionText.keys
+  const text = editorText.keys
 </script>
 
 <fieldset class="stack">
@@ -24,7 +24,7 @@
     {#each withExamples(choices, entries) as { meaning, example, text: picked } (meaning)}
       <div class="reading" role="group" aria-label={text.meanings[meaning]}>
         {#if example && isProblem(example)}
-          <p class="error">{questionText.problem(example)}</p>
+          <p class="error">{editorText.problem(example)}</p>
         {:else if example}
           <p><strong><bdi>{partsOf(example.text).heading}</bdi></strong></p>
           <QuestionDetails text={example.text} />

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { OwnQuestion } from '#bridge/classroom/classroom'
-  import { questionText } from '#app/i18n/classroom/questions'
+  import { editorText } from '#app/i18n/classroom/questionEditor'
   import { letterOf } from './letterOf'
 
   /** Lists a question's answers for the teacher, with the correct one marked. */
@@ -11,7 +11,7 @@
   <p class={['option', { right: k === question.correct }]}>
     <strong>{letterOf(k)}</strong>
     <bdi>{option}</bdi>
-    {#if k === question.correct}<span class="small">✓&nbsp;{questionText.prepared.correct}</span>{/if}
+    {#if k === question.correct}<span class="small">✓&nbsp;{editorText.prepared.correct}</span>{/if}
   </p>
 {/each}
 

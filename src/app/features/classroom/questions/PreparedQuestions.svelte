@@ -2,7 +2,7 @@
   import { tick } from 'svelte'
   import type { OwnQuestion, PreparedList } from '#bridge/classroom/classroom'
   import { partsOf } from '#bridge/classroom/questionParts'
-  import { questionText as q } from '#app/i18n/classroom/questions'
+  import { editorText as q } from '#app/i18n/classroom/questionEditor'
   import { returnFocus } from '#app/ui/returnFocus'
   import type { ClassClient } from '../classClient.svelte'
   import { letterOf } from './letterOf'

@@ -3,7 +3,7 @@
   import { SvelteMap } from 'svelte/reactivity'
   import { fingerprintOf, MAX_PREPARED_QUESTIONS, questionsBeyond } from '#bridge/classroom/classQuestions'
   import type { OwnQuestion } from '#bridge/classroom/classroom'
-  import { questionText as q } from '#app/i18n/classroom/questions'
+  import { editorText as q } from '#app/i18n/classroom/questionEditor'
   import { pickedFiles } from '#app/ui/pickedFiles'
   import type { ClassClient } from '../classClient.svelte'
   import ColumnPicker from './ColumnPicker.svelte'

@@ -2,7 +2,7 @@
   import { fingerprintOf } from '#bridge/classroom/classQuestions'
   import type { OwnQuestion } from '#bridge/classroom/classroom'
   import { partsOf } from '#bridge/classroom/questionParts'
-  import { questionText } from '#app/i18n/classroom/questions'
+  import { editorText } from '#app/i18n/classroom/questionEditor'
   import MarkedAnswers from './MarkedAnswers.svelte'
   import QuestionDetails from './QuestionDetails.svelte'
   import { isProblem, type QuestionProblem } from './reading'
@@ -19,7 +19,7 @@
    * A question that cannot be used has its problem in its place.
    */
   let { entries, ticked, ontick, onshowline }: Props = $props()
-  const p = questionText.prepared
+  const p = editorText.prepared
   const usable = $derived(entries.flatMap(entry => (isProblem(entry) ? [] : entry)))
 </script>
 
@@ -42,7 +42,7 @@
             {#if entry.code !== 'text-too-long'}
               <button class="link" type="button" onclick={() => onshowline(entry.line)}>{p.line(entry.line)}</button>:
             {/if}
-            {questionText.problem(entry)}
+            {editorText.problem(entry)}
           </p>
         </li>
       {:else}
