@@ -32,6 +32,14 @@ const questions: Accepted<QuestionsInput>[] = [
       Array.isArray(after) &&
       Array.isArray(meant) &&
       meant.every((entry, at) => after[at] === entry || isProblem(after[at]))
+  },
+  {
+    reason: 'In such a table, a marked "*p" reads as the code "**p", as it does in the release without the spaces.',
+    applies: ({ after }, { format }) =>
+      'separator' in format &&
+      format.separator === ', ' &&
+      format.keyHeading === null &&
+      String(after).includes('"**p"')
   }
 ]
 
