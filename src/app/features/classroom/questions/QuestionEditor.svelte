@@ -3,7 +3,7 @@
   import { SvelteMap } from 'svelte/reactivity'
   import { fingerprintOf, MAX_PREPARED_QUESTIONS, questionsBeyond } from '#bridge/classroom/classQuestions'
   import type { OwnQuestion } from '#bridge/classroom/classroom'
-  import { questionText as q } from '#app/i18n/classroom/questions'
+  import { editorText as q } from '#app/i18n/classroom/questionEditor'
   import { pickedFiles } from '#app/ui/pickedFiles'
   import type { ClassClient } from '../classClient.svelte'
   import ColumnPicker from './ColumnPicker.svelte'
@@ -165,7 +165,7 @@
     {/if}
   </div>
   {#if table}{#key table}<ColumnPicker {table} onpick={picked => (text = picked)} />{/key}{/if}
-  {#if keyChoices}<KeyPicker choices={keyChoices} onpick={picked => (text = picked)} />{/if}
+  {#if keyChoices}<KeyPicker choices={keyChoices} {entries} onpick={picked => (text = picked)} />{/if}
   {#if showsPreview}
     <QuestionPreview
       {entries}

@@ -2,6 +2,10 @@
 import type { OwnQuestion } from '#bridge/classroom/classroom'
 import type { NumberMeaning } from './keyColumn'
 
+/** The reasons for which a spreadsheet's cell may not say what the teacher means. */
+export const DOUBTS = ['hidden', 'formula', 'error', 'format', 'font', 'struck'] as const
+export type Doubt = (typeof DOUBTS)[number]
+
 export interface QuestionProblem {
   code:
     | 'text-too-long'
@@ -24,6 +28,7 @@ export interface QuestionProblem {
     | 'gift-syntax'
     | 'gift-type'
     | 'gift-markup'
+    | `cell-${Doubt}`
   line: number
   /** The question, answer or key that has the problem. */
   text: string
@@ -47,13 +52,11 @@ export interface UnclearTable {
   hasHeadings: boolean
 }
 
-/** One way to read the numbers in a table's column of correct answers. */
+/** One way to read the numbers that name the correct answers. */
 export interface KeyChoice {
   meaning: NumberMeaning
-  /** A question that is in doubt, and the answer that would be correct. */
-  example: { question: string; answer: string }
-  /** The table with letters in place of those numbers. */
-  table: string
+  /** The whole text, with letters in place of those numbers. */
+  text: string
 }
 
 export interface Reading {

@@ -4,6 +4,7 @@ import type { OwnQuestion } from '#bridge/classroom/classroom'
 import { readTable } from '#bridge/text/csvReader'
 import type { Separator } from '#bridge/text/csvReader'
 import { questionTextOf } from './codeBlocks'
+import { doubtAmong, isErrorValue, marked, unhidden } from './doubtfulCells'
 import { judgeKeys } from './keyColumn'
 import type { KeyedRow } from './keyColumn'
 import { letterOf } from './letterOf'
@@ -12,7 +13,7 @@ import type { KeyChoice, QuestionProblem, Reading, ReadQuestion, UnclearTable } 
 import { mayBePointer } from './starsInCode'
 import { areCounted, formatTable, labelOf, rolesOf } from './tableColumns'
 import type { ColumnRole } from './tableColumns'
-import { asks, tidied } from './textLines'
+import { asks, readAnswer, readAnswerKey, tidied } from './textLines'
 
 /** A question and two answers. */
 const MIN_CELLS = 3
@@ -33,12 +34,15 @@ interface Row {
 }
 
 const isFull = ({ cells }: Row): boolean => cells.filter(cell => cell !== '').length >= MIN_CELLS
-const isNumbering = (cell = ''): boolean => /^(?:\d+[.)]?)?$/.test(cell)
+const isNumbering = (cell = ''): boolean => /^(?:\d+[.)]?)?$/.test(unhidden(cell))
 const linesOf = (rows: readonly Row[]): number[] => rows.map(({ line }) => line)
 
 function rowsOf(text: string, separator: Separator): Row[] {
   return readTable(text, separator).map(({ line, cells }) => {
-    const raw = cells.map(cell => cell.text)
+    // An error value in quotes is meant as text.
+    const raw = cells.map(({ text: cell, start, end }) =>
+      isErrorValue(text.slice(start, end).trim()) ? marked('error', cell) : cell
+    )
     const texts = raw.map(tidied)
     return { line, raw, cells: texts.slice(0, texts.findLastIndex(cell => cell !== '') + 1) }
   })
@@ -51,7 +55,7 @@ export function readRows(text: string): Reading | null {
     const firstFull = all.find(isFull)
     // Among other text, a header must name an answer too.
     const isHeader = (row: Row): boolean =>
-      isFull(row) && (rolesOf(row.cells)?.some(role => role === 'answer' || row === firstFull) ?? false)
+      isFull(row) && (rolesOf(row.cells.map(unhidden))?.some(role => role === 'answer' || row === firstFull) ?? false)
     const at = all.slice(0, MAX_ROWS_ABOVE).findIndex(isHeader)
     const isBelowQuestions = all.slice(0, at).some(row => isFull(row) && asks(row.cells[0] ?? ''))
     if (at >= 0 && !isBelowQuestions)
@@ -73,12 +77,8 @@ export function readRows(text: string): Reading | null {
 export function readUnknownTable(text: string): Reading | null {
   for (const separator of SEPARATORS) {
     const all = rowsOf(text, separator)
-    // People type a space after a comma, and spreadsheets do not.
     const isRow = (row: Row): boolean =>
-      isFull(row) &&
-      !LIST_ITEM.test(row.cells[0] ?? '') &&
-      row.cells.some(cell => /\p{L}{2}/u.test(cell)) &&
-      !row.raw.slice(1).every(cell => cell.startsWith(' '))
+      isFull(row) && !LIST_ITEM.test(row.cells[0] ?? '') && row.cells.some(cell => /\p{L}{2}/u.test(cell))
     const full = all.filter(isRow)
     const width = usualWidth(full)
     const start = all.findIndex(row => isRow(row) && row.raw.length === width)
@@ -86,6 +86,7 @@ export function readUnknownTable(text: string): Reading | null {
     const alike = rows.filter(({ raw }) => raw.length === width)
     const isBelowQuestion = all.slice(0, start).some(({ cells }) => cells.length === 1 && asks(cells[0] ?? ''))
     if (start < 0 || isBelowQuestion || alike.filter(isRow).length < 2 || 3 * alike.length < 2 * rows.length) continue
+    if (isTypedWithCommas(all.slice(0, start), rows, alike)) continue
     const table = tableOf(rows, startsWithHeadings(rows))
     return {
       results: [
@@ -100,6 +101,26 @@ export function readUnknownTable(text: string): Reading | null {
     }
   }
   return null
+}
+
+/**
+ * Sentences have a space after each comma, and so has a table that was typed by hand.
+ * @param alike those of the rows that have the usual width
+ */
+function isTypedWithCommas(above: readonly Row[], rows: readonly Row[], alike: readonly Row[]): boolean {
+  const spaced = alike.filter(({ raw }) => raw.slice(1).every(cell => cell === '' || cell.startsWith(' ')))
+  if (2 * spaced.length < alike.length) return false
+  const leadsToAnswers = ({ cells }: Row): boolean => asks(cells.at(-1) ?? '') || (cells.at(-1) ?? '').endsWith(':')
+  const isMarked = ({ cells }: Row): boolean => {
+    const line = cells.join(', ')
+    const { hasBullet, isTicked, leadingStars, endsInStar } = readAnswer(line, false)
+    return hasBullet || isTicked || leadingStars > 0 || endsInStar || readAnswerKey(line) !== null
+  }
+  const asking = alike.filter(({ cells }) => cells.slice(0, -2).some(asks))
+  if (2 * asking.length >= alike.length) return false
+  if (above.some(leadsToAnswers) || rows.some(isMarked)) return true
+  const isWholeText = above.length === 0 && alike.length === rows.length && !leadsToAnswers(rows[0]!)
+  return !isWholeText && !startsWithHeadings(rows)
 }
 
 /** A title is shorter than the rows below it, and an editor may trim the empty cells from the last one. */
@@ -138,12 +159,13 @@ function startsWithHeadings([first, ...others]: readonly Row[]): boolean {
 }
 
 function readBelowHeader(header: Row, rows: Row[]): Omit<Reading, 'skipped'> {
-  const roles = rolesOf(header.cells) ?? []
+  const headings = header.cells.map(unhidden)
+  const roles = rolesOf(headings) ?? []
   const width = rows.reduce((widest, { cells }) => Math.max(widest, cells.length), header.cells.length)
   const columns = Array.from({ length: width }, (_, i) => i)
   const columnsOf = (wanted: ColumnRole): number[] => columns.filter(i => roles[i] === wanted)
   const [questions, [key]] = [columnsOf('question'), columnsOf('key')]
-  const headingOf = (column: number): string => header.cells[column] ?? ''
+  const headingOf = (column: number): string => headings[column] ?? ''
   // The key names a column by its heading, wherever that stands.
   const answers = columnsOf('answer').sort((a, b) => labelOf(headingOf(a)).localeCompare(labelOf(headingOf(b))))
   const labels = answers.map(column => labelOf(headingOf(column)))
@@ -160,25 +182,26 @@ function readBelowHeader(header: Row, rows: Row[]): Omit<Reading, 'skipped'> {
   const keyed = filled.map(({ cells, raw }) => ({
     text: questionTextOf(questions.map(i => raw[i] ?? '').join('\n')),
     answers: answers.map(i => cells[i] ?? ''),
-    key: key === undefined ? '' : (cells[key] ?? '')
+    key: key === undefined ? '' : unhidden(cells[key] ?? '')
   }))
-  const judged = judgeKeys(keyed, labels)
+  const doubts = keyed.map((row, at) => doubtAmong([row.text, ...row.answers, row.key], filled[at]!.line))
+  // A row with a doubtful cell says nothing about what the other keys mean.
+  const judged = judgeKeys(
+    keyed.map((row, at) => (doubts[at] === undefined ? row : { ...row, key: '' })),
+    labels
+  )
   const results = filled.map(({ line, cells }, at) => {
     const stray = unknown.find(i => cells[i])
     if (stray !== undefined) return problem('unknown-column', line, cells[stray])
-    const row = keyed[at]!
+    const [row, doubt] = [keyed[at]!, doubts[at]]
+    if (doubt !== undefined) return doubt
     return key === undefined ? markedByAsterisk(line, row.text, row.answers) : withKey(line, row, judged.columns[at])
   })
 
   const letterAt = (column: number): string => (/^[A-J]$/.test(labels[column]!) ? labels[column]! : letterOf(column))
   const keyChoices = judged.choices.map(({ meaning, columns: chosen }): KeyChoice => {
-    const at = chosen.findIndex((column, i) => column !== undefined && judged.columns[i] === undefined)
     const lettered = filled.map(({ raw }, i) => (chosen[i] === undefined ? raw : raw.with(key!, letterAt(chosen[i]))))
-    return {
-      meaning,
-      example: { question: keyed[at]!.text, answer: keyed[at]!.answers[chosen[at]!]! },
-      table: formatTable([header.raw, ...lettered])
-    }
+    return { meaning, text: formatTable([header.raw, ...lettered]) }
   })
   return { results, ...(unknown.length > 0 && { table }), ...(keyChoices.length > 0 && { keyChoices }) }
 }
@@ -190,6 +213,8 @@ function readWithoutHeader({ line, cells, raw }: Row): ReadQuestion | QuestionPr
   const last = rest.at(-1) ?? ''
   const before = rest.slice(0, -1)
   if (isNumbering(text)) return problem('needs-header', line, text || last)
+  const doubt = doubtAmong(cells, line)
+  if (doubt !== undefined) return doubt
   if (before.length < 2) return markedByAsterisk(line, text, rest)
 
   const isLetter = (cell: string): boolean => /^[a-f]$/i.test(cell)

@@ -10,7 +10,7 @@ import { MAX_QUESTIONS_FILE_BYTES, MAX_WORKBOOK_XML_BYTES } from '../questionLim
 const READER = `
   import { readFileSync } from 'node:fs'
   import { readWorkbook } from '${new URL('workbook.ts', import.meta.url).href}'
-  const read = readWorkbook(readFileSync(0))
+  const read = await readWorkbook(readFileSync(0))
   process.stdout.write(typeof read === 'string' ? read : 'read')`
 
 const filling = (xml: string, share = 0.9) => xml.repeat((share * MAX_WORKBOOK_XML_BYTES) / xml.length)
@@ -28,6 +28,11 @@ it.each([
     'shared texts',
     'read',
     () => workbookOf({ A: [['x']] }, { sharedStrings: filling(`<si><t>法${'x'.repeat(30)}</t></si>`) })
+  ],
+  [
+    'formatted texts',
+    TOO_LARGE,
+    () => workbookOf({ A: [['x']] }, { sharedStrings: filling('<si><r><t>x</t></r><r><rPr/><t>y</t></r></si>') })
   ],
   ['too much XML', TOO_LARGE, () => workbookOf({ A: { after: filling(`<a>${'x'.repeat(999)}</a>`, 1.1) } })],
   ['filled rows', TOO_LARGE, () => workbookOf({ A: { moreRows: filling('<row><c><v>1</v></c></row>', 0.2) } })],
