@@ -1,5 +1,6 @@
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { zipSync } from 'fflate'
 import { beforeEach, describe, expect, it } from 'vitest'
 import { collectNotes, folderWith, protocol, rowsIn, saved, zipOf } from '#server/testing/submissions'
 import type { Files } from '#server/testing/submissions'
@@ -367,7 +368,7 @@ describe('a zip archive', () => {
     ['around another', zipOf({ 'inner.zip': one }), 'inside the student’s own archive'],
     ['cut short', one.subarray(0, -30), 'damaged or cut short'],
     ['changed', patched(one, header => header.writeUInt32LE(1, 16)), 'damaged'],
-    ['packed with LZMA', patched(one, header => header.writeUInt16LE(14, 10)), 'compression method 14'],
+    ['packed with LZMA', patched(one, header => header.writeUInt16LE(14, 10)).fill(14, 8, 9), 'compression method 14'],
     ['larger than it says', patched(one, header => header.writeUInt32LE(5, 24)), 'damaged'],
     ['huge inside', patched(one, header => header.writeUInt32LE(2 ** 31, 24)), 'larger than 1 MiB']
   ])('of one student that is %s spoils only that row', async (_, zip, cause) => {
@@ -377,6 +378,32 @@ describe('a zip archive', () => {
 
   it('is refused as a whole if it is cut short', async () => {
     await expect(rowsIn([saved(one.subarray(0, 50))])).rejects.toThrow('lab.zip: The archive is damaged')
+  })
+
+  it('is refused if it is cut short just after a student’s own archive', async () => {
+    const whole = Buffer.from(zipSync({ 'ada/work.zip': one, 'bo/p.js': Buffer.from('b') }, { level: 0 }))
+    const cut = whole.subarray(0, whole.indexOf(one) + one.length)
+    await expect(rowsIn([saved(cut)])).rejects.toThrow('lab.zip: The archive is damaged')
+  })
+
+  it('stops unpacking a file that outgrows the size in both of its headers', async () => {
+    const zip = patched(zipOf({ 'p.js': Buffer.alloc(2 ** 22, 'a') }), header => header.writeUInt32LE(5, 24))
+    zip.writeUInt32LE(5, 22)
+    expect(await rowsIn([saved(zip)])).toEqual([expect.stringContaining('damaged')])
+  })
+
+  it('never gives a student other code, or loses one, when a bit flips', { tags: 'slow' }, async () => {
+    const zip = zipOf({ 'ada_1_901_p.js': protocol('a'), 'bo_2_902_p.js': protocol('b') })
+    const path = saved(zip)
+    const unreadable = '(?:The archive|The file is larger)'
+    const rightOrDamaged = [`^ada: (?:a$|${unreadable})`, `^bo: (?:b$|${unreadable})`].map(row =>
+      expect.stringMatching(row)
+    )
+    for (let bit = 0; bit < 8 * zip.length; bit++) {
+      writeFileSync(path, zip.with(bit >> 3, zip[bit >> 3]! ^ (1 << (bit % 8))))
+      const rows = await rowsIn([path]).catch((error: Error) => error.message)
+      expect(rows, `bit ${bit}`).toEqual(typeof rows === 'string' ? expect.stringContaining('damaged') : rightOrDamaged)
+    }
   })
 
   it('does not unpack one student’s bomb, and grades the others', async () => {

@@ -8,6 +8,7 @@ import type { ProtocolFile } from '#bridge/workbench/protocolFile'
 import { isSystemFile } from '#platform/server/systemFiles'
 import { StartError } from '../../startError'
 import { listZip } from './zipArchive'
+import type { ZipEntry } from './zipArchive'
 
 /** The size of a file that `quorumble check` reads. It holds the longest protocol and its scenario in UTF-16. */
 const MAX_FILE_BYTES = 1024 * 1024
@@ -126,18 +127,29 @@ export async function filesInZip(archive: SubmittedFile, maxBytes: number): Prom
   const zip = await archive.read(maxBytes)
   if (typeof zip === 'string') return zip
   try {
-    return listZip(zip).map(({ name, hasLegacyName, size, unpack }) => {
-      const parts = name.split(/[\\/]+/).filter((part, i) => !/^\.\.?$/.test(part) && (part !== '' || i > 0))
-      const clutter = parts.findIndex(isClutter)
-      // Clutter stands for its folder, which may be all that shows that a student exists.
-      const path = [archive.path, ...(clutter < 0 ? parts : [...parts.slice(0, clutter), ''])].join('/')
-      const read = async (max: number) => (size > max ? tooLarge(max) : Promise.resolve().then(unpack).catch(problemOf))
-      return { path, hasLegacyName, read, skipped: parts[clutter] }
-    })
+    const files: SubmittedFile[] = []
+    for await (const entry of listZip(zip)) files.push(fileInZip(archive.path, entry))
+    return files
   } catch (error) {
     return problemOf(error)
   }
 }
+
+function fileInZip(archive: string, entry: ZipEntry): SubmittedFile {
+  const { name, hasLegacyName } = entry
+  const parts = name.split(/[\\/]+/).filter((part, i) => !/^\.\.?$/.test(part) && (part !== '' || i > 0))
+  const clutter = parts.findIndex(isClutter)
+  if (clutter < 0) return { path: [archive, ...parts].join('/'), hasLegacyName, read: readerOf(entry) }
+  // Clutter stands for its folder, which may be all that shows that a student exists.
+  const path = [archive, ...parts.slice(0, clutter), ''].join('/')
+  return { path, hasLegacyName, read: readNothing, skipped: parts[clutter] }
+}
+
+const readNothing = (): Promise<Buffer> => Promise.resolve(Buffer.alloc(0))
+const readerOf =
+  ({ size, unpack }: ZipEntry): SubmittedFile['read'] =>
+  maxBytes =>
+    size > maxBytes ? Promise.resolve(tooLarge(maxBytes)) : unpack().catch(problemOf)
 
 /** @returns the file's contents, or a sentence that says why it is not a protocol */
 export async function readProtocol(file: SubmittedFile): Promise<ProtocolFile | string> {
