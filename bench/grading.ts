@@ -38,13 +38,13 @@ export function grading({ submissions = '100' }: { submissions?: string }): Repo
     const command = fileURLToPath(new URL('../server/cli/command.ts', import.meta.url))
     const passes = ['first pass', 'second pass'].map(what => {
       const startedAt = performance.now()
-      const args = [...process.execArgv, command, 'check', zip, '--exercise', 'majority']
+      const args = [...process.execArgv, command, 'check', zip, '--exercise', 'majority', '--seed', '1']
       const { stdout, stderr } = spawnSync(process.execPath, args, { encoding: 'utf8' })
       if (stdout === '') throw new Error(stderr)
       return {
         what,
         stdout,
-        absolute: `${stderr.trim().split('\n').at(-1)} ${formatDuration(performance.now() - startedAt)}`
+        absolute: `${/^Checked .*/m.exec(stderr)?.[0]} ${formatDuration(performance.now() - startedAt)}`
       }
     })
     const rows = passes.map(pass => ({ ...pass, ratio: pass.stdout === passes[0]!.stdout ? 'identical' : 'DIFFERENT' }))

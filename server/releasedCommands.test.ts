@@ -30,8 +30,11 @@ async function capture(run) {
   return { result, out }
 }
 
-/** The table of `check` has gained four columns at its end since 0.5.0. */
-const withoutLaterColumns = table => table.replaceAll(/(?:,(?:"(?:[^"\r]|"")*"|[\d.]*)){4}\r\n/g, '\r\n')
+/** The table of `check` has gained five columns at its end since 0.5.0. */
+const withoutLaterColumns = table => table.replaceAll(/(?:,(?:"(?:[^"\r]|"")*"|[\d.]*)){5}\r\n/g, '\r\n')
+
+/** Earlier releases graded with this seed, and their files depend on it. */
+const RELEASED_SEED = ['--seed', '1']
 
 describe('quorumble check', () => {
   const check = (name, ...flags) => capture(() => runCheckCommand([samples.path(`workbench/${name}`), ...flags]))
@@ -61,7 +64,8 @@ describe('quorumble check', () => {
 
   it('gives a folder of submissions the same grades', async () => {
     const file = join(scratchFolder(), 'grades.csv')
-    expect((await check('submissions', '--exercise', 'leader', '--runs', '100', '--out', file)).result).toBe(2)
+    const flags = ['--exercise', 'leader', '--runs', '100', ...RELEASED_SEED, '--out', file]
+    expect((await check('submissions', ...flags)).result).toBe(2)
     const withoutPaths = table => table.replaceAll(/"[^"]*leader\.js"/g, '')
     expect(withoutPaths(withoutLaterColumns(readFileSync(file, 'utf8')))).toBe(
       withoutPaths(samples.text('workbench/grades.csv'))
@@ -115,7 +119,7 @@ describe('quorumble check, given the files of a177de3b,', () => {
   it('gives a zip archive of submissions the same grades', async () => {
     const file = join(scratchFolder(), 'grades.csv')
     const flags = ['--assignment', path('assignment.toml'), '--file', 'protocol.js', '--runs', '100', '--out', file]
-    expect((await check('submissions.zip', ...flags)).result).toBe(2)
+    expect((await check('submissions.zip', ...flags, ...RELEASED_SEED)).result).toBe(2)
     const withoutFolders = table => table.replaceAll(/"[^"]*submissions\.zip/g, '"')
     expect(withoutFolders(withoutLaterColumns(readFileSync(file, 'utf8')))).toBe(withoutFolders(text('grades.csv')))
   })
@@ -125,7 +129,9 @@ describe('quorumble check, given the files of b312a0f4,', () => {
   const path = name => RELEASE_B312A0F4.path(`workbench/${name}`)
   const text = name => RELEASE_B312A0F4.text(`workbench/${name}`)
   const check = (file, assignment, ...flags) =>
-    capture(() => runCheckCommand([file, '--assignment', path(assignment), '--runs', '100', ...flags]))
+    capture(() =>
+      runCheckCommand([file, '--assignment', path(assignment), '--runs', '100', ...RELEASED_SEED, ...flags])
+    )
 
   it.each(['assignment.toml', 'assignment-link.txt'])('scores the stages of %s as before', async assignment => {
     const { result, out } = await check(path('protocol.js'), assignment, '--json')
@@ -148,7 +154,12 @@ describe('quorumble check, given the files of b312a0f4,', () => {
     const graded = await check(path('submissions.zip'), 'assignment.toml', '--out', grades, '--feedback', feedback)
     expect(graded.result).toBe(2)
     const withoutFolders = table => table.replaceAll(/"[^"]*submissions\.zip/g, '"')
-    expect(withoutFolders(readFileSync(grades, 'utf8'))).toBe(withoutFolders(text('grades.csv')))
+    // Cy handed in no protocol, so the release's 0 is now in doubt. It is in the last column, which the release lacked.
+    const expected = text('grades.csv')
+      .replace('"review"\r', '"review","provisional_score"\r')
+      .replace(/("The submission has no .*?"),0,"103","",""/, '$1,,"","",$1,0')
+      .replaceAll('""\r', '"",\r')
+    expect(withoutFolders(readFileSync(grades, 'utf8'))).toBe(withoutFolders(expected))
 
     const released = join(RELEASE_B312A0F4.unpack('workbench/feedback.tar.gz'), 'feedback')
     expect(readdirSync(feedback).sort()).toEqual(readdirSync(released).sort())
@@ -161,7 +172,17 @@ describe('quorumble check, given the files of 7d81f30b,', () => {
   const path = name => RELEASE_7D81F30B.path(`workbench/${name}`)
   const text = name => RELEASE_7D81F30B.text(`workbench/${name}`)
   const check = (name, ...flags) =>
-    capture(() => runCheckCommand([path(name), '--assignment', path('assignment.toml'), '--runs', '100', ...flags]))
+    capture(() =>
+      runCheckCommand([
+        path(name),
+        '--assignment',
+        path('assignment.toml'),
+        '--runs',
+        '100',
+        ...RELEASED_SEED,
+        ...flags
+      ])
+    )
 
   async function gradebookOf(platform, ...flags) {
     const folder = scratchFolder()
@@ -181,15 +202,16 @@ describe('quorumble check, given the files of 7d81f30b,', () => {
     expect(await gradebookOf('moodle')).toBe(text('moodle-graded.csv'))
   })
 
-  it('writes the same grades for Canvas, and nothing that an upload would restore', async () => {
+  it('writes the same new grade for Canvas, and nothing that an upload would replace or restore', async () => {
     const graded = await gradebookOf('canvas', '--column', '72')
     expect(graded).toMatch(/Zoë.*,20\.00\r?$/m)
-    expect(graded).toMatch(/Ben.*,4\.00\r?$/m)
+    expect(graded).not.toContain('Ben')
     expect(graded.match(/\(\d+\)/g)).toEqual(['(72)'])
   })
 
-  it('writes the same file for Canvas as release 3deaa5f0 did', async () => {
-    expect(await gradebookOf('canvas', '--column', '72')).toBe(RELEASE_3DEAA5F0.text('workbench/canvas-graded.csv'))
+  it('writes the same file for Canvas as release 3deaa5f0 did, without Ben, who has a grade', async () => {
+    const released = RELEASE_3DEAA5F0.text('workbench/canvas-graded.csv')
+    expect(await gradebookOf('canvas', '--column', '72')).toBe(released.replace(/"Okafor, Ben".*\r?\n/, ''))
   })
 })
 

@@ -15,6 +15,7 @@ interface Submission {
   platformId: string
   layout: string
   score: number
+  review: string[]
 }
 type Read = (path: string, column?: string) => Promise<unknown>
 type Fill = (gradebook: unknown, submissions: Submission[], maxScore: number) => Promise<string[]>
@@ -78,8 +79,8 @@ function rowsOf(input: GradebookInput, loginHeading?: string): string[][] {
 function submissionsOf(input: GradebookInput): Submission[] {
   const layout = input.platform === 'canvas' ? 'canvas' : 'moodle'
   return input.students.flatMap(({ name, handsIn, score }, i) => {
-    const file = (student: string): Submission => ({ student, platformId: '', layout: 'files', score })
-    const exported = { student: name, platformId: idOf(i), layout, score }
+    const file = (student: string): Submission => ({ student, platformId: '', layout: 'files', score, review: [] })
+    const exported = { student: name, platformId: idOf(i), layout, score, review: [] }
     return {
       'on the platform': [exported],
       'by name': [file(name)],

@@ -208,7 +208,8 @@ function check(installation) {
       assert.match(await installation.quorumble('check', 'saved.js', '--json').exits(1), /"replayed":"failed"/)
     },
     'grades a folder': async () => {
-      await installation.quorumble('check', 'class', '--runs', '100', '--out', 'grades.csv').exits(1)
+      const task = ['--require', 'model=crash,nodes=3,goal=value', '--seed', '1']
+      await installation.quorumble('check', 'class', ...task, '--runs', '100', '--out', 'grades.csv').exits(1)
       assert.match(readFileSync(join(home, 'grades.csv'), 'utf8'), /"Ada L",.*"no violation"[^]*"Zoë",.*"agreement"/)
     }
   }

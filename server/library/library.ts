@@ -245,8 +245,8 @@ export async function newKey(newcomer: Newcomer): Promise<ApiResult<string>> {
 
 /**
  * Searches for faults that break a consensus protocol, as `quorumble check` does. A protocol has
- * passed only if both `violation` and `error` are null. Rejects if an option is unknown or invalid,
- * or the assignment is broken.
+ * passed only if both `violation` and `error` are null, and its score is sure only if `review` is
+ * empty. Rejects if an option is unknown or invalid, or the assignment is broken.
  * @param source the text of a protocol file, which runs in a sandbox
  */
 export async function checkProtocol(source: string, options: ProtocolOptions = {}): Promise<Grade> {

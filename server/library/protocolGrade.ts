@@ -8,7 +8,7 @@ import type { Search } from './protocolOptions'
 import { searchProtocol } from './protocolSearch'
 
 export interface Grade extends CheckResult, Score {
-  /** Reasons for a teacher to read the protocol, each a sentence. They do not change the score. */
+  /** Reasons for a teacher to read the protocol, each a sentence. The score is sure only if there are none. */
   review: string[]
 }
 

@@ -21,7 +21,7 @@ export const MIN_STEP_LIMIT = 6_000_000
 /** The longest time limit. It fits in the 31 bits of a timer's milliseconds. */
 const MAX_CHECK_SECONDS = 1_000_000
 /** The search's generator has 32 bits, so a larger seed would repeat a smaller one. */
-const MAX_SEED = 2 ** 32 - 1
+export const MAX_SEED = 2 ** 32 - 1
 
 const OPTIONS = 'runs seed attacks exercise assignment require replay stepLimit timeLimit onProgress'.split(' ')
 const RequiredSettings = v.partial(

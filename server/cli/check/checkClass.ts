@@ -12,12 +12,23 @@ import { OUTPUT_DISK_FULL, printError, printLine } from '#platform/server/output
 import type { Search } from '../../library/protocolOptions'
 import { withWorkbench } from '../../threads/workbenchThread'
 import { StartError } from '../startError'
-import { describeTotals, EXIT, exitCodeOf, gradeRecord, showStatus } from './checkOutput'
+import {
+  describeScore,
+  describeTotals,
+  EXIT,
+  exitCodeOf,
+  gradeRecord,
+  isSure,
+  listed,
+  showStatus,
+  TO_REVIEW
+} from './checkOutput'
 import { createFeedbackFolder, feedbackOn, writeFeedback } from './feedback'
-import { fillGradebook, verifyClass } from './gradebook/fillGradebook'
+import { copyOf, fillGradebook, verifyClass } from './gradebook/fillGradebook'
 import { readGradebook } from './gradebook/gradebookFile'
 import { byStudent, ClassGrader } from './grading'
 import type { Row } from './grading'
+import { recordSeed } from './gradingSeed'
 import { findSubmissions } from './submissions/submissions'
 import type { Submission } from './submissions/submissions'
 import { TableFile } from './tableFile'
@@ -29,9 +40,8 @@ const MOODLE_IDS =
   'The ids from Moodle are participant or group numbers. Imported as user ids, they could grade the wrong people. Give --gradebook the assignment’s grading worksheet instead.'
 
 /** The flags of `quorumble check` that concern a class. */
-type Options = Partial<Record<'out' | 'feedback' | 'file' | 'layout' | 'gradebook' | 'column' | 'graded', string>> & {
-  json?: boolean
-}
+type TextFlag = 'out' | 'feedback' | 'file' | 'layout' | 'gradebook' | 'column' | 'graded' | 'seed'
+type Options = Partial<Record<TextFlag, string>> & { json?: boolean }
 
 /** @returns the exit code */
 export async function checkClass(paths: readonly string[], search: Search, options: Options): Promise<number> {
@@ -44,6 +54,7 @@ export async function checkClass(paths: readonly string[], search: Search, optio
   else if (submissions.some(({ layout }) => layout === 'moodle')) printError(MOODLE_IDS)
   if (feedback !== undefined) await createFeedbackFolder(feedback)
   const file = out === undefined ? null : await TableFile.open(out)
+  if (options.seed === undefined) await announceSeed(search.options.seed, paths, options)
 
   const output = { isIncomplete: false }
   // Once the reader of the output has gone, only results in a file are worth finishing.
@@ -67,13 +78,23 @@ export async function checkClass(paths: readonly string[], search: Search, optio
   if (out) summary.push(`The table is in ${out}.`)
   if (feedback) summary.push(`The feedback is in ${feedback}.`)
   printError(summary.join(' '))
-  if (gradebook !== null) {
-    const counted = table.rows.filter(({ counts }) => counts)
-    const scored = counted.map(({ submission, grade }) => ({ ...submission, score: grade.score }))
-    for (const line of await fillGradebook(gradebook, scored, sumOfPoints(search.stages), options.graded))
-      printError(line)
-  }
+  const maxScore = sumOfPoints(search.stages)
+  const scored = table.rows
+    .filter(({ isBest }) => isBest)
+    .map(({ submission, grade: { score, review } }) => ({ ...submission, score, review }))
+  const doubtful = scored.filter(each => !isSure(each)).map(each => `${each.student}: ${describeScore(each, maxScore)}`)
+  const report =
+    gradebook === null ? listed(TO_REVIEW, doubtful) : await fillGradebook(gradebook, scored, maxScore, options.graded)
+  for (const line of report) printError(line)
   return output.isIncomplete ? EXIT.cannotRun : Math.max(...grades.map(exitCodeOf))
+}
+
+/** Where no file is written, the table on standard output is the only record. */
+async function announceSeed(seed: number, paths: readonly string[], options: Options): Promise<void> {
+  const { graded, gradebook, out, feedback } = options
+  const results = graded ?? (gradebook === undefined ? (out ?? feedback) : copyOf(gradebook))
+  const record = results === undefined ? 'the table' : await recordSeed(seed, paths, results)
+  printError(`Drew the secret seed ${seed}, which is recorded in ${record}. To regrade, give --seed ${seed}.`)
 }
 
 /** A search can take an hour, so this runs before it. */
@@ -148,14 +169,14 @@ class GradeTable {
 
   async #write(row: Row): Promise<void> {
     const { student, path, platformId: id, passedOver } = row.submission
-    const record = gradeRecord(row.submission, row.grade, row.counts)
+    const record = gradeRecord(row.submission, row.grade, row.isBest)
     const header = this.rows.length === 0 ? toCsv([Object.keys(record)]) : ''
     const csv = header + toCsvLine(Object.values(record))
     this.rows.push(row)
     await this.file?.add(csv)
     showStatus('')
-    if (this.printsJson)
-      console.log(printableJson({ student, file: path, ...row.grade, score: record.score, id, passedOver }))
+    const scores = { score: record.score, provisionalScore: record.provisional_score }
+    if (this.printsJson) console.log(printableJson({ student, file: path, ...row.grade, ...scores, id, passedOver }))
     else if (this.file === null) process.stdout.write(csv)
     else printLine(`${path}: ${record.result}`)
   }

@@ -22,6 +22,7 @@ const manual = await readFile(new URL('../../../docs/WORKBENCH.md', import.meta.
 const SOUND = /^```js\n([^]*?)^```$/m.exec(manual)![1]!
 const FORGETFUL = SOUND.replaceAll('node.disk', 'node.state')
 const RESTARTS = ['--attacks', 'restart', '--runs', '200']
+const TASK = ['--require', 'model=crash,nodes=3,goal=value']
 const startingWith = (code: string): string => SOUND.replace('start(node) {', `start(node) { ${code};`)
 /** This search compares 10¹² characters, and the interpreter cannot interrupt it. */
 const STUCK = startingWith("'a'.repeat(2e6).indexOf('a'.repeat(1e6) + 'b')")
@@ -71,7 +72,7 @@ describe('the options of quorumble check', () => {
     ['p.js --assignment none.toml', 'none.toml cannot be read'],
     ['p.js --assignment https://example.org/#/lab/assignment/AAAA', 'This link is damaged'],
     ['p.js --file=', '--file is empty'],
-    ['none.zip', 'none.zip: The file cannot be read (ENOENT)'],
+    ['none.zip --exercise leader', 'none.zip: The file cannot be read (ENOENT)'],
     ['p.js --exercise lok', 'Did you mean lock?'],
     ['p.js --require nodes=11', 'nodes to at most 10'],
     ['p.js --require goal=log\tnodes=11', 'nodes to at most 10'],
@@ -80,8 +81,12 @@ describe('the options of quorumble check', () => {
     ['a.js b.js --save c.js', '--save applies to one protocol'],
     ['a.js b.js --trace', '--trace applies to one protocol'],
     ['p.js --json --trace', 'either --json or --trace'],
-    ['--out a.js b.js', 'ends in .csv'],
-    ['p.js --out no/such/folder.csv', 'cannot be written (ENOENT)']
+    ['--out a.js b.js --exercise leader', 'ends in .csv'],
+    ['a.js b.js', 'Grading needs a task'],
+    ['a.js b.js --require model=crash,goal=value', 'Grading needs a task'],
+    ['p.js --gradebook g.csv', 'Grading needs a task'],
+    ['p.js --gradescope r.json', 'Grading needs a task'],
+    ['p.js --exercise leader --out no/such/folder.csv', 'cannot be written (ENOENT)']
   ])('refuse "%s" with a code that does not mean a violation', async (args, message) => {
     expect(await check(...args.split(' ').filter(Boolean))).toEqual({
       code: 2,
@@ -116,7 +121,7 @@ describe('submissions', () => {
     const found = await findSubmissions([folder, join(folder, 'export/di.mjs')])
     expect(found.map(({ student }) => student)).toEqual(['Ada_1_file', 'Bo_2_file', 'Cy_3_file', 'di', 'ed'])
     expect(found[2]!.file).toContain('has no .js file')
-    expect(await check(join(folder, 'export/Cy_3_file'))).toMatchObject({
+    expect(await check(join(folder, 'export/Cy_3_file'), ...TASK)).toMatchObject({
       code: 2,
       err: expect.stringContaining('has no .js files')
     })
@@ -149,7 +154,7 @@ describe('submissions', () => {
     const folder = await folderWith({})
     execFileSync('mkfifo', [join(folder, 'pipe.js')])
     await symlink('gone', join(folder, 'link.js'))
-    const { code, out } = await check(folder)
+    const { code, out } = await check(folder, ...TASK)
     expect(code).toBe(2)
     expect(out).toMatch(/\n"link",.*cannot be read \(ENOENT\).*\r\n"pipe",.*not a regular file/)
   })
@@ -235,7 +240,7 @@ describe('quorumble check', { tags: 'slow', timeout: scaledTimeout(120_000) }, (
     async format => {
       const text = String.raw`'\x1b[2J\x9b2J\u202e\x07'`
       const source = startingWith(`console.log(${text}); /* \u001b[2J */ throw new Error(${text})`)
-      const { code, out, err } = await check(await fileWith(source), ...format)
+      const { code, out, err } = await check(await fileWith(source), ...TASK, ...format)
       expect(code).toBe(2)
       expect(out).toContain('[2J')
       expect(out + err).not.toMatch(CONTROLS)
@@ -253,16 +258,16 @@ describe('quorumble check', { tags: 'slow', timeout: scaledTimeout(120_000) }, (
       'Zoë, "Z"/p.js': Buffer.from(`\ufeff${SOUND}`, 'utf16le')
     })
     const table = join(folder, 'grades.csv')
-    const { code, err } = await check(folder, ...RESTARTS, '--out', table)
+    const { code, err } = await check(folder, ...TASK, ...RESTARTS, '--seed', '1', '--out', table)
     expect([code, err]).toEqual([
       2,
       expect.stringContaining('1 without a violation, 1 with a violation, 5 that could not run')
     ])
     expect((await readFile(table, 'utf8')).split('\r\n')).toEqual([
-      '\ufeff"student","file","result","model","nodes","goal","attacks","runs","seed","line","summary","score","id","passed_over","review"',
+      '\ufeff"student","file","result","model","nodes","goal","attacks","runs","seed","line","summary","score","id","passed_over","review","provisional_score"',
       expect.stringMatching(/^"'=SUM\(1\)",.*,"error",/),
       expect.stringMatching(
-        /^"Zoë, ""Z""",.*,"no violation","crash",3,"value","restart",200,1,,"No violation in 200 runs.",100,"","",""$/
+        /^"Zoë, ""Z""",.*,"no violation","crash",3,"value","restart",200,1,,"No violation in 200 runs.",100,"","","",$/
       ),
       expect.stringMatching(/^"binary",.*,"error",.*an archive/),
       expect.stringMatching(/^"endless",.*,"error",.*,6,.*never ends/),
@@ -275,7 +280,7 @@ describe('quorumble check', { tags: 'slow', timeout: scaledTimeout(120_000) }, (
 
   it('stops a submission at the time limit, even inside a built-in, and then checks the next one', async () => {
     const folder = await folderWith({ 'a.js': STUCK, 'b.js': '\0' })
-    expect(rowsOf((await check(folder, '--time-limit', '1', '--json')).out)).toMatchObject([
+    expect(rowsOf((await check(folder, ...TASK, '--time-limit', '1', '--json')).out)).toMatchObject([
       { student: 'a', error: { code: 'timeout' }, summary: expect.stringContaining('time limit of 1 s') },
       { student: 'b', error: { code: 'invalid' } }
     ])
@@ -292,19 +297,32 @@ describe('quorumble check', { tags: 'slow', timeout: scaledTimeout(120_000) }, (
     const costly = startingWith('for (let i = 0; i < 50_000; i++)')
     const files = [costly, startingWith('for (;;);'), FORGETFUL, costly, SOUND, costly]
     const folder = await folderWith(Object.fromEntries(files.map((source, i) => [`${i}.js`, source])))
-    const rows = rowsOf((await check(folder, ...RESTARTS, '--step-limit', '20000', '--json')).out)
-    const alone = await checkProtocol(costly, { attacks: ['restart'], runs: 200, stepLimit: 20_000 })
+    const rows = rowsOf((await check(folder, ...TASK, ...RESTARTS, '--step-limit', '20000', '--json')).out)
+    const { seed } = rows[0]!
+    const { score, ...alone } = await checkProtocol(costly, {
+      attacks: ['restart'],
+      runs: 200,
+      stepLimit: 20_000,
+      seed
+    })
     expect(alone).toMatchObject({ error: { code: 'timeout' }, summary: expect.stringContaining('step limit') })
-    expect([rows[0], rows[3], rows[5]]).toMatchObject(['0', '3', '5'].map(student => ({ ...alone, student })))
+    expect([rows[0], rows[3], rows[5]]).toMatchObject(
+      ['0', '3', '5'].map(student => ({ ...alone, student, score: null, provisionalScore: score }))
+    )
   })
 
   it('grades a zip archive, and names TypeScript as the trouble', async () => {
     const typed = SOUND.replace('start(node)', 'start(node: Node)')
     const zip = zipSync({ 'ada/protocol.js': Buffer.from(SOUND), 'bo/src/protocol.ts': Buffer.from(typed) })
     const path = join(await folderWith({ 'class.zip': zip }), 'class.zip')
-    expect(rowsOf((await check(path, ...RESTARTS, '--file', 'protocol.js', '--json')).out)).toMatchObject([
+    expect(rowsOf((await check(path, ...TASK, ...RESTARTS, '--file', 'protocol.js', '--json')).out)).toMatchObject([
       { student: 'ada', file: expect.stringMatching(/class\.zip\/ada\/protocol\.js$/), error: null },
-      { student: 'bo', error: { code: 'syntax', line: 6 }, summary: expect.stringContaining('is TypeScript') }
+      {
+        student: 'bo',
+        error: { code: 'syntax', line: 6 },
+        summary: expect.stringContaining('is TypeScript'),
+        score: null
+      }
     ])
   })
 
@@ -316,7 +334,7 @@ describe('quorumble check', { tags: 'slow', timeout: scaledTimeout(120_000) }, (
       'a.js': formatProtocolFile(split, stall),
       'b.js': formatProtocolFile(FORGETFUL, scenario)
     })
-    expect(rowsOf((await check(folder, '--runs', '1', '--json')).out)).toMatchObject([
+    expect(rowsOf((await check(folder, ...TASK, '--seed', '1', '--runs', '1', '--json')).out)).toMatchObject([
       { violation: 'agreement', replayed: null },
       { violation: 'agreement', replayed: 'failed' }
     ])
@@ -348,11 +366,11 @@ describe('quorumble check', { tags: 'slow', timeout: scaledTimeout(120_000) }, (
 
   it.each([
     ['a.js', 1, /^$/],
-    ['.', 2, /^Found 2 students[^\n]*\n$/]
+    ['.', 2, /^Found 2 students[^\n]*\nDrew the secret seed[^\n]*\n$/]
   ])('ends quietly and early if nobody reads its output for %s', async (name, code, printed) => {
     const command = fileURLToPath(new URL('../command.ts', import.meta.url))
     const path = join(await folderWith({ 'a.js': FORGETFUL, 'b.js': SOUND }), name)
-    const args = ['check', path, '--attacks', 'restart', '--runs', '1000000']
+    const args = ['check', path, ...TASK, '--attacks', 'restart', '--runs', '1000000']
     const child = spawn(process.execPath, ['--import', 'tsx', command, ...args])
     onTestFinished(() => void child.kill())
     child.stdout.destroy()
@@ -404,7 +422,16 @@ describe('checkProtocol', () => {
 
 it('grades the files that a wildcard matches, into a feedback folder that Explorer has visited', async () => {
   const folder = await folderWith({ 'ada.js': SOUND, 'ben.js': SOUND, '._ada.js': '\0', 'back/desktop.ini': '' })
-  const { code, out } = await check(join(folder, '*.js'), '--runs', '1', '--json', '--feedback', join(folder, 'back'))
+  const { code, out } = await check(
+    join(folder, '*.js'),
+    '--exercise',
+    'leader',
+    '--runs',
+    '1',
+    '--json',
+    '--feedback',
+    join(folder, 'back')
+  )
   expect(rowsOf(out)).toMatchObject([{ student: 'ada' }, { student: 'ben' }])
   expect(code).toBe(0)
   expect(await readSubmission(join(folder, '*.mjs'))).toMatch(/No file matches this pattern/)

@@ -19,6 +19,7 @@ import { formatFlags, HELP_FLAG, readFlags } from '../options/flags'
 import type { FlagTable, FlagValues } from '../options/flags'
 import { checkForGradescope } from './gradescope'
 import { checkFile } from './grading'
+import { drawSeed } from './gradingSeed'
 import { LAYOUT_NAMES } from './submissions/layouts'
 import { splitList } from '../options/optionValues'
 import { StartError } from '../startError'
@@ -29,7 +30,7 @@ import { repairWindowsQuoting } from '../options/windowsQuoting'
 
 const CHECK_FLAGS = {
   runs: { value: '<n>', help: `number of runs (default: ${DEFAULT_RUNS})` },
-  seed: { value: '<n>', help: 'the same seed repeats the same search (default: 1)' },
+  seed: { value: '<n>', help: 'the same seed repeats the same search (default: 1, and a new secret one for grading)' },
   attacks: {
     value: '<list>',
     repeatable: true,
@@ -71,7 +72,7 @@ const CHECK_FLAGS = {
   feedback: { value: '<folder>', help: "write each student's score, report and counterexample into this new folder" },
   gradebook: {
     value: '<file>',
-    help: 'fill in a gradebook from Canvas or a grading worksheet from Moodle, and save it with -graded added to its name'
+    help: 'fill in the empty cells of a gradebook from Canvas or a worksheet from Moodle, and save it with -graded added to its name'
   },
   column: { value: '<title>', help: "the assignment in Canvas's gradebook, if that has several" },
   graded: { value: '<file>', help: 'save the filled gradebook under this name, such as one for each assignment' },
@@ -86,9 +87,10 @@ const TABLE_FLAGS = ['out', 'file', 'layout', 'feedback', 'gradebook', 'gradesco
 const CHECK_HELP = `Searches for faults that break a consensus protocol, and shrinks the first run that fails.
 
   quorumble check <protocol.js> [options]
-  quorumble check <zip archive, folder or files> [options]
+  quorumble check <zip archive, folder or files> --exercise <id> | --assignment <file> [options]
 
 A zip archive, a folder or several files give a CSV table, in which every student has a row.
+A score that is in doubt is left out, and listed for you.
 The exports of Moodle, Canvas, Blackboard, Brightspace and Gradescope need no unpacking or renaming.
 The exit code is 0 for no violation, 1 for a violation, and 2 if a file cannot run or an option is wrong.
 
@@ -103,7 +105,7 @@ export async function runCheckCommand(args: readonly string[]): Promise<number> 
       console.log(CHECK_HELP)
       return EXIT.passed
     }
-    const search = await readSearch(flags)
+    const planned = await readSearch(flags)
     const expanded = await Promise.all(positionals.map(path => expandWildcards(expandHome(path))))
     const paths = expanded.flat()
     if (paths[0] === undefined)
@@ -111,15 +113,17 @@ export async function runCheckCommand(args: readonly string[]): Promise<number> 
         `Name a protocol file, a folder or a zip archive. Run "${syntax.helpCommand}" for the options.`
       )
     refuseConflicts(flags)
-    await withWorkbench(client => verifyChecks(client, search))
+    await withWorkbench(client => verifyChecks(client, planned))
     const isClass = paths.length > 1 || isZip(paths[0]) || (await isFolder(paths[0]))
     const isTable = isClass || flags.csv || TABLE_FLAGS.some(name => flags[name] !== undefined)
-    if (isTable && (flags.save !== undefined || flags.trace))
+    if (!isTable) return await checkOne(paths[0], planned, flags)
+    if (flags.save !== undefined || flags.trace)
       throw new StartError(
         `--${flags.trace ? 'trace' : 'save'} applies to one protocol. Name a single file, without --csv or --out. For a class, use --feedback.`
       )
+    const search = searchForGrading(planned, flags)
     if (flags.gradescope !== undefined) return await checkForGradescope(paths, search, flags.gradescope, flags.file)
-    return await (isTable ? checkClass(paths, search, flags) : checkOne(paths[0], search, flags))
+    return await checkClass(paths, search, flags)
   } catch (error) {
     // An uncaught exception would exit with the code of a violation.
     if (error instanceof StartError) printError(error.message)
@@ -159,6 +163,16 @@ async function readSearch(flags: Flags): Promise<Search> {
     timeLimit: number(flags['time-limit'])
   }
   return planSearch(given, name => `--${name.replace('Limit', '-limit')}`)
+}
+
+/** Students must neither choose the task nor know the faults. */
+function searchForGrading(search: Search, flags: Flags): Search {
+  const { model, nodes, goal } = search.options.require ?? {}
+  if (model === undefined || nodes === undefined || goal === undefined)
+    throw new StartError(
+      'Grading needs a task, or a protocol could pass by choosing easy settings, such as one node. Give --exercise, --assignment, or all three settings as in --require model=crash,nodes=3,goal=value.'
+    )
+  return flags.seed === undefined ? { ...search, options: { ...search.options, seed: drawSeed() } } : search
 }
 
 async function checkOne(path: string, search: Search, flags: Flags): Promise<number> {

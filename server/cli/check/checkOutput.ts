@@ -19,6 +19,9 @@ export function exitCodeOf({ violation, error }: CheckResult): number {
   return violation === null ? EXIT.passed : EXIT.violation
 }
 
+/** Whether a score may go to a gradebook or to a student before the teacher has read the submission. */
+export const isSure = ({ review }: Pick<Grade, 'review'>): boolean => review.length === 0
+
 export const cannotWrite =
   (path: string) =>
   (error: unknown): never => {
@@ -50,9 +53,11 @@ export function replayCommand(path: string, { seed, runs }: CheckResult, options
 
 /**
  * One row of the teacher's table. The keys are the names of its columns.
- * @param counts false for a student's further rows, which get no score and no id, so that an import ignores them
+ * Only a sure score comes with an id, so that an import ignores every other row.
+ * @param isBest false for a student's further protocols
  */
-export function gradeRecord({ student, path, platformId, passedOver }: Submission, result: Grade, counts: boolean) {
+export function gradeRecord({ student, path, platformId, passedOver }: Submission, result: Grade, isBest: boolean) {
+  const counts = isBest && isSure(result)
   const unlisted = passedOver.length - MAX_LISTED_FILES
   const files = [
     ...passedOver.slice(0, MAX_LISTED_FILES),
@@ -73,15 +78,26 @@ export function gradeRecord({ student, path, platformId, passedOver }: Submissio
     score: counts ? result.score : null,
     id: counts ? asOneLine(platformId) : '',
     passed_over: asOneLine(files.join(' | ')),
-    review: asOneLine(result.review.join(' '))
+    review: asOneLine(result.review.join(' ')),
+    provisional_score: isBest && !counts ? result.score : null
   }
 }
 
 export function describeTotals(results: readonly Grade[]): string {
-  const marked = results.filter(({ review }) => review.length > 0).length
   const violations = results.filter(({ violation }) => violation !== null).length
   const errors = results.filter(result => outcomeOf(result) === 'error').length
-  return `Checked ${results.length}: ${results.length - violations - errors} without a violation, ${violations} with a violation, ${errors} that could not run. Scores are out of ${results[0]?.maxScore}.${marked === 0 ? '' : ` ${marked} marked for review.`}`
+  return `Checked ${results.length}: ${results.length - violations - errors} without a violation, ${violations} with a violation, ${errors} that could not run. Scores are out of ${results[0]?.maxScore}.`
+}
+
+export const listed = (heading: string, items: string[]): string[] =>
+  items.length === 0 ? [] : [heading, ...items.map(item => `  ${item}`)]
+
+export const TO_REVIEW = 'These students get no grade, because it is in doubt. Read their work, and grade it yourself:'
+
+/** Words a score for the teacher, with any reasons to doubt it. */
+export function describeScore(grade: Pick<Grade, 'score' | 'review'>, maxScore: number): string {
+  const score = `${grade.score} of ${maxScore}`
+  return isSure(grade) ? score : `provisionally ${score}. ${grade.review.join(' ')}`
 }
 
 /** The score if there are stages, and the reasons for review. */

@@ -6,7 +6,7 @@ import type { WorkbenchClient } from '#bridge/workbench/workbenchClient'
 import { asOneLine } from '#platform/server/output'
 import type { Grade } from '../../library/protocolGrade'
 import { isHiddenFile } from '#platform/server/systemFiles'
-import { cannotWrite, reportLines, writeOutput } from './checkOutput'
+import { cannotWrite, isSure, reportLines, writeOutput } from './checkOutput'
 import { StartError } from '../startError'
 import type { Submission } from './submissions/submissions'
 
@@ -43,25 +43,29 @@ export async function createFeedbackFolder(folder: string): Promise<void> {
     throw new StartError(`${folder} is not empty. Give --feedback a new folder, or delete this one.`)
 }
 
+function pointLines(student: string, grade: Grade): string[] {
+  if (!isSure(grade)) return [`${student}: your teacher will read this submission and give the points.`]
+  return [
+    `${student}: ${grade.score} of ${grade.maxScore} points`,
+    ...grade.stages.map(
+      ({ name, points, failure }) =>
+        `  ${name}: ${failure === null ? `${points} of ${points}` : `0 of ${points}. ${failure.summary}`}`
+    )
+  ]
+}
+
 /** @param number the student's place in the table, which keeps names apart and avoids those that Windows reserves */
 export async function writeFeedback(
   folder: string,
   number: number,
   { student, platformId }: Submission,
-  { score, maxScore, stages }: Grade,
+  grade: Grade,
   { report, counterexample }: Feedback
 ): Promise<void> {
   const words = `${student} ${student.includes(platformId) ? '' : platformId}`.normalize().match(/[\p{L}\p{M}\p{N}]+/gu)
   const name = [String(number).padStart(3, '0'), ...(words ?? [])].join('-')
   const stem = Array.from(name).slice(0, MAX_NAME_LENGTH).join('')
-  const lines = [
-    `${asOneLine(student)}: ${score} of ${maxScore} points`,
-    ...stages.map(({ name, points, failure }) =>
-      asOneLine(`  ${name}: ${failure === null ? `${points} of ${points}` : `0 of ${points}. ${failure.summary}`}`)
-    ),
-    '',
-    report
-  ]
+  const lines = [...pointLines(student, grade).map(asOneLine), '', report]
   const write = (file: string, text: string) => writeOutput(join(folder, file), text)
   if (counterexample !== null) {
     await write(`${stem}.js`, counterexample)

@@ -63,7 +63,7 @@ describe.runIf(process.platform === 'linux')('the autograder', { timeout: scaled
       "timeout() { for (;;) 'a'.repeat(300_000).indexOf('a'.repeat(100_000) + 'b') }"
     )
     const { folder, results } = await autograder(TASK, slowAfterCrash)
-    const args = 'check submission --assignment source/task.toml --gradescope results/results.json'.split(' ')
+    const args = 'check submission --assignment source/task.toml --seed 1 --gradescope results/results.json'.split(' ')
     const child = spawn(process.execPath, [await programFile('command'), ...args], { cwd: folder, stdio: 'ignore' })
     onTestFinished(() => void child.kill('SIGKILL'))
     await vi.waitFor(() => expect(results().score).toBe(2), { timeout: scaledTimeout(30_000) })

@@ -1,6 +1,7 @@
 /**
  * Grades one student's upload for Gradescope. Its time limit may end the command at any moment, so the stages with the
  * fewest attacks run first, and results.json always holds the points that have been earned so far.
+ * Gradescope takes no result without a score, so a score in doubt has only the sure points and says that it is not final.
  */
 import { hasFailed, sumOfPoints } from '#bridge/workbench/stages'
 import type { Stage } from '#bridge/workbench/stages'
@@ -13,7 +14,7 @@ import type { Search } from '../../library/protocolOptions'
 import { searchSubmission } from '../../library/protocolSearch'
 import { withWorkbench } from '../../threads/workbenchThread'
 import { StartError } from '../startError'
-import { describeProgress, exitCodeOf, showStatus, writeOutput } from './checkOutput'
+import { describeProgress, exitCodeOf, isSure, showStatus, writeOutput } from './checkOutput'
 import { feedbackOn } from './feedback'
 import type { Feedback } from './feedback'
 import { checkFile, rowsOfStudent } from './grading'
@@ -26,6 +27,9 @@ const OUT_OF_TIME = {
   stage: 'This stage was not finished in time.',
   review: 'The autograder was stopped, so the score may be too low.'
 }
+
+const NOT_FINAL = 'This score is not final. Upload a corrected file, or ask your teacher to read this one.'
+const WITHHELD = 'The points are withheld until your teacher has read the protocol.'
 
 interface Results {
   /** `failure` says why the stage earned no points, and is null if it did. */
@@ -48,32 +52,36 @@ export async function checkForGradescope(
   pattern?: string
 ): Promise<number> {
   if (!/\.json$/i.test(out)) throw new StartError(`--gradescope is '${out}'. Give a name that ends in .json.`)
+  const { seed } = search.options
   let savedScore = 0
   /** A student's second protocol must not take away the points of the first. */
   const saveUnlessWorse = async (results: Results): Promise<void> => {
     if (scoreOf(results) < savedScore) return
     savedScore = scoreOf(results)
-    await writeResults(out, results)
+    await writeResults(out, results, seed)
   }
   await saveUnlessWorse(interimResults(search, new Map()))
 
   return withWorkbench(async client => {
-    const resultsOf = async ({ submission, grade }: { submission: Submission; grade: Grade }): Promise<Results> =>
-      finalResults(grade, await feedbackOn(client, submission, grade, search.options.checks))
     const files = []
+    const resultsByFile = new Map<Submission, Results>()
     for (const submission of await findUpload(paths, pattern)) {
       const finished = await searchEasierStages(client, submission, search, saveUnlessWorse)
       const grade = await checkFile(client, submission, search, searchSubmission, showStatus, finished)
-      files.push({ submission, grade })
-      await saveUnlessWorse(await resultsOf({ submission, grade }))
+      const feedback = await feedbackOn(client, submission, grade, search.options.checks)
+      const suspicions = suspicionsOf(submission.file, search, [grade, ...finished.values()])
+      const results = withholding(finalResults(grade, feedback), suspicions)
+      resultsByFile.set(submission, results)
+      files.push({ submission, grade: { ...grade, score: scoreOf(results), review: results.review } })
+      await saveUnlessWorse(results)
     }
-    const { best } = rowsOfStudent(files)
-    await writeResults(out, await resultsOf(best))
+    const { submission, grade } = rowsOfStudent(files).best
+    await writeResults(out, { ...resultsByFile.get(submission)!, review: grade.review }, seed)
     showStatus('')
     // Gradescope shows standard output only to the teacher.
-    for (const reason of best.grade.review) printLine(`Review: ${reason}`)
-    printLine(`Score: ${best.grade.score} of ${best.grade.maxScore}. The results are in ${out}.`)
-    return exitCodeOf(best.grade)
+    for (const reason of grade.review) printLine(`Review: ${reason}`)
+    printLine(`Score: ${grade.score} of ${grade.maxScore}, with the seed ${seed}. The results are in ${out}.`)
+    return exitCodeOf(grade)
   })
 }
 
@@ -84,7 +92,15 @@ async function findUpload(paths: readonly string[], pattern?: string): Promise<S
   } catch (error) {
     if (!(error instanceof StartError)) throw error
     return [
-      { student: '', layout: 'single', platformId: '', passedOver: [], path: paths[0] ?? '', file: error.message }
+      {
+        student: '',
+        layout: 'single',
+        platformId: '',
+        passedOver: [],
+        doubts: [],
+        path: paths[0] ?? '',
+        file: error.message
+      }
     ]
   }
 }
@@ -110,7 +126,8 @@ async function searchEasierStages(
       showStatus(describeProgress(progress))
     )
     finished.set(attacks.join(), result)
-    await save(interimResults(search, finished))
+    const results = interimResults(search, finished)
+    await save(withholding(results, suspicionsOf(file, search, [...finished.values()])))
   }
   return finished
 }
@@ -136,13 +153,25 @@ function finalResults({ stages, review }: Grade, { report, counterexample }: Fee
   }
 }
 
+/** The reasons for review that could make a score too high. */
+function suspicionsOf(file: Submission['file'], search: Search, results: CheckResult[]): string[] {
+  const copy = typeof file === 'string' ? null : search.findCopy(file.source)
+  return [copy ?? [], ...results.map(({ suspicions = [] }) => suspicions)].flat()
+}
+
+function withholding(results: Results, suspicions: string[]): Results {
+  if (suspicions.length === 0) return results
+  const stages = results.stages.map(stage => ({ ...stage, failure: stage.failure ?? WITHHELD }))
+  return { ...results, stages, review: [...new Set([...results.review, ...suspicions])] }
+}
+
 const scoreOf = ({ stages }: Results): number => sumOfPoints(stages.filter(({ failure }) => failure === null))
 
 /** Replaces the file in one step, so that it is whole whenever the command is stopped. */
-async function writeResults(out: string, results: Results): Promise<void> {
+async function writeResults(out: string, results: Results, seed: number): Promise<void> {
   const contents = {
     score: scoreOf(results),
-    output: results.output,
+    output: isSure(results) ? results.output : `${NOT_FINAL}\n\n${results.output}`,
     // Gradescope would otherwise be free to show a student's text as HTML.
     output_format: 'text',
     test_output_format: 'text',
@@ -154,8 +183,8 @@ async function writeResults(out: string, results: Results): Promise<void> {
       status: failure === null ? 'passed' : 'failed',
       output: asOneLine(failure ?? 'No violation.')
     })),
-    // A hidden test could hide the student's total, and so reveal that the upload is marked.
-    extra_data: { review: results.review }
+    // Students do not see this.
+    extra_data: { review: results.review, seed }
   }
   await writeOutput(out, `${JSON.stringify(contents, null, 2)}\n`)
 }

@@ -2,6 +2,7 @@ import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, 
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { zipSync } from 'fflate'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'
 import { parseAssignment } from '#bridge/workbench/assignment'
@@ -9,6 +10,7 @@ import { readBundledProtocols } from '../../bundledProtocols'
 import { checkProtocol } from '../../library/library'
 import { planSearch } from '../../library/protocolOptions'
 import { gradeOf } from '../../library/protocolGrade'
+import { zipOf } from '../../testing/submissions'
 import { runCheckCommand } from './checkCommand'
 import { gradeRecord } from './checkOutput'
 import { writeFeedback } from './feedback'
@@ -21,6 +23,9 @@ const STAGED = `${TASK}stages = [{ name = "Calm", points = 2.5, attacks = [] }, 
 const FRAGILE = `export const model = 'crash', nodes = 3, goal = 'value'
 export const start = node => node.id || node.broadcast({ type: 'v', v: node.nextValue() })
 export const receive = (node, from, { v }) => node.decide(0, v)`
+
+/** A search samples, so a test of the score that it gives repeats the same one. */
+const SEED = ['--seed', '1']
 
 function folderWith(files = {}) {
   const folder = mkdtempSync(join(tmpdir(), 'quorumble-grading-'))
@@ -66,7 +71,7 @@ describe('a grade', () => {
         at(),
         i + 1,
         { student, platformId: '' },
-        { stages: [] },
+        { stages: [], review: [] },
         { report: '', counterexample: null }
       )
     expect(readdirSync(at())).toEqual(names.map(() => expect.stringMatching(/^\d{3}[\p{L}-]*\.txt$/u)))
@@ -98,23 +103,128 @@ describe('grading', { tags: 'slow', timeout: scaledTimeout(120_000) }, () => {
     })
     const task = ['--assignment', at('t.toml')]
     const args = [at('class'), ...task, '--seed', '4711', '--out', at('g.csv'), '--feedback', at('back')]
-    expect((await check(...args)).err).toMatch(/participant or group numbers[^]*out of 7.5. 1 marked for review./)
+    expect((await check(...args)).err).toMatch(
+      /participant or group numbers[^]*out of 7.5[^]*in doubt.*\n {2}Ada: provisionally 7.5 of 7.5.*\n {2}Cy: /
+    )
     const table = readFileSync(at('g.csv'), 'utf8')
     expect(table.trim().split('\r\n').slice(1)).toEqual([
-      expect.stringMatching(/^"Ada",.*a\.js.*,,"","",""$/),
-      expect.stringMatching(/^"Ada",.*b\.js.*,7\.5,"11","",".*solution of “majority”.*best score counts\."$/),
-      expect.stringMatching(/^"Bo",.*,2\.5,"12","",""$/),
-      expect.stringMatching(/^"Cy",.*,0,"13","",""$/)
+      expect.stringMatching(/^"Ada",.*a\.js.*,,"","","",$/),
+      expect.stringMatching(/^"Ada",.*b\.js.*,,"","",".*solution of “majority”.*has 2 protocols.*",7\.5$/),
+      expect.stringMatching(/^"Bo",.*,2\.5,"12","","",$/),
+      expect.stringMatching(/^"Cy",.*,,"","",".*no \.js file.*",0$/)
     ])
     const files = readdirSync(at('back')).sort()
     expect(files).toEqual(['001-Ada-11.txt', '002-Bo-12.js', '002-Bo-12.txt', '003-Cy-13.txt'])
     const feedback = readFileSync(at(`back/${files[2]}`), 'utf8')
     expect(feedback).toMatch(/^Bo: 2.5 of 7.5 points\n {2}Calm: 2.5 of 2.5\n {2}All: 0 of 5\. [^]*\np\.js: termination/)
     expect(feedback).not.toContain('4711')
+    expect(readFileSync(at(`back/${files[0]}`), 'utf8')).toMatch(
+      /^Ada: your teacher will read[^\n]*\n\nb\.js: No violation/
+    )
     expect((await check(at(`back/${files[1]}`), ...task)).out).toMatch(/still fails[^]*Score: 2.5 of 7.5/)
 
     expect(await check(...args)).toMatchObject({ code: 2, err: expect.stringContaining('is not empty') })
     expect(readFileSync(at('g.csv'), 'utf8')).toBe(table)
+  })
+
+  it('leaves every grade in doubt to the teacher, in the gradebook and in JSON', async () => {
+    const split = FRAGILE.replace('decide(0, v)', 'decide(0, node.nextValue())')
+    const handIns = {
+      right: { 'p.js': FRAGILE, 'report.pdf': '%PDF' },
+      wrong: { 'p.js': split },
+      mistyped: { 'p.js': `${FRAGILE})` },
+      entered: { 'p.js': split },
+      damaged: { 'p.js': `${FRAGILE}//FLIP` },
+      besideStarter: { 'mine.js': `${FRAGILE}//FLIP`, 'starter.js': split },
+      besideArchive: { 'work.zip': zipOf({ 'p.js': FRAGILE }).subarray(0, -9), 'starter.js': split },
+      busy: {
+        'p.js': FRAGILE.replace(
+          'node.id ||',
+          "(Array(60).fill({ type: 'noise' }).forEach(noise => node.broadcast(noise)), node.id) ||"
+        ).replace('=> node.decide', '=> v && node.decide')
+      },
+      copied: { 'p.js': readBundledProtocols().get('paxos.js') },
+      twice: { 'a.js': FRAGILE, 'b.js': split },
+      document: { 'p.pdf': '%PDF' },
+      python: { 'p.py': 'def start(node): pass' }
+    }
+    const names = Object.keys(handIns)
+    const files = Object.entries(handIns).flatMap(([name, own], id) =>
+      Object.entries(own).map(([file, data]) => [`${name.toLowerCase()}_${id + 1}_90${id}_${file}`, Buffer.from(data)])
+    )
+    const zip = Buffer.from(zipSync(Object.fromEntries(files), { level: 0 })).toString('latin1')
+    const head = 'Student,ID,Section,Lab (7)\n    Points Possible,,,10\n'
+    const at = folderWith({
+      'class.zip': Buffer.from(zip.replaceAll('FLIP', 'FLOP'), 'latin1'),
+      'book.csv': head + names.map((name, id) => `${name},${id + 1},S,${name === 'entered' ? 7 : ''}\n`).join('')
+    })
+    const search = ['--exercise', 'leader', '--runs', '20', '--step-limit', '2000']
+    const { out, err } = await check(at('class.zip'), ...search, '--gradebook', at('book.csv'), '--json')
+
+    expect(readFileSync(at('book-graded.csv'), 'utf8')).toBe(`${head}right,1,S,10\nwrong,2,S,0\nmistyped,3,S,0\n`)
+    expect(err).toContain('entered (4): keeps 7; the search gives 0')
+    expect(err.match(/(?<=: provisionally ).*/g)).toEqual(
+      [
+        '^0 of 10. The archive is damaged',
+        '^0 of 10. mine.js was not read. The archive is damaged',
+        '^0 of 10. Some files were not read. The archive is damaged',
+        '^0 of 10. A search could not be finished',
+        'a copy of the bundled reference paxos.js',
+        '^10 of 10. The student has 2 protocols',
+        '^0 of 10. The file is a document',
+        '^0 of 10. The file does not look like a protocol'
+      ].map(reason => expect.stringMatching(reason))
+    )
+    const rows = out
+      .trim()
+      .split('\n')
+      .map(line => JSON.parse(line))
+    const scored = rows.filter(({ score }) => score !== null).map(({ student }) => student)
+    expect(scored).toEqual(['entered', 'mistyped', 'right', 'wrong'])
+  })
+
+  it('draws a new seed each time, records them all, and repeats a grading with its seed', async () => {
+    const at = folderWith({ 't.toml': STAGED, 'ada.js': FRAGILE })
+    const grade = async (...flags) => {
+      const { err } = await check(at('ada.js'), '--assignment', at('t.toml'), '--out', at('g.csv'), ...flags)
+      return { seed: /To regrade, give --seed (\d+)/.exec(err)?.[1], table: readFileSync(at('g.csv'), 'utf8') }
+    }
+    const [first, second] = [await grade(), await grade()]
+    expect(new Set(['1', first.seed, second.seed]).size).toBe(3)
+    expect(first.table).toContain(`,${first.seed},`)
+    expect(await grade('--seed', first.seed)).toEqual({ seed: undefined, table: first.table })
+    const record = readFileSync(at('grading-seeds.csv'), 'utf8').trim().split('\r\n')
+    expect(record.map(row => row.split(',')[1])).toEqual(['"seed"', first.seed, second.seed])
+  })
+
+  it('gives Gradescope no points for a copy, and says when a score is not final', async () => {
+    const copy = solution('majority')
+    const at = folderWith({
+      't.toml': STAGED,
+      'copy/p.js': copy,
+      'own/p.js': FRAGILE,
+      'both/a.js': copy,
+      'both/b.js': FRAGILE
+    })
+    const results = async (name, ...flags) => {
+      await check(at(name), '--assignment', at('t.toml'), ...flags, '--gradescope', at('results.json'))
+      return JSON.parse(readFileSync(at('results.json'), 'utf8'))
+    }
+    const notFinal = expect.stringMatching(/^This score is not final/)
+    const marked = { review: expect.arrayContaining([expect.stringContaining('a copy')]) }
+    const copied = await results('copy')
+    expect(copied.extra_data.seed).toBeGreaterThan(1)
+    expect(copied).toMatchObject({
+      score: 0,
+      tests: [{ score: 0 }, { score: 0 }],
+      output: notFinal,
+      extra_data: marked
+    })
+    expect(await results('both', ...SEED)).toMatchObject({ score: 2.5, output: notFinal, extra_data: marked })
+    expect(await results('own', ...SEED)).toMatchObject({
+      score: 2.5,
+      output: expect.stringMatching(/^p\.js: termination/)
+    })
   })
 
   it('fills in a gradebook for every member of a group, and never writes over it', async () => {
@@ -127,7 +237,7 @@ describe('grading', { tags: 'slow', timeout: scaledTimeout(120_000) }, () => {
       'class/submission_metadata.yml':
         'submission_1:\n  :submitters:\n  - :name: Ada\n    :email: a@x.edu\n  - :name: Bo\n    :email: b@x.edu\n'
     })
-    const args = [at('class'), '--assignment', at('t.toml'), '--gradebook', at('book.csv'), '--out']
+    const args = [at('class'), '--assignment', at('t.toml'), ...SEED, '--gradebook', at('book.csv'), '--out']
     expect((await check(...args, at('book.csv'))).err).toContain('would replace the gradebook')
     expect((await check(...args, at('table.csv'))).err).toContain('for 2 of 2 students')
     expect(readFileSync(at('book-graded.csv'), 'utf8')).toBe(book('2.50'))
@@ -144,6 +254,7 @@ describe('grading', { tags: 'slow', timeout: scaledTimeout(120_000) }, () => {
         at('class'),
         '--assignment',
         at('t.toml'),
+        ...SEED,
         '--gradebook',
         at(table),
         '--column',
@@ -173,7 +284,7 @@ describe('grading', { tags: 'slow', timeout: scaledTimeout(120_000) }, () => {
   it('writes results for Gradescope, even for an upload without a protocol', async () => {
     const at = folderWith({ 't.toml': STAGED, 'a/x.js': FRAGILE, 'a/y.js': FRAGILE, 'b/notes.pdf': '' })
     const results = async name => {
-      await check(at(name), '--assignment', at('t.toml'), '--gradescope', at('results.json'))
+      await check(at(name), '--assignment', at('t.toml'), ...SEED, '--gradescope', at('results.json'))
       return JSON.parse(readFileSync(at('results.json'), 'utf8'))
     }
     const { output, ...rest } = await results('a')
@@ -191,7 +302,7 @@ describe('grading', { tags: 'slow', timeout: scaledTimeout(120_000) }, () => {
     expect(await results('a/x.js')).toMatchObject({ score: 2.5 })
     expect(await results('missing.js')).toMatchObject({ score: 0 })
     expect(await results('b')).toMatchObject({ score: 0, output: expect.stringContaining('no .js file') })
-    expect((await check(at('a'), '--gradescope', at('r.js'))).err).toContain('ends in .json')
+    expect((await check(at('a'), '--exercise', 'leader', '--gradescope', at('r.js'))).err).toContain('ends in .json')
     expect(existsSync(at('r.js'))).toBe(false)
   })
 })

@@ -1,4 +1,4 @@
-/** Grades the files of one student, who gets one score however many protocols they hand in. */
+/** Grades the files of one student, who gets a score only if nothing about it is in doubt. */
 import type { CheckProgress, CheckResult } from '#bridge/workbench/workbench'
 import type { WorkbenchClient } from '#bridge/workbench/workbenchClient'
 import { failedCheck } from '#bridge/workbench/workbenchScenario'
@@ -8,8 +8,8 @@ import type { Search } from '../../library/protocolOptions'
 import { searchSubmission } from '../../library/protocolSearch'
 import type { searchProtocol } from '../../library/protocolSearch'
 import { describeProgress } from './checkOutput'
-import { isTypeScript } from './submissions/submissions'
 import type { Submission } from './submissions/submissions'
+import { beginsProtocol, isTypeScript } from './submissions/submittedFiles'
 
 const TYPESCRIPT =
   'The file is TypeScript, and a protocol must be JavaScript. Remove the types, or compile it to a .js file.'
@@ -17,8 +17,8 @@ const TYPESCRIPT =
 export interface Row {
   submission: Submission
   grade: Grade
-  /** Whether this is the student's score. */
-  counts: boolean
+  /** Whether this is the student's best protocol. Its `review` has the reasons for all of the student's files. */
+  isBest: boolean
 }
 
 /** A student's submissions follow each other. */
@@ -54,18 +54,28 @@ export async function checkFile(
   return gradeOf(client, file.source, search, result, onProgress, finished)
 }
 
-type GradedFile = Omit<Row, 'counts'>
+type GradedFile = Omit<Row, 'isBest'>
+
+/** A file that was never understood as a protocol scores 0, which says nothing about the student's work. */
+function reasonsToReview({ submission: { file, doubts }, grade }: GradedFile): string[] {
+  const reasons = [...doubts, ...grade.review]
+  if (typeof file === 'string') return [file, ...reasons]
+  if (grade.error?.message === TYPESCRIPT) return [TYPESCRIPT, ...reasons]
+  const isLoaded = grade.settings !== null
+  const isOtherFile = !isLoaded && grade.error?.code !== 'timeout' && !beginsProtocol(file)
+  return isOtherFile ? ['The file does not look like a protocol.', ...reasons] : reasons
+}
 
 /**
- * The best score counts, and the first among equals.
+ * Finds the best protocol, which is the first among equals.
  * @param files at least one
  */
 export function rowsOfStudent(files: GradedFile[]): { rows: Row[]; best: Row } {
   const top = files.reduce((top, file) => (file.grade.score > top.grade.score ? file : top))
-  const review = [...top.grade.review]
-  if (files.length > 1) review.push(`The student has ${files.length} protocols, and the best score counts.`)
-  const best = { submission: top.submission, grade: { ...top.grade, review }, counts: true }
-  return { rows: files.map(file => (file === top ? best : { ...file, counts: false })), best }
+  const review = [...new Set([top, ...files].flatMap(reasonsToReview))]
+  if (files.length > 1) review.push(`The student has ${files.length} protocols. Name the one to grade with --file.`)
+  const best = { submission: top.submission, grade: { ...top.grade, review }, isBest: true }
+  return { rows: files.map(file => (file === top ? best : { ...file, isBest: false })), best }
 }
 
 /** Searches each file once, although every member of a group has a row for it. */

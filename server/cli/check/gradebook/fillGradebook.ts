@@ -1,7 +1,8 @@
-/** Puts the scores into a copy of the teacher's gradebook, and says whose grade is missing. */
+/** Puts the sure scores into the empty cells of a copy of the teacher's gradebook, and lists every other student. */
 import type { Cell } from '#bridge/text/csvReader'
+import type { Grade } from '../../../library/protocolGrade'
 import { StartError } from '../../startError'
-import { writeOutput } from '../checkOutput'
+import { describeScore, isSure, listed, TO_REVIEW, writeOutput } from '../checkOutput'
 import type { Gradebook } from './gradebookFile'
 import { studentFinder } from './matching'
 import type { Author } from './matching'
@@ -10,7 +11,7 @@ import type { ListedStudent } from './platforms'
 /** Canvas's marks for a student who is excused, or was not given the assignment. */
 const EXEMPT = /^\s*(?:EX|Excused|N\/A)\s*$/i
 
-type Scored = Author & { score: number }
+type Scored = Author & Pick<Grade, 'score' | 'review'>
 
 /**
  * A search can take an hour, so this runs before it.
@@ -26,6 +27,9 @@ export function verifyClass(gradebook: Gradebook, authors: Author[]): void {
   throw new StartError(`No submission belongs to a student in ${gradebook.path}. ${remedy}`)
 }
 
+/** The default name of the file to upload. */
+export const copyOf = (gradebook: string): string => `${gradebook.replace(/\.csv$/i, '')}-graded.csv`
+
 /**
  * @param copy the file to write
  * @returns the lines of a report for the teacher
@@ -34,52 +38,63 @@ export async function fillGradebook(
   gradebook: Gradebook,
   submissions: Scored[],
   maxScore: number,
-  copy = `${gradebook.path.replace(/\.csv$/i, '')}-graded.csv`
+  copy = copyOf(gradebook.path)
 ): Promise<string[]> {
   const find = studentFinder(gradebook)
-  const scoresOf = new Map(gradebook.students.map(student => [student, [] as number[]]))
+  const submissionsOf = new Map(gradebook.students.map(student => [student, [] as Scored[]]))
   for (const submission of submissions)
-    for (const student of find(submission)) scoresOf.get(student)?.push(submission.score)
+    for (const student of find(submission)) submissionsOf.get(student)?.push(submission)
 
   // An assignment can be worth no points on the platform, as for extra credit.
   const maximum = parseNumber(gradebook.maximum) || maxScore
+  const gradeFor = ({ score }: Scored): string =>
+    formatGrade(maxScore === 0 ? 0 : (score / maxScore) * maximum, gradebook)
   const grades = new Map<Cell, string>()
-  const lists: Record<'absent' | 'several' | 'exempt' | 'replaced', string[]> = {
+  const lists: Record<'absent' | 'several' | 'exempt' | 'doubtful' | 'kept', string[]> = {
     absent: [],
     several: [],
     exempt: [],
-    replaced: []
+    doubtful: [],
+    kept: []
   }
-  for (const [student, [score, ...otherScores]] of scoresOf) {
+  let agreeing = 0
+  for (const [student, [submission, ...others]] of submissionsOf) {
+    const label = labelOf(student)
     const before = student.grade.text.trim()
-    if (EXEMPT.test(before)) lists.exempt.push(labelOf(student))
-    else if (score === undefined) lists.absent.push(labelOf(student))
-    else if (otherScores.length > 0) lists.several.push(labelOf(student))
-    else {
-      const share = maxScore === 0 ? 0 : score / maxScore
-      const grade = formatGrade(share * maximum, gradebook)
-      grades.set(student.grade, grade)
-      const isReplaced = before !== '' && parseNumber(before) !== parseNumber(grade)
-      if (isReplaced) lists.replaced.push(`${labelOf(student)}: ${before} became ${grade}`)
-    }
+    if (EXEMPT.test(before)) lists.exempt.push(label)
+    else if (submission === undefined) lists.absent.push(label)
+    else if (others.length > 0) lists.several.push(label)
+    else if (!isSure(submission)) {
+      // The teacher types this number into the platform, so it is on the platform's scale.
+      const scaled = { ...submission, score: parseNumber(gradeFor(submission)) }
+      lists.doubtful.push(`${label}: ${before === '' ? '' : `keeps ${before}; `}${describeScore(scaled, maximum)}`)
+    } else if (before === '') grades.set(student.grade, gradeFor(submission))
+    else if (parseNumber(before) === parseNumber(gradeFor(submission))) agreeing++
+    else lists.kept.push(`${label}: keeps ${before}; the search gives ${gradeFor(submission)}`)
   }
 
   await writeOutput(copy, gradebook.withGrades(grades))
   const unknown = submissions.filter(submission => find(submission).length === 0)
   const scaled = maximum === maxScore ? '' : `, scaled from ${maxScore} to ${maximum} points`
+  const next = grades.size === 0 ? 'There is nothing to upload.' : `Upload ${copy}.`
   return [
-    `Filled in "${gradebook.column}" for ${grades.size} of ${scoresOf.size} students${scaled}. Upload ${copy}.`,
+    `Filled in "${gradebook.column}" for ${grades.size} of ${submissionsOf.size} students${scaled}. ${next}`,
     ...(parseNumber(gradebook.maximum) === 0
       ? ['The assignment is worth 0 points there, so the scores are not scaled.']
       : []),
+    ...(agreeing === 0 ? [] : [`${agreeing} already had the grade that the search gives.`]),
+    ...listed(TO_REVIEW, lists.doubtful),
     ...listed(
       'These submissions match no single student. Enter their grades yourself:',
-      unknown.map(({ student, score }) => `${student}: ${score} of ${maxScore}`)
+      unknown.map(submission => `${submission.student}: ${describeScore(submission, maxScore)}`)
     ),
     ...listed('These students have no submission, so their grades are unchanged:', lists.absent),
     ...listed('These students have several submissions. Enter their grades yourself:', lists.several),
     ...listed('These students are excused, or were not given the assignment:', lists.exempt),
-    ...listed('These students already had another grade:', lists.replaced)
+    ...listed(
+      `These students already have another grade. To replace one, empty its cell in ${gradebook.path} and grade again:`,
+      lists.kept
+    )
   ]
 }
 
@@ -90,9 +105,6 @@ function formatGrade(grade: number, { maximum, separator }: Gradebook): string {
 }
 
 const labelOf = ({ name, id, identifier = id }: ListedStudent): string => `${name} (${identifier})`
-
-const listed = (heading: string, items: string[]): string[] =>
-  items.length === 0 ? [] : [heading, ...items.map(item => `  ${item}`)]
 
 /** As in Canvas's import, the last point or comma is the decimal mark, and any others group digits. */
 const parseNumber = (text: string): number => Number(text.replace(/\s|[.,](?=.*[.,])/g, '').replace(',', '.'))

@@ -6,14 +6,18 @@ import { findSubmissions } from '../submissions/submissions'
 import { fillGradebook, verifyClass } from './fillGradebook'
 import { readGradebook } from './gradebookFile'
 
-/** Each file's text is its score out of 10. */
+/** Each file's text is its score out of 10. A question mark after it puts the score in doubt. */
 async function fill(table: string | Buffer, files, column?: string) {
   collectNotes()
   const folder = folderWith({ 'g.csv': table })
   const gradebook = await readGradebook(join(folder, 'g.csv'), column)
   const submissions = await findSubmissions([folderWith(files)])
   verifyClass(gradebook, submissions)
-  const scored = submissions.map(each => ({ ...each, score: Number(each.file.source) }))
+  const scored = submissions.map(each => ({
+    ...each,
+    score: parseFloat(each.file.source),
+    review: each.file.source.includes('?') ? ['It is odd.'] : []
+  }))
   const report = (await fillGradebook(gradebook, scored, 10)).join('\n')
   expect(readFileSync(join(folder, 'g.csv'))).toEqual(Buffer.from(table))
   const bytes = readFileSync(join(folder, 'g-graded.csv'))
@@ -21,7 +25,7 @@ async function fill(table: string | Buffer, files, column?: string) {
 }
 
 describe('a gradebook from Canvas', () => {
-  const table = (ada = '', zoe = '3.00', dee = '') =>
+  const table = (ada = '', zoe = '', dee = '') =>
     [
       'Student,ID,SIS User ID,SIS Login ID,Section,Lab 1 (71),"Lab 2, Raft (72)",Current Score (2026)',
       ',,,,,,Manual Posting',
@@ -62,7 +66,25 @@ describe('a gradebook from Canvas', () => {
     expect(report).toMatch(
       /2 of 5 students, scaled from 10 to 20[^]*gone: 2 of 10[^]*no submission.*\n {2}Li, Ada \(13\)/
     )
-    expect(report).toMatch(/excused.*\n {2}Wu, Bo[^]*Zoë \(12\): 3.00 became 0.00/)
+    expect(report).toMatch(/excused.*\n {2}Wu, Bo/)
+  })
+
+  it.each(['3.00', '0', 'B+', 'complete'])('keeps the earlier grade %s', async earlier => {
+    const { text, report } = await fill(table(earlier, '0.00'), FILES, '72')
+    expect(text).toBe(upload())
+    expect(report).toMatch(/0 of 5 students.*nothing to upload\.\n1 already had the grade/)
+    expect(report).toContain(`Li, Ada (11): keeps ${earlier}; the search gives 15.00`)
+  })
+
+  it('gets no score that is in doubt, which is listed on the platform’s scale', async () => {
+    const { text, report } = await fill(
+      table(),
+      { ...FILES, 'liada_11_900_p.js': '7.5?', 'gone_99_903_p.js': '2?' },
+      '72'
+    )
+    expect(text).toBe(upload('', '0.00'))
+    expect(report).toMatch(/in doubt.*\n {2}Li, Ada \(11\): provisionally 15 of 20\. It is odd\./)
+    expect(report).toContain('gone: provisionally 2 of 10. It is odd.')
   })
 
   it('takes late files by a whole name or a login, but not by a name that two students have', async () => {
@@ -116,10 +138,17 @@ describe('a grading worksheet from Moodle', () => {
     expect((await fill(sheet(), folders(scores))).text).toBe(sheet(...grades))
   })
 
+  it('keeps earlier grades, and the cells of a group whose score is in doubt', async () => {
+    const before = sheet('4.00', '', '1.00')
+    const { text, report } = await fill(before, folders({ 'Team A_13': '5?', 'Default group': '9' }))
+    expect(text).toBe(before)
+    expect(report).toMatch(/Ada Li .*keeps 4.00; provisionally 5 of 10.*\n.*Rahul .*provisionally[^]*Cy .*keeps 1.00/)
+  })
+
   it('may be in another language', async () => {
     const german = grade =>
       `ID,Name,Status,Bewertung,Bestwertung,Änderbar\nTeilnehmer/in11,"Ada Li",Abgegeben,${grade},"100,00",Ja\n`
-    expect((await fill(german('"1,00"'), folders({ 'Ada Li_11': '2.55' }))).text).toBe(german('"25,50"'))
+    expect((await fill(german(''), folders({ 'Ada Li_11': '2.55' }))).text).toBe(german('"25,50"'))
   })
 
   it.each([

@@ -6,7 +6,7 @@ import { RANK, readCandidates, USUAL_NAME } from './candidates'
 import type { Candidate } from './candidates'
 import { matcherOf } from './filePattern'
 import type { Student } from './studentOfEntry'
-import { beginsProtocol, CODE, isHelper, PROJECT_FOLDER } from './submittedFiles'
+import { beginsProtocol, CODE, isHelper, isSupport, PROJECT_FOLDER } from './submittedFiles'
 
 /** A message about a missing protocol names this many of the files that are there. */
 const MAX_NAMED_FILES = 3
@@ -28,20 +28,20 @@ interface ChosenFiles {
   rows: Row[]
   /** The paths of the other code files, and of archives that were not opened. */
   passedOver: string[]
-  /** Sentences for the teacher. */
+  /** Sentences that tell the teacher why the student may have meant another file. */
   notes: string[]
 }
 
 export async function chooseFiles(student: Student, options: Options): Promise<ChosenFiles> {
   const attempt = await attemptToGrade(student)
-  const { chosen, doubt, overLimit } = await chooseInAttempt(attempt, options)
+  const { chosen, doubt, overLimit, candidates = [] } = await chooseInAttempt(attempt, options)
   const rows = typeof chosen === 'string' ? [{ path: student.path, file: chosen }] : chosen
   const graded = new Set(rows.map(({ path }) => path))
   const allCode = [...attempt.files.filter(mayHoldCode), ...attempt.otherCode]
   const passedOver = allCode.filter(({ path }) => !graded.has(path))
 
   const notes: string[] = []
-  if (!attempt.isLatest) notes.push('The latest attempt has no protocol, so an earlier one counts.')
+  if (!attempt.isLatest) notes.push('The latest attempt has no protocol, so an earlier one was checked.')
   if (doubt !== undefined) notes.push(doubt)
   if (options.mayBeSection && rows.length > 1)
     notes.push(
@@ -50,6 +50,11 @@ export async function chooseFiles(student: Student, options: Options): Promise<C
   for (const problem of new Set([overLimit, ...passedOver.map(file => file.problem)])) {
     const isInTable = problem === rows[0]?.file
     if (problem && !isInTable) notes.push(`Some files were not read. ${problem}`)
+  }
+  for (const candidate of candidates) {
+    const { path, name, file, problem } = candidate
+    const mayBeProtocol = mayHoldCode(candidate) && !isSupport(name) && !graded.has(path)
+    if (mayBeProtocol && typeof file === 'string' && problem === undefined) notes.push(`${name} was not read. ${file}`)
   }
   return { rows, passedOver: passedOver.map(({ path }) => path), notes }
 }
@@ -60,6 +65,8 @@ interface Choice {
   /** Says why the choice may be wrong. */
   doubt?: string | undefined
   overLimit?: string | null
+  /** The files among which it was made. */
+  candidates?: Candidate[]
 }
 
 async function chooseInAttempt(attempt: Attempt, { pattern, mayBeSection }: Options): Promise<Choice> {
@@ -75,14 +82,15 @@ async function chooseInAttempt(attempt: Attempt, { pattern, mayBeSection }: Opti
   if (best === undefined) return { chosen: describeMissing(files, pattern) }
   // The protocol may be among the files that were not read.
   if (overLimit !== null && best.rank > RANK.typeScript) return { chosen: overLimit }
-  if (matches === null) return { chosen: everyProtocol(ranked, best, mayBeSection), overLimit }
+  const read = { overLimit, candidates: ranked }
+  if (matches === null) return { ...read, chosen: everyProtocol(ranked, best, mayBeSection) }
 
   const chosen = (mayBeSection ? bySubfolder(ranked) : [ranked]).map(likeliest)
   const grading = `Grading ${chosen[0]?.path}.`
-  if (isRenamed) return { chosen, overLimit, doubt: `No file of the latest attempt matches ${pattern}. ${grading}` }
+  if (isRenamed) return { ...read, chosen, doubt: `No file of the latest attempt matches ${pattern}. ${grading}` }
   const equals = ranked.filter(({ rank }) => rank === best.rank).length
   const doubt = equals > chosen.length ? `${equals} files match ${pattern}. ${grading}` : undefined
-  return { chosen, overLimit, doubt }
+  return { ...read, chosen, doubt }
 }
 
 const folderOf = ({ path }: Row): string => sharedFolder([path])

@@ -23,8 +23,6 @@ import {
 } from './submittedFiles'
 import type { SubmittedFile } from './submittedFiles'
 
-export { isTypeScript } from './submittedFiles'
-
 /** Hidden names that are certainly no student's. */
 const TOOL_NAME = /^\.(?:git|vscode|idea|DS_Store|_|~lock)/i
 
@@ -36,6 +34,8 @@ export interface Submission {
   platformId: string
   /** The paths of the student's code files that no row grades. */
   passedOver: string[]
+  /** Sentences that say why the student may have meant another file. */
+  doubts: string[]
   /** A file, or the folder of a student who handed in no protocol. Folders and archives are separated by `/`. */
   path: string
   /** The protocol, or a sentence that says why there is none. */
@@ -82,6 +82,7 @@ export async function findSubmissions(
         layout: student.layout,
         platformId: student.platformId,
         passedOver,
+        doubts: notes,
         path,
         file
       })
