@@ -45,8 +45,12 @@ const questions: Accepted<QuestionsInput>[] = [
 
 const gradebooks: Accepted<GradebookInput>[] = [
   {
-    reason: 'A login in a translated Moodle worksheet matches, as it does below the English heading.',
-    applies: (difference, { platform }) => ['de', 'fr'].includes(platform) && isCorrected(difference)
+    reason: 'A grade that is already in the gradebook stays. The release replaced it.',
+    applies: (_, { students }) => students.some(({ grade }) => grade !== '' && grade !== 'EX')
+  },
+  {
+    reason: 'A copy without a new grade is no longer offered for upload.',
+    applies: ({ after }) => String(after).includes('There is nothing to upload.')
   }
 ]
 
