@@ -91,7 +91,7 @@ describe.each(['localhost', INSECURE_HOST])('pending work on %s', host => {
     await openApp(page)
     expect(await run(page, "app.send('later')")).toMatchObject({ ok: true })
     expect(await finalList(page)).toEqual([...range(50), 'goodbye', 'later'])
-    expect(await run(page, 'localStorage.length')).toBe(0)
+    expect(await run(page, 'Object.keys(localStorage)')).toEqual(['quorumble/library/default'])
   })
 
   it('of a closed tab is listed and sent by an open one', async () => {
