@@ -19,5 +19,5 @@ async function load(): Promise<VrfScheme> {
   const prover: VrfScheme['prover'] = secret => vrfProver(secret, multiply)
   // A library that loads but does not work must fail here, and not at the node's first proposal.
   prover(new Uint8Array(32))(new Uint8Array(0))
-  return { ...ECVRF, prover }
+  return { ...ECVRF, prover, multiply }
 }

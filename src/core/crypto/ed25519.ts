@@ -95,7 +95,7 @@ export function createSigner(secret: Uint8Array, fastSign?: FastSign, vrf: VrfSc
   return {
     publicKey: publicKeyOf(seed),
     sign: (message, noise) =>
-      noise === undefined ? signPlain(message) : (signHedged ??= hedgedSigner(seed))(message, noise),
+      noise === undefined ? signPlain(message) : (signHedged ??= hedgedSigner(seed, vrf.multiply))(message, noise),
     prove: vrf.prover(seed)
   }
 }

@@ -27,6 +27,15 @@ export const publicKeyOf = (secret: Uint8Array): Uint8Array => getPublicKey(secr
 /** Signs as in RFC 8032 §5.1.6. The message should start with a domain tag and the network id. */
 export const sign = (message: Uint8Array, secret: Uint8Array): Uint8Array => nobleSign(message, secret)
 
+/**
+ * Multiplies a point by a secret scalar in constant time. The point is encoded and of prime order,
+ * and is the base point if omitted. The scalar is little-endian, positive and below the group order.
+ */
+export type Multiply = (scalar: Uint8Array, point?: Uint8Array) => Uint8Array
+
+const nobleMultiply: Multiply = (scalar, point) =>
+  (point === undefined ? Point.BASE : Point.fromBytes(point)).multiply(fromLittleEndian(scalar)).toBytes()
+
 /** The length of the random bytes that a hedged signature takes. */
 const NOISE_BYTES = 32
 
@@ -38,26 +47,20 @@ export const freshNoise = (): Uint8Array => etc.randomBytes(NOISE_BYTES)
  * RFC 8032 §5.1.6, but also hashes `noise` into the nonce, which no library of ours offers. The nonce still
  * depends on the secret prefix and the message, so repeated or public noise does not endanger the key.
  */
-export function hedgedSigner(secret: Uint8Array): (message: Uint8Array, noise: Uint8Array) => Uint8Array {
+export function hedgedSigner(
+  secret: Uint8Array,
+  multiply = nobleMultiply
+): (message: Uint8Array, noise: Uint8Array) => Uint8Array {
   const { scalar, prefix, pointBytes: publicKey } = utils.getExtendedPublicKey(secret)
   return (message, noise) => {
     if (noise.length !== NOISE_BYTES) throw new RangeError(`The noise must have ${NOISE_BYTES} bytes.`)
     // The noise comes first. After the prefix, it would give the nonce of a plain signature of noise ‖ message,
     // and two signatures with one nonce reveal the key.
     const nonce = hashToScalar(noise, prefix, message)
-    const r = Point.BASE.multiply(nonce).toBytes()
+    const r = multiply(toLittleEndian(nonce))
     return etc.concatBytes(r, toLittleEndian(etc.mod(nonce + hashToScalar(r, publicKey, message) * scalar, order)))
   }
 }
-
-/**
- * Multiplies a point by a secret scalar in constant time. The point is encoded and of prime order,
- * and is the base point if omitted. The scalar is little-endian, positive and below the group order.
- */
-export type Multiply = (scalar: Uint8Array, point?: Uint8Array) => Uint8Array
-
-const nobleMultiply: Multiply = (scalar, point) =>
-  (point === undefined ? Point.BASE : Point.fromBytes(point)).multiply(fromLittleEndian(scalar)).toBytes()
 
 /**
  * Creates a VRF prover as in RFC 9381 §5.1. It uses the deterministic nonce of §5.4.2.2, so the

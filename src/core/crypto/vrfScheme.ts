@@ -3,9 +3,12 @@
  * scheme.
  */
 import { vrfProver } from './secretKey'
+import type { Multiply } from './secretKey'
 import { verifyVrf, vrfOutput } from './vrf'
 
 export interface VrfScheme {
+  /** The prover's multiplication, if the platform has a faster one. Signatures with noise use it too. */
+  readonly multiply?: Multiply
   /**
    * @param secret a 32-byte Ed25519 secret key, which must not be modified afterwards
    * @returns a function that deterministically computes this key's 80-byte proof for an input
