@@ -16,6 +16,7 @@ import { FAMILIES, createFamilyResolver } from '#core/families/registry'
 import type { HeaderUpdate } from '#core/light/headerUpdate'
 import type { StateHeader } from '#core/light/schema'
 import type { Checkpoint, LightNetwork, TrustedState } from '#core/light/stateHeader'
+import { memo } from '#core/memo'
 import { parseSubject } from '#core/proofs/subject'
 import { fail } from '#core/result'
 import { ROLE_LIGHT } from '#core/schema'
@@ -195,6 +196,12 @@ export class LightCore {
     return this.#clockSkew.ahead(this.config.blockIntervalMs)
   }
 
+  /** Every status needs this, and creating a family is slow. */
+  readonly #graceSlotsOf = memo(
+    (config: ChainConfig) =>
+      FAMILIES.find(({ id }) => id === config.family)?.create(config, this.genesis).graceSlots ?? 0
+  )
+
   /**
    * While finality is stalled, the time of the newest final block by this device's clock, and
    * otherwise null. It is also null after a fork is detected, because the node then no longer waits
@@ -202,8 +209,8 @@ export class LightCore {
    */
   get stalledSince(): number | null {
     if (this.isRoomNewer) return null
-    const { config, genesis } = this
-    const extraSlots = FAMILIES.find(({ id }) => id === config.family)?.create(config, genesis).graceSlots ?? 0
+    const { config } = this
+    const extraSlots = this.#graceSlotsOf(config)
     return this.trust.fork === null && this.#stallDetector.isStalled(config, extraSlots)
       ? this.tip.timestamp - this.roomAheadMs
       : null

@@ -1,6 +1,7 @@
 /** The entries of the transaction journal, and the text in which a store holds them. */
 import { fromHex, toHex } from '#core/encoding/bytes'
 import { decode, encode } from '#core/encoding/codec'
+import { memo } from '#core/memo'
 import { Transaction } from '#core/schema'
 import type { Outcome, Reason } from '../base/transactionOutcome'
 
@@ -38,17 +39,16 @@ export interface JournalData {
   scriptSpent: number
 }
 
-/** A journal is written far more often than it gains a transaction. */
-const hexCache = new WeakMap<Transaction, string>()
-
-function hexOf(transaction: Transaction): string {
-  if (!hexCache.has(transaction)) hexCache.set(transaction, toHex(encode(Transaction, transaction)))
-  return hexCache.get(transaction)!
-}
+// A journal is written far more often than it gains a transaction or an outcome.
+const hexOf = memo((transaction: Transaction) => toHex(encode(Transaction, transaction)))
+const textOf = (entry: JournalEntry): string => JSON.stringify({ ...entry, transaction: hexOf(entry.transaction) })
+/** An entry with an outcome never changes. */
+const textOfFinished = memo(textOf)
 
 export function formatJournal({ nextNonce, entries, scriptSpent }: JournalData): string {
-  const plain = entries.map(entry => ({ ...entry, transaction: hexOf(entry.transaction) }))
-  return JSON.stringify({ version: VERSION, nextNonce, entries: plain, ...(scriptSpent > 0 && { scriptSpent }) })
+  const texts = entries.map(entry => (entry.outcome === null ? textOf(entry) : textOfFinished(entry)))
+  const spent = scriptSpent > 0 ? `,"scriptSpent":${scriptSpent}` : ''
+  return `{"version":${VERSION},"nextNonce":${nextNonce},"entries":[${texts.join()}]${spent}}`
 }
 
 /** @returns null if the text is damaged or of another version, which must not stop a node */
