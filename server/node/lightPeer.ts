@@ -15,6 +15,7 @@ import { systemClock } from '#platform/systemClock'
 import { startErrorOf } from '../cli/startError'
 import { version } from '../version'
 import { createPeerNetwork, freshIdentity, openPeerStore } from './peerSetup'
+import { loadFastVrf } from './fastVrf'
 import { findLightRoom } from './roomDiscovery'
 import type { Room } from './roomDiscovery'
 
@@ -46,6 +47,7 @@ function verification(): ReturnType<typeof createNodeVerifier> {
 /** @throws StartError if the room is unreachable, or the options or the store are unusable */
 export async function openLightPeer({ join, name, dataDirectory, key, ...pins }: LightPeerOptions): Promise<LightPeer> {
   const fresh = freshIdentity(name)
+  const fastVrf = loadFastVrf()
   const { checkpoint: named, ...room } = isRoom(join)
     ? { ...join, checkpoint: null }
     : await findLightRoom({ ...pins, join })
@@ -68,6 +70,7 @@ export async function openLightPeer({ join, name, dataDirectory, key, ...pins }:
         clock: systemClock,
         ...verification(),
         fastSign: nodeFastSign,
+        fastVrf: await fastVrf,
         version
       },
       chain

@@ -39,16 +39,22 @@ export interface JournalData {
   scriptSpent: number
 }
 
-// A journal is written far more often than it gains a transaction or an outcome.
+// A journal is written far more often than one of its entries changes.
 const hexOf = memo((transaction: Transaction) => toHex(encode(Transaction, transaction)))
-const textOf = (entry: JournalEntry): string => JSON.stringify({ ...entry, transaction: hexOf(entry.transaction) })
-/** An entry with an outcome never changes. */
-const textOfFinished = memo(textOf)
+const formatted = new WeakMap<JournalEntry, { values: unknown[]; text: string }>()
+
+function textOf(entry: JournalEntry): string {
+  const values = Object.values(entry)
+  const known = formatted.get(entry)
+  if (known !== undefined && values.every((value, i) => value === known.values[i])) return known.text
+  const text = JSON.stringify({ ...entry, transaction: hexOf(entry.transaction) })
+  formatted.set(entry, { values, text })
+  return text
+}
 
 export function formatJournal({ nextNonce, entries, scriptSpent }: JournalData): string {
-  const texts = entries.map(entry => (entry.outcome === null ? textOf(entry) : textOfFinished(entry)))
   const spent = scriptSpent > 0 ? `,"scriptSpent":${scriptSpent}` : ''
-  return `{"version":${VERSION},"nextNonce":${nextNonce},"entries":[${texts.join()}]${spent}}`
+  return `{"version":${VERSION},"nextNonce":${nextNonce},"entries":[${entries.map(textOf).join()}]${spent}}`
 }
 
 /** @returns null if the text is damaged or of another version, which must not stop a node */

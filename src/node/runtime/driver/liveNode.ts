@@ -10,6 +10,7 @@ import { toHex } from '#core/encoding/bytes'
 import type { FastSign } from '#core/crypto/ed25519'
 import { freshNoise } from '#core/crypto/secretKey'
 import type { AsyncVerifier } from '#core/crypto/verifier'
+import type { VrfScheme } from '#core/crypto/vrfScheme'
 import { AssertionFailure, fail } from '#core/result'
 import type { Failure, Result } from '#core/result'
 import { agentIdOf } from '#core/crypto/signing'
@@ -68,6 +69,7 @@ export interface LiveOptions {
   /** Reports how signatures have been verified so far. If omitted, the node reports zero counts. */
   signatures?: () => SignatureCountView
   fastSign?: FastSign
+  fastVrf?: VrfScheme
   version: string
   /** Set for a server. Its tabs get most gossip from it, and may follow its feeds instead. */
   isRelay?: boolean

@@ -125,7 +125,7 @@ export async function restoreLightNode(
   const chain = preloaded ?? (await loadChain(store, text => log.add(clock.now(), 'error', 'store', text), 'all'))
   if (chain.stored === null) await store.init(options.genesis)
   const steps = fromStoredHeaders(chain.stateHeaders)
-  const signer = createSigner(identity.secretKey, options.fastSign)
+  const signer = createSigner(identity.secretKey, options.fastSign, options.fastVrf)
   const journal = chain.stored?.journal
   const { name } = identity
   return { core: new LightCore({ genesis: genesis.value, signer, name, steps, checkpoint, journal, checker }), log }
