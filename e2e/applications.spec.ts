@@ -131,7 +131,9 @@ describe('the first application of the guide', () => {
     page.on('dialog', dialog => void dialog.dismiss())
     await page.getByRole('button').click()
     const printed = () => consoleOf(page).join('\n')
-    await expect.poll(printed, SOON).toMatch(/auction-1, action 0 .*{"price":1}.*\nTypeError.*(\n.*){1,3}mine\.html:\d+/)
+    await expect
+      .poll(printed, SOON)
+      .toMatch(/auction-1, action 0 .*{"price":1}.*\nTypeError.*(\n.*){1,3}mine\.html:\d+/)
     expect(printed()).toContain('apply() called Math.random()')
   })
 })

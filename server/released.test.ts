@@ -507,7 +507,7 @@ for (const expected of RELEASES)
       ])('imports the node export file %s, including its key, and continues the chain', async (name, environment) => {
         const data = scratchFolder()
         await exportOrImport(readOptions(['--data', data, '--import', samples.path(`nodes/${name}`)], environment))
-        const { get } = await resume(data, expected.exported, {}, ['--re-anchor'])
+        const { get } = await resume(data, expected.exported, environment, ['--re-anchor'])
         expect((await get('/api/status')).agentId).toBe(expected.agentId)
       })
 

@@ -45,7 +45,7 @@ import { RelayGate } from './http/relayGate'
 import type { AcceptWebSocket } from './http/relayGate'
 import { loadStaticFiles } from './http/staticFiles'
 import { supervise } from './node/supervisor'
-import { isTeacher, loadOrCreateTeacherSecret } from './classroom/teacherSecret'
+import { isTeacher, loadOrCreateTeacherSecret, storedTeacherSecret } from './classroom/teacherSecret'
 import { startStudentThread } from './threads/studentThread'
 
 /**
@@ -233,10 +233,17 @@ export async function startServer(
     // A damaged file must end the start before the node changes anything.
     apps.load()
     classFile.read()
-    secret = await loadOrCreateTeacherSecret(options.dataDirectory)
+    await storedTeacherSecret(options.dataDirectory)
     await addAppFiles(apps, options.appFiles ?? [])
     await address.start(port)
     started = await openNodeOrCloseStore(await openStore(options), options, openOnPort)
+    secret = await loadOrCreateTeacherSecret(options.dataDirectory).catch(async (error: unknown) => {
+      await started.node.stop()
+      await started.afterStop?.()
+      throw error
+    })
+    // Start serving only after the teacher's secret has been read. Until then the API returns 503,
+    // so no request is checked against a missing secret.
     serve(started, options)
   } catch (error) {
     await address.stop()

@@ -14,8 +14,8 @@ const SECRET_PATTERN = /^[\w-]{22}$/
 /** The length of the secret: long enough to be unguessable, and short enough to copy by hand. */
 const SECRET_BYTES = 16
 
-/** @throws StartError if the file exists but cannot be used, or a new one cannot be written */
-export async function loadOrCreateTeacherSecret(dataDirectory: string): Promise<string> {
+/** @throws StartError if the file exists but cannot be used */
+export async function storedTeacherSecret(dataDirectory: string): Promise<string | null> {
   const path = join(dataDirectory, FILE_NAME)
   const stored = await readFile(path, 'utf8').catch((error: unknown) => {
     const { code } = error as NodeJS.ErrnoException
@@ -24,8 +24,15 @@ export async function loadOrCreateTeacherSecret(dataDirectory: string): Promise<
       `${path} cannot be read (${code}). Give the server's user access to it, or delete it to get a new teacher's address.`
     )
   })
+  return stored === null ? null : secretIn(path, stored)
+}
+
+/** @throws StartError if the file exists but cannot be used, or a new one cannot be written */
+export async function loadOrCreateTeacherSecret(dataDirectory: string): Promise<string> {
+  const path = join(dataDirectory, FILE_NAME)
+  const stored = await storedTeacherSecret(dataDirectory)
   await ignoreFileInGit(path)
-  if (stored !== null) return secretIn(path, stored)
+  if (stored !== null) return stored
   const secret = randomBytes(SECRET_BYTES).toString('base64url')
   try {
     await createPrivateFolder(dataDirectory)

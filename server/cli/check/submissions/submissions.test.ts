@@ -401,7 +401,7 @@ describe('a zip archive', () => {
     )
     for (let bit = 0; bit < 8 * zip.length; bit++) {
       writeFileSync(path, zip.with(bit >> 3, zip[bit >> 3]! ^ (1 << (bit % 8))))
-      const rows = await rowsIn([path]).catch((error: Error) => error.message)
+      const rows = await rowsIn([path]).catch((error: unknown) => (error as Error).message)
       expect(rows, `bit ${bit}`).toEqual(typeof rows === 'string' ? expect.stringContaining('damaged') : rightOrDamaged)
     }
   })

@@ -66,7 +66,9 @@ export function shownNumber(value: number, pattern: string | null, countsFrom190
   if (pattern === null || pattern.length > MAX_FORMAT_LENGTH || !isValidFormat(pattern)) return marked('format', plain)
   const { year, month, day } = countsFrom1904 ? getFormatDateInfo(pattern) : { year: false, month: false, day: false }
   const serial = year || month || day ? value + DAYS_FROM_1900_TO_1904 : value
-  const shown = format(pattern, serial, { throws: false, nbsp: false, dateErrorNumber: false }).replace(/ {2,}/g, ' ').trim()
+  const shown = format(pattern, serial, { throws: false, nbsp: false, dateErrorNumber: false })
+    .replace(/ {2,}/g, ' ')
+    .trim()
   // A format can hide a value, as a teacher may do with the keys.
   if (shown === '') return plain
   // A number that its format cannot show, such as a date after the year 9999, becomes a row of #.
