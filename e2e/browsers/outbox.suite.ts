@@ -108,7 +108,6 @@ describe.each(ENGINES)('the outbox in %s', engine => {
     const tab = await (await launch(engine)).newTab()
     await tab.open(serverUrl())
     await tab.click(/^Take part$/)
-    // On a slow machine the room is old enough for a snapshot, whose banner moves the list when it goes.
     const { finalHeight } = await serverStatus(server.url)
     await waitFor(
       'the tab to catch up',
@@ -116,8 +115,9 @@ describe.each(ENGINES)('the outbox in %s', engine => {
       status => status.finalHeight >= finalHeight,
       CATCH_UP_MS
     )
-    await tab.show('#/apps')
-    await tab.click(/^Open: List/)
+    // The page shows a snapshot's banner for a moment longer, and that moves the list of applications when it goes.
+    const { items } = await (await fetch(`${server.url}/api/apps`)).json()
+    await tab.show(`#/apps/${items.find(({ title }) => title === 'List').id}`)
     return tab
   }
 
