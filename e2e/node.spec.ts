@@ -17,7 +17,8 @@ import { MIB, plots, waitForPlots } from './support/plots'
 import { waitFor } from './support/wait'
 
 /** A short interval, so that the validator set changes quickly. */
-const BLOCK_INTERVAL_MS = 500
+/** Beside another spec, two cores cannot carry five validators at a faster pace. */
+const BLOCK_INTERVAL_MS = 1000
 const JOIN_MS = 30_000
 /**
  * The timeout for a change of the validator set. It covers a few epochs plus the time until a
@@ -136,6 +137,8 @@ describe('four tabs and a server', () => {
 
   it('keep finalising blocks after losing the relay and then one tab, and that tab returns as the same agent and catches up', () =>
     report('relay and tab killed', async () => {
+      // Validators that have answered the authority's call in a stall would wait for it.
+      await waitForMoreFinalBlocks(pages, 3)
       await server.kill()
       await waitForMoreFinalBlocks(pages, 5)
       // This is the tab's first transaction. The code that builds it was prefetched while the
