@@ -2,7 +2,7 @@
  * Tests light nodes that follow a server's feed in a room whose committee rotates.
  * @module-tag slow
  */
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 import { toHex } from '#core/encoding/bytes'
 import { AGENT_LEFT } from '#core/schema'
 import { Hall } from '#core/testing/hall'
@@ -170,6 +170,15 @@ describe('a light node that follows a feed', () => {
     server.mine(1)
     expect(statusOf(followers[0]!)).toMatchObject({ paused: null, finalHash: server.hall.tip.hash })
   })
+})
+
+it('knows its own agent in the registry before it has the proof of its own record', () => {
+  const server = new HallServer(new Hall())
+  server.mine(12)
+  const { core } = settle(server)
+  vi.spyOn(core.agents, 'records', 'get').mockReturnValue([core.own!.record!])
+  vi.spyOn(core, 'own', 'get').mockReturnValue(null)
+  expect(lightAgents(core, new Set())).toMatchObject([{ mine: true }])
 })
 
 it('names the committee and the proposers among 1,300 agents, and fetches them only for a visible screen', () => {

@@ -252,10 +252,11 @@ export function lightAgents(core: LightCore, online: ReadonlySet<string>): Agent
   const isPresent = presencePredicate(core)
   return [...records, ...(own === null || records.includes(own) ? [] : [own])].map(record => {
     const key = toHex(record.publicKey)
+    const mine = equalBytes(record.publicKey, core.publicKey)
     return agentView(record, {
       validator: validators.has(key),
-      mine: record === own,
-      online: record === own || online.has(key) || isPresent(record)
+      mine,
+      online: mine || online.has(key) || isPresent(record)
     })
   })
 }
