@@ -324,6 +324,7 @@ describe('an agent', () => {
       await page.reload()
       await waitForNode(page)
       await waitForAgent(page, 'the script to find nothing left', hasNote('paid 0'))
+      await openEditorTab(page, 'Script')
       await runButton(page).click()
       await waitForAgent(page, 'the script to spend its renewed limit', hasNote('paid 2'))
     }))

@@ -76,8 +76,10 @@
     if (files.size === 0 && !hasLoadFailed) return null
     return PRESETS.find(name => currentProgram.script === null && files.get(name) === currentProgram.toml) ?? 'own'
   })
+  /** Running a script again renews its spend limit, so that stays possible once it has spent anything. */
+  const hasSpent = $derived(session.full && (session.node.agent?.script?.spent ?? 0) > 0)
   const isAlreadyRunning = $derived(
-    currentProgram?.toml === editor.draft.toml && currentProgram.script === editor.program.script
+    !hasSpent && currentProgram?.toml === editor.draft.toml && currentProgram.script === editor.program.script
   )
   const joinName = $derived(session.settings.name ?? editor.config.name ?? nameToJoinUnder(session))
   const starting = $derived(session.tab.phase === 'starting')
