@@ -71,7 +71,7 @@ export function send(
   if (request.method === 'HEAD') return void response.end()
   if (request.complete || request.method === 'GET') return void response.end(bytes)
   // Closing a connection with unread data resets it, and a client that is still sending then never sees the answer.
-  // The server's limit on the time for a request ends an upload that goes on and on.
+  // The server's request timeout ends an upload that never finishes.
   response.write(bytes)
   finished(request.resume(), () => response.end())
 }

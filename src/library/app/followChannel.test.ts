@@ -70,7 +70,7 @@ describe('peers that refuse to send signed messages', () => {
     expect(await follow([...refusals(9), step(['a1']), ...refusals(9), step(['a2'])])).toEqual(['a1', 'a2'])
   })
 
-  it('are reported if they persist, and the reading goes on', async () => {
+  it('are reported if they persist, and reading continues', async () => {
     expect(await follow([...refusals(10), step(['a1'])])).toEqual(['signatures-unavailable', 'a1'])
   })
 })

@@ -84,7 +84,7 @@ export function chooseHidden({ known, sent, real, twin }: NameQuestion): NameCha
   // A stored key would also keep the inherited property from later actions.
   const conflict = sentKeys.find(name => ofTwin.read.has(name))
   if (isConfirmed && conflict === undefined) return hide
-  // To refuse an action for a word in the state would let one stranger stop the application for good.
+  // Refusing an action because of a word in the state would let one stranger stop the application permanently.
   if (sentKeys.length === 0) return NO_CHANGES
   throw new Error(`This application cannot take the word "${conflict ?? sentKeys[0]}" here, because ${REASON}`)
 }
