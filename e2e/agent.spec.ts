@@ -327,6 +327,8 @@ describe('an agent', () => {
       await openEditorTab(page, 'Script')
       await runButton(page).click()
       await waitForAgent(page, 'the script to spend its renewed limit', hasNote('paid 2'))
+      await page.locator('footer').getByRole('button', { name: 'Undo' }).click()
+      await waitForAgent(page, 'the script to find nothing left after Undo', hasNote('paid 0'))
     }))
 
   const hostile = Object.entries(HOSTILE).map(([name, source]) => ({ name, source }))

@@ -17,8 +17,7 @@ import { MIB, plots, waitForPlots } from './support/plots'
 import { waitFor } from './support/wait'
 
 /** A short interval, so that the validator set changes quickly. */
-/** Beside another spec, two cores cannot carry five validators at a faster pace. */
-const BLOCK_INTERVAL_MS = 1000
+const BLOCK_INTERVAL_MS = 500
 const JOIN_MS = 30_000
 /**
  * The timeout for a change of the validator set. It covers a few epochs plus the time until a

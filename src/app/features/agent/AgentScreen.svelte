@@ -137,14 +137,14 @@
       // The room has turned out to be large. The screen now says what running the agent would download.
       if (session.tab.isLightForSize) return
       const before = currentProgram
-      if (session.live && (await switchTo(program))) replaced = { program: before }
+      if (session.live && (await switchTo(program, { renewsSpendLimit: true }))) replaced = { program: before }
     } finally {
       busy = false
     }
   }
 
-  async function switchTo(program: RememberedProgram | null): Promise<boolean> {
-    const result = await session.tab.agent.run(program)
+  async function switchTo(program: RememberedProgram | null, options = { renewsSpendLimit: false }): Promise<boolean> {
+    const result = await session.tab.agent.run(program, options)
     failure = result.ok ? '' : result.message
     if (result.ok) announcer.announceNow(agentText.ran(result.value.fromHeight), { isOnScreen: !isEditorOpen })
     return result.ok

@@ -76,7 +76,7 @@ export const storageText = {
   importGone: 'This file was changed, moved or deleted after you chose it. Choose it again.',
   imported: (height: number, agent: string) => `Imported up to final block #${height}, as agent ${agent}.`,
   importedAuthority:
-    'This key runs the room, which may have gone on since the file was saved. So that no block gets a rival, it does not vote for now. If the room pauses and this is its newest copy, press “Force a restart”.',
+    'This key runs the room, which may have continued since the file was saved. It does not vote for now, because that could finalise conflicting blocks. If the room pauses and this is its newest copy, press “Force a restart”.',
   importUndone: (message: string) => `Nothing was imported, and your node is unchanged. ${message}`,
   importedOld: 'This is your previous key. Save it if you want to use that agent again:',
   go: 'Continue as this node'

@@ -19,15 +19,17 @@ export class RunningAgent {
   }
 
   /**
-   * Runs the user's choice, which gets its whole spend limit.
+   * Runs the user's choice.
    * @param program null to run the default program and clear the stored choice
+   * @param options `renewsSpendLimit` forgets what earlier scripts have spent
    */
-  async run(program: RememberedProgram | null): Promise<ApiResult<{ fromHeight: number }>> {
+  async run(
+    program: RememberedProgram | null,
+    options: { renewsSpendLimit: boolean }
+  ): Promise<ApiResult<{ fromHeight: number }>> {
     const agentId = this.#node.view.status?.agentId
     if (agentId === undefined) return NOT_A_NODE
-    const result = await this.#node.ask(api =>
-      api.runAgent(program ?? { toml: '', script: null }, { renewsSpendLimit: true })
-    )
+    const result = await this.#node.ask(api => api.runAgent(program ?? { toml: '', script: null }, options))
     if (!result.ok) return result
     this.program = program
     this.programs?.save(agentId, program)
