@@ -121,6 +121,46 @@ describe('the correct answer', () => {
   })
 })
 
+describe('a corrected key', () => {
+  const CORRECTED = { ...QUORUM, correct: 1 }
+  const scored = async () =>
+    (await teach({ kind: 'results' })).results!.questions.map(({ answers, correct }) => [answers.length, correct])
+  beforeEach(async () => {
+    const question = (await ask(QUORUM)).board!.question!.id
+    await greet()
+    await post({ token: 'token', answer: { question, option: 1 } })
+  })
+
+  it('counts for the open question if that is asked again, which keeps its answers', async () => {
+    await teach({ kind: 'ask', about: null, ...CORRECTED, keepsAnswers: true })
+    await teach({ kind: 'prepare', questions: [QUORUM] })
+    expect(await scored()).toEqual([[1, 1]])
+  })
+
+  it.each([1, null])('counts as %s once it is saved, also on screens that show the results', async correct => {
+    await teach({ kind: 'reveal' })
+    const { board } = await teach({ kind: 'prepare', questions: [{ ...QUORUM, correct }] })
+    expect(board!.question!.correct).toBe(correct ?? undefined)
+    expect(await scored()).toEqual([[1, correct]])
+  })
+
+  it('counts for an earlier question, in the student’s score and after a restart', async () => {
+    await ask(POLL)
+    await teach({ kind: 'end', back: false })
+    await teach({ kind: 'save', upload: 'a', from: 0, total: 1, questions: [CORRECTED] })
+    expect((await post({ token: 'token' })).score).toEqual({ right: 1, all: 1 })
+    start()
+    expect((await scored())[0]).toEqual([1, 1])
+  })
+})
+
+it('rewinds no further than to the restart', async () => {
+  const before = now
+  now += 60_000
+  start()
+  expect((await teach({ kind: 'wind', to: before })).board!.rewoundTo).toBe(now)
+})
+
 it('enlarges the join code until the lesson continues', async () => {
   expect((await teach({ kind: 'invite', back: false })).board!.showsJoinCode).toBe(true)
   expect((await ask(POLL)).board!.showsJoinCode).toBeUndefined()

@@ -94,7 +94,9 @@ const TeacherCommand = v.variant('kind', [
     text: v.string(),
     options: v.array(v.string()),
     // The correct option of the teacher's own question, which stays secret until `reveal`.
-    correct: v.nullish(Integer)
+    correct: v.nullish(Integer),
+    // If the same question is still open, it stays so with its answers, and only takes this `correct`.
+    keepsAnswers: v.optional(v.boolean())
   }),
   // Replaces the prepared questions from position `from` on, at once. Pages up to release 0.7.0 send it.
   command('prepare', { questions: v.array(OwnQuestion), from: v.optional(Integer) }),

@@ -131,6 +131,21 @@ describe('a campaign', () => {
     expect(room.end().campaign.favourite).toMatchObject({ blocks: 0, example: { isOwn: false } })
   })
 
+  it('adds up the tickets that a student has held on two devices', () => {
+    const room = campaigning({ 1: 3, 2: 2 }, 4)
+    room.run(5, { proposer: key(1) })
+    room.lent = { 4: 3, 2: 2 }
+    room.run(6)
+    room.teach({ kind: 'merge', who: key(4), into: key(1) })
+    room.members = room.members.filter(member => member !== key(1))
+    room.run(1)
+    expect(room.end()).toMatchObject({
+      verdict: { finding: 'needed-quorum' },
+      hitVotes: 1,
+      campaign: { favourite: { blocks: 5, example: { isOwn: true } } }
+    })
+  })
+
   it('stops naming a student whom the teacher removes', () => {
     const room = campaigning({ 1: 2 })
     room.run(10, { proposer: key(1) })

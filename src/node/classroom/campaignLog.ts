@@ -12,6 +12,7 @@ export type NamedMember = Pick<ClassStudent, 'publicKey' | 'name' | 'place' | 'f
 
 /** What a proposer has had of the lent tickets. */
 interface Support {
+  /** The key that the proposer had at the example. */
   publicKey: Hex
   /** The sum of its lent tickets over the draws. */
   lent: number
@@ -21,6 +22,17 @@ interface Support {
   example: Favourite['example']
   /** The validator set of the example. */
   weights: Weights
+}
+
+/** Adds up the support of one proposer. The example is the later one, unless only the earlier is its own block. */
+function sumOf(earlier: Support | undefined, later: Support): Support {
+  if (earlier === undefined) return later
+  return {
+    ...(earlier.example.isOwn && !later.example.isOwn ? earlier : later),
+    lent: earlier.lent + later.lent,
+    draws: earlier.draws + later.draws,
+    peakChance: Math.max(earlier.peakChance, later.peakChance)
+  }
 }
 
 const keysOf = ({ publicKey, otherKeys = [] }: NamedMember): Hex[] => [publicKey, ...otherKeys]
@@ -35,7 +47,7 @@ export class CampaignLog {
 
   constructor(
     draw: TicketDraw,
-    readonly isStudent: (publicKey: Hex) => boolean
+    readonly studentOf: (publicKey: Hex) => Hex | undefined
   ) {
     this.#draw = draw
   }
@@ -57,7 +69,12 @@ export class CampaignLog {
       this.#recordSupport(block)
     }
     this.#draw = next
-    const students = [...this.#support.values()].filter(({ publicKey }) => this.isStudent(publicKey))
+    const byStudent = new Map<Hex, Support>()
+    for (const support of this.#support.values()) {
+      const student = this.studentOf(support.publicKey)
+      if (student !== undefined) byStudent.set(student, sumOf(byStudent.get(student), support))
+    }
+    const students = [...byStudent.values()]
     students.sort((a, b) => b.lent - a.lent || this.#winsOf(b.publicKey) - this.#winsOf(a.publicKey))
     this.#favourite = students[0] ?? null
   }
@@ -68,17 +85,10 @@ export class CampaignLog {
     if (!isQuorum(votes, totalWeight(weights))) return
     for (const [publicKey, held] of this.#draw.held) {
       if (held <= 1) continue
-      const known = this.#support.get(publicKey)
-      const isOwn = proposer === publicKey
-      const keepsExample = known?.example.isOwn === true && !isOwn
-      this.#support.set(publicKey, {
-        publicKey,
-        lent: (known?.lent ?? 0) + held - 1,
-        draws: (known?.draws ?? 0) + 1,
-        peakChance: Math.max(known?.peakChance ?? 0, Math.round((1000 * held) / this.#draw.tickets)),
-        example: keepsExample ? known.example : { height, isOwn, votes },
-        weights: keepsExample ? known.weights : weights
-      })
+      const peakChance = Math.round((1000 * held) / this.#draw.tickets)
+      const example = { height, isOwn: proposer === publicKey, votes }
+      const support = { publicKey, lent: held - 1, draws: 1, peakChance, example, weights }
+      this.#support.set(publicKey, sumOf(this.#support.get(publicKey), support))
     }
   }
 

@@ -469,6 +469,67 @@ describe('ClassState', () => {
       expect(questions.map(({ answers }) => answers.map(([, option]) => option))).toEqual([[0, 2], [1], [1], [2]])
     })
 
+    const shown = () => {
+      const { question, outcome } = classState.board(now)
+      return [question && `${question.text}: ${question.answers}`, outcome?.name ?? null]
+    }
+    const answerLate = () => classState.answer(key(5), classState.askedQuestions.at(-1).id, 1)
+
+    it.each([null, 'split'])('take more answers after a pause in a question about %s', about => {
+      ask(about, 0)
+      classState.execute({ kind: 'begin', name: 'pause' }, now)
+      expect(shown()).toEqual([null, null])
+      classState.execute({ kind: 'normal' }, now)
+      answerLate()
+      expect(shown()).toEqual([`About ${about}: 2`, null])
+    })
+
+    it.each([null, 'split'])('keep a question about %s apart from the result of another experiment', about => {
+      ask(about, 0)
+      disconnectOne(8)
+      classState.execute({ kind: 'reveal' }, now)
+      expect(shown()).toEqual([null, 'out'])
+      classState.execute({ kind: 'clear' }, now)
+      answerLate()
+      expect(shown()).toEqual([`About ${about}: 2`, null])
+    })
+
+    it.each([
+      ['its results were shown', null, () => classState.execute({ kind: 'reveal' }, now)],
+      ['its experiment has run', 'out', () => disconnectOne(8)]
+    ])('do not reopen a question after another experiment if %s', (_, about, close) => {
+      ask(about, 0)
+      close()
+      classState.execute({ kind: 'begin', name: 'pause' }, now)
+      classState.execute({ kind: 'normal' }, now)
+      answerLate()
+      classState.execute({ kind: 'clear' }, now)
+      expect(shown()).toEqual([null, null])
+      expect(classState.results(now).questions[0].answers).toHaveLength(1)
+    })
+
+    it('take no answer after the end, and more once the class continues, also after a restart', () => {
+      ask(null, 0)
+      classState.execute({ kind: 'end', back: false }, now)
+      answerLate()
+      restart()
+      expect(shown()).toEqual([null, null])
+      classState.execute({ kind: 'end', back: true }, now)
+      expect(shown()).toEqual(['About null: 1', null])
+      answerLate()
+      expect(shown()).toEqual(['About null: 2', null])
+    })
+
+    it('show a closed prediction and its result again when the class continues', () => {
+      ask('out', 0)
+      disconnectOne(8)
+      classState.execute({ kind: 'end', back: false }, now)
+      expect(shown()).toEqual([null, null])
+      classState.execute({ kind: 'end', back: true }, now)
+      answerLate()
+      expect(shown()).toEqual(['About out: 1', 'out'])
+    })
+
     it('cannot be improved by answering again after a restart', () => {
       ask('out', 2)
       disconnectOne(8)

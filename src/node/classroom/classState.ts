@@ -14,6 +14,7 @@ import type {
   ClassScore,
   ClassUpdate,
   NetworkCommand,
+  OwnQuestion,
   ClassStudent,
   ExperimentName,
   StudentReport,
@@ -39,7 +40,7 @@ import type { PlannedHalves } from './experimentTargets'
 import { Handover } from './handover'
 import { isLessonStep } from './handledRequests'
 import { OverloadWatch } from './overloadWatch'
-import { checkQuestion } from './preparedQuestions'
+import { checkQuestion, isSameQuestion } from './preparedQuestions'
 import { QuestionHistory } from './questionHistory'
 import { canRecover, totalWeight } from './roomSnapshot'
 import type { RoomSnapshot } from './roomSnapshot'
@@ -97,7 +98,7 @@ export class ClassState {
   /** The students that the experiment can act on, or null if it can act on all, including late ones. */
   #participants: ReadonlySet<Hex> | null = null
   #question: AskedQuestion | null = null
-  readonly #history: QuestionHistory
+  #history: QuestionHistory
   readonly #hidden = new Set<Hex>()
   /** The latest simulated students, whose blocks keep their names after they have left. */
   readonly #simulated = new Map<Hex, Pick<ClassStudent, 'publicKey' | 'name' | 'place' | 'face'>>()
@@ -227,20 +228,8 @@ export class ClassState {
   }
 
   answer(publicKey: Hex, question: number, option: number): void {
-    const open = this.#question
-    // The teacher's question asks students to predict an experiment's result. They cannot change
-    // their answer once that experiment has begun.
-    if (
-      open === null ||
-      open.id !== question ||
-      open.isRevealed ||
-      this.#experiment !== null ||
-      !Number.isInteger(option) ||
-      option < 0 ||
-      option >= open.options.length
-    )
-      return
-    this.roster.choose(publicKey, option)
+    const open = this.#unclosedQuestion
+    if (open?.id === question && option in open.options && !this.#isOver) this.roster.choose(publicKey, option)
   }
 
   /**
@@ -273,6 +262,16 @@ export class ClassState {
     return result
   }
 
+  /** Gives each of the teacher's questions that the class has been asked the correct answer that it has in `saved`. */
+  correctKeys(saved: readonly OwnQuestion[]): void {
+    const versionOf = (asked: Pick<OwnQuestion, 'text' | 'options'>) =>
+      saved.findLast(each => isSameQuestion(each, asked))
+    const history = this.#history.all.map(asked => ({ ...asked, correct: (versionOf(asked) ?? asked).correct }))
+    this.#history = new QuestionHistory(history)
+    const open = this.#question
+    if (open?.about === null) open.correct = (versionOf(open) ?? open).correct ?? undefined
+  }
+
   /** Returns the projector to the present. The phones never leave it, so every new step must do this. */
   endReplay(): void {
     this.#rewoundTo = null
@@ -289,10 +288,10 @@ export class ClassState {
       case 'ask':
         return this.#openQuestion(command)
       case 'reveal':
-        if (this.#question !== null) this.#question.isRevealed = true
+        if (this.#shownQuestion !== null) this.#shownQuestion.isRevealed = true
         return ok(null)
       case 'clear':
-        this.#question = null
+        if (this.#shownQuestion !== null) this.#question = null
         if (this.#experiment?.isOver === true) this.#experiment = null
         if (!this.#isBusy) this.#handover.cancel()
         return ok(null)
@@ -329,7 +328,7 @@ export class ClassState {
         return ok(null)
       case 'end':
         this.#isOver = !command.back
-        if (this.#isOver) this.#clearLesson(now)
+        if (this.#isOver) this.#stopLesson(now)
         return ok(null)
       case 'results':
         return ok(null)
@@ -338,18 +337,21 @@ export class ClassState {
     }
   }
 
-  #openQuestion({ about, correct = null, options, text }: Extract<TeacherCommand, { kind: 'ask' }>): Result<null> {
+  #openQuestion(command: Extract<TeacherCommand, { kind: 'ask' }>): Result<null> {
+    const { about, correct = null, keepsAnswers, options, text } = command
     if (this.#isBusy) return fail('busy', 'an experiment is still running, so end it first')
     // Only its experiment decides a prediction.
     const checked = checkQuestion({ text, options, correct: about === null ? correct : null })
     if (!checked.ok) return checked
     const question = { ...checked.value, correct: checked.value.correct ?? undefined }
-    this.#question = { id: ++this.#lastQuestionId, about, ...question, isRevealed: false }
+    const open = this.#unclosedQuestion
+    const isRepeated = keepsAnswers === true && open?.about === about && isSameQuestion(open, question)
+    this.#question = { id: isRepeated ? open.id : ++this.#lastQuestionId, about, ...question, isRevealed: false }
     this.#isOver = false
     this.#experiment = null
     this.#handover.cancel()
     this.#showsJoinCode = false
-    for (const member of this.roster.members.values()) member.option = null
+    if (!isRepeated) for (const member of this.roster.members.values()) member.option = null
     this.#recordQuestion()
     return ok(null)
   }
@@ -359,6 +361,7 @@ export class ClassState {
     const plan = this.#plan({ name, who }, now)
     if (!plan.ok) return plan
     const { halves } = plan.value
+    this.#isOver = false
     if (!this.#handover.defer({ name, who, halves }, this.snapshot, now)) this.#start(plan.value, now)
     return ok(null)
   }
@@ -394,6 +397,8 @@ export class ClassState {
 
   #start(plan: Plan, now: number): void {
     this.#showsJoinCode = false
+    // Any other question waits for the end of the experiment if it is still open, and is otherwise done.
+    if (this.#question?.about !== plan.name) this.#question = this.#unclosedQuestion
     this.#participants = plan.participants
     this.#experiment = new ExperimentRun(plan, this.snapshot, this.#finals, this.#attendance, now)
     for (const member of this.roster.members.values()) member.follows = true
@@ -403,14 +408,15 @@ export class ClassState {
   #end(now: number): void {
     if (this.shouldSuspendHost) this.#reconnectedAt = now + RECONNECT_MS * stretchOf(this.snapshot)
     this.#experiment!.end(now, [...this.roster.list(this.snapshot.agents, now), this.#server(null)])
+    // A pause has no result that is worth keeping a question waiting for.
+    if (this.#experiment!.name === 'pause' && this.#unclosedQuestion !== null) this.#experiment = null
     this.#commandSerial++
   }
 
-  /** Ends the experiment and takes the question off the screens. Its answers stay in the results. */
-  #clearLesson(now: number): void {
+  /** Ends the experiment. Its result and the question leave the screens, and return if the class continues. */
+  #stopLesson(now: number): void {
     if (this.#running !== null) this.#end(now)
     this.#recordQuestion()
-    this.#question = this.#experiment = null
     this.#handover.cancel()
     this.#showsJoinCode = false
   }
@@ -439,6 +445,18 @@ export class ClassState {
     return this.#experiment?.isOver === false ? this.#experiment : null
   }
 
+  /** The question, until its results are shown or the experiment that it predicts has begun. */
+  get #unclosedQuestion(): AskedQuestion | null {
+    const question = this.#question
+    return question === null || question.isRevealed || question.about === this.#experiment?.name ? null : question
+  }
+
+  /** The question, unless the screens show the end of the class or an experiment that it does not predict. */
+  get #shownQuestion(): AskedQuestion | null {
+    const isInterrupted = this.#experiment !== null && this.#experiment.name !== this.#question?.about
+    return this.#isOver || isInterrupted ? null : this.#question
+  }
+
   get #isBusy(): boolean {
     return this.#running !== null || this.#handover.isWaiting
   }
@@ -449,7 +467,10 @@ export class ClassState {
   }
 
   readonly #attendance: Attendance = {
-    isStudent: key => this.roster.members.has(key) && !this.roster.isRemoved(key),
+    studentOf: key => {
+      const holder = this.roster.holderOf(key)
+      return holder === undefined || this.roster.isRemoved(holder) ? undefined : holder
+    },
     isAwake: key => this.roster.isPresent(key, this.#updatedAt),
     hasOptedOut: key => this.roster.members.get(key)?.follows === false
   }
@@ -596,7 +617,7 @@ export class ClassState {
   /** @param members those whom a campaign may name */
   #experimentViews(members: readonly NamedMember[]): Pick<ClassBoard, 'experiment' | 'outcome'> {
     const run = this.#experiment
-    if (run === null) return { experiment: null, outcome: null }
+    if (run === null || this.#isOver) return { experiment: null, outcome: null }
     const { outcome, view } = run
     const campaign = run.campaign && { campaign: run.campaign.view(members, run.isOver) }
     return { experiment: view && { ...view, ...campaign }, outcome: outcome && { ...outcome, ...campaign } }
@@ -609,7 +630,7 @@ export class ClassState {
     const counted = this.shouldSuspendHost ? null : countVotes(this.snapshot, this.#finals.latest, now)
     const others = this.roster.index(agents).online.filter(({ publicKey }) => !this.roster.members.has(publicKey))
     const options = [...this.roster.members.values()].flatMap(({ option }) => (option === null ? [] : [option]))
-    const open = this.#question
+    const open = this.#shownQuestion
     const allStudents = this.#students(weights, counted, now)
     const isRemoved = ({ publicKey }: ClassStudent): boolean => this.roster.isRemoved(publicKey)
     const pupils = allStudents.filter(student => !isRemoved(student))

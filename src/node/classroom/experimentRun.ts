@@ -69,7 +69,8 @@ export interface ExperimentPlan {
 export interface Attendance {
   isAwake(publicKey: Hex): boolean
   hasOptedOut(publicKey: Hex): boolean
-  isStudent(publicKey: Hex): boolean
+  /** Returns the current key of the student who uses or has used this key, unless that student is removed. */
+  studentOf(publicKey: Hex): Hex | undefined
 }
 
 export class ExperimentRun {
@@ -133,7 +134,7 @@ export class ExperimentRun {
     this.partition = name === 'split' ? new PartitionLog(halves, room, chain, this.#settledAt) : null
     this.campaign =
       name === 'campaign' && room.draw !== undefined
-        ? new CampaignLog(room.draw, key => attendance.isStudent(key))
+        ? new CampaignLog(room.draw, key => attendance.studentOf(key))
         : null
     this.affected = new Set(name === 'split' ? [] : targets)
     this.#hitVotes = totalWeight(room.weights, this.affected)

@@ -21,6 +21,11 @@ export class FrameLog {
     while (now - this.#frames[0]!.whole.at > HISTORY_MS) this.#frames.shift()
   }
 
+  /** The time of the oldest frame, or 0 if there is none. */
+  get startsAt(): number {
+    return this.#frames[0]?.whole.at ?? 0
+  }
+
   /** Returns the frames after this time. The first is always whole. */
   after(time: number, isPacked: boolean): ClassFrame[] {
     return this.#frames

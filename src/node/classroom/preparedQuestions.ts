@@ -32,7 +32,10 @@ export function checkQuestion({ correct, options, text }: OwnQuestion): Result<O
   return ok({ text: text.trim(), options: options.map(option => option.trim()), correct })
 }
 
-const isSameQuestion = (a: OwnQuestion, b: OwnQuestion): boolean =>
+type Wording = Pick<OwnQuestion, 'text' | 'options'>
+
+/** Whether two questions look the same to the class. Their correct answers may differ. */
+export const isSameQuestion = (a: Wording, b: Wording): boolean =>
   a.text === b.text && a.options.length === b.options.length && a.options.every((option, i) => option === b.options[i])
 
 const revisionOf = (questions: readonly OwnQuestion[]): string =>

@@ -5,6 +5,7 @@
  */
 import type { TransactionIntent } from '#bridge/api'
 import type { ApiResult } from '#bridge/apiResult'
+import { questionsBeyond } from '#bridge/classroom/classQuestions'
 import { SignedGreeting, StudentMessage, TeacherMessage } from '#bridge/classroom/classRequests'
 import type {
   ClassBoard,
@@ -324,8 +325,15 @@ export class ClassHost {
       return this.#submit({ kind: 'reanchor' })
     }
     if (command.kind === 'rules') return this.#submit(rulesChangeIntent(node.status(), command))
-    if (command.kind === 'save') return failureOf(this.#prepared.save(command))
-    if (command.kind === 'prepare') return failureOf(this.#prepared.replace(command.questions, command.from))
+    if (command.kind === 'save' || command.kind === 'prepare') {
+      const prepared = this.#prepared
+      const before = prepared.all
+      const saved = command.kind === 'save' ? prepared.save(command) : prepared.replace(command.questions, command.from)
+      state.correctKeys(questionsBeyond(before, prepared.all))
+      return failureOf(saved)
+    }
+    // The projector would show the oldest frame under the time of an earlier one, such as one from before a restart.
+    if (command.kind === 'wind') command.to &&= Math.max(command.to, this.#history.startsAt)
     return failureOf(this.#simulated.execute(state, this.#board!, command) ?? state.execute(command, this.init.now()))
   }
 
