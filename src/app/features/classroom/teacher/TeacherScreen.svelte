@@ -11,6 +11,7 @@
   import FailedPart from '#app/shell/FailedPart.svelte'
   import { appText } from '#app/i18n/room/apps'
   import { teacherText } from '#app/i18n/classroom/teacherScreen'
+  import { ignoreRepeatedPresses } from '#app/ui/repeatedPresses'
   import type { ClassClient } from '../classClient.svelte'
   import { ClassHistory } from '../classHistory.svelte'
   import { connectionLostText, handoverText, rulesText } from '../boardText'
@@ -60,6 +61,9 @@
     const timer = setInterval(() => void classHistory.fetch(), HISTORY_POLL_MS)
     return () => clearInterval(timer)
   })
+
+  // Most buttons here give way to the next step's, and none is meant to be pressed repeatedly.
+  $effect(() => ignoreRepeatedPresses(window))
 
   $effect(() => {
     if (picked !== 'split') storeArrangedHalves(null)
@@ -125,13 +129,11 @@
   async function ask(name: ExperimentName) {
     const { ask: text, options } = c.experiments[name]
     picked = name
-    if (await sendCommand({ kind: 'ask', about: name, text, options: [...options] })) await lessonCard.show()
+    if (await sendCommand({ kind: 'ask', about: name, text, options: [...options], keepsAnswers: true }))
+      await lessonCard.show()
   }
   async function askOwn({ correct, options, text }: OwnQuestion): Promise<boolean> {
-    // The question may be open already although its reply was lost. Asking again would discard the answers.
-    const open = board.question?.counts === null ? board.question : null
-    const isOpen = JSON.stringify([open?.text, open?.options]) === JSON.stringify([text, options])
-    const isAsked = isOpen || (await sendCommand({ kind: 'ask', about: null, text, options, correct }))
+    const isAsked = await sendCommand({ kind: 'ask', about: null, text, options, correct, keepsAnswers: true })
     if (isAsked) await lessonCard.show()
     return isAsked
   }
