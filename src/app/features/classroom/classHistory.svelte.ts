@@ -41,21 +41,31 @@ export class ClassHistory {
   frames = $state.raw<readonly ClassFrame[]>([])
 
   #isFromFile = false
+  /** The frames that the host has lost in a restart. The projector cannot replay them, but a saved file has them. */
+  #lostByHost: readonly ClassFrame[] = []
 
   /** Appends the host's newer frames, unless a saved class has been opened. */
   async fetch(): Promise<void> {
     // An effect that calls this must not depend on the frames, or every reply would run it again.
     const lastAt = (): number => untrack(() => this.frames.at(-1)?.at ?? 0)
-    const reply = await askClass({ ask: 'past', after: lastAt(), packed: true }, REQUEST_TIMEOUT_MS).catch(() => null)
+    // The request includes the newest known frame, to learn whether the host still has it.
+    const knownAt = lastAt()
+    const after = Math.max(0, knownAt - 1)
+    const reply = await askClass({ ask: 'past', after, packed: true }, REQUEST_TIMEOUT_MS).catch(() => null)
     if (reply?.status !== 200 || this.#isFromFile) return
+    const fetched = reply.body as ClassFrame[]
     // Overlapping requests return the same frames.
-    const all = [...this.frames, ...(reply.body as ClassFrame[]).filter(({ at }) => at > lastAt())]
+    const all = [...this.#lostByHost, ...this.frames, ...fetched.filter(({ at }) => at > lastAt())]
+    const lostUntil = fetched.some(({ at }) => at === knownAt) ? 0 : knownAt
+    const isLost = (frame: ClassFrame): boolean => frame.at <= lostUntil || this.#lostByHost.includes(frame)
     const last = all.at(-1)
     // Drop expired snapshots. Also drop the snapshots of an earlier room, so that a new class
     // starts with no history.
-    this.frames = all.filter(
+    const kept = all.filter(
       ({ at, board }) => board.networkId === last!.board.networkId && at > last!.at - RETENTION_MS
     )
+    this.frames = kept.filter(frame => !isLost(frame))
+    this.#lostByHost = kept.filter(isLost)
   }
 
   /**
@@ -73,6 +83,7 @@ export class ClassHistory {
       const saved = parseJson(SavedFile, text)
       if (!saved.ok || saved.value.frames.length === 0) return 'not-a-class'
       this.frames = saved.value.frames
+      this.#lostByHost = []
       this.#isFromFile = true
       return 'opened'
     } catch {
@@ -82,7 +93,7 @@ export class ClassHistory {
 
   /** A small class is saved whole, so that earlier releases can open it too. */
   get text(): string {
-    const { frames } = this
+    const frames = [...this.#lostByHost, ...this.frames]
     if (frames.every(({ board }) => board.pupils.length <= MAX_LISTED_STUDENTS))
       return JSON.stringify({ format: FORMAT, version: 1, frames })
     const packedFrames = frames.map((frame, i) => packFrame(frame, frames[i - 1]))

@@ -24,6 +24,18 @@ it('keeps each frame once when requests overlap', async () => {
   expect(history.frames).toEqual(LIVE)
 })
 
+it('offers only the frames that a restarted host has, and still saves the earlier ones', async () => {
+  const history = new ClassHistory()
+  await history.fetch()
+  const later = [frame(9000, 'live'), frame(10_000, 'live')]
+  for (const reply of [later.slice(0, 1), later]) {
+    vi.stubGlobal('fetch', async () => Response.json(reply))
+    await history.fetch()
+    expect(history.frames).toEqual(reply)
+  }
+  expect(JSON.parse(history.text).frames).toEqual([...LIVE, ...later])
+})
+
 it('opens every frame of a released class unchanged, and adds the current names of its fields', async () => {
   const text = readFileSync(RELEASED, 'utf8')
   const history = new ClassHistory()

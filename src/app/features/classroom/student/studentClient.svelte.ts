@@ -321,7 +321,8 @@ export class StudentClient {
 
   async #applyUpdate({ answer, board, follows, now, score, signedCommand: command }: ClassUpdate): Promise<void> {
     if (score !== undefined) this.score = score
-    if (answer !== undefined) this.answer = answer
+    // A reply with `follows` has the recorded answer, if any. One that a restart has lost is then sent again.
+    if (follows !== undefined) this.answer = answer
     this.aheadMs = now - Date.now()
     if (board !== null) {
       if (board.experiment?.since !== this.board?.experiment?.since) this.follows = true
