@@ -11,16 +11,12 @@ const isAppOpen = ({ route }: Router, id: string | undefined): boolean => route.
  */
 export function followShownApp(router: Router, readBoard: () => ClassBoard | null): void {
   let shownId: string | undefined
-  let questionId: number | undefined
 
-  function follow({ app, question }: ClassBoard): void {
+  function follow({ app }: ClassBoard): void {
     const wasOpen = isAppOpen(router, shownId)
     if (app !== undefined && app.id !== shownId) router.go(appHref(app.id))
     else if (app === undefined && wasOpen) router.go('#/')
-    // A question appears above the list or a trial, where a student who has scrolled down would miss it.
-    if (question !== null && question.id !== questionId && router.route.screen === 'apps') scrollTo(0, 0)
     shownId = app?.id
-    questionId = question?.id
   }
 
   $effect(() => {

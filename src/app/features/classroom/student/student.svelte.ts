@@ -1,5 +1,5 @@
 /** What the class means for this page's student. It lasts while the node runs, wherever the class panel is shown. */
-import { onDestroy, untrack } from 'svelte'
+import { onDestroy, tick, untrack } from 'svelte'
 import { keepsSeat, VOLUNTEER_BLOCKS } from '#core/classroom/hall'
 import { needsVolunteer } from '#core/classroom/readiness'
 import { serverLinkText } from '#app/i18n/classroom/serverLink'
@@ -11,6 +11,7 @@ import { allowAwakeVideoOnTap } from '#app/ui/awakeVideo'
 import { hasWakeLock, keepScreenOn } from '#app/ui/wakeLock'
 import { serverLink } from '../../connection/serverLink.svelte'
 import { classModeration } from '../../memes/classModeration.svelte'
+import { appView } from '../../apps/appView.svelte'
 import { followShownApp } from '../apps/followShownApp.svelte'
 import { keepsPace } from '../boardText'
 import { isNamedKey, rememberNamedKey } from '../joining/namedKeys'
@@ -105,6 +106,7 @@ export class Student {
     this.lostTurn = watchLostTurn(session)
     onDestroy(() => this.client.stop())
     followShownApp(router, () => this.me && this.board)
+    this.#bringQuestionIntoSight()
     this.#keepNameWithKey()
     this.#shareWithScreens()
     this.#attend()
@@ -127,6 +129,18 @@ export class Student {
     if (this.isPenalised) return 'excluded'
     // A student may ignore this for the whole lesson, so it must hide no other reason.
     return this.needsName ? 'name' : null
+  }
+
+  /** The class panel is at the top of every screen. Over a running application, it opens by itself. */
+  #bringQuestionIntoSight(): void {
+    const unanswered = $derived(this.me !== null && this.isQuestionOpen && this.answer === null && this.question?.id)
+    $effect(() => {
+      if (unanswered === false || untrack(() => appView.title) !== null) return
+      // This is a click beside the dialog, which closes it unless that would lose the student's work.
+      for (const dialog of document.querySelectorAll('dialog')) dialog.click()
+      // A dialog that closes gives the focus back, which may scroll the page.
+      void tick().then(() => scrollTo(0, 0))
+    })
   }
 
   /** Spares a student who closes the tab and opens it again a second question for the name. */
