@@ -88,6 +88,8 @@ const SERVER_ADAPTERS = '^src/platform/(server/|crypto/nodeFast[.]ts$)'
 const RTC_WIRE = '^src/app/[^.]*rtcWire[.]ts$'
 /** The only files in the page that deal with the stored identities of other tabs. */
 const STORED_IDENTITIES = '^src/app/session/(inheritedName|node/storedNodes)[.]ts$'
+/** The only file in the page that stores the messages of channels. */
+const STORED_MESSAGES = '^src/app/features/apps/storedMessages[.]ts$'
 
 /**
  * The folders of src/node, from the lowest layer to the highest. A file may import only its own
@@ -366,7 +368,7 @@ module.exports = {
     ...layer(
       'app',
       'The page may import only the bridge, the host of applications, the agent configuration schema, core types and its UI libraries. A single file connects the WebRTC bridge.',
-      { path: '^src/app/', pathNot: [RTC_WIRE, STORED_IDENTITIES] },
+      { path: '^src/app/', pathNot: [RTC_WIRE, STORED_IDENTITIES, STORED_MESSAGES] },
       {
         to: [
           '^src/app/',
@@ -394,6 +396,12 @@ module.exports = {
       'The files that deal with other tabs’ identities may import only the page, the bridge and the two adapters that they need.',
       { path: STORED_IDENTITIES },
       { to: ['^src/app/', '^src/bridge/', '^src/platform/browser/(databaseName|slotPresence)[.]ts$'] }
+    ),
+    ...layer(
+      'app-stored-messages',
+      'The file that stores the messages of channels may import only the page, the bridge and the adapter that it needs.',
+      { path: STORED_MESSAGES },
+      { to: ['^src/app/', '^src/bridge/', '^src/platform/browser/channelStore[.]ts$'], types: ['^src/library/'] }
     ),
     {
       name: 'secret-keys-use-library-curve',

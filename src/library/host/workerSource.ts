@@ -59,7 +59,7 @@ export class WorkerSource implements AppSource {
     void this.#pollWhileSilent(api)
   }
 
-  readonly follow: FollowChannel = (...args) => followChannel(this.#listeners, ...args)
+  follow: FollowChannel = (...args) => followChannel(this.#listeners, ...args)
 
   onFacts(listener: () => void): () => void {
     return this.#listeners.subscribe(listener)

@@ -49,7 +49,7 @@ async function load(db: Database, key: string): Promise<ChannelRun | null> {
   const messages: ChannelRun['messages'] = []
   let cursor: ChannelRun['cursor'] | null = null
   for (const run of await db.getAll('runs', runsOf(key))) {
-    const start = run.messages[0]!.index
+    const start = run.messages[0]?.index ?? 0
     const isSameChannel = cursor === null || run.cursor.openedAt === cursor.openedAt
     if (run.cursor.signaturesChecked !== true || !isSameChannel || start > messages.length) continue
     // A run replaces what it overlaps.

@@ -4,8 +4,10 @@ import { LaunchChannels } from '#library/host/launchChannels'
 import { storedOutbox } from '#library/host/storedOutbox'
 import { WorkerSource } from '#library/host/workerSource'
 import type { TabNode } from '../../session/node/tabNode.svelte'
+import { openClass } from '../classroom/openClass.svelte'
 import { ActionReporter } from './actionReporter'
 import { agentCalls, isSameAgent } from './agentCalls'
+import { withStoredMessages } from './storedMessages'
 import { studentLink } from './studentLink'
 
 let current: { source: WorkerSource; closing: AbortController } | null = null
@@ -27,6 +29,7 @@ export function tabSource(tab: TabNode): AppSource | null {
 
   const { store, buffer } = storedOutbox(status)
   const source = new WorkerSource(agentCalls(tab, status), status, store)
+  source.follow = withStoredMessages(source.follow, status.networkId, () => openClass.board?.experiment != null)
   const closing = new AbortController()
   buffer.attach(source.outbox, closing.signal)
   source.take({ agents: registry, transactions, ...(chain && { chain }) })

@@ -19,6 +19,7 @@ export const appText = {
   retry: 'Try again',
   unconfirmed: 'The server did not respond, so this may not have arrived. Check when the connection is back.',
   unreachable: 'The server does not respond. Check the connection, and try again.',
+  historyChanged: 'The room no longer has some of the actions that this device had stored. Reload the page.',
   listLost: 'The server does not respond, so this list may be incomplete.',
   gone: 'The room has no such application. It may have been withdrawn, or replaced by a newer version.',
   needsNode: 'An application runs on this tab’s own node. Take part to open it.',
