@@ -85,6 +85,7 @@ export const FEATURES = {
     ],
     specs: [
       'classLesson',
+      'classSlips',
       'classScreens',
       'classLocks',
       'classHalves',
