@@ -167,6 +167,7 @@ const RELEASES = [
     routes: { 'api-class.json': '/api/class?wall' },
     // Only a class that students are joining has this.
     needsPeers: /^\.board\.isFilling/,
+    withdrawn: /\.canReturn/,
     keys: [['lin.key', 'Lin', 0]]
   },
   {
@@ -214,7 +215,11 @@ async function serve(data, environment = {}, args = []) {
   onTestFinished(() => server.stop())
   const url = `http://127.0.0.1:${server.port}`
   const get = async path => (await fetch(new URL(path, url))).json()
-  return { ...server, url, get }
+  const teach = async command => {
+    const body = JSON.stringify({ teacher: server.secret, do: command })
+    return (await fetch(`${url}/api/class`, { method: 'POST', body })).json()
+  }
+  return { ...server, url, get, teach }
 }
 
 /**
@@ -260,11 +265,22 @@ for (const expected of RELEASES)
     beforeAll(() => samples.setClock())
 
     it('resumes a room of the "midnight" consensus family, and restores the saved class and the teacher’s secret', async () => {
-      const { secret, get } = await resumeSample('midnight-class')
+      const { secret, teach } = await resumeSample('midnight-class')
       expect(secret).toBe(expected.secret)
-      const { board } = await get('/api/class')
+      const { board } = await teach()
       expect(board.pupils.map(student => student.name).sort()).toEqual(expected.students)
       expect(board).toMatchObject({ question: expected.question })
+
+      const { results } = await teach({ kind: 'results' })
+      const answered = results.questions.some(({ answers }) => answers.length > 0) ? [results] : []
+      const { past } = await teach({ kind: 'next' })
+      const kept = past.classes.map(async ({ id }) => (await teach({ kind: 'results', id })).results)
+      // A past class has the answers in the order of its students.
+      const unordered = ({ students, questions }) => [
+        students,
+        questions.map(each => ({ ...each, answers: new Map(each.answers) }))
+      ]
+      expect((await Promise.all(kept)).map(unordered)).toEqual(answered.map(unordered))
     })
 
     if ('chaos-re-anchored' in rooms)
@@ -447,7 +463,9 @@ for (const expected of RELEASES)
         const room = expected.roomOfResponse[name] ?? mainRoom
         const route = expected.routes?.[name] ?? routeOf(name, response)
         const server = (servers[room] ??= await resumeSample(room))
-        const fields = fieldsOf(response).filter(field => !expected.needsPeers?.test(field))
+        const fields = fieldsOf(response).filter(
+          field => !expected.needsPeers?.test(field) && !expected.withdrawn?.test(field)
+        )
         await expectFields(() => server.get(route), fields, route)
       }
     })

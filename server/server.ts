@@ -220,7 +220,7 @@ export async function startServer(
       classroom,
       classAccess,
       apps,
-      appCommands: appCommandRoute(apps, credential => classroom.identify(credential)),
+      appCommands: appCommandRoute(apps, credential => classroom.identify(credential), classroom.typedNameOf),
       iceServers,
       practice: () => practice
     })
@@ -233,6 +233,7 @@ export async function startServer(
     // A damaged file must end the start before the node changes anything.
     apps.load()
     classFile.read()
+    classFile.readPast()
     await storedTeacherSecret(options.dataDirectory)
     await addAppFiles(apps, options.appFiles ?? [])
     await address.start(port)

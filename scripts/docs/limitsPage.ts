@@ -28,7 +28,7 @@ const SECTIONS: readonly Section[] = [
       'src/core/text/displayName.ts MAX_DISPLAY_NAME_LENGTH',
       'src/node/recovery/coordinator.ts SILENCE_SLOTS',
       'src/node/classroom/roster.ts MAX_STUDENTS MAX_REMOVED MAX_KEYS_PER_PLACE',
-      'src/node/classroom/questionHistory.ts MAX_QUESTIONS',
+      'src/node/runtime/classroom/classArchive.ts MAX_BREAK_MS',
       'src/bridge/classroom/classQuestions.ts MAX_PREPARED_QUESTIONS MAX_QUESTION_LENGTH MAX_CODE_LENGTH MAX_CODE_LINES MAX_OPTIONS MAX_OPTION_LENGTH',
       'src/app/features/classroom/questions/questionLimits.ts MAX_QUESTIONS_TEXT_LENGTH MAX_LISTED_QUESTIONS MAX_QUESTIONS_FILE_BYTES MAX_WORKBOOK_XML_BYTES',
       'src/node/runtime/classroom/simulatedClass.ts MAX_SIMULATED_STUDENTS',

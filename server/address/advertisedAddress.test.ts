@@ -119,7 +119,7 @@ describe('/api/class', () => {
       secret: () => SECRET,
       address,
       now: () => 1_000_000,
-      file: { read: () => null, write: () => undefined },
+      file: { readPast: () => [], read: () => null, write: () => undefined },
       next: async () => undefined
     })
     const front = new FrontServer({

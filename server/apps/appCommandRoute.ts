@@ -4,6 +4,7 @@ import type { ApiFailure, ApiResult } from '#bridge/apiResult'
 import { CREDENTIAL_HEADER, MAX_APP_BYTES } from '#bridge/apps/apps'
 import type { ClassApps } from '#bridge/apps/apps'
 import { AppCommand } from '#bridge/apps/appSchemas'
+import type { NameOf } from '#bridge/classroom/typedNames'
 import { parseJson } from '#bridge/parse'
 import { readRequestBody } from '../http/requestBody'
 import type { ServerNode } from '../node/serverNode'
@@ -30,9 +31,10 @@ export type AppCommandRoute = (request: IncomingMessage, node: ServerNode) => Pr
 /** @param identify returns who holds this secret or session token, or null */
 export function appCommandRoute(
   hosted: HostedApps,
-  identify: (credential: string) => 'teacher' | Author | null
+  identify: (credential: string) => 'teacher' | Author | null,
+  nameOf: NameOf
 ): AppCommandRoute {
-  const commands = new ClassAppCommands(hosted)
+  const commands = new ClassAppCommands(hosted, nameOf)
   return async (request, node) => {
     const caller = identify(String(request.headers[CREDENTIAL_HEADER] ?? ''))
     if (caller === null) return NOT_IN_CLASS

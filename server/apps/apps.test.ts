@@ -4,14 +4,11 @@ import { mkdirSync, readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { CREDENTIAL_HEADER, MAX_APP_BYTES, MAX_HOSTED_APPS } from '#bridge/apps/apps'
-import { classMessageHash } from '#core/classroom/classSigning'
 import { toHex } from '#core/encoding/bytes'
 import { signerAt } from '#core/testing/network'
-import { readOptions } from '../cli/options/options'
-import { openNode } from '../node/openNode'
-import { startServer } from '../server'
 import { scratchFolder } from '../testing/released'
 import { ClassAppCommands, MAX_OFFERED_BYTES } from './classApps'
+import { serveClass } from '../testing/servedClass'
 import { HostedApps, newApp } from './hostedApps'
 
 const fileOf = (title: string, fileName = 'vote.html') => ({
@@ -20,35 +17,17 @@ const fileOf = (title: string, fileName = 'vote.html') => ({
 })
 const LARGEST = { fileName: 'large.html', html: '<script>'.padEnd(MAX_APP_BYTES, '"') }
 
-async function serve(data = scratchFolder(), ...args: string[]) {
-  const server = await startServer(
-    { ...readOptions(['--data', data, ...args], {})!, port: 0 },
-    openNode,
-    join(data, 'none')
-  )
-  let stopping
-  const stop = () => (stopping ??= server.stop())
-  onTestFinished(stop)
-  async function call(path: string, body?: object, headers = {}) {
-    const init = body && { method: 'POST', body: JSON.stringify(body), headers }
-    const response = await fetch(`http://127.0.0.1:${server.port}/api/${path}`, init)
-    return { status: response.status, type: response.headers.get('content-type'), ...(await response.json()) }
-  }
+async function serve(data?: string, ...args: string[]) {
+  const { call, enter, secret, stop, teach } = await serveClass(data, ...args)
   const as =
     (credential: string) =>
     (command: object, headers = {}) =>
       call('class/apps', command, { [CREDENTIAL_HEADER]: credential, ...headers })
-  const command = async (given: object) => (await call('class', { teacher: server.secret, do: given })).board
-  async function student(number: number, name: string) {
-    await command({ kind: 'clear' })
-    const signer = signerAt(number)
-    const text = JSON.stringify({ at: Date.now(), name })
-    const signature = toHex(signer.sign(classMessageHash(server.networkId, text)))
-    return as((await call('class', { text, publicKey: toHex(signer.publicKey), signature })).token)
-  }
+  const command = async (given: object) => (await teach(given)).board
+  const student = async (number: number, name: string) => as((await enter(number, name)).token)
   const files = async () => (await call('apps')).items.slice(0, -3)
   const shown = async () => (await command({ kind: 'clear' })).app
-  return { stop, call, as, command, student, files, shown, teacher: as(server.secret) }
+  return { stop, call, as, command, student, files, shown, teacher: as(secret) }
 }
 
 it('hosts a student’s file only once the teacher shows it, and keeps it over a restart', async () => {
@@ -70,7 +49,7 @@ it('hosts a student’s file only once the teacher shows it, and keeps it over a
   await first.stop()
 
   const second = await serve(data)
-  expect(await second.shown()).toEqual({ ...offers[0], launch: shown.launch })
+  expect(await second.shown()).toEqual({ ...offers[0], authorKey: toHex(signerAt(5).publicKey), launch: shown.launch })
   expect(await second.call(`apps/${id}`)).toEqual({ status: 200, type: 'application/json', ...fileOf('Swapped') })
   await second.teacher({ kind: 'reset', id })
   expect((await second.shown()).launch).not.toBe(shown.launch)

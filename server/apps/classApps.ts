@@ -3,12 +3,13 @@ import type { ApiFailure, ApiResult } from '#bridge/apiResult'
 import { checkAppFile } from '#bridge/apps/appFile'
 import type { AppFile, ClassApps } from '#bridge/apps/apps'
 import type { AppCommand } from '#bridge/apps/appSchemas'
+import type { NameOf } from '#bridge/classroom/typedNames'
 import type { Status } from '#bridge/views/status'
 import { featuresOf } from '#core/state/version'
 import { HandledRequests } from '#node/classroom/handledRequests'
 import type { HostedApp } from './appsFile'
 import { titleOf } from './appTitle'
-import { newApp, UNKNOWN_APP } from './hostedApps'
+import { creditOf, newApp, UNKNOWN_APP } from './hostedApps'
 import type { Author, HostedApps } from './hostedApps'
 
 /** The most bytes in all waiting offers. It is enough for a full hall's files of the usual size. */
@@ -34,7 +35,11 @@ export class ClassAppCommands {
   #networkId = ''
   readonly #handled = new HandledRequests<ApiFailure | null>()
 
-  constructor(private readonly hosted: HostedApps) {}
+  /** @param nameOf returns an author's typed name, which is not stored with a file */
+  constructor(
+    private readonly hosted: HostedApps,
+    private readonly nameOf?: NameOf
+  ) {}
 
   offer(file: AppFile, student: Author, room: Room): ApiResult<ClassApps> {
     this.#enter(room)
@@ -81,14 +86,15 @@ export class ClassAppCommands {
 
   #lists(): ClassApps {
     const offers = this.#offers.map(offer => {
-      const { id, author } = offer
+      const { id } = offer
+      const author = creditOf(offer, this.nameOf)
       const isAmbiguous = author === null && this.#stagedWithTitle(offer.title).length > 1
       const title = isAmbiguous ? `${offer.title} (${offer.fileName})` : offer.title
       const earlier = this.hosted.earlierVersionOf(offer)
       if (earlier === undefined || earlier.html === offer.html) return { id, title, author }
       return { id, title, author, replaces: this.hosted.listedTitleOf(earlier) }
     })
-    return { hosted: this.hosted.list(), offers }
+    return { hosted: this.hosted.list(this.nameOf), offers }
   }
 
   #findOffer(id: string): HostedApp | undefined {

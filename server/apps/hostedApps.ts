@@ -2,7 +2,8 @@
 import { randomBytes } from 'node:crypto'
 import type { ApiFailure, ApiResult } from '#bridge/apiResult'
 import { EXAMPLE_APPS, isExampleApp, MAX_HOSTED_APPS } from '#bridge/apps/apps'
-import type { AppFile, RoomApp } from '#bridge/apps/apps'
+import type { AppFile, RoomApp, ShownApp } from '#bridge/apps/apps'
+import type { NameOf } from '#bridge/classroom/typedNames'
 import { isNoSpace } from '#platform/server/diskSpace'
 import { printError } from '#platform/server/output'
 import { describeAppsFailure, NO_APPS, readAppsFile, writeAppsFile } from './appsFile'
@@ -27,6 +28,7 @@ const TOO_MANY_APPS: ApiFailure = {
 
 export interface Author {
   publicKey: string
+  /** The name on the chain, because anyone can list the applications. */
   name: string
 }
 
@@ -37,6 +39,9 @@ export function newApp(file: AppFile, author: Author | null): HostedApp {
   const credit = { author: author?.name ?? null, authorKey: author?.publicKey ?? null }
   return { ...file, ...credit, title: titleOf(file), id: randomId(), launch: randomId() }
 }
+
+export const creditOf = ({ author, authorKey }: HostedApp, nameOf?: NameOf): string | null =>
+  (authorKey === null ? undefined : nameOf?.(authorKey)) ?? author
 
 /** Returns a file's name without its extension, and without the number that `withFreeName` adds. */
 const stemOf = (fileName: string): string => fileName.replace(/(?: \(\d+\))?\.html?$/i, '').slice(0, MAX_STEM_LENGTH)
@@ -62,10 +67,15 @@ export class HostedApps {
   }
 
   /** The newest file comes first, and the examples last. */
-  list(): RoomApp[] {
+  list(nameOf?: NameOf): RoomApp[] {
     const { apps, exampleLaunches } = this.#record
     return [
-      ...apps.map(app => ({ id: app.id, title: this.listedTitleOf(app), author: app.author, launch: app.launch })),
+      ...apps.map(app => ({
+        id: app.id,
+        title: this.listedTitleOf(app),
+        author: creditOf(app, nameOf),
+        launch: app.launch
+      })),
       ...EXAMPLE_APPS.map(example => ({ ...example, launch: exampleLaunches[example.id] ?? example.launch }))
     ]
   }
@@ -84,9 +94,10 @@ export class HostedApps {
     return app === undefined ? UNKNOWN_APP : { ok: true, value: { fileName: app.fileName, html: app.html } }
   }
 
-  shownIn(networkId: string): RoomApp | undefined {
-    const { shown } = this.#record
-    return shown?.networkId === networkId ? this.list().find(({ id }) => id === shown.id) : undefined
+  shownIn(networkId: string): ShownApp | undefined {
+    const { apps, shown } = this.#record
+    const app = shown?.networkId === networkId ? this.list().find(({ id }) => id === shown.id) : undefined
+    return app && { ...app, authorKey: apps.find(({ id }) => id === app.id)?.authorKey ?? undefined }
   }
 
   /** Returns the hosted file of which this one seems to be a version. Of several `index.html`, the title decides. */

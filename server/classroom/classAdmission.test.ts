@@ -15,19 +15,24 @@ const signer = { ...signerAt(1), sign: (message: Uint8Array) => (signatures++, s
 /** Starts the class host. Calling it again simulates a server restart. */
 function start(): void {
   const write = createClassRecordWriter(
-    async text => (savedText = text),
+    async (_, text) => (savedText = text),
     () => undefined
   )
   host = new ClassHost({
     node: () => node,
     controls: () => ({ signer, setSuspended: () => undefined, submit: () => Promise.reject(new Error()) }),
+    isProjectorKey: () => false,
     isTeacher: secret => secret === 'secret',
     address: () => '',
     now: () => now,
     every: (_, callback) => ((poll = callback), () => undefined),
     draw: () => 0,
     token: () => crypto.randomUUID(),
-    file: { read: () => parseClassRecord(savedText).value ?? null, write: record => (writes++, void write(record)) },
+    file: {
+      readPast: () => [],
+      read: () => parseClassRecord(savedText).value ?? null,
+      write: record => (writes++, void write(record))
+    },
     next: async () => undefined
   })
 }

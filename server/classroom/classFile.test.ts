@@ -6,10 +6,11 @@ import { scaledTimeout } from '#scripts/test/timeouts.mjs'
 import { ClassFile } from './classFile'
 
 const savedClass = taughtAt => ({
+  startedAt: 0,
   taughtAt,
   class: {
     networkId: 'ab',
-    members: [['cd', { chosen: 'Anna', called: null, isRemoved: false, option: 1 }]],
+    members: [['cd', { name: 'Anna', isRemoved: false, option: 1 }]],
     question: { id: 1, about: null, text: 'Which?', options: ['a', 'b'], isRevealed: false },
     hidden: [],
     order: { studioLocked: false, namesHidden: false },
@@ -50,11 +51,37 @@ describe('ClassFile', () => {
     expect(log).toHaveBeenLastCalledWith(expect.stringContaining('saved again'))
   })
 
+  it('replaces a class only once its results are stored', async () => {
+    const log = vi.spyOn(console, 'error').mockImplementation(() => undefined)
+    onTestFinished(() => log.mockRestore())
+    const file = new ClassFile(folder)
+    const save = (...stored) => (file.write(...stored), file.settled)
+    const past = [{ id: 'first', startedAt: 0, students: [], questions: [] }]
+    const obstacle = join(folder, 'results.json.new')
+    await save(savedClass(1))
+    await mkdir(obstacle)
+    await save(savedClass(2), past)
+    await save(savedClass(3))
+    expect([file.failure, file.read()]).toEqual([expect.stringContaining('cannot be saved'), savedClass(1)])
+    await rm(obstacle, { recursive: true })
+    await save(savedClass(3))
+    expect([file.failure, file.read(), file.readPast()]).toEqual([undefined, savedClass(3), past])
+  })
+
+  it('refuses damaged results', async () => {
+    const question = { id: 1, text: '?', options: ['a', 'b'], correct: 0, choices: [2] }
+    const classes = [
+      { id: 'first', startedAt: 0, students: [{ publicKey: 'cd', name: 'Anna' }], questions: [question] }
+    ]
+    await writeFile(join(folder, 'results.json'), JSON.stringify({ version: 1, classes }))
+    expect(() => new ClassFile(folder).readPast()).toThrow('holds the results of past classes, but is damaged')
+  })
+
   it.each([
     ['is truncated', text => text.slice(0, -9)],
-    ['has an unknown version', text => text.replace('"version":1', '"version":99')],
+    ['has an unknown version', text => text.replace('"version":2', '"version":99')],
     ['is not a JSON object', () => 'null'],
-    ...['taughtAt', 'members', 'chosen', 'question', 'options', 'hidden', 'order'].map(field => [
+    ...['taughtAt', 'members', 'name', 'question', 'options', 'hidden', 'order'].map(field => [
       `lacks the field "${field}"`,
       text => text.replace(`"${field}"`, '"other"')
     ])

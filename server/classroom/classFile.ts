@@ -1,32 +1,31 @@
 /**
- * Persists the class state in the data folder, so that a server restarted during a lesson can
- * resume the class.
+ * Keeps the latest class and the results of the earlier ones in the data folder.
  */
 import { join } from 'node:path'
-import { parseClassRecord, createClassRecordWriter } from '#node/runtime/classroom/classRecord'
-import type { ClassRecord, ClassStorage } from '#node/runtime/classroom/classRecord'
+import type { PastClass } from '#node/classroom/pastClass'
+import { parseClassRecord, parsePastClasses, createClassRecordWriter } from '#node/runtime/classroom/classRecord'
+import type { ClassDocument, ClassRecord, ClassStorage } from '#node/runtime/classroom/classRecord'
 import { PRIVATE_MODE, writeAtomically } from '#platform/server/atomicFile'
 import { isNoSpace } from '#platform/server/diskSpace'
 import { readDataFile } from '../node/dataFile'
-
-const FILE_NAME = 'class.json'
 
 export class ClassFile implements ClassStorage {
   failure: string | undefined
   /** Resolves when the latest write has ended. */
   settled: Promise<void> = Promise.resolve()
-  readonly #path: string
   readonly #write = createClassRecordWriter(
-    text => writeAtomically(this.#path, text, PRIVATE_MODE),
+    (document, text) => writeAtomically(this.#pathOf(document), text, PRIVATE_MODE),
     error => this.#report(error)
   )
 
-  constructor(dataDirectory: string) {
-    this.#path = join(dataDirectory, FILE_NAME)
+  constructor(private readonly dataDirectory: string) {}
+
+  #pathOf(document: ClassDocument): string {
+    return join(this.dataDirectory, `${document}.json`)
   }
 
-  write(record: ClassRecord): void {
-    this.settled = this.#write(record)
+  write(record: ClassRecord, past?: readonly PastClass[]): void {
+    this.settled = this.#write(record, past)
   }
 
   /**
@@ -34,14 +33,20 @@ export class ClassFile implements ClassStorage {
    * @throws StartError if the file cannot be used
    */
   read(): ClassRecord | null {
-    return readDataFile(this.#path, 'the class and its questions', parseClassRecord)
+    return readDataFile(this.#pathOf('class'), 'the class and its questions', parseClassRecord)
+  }
+
+  /** @throws StartError if the file cannot be used */
+  readPast(): PastClass[] {
+    return readDataFile(this.#pathOf('results'), 'the results of past classes', parsePastClasses) ?? []
   }
 
   /** Logs only changes, because the host repeats a failed write until it succeeds. */
   #report(error: NodeJS.ErrnoException | null): void {
     const before = this.failure
     this.failure = error === null ? undefined : describeFailure(error)
-    if (this.failure !== before) console.error(`${this.#path}: ${this.failure ?? 'The class has been saved again.'}`)
+    if (this.failure !== before)
+      console.error(`${this.#pathOf('class')}: ${this.failure ?? 'The class has been saved again.'}`)
   }
 }
 

@@ -74,6 +74,7 @@ function start(): void {
       setSuspended: () => undefined,
       submit: async () => ({ ok: true, value: { id: '' } })
     }),
+    isProjectorKey: () => false,
     isTeacher: secret => secret === 'secret',
     address: () => '',
     now: () => now,
@@ -81,6 +82,7 @@ function start(): void {
     draw: () => 0,
     token: () => 'token',
     file: {
+      readPast: () => [],
       read: () => {
         const record = parseClassRecord(savedText)
         return record.ok ? record.value : null

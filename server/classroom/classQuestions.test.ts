@@ -6,7 +6,7 @@ import { toHex } from '#core/encoding/bytes'
 import { signerAt } from '#core/testing/network'
 import { ClassHost } from '#node/runtime/classroom/classHost'
 import { parseClassRecord } from '#node/runtime/classroom/classRecord'
-import { FakeNode } from '../testing/fakeNode'
+import { FakeNode, fakeStatus } from '../testing/fakeNode'
 
 const QUORUM: OwnQuestion = { text: 'How many?', options: ['Five', 'Four'], correct: 0 }
 const POLL: OwnQuestion = { text: 'Tea?', options: ['Yes', 'No'], correct: null }
@@ -20,6 +20,7 @@ function start(): void {
   host = new ClassHost({
     node: () => node,
     controls: () => null,
+    isProjectorKey: () => false,
     isTeacher: secret => secret === 'secret',
     address: () => '',
     now: () => now,
@@ -27,10 +28,14 @@ function start(): void {
     draw: () => 0,
     token: () => 'token',
     file: {
+      readPast: () => [],
       read: () => parseClassRecord(savedText).value ?? null,
       write: record => (savedText = JSON.stringify({ version: 1, ...record }))
     },
-    next: async () => undefined
+    next: async () => {
+      node.networkId = 'b'.repeat(64)
+      node.status = () => ({ ...fakeStatus, networkId: node.networkId })
+    }
   })
 }
 

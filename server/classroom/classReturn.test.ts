@@ -21,6 +21,7 @@ function start(): void {
   host = new ClassHost({
     node: () => node,
     controls: () => ({ signer: signerAt(1), setSuspended: () => undefined, submit: () => Promise.reject(new Error()) }),
+    isProjectorKey: () => false,
     isTeacher: secret => secret === 'secret',
     address: () => '',
     now: () => now,
@@ -28,6 +29,7 @@ function start(): void {
     draw: () => 0,
     token: () => crypto.randomUUID(),
     file: {
+      readPast: () => [],
       read: () => parseClassRecord(savedText).value ?? null,
       write: record => (savedText = JSON.stringify({ version: 1, ...record }))
     },
@@ -42,12 +44,24 @@ const teach = (command?: TeacherCommand) => post({ teacher: 'secret', do: comman
 const keyOf = (student: number): string => toHex(signerAt(student).publicKey)
 const send = (student: number, message = {}) => post({ token: tokens.get(student), ...message })
 
-async function greet(student: number, name: string, replaces?: number, formerToken?: string) {
-  const text = JSON.stringify({ at: ++now, name, replaces: replaces && keyOf(replaces), formerToken })
+async function greet(student: number, name: string, claim = {}) {
+  const text = JSON.stringify({ at: ++now, name, ...claim })
   const signature = toHex(signerAt(student).sign(classMessageHash(node.networkId, text)))
   const update = await post({ text, publicKey: keyOf(student), signature })
   tokens.set(student, update.token ?? tokens.get(student))
   return update
+}
+
+const proofOf = (student: number) => ({ formerToken: tokens.get(student) })
+const askForPlace = (student: number, name: string) => greet(student, name, { isReturning: true })
+const approve = (student: number, into: number) =>
+  teach({ kind: 'approve', returns: [{ who: keyOf(student), into: keyOf(into) }] })
+
+/** Moves Anna to a new key with the teacher's approval, and returns the reply to that key's next greeting. */
+async function annaReturns(student = NEW) {
+  await askForPlace(student, 'Anna')
+  await approve(student, ANNA)
+  return greet(student, 'Anna')
 }
 
 function everyoneFallsSilent(): void {
@@ -73,7 +87,7 @@ beforeEach(async () => {
   node = new FakeNode()
   now = 1_000_000
   savedText = ''
-  const agents = [ANNA, BEN].map(n => ({ publicKey: keyOf(n), name: n === ANNA ? 'Anna' : 'Ben', online: false }))
+  const agents = [ANNA, BEN].map(n => ({ publicKey: keyOf(n), name: `Moth-${n}`, online: false }))
   node.slicesNow = { ...fakeSlices, agents: agents as AgentView[] }
   start()
   await teach()
@@ -89,7 +103,7 @@ describe('a student whose page replaces its key', () => {
     }
     await answerRightly(ANNA)
     await teach({ kind: 'close', back: false })
-    expect((await greet(NEW, 'Anna', ANNA, tokens.get(ANNA))).board!.pupils).toMatchObject([
+    expect((await greet(NEW, 'Anna', proofOf(ANNA))).board!.pupils).toMatchObject([
       { name: 'Anna', publicKey: keyOf(NEW), isSameDevice: true },
       { name: 'Ben' }
     ])
@@ -100,19 +114,92 @@ describe('a student whose page replaces its key', () => {
     expect((await send(ANNA)).code).toBe('unknown-pupil')
   })
 
-  it('needs the token of that place, and cannot undo a removal', async () => {
-    await greet(NEW, 'Anna', ANNA, tokens.get(BEN))
-    expect(await holderOf('Anna')).toBe(keyOf(ANNA))
+  it('needs a token that is still valid, and cannot undo a removal', async () => {
     await teach({ kind: 'remove', who: keyOf(BEN), back: false })
     await teach({ kind: 'close', back: false })
-    expect((await greet(NEWER, 'Ben', BEN, tokens.get(BEN))).code).toBe('class-closed')
+    expect((await greet(NEW, 'Ben', proofOf(BEN))).code).toBe('class-closed')
+    const proof = proofOf(ANNA)
+    await greet(NEW, 'Anna', proof)
+    expect((await greet(NEWER, 'Anna', proof)).code).toBe('class-closed')
+    expect((await greet(NEWER, 'Anna', { ...proof, isReturning: true })).code).toBe('return-waiting')
   })
 
-  it('cannot hide from the teacher that the place was claimed by name before', async () => {
-    everyoneFallsSilent()
-    await greet(NEW, 'Anna', ANNA)
-    const [anna] = (await greet(NEWER, 'Anna', NEW, tokens.get(NEW))).board!.pupils
+  it('cannot hide from the teacher that the place has changed device before', async () => {
+    await annaReturns()
+    const [anna] = (await greet(NEWER, 'Anna', proofOf(NEW))).board!.pupils
     expect([anna!.publicKey, anna!.isSameDevice]).toEqual([keyOf(NEWER), undefined])
+  })
+})
+
+describe('someone who types an absent student’s name', () => {
+  let answer
+  beforeEach(async () => {
+    answer = await ask()
+    await answer(ANNA, 1)
+    everyoneFallsSilent()
+  })
+
+  it('is a second student, and is only offered to ask for the place', async () => {
+    await greet(NEW, 'Anna', { replaces: keyOf(ANNA) })
+    expect(await send(NEW)).toMatchObject({ ownReturn: 'offered', answer: undefined })
+    await answer(NEW, 2)
+    expect((await teach()).returns).toBeUndefined()
+    expect((await approve(NEW, ANNA)).code).toBe('no-request')
+    expect((await send(NEW, { isReturning: false })).ownReturn).toBeUndefined()
+    expect(await rows()).toEqual({ Anna: '1', Ben: '-', 'Anna 2': '2' })
+  })
+
+  it('waits outside a closed class, learns nothing about the list, and locks nobody out', async () => {
+    await teach({ kind: 'close', back: false })
+    const reply = await askForPlace(NEW, 'Anna')
+    expect([reply.code, reply.token, reply.board]).toEqual(['return-waiting', undefined, undefined])
+    expect(await askForPlace(NEWER, 'Nobody')).toEqual(reply)
+    expect((await send(ANNA)).answer).toMatchObject({ option: 1 })
+    expect((await teach()).returns).toMatchObject([
+      { publicKey: keyOf(NEW), name: 'Anna', places: [keyOf(ANNA)] },
+      { name: 'Nobody', places: [] }
+    ])
+    expect((await teach({ kind: 'refuse', who: [keyOf(NEW), keyOf(NEWER)] })).returns).toBeUndefined()
+    expect([(await askForPlace(NEW, 'Anna')).code, await rows()]).toEqual(['return-refused', { Anna: '1', Ben: '-' }])
+  })
+
+  it('cannot ask in the name of a key that is not theirs', async () => {
+    await teach({ kind: 'close', back: false })
+    const text = JSON.stringify({ at: now, name: 'Anna', isReturning: true })
+    expect((await post({ text, publicKey: keyOf(NEW), signature: '0'.repeat(128) })).code).toBe('bad-signature')
+    expect((await teach()).returns).toBeUndefined()
+  })
+
+  it('leaves the student’s answer behind when the teacher undoes a wrong approval, also after a restart', async () => {
+    await annaReturns()
+    await answer(NEW, 0)
+    poll()
+    start()
+    await teach({ kind: 'separate', who: keyOf(NEW) })
+    expect(await rows()).toEqual({ Anna: '1', Ben: '-', 'Anna 2': '0' })
+  })
+})
+
+describe('a student’s first device', () => {
+  const vouch = (student: number, isOwn: boolean) => send(student, { vouch: { who: keyOf(NEW), isOwn } })
+  beforeEach(async () => {
+    await greet(NEW, 'anna')
+    await send(NEW, { isReturning: true })
+  })
+
+  it('hands the place to the device that asks for it', async () => {
+    expect((await send(ANNA)).otherDevice).toEqual({ publicKey: keyOf(NEW), device: (await teach()).returns[0].device })
+    expect((await vouch(ANNA, true)).code).toBe('unknown-pupil')
+    expect([await holderOf('Anna'), (await send(NEW)).ownReturn]).toEqual([keyOf(NEW), undefined])
+    expect(Object.keys(await rows())).toEqual(['Anna', 'Ben'])
+  })
+
+  it('is the only one that can, and is not asked again after a denial', async () => {
+    for (const other of [BEN, NEW]) expect((await vouch(other, true)).otherDevice).toBeUndefined()
+    expect((await vouch(ANNA, false)).otherDevice).toBeUndefined()
+    await askForPlace(NEW, 'anna')
+    await vouch(ANNA, true)
+    expect([await holderOf('Anna'), (await teach()).returns[0].places]).toEqual([keyOf(ANNA), []])
   })
 })
 
@@ -124,9 +211,9 @@ describe('a student with a new key', () => {
     await teach({ kind: 'rename', who: keyOf(ANNA), name: 'Anna B' })
     await teach({ kind: 'close', back: false })
     everyoneFallsSilent()
-    expect((await greet(NEW, 'anna b', ANNA)).board!.pupils).toMatchObject([
+    expect((await annaReturns()).board!.pupils).toMatchObject([
       { name: 'Anna B', place: 0, publicKey: keyOf(NEW), otherKeys: [keyOf(ANNA)], state: 'here', answered: true },
-      { name: 'Ben', canReturn: true }
+      { name: 'Ben' }
     ])
     expect((await send(NEW, { name: 'Other' })).code).toBe('name-locked')
     await (
@@ -137,62 +224,50 @@ describe('a student with a new key', () => {
     expect(await rows()).toEqual({ 'Anna B': '12', Ben: '--' })
   })
 
-  it('cannot take the place of a student whose page reports or whose node is connected', async () => {
-    await greet(NEW, 'Anna', ANNA)
-    const link = (online: boolean) => ({
-      ...fakeSlices,
-      agents: [{ publicKey: keyOf(ANNA), name: 'Anna', online } as AgentView],
-      peers: [{ publicKey: keyOf(ANNA) } as PeerView]
-    })
-    node.slicesNow = link(true)
-    everyoneFallsSilent()
-    await greet(NEWER, 'Anna', ANNA)
-    expect(await holderOf('Anna')).toBe(keyOf(ANNA))
-
-    node.slicesNow = link(false)
-    poll()
-    await greet(6, 'Anna', ANNA)
-    expect(await holderOf('Anna'), 'a link that has gone silent does not count').toBe(keyOf(6))
-  })
-
   it('cannot take a removed student’s place, and no key of a removed student returns', async () => {
-    everyoneFallsSilent()
-    await greet(NEW, 'Anna', ANNA)
+    await annaReturns()
     await teach({ kind: 'remove', who: keyOf(NEW), back: false })
     const { signedCommand } = await teach({ kind: 'close', back: false })
     expect(JSON.parse(signedCommand!.text)).toMatchObject({ out: [keyOf(ANNA), keyOf(NEW)] })
     everyoneFallsSilent()
-    expect((await greet(NEWER, 'Anna', NEW)).code).toBe('class-closed')
-    expect((await greet(ANNA, 'Anna')).code).toBe('place-removed')
-    await greet(NEW, 'Ben', BEN)
-    expect([await holderOf('Anna'), await holderOf('Ben')]).toEqual([undefined, keyOf(BEN)])
+    await askForPlace(NEWER, 'Anna')
+    expect((await approve(NEWER, NEW)).code).toBe('cannot-merge')
+    expect((await askForPlace(ANNA, 'Ben')).code).toBe('place-removed')
   })
 
-  it('shuts out the earlier key until the new one is absent in turn', async () => {
-    everyoneFallsSilent()
-    await greet(NEW, 'Anna', ANNA)
+  it('shuts out the earlier key until the new one’s page and node are both silent', async () => {
+    await annaReturns()
     expect([(await send(ANNA)).code, (await greet(ANNA, 'Anna')).code]).toEqual(['unknown-pupil', 'place-in-use'])
+    const link = (online: boolean) => ({
+      ...fakeSlices,
+      agents: [{ publicKey: keyOf(NEW), name: 'Moth', online } as AgentView],
+      peers: [{ publicKey: keyOf(NEW) } as PeerView]
+    })
+    node.slicesNow = link(true)
     everyoneFallsSilent()
+    expect((await greet(ANNA, 'Anna')).code).toBe('place-in-use')
+    node.slicesNow = link(false)
+    poll()
     await greet(ANNA, 'Anna')
     expect([await holderOf('Anna'), (await greet(NEW, 'Anna')).code]).toEqual([keyOf(ANNA), 'place-in-use'])
   })
 
-  it('can claim a place after joining automatically, but not once it has chosen a name', async () => {
+  it('can ask for a place after joining automatically, and keeps what was answered meanwhile', async () => {
     await greet(NEW, 'Moth-1')
-    await greet(NEWER, 'Moth-2')
-    await send(NEWER, { name: 'Cleo' })
-    everyoneFallsSilent()
-    await greet(NEW, 'Moth-1', ANNA)
-    await greet(NEWER, 'Moth-2', BEN)
-    expect(Object.keys(await rows())).toEqual(['Anna', 'Ben', 'Cleo'])
-    expect([await holderOf('Anna'), await holderOf('Ben')]).toEqual([keyOf(NEW), keyOf(BEN)])
+    expect((await send(NEW, { name: 'Anna' })).ownReturn).toBe('offered')
+    expect((await send(NEW, { isReturning: true })).ownReturn).toBe('waiting')
+    await (
+      await ask()
+    )(NEW, 2)
+    await approve(NEW, ANNA)
+    expect([await rows(), await holderOf('Anna')]).toEqual([{ Anna: '2', Ben: '-' }, keyOf(NEW)])
   })
 
   it('is reported as back while the room waits for the earlier key', async () => {
     const missing = [ANNA, BEN].map(n => ({ publicKey: keyOf(n), name: 'on chain' }))
     node.status = () => ({ ...fakeStatus, paused: { since: 0, missing, newcomers: 0 } })
     everyoneFallsSilent()
-    expect((await greet(NEW, 'Anna', ANNA)).board!.paused).toEqual({
+    expect((await annaReturns()).board!.paused).toEqual({
       missing: ['Anna', 'Ben'],
       returned: ['Anna'],
       votesToResume: 1
@@ -202,9 +277,9 @@ describe('a student with a new key', () => {
   it('gets a place in a full class, a limited number of times', () => {
     const roster = new Roster(0)
     for (let i = 0; i < MAX_STUDENTS; i++) roster.checkIn(`key ${i}`, 0)
-    roster.recordNodes(roster.members.keys())
-    const returns = Array.from({ length: MAX_KEYS_PER_PLACE }, (_, i) =>
-      roster.checkIn(`new ${i}`, (i + 1) * 2 * ASLEEP_AFTER_MS, { replaces: roster.holderOf('key 0') })
+    const returns = Array.from(
+      { length: MAX_KEYS_PER_PLACE },
+      (_, i) => roster.merge(`new ${i}`, roster.holderOf('key 0'), true).ok
     )
     expect([returns.indexOf(false), roster.members.size]).toEqual([MAX_KEYS_PER_PLACE - 1, MAX_STUDENTS])
   })
@@ -226,8 +301,7 @@ describe('the teacher', () => {
     await (
       await ask()
     )(ANNA, 1)
-    everyoneFallsSilent()
-    await greet(NEW, 'Anna', ANNA)
+    await annaReturns()
     await (
       await ask()
     )(NEW, 2)
@@ -237,19 +311,20 @@ describe('the teacher', () => {
   })
 
   it('gives the name back that a wrong claimant had changed', async () => {
-    everyoneFallsSilent()
-    await greet(NEW, 'Anna', ANNA)
+    await annaReturns()
     await send(NEW, { name: 'Anna B' })
     await teach({ kind: 'separate', who: keyOf(NEW) })
     expect([await holderOf('Anna'), await holderOf('Anna B')]).toEqual([keyOf(ANNA), keyOf(NEW)])
   })
 
-  it('is not needed for a student whose WebSocket is blocked, because that place is not vacant', async () => {
-    await send(ANNA, { blocked: 'refused' })
-    poll()
-    expect((await teach()).board!.pupils[0]).toMatchObject({ name: 'Anna', blocked: 'refused' })
-    await greet(NEW, 'Anna', ANNA)
-    expect(await holderOf('Anna')).toBe(keyOf(ANNA))
+  it('brings a removed student back with the name from their own page, or from the student’s', async () => {
+    for (const student of [ANNA, BEN]) await teach({ kind: 'remove', who: keyOf(student), back: false })
+    expect(savedText).not.toMatch(/Anna|Ben/)
+    await teach({ kind: 'remove', who: keyOf(ANNA), back: true, name: 'Anna' })
+    await teach({ kind: 'remove', who: keyOf(BEN), back: true })
+    expect([(await send(ANNA)).lacksName, (await send(BEN)).lacksName]).toEqual([undefined, true])
+    await send(BEN, { name: 'Ben' })
+    expect(Object.keys(await rows())).toEqual(['Anna', 'Ben'])
   })
 
   it('merges two entries of one student', async () => {

@@ -19,7 +19,9 @@ let front, service, node, suspendCalls, next, savedJson
 let base = ''
 let now = 1_000_000
 /** Starts the class service. Calling it again simulates a server restart. */
-function start(file = { read: () => JSON.parse(savedJson), write: saved => (savedJson = JSON.stringify(saved)) }) {
+function start(
+  file = { readPast: () => [], read: () => JSON.parse(savedJson), write: saved => (savedJson = JSON.stringify(saved)) }
+) {
   const controls = {
     signer: server,
     setSuspended: on => suspendCalls.push(on),
@@ -199,7 +201,7 @@ describe('/api/class', () => {
     expect(after).toMatchObject({
       experiment: null,
       studioLocked: true,
-      removed: [{ name: 'Eve' }],
+      removed: [{}],
       question: { id: board.question.id, answers: 1 }
     })
     expect(after.pupils.map(({ name, state }) => [name, state])).toEqual([
@@ -258,7 +260,7 @@ describe('/api/class', () => {
   })
 
   it('tells only the teacher that the class cannot be saved', async () => {
-    start({ read: () => null, write: () => undefined, failure: 'The disk is full.' })
+    start({ readPast: () => [], read: () => null, write: () => undefined, failure: 'The disk is full.' })
     expect(await post({ teacher: SECRET })).toMatchObject({ status: 200, saveFailure: 'The disk is full.' })
     expect(await get('?wall')).not.toHaveProperty('saveFailure')
   })
@@ -275,7 +277,7 @@ describe('a mischievous student', () => {
     const greeting = signedGreeting(signerAt(number), ++now)
     return { greeting, key: greeting.publicKey, ...(await post(greeting)) }
   }
-  const names = async () => (await get()).board.pupils.map(({ name }) => name)
+  const names = async () => (await post({ teacher: SECRET })).board.pupils.map(({ name }) => name)
   beforeEach(async () => {
     await get('?wall')
   })

@@ -4,9 +4,11 @@
  */
 import { randomBytes, randomInt } from 'node:crypto'
 import type { IncomingMessage, ServerResponse } from 'node:http'
+import { CREDENTIAL_HEADER } from '#bridge/apps/apps'
 import { PAGE_URL_HEADER } from '#bridge/classroom/classAddress'
 import { TeacherMessage } from '#bridge/classroom/classRequests'
 import type { ClassCall, ClassFrame, ClassReply, ClassStudent, ClassUpdate } from '#bridge/classroom/classroom'
+import type { NameOf } from '#bridge/classroom/typedNames'
 import { parse } from '#bridge/parse'
 import { joinCodeOfAddress } from '#core/classroom/joinCode'
 import { pronounceableCodeOf } from '#node/classroom/pronounceableCode'
@@ -19,7 +21,7 @@ import { CLASS_PATH } from '../http/endpoints'
 import type { ServerNode } from '../node/serverNode'
 import { readRequestBody } from '../http/requestBody'
 import { sendJson, sendJsonArray, sendParts } from '../http/responses'
-import { isTeacher } from './teacherSecret'
+import { isTeacher, projectorKeyOf } from './teacherSecret'
 import { updateParts } from './updateParts'
 
 /**
@@ -53,6 +55,7 @@ export class ClassService {
       ...init,
       address: () => init.address.seenFrom('').address,
       isTeacher: given => isTeacher(init.secret(), given),
+      isProjectorKey: given => isTeacher(this.#projectorKey, given),
       onError: logClassError,
       draw: below => randomInt(below),
       token: () => randomBytes(TOKEN_BYTES).toString('base64url'),
@@ -62,6 +65,14 @@ export class ClassService {
       }
     })
   }
+
+  get #projectorKey(): string | null {
+    const secret = this.init.secret()
+    return secret && projectorKeyOf(secret)
+  }
+
+  /** Returns the typed name of a student of the open class. It is for the teacher alone. */
+  readonly typedNameOf: NameOf = publicKey => this.#host.typedNameOf(publicKey)
 
   /** Whether a class experiment has deliberately suspended the server's node. */
   get isSuspended(): boolean {
@@ -139,8 +150,10 @@ export class ClassService {
     const joinCode = joinCodeOfAddress(address) ?? pronounceableCodeOf(update.board?.networkId ?? node.networkId)
     const code = { joinCode, letters: joinCode }
     const body: ClassUpdate = { ...update, board: update.board && { ...update.board, address, ...code } }
-    if (isFromTeacher) body.advertised = { ...seen, ...code, choices: this.init.address.choices }
-    else if (isFromProjector) body.advertised = { ...seen, ...code }
+    if (isFromTeacher) {
+      body.advertised = { ...seen, ...code, choices: this.init.address.choices }
+      body.projectorKey = this.#projectorKey!
+    } else if (isFromProjector) body.advertised = { ...seen, ...code }
     return { ...reply, body }
   }
 }
@@ -167,7 +180,7 @@ async function readClassCall(request: IncomingMessage, path: string): Promise<Cl
       since: Number(query.get('since') ?? 0),
       isProjector: query.has('wall'),
       brief: query.has('brief'),
-      name: query.get('name') ?? ''
+      key: String(request.headers[CREDENTIAL_HEADER] ?? '')
     }
   const text = await readRequestBody(request, MAX_MESSAGE_LENGTH)
   return text === null ? null : { ask: 'message', text }

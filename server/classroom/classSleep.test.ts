@@ -17,6 +17,7 @@ it.each([
   const host = new ClassHost({
     node: () => node,
     controls: () => null,
+    isProjectorKey: () => true,
     address: () => '',
     now: () => Date.now(),
     every: (_ms, callback) => {
@@ -25,7 +26,7 @@ it.each([
     },
     draw: () => 0,
     token: () => 'token',
-    file: { read: () => null, write: () => undefined },
+    file: { readPast: () => [], read: () => null, write: () => undefined },
     onError: error => expect.unreachable(String(error))
   })
   const states = async () =>

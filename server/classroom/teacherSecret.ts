@@ -2,7 +2,7 @@
  * Manages the secret in the teacher's URL. It is stored in the data folder, so the URL stays valid
  * across restarts and classes.
  */
-import { randomBytes, timingSafeEqual } from 'node:crypto'
+import { createHmac, randomBytes, timingSafeEqual } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { describeWriteFailure, PRIVATE_MODE, writeNewFile } from '#platform/server/atomicFile'
@@ -66,6 +66,10 @@ function secretIn(path: string, text: string): string {
 }
 
 export const teacherUrl = (pageUrl: string, secret: string): string => `${pageUrl}#/class/teacher=${secret}`
+
+/** Returns the key with which a projector view sees typed names. It has the secret's form, but does not give it away. */
+export const projectorKeyOf = (secret: string): string =>
+  createHmac('sha256', secret).update('projector').digest().subarray(0, SECRET_BYTES).toString('base64url')
 
 /** Compares in constant time. A missing or malformed secret matches nothing. */
 export function isTeacher(secret: string | null, given: unknown): boolean {

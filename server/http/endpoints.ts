@@ -376,11 +376,11 @@ If the node stops, the room changes or a block is no longer stored, the stream c
       },
       { name: 'wall', in: 'query', description: 'If present, starts a class.' },
       { name: 'brief', in: 'query', description: 'If present, the board of a large class is an excerpt.' },
-      { name: 'name', in: 'query', description: 'The students that an excerpt lists.', schema: { type: 'string' } }
+      { name: CREDENTIAL_HEADER, in: 'header', description: 'The key in the link to the teacher’s projector view.' }
     ],
     errors: { 403: CLASS_REFUSALS },
     description:
-      'Returns the board of the [class](../TEACHING.md#host-a-class), which the projector view shows: who is present, the current question, and the current experiment and its outcome. The board is null while no class is running, and `?wall` starts one. `?since=<serial>` omits a board that has not changed. Pages of [other sites](../SECURITY.md#other-web-sites) are refused.',
+      'Returns the board of the [class](../TEACHING.md#host-a-class), which the projector view shows: who is present, the current question, and the current experiment and its outcome. The board is null while no class is running, and `?wall` starts one. Students have their names on the chain, unless `?wall` comes with the projector’s key. `?since=<serial>` omits a board that has not changed. Pages of [other sites](../SECURITY.md#other-web-sites) are refused.',
     example: '/api/class?wall'
   },
   {
@@ -432,7 +432,7 @@ If the node stops, the room changes or a block is no longer stored, the stream c
     ],
     errors: { 403: CLASS_REFUSALS },
     description:
-      'Returns the class boards of the last ten minutes, oldest first and at most one per second. To get only newer boards, pass the `at` timestamp of the last one as `?after=<at>`.',
+      'Returns the class boards of the last ten minutes, oldest first and at most one per second. Students have their names on the chain. To get only newer boards, pass the `at` timestamp of the last one as `?after=<at>`.',
     example: '/api/class/past'
   },
   {

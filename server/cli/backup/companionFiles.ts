@@ -1,5 +1,5 @@
 /**
- * Carries a server's applications and its class in a backup. They are private, so only a backup with the key has them.
+ * Carries a server's applications and its classes in a backup. They are private, so only a backup with the key has them.
  * The teacher's secret stays out, because a restored server makes a new one.
  */
 import { existsSync } from 'node:fs'
@@ -12,7 +12,11 @@ import { PRIVATE_MODE, writeAtomically } from '#platform/server/atomicFile'
 import { readDataFile } from '../../node/dataFile'
 import { StartError } from '../startError'
 
-const CONTENTS = { 'apps.json': 'the hosted applications', 'class.json': 'the class and its questions' }
+const CONTENTS = {
+  'apps.json': 'the hosted applications',
+  'class.json': 'the class and its questions',
+  'results.json': 'the results of past classes'
+}
 type Name = keyof typeof CONTENTS
 
 const CompanionFiles = v.array(v.tuple([v.picklist(Object.keys(CONTENTS) as Name[]), v.string()]))

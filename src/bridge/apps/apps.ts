@@ -53,6 +53,8 @@ export interface RoomApp extends AppSummary {
 
 /** The application that the teacher shows to the class. */
 export interface ShownApp extends RoomApp {
+  /** The key of the student who offered it. */
+  authorKey?: string
   /**
    * During a split, the pending actions that the students' pages report in each half, and in neither.
    * `revision` changes whenever `halves` does.

@@ -15,7 +15,7 @@ export const MAX_CODE_LINES = 16
 export const MAX_OPTION_LENGTH = 240
 /** The most answers that a question can offer. */
 export const MAX_OPTIONS = 6
-/** The most questions that a teacher can prepare. The results of a class have room for them all. */
+/** The most questions that a teacher can prepare. */
 export const MAX_PREPARED_QUESTIONS = 50
 
 export function hasTooMuchCode(text: string): boolean {
@@ -41,10 +41,17 @@ export const AskedQuestion = v.object({
   about: v.fallback(v.nullable(ExperimentNameSchema), null)
 })
 
+/** What the results say of a question, apart from its answers. */
+export const RESULT_QUESTION_FIELDS = {
+  ...QUESTION_FIELDS,
+  correct: v.nullable(Integer),
+  isPrediction: v.optional(v.boolean()),
+  number: v.optional(Integer)
+}
+
 export const AnsweredQuestionSchema = v.pipe(
   objectOf<AnsweredQuestion>({
-    ...QUESTION_FIELDS,
-    correct: v.nullable(Integer),
+    ...RESULT_QUESTION_FIELDS,
     answers: v.array(v.tuple([v.string(), Integer]))
   }),
   v.check(

@@ -42,7 +42,6 @@ const Student = objectOf<Class.ClassStudent>({
   ),
   isSimulated: Flag,
   lacksNode: Flag,
-  canReturn: Flag,
   otherKeys: v.optional(Texts),
   isSameDevice: Flag,
   blocked: v.optional(WebSocketBlockSchema),
@@ -212,6 +211,7 @@ const App = objectOf<Omit<ShownApp, 'replaces'>>({
   id: Text,
   title: Text,
   author: v.nullable(Text),
+  authorKey: v.optional(Text),
   launch: Text,
   waiting: v.optional(v.object({ left: Finite, right: Finite, neither: Finite, revision: Count })),
   halves: v.optional(v.tuple([HalfActions, HalfActions]))
@@ -226,6 +226,7 @@ const BoardFields = objectOf<Omit<Class.ClassBoard, 'joinCode' | 'rewoundTo'>>({
   letters: Text,
   address: Text,
   pupils: v.array(Student),
+  namesSerial: Count,
   excerpt: v.optional(objectOf<Headcount>({ here: Finite, asked: Finite, awakeVotes: v.tuple([Finite, Finite]) })),
   isFilling: Flag,
   isOverloaded: Flag,
@@ -320,6 +321,14 @@ const UpdateFields = objectOf<Omit<Class.ClassUpdate, 'signedCommand'>>({
   results: v.optional(
     objectOf<Class.ClassResults>({ students: v.array(Named), questions: v.array(AnsweredQuestionSchema) })
   ),
+  past: v.optional(
+    v.object({
+      serial: Finite,
+      classes: v.array(v.object({ id: Text, startedAt: Finite, students: Finite, questions: Finite }))
+    })
+  ),
+  returns: v.optional(v.array(v.object({ ...Named.entries, device: Text, places: Texts }))),
+  projectorKey: v.optional(Text),
   prepared: v.optional(
     objectOf<Class.PreparedList>({
       serial: Finite,
@@ -334,7 +343,10 @@ const UpdateFields = objectOf<Omit<Class.ClassUpdate, 'signedCommand'>>({
   noAnchor: v.optional(v.object({ isNextAnchored: v.boolean() })),
   appErrors: v.optional(v.object({ devices: Finite, first: Text })),
   answer: StudentMessage.entries.answer,
-  follows: Flag
+  follows: Flag,
+  lacksName: Flag,
+  ownReturn: v.optional(v.picklist(['offered', 'waiting', 'refused'])),
+  otherDevice: v.optional(v.object({ publicKey: Text, device: Text }))
 })
 
 export const ClassUpdateSchema = v.pipe(

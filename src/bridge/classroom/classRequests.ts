@@ -38,9 +38,9 @@ export const Greeting = v.object({
   /** The time by the host's clock. */
   at: Finite,
   name: v.optional(v.string()),
-  /** The key of the absent student whose place this page asks for. */
-  replaces: v.optional(Id),
-  /** The session token of `replaces`, with which a student who is present hands the place to a new key. */
+  /** Asks for the place of the student with this name. */
+  isReturning: v.optional(v.boolean()),
+  /** The session token of the student's earlier page, with which the place passes on without approval. */
   formerToken: v.optional(v.string())
 })
 
@@ -73,6 +73,10 @@ export const StudentMessage = v.object({
   /** Sent in every message while the student's node cannot connect to the room. */
   blocked: v.optional(WebSocketBlockSchema),
   name: v.optional(v.string()),
+  /** Whether the student asks for the place of a namesake, or says that this is someone else. */
+  isReturning: v.optional(v.boolean()),
+  /** Whether the page that asks for the student's place is theirs. */
+  vouch: v.optional(v.object({ who: Id, isOwn: v.boolean() })),
   answer: v.optional(v.object({ question: Finite, option: Integer })),
   /** Whether the student's node takes part in the teacher's current fault experiment. */
   follows: v.optional(v.boolean())
@@ -111,10 +115,16 @@ const TeacherCommand = v.variant('kind', [
   }),
   command('reveal', {}),
   command('clear', {}),
-  // Requests every student's answers, which come in the reply's `results`.
-  command('results', {}),
+  // Requests every student's answers, which come in the reply's `results`. `id` names a past class.
+  command('results', { id: v.optional(v.string()) }),
+  // Deletes a past class.
+  command('delete', { id: v.string() }),
   command('rename', { who: Id, name: v.string() }),
-  command('remove', { who: Id, back: Back }),
+  // The host erases a removed student's name, so the teacher's page gives it back.
+  command('remove', { who: Id, back: Back, name: v.optional(v.string()) }),
+  // Gives each page `who` that has asked for a place the place `into`.
+  command('approve', { returns: v.array(v.object({ who: Id, into: Id })) }),
+  command('refuse', { who: v.array(Id) }),
   // Makes the entry `who` the continuation of the entry `into`, whose name and answers it takes.
   command('merge', { who: Id, into: Id }),
   // Undoes the latest return or merge of this entry.
@@ -150,6 +160,8 @@ export const TeacherMessage = v.object({
   since: Since,
   /** The `serial` of the prepared questions that the page already has. */
   preparedSince: v.optional(Finite),
+  /** The `serial` of the past classes that the page already has. */
+  pastSince: v.optional(Finite),
   do: v.optional(TeacherCommand),
   /** A message that repeats this id gets the first one's verdict, and its command is not carried out again. */
   requestId: v.optional(RequestId),
@@ -185,15 +197,15 @@ export type NetworkCommand = v.InferOutput<typeof NetworkCommand>
 
 /** A request from a page to the host of the class. */
 export type ClassCall =
-  /** Asks for the board. A `brief` excerpt lists only the students who are called `name`. */
-  | { ask: 'board'; since: number; isProjector: boolean; brief?: boolean; name?: string }
+  /** Asks for the board. It has typed names only for a projector view with the `key` from the teacher's screen. */
+  | { ask: 'board'; since: number; isProjector: boolean; brief?: boolean; key?: string | undefined }
   | { ask: 'past'; after: number; packed?: boolean }
   /** `text` is a `SignedGreeting`, a `StudentMessage` or a `TeacherMessage` in JSON. */
   | { ask: 'message'; text: string }
 
 /** A call as it travels between tabs, which may run different releases. It keeps the names `wall` and `words`. */
 const WireCall = v.variant('ask', [
-  v.object({ ask: v.literal('board'), since: Finite, wall: v.boolean(), brief: Brief, name: v.optional(v.string()) }),
+  v.object({ ask: v.literal('board'), since: Finite, wall: v.boolean(), brief: Brief }),
   v.object({ ask: v.literal('past'), after: Finite, packed: v.optional(v.boolean()) }),
   v.object({ ask: v.literal('words'), text: v.string() })
 ])

@@ -32,7 +32,10 @@ export type WebSocketBlock = 'refused' | 'dropped' | 'cut'
 
 export interface ClassStudent {
   publicKey: Hex
-  /** The display name, set by the student or the teacher. It is unique within the class. */
+  /**
+   * Unique within the class. The teacher, the teacher's projector and the students get the name that was typed,
+   * and everyone else gets the name on the chain.
+   */
   name: string
   /** The student's position in the order of joining the room. It stays when the student returns with a new key. */
   place: number
@@ -71,8 +74,6 @@ export interface ClassStudent {
    * although it has had time to. A script can create such entries in any number.
    */
   lacksNode?: boolean
-  /** Set if the student is absent, so that a page with a new key can take this place back. */
-  canReturn?: boolean
   /** The other keys that have held this place, if the student has returned with a new one. */
   otherKeys?: Hex[]
   /** Set if the student's own page has replaced these keys, as the Byzantine volunteer's does. */
@@ -282,6 +283,10 @@ export interface PreparedList {
 export interface AnsweredQuestion extends Pick<ClassQuestion, 'id' | 'text' | 'options'> {
   /** The option that the teacher has marked or an experiment has shown to be correct, if any. */
   correct: number | null
+  /** Set if it asked for the result of an experiment. */
+  isPrediction?: boolean
+  /** In the results, its number among the prepared questions, if it is one. */
+  number?: number
   /** Each student who answered, with the chosen option. */
   answers: [Hex, number][]
 }
@@ -290,6 +295,26 @@ export interface ClassResults {
   students: Pick<ClassStudent, 'publicKey' | 'name'>[]
   /** Oldest first. */
   questions: AnsweredQuestion[]
+}
+
+/** A class that is over, and whose results the host keeps. */
+export interface PastClassSummary {
+  id: string
+  /** Unix time in ms. */
+  startedAt: number
+  students: number
+  questions: number
+}
+
+/** A page with a new key that asks for a student's place. */
+export interface ReturnRequest {
+  publicKey: Hex
+  /** The name that was typed on it. */
+  name: string
+  /** Its name on the chain, which it shows too. */
+  device: string
+  /** The students of that name. */
+  places: Hex[]
 }
 
 export interface ClassPause {
@@ -340,6 +365,8 @@ export interface ClassBoard {
   /** The address of the page, in the form that a user would type. */
   address: string
   pupils: ClassStudent[]
+  /** Changes whenever a typed name does. */
+  namesSerial?: number
   /**
    * Set if a page has asked for a `brief` board of a large class. `pupils` then lists only the
    * students who concern that page, and the blocks, the votes and the seats' holders are left out.
@@ -459,6 +486,12 @@ export interface ClassUpdate {
   token?: string
   /** Sent only in reply to the teacher's `results` command. */
   results?: ClassResults
+  /** Sent only to the teacher, unless the page already has this list. The newest class comes first. */
+  past?: { serial: number; classes: PastClassSummary[] }
+  /** Sent only to the teacher, while any wait for approval. */
+  returns?: ReturnRequest[]
+  /** Sent only by a server, to the teacher. A projector view that has it gets the typed names. */
+  projectorKey?: string
   /** Sent only to the teacher, unless the page already has this list. */
   prepared?: PreparedList
   /** Sent only by a server, to the projector view and the teacher's screen. */
@@ -477,6 +510,12 @@ export interface ClassUpdate {
   answer?: { question: number; option: number }
   /** Whether the student takes part in the current experiment, as the class has recorded it. */
   follows?: boolean
+  /** Set if the class has no typed name for the student, as after a removal, so that the page sends it again. */
+  lacksName?: boolean
+  /** Set if the student has typed another's name: whether they may ask for that place, have asked, or were refused. */
+  ownReturn?: 'offered' | 'waiting' | 'refused'
+  /** A page that asks for the student's place. */
+  otherDevice?: Pick<ReturnRequest, 'publicKey' | 'device'>
 }
 
 /** How many questions with a correct answer a student has answered, and how many of them correctly. */

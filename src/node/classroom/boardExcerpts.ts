@@ -5,7 +5,6 @@
 import type { ClassBoard, ClassStudent, PartitionSide } from '#bridge/classroom/classroom'
 import type { Hex } from '#bridge/hex'
 import { headcountOf, MAX_LISTED_STUDENTS } from '#core/classroom/hall'
-import { namesakeKey, namesakeKeysOf } from '#core/classroom/uniqueName'
 
 /** The number of the latest arrivals that the join screen shows, which fill a few rows on a phone. */
 const SHOWN_ARRIVALS = 11
@@ -20,7 +19,7 @@ export class BoardExcerpts {
   #board: ClassBoard | null = null
   /** The part that all students get, or null while the class is small enough to be sent whole. */
   #shared: (Dated<ClassBoard> & { text: string }) | null = null
-  #entries = new Map<Hex, Dated<ClassStudent> & { nameKeys: string[] }>()
+  #entries = new Map<Hex, Dated<ClassStudent>>()
 
   /** @param board must share the objects of its unchanged students with the previous board */
   update(board: ClassBoard): void {
@@ -37,9 +36,7 @@ export class BoardExcerpts {
     this.#entries = new Map(
       board.pupils.map(student => {
         const known = this.#entries.get(student.publicKey)
-        const entry =
-          known?.value === student ? known : { value: student, serial, nameKeys: namesakeKeysOf(student.name) }
-        return [student.publicKey, entry]
+        return [student.publicKey, known?.value === student ? known : { value: student, serial }]
       })
     )
   }
@@ -55,13 +52,11 @@ export class BoardExcerpts {
     return this.#with(shared.value, own === undefined ? [] : [own.value])
   }
 
-  /** Returns the board for a page that has not joined: with the latest arrivals, and everyone of this name. */
-  forVisitor(name: string): ClassBoard | null {
+  /** Returns the board for a page that has not joined, with the latest arrivals. */
+  forVisitor(): ClassBoard | null {
     if (this.#board === null || this.#shared === null) return this.#board
-    const wanted = namesakeKey(name)
-    const namesakes = [...this.#entries.values()].filter(({ nameKeys }) => nameKeys.includes(wanted))
     const arrivals = this.#board.pupils.filter(({ state }) => state === 'here').slice(-SHOWN_ARRIVALS)
-    return this.#with(this.#shared.value, [...namesakes.map(({ value }) => value), ...arrivals])
+    return this.#with(this.#shared.value, arrivals)
   }
 
   #with(shared: ClassBoard, students: readonly ClassStudent[]): ClassBoard {

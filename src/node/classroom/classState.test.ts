@@ -3,7 +3,6 @@ import { beforeEach, describe, expect, it } from 'vitest'
 import { ClassState } from './classState'
 import { FrameLog } from './frameLog'
 import { parseClassRecord } from '../runtime/classroom/classRecord'
-import { MAX_QUESTIONS } from './questionHistory'
 import { pronounceableCodeOf } from './pronounceableCode'
 import { MAX_STUDENTS } from './roster'
 
@@ -205,8 +204,8 @@ describe('ClassState', () => {
     expect(classState.roster.rename(key(3), '\u202e').ok, 'an invisible name is rejected').toBe(false)
     expect(
       classState
-        .board(now)
-        .pupils.map(({ name }) => name)
+        .results(now)
+        .students.map(({ name }) => name)
         .slice(0, 3)
     ).toEqual(['Anna', 'Anna 2', 'Moth-3'])
     classState.checkIn(key(1), now + 10_000)
@@ -381,8 +380,8 @@ describe('ClassState', () => {
     classState.answer(key(1), question, 0)
     classState.setParticipation(key(1), false)
     expect([1, 2].map(n => classState.privateUpdateOf(key(n)))).toEqual([
-      { answer: { question, option: 1 }, follows: false },
-      { follows: true }
+      { answer: { question, option: 1 }, follows: false, lacksName: true },
+      { follows: true, lacksName: true }
     ])
   })
 
@@ -549,10 +548,23 @@ describe('ClassState', () => {
       expect(classState.results(now).questions).toMatchObject([{ correct: null, answers: [[key(1), 0]] }])
     })
 
-    it('drop the oldest questions beyond the limit', () => {
-      ask('out')
-      for (let i = 0; i < MAX_QUESTIONS; i++) ask(null)
-      expect(classState.results(now).questions.map(({ text }) => text)).toEqual(Array(MAX_QUESTIONS).fill('About null'))
+    it('stay in the results however many follow, also over a restart', () => {
+      ask('out', 0)
+      for (let i = 0; i < 600; i++) ask(null, 0)
+      restart()
+      const { questions } = classState.results(now)
+      expect([questions.length, questions[0]]).toMatchObject([601, { text: 'About out', answers: [[key(1), 0]] }])
+    })
+
+    it('lose no answer to “Remove”, which only stops it from counting', () => {
+      ask(null, 1)
+      const counted = () => [classState.board(now).question.answers, classState.results(now).students.length]
+      const before = counted()
+      classState.execute({ kind: 'remove', who: key(1), back: false }, now)
+      restart()
+      expect(counted()).toEqual([0, before[1] - 1])
+      classState.execute({ kind: 'remove', who: key(1), back: true }, now)
+      expect([counted(), classState.results(now).questions[0].answers]).toEqual([before, [[key(1), 1]]])
     })
 
     it('are rejected as damaged if an answer names no option', () => {
@@ -585,12 +597,11 @@ describe('ClassState', () => {
   })
 
   it('names the missing validators while the chain is stalled, unless a partition experiment caused the stall', () => {
-    classState.roster.rename(key(1), 'Ada')
     classState.update(
       { ...snapshot(voters, 1), missing: [1, 9].map(n => ({ publicKey: key(n), name: `Moth-${n}` })) },
       now
     )
-    expect(classState.board(now).paused).toEqual({ missing: ['Ada', 'Moth-9'], cause: 'recovering' })
+    expect(classState.board(now).paused).toEqual({ missing: ['Moth-1', 'Moth-9'], cause: 'recovering' })
     classState.execute({ kind: 'begin', name: 'split', who: [] }, now)
     expect(classState.board(now).paused).toBeNull()
     classState.execute({ kind: 'normal' }, now)

@@ -42,6 +42,7 @@ import { isLessonStep } from './handledRequests'
 import { OverloadWatch } from './overloadWatch'
 import { checkQuestion, isSameQuestion } from './preparedQuestions'
 import { QuestionHistory } from './questionHistory'
+import { ReturnRequests } from './returnRequests'
 import { canRecover, totalWeight } from './roomSnapshot'
 import type { RoomSnapshot } from './roomSnapshot'
 import { ASLEEP_AFTER_MS, MAX_STUDENTS, Roster } from './roster'
@@ -88,6 +89,7 @@ interface Plan extends ExperimentPlan, Pick<ExperimentRequest, 'halves'> {
 
 export class ClassState {
   readonly roster: Roster
+  readonly returns: ReturnRequests
   readonly waitingActions = new WaitingActions()
   readonly appErrors = new ReportedAppErrors()
   readonly overload = new OverloadWatch()
@@ -130,6 +132,7 @@ export class ClassState {
   ) {
     this.#boardSerial = this.#commandSerial = this.#lastQuestionId = now
     this.roster = new Roster(now, saved)
+    this.returns = new ReturnRequests(this.roster)
     this.#history = new QuestionHistory(saved?.history)
     this.#finals.record(snapshot.finals)
     this.#seats.update(snapshot)
@@ -146,6 +149,7 @@ export class ClassState {
   }
 
   get saved(): SavedClass {
+    this.#recordQuestion()
     return {
       networkId: this.snapshot.networkId,
       ...this.roster.saved,
@@ -253,7 +257,7 @@ export class ClassState {
 
   /**
    * Executes a teacher's command. `ClassHost` handles the commands that concern the server itself
-   * (`rules`, `save`, `prepare`, `next` and `restart`) and replies to `results`.
+   * (`rules`, `save`, `prepare`, `delete`, `next` and `restart`) and replies to `results`.
    */
   execute(command: TeacherCommand, now: number): Result<null> {
     this.#recordQuestion()
@@ -296,12 +300,22 @@ export class ClassState {
         if (!this.#isBusy) this.#handover.cancel()
         return ok(null)
       case 'rename':
+        this.returns.drop(command.who)
         return this.roster.rename(command.who, command.name, true)
       case 'remove':
         this.#commandSerial++
-        return command.back ? this.roster.bringBack(command.who, now) : this.roster.remove(command.who)
+        this.returns.drop(command.who)
+        return command.back ? this.roster.bringBack(command.who, now, command.name) : this.roster.remove(command.who)
       case 'merge':
+        this.returns.drop(command.who)
         return this.roster.merge(command.who, command.into)
+      case 'approve':
+        return (
+          command.returns.map(({ into, who }) => this.returns.approve(who, into)).find(each => !each.ok) ?? ok(null)
+        )
+      case 'refuse':
+        for (const who of command.who) this.returns.refuse(who)
+        return ok(null)
       case 'separate':
         return this.roster.separate(command.who, now)
       case 'close':
@@ -351,7 +365,7 @@ export class ClassState {
     this.#experiment = null
     this.#handover.cancel()
     this.#showsJoinCode = false
-    if (!isRepeated) for (const member of this.roster.members.values()) member.option = null
+    if (!isRepeated) this.roster.clearAnswers()
     this.#recordQuestion()
     return ok(null)
   }
@@ -434,6 +448,7 @@ export class ClassState {
       id,
       text,
       options,
+      ...(about !== null && { isPrediction: true }),
       answers,
       correct: answer !== null && answer < options.length ? answer : null
     })
@@ -479,7 +494,7 @@ export class ClassState {
   results(now: number): ClassResults {
     this.#recordQuestion()
     const students = this.board(now).pupils.flatMap(({ isSimulated, name, publicKey }) =>
-      isSimulated ? [] : { publicKey, name }
+      isSimulated ? [] : { publicKey, name: this.roster.typedNameOf(publicKey) ?? name }
     )
     return { students, questions: this.#history.byStudent(key => this.roster.holderOf(key) ?? key) }
   }
@@ -495,10 +510,17 @@ export class ClassState {
   }
 
   /** Returns what only this student may see. A reloaded page learns its own choices from it. */
-  privateUpdateOf(publicKey: Hex): Pick<ClassUpdate, 'answer' | 'follows' | 'score'> {
-    const { follows, option } = this.roster.members.get(publicKey)!
+  privateUpdateOf(publicKey: Hex): Partial<ClassUpdate> {
+    const { follows, isNameLocked, name, option } = this.roster.members.get(publicKey)!
     const answer = this.#question === null || option === null ? undefined : { question: this.#question.id, option }
-    return { answer, follows: follows || this.#running === null, score: this.finalScoreOf(publicKey) }
+    return {
+      answer,
+      follows: follows || this.#running === null,
+      score: this.finalScoreOf(publicKey),
+      ...(name === null && isNameLocked !== true && { lacksName: true }),
+      ownReturn: this.returns.stateOf(publicKey),
+      otherDevice: this.returns.askingFor(publicKey)
+    }
   }
 
   /**
@@ -599,7 +621,7 @@ export class ClassState {
     const entries = missing.map(({ publicKey, name }) => {
       const holder = this.roster.holderOf(publicKey)
       const student = students.find(each => each.publicKey === holder)
-      const isBack = student !== undefined && holder !== publicKey && student.canReturn !== true
+      const isBack = student !== undefined && holder !== publicKey && !this.roster.isVacant(student.publicKey, now)
       return { name: student?.name ?? name, isBack: isBack && !this.roster.isRemoved(student.publicKey) }
     })
     const ordinaryCause = recovery === 'anchored' ? 'recovering' : undefined
@@ -629,7 +651,9 @@ export class ClassState {
     const weights = this.#running?.partition?.weights ?? this.snapshot.weights
     const counted = this.shouldSuspendHost ? null : countVotes(this.snapshot, this.#finals.latest, now)
     const others = this.roster.index(agents).online.filter(({ publicKey }) => !this.roster.members.has(publicKey))
-    const options = [...this.roster.members.values()].flatMap(({ option }) => (option === null ? [] : [option]))
+    const options = [...this.roster.members.values()].flatMap(({ isRemoved, option }) =>
+      isRemoved ? [] : (option ?? [])
+    )
     const open = this.#shownQuestion
     const allStudents = this.#students(weights, counted, now)
     const isRemoved = ({ publicKey }: ClassStudent): boolean => this.roster.isRemoved(publicKey)
@@ -646,6 +670,7 @@ export class ClassState {
       letters: joinCode,
       address,
       pupils,
+      namesSerial: this.roster.namesSerial,
       removed: allStudents.filter(isRemoved).map(({ publicKey, name }) => ({ publicKey, name })),
       isClosed: this.roster.isClosed,
       ...(now < this.#fillingUntil && { isFilling: true }),

@@ -9,7 +9,13 @@ import {
   MAX_QUESTION_LENGTH,
   questionsBeyond
 } from '#bridge/classroom/classQuestions'
-import type { AnsweredQuestion, OwnQuestion, PreparedList, TeacherCommand } from '#bridge/classroom/classroom'
+import type {
+  AnsweredQuestion,
+  ClassResults,
+  OwnQuestion,
+  PreparedList,
+  TeacherCommand
+} from '#bridge/classroom/classroom'
 import { proseLength } from '#bridge/classroom/questionParts'
 import { sha256 } from '#core/crypto/hash'
 import { toHex, utf8 } from '#core/encoding/bytes'
@@ -107,6 +113,15 @@ export class PreparedQuestions {
     this.#questions = questions
     this.#serial++
     return ok(null)
+  }
+
+  /** Gives each of the prepared questions in the results the number that the teacher's screen shows. */
+  numbered(results: ClassResults): ClassResults {
+    const questions = results.questions.map(asked => {
+      const position = this.#questions.findIndex(question => isSameQuestion(asked, question))
+      return position < 0 || asked.isPrediction === true ? asked : { ...asked, number: position + 1 }
+    })
+    return { ...results, questions }
   }
 
   /**

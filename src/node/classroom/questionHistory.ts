@@ -2,9 +2,6 @@
 import type { AnsweredQuestion, ClassScore } from '#bridge/classroom/classroom'
 import type { Hex } from '#bridge/hex'
 
-/** The number of questions that a class remembers for its results. Older ones are dropped. */
-export const MAX_QUESTIONS = 60
-
 const positionsByQuestion = new WeakMap<AnsweredQuestion, Map<Hex, number>>()
 
 /** Returns the position of each key's answer. Every student's page asks for its score with each report. */
@@ -18,7 +15,7 @@ export class QuestionHistory {
   readonly #byId: Map<number, AnsweredQuestion>
 
   constructor(saved: readonly AnsweredQuestion[] = []) {
-    this.#byId = new Map(saved.slice(-MAX_QUESTIONS).map(question => [question.id, question]))
+    this.#byId = new Map(saved.map(question => [question.id, question]))
   }
 
   /** Oldest first. */
@@ -58,6 +55,5 @@ export class QuestionHistory {
   record(question: AnsweredQuestion): void {
     const correct = question.correct ?? this.#byId.get(question.id)?.correct ?? null
     this.#byId.set(question.id, { ...question, correct })
-    if (this.#byId.size > MAX_QUESTIONS) this.#byId.delete(this.#byId.keys().next().value!)
   }
 }

@@ -1,4 +1,6 @@
 import { describe, expect, it } from 'vitest'
+import { defaultName } from '#agent/names'
+import { fromHex } from '#core/encoding/bytes'
 import { faceOf, facesOf } from '#bridge/social/faces'
 import { MAX_REMOVED, MAX_STUDENTS, NODE_START_MS, Roster } from './roster'
 
@@ -25,36 +27,41 @@ describe('Roster', () => {
     expect(roster.isPresent(ANNA, 0)).toBe(true)
   })
 
-  it('lists a hidden phone as asleep while it reports, and lets no other key claim its place', () => {
+  it('lists a hidden phone as asleep while it reports, and its place as taken', () => {
     const roster = rosterOf([ANNA])
     roster.recordAway(ANNA, true)
     roster.checkIn(ANNA, 1000)
     expect(roster.list([], 1000)[0]).toMatchObject({ state: 'asleep' })
-    expect(roster.list([], 1000)[0]).not.toHaveProperty('canReturn')
+    expect(roster.isVacant(ANNA, 1000)).toBe(false)
     roster.recordAway(ANNA, false)
     expect(roster.list([], 1000)[0]).toMatchObject({ state: 'here' })
   })
 
   it.each([
-    [
-      'María del Carmen Fernández de la Torre',
-      'María del Carmen Fernández de',
-      'María del Carmen Fernández de la Torre'
-    ],
-    ['علی\u200Cرضا', 'علیرضا', 'علی\u200Cرضا'],
-    ['Anna', 'Moth', 'Moth'],
-    ['\u3164', '\u3164', 'Student']
-  ])('lists a student who joined as %j and registered as %j as %j, also after a restart', (called, name, listed) => {
+    ['María del Carmen Fernández de la Torre', 'María del Carmen Fernández de la Torre'],
+    ['علی\u200Cرضا', 'علی\u200Cرضا'],
+    ['\u3164', undefined]
+  ])('knows a student who typed %j as %j, but lists the name on the chain, also after a restart', (called, typed) => {
     const roster = new Roster(0)
     roster.checkIn(ANNA, 0, { called })
-    for (const each of [roster, new Roster(0, roster.saved)])
-      expect(each.list([{ publicKey: ANNA, name }], 0)).toMatchObject([{ name: listed }])
+    for (const each of [roster, new Roster(0, roster.saved)]) {
+      expect(each.typedNameOf(ANNA)).toBe(typed)
+      expect(each.list([], 0), 'before the node has registered').toMatchObject([{ name: defaultName(fromHex(ANNA)) }])
+      expect(each.list([{ publicKey: ANNA, name: 'Moth' }], 0)).toMatchObject([{ name: 'Moth' }])
+    }
+  })
+
+  it('keeps the number of a second Anna when the first is removed', () => {
+    const roster = rosterOf(keys(1, 2))
+    for (const member of keys(1, 2)) roster.rename(member, 'Anna')
+    roster.remove(ANNA)
+    expect(keys(1, 2).map(each => roster.typedNameOf(each))).toEqual([undefined, 'Anna 2'])
   })
 
   it('numbers names that differ only in invisible characters', () => {
     const roster = rosterOf(keys(1, 3))
     for (const [i, name] of ['Anna', 'Anna\u3164', 'An\u200Dna'].entries()) roster.rename(key(i + 1), name)
-    expect(roster.list([], 0).map(({ name }) => name)).toEqual(['Anna', 'Anna 2', 'An\u200Dna 3'])
+    expect(keys(1, 3).map(each => roster.typedNameOf(each))).toEqual(['Anna', 'Anna 2', 'An\u200Dna 3'])
   })
 
   it('admits a whole class with nodes after throw-away keys have taken every place', () => {
@@ -74,6 +81,18 @@ describe('Roster', () => {
     roster.recordNodes(keys(1, MAX_STUDENTS))
     roster.recordNodes([])
     expect(roster.checkIn(key(1000), MUCH_LATER)).toBe(false)
+  })
+
+  it('lets nobody who has answered give way in a full class, also after a restart', () => {
+    const before = rosterOf(keys(1, MAX_STUDENTS))
+    for (const member of keys(1, MAX_STUDENTS - 1)) before.choose(member, 0)
+    const history = [{ answers: keys(1, MAX_STUDENTS - 1).map(member => [member, 0]) }]
+    before.clearAnswers()
+    for (const roster of [new Roster(0, { ...before.saved, history }), before]) {
+      roster.recordNodes(keys(1000, 2))
+      expect(keys(1000, 2).map(each => roster.checkIn(each, MUCH_LATER))).toEqual([true, false])
+      expect([...roster.members.keys()]).toEqual([...keys(1, MAX_STUDENTS - 1), key(1000)])
+    }
   })
 
   it('lists and forgets the entries without a node, but gives a new node time to start', () => {

@@ -7,16 +7,22 @@
  * A browser keeps its key for one address only, so a student who returns at another address or on
  * another device has a new key. A place can therefore pass from key to key. One key holds it at a
  * time, and no secret key ever moves.
+ *
+ * The list has only the names on the chain. A typed name leaves the roster through `typedNameOf` alone.
  */
+import { defaultName } from '#agent/names'
 import type { ClassStudent, WebSocketBlock } from '#bridge/classroom/classroom'
 import { DISTINCT_FACES, faceFinder } from '#bridge/social/faces'
 import type { Hex } from '#bridge/hex'
 import { AgentLookup } from '#bridge/views/agentLookup'
 import { UniqueNames } from '#core/classroom/uniqueName'
+import { fromHex } from '#core/encoding/bytes'
 import { fail, ok } from '#core/result'
 import type { Result } from '#core/result'
-import { checkDisplayName, onChainName } from '#core/text/displayName'
+import { checkDisplayName } from '#core/text/displayName'
 import type { SavedClass } from './savedClass'
+import { isNamesakeOf, uniqueTypedName } from './typedName'
+import type { TypedName } from './typedName'
 
 /**
  * The maximum number of people in a class: a lecture hall of 300, and room for those who rejoin as a
@@ -44,13 +50,12 @@ const GONE_AFTER_MS = 120_000
 export const NODE_START_MS = 15_000
 
 export interface Member {
-  chosen: string | null
+  /** Null if the student has typed none, or the teacher has removed the student. */
+  name: TypedName | null
   /** Whether the teacher set the name, which the student then cannot change. */
   isNameLocked?: boolean
-  /** The full name with which the student joined. The chain may hold only its start. */
-  called: string | null
-  /** The part of `called` that the chain can hold. Deriving it is too slow to repeat for every board. */
-  onChain?: string | null
+  /** The name under which the student's node is expected to register. */
+  expectedName: string
   joinedAt: number
   seenAt: number
   /** Whether the key has ever been seen as a registered agent or as a peer of the host's node. */
@@ -67,25 +72,27 @@ export interface Member {
   /** The option that the student chose for the teacher's current question. */
   option: number | null
   /** The key that chose `option`, if the place has passed to another key since. */
-  optionKey?: Hex
+  optionKey?: Hex | undefined
+  /** What another key of this place had answered to the current question, which `separate` restores. */
+  replacedAnswer?: [Hex, number] | undefined
+  /** Whether the student has answered any question, so that the results need this entry. */
+  hasAnswered: boolean
   /** Every key that has held this place, in order of first use. Unset if there was only one. */
   keys?: Hex[]
   /** Set if each of `keys` has proved that it followed the one before, so that none is a mere claim. */
   isSameDevice?: boolean
-  /** The value of `chosen` when the newest key took the place, which `separate` restores. */
-  chosenBefore?: string | null | undefined
+  /** The name when the newest key took the place, which `separate` restores. */
+  nameBefore?: TypedName | null | undefined
 }
 
-type SavedRoster = Pick<SavedClass, 'members' | 'isClosed'>
+type SavedRoster = Pick<SavedClass, 'members' | 'isClosed' | 'history'>
 
 export interface Newcomer {
-  /** The name reported by the student's node, not yet validated. */
-  called?: string
+  /** The name that the student has typed, not yet validated. For a simulated student, it is the node's name. */
+  called?: string | undefined
   isSimulated?: boolean
-  /** The key of the absent student that this newcomer claims to be. */
-  replaces?: Hex
-  /** Whether the newcomer has proved to be that student, who then need not be absent. */
-  isProven?: boolean
+  /** The key of the student that this newcomer has proved to be. */
+  continues?: Hex | undefined
 }
 
 export type Refusal = 'class-closed' | 'class-full' | 'place-in-use' | 'place-removed'
@@ -108,21 +115,28 @@ export class Roster {
   #connectedKeys: ReadonlySet<Hex> = new Set()
   /** Whether the teacher has closed the class to new students. Members can always return. */
   isClosed: boolean
+  /** Changes whenever a typed name does. */
+  namesSerial = 0
 
   /** @param saved the roster before a restart. Its members are asleep until they report again. */
   constructor(now: number, saved: SavedRoster | null = null) {
     this.isClosed = saved?.isClosed === true
-    for (const [key, member] of saved?.members ?? [])
-      this.#members.set(key, { ...newMember(now), ...member, seenAt: now - ASLEEP_AFTER_MS - 1 })
+    const answered = new Set(saved?.history?.flatMap(({ answers }) => answers.map(([key]) => key)))
+    for (const [key, { name, ...place }] of saved?.members ?? []) {
+      const { keys = [key], option } = place
+      const hasAnswered = option !== null || keys.some(each => answered.has(each))
+      this.#members.set(key, { ...newMember(keys[0]!, now), ...place, hasAnswered, seenAt: now - ASLEEP_AFTER_MS - 1 })
+      this.#setName(key, name)
+    }
   }
 
   get saved(): SavedRoster {
     return {
       members: [...this.#members]
         .filter(([, { isSimulated }]) => !isSimulated)
-        .map(([key, { called, chosen, isNameLocked, isRemoved, option, optionKey, keys, isSameDevice }]) => [
+        .map(([key, { name, isNameLocked, isRemoved, option, optionKey, replacedAnswer, keys, isSameDevice }]) => [
           key,
-          { called, chosen, isNameLocked, isRemoved, option, optionKey, keys, isSameDevice }
+          { name: name?.text ?? null, isNameLocked, isRemoved, option, optionKey, replacedAnswer, keys, isSameDevice }
         ]),
       isClosed: this.isClosed
     }
@@ -147,6 +161,22 @@ export class Roster {
     return this.#members.has(publicKey)
       ? publicKey
       : this.#keysWhere(({ keys }) => keys?.includes(publicKey) === true)[0]
+  }
+
+  /** Returns the typed name of the student who holds or once held this key. */
+  typedNameOf(publicKey: Hex): string | undefined {
+    return this.#members.get(this.holderOf(publicKey) ?? publicKey)?.name?.text
+  }
+
+  /** Returns the name that this key has on the chain, or will have if it is a student's page that registers it. */
+  publicNameOf(publicKey: Hex): string {
+    return this.#agents.get(publicKey)?.name ?? generatedNameOf(publicKey)
+  }
+
+  /** Returns the members whom someone who types this name may mean. */
+  namesakesOf(typed: string): Hex[] {
+    const isNamesake = isNamesakeOf(typed)
+    return this.#keysWhere(({ name }) => isNamesake(name))
   }
 
   /** Whether the student's page and node are in contact with the class, even if the page is hidden. */
@@ -212,8 +242,7 @@ export class Roster {
     const { called, isSimulated = false } = newcomer
     const resumed = this.#placeToResume(publicKey, newcomer, now)
     if (resumed !== undefined && this.#members.has(publicKey)) this.merge(publicKey, resumed)
-    else if (resumed !== undefined)
-      this.#handOver(resumed, publicKey, [...this.keysOf(resumed), publicKey], newcomer.isProven)
+    else if (resumed !== undefined) this.#handOver(resumed, publicKey, [...this.keysOf(resumed), publicKey], true)
     const known = this.#members.get(publicKey)
     if (known !== undefined) {
       known.seenAt = now
@@ -222,23 +251,33 @@ export class Roster {
     if (this.holderOf(publicKey) !== undefined) return false
     const hasNode = isSimulated || this.#nodeKeys.has(publicKey)
     if ((this.isClosed && !isSimulated) || !this.#makeRoom(hasNode, now)) return false
-    this.#members.set(publicKey, { ...newMember(now), called: validNameOf(called), hasNode, isSimulated })
+    const member = { ...newMember(publicKey, now), hasNode, isSimulated }
+    this.#members.set(publicKey, member)
+    if (isSimulated) member.expectedName = called ?? member.expectedName
+    else if (called !== undefined) this.rename(publicKey, called)
     return true
   }
 
-  /** Gives the place of `into` to `publicKey`, for a student who is on the list twice. */
-  merge(publicKey: Hex, into: Hex): Result<null> {
+  /**
+   * Gives the place of `into` to `publicKey`, for a student who has a new key.
+   * @param mayBeUnlisted whether the class may have refused that key so far
+   */
+  merge(publicKey: Hex, into: Hex, mayBeUnlisted = false): Result<null> {
     const newer = this.#members.get(publicKey)
     const older = this.#members.get(into)
-    if (newer === undefined || older === undefined) return UNKNOWN_STUDENT
-    if (newer === older || [newer, older].some(({ isRemoved, isSimulated }) => isRemoved || isSimulated))
+    const isUnlisted = mayBeUnlisted && this.holderOf(publicKey) === undefined
+    if ((newer === undefined && !isUnlisted) || older === undefined) return UNKNOWN_STUDENT
+    if (newer === older || [newer, older].some(member => member?.isRemoved === true || member?.isSimulated === true))
       return fail('cannot-merge', 'choose two different students who are neither removed nor simulated')
     const keys = [...this.keysOf(into), ...this.keysOf(publicKey)]
     if (keys.length > MAX_KEYS_PER_PLACE)
       return fail('cannot-merge', `one student can use at most ${MAX_KEYS_PER_PLACE} keys in a class`)
     this.#handOver(into, publicKey, keys)
-    Object.assign(older, { seenAt: newer.seenAt, follows: newer.follows, hasNode: older.hasNode || newer.hasNode })
-    if (newer.option !== null) Object.assign(older, { option: newer.option, optionKey: newer.optionKey })
+    if (newer === undefined) return ok(null)
+    Object.assign(older, { seenAt: newer.seenAt, follows: newer.follows })
+    older.hasNode ||= newer.hasNode
+    older.hasAnswered ||= newer.hasAnswered
+    if (newer.option !== null) this.choose(publicKey, newer.option, newer.optionKey)
     return ok(null)
   }
 
@@ -254,20 +293,39 @@ export class Roster {
     const kept = member.keys.slice(0, -1)
     const newest = member.keys.at(-1)!
     const absentSince = now - ASLEEP_AFTER_MS - 1
-    const called = member.chosen ?? member.called
-    const split = { ...newMember(now), called, seenAt: absentSince, hasNode: this.#nodeKeys.has(newest) }
-    if ((member.optionKey ?? publicKey) === newest) [split.option, member.option] = [member.option, null]
+    const { hasAnswered, name, nameBefore, replacedAnswer } = member
+    const split = { ...newMember(newest, now), hasAnswered, seenAt: absentSince, hasNode: this.#nodeKeys.has(newest) }
+    if ((member.optionKey ?? publicKey) === newest) {
+      split.option = member.option
+      member.optionKey = replacedAnswer?.[0]
+      member.option = replacedAnswer?.[1] ?? null
+    } else if (replacedAnswer?.[0] === newest) split.option = replacedAnswer[1]
     if (publicKey === newest) [split.seenAt, member.seenAt] = [member.seenAt, absentSince]
-    if (member.isNameLocked !== true && member.chosenBefore !== undefined) member.chosen = member.chosenBefore
-    member.chosenBefore = undefined
+    if (nameBefore !== undefined) member.name = nameBefore
+    member.nameBefore = member.replacedAnswer = undefined
     this.#handOver(publicKey, publicKey === newest ? kept.at(-1)! : publicKey, kept)
-    if (!this.#isFull) this.#members.set(newest, split)
+    if (this.#isFull) return ok(null)
+    this.#members.set(newest, split)
+    this.#setName(newest, name?.text ?? null)
     return ok(null)
   }
 
-  /** Records a member's answer to the current question. */
-  choose(publicKey: Hex, option: number): void {
-    Object.assign(this.#members.get(publicKey)!, { option, optionKey: undefined })
+  /**
+   * Records a member's answer to the current question.
+   * @param optionKey the key that gave it, if that is not the member's present one
+   */
+  choose(publicKey: Hex, option: number, optionKey?: Hex): void {
+    const member = this.#members.get(publicKey)!
+    const earlierKey = member.optionKey ?? publicKey
+    if (member.option !== null && earlierKey !== (optionKey ?? publicKey))
+      member.replacedAnswer = [earlierKey, member.option]
+    Object.assign(member, { option, optionKey, hasAnswered: true })
+  }
+
+  /** Call this when a new question opens. */
+  clearAnswers(): void {
+    for (const member of this.#members.values())
+      Object.assign(member, { option: null, optionKey: undefined, replacedAnswer: undefined })
   }
 
   /** Deletes a member's entry. Unlike a removed student, a forgotten one can join again. */
@@ -288,23 +346,26 @@ export class Roster {
     for (const key of this.#keysWhere(member => !member.isRemoved && lacksNode(member, now))) this.forget(key)
   }
 
-  /** Frees the student's place and discards their answer. The student cannot join again. */
+  /** Frees the student's place and erases their typed name. Their answers stay, but do not count. */
   remove(publicKey: Hex): Result<null> {
     const member = this.#members.get(publicKey)
     if (member === undefined) return UNKNOWN_STUDENT
     const others = this.removedKeys.filter(key => key !== publicKey)
     if (others.length >= MAX_REMOVED) this.forget(others.find(key => !this.#members.get(key)!.hasNode) ?? others[0]!)
     member.isRemoved = true
-    member.option = null
+    member.nameBefore = undefined
+    this.#setName(publicKey, null)
     return ok(null)
   }
 
-  bringBack(publicKey: Hex, now: number): Result<null> {
+  /** @param name the name that the student had, if the teacher's page remembers it */
+  bringBack(publicKey: Hex, now: number, name?: string): Result<null> {
     const member = this.#members.get(publicKey)
     if (member === undefined) return UNKNOWN_STUDENT
     if (member.isRemoved && !this.#makeRoom(member.hasNode, now))
       return fail('class-full', `the class already has ${MAX_STUDENTS} members, so remove one first`)
     member.isRemoved = false
+    if (member.name === null) this.#setName(publicKey, name ?? null)
     return ok(null)
   }
 
@@ -315,14 +376,25 @@ export class Roster {
       return fail('name-locked', 'the teacher has set your name, so ask the teacher to change it')
     const checked = checkDisplayName(name)
     if (!checked.ok) return checked
-    member.chosen = checked.value
-    if (isFromTeacher) member.isNameLocked = true
+    this.#setName(publicKey, checked.value)
+    if (isFromTeacher) Object.assign(member, { isNameLocked: true, nameBefore: undefined })
     return ok(null)
   }
 
+  /** An invalid name counts as none. */
+  #setName(publicKey: Hex, wanted: string | null): void {
+    const member = this.#members.get(publicKey)!
+    const checked = checkDisplayName(wanted ?? '')
+    member.name = null
+    this.namesSerial++
+    if (!checked.ok) return
+    const namesakes = this.namesakesOf(checked.value).map(key => this.#members.get(key)!.name!)
+    member.name = uniqueTypedName(checked.value, namesakes)
+  }
+
   /**
-   * Lists all students, including removed ones. Duplicate names are numbered, so omitting a removed
-   * student could change another student's displayed name.
+   * Lists all students under their public names, including removed ones. Duplicate names are numbered,
+   * so omitting a removed student could change another student's displayed name.
    * @param agents the room's registered agents, in order of registration
    */
   list(agents: readonly RoomAgent[], now: number): RosterEntry[] {
@@ -339,46 +411,34 @@ export class Roster {
       .sort((a, b) => a.place - b.place)
     const unregistered = students
       .filter(({ place }) => place >= agents.length)
-      .map(({ member }) => ({ name: onChainNameOf(member) ?? '' }))
+      .map(({ member }) => ({ name: member.expectedName }))
     const faceOf = faceFinder([...agents.slice(0, DISTINCT_FACES), ...unregistered])
     return students.map(({ publicKey, member, place, registered }) => ({
       publicKey,
-      name: names.claim(member.chosen ?? joinedNameOf(member, registered) ?? 'Student'),
+      name: names.claim(registered ?? member.expectedName),
       place,
       face: faceOf(place, (agents[place] ?? unregistered[place - agents.length]!).name),
       state: stateOf(member, now),
       ...(member.isSimulated && { isSimulated: true }),
       ...(lacksNode(member, now) && { lacksNode: true }),
-      ...(this.#canBeClaimed(publicKey, now) && { canReturn: true }),
       ...(member.keys !== undefined && { otherKeys: member.keys.filter(key => key !== publicKey) }),
       ...(member.isSameDevice === true && { isSameDevice: true }),
       ...(member.blocked !== undefined && isReporting(member, now) && { blocked: member.blocked })
     }))
   }
 
-  /**
-   * Returns the holder of the place that passes to this key: a place that the key held before, or
-   * else the one that it claims. A page that joined automatically has an entry already, and can
-   * claim a place until that entry has been given a name.
-   */
-  #placeToResume(publicKey: Hex, { isProven = false, replaces }: Newcomer, now: number): Hex | undefined {
+  /** Returns the holder of the place that passes to this key: one that the key held before, or has proved to be its own. */
+  #placeToResume(publicKey: Hex, { continues }: Newcomer, now: number): Hex | undefined {
     const holder = this.holderOf(publicKey)
-    if (holder !== undefined && holder !== publicKey) return this.#isVacant(holder, now) ? holder : undefined
-    const own = this.#members.get(publicKey)
-    if (own !== undefined && (own.chosen !== null || own.keys !== undefined)) return undefined
-    if (replaces === undefined || replaces === publicKey) return undefined
-    return (isProven ? this.#canPassOn(replaces) : this.#canBeClaimed(replaces, now)) ? replaces : undefined
+    if (holder !== undefined && holder !== publicKey) return this.isVacant(holder, now) ? holder : undefined
+    return continues !== undefined && continues !== publicKey && this.#canPassOn(continues) ? continues : undefined
   }
 
   /** A hidden page reports rarely, so a student counts as absent only if the node is silent too. */
-  #isVacant(holder: Hex, now: number): boolean {
+  isVacant(holder: Hex, now: number): boolean {
     const member = this.#members.get(holder)
     if (member === undefined || member.isRemoved || member.isSimulated) return false
     return !isReporting(member, now) && !this.#connectedKeys.has(holder)
-  }
-
-  #canBeClaimed(holder: Hex, now: number): boolean {
-    return this.#isVacant(holder, now) && this.#canPassOn(holder)
   }
 
   #canPassOn(holder: Hex): boolean {
@@ -391,9 +451,10 @@ export class Roster {
     const member = this.#members.get(from)!
     const distinct = [...new Set(keys)]
     if (distinct.length > this.keysOf(from).length) {
-      member.chosenBefore = member.chosen
+      member.nameBefore = member.name
       member.isSameDevice = isProven && (member.keys === undefined || member.isSameDevice === true)
     }
+    this.namesSerial++
     member.isAway = false
     member.keys = distinct.length > 1 ? distinct : undefined
     if (member.option !== null) member.optionKey ??= from
@@ -421,11 +482,12 @@ export class Roster {
   /**
    * Returns the member who gives way to a newcomer in a full class. A newcomer with a node replaces
    * a member without one, or else a member who has gone. A newcomer without a node only replaces a
-   * member who has gone and has no node either.
+   * member who has gone and has no node either. Nobody who has answered gives way, or the results
+   * would lose that student.
    */
   #replaceableKey(hasNode: boolean, now: number): Hex | undefined {
     const first = (matches: (member: Member) => boolean): Hex | undefined =>
-      this.#keysWhere(member => !member.isRemoved && matches(member))[0]
+      this.#keysWhere(member => !member.isRemoved && !member.hasAnswered && matches(member))[0]
     const isGone = (member: Member): boolean => stateOf(member, now) === 'gone'
     return hasNode
       ? (first(member => !member.hasNode) ?? first(isGone))
@@ -433,9 +495,12 @@ export class Roster {
   }
 }
 
-const newMember = (now: number): Member => ({
-  chosen: null,
-  called: null,
+const generatedNameOf = (publicKey: Hex): string => defaultName(fromHex(publicKey) ?? new Uint8Array(0))
+
+const newMember = (publicKey: Hex, now: number): Member => ({
+  name: null,
+  expectedName: generatedNameOf(publicKey),
+  hasAnswered: false,
   joinedAt: now,
   seenAt: now,
   hasNode: false,
@@ -455,20 +520,3 @@ function stateOf(member: Member, now: number): ClassStudent['state'] {
 }
 
 const lacksNode = ({ hasNode, joinedAt }: Member, now: number): boolean => !hasNode && now - joinedAt >= NODE_START_MS
-
-function onChainNameOf(member: Member): string | null {
-  if (member.onChain === undefined) member.onChain = onChainName(member.called ?? '')
-  return member.onChain
-}
-
-/** The full name counts only while it agrees with the name that the student has registered. */
-function joinedNameOf(member: Member, registered: string | undefined): string | null {
-  const { called } = member
-  if (registered === undefined || registered === called) return called
-  return onChainNameOf(member) === registered ? called : validNameOf(registered)
-}
-
-function validNameOf(called: string | undefined): string | null {
-  const checked = called === undefined ? null : checkDisplayName(called)
-  return checked?.ok === true ? checked.value : null
-}

@@ -6,21 +6,28 @@ import * as v from 'valibot'
 import { AnsweredQuestionSchema, AskedQuestion } from '#bridge/classroom/classQuestions'
 import { Integer } from '#bridge/parse'
 
-/** A public key with its place in the class. `Member` in roster.ts describes the fields. */
+const Name = v.nullable(v.string())
+
+/** `Member` in roster.ts describes the fields. */
+const PLACE_FIELDS = {
+  isNameLocked: v.optional(v.boolean()),
+  isRemoved: v.boolean(),
+  option: v.nullable(Integer),
+  optionKey: v.optional(v.string()),
+  replacedAnswer: v.optional(v.tuple([v.string(), Integer])),
+  keys: v.optional(v.array(v.string())),
+  isSameDevice: v.optional(v.boolean())
+}
+
+/** Version 1 of class.json also kept the name with which a renamed student had joined. */
+const FirstVersionPlace = v.pipe(
+  v.object({ ...PLACE_FIELDS, chosen: Name, called: Name }),
+  v.transform(({ called, chosen, ...place }) => ({ ...place, name: chosen ?? called }))
+)
+
+/** A public key with its place in the class. */
 const SavedMember = v.pipe(
-  v.tuple([
-    v.string(),
-    v.object({
-      chosen: v.nullable(v.string()),
-      called: v.nullable(v.string()),
-      isNameLocked: v.optional(v.boolean()),
-      isRemoved: v.boolean(),
-      option: v.nullable(Integer),
-      optionKey: v.optional(v.string()),
-      keys: v.optional(v.array(v.string())),
-      isSameDevice: v.optional(v.boolean())
-    })
-  ]),
+  v.tuple([v.string(), v.union([v.object({ ...PLACE_FIELDS, name: Name }), FirstVersionPlace])]),
   v.check(([key, { keys = [key] }]) => keys.includes(key), 'must list its own key in "keys"')
 )
 

@@ -40,7 +40,10 @@ interface Lease {
 }
 
 interface Schema extends DBSchema {
-  settings: { key: 'originGenesis' | 'originFounder' | 'lastNetwork' | 'class' | `library/${string}`; value: unknown }
+  settings: {
+    key: 'originGenesis' | 'originFounder' | 'lastNetwork' | 'class' | 'results' | `library/${string}`
+    value: unknown
+  }
   networks: { key: string; value: KnownNetwork; indexes: { usedAt: number } }
   leases: { key: string; value: Lease }
 }

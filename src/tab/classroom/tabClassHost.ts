@@ -10,12 +10,11 @@ import { toHex } from '#core/encoding/bytes'
 import type { Signer } from '#core/crypto/ed25519'
 import { ClassHost } from '#node/runtime/classroom/classHost'
 import { INTERNAL_ERROR } from '#node/runtime/classroom/classMessages'
-import { parseClassRecord, createClassRecordWriter } from '#node/runtime/classroom/classRecord'
-import type { ClassStorage } from '#node/runtime/classroom/classRecord'
 import { createSuspendSwitch } from '#node/runtime/driver/suspendNode'
-import { forgetOriginGenesis, withOriginDatabase } from '#platform/browser/originDb'
+import { forgetOriginGenesis } from '#platform/browser/originDb'
 import { systemClock } from '#platform/systemClock'
 import type { OpenedNode } from '../openNode'
+import { openClassStorage } from './classStorage'
 
 /** Length of the token that identifies a page, the same as on a server. */
 const TOKEN_BYTES = 16
@@ -43,6 +42,8 @@ export async function hostClass(node: OpenedNode, signer: Signer): Promise<void>
     node: () => runtime,
     controls: () => controls,
     isTeacher: given => given === LOCAL_TEACHER_SECRET,
+    // Only the pages of this browser can reach the class.
+    isProjectorKey: () => true,
     address: () => '',
     now: () => Date.now(),
     draw: below => crypto.getRandomValues(new Uint32Array(1))[0]! % below,
@@ -78,29 +79,3 @@ export async function hostClass(node: OpenedNode, signer: Signer): Promise<void>
 
 // oxlint-disable-next-line no-console -- A hosting tab has no other log that keeps a stack trace.
 const logError = (error: unknown): void => console.error('The class failed with an internal error:', error)
-
-/**
- * The class is stored in the database that all tabs of this browser share, because the room's
- * founder may return in a different tab.
- */
-async function openClassStorage(): Promise<ClassStorage> {
-  const text = await withOriginDatabase(db => db.get('settings', 'class')).catch(() => null)
-  const saved = parseClassRecord(String(text))
-  let failure: string | undefined
-  const write = createClassRecordWriter(
-    record => withOriginDatabase(db => db.put('settings', record, 'class')),
-    error => {
-      failure =
-        error === null
-          ? undefined
-          : `This browser cannot save the class (${error.name}), so closing the tab that hosts it would lose the latest names and answers. Free some space, or allow this site to store data.`
-    }
-  )
-  return {
-    read: () => (saved.ok ? saved.value : null),
-    write: record => void write(record),
-    get failure() {
-      return failure
-    }
-  }
-}

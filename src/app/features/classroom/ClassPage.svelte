@@ -1,11 +1,13 @@
 <script lang="ts">
-  import { onDestroy } from 'svelte'
+  import { onDestroy, untrack } from 'svelte'
+  import { namesOn, withTypedNames } from '#bridge/classroom/typedNames'
   import { classText as c } from '../../i18n/classroom/classroom'
   import { answerText } from '../../i18n/classroom/answers'
   import { keepScreenOn } from '../../ui/wakeLock'
   import ProjectorView from './projector/ProjectorView.svelte'
   import { ClassClient } from './classClient.svelte'
   import { ClassHistory } from './classHistory.svelte'
+  import { takeCredential } from './credentials'
   import ClassCodeForm from './joining/ClassCodeForm.svelte'
   import { connectionLostText } from './boardText'
   import TeacherScreen from './teacher/TeacherScreen.svelte'
@@ -14,15 +16,17 @@
 
   /**
    * The class pages that run without a node: the projector view (`#/class`), the teacher's screen
-   * (`#/class/teacher=…`) and the replay (`#/class/past`).
+   * (`#/class/teacher`) and the replay (`#/class/past`).
    */
   let { hash }: { hash: string } = $props()
-  // The hash does not change while this page is open.
-  // svelte-ignore state_referenced_locally
-  const secret = /\/teacher=([\w-]+)/.exec(hash)?.[1] ?? null
-  // svelte-ignore state_referenced_locally
-  const view = secret !== null ? 'teacher' : hash.includes('/past') ? 'past' : 'projector'
-  const client = view === 'past' ? null : new ClassClient(secret)
+  // A change of the hash reloads this page.
+  const path = untrack(() => hash)
+  const view = path.includes('/teacher') ? 'teacher' : path.includes('/past') ? 'past' : 'projector'
+  const credential = view === 'past' ? '' : takeCredential(view, path)
+  const client =
+    view === 'past' ? null : view === 'teacher' ? new ClassClient(credential) : new ClassClient(null, credential)
+  /** Only a class on a server has an address, and only there can a projector be someone else's. */
+  const lacksKey = $derived(view === 'projector' && credential === '' && client?.advertised != null)
   const classHistory = new ClassHistory()
   /** How often the clock updates. Countdowns show whole seconds, so twice a second is enough. */
   const TICK_MS = 500
@@ -47,7 +51,7 @@
     if (client === null) return classHistory.boardAt(at ?? lastFrameAt)
     const live = client.board
     if (live === null || rewoundTo === null) return live
-    const past = classHistory.boardAt(rewoundTo) ?? live
+    const past = withTypedNames(classHistory.boardAt(rewoundTo) ?? live, namesOn(live))
     // Names that the teacher has hidden since then must not come back.
     return client.withCurrentAddress({ ...past, namesHidden: live.namesHidden })
   })
@@ -57,6 +61,7 @@
   )
 </script>
 
+<svelte:window onhashchange={() => location.reload()} />
 <svelte:head><title>{c.title}{shownBoard ? ` ${shownBoard.joinCode}` : ''} · {t.title}</title></svelte:head>
 {#if view === 'teacher' && client?.board}
   <TeacherScreen {client} {now} />
@@ -69,6 +74,7 @@
     isLost={client?.error != null}
     notice={agoMs >= 1500 ? c.replayNotice(c.ago(agoMs)) : client?.error ? connectionLostText(shownBoard) : null}
   />
+  {#if lacksKey}<p class="keyless small muted">{c.keylessProjector}</p>{/if}
 {:else}
   <main class="message stack far">
     <h1 tabindex="-1">{view === 'past' ? answerText.watching : c.title}</h1>
@@ -77,6 +83,7 @@
       {:else if client?.error === 'teacher'}{c.notTeacher}
       {:else if client?.error === 'refused'}{client.refusal}
       {:else if client?.error === 'lost'}{c.lost}
+      {:else if client?.isOnBreak}{c.onBreak}
       {:else}{client?.error ? c.noServer : c.loading}{/if}
     </p>
     <div class="actions">
@@ -95,6 +102,11 @@
     max-width: 40rem;
     margin: 12vh auto;
     padding: var(--gap-4);
+  }
+  .keyless {
+    position: fixed;
+    inset: auto 0 0;
+    text-align: center;
   }
   .wind {
     position: sticky;

@@ -9,6 +9,7 @@ import type {
   ClassUpdate,
   OwnQuestion,
   PreparedList,
+  ReturnRequest,
   TeacherCommand
 } from '#bridge/classroom/classroom'
 import type { TeacherMessage } from '#bridge/classroom/classRequests'
@@ -56,6 +57,10 @@ export class ClassClient {
   appErrors = $state.raw<ClassUpdate['appErrors']>()
   /** The prepared questions, or null on the projector and with a host that keeps none. */
   prepared = $state.raw<PreparedList | null>(null)
+  past = $state.raw<ClassUpdate['past']>()
+  returns = $state.raw<readonly ReturnRequest[]>([])
+  /** Whether the host has replied that no class is open. */
+  isOnBreak = $state(false)
   /** How far the class's clock is ahead of this device's clock. */
   aheadMs = $state(0)
   #isStopped = false
@@ -64,8 +69,15 @@ export class ClassClient {
   /** The latest command, until the class responds to anything. The screen cannot show yet whether it has arrived. */
   #unconfirmed: { json: string; requestId: string } | null = null
 
+  /** The key with which a projector view sees typed names. A server tells the teacher, whose link hands it on. */
+  projectorKey = $state('')
+
   /** @param secret the secret from the teacher's address, or null for the projector view */
-  constructor(readonly secret: string | null) {
+  constructor(
+    readonly secret: string | null,
+    projectorKey = ''
+  ) {
+    this.projectorKey = projectorKey
     void this.#poll()
   }
 
@@ -121,10 +133,13 @@ export class ClassClient {
     return null
   }
 
-  /** @returns every student's answers, or null if the request failed */
-  async fetchResults(): Promise<ClassResults | null> {
+  /**
+   * @param id names a past class
+   * @returns every student's answers, or null if the request failed
+   */
+  async fetchResults(id?: string): Promise<ClassResults | null> {
     let results: ClassResults | undefined
-    await this.send({ kind: 'results' }, update => (results = update.results))
+    await this.send({ kind: 'results', id }, update => (results = update.results))
     return results ?? null
   }
 
@@ -138,12 +153,13 @@ export class ClassClient {
       teacher: secret,
       since,
       preparedSince: this.prepared?.serial,
+      pastSince: this.past?.serial,
       ...order
     })
     try {
       const call =
         secret === null
-          ? ({ ask: 'board', since, isProjector: true } as const)
+          ? ({ ask: 'board', since, isProjector: true, key: this.projectorKey } as const)
           : ({ ask: 'message', text: requestText } as const)
       const { body, status } = await askClass(
         call,
@@ -158,16 +174,24 @@ export class ClassClient {
       this.hasBacking = hasBacking === true
       this.noAnchor = (body as ClassUpdate).noAnchor
       this.appErrors = appErrors
+      this.#takeLists(body as ClassUpdate)
       if (prepared !== undefined) this.prepared = prepared
       this.aheadMs = now - Date.now()
       if (JSON.stringify(advertised) !== JSON.stringify(this.advertised)) this.advertised = advertised
       const latest = board ?? this.board
+      this.isOnBreak = latest === null
       if (latest !== null) this.board = this.withCurrentAddress(latest)
       onupdate?.(body as ClassUpdate)
       return null
     } catch {
       return this.#fail(this.board === null && declaredServer().kind !== 'own' ? 'server' : 'lost')
     }
+  }
+
+  #takeLists({ past, projectorKey, returns = [] }: ClassUpdate): void {
+    this.past = past ?? this.past
+    this.projectorKey = projectorKey ?? this.projectorKey
+    if (JSON.stringify(returns) !== JSON.stringify(this.returns)) this.returns = returns
   }
 
   #noteRefusal({ code, message }: { code: string; message: string }): void {

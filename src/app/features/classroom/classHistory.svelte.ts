@@ -7,6 +7,7 @@ import * as v from 'valibot'
 import { packFrame } from '#bridge/classroom/classFrames'
 import { ClassFrames } from '#bridge/classroom/classReplies'
 import type { ClassBoard, ClassFrame, ExperimentName } from '#bridge/classroom/classroom'
+import { namesOn, withTypedNames } from '#bridge/classroom/typedNames'
 import { decodeTextFile } from '#bridge/text/fileText'
 import { parseJson } from '#bridge/parse'
 import { MAX_LISTED_STUDENTS } from '#core/classroom/hall'
@@ -91,9 +92,16 @@ export class ClassHistory {
     }
   }
 
-  /** A small class is saved whole, so that earlier releases can open it too. */
-  get text(): string {
-    const frames = [...this.#lostByHost, ...this.frames]
+  /**
+   * A small class is saved whole, so that earlier releases can open it too.
+   * @param named the teacher's board. The host's history has no typed names, so the file takes them from there.
+   */
+  toText(named?: ClassBoard): string {
+    const nameOf = named?.namesHidden === false ? namesOn(named) : () => undefined
+    const frames = [...this.#lostByHost, ...this.frames].map(({ at, board }) => ({
+      at,
+      board: withTypedNames(board, nameOf)
+    }))
     if (frames.every(({ board }) => board.pupils.length <= MAX_LISTED_STUDENTS))
       return JSON.stringify({ format: FORMAT, version: 1, frames })
     const packedFrames = frames.map((frame, i) => packFrame(frame, frames[i - 1]))

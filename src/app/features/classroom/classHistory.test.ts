@@ -33,7 +33,7 @@ it('offers only the frames that a restarted host has, and still saves the earlie
     await history.fetch()
     expect(history.frames).toEqual(reply)
   }
-  expect(JSON.parse(history.text).frames).toEqual([...LIVE, ...later])
+  expect(JSON.parse(history.toText()).frames).toEqual([...LIVE, ...later])
 })
 
 it('opens every frame of a released class unchanged, and adds the current names of its fields', async () => {
@@ -90,15 +90,15 @@ const hallFrames = (count: number) =>
 it('saves a class of 300 without repeating its students, and opens it unchanged', async () => {
   const [history, reopened, frames] = [new ClassHistory(), new ClassHistory(), hallFrames(20)]
   history.frames = frames
-  expect(history.text.length).toBeLessThan(JSON.stringify(frames).length / 8)
-  expect(await reopened.open(new File([history.text], 'class.json'))).toBe('opened')
+  expect(history.toText().length).toBeLessThan(JSON.stringify(frames).length / 8)
+  expect(await reopened.open(new File([history.toText()], 'class.json'))).toBe('opened')
   expect(reopened.frames).toEqual(frames)
 })
 
 it('saves a small class in the released format', async () => {
   const history = new ClassHistory()
   await history.fetch()
-  expect(JSON.parse(history.text)).toEqual({ format: 'quorumble-class', version: 1, frames: LIVE })
+  expect(JSON.parse(history.toText())).toEqual({ format: 'quorumble-class', version: 1, frames: LIVE })
 })
 
 it('refuses a packed frame that refers to students who do not exist', async () => {

@@ -2,6 +2,7 @@
  * Sends the page's classroom requests to the host of the class. If the page came from a server,
  * requests go to that server over HTTP. Otherwise they go to the browser tab that founded the room.
  */
+import { CREDENTIAL_HEADER } from '#bridge/apps/apps'
 import { PAGE_URL_HEADER } from '#bridge/classroom/classAddress'
 import { ClassFrames, ClassRefusal, ClassUpdateSchema } from '#bridge/classroom/classReplies'
 import { ClassChannelMessage, toWireCall } from '#bridge/classroom/classRequests'
@@ -75,12 +76,11 @@ async function requestOverHttp(call: ClassCall, timeoutMs: number, isServed: boo
     url.pathname += '/past'
     url.search = `${call.packed ? 'packed&' : ''}after=${call.after}`
   }
-  if (call.ask === 'board') {
+  if (call.ask === 'board')
     url.search = `${call.isProjector ? 'wall&' : ''}${call.brief ? 'brief&' : ''}since=${call.since}`
-    if (call.name) url.searchParams.set('name', call.name)
-  }
   const { origin, pathname } = new URL('.', document.baseURI)
-  const headers = { [PAGE_URL_HEADER]: `${origin}${pathname}` }
+  const headers: Record<string, string> = { [PAGE_URL_HEADER]: `${origin}${pathname}` }
+  if (call.ask === 'board' && call.key) headers[CREDENTIAL_HEADER] = call.key
   const init =
     call.ask === 'message'
       ? { method: 'POST', body: call.text, headers: { ...headers, ...SAME_ORIGIN_PROOF } }

@@ -168,6 +168,9 @@ export const classText = {
   order: ['split', 'out', 'third', 'slow', 'lie', 'pause'] as const satisfies readonly ExperimentName[],
   title: 'Class',
   loading: 'Looking for the class…',
+  onBreak: 'The class is on a break. It continues when the teacher opens the teacher’s address.',
+  keylessProjector:
+    'These are the names on the chain. For the typed ones, press “Projector view” on the teacher’s screen.',
   mainPage: 'Main page',
   howToTeach: 'How to run a class',
   noServer: 'No class is running here.',
@@ -329,7 +332,7 @@ export const classText = {
   projector: 'Projector view',
   next: 'Next class',
   nextSure:
-    'Open a new room for the next class? The current room and its keys are archived, but the students’ answers are not, so download the results first. Pages that are still open will be invited to the new room.',
+    'Open a new room for the next class? The current room is archived, and this class’s results stay under “Past classes”. Pages that are still open will be invited to the new room.',
   nextYes: 'Open a new room',
   opening: 'Opening the new room…',
   lesson: 'Lesson',
@@ -383,7 +386,7 @@ export const classText = {
     caption === '' ? `by ${isolate(name)}` : `“${isolate(caption)}” by ${isolate(name)}`,
   hide: 'Hide for all',
   show: 'Show again',
-  hideNames: 'Hide names on the projector',
+  hideNames: 'Hide names on the projector and from classmates',
   rewind: 'Rewind',
   rewindMore: 'Also shown on the projector',
   ago: (ms: number) =>

@@ -49,7 +49,6 @@ export const hallText = {
   joinLead:
     'Your device becomes a node in the class’s network. It checks every block, and takes turns with the others to vote.',
   more: (n: number) => `and ${n} more`,
-  mustChoose: 'A student with this name is absent. Choose below whether that is you.',
   seated: 'Your device proposes blocks and votes on them.',
   meanwhile: 'Meanwhile your device checks every block.',
   turnIsNear: 'Your turn is near. Keep the screen on.',

@@ -1,4 +1,6 @@
 /** Text for asking the teacher's own questions, and for the results of a class. */
+import { plural } from '../en'
+
 export const questionText = {
   reveal: 'Show the results',
   prepared: {
@@ -8,16 +10,32 @@ export const questionText = {
   download: {
     title: 'Results',
     button: 'Download results (CSV)',
-    more: 'One row per student, with each answer and whether it was correct. Download them before you leave. They are discarded 30 minutes after you close this screen and the projector view.',
+    more: 'One row per student, with each answer and whether it was correct. They are kept until you delete them.',
     empty: 'There are no results yet. Ask the class a question first.',
     failed: 'The results could not be loaded. Try again when the class is reachable.',
     student: 'Student',
     answered: 'Questions answered',
     right: 'Correct answers',
     scored: 'Questions with a correct answer',
-    question: (n: number, text: string) => `Q${n}: ${text}`,
-    expected: (n: number) => `Q${n} correct answer`,
-    mark: (n: number) => `Q${n} result`,
+    prepared: (n: number) => `Q${n}`,
+    repeated: (label: string, time: number) => `${label} (round ${time})`,
+    prediction: 'Prediction',
+    unprepared: 'Extra',
+    question: (label: string, text: string) => `${label}: ${text}`,
+    expected: (label: string) => `${label} correct answer`,
+    mark: (label: string) => `${label} result`,
     marks: { right: 'correct', wrong: 'incorrect', unanswered: 'no answer', unscored: 'not scored' }
+  },
+  past: {
+    title: 'Past classes',
+    none: 'None yet. This class will be listed here when the next one opens.',
+    size: (students: number, questions: number) => `${plural(students, 'student')}, ${plural(questions, 'question')}`,
+    download: 'Download CSV',
+    downloadOf: (date: string) => `Download CSV of ${date}`,
+    delete: 'Delete…',
+    deleteOf: (date: string) => `Delete the class of ${date}`,
+    sure: 'This deletes the names and answers of that class. It cannot be undone.',
+    yes: 'Delete them',
+    no: 'Keep them'
   }
 }

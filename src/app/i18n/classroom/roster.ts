@@ -3,14 +3,31 @@ import { isolate } from '#core/text/direction'
 
 export const rosterText = {
   close: 'Close the class to new students',
-  closed: 'Students on this list can still return, also on another device.',
+  closed: 'Students on this list can still return. On another device, they ask you first.',
   simulated: 'simulated',
   newDevice: 'new device',
   returned: (name: string) =>
-    `${isolate(name)} came back on another device, browser or address, and took this place by its name. If someone else did that, undo it: each keeps their own answers.`,
+    `${isolate(name)} has moved to another device, browser or address. If that was someone else, undo it: each keeps their own answers.`,
   separate: 'Not the same student',
   sameAs: 'Same student as…',
   merge: 'Merge',
+  requests: {
+    title: 'Returning students',
+    lead: (count: number) =>
+      `${count === 1 ? 'A new device asks' : `${count} new devices ask`} for a student’s place and answers. Anyone can type a name, so approve only those whom you can see.`,
+    see: (count: number) => `${count === 1 ? 'A student asks' : `${count} students ask`} for a place`,
+    device: (name: string) => `on the device ${isolate(name)}`,
+    placeOf: (name: string) => `Place for ${isolate(name)}`,
+    place: (name: string, isHere: boolean) => `${isolate(name)} (${isHere ? 'still connected' : 'absent'})`,
+    choose: 'Choose the student…',
+    noMatch: 'No such name. Choose…',
+    approve: 'Approve',
+    refuse: 'Refuse',
+    approveClear: (count: number) => `Approve ${count} matches`,
+    clear: 'A match has the name of exactly one absent student, whose place nobody else asks for.',
+    refuseAll: 'Refuse all',
+    more: (count: number) => `${count} more will follow.`
+  },
   noNode: 'no node',
   withoutNode: (count: number) =>
     count === 1

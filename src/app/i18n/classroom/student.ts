@@ -35,7 +35,8 @@ export const studentText = {
   watch: 'Only watch',
   keepScreenOn: 'Keep the screen on: a locked phone stops voting until you unlock it.',
   name: 'Your name, shown to the class',
-  fullName: (onChainNote: string) => `The class sees your full name. ${onChainNote}`,
+  whoSees: 'Only the teacher and the class see it. The public chain gets a made-up name.',
+  publicName: (name: string) => `On the chain, you are ${isolate(name)}.`,
   join: (name: string) => (name === '' ? 'Join' : `Join as ${isolate(abbreviate(name, 32))}`),
   keep: 'That’s me',
   openApp: (title: string) => `Back to ${title}`,
@@ -60,15 +61,20 @@ export const studentText = {
   removed: 'The teacher has removed your node from the class. The teacher can also let your node back in.',
   keepsTrying: 'This page joins by itself as soon as it can.',
   back: {
-    question: 'Were you in this class before?',
-    same: (name: string) => `Yes, I am ${isolate(name)}`,
-    sameMore: 'You get your place and your answers back. The teacher sees that you are on a new device.',
-    different: 'No, I am a different student',
-    present: (name: string) =>
-      `${isolate(name)} is already here. If that is you, use that page, or close it and wait a few seconds to get your place back. Otherwise a number is added to your name.`,
-    refused: 'If you were in this class before, enter the same name to get your place back.',
-    action: 'Get my place back',
-    notFound: 'No absent student has this name. If your other page is still open, close it and try again.',
+    question: 'The class already has a student with this name. Is that you, on another device or address?',
+    same: 'Yes, that is me',
+    different: 'No, someone else',
+    waiting: (device: string) =>
+      `You have asked for your place. The teacher can approve it, and so can your first device. They see this device as ${isolate(device)}.`,
+    meanwhile: 'You can answer questions meanwhile.',
+    notGiven: 'The teacher has not given you that place, so you continue as a new student.',
+    close: 'OK',
+    otherDevice: (device: string) =>
+      `A device called ${isolate(device)} asks for your place and your answers. Is it yours, and does it show that name?`,
+    handOver: 'Yes, move me there',
+    notMine: 'No, not mine',
+    refused: 'If you were in this class before, enter the same name and ask for your place.',
+    action: 'Ask for my place',
     awaitsRestart:
       'You have your place and your answers back. The room is paused, and this device will vote once the teacher continues it.'
   },

@@ -16,6 +16,8 @@ import type {
   SignedPayload,
   TeacherCommand
 } from '#bridge/classroom/classroom'
+import { withTypedNames } from '#bridge/classroom/typedNames'
+import type { NameOf } from '#bridge/classroom/typedNames'
 import type { Hex } from '#bridge/hex'
 import { parse } from '#bridge/parse'
 import { toHex } from '#core/encoding/bytes'
@@ -28,9 +30,9 @@ import { ClassState } from '../../classroom/classState'
 import { FrameLog } from '../../classroom/frameLog'
 import { HandledRequests, LessonSteps } from '../../classroom/handledRequests'
 import { PreparedQuestions } from '../../classroom/preparedQuestions'
-import type { SavedClass } from '../../classroom/savedClass'
 import { roomSnapshotOf } from '../../classroom/roomSnapshot'
 import type { HostNode } from '../../classroom/roomSnapshot'
+import { CLASS_IDLE_TIMEOUT_MS, ClassArchive } from './classArchive'
 import { errorReply, malformed, parseJsonObject, reply } from './classMessages'
 import type { ClassStorage } from './classRecord'
 import { readStudentReport } from '../../classroom/studentReport'
@@ -46,11 +48,6 @@ import { StudentSessions, UNKNOWN_SESSION } from './studentSessions'
 export const MAX_MESSAGE_LENGTH = 16 * 1024
 /** How often the host polls its node while a class is open. */
 const POLL_INTERVAL_MS = 500
-/**
- * A class opens on the first request from a teacher or a projector view, and closes this long after
- * the last one. Time in which the host sleeps does not count.
- */
-const CLASS_IDLE_TIMEOUT_MS = 1_800_000
 /** A longer time between two polls is sleep or a clock step. A hidden tab may poll once a minute. */
 const MAX_POLL_GAP_MS = 65_000
 /**
@@ -94,6 +91,8 @@ export interface ClassInit {
   controls: () => HostControls | null
   /** Returns whether `secret` matches the secret in the teacher's link. */
   isTeacher: (secret: unknown) => boolean
+  /** Returns whether a projector view with this key is the teacher's. */
+  isProjectorKey: (key: string | undefined) => boolean
   /**
    * Returns the page's address as a user would type it, or an empty string if students need no
    * address.
@@ -132,6 +131,9 @@ export class ClassHost {
   #prepared = new PreparedQuestions(0)
   readonly #steps = new LessonSteps()
   readonly #handled = new HandledRequests<CommandFailure | null>()
+  /** Read at the first request, because a server locks its data folder after it has made the host. */
+  #archive: ClassArchive | null = null
+  #startedAt = 0
   #savedAt = -Infinity
   readonly #sessions: StudentSessions
   readonly #simulated = new SimulatedClass(() => this.init.simulated?.() ?? null)
@@ -143,7 +145,6 @@ export class ClassHost {
   #stopPolling: (() => void) | null = null
   #isSuspended = false
   #isHandedOver = false
-  #isResumed = false
   #hasPollFailed = false
 
   constructor(readonly init: ClassInit) {
@@ -164,8 +165,9 @@ export class ClassHost {
     return this.#state?.explainsStall(this.init.now()) === true
   }
 
-  /** Discards the current class, so that the next one starts empty. */
-  forget(): void {
+  /** Saves the current class and closes it. */
+  close(): void {
+    this.#save()
     this.#setSuspended(false)
     this.#setHandedOver(false)
     this.#state = this.#board = this.#cachedCommand = null
@@ -187,7 +189,10 @@ export class ClassHost {
     if (isAdmitted !== true) this.#simulated.pool()?.dismiss(publicKey)
   }
 
-  /** Returns the student whose page holds this session token, unless the teacher has removed them. */
+  /** Returns the typed name of a student of the open class. It is for the teacher alone. */
+  readonly typedNameOf: NameOf = publicKey => this.#state?.roster.typedNameOf(publicKey)
+
+  /** Returns the student whose page holds this session token, under the name on the chain, unless the teacher has removed them. */
   studentWith(token: string): ClassStudent | null {
     const publicKey = this.#state && this.#sessions.checkIn(this.#state, token, this.init.now())
     return this.#board?.pupils.find(student => student.publicKey === publicKey) ?? null
@@ -197,13 +202,7 @@ export class ClassHost {
     this.#skipInterruption()
     this.#resume(node)
     if (call.ask === 'past') return reply(this.#history.after(call.after, call.packed === true))
-    if (call.ask === 'board') {
-      if (call.isProjector) {
-        const { waitingActions } = this.#keepOpen(node)
-        if (!call.brief) return reply(this.#update(this.#board && waitingActions.forProjector(this.#board), call.since))
-      }
-      return reply(this.#update(call.brief ? this.#excerpts.forVisitor(call.name ?? '') : this.#board, call.since))
-    }
+    if (call.ask === 'board') return reply(this.#boardFor(call, node))
     if (call.text.length > MAX_MESSAGE_LENGTH) return BODY_TOO_LARGE
     const body = parseJsonObject(call.text)
     if (body === null) return errorReply(400, 'malformed', 'The request body must be a JSON object.')
@@ -224,15 +223,24 @@ export class ClassHost {
 
   /** Records a request from a teacher or a projector view, and opens the class if necessary. */
   #keepOpen(node: HostNode): ClassState {
+    if (this.#state !== null && this.#state.snapshot.networkId !== node.networkId) this.close()
     this.#taughtAt = this.init.now()
-    return this.#state?.snapshot.networkId === node.networkId ? this.#state : this.#open(node, null)
+    return this.#state ?? this.#open(node)
   }
 
-  #open(node: HostNode, saved: SavedClass | null): ClassState {
+  /** Continues the stored class, or else keeps its results and opens a new one. */
+  #open(node: HostNode): ClassState {
     this.#stopPolling ??= this.init.every(POLL_INTERVAL_MS, () => this.#pollSafely())
     const slices = node.slices()
     const snapshot = roomSnapshotOf(node, slices.agents, this.init.address(), 0)
-    this.#state = new ClassState(snapshot, this.init.draw, this.init.now(), saved)
+    const now = this.init.now()
+    const archive = this.#archive!
+    const { latest } = archive
+    const stored = new ClassState(snapshot, this.init.draw, now, latest?.class)
+    const isOver = archive.phaseOf(node.networkId, now) === 'over'
+    if (isOver && latest !== null) archive.add(latest, this.#prepared.numbered(stored.results(now)))
+    this.#state = isOver ? new ClassState(snapshot, this.init.draw, now) : stored
+    this.#startedAt = isOver ? now : latest!.startedAt
     this.#cachedCommand = null
     recordNodes(this.#state, slices)
     this.#refresh()
@@ -245,16 +253,27 @@ export class ClassHost {
    * has not timed out. The prepared questions are restored in any case.
    */
   #resume(node: HostNode): void {
-    if (this.#isResumed) return
-    this.#isResumed = true
-    const record = this.init.file.read()
-    this.#prepared = new PreparedQuestions(this.init.now(), record?.prepared)
-    if (record?.class.networkId !== node.networkId || this.init.now() - record.taughtAt > CLASS_IDLE_TIMEOUT_MS) return
-    this.#taughtAt = record.taughtAt
-    this.#open(node, record.class)
+    if (this.#archive !== null) return
+    const now = this.init.now()
+    this.#archive = new ClassArchive(this.init.file, now)
+    const { latest } = this.#archive
+    this.#prepared = new PreparedQuestions(now, latest?.prepared)
+    if (this.#archive.phaseOf(node.networkId, now) !== 'open') return
+    this.#taughtAt = latest!.taughtAt
+    this.#open(node)
   }
 
   // ------------------------------------------------------------------------------ Request handlers
+
+  /** Anyone can open a class, but only its teacher can end a break, because a newcomer would then see the names. */
+  #boardFor({ brief, isProjector, key, since }: Extract<ClassCall, { ask: 'board' }>, node: HostNode): ClassUpdate {
+    const isTeachers = isProjector && this.init.isProjectorKey(key)
+    const isOnBreak = this.#state === null && this.#archive!.phaseOf(node.networkId, this.init.now()) === 'break'
+    const state = isTeachers || (isProjector && !isOnBreak) ? this.#keepOpen(node) : null
+    if (brief) return this.#update(this.#excerpts.forVisitor(), since)
+    const board = this.#board && (state?.waitingActions.forProjector(this.#board) ?? this.#board)
+    return this.#update(board, since, isTeachers && board?.namesHidden === false ? this.typedNameOf : undefined)
+  }
 
   #handleGreeting(state: ClassState, greeting: SignedGreeting): ClassReply {
     const token = this.#sessions.greet(state, greeting, this.init.now())
@@ -281,15 +300,20 @@ export class ClassHost {
       const lead = named.code === 'name-locked' ? 'Your name was not changed' : 'Choose another name'
       return errorReply(400, named.code, `${lead}: ${named.detail}.`)
     }
+    if (named?.ok === true) state.returns.offer(publicKey, message.name!)
+    if (message.isReturning !== undefined) state.returns.decide(publicKey, message.isReturning)
+    if (message.vouch !== undefined) state.returns.vouch(publicKey, message.vouch.who, message.vouch.isOwn)
     // A student's action shows at once. A report of blocks waits for the next poll, and so does an
     // action in a large class, where hundreds answer within seconds.
-    const hasActed = message.answer !== undefined || message.name !== undefined || message.follows !== undefined
+    const hasActed = [message.answer, message.name, message.follows, message.vouch].some(each => each !== undefined)
     if (hasActed && !state.isLarge) this.#refresh()
+    // The student may have passed the place to another device.
+    if (!state.roster.members.has(publicKey)) return UNKNOWN_SESSION
     return reply({ ...this.#updateFor(publicKey, message), ...state.privateUpdateOf(publicKey) })
   }
 
   async #handleTeacher(node: HostNode, message: TeacherMessage): Promise<ClassReply> {
-    const { since, preparedSince, requestId, do: command } = message
+    const { since, preparedSince, pastSince, requestId, do: command } = message
     const state = this.#keepOpen(node)
     if (command !== undefined) {
       const failure = await this.#handled.once(requestId, async () =>
@@ -300,7 +324,13 @@ export class ClassHost {
       this.#refresh()
       this.#save()
     }
-    const results = command?.kind === 'results' && { results: state.results(this.init.now()) }
+    const results = command?.kind === 'results' ? this.#resultsOf(state, command.id) : undefined
+    const { waiting } = state.returns
+    const lists = {
+      results,
+      past: this.#archive!.listSince(pastSince),
+      ...(waiting.length > 0 && { returns: waiting })
+    }
     const prepared = this.#prepared.listFor(this.#state?.askedQuestions ?? [], preparedSince)
     const problems = {
       saveFailure: this.init.file.failure,
@@ -311,12 +341,22 @@ export class ClassHost {
     // With a leak, the room resumes by itself without an anchor.
     const mayPause = this.#state?.snapshot.anchor === undefined && !state.snapshot.hasLeak
     const noAnchor = mayPause && isNextAnchored !== undefined && { noAnchor: { isNextAnchored } }
-    return reply({ ...this.#update(this.#board, since), ...results, prepared, ...problems, ...backing, ...noAnchor })
+    const update = this.#update(this.#board, since, this.typedNameOf)
+    return reply({ ...update, ...lists, prepared, ...problems, ...backing, ...noAnchor })
+  }
+
+  /** @param id names a past class */
+  #resultsOf(state: ClassState, id: string | undefined): ClassUpdate['results'] {
+    return id === undefined ? this.#prepared.numbered(state.results(this.init.now())) : this.#archive!.resultsOf(id)
   }
 
   /** @returns the reason for the failure, or null on success */
   async #execute(node: HostNode, state: ClassState, command: TeacherCommand): Promise<CommandFailure | null> {
     if (command.kind === 'next') return this.#startNextClass(state)
+    if (command.kind === 'delete') {
+      this.#archive!.delete(command.id)
+      return null
+    }
     if (command.kind === 'restart') {
       // The teacher's screen may be out of date, and a forced restart of a working room can fork
       // it.
@@ -338,15 +378,13 @@ export class ClassHost {
   }
 
   /** If the room cannot be replaced, the class resumes with its names and answers, as after a restart. */
-  async #startNextClass({ saved }: ClassState): Promise<CommandFailure | null> {
-    this.forget()
+  async #startNextClass({ snapshot }: ClassState): Promise<CommandFailure | null> {
+    this.close()
     const message = await this.init.next()
     const node = this.init.node()
     // A student can arrive before the teacher's next request, and would find no class to bring their name to.
-    if (node !== null && node.networkId !== saved.networkId) this.#keepOpen(node)
-    if (!message) return null
-    if (node?.networkId === saved.networkId) this.#open(node, saved)
-    return { code: 'room-unchanged', message }
+    if (node !== null && (message || node.networkId !== snapshot.networkId)) this.#keepOpen(node)
+    return message ? { code: 'room-unchanged', message } : null
   }
 
   async #submit(intent: TransactionIntent): Promise<CommandFailure | null> {
@@ -356,14 +394,18 @@ export class ClassHost {
   }
 
   #updateFor(student: Hex, { brief, since }: Pick<StudentMessage, 'brief' | 'since'>): ClassUpdate {
-    return this.#update(brief ? this.#excerpts.forStudent(student, since) : this.#board, since)
+    const seesAll = this.#board?.namesHidden === false && this.#state?.roster.isRemoved(student) === false
+    const nameOf: NameOf = key => (seesAll || key === student ? this.typedNameOf(key) : undefined)
+    return this.#update(brief ? this.#excerpts.forStudent(student, since) : this.#board, since, nameOf)
   }
 
-  #update(board: ClassBoard | null, since: number): ClassUpdate {
+  /** @param nameOf returns the typed names that the reader may see. Without it, there are none. */
+  #update(board: ClassBoard | null, since: number, nameOf?: NameOf): ClassUpdate {
     const signedCommand = this.#signedCommand()
+    const changed = board?.serial === since ? null : board
     return {
       now: this.init.now(),
-      board: board !== null && board.serial === since ? null : board,
+      board: changed && nameOf ? withTypedNames(changed, nameOf, this.#board!.pupils) : changed,
       signedCommand,
       // oxlint-disable-next-line typescript/no-deprecated -- the name that earlier releases offered
       wish: signedCommand
@@ -401,7 +443,7 @@ export class ClassHost {
     const now = this.init.now()
     if (node === null || state === null) return
     if (now - this.#taughtAt > CLASS_IDLE_TIMEOUT_MS) {
-      this.forget()
+      this.close()
       return this.end()
     }
     const slices = node.slices()
@@ -419,7 +461,8 @@ export class ClassHost {
   #save(): void {
     if (this.#state === null) return
     this.#savedAt = this.init.now()
-    this.init.file.write({
+    this.#archive!.save({
+      startedAt: this.#startedAt,
       taughtAt: SAVED_TIME_RESOLUTION_MS * Math.floor(this.#taughtAt / SAVED_TIME_RESOLUTION_MS),
       class: this.#state.saved,
       ...(this.#prepared.all.length > 0 && { prepared: this.#prepared.all })

@@ -1,32 +1,42 @@
-/**
- * Saves and loads a class (names, removed students, hidden memes, questions and answers), so that a
- * host can resume a lesson after a restart.
- */
+/** The formats of a host's two stored documents: its latest class, and the results of the earlier ones. */
 import * as v from 'valibot'
 import { OwnQuestion } from '#bridge/classroom/classRequests'
 import { Finite, parseJson } from '#bridge/parse'
 import type { Result } from '#core/result'
+import { PastClass } from '../../classroom/pastClass'
 import { SavedClass } from '../../classroom/savedClass'
 
-/** The version of the saved format. */
-const VERSION = 1
+const CLASS_VERSION = 2
+const RESULTS_VERSION = 1
 
 const ClassRecord = v.pipe(
   v.object({
-    version: v.literal(VERSION),
+    version: v.picklist([1, CLASS_VERSION]),
+    startedAt: v.optional(Finite),
     taughtAt: Finite,
     class: SavedClass,
     prepared: v.optional(v.array(OwnQuestion))
   }),
-  v.transform(({ version: _, ...record }) => record)
+  v.transform(({ version: _, startedAt, ...record }) => ({ startedAt: startedAt ?? record.taughtAt, ...record }))
 )
 /** A saved class, with the time of the last request from a teacher or a projector view, and the prepared questions. */
 export type ClassRecord = v.InferOutput<typeof ClassRecord>
 
-/** Where a host keeps its class. */
+const PastClasses = v.pipe(
+  v.object({ version: v.literal(RESULTS_VERSION), classes: v.array(PastClass) }),
+  v.transform(({ classes }) => classes)
+)
+
+/** The results come first, because a new class may replace the old one only once its results are stored. */
+const DOCUMENTS = ['results', 'class'] as const
+export type ClassDocument = (typeof DOCUMENTS)[number]
+
+/** Where a host keeps its classes. */
 export interface ClassStorage {
   read(): ClassRecord | null
-  write(record: ClassRecord): void
+  readPast(): PastClass[]
+  /** @param past all earlier classes, if they have changed since the last call */
+  write(record: ClassRecord, past?: readonly PastClass[]): void
   /** A sentence for the teacher while the latest write has failed, because the lesson continues. */
   readonly failure?: string | undefined
 }
@@ -37,30 +47,37 @@ export interface ClassStorage {
  * @param onWritten called after each write, with its error or with null
  */
 export function createClassRecordWriter(
-  write: (text: string) => Promise<unknown>,
+  write: (document: ClassDocument, text: string) => Promise<unknown>,
   onWritten: (error: Error | null) => void
-): (record: ClassRecord) => Promise<void> {
-  let newest = ''
-  let stored: string | null = ''
+): (...stored: Parameters<ClassStorage['write']>) => Promise<void> {
+  const newest = { results: '', class: '' }
+  const stored = { ...newest }
+  let hasFailed = false
   let writing = Promise.resolve()
   const writeNewest = async (): Promise<void> => {
-    const text = newest
-    if (text === stored) return
+    const texts = { ...newest }
+    const changed = DOCUMENTS.filter(name => texts[name] !== stored[name])
+    if (changed.length === 0 && !hasFailed) return
     try {
-      await write(text)
-      stored = text
+      for (const name of changed) {
+        await write(name, texts[name])
+        stored[name] = texts[name]
+      }
+      hasFailed = false
       onWritten(null)
     } catch (error) {
-      stored = null
+      hasFailed = true
       onWritten(error as Error)
     }
   }
-  return record => {
-    const text = JSON.stringify({ version: VERSION, ...record })
-    if (text === newest && stored !== null) return writing
-    newest = text
+  return (record, past) => {
+    const text = JSON.stringify({ version: CLASS_VERSION, ...record })
+    if (text === newest.class && past === undefined && !hasFailed) return writing
+    newest.class = text
+    if (past !== undefined) newest.results = JSON.stringify({ version: RESULTS_VERSION, classes: past })
     return (writing = writing.then(writeNewest))
   }
 }
 
 export const parseClassRecord = (text: string): Result<ClassRecord> => parseJson(ClassRecord, text)
+export const parsePastClasses = (text: string): Result<PastClass[]> => parseJson(PastClasses, text)

@@ -109,6 +109,7 @@ class LiveClass {
         setHandedOver: on => runtime.stepAside(on),
         submit: intent => runtime.submit(intent)
       }),
+      isProjectorKey: () => false,
       isTeacher: secret => secret === 'secret',
       address: () => '',
       now: () => this.clock.now(),
@@ -119,7 +120,7 @@ class LiveClass {
       },
       draw: below => count++ % below,
       token: () => `token ${count++}`,
-      file: { read: () => null, write: () => undefined },
+      file: { readPast: () => [], read: () => null, write: () => undefined },
       next: async () => undefined
     })
   }
@@ -238,7 +239,7 @@ describe('splitting the room', () => {
     ['the teacher ends it', () => room.teach({ kind: 'normal' })],
     ['its time is up', () => room.run(120, board => board.outcome !== null)],
     ['the class ends', () => room.teach({ kind: 'end' })],
-    ['the class closes', async () => (room.host.forget(), room.tokens.clear(), room.clock.runFor(60_000))]
+    ['the class closes', async () => (room.tokens.clear(), room.host.close(), room.clock.runFor(60_000))]
   ])('gives the server its seat back when %s', async (_, end) => {
     await begin('split')
     await room.run(10)
@@ -587,7 +588,8 @@ describe('in a class with more students than seats', () => {
     await room.begin('split')
     await room.run(12)
     const { experiment, pupils } = room.board
-    expect(experiment!.halves!.map(({ voters }) => voters)).toEqual([3, 3])
+    // A student has taken the seat that the server gave up.
+    expect(experiment!.halves!.map(({ voters }) => voters).toSorted((a, b) => a - b)).toEqual([3, 4])
     const outside = pupils.filter(({ part }) => part === null)
     expect(outside.length).toBeGreaterThan(2)
     expect(outside.filter(({ votes, votesSoon }) => votes || votesSoon)).toEqual([])

@@ -8,6 +8,7 @@ import type { ClassReply } from '#bridge/classroom/classroom'
 import type { Hex } from '#bridge/hex'
 import { parseJson } from '#bridge/parse'
 import { classMessageHash } from '#core/classroom/classSigning'
+import { checkDisplayName } from '#core/text/displayName'
 import { verifyZip215 } from '#core/crypto/ed25519'
 import { fromHex } from '#core/encoding/bytes'
 import type { ClassState } from '../../classroom/classState'
@@ -42,6 +43,9 @@ const REFUSALS: Record<Refusal, ClassReply> = {
   'place-removed': errorReply(403, 'place-removed', 'The teacher has removed you from the class.')
 }
 
+const RETURN_WAITING = errorReply(403, 'return-waiting', 'Your request for your place waits for the teacher.')
+const RETURN_REFUSED = errorReply(403, 'return-refused', 'The teacher has not given you that place.')
+
 export const UNKNOWN_SESSION = errorReply(
   403,
   'unknown-pupil',
@@ -73,22 +77,24 @@ export class StudentSessions {
   greet(state: ClassState, { publicKey, signature, text }: SignedGreeting, now: number): string | ClassReply {
     const greeting = parseJson(Greeting, text)
     if (!greeting.ok) return malformed(`in "text", ${greeting.detail}`)
-    const { at: greetedAt, formerToken = '', name, replaces } = greeting.value
+    const { at: greetedAt, formerToken = '', isReturning = false, name } = greeting.value
     if (Math.abs(greetedAt - now) >= MAX_GREETING_AGE_MS) return BAD_GREETING
     if (greetedAt <= (this.#sessions.get(publicKey)?.greetedAt ?? -Infinity)) return BAD_GREETING
-    const newcomer = {
-      called: name,
-      replaces,
-      isProven: replaces !== undefined && this.#keysByToken.get(formerToken) === replaces
-    }
+    const newcomer = { called: name, continues: this.#keysByToken.get(formerToken) }
+    const checked = checkDisplayName(name ?? '')
+    const isNew = state.roster.holderOf(publicKey) === undefined
+    const asksFor = isReturning && isNew && checked.ok ? checked.value : null
     const refusal = state.roster.refusalOf(publicKey, now, newcomer)
-    if (refusal !== null) return REFUSALS[refusal]
+    if (refusal !== null && asksFor === null) return REFUSALS[refusal]
     const message = classMessageHash(state.snapshot.networkId, text)
     if (!verifyZip215({ publicKey: fromHex(publicKey)!, message, signature: fromHex(signature)! })) return BAD_GREETING
+    if (refusal !== null) return askForPlace(state, publicKey, asksFor!)
     state.checkIn(publicKey, now, newcomer)
+    if (isNew && checked.ok) state.returns.offer(publicKey, checked.value)
+    if (asksFor !== null) state.returns.decide(publicKey, true)
     for (const former of this.#sessions.keys())
       if (former === publicKey || state.roster.holderOf(former) === undefined) this.#end(former)
-    if (newcomer.isProven) this.#keysByToken.delete(formerToken)
+    this.#keysByToken.delete(formerToken)
     const token = this.newToken()
     this.#sessions.set(publicKey, { token, greetedAt })
     this.#keysByToken.set(token, publicKey)
@@ -110,4 +116,12 @@ export class StudentSessions {
     state.checkIn(publicKey, now)
     return publicKey
   }
+}
+
+/** Answers a page that the class does not admit as a new student. It is told of a refusal once, and may then ask again. */
+function askForPlace({ returns }: ClassState, publicKey: Hex, name: string): ClassReply {
+  returns.ask(publicKey, name)
+  if (returns.stateOf(publicKey) === 'waiting') return RETURN_WAITING
+  returns.drop(publicKey)
+  return RETURN_REFUSED
 }

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { studentText } from '#app/i18n/classroom/student'
   import { useApp } from '#app/shell/appContext'
+  import { studentLink } from '../../apps/studentLink'
   import ClassAddressForm from './ClassAddressForm.svelte'
   import { leaveThrough } from '../joining/followClass'
   import { returnUrl } from './returnUrl'
@@ -22,7 +23,7 @@
     progress = text.looking(target.host)
     if (await leaveThrough(session.tab, target)) {
       progress = text.opening(target.host)
-      return location.replace(returnUrl(target, name))
+      return location.replace(returnUrl(target, name, studentLink.token()))
     }
     progress = ''
     problem = text.notFound(target.host)

@@ -1,21 +1,20 @@
-/** Carries a student's name to the class's new address, where the page has nothing stored. */
-// Learning platforms append parameters of their own, so a common word such as "student" would clash.
-const NAME_PARAMETER = 'returning-as'
+/**
+ * Carries a student's name and the proof of their place to the class's new address, where the page has
+ * nothing stored. They are in the hash, which a browser does not send and a proxy cannot log.
+ */
 
-export function returnUrl(address: URL, name: string): string {
+/** @param token the session token, which only an address that is known to be the class's may get */
+export function returnUrl(address: URL, name: string, token: string | null = null): string {
   const url = new URL(address)
-  url.searchParams.set(NAME_PARAMETER, name)
-  url.hash = ''
+  url.hash = `/?${new URLSearchParams({ 'returning-as': name, proof: token ?? '' })}`
   return url.href
 }
 
-/** Returns the name in this page's address, or null if it has none. */
-export const returningName = (): string | null => new URLSearchParams(location.search).get(NAME_PARAMETER)
+/** Returns a part of this page's address, or null if it does not come from `returnUrl`. */
+export const returning = (part: 'returning-as' | 'proof'): string | null =>
+  new URLSearchParams(location.hash.split('?')[1]).get(part)
 
-/** Takes the name out of the address, so that a reload resumes the node as usual. */
-export function forgetReturningName(): void {
-  const url = new URL(location.href)
-  if (!url.searchParams.has(NAME_PARAMETER)) return
-  url.searchParams.delete(NAME_PARAMETER)
-  history.replaceState(history.state, '', url)
+/** Takes both out of the address, so that a reload resumes the node as usual. */
+export function forgetReturn(): void {
+  if (returning('proof') !== null) history.replaceState(history.state, '', '#/')
 }

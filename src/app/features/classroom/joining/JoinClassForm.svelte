@@ -1,29 +1,24 @@
 <script module lang="ts">
-  import { forgetReturningName, returningName } from '../address/returnUrl'
+  import { forgetReturn, returning } from '../address/returnUrl'
 
   /** The name that the student has typed. It is module state, so it survives a failed start. */
-  let name = $state(returningName() ?? '')
+  let name = $state(returning('returning-as') ?? '')
 </script>
 
 <script lang="ts">
   import { useApp } from '#app/shell/appContext'
   import { t } from '#app/i18n'
   import { studentText as s } from '#app/i18n/classroom/student'
-  import { hallText } from '#app/i18n/classroom/hall'
   import { headcountOf } from '#core/classroom/hall'
   import { findClass } from './findClass'
   import NameForm from './NameForm.svelte'
-  import ReturnChoice from './ReturnChoice.svelte'
-  import { claimedPlace, isUndecided } from './returningStudent'
-  import type { PlaceChoice } from './returningStudent'
+  import { rememberClassName } from './className'
+  import { setPlaceClaim } from './placeClaim'
   import { rememberNamedRoom } from './namedRoom'
   import { openClass } from '../openClass.svelte'
   import { rememberDiscoveredClass, announceName } from '../student/studentClient.svelte'
-  import { nameToRegister } from './studentName'
   import { checkDisplayName } from '#core/text/displayName'
-  import { rememberDisplayName } from '#app/session/displayName'
   import { allowAwakeVideoOnTap } from '#app/ui/awakeVideo'
-  import { onChainNote } from '#app/ui/nameFeedback'
 
   /**
    * The form for joining while a class is running. It asks for the name that the class will see,
@@ -35,18 +30,11 @@
   const board = $derived(openClass.board)
   const hasClass = $derived(board !== null)
   const checked = $derived(checkDisplayName(name))
-  const note = $derived(onChainNote(name))
-  let choice = $state<PlaceChoice>(null)
-  const mustChoose = $derived(board?.excerpt !== undefined && isUndecided(name, board.pupils, choice))
-  const claimed = $derived(mustChoose ? null : claimedPlace(name, board?.pupils ?? [], choice))
   let onlyWatches = $state(session.settings.role === 'light')
 
   async function refresh(): Promise<void> {
-    const asked = name
-    const update = await findClass(asked)
-    // An excerpt for an earlier name may lack the students of this one.
-    const isOutdated = board !== null && update?.board?.excerpt !== undefined && asked !== name
-    if (update === null || isOutdated || session.tab.phase === 'starting' || session.live) return
+    const update = await findClass()
+    if (update === null || session.tab.phase === 'starting' || session.live) return
     rememberDiscoveredClass(update)
     openClass.board = update.board
     if (update.board) session.tab.prepare()
@@ -60,22 +48,19 @@
   })
 
   async function join(wanted: string): Promise<string> {
-    // Another student may have taken the name while it was being typed.
-    await refresh()
-    if (mustChoose) return hallText.mustChoose
     if (onlyWatches !== (session.settings.role === 'light'))
       session.settings.change({ role: onlyWatches ? 'light' : null })
     if (board) rememberNamedRoom(board.networkId)
     if (board && !board.isOver) void session.tab.enterClass(board.networkId)
     // Load the code that connects to the class while the node is starting.
     void import('#app/shell/Notices.svelte').catch(() => undefined)
-    const taken = board?.pupils.flatMap(student => (student === claimed ? [] : student.name)) ?? []
-    const displayName = nameToRegister(wanted, taken)
-    const replaces = claimed?.publicKey
-    forgetReturningName()
-    rememberDisplayName(displayName)
-    void session.tab.join(null, displayName)
-    void announceName(session.tab, displayName, replaces).catch(() => undefined)
+    const formerToken = returning('proof')
+    if (formerToken !== null) setPlaceClaim({ isReturning: true, formerToken })
+    forgetReturn()
+    rememberClassName(wanted)
+    // The node gets a generated name, because anyone can read the chain.
+    void session.tab.join()
+    void announceName(session.tab, wanted).catch(() => undefined)
     return ''
   }
 </script>
@@ -83,13 +68,7 @@
 {#if board}
   <div class="card">
     <p class="small muted">{s.in(board.joinCode, headcountOf(board).here)}</p>
-    <NameForm
-      bind:name
-      action={s.join(claimed?.name ?? (checked.ok ? checked.value : ''))}
-      note={note && s.fullName(note)}
-      onsubmit={join}
-    >
-      <ReturnChoice {name} students={board.pupils} bind:choice lookUp={board.excerpt && refresh} />
+    <NameForm bind:name action={s.join(checked.ok ? checked.value : '')} onsubmit={join}>
       <label class="watch">
         <input type="checkbox" bind:checked={onlyWatches} />
         <span>{s.watchChoice} <span class="small muted below">{s.watchChoiceMore}</span></span>

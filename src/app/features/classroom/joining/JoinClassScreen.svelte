@@ -7,7 +7,7 @@
   import { avatarAt } from '#app/ui/avatars/avatars'
   import JoinPanel from '../../room/JoinPanel.svelte'
 
-  /** The first screen while a class is running: the join form and the nodes that are already in. */
+  /** The first screen while a class is running: the join form and the faces of those who are already in. */
   let { board }: { board: ClassBoard } = $props()
   const nodes = $derived([board.server, ...board.pupils.filter(({ state }) => state === 'here')])
   const unlisted = $derived(headcountOf(board).here - (nodes.length - 1))
@@ -26,8 +26,10 @@
         {@const isServer = publicKey === board.server.publicKey}
         <li>
           <Avatar known={avatarAt(face ?? place)} size="44px" eyes="open" />
-          {#if isServer || !board.namesHidden}<strong class="small" translate="no" dir="auto">{name}</strong>{/if}
-          {#if isServer}<span class="small muted">{board.address === '' ? s.hostTab : s.server}</span>{/if}
+          {#if isServer}
+            <strong class="small" translate="no" dir="auto">{name}</strong>
+            <span class="small muted">{board.address === '' ? s.hostTab : s.server}</span>
+          {/if}
         </li>
       {/each}
     </ul>

@@ -12,13 +12,11 @@
   let {
     name = $bindable(),
     action,
-    note = '',
     onsubmit,
     children
   }: {
     name: string
     action: string
-    note?: string
     onsubmit: (name: string) => Promise<string>
     children?: Snippet
   } = $props()
@@ -43,12 +41,12 @@
     required
     autocomplete="given-name"
     enterkeyhint="go"
-    {note}
     bind:value={name}
     bind:rejection
   >
     <button class="button primary" type="submit">{action}</button>
   </NameInput>
+  <p class="small muted">{s.whoSees}</p>
   {@render children?.()}
 </form>
 

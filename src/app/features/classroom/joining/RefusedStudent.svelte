@@ -1,56 +1,35 @@
 <script lang="ts">
-  import { onMount } from 'svelte'
-  import type { ClassBoard } from '#bridge/classroom/classroom'
+  import { useApp } from '#app/shell/appContext'
   import { studentText as s } from '#app/i18n/classroom/student'
-  import { findClass } from './findClass'
+  import { classNameOf, rememberClassName } from './className'
   import { rememberNamedRoom } from './namedRoom'
   import NameForm from './NameForm.svelte'
-  import ReturnChoice from './ReturnChoice.svelte'
-  import { claimedPlace } from './returningStudent'
-  import type { PlaceChoice } from './returningStudent'
-  import type { StudentClient } from '../student/studentClient.svelte'
+  import type { Student } from '../student/student.svelte'
 
-  interface Props {
-    client: StudentClient
-    refusal: { code: string; message: string }
-    /** Called with the room's network id once the student has said who they are. */
-    onnamed: (networkId: string) => void
-  }
-  /** Says why the class refuses this page. In a closed or full class, a student can still return. */
-  let { client, refusal, onnamed }: Props = $props()
-  const isNewcomer = $derived(refusal.code === 'class-closed' || refusal.code === 'class-full')
-  let board = $state.raw<ClassBoard | null>(null)
-  let name = $state('')
-  let choice = $state<PlaceChoice>(null)
-
-  async function refresh(): Promise<void> {
-    board = (await findClass(name))?.board ?? board
-  }
-  onMount(() => void refresh())
+  /** Says why the class refuses this page. In a closed or full class, a student can still ask for their place. */
+  let { student, refusal }: { student: Student; refusal: { code: string; message: string } } = $props()
+  const { session } = useApp()
+  const { status } = $derived(session.node)
+  const isNewcomer = $derived(!refusal.code.startsWith('place-'))
+  let name = $state(classNameOf() ?? '')
 
   async function claim(typed: string): Promise<string> {
-    await refresh()
-    const place = claimedPlace(typed, board?.pupils ?? [], choice)
-    if (board === null || place === null) return s.back.notFound
-    rememberNamedRoom(board.networkId)
-    onnamed(board.networkId)
-    await client.claimPlace(place.publicKey)
+    rememberClassName(typed)
+    rememberNamedRoom(status!.networkId)
+    student.namedRoomId = status!.networkId
+    await student.client.askForPlace()
     return ''
   }
 </script>
 
-<p class="caution" role="status">{refusal.message} {s.keepsTrying}</p>
-{#if isNewcomer}
-  <div class="card stack wide">
-    <p>{s.back.refused}</p>
-    <NameForm bind:name action={s.back.action} onsubmit={claim}>
-      <ReturnChoice
-        {name}
-        students={board?.pupils ?? []}
-        bind:choice
-        admitsNew={false}
-        lookUp={board?.excerpt && refresh}
-      />
-    </NameForm>
-  </div>
+{#if refusal.code === 'return-waiting'}
+  <p class="caution" role="status">{s.back.waiting(status?.name ?? '')}</p>
+{:else}
+  <p class="caution" role="status">{refusal.message} {s.keepsTrying}</p>
+  {#if isNewcomer}
+    <div class="card stack wide">
+      <p>{s.back.refused}</p>
+      <NameForm bind:name action={s.back.action} onsubmit={claim} />
+    </div>
+  {/if}
 {/if}

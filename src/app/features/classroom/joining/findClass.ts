@@ -1,6 +1,5 @@
 /** Asks the host of this page whether a class is running. */
 import type { ClassUpdate } from '#bridge/classroom/classroom'
-import { checkDisplayName } from '#core/text/displayName'
 import { declaredServer } from '#app/session/declaredServer'
 import { askClass } from '../classTransport'
 
@@ -9,21 +8,13 @@ const REQUEST_TIMEOUT_MS = 5000
 /** The page's own server always answers, but a new connection with TLS takes 9 to 12 s on slow Wi-Fi. */
 const SERVER_TIMEOUT_MS = 15_000
 
-/** The most UTF-16 units of a name that fit in a URL, where each can take nine characters. */
-const MAX_QUERY_UNITS = 200
-
-/**
- * @param typed the name whose bearers the board must list, even if it is an excerpt
- * @returns the host's reply, whose `board` is null if no class is open, or null if there is none
- */
-export async function findClass(typed = ''): Promise<ClassUpdate | null> {
+/** @returns the host's reply, whose `board` is null if no class is open, or null if there is none */
+export async function findClass(): Promise<ClassUpdate | null> {
   // A default room's class belongs to another origin, so no host would answer.
   const { kind } = declaredServer()
   if (kind === 'default-room') return null
-  const checked = checkDisplayName(typed)
-  const name = checked.ok ? checked.value.slice(0, MAX_QUERY_UNITS) : ''
   const reply = await askClass(
-    { ask: 'board', since: 0, isProjector: false, brief: true, name },
+    { ask: 'board', since: 0, isProjector: false, brief: true },
     kind === 'own' ? SERVER_TIMEOUT_MS : REQUEST_TIMEOUT_MS
   ).catch(() => null)
   return reply?.status === 200 ? (reply.body as ClassUpdate) : null

@@ -1,12 +1,11 @@
-/** Remembers the place in the class that this tab asks for with its new key, until the class has replied. */
-import type { Hex } from '#bridge/hex'
+/** Remembers that this tab asks for a place in the class with its new key, until the class has replied. */
 import { browserStorage, loadFields, saveJson } from '#app/session/browserStorage'
 
 const STORAGE_KEY = 'quorumble.class.claim'
 
 /** The fields of a greeting that claim a place. */
 interface PlaceClaim {
-  replaces?: Hex | undefined
+  isReturning?: boolean | undefined
   formerToken?: string | undefined
 }
 
@@ -20,7 +19,11 @@ export function setPlaceClaim(claim: PlaceClaim): void {
 }
 
 export function getPlaceClaim(): PlaceClaim {
-  const { formerToken, replaces } = loadFields(browserStorage('sessionStorage'), STORAGE_KEY)
-  const textOf = (value: unknown): string | undefined => (typeof value === 'string' ? value : undefined)
-  return inMemory ?? { replaces: textOf(replaces), formerToken: textOf(formerToken) }
+  const { formerToken, isReturning } = loadFields(browserStorage('sessionStorage'), STORAGE_KEY)
+  return (
+    inMemory ?? {
+      isReturning: isReturning === true,
+      formerToken: typeof formerToken === 'string' ? formerToken : undefined
+    }
+  )
 }

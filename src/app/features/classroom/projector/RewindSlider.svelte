@@ -1,4 +1,5 @@
 <script lang="ts">
+  import type { ClassBoard } from '#bridge/classroom/classroom'
   import { notUnicodeMessage } from '#bridge/text/fileText'
   import { classText as c } from '#app/i18n/classroom/classroom'
   import { teacherText } from '#app/i18n/classroom/teacherScreen'
@@ -14,12 +15,15 @@
     at,
     onseek,
     now,
+    named,
     openable = false
   }: {
     classHistory: ClassHistory
     at: number | null
     onseek: (at: number | null) => void
     now: number
+    /** The board whose names a saved file gets. */
+    named?: ClassBoard
     openable?: boolean
   } = $props()
   const first = $derived(classHistory.frames[0]?.at ?? now)
@@ -74,7 +78,7 @@
       </button>
     {/each}
     {#if classHistory.frames.length > 0}
-      <button class="button" type="button" onclick={() => saveFile('quorumble-class.json', classHistory.text)}>
+      <button class="button" type="button" onclick={() => saveFile('quorumble-class.json', classHistory.toText(named))}>
         {c.saveClass}
       </button>
     {/if}

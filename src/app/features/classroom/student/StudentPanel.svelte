@@ -20,6 +20,7 @@
   import { classCardSpace, rememberClassCardHeight } from '../classCardSpace.svelte'
   import RefusedStudent from '../joining/RefusedStudent.svelte'
   import RejoinButton from '../joining/RejoinButton.svelte'
+  import ReturnNotice from '../joining/ReturnNotice.svelte'
   import { pauseDetail } from '../pauseDetail'
   import ByzantineVolunteer from './ByzantineVolunteer.svelte'
   import type { Student } from './student.svelte'
@@ -53,7 +54,7 @@
 
   /** What the card shows. Within one phase only its sentences change, and it keeps its height. */
   const phase = $derived(
-    String([isSlim, isQuestionOpen, needsName, question?.id, running?.since, leftApp?.id, pause === null, isOverApp])
+    String([client.ownReturn, !client.otherDevice, isSlim, isQuestionOpen, needsName, question?.id, running?.since, leftApp?.id, pause === null, isOverApp])
   )
   let height = $state(0)
   $effect(() => {
@@ -89,7 +90,7 @@
 {#snippet rejoin()}
   {#if isPenalised && me}
     {#if isOverApp || leftApp}<p>{s.rejoinToPlay}</p>{/if}
-    <RejoinButton {client} {me} />
+    <RejoinButton {client} />
   {/if}
 {/snippet}
 
@@ -171,12 +172,14 @@
       <p class="small muted">
         {rulesText(board)}
         {s.teacherCan}
+        {s.publicName(session.node.status?.name ?? '')}
         <button class="link" type="button" onclick={() => (student.isRenaming = true)}>
           {s.changeName}
         </button>
       </p>
     {/if}
     {#if isQuestionOpen && !awaitsRestart}{@render pauseNotice()}{/if}
+    {#if !needsName}<ReturnNotice {client} />{/if}
     {#if isQuestionOpen}{@render backToApp()}{/if}
     {#if isVoteBelow}{@render voteStatus()}{/if}
   </section>
@@ -185,7 +188,7 @@
 {:else if board}
   <p class="card">{s.removed}</p>
 {:else if client.refusal}
-  <RefusedStudent {client} refusal={client.refusal} onnamed={networkId => (student.namedRoomId = networkId)} />
+  <RefusedStudent {student} refusal={client.refusal} />
 {/if}
 
 <style>
@@ -208,7 +211,7 @@
       display: grid;
       gap: var(--gap-1);
     }
-    .slim > .caution {
+    .slim > :global(.caution) {
       grid-column: 1 / -1;
       order: 1;
     }

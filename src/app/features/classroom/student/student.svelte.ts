@@ -14,6 +14,7 @@ import { classModeration } from '../../memes/classModeration.svelte'
 import { appView } from '../../apps/appView.svelte'
 import { followShownApp } from '../apps/followShownApp.svelte'
 import { keepsPace } from '../boardText'
+import { keepClassNameWith } from '../joining/className'
 import { isNamedKey, rememberNamedKey } from '../joining/namedKeys'
 import { getNamedRoom, rememberNamedRoom } from '../joining/namedRoom'
 import { openClass } from '../openClass.svelte'
@@ -127,6 +128,7 @@ export class Student {
     if (question?.counts && experiment === null) return `result ${question.id}`
     if (experiment !== null && needsVolunteer(board) && this.canVolunteer) return `volunteer ${experiment.since}`
     if (this.isPenalised) return 'excluded'
+    if (this.client.ownReturn === 'offered') return 'namesake'
     // A student may ignore this for the whole lesson, so it must hide no other reason.
     return this.needsName ? 'name' : null
   }
@@ -149,8 +151,10 @@ export class Student {
     const room = $derived(this.board?.networkId)
     $effect.pre(() => {
       if (publicKey === undefined || room === undefined) return
-      if (this.namedRoomId === room) rememberNamedKey(browserStorage(), publicKey)
-      else if (isNamedKey(browserStorage(), publicKey)) {
+      if (this.namedRoomId === room) {
+        rememberNamedKey(browserStorage(), publicKey)
+        keepClassNameWith(publicKey)
+      } else if (isNamedKey(browserStorage(), publicKey)) {
         rememberNamedRoom(room)
         this.namedRoomId = room
       }

@@ -12,13 +12,13 @@ import type {
   StudentMessage,
   SignedPayload
 } from '#bridge/classroom/classroom'
-import type { Hex } from '#bridge/hex'
 import type { Status } from '#bridge/views/status'
 import type { TabNode } from '#app/session/node/tabNode.svelte.js'
 import { studentLink } from '../../apps/studentLink'
 import { isAway, wasJustAway } from './recentAbsence'
 import { reportedBlock } from '../../connection/serverLink.svelte'
 import { askClass, onTabClassEvent, setHasServer } from '../classTransport'
+import { classNameOf, rememberClassName } from '../joining/className'
 import { getPlaceClaim, setPlaceClaim } from '../joining/placeClaim'
 import { displayNameOf } from '#app/session/displayName'
 
@@ -74,7 +74,7 @@ const greetingText = (name: string, aheadMs: number): string =>
 /** Sends a signed greeting. A claim is made only once, so that the teacher can undo it. */
 async function greet(greeting: SignedPayload): Promise<ClassReply> {
   const reply = await request(toClassCall(greeting))
-  if (reply.status === 200) setPlaceClaim({})
+  if (reply.status === 200 || (reply.body as Rejection | null)?.code === 'return-refused') setPlaceClaim({})
   return reply
 }
 
@@ -86,10 +86,8 @@ export function rememberDiscoveredClass({ board, now }: ClassUpdate): void {
  * Registers the student while the node is still starting. The key is available about a second
  * before the node runs, so the name appears on the projector sooner. If this fails, `StudentClient`
  * registers the student later.
- * @param replaces the key under which a returning student is on the class list
  */
-export async function announceName(tab: TabNode, name: string, replaces?: Hex): Promise<void> {
-  setPlaceClaim({ replaces })
+export async function announceName(tab: TabNode, name: string): Promise<void> {
   while (tab.phase === 'starting' && discovered?.token === null) {
     const joining = discovered
     const signed = await tab.startingApi?.classroom({ say: greetingText(name, joining.aheadMs) })
@@ -114,7 +112,14 @@ interface Rejection {
 }
 
 /** The codes with which a class refuses a page that may be admitted later. */
-const REFUSAL_CODES = ['class-full', 'class-closed', 'place-in-use', 'place-removed']
+const REFUSAL_CODES = [
+  'class-full',
+  'class-closed',
+  'place-in-use',
+  'place-removed',
+  'return-waiting',
+  'return-refused'
+]
 
 export class StudentClient {
   board = $state.raw<ClassBoard | null>(null)
@@ -124,6 +129,8 @@ export class StudentClient {
   score = $state.raw<ClassScore>({ right: 0, all: 0 })
   /** The student's answer to the current question, as the class has recorded it. */
   answer = $state.raw<ClassUpdate['answer']>()
+  ownReturn = $state<ClassUpdate['ownReturn']>()
+  otherDevice = $state.raw<ClassUpdate['otherDevice']>()
   aheadMs = $state(0)
   follows = $state(true)
   /** When the first of the requests was sent that have failed in a row, or null if none has. */
@@ -175,6 +182,7 @@ export class StudentClient {
 
   get #pauseMs(): number {
     const { board } = this
+    if (this.refusal?.code === 'return-waiting') return HALL_REPORT_INTERVAL_MS
     if (board === null) return this.#isStarting ? STARTUP_RETRY_MS : DISCOVERY_INTERVAL_MS
     const own = board.pupils.find(({ publicKey }) => publicKey === this.tab.view.status?.publicKey)
     const isInCrowd = board.excerpt !== undefined && own?.votes !== true && own?.votesSoon !== true
@@ -193,17 +201,23 @@ export class StudentClient {
     return this.#sync()
   }
 
-  /** Asks for the place of the absent student with this key, by greeting the class again. */
-  async claimPlace(publicKey: Hex): Promise<void> {
-    setPlaceClaim({ replaces: publicKey })
-    this.#token = null
+  /** Asks a class that has refused this page for the place of the student with its name. */
+  async askForPlace(): Promise<void> {
+    setPlaceClaim({ isReturning: true })
     await this.#sync()
   }
 
-  /** Lets the next key of this tab take over the place that `publicKey` holds. */
-  passPlaceOn(publicKey: Hex): void {
-    setPlaceClaim({ replaces: publicKey, formerToken: this.#token ?? undefined })
+  /** Lets the next key of this tab take over the place. */
+  passPlaceOn(): void {
+    rememberClassName(this.#name)
+    setPlaceClaim({ isReturning: true, formerToken: this.#token ?? undefined })
     this.#token = null
+  }
+
+  /** A student who has typed no name for a class has the agent's. */
+  get #name(): string {
+    const { name = '', publicKey } = this.tab.view.status ?? {}
+    return classNameOf(publicKey) ?? displayNameOf(name)
   }
 
   async #sync(): Promise<Rejection | null> {
@@ -284,7 +298,7 @@ export class StudentClient {
    * Registers with the class.
    * @returns the token, or null if this room has no class or registration failed
    */
-  async #register({ name, networkId }: Status): Promise<string | null> {
+  async #register({ networkId }: Status): Promise<string | null> {
     if (discovered === null) {
       const { body, status } = await request({ ask: 'board', since: 0, isProjector: false, brief: true })
       if (status === 200) rememberDiscoveredClass(body as ClassUpdate)
@@ -296,13 +310,15 @@ export class StudentClient {
     this.#isStarting = false
     if (target?.networkId !== networkId) return this.#reset()
     if (target.token !== null) return (this.#token = target.token)
-    const say = greetingText(displayNameOf(name), target.aheadMs)
+    const say = greetingText(this.#name, target.aheadMs)
     const signed = await this.tab.ask(api => api.classroom({ say }))
     this.#isStarting = !signed.ok
     if (!signed.ok || signed.value === null || 'blocks' in signed.value) return null
     const reply = await greet(signed.value)
     if (reply.status !== 200) {
       const rejection = reply.body as Rejection | null
+      // The teacher's refusal stays on the screen, although the class then only says that it is closed.
+      if (this.refusal?.code === 'return-refused' && rejection?.code.startsWith('class-') === true) return null
       return this.#reset(REFUSAL_CODES.includes(rejection?.code ?? '') ? rejection : null)
     }
     this.refusal = null
@@ -319,7 +335,11 @@ export class StudentClient {
     return null
   }
 
-  async #applyUpdate({ answer, board, follows, now, score, signedCommand: command }: ClassUpdate): Promise<void> {
+  async #applyUpdate(update: ClassUpdate): Promise<void> {
+    const { answer, board, follows, now, score, signedCommand: command } = update
+    this.ownReturn = update.ownReturn
+    this.otherDevice = update.otherDevice
+    if (update.lacksName === true) this.#unsent = { name: this.#name, ...this.#unsent }
     if (score !== undefined) this.score = score
     // A reply with `follows` has the recorded answer, if any. One that a restart has lost is then sent again.
     if (follows !== undefined) this.answer = answer

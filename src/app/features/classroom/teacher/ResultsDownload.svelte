@@ -1,20 +1,25 @@
 <script lang="ts">
+  import type { PastClassSummary } from '#bridge/classroom/classroom'
   import { questionText as q } from '#app/i18n/classroom/questions'
   import { saveFile } from '#app/ui/saveFile'
-  import type { ClassClient } from '../classClient.svelte'
+  import type { ClassClient, SendCommand } from '../classClient.svelte'
   import { toCsv } from '#bridge/text/csv'
+  import PastClasses from './PastClasses.svelte'
   import { resultsTable } from './resultsTable'
 
-  /** Lets the teacher download every student's answers as a spreadsheet. */
-  let { client }: { client: ClassClient } = $props()
+  /** Lets the teacher download every student's answers as a spreadsheet, for this class and the earlier ones. */
+  let { client, sendCommand }: { client: ClassClient; sendCommand: SendCommand } = $props()
   let problem = $state('')
 
-  async function download() {
-    const results = await client.fetchResults()
+  /** Swedish writes a local time as ISO 8601 does, so the files sort by date. */
+  const stampOf = (at: number) => new Date(at).toLocaleString('sv').slice(0, 16).replace(' ', '-').replace(':', '')
+
+  async function download(past?: PastClassSummary) {
+    const results = await client.fetchResults(past?.id)
     problem = results === null ? q.download.failed : results.questions.length === 0 ? q.download.empty : ''
     if (results !== null && problem === '')
       saveFile(
-        `quorumble-results-${client.board!.joinCode}.csv`,
+        `quorumble-results-${past ? stampOf(past.startedAt) : client.board!.joinCode}.csv`,
         toCsv(resultsTable(results)),
         'text/csv;charset=utf-8'
       )
@@ -25,7 +30,12 @@
   <h2>{q.download.title}</h2>
   <p class="small muted">{q.download.more}</p>
   <p class="flow">
-    <button class="button" type="button" onclick={download}>{q.download.button}</button>
+    <button class="button" type="button" onclick={() => download()}>{q.download.button}</button>
     <span role="status">{problem}</span>
   </p>
+  <PastClasses
+    classes={client.past?.classes ?? []}
+    ondownload={download}
+    ondelete={({ id }) => sendCommand({ kind: 'delete', id })}
+  />
 </section>

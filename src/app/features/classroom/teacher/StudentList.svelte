@@ -10,6 +10,7 @@
   import BlockedStudents from '../../connection/BlockedStudents.svelte'
   import AdmissionControls from './AdmissionControls.svelte'
   import type { SendCommand } from '../classClient.svelte'
+  import { rememberRemovedName, removedNameOf } from './removedNames'
   import StudentListRow from './StudentListRow.svelte'
   import { allRows, holdRows, selectRows } from './studentRows'
   import type { StudentGroup } from './studentRows'
@@ -78,7 +79,10 @@
 
   /** The row's controls are replaced, so the focus moves to the button that undoes the command. */
   async function setRemoved(who: Hex, isRemoved: boolean) {
-    if (!(await sendCommand({ kind: 'remove', who, back: !isRemoved }))) return
+    const listed = board.pupils.find(({ publicKey }) => publicKey === who)
+    if (listed) rememberRemovedName(who, listed.name)
+    const name = isRemoved ? undefined : removedNameOf(who)
+    if (!(await sendCommand({ kind: 'remove', who, back: !isRemoved, name }))) return
     open = null
     await tick()
     const row = list?.querySelector(`[data-key="${who}"]`) ?? null

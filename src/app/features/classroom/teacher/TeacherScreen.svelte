@@ -10,6 +10,8 @@
   import { hallText } from '#app/i18n/classroom/hall'
   import FailedPart from '#app/shell/FailedPart.svelte'
   import { appText } from '#app/i18n/room/apps'
+  import { rosterText } from '#app/i18n/classroom/roster'
+  import { ElementVisibility } from '#app/ui/elementVisibility.svelte'
   import { teacherText } from '#app/i18n/classroom/teacherScreen'
   import { ignoreRepeatedPresses } from '#app/ui/repeatedPresses'
   import type { ClassClient } from '../classClient.svelte'
@@ -26,6 +28,7 @@
   import OverloadNotice from './OverloadNotice.svelte'
   import ReadinessNotice from './ReadinessNotice.svelte'
   import ResultsDownload from './ResultsDownload.svelte'
+  import ReturnRequests from './ReturnRequests.svelte'
   import RulesForm from './RulesForm.svelte'
   import SimulatedStudents from './SimulatedStudents.svelte'
   import StudentList from './StudentList.svelte'
@@ -53,6 +56,8 @@
   let isOpening = $state(false)
   let offersPhone = $state(false)
   let offerCount = $state(0)
+  let returnsCard = $state<HTMLElement>()
+  const returnsVisibility = new ElementVisibility()
   let lessonCard: LessonCard
   let teacherApps = $state<TeacherApps>()
 
@@ -161,7 +166,9 @@
       {#if client.advertised}<AddressPicker {client} advertised={client.advertised} />{/if}
     </div>
     <div class="actions">
-      <a class="button" href="#/class" target="_blank">{c.projector}</a>
+      <a class="button" href="#/class{client.projectorKey && `/projector=${client.projectorKey}`}" target="_blank">
+        {c.projector}
+      </a>
       {#if client.advertised}
         <button
           class="button"
@@ -302,10 +309,16 @@
 
     <section class="card">
       <h2>{c.rewind} <span class="small muted">{c.rewindMore}</span></h2>
-      <RewindSlider {classHistory} at={board.rewoundTo} {now} onseek={to => sendCommand({ kind: 'wind', to })} />
+      <RewindSlider
+        {classHistory}
+        at={board.rewoundTo}
+        {now}
+        named={board}
+        onseek={to => sendCommand({ kind: 'wind', to })}
+      />
     </section>
 
-    <ResultsDownload {client} />
+    <ResultsDownload {client} {sendCommand} />
 
     <details class="card">
       <summary><strong>{c.rules}</strong></summary>
@@ -339,6 +352,11 @@
         {classAppText.seeOffers(offerCount)}
       </button>
     {/if}
+    {#if client.returns.length > 0}
+      <div class="returns" bind:this={returnsCard} {@attach returnsVisibility.watch}>
+        <ReturnRequests {board} requests={client.returns} {sendCommand} />
+      </div>
+    {/if}
     {#if board.simulated}<SimulatedStudents {board} simulated={board.simulated} {sendCommand} />{/if}
     <div class="card students">
       <StudentList
@@ -350,6 +368,11 @@
     </div>
   </aside>
   <div class="notices stack">
+    {#if client.returns.length > 0 && !returnsVisibility.isVisible}
+      <button class="button primary" type="button" onclick={() => returnsCard?.scrollIntoView()}>
+        {rosterText.requests.see(client.returns.length)}
+      </button>
+    {/if}
     {#if board.rewoundTo !== null}<div class="card replay flow apart">
         <p role="status">{teacherText.replay.notice(c.ago(Math.max(MIN_REPLAY_AGE_MS, now - board.rewoundTo)))}</p>
         <button class="button" type="button" onclick={() => sendCommand({ kind: 'wind', to: null })}>
@@ -376,6 +399,7 @@
     grid-template-columns: minmax(0, 1fr) 25rem;
   }
   .offers,
+  .returns,
   .hall .students {
     order: -1;
   }

@@ -8,10 +8,10 @@ const text = questionText.download
 
 export function resultsTable({ questions, students }: ClassResults): CsvCell[][] {
   const scored = questions.filter(({ correct }) => correct !== null).length
-  const header = questions.flatMap((question, i) => [
-    text.question(i + 1, withoutFences(question.text)),
-    text.expected(i + 1),
-    text.mark(i + 1)
+  const header = labelsOf(questions).flatMap((label, i) => [
+    text.question(label, withoutFences(questions[i]!.text)),
+    text.expected(label),
+    text.mark(label)
   ])
   const answers = questions.map(question => new Map(question.answers))
   const rows = students.map(({ name, publicKey }) => {
@@ -25,6 +25,18 @@ export function resultsTable({ questions, students }: ClassResults): CsvCell[][]
     ]
   })
   return [[text.student, text.answered, text.right, text.scored, ...header], ...rows]
+}
+
+/** A prepared question has its number on the teacher's screen. The other kinds are counted apart. */
+function labelsOf(questions: readonly AnsweredQuestion[]): string[] {
+  const counts = new Map<string, number>()
+  return questions.map(({ isPrediction, number }) => {
+    const kind = number === undefined ? (isPrediction ? text.prediction : text.unprepared) : text.prepared(number)
+    const count = (counts.get(kind) ?? 0) + 1
+    counts.set(kind, count)
+    if (number === undefined) return `${kind} ${count}`
+    return count === 1 ? kind : text.repeated(kind, count)
+  })
 }
 
 function cellsOf({ correct, options }: AnsweredQuestion, chosen: number | null): CsvCell[] {

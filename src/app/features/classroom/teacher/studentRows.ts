@@ -2,6 +2,7 @@
 import type { ClassBoard, ClassStudent } from '#bridge/classroom/classroom'
 import type { Hex } from '#bridge/hex'
 import { isHall } from '#core/classroom/hall'
+import { removedNameOf } from './removedNames'
 import { searchByName } from './nameSearch'
 
 export interface StudentRow {
@@ -37,7 +38,11 @@ const rowOf = (student: ClassStudent): StudentRow => ({ publicKey: student.publi
 
 /** A hall is in alphabetical order, because an order by need would change all the time. */
 export function allRows(board: ClassBoard): StudentRow[] {
-  const removed = board.removed.map(entry => ({ ...entry, student: null }))
+  const removed = board.removed.map(({ name, publicKey }) => ({
+    publicKey,
+    name: removedNameOf(publicKey) ?? name,
+    student: null
+  }))
   return isHall(board)
     ? [...board.pupils.map(rowOf), ...removed].sort(byName)
     : [...byNeed(board).map(rowOf), ...removed]

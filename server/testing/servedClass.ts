@@ -1,0 +1,46 @@
+/** Runs a server in this process, and acts as its teacher and students through `/api/class`. */
+import '#platform/server/polyfills'
+import { readdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { onTestFinished } from 'vitest'
+import { classMessageHash } from '#core/classroom/classSigning'
+import { toHex } from '#core/encoding/bytes'
+import { signerAt } from '#core/testing/network'
+import { readOptions } from '../cli/options/options'
+import { openNode } from '../node/openNode'
+import { startServer } from '../server'
+import { scratchFolder } from './released'
+
+export async function serveClass(data = scratchFolder(), ...args: string[]) {
+  const options = readOptions(['--data', data, ...args], {})!
+  const server = await startServer({ ...options, port: 0 }, openNode, join(data, 'none'))
+  let stopping: Promise<void> | undefined
+  const stop = () => (stopping ??= server.stop())
+  onTestFinished(stop)
+
+  async function call(path: string, body?: object, headers = {}) {
+    const init = body && { method: 'POST', body: JSON.stringify(body) }
+    const response = await fetch(`http://127.0.0.1:${server.port}/api/${path}`, { ...init, headers })
+    return { status: response.status, type: response.headers.get('content-type'), ...(await response.json()) }
+  }
+  const teach = (command?: object) => call('class', { teacher: server.secret, do: command })
+
+  /** Greets the class with the key of this number. */
+  async function enter(number: number, name: string) {
+    const { now, board } = await teach()
+    const signer = signerAt(number)
+    const publicKey = toHex(signer.publicKey)
+    const text = JSON.stringify({ at: now, name })
+    const signature = toHex(signer.sign(classMessageHash(board.networkId, text)))
+    const { token } = await call('class', { text, publicKey, signature })
+    return { publicKey, token, send: (message = {}) => call('class', { token, ...message }) }
+  }
+  return { data, secret: server.secret!, stop, call, teach, enter }
+}
+
+/** Returns the contents of all files below a folder as one text. */
+export const textOfFolder = (folder: string): string =>
+  readdirSync(folder, { recursive: true, withFileTypes: true })
+    .filter(entry => entry.isFile())
+    .map(entry => readFileSync(join(entry.parentPath, entry.name), 'utf8'))
+    .join()

@@ -1,0 +1,57 @@
+/** The results of a class that is over. They are kept until the teacher deletes them. */
+import * as v from 'valibot'
+import { RESULT_QUESTION_FIELDS } from '#bridge/classroom/classQuestions'
+import type { ClassResults, PastClassSummary } from '#bridge/classroom/classroom'
+import { Finite, Integer } from '#bridge/parse'
+
+const PastQuestion = v.pipe(
+  v.object({
+    ...RESULT_QUESTION_FIELDS,
+    /** Each student's option, in the order of `students`. A key for each answer would take thirty times the space. */
+    choices: v.array(v.nullable(Integer))
+  }),
+  v.check(
+    ({ choices, correct, options }) => [correct, ...choices].every(option => option === null || option in options),
+    'refers to an option that the question does not have'
+  )
+)
+
+export const PastClass = v.pipe(
+  v.object({
+    id: v.string(),
+    startedAt: Finite,
+    students: v.array(v.object({ publicKey: v.string(), name: v.string() })),
+    questions: v.array(PastQuestion)
+  }),
+  v.check(
+    ({ questions, students }) => questions.every(({ choices }) => choices.length === students.length),
+    'must have one choice for each student in every question'
+  )
+)
+export type PastClass = v.InferOutput<typeof PastClass>
+
+/** @returns null if no student has answered anything, so that no name is kept without need */
+export function pastClassOf(networkId: string, startedAt: number, results: ClassResults): PastClass | null {
+  const { students } = results
+  const questions = results.questions.map(({ answers, ...question }) => {
+    const byStudent = new Map(answers)
+    return { ...question, choices: students.map(({ publicKey }) => byStudent.get(publicKey) ?? null) }
+  })
+  const hasAnswers = questions.some(({ choices }) => choices.some(option => option !== null))
+  return hasAnswers ? { id: `${networkId.slice(0, 8)}-${startedAt}`, startedAt, students, questions } : null
+}
+
+export const resultsOfPast = ({ questions, students }: PastClass): ClassResults => ({
+  students,
+  questions: questions.map(({ choices, ...question }) => ({
+    ...question,
+    answers: choices.flatMap((option, i) => (option === null ? [] : [[students[i]!.publicKey, option]]))
+  }))
+})
+
+export const summaryOfPast = ({ id, questions, startedAt, students }: PastClass): PastClassSummary => ({
+  id,
+  startedAt,
+  students: students.length,
+  questions: questions.length
+})

@@ -1,0 +1,41 @@
+/**
+ * Keeps the classes of a tab in the database that all tabs of this browser share, because the room's
+ * founder may return in a different tab.
+ */
+import { ok } from '#core/result'
+import { createClassRecordWriter, parseClassRecord, parsePastClasses } from '#node/runtime/classroom/classRecord'
+import type { ClassStorage } from '#node/runtime/classroom/classRecord'
+import { withOriginDatabase } from '#platform/browser/originDb'
+
+const RISK = 'closing the tab that hosts it would lose the latest names and answers'
+
+export async function openClassStorage(): Promise<ClassStorage> {
+  const texts = await withOriginDatabase(db =>
+    Promise.all([db.get('settings', 'class'), db.get('settings', 'results')])
+  ).catch(() => null)
+  const [latestText, pastText] = (texts ?? []) as (string | undefined)[]
+  const latest = latestText === undefined ? ok(null) : parseClassRecord(latestText)
+  const past = pastText === undefined ? ok([]) : parsePastClasses(pastText)
+  // What cannot be read now may be readable later, so nothing may replace it.
+  const isReadable = texts !== null && latest.ok && past.ok
+  let failure = isReadable
+    ? undefined
+    : `This browser’s stored classes cannot be read, and are left as they are. This class is not saved, so ${RISK}. Download the results, then reload that tab.`
+  const write = createClassRecordWriter(
+    (document, text) => withOriginDatabase(db => db.put('settings', text, document)),
+    error => {
+      failure =
+        error === null
+          ? undefined
+          : `This browser cannot save the class (${error.name}), so ${RISK}. Free some space, or allow this site to store data.`
+    }
+  )
+  return {
+    read: () => (latest.ok ? latest.value : null),
+    readPast: () => (past.ok ? past.value : []),
+    write: (record, classes) => void (isReadable && write(record, classes)),
+    get failure() {
+      return failure
+    }
+  }
+}
