@@ -10,13 +10,14 @@
 import { randomBytes } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { loadavg } from 'node:os'
+import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { errors } from 'playwright-core'
 import type { Browser, Page } from 'playwright-core'
 import { launchBrowser } from '#e2e/support/chromium'
 import { showTab, hideTab, openPage } from '#e2e/support/page'
-import { waitFor } from '#e2e/support/wait'
 import { startServer } from '#e2e/support/server'
+import type { RunningServer } from '#e2e/support/server'
 import type { ClassUpdate } from '#bridge/classroom/classroom'
 import { toHex } from '#core/encoding/bytes'
 import { classMessageHash } from '#core/classroom/classSigning'
@@ -58,8 +59,14 @@ interface Student {
   reached: Partial<Record<Milestone, number>>
 }
 
-const fetchStudents = async (url: string) =>
-  ((await (await fetch(`${url}/api/class?wall`)).json()) as ClassUpdate).board!.pupils
+/** Asks as the teacher's screen does, which opens the class. */
+async function fetchClass({ dataDir, url }: RunningServer): Promise<ClassUpdate> {
+  const body = JSON.stringify({ teacher: readFileSync(join(dataDir, 'teacher'), 'utf8').trim() })
+  return (await (await fetch(`${url}/api/class`, { method: 'POST', body })).json()) as ClassUpdate
+}
+
+const projectorUrlOf = async (server: RunningServer): Promise<string> =>
+  `${server.url}/#/class/projector=${(await fetchClass(server)).projectorKey}`
 
 /** Returns the CPU use of a whole browser, in cores. */
 async function measureCores(browser: Browser): Promise<number> {
@@ -117,12 +124,17 @@ const recordMilestone = (student: Student, milestone: Milestone) =>
   (student.reached[milestone] ??= performance.now() - student.openedAt)
 
 /** Polls until every student votes or the deadline passes. */
-async function pollMilestones(url: string, students: readonly Student[], size: number, endsAt: number): Promise<void> {
+async function pollMilestones(
+  server: RunningServer,
+  students: readonly Student[],
+  size: number,
+  endsAt: number
+): Promise<void> {
   while (
     performance.now() < endsAt &&
     !(students.length === size && students.every(({ reached }) => reached.vote !== undefined))
   ) {
-    const voting = new Set((await fetchStudents(url)).flatMap(({ name, votes }) => (votes ? [name] : [])))
+    const voting = new Set((await fetchClass(server)).board!.pupils.flatMap(({ name, votes }) => (votes ? [name] : [])))
     for (const student of students) {
       if (voting.has(student.name)) recordMilestone(student, 'vote')
       if (
@@ -141,12 +153,12 @@ async function measureClass(size: number): Promise<Row[]> {
   try {
     const projector = await openPage(
       await projectorBrowser.newContext({ viewport: { width: 1280, height: 720 } }),
-      `${server.url}/#/class`
+      await projectorUrlOf(server)
     )
     await projector.getByRole('heading', { name: 'No students have joined yet.' }).waitFor()
     const students: Student[] = []
     const endsAt = performance.now() + TIMEOUT_MS
-    const watched = pollMilestones(server.url, students, size, endsAt)
+    const watched = pollMilestones(server, students, size, endsAt)
     while (students.length < size && performance.now() < endsAt)
       students.push(await joinClass(browser, server.url, projector, `Student ${students.length + 1}`, endsAt))
     await watched
@@ -201,10 +213,9 @@ async function measureProjector(count: number): Promise<Row> {
   try {
     const projector = await openPage(
       await projectorBrowser.newContext({ viewport: { width: 1280, height: 720 } }),
-      `${server.url}/#/class`
+      await projectorUrlOf(server)
     )
     const { networkId } = (await (await fetch(`${server.url}/api/status`)).json()) as { networkId: string }
-    await waitFor('the class API to be ready', () => fetchStudents(server.url), Array.isArray, TIMEOUT_MS)
     for (let i = 0; i < count; i++)
       stopFunctions.push(await startFakeStudent(server.url, networkId, `Student ${i + 1}`))
     await projector.getByRole('heading', { name: `${count} students are here.` }).waitFor()

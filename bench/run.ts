@@ -14,6 +14,7 @@ import { finality } from './finality'
 import { grading } from './grading'
 import { growth } from './growth'
 import { hall } from './hall/hall'
+import { rollCall } from './hall/rollCall'
 import { idleServer } from './idle'
 import { leaving } from './leaving'
 import { lecture } from './lecture'
@@ -78,6 +79,7 @@ const BENCHMARKS: Record<string, () => Report | Promise<Report>> = {
   class: classroom,
   traffic,
   hall,
+  'roll-call': rollCall,
   finality,
   leaving,
   lecture,

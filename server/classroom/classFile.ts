@@ -9,6 +9,8 @@ import { PRIVATE_MODE, writeAtomically } from '#platform/server/atomicFile'
 import { isNoSpace } from '#platform/server/diskSpace'
 import { readDataFile } from '../node/dataFile'
 
+const FILE_NAMES: Record<ClassDocument, string> = { class: 'class.json', results: 'results.json' }
+
 export class ClassFile implements ClassStorage {
   failure: string | undefined
   /** Resolves when the latest write has ended. */
@@ -21,7 +23,7 @@ export class ClassFile implements ClassStorage {
   constructor(private readonly dataDirectory: string) {}
 
   #pathOf(document: ClassDocument): string {
-    return join(this.dataDirectory, `${document}.json`)
+    return join(this.dataDirectory, FILE_NAMES[document])
   }
 
   write(record: ClassRecord, past?: readonly PastClass[]): void {

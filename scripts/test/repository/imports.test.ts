@@ -260,7 +260,6 @@ const ALLOWED_IN_PAGE = [
     'classroom/halves',
     'classroom/joinCode',
     'classroom/readiness',
-    'classroom/uniqueName',
     'names',
     'result',
     'social/memeText',

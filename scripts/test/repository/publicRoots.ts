@@ -137,7 +137,7 @@ export const ROOTS: Record<string, Record<string, Root>> = {
     user: ['strings', 'server/cli/userFolder.ts', 'userFolder'],
     agents: ['strings', 'server/cli/agent/agentCommand.ts', 'dataDirectory'],
     minerChain: ['strings', 'server/cli/mine/plotDrive.ts', 'CHAIN_FOLDER'],
-    class: ['strings', 'server/classroom/classFile.ts', 'FILE_NAME'],
+    class: ['strings', 'server/classroom/classFile.ts', 'FILE_NAMES'],
     teacher: ['strings', 'server/classroom/teacherSecret.ts', 'FILE_NAME'],
     address: ['strings', 'server/address/advertisedAddress.ts', 'FILE_NAME'],
     plots: ['strings', 'src/node/plots/plotStorage.ts', 'plotFolderName'],

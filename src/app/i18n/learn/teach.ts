@@ -49,7 +49,7 @@ export const teachText = {
   },
   afterwards: {
     heading: 'After the lesson',
-    text: 'Before you close the teacher’s screen, download the students’ answers. You can also save the last ten minutes as a file.',
+    text: 'The teacher’s screen keeps each class’s answers for download until you delete them. You can also save the last ten minutes as a file.',
     replay: 'Replay a saved class'
   }
 }

@@ -6,6 +6,7 @@ import type { Result } from '#core/result'
 import { PastClass } from '../../classroom/pastClass'
 import { SavedClass } from '../../classroom/savedClass'
 
+/** The versions that are written. CONTRIBUTING lists the earlier ones. */
 const CLASS_VERSION = 2
 const RESULTS_VERSION = 1
 

@@ -1,0 +1,80 @@
+/**
+ * Measures how long a server takes to let a hall of 300 join and answer, all at once, while the teacher's
+ * screen polls. The students call the class's API and run no node. `QUORUMBLE_RELEASE` names the folder of a
+ * built release to compare.
+ */
+import { randomBytes } from 'node:crypto'
+import { readFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { findRelease } from '#e2e/support/release'
+import { startServer } from '#e2e/support/server'
+import type { ClassUpdate } from '#bridge/classroom/classroom'
+import { classMessageHash } from '#core/classroom/classSigning'
+import { createSigner } from '#core/crypto/ed25519'
+import { toHex } from '#core/encoding/bytes'
+import { median } from '../measure'
+import { formatDuration, formatRatio } from '../report'
+import type { Report } from '../report'
+
+const STUDENTS = 300
+const RUNS = 7
+const QUESTIONS = 10
+const TEACHER_POLL_MS = 250
+/** Few first names, so that most students have a namesake. */
+const DISTINCT_NAMES = 60
+
+async function elapsedMs(work: () => Promise<unknown>): Promise<number> {
+  const start = performance.now()
+  await work()
+  return performance.now() - start
+}
+
+async function measure(program?: string): Promise<{ join: number; answer: number }> {
+  const server = await startServer({ program })
+  const teacher = (await readFile(join(server.dataDir, 'teacher'), 'utf8')).trim()
+  const post = async (body: object): Promise<ClassUpdate> => {
+    const response = await fetch(`${server.url}/api/class`, { method: 'POST', body: JSON.stringify(body) })
+    if (!response.ok) throw new Error(await response.text())
+    return (await response.json()) as ClassUpdate
+  }
+  const poll = setInterval(() => void post({ teacher }).catch(() => undefined), TEACHER_POLL_MS)
+  try {
+    const { networkId } = (await post({ teacher })).board!
+    const greetings = Array.from({ length: STUDENTS }, (_, i) => {
+      const signer = createSigner(randomBytes(32))
+      const text = JSON.stringify({ at: Date.now(), name: `Zoë n${i % DISTINCT_NAMES}` })
+      const signature = toHex(signer.sign(classMessageHash(networkId, text)))
+      return { text, publicKey: toHex(signer.publicKey), signature, brief: true }
+    })
+    let joined: ClassUpdate[] = []
+    const joinMs = await elapsedMs(async () => (joined = await Promise.all(greetings.map(post))))
+    const answerMs: number[] = []
+    for (let i = 0; i < QUESTIONS; i++) {
+      const { board } = await post({ teacher, do: { kind: 'ask', text: `Question ${i}?`, options: ['Yes', 'No'] } })
+      const answer = { question: board!.question!.id, option: 1 }
+      answerMs.push(await elapsedMs(() => Promise.all(joined.map(({ token }) => post({ token, answer, brief: true })))))
+    }
+    const { results } = await post({ teacher, do: { kind: 'results' } })
+    if (results!.questions.some(({ answers }) => answers.length !== STUDENTS)) throw new Error('Answers are missing.')
+    return { join: joinMs, answer: median(answerMs) }
+  } finally {
+    clearInterval(poll)
+    await server.stop()
+  }
+}
+
+export async function rollCall(): Promise<Report> {
+  const release = findRelease()
+  const pairs = []
+  for (let run = 0; run < RUNS; run++)
+    pairs.push({ now: await measure(), before: release && (await measure(release.serverProgram)) })
+  return {
+    title: `Roll call: ${STUDENTS} students at once, median of ${RUNS} servers`,
+    ratioOf: release === null ? '' : `vs ${release.version}`,
+    rows: (['join', 'answer'] as const).map(step => ({
+      what: `all ${step}`,
+      absolute: formatDuration(median(pairs.map(({ now }) => now[step]))),
+      ratio: release === null ? '' : formatRatio(median(pairs.map(({ now, before }) => now[step] / before![step])))
+    }))
+  }
+}
