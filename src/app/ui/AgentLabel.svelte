@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { openClass } from '../features/classroom/openClass.svelte'
   import { t } from '../i18n'
   import { useApp } from '../shell/appContext'
   import Avatar from './avatars/Avatar.svelte'
@@ -6,12 +7,14 @@
 
   let { publicKey, name, mine = false }: { publicKey: string; name: string; mine?: boolean } = $props()
   const { session } = useApp()
-  const tag = $derived(namesakeTag(session.view, publicKey))
+  /** Classmates know each other by their typed names, and the room's sentences use those on the chain, so both are shown. */
+  const shown = $derived(openClass.board?.pupils.find(each => each.publicKey === publicKey)?.name ?? name)
+  const tag = $derived(shown === name ? namesakeTag(session.view, publicKey) : name)
 </script>
 
 <span class="agent">
   <Avatar {publicKey} />
-  <span class="name" translate="no" dir="auto">{name}</span>
+  <span class="name" translate="no" dir="auto">{shown}</span>
   {#if tag}<span class="muted" translate="no">({tag})</span>{/if}
   {#if mine}<span class="tag you">{t.you}</span>
   {:else if session.view.isBot(publicKey)}<span class="tag">{t.now.kind.practice}</span>{/if}
