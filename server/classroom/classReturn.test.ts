@@ -178,6 +178,15 @@ describe('someone who types an absent student’s name', () => {
     await teach({ kind: 'separate', who: keyOf(NEW) })
     expect(await rows()).toEqual({ Anna: '1', Ben: '-', 'Anna 2': '0' })
   })
+
+  it('does so too if the teacher notices only at a later question', async () => {
+    await annaReturns()
+    await answer(NEW, 0)
+    await ask()
+    expect(await rows()).toEqual({ Anna: '0-', Ben: '--' })
+    await teach({ kind: 'separate', who: keyOf(NEW) })
+    expect(await rows()).toEqual({ Anna: '1-', Ben: '--', 'Anna 2': '0-' })
+  })
 })
 
 describe('a student’s first device', () => {

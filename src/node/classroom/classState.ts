@@ -441,9 +441,7 @@ export class ClassState {
     const { about, correct = null, id, options, text } = this.#question
     const verdict = this.#experiment?.name === about ? this.#experiment.outcome?.verdict : undefined
     const answer = verdict?.state === 'conclusive' ? verdict.answer : correct
-    const answers = [...this.roster.members].flatMap(([key, { option, optionKey }]): [Hex, number][] =>
-      option === null || option >= options.length ? [] : [[optionKey ?? key, option]]
-    )
+    const answers = this.roster.answers.filter(([, option]) => option < options.length)
     this.#history.record({
       id,
       text,

@@ -322,6 +322,14 @@ export class Roster {
     Object.assign(member, { option, optionKey, hasAnswered: true })
   }
 
+  /** The answers to the current question, under the keys that gave them. Of two for one place, the later counts. */
+  get answers(): [Hex, number][] {
+    return [...this.#members].flatMap(([key, { option, optionKey = key, replacedAnswer }]): [Hex, number][] => {
+      if (option === null) return []
+      return replacedAnswer === undefined ? [[optionKey, option]] : [replacedAnswer, [optionKey, option]]
+    })
+  }
+
   /** Call this when a new question opens. */
   clearAnswers(): void {
     for (const member of this.#members.values())
