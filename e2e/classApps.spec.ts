@@ -78,8 +78,10 @@ describe('a class with applications', () => {
         await paint(phone, 4 * i + 2, 2)
       }
       await expectSamePicture(5)
+      // An application knows only the names on the chain.
+      const painters = (await Promise.all(phones.map(status))).map(({ name }) => name)
       await appIn(phones[0]!)
-        .getByText(/^.(Anna|Ben|Mira|Omar|Lea). painted/)
+        .getByText(new RegExp(`^.(${painters.join('|')}). painted`))
         .waitFor()
       await appIn(latecomer)
         .getByText(/^[45] of 5 validators made block/)
@@ -161,7 +163,8 @@ describe('a class with applications', () => {
       await teach('Show: <b>Bids')
       await room.waitForProjector('the credit', '<b>Bids, by Anna')
       await appIn(bidder).getByRole('button').tap()
-      for (const page of [room.projector, ...phones]) await appIn(page).getByText('1 from Ben').waitFor()
+      const bid = `1 from ${(await status(bidder)).name}`
+      for (const page of [room.projector, ...phones]) await appIn(page).getByText(bid).waitFor()
 
       await teach('Withdraw: <b>Bids')
       await teach('Yes, withdraw')

@@ -2,6 +2,7 @@
 import { expect, it, onTestFinished } from 'vitest'
 import { auditView } from './support/axe'
 import { Classroom, press } from './support/classroom'
+import { status } from './support/node'
 import { showScreen } from './support/page'
 import { withReport } from './support/report'
 import { startServer } from './support/server'
@@ -39,7 +40,8 @@ it('shows that the most popular student wins tickets, but still needs a quorum',
     })
     await room.asStudent(ben, async () => {
       await ben.getByRole('link', { name: 'See the memes' }).click()
-      await ben.getByRole('article').filter({ hasText: 'Ada' }).getByRole('button', { name: /^Love/ }).click()
+      const { name: nameOnChain } = await status(ada)
+      await ben.getByRole('article').filter({ hasText: nameOnChain }).getByRole('button', { name: /^Love/ }).click()
       await showScreen(ben, '#/')
       expect(await auditView(ben, 'campaign on a phone')).toEqual([])
     })

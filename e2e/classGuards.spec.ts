@@ -8,11 +8,6 @@ import { startServer } from './support/server'
 /** The number of places in a class, as docs/TEACHING.md states it. */
 const MAX_STUDENTS = 320
 
-interface Board {
-  networkId: string
-  pupils: { name: string }[]
-}
-
 async function openClass(): Promise<Classroom> {
   const server = await startServer({ intervalMs: 2000 })
   onTestFinished(() => server.stop())
@@ -21,8 +16,7 @@ async function openClass(): Promise<Classroom> {
   return room
 }
 
-const boardOf = async ({ server }: Classroom) =>
-  ((await (await fetch(`${server.url}/api/class`)).json()) as { board: Board }).board
+const boardOf = async (room: Classroom) => (await room.teach()).board
 
 /** Signs a greeting with a new key that belongs to no node. */
 function greeting(networkId: string, number: number): string {

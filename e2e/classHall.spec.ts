@@ -28,9 +28,12 @@ it('lets 300 students join, wait for a turn, answer, use an application, and be 
   const phone = await room.visit(joinUrl, PHONE)
   await phone.getByText('and 288 more').waitFor()
   await phone.getByLabel('Your name, shown to the class').fill('Anna')
-  await phone.getByText('is already here').waitFor()
-  await phone.getByLabel('Your name, shown to the class').fill('Ángela Núñez')
   await press(phone, /^Join as/)
+  await press(phone, 'No, someone else')
+  await phone.getByText('already has a student with this name').waitFor({ state: 'detached' })
+  await press(phone, 'Change my name')
+  await phone.getByLabel('Your name, shown to the class').fill('Ángela Núñez')
+  await press(phone, 'That’s me')
   const panel = phone.getByRole('region', { name: 'Class', exact: true })
   // A latecomer has a place only if the current lap began after its arrival.
   const wait = /(Your turn on the committee comes|The order of the next turns is drawn) in about \d+ minutes/

@@ -53,7 +53,7 @@ const plannedHalves = (count: number) =>
 async function runningHalves(): Promise<string[][]> {
   const { pupils } = await waitFor(
     'every student in a half',
-    async () => (await (await fetch(`${server.url}/api/class`)).json()).board,
+    async () => (await room.teach()).board,
     board => board.pupils.every(({ part }) => part !== null),
     VOTES_MS
   )

@@ -56,6 +56,7 @@ describe('a classroom lesson', () => {
       for (const [i, name] of NAMES.entries())
         await room.enter(name, { phone: i >= FIRST_PHONE_INDEX, copy: i === 0 ? staticHost.url : '' })
       expect(await waitForProjector('distinct names for the two Annas', 'Anna 2')).toContain('Anna\n')
+      await at(students[1]!, () => press(students[1]!, 'No, someone else'))
       await room.waitForStates('voting', NAMES.length)
       await waitForProjector('the number of voters', '6 of 6 devices vote on blocks')
       expect(await audit(teacher, 'teacher')).toEqual([])

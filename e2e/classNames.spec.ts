@@ -3,11 +3,11 @@
  * how the class lists a student who returns, is away or has no vote.
  */
 import type { Page } from 'playwright-core'
-import { afterAll, beforeAll, expect, it } from 'vitest'
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import { Classroom, press, VOTES_MS } from './support/classroom'
-import { status } from './support/node'
+import { serverStatus, status } from './support/node'
 import { hideTab, openPage, showTab } from './support/page'
-import { startServer } from './support/server'
+import { FAST_INTERVAL_MS, startServer } from './support/server'
 import type { RunningServer } from './support/server'
 import { waitFor } from './support/wait'
 
@@ -30,21 +30,12 @@ afterAll(async () => {
   await server?.stop()
 })
 
-it('shows long and right-to-left names in full, and registers what the chain accepts', async () => {
-  const registered = async () => (await fetch(`${server.url}/api/agents`)).text()
-  const onChain = ['"علیرضا"', '"María 👩💻 del Carmen Fern"']
-  await waitFor('both names on the chain', registered, text => onChain.every(name => text.includes(name)), VOTES_MS)
+it('shows long and right-to-left names in full, and explains an invalid one', async () => {
   const direction = (name: string) =>
     room.teacher.getByText(name, { exact: true }).evaluate(element => getComputedStyle(element).direction)
   expect([await direction(PERSIAN), await direction(LONG)]).toEqual(['rtl', 'ltr'])
 
   await room.asStudent(student, async () => {
-    await waitFor(
-      'an isolated name in the title',
-      () => student.title(),
-      title => title.includes('\u2068علیرضا\u2069'),
-      VOTES_MS
-    )
     await student.getByRole('button', { name: 'Change my name' }).click()
     const field = student.getByLabel('Your name, shown to the class')
     const error = student.getByRole('alert').filter({ hasText: 'This name is too long' })
@@ -63,6 +54,25 @@ it('shows long and right-to-left names in full, and registers what the chain acc
     await field.press('Enter')
   })
   await room.waitForProjector('the new name', 'Zoë')
+})
+
+it('registers what the chain accepts of a name that is typed outside a class', async () => {
+  const classless = await startServer({ intervalMs: FAST_INTERVAL_MS })
+  onTestFinished(() => classless.stop())
+  const invitation = `${classless.url}/#/room/${(await serverStatus(classless.url)).networkId}`
+  const registered = async () => (await fetch(`${classless.url}/api/agents`)).text()
+  async function joinAs(name: string, onChain: string): Promise<Page> {
+    const guest = await room.visit(invitation)
+    onTestFinished(() => guest.context().close())
+    await guest.getByLabel('Your name in this room').fill(name)
+    await press(guest, /^Join as/)
+    await waitFor(`${onChain} on the chain`, registered, text => text.includes(`"${onChain}"`), VOTES_MS)
+    return guest
+  }
+  await joinAs(LONG, 'María 👩💻 del Carmen Fern')
+  const guest = await joinAs(PERSIAN, 'علیرضا')
+  const isIsolated = (title: string) => title.includes('\u2068علیرضا\u2069')
+  await waitFor('an isolated name in the title', () => guest.title(), isIsolated, VOTES_MS)
 })
 
 it('tells a renamed student that the teacher has set the name, and closes the name form', async () => {
@@ -105,14 +115,8 @@ it('neither cuts a long name on the projector nor breaks it above a phone’s qu
   })
 })
 
-const teach = (command: object) =>
-  fetch(`${server.url}/api/class`, {
-    method: 'POST',
-    body: JSON.stringify({ teacher: room.address.split('teacher=')[1], do: command })
-  })
-
 it('asks a second tab for a name, but not a tab that its student has closed and opened again', async () => {
-  await teach({ kind: 'clear' })
+  await room.teach({ kind: 'clear' })
   const closed = await room.enter('Noor')
   const { publicKey } = await status(closed)
   await closed.close()
@@ -129,8 +133,7 @@ it('asks a second tab for a name, but not a tab that its student has closed and 
 it('counts a phone as asleep, and not as thinking, while its hidden page still reports', async () => {
   await room.projector.setViewportSize({ width: 1280, height: 720 })
   const phone = await room.enter('Omar', { phone: true })
-  const asked = await teach({ kind: 'ask', about: null, text: 'Tea?', options: ['Yes', 'No'] })
-  expect(asked.status).toBe(200)
+  await room.teach({ kind: 'ask', about: null, text: 'Tea?', options: ['Yes', 'No'] })
   const lesson = () => room.teacher.locator('.lesson').innerText()
   const isThinking = (text: string) => /Still thinking: .*Omar/.test(text)
   await waitFor('the phone among those who think', lesson, isThinking, VOTES_MS)

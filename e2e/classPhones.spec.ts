@@ -67,8 +67,9 @@ describe('phones in a class', () => {
     report('watching-phone', async () => {
       watcher = await room.visit(server.url, PHONE)
       const present = watcher.getByRole('region', { name: 'Already here' })
-      await present.getByText('Priya').waitFor()
-      expect(await present.locator('strong').allInnerTexts()).toEqual(['Lighthouse', 'Priya'])
+      await present.getByRole('listitem').nth(1).waitFor()
+      expect(await present.getByRole('listitem').count()).toBe(2)
+      expect(await present.locator('strong').allInnerTexts(), 'a student has only a face').toEqual(['Lighthouse'])
       expect(await watcher.getByText('Moth').count()).toBe(0)
       await watcher.getByLabel(NAME_FIELD).fill('Quentin')
       await watcher.getByLabel('Only watch, without voting').tap()

@@ -4,6 +4,7 @@ import { expect, it, onTestFinished } from 'vitest'
 import { audit } from './support/axe'
 import { INSECURE_HOST, sharedBrowser } from './support/chromium'
 import { Classroom, PHONE, press } from './support/classroom'
+import type { TeachersBoard } from './support/classroom'
 import { startCrowd } from './support/crowd'
 import { consoleOf, hideTab, showScreen, showTab } from './support/page'
 import { scanQrCode } from './support/qrScanner'
@@ -12,13 +13,6 @@ import { waitFor } from './support/wait'
 
 /** The time for a crowd to start and fill the committee, or for a phone's turn to come and go. */
 const CROWD_MS = 150_000
-
-interface ClassBoard {
-  pupils: { name: string; votes: boolean; isWaiting?: boolean; votesSoon?: boolean }[]
-}
-interface ClassUpdate {
-  board: ClassBoard
-}
 
 async function openClass(args: string[] = []): Promise<Classroom> {
   const server = await startServer({ intervalMs: 1000, args })
@@ -37,9 +31,6 @@ async function joinByPhone(room: Classroom, name: string): Promise<Page> {
   return phone
 }
 
-const boardOf = async ({ server }: Classroom): Promise<ClassBoard> =>
-  ((await (await fetch(`${server.url}/api/class?wall`)).json()) as ClassUpdate).board
-
 /** Counts the calls that pages make to Chromium's wake lock service while `action` runs. */
 async function wakeLockCalls(browser: Browser, action: () => Promise<void>): Promise<number> {
   await browser.startTracing(undefined, { categories: ['toplevel', 'mojom'] })
@@ -52,7 +43,7 @@ it('keeps the QR code large enough to scan in a class of any size, and enlarges 
   const { projector, teacher } = room
   let count = 0
   await projector.route(/\/api\/class\?/, async route => {
-    const update = (await (await route.fetch({ url: `${room.server.url}/api/class?wall` })).json()) as ClassUpdate
+    const update = (await (await route.fetch({ url: `${room.server.url}/api/class?wall` })).json()) as { board: object }
     const pupils = Array.from({ length: count }, (_, place) => ({
       publicKey: place.toString(16).padStart(64, '0'),
       name: `Student ${place}`,
@@ -119,11 +110,11 @@ it(
     const panel = phone.getByRole('region', { name: 'Class', exact: true })
     const header = phone.getByRole('region', { name: 'Status' })
 
-    const waitForMaya = (what: string, isMet: (student: ClassBoard['pupils'][number]) => boolean) =>
+    const waitForMaya = (what: string, isMet: (student: TeachersBoard['pupils'][number]) => boolean) =>
       waitFor(
         what,
-        () => boardOf(room),
-        ({ pupils }) => pupils.some(each => each.name === 'Maya' && isMet(each)),
+        () => room.teach(),
+        ({ board }) => board.pupils.some(each => each.name === 'Maya' && isMet(each)),
         CROWD_MS
       )
 

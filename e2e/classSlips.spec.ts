@@ -18,13 +18,7 @@ let room: Classroom
 let teacher: Page
 let phone: Page
 
-async function teach(order?: object) {
-  const body = JSON.stringify({ teacher: room.address.split('teacher=')[1], do: order })
-  const response = await fetch(`${server.url}/api/class`, { method: 'POST', body })
-  expect(response.status).toBe(200)
-  return response.json()
-}
-
+const teach = (command?: object) => room.teach(command)
 const ask = (text: string) => teach({ kind: 'ask', text, options: ['Yes', 'No'] })
 const buttonOn = (page: Page, name: string | RegExp) => page.getByRole('button', { name })
 const waitForAnswers = (count: number) =>

@@ -18,12 +18,7 @@ let room: Classroom
 let anna: Page
 let ben: Page
 
-async function command(order?: object) {
-  const body = JSON.stringify({ teacher: room.address.split('teacher=')[1], do: order })
-  const response = await fetch(`${server.url}/api/class`, { method: 'POST', body })
-  expect(response.status).toBe(200)
-  return response.json()
-}
+const command = (order?: object) => room.teach(order)
 
 async function waitForAllVotes(): Promise<void> {
   const countVoters = async () => (await command()).board!.pupils.filter(({ votes }) => votes).length

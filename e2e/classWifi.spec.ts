@@ -93,7 +93,7 @@ it('loses and repeats nothing, although each kind of request is cut before and a
   await press(teacher, 'Show the results')
   await shows(phone, /Your answer was right/)
   const results = await downloadResults(teacher)
-  expect([results.includes('Q1: Is 2'), results.includes('Q2'), results.match(/Ada/g)]).toEqual([true, false, ['Ada']])
+  expect([results.match(/"[^"]*: Is \d+/g), results.match(/Ada/g)]).toEqual([['"Q2: Is 2'], ['Ada']])
 
   await press(teacher, 'Show: Pixel wall')
   await showsWall(phone)

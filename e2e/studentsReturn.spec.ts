@@ -11,6 +11,9 @@ import { waitFor } from './support/wait'
 
 const NAMES = ['Anna', 'Ben', 'Cleo']
 const NAME_FIELD = 'Your name, shown to the class'
+const ASKED = 'You have asked for your place.'
+
+const panelOf = (page: Page) => page.getByRole('region', { name: 'Class', exact: true })
 
 async function resultRows(teacher: Page): Promise<string[][]> {
   const download = teacher.waitForEvent('download')
@@ -36,15 +39,10 @@ async function movedClass(args: string[] = []) {
     oldPages.push(page)
   }
   await room.waitForStates('voting', NAMES.length)
-  const teach = (command: object) =>
-    fetch(`${server.url}/api/class`, {
-      method: 'POST',
-      body: JSON.stringify({ teacher: room.address.split('teacher=')[1], do: command })
-    })
-  await teach({ kind: 'ask', about: null, text: 'Tea?', options: ['Yes', 'No'] })
+  await room.teach({ kind: 'ask', about: null, text: 'Tea?', options: ['Yes', 'No'] })
   for (const page of oldPages) await room.asStudent(page, () => press(page, /Yes$/))
   await room.waitForStates('✓ answered', NAMES.length)
-  await teach({ kind: 'clear' })
+  await room.teach({ kind: 'clear' })
   await room.teacher.getByLabel('Close the class to new students').check()
   // The rows follow the chain's registry, in which those who join within one block have no particular order.
   const rows = await resultRows(room.teacher)
@@ -53,19 +51,28 @@ async function movedClass(args: string[] = []) {
   return { room, oldPages, newUrl, rows }
 }
 
-/** @param asWhom the absent student whose place the form must offer */
-async function join(page: Page, typed: string | null, asWhom?: string): Promise<void> {
+async function join(page: Page, name: string): Promise<void> {
   await showTab(page)
-  if (typed !== null) await page.getByLabel(NAME_FIELD).fill(typed)
-  if (asWhom !== undefined) await page.getByRole('radio', { name: `Yes, I am ${asWhom}`, checked: true }).waitFor()
+  await page.getByLabel(NAME_FIELD).fill(name)
   await press(page, /^Join as/)
-  await page.getByRole('region', { name: 'Class', exact: true }).waitFor()
+  await panelOf(page).waitFor()
   await hideTab(page)
 }
 
-async function scanAndReturn(url: string, oldPage: Page, name: string): Promise<Page> {
+/** Joins a closed class, which refuses the page, and asks for the place of the student with this name. */
+async function askInClosedClass(page: Page, name: string): Promise<void> {
+  await showTab(page)
+  await page.getByLabel(NAME_FIELD).fill(name)
+  await press(page, /^Join as/)
+  await page.getByText('The class is closed to new students.').waitFor()
+  await press(page, 'Ask for my place')
+  await page.getByText(ASKED).waitFor()
+  await hideTab(page)
+}
+
+async function scanAndAsk(url: string, oldPage: Page, name: string): Promise<Page> {
   const page = await openPage(oldPage.context(), url, 'unseen')
-  await join(page, name.toLowerCase(), name)
+  await askInClosedClass(page, name.toLowerCase())
   return page
 }
 
@@ -83,7 +90,8 @@ it('gives students who scan the new code their places back, and the teacher cont
   const { teacher } = room
   const { registeredAt } = (await status(oldPages[1]!)).registration
   const pages: Page[] = []
-  for (const [i, name] of NAMES.entries()) pages.push(await scanAndReturn(newUrl, oldPages[i]!, name))
+  for (const [i, name] of NAMES.entries()) pages.push(await scanAndAsk(newUrl, oldPages[i]!, name))
+  await press(teacher, 'Approve 3 matches')
   await teacher.getByText(/(?=.*Anna)(?=.*Ben)(?=.*Cleo).* are back/).waitFor()
   await room.asStudent(pages[0]!, () => pages[0]!.getByText('once the teacher continues it').waitFor())
   await press(teacher, 'Continue with those present')
@@ -91,8 +99,7 @@ it('gives students who scan the new code their places back, and the teacher cont
 
   await teacher.getByRole('button', { name: 'More about Anna' }).click()
   await press(teacher, 'Not the same student')
-  // The new key goes back to the name that its student typed.
-  await room.asStudent(pages[0]!, () => pages[0]!.locator('.me').getByText('anna', { exact: true }).waitFor())
+  await room.asStudent(pages[0]!, () => pages[0]!.locator('.me').getByText('Anna 2', { exact: true }).waitFor())
 
   await press(teacher, 'End the class')
   const joined = `I joined at block #${registeredAt}.`
@@ -107,9 +114,15 @@ it('needs no forced restart in an anchored room, whether students follow from th
   await anna.getByLabel('New class code or address').fill(new URL(newUrl).host)
   await press(anna, 'Follow the class')
   await anna.waitForURL(`${newUrl}/**`)
-  await join(anna, null, 'Anna')
+  // Her old page has passed on the proof of her place, so she needs no approval.
+  await room.asStudent(anna, async () => {
+    await press(anna, 'Join as Anna')
+    await panelOf(anna).waitFor()
+  })
+  expect(anna.url()).toBe(`${newUrl}/#/`)
 
   const pages = [anna]
-  for (const [i, page] of others.entries()) pages.push(await scanAndReturn(newUrl, page, NAMES[i + 1]!))
+  for (const [i, page] of others.entries()) pages.push(await scanAndAsk(newUrl, page, NAMES[i + 1]!))
+  await press(room.teacher, 'Approve 2 matches')
   await expectSameClass(room, pages, rows)
 })

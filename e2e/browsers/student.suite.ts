@@ -121,11 +121,13 @@ describe('a class of WebKit, Firefox and Chromium phones', () => {
     await seller.app.fill(/^What is for sale/, 'A biscuit')
     await seller.app.run(() => (document.querySelector('select')!.value = '120'))
     await seller.app.click(/^Open the lot/)
-    for (const [index, { name, phone }] of room.students.entries()) {
+    // An application knows only the names on the chain.
+    const names = await room.everyone(async ({ phone }) => (await phone.status()).name)
+    for (const [index, phone] of room.phones.entries()) {
       await phone.app.click(new RegExp(`^Bid ${index + 1}$`))
-      await room.projector.app.waitForText(new RegExp(`Highest bid: .${name}`))
+      await room.projector.app.waitForText(new RegExp(`Highest bid: .${names[index]}`))
     }
-    await room.everyone(({ phone }) => phone.app.waitForText(/4 coins\s+Highest bid: .?Clara/))
+    await room.everyone(({ phone }) => phone.app.waitForText(new RegExp(`4 coins\\s+Highest bid: .?${names.at(-1)}`)))
     await room.everyone(({ phone }) => expectInSight(phone, '#lot', '#status'))
     await room.photograph('4-auction')
   })

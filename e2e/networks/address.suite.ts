@@ -101,19 +101,26 @@ it('follows the laptop to another network, where the students get their places b
     await staleProjector.close()
     const { code, qr } = await expectAdvertised(server, projector, '192.168.60.7:8080')
 
-    // Anna types the new code into her open page. The others scan the QR code.
+    // Anna types the new code into her open page, which proves her place. The others scan the QR code, and must ask.
     const [anna, ...others] = students
     await showTab(anna.page)
     await anna.page.getByLabel('New class code or address').fill(code)
     await anna.page.getByRole('button', { name: 'Follow the class' }).tap()
     await anna.page.waitForURL(`${qr}**`)
     await showTab(anna.page)
-    await anna.page.getByRole('radio', { name: 'Yes, I am Anna', checked: true }).waitFor()
-    await anna.page.getByRole('button', { name: /^Join as/ }).tap()
+    await anna.page.getByRole('button', { name: 'Join as Anna' }).tap()
     await stopDrawing(anna.page)
     const returned = await Promise.all(others.map(({ host, name }) => joinClass(host, qr, name)))
+    for (const { page } of returned) {
+      await showTab(page)
+      await page.getByRole('button', { name: 'Yes, that is me' }).tap()
+      await stopDrawing(page)
+    }
+    const teacher = await laptop.open(await server.teacherUrl())
+    await teacher.getByRole('button', { name: 'Approve 2 matches' }).click()
 
     await expectHealthyRoom(server, [anna, ...returned])
-    const { board } = await server.api('class?wall')
-    expect(board.pupils.map(({ name }) => name).sort()).toEqual(names)
+    const listed = () =>
+      teacher.getByRole('region', { name: 'Students', exact: true }).locator('.name strong').allInnerTexts()
+    await waitFor('one entry for each student', listed, all => String(all.sort()) === String(names), SETTLE_MS)
   }))

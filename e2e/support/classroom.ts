@@ -9,7 +9,7 @@ import { sharedBrowser } from './chromium'
 import { showTab, hideTab, openPage, stopDrawing } from './page'
 import type { TabVisibility } from './page'
 import type { RunningServer } from './server'
-import { teacherUrlOf } from './teacherUrl'
+import { projectorHashOn, teacherUrlOf } from './teacherUrl'
 import { waitFor } from './wait'
 
 /**
@@ -21,6 +21,23 @@ export const FINAL_MS = 40_000
 /** Enough Tab presses to reach any control on the teacher's screen with a full class. */
 const MAX_TAB_PRESSES = 200
 export const PHONE = { ...devices['Pixel 7'], viewport: { width: 390, height: 844 } }
+
+/** The part of the board that the specs read from a reply to the teacher. */
+export interface TeachersBoard {
+  networkId: string
+  pupils: {
+    publicKey: string
+    name: string
+    state: string
+    part: string | null
+    votes: boolean
+    votesSoon?: boolean
+    isWaiting?: boolean
+    isSimulated?: boolean
+  }[]
+  question: { answers: number; counts: number[] | null } | null
+  experiment: { name: string; halves: { finals: number }[] | null } | null
+}
 
 const hasTouchScreen = (page: Page) => page.evaluate(() => matchMedia('(pointer: coarse)').matches)
 
@@ -38,10 +55,12 @@ export class Classroom {
   static async open(server: RunningServer): Promise<Classroom> {
     const address = await teacherUrlOf(server)
     const contexts: BrowserContext[] = []
-    const projector = await openIn(contexts, `${server.url}/#/class`, { viewport: { width: 1280, height: 720 } })
-    const room = new Classroom(server, address, projector, await openIn(contexts, address))
+    const teacher = await openIn(contexts, address)
+    await teacher.getByRole('heading', { name: /^Class [A-Z]{6}$/ }).waitFor()
+    const projectorUrl = `${server.url}/${await projectorHashOn(teacher)}`
+    const projector = await openIn(contexts, projectorUrl, { viewport: { width: 1280, height: 720 } })
+    const room = new Classroom(server, address, projector, teacher)
     room.#contexts.push(...contexts)
-    await room.teacher.getByRole('heading', { name: /^Class [A-Z]{6}$/ }).waitFor()
     return room
   }
 
@@ -51,6 +70,14 @@ export class Classroom {
 
   visit(url: string, options: BrowserContextOptions = {}, visibility: TabVisibility = 'seen'): Promise<Page> {
     return openIn(this.#contexts, url, options, visibility)
+  }
+
+  /** Sends a request as the teacher's screen does. Unlike `GET /api/class`, its reply has the typed names. */
+  async teach(command?: object): Promise<{ board: TeachersBoard }> {
+    const body = JSON.stringify({ teacher: this.address.split('teacher=')[1], do: command })
+    const response = await fetch(`${this.server.url}/api/class`, { method: 'POST', body })
+    if (!response.ok) throw new Error(`The class refused the teacher’s request: ${await response.text()}`)
+    return (await response.json()) as { board: TeachersBoard }
   }
 
   async close(): Promise<void> {

@@ -68,7 +68,11 @@ export class PhoneClass {
     const { hash } = new URL(await teacherUrlOf(this.server))
     this.teacher = (await this.#visit('WebKit', 'laptop', url + hash)).tab
     await this.teacher.waitForText(/Class [A-Z]{6}/)
-    this.projector = (await this.#visit('WebKit', 'laptop', `${url}#/class`)).tab
+    // Only the teacher's link opens a projector view with the typed names.
+    const projectorHash = await this.teacher.run(
+      () => document.querySelector<HTMLAnchorElement>('header a[href^="#/class"]')!.hash
+    )
+    this.projector = (await this.#visit('WebKit', 'laptop', url + projectorHash)).tab
     await this.projector.driver.resize(PROJECTOR)
     for (const [name, engine] of Object.entries(engines)) {
       const { browser, tab } = await this.#visit(engine, 'phone', url)

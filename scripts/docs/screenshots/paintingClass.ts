@@ -4,7 +4,7 @@ import { appIn } from '#e2e/support/apps'
 import { INSECURE_HOST, launchBrowser } from '#e2e/support/chromium'
 import { openPage } from '#e2e/support/page'
 import { startServer } from '#e2e/support/server'
-import { teacherUrlOf } from '#e2e/support/teacherUrl'
+import { projectorHashOn, teacherUrlOf } from '#e2e/support/teacherUrl'
 import { waitFor } from '#e2e/support/wait'
 
 /** The timeout for each wait. It covers a whole experiment on a busy machine. */
@@ -90,7 +90,7 @@ export async function withClass(use: (screens: Screens) => Promise<void>): Promi
   }
   try {
     const teacher = await open(await teacherUrlOf(server))
-    const projector = await open(`${server.url}/#/class`)
+    const projector = await open(`${server.url}/${await projectorHashOn(teacher)}`)
     const screens: Screens = { teacher, projector, phones: [], open: path => open(server.url + path) }
     for (const { name, colour } of STUDENTS) {
       const page = await open(server.url, PHONE)
