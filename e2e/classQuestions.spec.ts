@@ -1,17 +1,20 @@
 /** Tests the teacher's own questions, from a text file to the scores, with a laptop and two phones. */
+import { readFile } from 'node:fs/promises'
+import { join } from 'node:path'
 import { zipSync } from 'fflate'
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { workbookOf } from '#scripts/test/workbook'
 import { audit } from './support/axe'
 import { INSECURE_HOST } from './support/chromium'
-import { Classroom, PHONE, press } from './support/classroom'
+import { Classroom, FINAL_MS, PHONE, press } from './support/classroom'
 import { showTab } from './support/page'
 import { scanQrCode } from './support/qrScanner'
 import { reporter } from './support/report'
 import { probePort, startServer } from './support/server'
 import type { RunningServer } from './support/server'
-import { askPrepared, downloadResults, showPreparedQuestions } from './support/teacher'
+import { askPrepared, downloadPastClass, downloadResults, showPreparedQuestions } from './support/teacher'
+import { waitFor } from './support/wait'
 
 /** As Notepad saves it in Windows-1252, with a curly apostrophe and Aiken's answer lines. */
 const QUIZ = Buffer.from(
@@ -32,6 +35,7 @@ describe('the teacher’s own questions', () => {
   let server: RunningServer
   let room: Classroom
   let teacher: Page, student: Page, remote: Page
+  let results: string
 
   beforeAll(async () => {
     const port = await probePort(0)
@@ -133,7 +137,9 @@ describe('the teacher’s own questions', () => {
     report('scores', async () => {
       await press(teacher, 'End the class')
       await student.getByText('I answered 1 of 2 scored questions correctly.').waitFor()
-      expect(await downloadResults(teacher)).toContain(
+      results = await downloadResults(teacher)
+      expect(results.match(/(?<=")(Q|Extra )\d+(?=: )/g)).toEqual(['Q1', 'Q2', 'Extra 1'])
+      expect(results).toContain(
         '"Maya",3,1,2,"10","9","incorrect","<b>Tea</b>",,"not scored","Quorums overlap","Quorums overlap","correct"\r\n'
       )
     }))
@@ -146,6 +152,23 @@ describe('the teacher’s own questions', () => {
       await press(student, 'Join the new room')
       await room.waitForProjector('the student’s name', 'Maya')
       await student.getByRole('button', { name: 'Change my name' }).waitFor()
+    }))
+
+  it('have their results among the past classes, until the teacher deletes them', () =>
+    report('past class', async () => {
+      await teacher.getByText('1 student, 3 questions').waitFor()
+      expect(await downloadPastClass(teacher)).toBe(results)
+      await press(teacher, 'Delete the class of')
+      expect(await audit(teacher, 'deleting a past class')).toEqual([])
+      await press(teacher, 'Keep them')
+      expect(await downloadPastClass(teacher)).toBe(results)
+      const stored = () => readFile(join(server.dataDir, 'results.json'), 'utf8')
+      expect(await stored()).toContain('Maya')
+
+      await press(teacher, 'Delete the class of')
+      await press(teacher, 'Delete them')
+      for (const screen of [teacher, remote]) await screen.getByText('None yet. This class will be listed').waitFor()
+      await waitFor('a file without the name', stored, text => !text.includes('Maya'), FINAL_MS)
     }))
 
   it('are chosen from a workbook that has unknown headings, keys from 0, unusable rows and more than fit', () =>

@@ -7,7 +7,7 @@ import { appIn } from './support/apps'
 import { Classroom, FINAL_MS, PHONE, press } from './support/classroom'
 import { FAST_INTERVAL_MS, startServer } from './support/server'
 import type { RunningServer } from './support/server'
-import { askPrepared, prepareQuestions } from './support/teacher'
+import { askPrepared, downloadResults, prepareQuestions } from './support/teacher'
 import { waitFor } from './support/wait'
 
 const SMALL_PHONE = { ...PHONE, viewport: { width: 390, height: 664 } }
@@ -102,6 +102,28 @@ it('keeps a question and its answer through a pause, the end of the class and a 
   await press(teacher, 'Show the results')
   await phone.locator('.class .good', { hasText: 'Five' }).first().waitFor()
   await press(teacher, 'Done')
+})
+
+it('brings back the name and the answer of a removed student who is away, although the server has erased the name', async () => {
+  await ask('Removed?')
+  await press(phone, /Yes/)
+  await waitForAnswers(1)
+  const results = await downloadResults(teacher)
+  // Her own page would send the name again.
+  await phone.route('**/api/class', route => route.abort())
+  await press(teacher, 'More about Ada')
+  await press(teacher, /^Remove$/)
+  const stored = () => readFile(join(server.dataDir, 'class.json'), 'utf8')
+  await waitFor('a file without the name', stored, text => !text.includes('"Ada"'), FINAL_MS)
+  expect(await downloadResults(teacher)).not.toContain('Ada')
+
+  await teacher.reload()
+  await teacher.getByRole('listitem').filter({ hasText: 'Ada' }).getByRole('button', { name: 'Bring back' }).click()
+  await room.waitForProjector('her name', 'Ada')
+  expect(await downloadResults(teacher)).toBe(results)
+  await phone.unrouteAll()
+  await phone.getByRole('button', { name: /Yes/, pressed: true }).waitFor()
+  await teach({ kind: 'clear' })
 })
 
 it('offers no replay that a restart has lost, and gets an answer again that was not saved', async () => {

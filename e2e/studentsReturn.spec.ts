@@ -1,12 +1,15 @@
-/** Tests a class whose server gets a new address, where the students' browsers have no key. */
-import { readFile } from 'node:fs/promises'
+/** Tests who gets a student's place on a browser without the key: on another device, or at the server's new address. */
 import type { Page } from 'playwright-core'
-import { expect, it, onTestFinished } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
+import { audit } from './support/axe'
 import { Classroom, FINAL_MS, press, VOTES_MS } from './support/classroom'
 import { openMovingNetwork } from './support/movingNetwork'
 import { serverStatus, status, waitForStatus } from './support/node'
 import { hideTab, openPage, showTab } from './support/page'
+import { reporter } from './support/report'
 import { startServer } from './support/server'
+import type { RunningServer } from './support/server'
+import { downloadResults } from './support/teacher'
 import { waitFor } from './support/wait'
 
 const NAMES = ['Anna', 'Ben', 'Cleo']
@@ -16,9 +19,7 @@ const ASKED = 'You have asked for your place.'
 const panelOf = (page: Page) => page.getByRole('region', { name: 'Class', exact: true })
 
 async function resultRows(teacher: Page): Promise<string[][]> {
-  const download = teacher.waitForEvent('download')
-  await press(teacher, 'Download results (CSV)')
-  const rows = (await readFile(await (await download).path(), 'utf8')).trim().split(/\r?\n/).slice(1)
+  const rows = (await downloadResults(teacher)).trim().split(/\r?\n/).slice(1)
   return rows.map(row => row.replaceAll('"', '').split(',').slice(0, 5))
 }
 
@@ -125,4 +126,143 @@ it('needs no forced restart in an anchored room, whether students follow from th
   for (const [i, page] of others.entries()) pages.push(await scanAndAsk(newUrl, page, NAMES[i + 1]!))
   await press(room.teacher, 'Approve 2 matches')
   await expectSameClass(room, pages, rows)
+})
+
+describe('a device with a student’s name', () => {
+  let server: RunningServer
+  let room: Classroom
+  let anna: Page, ben: Page, cleo: Page
+
+  const at = <T>(page: Page, action: () => Promise<T>) => room.asStudent(page, action)
+  const enter = (name: string) => room.enter(name, { watches: true })
+  const requests = () => room.teacher.getByRole('region', { name: 'Returning students' })
+  const waitForName = (page: Page, name: string) => page.locator('.me').getByText(name, { exact: true }).waitFor()
+  const chosenOn = (page: Page) => panelOf(page).getByRole('button', { pressed: true })
+
+  async function answer(page: Page, option: string): Promise<void> {
+    await press(page, new RegExp(`${option}$`))
+    await page.getByText('✓ your answer').waitFor()
+  }
+
+  /** Returns each student's answer in the teacher's download, by name. */
+  async function answers(): Promise<Record<string, string>> {
+    return Object.fromEntries((await resultRows(room.teacher)).map(row => [row[0], row[4]]))
+  }
+
+  beforeAll(async () => {
+    server = await startServer()
+    room = await Classroom.open(server)
+    await room.teach({ kind: 'ask', text: 'Which drink?', options: ['Tea', 'Coffee'] })
+    for (const name of NAMES) {
+      const student = await enter(name)
+      await at(student, () => answer(student, 'Tea'))
+    }
+    ;[anna, ben, cleo] = room.students as [Page, Page, Page]
+  })
+  afterAll(async () => {
+    await room?.close()
+    await server?.stop()
+  })
+  const report = reporter(
+    () => room.pages,
+    () => server.output()
+  )
+
+  it('is a second student if she says so, although her namesake is absent', () =>
+    report('namesake', async () => {
+      await anna.context().close()
+      await room.waitForStates('asleep', 1)
+      const second = await enter('Anna')
+      await at(second, async () => {
+        await waitForName(second, 'Anna 2')
+        const question = second.getByText('The class already has a student with this name.')
+        await question.waitFor()
+        expect(await chosenOn(second).count()).toBe(0)
+        expect(await audit(second, 'student, namesake')).toEqual([])
+        await press(second, 'No, someone else')
+        await question.waitFor({ state: 'detached' })
+        await answer(second, 'Coffee')
+      })
+      expect(await answers()).toEqual({ Anna: 'Tea', 'Anna 2': 'Coffee', Ben: 'Tea', Cleo: 'Tea' })
+      expect(await requests().count()).toBe(0)
+    }))
+
+  it('gets the place and its answer once the first device approves', () =>
+    report('first device', async () => {
+      const before = await answers()
+      const second = await enter('Ben')
+      await at(second, async () => {
+        await press(second, 'Yes, that is me')
+        await second.getByText(ASKED).waitFor()
+        expect(await chosenOn(second).count()).toBe(0)
+      })
+      await requests().waitFor()
+      await at(ben, async () => {
+        await ben.getByText(`A device called ${(await status(second)).name} asks for your place`).waitFor()
+        await press(ben, 'Yes, move me there')
+        await ben.getByText('Your place in the class is in use on another device').waitFor()
+      })
+      await at(second, async () => {
+        await waitForName(second, 'Ben')
+        await chosenOn(second).getByText('Tea').waitFor()
+      })
+      await requests().waitFor({ state: 'detached' })
+      expect(await answers()).toEqual(before)
+      await ben.context().close()
+    }))
+
+  it('stays a new student if the first device and the teacher refuse', () =>
+    report('refusal', async () => {
+      const second = await enter('Cleo')
+      await at(second, async () => {
+        await press(second, 'Yes, that is me')
+        await second.getByText(ASKED).waitFor()
+        await answer(second, 'Coffee')
+      })
+      await at(cleo, async () => {
+        await press(cleo, 'No, not mine')
+        await cleo.getByText('asks for your place').waitFor({ state: 'detached' })
+      })
+      await press(room.teacher, /^Refuse$/)
+      await at(second, async () => {
+        const notice = second.getByText('you continue as a new student')
+        await notice.waitFor()
+        await press(second, /^OK$/)
+        await notice.waitFor({ state: 'detached' })
+        await waitForName(second, 'Cleo 2')
+      })
+      expect(await answers()).toMatchObject({ Cleo: 'Tea', 'Cleo 2': 'Coffee' })
+      await second.context().close()
+    }))
+
+  it('enters a closed class only if the teacher approves, who chooses between two of that name', () =>
+    report('closed class', async () => {
+      const { teacher } = room
+      const before = await answers()
+      await teacher.getByLabel('Close the class to new students').check()
+      await teacher.getByText('Students on this list can still return').waitFor()
+      const device = await room.visit(server.url, {}, 'unseen')
+      room.students.push(device)
+      await askInClosedClass(device, 'anna')
+      await requests()
+        .getByText(`on the device ${(await status(device)).name}`)
+        .waitFor()
+      expect(await audit(teacher, 'teacher, returning student')).toEqual([])
+
+      await press(teacher, /^Refuse$/)
+      await at(device, async () => {
+        await device.getByText('The teacher has not given you that place.').waitFor()
+        expect(await device.locator('body').innerText()).not.toMatch(/Which drink|Cleo/)
+        await press(device, 'Ask for my place')
+      })
+      const place = requests().getByLabel('Place for anna')
+      expect(await place.inputValue()).toBe('')
+      await place.selectOption({ label: 'Anna (absent)' })
+      await press(teacher, /^Approve$/)
+      await at(device, async () => {
+        await waitForName(device, 'Anna')
+        await chosenOn(device).getByText('Tea').waitFor()
+      })
+      expect(await answers()).toEqual(before)
+    }))
 })

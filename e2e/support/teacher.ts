@@ -36,8 +36,13 @@ export async function askPrepared(teacher: Page, number: number): Promise<void> 
   await teacher.getByRole('button', { name: 'Show the results' }).waitFor()
 }
 
-/** Returns the text of the downloaded CSV file. */
-export async function downloadResults(teacher: Page): Promise<string> {
-  const [file] = await Promise.all([teacher.waitForEvent('download'), press(teacher, 'Download results (CSV)')])
+async function download(teacher: Page, button: string): Promise<string> {
+  const [file] = await Promise.all([teacher.waitForEvent('download'), press(teacher, button)])
   return readFile(await file.path(), 'utf8')
 }
+
+/** Returns the text of the downloaded CSV file. */
+export const downloadResults = (teacher: Page): Promise<string> => download(teacher, 'Download results (CSV)')
+
+/** Returns the text of the newest past class's CSV file. */
+export const downloadPastClass = (teacher: Page): Promise<string> => download(teacher, 'Download CSV of')
