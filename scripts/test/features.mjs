@@ -97,6 +97,7 @@ export const FEATURES = {
       'teaching',
       'classPhones',
       'classNames',
+      'classPrivacy',
       'classGuards',
       'classHall',
       'classCampaign',
