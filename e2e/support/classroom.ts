@@ -61,6 +61,7 @@ export class Classroom {
     const projector = await openIn(contexts, projectorUrl, { viewport: { width: 1280, height: 720 } })
     const room = new Classroom(server, address, projector, teacher)
     room.#contexts.push(...contexts)
+    await projector.locator('.projector').waitFor()
     return room
   }
 
