@@ -435,7 +435,8 @@ describe('browser data from release 3deaa5f0', () => {
     await teacher.getByText('2 of 6 asked').waitFor()
     await showPreparedQuestions(teacher)
     await teacher.getByText('Which cell is <u>text</u>?').first().waitFor()
-    expect(await downloadResults(teacher)).toBe(await text('class/results.csv'))
+    // That release numbered the columns in the order of asking. The screen lists the second question as the third.
+    expect(await downloadResults(teacher)).toBe((await text('class/results.csv')).replaceAll('"Q2', '"Q3'))
 
     const items = JSON.parse(await text('browser/teacher-session-storage.json')) as Record<string, string>
     await teacher.addInitScript(all => void Object.assign(window === top ? sessionStorage : {}, all), items)
