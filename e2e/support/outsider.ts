@@ -125,7 +125,7 @@ export async function readNode(page: Page): Promise<Sources> {
 export async function readBrowserStorage(page: Page): Promise<string> {
   await page.evaluate(SETTLED_SCRIPT)
   return page.evaluate(async () => {
-    const records: unknown[] = [{ ...localStorage }, { ...sessionStorage }]
+    const records: unknown[] = [Object.entries(localStorage), Object.entries(sessionStorage)]
     for (const { name } of await indexedDB.databases()) {
       const database = await window.settled!(indexedDB.open(name!))
       for (const store of database.objectStoreNames)
