@@ -129,6 +129,7 @@ describe('the teacher’s own questions', () => {
 
       await teacher.route('**/api/class', route => route.abort())
       await press(teacher, 'End the class')
+      await press(teacher, 'End it now')
       expect(await teacher.getByText('The class did not respond.').evaluate(isOnScreen)).toBe(true)
       await teacher.unrouteAll()
     }))
@@ -136,6 +137,7 @@ describe('the teacher’s own questions', () => {
   it('count in the summary and the CSV file', () =>
     report('scores', async () => {
       await press(teacher, 'End the class')
+      await press(teacher, 'End it now')
       await student.getByText('I answered 1 of 2 scored questions correctly.').waitFor()
       results = await downloadResults(teacher)
       expect(results.match(/(?<=")(Q|Extra )\d+(?=: )/g)).toEqual(['Q1', 'Q2', 'Extra 1'])

@@ -17,8 +17,8 @@ import { formatDuration, formatRatio } from '../report'
 import type { Report } from '../report'
 
 const STUDENTS = 300
-const RUNS = 7
-const QUESTIONS = 10
+const RUNS = 8
+const QUESTIONS = 20
 const TEACHER_POLL_MS = 250
 /** Few first names, so that most students have a namesake. */
 const DISTINCT_NAMES = 60
@@ -66,8 +66,14 @@ async function measure(program?: string): Promise<{ join: number; answer: number
 export async function rollCall(): Promise<Report> {
   const release = findRelease()
   const pairs = []
+  const measureRelease = async () => release && measure(release.serverProgram)
+  // The order alternates, because the machine's speed drifts.
   for (let run = 0; run < RUNS; run++)
-    pairs.push({ now: await measure(), before: release && (await measure(release.serverProgram)) })
+    pairs.push(
+      run % 2 === 0
+        ? { now: await measure(), before: await measureRelease() }
+        : { before: await measureRelease(), now: await measure() }
+    )
   return {
     title: `Roll call: ${STUDENTS} students at once, median of ${RUNS} servers`,
     ratioOf: release === null ? '' : `vs ${release.version}`,

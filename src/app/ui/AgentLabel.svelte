@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { openClass } from '../features/classroom/openClass.svelte'
+  import { nameInClass } from '../features/classroom/openClass.svelte'
   import { t } from '../i18n'
   import { useApp } from '../shell/appContext'
   import Avatar from './avatars/Avatar.svelte'
@@ -8,7 +8,7 @@
   let { publicKey, name, mine = false }: { publicKey: string; name: string; mine?: boolean } = $props()
   const { session } = useApp()
   /** Classmates know each other by their typed names, and the room's sentences use those on the chain, so both are shown. */
-  const shown = $derived(openClass.board?.pupils.find(each => each.publicKey === publicKey)?.name ?? name)
+  const shown = $derived(nameInClass(publicKey, name))
   const tag = $derived(shown === name ? namesakeTag(session.view, publicKey) : name)
 </script>
 

@@ -40,7 +40,7 @@ export interface ClassStudent {
   /** The student's position in the order of joining the room. It stays when the student returns with a new key. */
   place: number
   /**
-   * The number of the student's avatar, which also stays. A board from release 0.4.0 or earlier has
+   * The number of the avatar of the student's present key. A board from release 0.4.0 or earlier has
    * none, and `place` selects the avatar.
    */
   face?: number

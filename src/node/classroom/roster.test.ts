@@ -58,10 +58,10 @@ describe('Roster', () => {
     expect(keys(1, 2).map(each => roster.typedNameOf(each))).toEqual([undefined, 'Anna 2'])
   })
 
-  it('numbers names that differ only in invisible characters', () => {
+  it('numbers names that differ only in case or in invisible characters', () => {
     const roster = rosterOf(keys(1, 3))
-    for (const [i, name] of ['Anna', 'Anna\u3164', 'An\u200Dna'].entries()) roster.rename(key(i + 1), name)
-    expect(keys(1, 3).map(each => roster.typedNameOf(each))).toEqual(['Anna', 'Anna 2', 'An\u200Dna 3'])
+    for (const [i, name] of ['Anna', 'Anna\u3164', 'an\u200Dna'].entries()) roster.rename(key(i + 1), name)
+    expect(keys(1, 3).map(each => roster.typedNameOf(each))).toEqual(['Anna', 'Anna 2', 'an\u200Dna 3'])
   })
 
   it('admits a whole class with nodes after throw-away keys have taken every place', () => {
@@ -134,6 +134,14 @@ describe('Roster', () => {
     const agents = Array.from({ length: 30 }, (_, index) => ({ publicKey: key(index + 1), name: `Ada ${index % 10}` }))
     for (const { publicKey, name } of agents.toReversed()) roster.checkIn(publicKey, 0, { called: name })
     expect(roster.list(agents, 0).map(({ face }) => face)).toEqual(facesOf(agents))
+  })
+
+  it('gives a student with a new key that key’s face, but saves the student in the same position', () => {
+    const agents = keys(1, 3).map((publicKey, index) => ({ publicKey, name: `Moth-${index}` }))
+    const roster = rosterOf(keys(1, 3))
+    roster.merge(key(3), ANNA)
+    expect(roster.list(agents, 0)[0]).toMatchObject({ publicKey: key(3), place: 0, face: facesOf(agents)[2] })
+    expect(roster.saved.members.map(([publicKey]) => publicKey)).toEqual([key(3), key(2)])
   })
 
   it('admits a simulated student to a closed class, marks it and does not save it', () => {

@@ -131,9 +131,12 @@ export class Roster {
   }
 
   get saved(): SavedRoster {
+    // The order of the list must outlast the room, for the results.
+    const placeOf = (key: Hex): number => this.#agents.positionOf(this.keysOf(key)[0]!) ?? Number.MAX_SAFE_INTEGER
     return {
       members: [...this.#members]
         .filter(([, { isSimulated }]) => !isSimulated)
+        .sort(([a], [b]) => placeOf(a) - placeOf(b))
         .map(([key, { name, isNameLocked, isRemoved, option, optionKey, replacedAnswer, keys, isSameDevice }]) => [
           key,
           { name: name?.text ?? null, isNameLocked, isRemoved, option, optionKey, replacedAnswer, keys, isSameDevice }
@@ -421,11 +424,14 @@ export class Roster {
       .filter(({ place }) => place >= agents.length)
       .map(({ member }) => ({ name: member.expectedName }))
     const faceOf = faceFinder([...agents.slice(0, DISTINCT_FACES), ...unregistered])
+    // The room's own screens show the face of the key that a student has now.
+    const faceAt = (position: number): number =>
+      faceOf(position, (agents[position] ?? unregistered[position - agents.length]!).name)
     return students.map(({ publicKey, member, place, registered }) => ({
       publicKey,
       name: names.claim(registered ?? member.expectedName),
       place,
-      face: faceOf(place, (agents[place] ?? unregistered[place - agents.length]!).name),
+      face: faceAt(places.positionOf(publicKey) ?? place),
       state: stateOf(member, now),
       ...(member.isSimulated && { isSimulated: true }),
       ...(lacksNode(member, now) && { lacksNode: true }),

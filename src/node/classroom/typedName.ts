@@ -1,8 +1,8 @@
 /** The name that a student has typed, as the class lists it. It never reaches the chain or an outsider. */
-import { namesakeKey, namesakeKeysOf, UniqueNames } from '#core/classroom/uniqueName'
+import { namesakeKey, namesakeKeysOf } from '#core/classroom/uniqueName'
 
 export interface TypedName {
-  /** Unique within the class, so a second Anna has "Anna 2". */
+  /** Unique within the class, whatever its case, so a second Anna has "Anna 2". */
   text: string
   /** The results of `namesakeKey` that find it. They are too slow to derive for every search. */
   searchKeys: readonly string[]
@@ -10,7 +10,11 @@ export interface TypedName {
 
 /** @param namesakes the names that a search for `wanted` finds */
 export function uniqueTypedName(wanted: string, namesakes: readonly TypedName[]): TypedName {
-  const text = new UniqueNames(namesakes.map(name => name.text)).claim(wanted)
+  const key = namesakeKey(wanted)
+  const taken = new Set(namesakes.map(({ searchKeys }) => searchKeys[0]))
+  let suffix = ''
+  for (let number = 2; taken.has(key + suffix); number++) suffix = ` ${number}`
+  const text = wanted + suffix
   return { text, searchKeys: namesakeKeysOf(text) }
 }
 

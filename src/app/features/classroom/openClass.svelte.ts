@@ -6,3 +6,7 @@ import type { ClassBoard } from '#bridge/classroom/classroom'
  * has removed this student.
  */
 export const openClass = $state<{ board: ClassBoard | null; isRemoved: boolean }>({ board: null, isRemoved: false })
+
+/** Returns the name by which the class knows this agent, as the projector does, or else its name on the chain. */
+export const nameInClass = (publicKey: string, name: string): string =>
+  openClass.board?.pupils.find(student => student.publicKey === publicKey)?.name ?? name

@@ -17,6 +17,8 @@
   const { session, announcer } = useApp()
 
   const peers = $derived(session.node.peers)
+  /** It differs from the node's name for a classmate. */
+  const chainName = $derived(session.view.names.get(node.publicKey) ?? node.name)
   const bot = $derived(node.mine ? null : session.view.characterOf(node.publicKey))
 
   async function toggleOnline() {
@@ -39,7 +41,7 @@
   }
 </script>
 
-<Dialog title={isolate(node.name)} publicKey={node.publicKey} {onclose}>
+<Dialog title={isolate(node.name) + (chainName === node.name ? '' : ` (${isolate(chainName)})`)} publicKey={node.publicKey} {onclose}>
   {#if node.kind}<p class="muted">{liveText.about[node.kind]}</p>{/if}
   {#if bot}<BotProfile publicKey={node.publicKey} {bot} />{/if}
   {#if session.live && node.mine}<p>{liveText.ownName} <a href="#/you">{liveText.toAccount}</a></p>

@@ -30,6 +30,7 @@ export interface RingNode {
   index: number | null
 }
 import { SHOW_LIGHT_NODE_HEIGHTS } from '../../session/agentRoster'
+import { nameInClass } from '../classroom/openClass.svelte'
 
 /** A position on the ring, as a unit vector from the centre. The y axis points down. */
 export interface RingPosition {
@@ -167,7 +168,7 @@ export function liveNodes(
       const standing = standingOf(agent)
       return {
         publicKey: agent.publicKey,
-        name: agent.name,
+        name: nameInClass(agent.publicKey, agent.name),
         kind: kindOf(agent),
         online: agent.mine || agent.online || standing !== undefined,
         ...(standing && { standing }),

@@ -2,10 +2,13 @@
 import type { BlockView, ChainView } from '#bridge/views/chain'
 import { t } from '../../i18n'
 import type { NodeState } from '../../session/nodeState.svelte'
+import { nameInClass } from '../classroom/openClass.svelte'
 
 /** Names a block's proposer. A light node knows its server some seconds before it learns any names. */
 export const proposerLabel = (view: Pick<NodeState, 'names' | 'servers'>, block: BlockView): string =>
-  view.servers.has(block.proposer) && !view.names.has(block.proposer) ? t.now.unnamedServer : block.proposerName
+  view.servers.has(block.proposer) && !view.names.has(block.proposer)
+    ? t.now.unnamedServer
+    : nameInClass(block.proposer, block.proposerName)
 
 /**
  * Returns one block for each of the latest heights, newest first, by following the head's

@@ -114,13 +114,19 @@ export const editorText = {
   },
   keys: {
     heading: 'What do the numbers of the correct answers mean?',
-    more: 'Choose the reading that marks the right answer. It applies to all questions, and replaces the numbers with letters.',
-    meanings: { 'from-0': '0 is the first answer', 'from-1': '1 is the first answer', text: 'They are the answers' }
+    more: 'Choose the reading that marks the right answer. In each question that it fits, the number becomes a letter.',
+    meanings: {
+      'from-0': '0 is the first answer',
+      'from-1': '1 is the first answer',
+      text: 'The number is the answer’s text'
+    }
   },
   prepared: {
     ...questionText.prepared,
     title: 'Your own questions',
     progress: (asked: number, all: number) => `${asked} of ${all} asked`,
+    detached: (numbers: readonly number[]) =>
+      `You have reworded or deleted what this class has already answered: question ${numbers.join(', ')}. The results keep the earlier wording and correct answer, as “Extra”. To correct them, first save a change of the correct answer alone.`,
     label: 'New questions',
     editLabel: 'Saved questions',
     hint: `Write a question, 2 to ${MAX_OPTIONS} answers on the lines below it, and a blank line. To score it, put * before the correct answer. Put code between two lines of \`\`\`. You can also paste or open a spreadsheet, or Moodle’s Aiken or GIFT.`,

@@ -10,6 +10,7 @@ export const studentText = {
   awaitsServer: 'Finality waits for the server, because no block is final without its vote.',
   joinHeading: 'Join the class',
   joinLead: 'Your device becomes a node in the class’s network. It will propose blocks and vote on them.',
+  closed: 'The teacher admits no new students. If you were here before, join and then ask for your place.',
   alreadyHere: 'Already here',
   server: 'the server',
   hostTab: 'the host',

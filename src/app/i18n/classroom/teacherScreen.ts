@@ -4,6 +4,11 @@ export const teacherText = {
   shrink: 'Shrink the join code',
   stillSending: 'Your command is still on its way. The network is slow.',
   notSent: 'The class did not respond. When it is back, this screen shows whether your command has arrived.',
+  end: {
+    sure: 'A question is still open. Ending the class scores it, and shows each student their score.',
+    yes: 'End it now',
+    no: 'Keep the question open'
+  },
   dismiss: 'Dismiss',
   noAnchor: 'This room pauses if more than about a third of its voters vanish at once.',
   nextIsAnchored: '“Next class” opens an anchored room, which this server can resume without them.',

@@ -68,6 +68,7 @@
 {#if board}
   <div class="card">
     <p class="small muted">{s.in(board.joinCode, headcountOf(board).here)}</p>
+    {#if board.isClosed}<p class="caution">{s.closed}</p>{/if}
     <NameForm bind:name action={s.join(checked.ok ? checked.value : '')} onsubmit={join}>
       <label class="watch">
         <input type="checkbox" bind:checked={onlyWatches} />

@@ -53,6 +53,13 @@
   /** Until the teacher has explained a table, each of its rows would show the same problem. */
   const awaitsChoice = $derived(questions.length === 0 && (table !== undefined || keyChoices !== undefined))
   const showsPreview = $derived(entries.length > 0 && !awaitsChoice)
+  /** The numbers of the asked questions that this edit rewords or deletes. The class cannot know which it is. */
+  const detached = $derived.by(() => {
+    if (!replaces || problems.length > 0) return []
+    const wordingOf = (question: OwnQuestion) => fingerprintOf({ ...question, correct: null })
+    const kept = new Set(questions.map(wordingOf))
+    return (client.prepared?.questions ?? []).flatMap((each, i) => (each.isAsked && !kept.has(wordingOf(each)) ? i + 1 : []))
+  })
   const offersAsking = $derived(onask !== undefined && entries.length <= 1)
 
   $effect(() => {
@@ -175,6 +182,7 @@
     />
   {/if}
   <div role="status">
+    {#if detached.length > 0}<p class="caution">{p.detached(detached)}</p>{/if}
     {#if caution}<p class="caution">{caution}</p>{/if}
   </div>
   {#if failure}<p class="error" role="alert">{failure}</p>{/if}

@@ -77,6 +77,18 @@
     next?.focus()
   }
 
+  // Another of the teacher's screens may bring a student back, without knowing the name.
+  let removedBefore: readonly Hex[] = []
+  $effect(() => {
+    const { pupils, removed } = board
+    for (const who of removedBefore) {
+      const [listed, name] = [pupils.find(({ publicKey }) => publicKey === who), removedNameOf(who)]
+      if (listed && name !== undefined && listed.name !== name)
+        untrack(() => void sendCommand({ kind: 'remove', who, back: true, name }))
+    }
+    removedBefore = removed.map(({ publicKey }) => publicKey)
+  })
+
   /** The row's controls are replaced, so the focus moves to the button that undoes the command. */
   async function setRemoved(who: Hex, isRemoved: boolean) {
     const listed = board.pupils.find(({ publicKey }) => publicKey === who)

@@ -53,6 +53,7 @@
   let chosen = $state<Hex[]>([])
   let rejection = $state('')
   let isConfirmingNewRoom = $state(false)
+  let isConfirmingEnd = $state(false)
   let isOpening = $state(false)
   let offersPhone = $state(false)
   let offerCount = $state(0)
@@ -72,6 +73,10 @@
 
   $effect(() => {
     if (picked !== 'split') storeArrangedHalves(null)
+  })
+
+  $effect(() => {
+    if (!isAnswering) isConfirmingEnd = false
   })
 
   // Once the class is back, the screen shows what has arrived, and these notices are no longer true.
@@ -142,6 +147,12 @@
     if (isAsked) await lessonCard.show()
     return isAsked
   }
+  /** The summaries tell each student whether their answer is right, which *Continue the class* cannot take back. */
+  const isAnswering = $derived(about === null && board.question?.counts === null && board.question.answers > 0)
+  function toggleEnd() {
+    isConfirmingEnd = false
+    void sendCommand({ kind: 'end', back: board.isOver })
+  }
   async function openNextRoom() {
     isConfirmingNewRoom = false
     isOpening = true
@@ -188,7 +199,7 @@
           {teacherText.phone.open}
         </button>
       {/if}
-      <button class="button" type="button" onclick={() => sendCommand({ kind: 'end', back: board.isOver })}>
+      <button class="button" type="button" onclick={() => (isAnswering ? (isConfirmingEnd = true) : toggleEnd())}>
         {board.isOver ? c.goOn : c.endClass}
       </button>
       <button class="button" type="button" disabled={isOpening} onclick={() => (isConfirmingNewRoom = true)}>
@@ -198,6 +209,15 @@
   </header>
   {#if offersPhone && client.advertised}
     <TeacherPhoneCode advertised={client.advertised} secret={client.secret!} onclose={() => (offersPhone = false)} />
+  {/if}
+  {#if isConfirmingEnd}
+    <section class="card sure stack wide" role="alert" aria-label={c.endClass}>
+      <p>{teacherText.end.sure}</p>
+      <div class="actions">
+        <button class="button primary" type="button" onclick={() => (isConfirmingEnd = false)}>{teacherText.end.no}</button>
+        <button class="button" type="button" onclick={toggleEnd}>{teacherText.end.yes}</button>
+      </div>
+    </section>
   {/if}
   {#if isConfirmingNewRoom}
     <section class="card sure stack wide" role="alert" aria-label={c.next}>
