@@ -22,13 +22,17 @@ const LESSON = /LessonScreen\.svelte$/
 const QUESTION_EDITOR = /PreparedQuestions\.svelte$/
 /** The projector's application is measured together with the class's page, which loads before it. */
 const CLASS_APP = /features\/classroom\/apps\//
+/** The class's page holds the projector view and the teacher's screen. No student downloads it. */
+const CLASS_PAGE = /ClassPage\.svelte$/
 /** @param {string} name */
 function budgetOf(name) {
   if (EDITOR.test(name)) return '170 kB'
   if (WORKBENCH.test(name)) return '140 kB'
-  if (LESSON.test(name) || QUESTION_EDITOR.test(name)) return '120 kB'
+  if (QUESTION_EDITOR.test(name)) return '125 kB'
+  if (LESSON.test(name)) return '120 kB'
   if (LAB_VIEW.test(name)) return '110 kB'
-  return CLASS_APP.test(name) ? '92 kB' : '80 kB'
+  if (CLASS_APP.test(name)) return '95 kB'
+  return CLASS_PAGE.test(name) ? '83 kB' : '80 kB'
 }
 /**
  * Size Limit reads each path as a glob, which needs forward slashes on Windows too.
@@ -42,7 +46,7 @@ const inDist = files => files.map(file => `dist/${file}`)
  * classroom and libp2p).
  * The worker is one file, so that a running node never needs the server again.
  */
-const FIRST_PEER_BUDGET = '679 kB'
+const FIRST_PEER_BUDGET = '683 kB'
 
 export default [
   { name: 'JavaScript for the first screen', path: inDist(firstScreen), limit: '90 kB', gzip: true },

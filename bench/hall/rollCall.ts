@@ -29,7 +29,9 @@ async function elapsedMs(work: () => Promise<unknown>): Promise<number> {
   return performance.now() - start
 }
 
-async function measure(program?: string): Promise<{ join: number; answer: number }> {
+type Times = Record<'join' | 'answer', number>
+
+async function measure(program?: string): Promise<Times> {
   const server = await startServer({ program })
   const teacher = (await readFile(join(server.dataDir, 'teacher'), 'utf8')).trim()
   const post = async (body: object): Promise<ClassUpdate> => {
@@ -65,7 +67,7 @@ async function measure(program?: string): Promise<{ join: number; answer: number
 
 export async function rollCall(): Promise<Report> {
   const release = findRelease()
-  const pairs = []
+  const pairs: { now: Times; before: Times | null }[] = []
   const measureRelease = async () => release && measure(release.serverProgram)
   // The order alternates, because the machine's speed drifts.
   for (let run = 0; run < RUNS; run++)

@@ -3,6 +3,7 @@ import '#platform/server/polyfills'
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { onTestFinished } from 'vitest'
+import type { ClassUpdate } from '#bridge/classroom/classroom'
 import { classMessageHash } from '#core/classroom/classSigning'
 import { toHex } from '#core/encoding/bytes'
 import { signerAt } from '#core/testing/network'
@@ -21,7 +22,8 @@ export async function serveClass(data = scratchFolder(), ...args: string[]) {
   async function call(path: string, body?: object, headers = {}) {
     const init = body && { method: 'POST', body: JSON.stringify(body) }
     const response = await fetch(`http://127.0.0.1:${server.port}/api/${path}`, { ...init, headers })
-    return { status: response.status, type: response.headers.get('content-type'), ...(await response.json()) }
+    const reply = (await response.json()) as ClassUpdate
+    return { status: response.status, type: response.headers.get('content-type'), ...reply }
   }
   const teach = (command?: object) => call('class', { teacher: server.secret, do: command })
 
@@ -31,7 +33,7 @@ export async function serveClass(data = scratchFolder(), ...args: string[]) {
     const signer = signerAt(number)
     const publicKey = toHex(signer.publicKey)
     const text = JSON.stringify({ at: now, name })
-    const signature = toHex(signer.sign(classMessageHash(board.networkId, text)))
+    const signature = toHex(signer.sign(classMessageHash(board!.networkId, text)))
     const { token } = await call('class', { text, publicKey, signature })
     return { publicKey, token, send: (message = {}) => call('class', { token, ...message }) }
   }

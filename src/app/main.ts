@@ -16,7 +16,6 @@ import { isSavingData, registerOfflineWorker } from './offline/registration'
 import { createBootstrap, fetchRoomHeight, NO_SERVER } from './session/bootstrap'
 import { declaredServer, wasServedToClass } from './session/declaredServer'
 import { showServerWaits } from './shell/serverWaitNotice'
-import { returning } from './features/classroom/address/returnUrl'
 import { createConsoleApi, type QuorumbleConsole } from './session/consoleApi'
 import { supportPrinting } from './shell/printing'
 import { repairHash } from './shell/repairHash'
@@ -85,7 +84,7 @@ const isFramed = window.top !== window.self
 // may lead to a different network than last time. A student who follows a class may already have a
 // tab at this address.
 const { screen } = parseRoute(location.hash)
-const resumesNode = settings.wasNode && screen !== 'room' && returning('proof') === null
+const resumesNode = settings.wasNode && screen !== 'room' && !location.hash.includes('returning-as=')
 /** A whole class shares one Wi-Fi, so a student's page downloads only what it shows. */
 const isStudentsPage = wasServedToClass() && screen === 'now' && !isClassPage
 

@@ -41,7 +41,11 @@
   }
 </script>
 
-<Dialog title={isolate(node.name) + (chainName === node.name ? '' : ` (${isolate(chainName)})`)} publicKey={node.publicKey} {onclose}>
+<Dialog
+  title={isolate(node.name) + (chainName === node.name ? '' : ` (${isolate(chainName)})`)}
+  publicKey={node.publicKey}
+  {onclose}
+>
   {#if node.kind}<p class="muted">{liveText.about[node.kind]}</p>{/if}
   {#if bot}<BotProfile publicKey={node.publicKey} {bot} />{/if}
   {#if session.live && node.mine}<p>{liveText.ownName} <a href="#/you">{liveText.toAccount}</a></p>

@@ -10,7 +10,7 @@ import type { ClassRecord, ClassStorage } from './classRecord'
  */
 export const CLASS_IDLE_TIMEOUT_MS = 1_800_000
 /** A class that the teacher has not ended continues after a break of up to this length. Another day has another class. */
-export const MAX_BREAK_MS = 12 * 3_600_000
+const MAX_BREAK_MS = 12 * 3_600_000
 
 export class ClassArchive {
   #latest: ClassRecord | null

@@ -36,14 +36,7 @@
 
 <form class="stack" onsubmit={submit} novalidate>
   <label for="class-name"><strong>{s.name}</strong></label>
-  <NameInput
-    id="class-name"
-    required
-    autocomplete="given-name"
-    enterkeyhint="go"
-    bind:value={name}
-    bind:rejection
-  >
+  <NameInput id="class-name" required autocomplete="given-name" enterkeyhint="go" bind:value={name} bind:rejection>
     <button class="button primary" type="submit">{action}</button>
   </NameInput>
   <p class="small muted">{s.whoSees}</p>

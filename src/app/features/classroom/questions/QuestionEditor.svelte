@@ -58,7 +58,9 @@
     if (!replaces || problems.length > 0) return []
     const wordingOf = (question: OwnQuestion) => fingerprintOf({ ...question, correct: null })
     const kept = new Set(questions.map(wordingOf))
-    return (client.prepared?.questions ?? []).flatMap((each, i) => (each.isAsked && !kept.has(wordingOf(each)) ? i + 1 : []))
+    return (client.prepared?.questions ?? []).flatMap((each, i) =>
+      each.isAsked && !kept.has(wordingOf(each)) ? i + 1 : []
+    )
   })
   const offersAsking = $derived(onask !== undefined && entries.length <= 1)
 

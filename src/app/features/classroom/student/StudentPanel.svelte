@@ -54,7 +54,18 @@
 
   /** What the card shows. Within one phase only its sentences change, and it keeps its height. */
   const phase = $derived(
-    String([client.ownReturn, !client.otherDevice, isSlim, isQuestionOpen, needsName, question?.id, running?.since, leftApp?.id, pause === null, isOverApp])
+    String([
+      client.ownReturn,
+      !client.otherDevice,
+      isSlim,
+      isQuestionOpen,
+      needsName,
+      question?.id,
+      running?.since,
+      leftApp?.id,
+      pause === null,
+      isOverApp
+    ])
   )
   let height = $state(0)
   $effect(() => {

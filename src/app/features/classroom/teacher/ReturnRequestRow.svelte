@@ -5,7 +5,8 @@
   import { byName } from './studentRows'
 
   /** A device that asks for a place. The teacher can give it any student's, because a name may be mistyped or changed. */
-  let { board, request, sendCommand }: { board: ClassBoard; request: ReturnRequest; sendCommand: SendCommand } = $props()
+  let { board, request, sendCommand }: { board: ClassBoard; request: ReturnRequest; sendCommand: SendCommand } =
+    $props()
   const text = rosterText.requests
   const { device, name, places, publicKey: who } = $derived(request)
   const isNamesake = ({ publicKey }: { publicKey: string }) => Number(places.includes(publicKey))
@@ -36,7 +37,9 @@
   </select>
   <div class="actions">
     <button class="button" type="submit">{text.approve}</button>
-    <button class="button" type="button" onclick={() => sendCommand({ kind: 'refuse', who: [who] })}>{text.refuse}</button>
+    <button class="button" type="button" onclick={() => sendCommand({ kind: 'refuse', who: [who] })}
+      >{text.refuse}</button
+    >
   </div>
 </form>
 

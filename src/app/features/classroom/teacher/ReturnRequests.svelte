@@ -23,7 +23,8 @@
     for (let from = 0; from < all.length; from += PER_COMMAND) await send(all.slice(from, from + PER_COMMAND))
   }
   const approveClear = () => inParts(clear, returns => sendCommand({ kind: 'approve', returns }))
-  const refuseAll = () => inParts(requests, part => sendCommand({ kind: 'refuse', who: part.map(each => each.publicKey) }))
+  const refuseAll = () =>
+    inParts(requests, part => sendCommand({ kind: 'refuse', who: part.map(each => each.publicKey) }))
 </script>
 
 <section class="card stack wide" aria-label={text.title}>
