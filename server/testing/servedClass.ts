@@ -37,7 +37,7 @@ export async function serveClass(data = scratchFolder(), ...args: string[]) {
     const { token } = await call('class', { text, publicKey, signature })
     return { publicKey, token, send: (message = {}) => call('class', { token, ...message }) }
   }
-  return { data, secret: server.secret!, stop, call, teach, enter }
+  return { data, secret: server.secret, stop, call, teach, enter }
 }
 
 /** Returns the contents of all files below a folder as one text. */

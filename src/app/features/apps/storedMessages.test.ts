@@ -5,7 +5,9 @@ import { withStoredMessages } from './storedMessages'
 
 const PRUNED = { ok: false, code: 'channel-pruned', message: '' }
 let room = 0
-beforeEach(() => void room++)
+beforeEach(() => {
+  room++
+})
 
 /** @param letters one for each message, from number `from` on */
 function step(letters: string, from = 0) {

@@ -8,7 +8,8 @@ export function takeCredential(view: keyof typeof ADDRESSES, path: string): stri
   const storage = browserStorage('sessionStorage')
   const storageKey = `quorumble.class.${view}`
   const given = new RegExp(`/${view}=([\\w-]+)`).exec(path)?.[1]
-  if (given === undefined) return String((loadJson(storage, storageKey) as string | null) ?? '')
+  const stored = loadJson(storage, storageKey)
+  if (given === undefined) return typeof stored === 'string' ? stored : ''
   saveJson(storage, storageKey, given)
   history.replaceState(history.state, '', ADDRESSES[view])
   return given
