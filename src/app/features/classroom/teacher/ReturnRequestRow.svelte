@@ -37,9 +37,9 @@
   </select>
   <div class="actions">
     <button class="button" type="submit">{text.approve}</button>
-    <button class="button" type="button" onclick={() => sendCommand({ kind: 'refuse', who: [who] })}
-      >{text.refuse}</button
-    >
+    <button class="button" type="button" onclick={() => sendCommand({ kind: 'refuse', who: [who] })}>
+      {text.refuse}
+    </button>
   </div>
 </form>
 

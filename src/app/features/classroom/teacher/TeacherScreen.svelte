@@ -214,9 +214,9 @@
     <section class="card sure stack wide" role="alert" aria-label={c.endClass}>
       <p>{teacherText.end.sure}</p>
       <div class="actions">
-        <button class="button primary" type="button" onclick={() => (isConfirmingEnd = false)}
-          >{teacherText.end.no}</button
-        >
+        <button class="button primary" type="button" onclick={() => (isConfirmingEnd = false)}>
+          {teacherText.end.no}
+        </button>
         <button class="button" type="button" onclick={toggleEnd}>{teacherText.end.yes}</button>
       </div>
     </section>
