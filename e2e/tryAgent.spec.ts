@@ -3,6 +3,7 @@ import { readFile } from 'node:fs/promises'
 import { expect, it } from 'vitest'
 import { audit } from './support/axe'
 import { openDisclosure } from './support/disclosure'
+import { joinTab } from './support/node'
 import { openPage, showScreen } from './support/page'
 import { scaleTimeout } from './support/wait'
 import { withoutServer } from './support/withoutServer'
@@ -52,4 +53,21 @@ it('ranks a scripted draft, continues behind another screen, keeps the results w
     const download = page.waitForEvent('download')
     await card.getByRole('button', { name: 'Download as CSV' }).click()
     expect(await readFile(await (await download).path(), 'utf8')).toMatch(/\n\d,"'=ann","file",\d,/)
+  }))
+
+it('ranks an edit of the running script beside that script', () =>
+  visit('try an edit', async ({ url, context, pages }) => {
+    const page = await joinTab(context, url)
+    pages.push(page)
+    await showScreen(page, '#/agent')
+    const editor = await openDisclosure(page, 'Settings and script')
+    await editor.getByRole('group', { name: 'Edit as' }).getByText('Script').click()
+    await page.getByRole('button', { name: 'The attentive agent' }).click()
+    await page.getByRole('button', { name: 'Run it' }).click()
+    await page.getByText('Script: running').waitFor()
+    await page.getByRole('textbox', { name: 'Script' }).press('Control+End')
+    await page.keyboard.type('\n// Another idea.')
+    await page.getByRole('button', { name: 'Try my agent' }).click()
+    await page.getByText(/Results from \d of 8 rooms/).waitFor({ timeout: scaleTimeout(ROOMS_MS) })
+    expect(await page.getByRole('table', { name: 'Ranking' }).getByRole('rowheader').count()).toBe(7)
   }))

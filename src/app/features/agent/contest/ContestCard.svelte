@@ -84,7 +84,7 @@
     const files = twin ? {} : { toml: 'agent.toml', ...(program.script !== null && { script: 'agent.js' }) }
     const others = rivals().filter(({ name }) => name !== twin?.name)
     if (earlier && !others.some(rival => isSameProgram(rival.program, earlier)))
-      others.push({ kind: 'file', name: text.earlier, program: earlier })
+      others.push({ kind: 'file', name: text.earlier, program: $state.snapshot(earlier) })
     void start([{ kind: 'own', name: twin?.name ?? 'agent', program, files }, ...others])
   }
 
