@@ -275,6 +275,7 @@ describe('the lab’s levels', () => {
       expect(await shownTime(page)).toBe(7245)
       expect(await explanation(page).locator('a[href="#/lab/lesson/partition"]').count()).toBe(1)
       expect(await audit(page, 'a solved level')).toEqual([])
+      expect(await page.evaluate(() => localStorage.getItem('quorumble.levels')), 'the link solved it').toBeNull()
     }))
 
   it('name the Byzantine node only on request, which does not count as solving the level', () =>

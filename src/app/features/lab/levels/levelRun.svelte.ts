@@ -17,6 +17,8 @@ export class LevelRun {
   #answer = $state.raw<Answer>({})
   /** The script of the solution that the user asked to see. It does not count as solving. */
   #revealed = $state.raw<LabScript | null>(null)
+  /** The script of the link that opened the level, which may be someone else's solution. */
+  #linked: LabScript | null = null
   /** The trace of the unmodified run, which level checks use for comparison. */
   #baseline = $state.raw<Trace | null>(null)
 
@@ -46,7 +48,8 @@ export class LevelRun {
       untrack(() => this.show(this.success!.at))
     })
     $effect(() => {
-      if (this.isSolved && !this.isRevealed) progress.add(level.name, this.moves)
+      const isOnlyOpened = lab.script === this.#linked && Object.keys(this.#answer).length === 0
+      if (this.isSolved && !this.isRevealed && !isOnlyOpened) progress.add(level.name, this.moves)
     })
   }
 
@@ -62,6 +65,7 @@ export class LevelRun {
     }
     this.#verdictOf = checks.verdictOf
     this.#baseline = this.lab.trace
+    this.#linked = linked?.script ?? null
     if (linked !== null) await this.lab.open(linked.script, linked.at)
   }
 

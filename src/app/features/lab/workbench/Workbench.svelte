@@ -35,7 +35,8 @@
     options?: CheckOptions
     /** The line of `original` that holds a planted bug. The workbench then attacks at once. */
     planted?: { line: number; text: string; name: string; seed?: number | undefined } | null
-    onresult?: (result: CheckResult, source: string) => void
+    /** `isLinked` marks the code of a link, which is someone else's until the user changes it. */
+    onresult?: (result: CheckResult, source: string, isLinked: boolean) => void
     /** Shown in the result while the code in the editor is code that survived the search. */
     passed?: Snippet<[source: string]>
     /** Shown above the editor. `bugLine` is 0 without the planted bug. */
@@ -72,9 +73,9 @@
   async function attack() {
     const chosen = options ?? settings?.chosenOptions()
     if (!chosen) return
-    const { source } = draft
+    const { isPreview, source } = draft
     const result = await runs.attack(chosen)
-    if (result !== null) onresult?.(result, source)
+    if (result !== null) onresult?.(result, source, isPreview)
   }
 
   /** Fills the result pane for code that was just opened. */

@@ -29,8 +29,8 @@
   let hasJustPassed = $state(false)
   let verdict = $state<HTMLElement>()
 
-  async function judge({ violation, error }: CheckResult) {
-    hasJustPassed = violation === null && error === null
+  async function judge({ violation, error }: CheckResult, _source: string, isLinked: boolean) {
+    hasJustPassed = violation === null && error === null && !isLinked
     if (!hasJustPassed) return
     done.add(entry.storedName)
     await tick()
