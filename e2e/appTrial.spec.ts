@@ -51,6 +51,16 @@ it('runs the guide’s first application after a drop, through a split and a res
     await log.getByText('No action is final yet.').waitFor()
   }))
 
+it('starts a new game for another application', () =>
+  onScreen('another file', '#/apps', async ({ page, ada, log }) => {
+    await openFile(page, AUCTION)
+    await ada.getByRole('button').click()
+    await log.getByText('{"price":1,"winner":"Ada"}').waitFor()
+    await page.getByLabel('Open the edited file').setInputFiles('public/examples/pixels.html')
+    await log.getByText('No action is final yet.').waitFor()
+    expect(await page.getByText('will be replayed').count()).toBe(0)
+  }))
+
 it('names the cause and the line of each mistake', () =>
   onScreen('mistakes', '#/apps', async ({ page, ada, log }) => {
     await openFile(page, 'const notHtml = true')

@@ -11,7 +11,7 @@
   import TrialPlayer from './TrialPlayer.svelte'
 
   /**
-   * Runs a file with several players side by side, beside its actions. Another `file` continues the same game.
+   * Runs a file with several players side by side, beside its actions. An edited `file` continues the same game.
    * `children` are further buttons.
    */
   let { file, children }: { file: AppFile; children?: Snippet } = $props()

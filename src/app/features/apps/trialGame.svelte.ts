@@ -14,6 +14,8 @@ const NAMES = appText.trial.players
 /** A trial starts with the fewest players that can disagree. */
 const FIRST_PLAYERS = 2
 
+const titleOf = ({ html }: AppFile): string => new DOMParser().parseFromString(html, 'text/html').title
+
 /** One version of the file on fresh channels. */
 interface Run {
   file: AppFile
@@ -59,9 +61,12 @@ export class TrialGame {
     return this.net.names.length < NAMES.length
   }
 
-  /** Replays the game under another file's rules. */
+  /** Replays the game under the rules of an edited file. Another application starts a new game. */
   edit(file: AppFile): void {
-    if (file !== this.run.file) this.#rerun(file, this.run.log.record)
+    const before = this.run.file
+    if (file === before) return
+    if (file.fileName === before.fileName || titleOf(file) === titleOf(before)) this.#rerun(file, this.run.log.record)
+    else this.reset(file)
   }
 
   /** Forgets the actions after the moment that is shown. */
@@ -75,10 +80,10 @@ export class TrialGame {
     this.#rerun(this.run.file, record)
   }
 
-  reset(): void {
+  reset(file = this.run.file): void {
     this.#stores = NAMES.map(() => memoryStore())
     this.#replaceNet(this.net.names.length, 0)
-    this.#rerun(this.run.file, [])
+    this.#rerun(file, [])
   }
 
   close(): void {
