@@ -26,7 +26,8 @@ function finalityOf({ finalisedBy, finalHeight }: Status): string {
   if (!finalisedBy) return ''
   const { signers, validators, isAuthorityAlone } = finalisedBy
   const noun = validators === 1 ? 'validator' : 'validators'
-  const who = isAuthorityAlone ? 'The server alone' : `${signers} of ${validators} ${noun}`
+  // The authority is often a server, but a room of tabs has none.
+  const who = isAuthorityAlone ? 'The room’s authority alone' : `${signers} of ${validators} ${noun}`
   return `${who} made block ${finalHeight} final.`
 }
 
@@ -35,7 +36,7 @@ function obstacleOf(status: Status): string | null {
   const isReconnecting = connection?.state === 'connecting' && finalisedBy != null
   // A class's server keeps silent while the teacher splits or pauses the room.
   if (connection?.state === 'server-silent' || isReconnecting)
-    return 'No new block reaches this device. The room may be split or paused, or the server may be out of reach.'
+    return 'No new block reaches this device. The room may be split or paused, or out of reach.'
   if (connection !== null && connection.state !== 'connected') return connection.message
   if (isUninvited(status)) return `You can only watch until the room’s administrator invites ${publicKey}.`
   if (anchor === 'awaited')
