@@ -12,5 +12,6 @@ it.each([
 it.each([
   ['1', '0.001'],
   ['98500', '98.5'],
-  ['2214999', '2,214']
+  ['112900', '112.9'],
+  ['2214999', '2,214.999']
 ])('shows a balance of %s thousandths as %s', (thousandths, text) => expect(formatBalance(thousandths)).toBe(text))

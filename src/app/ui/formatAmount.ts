@@ -16,11 +16,6 @@ export function formatAmount(thousandths: string): string {
   return fraction === '' ? whole : `${whole}.${fraction}`
 }
 
-/**
- * Formats a balance for reading at a glance, such as `2,214` or `98.5`. From 100 up it drops the
- * fraction, and never rounds up, so the amount shown can always be spent.
- */
-export function formatBalance(thousandths: string): string {
-  const whole = BigInt(thousandths) / 1000n
-  return whole < 100n ? formatAmount(thousandths) : whole.toLocaleString('en')
-}
+/** Formats a balance with its thousands grouped, such as `2,214.9`. */
+export const formatBalance = (thousandths: string): string =>
+  formatAmount(thousandths).replace(/^\d+/, whole => BigInt(whole).toLocaleString('en'))
