@@ -232,6 +232,21 @@ describe('the lab', () => {
       await page.getByRole('list', { name: 'Faults you have added' }).getByText('Fern crashes').waitFor()
     }))
 
+  it('splits once although Split is pressed again after a step back, and says when its link is cut short', () =>
+    report('a step back', async () => {
+      const page = await visit('#/lab?r=midnight.lowestHash&n=5&s=7&t=6120')
+      const faults = page.getByRole('list', { name: 'Faults you have added' }).getByRole('listitem')
+      for (const name of ['Split', 'One step back', 'Split']) {
+        await page.getByRole('button', { name, exact: true }).click()
+        await page.getByText(/Simulating/i).waitFor({ state: 'detached' })
+      }
+      await page.getByRole('button', { name: 'Reconnect' }).waitFor()
+      expect(await faults.count()).toBe(1)
+      await page.waitForURL(/&a=split\.0-1\.(?!6120)\d+&z=1$/)
+      const cut = await visit(new URL(page.url()).hash.replace(/\d\d&z=1$/, ''))
+      await cut.getByText('This link has been cut short').waitFor()
+    }))
+
   it('runs user-written consensus rules, shows the line of an error in them, and compares them with the built-in rules', () =>
     report('custom rules', async () => {
       const page = await visit('#/lab')

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { MAX_LAB_ACTIONS } from './lab'
 import type { LabAction, LabScript } from './lab'
-import { parseLabLink, MAX_LINK_LENGTH, formatLabLink } from './labLink'
+import { isCutShort, parseLabLink, MAX_LINK_LENGTH, formatLabLink } from './labLink'
 
 const message = { kind: 'vote', height: 3, from: 1, to: 0, nth: 0 } as const
 const ACTIONS: LabAction[] = [
@@ -42,6 +42,14 @@ describe('lab links', () => {
     // A link with malformed names still opens the run.
     for (const wrong of ['w=3', 'w=3-Moth', 'w=1-a.2-b.3-c.4-d.5-%E0', 'w=1-a.2-b.3-c.4-d.5--E0'])
       expect(parseLabLink(`r=midnight&s=1&${wrong}`)).toEqual(parseLabLink('r=midnight&s=1'))
+  })
+
+  it('refuses a link that has been cut short anywhere, but not one that was edited or has no end mark', () => {
+    const query = formatLabLink({ script: SCRIPT, at: 5121 })!
+    for (let length = 0; length < query.length; length++) expect(parseLabLink(query.slice(0, length))).toBeNull()
+    expect([isCutShort(query.slice(0, -6)), isCutShort(query)]).toEqual([true, false])
+    expect(parseLabLink(`${query.replace('t=5121', 't=7')}&utm_source=chat`)).toEqual({ script: SCRIPT, at: 7 })
+    expect(parseLabLink(query.replaceAll(/&[ez]=1/g, ''))).toEqual({ script: SCRIPT, at: 5121 })
   })
 
   it('returns no link for a run whose encoding exceeds 2 kB', () => {

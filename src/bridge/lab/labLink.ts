@@ -18,6 +18,17 @@ export interface LabLink {
   cast?: Cast
 }
 
+/**
+ * A link announces near its start that it ends with a mark, so that one that has been cut short cannot pass for
+ * another run. Unlike a checksum, this lets people edit it.
+ */
+const [HAS_END_MARK, END_MARK] = ['e=1', 'z=1']
+
+export function isCutShort(query: string): boolean {
+  const parts = query.split('&')
+  return parts.includes(HAS_END_MARK) && !parts.includes(END_MARK)
+}
+
 const MESSAGE_ACTIONS = ['lose', 'late', 'twice', 'change'] as const
 const NODE_ACTIONS = ['off', 'forget', 'slow', 'split', 'lie'] as const
 
@@ -54,11 +65,22 @@ const escapeText = (text: string): string =>
 /**
  * Encodes a simulation run as a URL query. If the query is too long, the node names are dropped.
  * The names are kept if the run has custom rules that might refer to them.
+ * @param extra further parameters
  * @returns null if the run does not fit in a link
  */
-export function formatLabLink({ script, at, cast }: LabLink, maxLength = MAX_LINK_LENGTH): string | null {
+export function formatLabLink(
+  { script, at, cast }: LabLink,
+  maxLength = MAX_LINK_LENGTH,
+  extra: readonly string[] = []
+): string | null {
   const { family, mode, nodes, seed, acts, pace, own } = script
-  const parts = [`r=${mode === null ? family : `${family}.${mode}`}`, `n=${nodes}`, `s=${seed.toString(16)}`, `t=${at}`]
+  const parts = [
+    `r=${mode === null ? family : `${family}.${mode}`}`,
+    HAS_END_MARK,
+    `n=${nodes}`,
+    `s=${seed.toString(16)}`,
+    `t=${at}`
+  ]
   if (pace !== undefined) parts.push(`p=${pace}`)
   if (own !== undefined) parts.push(`j=${Number(own.isRule)}${escapeText(own.text)}`)
   if (acts.length > 0) parts.push(`a=${acts.map(formatAction).join('_')}`)
@@ -67,7 +89,7 @@ export function formatLabLink({ script, at, cast }: LabLink, maxLength = MAX_LIN
       ? []
       : [`w=${cast.places.map((place, node) => `${place}-${escapeText(cast.names[node] ?? '')}`).join('.')}`]
   const query = [[...parts, ...named], ...(own === undefined ? [parts] : [])]
-    .map(each => each.join('&'))
+    .map(each => [...each, ...extra, END_MARK].join('&'))
     .find(({ length }) => length <= maxLength)
   return query !== undefined && acts.length <= MAX_LAB_ACTIONS ? query : null
 }
@@ -158,7 +180,7 @@ function parseCast(text: string | undefined, nodes: number): Cast | null {
 export function parseLabLink(query: string): LabLink | null {
   // A run's parameters have one-letter names. Others were appended on the way, for tracking.
   const parts = query.split('&').filter(part => part[1] === '=')
-  if (parts.join('&').length > MAX_ADDRESS_LENGTH) return null
+  if (parts.join('&').length > MAX_ADDRESS_LENGTH || isCutShort(query)) return null
   // Valid links never contain percent-encoding, so none is decoded.
   const values = new Map(parts.map(part => [part.slice(0, 1), part.slice(2)]))
   const [family, mode = null, ...more] = (values.get('r') ?? '').split('.')

@@ -3,7 +3,7 @@
  * parameter, `h`, for the hash power, so a link can switch between the two protocols.
  */
 import type { LabScript } from './lab'
-import { formatLabLink, parseLabLink } from './labLink'
+import { formatLabLink, MAX_LINK_LENGTH, parseLabLink } from './labLink'
 import type { LabLink } from './labLink'
 import type { ChainScript } from './longestChain'
 
@@ -23,9 +23,8 @@ export const withBftRules = (script: ChainScript): SharedScript => ({
 
 /** @returns null if the run does not fit in a link */
 export function formatChainLink(link: ChainLink): string | null {
-  const query = formatLabLink(link)
   const { power } = link.script
-  return query === null || power === undefined ? query : `${query}&h=${power.join('-')}`
+  return formatLabLink(link, MAX_LINK_LENGTH, power && [`h=${power.join('-')}`])
 }
 
 /**

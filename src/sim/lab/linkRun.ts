@@ -1,7 +1,7 @@
 /** Plays the run that a lab link encodes and describes it for the terminal. */
 import { FATES, LAB_MESSAGE_KINDS, TRACE_EVENT_KINDS, digestHorizonMs } from '#bridge/lab/lab'
 import type { LabPiece } from '#bridge/lab/lab'
-import { parseLabLink, scriptWithCastNames } from '#bridge/lab/labLink'
+import { isCutShort, parseLabLink, scriptWithCastNames } from '#bridge/lab/labLink'
 import type { SimPlatform } from '../engine/simulation'
 import { describeChainLink } from '../longestChain/describeChainLink'
 import { CustomRulesRunner } from './customRules'
@@ -21,6 +21,7 @@ export async function describeLinkedRun(
   const query = link.slice(link.indexOf('?') + 1)
   if (link.includes('/lab/longest-chain?')) return describeChainLink(query)
   const parsed = parseLabLink(query)
+  if (isCutShort(query)) return 'This link has been cut short. Put the whole link in quotes.'
   if (parsed === null) return 'This is not a valid link to a lab run.'
   const scenario = scenarioOfScript(parsed.script)
   if (!scenario.ok) return `The run is invalid: ${scenario.detail}.`

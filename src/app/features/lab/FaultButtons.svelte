@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { LabAction } from '#bridge/lab/lab'
   import { labText } from '../../i18n/lab/lab'
-  import { endFault, nodeFaults } from './faults'
+  import { nodeFaults, withFault, withoutSplitAt } from './faults'
   import type { Lab } from './labState.svelte'
   import { outageAt, partitionAt } from './moment'
   import { isPhone } from './phoneLayout'
@@ -22,11 +22,11 @@
   const partition = $derived(partitionAt(script, at))
   const lastRunning = $derived(nodes.findLast(node => outageAt(script, node, at) === null))
 
-  const add = (act: LabAction) => lab.setFaults([...script.acts, act])
+  const add = (act: LabAction) => lab.setFaults(withFault(script.acts, act))
   const toggleSplit = () =>
     partition === null
       ? add({ do: 'split', left: nodes.slice(0, Math.floor(nodes.length / 2)), at, until: null })
-      : lab.setFaults(endFault(script.acts, partition, at))
+      : lab.setFaults(withoutSplitAt(script.acts, at))
 </script>
 
 {#if lab.canUndo}<button class="button extra" type="button" onclick={() => lab.undo()}>{labText.undo}</button>{/if}

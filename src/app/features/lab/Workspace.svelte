@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onDestroy, tick, untrack } from 'svelte'
   import type { LabMessageId, LabScript } from '#bridge/lab/lab'
-  import { MAX_ADDRESS_LENGTH, MAX_LINK_LENGTH, parseLabLink, formatLabLink } from '#bridge/lab/labLink'
+  import { isCutShort, MAX_ADDRESS_LENGTH, MAX_LINK_LENGTH, parseLabLink, formatLabLink } from '#bridge/lab/labLink'
   import { useFrame } from '../../embed/frameContext'
   import { t } from '../../i18n'
   import FailedPart from '../../shell/FailedPart.svelte'
@@ -11,6 +11,7 @@
   import { describeRules } from '../../ui/familyText'
   import FaultButtons from './FaultButtons.svelte'
   import FaultChips from './FaultChips.svelte'
+  import { withFault } from './faults'
   import PlaybackControls from './PlaybackControls.svelte'
   import { BackgroundSearch } from './search/backgroundSearch.svelte'
   import { handleLabKey, handleUndoKey, isDiagramKey } from './keyboard'
@@ -116,7 +117,7 @@
   $effect(() => startPlaybackLoop(lab))
 
   const addPartition = (left: number[]) =>
-    lab.setFaults([...lab.script.acts, { do: 'split', left, at: lab.at, until: null }])
+    lab.setFaults(withFault(lab.script.acts, { do: 'split', left, at: lab.at, until: null }))
 
   function sentAt(message: LabMessageId): number | null {
     void lab.version
@@ -204,7 +205,7 @@
   </header>
 {/if}
 
-{#if isBadLink}<p class="card" role="status">{labText.notARun}</p>{/if}
+{#if isBadLink}<p class="card" role="status">{isCutShort(query) ? labText.cutLink : labText.notARun}</p>{/if}
 {#if lab.failure !== null}<p class="card" role="alert">
     {lab.trace === null ? labText.failed(lab.failure) : labText.instead(lab.failure)}
   </p>{/if}

@@ -3,7 +3,7 @@ import type { LabAction, LabScript } from '#bridge/lab/lab'
 import { labText } from '../../i18n/lab/lab'
 import { narrationText } from '../../i18n/lab/labNarration'
 import { describeRules } from '../../ui/familyText'
-import { partitionAt } from './moment'
+import { isActiveAt, partitionAt } from './moment'
 import { sentences, type Narration } from './narration'
 import { differenceOf } from './runDifference'
 import type { Trace } from './trace'
@@ -24,7 +24,8 @@ function describeFaults(before: readonly LabAction[], now: readonly LabAction[],
   if (added === undefined) return removed === undefined ? text.redone : text.removed(labText.act(removed, name))
   const isEdit = removed !== undefined && before.indexOf(removed) === now.indexOf(added)
   if (!isEdit || labText.act(removed, name) !== labText.act(added, name)) return narrationText.faultStarts(added, name)
-  return 'until' in added && added.until === at
+  const isStillSplit = added.do === 'split' && now.some(act => act.do === 'split' && isActiveAt(act, at))
+  return 'until' in added && added.until === at && !isStillSplit
     ? narrationText.faultEnds(added, name)
     : text.retimed(labText.act(added, name))
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { LabAction, LabScript } from '#bridge/lab/lab'
-import { applyFaultKey, togglePartitionSide } from './faults'
+import { applyFaultKey, nodeFaults, togglePartitionSide, withFault, withoutSplitAt } from './faults'
 
 const room = (acts: readonly LabAction[] = []): LabScript => ({
   family: 'midnight',
@@ -34,4 +34,22 @@ describe('partitioning with the keyboard', () => {
   it('isolates the selected node when T is pressed', () => {
     expect(applyFaultKey(room(), { node: 1 }, 500, 't')).toEqual([split([1], 500)])
   })
+})
+
+describe('a fault that is added after a step back', () => {
+  it.each(['o', 's', 'x'] as const)('starts the same fault earlier (key %s)', key => {
+    const [earlier, later] = [100, 200].map(at => nodeFaults(2, at)[key])
+    expect(applyFaultKey(room([later]), { node: 2 }, 100, key)).toEqual([earlier])
+    expect(applyFaultKey(room([later]), { node: 3 }, 100, key)).toEqual([later, nodeFaults(3, 100)[key]])
+  })
+
+  it('starts the same split earlier, and ends where another begins', () => {
+    expect(withFault([split([0, 1], 200, 900)], split([0, 1], 100))).toEqual([split([0, 1], 100, 900)])
+    expect(withFault([split([0], 200)], split([0, 1], 100))).toEqual([split([0], 200), split([0, 1], 100, 200)])
+  })
+})
+
+it('reconnects a network that a link has split twice', () => {
+  const acts = [split([0], 100), split([1], 200), split([2], 900)]
+  expect(withoutSplitAt(acts, 300)).toEqual([split([0], 100, 300), split([1], 200, 300), split([2], 900)])
 })

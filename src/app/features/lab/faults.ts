@@ -3,7 +3,7 @@
  * stores its faults in `acts`.
  */
 import type { LabAction, LabScript, LabMessageId } from '#bridge/lab/lab'
-import { outageAt, partitionAt } from './moment'
+import { isActiveAt, outageAt, partitionAt } from './moment'
 
 /**
  * The extra latency of a delayed message or a slow node. It is more than twice the longest normal
@@ -41,6 +41,29 @@ export function endFault(acts: readonly LabAction[], act: LabAction, at: number)
   return acts.flatMap(each => (each !== act ? [each] : 'until' in each && each.at < at ? [{ ...each, until: at }] : []))
 }
 
+/** What a fault does, without its times. */
+const effectOf = (act: LabAction): string => JSON.stringify({ ...act, at: 0, until: 0 })
+
+/**
+ * Adds a fault. If the user has stepped back to before the same fault, that one starts earlier instead.
+ * A split ends where another begins.
+ */
+export function withFault(acts: readonly LabAction[], added: LabAction): LabAction[] {
+  if (!('at' in added) || ('until' in added && added.until !== null)) return [...acts, added]
+  const isSameKind = (act: LabAction): boolean =>
+    act.do === 'split' ? added.do === 'split' : effectOf(act) === effectOf(added)
+  const [next] = acts
+    .flatMap(act => ('at' in act && act.at > added.at && isSameKind(act) ? [act] : []))
+    .sort((a, b) => a.at - b.at)
+  if (next === undefined) return [...acts, added]
+  if (effectOf(next) === effectOf(added)) return acts.map(act => (act === next ? { ...next, at: added.at } : act))
+  return [...acts, { ...added, until: next.at } as LabAction]
+}
+
+/** Ends every split that is in force, of which a link can have several. */
+export const withoutSplitAt = (acts: readonly LabAction[], at: number): LabAction[] =>
+  acts.flatMap(act => (act.do === 'split' && isActiveAt(act, at) ? endFault([act], act, at) : [act]))
+
 /** Returns the fault that slows the node down at time `at`, or null. */
 export const slowdownAt = ({ acts }: LabScript, node: number, at: number): LabAction | null =>
   acts.find(act => act.do === 'slow' && act.node === node && act.at <= at && (act.until === null || act.until > at)) ??
@@ -57,7 +80,7 @@ export function togglePartitionSide(script: LabScript, node: number, at: number)
   const left = before.includes(node) ? before.filter(other => other !== node) : [...before, node].sort((a, b) => a - b)
   return left.length % script.nodes === 0
     ? otherActs
-    : [...otherActs, { do: 'split', left, at, until: partition?.until ?? null }]
+    : withFault(otherActs, { do: 'split', left, at, until: partition?.until ?? null })
 }
 
 /**
@@ -72,7 +95,7 @@ export function applyFaultKey(
 ): readonly LabAction[] | null {
   const { acts } = script
   const add = (faults: Record<string, LabAction>): readonly LabAction[] | null =>
-    Object.hasOwn(faults, key) ? [...acts, faults[key]!] : null
+    Object.hasOwn(faults, key) ? withFault(acts, faults[key]!) : null
   if ('message' in chosen) return add(messageFaults(chosen.message))
   const outage = outageAt(script, chosen.node, at)
   if (outage !== null) return key === 'o' ? endFault(acts, outage, at) : null

@@ -30,6 +30,7 @@ export const labText = {
   loading: 'Starting the simulated nodes …',
   failed: (why: string) => `The simulation failed (${why}). Reload the page to try again.`,
   instead: (why: string) => `${why} The run is shown without this change.`,
+  cutLink: 'This link has been cut short, so a new run was started. Ask for the whole link, which ends in “&z=1”.',
   notARun: 'This link does not describe a valid run, so a new run was started.',
   time: (ms: number) => seconds(ms, 3),
 

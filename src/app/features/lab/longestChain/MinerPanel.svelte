@@ -2,7 +2,7 @@
   import type { LabAction } from '#bridge/lab/lab'
   import { labText } from '#app/i18n/lab/lab'
   import { chainText } from '#app/i18n/lab/longestChain'
-  import { applyFaultKey, messageFaults, slowdownAt } from '../faults'
+  import { applyFaultKey, withFault, messageFaults, slowdownAt } from '../faults'
   import { partitionAt } from '../moment'
   import type { ChainLab } from './chainLab.svelte'
   import { displayedStatus, isSilentAt } from './chainStats'
@@ -36,7 +36,7 @@
           ...(isSilentAt(lab.script, node, lab.at) ? {} : { v: labText.node.quiet })
         }
   )
-  const addFault = (act: LabAction) => lab.setFaults([...lab.script.acts, act])
+  const addFault = (act: LabAction) => lab.setFaults(withFault(lab.script.acts, act))
   const applyKey = (key: string) => lab.setFaults(applyFaultKey(lab.script, { node }, lab.at, key) ?? lab.script.acts)
 </script>
 
