@@ -44,6 +44,11 @@ function initialDraft(): Draft {
   }
 }
 
+type Backdrop = { bitmap: ImageBitmap; bytes: number } | null
+
+/** The draft's photo is too large for Web Storage, so it lasts as long as the page. */
+let backdrop = $state.raw<Backdrop>(null)
+
 export class StudioState {
   draft = $state.raw<Draft>(initialDraft())
   /** The index of the selected layer, or -1 if none is selected. */
@@ -52,8 +57,6 @@ export class StudioState {
   /** Whether the pointer draws strokes instead of moving layers. */
   drawing = $state(false)
   pen = $state.raw({ size: 18, colour: 12 })
-  /** A picture from the user's device that replaces the template. It is never published. */
-  backdrop = $state.raw<{ bitmap: ImageBitmap; bytes: number } | null>(null)
   #undoStack = $state.raw<readonly Draft[]>([])
   #redoStack = $state.raw<readonly Draft[]>([])
   /**
@@ -69,6 +72,13 @@ export class StudioState {
     this.draft = this.#saved.load() ?? initialDraft()
   }
 
+  /** A picture from the user's device that replaces the template. It is never published. */
+  get backdrop(): Backdrop {
+    return backdrop
+  }
+  set backdrop(photo: Backdrop) {
+    backdrop = photo
+  }
   /** False if the storage is blocked or full. */
   get isSaved(): boolean {
     return this.#saved.isSaved
@@ -169,7 +179,6 @@ export class StudioState {
   }
 
   startOver(): void {
-    this.backdrop = null
     this.#replace(initialDraft())
   }
 
@@ -183,6 +192,7 @@ export class StudioState {
   #replace(change: Partial<Draft>): void {
     this.#saved.makeWayFor({ ...this.draft, ...change }, this.draft)
     this.selected = -1
+    backdrop = null
     this.change(change)
   }
 

@@ -95,3 +95,13 @@ describe('StudioState', () => {
     })
   })
 })
+
+it('keeps the photo while the user visits another screen, but not for a remix', () => {
+  const photo = { bitmap: {}, bytes: 1 }
+  const storage = fakeStorage()
+  new StudioState(storage).backdrop = photo
+  const reopened = new StudioState(storage)
+  expect(reopened.backdrop).toBe(photo)
+  reopened.remix({ format: 'text', text: 'Theirs' }, 'ab', [])
+  expect(reopened.backdrop).toBeNull()
+})
