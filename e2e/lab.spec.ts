@@ -189,7 +189,7 @@ describe('the lab', () => {
     })
   )
 
-  it('keeps the user’s faults after a reload and after Back, and starts afresh from the Simulator tab', () =>
+  it('keeps the user’s faults after a reload, Back and another screen, and starts afresh from the Simulator tab', () =>
     report('the lab in the history', async () => {
       const page = await visit('#/lab')
       const faults = page.getByRole('list', { name: 'Faults you have added' })
@@ -207,6 +207,10 @@ describe('the lab', () => {
       await tab('Write a protocol').click()
       await faults.waitFor({ state: 'detached' })
       await page.goBack()
+      await faults.waitFor()
+      await page.getByRole('link', { name: 'Learn', exact: true }).click()
+      await faults.waitFor({ state: 'detached' })
+      await page.getByRole('link', { name: 'Lab', exact: true }).click()
       await faults.waitFor()
       await page.reload()
       await faults.waitFor()

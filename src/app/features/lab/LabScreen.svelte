@@ -9,6 +9,7 @@
   import AvatarProvider from './AvatarProvider.svelte'
   import BackToLesson from './lessons/BackToLesson.svelte'
   import { parseLabPath } from './labRoutes'
+  import { latestRun } from './runAddress.svelte'
   import RoomReplay from './roomReplay/RoomReplay.svelte'
 
   /**
@@ -17,7 +18,7 @@
    */
   let { route }: { route: Extract<Route, { screen: 'lab' }> } = $props()
 
-  const { session } = useApp()
+  const { router, session } = useApp()
   // When the user navigates away, `route` changes before this screen is destroyed. Keep showing the
   // last lab route until then.
   let lastLabRoute = untrack(() => route)
@@ -26,7 +27,17 @@
     return lastLabRoute
   })
   const page = $derived(parseLabPath(shownRoute.path))
-  const { query } = $derived(shownRoute)
+  let wasInSimulator = false
+  /** The simulator's plain address continues the latest run. From within the simulator, it starts a new one. */
+  const query = $derived.by(() => {
+    const isSimulator = page.show === 'run'
+    const resumes = isSimulator && !wasInSimulator && shownRoute.query === ''
+    wasInSimulator = isSimulator
+    return resumes ? latestRun.query : shownRoute.query
+  })
+  $effect(() => {
+    if (query !== shownRoute.query) router.replace(`#/lab?${query}`)
+  })
 
   // The front page's simulation is out of sight, and would slow down the lab's.
   $effect(() => {

@@ -32,7 +32,7 @@
   import ChangeSummary from './ChangeSummary.svelte'
   import { useApp } from '../../shell/appContext'
   import LabToolbar from './LabToolbar.svelte'
-  import { keepRunInAddress, reportRunToFrame } from './runAddress.svelte'
+  import { keepRunInAddress, latestRun, reportRunToFrame } from './runAddress.svelte'
   import ShareButtons from './ShareButtons.svelte'
   import RunOptions from './RunOptions.svelte'
   import './workspace.css'
@@ -114,6 +114,9 @@
   // The address of a run with hidden faults would give them away.
   if (hiddenFaults.length === 0) keepRunInAddress(lab, addressOfRun)
   reportRunToFrame(() => fullHash)
+  $effect(() => {
+    if (goal === null && fullHash !== null) latestRun.query = fullHash.split('?')[1]!
+  })
   $effect(() => startPlaybackLoop(lab))
 
   const addPartition = (left: number[]) =>

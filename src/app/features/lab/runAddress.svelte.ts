@@ -5,6 +5,9 @@ import type { Lab } from './labState.svelte'
 /** How long the time must rest before the address follows it. Browsers limit history updates. */
 const REST_MS = 400
 
+/** The query of the simulator's latest run outside a level, which a return to the lab continues. */
+export const latestRun = { query: '' }
+
 /**
  * Writes the run into the current history entry once the user has changed it, so that it survives
  * a reload and the Back button. Call it while a component initialises.
