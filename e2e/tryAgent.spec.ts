@@ -68,6 +68,6 @@ it('ranks an edit of the running script beside that script', () =>
     await page.getByRole('textbox', { name: 'Script' }).press('Control+End')
     await page.keyboard.type('\n// Another idea.')
     await page.getByRole('button', { name: 'Try my agent' }).click()
-    await page.getByText(/Results from \d of 8 rooms/).waitFor({ timeout: scaleTimeout(ROOMS_MS) })
-    expect(await page.getByRole('table', { name: 'Ranking' }).getByRole('rowheader').count()).toBe(7)
+    const earlier = page.getByRole('table', { name: 'Ranking' }).getByRole('rowheader', { name: /Your other agent/ })
+    await expect.poll(() => earlier.count(), { timeout: scaleTimeout(ROOMS_MS) }).toBe(1)
   }))
