@@ -139,7 +139,7 @@ export const glossaryText = {
   find: 'Find a term',
   findHint: 'for example quorum, prevote or reorg',
   found: (n: number) => `${plural(n, 'term')} found.`,
-  none: 'No term matches your search. Try a shorter word.',
+  none: 'No term matches your search. Try fewer or shorter words.',
   results: 'Search results',
   all: 'All terms',
   unknown: (id: string) => `The glossary has no term called “${isolate(id)}”. These are the terms that it has.`,

@@ -59,6 +59,29 @@ describe('the glossary', () => {
     expect(idsFor('quorum')).toContain('finality')
   })
 
+  it.each([
+    ['lottery ticket', 'ticket'],
+    ['stake proof', 'proof-of-stake'],
+    ['fault, byzantine', 'byzantine-fault'],
+    ['tendermint prevote', 'notarisation'],
+    ['stale blocks', 'stale-block']
+  ])('finds “%s” with its words in either order', (query, id) => {
+    expect(idsFor(query)[0]).toBe(id)
+    expect(idsFor(query.split(' ').toReversed().join(' '))[0]).toBe(id)
+  })
+
+  it('needs every word, and finds a name however it is spaced', () => {
+    expect(idsFor('lottery zebra')).toEqual([])
+    expect(idsFor('doublespend')).toEqual(['double-spend'])
+    expect(idsFor('time out')[0]).toBe('timeout')
+  })
+
+  it('lists the term of that very name first', () => {
+    expect(idsFor('fork')[0]).toBe('fork')
+    expect(idsFor('safety')[0]).toBe('safety')
+    expect(idsFor('validators')[0]).toBe('validator')
+  })
+
   it('has the same definition as docs/GLOSSARY.md wherever both define a term', () => {
     const page = readFileSync(new URL('../../../../../docs/GLOSSARY.md', import.meta.url), 'utf8')
     const rows = new Map([...page.matchAll(/^\| (.+?) \| (.+) \|$/gm)].map(([, term, meaning]) => [term, meaning]))
