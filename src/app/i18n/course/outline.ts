@@ -5,7 +5,8 @@
 
 export const outlineText = {
   start: 'Start the course',
-  resume: (label: string, title: string) => `Continue: ${label} ${title}`,
+  resume: (label: string | undefined, title: string) => `Continue: ${label === undefined ? '' : `${label} `}${title}`,
+  firstHourEnd: 'Split a real network',
   review: 'Review the course',
   parts: {
     agreement: { title: 'What consensus is for', summary: 'Why copies of a ledger need more than a network.' },

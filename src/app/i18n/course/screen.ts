@@ -12,7 +12,6 @@ export const courseText = {
     heading: 'The first hour',
     place: (step: number, steps: number, label: string, minutes: number) =>
       `The first hour: ${step} of ${steps} · Lesson ${label} · about ${duration(minutes)}`,
-    end: 'Split a real network',
     endTopic: 'Four real nodes, in this browser',
     endNote: 'That was the last lesson of the first hour. So far you have watched simulations, and now it is your turn.'
   },

@@ -7,15 +7,7 @@
   import { hasEndedFirstHour, latestLesson, loadCourseProgress, nextEntry } from './courseProgress'
   import EntryLink from './EntryLink.svelte'
   import LevelLinks from './LevelLinks.svelte'
-  import {
-    COURSE,
-    EXERCISE_PART,
-    FIRST_HOUR,
-    FIRST_HOUR_END_HREF,
-    LESSONS,
-    minutesOf,
-    type CourseEntry
-  } from './outline'
+  import { COURSE, EXERCISE_PART, FIRST_HOUR, FIRST_HOUR_END, LESSONS, minutesOf, type CourseEntry } from './outline'
   import PartEmblem from './PartEmblem.svelte'
 
   /** The course page. It leads with the first hour, except at the address that lists every lesson's levels. */
@@ -24,7 +16,8 @@
   const done = loadCourseProgress()
   const solved = loadSolvedLevels()
   const next = nextEntry(done)
-  const isInFirstHour = FIRST_HOUR.some(entry => entry === next) && latestLesson()?.isInFirstHour !== false
+  const isInFirstHour =
+    [...FIRST_HOUR, FIRST_HOUR_END].some(step => step === next) && latestLesson()?.isInFirstHour !== false
   const nextLevel = LEVELS.find(({ name }) => !solved.has(name))
   const countDone = (entries: readonly CourseEntry[]) => entries.filter(({ storedName }) => done.has(storedName)).length
 
@@ -70,11 +63,12 @@
       {/each}
       <li>
         <EntryLink
-          href={FIRST_HOUR_END_HREF}
+          href={FIRST_HOUR_END.href}
           label="★"
-          title={text.hour.end}
+          title={FIRST_HOUR_END.title}
           topic={text.hour.endTopic}
           isDone={hasEndedFirstHour()}
+          isNext={next === FIRST_HOUR_END}
         />
       </li>
     </ol>

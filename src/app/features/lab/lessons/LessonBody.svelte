@@ -11,7 +11,7 @@
   import { attemptsAt } from './lessonState.svelte'
   import LevelLinks from './LevelLinks.svelte'
   import { nonBreaking } from './nonBreaking'
-  import { EXERCISE_PART, FIRST_HOUR_END_HREF, lessonAfter, type LessonEntry } from './outline'
+  import { EXERCISE_PART, FIRST_HOUR_END, lessonAfter, type LessonEntry } from './outline'
   import Question from './Question.svelte'
   import SourceList from './SourceList.svelte'
   import TeacherNotes from './TeacherNotes.svelte'
@@ -105,7 +105,7 @@
   {#if entry.isInFirstHour && next === undefined}<p>{text.hour.endNote}</p>{/if}
   <div class="actions">
     {#if entry.isInFirstHour && next === undefined}
-      <a class="button primary" href={FIRST_HOUR_END_HREF}>{text.hour.end}</a>
+      <a class="button primary" href={FIRST_HOUR_END.href}>{FIRST_HOUR_END.title}</a>
     {:else if next === undefined}
       {@const { href, title } = EXERCISE_PART.exercises[0]!}
       <a class="button primary" {href}>{text.exercise.next(title)}</a>

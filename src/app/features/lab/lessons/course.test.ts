@@ -1,12 +1,22 @@
 import { readdirSync, readFileSync } from 'node:fs'
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { SOURCES } from '#app/i18n/course/sources'
 import { GLOSSARY } from '#app/i18n/learn/glossary'
-import { nextEntry } from './courseProgress'
+import { nextEntry, saveFirstHourEnd, saveLatestLesson } from './courseProgress'
 import { STEPS } from './lesson'
 import { Attempt } from './lessonState.svelte'
 import { loadLesson } from './loadLesson'
-import { EXERCISE_PART, LESSONS, findLesson, lessonAfter, lessonAt, lessonEntry, minutesOf } from './outline'
+import {
+  EXERCISE_PART,
+  FIRST_HOUR,
+  FIRST_HOUR_END,
+  LESSONS,
+  findLesson,
+  lessonAfter,
+  lessonAt,
+  lessonEntry,
+  minutesOf
+} from './outline'
 import { ABOUT_FLAWED_RULE } from './testing/controls'
 
 const lessons = await Promise.all(LESSONS.map(async entry => ({ ...entry, ...(await loadLesson(entry.slug)) })))
@@ -32,7 +42,23 @@ describe('the course', () => {
     expect(minutesOf(taken)).toBeLessThanOrEqual(60)
     expect(taken.map(lessonAfter)).toEqual([...taken.slice(1), undefined])
     expect(taken.map(({ slug, href }) => lessonAt(slug, href.split('?')[1]))).toEqual(taken)
-    expect(after(taken, taken.at(-1)).href).toBe('#/lab/lesson/own-block')
+    expect(after(taken, taken.at(-1))).toEqual({ href: '#/testnet?path=hour', title: 'Split a real network' })
+  })
+
+  it('offers the first hour’s last step until it is done, also after a detour', () => {
+    const stored = new Map<string, string>()
+    vi.stubGlobal('localStorage', { getItem: key => stored.get(key) ?? null, setItem: stored.set.bind(stored) })
+    onTestFinished(() => void vi.unstubAllGlobals())
+    expect(after(FIRST_HOUR)).toBe(FIRST_HOUR_END)
+
+    const detour = lessonEntry('validity')
+    saveLatestLesson(FIRST_HOUR.at(-1))
+    saveLatestLesson(detour)
+    expect(after(FIRST_HOUR)).toBe(detour)
+    expect(after([...FIRST_HOUR, detour])).toBe(FIRST_HOUR_END)
+
+    saveFirstHourEnd()
+    expect(after([...FIRST_HOUR, detour]).label).toBe('1.2')
   })
 
   it('follows the whole course from a lesson’s released address', () => {

@@ -1,7 +1,15 @@
 /** Which lessons and exercises the student has done in this browser, and which comes next. */
 import { browserStorage, loadFields, saveFields } from '#app/session/browserStorage'
 import { Progress } from '../progress.svelte'
-import { EXERCISE_PART, FIRST_HOUR, LESSONS, type CourseEntry, type LessonEntry } from './outline'
+import {
+  EXERCISE_PART,
+  FIRST_HOUR,
+  FIRST_HOUR_END,
+  LESSONS,
+  type CourseEntry,
+  type CourseStep,
+  type LessonEntry
+} from './outline'
 
 const LESSONS_KEY = 'quorumble.lessons'
 const ENTRIES: readonly CourseEntry[] = [...LESSONS, ...EXERCISE_PART.exercises]
@@ -32,11 +40,18 @@ export function latestLesson(): LessonEntry | undefined {
 }
 
 /**
- * Returns the latest lesson if it is unfinished, or else the first entry that is. A newcomer finishes the first hour
+ * Returns the latest lesson if it is unfinished, or else the first step that is. A newcomer finishes the first hour
  * before the rest, also after a detour. Null if the course is complete.
  */
-export function nextEntry(done: Pick<Progress, 'has' | 'size'>, latest = latestLesson()): CourseEntry | null {
-  const takesFirstHour = hasBegunFirstHour() || (latest?.isInFirstHour ?? done.size === 0)
-  const candidates = [latest, ...(takesFirstHour ? FIRST_HOUR : []), ...ENTRIES]
-  return candidates.find(entry => entry !== undefined && !done.has(entry.storedName)) ?? null
+export function nextEntry(done: Pick<Progress, 'has' | 'size'>, latest = latestLesson()): CourseStep | null {
+  const isOpen = ({ storedName }: CourseEntry) => !done.has(storedName)
+  if (latest !== undefined && isOpen(latest)) return latest
+  const hasDoneJustItsLessons = done.size === FIRST_HOUR.length && !FIRST_HOUR.some(isOpen)
+  const takesFirstHour = hasBegunFirstHour() || hasDoneJustItsLessons || (latest?.isInFirstHour ?? done.size === 0)
+  if (takesFirstHour) {
+    const lesson = FIRST_HOUR.find(isOpen)
+    if (lesson !== undefined) return lesson
+    if (!hasEndedFirstHour()) return FIRST_HOUR_END
+  }
+  return ENTRIES.find(isOpen) ?? null
 }

@@ -18,6 +18,9 @@ export interface CourseEntry {
   storedName: string
 }
 
+/** A lesson, an exercise or the end of the first hour, which has no number. */
+export type CourseStep = Pick<CourseEntry, 'href' | 'title'> & { label?: string }
+
 export interface LessonEntry extends CourseEntry {
   slug: LessonSlug
   part: PartName
@@ -101,7 +104,7 @@ export const minutesOf = (lessons: readonly LessonEntry[]): number =>
 export const lessonEntry = (slug: LessonSlug): LessonEntry => LESSONS.find(lesson => lesson.slug === slug)!
 
 /** The first hour ends in a testnet, which the learner splits. */
-export const FIRST_HOUR_END_HREF = `#/testnet?${FIRST_HOUR_QUERY}`
+export const FIRST_HOUR_END: CourseStep = { href: `#/testnet?${FIRST_HOUR_QUERY}`, title: outlineText.firstHourEnd }
 
 const FIRST_HOUR_SLUGS: readonly LessonSlug[] = [
   'double-spending',
