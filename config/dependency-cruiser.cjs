@@ -424,7 +424,8 @@ module.exports = {
       name: 'no-import-of-app',
       severity: 'error',
       comment: 'Workers, the server and libraries must not import the page.',
-      from: { pathNot: ['^src/app/', TESTS] },
+      // The manual's glossary is generated from the page's, by a script that no bundle contains.
+      from: { pathNot: ['^src/app/', TESTS, '^scripts/docs/glossaryPage[.]ts$'] },
       to: { path: '^src/app/' }
     },
     {

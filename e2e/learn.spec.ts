@@ -79,6 +79,12 @@ it('finds a term and its run, and compares a protocol on a phone', async () => {
   await page.getByRole('heading', { name: 'Notarisation', level: 2 }).waitFor()
   expect(await audit(page, 'glossary term')).toEqual([])
 
+  await follow('‹ All terms')
+  await search.fill('seats committee')
+  await follow('Committee')
+  await follow('Standby')
+  await page.getByRole('heading', { name: 'Standby', level: 2 }).waitFor()
+
   await follow('Real protocols')
   await page.setViewportSize({ width: 390, height: 844 })
   await page.getByRole('radio', { name: 'PBFT' }).press('ArrowRight')

@@ -2,15 +2,16 @@
  * `npm run catalogue [-- --write]` lists the fields and sizes of every message, transaction, block
  * and state record, as defined by the schemas.
  *
- * With `--write` it updates docs/reference/MESSAGES.md, docs/reference/LIMITS.md and the JSON file
- * that the app displays, which also contains a real example of each entry. Run it after changing a
- * schema; a test fails until you do.
+ * With `--write` it updates docs/reference/MESSAGES.md, docs/reference/LIMITS.md, docs/GLOSSARY.md
+ * and the JSON file that the app displays, which also contains a real example of each entry. Run it
+ * after changing a schema, a limit or a term; a test fails until you do.
  */
 import { writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { buildCatalogue } from './catalogue/buildCatalogue'
 import { buildExamples } from './catalogue/examples'
 import { renderCatalogueJson, renderMessagesPage } from './catalogue/renderCatalogue'
+import { renderGlossaryPage } from './glossaryPage'
 import { renderLimitsPage } from './limitsPage'
 import { parseFlags } from '../build/parseFlags.mjs'
 
@@ -21,4 +22,5 @@ if (values.write) {
   writeFileSync(`${root}docs/reference/MESSAGES.md`, renderMessagesPage(catalogue))
   writeFileSync(`${root}src/app/features/learn/catalogue.json`, renderCatalogueJson(catalogue))
   writeFileSync(`${root}docs/reference/LIMITS.md`, renderLimitsPage(root))
+  writeFileSync(`${root}docs/GLOSSARY.md`, renderGlossaryPage())
 } else console.log(renderMessagesPage(catalogue))

@@ -1,14 +1,15 @@
 <script lang="ts">
   import { GLOSSARY } from '../../i18n/learn/glossary'
   import type { TermId } from '../../i18n/learn/glossary'
-  import { glossaryHref } from './learnLinks'
+  import { glossaryHref, type AnyTermId } from './learnLinks'
 
-  /** A row of links into the glossary. */
-  let { terms }: { terms: readonly TermId[] } = $props()
+  /** A row of links into the glossary. Quorumble's own terms bring their names, so that only the glossary loads them. */
+  let { terms }: { terms: readonly (TermId | { id: AnyTermId; term: string })[] } = $props()
+  const named = $derived(terms.map(id => (typeof id === 'string' ? { id, term: GLOSSARY[id].term } : id)))
 </script>
 
 <ul class="small">
-  {#each terms as id (id)}<li><a href={glossaryHref(id)}>{GLOSSARY[id].term}</a></li>{/each}
+  {#each named as { id, term } (id)}<li><a href={glossaryHref(id)}>{term}</a></li>{/each}
 </ul>
 
 <style>

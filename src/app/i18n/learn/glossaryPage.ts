@@ -1,4 +1,4 @@
-/** Text for the glossary page. The definitions themselves are in glossary.ts. */
+/** Text for the glossary page. The definitions themselves are in glossary.ts and ownTerms.ts. */
 import { plural } from '../en'
 import type { TermId } from './glossary'
 import { isolate } from '#core/text/direction'
@@ -135,7 +135,7 @@ export const RUN_NOTES = {
 } satisfies Record<TermId, string>
 
 export const glossaryText = {
-  intro: 'The standard terms of the field. Each links to a run that shows it, and to a lesson.',
+  intro: 'The standard terms of the field, each with a run that shows it and a lesson, and then Quorumble’s own words.',
   find: 'Find a term',
   findHint: 'for example quorum, prevote or reorg',
   found: (n: number) => `${plural(n, 'term')} found.`,

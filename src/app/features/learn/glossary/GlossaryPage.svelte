@@ -1,12 +1,11 @@
 <script lang="ts">
   import { glossaryText as text } from '#app/i18n/learn/glossaryPage'
   import { useApp } from '#app/shell/appContext'
-  import { COURSE } from '../../lab/lessons/outline'
   import { GLOSSARY_HREF } from '../learnLinks'
   import TermLinks from '../TermLinks.svelte'
   import { searchTerms } from './searchTerms'
+  import { GLOSSARY_ENTRIES, GLOSSARY_SECTIONS } from './sections'
   import TermEntry from './TermEntry.svelte'
-  import { TERM_INDEX } from './termIndex'
 
   /** Shows all terms as a searchable list, or only the term `entry`. */
   let { entry }: { entry: string | null } = $props()
@@ -18,12 +17,15 @@
   $effect(() => {
     screenState.glossaryQuery = query
   })
-  const chosen = $derived(TERM_INDEX.find(({ id }) => id === entry))
+  const chosen = $derived(GLOSSARY_ENTRIES.find(({ id }) => id === entry))
+  const siblings = $derived(
+    GLOSSARY_SECTIONS.find(({ entries }) => entries.some(({ id }) => id === entry))?.entries ?? []
+  )
   const found = $derived(query.trim() === '' ? null : searchTerms(query))
   const groups = $derived(
     found === null
-      ? COURSE.map(({ name, title }) => ({ title, terms: TERM_INDEX.filter(({ part }) => part === name) }))
-      : [{ title: text.results, terms: found }].filter(({ terms }) => terms.length > 0)
+      ? GLOSSARY_SECTIONS
+      : [{ title: text.results, entries: found }].filter(({ entries }) => entries.length > 0)
   )
 </script>
 
@@ -32,7 +34,7 @@
   <div class="card"><TermEntry entry={chosen} isAlone /></div>
   <section class="stack wide">
     <h2>{text.related}</h2>
-    <TermLinks terms={TERM_INDEX.filter(({ id, part }) => part === chosen.part && id !== entry).map(({ id }) => id)} />
+    <TermLinks terms={siblings.filter(({ id }) => id !== entry)} />
   </section>
 {:else}
   {#if entry === null}<p class="lead">{text.intro}</p>{:else}<p class="caution" role="alert">
@@ -47,10 +49,10 @@
       {found === null ? '' : found.length === 0 ? text.none : text.found(found.length)}
     </p>
   </div>
-  {#each groups as { title, terms } (title)}
+  {#each groups as { title, entries } (title)}
     <section class="card group" aria-label={title}>
       <h2>{title}</h2>
-      {#each terms as term (term.id)}<TermEntry entry={term} />{/each}
+      {#each entries as term (term.id)}<TermEntry entry={term} />{/each}
     </section>
   {/each}
 {/if}

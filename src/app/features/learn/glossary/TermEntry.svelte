@@ -1,27 +1,30 @@
 <script lang="ts">
-  import { GLOSSARY } from '#app/i18n/learn/glossary'
-  import { RUN_NOTES, SYNONYMS, glossaryText as text } from '#app/i18n/learn/glossaryPage'
+  import { RUN_NOTES, glossaryText as text } from '#app/i18n/learn/glossaryPage'
   import { glossaryHref } from '../learnLinks'
   import LessonLink from '../LessonLink.svelte'
-  import type { IndexedTerm } from './termIndex'
+  import type { GlossaryEntry } from './sections'
   import { TERM_RUNS } from './termRuns'
 
-  /** One term with its definition, its run and its lesson. `isAlone` shows it as the page's subject. */
-  let { entry, isAlone = false }: { entry: IndexedTerm; isAlone?: boolean } = $props()
-  const { term, definition } = $derived(GLOSSARY[entry.id])
+  /** One term with its definition, and its run and lesson if it has them. `isAlone` shows it as the page's subject. */
+  let { entry, isAlone = false }: { entry: GlossaryEntry; isAlone?: boolean } = $props()
+  const { term, definition, synonyms, taught } = $derived(entry)
 </script>
 
 <article class={{ alone: isAlone }}>
   <div class="stack">
     {#if isAlone}<h2>{term}</h2>{:else}<h3><a href={glossaryHref(entry.id)}>{term}</a></h3>{/if}
     <p class="definition">{definition}</p>
-    {#if SYNONYMS[entry.id]}<p class="small muted">{text.synonyms} {SYNONYMS[entry.id]}</p>{/if}
+    {#if synonyms}<p class="small muted">{text.synonyms} {synonyms}</p>{/if}
   </div>
-  <div class="stack shown">
-    <p class="run-link"><a class="run" href={TERM_RUNS[entry.id]} aria-label={text.runOf(term)}>{text.run} ›</a></p>
-    <p class="small run-note">{RUN_NOTES[entry.id]}</p>
-    <p class="small"><LessonLink slug={entry.lesson} /></p>
-  </div>
+  {#if taught}
+    <div class="stack shown">
+      <p class="run-link">
+        <a class="run" href={TERM_RUNS[taught.id]} aria-label={text.runOf(term)}>{text.run} ›</a>
+      </p>
+      <p class="small run-note">{RUN_NOTES[taught.id]}</p>
+      <p class="small"><LessonLink slug={taught.lesson} /></p>
+    </div>
+  {/if}
 </article>
 
 <style>

@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { parseLabLink } from '#bridge/lab/labLink'
 import { agreementText } from '#app/i18n/course/agreement'
@@ -12,6 +11,7 @@ import { parseRoute } from '#app/shell/routes'
 import { parseLabPath } from '../../lab/labRoutes'
 import { glossaryHref } from '../learnLinks'
 import { searchTerms } from './searchTerms'
+import { GLOSSARY_ENTRIES } from './sections'
 import { TERM_INDEX } from './termIndex'
 import { TERM_RUNS } from './termRuns'
 
@@ -26,7 +26,7 @@ const LESSON_TEXT = {
 const idsFor = (query: string) => searchTerms(query).map(({ id }) => id)
 
 describe('the glossary', () => {
-  it('lists every term once, with an address and a lesson that introduces it', () => {
+  it('lists every term of the field once, with an address and a lesson that introduces it', () => {
     expect(TERM_INDEX.map(({ id }) => id).sort()).toEqual(Object.keys(GLOSSARY).sort())
     for (const { id, lesson } of TERM_INDEX) {
       expect(parseRoute(glossaryHref(id))).toEqual({ screen: 'learn', page: 'glossary', entry: id })
@@ -82,11 +82,26 @@ describe('the glossary', () => {
     expect(idsFor('validators')[0]).toBe('validator')
   })
 
-  it('has the same definition as docs/GLOSSARY.md wherever both define a term', () => {
-    const page = readFileSync(new URL('../../../../../docs/GLOSSARY.md', import.meta.url), 'utf8')
-    const rows = new Map([...page.matchAll(/^\| (.+?) \| (.+) \|$/gm)].map(([, term, meaning]) => [term, meaning]))
-    const shared = Object.values(GLOSSARY).filter(({ term }) => rows.has(term.toLowerCase()))
-    expect(shared.length).toBeGreaterThan(5)
-    for (const { term, definition } of shared) expect(rows.get(term.toLowerCase())).toBe(definition)
+  it('gives every entry its own address and name, and finds it first by that name', () => {
+    expect(new Set(GLOSSARY_ENTRIES.map(({ id }) => id)).size).toBe(GLOSSARY_ENTRIES.length)
+    for (const { id, term } of GLOSSARY_ENTRIES) {
+      expect(parseRoute(glossaryHref(id))).toEqual({ screen: 'learn', page: 'glossary', entry: id })
+      expect(idsFor(term)[0], term).toBe(id)
+    }
   })
+
+  it.each(['tentative', 'committee', 'backing', 'anchor', 'seat', 'standby', 'commit vote', 'light node', 'testnet'])(
+    'has an entry for “%s”, which the screens use',
+    words => expect(searchTerms(words)[0].term.toLowerCase()).toBe(words)
+  )
+
+  it.each([
+    ['ally', 'alliance'],
+    ['allies', 'alliance'],
+    ['pending', 'transaction'],
+    ['notarised', 'notarisation'],
+    ['finalisation vote', 'commit-vote'],
+    ['network id', 'genesis'],
+    ['fingerprint', 'log-hash']
+  ])('explains “%s” under %s', (words, id) => expect(idsFor(words)).toContain(id))
 })

@@ -1,25 +1,22 @@
 /** Searches the glossary. */
-import { GLOSSARY } from '#app/i18n/learn/glossary'
-import { SYNONYMS } from '#app/i18n/learn/glossaryPage'
-import { TERM_INDEX } from './termIndex'
-import type { IndexedTerm } from './termIndex'
+import { GLOSSARY_ENTRIES, type GlossaryEntry } from './sections'
 
 /** Ignores case, punctuation, a plural's s and the American spelling that most papers use. */
 function wordsOf(text: string): string[] {
   const british = text.toLowerCase().replaceAll('iz', 'is')
   const words = british.match(/[\p{L}\p{N}]+/gu) ?? []
-  return words.map(word => word.replace(/(?<=.{3})s$/, ''))
+  return words.map(word => word.replace(/(.{3})s$/, '$1'))
 }
 
 /** Returns the terms that have every word, in any order: first in their name, then in a synonym, then anywhere. */
-export function searchTerms(query: string): IndexedTerm[] {
+export function searchTerms(query: string): GlossaryEntry[] {
   const wanted = wordsOf(query)
-  const entries = TERM_INDEX.map(entry => ({
+  const entries = GLOSSARY_ENTRIES.map(entry => ({
     entry,
     // Names are compared without their spaces, so that “doublespend” and “time out” find theirs.
-    name: wordsOf(GLOSSARY[entry.id].term).join(''),
-    synonyms: wordsOf(SYNONYMS[entry.id] ?? '').join(''),
-    definition: wordsOf(GLOSSARY[entry.id].definition)
+    name: wordsOf(entry.term).join(''),
+    synonyms: wordsOf(entry.synonyms ?? '').join(''),
+    definition: wordsOf(entry.definition)
   }))
   const ranked = [
     ...entries.filter(({ name }) => name === wanted.join('')),

@@ -1,0 +1,24 @@
+/** Generates docs/GLOSSARY.md from the terms that the page shows. */
+import { GLOSSARY_SECTIONS, type GlossaryEntry } from '#app/features/learn/glossary/sections'
+import { glossaryText } from '#app/i18n/learn/glossaryPage'
+
+function renderRow({ term, definition, synonyms }: GlossaryEntry): string {
+  const meaning = synonyms === undefined ? definition : `${definition} *${glossaryText.synonyms}* ${synonyms}.`
+  return `| ${term} | ${meaning} |`
+}
+
+export function renderGlossaryPage(): string {
+  const sections = GLOSSARY_SECTIONS.map(({ title, entries }) =>
+    [`## ${title}`, '', '| Term | Meaning |', '|---|---|', ...entries.map(renderRow), ''].join('\n')
+  )
+  return `# Glossary
+
+The terms of the field come first, in the order of the course. Quorumble's own begin at
+[Rooms and participants](#rooms-and-participants). The page has the same glossary, with a search, at \`#/learn/glossary\`.
+[Legacy names](reference/FORMATS.md#legacy-names) translates the older words that remain in files, flags and fields.
+
+To change a term, edit [\`glossary.ts\`](../src/app/i18n/learn/glossary.ts) or
+[\`ownTerms.ts\`](../src/app/i18n/learn/ownTerms.ts), and run \`npm run catalogue -- --write\`.
+
+${sections.join('\n')}`
+}
