@@ -34,6 +34,68 @@ it('continues the course and the levels from stored progress', async () => {
   await solved.waitFor()
 })
 
+it('continues with the first hour’s last step', async () => {
+  const { page, follow } = await openLearn()
+  const lessons = ['double-spending', 'tear', 'quorum-overlap', 'cheats', 'forks', 'longest-chain-partition']
+  const done = Object.fromEntries(lessons.map(name => [name, 1]))
+  await page.evaluate(stored => localStorage.setItem('quorumble.lessons', stored), JSON.stringify(done))
+  await page.reload()
+  await follow('Continue: Split a real network')
+  await page.getByRole('heading', { name: 'Split a real network' }).waitFor()
+})
+
+it('returns to an open answer from its terms and from the block’s details, on a phone', async () => {
+  const { page, follow } = await openLearn()
+  await page.setViewportSize({ width: 390, height: 664 })
+  await follow('Room')
+  const latest = page.getByRole('region', { name: 'Latest block' })
+  await latest.getByText(/won block/).waitFor()
+  await latest.getByRole('button', { name: 'Why?' }).click()
+  const answer = page.getByRole('dialog')
+  const details = answer.getByRole('link', { name: 'Block details' })
+  const blockAddress = await details.getAttribute('href')
+  await answer.getByText('The block is therefore final.').waitFor()
+  await answer.getByText('The numbers').first().click()
+  expect(await audit(page, 'an answer with links')).toEqual([])
+  const reading = () => answer.evaluate(dialog => [dialog.scrollTop, (dialog as HTMLElement).innerText])
+
+  for (const [link, heading] of [
+    [answer.getByRole('link', { name: 'quorum', exact: true }), /^Quorum$/],
+    [answer.getByRole('link', { name: /^commit vote/ }), /^Commit vote$/],
+    [details, /^Block #/]
+  ] as const) {
+    await link.scrollIntoViewIfNeeded()
+    const before = await reading()
+    await link.click()
+    await page.getByRole('heading', { name: heading }).waitFor()
+    expect(await answer.count()).toBe(0)
+    await page.goBack()
+    expect(await details.getAttribute('href')).toBe(blockAddress)
+    expect(await reading()).toEqual(before)
+  }
+
+  // Each history entry has its own answer.
+  await details.click()
+  await page.getByRole('heading', { name: /^Block #/ }).waitFor()
+  const blockWhy = page.locator('main').getByRole('button', { name: 'Why?' })
+  await blockWhy.click()
+  await details.click()
+  await answer.waitFor({ state: 'detached' })
+  await blockWhy.click()
+  await details.waitFor()
+  await page.goBack()
+  await answer.locator('details[open]').waitFor()
+
+  // A closed answer stays closed.
+  await answer.getByRole('button', { name: 'Close' }).click()
+  await follow('Learn')
+  await page.getByRole('link', { name: 'Start the course' }).waitFor()
+  await page.goBack()
+  await latest.getByRole('button', { name: 'Why?' }).click()
+  await details.waitFor()
+  expect(await answer.locator('details[open]').count()).toBe(0)
+})
+
 it('leads back from a lesson’s link, and continues the lesson that was begun', async () => {
   const { page, follow } = await openLearn()
   await follow('Start the course')

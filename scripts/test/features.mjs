@@ -158,7 +158,7 @@ export const FEATURES = {
     sources: [`${PAGE}/lab/workbench/`, 'src/workbench/', 'public/protocols/', 'public/assignments/'],
     specs: ['workbench', 'workbenchViewer']
   },
-  learn: { sources: [`${PAGE}/learn/`], specs: ['learn'] },
+  learn: { sources: [`${PAGE}/learn/`, `${PAGE}/why/`], specs: ['learn'] },
   shell: {
     sources: ['src/app/shell/', 'src/app/session/', 'index.html'],
     specs: [

@@ -7,15 +7,17 @@
   import { isKnownInAdvance } from '../chain/proposerRanking'
   import ProposerRankingTable from '../chain/ProposerRankingTable.svelte'
   import Avatar from '../../ui/avatars/Avatar.svelte'
-  import NoBreakText from '../../ui/NoBreakText.svelte'
   import { quorumOf } from './explainBlock'
+  import LinkedText from './LinkedText.svelte'
   import type { Step } from './answer'
+  import { termLinker, type Piece } from './termLinker'
 
   /**
    * Shows one step of the explanation in the "Why?" panel, with the avatars of the nodes involved
-   * in that step.
+   * in that step. `title` and `text` are the step's, with their links.
    */
-  let { step, detail }: { step: Step; detail: BlockDetail | null } = $props()
+  let { step, title, text, detail }: { step: Step; title: Piece[]; text: Piece[]; detail: BlockDetail | null } =
+    $props()
   const { session } = useApp()
 
   /** The most avatars shown for one step. Further nodes are summarised as a count to save space. */
@@ -28,8 +30,8 @@
 <li class={step.state}>
   <span class="mark" aria-hidden="true">{STATE_ICONS[step.state]}</span>
   <div class="stack">
-    <h3><NoBreakText text={step.title} /> <span class="visually-hidden">({whyText.state[step.state]})</span></h3>
-    {#if step.text}<p class="muted"><NoBreakText text={step.text} /></p>{/if}
+    <h3><LinkedText pieces={title} /> <span class="visually-hidden">({whyText.state[step.state]})</span></h3>
+    {#if step.text}<p class="muted"><LinkedText pieces={text} /></p>{/if}
     {#if participants.length > 0}
       <ul>
         {#each participants.slice(0, MAX_AVATARS) as participant (participant.publicKey)}
@@ -51,7 +53,9 @@
       <details>
         <summary>{whyText.numbers}</summary>
         {#if step.numbers === 'line'}
-          <p class="small">{explainRanking(rules, isKnownInAdvance(detail.candidates))}</p>
+          <p class="small">
+            <LinkedText pieces={termLinker()(explainRanking(rules, isKnownInAdvance(detail.candidates)))} />
+          </p>
           <ProposerRankingTable
             candidates={detail.candidates}
             {rules}
