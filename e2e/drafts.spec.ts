@@ -60,6 +60,22 @@ const fillStorage = (page: Page) =>
 describe('a draft in the workbench', () => {
   const EXERCISE = '#/lab/exercise/leader'
 
+  it('does not pass an exercise with a classmate’s solution in a link', async () => {
+    const classmate = await newContext()
+    const theirs = await openPage(classmate, host.url + EXERCISE)
+    await theirs.getByLabel('Open file').setInputFiles('public/protocols/exercises/leader.solution.js')
+    await theirs.getByText('Your changes are saved').waitFor()
+    await button(theirs, 'Copy link').click()
+    const link = await theirs.evaluate(() => navigator.clipboard.readText())
+    await classmate.close()
+
+    const page = await openPage(context, link)
+    await page.getByText(/One run without faults/).waitFor()
+    await button(page, 'Attack').click()
+    await page.getByText('No violation in 500 runs.').first().waitFor()
+    expect(await page.locator('.verdict').count()).toBe(0)
+  })
+
   it('is not replaced by an undo after a classmate’s link', async () => {
     const classmate = await newContext()
     const theirs = await openPage(classmate, host.url + EXERCISE)

@@ -2,7 +2,6 @@
 import { readFile } from 'node:fs/promises'
 import type { BrowserContext, Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
-import { formatQuery } from '#app/features/lab/workbench/sharing'
 import { audit, auditView } from './support/axe'
 import { sharedBrowser } from './support/chromium'
 import { consoleOf, openPage } from './support/page'
@@ -170,15 +169,6 @@ describe('the protocol workbench', () => {
     await page.reload()
     await page.locator('.verdict a[href="#/lab/exercise/backup"]').waitFor()
   })
-})
-
-it('does not count someone else’s solution in a link as a passed exercise', async () => {
-  const solution = await protocol('exercises/leader.solution')
-  const page = await openPage(context, `${host.url}#/lab/exercise/leader?${await formatQuery(solution, null)}`)
-  await page.getByText(/One run without faults/).waitFor()
-  await button(page, 'Attack').click()
-  await page.getByText('No violation in 500 runs.').first().waitFor()
-  expect(await page.locator('.verdict').count()).toBe(0)
 })
 
 describe('a teacher’s assignment', () => {
