@@ -7,6 +7,7 @@ import type { Page } from 'playwright-core'
 import { audit } from './support/axe'
 import { watchScene } from './support/scene'
 import { useLab, type Controls, type Input } from './support/labControls'
+import { tap } from './support/pace'
 
 const LESSONS_PER_PART = [3, 5, 5, 5, 4, 3]
 const LABELS = LESSONS_PER_PART.flatMap((count, part) =>
@@ -49,7 +50,7 @@ describe('the course', () => {
     report('every lesson', async () => {
       const controls = await visit('#/learn', 'by touch')
       const { page } = controls
-      await page.getByText('The whole course').tap()
+      await tap(page.getByText('The whole course'))
       expect(await page.locator('details li a[href^="#/lab/lesson/"]').count()).toBe(LABELS.length)
       for (const label of LABELS) {
         await controls.press(new RegExp(`^${label} `), 'link')
@@ -116,7 +117,7 @@ describe('the course', () => {
       const picture = page.locator('.scene .player').getByRole('img')
       await controls.press(/2 of 3 votes/)
       expect(await picture.getAttribute('aria-label')).toMatch(/both.* fork/)
-      await page.locator('.move').nth(1).tap()
+      await tap(page.locator('.move').nth(1))
       await page.getByRole('slider').press('ArrowLeft')
       expect(await picture.getAttribute('aria-label')).toContain('4 nodes = 3f')
       expect(await audit(page, 'the slider')).toEqual([])
@@ -135,7 +136,7 @@ describe('the course', () => {
         const { y, height } = (await way.boundingBox())!
         expect(y + height).toBeLessThanOrEqual(bar.y)
       }
-      await ways[1]!.tap()
+      await tap(ways[1]!)
       await page.getByRole('heading', { name: 'The first hour' }).waitFor()
     }))
 
@@ -143,7 +144,7 @@ describe('the course', () => {
     report(`lesson ${label} ${by}`, async () => {
       const controls = await visit('#/learn', by)
       const { page } = controls
-      await page.getByText('The whole course').tap()
+      await tap(page.getByText('The whole course'))
       await controls.press(new RegExp(`^${label} `), 'link')
       await answer(controls, 0, by === 'by touch')
       await answer(controls, 1, by !== 'by touch')
@@ -180,7 +181,7 @@ describe('the course', () => {
           const bar = (await page.getByRole('link', { name: 'Testnet' }).boundingBox())!
           expect([top.y >= 0, Math.max(top.y + top.height, bottom.y + bottom.height) <= bar.y]).toEqual([true, true])
           expect(await page.getByText('Not quite.').count()).toBe(0)
-          await next.tap()
+          await tap(next)
         })
         await page.getByText('Not quite.').waitFor()
         expect(await picture.getAttribute('aria-label')).toMatch(
@@ -230,7 +231,7 @@ describe('the course', () => {
     report('lesson proof', async () => {
       const controls = await visit('#/lab/lesson/light-clients', 'by touch')
       await answer(controls, 0, true)
-      await controls.page.locator('.scene a.moment').tap()
+      await tap(controls.page.locator('.scene a.moment'))
       await controls.page.locator('.verdict.good').waitFor()
     }))
 

@@ -3,14 +3,15 @@ import type { Locator, Page } from 'playwright-core'
 import { describe, expect, it } from 'vitest'
 import { audit } from './support/axe'
 import { useLab } from './support/labControls'
+import { tap } from './support/pace'
 import { watchScene } from './support/scene'
 
 const questionAt = (page: Page, index: number) => page.locator('section:has(> form)').nth(index)
 const mainButtonOf = (question: Locator) => question.locator('.player .steps .primary')
 
 async function predict(question: Locator): Promise<void> {
-  await question.locator('fieldset label').first().tap()
-  await question.getByRole('button', { name: 'Run the simulation' }).tap()
+  await tap(question.locator('fieldset label').first())
+  await tap(question.getByRole('button', { name: 'Run the simulation' }))
   await mainButtonOf(question).waitFor()
 }
 
@@ -36,7 +37,7 @@ describe('a learner with a small phone', () => {
       const page = await open('#/lab/lesson/partition')
       const [first, second] = [questionAt(page, 0), questionAt(page, 1)]
       await predict(first)
-      for (let taps = 0; taps < 3; taps++) await mainButtonOf(first).tap()
+      for (let taps = 0; taps < 3; taps++) await tap(mainButtonOf(first))
       await first.getByText(/^Step 3 of/).waitFor()
       await page.reload()
       await first.getByText(/^Step 3 of/).waitFor()
@@ -46,7 +47,7 @@ describe('a learner with a small phone', () => {
 
       await watchScene(first)
       await predict(second)
-      await mainButtonOf(second).tap()
+      await tap(mainButtonOf(second))
       const step = await second.locator('.steps span').innerText()
       await page.evaluate(() => (location.hash = '#/lab/lesson/quorum-size'))
       await page.getByText('Lesson 2.2').waitFor()
@@ -57,7 +58,7 @@ describe('a learner with a small phone', () => {
       await expectInView(mainButtonOf(second))
 
       await watchScene(second)
-      await page.locator('article > .actions').getByRole('button').tap()
+      await tap(page.locator('article > .actions').getByRole('button'))
       await page.reload()
       await first.getByRole('button', { name: 'Run the simulation' }).waitFor()
       expect(await page.locator('fieldset input:checked').count()).toBe(0)
@@ -71,7 +72,7 @@ describe('a learner with a small phone', () => {
         const button = mainButtonOf(question)
         const { y } = (await button.boundingBox())!
         await watchScene(question, async () => {
-          await button.tap()
+          await tap(button)
           expect(Math.abs((await button.boundingBox())!.y - y)).toBeLessThan(2)
           await expectInView(button)
         })
@@ -84,9 +85,9 @@ describe('a learner with a small phone', () => {
       const picture = page.getByRole('figure', { name: 'The chain on each side' })
       const finalHeights = async () =>
         (await picture.locator('strong').allInnerTexts()).map(text => Number(text.split('#')[1]))
-      await page.getByRole('button', { name: 'Start 4 nodes' }).tap()
+      await tap(page.getByRole('button', { name: 'Start 4 nodes' }))
       await page.getByText('Blocks are becoming final:').waitFor()
-      await page.getByRole('button', { name: 'Split in half' }).tap()
+      await tap(page.getByRole('button', { name: 'Split in half' }))
       for (const side of ['Side A', 'Side B'])
         await picture
           .getByRole('listitem')
@@ -99,7 +100,7 @@ describe('a learner with a small phone', () => {
       expect(await audit(page, 'both halves')).toEqual([])
 
       const halted = Math.max(...(await finalHeights()))
-      await reconnect.tap()
+      await tap(reconnect)
       await page.getByText('no final block was undone').waitFor()
       expect(await finalHeights()).toEqual([expect.toSatisfy(height => height > halted)])
     }))

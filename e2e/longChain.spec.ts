@@ -11,6 +11,7 @@ import type { LightSyncStats } from './support/lightTab'
 import { longChain } from './support/longChain'
 import type { GeneratedChain } from '#scripts/test/fixtures/makeChain'
 import { serverStatus } from './support/node'
+import { tap } from './support/pace'
 import { showScreen } from './support/page'
 import { reporter } from './support/report'
 import { startServer } from './support/server'
@@ -81,7 +82,7 @@ describe('a long chain', () => {
       const { page } = tab
       await page.goto(`${meter.url}#/proof`)
       await page.getByLabel('Prove a block by its height').fill(String(OLD_BLOCK))
-      await page.getByRole('button', { name: 'Prove it' }).tap()
+      await tap(page.getByRole('button', { name: 'Prove it' }))
       await page.getByRole('heading', { name: 'This proof is valid' }).waitFor()
       await page.getByText(`Block #${OLD_BLOCK} is in the final chain as of final block #${chain.height}.`).waitFor()
       await openDisclosure(page, 'Every step and byte')
@@ -95,9 +96,9 @@ describe('a long chain', () => {
       }, `block/${OLD_BLOCK}`)
       const answer = await fetch(`${server.url}/api/blocks/${OLD_BLOCK}`)
       expect(file).toContain(((await answer.json()) as { hash: string }).hash)
-      await page.getByRole('button', { name: 'Another proof' }).tap()
+      await tap(page.getByRole('button', { name: 'Another proof' }))
       await page.getByLabel('Paste a proof file').fill(file.replace(/"path": "5"/, '"path": "6"'))
-      await page.getByRole('button', { name: 'Check it' }).tap()
+      await tap(page.getByRole('button', { name: 'Check it' }))
       await page.getByRole('heading', { name: 'This proof is invalid' }).waitFor()
     }))
 })

@@ -148,8 +148,9 @@ describe('the Testnet screen', () => {
       const page = await openPage(context, url)
       pages.push(page)
       await startTestnet(page)
-      const openTab = async (name: string) => {
-        const [tab] = await Promise.all([context.waitForEvent('page'), page.getByRole('link', { name }).click()])
+      const openTab = async (name: string, clickCount = 1) => {
+        const link = page.getByRole('link', { name })
+        const [tab] = await Promise.all([context.waitForEvent('page'), link.click({ clickCount })])
         await waitForColumn(tab, 'tr:first-child .peers', /^\d+$/)
         return { tab, ...(await status(tab)) }
       }
@@ -162,8 +163,9 @@ describe('the Testnet screen', () => {
       await waitForColumn(page, '.below', /Background,Tab closed or away,Tab closed or away$/)
       expect(await column(page, 'strong')).toEqual(names)
 
-      const reopened = await openTab(`Reopen: ${second.name}`)
+      const reopened = await openTab(`Reopen: ${second.name}`, 2)
       expect(reopened.agentId).toBe(second.agentId)
+      expect(context.pages()).toEqual([page, reopened.tab])
       await waitForColumn(page, '.below', /Background,Tab closed or away,Another tab$/)
 
       await page.getByRole('link', { name: 'Watch it on Live' }).click()

@@ -2,6 +2,7 @@
 import { afterAll, afterEach, beforeAll } from 'vitest'
 import type { BrowserContext, Locator, Page } from 'playwright-core'
 import { sharedBrowser } from './chromium'
+import { tap } from './pace'
 import { openPage } from './page'
 import { reporter } from './report'
 import { startStaticServer } from './staticServer'
@@ -101,26 +102,26 @@ class TouchControls implements Controls {
   async press(name: string | RegExp, role: 'button' | 'link' | 'radio' = 'button'): Promise<void> {
     const goal = findEnabled(this.page, role, name)
     // A user taps a radio button's label.
-    await (role === 'radio' ? this.page.locator('label').filter({ has: goal }) : goal).tap()
+    await tap(role === 'radio' ? this.page.locator('label').filter({ has: goal }) : goal)
   }
 
   async #close(): Promise<void> {
     const close = this.page.getByRole('button', { name: 'Close' })
-    if (await close.isVisible()) await close.tap()
+    if (await close.isVisible()) await tap(close)
   }
 
   async choose(node: NodeName): Promise<void> {
     await this.#close()
-    await this.page.locator('button.node').nth(NODE_NAMES.indexOf(node)).tap()
+    await tap(this.page.locator('button.node').nth(NODE_NAMES.indexOf(node)))
   }
 
   async act(name: string): Promise<void> {
-    await this.page.getByRole('button', { name: new RegExp(`^${name}`) }).tap()
+    await tap(this.page.getByRole('button', { name: new RegExp(`^${name}`) }))
   }
 
   async chooseVote(from: NodeName, to: NodeName): Promise<void> {
     await this.choose(to)
-    await this.page.locator('.sheet li button', { hasText: from }).tap()
+    await tap(this.page.locator('.sheet li button', { hasText: from }))
   }
 
   async step(direction: 'forward' | 'back'): Promise<void> {

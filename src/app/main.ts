@@ -26,6 +26,7 @@ import { Session } from './session/session.svelte'
 import { browserStorage } from './session/browserStorage'
 import { Settings } from './session/settings.svelte'
 import { rulesFromQuery, seedFromQuery } from './session/simulation/simState.svelte'
+import { ignoreRepeatedPresses } from './ui/repeatedPresses'
 
 declare global {
   interface Window {
@@ -72,6 +73,7 @@ window.quorumble = createConsoleApi(session)
 for (const id of ['unstarted', 'downloading', 'unloaded']) document.getElementById(id)?.remove()
 showServerWaits()
 supportPrinting()
+ignoreRepeatedPresses(window)
 // The projector view and the teacher's screen do not run a node.
 const isClassRoute = () => repairHash(location.hash).path.startsWith('/class')
 const isClassPage = isClassRoute()

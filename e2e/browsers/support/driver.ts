@@ -8,6 +8,9 @@ export type Engine = (typeof ENGINES)[number]
 /** Timeout for a browser launch or a single command, on an idle machine. */
 export const COMMAND_MS = 60_000
 
+/** The pause within a double click. It lets the page draw what the first click has changed. */
+export const DOUBLE_CLICK_MS = 120
+
 export interface Size {
   width: number
   height: number
@@ -63,6 +66,8 @@ export interface TabDriver {
   resize(size: Size): Promise<unknown>
   /** Clicks with the mouse, or taps where the engine can imitate a touch screen. */
   click(x: number, y: number): Promise<unknown>
+  /** Clicks or taps twice, with the pause of a person's double click. */
+  doubleClick(x: number, y: number): Promise<unknown>
   /** Presses at the first point, moves through the others and releases. */
   drag(points: readonly Point[]): Promise<unknown>
   /** Presses the keys one after another. A line break is the Enter key. */

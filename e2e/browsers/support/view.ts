@@ -1,4 +1,5 @@
 /** Reads and operates one document, which is a tab's page or an application's frame. */
+import { pressSeparately } from '../../support/pace'
 import { waitFor } from '../../support/wait'
 import { aimAtControl, clickOutcome } from './clickScripts'
 import type { Engine, Point, TabDriver } from './driver'
@@ -62,10 +63,19 @@ export abstract class View {
    * Clicks or taps a control once, as a user does.
    * @throws if the click misses, with what has moved
    */
-  async click(label: RegExp, within = 'body'): Promise<void> {
+  click(label: RegExp, within = 'body'): Promise<void> {
+    return this.#press('click', label, within)
+  }
+
+  /** Like `click`, but the second click goes to whatever is under the pointer by then. */
+  doubleClick(label: RegExp, within = 'body'): Promise<void> {
+    return this.#press('doubleClick', label, within)
+  }
+
+  async #press(kind: 'click' | 'doubleClick', label: RegExp, within: string): Promise<void> {
     const locate = async () => [await this.run(aimAtControl, label.source, within)]
     const [centre] = await this.#settle(`the control ${label}`, locate)
-    await this.driver.click(...centre!)
+    await pressSeparately(this.driver, ...centre!, () => this.driver[kind](...centre!))
     // A document that does not answer has probably been left by the click.
     const read = () => this.run(clickOutcome).catch(() => ({ hasArrived: true, fault: null }))
     const { fault } = await waitFor(`the click on ${label} in ${this.engine}`, read, each => each.hasArrived, APPEAR_MS)

@@ -75,6 +75,7 @@ async function newTab(call: Call, display: XDisplay): Promise<TabDriver> {
     evaluate,
     resize,
     click: (x, y) => display.click(x, y),
+    doubleClick: (x, y) => display.doubleClick(x, y),
     drag: points => display.drag(points),
     type: keys => display.type(keys),
     press: (...keys) => display.press(keys),

@@ -3,7 +3,7 @@ import { execFile, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { promisify } from 'node:util'
 import { browserProgram } from '#scripts/test/browserPrograms.mjs'
-import type { Key, Point, Size } from './driver'
+import { DOUBLE_CLICK_MS, type Key, type Point, type Size } from './driver'
 
 /** The size and colour depth. The mouse starts in the middle, which must not be over a window. */
 const SCREEN = '2600x900x24'
@@ -26,6 +26,10 @@ export class XDisplay {
 
   click(x: number, y: number): Promise<unknown> {
     return this.#run('xdotool', 'mousemove', x, y, 'click', 1)
+  }
+
+  doubleClick(x: number, y: number): Promise<unknown> {
+    return this.#run('xdotool', 'mousemove', x, y, 'click', '--repeat', 2, '--delay', DOUBLE_CLICK_MS, 1)
   }
 
   drag([first, ...others]: readonly Point[]): Promise<unknown> {

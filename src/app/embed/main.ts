@@ -18,6 +18,7 @@ import { Settings } from '../session/settings.svelte'
 import { seedFromQuery } from '../session/simulation/simState.svelte'
 import { supportPrinting } from '../shell/printing'
 import { showServerWaits } from '../shell/serverWaitNotice'
+import { ignoreRepeatedPresses } from '../ui/repeatedPresses'
 import EmbedApp from './EmbedApp.svelte'
 
 const refuseNode = (): never => {
@@ -45,5 +46,6 @@ if (theme === 'light' || theme === 'dark') document.documentElement.dataset.them
 document.getElementById('unstarted')?.remove()
 showServerWaits()
 supportPrinting()
+ignoreRepeatedPresses(window)
 mount(EmbedApp, { target: document.body, props: { session } })
 registerOfflineWorker()

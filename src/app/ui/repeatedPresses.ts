@@ -4,14 +4,16 @@
 const DOUBLE_TAP = { ms: 400, pixels: 20 }
 
 /**
- * Ignores the second click of a double click or a double tap, and the presses that a held Enter key repeats.
- * @returns a function that stops it
+ * A stepper, such as Undo or an arrow, is meant to be pressed quickly. It has the attribute `data-stepper` for as long
+ * as another press would do more of the same.
  */
-export function ignoreRepeatedPresses(target: Window): () => void {
-  const listening = new AbortController()
-  const options = { capture: true, signal: listening.signal }
+const stepperOf = (event: Event): Element | null => (event.target as Element).closest('[data-stepper]')
+
+/** Ignores the second click of a double click or a double tap, and the presses that a held Enter key repeats. */
+export function ignoreRepeatedPresses(page: Window): void {
   let previous: PointerEvent | null = null
   let isDoubleTap = false
+  let pressedStepper: Element | null = null
 
   function notePress(event: PointerEvent): void {
     isDoubleTap =
@@ -25,17 +27,21 @@ export function ignoreRepeatedPresses(target: Window): () => void {
   function checkClick(event: MouseEvent): void {
     // A click from the keyboard or a script has a count of 0.
     const count = event.detail
-    if (count === 0 || (count === 1 && !isDoubleTap)) return
-    event.preventDefault()
-    event.stopPropagation()
+    const isFirst = count === 0 || (count === 1 && !isDoubleTap)
+    const stepper = stepperOf(event)
+    if (isFirst) pressedStepper = stepper
+    else if (stepper === null || stepper !== pressedStepper) {
+      event.preventDefault()
+      event.stopPropagation()
+    }
   }
 
   function checkKey(event: KeyboardEvent): void {
-    if (event.repeat && event.key === 'Enter' && event.target instanceof HTMLButtonElement) event.preventDefault()
+    const isHeldOnButton = event.repeat && event.key === 'Enter' && event.target instanceof HTMLButtonElement
+    if (isHeldOnButton && stepperOf(event) === null) event.preventDefault()
   }
 
-  target.addEventListener('pointerdown', notePress, options)
-  target.addEventListener('click', checkClick, options)
-  target.addEventListener('keydown', checkKey, options)
-  return () => listening.abort()
+  page.addEventListener('pointerdown', notePress, true)
+  page.addEventListener('click', checkClick, true)
+  page.addEventListener('keydown', checkKey, true)
 }

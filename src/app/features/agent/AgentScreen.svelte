@@ -278,6 +278,7 @@
                 class="button plain"
                 type="button"
                 disabled={editor.undoStack.length === 0}
+                data-stepper
                 onclick={() => editor.undo()}
               >
                 {text.undo}

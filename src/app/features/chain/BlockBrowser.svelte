@@ -94,6 +94,7 @@
         type="button"
         aria-label={blockText.older}
         title="{blockText.older} (J)"
+        data-stepper
         onclick={() => step(-1)}
       >
         ‹
@@ -103,6 +104,7 @@
         type="button"
         aria-label={blockText.newer}
         title="{blockText.newer} (K)"
+        data-stepper
         onclick={() => step(1)}
       >
         ›

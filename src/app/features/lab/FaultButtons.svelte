@@ -29,8 +29,12 @@
       : lab.setFaults(withoutSplitAt(script.acts, at))
 </script>
 
-{#if lab.canUndo}<button class="button extra" type="button" onclick={() => lab.undo()}>{labText.undo}</button>{/if}
-{#if lab.canRedo}<button class="button extra" type="button" onclick={() => lab.redo()}>{labText.redo}</button>{/if}
+{#if lab.canUndo}
+  <button class="button extra" type="button" data-stepper onclick={() => lab.undo()}>{labText.undo}</button>
+{/if}
+{#if lab.canRedo}
+  <button class="button extra" type="button" data-stepper onclick={() => lab.redo()}>{labText.redo}</button>
+{/if}
 <!-- One button, so that it keeps the focus. -->
 {#if offersSplit || partition !== null}
   <button class="button fault split" type="button" onclick={toggleSplit}>

@@ -68,7 +68,7 @@
       </li>
     {/each}
   </ul>
-  <button class="button plain" type="button" onclick={() => lab.chooseNext()}>
+  <button class="button plain" type="button" data-stepper onclick={() => lab.chooseNext()}>
     {labText.message.next} <kbd>M</kbd>
   </button>
 </section>

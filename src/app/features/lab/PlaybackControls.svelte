@@ -26,7 +26,13 @@
 </script>
 
 <div class="lab-deck" {inert}>
-  <button class="button icon" type="button" onclick={() => playback.step(stepBy, false)} aria-label={labText.back}>
+  <button
+    class="button icon"
+    type="button"
+    data-stepper
+    onclick={() => playback.step(stepBy, false)}
+    aria-label={labText.back}
+  >
     <svg viewBox="0 0 24 24" aria-hidden="true"><path d="M15 5l-7 7 7 7" /></svg>
   </button>
   <button class="button primary play" type="button" onclick={() => (playback.isPlaying = !playback.isPlaying)}>
@@ -34,7 +40,13 @@
       <path d={playback.isPlaying ? PAUSE_ICON : PLAY_ICON} />
     </svg>{playback.isPlaying ? labText.pause : labText.play}
   </button>
-  <button class="button icon" type="button" onclick={() => playback.step(stepBy, true)} aria-label={labText.on}>
+  <button
+    class="button icon"
+    type="button"
+    data-stepper
+    onclick={() => playback.step(stepBy, true)}
+    aria-label={labText.on}
+  >
     <svg viewBox="0 0 24 24" aria-hidden="true"><path d="M9 5l7 7-7 7" /></svg>
   </button>
   <div class="by">

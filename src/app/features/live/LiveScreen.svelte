@@ -74,7 +74,7 @@
 
   /** A class shares one Wi-Fi, so a student's page fetches the picture at some time after everyone has joined. */
   const STUDENT_PICTURE_MS = { from: 120_000, spread: 180_000 }
-  const isStudent = wasServedToClass()
+  const isStudent = $derived(wasServedToClass() && !session.settings.isInTestnet)
   const hasStatus = $derived(view.status !== null)
   let Family = $state.raw<Awaited<ReturnType<typeof LAZY_COMPONENTS.familyPicture>>>()
   const picture = $derived(Family && new Family.LivePicture(view))

@@ -354,6 +354,7 @@
               class="button icon"
               type="button"
               aria-label={proofText.back}
+              data-stepper
               onclick={() => goToStep(current - 1)}
               disabled={current === 0}
             >
@@ -364,6 +365,7 @@
               class="button icon"
               type="button"
               aria-label={proofText.next}
+              data-stepper
               onclick={() => goToStep(current + 1)}
               disabled={current === report.steps.length - 1}
             >

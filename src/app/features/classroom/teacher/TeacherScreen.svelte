@@ -13,7 +13,6 @@
   import { rosterText } from '#app/i18n/classroom/roster'
   import { ElementVisibility } from '#app/ui/elementVisibility.svelte'
   import { teacherText } from '#app/i18n/classroom/teacherScreen'
-  import { ignoreRepeatedPresses } from '#app/ui/repeatedPresses'
   import type { ClassClient } from '../classClient.svelte'
   import { ClassHistory } from '../classHistory.svelte'
   import { connectionLostText, handoverText, rulesText } from '../boardText'
@@ -67,9 +66,6 @@
     const timer = setInterval(() => void classHistory.fetch(), HISTORY_POLL_MS)
     return () => clearInterval(timer)
   })
-
-  // Most buttons here give way to the next step's, and none is meant to be pressed repeatedly.
-  $effect(() => ignoreRepeatedPresses(window))
 
   $effect(() => {
     if (picked !== 'split') storeArrangedHalves(null)

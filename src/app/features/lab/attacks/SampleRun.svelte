@@ -70,11 +70,15 @@
   <AttackLegend nodes={trace.names.length} />
   <div class="deck">
     <div class="flow">
-      <button class="button icon" type="button" aria-label={text.back} onclick={() => goTo(number - 1)}>‹</button>
+      <button class="button icon" type="button" aria-label={text.back} data-stepper onclick={() => goTo(number - 1)}>
+        ‹
+      </button>
       <button class="button primary" type="button" onclick={togglePlay}>
         {isPlaying ? text.pause : isAtEnd ? text.replay : text.play}
       </button>
-      <button class="button icon" type="button" aria-label={text.forward} onclick={() => goTo(number + 1)}>›</button>
+      <button class="button icon" type="button" aria-label={text.forward} data-stepper onclick={() => goTo(number + 1)}>
+        ›
+      </button>
     </div>
     <input
       type="range"

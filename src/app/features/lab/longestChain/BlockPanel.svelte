@@ -58,13 +58,20 @@
     </figure>
   {/if}
   <div class="deeds">
-    <button class="button" type="button" disabled={block <= 1} onclick={() => (lab.chosen = { block: block - 1 })}>
+    <button
+      class="button"
+      type="button"
+      disabled={block <= 1}
+      data-stepper
+      onclick={() => (lab.chosen = { block: block - 1 })}
+    >
       {text.earlier}
     </button>
     <button
       class="button"
       type="button"
       disabled={block >= lab.moment!.status.length - 1}
+      data-stepper
       onclick={() => (lab.chosen = { block: block + 1 })}
     >
       {text.later}

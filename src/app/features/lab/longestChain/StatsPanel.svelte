@@ -30,7 +30,9 @@
   </dl>
   <p class="muted small">{chainText.hint}</p>
   {#if next !== undefined}
-    <div class="deeds"><button class="button" type="button" onclick={showNext}>{text.nextReorganisation}</button></div>
+    <div class="deeds">
+      <button class="button" type="button" data-stepper onclick={showNext}>{text.nextReorganisation}</button>
+    </div>
   {/if}
 </Panel>
 

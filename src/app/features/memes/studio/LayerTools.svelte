@@ -68,7 +68,7 @@
   </div>
   <div class="moves" role="group" aria-label={text.move.label}>
     {#each moves as [name, arrow, by] (name)}
-      <button class="button icon" type="button" onclick={() => studio.nudge(studio.selected, by)}>
+      <button class="button icon" type="button" data-stepper onclick={() => studio.nudge(studio.selected, by)}>
         <span aria-hidden="true">{arrow}</span><span class="visually-hidden">{text.move[name]}</span>
       </button>
     {/each}

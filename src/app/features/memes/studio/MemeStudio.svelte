@@ -230,6 +230,7 @@
         <button
           class="button plain icon"
           type="button"
+          data-stepper
           onclick={() => studio.undo()}
           disabled={!studio.canUndo}
           title={text.undo}
@@ -241,6 +242,7 @@
         <button
           class="button plain icon"
           type="button"
+          data-stepper
           onclick={() => studio.redo()}
           disabled={!studio.canRedo}
           title={text.redo}

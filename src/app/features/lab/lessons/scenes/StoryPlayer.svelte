@@ -120,9 +120,18 @@
     {/each}
   </div>
   <div class="steps">
-    <button class="button" type="button" aria-disabled={index === 0} {onkeydown} onclick={back}>{text.back}</button>
+    <button class="button" type="button" aria-disabled={index === 0} {onkeydown} data-stepper onclick={back}>
+      {text.back}
+    </button>
     <span class="muted small">{position === null ? text.place(index, last) : text.yourTurn}</span>
-    <button class="button primary" type="button" bind:this={nextButton} {onkeydown} onclick={next.go}>
+    <button
+      class="button primary"
+      type="button"
+      bind:this={nextButton}
+      {onkeydown}
+      data-stepper={index < last || undefined}
+      onclick={next.go}
+    >
       {next.label}
     </button>
   </div>

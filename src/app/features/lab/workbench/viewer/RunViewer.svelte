@@ -118,8 +118,18 @@
           </svg>
         {/snippet}
       </TimeTrack>
-      <button class="button icon" type="button" aria-label={text.zoomOut} onclick={() => playback.zoom(0.5)}>−</button>
-      <button class="button icon" type="button" aria-label={text.zoomIn} onclick={() => playback.zoom(2)}>+</button>
+      <button
+        class="button icon"
+        type="button"
+        aria-label={text.zoomOut}
+        data-stepper
+        onclick={() => playback.zoom(0.5)}
+      >
+        −
+      </button>
+      <button class="button icon" type="button" aria-label={text.zoomIn} data-stepper onclick={() => playback.zoom(2)}>
+        +
+      </button>
     </div>
     <PlaybackControls {playback} steps={run.hasCauses ? text.steps : stepsWithoutCause} bind:stepBy={playback.stepBy} />
     <p class="visually-hidden" role="status">{playback.isPlaying ? '' : description}</p>
