@@ -17,8 +17,8 @@ const suites = (names: string) => [`e2e/browsers/${names}.suite.ts`]
 /** These run three to six browsers, whose validators would starve beside another suite. */
 const ROOMS = '{student,player}'
 const STORAGE = 'storage'
-/** A whole lesson and the checks of a release take long, so they run only with `--all` or by name. */
-const LONG = '{phoneLesson,installed,upgrade}'
+/** A whole lesson, the repeated journeys and the checks of a release take long, so they run only with `--all` or by name. */
+const LONG = '{phoneLesson,manners,installed,upgrade}'
 
 export const SUITE_OPTIONS = {
   environment: 'node',

@@ -1,3 +1,10 @@
+<script module lang="ts">
+  import type { Outcome } from './protocolRuns.svelte'
+
+  /** What the workbench showed when the user left it. */
+  let left: { draftKey: string; outcome: Outcome | null } | null = null
+</script>
+
 <script lang="ts">
   import { onDestroy, untrack, type Snippet } from 'svelte'
   import type { CheckOptions, CheckResult, FaultModel } from '#bridge/workbench/workbench'
@@ -44,7 +51,8 @@
   } = $props()
 
   const { router } = useApp()
-  const draft = untrack(() => new ProtocolDraft(browserStorage(), draftKey, original))
+  const ownKey = untrack(() => draftKey)
+  const draft = untrack(() => new ProtocolDraft(browserStorage(), ownKey, original))
   const client = new WorkbenchClient(spawnWorker)
   const runs = untrack(() => new ProtocolRuns(client, draft, options?.checks))
   const address = untrack(() => `#/lab/${router.route.screen === 'lab' ? router.route.path : ''}`)
@@ -104,7 +112,10 @@
       draft.preview(opened.source, opened.scenario)
       notice = opened.isScenarioUnreadable ? 'scenario' : null
     }
-    showFirstResult()
+    const kept = left?.draftKey === ownKey ? left.outcome : null
+    left = null
+    if (kept?.source === draft.source && !draft.isPreview) runs.outcome = kept
+    else showFirstResult()
   }
 
   function edit(source: string) {
@@ -132,6 +143,9 @@
   $effect(() => draft.follow())
   onDestroy(() => {
     isDestroyed = true
+    // The outcome of an unfinished search says how far it got.
+    if (runs.progress?.phase !== 'start') runs.stop()
+    left = { draftKey: ownKey, outcome: runs.outcome }
     client.stop()
   })
 </script>
