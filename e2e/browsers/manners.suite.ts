@@ -1,6 +1,7 @@
 /** The main journeys end alike when a person double-clicks every button, or leaves the screen after every step. */
 import { readFile } from 'node:fs/promises'
 import { describe, expect, it } from 'vitest'
+import { MEMBERS_END, playMembers, useMembersRoom } from './support/memberJourney'
 import { MANNERS, Person } from './support/person'
 import { INSECURE_HOST } from './support/proxy'
 import { useRoom } from './support/room'
@@ -14,7 +15,7 @@ const JOURNEYS: Record<string, Journey> = {
   async 'a lesson'(person, url) {
     await person.tab.open(`${url}#/lab/lesson/partition`)
     await person.press(/^In both/)
-    await person.press(/^Run the simulation/, /Step \d+ of/)
+    await person.press(/^Run the simulation/, /Run 1 of 2/)
     return textsOf(person, 'label:has(:checked), .steps span')
   },
 
@@ -50,7 +51,7 @@ const JOURNEYS: Record<string, Journey> = {
   async 'a trial'(person, url) {
     await person.tab.open(`${url}#/apps`)
     await person.press(/^Try: Auction/, /No action is final yet/)
-    await person.press(/^Add a player/, /Cy/)
+    await person.press(/^Add a player/, /Cleo/)
     await person.press(/^Split$/, /Reconnect/)
     await person.press(/^Reconnect$/, /Split/)
     return person.tab.run(() => document.querySelectorAll('.app-frame').length)
@@ -82,5 +83,13 @@ describe.each(Object.entries(JOURNEYS))('%s', (_, play) => {
       expect(end).toEqual(plainEnd)
       expect(await tab.errors()).toEqual([])
     })
+  })
+})
+
+describe.each(MANNERS.filter(manner => manner !== 'plainly'))('the members’ journey, played %s', manner => {
+  const room = useMembersRoom()
+
+  it('ends in the same state', async () => {
+    expect(await playMembers(room, manner)).toEqual(MEMBERS_END)
   })
 })

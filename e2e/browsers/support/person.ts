@@ -5,9 +5,6 @@ import type { View } from './view'
 export const MANNERS = ['plainly', 'with double clicks', 'leaving after every step'] as const
 export type Manner = (typeof MANNERS)[number]
 
-/** The timeout for a step that waits for blocks or for a search. */
-const STEP_MS = 60_000
-
 export class Person {
   constructor(
     readonly tab: Tab,
@@ -17,13 +14,18 @@ export class Person {
   /** Presses a control, and waits until the page shows `result`. */
   async press(label: RegExp, result?: RegExp, { within = 'body', view = this.tab as View } = {}): Promise<void> {
     await (this.manner === 'with double clicks' ? view.doubleClick(label, within) : view.click(label, within))
-    if (result !== undefined) await this.tab.waitForText(result, STEP_MS)
+    if (result !== undefined) await this.tab.waitForText(result)
     await this.#endStep()
     if (result !== undefined) await this.tab.waitForText(result)
   }
 
   async fill(label: RegExp, text: string): Promise<void> {
     await this.tab.fill(label, text)
+    await this.#endStep()
+  }
+
+  async type(text: string): Promise<void> {
+    await this.tab.type(text)
     await this.#endStep()
   }
 

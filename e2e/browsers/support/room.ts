@@ -2,7 +2,7 @@
 import { afterAll, afterEach, beforeAll } from 'vitest'
 import { startServer, type RunningServer, type ServerOptions } from '../../support/server'
 import { Browser, type BrowserOptions } from './browser'
-import type { Engine } from './driver'
+import type { Device, Engine } from './driver'
 import { reportFailure } from './failureReport'
 import { startProxy, type Proxy } from './proxy'
 import type { Tab } from './tab'
@@ -18,6 +18,8 @@ export interface Room {
 
 interface RoomOptions extends BrowserOptions {
   intervalMs?: number
+  /** The device of each engine, if they differ. */
+  devices?: readonly Device[]
   /** Is called after the earlier hooks have run. */
   serverOptions?: () => ServerOptions
   /** Returns the ports of the test's other servers, which the browsers may also reach. */
@@ -29,7 +31,7 @@ interface RoomOptions extends BrowserOptions {
  * only once the tests run.
  */
 export function useRoom(engines: readonly Engine[], host: string, options: RoomOptions = {}): Room {
-  const { intervalMs, serverOptions, otherPorts = () => [], ...browserOptions } = options
+  const { intervalMs, devices, serverOptions, otherPorts = () => [], ...browserOptions } = options
   const room = { browsers: [] as Browser[], tabs: [] as Tab[] } as Room
   let proxy: Proxy | undefined
 
@@ -37,15 +39,18 @@ export function useRoom(engines: readonly Engine[], host: string, options: RoomO
     room.server = await startServer({ intervalMs, ...serverOptions?.() })
     room.url = `http://${host}:${room.server.port}/`
     proxy = await startProxy(room.server.port, ...otherPorts())
-    for (const engine of engines) {
-      const browser = await Browser.launch(engine, proxy.port, browserOptions)
+    for (const [index, engine] of engines.entries()) {
+      const device = devices?.[index] ?? options.device ?? 'laptop'
+      const browser = await Browser.launch(engine, proxy.port, { ...browserOptions, device })
       room.browsers.push(browser)
       room.tabs.push(await browser.newTab())
     }
     console.log(room.browsers.map(({ engine, version }) => `${engine} ${version}`).join(', '))
   })
 
-  afterEach(({ task }) => reportFailure(task, room.server, Object.fromEntries(room.tabs.map(tab => [tab.engine, tab]))))
+  afterEach(({ task }) =>
+    reportFailure(task, room.server, Object.fromEntries(room.tabs.map((tab, i) => [`${i}-${tab.engine}`, tab])))
+  )
 
   afterAll(async () => {
     await Promise.allSettled(room.browsers.map(browser => browser.close()))
