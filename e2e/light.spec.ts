@@ -134,8 +134,8 @@ describe('a tab that runs a light node', () => {
       await light.getByRole('region', { name: 'Account' }).getByText('100 units').waitFor()
       await showScreen(light, '#/')
       expect((await light.evaluate(() => window.quorumble!.block(1))) as object).toMatchObject({
-        ok: false,
-        code: 'light'
+        ok: true,
+        value: { height: 1, status: 'final' }
       })
     }))
 

@@ -57,7 +57,7 @@ export const FEATURES = {
   keys: { sources: [`${PAGE}/node/`, 'src/tab/identity'], specs: ['keyLock', 'disclosures'] },
   'light nodes': {
     sources: ['src/core/light/', 'src/node/light/', 'src/node/lightServer/', 'src/node/runtime/light/'],
-    specs: ['light', 'longChain']
+    specs: ['light', 'longChain', 'phoneGallery']
   },
   proofs: { sources: ['src/core/proofs/', `${PAGE}/proofs/`, `${PAGE}/chain/`], specs: ['light', 'outcomes'] },
   library: {

@@ -322,6 +322,8 @@ export interface NodeApi extends ApplicationCalls {
   inspectMeme(draft: MemeDraft): Promise<ApiResult<MemeInspection>>
   /** @param before only memes with a lower number are returned; null starts at the newest */
   memes(before: number | null): Promise<ApiResult<MemePage>>
+  /** The newest memes. A light node answers from its recent blocks, and so downloads nothing for it. */
+  recentMemes(): Promise<ApiResult<MemeView[]>>
   meme(id: Hex): Promise<ApiResult<MemeView>>
   /**
    * Subscribes to the node's updates. The node pushes at most ten per second, each only after the

@@ -38,7 +38,6 @@ import type { Update } from '#bridge/views/update'
 import type { NodeContents } from '#node/runtime/storage/nodeFile'
 import type { NodeRuntime } from '#node/runtime/nodeRuntime'
 import { goodbyeHelps, isAwaitedByAuthority } from '#node/recovery/goodbye'
-import type { LightSocial } from '#node/views/lightSocial'
 import type { Gallery } from '#node/runtime/social/gallery'
 import { signFalseClaim } from '#node/social/falseClaim'
 import type { OwnAgent } from '#node/runtime/agent/ownAgent'
@@ -371,9 +370,7 @@ export class NodeService implements NodeApi {
   }
 
   #withGallery<T>(
-    operation: (
-      gallery: Pick<Gallery, 'inspect' | 'meme' | 'page'> | LightSocial
-    ) => ApiResult<T> | Promise<ApiResult<T>>
+    operation: (gallery: Pick<Gallery, 'inspect' | 'meme' | 'page' | 'recent'>) => ApiResult<T> | Promise<ApiResult<T>>
   ): Promise<ApiResult<T>> {
     return this.#withNode(async ({ runtime }) => operation((await runtime.social()).gallery))
   }
@@ -384,6 +381,10 @@ export class NodeService implements NodeApi {
 
   memes(oldKeyFile: number | null): Promise<ApiResult<MemePage>> {
     return this.#withGallery(gallery => gallery.page(oldKeyFile))
+  }
+
+  recentMemes(): Promise<ApiResult<MemeView[]>> {
+    return this.#withGallery(gallery => gallery.recent())
   }
 
   meme(id: string): Promise<ApiResult<MemeView>> {

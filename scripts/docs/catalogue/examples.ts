@@ -11,6 +11,7 @@ import type { ChainRules } from '#core/chain/execute'
 import { Fallback } from '#core/consensus/fallback'
 import { signFallbackStatus } from '#core/consensus/fallbackMessages'
 import { decode } from '#core/encoding/codec'
+import { proveValues } from '#core/proofs/stateValues'
 import { proveAgents } from '#core/proofs/agentRecords'
 import { branchOf } from '#core/proofs/merkleBranch'
 import { blockHashSubject } from '#core/proofs/blockWitness'
@@ -184,6 +185,7 @@ function messageExamples(): {
     chunksRequest: { roots: [fromHex(chunk.root)!] },
     witnessRequest: { hash: [first.hashBytes], height: 0 },
     packedWitnessRequest: { hash: [first.hashBytes], height: 0 },
+    valuesRequest: { subjects: [utf8('state/memes/count')] },
     agentsRequest: { keys: [room.key(1)] },
     channelRequest: { channel, height: 1, from: 0 },
     signedChannelRequest: { channel, height: 1, from: 0 },
@@ -201,6 +203,7 @@ function messageExamples(): {
     chunksReply: { chunks: [chunkOf(second.state!, chunk)] },
     witnessReply: { found: [witness], code: EMPTY },
     packedWitnessReply: { found: [packed], code: EMPTY },
+    valuesReply: proveValues(networkId, stateHeader, second.state!, ['state/memes/count']),
     agentsReply: { headers: [stateHeader], records: proveAgents(second.state!, [room.key(1)]) },
     channelReply: { proof: [proveChannel(posted.state!, channel)], batches },
     signedChannelReply: {

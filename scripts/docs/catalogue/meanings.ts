@@ -154,6 +154,11 @@ export const MESSAGE_MEANINGS: Record<MessageName, Meaning> = {
     who: 'A light node that wants to execute a block itself, if its peer does not support packedWitnessRequest.',
     rules: []
   },
+  valuesRequest: {
+    what: 'Requests up to 48 values of one state, with their proofs.',
+    who: 'A light node that shows a page of memes, or the names in a block.',
+    rules: []
+  },
   agentsRequest: {
     what: 'Requests the records of up to 48 agents, with their proofs.',
     who: 'A light node that shows their names, in a room whose registry is too large to fetch whole.',
@@ -218,6 +223,11 @@ export const MESSAGE_MEANINGS: Record<MessageName, Meaning> = {
     rules: []
   },
   witnessReply: { what: 'The block and its witness, or an error code.', who: REPLY_SENDER, rules: [] },
+  valuesReply: {
+    what: 'A state header and every requested value, or the reason why one cannot be proved.',
+    who: REPLY_SENDER,
+    rules: []
+  },
   agentsReply: {
     what: 'A state header, and the records of those agents that are registered.',
     who: REPLY_SENDER,

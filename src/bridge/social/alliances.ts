@@ -112,7 +112,10 @@ export interface PollView {
 export interface SocialView {
   /** The latest poll, whether open or closed, or null if there has been none. */
   poll: PollView | null
-  /** `total` counts all memes ever published. `version` changes whenever any meme data changes. */
+  /**
+   * `total` counts all memes ever published, but on a light node only those of its recent blocks; `MemePage`
+   * has the room's count. `version` changes whenever any meme data changes.
+   */
   memes: { total: number; version: string }
   /**
    * The influence of each agent. This node's agent comes first, followed by the most recently

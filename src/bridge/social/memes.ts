@@ -160,7 +160,7 @@ export interface MemeView {
   mine: boolean
   height: number
   final: boolean
-  /** Null if this node no longer stores the block that contains the meme. */
+  /** Null if neither this node nor a peer supplies the block that contains the meme. */
   content: MemeContentView | null
   /** Whether the content suggests that an agent generated the meme automatically. */
   automatic: boolean
@@ -169,21 +169,18 @@ export interface MemeView {
   references: Hex[]
   /**
    * The replies to this meme and the remixes of it, newest first. Only memes that are still stored
-   * are listed.
+   * are listed, and on a light node only those in its recent blocks.
    */
   referredBy: Hex[]
-  /**
-   * The meme's quality scores. Null on a light node. A light node has no meaningful `influence` or
-   * `virality` either.
-   */
+  /** The meme's quality scores. Null in a light node's `recentMemes`, which also lack `fame`, `influence` and `virality`. */
   quality: MemeQuality | null
-  /** What the meme adds to its creator's influence, before an alliance's bonus and the limit. Absent on a light node. */
+  /** What the meme adds to its creator's influence, before an alliance's bonus and the limit. */
   fame?: number
   influence: number
   /** The meme's current virality score. `quality.virality` is the score at publication. */
   virality: number
   reactions: Record<ReactionName, number>
-  /** Who reacted, oldest first. */
+  /** Who reacted, oldest first. A light node leaves it empty on a page, and lists them for one meme. */
   reactedBy: MemeReactionView[]
   myReaction: ReactionName | null
   /**

@@ -9,7 +9,7 @@ import { ChannelReply, ChannelRequest, PAGE_BYTES, SignedChannelReply } from '..
 import { HeaderUpdate } from '../light/headerUpdate'
 import { StateHeaderReply, StateHeaderRequest } from '../light/schema'
 import { MAX_BLOCK_BYTES, MAX_WITNESS_REPLY } from '../limits'
-import { AgentsReply, AgentsRequest, ProofReply, ProofRequest } from '../proofs/proofSchema'
+import { AgentsReply, AgentsRequest, ProofReply, ProofRequest, ValuesReply, ValuesRequest } from '../proofs/proofSchema'
 import { PackedWitnessReply, WitnessReply, WitnessRequest } from '../proofs/blockWitnessSchema'
 import { fail, ok } from '../result'
 import type { Result } from '../result'
@@ -74,6 +74,7 @@ export const MESSAGES = {
   channelRequest: { id: 48, schema: ChannelRequest, maxBytes: 32 },
   signedChannelRequest: { id: 49, schema: ChannelRequest, maxBytes: 32 },
   rehearsalRequest: { id: 50, schema: SubmitRequest, maxBytes: 272 * 1024 },
+  valuesRequest: { id: 51, schema: ValuesRequest, maxBytes: 10 * 1024 },
   helloReply: { id: 64, schema: Hello, maxBytes: 192 },
   bodiesReply: { id: 65, schema: BodiesReply, maxBytes: 4 * MAX_BLOCK_BYTES },
   rangeReply: { id: 66, schema: RangeReply, maxBytes: 8 * MAX_BLOCK_BYTES },
@@ -90,6 +91,7 @@ export const MESSAGES = {
   channelReply: { id: 80, schema: ChannelReply, maxBytes: 2 * PAGE_BYTES + MAX_BLOCK_BYTES },
   signedChannelReply: { id: 81, schema: SignedChannelReply, maxBytes: 2 * PAGE_BYTES + MAX_BLOCK_BYTES },
   rehearsalReply: { id: 82, schema: RehearsalReply, maxBytes: 1024 },
+  valuesReply: { id: 83, schema: ValuesReply, maxBytes: 256 * 1024 },
   headerUpdate: { id: 96, schema: HeaderUpdate, maxBytes: 256 * 1024 }
 } as const
 

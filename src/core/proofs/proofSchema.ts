@@ -67,3 +67,18 @@ export const AgentsReply = new ContainerType({
   headers: new ListCompositeType(StateHeader, 1),
   records: new ListCompositeType(Claim, MAX_REQUESTED_AGENTS)
 })
+
+/** The most values in one request: a page of the gallery or a screen of names, in about 60 kB. */
+export const MAX_REQUESTED_VALUES = 48
+
+/** Each subject is the text of a record or a path in the state. */
+export const ValuesRequest = new ContainerType({
+  subjects: new ListCompositeType(ProofRequest.fields.subject, MAX_REQUESTED_VALUES)
+})
+/** Either a state header and one claim for each subject, in order, or an error code. */
+export const ValuesReply = new ContainerType({
+  headers: new ListCompositeType(StateHeader, 1),
+  claims: new ListCompositeType(Claim, MAX_REQUESTED_VALUES),
+  code: ProofReply.fields.code
+})
+export type ValuesReply = ValueOf<typeof ValuesReply>

@@ -81,7 +81,7 @@ function openAncestor(
   return formatPath(inner.value.path) === formatPath(pathInEra(height, part)) ? ok(inner.value.value) : wrongSubject
 }
 
-function extractValue(
+export function extractValue(
   network: LightNetwork,
   subject: Subject,
   { header, claim: claims, block: [block] }: StateProof

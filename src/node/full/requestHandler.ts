@@ -21,7 +21,7 @@ interface Parts {
   context: NodeContext
   contact: Pick<PeerContact, 'hello'>
   gossip: Pick<GossipHandler, 'takeTransaction'>
-  light: Pick<LightService, 'stateHeader' | 'agents'>
+  light: Pick<LightService, 'agents' | 'stateHeader' | 'values'>
   snapshots: Pick<SnapshotManager, 'newest' | 'chunk'>
 }
 
@@ -85,6 +85,8 @@ export class RequestHandler {
         return reply('stateHeaderReply', { headers: light.stateHeader(message.value) })
       case 'agentsRequest':
         return reply('agentsReply', light.agents(message.value.keys))
+      case 'valuesRequest':
+        return reply('valuesReply', light.values(message.value.subjects))
       case 'manifestRequest': {
         const newest = snapshots.newest(message.value.above)
         const empty = { headers: [], blocks: [], manifest: new Uint8Array(0) }

@@ -1,14 +1,16 @@
 /** Fetches final blocks for a light node, and verifies them against a proved hash. */
 import { toHex } from '#core/encoding/bytes'
+import { blockHash } from '#core/crypto/signing'
 import { MAX_RANGE_BLOCKS } from '#core/limits'
 import { fail, ok } from '#core/result'
-import type { Result } from '#core/result'
+import type { Failure, Result } from '#core/result'
 import type { Block, BlockRecord } from '#core/schema'
 import type { FinalBlock } from '../base/messages'
 import { isBadSignature } from '../network/ingress'
 import type { PeerId } from '../ports'
 import { blocksLeadTo } from './blockLinks'
 import type { LightContext } from './lightContext'
+import { NEEDS_ARCHIVE } from './lookupQueue'
 import type { LookupQueue } from './lookupQueue'
 import type { LookupResult } from './messages'
 import type { TrustTracker } from './trustTracker'
@@ -16,11 +18,24 @@ import type { TrustTracker } from './trustTracker'
 /** The most peers that are asked for one block. Most tabs have pruned an old one. */
 const MAX_PEERS = 4
 
+/**
+ * The lengths of the ranges in which a peer is asked for one block. A range must end at a certificate,
+ * which most blocks have, but which may be several blocks later.
+ */
+const RANGE_LENGTHS = [1, 8, MAX_RANGE_BLOCKS]
+
+const NOT_KEPT = fail('not-kept', 'no peer that was asked stores the block')
+
 type Run = Result<readonly Block[]>
 
 const NO_BLOCKS: Run = ok([])
 
-type Done = (block: FinalBlock | null) => void
+/** A block whose hash is proved. `done` is called once. */
+interface Wanted {
+  height: number
+  hash: Uint8Array
+  done: (block: Result<Block>) => void
+}
 
 export class FinalBlockFinder {
   constructor(
@@ -30,18 +45,20 @@ export class FinalBlockFinder {
   ) {}
 
   /** Calls `done` once, with null if no peer supplies the block. */
-  find(height: number, now: number, done: Done): void {
-    const { head } = this.trust.headerChain
-    // The state after a block cannot contain that block's hash.
-    if (height === head.height) return this.#fetch(height, head.hash, MAX_PEERS, done)
-    this.lookups.start(
-      {
-        subject: { kind: 'block', height },
-        done: (found: Result<LookupResult>) =>
-          found.ok ? this.#fetch(height, (found.value.value as BlockRecord).hash, MAX_PEERS, done) : done(null)
-      },
-      now
-    )
+  find(height: number, done: (block: FinalBlock | null) => void): void {
+    this.findBlock(height, found => {
+      if (!found.ok) return done(null)
+      const { header, transactions } = found.value
+      done({ height, hash: toHex(blockHash(this.context.network.networkId, header)), transactions })
+    })
+  }
+
+  /** Like `find`, with the reason for a failure. It is `not-kept` if the peers have pruned the block. */
+  findBlock(height: number, done: Wanted['done']): void {
+    this.#findHash(height, hash => {
+      if (hash.ok) this.#fetch({ height, hash: hash.value, done }, MAX_PEERS, NOT_KEPT)
+      else done(NEEDS_ARCHIVE.has(hash.code) ? NOT_KEPT : hash)
+    })
   }
 
   /**
@@ -67,8 +84,8 @@ export class FinalBlockFinder {
         const blocks = answer.ok ? answer.value.blocks.slice(0, known) : []
         if (blocks[0]?.header.height !== from) return retry()
         this.#findHash(from + blocks.length - 1, hash => {
-          if (hash === null) return done(NO_BLOCKS)
-          if (blocksLeadTo(context.network.networkId, hash, blocks)) return done(ok(blocks))
+          if (!hash.ok) return done(NO_BLOCKS)
+          if (blocksLeadTo(context.network.networkId, hash.value, blocks)) return done(ok(blocks))
           context.reportMismatch(peer, 'other-block')
           retry()
         })
@@ -76,10 +93,11 @@ export class FinalBlockFinder {
     if (!isAsked) done(otherwise)
   }
 
-  #findHash(height: number, done: (hash: Uint8Array | null) => void): void {
+  #findHash(height: number, done: (hash: Result<Uint8Array>) => void): void {
     const known = this.trust.headerChain.hashAt(height)
-    if (known !== null) return done(known)
-    const take = (found: Result<LookupResult>): void => done(found.ok ? (found.value.value as BlockRecord).hash : null)
+    if (known !== null) return done(ok(known))
+    const take = (found: Result<LookupResult>): void =>
+      done(found.ok ? ok((found.value.value as BlockRecord).hash) : found)
     this.lookups.start({ subject: { kind: 'block', height }, done: take }, this.context.now)
   }
 
@@ -88,20 +106,28 @@ export class FinalBlockFinder {
     return attempts === 0 ? null : ((attempts === 1 ? this.context.authority : null) ?? this.context.nextFullPeer())
   }
 
-  #fetch(height: number, hash: Uint8Array, attempts: number, done: Done): void {
-    const { context } = this
+  /** @param failure why the last peer did not supply the block */
+  #fetch(wanted: Wanted, attempts: number, failure: Failure): void {
+    if (attempts === 0) return wanted.done(failure)
     const peer = this.#peerFor(attempts)
-    // A range must end at a certificate, which may be several blocks later.
-    const isAsked =
-      peer !== null &&
-      context.ask(peer, 'rangeRequest', { from: height, count: MAX_RANGE_BLOCKS }, answer => {
-        // A peer without the block is not penalised. Its store may lag behind or have been pruned.
-        const block = answer.ok ? answer.value.blocks[0] : undefined
-        if (block !== undefined && blocksLeadTo(context.network.networkId, hash, [block]))
-          return done({ height, hash: toHex(hash), transactions: block.transactions })
-        if (block?.header.height === height) context.reportMismatch(peer, 'other-block')
-        this.#fetch(height, hash, attempts - 1, done)
-      })
-    if (!isAsked) done(null)
+    if (peer === null) return wanted.done(fail('no-peer'))
+    this.#askPeer(peer, wanted, RANGE_LENGTHS, reason => this.#fetch(wanted, attempts - 1, reason))
+  }
+
+  #askPeer(peer: PeerId, wanted: Wanted, lengths: readonly number[], giveUp: (reason: Failure) => void): void {
+    const { context } = this
+    const { height, hash, done } = wanted
+    const [count, ...longer] = lengths
+    // A peer without the block is not penalised. Its store may lag behind or have been pruned.
+    if (count === undefined) return giveUp(NOT_KEPT)
+    const isAsked = context.ask(peer, 'rangeRequest', { from: height, count }, answer => {
+      if (!answer.ok) return giveUp(answer)
+      const [block] = answer.value.blocks
+      if (block === undefined) return this.#askPeer(peer, wanted, longer, giveUp)
+      if (blocksLeadTo(context.network.networkId, hash, [block])) return done(ok(block))
+      if (block.header.height === height) context.reportMismatch(peer, 'other-block')
+      giveUp(NOT_KEPT)
+    })
+    if (!isAsked) done(fail('busy'))
   }
 }

@@ -293,6 +293,17 @@ export class LightCore {
         }
         return subject.ok ? this.#lookups.start({ subject: subject.value, done }, now) : done(subject)
       }
+      case 'lookUpAll': {
+        const done: LookupCallback = result => context.effect({ type: 'lookedUp', id: input.id, result })
+        const parsed = input.subjects.map(parseSubject)
+        const subjects = parsed.flatMap(subject => (subject.ok ? [subject.value] : []))
+        const failure = parsed.find(subject => !subject.ok)
+        return failure === undefined ? this.#lookups.start({ subjects, done }, now) : done(failure)
+      }
+      case 'readBlock':
+        return this.#finder.findBlock(input.height, result =>
+          context.effect({ type: 'blockRead', id: input.id, result })
+        )
       case 'readBlocks':
         return this.#finder.findRun(input.from, result => context.effect({ type: 'blocksRead', id: input.id, result }))
       case 'readChannel': {
@@ -373,7 +384,7 @@ export class LightCore {
     if (mayAsk && this.#isCurrent) this.agents.fetchNext(now)
     this.account.noteFinalHeight(this.tip.height)
     this.account.maintain(now)
-    this.#serveJournal(now)
+    this.#serveJournal()
     const resubmitAt = this.account.resubmit(now, this.config.blockIntervalMs)
     const hasWaiting = this.#lookups.dispatch(now, isIdle && this.trust.isBootstrapped)
     // A reply ends any wait for a header, and the stall detector needs an input in each block interval.
@@ -387,13 +398,13 @@ export class LightCore {
   }
 
   /** A light node skips every block, so it fetches the one that shows each transaction's outcome. */
-  #serveJournal(now: number): void {
+  #serveJournal(): void {
     const { journal } = this.account
     journal.emitEffects({
       effect: effect =>
         effect.type === 'keepJournal'
           ? this.#context.effect(effect)
-          : this.#finder.find(effect.height, now, block => journal.takeSkippedBlock(block))
+          : this.#finder.find(effect.height, block => journal.takeSkippedBlock(block))
     })
   }
 

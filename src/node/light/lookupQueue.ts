@@ -9,8 +9,9 @@ import type { SignatureCheck } from '#core/crypto/ed25519'
 import type { StateHeader } from '#core/light/schema'
 import { MAX_REQUESTS } from '#core/limits'
 import { isRecent } from '#core/proofs/prove'
-import type { ProofReply, StateProof } from '#core/proofs/proofSchema'
+import type { ProofReply, StateProof, ValuesReply } from '#core/proofs/proofSchema'
 import { BAD_SENDER_SIGNATURE, senderCheck } from '#core/proofs/senderSignature'
+import { openValues } from '#core/proofs/stateValues'
 import { formatSubject } from '#core/proofs/subject'
 import type { Subject } from '#core/proofs/subject'
 import { openProof } from '#core/proofs/verifyProof'
@@ -36,7 +37,7 @@ const MAX_ATTEMPTS = 3
  */
 const MAX_ARCHIVE_ATTEMPTS = 16
 /** Error codes from a peer that has pruned the block. */
-const NEEDS_ARCHIVE: ReadonlySet<string> = new Set(['too-old', 'unknown-block'])
+export const NEEDS_ARCHIVE: ReadonlySet<string> = new Set(['too-old', 'unknown-block'])
 /** Reasons for rejecting a header that do not imply misbehaviour by the peer that sent it. */
 const BLAMELESS_CODES: ReadonlySet<string> = new Set(['not-later', 'fork', 'other-history', 'ancestry-unknown'])
 /** Maximum number of queued lookups, which is more than a user would start by hand. */
@@ -47,12 +48,14 @@ const MAX_WAITING = 16
  */
 const QUEUE_TIMEOUT_MS = 15_000
 
-/** A value or block to look up. `done` is called exactly once. */
+/** A value, several values of one state, or a block to look up. `done` is called exactly once. */
 type LookupRequest =
   | { subject: Subject; done: (result: Result<LookupResult>) => void }
+  | { subjects: readonly Subject[]; done: (result: Result<LookupResult>) => void }
   | { block: WitnessRequest; checker: WitnessChecker; done: (result: Result<CheckedBlock>) => void }
 type Lookup = LookupRequest & { attempts: number; since: number }
 type ValueLookup = Extract<Lookup, { subject: Subject }>
+type ValuesLookup = Extract<Lookup, { subjects: readonly Subject[] }>
 type BlockLookup = Extract<Lookup, { block: WitnessRequest }>
 
 /**
@@ -62,6 +65,8 @@ function peerFailure(code: Uint8Array): Failure {
   const reason = String.fromCharCode(...code)
   return fail(/^[a-z-]{1,32}$/.test(reason) ? reason : 'no-proof', 'the peer has no proof')
 }
+
+const subjectBytes = (subject: Subject): Uint8Array => utf8(formatSubject(subject))
 
 export class LookupQueue {
   readonly #waiting: Lookup[] = []
@@ -105,13 +110,18 @@ export class LookupQueue {
   }
 
   #ask(lookup: Lookup, to: PeerId): void {
-    const asked =
-      'block' in lookup
-        ? this.#askPacked(lookup, to)
-        : this.context.ask(to, 'proofRequest', { subject: utf8(formatSubject(lookup.subject)) }, answer =>
-            answer.ok ? this.#takeProof(lookup, to, answer.value) : this.#retry(lookup, answer)
-          )
-    if (!asked) this.#waiting.push(lookup)
+    if (!this.#send(lookup, to)) this.#waiting.push(lookup)
+  }
+
+  #send(lookup: Lookup, to: PeerId): boolean {
+    if ('block' in lookup) return this.#askPacked(lookup, to)
+    if ('subjects' in lookup)
+      return this.context.ask(to, 'valuesRequest', { subjects: lookup.subjects.map(subjectBytes) }, answer =>
+        answer.ok ? this.#takeValues(lookup, to, answer.value) : this.#retry(lookup, answer)
+      )
+    return this.context.ask(to, 'proofRequest', { subject: subjectBytes(lookup.subject) }, answer =>
+      answer.ok ? this.#takeProof(lookup, to, answer.value) : this.#retry(lookup, answer)
+    )
   }
 
   #askPacked(lookup: BlockLookup, to: PeerId): boolean {
@@ -138,7 +148,7 @@ export class LookupQueue {
   #attemptsFor({ code }: Failure): number {
     if (code === 'too-large') return 1
     // Asking the same peer again would only repeat its answer.
-    if (code === 'unknown-agent') return Math.min(MAX_ATTEMPTS, this.context.peers.size)
+    if (code === 'unknown-agent' || code === 'unknown-meme') return Math.min(MAX_ATTEMPTS, this.context.peers.size)
     return NEEDS_ARCHIVE.has(code)
       ? Math.max(MAX_ATTEMPTS, Math.min(this.context.peers.size, MAX_ARCHIVE_ATTEMPTS))
       : MAX_ATTEMPTS
@@ -211,6 +221,14 @@ export class LookupQueue {
     this.#whenTrusted(lookup, from, proof.header, () => this.#finishProof(lookup, proof, opened.value))
   }
 
+  #takeValues(lookup: ValuesLookup, from: PeerId, { headers: [header], claims, code }: ValuesReply): void {
+    if (header === undefined) return this.#retry(lookup, peerFailure(code))
+    const opened = openValues(this.context.network, lookup.subjects, header, claims)
+    if (!opened.ok) return this.#penaliseAndRetry(from, lookup, opened)
+    const proof = { header, claim: [], block: [] }
+    this.#whenTrusted(lookup, from, header, () => this.#finishProof(lookup, proof, opened.value))
+  }
+
   #takeRefusal(lookup: ValueLookup, from: PeerId, failure: Failure): void {
     const { subject } = lookup
     // Peers before 0.6.0 find a transaction only by its block's hash.
@@ -231,7 +249,7 @@ export class LookupQueue {
     this.start({ subject: { kind: 'block', height }, done }, this.context.now, to)
   }
 
-  #finishProof(lookup: ValueLookup, proof: StateProof, { value, stateHeader }: OpenedProof): void {
+  #finishProof(lookup: ValueLookup | ValuesLookup, proof: StateProof, { value, stateHeader }: OpenedProof): void {
     this.trust.confirmations++
     const steps = this.trust.headerChain.stepsTo(proof.header)
     if (steps === null)

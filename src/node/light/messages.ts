@@ -19,6 +19,10 @@ export type LightInput =
    * core/proofs/subject.ts.
    */
   | { type: 'lookUp'; id: number; subject: string }
+  /** Requests several values of one state. The result's value is their list, and its proof is that of `head`. */
+  | { type: 'lookUpAll'; id: number; subjects: readonly string[] }
+  /** Requests one final block. */
+  | { type: 'readBlock'; id: number; height: number }
   /** Requests a run of final blocks from a height on. */
   | { type: 'readBlocks'; id: number; from: number }
   /** Requests one step of reading a channel (see `ChannelReader.read`). */
@@ -105,6 +109,7 @@ export type LightEffect =
   | { type: 'lookedUp'; id: number; result: Result<LookupResult> }
   /** The blocks are verified. There are none if no peer has supplied them. */
   | { type: 'blocksRead'; id: number; result: Result<readonly Block[]> }
+  | { type: 'blockRead'; id: number; result: Result<Block> }
   | { type: 'channelRead'; id: number; result: Result<ChannelStep> }
   | { type: 'blockChecked'; id: number; result: Result<CheckedBlock> }
   /** Rejects a peer's request for data that a light node does not have. */

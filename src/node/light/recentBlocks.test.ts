@@ -65,8 +65,7 @@ describe('social activity on a light node', () => {
     const { light, phone, submit, state } = createRoom()
     submit(meme('made on a laptop'), 1)
     light.run(12_000)
-    const page = phone.page()
-    const [seen] = page.ok ? page.value.memes : []
+    const [seen] = phone.memes()
     expect(seen).toMatchObject({ mine: false, content: { text: 'made on a laptop' }, quality: null })
     expect(light.events.filter(({ kind }) => kind === 'social')).toHaveLength(1)
 
@@ -77,7 +76,7 @@ describe('social activity on a light node', () => {
       PHONE,
       toHex(signerAt(1).publicKey)
     ])
-    expect(phone.meme(seen!.id)).toMatchObject({ ok: true, value: { myReaction: 'love', reactions: { love: 1 } } })
+    expect(phone.memes().at(-1)).toMatchObject({ id: seen!.id, myReaction: 'love', reactions: { love: 1 } })
   })
 
   it('shows an alliance offer and accepts it', () => {

@@ -9,6 +9,7 @@ import { blockHash } from '#core/crypto/signing'
 import { OFFER_BLOCKS } from '#core/state/alliances'
 import type { PeerId } from '../ports'
 import { isShownByLightNodes, socialTransactionsForFeed } from '../base/socialTransactions'
+import { TX_MEME, TX_REACT } from '#core/transactions/dispatcher'
 import type { LightContext } from './lightContext'
 import { blocksLeadTo } from './blockLinks'
 
@@ -41,6 +42,8 @@ interface BlockRef {
   hash: Uint8Array
 }
 
+const isAboutMeme = ({ transaction: { kind } }: SocialActivity): boolean => kind === TX_MEME || kind === TX_REACT
+
 export class RecentBlocks {
   /** True while the UI shows social activity. */
   isWatched = false
@@ -48,6 +51,8 @@ export class RecentBlocks {
   activities: readonly SocialActivity[] = []
   /** Incremented whenever `activities` is updated. */
   version = 0
+  /** Incremented when the node learns of a meme or a reaction, or may have missed one. */
+  memeVersion = 0
   #newest: BlockRef | null = null
   /** The parent of the oldest block fetched so far. */
   #backfillFrom: BlockRef | null = null
@@ -101,6 +106,7 @@ export class RecentBlocks {
     // ones. Discard the older blocks and fetch them again.
     if (!isContiguous) this.#backfillFrom = { height: from - 1, hash: blocks[0]!.header.parent }
     this.#newest = head
+    if (!isContiguous || activities.some(isAboutMeme)) this.memeVersion++
     this.#setActivities(isContiguous ? [...this.activities, ...activities] : activities)
     if (!isContiguous) return
     for (const { header, transactions } of blocks) {
@@ -115,7 +121,9 @@ export class RecentBlocks {
     const [{ header }] = blocks as [Block]
     this.#backfillAttempts = 0
     this.#backfillFrom = { height: header.height - 1, hash: header.parent }
-    this.#setActivities([...this.#activitiesIn(blocks), ...this.activities])
+    const activities = this.#activitiesIn(blocks)
+    if (activities.some(isAboutMeme)) this.memeVersion++
+    this.#setActivities([...activities, ...this.activities])
   }
 
   #setActivities(activities: readonly SocialActivity[]): void {

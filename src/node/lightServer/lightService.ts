@@ -5,10 +5,13 @@
 import type { BlockEntry } from '#core/chain/blockTree'
 import type { HeaderQuery } from '#core/light/headerSync'
 import { lightNetwork } from '#core/light/stateHeader'
+import { fromUtf8 } from '#core/encoding/bytes'
 import type { MessageOf } from '#core/encoding/wire'
 import { MAX_HEIGHT } from '#core/light/schema'
 import type { StateHeader } from '#core/light/schema'
 import { proveAgents } from '#core/proofs/agentRecords'
+import type { ValuesReply } from '#core/proofs/proofSchema'
+import { noValues, proveValues } from '#core/proofs/stateValues'
 import type { Certificate } from '#core/schema'
 import type { NodeContext } from '../base/nodeContext'
 import type { StoredStateHeader } from '../ports'
@@ -61,6 +64,12 @@ export class LightService {
     return provable === null
       ? { headers: [], records: [] }
       : { headers: [provable.header], records: proveAgents(provable.entry.state!, keys) }
+  }
+
+  values(subjects: readonly Uint8Array[]): ValuesReply {
+    const provable = this.provableState()
+    if (provable === null) return noValues('nothing-final')
+    return proveValues(this.#context.networkId, provable.header, provable.entry.state!, subjects.map(fromUtf8))
   }
 
   /** Returns the state headers that answer a light node's query, as `StateHeaderReply` describes. */

@@ -90,6 +90,7 @@ const WITNESS_COST_BYTES = 512 * 1024
 const ANSWER_COST_BYTES: Readonly<Record<number, number>> = {
   [MESSAGES.proofRequest.id]: PROOF_COST_BYTES,
   [MESSAGES.agentsRequest.id]: 4 * PROOF_COST_BYTES,
+  [MESSAGES.valuesRequest.id]: 4 * PROOF_COST_BYTES,
   [MESSAGES.channelRequest.id]: PROOF_COST_BYTES,
   [MESSAGES.signedChannelRequest.id]: PROOF_COST_BYTES,
   [MESSAGES.rehearsalRequest.id]: 4 * PROOF_COST_BYTES,
@@ -547,6 +548,7 @@ export function signatureChecksOf(
       return stateHeader(message.value)
     case 'stateHeaderReply':
     case 'agentsReply':
+    case 'valuesReply':
       return all(message.value.headers.map(stateHeader))
     case 'manifestReply':
       return all([...message.value.headers.map(stateHeader), ...message.value.blocks.map(block)])

@@ -4,7 +4,7 @@ import { cachedHex, equalBytes, fromUtf8, toHex } from '#core/encoding/bytes'
 import { decode } from '#core/encoding/codec'
 import { MAX_MEMES, MAX_RECIPE_BYTES, MAX_SKETCHES } from '#core/limits'
 import { MemePayload } from '#core/schema'
-import type { AgentRecord, MemeRecord, Transaction } from '#core/schema'
+import type { AgentRecord, MemeInfluence, MemeRecord, Transaction } from '#core/schema'
 import { dramaName, recentDrama } from '#core/state/drama'
 import { influenceAt, memeAt, memeId, memePosition, recentMemes, scoreMeme } from '#core/state/memes'
 import { TX_MEME } from '#core/transactions/dispatcher'
@@ -14,6 +14,7 @@ import { isAutomatic } from '#agent/social/memeGeneratorMark'
 import { reactionTo } from '#agent/memeReaction'
 import type { NodeCore } from '../full/nodeCore'
 import { nameOf } from '../queries/agentName'
+import { contentView } from './memeContent'
 import { memeFactsOf, nameOfReaction, publishedRemark } from './memeReactions'
 import { personalityOfRecord } from '../queries/personality'
 
@@ -34,6 +35,13 @@ export interface PublishedMeme {
   caption: string
 }
 
+export const UNAVAILABLE_CONTENT: PublishedMeme = { content: null, caption: '' }
+
+export const publishedMeme = ({ format, recipe, caption }: MemePayload): PublishedMeme => ({
+  content: contentView(format, recipe),
+  caption: fromUtf8(caption) ?? ''
+})
+
 /** Returns the payload of the transaction that published the meme, or null if there is none. */
 export function findMemePayload(transactions: readonly Transaction[], id: Uint8Array): MemePayload | null {
   for (const { kind, payload } of transactions) {
@@ -47,19 +55,30 @@ export function latestState(core: NodeCore): WorldState {
   return core.head().state ?? core.tree.final.state!
 }
 
-/** @param before only memes with a lower number are returned; null starts at the newest */
+/**
+ * Returns the numbers of the memes on a page, newest first, and the `before` of the next page.
+ * @param before only memes with a lower number are returned; null starts at the newest
+ */
+export function pageBelow(
+  total: number,
+  before: number | null,
+  size: number
+): { numbers: number[]; next: number | null } {
+  const from = Math.min(before ?? total, total)
+  const oldestNumber = Math.max(0, total - MAX_MEMES)
+  const numbers: number[] = []
+  for (let number = from - 1; number >= oldestNumber && numbers.length < size; number--) numbers.push(number)
+  const last = from - numbers.length
+  return { numbers, next: last > oldestNumber ? last : null }
+}
+
 export function memesBelow(
   state: WorldState,
   before: number | null
 ): { records: MemeRecord[]; total: number; next: number | null } {
-  const { count: total, records } = state.view.memes
-  const from = Math.min(before ?? total, total)
-  const oldestNumber = Math.max(0, total - records.length)
-  const page: MemeRecord[] = []
-  for (let number = from - 1; number >= oldestNumber && page.length < MEME_PAGE_SIZE; number--)
-    page.push(memeAt(state, number % MAX_MEMES))
-  const last = from - page.length
-  return { records: page, total, next: last > oldestNumber ? last : null }
+  const total = state.view.memes.count
+  const { numbers, next } = pageBelow(total, before, MEME_PAGE_SIZE)
+  return { records: numbers.map(number => memeAt(state, number % MAX_MEMES)), total, next }
 }
 
 /**
@@ -91,49 +110,71 @@ function referrersOf(state: WorldState, id: Uint8Array): string[] {
   return found
 }
 
-export function memeView(core: NodeCore, record: MemeRecord, published: PublishedMeme): MemeView {
-  const state = latestState(core)
-  const { creativity, relevance, virality, quality } = record
-  const { influence, virality: currentVirality, reactions } = influenceAt(state, record.number % MAX_MEMES)
-  const me = state.positionOf(core.publicKey)
-  const counts: Record<ReactionName, number> = { love: 0, like: 0, neutral: 0, dislike: 0 }
-  let mine: ReactionName | null = null
-  const reactedBy: MemeView['reactedBy'] = []
-  // One block can record several reactions of an agent (see Known weaknesses in PROTOCOL.md).
-  const reactors = new Set<number>()
+interface CountedReaction {
+  /** The agent's position in the registry. */
+  agent: number
+  reaction: ReactionName
+  height: number
+}
+
+/** Returns each agent's first reaction. One block can record several (see Known weaknesses in PROTOCOL.md). */
+export function countedReactions({ reactions }: MemeInfluence): CountedReaction[] {
+  const byAgent = new Map<number, CountedReaction>()
   for (const { agent, kind, height } of reactions) {
     const reaction = nameOfReaction(kind)
-    if (reaction === null || reactors.has(agent)) continue
-    reactors.add(agent)
-    counts[reaction]++
-    if (agent === me) mine = reaction
-    const reactor = state.agentAt(agent)
-    const { publicKey } = reactor
-    const remark = publishedRemark(state, reactor, record, reaction)
-    reactedBy.push({ publicKey: cachedHex(publicKey), name: nameOf(core, publicKey), reaction, height, remark })
+    if (reaction !== null && !byAgent.has(agent)) byAgent.set(agent, { agent, reaction, height })
   }
-  const own = equalBytes(record.creator, core.publicKey)
+  return [...byAgent.values()]
+}
+
+/** Builds the part of a meme's view that needs no other record, and so is the same on a light node. */
+export function recordedMeme(
+  record: MemeRecord,
+  influence: MemeInfluence,
+  published: PublishedMeme,
+  viewer: { publicKey: Uint8Array; position: number | null; nameOf(publicKey: Uint8Array): string }
+): Omit<MemeView, 'final' | 'referredBy' | 'reactedBy' | 'suggestion'> {
+  const reactions = countedReactions(influence)
+  const counts: Record<ReactionName, number> = { love: 0, like: 0, neutral: 0, dislike: 0 }
+  for (const { reaction } of reactions) counts[reaction]++
   return {
     id: toHex(record.id),
     number: record.number,
     creator: toHex(record.creator),
-    creatorName: nameOf(core, record.creator),
-    mine: own,
+    creatorName: viewer.nameOf(record.creator),
+    mine: equalBytes(record.creator, viewer.publicKey),
     height: record.height,
-    final: record.height <= core.tree.final.height,
     ...published,
     automatic: isAutomatic(published.content),
     tags: record.tags.map(tag => fromUtf8(tag) ?? ''),
     references: record.references.map(toHex),
-    referredBy: referrersOf(state, record.id),
-    quality: { creativity, relevance, virality, quality },
-    fame: fameGain(quality),
-    influence,
-    virality: currentVirality,
+    quality: ratingOf(record),
+    fame: fameGain(record.quality),
+    influence: influence.influence,
+    virality: influence.virality,
     reactions: counts,
+    myReaction: reactions.find(({ agent }) => agent === viewer.position)?.reaction ?? null
+  }
+}
+
+export function memeView(core: NodeCore, record: MemeRecord, published: PublishedMeme): MemeView {
+  const state = latestState(core)
+  const influence = influenceAt(state, record.number % MAX_MEMES)
+  const me = state.positionOf(core.publicKey)
+  const viewer = { publicKey: core.publicKey, position: me, nameOf: (key: Uint8Array) => nameOf(core, key) }
+  const meme = recordedMeme(record, influence, published, viewer)
+  const reactedBy = countedReactions(influence).map(({ agent, reaction, height }) => {
+    const reactor = state.agentAt(agent)
+    const { publicKey } = reactor
+    const remark = publishedRemark(state, reactor, record, reaction)
+    return { publicKey: cachedHex(publicKey), name: nameOf(core, publicKey), reaction, height, remark }
+  })
+  return {
+    ...meme,
+    final: record.height <= core.tree.final.height,
+    referredBy: referrersOf(state, record.id),
     reactedBy,
-    myReaction: mine,
-    suggestion: own || me === null ? null : suggestionFor(state, state.agentAt(me), me, record)
+    suggestion: meme.mine || me === null ? null : suggestionFor(state, state.agentAt(me), me, record)
   }
 }
 

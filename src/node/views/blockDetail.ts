@@ -4,7 +4,7 @@
  */
 import { toHex } from '#core/encoding/bytes'
 import { Block } from '#core/schema'
-import type { Certificate, Genesis, Header, Transaction } from '#core/schema'
+import type { Certificate, Genesis, Transaction } from '#core/schema'
 import { blockHash, transactionId } from '#core/crypto/signing'
 import { reasonName } from '#core/social/blockEvaluation'
 import { decodeOpinion } from '#core/social/opinion'
@@ -97,7 +97,11 @@ export function blockDetail(core: NodeCore, found: FoundBlock): BlockDetail {
   const parent = core.tree.get(toHex(header.parent)) ?? found.parent
   const view =
     entry === undefined
-      ? storedBlockView(core, header, hash, block.transactions.length)
+      ? {
+          ...storedBlockView(block, hash, key => nameOf(core, key)),
+          ...blockLender(core, header),
+          totalWeight: core.rounds.setAt(header.height)?.total ?? 0
+        }
       : blockView(core, entry, finalChain(core))
   const validators = validatorVotes(core, found)
   const votes = validators.reduce(
@@ -111,12 +115,7 @@ export function blockDetail(core: NodeCore, found: FoundBlock): BlockDetail {
       : candidate
   return {
     ...view,
-    networkId: toHex(core.networkId),
-    txRoot: toHex(header.txRoot),
-    stateRoot: toHex(header.stateRoot),
-    seed: toHex(header.seed),
-    signature: toHex(block.signature),
-    sizeBytes: Block.value_serializedSize(block),
+    ...blockContents(core.networkId, block),
     transactionList: block.transactions.map(transaction => transactionView(core, transaction)),
     rules: parent?.state == null ? null : rulesAfter(core, parent.state),
     candidates: parent?.state == null ? [] : candidatesOn(core, parent, parent.state).map(withThisBlock),
@@ -135,26 +134,37 @@ export function blockDetail(core: NodeCore, found: FoundBlock): BlockDetail {
   }
 }
 
-/**
- * Builds the view of a block that is no longer in the tree. The store holds only final blocks, so
- * the block must be final.
- */
-function storedBlockView(core: NodeCore, header: Header, hash: string, transactions: number): BlockView {
-  const total = core.rounds.setAt(header.height)?.total ?? 0
+export const blockContents = (
+  networkId: Uint8Array,
+  block: Block
+): Pick<BlockDetail, 'networkId' | 'txRoot' | 'stateRoot' | 'seed' | 'signature' | 'sizeBytes'> => ({
+  networkId: toHex(networkId),
+  txRoot: toHex(block.header.txRoot),
+  stateRoot: toHex(block.header.stateRoot),
+  seed: toHex(block.header.seed),
+  signature: toHex(block.signature),
+  sizeBytes: Block.value_serializedSize(block)
+})
+
+/** Builds the view of a block from a store or a peer, which must be final. */
+export function storedBlockView(
+  { header, transactions }: Block,
+  hash: string,
+  nameOfKey: (publicKey: Uint8Array) => string
+): BlockView {
   return {
     hash,
     height: header.height,
     parent: toHex(header.parent),
     status: 'final',
     proposer: toHex(header.proposer),
-    proposerName: header.height === 0 ? 'genesis' : nameOf(core, header.proposer),
-    ...blockLender(core, header),
+    proposerName: header.height === 0 ? 'genesis' : nameOfKey(header.proposer),
     rank: header.rank,
     timestamp: header.timestamp,
-    transactions,
+    transactions: transactions.length,
     notarisedWeight: 0,
     finalisedWeight: 0,
-    totalWeight: total,
+    totalWeight: 0,
     acceptance: 'accepted'
   }
 }

@@ -1,11 +1,11 @@
 /**
- * Derives a light node's view of memes and alliances from the blocks of the last few hours.
- * Ratings, trust and influence are part of the state, which a light node lacks, so they are left
- * empty.
+ * Derives what a light node knows of memes and alliances from its recent blocks, without a request.
+ * Ratings, trust and influence are part of the state, so they are left empty. `ProvedGallery` has the
+ * room's other memes.
  */
 import type { PollView, SocialView } from '#bridge/social/alliances'
 import type { ApiResult } from '#bridge/apiResult'
-import type { MemeDraft, MemeInspection, MemePage, MemeView } from '#bridge/social/memes'
+import type { MemeDraft, MemeInspection, MemeView } from '#bridge/social/memes'
 import { equalBytes, fromUtf8, cachedHex, toHex } from '#core/encoding/bytes'
 import { decode } from '#core/encoding/codec'
 import { MAX_RECIPE_BYTES } from '#core/limits'
@@ -47,11 +47,10 @@ export class LightSocial {
   constructor(readonly core: LightCore) {}
 
   view(): SocialView {
-    const memes = this.#gallery()
     const viewer = { self: this.core.publicKey, nameOf: (key: Uint8Array) => lightNameOf(this.core, key) }
     return {
       poll: this.#poll(),
-      memes: { total: memes.length, version: String(this.core.recent.version) },
+      memes: { total: this.memes().length, version: this.memeVersion },
       alliances: alliancesIn(this.core).map(record => allianceView(viewer, record)),
       influence: [],
       standings: null,
@@ -87,34 +86,24 @@ export class LightSocial {
 
   // ---------------------------------------------------------------------------------------- memes
 
-  inspect(draft: MemeDraft): ApiResult<MemeInspection> {
+  /** Changes when a meme's view may have changed. The node's own reactions are found by its position. */
+  get memeVersion(): string {
+    const { recent, account } = this.core
+    return `${recent.memeVersion}/${account.position}`
+  }
+
+  /** @param isProved whether the node has a proof of an older meme with this id */
+  inspect(draft: MemeDraft, isProved: (id: string) => boolean): ApiResult<MemeInspection> {
     const payload = payloadOfDraft(draft)
     if (!payload.ok) return { ok: false, code: payload.code, message: `Not possible: ${payload.detail}.` }
     const { format, recipe } = payload.value
     const id = toHex(memeId(format, recipe))
-    const published = this.#gallery().some(meme => meme.id === id)
+    const published = isProved(id) || this.memes().some(meme => meme.id === id)
     return { ok: true, value: { id, sizeBytes: recipe.length, maxBytes: MAX_RECIPE_BYTES, quality: null, published } }
   }
 
-  /** Returns all known memes as a single page. */
-  page(): ApiResult<MemePage> {
-    const memes = this.#gallery()
-    return { ok: true, value: { memes, total: memes.length, next: null } }
-  }
-
-  meme(id: string): ApiResult<MemeView> {
-    const found = this.#gallery().find(meme => meme.id === id)
-    return found === undefined
-      ? {
-          ok: false,
-          code: 'unknown-meme',
-          message: 'This meme is not in a recent block, and this device does not store older blocks.'
-        }
-      : { ok: true, value: found }
-  }
-
-  /** Returns the known memes, newest first. */
-  #gallery(): MemeView[] {
+  /** Returns the memes of the recent blocks, newest first. They are numbered from the oldest of them. */
+  memes(): MemeView[] {
     const { activities, version } = this.core.recent
     if (this.#cachedVersion === version) return this.#memes
     this.#cachedVersion = version

@@ -6,7 +6,7 @@ import { cachedHex, equalBytes, fromHex, toHex } from '#core/encoding/bytes'
 import { FAMILIES } from '#core/families/registry'
 import { memo } from '#core/memo'
 import { nameFromBytes } from '#core/names'
-import { agentIdOf } from '#core/crypto/signing'
+import { agentIdOf, transactionRoot } from '#core/crypto/signing'
 import { isAlive, quorumWeight } from '#core/state/worldState'
 import { weightIn } from '#core/light/stateHeader'
 import type { AgentRecord } from '#core/schema'
@@ -206,6 +206,8 @@ export const finalHeadOf = memo(({ header, hash, signedWeight, totalWeight }: Ve
   totalWeight
 }))
 
+const EMPTY_ROOT = transactionRoot([])
+
 /**
  * Lists the recent final blocks whose certificates this node has seen. Blocks in between are never
  * fetched.
@@ -219,7 +221,7 @@ export function lightChain(core: LightCore): ChainView {
       proposerName: lightNameOf(core, block.header.proposer),
       ...lenderView(core.config, block.header, publicKey => lightNameOf(core, publicKey)),
       rank: block.header.rank,
-      transactions: 0,
+      transactions: equalBytes(block.header.txRoot, EMPTY_ROOT) ? 0 : null,
       notarisedWeight: signedWeight,
       finalisedWeight: signedWeight,
       acceptance: 'accepted'

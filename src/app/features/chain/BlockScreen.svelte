@@ -2,7 +2,7 @@
   import type { BlockDetail } from '#bridge/views/chain'
   import type { ApiResult } from '#bridge/apiResult'
   import { t } from '../../i18n'
-  import { blockText } from '../../i18n/chain/chain'
+  import { blockText, chainText } from '../../i18n/chain/chain'
   import { useApp } from '../../shell/appContext'
   import { blockHref, blockQuery, memeHref, type Route } from '../../shell/routes'
   import { displayStatus, isTimedOut, STATUS_ICON } from './blockStatus'
@@ -47,9 +47,11 @@
 
   /** The hash of the block whose transactions are all shown. */
   let expanded = $state<string | null>(null)
-  let response = $state.raw<ApiResult<BlockDetail> | null>(null)
+  let answer = $state.raw<{ id: number | string; result: ApiResult<BlockDetail> } | null>(null)
   const id = $derived(blockQuery(route.id))
   const light = $derived(session.live && session.view.status?.role === 'light')
+  /** A light node needs a while for another block, and must not show the previous one meanwhile. */
+  const response = $derived(answer === null || (light && answer.id !== id) ? null : answer.result)
   const block = $derived(response?.ok ? response.value : null)
   /**
    * The block's entry in the block tree. `refreshKey` changes when this entry changes or the head
@@ -61,7 +63,8 @@
   )
   const status = $derived(block ? displayStatus(block, block.candidates) : 'proposed')
   const rules = $derived(block?.rules ?? session.view.rules)
-  const older = $derived(block && block.height > 0 ? blockHref(block.parent) : null)
+  /** After a reload, a light node finds a block only by its height. */
+  const older = $derived(block && block.height > 0 ? blockHref(light ? block.height - 1 : block.parent) : null)
   /**
    * The link to the next block. Final blocks link by height, because a block received during
    * catch-up has no list of children.
@@ -75,8 +78,9 @@
   $effect(() => {
     void refreshKey
     let isCurrent = true
-    void session.block(id).then(result => {
-      if (isCurrent) response = result
+    const asked = id
+    void session.block(asked).then(result => {
+      if (isCurrent) answer = { id: asked, result }
     })
     return () => (isCurrent = false)
   })
@@ -125,7 +129,9 @@
           </a>
         {/if}
       </p>
-      {#if block.height === 0}<p class="story">{blockText.genesis}</p>{:else}<p class="story">
+      {#if block.height === 0}<p class="story">{blockText.genesis}</p>{:else if light}<p class="story">
+          {blockText.proved} <a href="#/node?open=membership">{chainText.toFull}</a>
+        </p>{:else}<p class="story">
           {#if status === 'final'}{winnerText(block.candidates, block, rules, session.live, {
               me: session.view.status?.publicKey,
               social: session.view.social
@@ -139,7 +145,7 @@
   </header>
   {#if block}
     <div class="cards spaced" style:--first="1.4fr">
-      {#if block.height > 0}
+      {#if block.height > 0 && !light}
         <div class="column">
           <section class="card" aria-label={blockText.voters}>
             <div class="flow apart">
@@ -206,7 +212,7 @@
       </section>
     </div>
     <DisclosureList>
-      {#if block.height > 0}
+      {#if block.height > 0 && !light}
         <Disclosure id="ranking" title={t.inLine} summary={blockText.rankingSummary} isPrinted>
           {#if block.candidates.length > 0}
             <ProposerRankingTable
@@ -221,8 +227,10 @@
         </Disclosure>
         <BlockCertificates {block} />
         <AuditTrail hash={block.hash} />
-        {#if session.live && status === 'final'}<BlockCheck id={block.hash} />{/if}
       {/if}
+      {#if block.height > 0 && session.live && status === 'final'}<BlockCheck
+          id={light ? block.height : block.hash}
+        />{/if}
       <BlockHeaderFields {block} />
     </DisclosureList>
   {:else if light && response && !response.ok}

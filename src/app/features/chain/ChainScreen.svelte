@@ -1,4 +1,5 @@
 <script lang="ts">
+  import type { BlockView } from '#bridge/views/chain'
   import { parsePastedBlock } from '#core/encoding/pastedText'
   import { t } from '../../i18n'
   import { chainText } from '../../i18n/chain/chain'
@@ -52,6 +53,10 @@
   let isMine = $state(restored.isMine)
   /** Why the latest search found no block. */
   let noResult = $state('')
+  /** Counts searches. A light node asks its peers, so an answer can arrive after the next search or after leaving. */
+  let searches = 0
+  let isSearching = $state(false)
+  $effect(() => () => searches++)
   /** The current page of heights, where 0 is the newest. */
   let page = $state(restored.page)
   $effect(() => void Object.assign(screenState, { shape, typed, asked, isMine, page }))
@@ -79,20 +84,30 @@
         .sort((a, b) => b.height - a.height || a.rank - b.rank)
   )
 
+  /** After a reload, a light node finds a block only by its height. */
+  const hrefOf = (block: BlockView): string => blockHref(isLight ? block.height : block.hash)
+
   async function find(event: SubmitEvent) {
     event.preventDefault()
+    const search = ++searches
     noResult = ''
     asked = ''
     isMine = false
-    if (typed.trim() === '') return
     const blockId = parsePastedBlock(typed)
-    if (blockId !== null) {
-      const result = await session.block(blockId)
-      if (result.ok) return router.go(blockHref(result.value.hash))
-    }
+    isSearching = blockId !== null && isLight
+    if (typed.trim() === '') return
     const query = String(blockId ?? typed.trim().toLowerCase())
+    const result = blockId === null ? null : await session.block(blockId)
+    if (search !== searches) return
+    isSearching = false
+    if (result?.ok) return router.go(hrefOf(result.value))
+    // The chain has reached this height, so the node's reason says more than a search that finds nothing.
+    if (result !== null && typeof blockId === 'number' && blockId <= (view.chain?.finalHeight ?? 0)) {
+      noResult = result.message
+      return
+    }
     const [hit, ...more] = matchingBlocks(view.chain?.blocks ?? [], query)
-    if (hit !== undefined && blockId !== null && more.length === 0) router.go(blockHref(hit.hash))
+    if (hit !== undefined && blockId !== null && more.length === 0) router.go(hrefOf(hit))
     else if (hit !== undefined) asked = query
     else await findTransaction(query)
   }
@@ -101,7 +116,7 @@
   async function findTransaction(query: string) {
     const own = session.node.transactions.find(({ id }) => query.length >= MIN_ID_DIGITS && id.startsWith(query))
     const found = await session.tab.ask(api => api.transaction(own?.id ?? query))
-    if (!found.ok) noResult = chainText.nothing(query)
+    if (!found.ok) noResult = (isLight ? chainText.nothingOnLight : chainText.nothing)(query)
     else if (found.value.status === 'final') router.go(blockHref(found.value.height))
     else if (found.value.status === 'pending') noResult = chainText.pendingTransaction
     else noResult = chainText.droppedTransaction(found.value.message)
@@ -117,6 +132,7 @@
     <a class="button" href="#/proof">{chainText.proofs}</a>
   </form>
   {#if noResult !== ''}<p role="alert">{noResult}</p>{/if}
+  {#if isSearching}<p class="muted" role="status">{chainText.searching}</p>{/if}
 
   {#if !session.live}<p class="muted">{chainText.simulation}</p>
   {:else if isLight}
@@ -171,7 +187,7 @@
         {#each listed as block (block.hash)}
           {@const status = displayStatus(block, view.rankings.get(block.height)?.candidates)}
           <tr>
-            <td><a class="row-link" href={blockHref(block.hash)}>#{block.height}</a></td>
+            <td><a class="row-link" href={hrefOf(block)}>#{block.height}</a></td>
             <td class="status" data-status={status}>
               <span aria-hidden="true">{STATUS_ICON[status]}</span>
               {statusText(block, status)}

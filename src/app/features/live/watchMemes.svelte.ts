@@ -25,7 +25,9 @@ export function watchMemes(session: Session): void {
   })
 
   function keep(memes: readonly MemeView[]): void {
-    const all = [...new Map(memes.map(meme => [meme.id, meme])).values()].sort((a, b) => b.number - a.number)
+    const all = [...new Map(memes.map(meme => [meme.id, meme])).values()].sort(
+      (a, b) => b.height - a.height || b.number - a.number
+    )
     const own = all.find(({ mine }) => mine)
     known = all.filter((meme, i) => i < MAX_KEPT || meme === own)
   }
@@ -38,8 +40,8 @@ export function watchMemes(session: Session): void {
   async function loadPage(): Promise<void> {
     const { events } = session.node
     seenSeq = events.at(-1)?.seq ?? 0
-    const page = await session.tab.ask(api => api.memes(null))
-    if (page.ok) keep(page.value.memes)
+    const recent = await session.tab.ask(api => api.recentMemes())
+    if (recent.ok) keep(recent.value)
     const own = events.findLast(({ topic, mine }) => topic === 'meme' && mine)?.subject
     if (own !== undefined && !known?.some(({ id }) => id === own)) await loadEach([own])
   }

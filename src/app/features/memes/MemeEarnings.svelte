@@ -4,7 +4,7 @@
   import { useApp } from '../../shell/appContext'
   import { hasBacking } from '../backing/hasBacking'
 
-  /** Says what a published meme earned its creator. A light node does not know, and fame decides nothing with backing. */
+  /** Says what a published meme earned its creator. Fame decides nothing with backing. */
   let { meme, isExplained = false }: { meme: MemeView; isExplained?: boolean } = $props()
   const { session } = useApp()
   const text = memeText.earnings

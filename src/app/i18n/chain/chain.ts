@@ -14,6 +14,9 @@ export const chainText = {
   found: (n: number, what: string) => `${plural(n, 'block')} for “${isolate(what)}”`,
   nothing: (what: string) =>
     `No block here matches “${isolate(what)}”. Try a number that the chain has reached, a proposer’s name, the first digits of its hash, or a transaction’s whole ID.`,
+  searching: 'Searching…',
+  nothingOnLight: (what: string) =>
+    `Nothing that this light node holds matches “${isolate(what)}”. It finds any block by its height, but only the newest by name or hash, and only its own transactions.`,
   pendingTransaction: 'That transaction is pending, so no final block contains it yet.',
   droppedTransaction: (why: string) => `That transaction is in no block. ${why}`,
   clear: 'Show all',
@@ -28,7 +31,7 @@ export const chainText = {
   empty: 'No blocks yet. The first one appears here as soon as the validators have voted for it.',
   syncing: 'Your node is catching up with the room, so newer blocks may exist.',
   light:
-    'This tab is a light node. It verifies certificates but stores no blocks, so it cannot list their votes. Open a block to check it with data from a peer.',
+    'This tab is a light node. It stores no blocks, so it cannot list their votes. When you open a block, it fetches the block from a peer, with a proof.',
   toFull: 'Become a full node to see the votes',
   older: (n: number) => `Show ${n} older`,
   newer: 'Back to the newest',
@@ -56,8 +59,9 @@ export const blockText = {
   timedOut: 'This block did not get a quorum of votes in time. The round continues, so it can still become final.',
   genesis:
     'This is the genesis block, the first block of the chain. It defines the network’s rules and first members. It needs no votes, because a node accepts this block when it joins the network.',
-  loading: 'Loading this block from your node.',
+  loading: 'Loading this block…',
   notFound: 'Your node does not have this block',
+  proved: 'Your light node fetched this block from a peer, and verified that it is in the final chain.',
   newer: 'Newer',
   older: 'Older',
   voters: 'Who voted',

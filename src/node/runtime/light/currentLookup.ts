@@ -19,12 +19,12 @@ const CHECK_INTERVAL_MS = 100
 /** The pause before a lookup asks again although nothing has changed, because the last peer lagged. */
 const LAGGING_PEER_MS = 500
 
-export interface LookupHost {
+export interface LookupHost<S = string> {
   core: Pick<LightCore, 'head' | 'trust' | 'stalledSince'>
   /** Its timers must outlive the node, so that a waiting lookup ends. */
   clock: Clock
   hasStopped(): boolean
-  lookUp(subject: string): Promise<Result<LookupResult>>
+  lookUp(subject: S): Promise<Result<LookupResult>>
 }
 
 /** Returns the height of the last of the blocks that has transactions, or 0. */
@@ -37,7 +37,7 @@ function lastWithTransactions(headers: readonly Header[]): number {
  * If the room stalls at the end of an epoch, the result is that of the block before, the newest that
  * anyone can prove. It fails with `not-current` rather than be older than a state that the node has verified.
  */
-export async function lookUpCurrent(host: LookupHost, subject: string): Promise<Result<LookupResult>> {
+export async function lookUpCurrent<S>(host: LookupHost<S>, subject: S): Promise<Result<LookupResult>> {
   const { core, clock } = host
   const deadline = clock.now() + MAX_WAIT_MS
   const provedHeight = core.head.height

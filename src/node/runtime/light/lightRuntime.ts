@@ -63,6 +63,7 @@ import type { LightEffect, LightEvent, LightInput, LookupResult } from '../../li
 import type { WitnessChecker } from '../../light/witnessChecker'
 import { toSharedCheckpoint } from '../../views/sharedCheckpoint'
 import { lookUpCurrent } from './currentLookup'
+import type { LookupHost } from './currentLookup'
 import { FinalHeadLog } from './finalHeadLog'
 import { HeaderWriter } from './headerWriter'
 import { ProvedSocialState } from './provedSocialState'
@@ -75,7 +76,7 @@ const NO_BLOCKS = {
   ok: false,
   code: 'light',
   message:
-    'This tab is a light node and does not store blocks. Switch to a full node to inspect blocks, or request a proof of the value you need.'
+    'This tab is a light node and stores no blocks or votes. Switch to a full node to inspect them, or request a proof of the value you need.'
 } as const
 
 const NO_CHECKPOINT = {
@@ -104,7 +105,10 @@ export type LightRuntimeOptions = LiveOptions & {
   /** Set for a tab. While it is visible, the node fetches the names of the agents that it shows. */
   hasScreen?: boolean
 }
-type OwnInput = Extract<LightInput, { type: 'lookUp' | 'readBlocks' | 'readChannel' | 'checkBlock' | 'watch' | 'show' }>
+type OwnInput = Extract<
+  LightInput,
+  { type: 'lookUp' | 'lookUpAll' | 'readBlock' | 'readBlocks' | 'readChannel' | 'checkBlock' | 'watch' | 'show' }
+>
 type OwnEffect = Exclude<LightEffect, SharedEffect>
 
 interface RestoredLightNode {
@@ -215,12 +219,12 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
   }
 
   #lookUpCurrent(subject: string): Promise<Result<LookupResult>> {
-    const host = {
-      core: this.core,
-      clock: this.timers.clock,
-      hasStopped: () => this.connection.isStopped,
-      lookUp: (asked: string) => this.#lookUp(asked)
-    }
+    return this.whenCurrent(subject, asked => this.#lookUp(asked))
+  }
+
+  /** Repeats a lookup until its state includes every transaction that is known to be final. */
+  protected whenCurrent<S>(subject: S, lookUp: LookupHost<S>['lookUp']): Promise<Result<LookupResult>> {
+    const host = { core: this.core, clock: this.timers.clock, hasStopped: () => this.connection.isStopped, lookUp }
     return lookUpCurrent(host, subject)
   }
 
@@ -252,6 +256,7 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
       case 'refuse':
         return this.answers.answer(effect.id, fail('light'))
       case 'lookedUp':
+      case 'blockRead':
       case 'blocksRead':
       case 'channelRead':
       case 'blockChecked':

@@ -1,27 +1,50 @@
 /**
- * Adds to a light node what only a tab's screens ask for: recent social activity and the check of a
- * block. The library offers neither, so its bundle leaves them out.
+ * Adds to a light node what only a tab's screens ask for: social activity, the gallery, and blocks with
+ * their checks. The library offers none of these, so its bundle leaves them out.
  */
 import { fromHex, toHex } from '#core/encoding/bytes'
+import { decode } from '#core/encoding/codec'
+import { ok } from '#core/result'
 import type { Result } from '#core/result'
+import { ReactPayload } from '#core/schema'
+import { TX_REACT } from '#core/transactions/dispatcher'
 import type { ApiResult } from '#bridge/apiResult'
 import type { BlockCheck } from '#bridge/chain/audit'
+import type { BlockDetail } from '#bridge/views/chain'
 import type { NodeSlices } from '#bridge/views/update'
 import { apiFailure } from '../../intents/rejectionMessages'
-import type { CheckedBlock, LightEvent } from '../../light/messages'
+import type { CheckedBlock, LightEvent, LookupResult } from '../../light/messages'
 import { WITNESS_CHECKER } from '../../light/witnessChecker'
 import { badBlockId } from '../../queries/findBlock'
 import type { StoredChain } from '../../storage/storedChain'
 import { blockCheck, witnessRequest } from '../../views/blockCheckView'
 import { LightSocial } from '../../views/lightSocial'
-import { lightNameOf } from '../../views/lightViews'
 import { socialFeedEntry } from '../../views/socialEvents'
 import type { SocialLookup } from '../../views/socialEvents'
 import { LightRuntime, restoreLightNode } from './lightRuntime'
 import type { LightRuntimeOptions } from './lightRuntime'
+import { ProvedAgents } from './provedAgents'
+import { ProvedBlocks } from './provedBlocks'
+import { ProvedGallery } from './provedGallery'
+import type { ProvedSource } from './provedSource'
+
+type SocialEvent = Extract<LightEvent, { kind: 'social' }>
+
+const valuesOf = (found: Result<LookupResult>): Result<unknown[]> =>
+  found.ok ? ok(found.value.value as unknown[]) : found
 
 export class TabLightRuntime extends LightRuntime {
-  #social: LightSocial | null = null
+  readonly #source: ProvedSource = {
+    core: this.core,
+    values: async subjects => valuesOf(await this.#lookUpAll(subjects)),
+    currentValues: async subjects => valuesOf(await this.whenCurrent(subjects, asked => this.#lookUpAll(asked))),
+    block: height => this.userCalls.ask(id => this.input({ type: 'readBlock', id, height })),
+    explain: failure => this.explain(failure)
+  }
+  readonly #social = new LightSocial(this.core)
+  readonly #agents = new ProvedAgents(this.#source)
+  readonly #gallery = new ProvedGallery(this.#source, this.#agents, this.#social)
+  readonly #blocks = new ProvedBlocks(this.#source, this.#agents)
   #isWatched = false
 
   static override async open(options: LightRuntimeOptions, preloaded?: StoredChain): Promise<TabLightRuntime> {
@@ -30,32 +53,51 @@ export class TabLightRuntime extends LightRuntime {
     return node
   }
 
+  #lookUpAll(subjects: readonly string[]): Promise<Result<LookupResult>> {
+    return this.userCalls.ask(id => this.input({ type: 'lookUpAll', id, subjects }))
+  }
+
   protected override onEvent(event: LightEvent, now: number): void {
     if (event.kind !== 'social') return super.onEvent(event, now)
-    this.kind.events.add(socialFeedEntry(event.height, event.hash, event.transaction, this.#socialLookup()), now)
+    const { kind, payload } = event.transaction
+    const reaction = kind === TX_REACT ? decode(ReactPayload, payload) : null
+    if (reaction?.ok) void this.#announceReaction(event, toHex(reaction.value.meme))
+    else this.#announce(event, null, now)
+  }
+
+  /** The sentence names the meme's creator, which needs a proof if the meme is not in a recent block. */
+  async #announceReaction(event: SocialEvent, meme: string): Promise<void> {
+    const recent = this.#social.memes().find(({ id }) => id === meme)
+    if (recent !== undefined) return this.#announce(event, recent.creator, this.timers.now())
+    const record = await this.#gallery.record(meme)
+    if (!record.ok) return
+    await this.#agents.loadNames([record.value.creator])
+    this.#announce(event, toHex(record.value.creator), this.timers.now())
+  }
+
+  /** @param creator the creator of the meme, if the event is a reaction */
+  #announce({ height, hash, transaction }: SocialEvent, creator: string | null, now: number): void {
+    const lookup: SocialLookup = {
+      reader: toHex(this.core.publicKey),
+      isByAgent: sent => this.core.account.journal.isByAgent(sent),
+      nameOf: key => this.#agents.nameOf(fromHex(key)!),
+      creatorOf: () => creator,
+      alliance: id => this.#social.view().alliances.find(alliance => alliance.id === id) ?? null
+    }
+    this.kind.events.add(socialFeedEntry(height, hash, transaction, lookup), now)
     this.publisher.changed()
   }
 
-  #socialLookup(): SocialLookup {
-    return {
-      reader: toHex(this.core.publicKey),
-      isByAgent: transaction => this.core.account.journal.isByAgent(transaction),
-      nameOf: key => lightNameOf(this.core, fromHex(key)!),
-      creatorOf: id => {
-        const meme = this.#social?.meme(id)
-        return meme?.ok === true ? meme.value.creator : null
-      },
-      alliance: id => this.#social?.view().alliances.find(alliance => alliance.id === id) ?? null
-    }
-  }
-
   override slices(): Omit<NodeSlices, 'agent'> {
-    return { ...super.slices(), social: this.#isWatched ? (this.#social?.view() ?? null) : null }
+    return { ...super.slices(), social: this.#isWatched ? this.#social.view() : null }
   }
 
-  /** Returns the memes and alliances found in recent blocks. */
-  async social(): Promise<{ gallery: LightSocial }> {
-    return { gallery: (this.#social ??= new LightSocial(this.core)) }
+  async social(): Promise<{ gallery: ProvedGallery }> {
+    return { gallery: this.#gallery }
+  }
+
+  override block(heightOrHash: number | string): Promise<ApiResult<BlockDetail>> {
+    return this.#blocks.block(heightOrHash)
   }
 
   /**
@@ -64,7 +106,6 @@ export class TabLightRuntime extends LightRuntime {
    */
   async watchSocial(on: boolean): Promise<void> {
     this.#isWatched = on
-    if (on) await this.social()
     this.input({ type: 'watch', on })
   }
 

@@ -4,7 +4,7 @@
  */
 import type { ApiFailure, ApiResult } from '#bridge/apiResult'
 import type { MemeDraft, MemeInspection, MemePage, MemeView } from '#bridge/social/memes'
-import { fromHex, fromUtf8, toHex } from '#core/encoding/bytes'
+import { fromHex, toHex } from '#core/encoding/bytes'
 import { decode } from '#core/encoding/codec'
 import { GenerationMap } from '#core/generationMap'
 import { Block } from '#core/schema'
@@ -14,9 +14,17 @@ import type { NodeCore } from '../../full/nodeCore'
 import type { NodeStore } from '../../ports'
 import { findInTree } from '../../queries/findBlock'
 import type { FoundBlock } from '../../queries/findBlock'
-import { contentView, payloadOfDraft } from '../../social/memeContent'
+import { payloadOfDraft } from '../../social/memeContent'
 import { forecastMeme } from '../../social/memeForecast'
-import { inspectMeme, memesBelow, memeView, findMemePayload, latestState } from '../../social/memeView'
+import {
+  inspectMeme,
+  memesBelow,
+  memeView,
+  findMemePayload,
+  latestState,
+  publishedMeme,
+  UNAVAILABLE_CONTENT
+} from '../../social/memeView'
 import type { PublishedMeme } from '../../social/memeView'
 
 /** The number of meme contents cached: about ten pages, or a few hundred kilobytes. */
@@ -31,7 +39,6 @@ const MAX_CONCURRENT_READS = 8
  * again. An open gallery would otherwise repeat the request after every new meme.
  */
 const RETRY_AFTER_BLOCKS = 30
-const UNAVAILABLE_CONTENT: PublishedMeme = { content: null, caption: '' }
 
 const UNKNOWN_MEME: ApiFailure = {
   ok: false,
@@ -74,6 +81,11 @@ export class Gallery {
     return { ok: true, value: { memes, total, next } }
   }
 
+  async recent(): Promise<ApiResult<MemeView[]>> {
+    const page = await this.page(null)
+    return page.ok ? { ok: true, value: page.value.memes } : page
+  }
+
   async meme(id: string): Promise<ApiResult<MemeView>> {
     const bytes = fromHex(id)
     const state = latestState(this.core)
@@ -98,7 +110,7 @@ export class Gallery {
       (await this.#fetchFromPeers(height))
     const payload = findMemePayload(transactions, record.id)
     if (payload === null) return UNAVAILABLE_CONTENT
-    const published = { content: contentView(payload.format, payload.recipe), caption: fromUtf8(payload.caption) ?? '' }
+    const published = publishedMeme(payload)
     if (record.height <= this.core.tree.final.height) this.#contents.set(key, published)
     return published
   }

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { untrack } from 'svelte'
   import { WindowVirtualizer } from 'virtua/svelte'
   import type { MemePage, MemeView } from '#bridge/social/memes'
   import { memeText } from '#app/i18n/social/memes'
@@ -10,6 +11,7 @@
   import HideListSharing from './HideListSharing.svelte'
   import MemeCard from './MemeCard.svelte'
   import { continuationOf, unlistedOf, updatedInPlace } from './memeList'
+  import { oneAtATime } from './oneAtATime'
   import LoadMoreSentinel from './LoadMoreSentinel.svelte'
 
   /**
@@ -48,6 +50,7 @@
   let total = $state(-1)
   let next = $state<number | null>(restored.next)
   let failure = $state('')
+  let olderFailure = $state('')
   let loading = false
   let withAutomatic = $state(restored.withAutomatic)
   let emptyPages = $state(0)
@@ -66,9 +69,17 @@
   const version = $derived(session.node.social?.memes.version)
   $effect(() => void Object.assign(screenState, { memes, next, withAutomatic }))
 
+  const finalHeight = $derived(session.node.status?.finalHeight)
+  const reload = oneAtATime(refresh)
+
   $effect(() => {
     void version
-    if (session.live) void refresh()
+    if (session.live) void reload()
+  })
+  // A new final block shows that the node has a peer again.
+  $effect(() => {
+    void finalHeight
+    if (untrack(() => failure) !== '') void reload()
   })
 
   /**
@@ -105,12 +116,19 @@
     announcer.announceNow(text.hiddenOne)
   }
 
-  async function loadMore() {
+  async function loadMore(): Promise<void> {
     if (loading || next === null) return
     loading = true
-    const page = await session.tab.ask(api => api.memes(next))
+    olderFailure = ''
+    const before = next
+    const page = await session.tab.ask(api => api.memes(before))
     loading = false
-    if (!page.ok) return
+    // The list may have started again from the newest page meanwhile.
+    if (next !== before) return loadMore()
+    if (!page.ok) {
+      olderFailure = page.message
+      return
+    }
     const known = new Set(memes.map(meme => meme.id))
     const count = shown.length
     memes = [...memes, ...page.value.memes.filter(meme => !known.has(meme.id))]
@@ -142,7 +160,7 @@
       </p>
     {/if}
   </div>
-  {#if failure !== ''}<p role="alert">{failure}</p>{/if}
+  {#if failure !== ''}<p role="alert">{text.notFetched(failure)}</p>{/if}
   {#if total === 0 || (shown.length === 0 && next === null && memes.length > 0 && hasAutomatic)}
     <div class="empty card stack wide">
       <p>{total === 0 ? text.empty : text.onlyAutomatic}</p>
@@ -163,7 +181,8 @@
       </WindowVirtualizer>
     {/if}
   </div>
-  {#if next !== null && emptyPages >= MAX_EMPTY_PAGES}
+  {#if next !== null && (olderFailure !== '' || emptyPages >= MAX_EMPTY_PAGES)}
+    {#if olderFailure !== ''}<p role="alert">{text.olderNotFetched(olderFailure)}</p>{/if}
     <p>
       <button class="button" type="button" onclick={() => ((emptyPages = 0), void loadMore())}>{text.loadOlder}</button>
     </p>

@@ -16,18 +16,27 @@
   import MemeEarnings from '../MemeEarnings.svelte'
   import MemeImage from '../MemeImage.svelte'
   import QualityBars from '../QualityBars.svelte'
+  import { oneAtATime } from './oneAtATime'
   import Reactions from './Reactions.svelte'
 
   /** Shows one meme with all the data that the chain stores about it. */
   let { id, hidden }: { id: Hex; hidden: HiddenMemes } = $props()
   const { session, router } = useApp()
   const text = memeText.gallery
-  let result = $state.raw<ApiResult<MemeView> | null>(null)
+  let answer = $state.raw<{ id: Hex; result: ApiResult<MemeView> } | null>(null)
+  const result = $derived(answer?.id === id ? answer.result : null)
   const version = $derived(session.node.social?.memes.version)
   const finalHeight = $derived(session.node.status?.finalHeight)
+  const reload = oneAtATime(async () => {
+    const asked = id
+    const found = await session.tab.ask(api => api.meme(asked))
+    // A meme that is on screen stays there while no peer answers.
+    const isShown = answer?.id === asked && answer.result.ok
+    if (found.ok || found.code === 'unknown-meme' || !isShown) answer = { id: asked, result: found }
+  })
   $effect(() => {
-    void [version, finalHeight]
-    if (session.live) void session.tab.ask(api => api.meme(id)).then(answer => (result = answer))
+    void [id, version, finalHeight]
+    if (session.live) void reload()
   })
 
   const hide = (meme: MemeView) => {
@@ -88,6 +97,7 @@
       {#if meme.tags.length > 0}<p class="muted">{meme.tags.map(tag => `#${tag}`).join(' ')}</p>{/if}
       {@render memeLinks(text.remixOf, meme.references)}
       {@render memeLinks(text.remixes, meme.referredBy)}
+      {#if !session.full}<p class="small muted">{text.recentRemixes}</p>{/if}
       <p class="actions">
         <a class="button primary" href={remixHref(meme.id)}>{text.remix}</a>
         {#if !meme.mine}
@@ -99,7 +109,9 @@
     </div>
   </article>
 {:else if result}
-  <p role="alert">{text.unknown}</p>
+  <p role="alert">{result.code === 'unknown-meme' ? text.unknown : text.oneNotFetched(result.message)}</p>
+{:else}
+  <p class="muted" role="status">{text.fetchingOne}</p>
 {/if}
 
 <style>
