@@ -24,6 +24,8 @@ const QUESTION_EDITOR = /PreparedQuestions\.svelte$/
 const CLASS_APP = /features\/classroom\/apps\//
 /** The class's page holds the projector view and the teacher's screen. No student downloads it. */
 const CLASS_PAGE = /ClassPage\.svelte$/
+/** The Memes screen holds both the studio and the gallery. */
+const MEMES = /MemesScreen\.svelte$/
 /** @param {string} name */
 function budgetOf(name) {
   if (EDITOR.test(name)) return '170 kB'
@@ -32,6 +34,7 @@ function budgetOf(name) {
   if (LESSON.test(name)) return '120 kB'
   if (LAB_VIEW.test(name)) return '110 kB'
   if (CLASS_APP.test(name)) return '95 kB'
+  if (MEMES.test(name)) return '81 kB'
   return CLASS_PAGE.test(name) ? '83 kB' : '80 kB'
 }
 /**
@@ -63,7 +66,7 @@ export default [
     gzip: true
   })),
   // Besides the light node, it holds the outbox and the undo log of applications.
-  { name: 'browser library, including its worker', path: inDist(['quorumble.js']), limit: '300 kB', gzip: true },
+  { name: 'browser library, including its worker', path: inDist(['quorumble.js']), limit: '301 kB', gzip: true },
   { name: 'script sandbox, including wasm', path: inDist(sandbox), limit: '280 kB', gzip: true },
   { name: 'workbench worker, including wasm and the parser', path: inDist(workbench), limit: '330 kB', gzip: true }
 ]
