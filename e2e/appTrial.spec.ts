@@ -4,7 +4,7 @@ import { expect, it } from 'vitest'
 import { appIn, openFile, releasedExample, repaintFirstPixel, waitAcrossRestart } from './support/apps'
 import { audit } from './support/axe'
 import { firstApplication } from './support/libraryGuide'
-import { openPage } from './support/page'
+import { openPage, showScreen } from './support/page'
 import { withoutServer } from './support/withoutServer'
 
 const AUCTION = firstApplication('http://127.0.0.1:8080')
@@ -59,6 +59,57 @@ it('starts a new game for another application', () =>
     await page.getByLabel('Open the edited file').setInputFiles('public/examples/pixels.html')
     await log.getByText('No action is final yet.').waitFor()
     expect(await page.getByText('will be replayed').count()).toBe(0)
+  }))
+
+it('keeps a split’s pending bid through an edit, another player and another screen, and applies it once', () =>
+  onScreen('pending bid', '#/apps', async ({ page, click, ada, ben, log }) => {
+    const pendingCounts = () => page.getByText(/actions? pending/).allInnerTexts()
+    async function expectBidToWait(): Promise<void> {
+      await page.getByText('The two sides cannot reach each other.').waitFor()
+      await waitAcrossRestart(ada.getByText('1 from Ada'))
+      await log.getByText('1 final').waitFor()
+      expect(await pendingCounts()).toEqual(['1 action pending'])
+    }
+    await openFile(page, AUCTION)
+    await ada.getByRole('button').click()
+    await ben.getByText('1 from Ada').waitFor()
+    await click('Split')
+    await ben.getByRole('button').click()
+    await page.getByText('1 action pending').waitFor()
+
+    await openFile(page, `${AUCTION}<p>Edited</p>`)
+    await waitAcrossRestart(ada.getByText('Edited'))
+    await expectBidToWait()
+    await click('Add a player')
+    await expectBidToWait()
+    await showScreen(page, '#/learn')
+    await log.waitFor({ state: 'detached' })
+    await page.goBack()
+    await expectBidToWait()
+
+    await click('Reconnect')
+    await ada.getByText('2 from Ben').waitFor()
+    await ben.getByText('2 from Ben').waitFor()
+    // A second copy of the bid would come before this one.
+    await ben.getByRole('button').click()
+    await log.getByText('{"price":3}').waitFor()
+    await log.getByText('3 final').waitFor()
+    await page.getByText(/actions? pending/).waitFor({ state: 'detached' })
+  }))
+
+it('deletes a pending bid together with the later actions', () =>
+  onScreen('deleted bid', '#/apps', async ({ page, click, ada, ben, log }) => {
+    await openFile(page, AUCTION)
+    await ada.getByRole('button').click()
+    await ben.getByText('1 from Ada').waitFor()
+    await click('Split')
+    await ben.getByRole('button').click()
+    await page.getByText('1 action pending').waitFor()
+    await click('Show this moment, after action 0')
+    await click('Step back')
+    await click('Delete later actions')
+    await log.getByText('No action is final yet.').waitFor()
+    expect(await page.getByText(/actions? pending/).count()).toBe(0)
   }))
 
 it('names the cause and the line of each mistake', () =>

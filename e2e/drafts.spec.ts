@@ -1,6 +1,7 @@
 /** Tests that no editor loses what the user has written. */
 import type { BrowserContext, Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
+import { appIn } from './support/apps'
 import { audit } from './support/axe'
 import { sharedBrowser } from './support/chromium'
 import { openDisclosure } from './support/disclosure'
@@ -178,4 +179,41 @@ it('shows a meme’s draft in a second tab, and restores it after a fresh start 
   expect(await caption(other).inputValue()).toBe('')
   await restoreNewest(other)
   expect(await caption(other).inputValue()).toBe('mine')
+})
+
+it('keeps the studio’s photo while another screen is shown', async () => {
+  const page = await visit('#/memes')
+  await page.getByText('Photo', { exact: true }).click()
+  await page.locator('main input[type=file]').setInputFiles('src/app/testing/photos/baseline420.jpg')
+  const note = page.getByText('Your photo stays')
+  await note.waitFor()
+  await showScreen(page, '#/learn')
+  await note.waitFor({ state: 'detached' })
+  await showScreen(page, '#/memes')
+  await note.waitFor()
+})
+
+it('continues a trial’s game after other screens and another trial, and runs no node meanwhile', async () => {
+  const page = await visit('#/apps')
+  const ada = appIn(page.getByRole('region', { name: 'Ada' }))
+  const lot = ada.getByRole('heading', { name: 'Cake' })
+  const nodeCount = () => page.workers().filter(worker => /node\.worker/.test(worker.url())).length
+  await button(page, 'Try: Auction').click()
+  await ada.getByLabel('What is for sale next?').fill('Cake')
+  await ada.getByRole('button', { name: 'Open the lot' }).click()
+  await lot.waitFor()
+  const playing = nodeCount()
+
+  await showScreen(page, '#/learn')
+  await expect.poll(nodeCount, { timeout: scaleTimeout(10_000) }).toBe(playing - 2)
+  await showScreen(page, '#/apps')
+  await page.getByRole('link', { name: 'Back to Auction' }).click()
+  await lot.waitFor()
+
+  await showScreen(page, '#/apps')
+  await button(page, 'Try: Pixel wall').click()
+  await ada.getByText('The wall is empty.').waitFor()
+  await showScreen(page, '#/apps')
+  await button(page, 'Try: Auction').click()
+  await lot.waitFor()
 })

@@ -6,23 +6,25 @@
   import { appText } from '../../i18n/room/apps'
   import ActionList from './ActionList.svelte'
   import AppFrame from './AppFrame.svelte'
+  import { keepGame, takeGame } from './keptGames'
   import ProjectorScale from './ProjectorScale.svelte'
   import { TrialGame } from './trialGame.svelte'
   import TrialPlayer from './TrialPlayer.svelte'
 
   /**
    * Runs a file with several players side by side, beside its actions. An edited `file` continues the same game.
-   * `children` are further buttons.
+   * So does a later trial with the same `owner` and application. `children` are further buttons.
    */
-  let { file, children }: { file: AppFile; children?: Snippet } = $props()
+  let { file, owner = '', children }: { file: AppFile; owner?: string; children?: Snippet } = $props()
   const text = appText.trial
 
-  const game = untrack(() => new TrialGame(workerBackend, file))
+  const gameOwner = untrack(() => owner)
+  const game = untrack(() => new TrialGame(workerBackend, file, takeGame(gameOwner, file)))
   $effect(() => {
     const edited = file
     untrack(() => game.edit(edited))
   })
-  onDestroy(() => game.close())
+  onDestroy(() => keepGame(gameOwner, game.close()))
   const { net, run, players, rewoundTo } = $derived(game)
   const isReady = $derived(net.players.length > 0)
   let showsProjector = $state(false)

@@ -11,7 +11,7 @@
   const text = appText.trial
   const { name, source, store } = $derived(player)
   const { file, launch, log } = $derived(game.run)
-  const pending = $derived(game.net.pending[name] ?? 0)
+  const pending = $derived(game.run.pending.counts[name] ?? 0)
   const frame = $derived({
     title: text.frameTitle(file.fileName, name),
     html: file.html,

@@ -12,11 +12,28 @@ interface Player {
   source: WorkerSource
 }
 
+function firstFinalBlock(source: WorkerSource): Promise<void> {
+  return new Promise(resolve => {
+    const check = (): void => {
+      if (source.facts.status.finalHeight === 0) return
+      unsubscribe()
+      resolve()
+    }
+    const unsubscribe = source.onFacts(check)
+    check()
+  })
+}
+
+/** The halves are the two columns of the screen. */
+async function cut(players: readonly Player[], isSplit: boolean): Promise<void> {
+  const otherHalf = (index: number): string[] =>
+    players.filter((_, other) => other % 2 !== index % 2).map(({ source }) => source.facts.status.peerId)
+  await Promise.all(players.map(({ api }, index) => api.cut(isSplit ? otherHalf(index) : [])))
+}
+
 export class TrialNet {
   /** Empty until all nodes have started. */
   players = $state.raw<Player[]>([])
-  /** The number of pending actions, by player. */
-  readonly pending = $state<Record<string, number>>({})
   isSplit = $state(false)
   /** Why a node has stopped, or ''. */
   failure = $state('')
@@ -25,15 +42,24 @@ export class TrialNet {
 
   constructor(
     private readonly backend: Backend,
-    readonly names: string[]
-  ) {}
+    readonly names: string[],
+    isSplit: boolean
+  ) {
+    this.isSplit = isSplit
+  }
 
   /** @param seed decides the players' keys */
   async start(seed: Uint8Array): Promise<void> {
     const { names } = this
     const network = { seed, time: Date.now(), names }
     try {
-      this.players = await Promise.all(names.map(ownName => this.#startPlayer({ ...network, ownName })))
+      const players = await Promise.all(names.map(ownName => this.#startPlayer({ ...network, ownName })))
+      if (this.isSplit) {
+        // A player can open a channel only once a block is final.
+        await Promise.all(players.map(({ source }) => firstFinalBlock(source)))
+        await cut(players, true)
+      }
+      this.players = players
     } catch (error) {
       this.failure = messageOf(error)
     }
@@ -41,11 +67,7 @@ export class TrialNet {
 
   setSplit(isSplit: boolean): void {
     this.isSplit = isSplit
-    // The halves are the two columns of the screen.
-    for (const [index, player] of this.players.entries()) {
-      const others = this.players.filter((_, other) => other % 2 !== index % 2)
-      void player.api.cut(isSplit ? others.map(({ source }) => source.facts.status.peerId) : [])
-    }
+    void cut(this.players, isSplit)
   }
 
   close(): void {
@@ -63,7 +85,6 @@ export class TrialNet {
 
     const source = new WorkerSource(api, started.value)
     this.#sources.push(source)
-    source.outbox.subscribe(() => (this.pending[trial.ownName] = source.outbox.open.length))
     await api.subscribe(({ slices }) => source.take(slices))
     return { name: trial.ownName, api, source }
   }

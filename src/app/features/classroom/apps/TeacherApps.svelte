@@ -136,7 +136,7 @@
     {@const { app, file } = opened}
     {@render panelHeading(text.trying(text.credit(app.title, app.author)))}
     {#await import('../../apps/Trial.svelte') then { default: Trial }}
-      {#key trialId}<Trial {file} />{/key}
+      {#key trialId}<Trial {file} owner={trialId} />{/key}
     {:catch}
       <FailedPart />
     {/await}
