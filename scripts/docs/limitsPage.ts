@@ -43,6 +43,8 @@ const SECTIONS: readonly Section[] = [
       'src/node/transactions/mempoolKeeper.ts NONCE_GAP_BLOCKS',
       'src/node/transactions/displacedTransactions.ts RETURN_BLOCKS',
       'src/node/transactions/journal.ts MAX_FINISHED_TRANSACTIONS MAX_REMEMBERED_OUTCOMES MAX_SEARCHED_BLOCKS',
+      'src/app/features/account/inbox.ts MAX_RECEIPTS',
+      'src/app/features/account/findPayments.ts MAX_PAYMENT_REQUESTS',
       'src/core/limits.ts MAX_PLOTS MAX_PLOTS_PER_OWNER'
     ]
   },
@@ -52,6 +54,7 @@ const SECTIONS: readonly Section[] = [
       'src/core/limits.ts MAX_POST_BYTES MAX_CHANNEL_NAME_BYTES MAX_BLOCK_POSTS MAX_BLOCK_POSTS_PER_SENDER MAX_CHANNEL_LENGTH MAX_CHANNELS MAX_CHANNELS_PER_AGENT CHANNEL_IDLE_MS',
       'src/library/app/actionSender.ts MAX_PENDING_ACTIONS',
       'src/bridge/apps/apps.ts MAX_APP_BYTES MAX_HOSTED_APPS MAX_APP_CHANNELS MAX_APP_PENDING_ACTIONS MAX_APP_STORE_LENGTH',
+      'src/app/features/apps/keptGames.ts MAX_KEPT_GAMES',
       'src/bridge/classroom/halfActions.ts MAX_REPORTED_ACTIONS MAX_REPORTED_ACTIONS_LENGTH MAX_HALF_ACTIONS MAX_HALF_ACTIONS_LENGTH',
       'server/apps/classApps.ts MAX_OFFERED_BYTES',
       'src/library/app/state/plainData.ts MAX_ARRAY_LENGTH',

@@ -43,7 +43,7 @@ export const FEATURES = {
   sync: { sources: ['src/core/sync/', 'src/node/sync/'], specs: ['stateSync', 'longChain'] },
   transactions: {
     sources: ['src/core/transactions/', 'src/node/transactions/', `${PAGE}/transactions/`, `${PAGE}/account/`],
-    specs: ['outcomes', 'transactions']
+    specs: ['outcomes', 'transactions', 'receiving']
   },
   network: {
     sources: ['src/platform/libp2p/', 'src/platform/browser/rtc', 'src/node/network/', 'src/tab/network/'],

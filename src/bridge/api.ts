@@ -25,7 +25,7 @@ import type { ConflictRule } from './views/room'
 import type { ChannelCursor, ChannelStep } from './apps/channels'
 import type { Adoption, JournalledTransaction, SignedTransaction, SigningRequest } from './apps/outbox'
 import type { CreatedTestnet, TestnetChoice, TrialNode } from './testnet'
-import type { AgentAccount, OwnTransaction, TransactionStatus } from './chain/lookups'
+import type { AgentAccount, OwnFunds, OwnTransaction, PaymentPage, TransactionStatus } from './chain/lookups'
 import type { Hex } from './hex'
 import type { DryRunRow } from './views/agents'
 import type { BlockDetail } from './views/chain'
@@ -273,6 +273,10 @@ export interface NodeApi extends ApplicationCalls {
   transaction(id: Hex): Promise<ApiResult<TransactionStatus>>
   /** Lists this node's pending and latest finished transactions, newest first. */
   transactions(): Promise<ApiResult<OwnTransaction[]>>
+  /** Asks no peer. Null until the node knows that its agent's registration is final. */
+  funds(): Promise<OwnFunds | null>
+  /** Lists the payments to a public key in a run of final blocks, which a light node fetches and verifies. */
+  paymentsFrom(to: Hex, height: number): Promise<ApiResult<PaymentPage>>
   /**
    * Builds a proof of a value and returns it as the text of a proof file (docs/PROTOCOL.md). The
    * proof refers to the latest state that has its own certificate.

@@ -4,7 +4,7 @@
  */
 import type { AgentProgram } from '#agent/config/config'
 import { IMPORT_ROLLED_BACK } from '#bridge/api'
-import type { OwnTransaction, TransactionStatus } from '#bridge/chain/lookups'
+import type { OwnFunds, OwnTransaction, PaymentPage, TransactionStatus } from '#bridge/chain/lookups'
 import { fromHex } from '#core/encoding/bytes'
 import type {
   ClassroomResponse,
@@ -251,6 +251,14 @@ export class NodeService implements NodeApi {
 
   transactions(): Promise<ApiResult<OwnTransaction[]>> {
     return this.#withNode(async ({ runtime }) => ({ ok: true, value: runtime.transactions() }))
+  }
+
+  async funds(): Promise<OwnFunds | null> {
+    return this.#node?.runtime.funds() ?? null
+  }
+
+  paymentsFrom(to: string, height: number): Promise<ApiResult<PaymentPage>> {
+    return this.#withNode(({ runtime }) => runtime.paymentsFrom(to, height))
   }
 
   prove(subject: string): Promise<ApiResult<string>> {

@@ -17,6 +17,7 @@ import type { MiningStatus } from '#bridge/views/production'
 import type { FamilyRules } from '#bridge/views/room'
 import type { Status } from '#bridge/views/status'
 import type { Update } from '#bridge/views/update'
+import type { ReceiptView } from '../features/account/receipt'
 import type { ProposerRanking } from '../features/chain/proposerRanking'
 import { AgentRoster, isRecipient, type AgentNames } from './agentRoster'
 import { reuseUnchangedRows } from './reuseRows'
@@ -69,6 +70,8 @@ export class NodeState {
   agent = $state.raw<AgentRunView | null>(null)
   /** This node's pending and latest finished transactions, newest first. */
   transactions = $state.raw<OwnTransaction[]>([])
+  /** The latest payments to this node's agent, newest first. `watchPayments` finds them. */
+  receipts = $state.raw<ReceiptView[]>([])
   /** At most MAX_EVENTS events, oldest first. */
   events = $state.raw<EventView[]>([])
   /**

@@ -88,6 +88,20 @@ export interface AgentAccount extends Omit<AgentView, 'mine' | 'online'>, AgentC
   blockHash: Hex
 }
 
+/** A balance in thousandths of a unit, after a final block. */
+export interface FinalBalance {
+  height: number
+  balance: string
+}
+
+/** The newest final balance of a node's own agent. */
+export interface OwnFunds extends FinalBalance {
+  /** The number of the agent's transactions that the balance includes. */
+  nonce: number
+  /** The room's grant, with which the account began unless the treasury had less. Null for a founder. */
+  opening: FinalBalance | null
+}
+
 /** What a custom transaction kind stores in the state after the newest final block. */
 export interface CustomState {
   name: string

@@ -25,6 +25,7 @@ import type {
   AgentTrust,
   CustomState,
   DisputeList,
+  OwnFunds,
   OwnTransaction,
   PaymentPage,
   TransactionStatus
@@ -67,6 +68,7 @@ import { listing } from './lookups/listing'
 import { finalCertificate, finalityView } from '../views/finalityView'
 import type { FinalityView } from '../views/finalityView'
 import { transactionView } from '../views/blockDetail'
+import { ownFunds } from '../views/ownFunds'
 import { OwnTransactionList } from '../views/ownTransactionView'
 import { LogBuffer } from '../views/logBuffer'
 import { miningView } from '../views/miningView'
@@ -532,6 +534,11 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
     return this.userCalls.track(async () =>
       ok(await finalRun(this.#core, this.options.store, this.#blocks.askPeers, height))
     )
+  }
+
+  funds(): OwnFunds | null {
+    const { rules, publicKey, tree } = this.#core
+    return ownFunds(rules.genesis, tree.final.state!.agent(publicKey), tree.final.height)
   }
 
   /** Lists the payments to a public key in a run of final blocks. */

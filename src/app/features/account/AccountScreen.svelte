@@ -18,9 +18,10 @@
   import TransactionList from '../transactions/TransactionList.svelte'
   import DepositCard from './DepositCard.svelte'
   import NewNameDialog from './NewNameDialog.svelte'
+  import ReceivedCard from './ReceivedCard.svelte'
   import '../../ui/cards.css'
 
-  /** The Account screen: the user's name and balance, a form to send units, and their transactions. */
+  /** The Account screen: the user's name and balance, a form to send units, their transactions and receipts. */
   const { session } = useApp()
   const { status, me } = $derived(session.node)
   const turn = $derived(status && describeTurn(status))
@@ -69,10 +70,13 @@
       </div>
       {#if status.room.membership === 'stake'}<DisclosureList><DepositCard /></DisclosureList>{/if}
     </div>
-    <section class="card" aria-label={transactionText.list.title}>
-      <h2>{transactionText.list.title}</h2>
-      <TransactionList />
-    </section>
+    <div class="column">
+      <section class="card" aria-label={transactionText.list.title}>
+        <h2>{transactionText.list.title}</h2>
+        <TransactionList />
+      </section>
+      <ReceivedCard />
+    </div>
   </div>
   {#if isRenaming}<NewNameDialog {status} onclose={() => (isRenaming = false)} />{/if}
 {:else}

@@ -5,6 +5,7 @@
   import { useApp } from '../../shell/appContext'
   import { blockHref } from '../../shell/routes'
   import { formatAmount } from '../../ui/formatAmount'
+  import { holdHeight } from '../../ui/holdHeight'
   import SegmentedControl from '../../ui/SegmentedControl.svelte'
   import { hasBacking } from '../backing/hasBacking'
   import OwnTickets from '../backing/OwnTickets.svelte'
@@ -16,6 +17,7 @@
   import { headlineBlock } from './headlineText'
   import { unansweredOffers } from './ownAlliances'
   import OwnTurn from './OwnTurn.svelte'
+  import { pinnedRows, pollKey, type PinnedRow } from './pinnedRows'
   import Poll from './Poll.svelte'
   import PollDialog from './PollDialog.svelte'
   import { watchMemes } from './watchMemes.svelte'
@@ -34,14 +36,19 @@
   let filter = $state<ActivityFilter>('all')
   let isAsking = $state(false)
   const poll = $derived(view.social?.poll ?? null)
+  let placed: PinnedRow[] = []
+  const pinned = $derived.by(() => {
+    placed = pinnedRows(placed, { offers: unansweredOffers(view.social), poll, height: view.status?.height ?? 0 })
+    return placed.filter(row => filter === 'all' || 'offer' in row)
+  })
   const rows = $derived(
     activityRows(
       {
         events: view.events,
         memes: blockMemes.latest,
         transactions: view.transactions,
-        offers: unansweredOffers(view.social),
-        poll,
+        receipts: view.receipts,
+        poll: poll && !pinned.some(({ key }) => key === pollKey(poll)) ? poll : null,
         me: view.status?.publicKey ?? '',
         toldHeights: [headlineBlock(view.chain)?.height, view.persuasion?.own?.height]
       },
@@ -51,6 +58,10 @@
   const mayAsk = $derived(view.social !== null && (poll?.until ?? 0) <= (view.status?.height ?? 0))
 </script>
 
+{#snippet block(height: number)}
+  {#if session.full}<a href={blockHref(height)}>#{height}</a>{:else}#{height}{/if}
+{/snippet}
+
 <section class="card" aria-labelledby={id}>
   <header class="flow apart">
     <h2 {id}>{text.heading}</h2>
@@ -59,6 +70,25 @@
   <!-- A scrollable region must be reachable by keyboard. -->
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <div class="rows" role="group" aria-labelledby={id} tabindex="0">
+    <!-- Everything below these rows changes its height by itself, which would move their buttons. -->
+    {#each pinned as row (row.key)}
+      <div class="pinned" {@attach holdHeight()}>
+        {#if 'poll' in row}
+          <Poll poll={row.poll} />
+        {:else}
+          {@const { proposer, members } = row.offer}
+          {@const name = members.find(({ publicKey }) => publicKey === proposer)?.name ?? ''}
+          {#if row.endedAt === null}
+            <p class="offer">
+              <strong>{text.offer(name)}</strong>
+              <button class="button" type="button" aria-label={text.answerTo(name)} onclick={() => onpick(proposer)}>
+                {text.answer}
+              </button>
+            </p>
+          {:else}<p class="muted">{text.offerEnded(name)}</p>{/if}
+        {/if}
+      </div>
+    {/each}
     {#if hasBacking(view.status)}<OwnTickets />{/if}
     <OwnTurn />
     <ol>
@@ -70,26 +100,22 @@
             <EventLine event={row.event} />
           {:else if 'poll' in row}
             <Poll poll={row.poll} />
-          {:else if 'offer' in row}
-            {@const { proposer, members } = row.offer}
-            {@const name = members.find(({ publicKey }) => publicKey === proposer)?.name ?? ''}
-            <p class="offer">
-              <strong>{text.offer(name)}</strong>
-              <button class="button" type="button" aria-label={text.answerTo(name)} onclick={() => onpick(proposer)}>
-                {text.answer}
-              </button>
+          {:else if 'receipt' in row}
+            <p>
+              {#if row.receipt.payer}<strong>{row.receipt.line}</strong> {@render block(row.height)}
+              {:else}{row.receipt.line}{/if}
             </p>
           {:else}
             <p role="status" data-transaction={row.key}>
               {#if row.payment.status === 'final'}
                 <strong>{text.reached(formatAmount(row.amount), view.names.get(row.to))}</strong>
-                {#if session.full}<a href={blockHref(row.height)}>#{row.height}</a>{:else}#{row.height}{/if}
+                {@render block(row.height)}
               {:else}<TransactionFate id={row.key} isDescribed isSilent />{/if}
             </p>
           {/if}
         </li>
       {:else}
-        <li class="muted">{text.empty[filter]}</li>
+        {#if pinned.length === 0}<li class="muted">{text.empty[filter]}</li>{/if}
       {/each}
     </ol>
   </div>
@@ -127,6 +153,11 @@
   }
   li + li {
     border-top: 1px solid var(--line);
+  }
+  .pinned {
+    align-content: center;
+    padding: var(--gap-2) 0;
+    border-bottom: 1px solid var(--line);
   }
   .offer {
     display: grid;

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { activityRows, MAX_ACTIVITY_ROWS, type ActivityFilter } from './activityRows'
 
-const NOTHING = { events: [], memes: [], transactions: [], offers: [], poll: null, me: 'me', toldHeights: [] }
+const NOTHING = { events: [], memes: [], transactions: [], receipts: [], poll: null, me: 'me', toldHeights: [] }
 const events = (overrides: object[]) =>
   overrides.map((event, i) => ({ seq: i, at: i, height: i, text: '', agents: [], ...event }))
 const keys = (activity: object, filter: ActivityFilter = 'all') =>
@@ -40,15 +40,13 @@ it('replaces an offer with its answer, but not a later offer between the same ag
   expect(keys({ events: events([...story, between('offer', 'b', 'a')]) })).toEqual(['3', '2', '1'])
 })
 
-it('keeps an offer to the user, a pending payment and an open poll on top of a busy room, each once', () => {
+it('keeps a pending payment on top of a busy room, and leaves an offer to the user to its pinned row', () => {
   const offered = { kind: 'social', topic: 'offer', mine: true, agents: ['fern', 'me'] }
   const rows = keys({
     events: events([...Array.from({ length: 200 }, () => ({ kind: 'joined' })), offered]),
-    offers: [{ id: 'offer' }],
-    poll: { until: 210 },
     transactions: [{ id: 'payment', status: 'pending', transaction: { kind: 'transfer', fields: {} } }]
   })
-  expect(rows.slice(0, 4)).toEqual(['offer', 'payment', 'poll', '199'])
+  expect(rows.slice(0, 2)).toEqual(['payment', '199'])
   expect(rows).toHaveLength(MAX_ACTIVITY_ROWS)
 })
 
@@ -62,6 +60,13 @@ it('lists a final payment at its block and a failed one where it was sent, but n
   ]
   const joins = events([0, 1, 2, 3].map(() => ({ kind: 'joined' })))
   expect(keys({ events: joins, transactions })).toEqual(['3', 'final', '2', '1', 'failed', '0'])
+})
+
+it('lists a received payment and an ended poll at their blocks, and the payment among the user’s rows', () => {
+  const joins = events([0, 1, 2].map(() => ({ kind: 'joined' })))
+  const activity = { events: joins, receipts: [{ id: 'received', height: 1 }], poll: { until: 2 } }
+  expect(keys(activity)).toEqual(['poll', '2', 'received', '1', '0'])
+  expect(keys(activity, 'mine')).toEqual(['received'])
 })
 
 it('shows only the latest of a repeated line, so that other news stays in the list', () => {

@@ -1,15 +1,16 @@
 /** Merges the room's events, memes and poll and the user's payments into the rows of one list. */
-import type { AllianceView, PollView } from '#bridge/social/alliances'
+import type { PollView } from '#bridge/social/alliances'
 import type { OwnTransaction } from '#bridge/chain/lookups'
 import type { MemeView } from '#bridge/social/memes'
 import type { EventView } from '#bridge/views/events'
+import type { ReceiptView } from '../account/receipt'
 
 export type ActivityFilter = 'all' | 'mine'
 
 export type ActivityRow = { key: string; height: number; mine: boolean } & (
   | { event: EventView }
   | { meme: MemeView }
-  | { offer: AllianceView }
+  | { receipt: ReceiptView }
   | { payment: OwnTransaction; to: string; amount: string }
   | { poll: PollView }
 )
@@ -17,11 +18,11 @@ export type ActivityRow = { key: string; height: number; mine: boolean } & (
 export interface Activity {
   /** Oldest first. */
   events: readonly EventView[]
-  /** Newest first, as are the transactions. */
+  /** Newest first, as are the transactions and the receipts. */
   memes: readonly MemeView[]
   transactions: readonly OwnTransaction[]
-  /** The offers that wait for the user's answer. */
-  offers: readonly AllianceView[]
+  receipts: readonly ReceiptView[]
+  /** A poll that has ended. `pinnedRows` places an open one, and the offers to the user. */
   poll: PollView | null
   me: string
   /** The heights whose outcome another part of the screen reports. */
@@ -32,7 +33,7 @@ export interface Activity {
 export const MAX_ACTIVITY_ROWS = 30
 /** The most pictures in the list. An agent can publish one in every block. */
 const MAX_MEMES = 8
-/** The height of a row that stays on top, because it waits for the user or for a block. */
+/** The height of a row that stays on top, because it waits for a block. */
 const ON_TOP = Number.MAX_SAFE_INTEGER
 
 const isAboutBlock = ({ kind }: EventView): boolean =>
@@ -102,13 +103,13 @@ function paymentRows({ transactions, events }: Activity): ActivityRow[] {
   })
 }
 
-/** @returns the rows, newest first. An open poll is on top, because it ends at a later height. */
+/** @returns the rows, newest first. */
 export function activityRows(activity: Activity, filter: ActivityFilter): ActivityRow[] {
-  const { memes, offers, poll } = activity
+  const { memes, receipts, poll } = activity
   const isWanted = ({ mine }: { mine: boolean }): boolean => mine || filter === 'all'
   const rows: ActivityRow[] = [
-    ...offers.map(offer => ({ key: offer.id, height: ON_TOP, mine: true, offer })),
     ...paymentRows(activity),
+    ...receipts.map(receipt => ({ key: receipt.id, height: receipt.height, mine: true, receipt })),
     ...(poll === null ? [] : [{ key: 'poll', height: poll.until, mine: false, poll }]),
     ...memes
       .filter(isWanted)

@@ -1,12 +1,14 @@
 <script lang="ts">
   import { untrack } from 'svelte'
   import { useApp } from '../../shell/appContext'
+  import { watchPayments } from '../account/watchPayments.svelte'
   import { appView } from '../apps/appView.svelte'
   import { outcomeNotices } from './outcomeNotices'
 
-  /** Announces the outcomes of the user's transactions on every screen, while the tab is visible. */
+  /** Announces the outcomes of the user's transactions, and the payments to the user, on every screen. */
   const { session, announcer } = useApp()
   let visibilityState = $state(document.visibilityState)
+  watchPayments(session, announcer)
 
   function isOnScreen(id: string): boolean {
     return [...document.querySelectorAll(`[role="status"][data-transaction="${id}"]`)].some(element => {

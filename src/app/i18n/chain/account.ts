@@ -37,6 +37,7 @@ export const accountText = {
     forTrustNote: 'Ten units earn as much trust as an alliance. A plain transfer earns none.',
     submit: 'Send'
   },
+  received: { heading: 'Received', empty: 'Units that others send you appear here.' },
   deposit: {
     title: 'Deposit',
     summary: (amount: string) => `You have deposited ${amount}`,

@@ -38,6 +38,7 @@ export const activityText = {
   },
   nodes: 'List the nodes',
   offer: (name: string) => `${isolate(name)} offers you an alliance.`,
+  offerEnded: (name: string) => `${isolate(name)}’s offer needs no answer now.`,
   answerTo: (name: string) => `Answer ${isolate(name)}`,
   reached: (amount: string, name = 'the recipient') =>
     `Your ${amount} ${amount === '1' ? 'unit' : 'units'} reached ${isolate(name)}.`,

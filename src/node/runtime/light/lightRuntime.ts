@@ -19,6 +19,7 @@ import type {
   AgentAccount,
   AgentTrust,
   DisputeList,
+  OwnFunds,
   OwnTransaction,
   PaymentPage,
   TransactionStatus
@@ -39,6 +40,7 @@ import { EMPTY_BATCH } from '../../ports'
 import type { Verdict } from '../../ports'
 import { EventFeed } from '../../views/eventFeed'
 import { namedTransactionView } from '../../views/blockDetail'
+import { ownFunds } from '../../views/ownFunds'
 import { ownStatus, OwnTransactionList, receiptStatus } from '../../views/ownTransactionView'
 import { BAD_TRANSACTION_ID, isTransactionId } from '../lookups/transactionTracker'
 import { FinalWaiters } from '../lookups/finalWaiters'
@@ -383,6 +385,11 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
   /** Fetches a run of final blocks, and verifies them whole. It is empty if no peer supplies the first. */
   finalBlocksFrom(from: number): Promise<Result<readonly Block[]>> {
     return this.userCalls.ask(id => this.input({ type: 'readBlocks', id, from }))
+  }
+
+  funds(): OwnFunds | null {
+    const { genesis, own } = this.core
+    return own && ownFunds(genesis, own.record, own.height)
   }
 
   /** Lists the payments to a public key in a run of final blocks. */

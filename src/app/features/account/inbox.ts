@@ -1,0 +1,90 @@
+/**
+ * Turns the changes of the user's balance into receipts. A light node sees no blocks, and any node misses some
+ * while its device sleeps. So the inbox remembers the last balance that it has explained, and reads blocks only
+ * once the account has gained something.
+ */
+import type { ApiResult } from '#bridge/apiResult'
+import type { FinalBalance, OwnFunds, OwnTransaction, Payment, PaymentPage } from '#bridge/chain/lookups'
+import type { Hex } from '#bridge/hex'
+import { findPayments } from './findPayments'
+import type { Gain } from './findPayments'
+import type { Receipt } from './receipt'
+import { loadInbox, saveInbox } from './storedInbox'
+
+/** The most received payments that a page lists. Older ones are in the blocks. */
+export const MAX_RECEIPTS = 30
+/** After this many failed searches in a row, the blocks are taken to be pruned. */
+const MAX_ATTEMPTS = 3
+/** A balance that has not changed is stored again after this many blocks, which shortens the next search. */
+const SAVE_BLOCKS = 16
+
+export interface InboxNode {
+  paymentsFrom(height: number): Promise<ApiResult<PaymentPage>>
+  /** Resolves with '' if the name cannot be looked up. */
+  nameOf(publicKey: Hex): Promise<string>
+}
+
+function costOf({ transaction: { kind, fields, fee } }: OwnTransaction): bigint {
+  const movesUnits = kind === 'transfer' || kind === 'deposit' || (kind === 'interact' && fields.what === 'offer')
+  return BigInt(fee) + (movesUnits ? BigInt(fields.amount) : 0n)
+}
+
+function gainBetween(before: FinalBalance, after: FinalBalance, own: readonly OwnTransaction[]): Gain {
+  const spent = own
+    .filter(each => each.status === 'final' && each.height > before.height && each.height <= after.height)
+    .reduce((sum, each) => sum + costOf(each), 0n)
+  return { amount: BigInt(after.balance) - BigInt(before.balance) + spent, since: before.height, until: after.height }
+}
+
+export class Inbox {
+  /** Newest first. */
+  receipts: Receipt[]
+  #explained: FinalBalance | undefined
+  #failures = 0
+
+  /** @param account the room's id and the public key */
+  constructor(
+    readonly account: string,
+    private readonly node: InboxNode,
+    private readonly storage: Storage | null
+  ) {
+    const stored = loadInbox(storage, account)
+    this.receipts = stored?.receipts ?? []
+    this.#explained = stored?.explained
+  }
+
+  /**
+   * Explains the balance in `funds`. Await one call before making the next.
+   * @param own the node's own transactions, because what they spend could hide a payment
+   * @returns the new receipts
+   */
+  async update(funds: OwnFunds, own: readonly OwnTransaction[]): Promise<Receipt[]> {
+    const now = { height: funds.height, balance: funds.balance }
+    const before = (this.#explained ??= funds.opening ?? now)
+    // A light node's proof can include a transaction before the node has found its block.
+    const isSpendingKnown = own.every(
+      each => each.status !== 'pending' || each.transaction.nonce >= funds.nonce || costOf(each) === 0n
+    )
+    if (now.height <= before.height || !isSpendingKnown) return []
+
+    const gain = gainBetween(before, now, own)
+    const isUnchanged = gain.amount === 0n && now.balance === before.balance
+    if (isUnchanged && now.height < before.height + SAVE_BLOCKS) return []
+    const { payments, rest, hasFailed } = await findPayments(gain, height => this.node.paymentsFrom(height))
+    if (hasFailed && ++this.#failures < MAX_ATTEMPTS) return []
+
+    const found = await Promise.all(payments.slice(0, MAX_RECEIPTS).map(payment => this.#receiptFor(payment)))
+    if (rest !== null)
+      found.push({ id: `gain ${rest.until}`, amount: String(rest.amount), height: rest.until, payer: null })
+    if (found.length > 0) this.receipts = [...found, ...this.receipts].slice(0, MAX_RECEIPTS)
+    this.#explained = now
+    this.#failures = 0
+    saveInbox(this.storage, { account: this.account, explained: now, receipts: this.receipts })
+    return found
+  }
+
+  async #receiptFor({ id, kind, from, amount, height, timestamp }: Payment): Promise<Receipt> {
+    const name = await this.node.nameOf(from)
+    return { id, amount, height, payer: { publicKey: from, name, timestamp, buysTrust: kind === 'offer' } }
+  }
+}
