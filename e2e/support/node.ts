@@ -131,6 +131,7 @@ interface ConsoleApi {
     listener: (update: {
       slices: {
         status?: { at: number }
+        social?: { alliances: { status: string }[] } | null
         agent?: { script: { decisions: number } | null }
         peers?: { peerId: string; transport: string; sinceS: number }[]
         storage?: { problems: { what: string }[]; usedBytes: number | null }

@@ -135,7 +135,7 @@ export const FEATURES = {
   rooms: { sources: [`${PAGE}/room/`, `${PAGE}/goals/`], specs: ['room', 'emptyRoom', 'conflictRule', 'firstWin'] },
   'memes and alliances': {
     sources: [`${PAGE}/memes/`, `${PAGE}/alliances/`, `${PAGE}/backing/`, 'src/core/social/', 'src/node/social/'],
-    specs: ['memes', 'alone', 'conflicts', 'backing', 'studioOnPhone']
+    specs: ['memes', 'alone', 'conflicts', 'backing', 'studioOnPhone', 'whoIsHere']
   },
   agents: {
     sources: [`${PAGE}/agent/`, 'src/agent/', 'src/node/runtime/agent/', 'public/agents/', 'workers/agent.'],

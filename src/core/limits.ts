@@ -425,3 +425,5 @@ export const MAX_LAYERS = 24
  * for other layers.
  */
 export const MAX_LAYER_BYTES = 1024
+/** The most light nodes that a server lists: more than a class, and few enough to fetch their records in one request. */
+export const MAX_LISTED_LIGHT_NODES = 48

@@ -35,6 +35,7 @@ import {
   MAX_ERAS,
   MAX_GENESIS_AGENTS,
   MAX_LOOKAHEAD_EPOCHS,
+  MAX_LISTED_LIGHT_NODES,
   MAX_MEMES,
   MAX_MEME_REFERENCES,
   MAX_MEME_TAGS,
@@ -471,6 +472,12 @@ export const SubmitRequest = new ContainerType({
   transactions: new ListCompositeType(Transaction, MAX_SUBMIT_TRANSACTIONS)
 })
 export const SubmitReply = new ContainerType({ accepted: U16 })
+export const LightListRequest = new ContainerType({ limit: U16 })
+/** `count` light nodes are linked to the peer. `keys` is empty if they are more than the request's `limit`. */
+export const LightListReply = new ContainerType({
+  count: U32,
+  keys: new ListCompositeType(Bytes32, MAX_LISTED_LIGHT_NODES)
+})
 export const GenesisRequest = new ContainerType({ networkId: Bytes32 })
 export const GenesisReply = new ContainerType({ genesis: new ListCompositeType(Genesis, 1) })
 export type GenesisReply = ValueOf<typeof GenesisReply>

@@ -184,6 +184,7 @@ function messageExamples(): {
     chunksRequest: { roots: [fromHex(chunk.root)!] },
     witnessRequest: { hash: [first.hashBytes], height: 0 },
     packedWitnessRequest: { hash: [first.hashBytes], height: 0 },
+    lightListRequest: { limit: 48 },
     agentsRequest: { keys: [room.key(1)] },
     channelRequest: { channel, height: 1, from: 0 },
     signedChannelRequest: { channel, height: 1, from: 0 },
@@ -201,6 +202,7 @@ function messageExamples(): {
     chunksReply: { chunks: [chunkOf(second.state!, chunk)] },
     witnessReply: { found: [witness], code: EMPTY },
     packedWitnessReply: { found: [packed], code: EMPTY },
+    lightListReply: { count: 1, keys: [room.key(1)] },
     agentsReply: { headers: [stateHeader], records: proveAgents(second.state!, [room.key(1)]) },
     channelReply: { proof: [proveChannel(posted.state!, channel)], batches },
     signedChannelReply: {

@@ -159,6 +159,11 @@ export const MESSAGE_MEANINGS: Record<MessageName, Meaning> = {
     who: 'A light node that shows their names, in a room whose registry is too large to fetch whole.',
     rules: []
   },
+  lightListRequest: {
+    what: 'Asks a server which light nodes are linked to it.',
+    who: 'A node whose screen is visible, every 8 blocks.',
+    rules: []
+  },
   channelRequest: {
     what: 'Requests a channel’s messages without signatures. Every node refuses it.',
     who: 'Only a reader of an earlier release.',
@@ -220,6 +225,11 @@ export const MESSAGE_MEANINGS: Record<MessageName, Meaning> = {
   witnessReply: { what: 'The block and its witness, or an error code.', who: REPLY_SENDER, rules: [] },
   agentsReply: {
     what: 'A state header, and the records of those agents that are registered.',
+    who: REPLY_SENDER,
+    rules: []
+  },
+  lightListReply: {
+    what: 'The number of linked light nodes, and their keys if there are at most 48. It has no proof.',
     who: REPLY_SENDER,
     rules: []
   },

@@ -81,6 +81,8 @@ export interface ScriptSocial {
     readonly influence: number
     readonly trustsMe: number
     readonly trusted: number
+    /** False if it has gone. A light node is listed only while it is present. */
+    readonly online: boolean
     readonly validator: boolean
     /** Its opinion of this agent's latest rated block, even one that lost, or null if it has none. */
     readonly opinion: ScriptVerdict | null

@@ -25,7 +25,6 @@ function situation(
     habits,
     moment: moment(100, { personality, agents: agentsWith({}), ...seen }),
     bots: keys('12'),
-    online: keys('123'),
     server: null,
     resented: keys(''),
     estranged: keys(''),
@@ -52,14 +51,15 @@ describe('a bot', () => {
   })
 
   it('pauses between memes, for longer in a crowd, and attaches them only where opinions count', () => {
-    const after = (blocks: number, change: Partial<BotSituation> = {}) => {
+    const after = (blocks: number, change: Partial<BotSituation> = {}, agents = agentsWith({})) => {
       const memes = [seenMeme('a', '0', { mine: true, height: 100 - blocks })]
-      return intentsOf(situation(giggle, { memes }, change), 'meme due')
+      return intentsOf(situation(giggle, { memes, agents }, change), 'meme due')
     }
     expect(after(8)).toEqual([])
     expect(after(12)).toMatchObject([{ kind: 'meme', attach: false }])
     expect(after(12, { opinionsCount: true })).toMatchObject([{ kind: 'meme', attach: true }])
-    expect(after(12, { online: keys('123456') })).toEqual([])
+    const crowd = '123456'.split('').map(digit => otherAgent(digit, 'lawful'))
+    expect(after(12, {}, crowd)).toEqual([])
   })
 
   it('returns kindness and distrust according to its character, and never overshoots', () => {

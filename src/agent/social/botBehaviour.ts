@@ -19,7 +19,7 @@ import { noRewards } from './cycle'
 import { isOpenToReaction } from './favours'
 import { makeMeme, preferencesOf } from './memeGenerator'
 import type { PlainStrategy } from './memeGenerator'
-import { alliesOf, reactionByTaste } from './relations'
+import { alliesOf, presentAgents, reactionByTaste } from './relations'
 import type { OtherAgent, SeededRandom, SeenMeme, SocialMoment } from './view'
 
 /** The most reactions per height. With more new memes than this, people's come first. */
@@ -60,7 +60,6 @@ export interface BotSituation {
   readonly habits: CastMember['habits']
   readonly moment: SocialMoment
   readonly bots: Pick<ReadonlySet<string>, 'has'>
-  readonly online: ReadonlySet<string>
   /** The server that founded the room, which is neither a person nor a bot, or null if there is none. */
   readonly server: string | null
   /** The agents that broke an alliance with the bot within its `grudgeBlocks`. */
@@ -111,7 +110,7 @@ export function objectionTo({ habits, moment, bots, resented }: BotSituation, pu
 }
 
 /** The factor by which a bot slows down: 1 in a room of four, and 1 more for every two others. */
-const reserveOf = ({ online }: BotSituation): number => Math.max(1, Math.floor(online.size / 2))
+const reserveOf = ({ moment }: BotSituation): number => Math.max(1, Math.floor(presentAgents(moment).length / 2))
 
 const peopleFirst = <T>({ bots }: BotSituation, items: readonly T[], keyOf: (item: T) => string): T[] =>
   [...items].sort((a, b) => Number(bots.has(keyOf(a))) - Number(bots.has(keyOf(b))))
@@ -187,12 +186,12 @@ function leave({ habits, moment, bots, breakable }: BotSituation): BotAction | n
 
 /** A bot's offers have no break penalty, so that any node without a user can accept them. */
 function offer(situation: BotSituation, random: SeededRandom): BotAction | null {
-  const { moment, online, estranged } = situation
+  const { moment, estranged } = situation
   if (moment.alliances.length >= MAX_SOUGHT_ALLIANCES) return null
   if (random('offer due', OFFER_INTERVAL_BLOCKS * reserveOf(situation)) !== 0) return null
   const taken = new Set(moment.alliances.flatMap(({ others }) => others))
-  const candidates = moment.agents
-    .filter(({ publicKey }) => online.has(publicKey) && !taken.has(publicKey) && !estranged.has(publicKey))
+  const candidates = presentAgents(moment)
+    .filter(({ publicKey }) => !taken.has(publicKey) && !estranged.has(publicKey))
     .filter(({ publicKey }) => objectionTo(situation, publicKey) === null)
   const chosen =
     moment.backing === null

@@ -24,6 +24,7 @@ import {
   chooseGesture,
   obstacleToAccepting,
   obstacleToAsking,
+  presentAgents,
   reactionByTaste
 } from './relations'
 import type { Obstacle } from './relations'
@@ -255,7 +256,7 @@ export class SocialCycle {
     ])
     const candidates: Candidate[] = []
     let closest: (Obstacle & Pick<Restraint, 'agent'>) | null = null
-    for (const other of moment.agents) {
+    for (const other of presentAgents(moment)) {
       const { publicKey, personality, influence } = other
       const obstacle = obstacleToAsking(config, moment, other, this.#requiredCompatibility)
       if (obstacle === null) candidates.push({ publicKey, personality, influence, taken: taken.has(publicKey) })

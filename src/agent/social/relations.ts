@@ -28,6 +28,8 @@ export interface Gesture {
 export const byKey = (moment: SocialMoment, key: string): OtherAgent | null =>
   moment.agents.find(({ publicKey }) => publicKey === key) ?? null
 
+export const presentAgents = ({ agents }: SocialMoment): OtherAgent[] => agents.filter(({ online }) => online)
+
 export const reactionByTaste = (moment: SocialMoment, meme: SeenMeme): ReactionName =>
   reactionTo(moment.personality, { ...meme, trust: byKey(moment, meme.creator)?.trusted ?? 0 })
 
@@ -51,7 +53,7 @@ export function chooseGesture(
   moment: SocialMoment,
   gestureCount: number
 ): Gesture | null {
-  const { agents } = moment
+  const agents = presentAgents(moment)
   const friends = agents.filter(({ publicKey }) => alliesOf(moment).has(publicKey))
   const nextInRotation = (list: readonly OtherAgent[]): OtherAgent | null =>
     list[gestureCount % Math.max(1, list.length)] ?? null

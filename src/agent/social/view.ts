@@ -8,7 +8,7 @@ import type { MemeFacts } from '../memeReaction'
 import type { SeenBacking } from '../script/backing'
 
 /**
- * Another active agent. Keys are hex, ratios are in permille, and trust ranges from −1000 to 1000.
+ * Another active agent, or a light node that is present. Keys are hex, ratios are in permille, and trust ranges from −1000 to 1000.
  */
 export interface OtherAgent {
   readonly publicKey: string
@@ -18,6 +18,8 @@ export interface OtherAgent {
   /** `trustsMe` is the other agent's trust in this agent, and `trusted` is the reverse. */
   readonly trustsMe: number
   readonly trusted: number
+  /** False if the other agent has gone. */
+  readonly online: boolean
   /** True if the other agent is a validator at this height. */
   readonly validator: boolean
   /**

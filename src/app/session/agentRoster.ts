@@ -9,11 +9,6 @@ import { Namesakes } from '#core/text/namesakes'
 
 /** An agent is current for this many heights after its last heartbeat, which is longer than the ring shows it. */
 const CURRENT_HEIGHTS = 64
-/**
- * Only its server knows whether a light node is still there. Others show it for this many heights
- * after its last transaction, which is ten minutes at the default pace.
- */
-export const SHOW_LIGHT_NODE_HEIGHTS = 300
 /** This many departed agents count as current too, so that a small room's screens list everyone. */
 export const MAX_DEPARTED_SHOWN = 64
 
@@ -28,10 +23,8 @@ export const isRecipient = ({ mine, status, online, lightNodeSeenAt }: AgentView
 
 const isLightNode = (agent: AgentView | undefined): boolean => agent?.lightNodeSeenAt !== undefined
 
-function isPresent({ mine, online, validator, lastHeartbeat, lightNodeSeenAt }: AgentView, height: number): boolean {
-  if (mine || online || validator) return true
-  return height - lastHeartbeat <= CURRENT_HEIGHTS || height - (lightNodeSeenAt ?? -Infinity) <= SHOW_LIGHT_NODE_HEIGHTS
-}
+const isCurrent = ({ mine, online, validator, lastHeartbeat }: AgentView, height: number): boolean =>
+  mine || online || validator || height - lastHeartbeat <= CURRENT_HEIGHTS
 
 export class AgentRoster {
   readonly lookup = new AgentLookup<AgentView>()
@@ -71,7 +64,7 @@ export class AgentRoster {
 
 /** Returns the positions of the agents that are present and of those that departed last, in ascending order. */
 function currentAmong(positions: number[], all: readonly AgentView[], height: number | null): number[] {
-  const hasDeparted = (position: number): boolean => height !== null && !isPresent(all[position]!, height)
+  const hasDeparted = (position: number): boolean => height !== null && !isCurrent(all[position]!, height)
   const seenAt = (position: number): number => all[position]!.lightNodeSeenAt ?? all[position]!.lastHeartbeat
   const departed = positions.filter(hasDeparted).sort((a, b) => seenAt(b) - seenAt(a) || b - a)
   const present = positions.filter(position => !hasDeparted(position))

@@ -12,7 +12,7 @@ import { displayStatus } from '../features/chain/blockStatus'
 import { conditionOf, type ConditionInput } from './nodeCondition'
 import { shouldAnnounce, linkParts, speechBubbles } from '../features/live/feedEvents'
 import { byteSize, clockTime, countdown, duration, interval } from '../ui/format'
-import { liveNodes, RING_CROWD_THRESHOLD, ringPositions } from '../features/live/ringLayout'
+import { liveNodes, RING_CROWD_THRESHOLD, ringAngles, ringPosition } from '../features/live/ringLayout'
 import { inviteRelays } from '../features/room/inviteRelays'
 import { reuseUnchangedRows } from '../session/reuseRows'
 import { blocksWonBy, matchingBlocks } from '../features/chain/blockSearch'
@@ -221,7 +221,7 @@ describe('speechBubbles', () => {
 describe('ring layout', () => {
   it('places nodes on the unit circle and leaves a gap at the top', () => {
     for (const count of [1, 2, 5, 6, 48]) {
-      const positions = ringPositions(count)
+      const positions = ringAngles(count).map(angle => ringPosition(angle))
       expect(positions).toHaveLength(count)
       for (const position of positions) {
         expect(Math.hypot(position.x, position.y)).toBeCloseTo(1)

@@ -25,10 +25,7 @@ export interface AgentView {
   deposit: string
   /** Set if the agent has a bot's name and has declared a bot's personality on the chain. */
   isBot?: boolean
-  /**
-   * Set if the agent is a light node, to the height of its last transaction. Only its server knows
-   * whether it is still connected.
-   */
+  /** Set if the agent is a light node, to the height of its last transaction. */
   lightNodeSeenAt?: number
   /** Whether the agent has opted in to producing blocks. */
   producer: boolean
@@ -41,8 +38,10 @@ export interface AgentView {
    */
   mine: boolean
   /**
-   * Whether the agent is currently reachable from this node. A member that this node cannot hear,
-   * because one of the two only follows the final blocks, counts while its heartbeat lasts.
+   * Whether the agent is in the room, as far as this node can tell. A member that this node cannot
+   * hear, because one of the two only follows the final blocks, counts while its heartbeat lasts. A
+   * light node counts while its server lists it or, without such a list, for 300 blocks after its
+   * last transaction.
    */
   online: boolean
 }

@@ -22,6 +22,8 @@ import {
   GenesisReply,
   GenesisRequest,
   Hello,
+  LightListReply,
+  LightListRequest,
   Opinion,
   Presence,
   RangeReply,
@@ -74,6 +76,7 @@ export const MESSAGES = {
   channelRequest: { id: 48, schema: ChannelRequest, maxBytes: 32 },
   signedChannelRequest: { id: 49, schema: ChannelRequest, maxBytes: 32 },
   rehearsalRequest: { id: 50, schema: SubmitRequest, maxBytes: 272 * 1024 },
+  lightListRequest: { id: 51, schema: LightListRequest, maxBytes: 16 },
   helloReply: { id: 64, schema: Hello, maxBytes: 192 },
   bodiesReply: { id: 65, schema: BodiesReply, maxBytes: 4 * MAX_BLOCK_BYTES },
   rangeReply: { id: 66, schema: RangeReply, maxBytes: 8 * MAX_BLOCK_BYTES },
@@ -90,6 +93,7 @@ export const MESSAGES = {
   channelReply: { id: 80, schema: ChannelReply, maxBytes: 2 * PAGE_BYTES + MAX_BLOCK_BYTES },
   signedChannelReply: { id: 81, schema: SignedChannelReply, maxBytes: 2 * PAGE_BYTES + MAX_BLOCK_BYTES },
   rehearsalReply: { id: 82, schema: RehearsalReply, maxBytes: 1024 },
+  lightListReply: { id: 83, schema: LightListReply, maxBytes: 2048 },
   headerUpdate: { id: 96, schema: HeaderUpdate, maxBytes: 256 * 1024 }
 } as const
 

@@ -47,7 +47,8 @@ export const REQUEST_NAMES = [
   'agentsRequest',
   'channelRequest',
   'signedChannelRequest',
-  'rehearsalRequest'
+  'rehearsalRequest',
+  'lightListRequest'
 ] as const
 export type RequestName = (typeof REQUEST_NAMES)[number]
 /** Maps a request kind to the kind of its reply. */

@@ -46,6 +46,14 @@ export interface PeerState {
   conflicts: boolean
 }
 
+/** All light nodes of the room that are not in the peer book. */
+export interface LightList {
+  /** Their public keys in hex. */
+  readonly keys: readonly string[]
+  /** The final height at which the list was made, or Infinity if it is always up to date. */
+  readonly height: number
+}
+
 /**
  * A peer's reported heights are ignored after this many failed requests in a row, or after it has
  * claimed this many times in a row to be ahead without supplying blocks. They count again once the
@@ -62,6 +70,8 @@ const MAX_SKIPPED_TURNS = 16
 export class PeerBook {
   /** The peers that are known to run on this machine. */
   local: readonly PeerId[] = []
+  /** A server's own light followers, or those that this node's servers have listed. Null if they are unknown. */
+  lightList: LightList | null = null
   readonly #peers = new Map<PeerId, PeerState>()
   /** The first peer for each public key. Several peers can claim the same key. */
   readonly #byKey = new Map<string, PeerState>()

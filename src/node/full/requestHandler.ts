@@ -2,7 +2,8 @@
  * Answers peers' requests from memory. A request that needs the store or much computation becomes
  * an effect, which the runtime answers.
  */
-import { equalBytes, toHex } from '#core/encoding/bytes'
+import { equalBytes, fromHex, toHex } from '#core/encoding/bytes'
+import { MAX_LISTED_LIGHT_NODES } from '#core/limits'
 import type { MessageOf } from '#core/encoding/wire'
 import { blocksForReply, chunksForReply, buildRoundsReply } from '../network/replies'
 import { PeerGaps } from '../network/roundDigest'
@@ -16,6 +17,7 @@ import type { ReplyName, RequestName } from '../base/messages'
 import type { SnapshotManager } from '../storage/snapshotManager'
 import { OverlookedTransactions } from '../transactions/overlookedTransactions'
 import type { GossipHandler } from './gossipHandler'
+import { linkedLightNodes } from '../queries/lightPresence'
 
 interface Parts {
   context: NodeContext
@@ -85,6 +87,8 @@ export class RequestHandler {
         return reply('stateHeaderReply', { headers: light.stateHeader(message.value) })
       case 'agentsRequest':
         return reply('agentsReply', light.agents(message.value.keys))
+      case 'lightListRequest':
+        return reply('lightListReply', lightListReply(context, message.value.limit))
       case 'manifestRequest': {
         const newest = snapshots.newest(message.value.above)
         const empty = { headers: [], blocks: [], manifest: new Uint8Array(0) }
@@ -119,4 +123,10 @@ export class RequestHandler {
         })
     }
   }
+}
+
+function lightListReply({ peers, tree }: NodeContext, limit: number): MessageOf<'lightListReply'>['value'] {
+  const linked = linkedLightNodes(peers, tree.final.height)
+  const isListed = linked.length <= Math.min(limit, MAX_LISTED_LIGHT_NODES)
+  return { count: linked.length, keys: isListed ? linked.map(key => fromHex(key)!) : [] }
 }

@@ -4,16 +4,18 @@
  */
 import { postIn } from '#core/channels/batches'
 import type { ProvedChannel } from '#core/channels/channelProof'
-import { cachedHex, equalBytes } from '#core/encoding/bytes'
-import { decode } from '#core/encoding/codec'
+import { cachedHex, concat, equalBytes } from '#core/encoding/bytes'
+import { decode, encode } from '#core/encoding/codec'
 import { GenerationMap } from '#core/generationMap'
 import { MAX_CHANNELS, MAX_SUBMIT_TRANSACTIONS } from '#core/limits'
 import { checkName, nameToBytes } from '#core/names'
 import { fail, ok } from '#core/result'
 import type { Failure, Result } from '#core/result'
-import { AGENT_ACTIVE, AGENT_PENALISED, TransferPayload } from '#core/schema'
+import { AGENT_ACTIVE, AGENT_PENALISED, ProfilePayload, TransferPayload } from '#core/schema'
 import type { AgentRecord, Transaction } from '#core/schema'
 import { signTransaction } from '#core/crypto/signing'
+import { PERSONALITY_CUSTOM } from '#core/social/personalities'
+import { hasLightMark, LIGHT_MARK } from '#core/transactions/lightMark'
 import { signLightRegistration, signMarkedRegistration } from '#core/transactions/lightRegistration'
 import { channelRulesRejection, fullChannelRejection, newChannelRejection } from '#core/transactions/post'
 import { mayRegister } from '#core/transactions/rule'
@@ -28,6 +30,7 @@ import {
   TX_MEME,
   TX_POST,
   TX_PRODUCER,
+  TX_PROFILE,
   TX_REACT,
   TX_SOCIAL,
   TX_TRANSFER
@@ -77,6 +80,15 @@ const HELD_BLOCKS = 4
 /** A transaction is cancelled only if a peer has held it for this many of its blocks. */
 const MIN_HELD_BLOCKS = 8
 const LEAVE: ComposedIntent = { kind: 'compose', transaction: TX_LEAVE, payload: new Uint8Array(0) }
+const MARK_AS_LIGHT: ComposedIntent = {
+  kind: 'compose',
+  transaction: TX_PROFILE,
+  payload: encode(ProfilePayload, {
+    status: AGENT_ACTIVE,
+    personality: PERSONALITY_CUSTOM,
+    traitsHash: concat(LIGHT_MARK, Uint8Array.of(0))
+  })
+}
 
 const isFiller = ({ kind }: Transaction): boolean => kind === TX_PRODUCER
 
@@ -106,7 +118,7 @@ export class Account {
   #postedBelow = 0
   /** Another node with this key has signed the nonces below this one, so a gap there is not filled at once. */
   #signedElsewhereBelow = 0
-  /** The pending transactions that the node sends by itself: its registration, a leave or a filler. */
+  /** The pending transactions that the node sends by itself: its registration, its mark, a leave or a filler. */
   #routine: Transaction[] = []
   #resubmitAt = 0
   /** The resubmissions since a transaction was last published. */
@@ -336,8 +348,8 @@ export class Account {
 
   /**
    * Sends the routine transactions that are due. The agent registers so that it receives a
-   * balance. A light node never votes, so the agent registers as a non-voter, and leaves whenever
-   * it is found active, as after running as a full node. A filler takes a nonce that would block later
+   * balance. A light node never votes, so the agent registers as a non-voter. It takes the light mark and
+   * leaves whenever it is found active, as after running as a full node. A filler takes a nonce that would block later
    * transactions, or that a cancelled one could still use.
    */
   maintain(now: number): void {
@@ -351,11 +363,17 @@ export class Account {
     const { genesis, signer } = this.context
     if (record === null && mayRegister(genesis, signer.publicKey)) this.#register(name, now)
     if (record?.status !== AGENT_ACTIVE) return
+    if (this.waiting.some(({ kind }) => kind === TX_LEAVE)) return
+    // Only an active agent can change its profile, so the mark must precede the leave.
+    for (const intent of hasLightMark(record) ? [LEAVE] : [MARK_AS_LIGHT, LEAVE])
+      this.#sendRoutine(this.#sign(intent, this.#firstFreeNonce()), now)
+  }
+
+  #firstFreeNonce(): number {
     const { waiting } = this
-    if (waiting.some(({ kind }) => kind === TX_LEAVE)) return
     let nonce = this.provedNonce
     while (waiting.some(transaction => transaction.nonce === nonce)) nonce++
-    this.#sendRoutine(this.#sign(LEAVE, nonce), now)
+    return nonce
   }
 
   /**

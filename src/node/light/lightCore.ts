@@ -439,7 +439,8 @@ export class LightCore {
       ...this.account.journal.entries.flatMap(({ transaction }) => agentsNamedIn(transaction)),
       ...(this.recent.isWatched ? this.recent.activities : []).map(({ transaction }) => transaction.sender).reverse()
     ]
-    return [...this.head.sets.flatMap(({ weights }) => [...weights.keys()]), ...keys.map(cachedHex)]
+    const lightNodes = this.recent.isWatched ? (this.peers.lightList?.keys ?? []) : []
+    return [...this.head.sets.flatMap(({ weights }) => [...weights.keys()]), ...keys.map(cachedHex), ...lightNodes]
   }
 }
 

@@ -57,6 +57,7 @@ import { fromStoredHeaders } from '../storage/storedHeaders'
 import { isRejection } from '../network/ingress'
 import { KnownTransactions } from '../network/knownTransactions'
 import { submitPendingQuestion } from '../queries/peerQuestion'
+import { LightListReader } from './network/lightListReader'
 import { RangeCache } from './network/rangeCache'
 import { DIVERGENCE_WARNINGS, DivergenceMonitor } from './network/divergenceMonitor'
 import type { PeerId, ScriptRunner, Topic, Verdict } from '../ports'
@@ -135,6 +136,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
   readonly #ranges: RangeCache
   readonly #payments: PaymentFinder
   readonly #channels: ChannelQueries
+  readonly #lightList = new LightListReader(this.kind.peers, this.requests)
   readonly #stateSize = new StateSize()
   #social: SocialQueries | null = null
   /** Whether a subscriber is watching the `SocialView`. */
@@ -386,6 +388,8 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
 
   protected override beat(): void {
     this.#audit()
+    if (!this.#isRelay && this.publisher.isRead)
+      void this.#lightList.follow(this.links.transports(), this.#core.tree.final.height)
     super.beat()
   }
 

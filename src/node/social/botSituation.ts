@@ -12,7 +12,6 @@ import { TX_ALLIANCE, TX_ALLIANCE_BREAK, TX_ALLIANCE_SIGN, TX_SOCIAL } from '#co
 import type { NodeCore } from '../full/nodeCore'
 import type { PeerLink } from '../ports'
 import { isBot } from '../queries/personality'
-import { presenceTest } from '../queries/presence'
 import { alliancesNaming } from './socialView'
 
 /** A bot pays a break penalty only if it keeps this much reputation, so that nobody can drain it. */
@@ -54,7 +53,6 @@ export function botSituationOf(
     habits,
     moment,
     bots: { has: key => isBotKey(state, key) },
-    online: new Set(moment.agents.map(({ publicKey }) => publicKey).filter(presenceTest(core, core.now))),
     server: serverOf(host, state),
     resented: betrayersOf(state, own.publicKey, habits.grudgeBlocks),
     estranged: new Set(failed.flatMap(({ offer }) => offer.members.map(toHex))),

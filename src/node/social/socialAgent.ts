@@ -24,7 +24,6 @@ import {
   VERDICT_APPROVE
 } from '#core/schema'
 import type { AgentRecord, AllianceRecord } from '#core/schema'
-import { recentlyActive } from '#core/state/agentOrdering'
 import { influenceAt, REACTIONS, recentMemes } from '#core/state/memes'
 import { incomingTrust, influenceOf, trustIn } from '#core/state/trust'
 import { TX_ALLIANCE_BREAK, TX_MEME, TX_REACT } from '#core/transactions/dispatcher'
@@ -37,10 +36,11 @@ import { inspectMeme, recentTagsOf } from './memeView'
 import { openConflicts } from './openConflicts'
 import { expectsOwnBlock } from '../queries/ownSeat'
 import { personalityOfRecord } from '../queries/personality'
+import { otherMembers } from '../queries/presence'
 import { seenBacking } from './seenBacking'
 import { alliancesNaming } from './socialView'
 
-/** An agent observes this many of the most recently active agents, enough for two classes. */
+/** An agent observes this many other agents, enough for two classes. */
 const MAX_OBSERVED_AGENTS = 64
 /** An agent observes this many of the most recent memes. */
 const MAX_OBSERVED_MEMES = 48
@@ -136,8 +136,8 @@ function otherAgentsOf(
 ): OtherAgent[] {
   const opinions = opinionsOnOwnBlocks(core, head)
   const weights = core.rounds.setAt(core.rounds.round)?.weights
-  return recentlyActive(state, MAX_OBSERVED_AGENTS, me)
-    .map(({ record, position: place }): OtherAgent => {
+  return otherMembers(core, state, MAX_OBSERVED_AGENTS)
+    .map(({ record, position: place, online }): OtherAgent => {
       const publicKey = toHex(record.publicKey)
       return {
         publicKey,
@@ -146,6 +146,7 @@ function otherAgentsOf(
         influence: influenceOf(state, place, state.height),
         trustsMe: incoming.get(place) ?? 0,
         trusted: trustIn(state, me, place, state.height),
+        online,
         validator: weights?.has(publicKey) ?? false,
         ...(opinions.get(publicKey) ?? { approvals: 0, rejections: 0 })
       }

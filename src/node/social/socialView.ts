@@ -8,7 +8,6 @@ import { MAX_ALLIANCES, MAX_ALLIANCES_SHOWN } from '#core/limits'
 import { nameFromBytes } from '#core/names'
 import { AGENT_ACTIVE, ALLIANCE_ACTIVE, ALLIANCE_OFFERED } from '#core/schema'
 import type { AgentRecord, AllianceRecord, DramaEvent } from '#core/schema'
-import { recentlyActive } from '#core/state/agentOrdering'
 import { customMemory } from '#core/state/customRegistry'
 import { dramaName, recentDrama } from '#core/state/drama'
 import { poll } from '#core/state/poll'
@@ -29,6 +28,7 @@ import { NextDraw } from './nextDraw'
 import { allianceView } from './allianceView'
 import { acceptableTerms } from './offerRule'
 import { personalityOfRecord } from '../queries/personality'
+import { otherMembers } from '../queries/presence'
 import { pollView } from './pollView'
 import { StandingsLedger } from './standings/standingsLedger'
 
@@ -134,6 +134,7 @@ interface ShownAgent {
   readonly record: AgentRecord
   /** The hex-encoded public key. */
   readonly publicKey: string
+  readonly online: boolean
   readonly personality: Personality
   readonly incoming: readonly IncomingTrust[]
   readonly influence: number
@@ -141,7 +142,7 @@ interface ShownAgent {
 }
 
 function shownAgentsOf(core: NodeCore, state: WorldState): ShownAgent[] {
-  return shownAgentIndexes(core, state).map((place): ShownAgent => {
+  return shownPlaces(core, state).map(({ position: place, online }): ShownAgent => {
     const record = state.agentAt(place)
     const incoming = trustAsOf(cachedRelationsOf(state, place), state.height)
     const parts = influenceParts(record, incoming, activeAlliances(state, record).length, state.height)
@@ -149,6 +150,7 @@ function shownAgentsOf(core: NodeCore, state: WorldState): ShownAgent[] {
       place,
       record,
       publicKey: cachedHex(record.publicKey),
+      online,
       personality: personalityOfRecord(record),
       incoming,
       influence: parts.influence,
@@ -157,11 +159,11 @@ function shownAgentsOf(core: NodeCore, state: WorldState): ShownAgent[] {
   })
 }
 
-/** Returns this node's agent first, followed by the most recently active agents. */
-function shownAgentIndexes(core: NodeCore, state: WorldState): number[] {
+/** Returns this node's agent first, followed by those that are present. */
+function shownPlaces(core: NodeCore, state: WorldState): { position: number; online: boolean }[] {
   const me = state.positionOf(core.publicKey)
-  const others = recentlyActive(state, MAX_AGENTS_SHOWN, me).map(({ position }) => position)
-  return [...(me === null ? [] : [me]), ...others].slice(0, MAX_AGENTS_SHOWN)
+  const others = otherMembers(core, state, MAX_AGENTS_SHOWN)
+  return [...(me === null ? [] : [{ position: me, online: true }]), ...others].slice(0, MAX_AGENTS_SHOWN)
 }
 
 /**
@@ -203,7 +205,7 @@ function suggestionsOf(
       offer.members.some(member => equalBytes(member, own.publicKey))
   )
   const candidates = shownAgents
-    .filter(({ record }) => !equalBytes(record.publicKey, own.publicKey))
+    .filter(({ record, online }) => online && !equalBytes(record.publicKey, own.publicKey))
     .map(({ record, publicKey, personality, influence }): Candidate => ({
       publicKey,
       personality,

@@ -20,8 +20,8 @@ import {
 import type { AgentRecord } from '#core/schema'
 import { RegistryWatch } from '#core/state/registryWatch'
 import type { WorldState } from '#core/state/worldState'
-import { hasLightMark } from '#core/transactions/lightMark'
 import type { NodeCore } from '../full/nodeCore'
+import { isLightNode } from '../queries/lightPresence'
 import { isBot, personalityOfRecord } from '../queries/personality'
 
 const AGENT_STATUSES: Readonly<Record<number, AgentView['status']>> = {
@@ -108,7 +108,7 @@ function describeAgent(agent: AgentRecord, publicKey: string, standingOf: (key: 
     balance: String(agent.balance),
     deposit: String(agent.deposit),
     ...(isBot(agent) && { isBot: true }),
-    ...(agent.status === AGENT_LEFT && hasLightMark(agent) && { lightNodeSeenAt: agent.lastActivity }),
+    ...(isLightNode(agent) && { lightNodeSeenAt: agent.lastActivity }),
     producer: agent.producer === 1,
     registeredAt: agent.registeredAt,
     lastHeartbeat: agent.lastHeartbeat,

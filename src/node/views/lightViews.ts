@@ -9,6 +9,8 @@ import { nameFromBytes } from '#core/names'
 import { agentIdOf } from '#core/crypto/signing'
 import { isAlive, quorumWeight } from '#core/state/worldState'
 import { weightIn } from '#core/light/stateHeader'
+import { waitingLifetime } from '#core/consensus/seatTiming'
+import { AGENT_ACTIVE } from '#core/schema'
 import type { AgentRecord } from '#core/schema'
 import type { AgentAccount } from '#bridge/chain/lookups'
 import type { AgentView } from '#bridge/views/agents'
@@ -25,6 +27,7 @@ import { reasonOf } from './eligibilityReasons'
 import { NEWER_RULES } from './upgradeRequest'
 import type { VerifiedBlock } from '../light/headerChain'
 import { distinctName } from '../queries/agentName'
+import { presentLightNodes } from '../queries/lightPresence'
 import type { LightCore } from '../light/lightCore'
 import type { LookupResult } from '../light/messages'
 
@@ -188,10 +191,15 @@ function recentSigners({ trust }: LightCore): Set<string> {
 function presencePredicate(core: LightCore): (record: AgentRecord) => boolean {
   if (!core.isFollowing) return () => false
   const signers = recentSigners(core)
-  const { height, sets } = core.head
+  const { genesis, head } = core
+  const hasQueue = genesis.committeeSize > 0 && head.sets[0]!.weights.size >= genesis.committeeSize
+  const lifetime = hasQueue ? waitingLifetime(genesis) : genesis.heartbeatTtl
+  // A large registry's records are fetched only once, so a waiting member's old heartbeat means nothing.
+  const isUnknown = hasQueue && core.agents.registry === null
   return record => {
     const key = cachedHex(record.publicKey)
-    return signers.has(key) || sets.at(-1)!.weights.has(key) || isAlive(record, height, core.genesis.heartbeatTtl)
+    if (signers.has(key) || head.sets.at(-1)!.weights.has(key)) return true
+    return isUnknown ? record.status === AGENT_ACTIVE : isAlive(record, head.height, lifetime)
   }
 }
 
@@ -250,13 +258,14 @@ export function lightAgents(core: LightCore, online: ReadonlySet<string>): Agent
   )
   const validators = core.head.sets[0]!.weights
   const isPresent = presencePredicate(core)
+  const lightNodes = presentLightNodes(core.peers, core.head.height, records)
   return [...records, ...(own === null || records.includes(own) ? [] : [own])].map(record => {
     const key = toHex(record.publicKey)
     const mine = equalBytes(record.publicKey, core.publicKey)
     return agentView(record, {
       validator: validators.has(key),
       mine,
-      online: mine || online.has(key) || isPresent(record)
+      online: mine || online.has(key) || lightNodes.has(key) || isPresent(record)
     })
   })
 }

@@ -88,13 +88,14 @@ function socialOf(core: NodeCore, parent: BlockEntry, moment: SocialMoment): Scr
     influence,
     people: otherAgents
       .slice(0, VIEW_SOCIAL_AGENTS)
-      .map(({ publicKey, name, personality, influence: theirInfluence, trustsMe, trusted, validator }) => ({
+      .map(({ publicKey, name, personality, influence: theirInfluence, trustsMe, trusted, online, validator }) => ({
         key: publicKey,
         name,
         personality: personality.type,
         influence: theirInfluence,
         trustsMe,
         trusted,
+        online,
         validator,
         opinion: verdicts.get(publicKey) ?? null
       })),

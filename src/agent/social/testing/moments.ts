@@ -7,7 +7,15 @@ import type { SeededRandom, OtherAgent, SeenAlliance, SeenMeme, SocialMoment } f
 const hex = (digit: string): string => digit.repeat(64)
 
 export function otherAgent(digit: string, type: PersonalityType, change: Partial<OtherAgent> = {}): OtherAgent {
-  const neutral = { influence: 400, trustsMe: 0, trusted: 0, validator: true, approvals: 0, rejections: 0 }
+  const neutral = {
+    influence: 400,
+    trustsMe: 0,
+    trusted: 0,
+    online: true,
+    validator: true,
+    approvals: 0,
+    rejections: 0
+  }
   return { publicKey: hex(digit), name: digit, personality: personalityOf(type), ...neutral, ...change }
 }
 

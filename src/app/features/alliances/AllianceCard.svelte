@@ -34,9 +34,12 @@
   const view = $derived(session.node)
   const agents = $derived(alliance?.members.filter(({ publicKey }) => publicKey !== view.me?.publicKey) ?? [candidate!])
   const askable = $derived(isOpen(alliance) ? null : candidate)
+  const isAway = $derived(askable !== null && view.agentOf(askable.publicKey)?.online === false)
   const likes = $derived(askable && view.characterOf(askable.publicKey)?.likes)
   const forecastId = $derived(alliance?.status === 'offered' ? alliance.id : askable?.publicKey)
-  const forecast = $derived(forecastId === undefined ? '' : allianceForecast(view.social?.backing, forecastId, agents))
+  const forecast = $derived(
+    forecastId === undefined || isAway ? '' : allianceForecast(view.social?.backing, forecastId, agents)
+  )
   /** A forecast comes and goes with the agent's chances, so its lines are reserved. */
   const mayForecast = $derived(
     session.full && hasBacking(view.status) && (candidate !== null || forecastId !== undefined)
@@ -61,7 +64,7 @@
         class="button primary"
         type="button"
         aria-label={text.proposeTo(askable.name)}
-        {disabled}
+        disabled={disabled || isAway}
         onclick={() => submission.send(suggestedOffer(view, askable.publicKey))}
       >
         {text.propose}
@@ -81,7 +84,9 @@
     {#if disabled || hasFailed}<SubmissionStatus {submission} />{/if}
     {#if !disabled}
       {#if alliance !== null}<strong>{text.status[alliance.status]}</strong> {statusSentence(alliance, view)}{/if}
-      {#if alliance?.status !== 'broken'}{likes ?? (alliance === null ? text.match(candidate?.compatibility) : '')}{/if}
+      {#if isAway}{text.away}
+      {:else if alliance?.status !== 'broken'}{likes ??
+          (alliance === null ? text.match(candidate?.compatibility) : '')}{/if}
       {#if alliance !== null}
         <button class="link" type="button" aria-expanded={showsDetails} onclick={() => (showsDetails = !showsDetails)}>
           {text.details}

@@ -11,8 +11,9 @@
   import { hasOpinions } from '../live/turnSummary'
   import NodeNeeded from '../room/NodeNeeded.svelte'
   import AllianceCard from './AllianceCard.svelte'
-  import { nextAllyRows, type AllyRow } from './allyRows'
+  import { candidatesOf, isOpen, nextAllyRows, type AllyRow } from './allyRows'
   import ConflictList from './ConflictList.svelte'
+  import { withoutCrossedOffers } from './crossedOffers'
   import FindCompanyCard from './FindCompanyCard.svelte'
   import HoldBackVote from './HoldBackVote.svelte'
   import InfluenceChanges from './InfluenceChanges.svelte'
@@ -20,27 +21,32 @@
   import { suggestedOffer } from './offers'
   import OtherAlliances from './OtherAlliances.svelte'
   import ProposeAllianceDialog from './ProposeAllianceDialog.svelte'
+  import { settleCrossedOffers } from './settleCrossedOffers.svelte'
   import StandingsCard from './StandingsCard.svelte'
   import TrustCard from './TrustCard.svelte'
   import '../../ui/cards.css'
 
   /** The Allies screen, which leads with the user's alliances and the agents to ask, beside the standings. */
   const { session, router, announcer } = useApp()
-  /** The most agents that a light node offers as allies. A room that is larger than a class has a search. */
-  const MAX_LIGHT_CANDIDATES = 32
+  /** The most agents that are offered as allies. A room that is larger than a class has a search. */
+  const MAX_CANDIDATES = 32
 
   const { social, me, status } = $derived(session.node)
   $effect(() => session.tab.social.subscribe())
+  settleCrossedOffers(session)
   const isBacked = $derived(hasBacking(status))
   const online = $derived(session.node.others.filter(agent => agent.online))
-  /** A light node cannot calculate suggestions, so it lists the online agents instead. */
-  const candidates = $derived(session.full ? (social?.suggestions ?? []) : online.slice(0, MAX_LIGHT_CANDIDATES))
+  const isOnline = (publicKey: string): boolean => session.node.agentOf(publicKey)?.online === true
+  const candidates = $derived(
+    me === null && session.full ? [] : candidatesOf(social?.suggestions ?? [], online).slice(0, MAX_CANDIDATES)
+  )
+  const alliances = $derived(withoutCrossedOffers(social?.alliances ?? []))
   let isSearching = $state(false)
   let shownRows: AllyRow[] = []
   const rows = $derived.by(() =>
-    social === null ? [] : (shownRows = nextAllyRows(shownRows, social.alliances, candidates, status?.publicKey))
+    social === null ? [] : (shownRows = nextAllyRows(shownRows, alliances, candidates, status?.publicKey, isOnline))
   )
-  const isAnyoneLeft = $derived(candidates.some(({ publicKey }) => online.some(each => each.publicKey === publicKey)))
+  const isAnyoneLeft = $derived(rows.some(({ key, alliance }) => !isOpen(alliance) && isOnline(key)))
   const offerMs = $derived(
     suggestedOffer(session.node, candidates[0]?.publicKey ?? '').terms.durationBlocks *
       (status?.room.blockIntervalMs ?? 0)
@@ -49,13 +55,14 @@
   let shownHeldBack: string[] = []
   const heldBack = $derived.by(() => (shownHeldBack = [...new Set([...shownHeldBack, ...session.tab.agent.heldBack])]))
 
-  /** The user's offers that were still open at the last update, whose answers are announced. */
+  /** The rows whose offers were still open at the last update, and whose answers are announced. */
   let openOffers: string[] = []
   $effect(() => {
-    const own = rows.flatMap(({ alliance }) => alliance ?? [])
-    const answered = own.find(({ id, status }) => status !== 'offered' && openOffers.includes(id))
-    openOffers = own.flatMap(({ id, status }) => (status === 'offered' ? id : []))
-    if (answered === undefined) return
+    const answered = rows.find(
+      ({ key, alliance }) => alliance?.status !== 'offered' && openOffers.includes(key)
+    )?.alliance
+    openOffers = rows.flatMap(({ key, alliance }) => (alliance?.status === 'offered' ? key : []))
+    if (answered == null) return
     const names = answered.members.flatMap(({ publicKey, name }) => (publicKey === me?.publicKey ? [] : name))
     announcer.announceNow(text.answered(names, answered.status === 'active'), { isOnScreen: true })
   })
@@ -77,7 +84,7 @@
       <ul>
         {#each rows as { key, alliance, candidate } (key)}<AllianceCard {alliance} {candidate} />{/each}
       </ul>
-      {#if session.node.others.length > MAX_LIGHT_CANDIDATES}
+      {#if session.node.others.length > MAX_CANDIDATES}
         <p>
           <button class="button" type="button" aria-haspopup="dialog" onclick={() => (isSearching = true)}>
             {text.findByName}
@@ -100,7 +107,7 @@
       {/if}
       {#if social.standings !== null}<InfluenceChanges standings={social.standings} />{/if}
       <OtherAlliances
-        alliances={social.alliances.filter(each => !rows.some(({ alliance }) => alliance === each))}
+        alliances={alliances.filter(each => !rows.some(({ alliance }) => alliance === each))}
         drama={social.drama}
       />
       {#if session.full}

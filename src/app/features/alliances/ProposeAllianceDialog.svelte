@@ -7,6 +7,7 @@
   import SendOrClose from '../transactions/SendOrClose.svelte'
   import AgentLabel from '../../ui/AgentLabel.svelte'
   import AgentSearch from '../../ui/AgentSearch.svelte'
+  import AwayTag from '../../ui/AwayTag.svelte'
   import Dialog from '../../ui/Dialog.svelte'
   import NumberInput from '../../ui/NumberInput.svelte'
   import { wholeNumber, type NumberRule } from '../../ui/parseNumber'
@@ -14,8 +15,7 @@
   import { nameProblem, onChainNote } from '../../ui/nameFeedback'
   import NameInput from '../../ui/NameInput.svelte'
   import { hasOpinions } from '../live/turnSummary'
-  import { withClassNames } from '../classroom/classNames'
-  import { openClass } from '../classroom/openClass.svelte'
+  import { orderedRecipients } from '../transactions/recipientOrder.svelte'
   import { hasMiningPools, suggestedOffer } from './offers'
 
   /** A dialog for proposing an alliance with custom terms or with several other members, starting with `publicKey`. */
@@ -45,6 +45,7 @@
   const initial = untrack(() => suggestedOffer(session.node, publicKey ?? ''))
   const intervalMs = session.node.status?.room.blockIntervalMs ?? 1000
   let members = $state<string[]>(initial.members.filter(key => key !== ''))
+  const recipients = orderedRecipients(session.node, MAX_AGENTS_LISTED)
   let label = $state('')
   let labelRejection = $state('')
   /** The chain's other purposes have no effect. It accepts a name only with the custom one. */
@@ -103,11 +104,7 @@
   <form class="stack" onsubmit={send}>
     <fieldset>
       <legend>{text.with}</legend>
-      <AgentSearch
-        agents={withClassNames(session.node.recipients, openClass.board)}
-        limit={MAX_AGENTS_LISTED}
-        chosen={members}
-      >
+      <AgentSearch agents={recipients.agents} limit={MAX_AGENTS_LISTED} chosen={members}>
         {#snippet children(found)}
           <div class="members">
             {#each found as agent (agent.publicKey)}
@@ -119,6 +116,7 @@
                   disabled={members.length >= MAX_OTHER_MEMBERS && !members.includes(agent.publicKey)}
                 />
                 <AgentLabel publicKey={agent.publicKey} name={agent.name} />
+                <AwayTag publicKey={agent.publicKey} />
               </label>
             {/each}
           </div>
@@ -181,5 +179,9 @@
     /* A large room scrolls. The height cuts a row in half, which shows that there is more. */
     max-height: calc(4.5 * var(--target));
     overflow-y: auto;
+  }
+  .members label {
+    position: relative;
+    --tag-top: 0;
   }
 </style>

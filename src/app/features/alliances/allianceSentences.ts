@@ -53,12 +53,7 @@ export function statusSentence(
   }
   if (alliance.mine && !alliance.signedByMe) return `${duties(alliance.terms, status).join('; ')}.`
   const missing = alliance.members.filter(({ signed }) => !signed)
-  // A light node sees only its own peers, so it cannot tell who is offline, and only a server sees light nodes.
-  const isOffline =
-    status?.role !== 'light' &&
-    missing
-      .flatMap(({ publicKey }) => view.agentOf(publicKey) ?? [])
-      .some(({ online, lightNodeSeenAt }) => !online && lightNodeSeenAt === undefined)
+  const isOffline = missing.some(({ publicKey }) => view.agentOf(publicKey)?.online === false)
   const delay = isOffline ? 'offline' : height >= alliance.offeredAt + OVERDUE_BLOCKS ? 'overdue' : null
   return row.waiting(
     missing.map(({ name }) => name),

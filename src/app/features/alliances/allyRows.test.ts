@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { AllianceStatus, AllianceView } from '#bridge/social/alliances'
-import { nextAllyRows, alliancesOfOthers } from './allyRows'
+import { candidatesOf, nextAllyRows, alliancesOfOthers } from './allyRows'
 import type { AllyRow } from './allyRows'
 import { DEFAULT_ALLIANCE_TERMS } from './offers'
 
@@ -24,12 +24,13 @@ const allianceWith = (others: string, changes: Partial<AllianceView> = {}): Alli
   ...changes
 })
 
-const next = (previous: AllyRow[], alliances: AllianceView[], candidates: string) =>
+const next = (previous: AllyRow[], alliances: AllianceView[], candidates: string, gone = '') =>
   nextAllyRows(
     previous,
     alliances,
     candidates.split('').map(name => ({ publicKey: name, name })),
-    SELF
+    SELF,
+    key => !gone.includes(key)
   )
 const outline = (rows: AllyRow[]) => rows.map(({ key, alliance }) => `${key} ${alliance?.status ?? 'to ask'}`)
 
@@ -66,6 +67,14 @@ it('suggests another agent only in place of one that has been asked', () => {
   const rows = next(next([], [], 'ab'), [], 'cd')
   expect(outline(rows)).toEqual(['a to ask', 'b to ask'])
   expect(outline(next(rows, [allianceWith('a')], 'cd'))).toEqual(['a active', 'b to ask', 'c to ask'])
+})
+
+it('keeps the row of an agent that has gone, and still lists a newcomer', () =>
+  expect(outline(next(next([], [], 'ab'), [], 'bc', 'a'))).toEqual(['a to ask', 'b to ask', 'c to ask']))
+
+it('offers everyone who is present, suggestions first, and no suggested agent that has gone', () => {
+  const agents = (names: string) => names.split('').map(name => ({ publicKey: name, name }))
+  expect(candidatesOf(agents('xc'), agents('abc'))).toEqual(agents('cab'))
 })
 
 it.each([

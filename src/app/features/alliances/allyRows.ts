@@ -21,21 +21,30 @@ export const isOpen = (alliance: AllianceView | null): boolean =>
 
 const needsAnswer = ({ status, signedByMe }: AllianceView): boolean => status === 'offered' && !signedByMe
 
+/** Lists those who are present, beginning with the node's suggestions. A light node has none. */
+export function candidatesOf(suggestions: readonly Candidate[], present: readonly Candidate[]): Candidate[] {
+  const unlisted = new Map(present.map(({ publicKey, name }) => [publicKey, { publicKey, name }]))
+  const suggested = suggestions.filter(({ publicKey }) => unlisted.delete(publicKey))
+  return [...suggested, ...unlisted.values()]
+}
+
 /**
  * Updates every row in place and appends new ones, so that nothing moves under the pointer. A first
  * call therefore lists the offers to answer, then the other open alliances, then the candidates.
+ * An agent that leaves keeps its row.
  */
 export function nextAllyRows(
   previous: readonly AllyRow[],
   alliances: readonly AllianceView[],
   candidates: readonly Candidate[],
-  self: Hex | undefined
+  self: Hex | undefined,
+  isOnline: (publicKey: Hex) => boolean
 ): AllyRow[] {
   const updated = previous.map(row => ({
     ...row,
     alliance: alliances.find(({ id }) => id === row.alliance?.id) ?? null
   }))
-  // A second alliance with one agent, as when two offers cross, has its own row only while both are open.
+  // A second alliance with one agent has its own row only while both are open.
   const rows = updated.filter(
     ({ alliance, candidate }) =>
       candidate !== null ||
@@ -54,7 +63,7 @@ export function nextAllyRows(
   }
   for (const candidate of candidates) {
     // Suggestions come and go in a large room, which must not make the list grow.
-    const hasRoom = rows.filter(({ alliance }) => alliance === null).length < candidates.length
+    const hasRoom = rows.filter(({ key, alliance }) => alliance === null && isOnline(key)).length < candidates.length
     if (hasRoom && !rows.some(({ key }) => key === candidate.publicKey))
       rows.push({ key: candidate.publicKey, alliance: null, candidate })
   }

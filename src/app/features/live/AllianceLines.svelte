@@ -2,6 +2,7 @@
   import { t } from '../../i18n'
   import { storyText } from '../../i18n/room/roomStory'
   import { useApp } from '../../shell/appContext'
+  import { settleCrossedOffers } from '../alliances/settleCrossedOffers.svelte'
   import RingLayer from './RingLayer.svelte'
   import { RING_CROWD_THRESHOLD, type RingGeometry } from './ringLayout'
   import { ringTies, type Tie } from './ringTies'
@@ -9,6 +10,7 @@
   /** Draws alliances, open offers and recent breaks as lines between the members on the ring. */
   let { geometry }: { geometry: RingGeometry } = $props()
   const { session } = useApp()
+  settleCrossedOffers(session)
 
   /** Stroked SVG paths around the origin: two links of a chain, a question mark and a cross. */
   const SYMBOLS = {

@@ -10,11 +10,12 @@
   import OwnChance from '../backing/OwnChance.svelte'
   import NextStep from '../goals/NextStep.svelte'
   import NodeTable from './NodeTable.svelte'
+  import { RingPlacement } from './ringPlacement'
   import SignerLines from './SignerLines.svelte'
   import StanceMark from './StanceMark.svelte'
   import WaitingCrowd from './WaitingCrowd.svelte'
 
   /* eslint-disable no-import-assign -- The rule takes an export in a component for an assignment. */
   export { ActivityList, AllianceLines, NextStep, NodeTable, SignerLines, StanceMark, WaitingCrowd }
-  export { backedHeadline, LoanArrows, OwnChance }
+  export { backedHeadline, LoanArrows, OwnChance, RingPlacement }
 </script>

@@ -117,6 +117,7 @@
         {view}
         nodes={onRing}
         isCommittee={hasCommittee}
+        Placement={Live?.RingPlacement}
         face={picture?.drawing.face ? face : undefined}
         captionOf={(publicKey, geometry) => picture?.captionOf(publicKey, geometry)}
         onpick={node => (picked = node.publicKey)}

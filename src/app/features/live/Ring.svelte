@@ -8,12 +8,14 @@
     RING_CROWD_THRESHOLD,
     MAX_RING_NODES,
     OCCUPIED_RADIANS,
-    ringPositions,
+    ringAngles,
+    ringPosition,
     stateText,
     type RingGeometry,
     type RingPosition,
     type RingNode
   } from './ringLayout'
+  import type { RingPlacement } from './ringPlacement'
   import { decidedHead } from '../chain/winnerStory'
   import { hasCountdown } from './roomProgress'
   import { speechBubbles } from './feedEvents'
@@ -33,6 +35,7 @@
    * - `onjoin`: if set, the ring has a free slot, and pressing it calls this function.
    * - `lines` is drawn between the nodes, and `mark` on each of them.
    * - `face` takes the place of the proposals on the dial, and `captionOf` that of a node's role.
+   * - `Placement` is for a live room, which has no free slot.
    */
   let {
     view,
@@ -43,7 +46,8 @@
     lines,
     mark,
     face,
-    captionOf
+    captionOf,
+    Placement
   }: {
     view: NodeState
     nodes: readonly RingNode[]
@@ -54,6 +58,7 @@
     mark?: Snippet<[node: RingNode, isCrowd: boolean]> | undefined
     face?: Snippet | undefined
     captionOf?: ((publicKey: string, geometry: RingGeometry) => string | undefined) | undefined
+    Placement?: typeof RingPlacement | undefined
   } = $props()
   const { session } = useApp()
 
@@ -102,6 +107,7 @@
   let remainingMs = $state(0)
   let share = $state(0)
   let slow = $state(false)
+  let isPointedAt = $state(false)
 
   const isCrowd = $derived(nodes.length > RING_CROWD_THRESHOLD)
   const radius = $derived(Math.max(0, size / 2 - (isCrowd ? (isCommittee ? 20 : 30) : 46)))
@@ -116,12 +122,11 @@
    * widening keeps the names clear of the clock.
    */
   const stretch = $derived(isBesideChain ? 1 : Math.min(MAX_STRETCH, Math.max(1, (availableWidth / 2 - 46) / radius)))
-  const positions = $derived(
-    ringPositions(onRing.length + (onjoin ? 1 : 0), isBesideChain ? 'left' : 'top').map(({ x, y }) => ({
-      x: x * stretch,
-      y
-    }))
+  const placement = $derived(Placement && new Placement())
+  const angles = $derived(
+    placement?.angles(onRing, isPointedAt, TILE_PX / radius) ?? ringAngles(onRing.length + (onjoin ? 1 : 0))
   )
+  const positions = $derived(angles.map(angle => ringPosition(angle, isBesideChain ? 'left' : 'top', stretch)))
   const positionByKey = $derived(new Map(onRing.map((node, i) => [node.publicKey, positions[i]!])))
   const geometry = $derived({ positions: positionByKey, radius, size, isCrowd, width: availableWidth })
   const seatPx = $derived(isCommittee && isCrowd ? (OCCUPIED_RADIANS * radius) / (onRing.length - 1) : Infinity)
@@ -258,7 +263,12 @@
     node.cut || node.standing ? stateText(node) : t.now.nodeState(node.online, node.headHeight)
 </script>
 
-<section aria-label={t.now.nodes} bind:clientWidth={availableWidth}>
+<section
+  aria-label={t.now.nodes}
+  bind:clientWidth={availableWidth}
+  onpointerenter={() => (isPointedAt = true)}
+  onpointerleave={() => (isPointedAt = false)}
+>
   <div class="ring" data-measured bind:clientWidth={size} {@attach seen.watch}>
     {#if size > 0}
       <Dial {radius} {size} share={isHalted ? 0 : share} />
@@ -304,6 +314,7 @@
           {@const subtitle = subtitleOf(node)}
           <li
             class={{ own: isOwn(node) }}
+            style:--label-shift={placement?.labelShift(positions[i]!, radius)}
             style:left="{size / 2 + positions[i]!.x * radius}px"
             style:top="{size / 2 + positions[i]!.y * radius}px"
           >
@@ -486,6 +497,9 @@
   .kind {
     border-radius: 99px;
     background: var(--ground);
+  }
+  ul:not(.dense) :is(.name, .kind) {
+    translate: var(--label-shift);
   }
   .kind {
     margin-top: -0.2em;

@@ -14,7 +14,7 @@ const agents = Array.from({ length: 1300 }, (_, i) => ({
   name: `Student ${i}`,
   mine: i === 200,
   validator: i < 32,
-  ...(i < 300 ? { status: 'active', online: true } : { status: 'left', online: false, lightNodeSeenAt: 5 })
+  ...(i < 300 ? { status: 'active', online: true } : { status: 'left', online: true, lightNodeSeenAt: 5 })
 })) as AgentView[]
 const follower: Status = {
   ...new FakeNetwork(4).status(),
@@ -71,9 +71,10 @@ describe('a room of 300 members and 1,000 light nodes', () => {
   })
 })
 
-it('shows a light node in a small room for a while after its last transaction', () => {
+it('shows a light node in a small room while it is present', () => {
   const status = new FakeNetwork(4).status()
-  const names = (height: number) => nodesOf([agents[200]!, agents[400]!], { ...status, height }).map(({ name }) => name)
-  expect(names(300)).toEqual(['Student 200', 'Student 400'])
-  expect(names(400)).toEqual(['Student 200'])
+  const names = (online: boolean) =>
+    nodesOf([agents[200]!, { ...agents[400]!, online }], status).map(({ name }) => name)
+  expect(names(true)).toEqual(['Student 200', 'Student 400'])
+  expect(names(false)).toEqual(['Student 200'])
 })

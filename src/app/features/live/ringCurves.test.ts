@@ -1,11 +1,15 @@
 import { describe, expect, it } from 'vitest'
 import { loanLines } from '../backing/loanLines'
 import { lineBetween, pointsOf } from './ringCurves'
-import { dialRadius, ringPositions } from './ringLayout'
+import { dialRadius, ringAngles, ringPosition } from './ringLayout'
 import { ringTies } from './ringTies'
 
 const ring = (count: number, radius: number, stretch: number) => ({
-  positions: new Map(ringPositions(count).map(({ x, y }, i) => [`${i}`, { x: x * stretch, y }])),
+  positions: new Map(
+    ringAngles(count)
+      .map(angle => ringPosition(angle))
+      .map(({ x, y }, i) => [`${i}`, { x: x * stretch, y }])
+  ),
   radius,
   size: 2 * radius + 92
 })

@@ -6,6 +6,7 @@ import type { Status } from '#bridge/views/status'
 import type { SimNodeView } from '#bridge/api'
 import { t } from '../../i18n'
 import { isCutOff } from '../../shell/nodeCondition'
+import { nameInClass } from '../classroom/openClass.svelte'
 import { hearsNoVotes } from '../room/committeeTurn'
 
 export interface RingNode {
@@ -29,8 +30,6 @@ export interface RingNode {
   /** The node's index in the simulation, or null in a live network. */
   index: number | null
 }
-import { SHOW_LIGHT_NODE_HEIGHTS } from '../../session/agentRoster'
-import { nameInClass } from '../classroom/openClass.svelte'
 
 /** A position on the ring, as a unit vector from the centre. The y axis points down. */
 export interface RingPosition {
@@ -68,12 +67,9 @@ export function isHall(status: Status | null): boolean {
   return status.quorum.validators >= (status.room.terms.committeeSize ?? Infinity)
 }
 
-/** With more members than seats, the ring is the committee. It never fills up with light nodes. */
-export function agentsOnRing(agents: readonly AgentView[], hasCommittee: boolean): readonly AgentView[] {
-  if (hasCommittee) return agents.filter(({ validator }) => validator)
-  const known = agents.filter(({ lightNodeSeenAt, mine, online }) => lightNodeSeenAt === undefined || mine || online)
-  return agents.length - known.length > MAX_RING_NODES ? known : agents
-}
+/** With more members than seats, the ring is the committee. */
+export const agentsOnRing = (agents: readonly AgentView[], hasCommittee: boolean): readonly AgentView[] =>
+  hasCommittee ? agents.filter(({ validator }) => validator) : agents
 
 /** Says in a word or two whether a node is there. */
 export function stateText({ cut, online, standing }: RingNode): string {
@@ -142,14 +138,8 @@ export function liveNodes(
   const isDeaf = status !== null && hearsNoVotes(status)
   const hasQueue = isHall(status)
   function standingOf(agent: AgentView): RingNode['standing'] {
-    if (agent.mine || status === null) return undefined
-    if (agent.lightNodeSeenAt !== undefined) {
-      const isRecent = unattended.servers.size > 0 && status.height - agent.lightNodeSeenAt <= SHOW_LIGHT_NODE_HEIGHTS
-      return isRecent && !agent.online ? 'light' : undefined
-    }
-    // A light node's copy of a waiting member's record is old, so an expired heartbeat means nothing.
-    const isUnknown = hasQueue && status.role === 'light' && agent.status === 'active'
-    if (!agent.online && !isUnknown) return undefined
+    if (agent.mine || !agent.online || status === null) return undefined
+    if (agent.lightNodeSeenAt !== undefined) return peerByKey.has(agent.publicKey) ? undefined : 'light'
     if (!agent.validator) return hasQueue ? 'waiting' : undefined
     return isDeaf && !peerByKey.has(agent.publicKey) ? 'validator' : undefined
   }
@@ -158,7 +148,6 @@ export function liveNodes(
       agent =>
         agent.mine ||
         agent.online ||
-        standingOf(agent) !== undefined ||
         (agent.status !== 'left' &&
           (agent.validator || (status?.height ?? 0) - agent.lastHeartbeat <= HIDE_OFFLINE_AFTER_HEIGHTS))
     )
@@ -170,7 +159,7 @@ export function liveNodes(
         publicKey: agent.publicKey,
         name: nameInClass(agent.publicKey, agent.name),
         kind: kindOf(agent),
-        online: agent.mine || agent.online || standing !== undefined,
+        online: agent.mine || agent.online,
         ...(standing && { standing }),
         validator: agent.validator,
         mine: agent.mine,
@@ -194,14 +183,19 @@ const GAP_RADIANS = Math.PI / 3
 /** The angle that a full ring's nodes span. */
 export const OCCUPIED_RADIANS = 2 * Math.PI - GAP_RADIANS
 
-/**
- * Returns `count` evenly spaced positions, clockwise from the gap.
- * @param gap where the chain enters: from the left or, on a phone, from the top
- */
-export function ringPositions(count: number, gap: 'left' | 'top' = 'top'): RingPosition[] {
+/** Returns `count` evenly spaced angles, clockwise from the middle of the gap. */
+export function ringAngles(count: number): number[] {
   const step = Math.min((2 * Math.PI) / count, OCCUPIED_RADIANS / Math.max(1, count - 1))
-  const first = (gap === 'left' ? -Math.PI / 2 : 0) + Math.PI - ((count - 1) / 2) * step
-  return Array.from({ length: count }, (_, i) => ({ x: Math.sin(first + i * step), y: -Math.cos(first + i * step) }))
+  return Array.from({ length: count }, (_, i) => Math.PI + (i - (count - 1) / 2) * step)
+}
+
+/**
+ * @param gap where the chain enters: from the left or, on a phone, from the top
+ * @param stretch the factor by which the ring is widened
+ */
+export function ringPosition(angle: number, gap: 'left' | 'top' = 'top', stretch = 1): RingPosition {
+  const fromTop = gap === 'left' ? angle - Math.PI / 2 : angle
+  return { x: stretch * Math.sin(fromTop), y: -Math.cos(fromTop) }
 }
 
 /** The smallest radius of a ring, in pixels, whose clock has room for tick marks beside its text. */

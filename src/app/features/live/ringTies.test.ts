@@ -1,10 +1,14 @@
 import { expect, it } from 'vitest'
-import { ringPositions } from './ringLayout'
+import { ringAngles, ringPosition } from './ringLayout'
 import { ringTies } from './ringTies'
 
 const RADIUS = 200
 const ring = (count: number) => ({
-  positions: new Map(ringPositions(count).map((position, i) => [`${i}`, position])),
+  positions: new Map(
+    ringAngles(count)
+      .map(angle => ringPosition(angle))
+      .map((position, i) => [`${i}`, position])
+  ),
   radius: RADIUS,
   size: 500
 })

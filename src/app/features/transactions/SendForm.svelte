@@ -7,13 +7,11 @@
   import { useApp } from '../../shell/appContext'
   import AgentLabel from '../../ui/AgentLabel.svelte'
   import AgentSearch from '../../ui/AgentSearch.svelte'
-  import type { Named } from '../../ui/findAgents'
+  import AwayTag from '../../ui/AwayTag.svelte'
   import { formatBalance } from '../../ui/formatAmount'
-  import { keepOrder } from '../../ui/keepOrder'
-  import { withClassNames } from '../classroom/classNames'
-  import { openClass } from '../classroom/openClass.svelte'
   import AmountForm from './AmountForm.svelte'
   import { recipientOf } from './outcomeNotices'
+  import { orderedRecipients } from './recipientOrder.svelte'
   import { VERBATIM } from '../../ui/verbatim'
 
   /** Sends units to `recipient`, or else to an agent that the user chooses by name or by public key. */
@@ -31,18 +29,18 @@
   let chosen = $state('')
   let typed = $state('')
   let isForTrust = $state(false)
-  const { me, recipients } = $derived(session.node)
-  let listed: Named[] = []
-  const agents = $derived.by(
-    () => (listed = keepOrder(listed, withClassNames(recipients, openClass.board), MAX_AGENTS_LISTED))
-  )
+  const { me } = $derived(session.node)
+  const recipients = orderedRecipients(session.node, MAX_AGENTS_LISTED)
+  const { agents } = $derived(recipients)
+  // In a large room, a light node learns who is present only while it follows the social activity.
+  $effect(() => (session.full || recipient !== undefined ? undefined : session.tab.social.subscribe()))
   /** The list's height is chosen once, so that an arrival does not move the fields below it. */
   const isTall = untrack(() => agents.length > MAX_AGENTS_IN_SHORT_LIST)
-  const needsKey = $derived(recipient === undefined && (chosen === OTHER || agents.length === 0))
 
   function intent(amount: string): TransactionIntent | string {
     const to =
-      recipient ?? (needsKey ? cleanPastedHex(typed) : agents.find(each => each.publicKey === chosen)?.publicKey)
+      recipient ??
+      (chosen === OTHER ? cleanPastedHex(typed) : agents.find(each => each.publicKey === chosen)?.publicKey)
     if (to === undefined) return text.noRecipient
     if (!/^[0-9a-f]{64}$/.test(to)) return text.badKey
     return isForTrust ? { kind: 'interact', to, what: 'offer', amount } : { kind: 'transfer', to, amount }
@@ -56,31 +54,30 @@
   hint={recipient !== undefined && me ? text.owned(formatBalance(me.balance)) : ''}
 >
   {#snippet children(errorId)}
-    {#snippet keyField()}
-      <label for={id}>{text.key}</label>
-      <input {id} class="mono" bind:value={typed} {...VERBATIM} aria-describedby={errorId} />
-    {/snippet}
     {#if recipient === undefined}
       <fieldset>
         <legend>{text.to}</legend>
         <AgentSearch {agents} limit={MAX_AGENTS_LISTED} chosen={[chosen]}>
           {#snippet children(found)}
-            <div class={['recipients', agents.length === 0 ? 'stack' : 'actions', { isTall }]}>
-              {#if agents.length === 0}{@render keyField()}
-              {:else}
-                {#each [{ publicKey: OTHER, name: text.other }, ...found] as { publicKey, name } (publicKey)}
-                  <label class="button">
-                    <input type="radio" name={id} value={publicKey} bind:group={chosen} />
-                    {#if publicKey === OTHER}{name}{:else}<AgentLabel {publicKey} {name} />{/if}
-                  </label>
-                {/each}
-              {/if}
+            <div class={['recipients', 'actions', { isTall }]}>
+              {#each found as { publicKey, name } (publicKey)}
+                <label class="button">
+                  <input type="radio" name={id} value={publicKey} bind:group={chosen} />
+                  <AgentLabel {publicKey} {name} />
+                  <AwayTag {publicKey} />
+                </label>
+              {/each}
+              {#if agents.length === 0}<p class="muted">{text.nobody}</p>{/if}
             </div>
           {/snippet}
         </AgentSearch>
+        <label class="check"><input type="radio" name={id} value={OTHER} bind:group={chosen} /> {text.other}</label>
       </fieldset>
     {/if}
-    {#if chosen === OTHER}{@render keyField()}{/if}
+    {#if chosen === OTHER}
+      <label for={id}>{text.key}</label>
+      <input {id} class="mono" bind:value={typed} {...VERBATIM} aria-describedby={errorId} />
+    {/if}
     <label class="check">
       <input type="checkbox" bind:checked={isForTrust} />
       <span>{text.forTrust} <span class="below muted small">{text.forTrustNote}</span></span>
@@ -101,6 +98,7 @@
     height: 11.5rem;
   }
   .button {
+    position: relative;
     max-width: 100%;
     padding-inline: var(--gap-3);
     cursor: pointer;

@@ -131,7 +131,7 @@ export const agentText = {
     ['view.opinions', '[{ height, proposer, judge, approves, score }], newest first'],
     [
       'view.social',
-      '{ influence, people: [{ key, name, personality, influence, trustsMe, trusted, validator, opinion }], memes: [{ id, by, mine, height, quality, tags, love, like, dislike, answered }], alliances: [{ id, with, state }], conflicts }; null until your agent is registered on the chain'
+      '{ influence, people: [{ key, name, personality, influence, trustsMe, trusted, online, validator, opinion }], memes: [{ id, by, mine, height, quality, tags, love, like, dislike, answered }], alliances: [{ id, with, state }], conflicts }; null until your agent is registered on the chain'
     ],
     [
       'view.social.people[].opinion',

@@ -27,6 +27,7 @@ export const accountText = {
     heading: 'Send units',
     headingTo: (name: string) => `Send units to ${isolate(name)}`,
     to: 'To',
+    nobody: 'Nobody else is here yet.',
     other: 'A public key',
     key: 'Their public key',
     noRecipient: 'Choose who gets the units.',

@@ -32,6 +32,7 @@ export const allianceText = {
       compatibility === undefined
         ? ''
         : `Its personality is ${compatibility > SIMILAR_ABOVE ? 'similar to' : 'different from'} your agent’s.`,
+    away: 'Away from the room.',
     propose: 'Propose',
     proposeTo: (name: string) => `Propose to ${isolate(name)}`,
     change: 'Change the terms',

@@ -1,5 +1,6 @@
 /** Text for finding one agent among many. */
 export const searchText = {
+  away: 'away',
   label: 'Find by name',
   none: 'Nobody here has that name.',
   noneKnown: 'No match. In a large room, a light node knows only some of the names.',

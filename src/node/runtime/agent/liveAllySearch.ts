@@ -6,6 +6,7 @@ import { suggestAllies, termsFor } from '#agent/allies'
 import type { Candidate, Suggestion } from '#agent/allies'
 import { PROPOSAL_RETRY_BLOCKS } from '#agent/social/cycle'
 import type { AllySearch } from '#agent/social/cycle'
+import { presentAgents } from '#agent/social/relations'
 import type { SocialMoment } from '#agent/social/view'
 import type { AllianceTermsView } from '#bridge/social/alliances'
 import { equalBytes, fromHex, toHex } from '#core/encoding/bytes'
@@ -17,8 +18,8 @@ import type { WorldState } from '#core/state/worldState'
 import type { NodeCore } from '../../full/nodeCore'
 import type { PeerLink } from '../../ports'
 import { acceptableTerms } from '../../social/offerRule'
+import { isLightNode } from '../../queries/lightPresence'
 import { personalityOfRecord } from '../../queries/personality'
-import { presenceTest } from '../../queries/presence'
 
 /** An offer counts as unanswered after this many blocks. A program answers within two. */
 export const OFFER_PATIENCE_BLOCKS = 5
@@ -29,7 +30,6 @@ const MAX_REMEMBERED_AGENTS = 256
 
 interface SearchHost {
   readonly core: NodeCore
-  now(): number
   links(): readonly Pick<PeerLink, 'peerId' | 'transport'>[]
 }
 
@@ -57,16 +57,15 @@ export class LiveAllySearch implements AllySearch {
   choose(moment: SocialMoment, preferred: readonly Candidate[], taken: ReadonlySet<string>): Suggestion | null {
     const own = this.#readyToOffer()
     if (own === null) return null
-    const isOnline = this.#onlineTest()
     const best = (candidates: readonly Candidate[]): Suggestion | undefined => {
-      const available = candidates.filter(
-        ({ publicKey }) => !taken.has(publicKey) && isOnline(publicKey) && this.#mayAsk(own, publicKey)
-      )
+      const available = candidates.filter(({ publicKey }) => !taken.has(publicKey) && this.#mayAsk(own, publicKey))
       return suggestAllies(moment.personality, available, moment.blockIntervalMs)[0]
     }
     const nearby = own.hasAlly ? new Set() : this.#linkedKeys(['websocket', 'tab'])
     const fallback = best(
-      moment.agents.filter(({ publicKey }) => nearby.has(publicKey)).map(agent => ({ ...agent, taken: false }))
+      presentAgents(moment)
+        .filter(({ publicKey }) => nearby.has(publicKey))
+        .map(agent => ({ ...agent, taken: false }))
     )
     const chosen = own.openOffers > 0 ? (fallback ?? best(preferred)) : (best(preferred) ?? fallback)
     return chosen === undefined ? null : { ...chosen, terms: termsOf(own.state, chosen.candidate.publicKey) }
@@ -107,16 +106,9 @@ export class LiveAllySearch implements AllySearch {
   /** A full unattended node would end another alliance, so only an agent without an ally asks it. */
   #mayAsk({ state, partners, hasAlly }: OwnAlliances, publicKey: string): boolean {
     const record = state.agent(fromHex(publicKey)!)
-    if (record?.status !== AGENT_ACTIVE || equalBytes(record.publicKey, this.host.core.publicKey)) return false
+    if (record === null || equalBytes(record.publicKey, this.host.core.publicKey)) return false
+    if (record.status !== AGENT_ACTIVE && !isLightNode(record)) return false
     return !partners.has(publicKey) && this.#silent.get(publicKey) !== true && !(hasAlly && isFull(record))
-  }
-
-  /** Light nodes send no presence messages, so a direct link also counts. */
-  #onlineTest(): (publicKey: string) => boolean {
-    const { core } = this.host
-    const isPresent = presenceTest(core, core.roomTime(this.host.now()))
-    const linked = this.#linkedKeys(['websocket', 'tab', 'webrtc', 'relayed'])
-    return publicKey => linked.has(publicKey) || isPresent(publicKey)
   }
 
   #linkedKeys(transports: readonly PeerLink['transport'][]): Set<string> {

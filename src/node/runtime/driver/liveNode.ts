@@ -325,9 +325,11 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
     throw new RequestError('refused', answer.code)
   }
 
-  /** A server's core never hears of its followers, so that it does no work for each of them. */
+  /** A server's core gets no input about its followers, so that it does no work for each of them. */
   protected onLinks(all: PeerLink[]): void {
     this.links.update(all)
+    if (this.options.isRelay === true)
+      this.kind.peers.lightList = { keys: this.links.lightFollowers(), height: Infinity }
     const links = all.filter(({ isFollower }) => isFollower !== true)
     const hasRemoteFollowers = all.some(({ isFollower, feed, isLocal }) => isFollower && feed === 'blocks' && !isLocal)
     const before = this.#coreLinks

@@ -54,6 +54,11 @@ export class PeerLinks {
     return counts
   }
 
+  /** Returns the public keys (hex) of the light nodes that follow this node. */
+  lightFollowers(): string[] {
+    return this.#best.flatMap(({ peerId, feed }) => (feed === 'headers' ? (this.#followerKeys.get(peerId) ?? []) : []))
+  }
+
   transports(): Pick<PeerLink, 'peerId' | 'transport'>[] {
     return this.#transports
   }

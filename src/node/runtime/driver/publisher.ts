@@ -125,6 +125,11 @@ export class Publisher<U extends Update> {
     return this.#visible
   }
 
+  /** Whether updates reach anyone. */
+  get isRead(): boolean {
+    return this.#visible && this.#subscribers.size > 0
+  }
+
   setVisible(visible: boolean): void {
     this.#visible = visible
     if (visible) this.#schedule(0)

@@ -17,17 +17,24 @@ import { LightSocial } from '../../views/lightSocial'
 import { lightNameOf } from '../../views/lightViews'
 import { socialFeedEntry } from '../../views/socialEvents'
 import type { SocialLookup } from '../../views/socialEvents'
+import { LightListReader } from '../network/lightListReader'
 import { LightRuntime, restoreLightNode } from './lightRuntime'
 import type { LightRuntimeOptions } from './lightRuntime'
 
 export class TabLightRuntime extends LightRuntime {
   #social: LightSocial | null = null
   #isWatched = false
+  readonly #lightList = new LightListReader(this.kind.peers, this.requests)
 
   static override async open(options: LightRuntimeOptions, preloaded?: StoredChain): Promise<TabLightRuntime> {
     const node = new TabLightRuntime(options, await restoreLightNode(options, preloaded, WITNESS_CHECKER))
     await node.startFollowing()
     return node
+  }
+
+  protected override beat(): void {
+    if (this.core.agents.isShown) void this.#lightList.follow(this.links.transports(), this.core.head.height)
+    super.beat()
   }
 
   protected override onEvent(event: LightEvent, now: number): void {

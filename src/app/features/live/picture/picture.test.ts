@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { BlockView, Candidate, RoundView } from '#bridge/views/chain'
 import { avatarAt } from '#app/ui/avatars/avatars'
 import { wordsOf } from '#app/ui/drawing/marks'
-import { RING_CROWD_THRESHOLD, ringPositions } from '../ringLayout'
+import { RING_CROWD_THRESHOLD, ringAngles, ringPosition } from '../ringLayout'
 import { badgePlaces, hasRoomForCaption, overlap, takenAreas } from './badgePlaces'
 import { drawPicture } from './drawPicture'
 import { pictureFacts, ruleOf, type PictureView } from './pictureFacts'
@@ -124,7 +124,11 @@ it('has no picture for rules that it does not know', () => {
 
 describe('the places of the badges', () => {
   const ring = (count: number, radius: number, stretch: number) => ({
-    positions: new Map(ringPositions(count).map(({ x, y }, i) => [`${i}`, { x: x * stretch, y }])),
+    positions: new Map(
+      ringAngles(count)
+        .map(angle => ringPosition(angle))
+        .map(({ x, y }, i) => [`${i}`, { x: x * stretch, y }])
+    ),
     radius,
     size: 2 * radius + 92,
     isCrowd: count > RING_CROWD_THRESHOLD
