@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { AllianceTermsView, AllianceView } from '#bridge/social/alliances'
-import { answersToCrossedOffers, CROSSING_WAIT_BLOCKS, withoutCrossedOffers } from './crossedOffers'
+import { answersToCrossedOffers, CROSSING_WAIT_BLOCKS, withoutCrossedOffers } from './crossedOffers.svelte'
 import { DEFAULT_ALLIANCE_TERMS } from './offers'
 
 const OFFERED_AT = 10

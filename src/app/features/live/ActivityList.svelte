@@ -14,7 +14,7 @@
   import { blockMemes } from './blockMemes.svelte'
   import EventLine from './EventLine.svelte'
   import { headlineBlock } from './headlineText'
-  import { unansweredOffers } from './ownAlliances'
+  import { unansweredOffers } from '../alliances/crossedOffers.svelte'
   import OwnTurn from './OwnTurn.svelte'
   import Poll from './Poll.svelte'
   import PollDialog from './PollDialog.svelte'

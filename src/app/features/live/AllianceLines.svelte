@@ -2,7 +2,7 @@
   import { t } from '../../i18n'
   import { storyText } from '../../i18n/room/roomStory'
   import { useApp } from '../../shell/appContext'
-  import { settleCrossedOffers } from '../alliances/settleCrossedOffers.svelte'
+  import { settleCrossedOffers } from '../alliances/crossedOffers.svelte'
   import RingLayer from './RingLayer.svelte'
   import { RING_CROWD_THRESHOLD, type RingGeometry } from './ringLayout'
   import { ringTies, type Tie } from './ringTies'

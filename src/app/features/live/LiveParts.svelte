@@ -10,7 +10,7 @@
   import OwnChance from '../backing/OwnChance.svelte'
   import NextStep from '../goals/NextStep.svelte'
   import NodeTable from './NodeTable.svelte'
-  import { RingPlacement } from './ringPlacement'
+  import { RingPlacement } from './ringPlacement.svelte'
   import SignerLines from './SignerLines.svelte'
   import StanceMark from './StanceMark.svelte'
   import WaitingCrowd from './WaitingCrowd.svelte'

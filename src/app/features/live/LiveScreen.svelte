@@ -1,7 +1,7 @@
 <script lang="ts">
   import { t } from '../../i18n'
   import { useApp } from '../../shell/appContext'
-  import { agentsOnRing, isHall, keepSeats, liveNodes, simulatedNodes, type RingNode } from './ringLayout'
+  import { isHall, liveNodes, simulatedNodes } from './ringLayout'
   import { LAZY_COMPONENTS } from '../../shell/lazyComponents'
   import { repairHash } from '../../shell/repairHash'
   import { TAB_HREFS } from '../../shell/sections'
@@ -23,22 +23,15 @@
 
   const view = $derived(session.view)
   const inTab = $derived(session.tab.extras?.list.flatMap(extra => extra.view.status?.publicKey ?? []) ?? [])
-  const nodesOf = (agents: Readonly<typeof view.agents>) =>
-    liveNodes(agents, view.peers, view.status, { servers: view.servers, inTab })
-  const nodes = $derived(session.live ? nodesOf(view.agents) : simulatedNodes(session.sim.nodes, view.agents))
+  const nodes = $derived(
+    session.live
+      ? liveNodes(view.agents, view.peers, view.status, { servers: view.servers, inTab })
+      : simulatedNodes(session.sim.nodes, view.agents)
+  )
   const hasCommittee = $derived(session.live && isHall(view.status))
-  const ringAgents = $derived(agentsOnRing(view.agents, hasCommittee))
-  let seats: RingNode[] = []
-  const onRing = $derived.by(() => {
-    if (!session.live) return nodes
-    const shown = nodesOf(ringAgents)
-    return hasCommittee
-      ? (seats = keepSeats(
-          seats,
-          shown.filter(({ validator }) => validator)
-        ))
-      : shown
-  })
+  let loaded = $state.raw<Awaited<ReturnType<typeof LAZY_COMPONENTS.liveParts>>>()
+  const placement = $derived(session.live && loaded ? new loaded.RingPlacement() : undefined)
+  const onRing = $derived(hasCommittee && placement ? placement.committeeOf(nodes) : nodes)
   let showsList = $state(false)
   let picked = $state<string | null>(null)
   const pickedNode = $derived(picked === null ? undefined : nodes.find(node => node.publicKey === picked))
@@ -64,7 +57,6 @@
     hadForm = !session.live && (hadForm || session.tab.phase === 'simulation')
   })
 
-  let loaded = $state.raw<Awaited<ReturnType<typeof LAZY_COMPONENTS.liveParts>>>()
   const Live = $derived(session.live ? loaded : undefined)
   const isBacked = $derived(hasBacking(view.status))
   const Backed = $derived(isBacked ? Live : undefined)
@@ -117,7 +109,7 @@
         {view}
         nodes={onRing}
         isCommittee={hasCommittee}
-        Placement={Live?.RingPlacement}
+        {placement}
         face={picture?.drawing.face ? face : undefined}
         captionOf={(publicKey, geometry) => picture?.captionOf(publicKey, geometry)}
         onpick={node => (picked = node.publicKey)}

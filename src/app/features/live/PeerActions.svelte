@@ -6,6 +6,7 @@
   import { Submission } from '../transactions/submission.svelte'
   import SubmissionStatus from '../transactions/SubmissionStatus.svelte'
   import AllianceList from '../alliances/AllianceList.svelte'
+  import { withoutCrossedOffers } from '../alliances/crossedOffers.svelte'
   import HoldBackVote from '../alliances/HoldBackVote.svelte'
   import { isOfferTo, suggestedOffer } from '../alliances/offers'
   import { openAlliancesWith } from './ownAlliances'
@@ -20,7 +21,7 @@
   const { session } = useApp()
 
   const social = $derived(session.node.social)
-  const alliances = $derived(openAlliancesWith(social, node.publicKey))
+  const alliances = $derived(withoutCrossedOffers(openAlliancesWith(social, node.publicKey)))
   const forecast = $derived(allianceForecast(social?.backing, node.publicKey, [node]))
   const submission = new Submission(session, transaction => isOfferTo(transaction, node.publicKey))
   $effect(() => session.tab.social.subscribe())

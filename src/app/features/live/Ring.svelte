@@ -15,7 +15,7 @@
     type RingPosition,
     type RingNode
   } from './ringLayout'
-  import type { RingPlacement } from './ringPlacement'
+  import type { RingPlacement } from './ringPlacement.svelte'
   import { decidedHead } from '../chain/winnerStory'
   import { hasCountdown } from './roomProgress'
   import { speechBubbles } from './feedEvents'
@@ -35,7 +35,7 @@
    * - `onjoin`: if set, the ring has a free slot, and pressing it calls this function.
    * - `lines` is drawn between the nodes, and `mark` on each of them.
    * - `face` takes the place of the proposals on the dial, and `captionOf` that of a node's role.
-   * - `Placement` is for a live room, which has no free slot.
+   * - `placement` is for a live room, which has no free slot.
    */
   let {
     view,
@@ -47,7 +47,7 @@
     mark,
     face,
     captionOf,
-    Placement
+    placement
   }: {
     view: NodeState
     nodes: readonly RingNode[]
@@ -58,7 +58,7 @@
     mark?: Snippet<[node: RingNode, isCrowd: boolean]> | undefined
     face?: Snippet | undefined
     captionOf?: ((publicKey: string, geometry: RingGeometry) => string | undefined) | undefined
-    Placement?: typeof RingPlacement | undefined
+    placement?: RingPlacement | undefined
   } = $props()
   const { session } = useApp()
 
@@ -107,7 +107,6 @@
   let remainingMs = $state(0)
   let share = $state(0)
   let slow = $state(false)
-  let isPointedAt = $state(false)
 
   const isCrowd = $derived(nodes.length > RING_CROWD_THRESHOLD)
   const radius = $derived(Math.max(0, size / 2 - (isCrowd ? (isCommittee ? 20 : 30) : 46)))
@@ -122,10 +121,7 @@
    * widening keeps the names clear of the clock.
    */
   const stretch = $derived(isBesideChain ? 1 : Math.min(MAX_STRETCH, Math.max(1, (availableWidth / 2 - 46) / radius)))
-  const placement = $derived(Placement && new Placement())
-  const angles = $derived(
-    placement?.angles(onRing, isPointedAt, TILE_PX / radius) ?? ringAngles(onRing.length + (onjoin ? 1 : 0))
-  )
+  const angles = $derived(placement?.angles(onRing, TILE_PX / radius) ?? ringAngles(onRing.length + (onjoin ? 1 : 0)))
   const positions = $derived(angles.map(angle => ringPosition(angle, isBesideChain ? 'left' : 'top', stretch)))
   const positionByKey = $derived(new Map(onRing.map((node, i) => [node.publicKey, positions[i]!])))
   const geometry = $derived({ positions: positionByKey, radius, size, isCrowd, width: availableWidth })
@@ -263,12 +259,7 @@
     node.cut || node.standing ? stateText(node) : t.now.nodeState(node.online, node.headHeight)
 </script>
 
-<section
-  aria-label={t.now.nodes}
-  bind:clientWidth={availableWidth}
-  onpointerenter={() => (isPointedAt = true)}
-  onpointerleave={() => (isPointedAt = false)}
->
+<section aria-label={t.now.nodes} bind:clientWidth={availableWidth} {@attach placement?.watch}>
   <div class="ring" data-measured bind:clientWidth={size} {@attach seen.watch}>
     {#if size > 0}
       <Dial {radius} {size} share={isHalted ? 0 : share} />

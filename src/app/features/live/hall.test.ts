@@ -7,7 +7,8 @@ import { nextStep } from '../goals/goals'
 import { voteText } from '../node/voteText'
 import { explainRoom } from '../why/explainRoom'
 import { companyStep } from './companyStep'
-import { agentsOnRing, isHall, keepSeats, liveNodes, stateText } from './ringLayout'
+import { isHall, liveNodes, stateText } from './ringLayout'
+import { RingPlacement } from './ringPlacement.svelte'
 
 const agents = Array.from({ length: 1300 }, (_, i) => ({
   publicKey: `key ${i}`,
@@ -29,15 +30,17 @@ const nodesOf = (shown: readonly AgentView[], status = follower) =>
 
 describe('a room of 300 members and 1,000 light nodes', () => {
   it('has its committee on the ring, also for a light node', () => {
-    expect(agentsOnRing(agents, isHall(follower))).toHaveLength(32)
+    expect(new RingPlacement().committeeOf(nodesOf(agents))).toHaveLength(32)
+    expect(isHall(follower)).toBe(true)
     expect(isHall({ ...follower, role: 'light', committee: null })).toBe(true)
     expect(isHall(new FakeNetwork(4).status())).toBe(false)
   })
 
   it('moves nobody else when a seat changes hands', () => {
-    const before = nodesOf(agents.slice(0, 32)).filter(({ validator }) => validator)
+    const placement = new RingPlacement()
+    const before = placement.committeeOf(nodesOf(agents))
     const newcomer = { ...before[0]!, publicKey: 'new' }
-    expect(keepSeats(before, [newcomer, ...before.toSpliced(9, 1)])).toEqual(before.with(9, newcomer))
+    expect(placement.committeeOf([newcomer, ...before.toSpliced(9, 1)])).toEqual(before.with(9, newcomer))
   })
 
   it('says what the chain knows about nodes that a follower cannot hear', () =>

@@ -67,25 +67,10 @@ export function isHall(status: Status | null): boolean {
   return status.quorum.validators >= (status.room.terms.committeeSize ?? Infinity)
 }
 
-/** With more members than seats, the ring is the committee. */
-export const agentsOnRing = (agents: readonly AgentView[], hasCommittee: boolean): readonly AgentView[] =>
-  hasCommittee ? agents.filter(({ validator }) => validator) : agents
-
 /** Says in a word or two whether a node is there. */
 export function stateText({ cut, online, standing }: RingNode): string {
   if (cut) return t.now.state.cut
   return standing ? t.now.standing[standing] : t.now.state[online ? 'online' : 'offline']
-}
-
-/**
- * Returns the committee in ring order. A newcomer takes the place of the member that left, so that
- * a change of one seat moves nobody else.
- */
-export function keepSeats(previous: readonly RingNode[], committee: readonly RingNode[]): RingNode[] {
-  const byKey = new Map(committee.map(node => [node.publicKey, node]))
-  const known = new Set(previous.map(({ publicKey }) => publicKey))
-  const newcomers = committee.filter(({ publicKey }) => !known.has(publicKey))
-  return [...previous.flatMap(({ publicKey }) => byKey.get(publicKey) ?? newcomers.shift() ?? []), ...newcomers]
 }
 
 /** Returns the simulated nodes in index order. */

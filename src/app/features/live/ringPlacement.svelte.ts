@@ -1,4 +1,5 @@
 /** Places the nodes of a live room, which come and go and have names of any length. */
+import { on } from 'svelte/events'
 import { dialRadius, OCCUPIED_RADIANS, ringAngles, type RingNode, type RingPosition } from './ringLayout'
 
 /** How far below its node's centre a label begins and ends, in pixels, with both of its lines. */
@@ -10,15 +11,40 @@ const END_ANGLES = [Math.PI - OCCUPIED_RADIANS / 2, Math.PI + OCCUPIED_RADIANS /
 type Angles = ReadonlyMap<string, number>
 
 export class RingPlacement {
+  /** Whether the pointer is on the ring. */
+  isHeld = $state(false)
   #angles: Angles = new Map()
+  #seats: RingNode[] = []
+
+  /** An attachment for the ring's element. */
+  readonly watch = (ring: HTMLElement): (() => void) => {
+    const stops = [
+      on(ring, 'pointerover', () => (this.isHeld = true)),
+      on(ring, 'pointerleave', () => (this.isHeld = false))
+    ]
+    return () => stops.forEach(stop => stop())
+  }
+
+  /**
+   * Returns the validators in ring order. A newcomer takes the place of the member that left, so that
+   * a change of one seat moves nobody else.
+   */
+  committeeOf(nodes: readonly RingNode[]): RingNode[] {
+    const committee = nodes.filter(({ validator }) => validator)
+    const byKey = new Map(committee.map(node => [node.publicKey, node]))
+    const known = new Set(this.#seats.map(({ publicKey }) => publicKey))
+    const newcomers = committee.filter(({ publicKey }) => !known.has(publicKey))
+    const kept = this.#seats.flatMap(({ publicKey }) => byKey.get(publicKey) ?? newcomers.shift() ?? [])
+    return (this.#seats = [...kept, ...newcomers])
+  }
 
   /**
    * Returns each node's angle. The nodes are evenly spaced, except that none moves while the ring is held.
    * @param minStep the least angle between two nodes. A held ring without room for a newcomer is spaced again.
    */
-  angles(nodes: readonly Pick<RingNode, 'publicKey'>[], isHeld: boolean, minStep: number): number[] {
+  angles(nodes: readonly Pick<RingNode, 'publicKey'>[], minStep: number): number[] {
     const keys = nodes.map(({ publicKey }) => publicKey)
-    const held = isHeld ? heldAngles(this.#angles, keys, minStep) : null
+    const held = this.isHeld ? heldAngles(this.#angles, keys, minStep) : null
     this.#angles = held ?? new Map(ringAngles(keys.length).map((angle, i) => [keys[i]!, angle]))
     return keys.map(key => this.#angles.get(key)!)
   }

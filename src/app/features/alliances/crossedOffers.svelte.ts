@@ -3,13 +3,16 @@
  * so both pages choose the same one to keep, and each answers only the offer that it has received.
  * Neither withdraws its own, because that transaction would break an alliance formed in the meantime.
  */
+import { untrack } from 'svelte'
+import type { OwnTransaction } from '#bridge/chain/lookups'
 import type { Hex } from '#bridge/hex'
-import type { AllianceView } from '#bridge/social/alliances'
+import type { AllianceView, SocialView } from '#bridge/social/alliances'
+import type { Session } from '../../session/session.svelte'
 
 /** A program accepts within two blocks, and knows nothing of this choice. The page leaves it the first move. */
 export const CROSSING_WAIT_BLOCKS = 3
 
-export interface OfferAnswer {
+interface OfferAnswer {
   kind: 'accept-alliance' | 'decline-alliance'
   alliance: Hex
 }
@@ -54,6 +57,12 @@ export function withoutCrossedOffers(alliances: readonly AllianceView[]): Allian
   return alliances.filter(alliance => !hidden.includes(alliance))
 }
 
+/** Returns the offers that wait for the user's answer, newest first. */
+export const unansweredOffers = (social: SocialView | null): AllianceView[] =>
+  withoutCrossedOffers(social?.alliances ?? []).filter(
+    ({ status, mine, signedByMe }) => status === 'offered' && mine && !signedByMe
+  )
+
 /** Accepts the offer to keep, and declines the spare one once the alliance is active. */
 export function answersToCrossedOffers(alliances: readonly AllianceView[], height: number): OfferAnswer[] {
   return crossingsIn(alliances).flatMap((crossing): OfferAnswer[] => {
@@ -61,5 +70,24 @@ export function answersToCrossedOffers(alliances: readonly AllianceView[], heigh
     if (height < Math.max(kept.offeredAt, spare.offeredAt) + CROSSING_WAIT_BLOCKS) return []
     if (acceptsByItself(crossing)) return [{ kind: 'accept-alliance', alliance: kept.id }]
     return kept.status === 'active' && !spare.signedByMe ? [{ kind: 'decline-alliance', alliance: spare.id }] : []
+  })
+}
+
+const answers = ({ transaction: { kind, fields } }: OwnTransaction, alliance: Hex): boolean =>
+  (kind === 'accept-alliance' || kind === 'break-alliance') && fields.alliance === alliance
+
+/** Sends those answers. Call it while a component that shows the user's offers is being initialised. */
+export function settleCrossedOffers({ node, tab }: Session): void {
+  /** The node lists a transaction only some time after it was requested. */
+  let requested: Hex[] = []
+  $effect(() => {
+    const due = answersToCrossedOffers(node.social?.alliances ?? [], node.status?.height ?? 0)
+    untrack(() => {
+      for (const answer of due) {
+        const isAnswered = node.transactions.some(sent => answers(sent, answer.alliance))
+        if (!isAnswered && !requested.includes(answer.alliance)) void tab.submit(answer)
+      }
+    })
+    requested = due.map(({ alliance }) => alliance)
   })
 }
