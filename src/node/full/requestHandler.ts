@@ -17,7 +17,7 @@ import type { ReplyName, RequestName } from '../base/messages'
 import type { SnapshotManager } from '../storage/snapshotManager'
 import { OverlookedTransactions } from '../transactions/overlookedTransactions'
 import type { GossipHandler } from './gossipHandler'
-import { linkedLightNodes } from '../queries/lightPresence'
+import { linkedLightNodes } from '../base/lightPresence'
 
 interface Parts {
   context: NodeContext

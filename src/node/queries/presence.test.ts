@@ -14,7 +14,7 @@ import { TestLightNode } from '../testing/testLightNode'
 import { agentsView } from '../views/agentViews'
 import { lightAgents } from '../views/lightViews'
 import { onlineAgents } from '../views/onlineAgents'
-import { LIGHT_LIST_LIFETIME_BLOCKS, LIGHT_PRESENCE_BLOCKS, presentLightNodes } from './lightPresence'
+import { LIGHT_LIST_LIFETIME_BLOCKS, LIGHT_PRESENCE_BLOCKS, presentLightNodes } from '../base/lightPresence'
 
 const [PHONE, FRIEND] = [50, 51]
 const keyOf = (number: number): string => toHex(signerAt(number).publicKey)

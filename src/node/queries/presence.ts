@@ -9,7 +9,7 @@ import { expectedAgents } from '#core/state/attendance'
 import { seatingOf } from '#core/state/seating'
 import type { WorldState } from '#core/state/worldState'
 import type { NodeCore } from '../full/nodeCore'
-import { isLightNode, presentLightNodes } from './lightPresence'
+import { isLightNode, presentLightNodes } from '../base/lightPresence'
 
 /** Two validators have received each other's votes once they have shared this many blocks. */
 const SETTLING_IN_BLOCKS = 2

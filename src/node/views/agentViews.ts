@@ -21,7 +21,7 @@ import type { AgentRecord } from '#core/schema'
 import { RegistryWatch } from '#core/state/registryWatch'
 import type { WorldState } from '#core/state/worldState'
 import type { NodeCore } from '../full/nodeCore'
-import { isLightNode } from '../queries/lightPresence'
+import { isLightNode } from '../base/lightPresence'
 import { isBot, personalityOfRecord } from '../queries/personality'
 
 const AGENT_STATUSES: Readonly<Record<number, AgentView['status']>> = {

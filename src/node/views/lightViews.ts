@@ -27,7 +27,7 @@ import { reasonOf } from './eligibilityReasons'
 import { NEWER_RULES } from './upgradeRequest'
 import type { VerifiedBlock } from '../light/headerChain'
 import { distinctName } from '../queries/agentName'
-import { presentLightNodes } from '../queries/lightPresence'
+import { presentLightNodes } from '../base/lightPresence'
 import type { LightCore } from '../light/lightCore'
 import type { LookupResult } from '../light/messages'
 

@@ -18,7 +18,7 @@ import type { WorldState } from '#core/state/worldState'
 import type { NodeCore } from '../../full/nodeCore'
 import type { PeerLink } from '../../ports'
 import { acceptableTerms } from '../../social/offerRule'
-import { isLightNode } from '../../queries/lightPresence'
+import { isLightNode } from '../../base/lightPresence'
 import { personalityOfRecord } from '../../queries/personality'
 
 /** An offer counts as unanswered after this many blocks. A program answers within two. */
