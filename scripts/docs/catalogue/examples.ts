@@ -186,6 +186,7 @@ function messageExamples(): {
     witnessRequest: { hash: [first.hashBytes], height: 0 },
     packedWitnessRequest: { hash: [first.hashBytes], height: 0 },
     valuesRequest: { subjects: [utf8('state/memes/count')] },
+    lightListRequest: { limit: 48 },
     agentsRequest: { keys: [room.key(1)] },
     channelRequest: { channel, height: 1, from: 0 },
     signedChannelRequest: { channel, height: 1, from: 0 },
@@ -204,6 +205,7 @@ function messageExamples(): {
     witnessReply: { found: [witness], code: EMPTY },
     packedWitnessReply: { found: [packed], code: EMPTY },
     valuesReply: proveValues(networkId, stateHeader, second.state!, ['state/memes/count']),
+    lightListReply: { count: 1, keys: [room.key(1)] },
     agentsReply: { headers: [stateHeader], records: proveAgents(second.state!, [room.key(1)]) },
     channelReply: { proof: [proveChannel(posted.state!, channel)], batches },
     signedChannelReply: {

@@ -48,7 +48,8 @@ export const REQUEST_NAMES = [
   'channelRequest',
   'signedChannelRequest',
   'rehearsalRequest',
-  'valuesRequest'
+  'valuesRequest',
+  'lightListRequest'
 ] as const
 export type RequestName = (typeof REQUEST_NAMES)[number]
 /** Maps a request kind to the kind of its reply. */

@@ -15,7 +15,7 @@
   import { blockMemes } from './blockMemes.svelte'
   import EventLine from './EventLine.svelte'
   import { headlineBlock } from './headlineText'
-  import { unansweredOffers } from './ownAlliances'
+  import { unansweredOffers } from '../alliances/crossedOffers.svelte'
   import OwnTurn from './OwnTurn.svelte'
   import { pinnedRows, pollKey, type PinnedRow } from './pinnedRows'
   import Poll from './Poll.svelte'

@@ -7,14 +7,15 @@ import { nextStep } from '../goals/goals'
 import { voteText } from '../node/voteText'
 import { explainRoom } from '../why/explainRoom'
 import { companyStep } from './companyStep'
-import { agentsOnRing, isHall, keepSeats, liveNodes, stateText } from './ringLayout'
+import { isHall, liveNodes, stateText } from './ringLayout'
+import { RingPlacement } from './ringPlacement.svelte'
 
 const agents = Array.from({ length: 1300 }, (_, i) => ({
   publicKey: `key ${i}`,
   name: `Student ${i}`,
   mine: i === 200,
   validator: i < 32,
-  ...(i < 300 ? { status: 'active', online: true } : { status: 'left', online: false, lightNodeSeenAt: 5 })
+  ...(i < 300 ? { status: 'active', online: true } : { status: 'left', online: true, lightNodeSeenAt: 5 })
 })) as AgentView[]
 const follower: Status = {
   ...new FakeNetwork(4).status(),
@@ -29,15 +30,17 @@ const nodesOf = (shown: readonly AgentView[], status = follower) =>
 
 describe('a room of 300 members and 1,000 light nodes', () => {
   it('has its committee on the ring, also for a light node', () => {
-    expect(agentsOnRing(agents, isHall(follower))).toHaveLength(32)
+    expect(new RingPlacement().committeeOf(nodesOf(agents))).toHaveLength(32)
+    expect(isHall(follower)).toBe(true)
     expect(isHall({ ...follower, role: 'light', committee: null })).toBe(true)
     expect(isHall(new FakeNetwork(4).status())).toBe(false)
   })
 
   it('moves nobody else when a seat changes hands', () => {
-    const before = nodesOf(agents.slice(0, 32)).filter(({ validator }) => validator)
+    const placement = new RingPlacement()
+    const before = placement.committeeOf(nodesOf(agents))
     const newcomer = { ...before[0]!, publicKey: 'new' }
-    expect(keepSeats(before, [newcomer, ...before.toSpliced(9, 1)])).toEqual(before.with(9, newcomer))
+    expect(placement.committeeOf([newcomer, ...before.toSpliced(9, 1)])).toEqual(before.with(9, newcomer))
   })
 
   it('says what the chain knows about nodes that a follower cannot hear', () =>
@@ -71,9 +74,10 @@ describe('a room of 300 members and 1,000 light nodes', () => {
   })
 })
 
-it('shows a light node in a small room for a while after its last transaction', () => {
+it('shows a light node in a small room while it is present', () => {
   const status = new FakeNetwork(4).status()
-  const names = (height: number) => nodesOf([agents[200]!, agents[400]!], { ...status, height }).map(({ name }) => name)
-  expect(names(300)).toEqual(['Student 200', 'Student 400'])
-  expect(names(400)).toEqual(['Student 200'])
+  const names = (online: boolean) =>
+    nodesOf([agents[200]!, { ...agents[400]!, online }], status).map(({ name }) => name)
+  expect(names(true)).toEqual(['Student 200', 'Student 400'])
+  expect(names(false)).toEqual(['Student 200'])
 })

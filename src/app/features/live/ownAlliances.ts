@@ -8,7 +8,3 @@ export const openAlliancesWith = (social: SocialView | null, agent: Hex): Allian
     ({ status, members, mine }) =>
       mine && (status === 'offered' || status === 'active') && members.some(({ publicKey }) => publicKey === agent)
   ) ?? []
-
-/** Returns the offers that wait for the user's answer, newest first. */
-export const unansweredOffers = (social: SocialView | null): AllianceView[] =>
-  social?.alliances.filter(({ status, mine, signedByMe }) => status === 'offered' && mine && !signedByMe) ?? []

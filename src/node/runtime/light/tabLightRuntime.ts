@@ -21,6 +21,7 @@ import { blockCheck, witnessRequest } from '../../views/blockCheckView'
 import { LightSocial } from '../../views/lightSocial'
 import { socialFeedEntry } from '../../views/socialEvents'
 import type { SocialLookup } from '../../views/socialEvents'
+import { LightListReader } from '../network/lightListReader'
 import { LightRuntime, restoreLightNode } from './lightRuntime'
 import type { LightRuntimeOptions } from './lightRuntime'
 import { ProvedAgents } from './provedAgents'
@@ -46,6 +47,7 @@ export class TabLightRuntime extends LightRuntime {
   readonly #gallery = new ProvedGallery(this.#source, this.#agents, this.#social)
   readonly #blocks = new ProvedBlocks(this.#source, this.#agents)
   #isWatched = false
+  readonly #lightList = new LightListReader(this.kind.peers, this.requests)
 
   static override async open(options: LightRuntimeOptions, preloaded?: StoredChain): Promise<TabLightRuntime> {
     const node = new TabLightRuntime(options, await restoreLightNode(options, preloaded, WITNESS_CHECKER))
@@ -55,6 +57,11 @@ export class TabLightRuntime extends LightRuntime {
 
   #lookUpAll(subjects: readonly string[]): Promise<Result<LookupResult>> {
     return this.userCalls.ask(id => this.input({ type: 'lookUpAll', id, subjects }))
+  }
+
+  protected override beat(): void {
+    if (this.core.agents.isShown) void this.#lightList.follow(this.links.transports(), this.core.head.height)
+    super.beat()
   }
 
   protected override onEvent(event: LightEvent, now: number): void {
