@@ -13,6 +13,7 @@
     actions,
     intent,
     isOwn,
+    amount = $bindable(''),
     hint = '',
     children
   }: {
@@ -27,6 +28,8 @@
     intent: (kind: Kind, amount: string) => TransactionIntent | string
     /** Recognises a transaction that this form could have sent. */
     isOwn: (transaction: TransactionView) => boolean
+    /** The amount as it is typed. */
+    amount?: string
     /** Follows the amount's label. */
     hint?: string
     /** The fields above the amount. */
@@ -36,7 +39,6 @@
   const id = $props.id()
 
   let outcome = $state<HTMLElement>()
-  let amount = $state('')
   const submission = new Submission(session, transaction => isOwn(transaction))
 
   async function send(kind: Kind | undefined) {

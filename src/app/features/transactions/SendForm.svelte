@@ -4,6 +4,7 @@
   import type { Hex } from '#bridge/hex'
   import { cleanPastedHex } from '#core/encoding/pastedText'
   import { accountText } from '../../i18n/chain/account'
+  import { keptFields } from '../../session/drafts/keptFields.svelte'
   import { useApp } from '../../shell/appContext'
   import AgentLabel from '../../ui/AgentLabel.svelte'
   import AgentSearch from '../../ui/AgentSearch.svelte'
@@ -26,9 +27,10 @@
   const MAX_AGENTS_IN_SHORT_LIST = 3
   const OTHER = 'other'
 
-  let chosen = $state('')
-  let typed = $state('')
-  let isForTrust = $state(false)
+  const empty = $state({ chosen: '', typed: '', isForTrust: false, amount: '' })
+  // A dialog for one recipient starts empty.
+  const fields = untrack(() => (recipient === undefined ? keptFields('send', empty) : empty))
+  const { chosen, typed, isForTrust } = $derived(fields)
   const { me } = $derived(session.node)
   const recipients = orderedRecipients(session.node, MAX_AGENTS_LISTED)
   const { agents } = $derived(recipients)
@@ -48,6 +50,7 @@
 </script>
 
 <AmountForm
+  bind:amount={fields.amount}
   actions={[{ kind: 'send', text: text.submit }]}
   intent={(_, amount) => intent(amount)}
   isOwn={sent => (recipient === undefined ? recipientOf(sent) !== null : recipientOf(sent) === recipient)}
@@ -62,7 +65,7 @@
             <div class={['recipients', 'actions', { isTall }]}>
               {#each found as { publicKey, name } (publicKey)}
                 <label class="button">
-                  <input type="radio" name={id} value={publicKey} bind:group={chosen} />
+                  <input type="radio" name={id} value={publicKey} bind:group={fields.chosen} />
                   <AgentLabel {publicKey} {name} />
                   <AwayTag {publicKey} />
                 </label>
@@ -71,15 +74,17 @@
             </div>
           {/snippet}
         </AgentSearch>
-        <label class="check"><input type="radio" name={id} value={OTHER} bind:group={chosen} /> {text.other}</label>
+        <label class="check"
+          ><input type="radio" name={id} value={OTHER} bind:group={fields.chosen} /> {text.other}</label
+        >
       </fieldset>
     {/if}
     {#if chosen === OTHER}
       <label for={id}>{text.key}</label>
-      <input {id} class="mono" bind:value={typed} {...VERBATIM} aria-describedby={errorId} />
+      <input {id} class="mono" bind:value={fields.typed} {...VERBATIM} aria-describedby={errorId} />
     {/if}
     <label class="check">
-      <input type="checkbox" bind:checked={isForTrust} />
+      <input type="checkbox" bind:checked={fields.isForTrust} />
       <span>{text.forTrust} <span class="below muted small">{text.forTrustNote}</span></span>
     </label>
   {/snippet}

@@ -10,10 +10,11 @@ import { loadSolvedLevels, type Level } from './levels'
 import type { verdictOf } from './levelVerdict'
 import { classifyFaults, countMoves } from './moves'
 
+/** The predictions by level. They outlast the screen, so that a user who returns is not asked again. */
+const guesses = $state<Partial<Record<Level['name'], number>>>({})
+
 /** Create it while a component initialises, because it registers effects. */
 export class LevelRun {
-  /** The index of the answer that the user predicted. */
-  guess = $state<number | null>(null)
   #answer = $state.raw<Answer>({})
   /** The script of the solution that the user asked to see. It does not count as solving. */
   #revealed = $state.raw<LabScript | null>(null)
@@ -102,6 +103,15 @@ export class LevelRun {
     const at = Math.max(lab.at, level.at)
     const slowdown = level.mayEnd.includes('slow') ? slowdownAt(lab.script, node, at) : null
     if (slowdown !== null) void lab.setFaults(endFault(lab.script.acts, slowdown, at))
+  }
+
+  /** The index of the answer that the user predicted. */
+  get guess(): number | null {
+    return guesses[this.level.name] ?? null
+  }
+
+  set guess(index: number) {
+    guesses[this.level.name] = index
   }
 
   get submittedNode(): number | null {
