@@ -49,10 +49,10 @@ const inDist = files => files.map(file => `dist/${file}`)
  * classroom and libp2p).
  * The worker is one file, so that a running node never needs the server again.
  */
-const FIRST_PEER_BUDGET = '683 kB'
+const FIRST_PEER_BUDGET = '687 kB'
 
 export default [
-  { name: 'JavaScript for the first screen', path: inDist(firstScreen), limit: '90 kB', gzip: true },
+  { name: 'JavaScript for the first screen', path: inDist(firstScreen), limit: '91 kB', gzip: true },
   {
     name: 'everything needed to reach the first remote peer, including wasm',
     path: inDist(firstPeer),

@@ -230,7 +230,8 @@ describe('a newcomer', () => {
       } while (!(await check.isVisible()))
       await check.click()
       await page.getByRole('heading', { name: 'Your tab checked it.' }).waitFor()
-      expect(await page.getByRole('img', { name: 'Passed:' }).count()).toBe(3)
+      // The fourth check is that of the anchor's vote.
+      expect(await page.getByRole('img', { name: 'Passed:' }).count()).toBe(4)
     }))
 
   it('gets the same identity back automatically on a later visit', () =>

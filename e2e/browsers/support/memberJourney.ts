@@ -48,14 +48,11 @@ async function read(tab: Tab, hash: string, expected: RegExp, selector: string):
 async function shownBy(tab: Tab) {
   const recipients = await read(tab, '#/you', /Dana\W*away/, '.recipients label')
   const allies = await read(tab, '#/alliances', /Allied\./, '[data-alliance][data-status=active]')
-  return {
-    away: recipients.filter(text => text.endsWith('away')).map(text => /\w+/.exec(text)![0]),
-    alliances: allies.length,
-    isDanaOffered: await tab.run(
-      () => document.querySelector('[aria-label*="Propose to"][aria-label*=Dana]:enabled') !== null
-    ),
-    memes: await read(tab, '#/memes/gallery', new RegExp(CAPTION), '[data-testid=meme-count], [data-meme] .caption')
-  }
+  const isDanaOffered = await tab.run(() => document.querySelector('[aria-label*=Dana]:enabled') !== null)
+  const memes = await read(tab, '#/memes/gallery', /Pia\W+block/, '[data-testid=meme-count]')
+  await tab.waitForElement(`[data-meme] [role=img][aria-label*="${CAPTION}"]`)
+  const away = recipients.filter(text => text.endsWith('away')).map(text => /\w+/.exec(text)![0])
+  return { away, alliances: allies.length, isDanaOffered, memes }
 }
 
 export async function playMembers({ tabs, browsers, url }: Room, manner: Manner) {
@@ -87,6 +84,6 @@ export async function playMembers({ tabs, browsers, url }: Room, manner: Manner)
   }
 }
 
-const SHOWN = { away: ['Dana'], alliances: 1, isDanaOffered: false, memes: ['1 meme on this chain', CAPTION] }
+const SHOWN = { away: ['Dana'], alliances: 1, isDanaOffered: false, memes: ['1 meme on this chain'] }
 
 export const MEMBERS_END = { laptop: SHOWN, phone: SHOWN, receipts: ['Lena sent you 12.9 units.'], errors: [] }

@@ -248,6 +248,8 @@ function sameTarget(reported: string, to: string): boolean {
  * pasted text and class codes, and formats users' names and text.
  */
 const ALLOWED_IN_PAGE = [
+  // The store of the applications' messages throws its `StoreError`.
+  'src/node/ports.ts',
   ...['config', 'editDistance', 'tomlLines', 'syntaxHints', 'presets', 'schema', 'toml'].map(
     name => `src/agent/config/${name}.ts`
   ),
