@@ -13,15 +13,15 @@ const { firstScreen, firstPeer, screens, sandbox, workbench } = readBundle('dist
  */
 const EDITOR = /CodeMirror\.svelte$/
 /** Each of the lab's views is measured together with the lab, which loads before it. */
-const LAB_VIEW = /features\/lab\/\w+\//
+const LAB_VIEW = /app\/lab\/\w+\//
 /** The workbench adds its own viewer and the text of the reference protocols or exercises. */
-const WORKBENCH = /features\/lab\/workbench\//
+const WORKBENCH = /app\/(workbench|course\/exercises)\//
 /** A lesson adds the player of its scene. */
 const LESSON = /LessonScreen\.svelte$/
 /** The editor of questions is measured together with the class's page, and holds the table of HTML's entities. */
 const QUESTION_EDITOR = /PreparedQuestions\.svelte$/
 /** The projector's application is measured together with the class's page, which loads before it. */
-const CLASS_APP = /features\/classroom\/apps\//
+const CLASS_APP = /app\/class\/apps\//
 /** The class's page holds the projector view and the teacher's screen. No student downloads it. */
 const CLASS_PAGE = /ClassPage\.svelte$/
 /** The Memes screen holds both the studio and the gallery. */

@@ -232,7 +232,7 @@ export default {
       files: [
         '**/*.test.ts',
         'src/platform/contract/**',
-        'src/{platform/sandbox,workbench,app/features/lab/lessons}/testing/**',
+        'src/{platform/sandbox,workbench,app/course/lessons}/testing/**',
         'e2e/**'
       ],
       rules: {

@@ -89,7 +89,7 @@ const RTC_WIRE = '^src/app/[^.]*rtcWire[.]ts$'
 /** The only files in the page that deal with the stored identities of other tabs. */
 const STORED_IDENTITIES = '^src/app/session/(inheritedName|node/storedNodes)[.]ts$'
 /** The only file in the page that stores the messages of channels. */
-const STORED_MESSAGES = '^src/app/features/apps/storedMessages[.]ts$'
+const STORED_MESSAGES = '^src/app/apps/storedMessages[.]ts$'
 
 /**
  * The folders of src/node, from the lowest layer to the highest. A file may import only its own

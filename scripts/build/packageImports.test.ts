@@ -9,7 +9,7 @@ it.each([
   '#app/i18n',
   '#app/i18n/en',
   '#app/App.svelte',
-  '#app/features/lab/playhead.svelte.js',
+  '#app/lab/playhead.svelte.js',
   '#scripts/build/setup.mjs'
 ])('resolves %s as Node does', specifier => {
   expect(join(root, packageImportPath(specifier))).toBe(createRequire(import.meta.url).resolve(specifier))

@@ -64,7 +64,7 @@ describe('message catalogue', () => {
       'docs/reference/MESSAGES.md is out of date: run "npm run catalogue -- --write"'
     ).toBe(true)
     expect(
-      read('src/app/features/learn/catalogue.json') === renderCatalogueJson(catalogue),
+      read('src/app/course/learn/catalogue.json') === renderCatalogueJson(catalogue),
       'catalogue.json is out of date: run "npm run catalogue -- --write"'
     ).toBe(true)
   })

@@ -20,7 +20,7 @@ const { values } = parseFlags({ options: { write: { type: 'boolean', default: fa
 const catalogue = buildCatalogue(buildExamples())
 if (values.write) {
   writeFileSync(`${root}docs/reference/MESSAGES.md`, renderMessagesPage(catalogue))
-  writeFileSync(`${root}src/app/features/learn/catalogue.json`, renderCatalogueJson(catalogue))
+  writeFileSync(`${root}src/app/course/learn/catalogue.json`, renderCatalogueJson(catalogue))
   writeFileSync(`${root}docs/reference/LIMITS.md`, renderLimitsPage(root))
   writeFileSync(`${root}docs/GLOSSARY.md`, renderGlossaryPage())
 } else console.log(renderMessagesPage(catalogue))

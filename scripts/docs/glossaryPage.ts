@@ -1,5 +1,5 @@
 /** Generates docs/GLOSSARY.md from the terms that the page shows. */
-import { GLOSSARY_SECTIONS, type GlossaryEntry } from '#app/features/learn/glossary/sections'
+import { GLOSSARY_SECTIONS, type GlossaryEntry } from '#app/course/learn/glossary/sections'
 import { glossaryText } from '#app/i18n/learn/glossaryPage'
 
 function renderRow({ term, definition, synonyms }: GlossaryEntry): string {

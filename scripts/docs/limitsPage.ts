@@ -30,7 +30,7 @@ const SECTIONS: readonly Section[] = [
       'src/node/classroom/roster.ts MAX_STUDENTS MAX_REMOVED MAX_KEYS_PER_PLACE',
       'src/node/runtime/classroom/classArchive.ts MAX_BREAK_MS',
       'src/bridge/classroom/classQuestions.ts MAX_PREPARED_QUESTIONS MAX_QUESTION_LENGTH MAX_CODE_LENGTH MAX_CODE_LINES MAX_OPTIONS MAX_OPTION_LENGTH',
-      'src/app/features/classroom/questions/questionLimits.ts MAX_QUESTIONS_TEXT_LENGTH MAX_LISTED_QUESTIONS MAX_QUESTIONS_FILE_BYTES MAX_WORKBOOK_XML_BYTES',
+      'src/app/class/questions/questionLimits.ts MAX_QUESTIONS_TEXT_LENGTH MAX_LISTED_QUESTIONS MAX_QUESTIONS_FILE_BYTES MAX_WORKBOOK_XML_BYTES',
       'src/node/runtime/classroom/simulatedClass.ts MAX_SIMULATED_STUDENTS',
       'server/cli/options/optionValues.ts BLOCK_INTERVAL_MS.min BLOCK_INTERVAL_MS.max',
       'src/core/social/blockEvaluation.ts MAX_TASTE_SLOTS'
@@ -43,8 +43,8 @@ const SECTIONS: readonly Section[] = [
       'src/node/transactions/mempoolKeeper.ts NONCE_GAP_BLOCKS',
       'src/node/transactions/displacedTransactions.ts RETURN_BLOCKS',
       'src/node/transactions/journal.ts MAX_FINISHED_TRANSACTIONS MAX_REMEMBERED_OUTCOMES MAX_SEARCHED_BLOCKS',
-      'src/app/features/account/inbox.ts MAX_RECEIPTS',
-      'src/app/features/account/findPayments.ts MAX_PAYMENT_REQUESTS',
+      'src/app/room/account/inbox.ts MAX_RECEIPTS',
+      'src/app/room/account/findPayments.ts MAX_PAYMENT_REQUESTS',
       'src/core/limits.ts MAX_PLOTS MAX_PLOTS_PER_OWNER'
     ]
   },
@@ -54,7 +54,7 @@ const SECTIONS: readonly Section[] = [
       'src/core/limits.ts MAX_POST_BYTES MAX_CHANNEL_NAME_BYTES MAX_BLOCK_POSTS MAX_BLOCK_POSTS_PER_SENDER MAX_CHANNEL_LENGTH MAX_CHANNELS MAX_CHANNELS_PER_AGENT CHANNEL_IDLE_MS',
       'src/library/app/actionSender.ts MAX_PENDING_ACTIONS',
       'src/bridge/apps/apps.ts MAX_APP_BYTES MAX_HOSTED_APPS MAX_APP_CHANNELS MAX_APP_PENDING_ACTIONS MAX_APP_STORE_LENGTH',
-      'src/app/features/apps/keptGames.ts MAX_KEPT_GAMES',
+      'src/app/apps/keptGames.ts MAX_KEPT_GAMES',
       'src/bridge/classroom/halfActions.ts MAX_REPORTED_ACTIONS MAX_REPORTED_ACTIONS_LENGTH MAX_HALF_ACTIONS MAX_HALF_ACTIONS_LENGTH',
       'server/apps/classApps.ts MAX_OFFERED_BYTES',
       'src/library/app/state/plainData.ts MAX_ARRAY_LENGTH',
@@ -160,7 +160,7 @@ const SECTIONS: readonly Section[] = [
     heading: 'In-browser simulator',
     limits: [
       'src/sim/service/labScenario.ts MAX_LAB_NODES MAX_LAB_SECONDS',
-      'src/app/features/lab/customRules/rulesDraft.svelte.ts MAX_DRAFTS',
+      'src/app/lab/customRules/rulesDraft.svelte.ts MAX_DRAFTS',
       'src/bridge/lab/longestChain.ts MIN_CHAIN_PACE_MS MAX_HASH_POWER MAX_CHAIN_INTERVALS'
     ]
   },

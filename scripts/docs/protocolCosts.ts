@@ -5,7 +5,7 @@ import type { Fault, RunTrace } from '#bridge/workbench/workbench'
 import { nativeInterpreter } from '#platform/sandbox/testing/nativeInterpreter'
 import { traceRun } from '#workbench/check'
 
-export const COSTS_FILE = new URL('../../src/app/features/learn/protocols/costs.json', import.meta.url)
+export const COSTS_FILE = new URL('../../src/app/course/learn/protocols/costs.json', import.meta.url)
 
 /** Runs behind each figure. The number is odd, so that a median is the result of a real run. */
 const SEEDS = 21

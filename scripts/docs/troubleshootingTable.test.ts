@@ -7,7 +7,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, it } from 'vitest'
 import { checkText } from '#app/i18n/node/connectionCheck'
-import { linkProblemText } from '#app/i18n/classroom/serverLink'
+import { linkProblemText } from '#app/i18n/class/serverLink'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
 const read = (path: string): string => readFileSync(join(root, path), 'utf8')

@@ -5,7 +5,7 @@ import { forBoth, load } from './checkouts'
 import type { Kind } from './driver'
 import { saved, savings, tableText } from './saving'
 
-const FOLDER = 'src/app/features/classroom/questions'
+const FOLDER = 'src/app/class/questions'
 
 interface Question {
   text: string

@@ -12,8 +12,6 @@
  * @property {string[]} [slowTests] how the paths of its slow unit tests start, besides those next to a changed file
  */
 
-const PAGE = 'src/app/features'
-
 /** @type {Record<string, Feature>} */
 export const FEATURES = {
   consensus: {
@@ -32,7 +30,7 @@ export const FEATURES = {
     slowTests: ['src/core/transactions/', 'src/sim/scenarios/', 'server/released']
   },
   families: {
-    sources: ['src/core/families/', `${PAGE}/live/`, `${PAGE}/why/`],
+    sources: ['src/core/families/', 'src/app/room/live/', 'src/app/room/why/'],
     specs: ['familyPictures', 'turns', 'families', 'firstWin']
   },
   recovery: {
@@ -42,24 +40,24 @@ export const FEATURES = {
   },
   sync: { sources: ['src/core/sync/', 'src/node/sync/'], specs: ['stateSync', 'longChain'] },
   transactions: {
-    sources: ['src/core/transactions/', 'src/node/transactions/', `${PAGE}/transactions/`, `${PAGE}/account/`],
+    sources: ['src/core/transactions/', 'src/node/transactions/', 'src/app/room/transactions/', 'src/app/room/account/'],
     specs: ['outcomes', 'transactions', 'receiving']
   },
   network: {
     sources: ['src/platform/libp2p/', 'src/platform/browser/rtc', 'src/node/network/', 'src/tab/network/'],
     specs: ['network', 'iceServers', 'debugLog', 'backgroundTab', 'slowLink']
   },
-  connection: { sources: [`${PAGE}/connection/`], specs: ['connectionCheck', 'returning', 'newerRoom', 'slowLink'] },
+  connection: { sources: ['src/app/room/connection/'], specs: ['connectionCheck', 'returning', 'newerRoom', 'slowLink'] },
   storage: {
     sources: ['src/node/storage/', 'src/node/runtime/storage/', 'src/platform/browser/', 'src/tab/storage/'],
     specs: ['storage', 'released', 'severalTabs', 'storageAtStart']
   },
-  keys: { sources: [`${PAGE}/node/`, 'src/tab/identity'], specs: ['keyLock', 'disclosures'] },
+  keys: { sources: ['src/app/room/node/', 'src/tab/identity'], specs: ['keyLock', 'disclosures'] },
   'light nodes': {
     sources: ['src/core/light/', 'src/node/light/', 'src/node/lightServer/', 'src/node/runtime/light/'],
     specs: ['light', 'longChain', 'phoneGallery']
   },
-  proofs: { sources: ['src/core/proofs/', `${PAGE}/proofs/`, `${PAGE}/chain/`], specs: ['light', 'outcomes'] },
+  proofs: { sources: ['src/core/proofs/', 'src/app/room/proofs/', 'src/app/room/chain/'], specs: ['light', 'outcomes'] },
   library: {
     sources: ['src/library/', 'src/tab/library/', 'server/library/', 'workers/library.'],
     specs: ['browserLibrary', 'pendingWork', 'installedBrowserLibrary'],
@@ -71,12 +69,12 @@ export const FEATURES = {
     slowTests: ['server/testnet/apps.', 'server/testnet/forgedMessages.', 'src/sim/scenarios/channels.']
   },
   'applications in the room': {
-    sources: [`${PAGE}/apps/`, `${PAGE}/classroom/apps/`, 'src/library/frame/', 'src/library/host/', 'server/apps/'],
+    sources: ['src/app/apps/', 'src/app/class/apps/', 'src/library/frame/', 'src/library/host/', 'server/apps/'],
     specs: ['classApps', 'classOwnApps', 'classAppKeepsRunning', 'appTrial', 'appFromVite', 'appsInRoom']
   },
   class: {
     sources: [
-      `${PAGE}/classroom/`,
+      'src/app/class/',
       'src/core/classroom/',
       'src/node/classroom/',
       'src/node/runtime/classroom/',
@@ -106,7 +104,7 @@ export const FEATURES = {
       'studentsReturn'
     ]
   },
-  questions: { sources: [`${PAGE}/classroom/questions/`], specs: ['classQuestions', 'questionCode', 'classWifi'] },
+  questions: { sources: ['src/app/class/questions/'], specs: ['classQuestions', 'questionCode', 'classWifi'] },
   server: {
     sources: [
       'server/http/',
@@ -125,40 +123,40 @@ export const FEATURES = {
     slowTests: ['server/cli/check/gradescope.']
   },
   testnet: {
-    sources: [`${PAGE}/testnet/`, 'server/testnet/', 'src/node/testnet/'],
+    sources: ['src/app/testnet/', 'server/testnet/', 'src/node/testnet/'],
     specs: ['testnet', 'testnetCommand', 'installedTestnet']
   },
   'closing tabs': {
     sources: ['src/app/session/node/standIns', 'src/app/session/node/storedNodes', 'src/tab/awaitedPlaces'],
     specs: ['closingTabs', 'room', 'emptyRoom']
   },
-  rooms: { sources: [`${PAGE}/room/`, `${PAGE}/goals/`], specs: ['room', 'emptyRoom', 'conflictRule', 'firstWin'] },
+  rooms: { sources: ['src/app/room/joining/', 'src/app/room/goals/'], specs: ['room', 'emptyRoom', 'conflictRule', 'firstWin'] },
   'memes and alliances': {
-    sources: [`${PAGE}/memes/`, `${PAGE}/alliances/`, `${PAGE}/backing/`, 'src/core/social/', 'src/node/social/'],
+    sources: ['src/app/room/memes/', 'src/app/room/alliances/', 'src/app/room/backing/', 'src/core/social/', 'src/node/social/'],
     specs: ['memes', 'alone', 'conflicts', 'backing', 'studioOnPhone', 'whoIsHere']
   },
   agents: {
-    sources: [`${PAGE}/agent/`, 'src/agent/', 'src/node/runtime/agent/', 'public/agents/', 'workers/agent.'],
+    sources: ['src/app/room/agent/', 'src/agent/', 'src/node/runtime/agent/', 'public/agents/', 'workers/agent.'],
     specs: ['agent', 'bots', 'tryAgent', 'editor']
   },
   plots: {
-    sources: [`${PAGE}/mining/`, 'src/core/plots/', 'src/node/plots/', 'src/node/runtime/plots/', 'src/tab/plots/'],
+    sources: ['src/app/room/mining/', 'src/core/plots/', 'src/node/plots/', 'src/node/runtime/plots/', 'src/tab/plots/'],
     specs: ['plots']
   },
   simulator: { sources: ['src/sim/', 'workers/sim.'], specs: ['lab'], slowTests: ['src/sim/scenarios/'] },
-  lab: { sources: [`${PAGE}/lab/`, 'src/sim/lab/'], specs: ['lab', 'labAddress'] },
-  levels: { sources: [`${PAGE}/lab/levels/`], specs: ['labLevels'] },
-  lessons: { sources: [`${PAGE}/lab/lessons/`, 'src/app/i18n/course/'], specs: ['labLessons', 'lessonPlace'] },
+  lab: { sources: ['src/app/lab/', 'src/sim/lab/'], specs: ['lab', 'labAddress'] },
+  levels: { sources: ['src/app/lab/levels/'], specs: ['labLevels'] },
+  lessons: { sources: ['src/app/course/lessons/', 'src/app/i18n/course/'], specs: ['labLessons', 'lessonPlace'] },
   'longest chain': {
-    sources: [`${PAGE}/lab/longestChain/`, `${PAGE}/lab/attacks/`, 'src/sim/longestChain/'],
+    sources: ['src/app/lab/longestChain/', 'src/app/lab/attacks/', 'src/sim/longestChain/'],
     specs: ['labLongestChain', 'labAttacks']
   },
-  embedding: { sources: [`${PAGE}/lab/embedding/`, 'src/app/embed/', 'embed.html'], specs: ['embedding'] },
+  embedding: { sources: ['src/app/lab/embedding/', 'src/app/embed/', 'embed.html'], specs: ['embedding'] },
   workbench: {
-    sources: [`${PAGE}/lab/workbench/`, 'src/workbench/', 'public/protocols/', 'public/assignments/'],
+    sources: ['src/app/workbench/', 'src/app/course/exercises/', 'src/workbench/', 'public/protocols/', 'public/assignments/'],
     specs: ['workbench', 'workbenchViewer']
   },
-  learn: { sources: [`${PAGE}/learn/`, `${PAGE}/why/`], specs: ['learn'] },
+  learn: { sources: ['src/app/course/learn/', 'src/app/room/why/'], specs: ['learn'] },
   shell: {
     sources: ['src/app/shell/', 'src/app/session/', 'index.html'],
     specs: [

@@ -21,7 +21,7 @@ describe('the table of features', () => {
 
 describe('the slow tests of a change', () => {
   it('begin with an edited spec, and then take one spec of each feature', () => {
-    const changed = ['public/examples/gone.html', 'src/app/features/memes/Gone.svelte', 'e2e/offline.spec.ts']
+    const changed = ['public/examples/gone.html', 'src/app/room/memes/Gone.svelte', 'e2e/offline.spec.ts']
     const { features, tests, unknown } = selectSlowTests([changed])
     expect([features, unknown]).toEqual([['applications', 'memes and alliances'], []])
     expect(tests.slice(0, 3)).toEqual(['offline', 'applications', 'memes'].map(specFile))

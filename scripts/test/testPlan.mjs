@@ -30,7 +30,7 @@ export const SIMULATOR_GC_FLAGS = ['--single-threaded-gc', '--min-semi-space-siz
  * The folders whose unit tests only compute. No test in them may wait for real time, because `npm
  * run test:all` runs them at low priority.
  */
-const COMPUTE_FOLDERS = ['src/sim/', 'src/core/', 'src/app/features/lab/']
+const COMPUTE_FOLDERS = ['src/sim/', 'src/core/', 'src/app/lab/', 'src/app/course/lessons/']
 /**
  * The unit tests that need a core to themselves. This one runs both ends of 512 connections in one
  * process, and on a shared core their pings delay a handshake past the relay's own timeout.

@@ -4,14 +4,14 @@
   import { LOAD_FAILURE_EVENT } from '#bridge/workers/client'
   import { webAssemblyProblem } from '#bridge/workers/webAssembly'
   import { t } from './i18n'
-  import { provideApp, type App, type Overlay } from './shell/appContext'
+  import { provideApp, type App, type Overlay } from './session/appContext'
   import { updateTitleAndFavicon } from './shell/titleAndFavicon'
-  import { isCutOff } from './shell/nodeCondition'
+  import { isCutOff } from './room/nodeCondition'
   import { onShortcut } from './shell/shortcuts'
-  import { shouldAnnounce } from './features/live/feedEvents'
-  import { Announcer } from './shell/announcer.svelte'
-  import { PageClock } from './shell/pageClock.svelte'
-  import { Router } from './shell/router.svelte'
+  import { shouldAnnounce } from './room/live/feedEvents'
+  import { Announcer } from './session/announcer.svelte'
+  import { PageClock } from './session/pageClock.svelte'
+  import { Router } from './session/navigation/router.svelte'
   import type { Session } from './session/session.svelte'
   import Dialog from './ui/Dialog.svelte'
   import Nav from './shell/Nav.svelte'
@@ -19,20 +19,20 @@
   import StatusBar from './shell/StatusBar.svelte'
   import ThemeButton from './shell/ThemeButton.svelte'
   import Toast from './shell/Toast.svelte'
-  import { appView } from './features/apps/appView.svelte'
-  import { acceptAppDrop } from './features/apps/droppedFile.svelte'
-  import { openClass } from './features/classroom/openClass.svelte'
-  import { classCardSpace } from './features/classroom/classCardSpace.svelte'
-  import LiveScreen from './features/live/LiveScreen.svelte'
-  import JoinPanel from './features/room/JoinPanel.svelte'
-  import RejoinCard from './features/room/RejoinCard.svelte'
-  import FailedPart from './shell/FailedPart.svelte'
+  import { appView } from './session/appView.svelte'
+  import { acceptAppDrop } from './apps/droppedFile.svelte'
+  import { openClass } from './session/openClass.svelte'
+  import { classCardSpace } from './class/classCardSpace.svelte'
+  import LiveScreen from './room/live/LiveScreen.svelte'
+  import JoinPanel from './room/joining/JoinPanel.svelte'
+  import RejoinCard from './room/joining/RejoinCard.svelte'
+  import FailedPart from './ui/FailedPart.svelte'
   import LoadFailureNotice from './shell/LoadFailureNotice.svelte'
   import { prefetchLazyModules } from './offline/prefetch'
   import { LAZY_COMPONENTS } from './shell/lazyComponents'
   import { SCREEN_LOADERS } from './shell/screenTable'
-  import { HELP_ICON, sectionOf } from './shell/sections'
-  import { LOAD_RETRY_EVENT, retryFailedLoads } from './shell/serverReturn'
+  import { HELP_ICON, sectionOf } from './session/navigation/sections'
+  import { LOAD_RETRY_EVENT, retryFailedLoads } from './session/serverReturn'
 
   /** The application shell: the header, banners, current screen, toast and open dialog. */
   let { session }: { session: Session } = $props()
@@ -40,12 +40,12 @@
   /** Dialogs that are loaded lazily, when the user first opens them. */
   const DIALOGS = {
     help: () => import('./shell/HelpDialog.svelte'),
-    invite: () => import('./features/room/InviteDialog.svelte'),
-    family: () => import('./features/room/FamilyDialog.svelte'),
-    admit: () => import('./features/room/AdmitDialog.svelte'),
-    forceRestart: () => import('./features/room/ForceRestartDialog.svelte'),
-    newRoom: () => import('./features/room/NewRoomDialog.svelte'),
-    why: () => import('./features/why/WhyPanel.svelte')
+    invite: () => import('./room/joining/InviteDialog.svelte'),
+    family: () => import('./room/joining/FamilyDialog.svelte'),
+    admit: () => import('./room/joining/AdmitDialog.svelte'),
+    forceRestart: () => import('./room/joining/ForceRestartDialog.svelte'),
+    newRoom: () => import('./room/joining/NewRoomDialog.svelte'),
+    why: () => import('./room/why/WhyPanel.svelte')
   }
   const overlay: Overlay = $state({ open: null, question: null, loadFailures: 0 })
   // The session lives as long as the page, so the initial value of this prop never changes.
@@ -199,14 +199,14 @@
     <RejoinCard why={notice} />
   {/if}
   {#if session.tab.resubmission !== null}
-    {#await import('./features/room/ResubmissionCard.svelte') then { default: Resubmission }}<Resubmission />{/await}
+    {#await import('./room/joining/ResubmissionCard.svelte') then { default: Resubmission }}<Resubmission />{/await}
   {/if}
   {#if reservesClassCard}<div class="card" style:height="{classCardSpace.reserved}px"></div>{/if}
   {#if session.live}
     {#await LAZY_COMPONENTS.notices() then { default: Notices }}<Notices />{/await}
   {/if}
   {#if route.screen === 'now' && session.live && session.tab.isLightForSize && !notice}
-    {#await import('./features/node/LargeRoomNotice.svelte') then { default: LargeRoom }}<LargeRoom />{/await}
+    {#await import('./room/node/LargeRoomNotice.svelte') then { default: LargeRoom }}<LargeRoom />{/await}
   {/if}
   {#if wasmProblem !== null && route.screen !== 'learn' && route.screen !== 'check'}
     {#await import('./shell/NoWebAssemblyScreen.svelte') then { default: NoWebAssembly }}
@@ -216,7 +216,7 @@
     <h1 class="visually-hidden" tabindex="-1">{t.nav.sections.room}</h1>
     <JoinPanel />
   {:else if route.screen === 'now' && !session.live && openClass.board}
-    {#await import('./features/classroom/joining/JoinClassScreen.svelte') then { default: JoinClass }}
+    {#await import('./class/joining/JoinClassScreen.svelte') then { default: JoinClass }}
       <JoinClass board={openClass.board} />
     {:catch}
       <LiveScreen />
@@ -243,7 +243,7 @@
     {/await}
   {/if}
   {#if session.live && session.view.status?.role === 'light'}
-    {#await import('./features/node/LightNodeCard.svelte') then { default: LightNote }}<LightNote />{/await}
+    {#await import('./room/node/LightNodeCard.svelte') then { default: LightNote }}<LightNote />{/await}
   {/if}
 </main>
 

@@ -18,8 +18,8 @@ import { declaredServer, wasServedToClass } from './session/declaredServer'
 import { showServerWaits } from './shell/serverWaitNotice'
 import { createConsoleApi, type QuorumbleConsole } from './session/consoleApi'
 import { supportPrinting } from './shell/printing'
-import { repairHash } from './shell/repairHash'
-import { parseRoute } from './shell/routes'
+import { repairHash } from './session/navigation/repairHash'
+import { parseRoute } from './session/navigation/routes'
 import { openRtcWire } from './session/rtcWire'
 import { suspendsHiddenPages } from './session/node/hiddenPages'
 import { Session } from './session/session.svelte'
@@ -40,7 +40,7 @@ function isSmallDevice(): boolean {
 }
 
 async function findRunningClass(): Promise<string | null> {
-  const { findClass } = await import('./features/classroom/joining/findClass')
+  const { findClass } = await import('./class/joining/findClass')
   const board = (await findClass())?.board
   return board && !board.isOver ? board.networkId : null
 }
@@ -121,7 +121,7 @@ function startAfterPaint(simulate: () => Promise<void> = () => session.simulatio
 }
 
 async function openOnJoinForm(): Promise<void> {
-  const arrival = import('./features/classroom/joining/classArrival.svelte').then(
+  const arrival = import('./class/joining/classArrival.svelte').then(
     async ({ lookForClass, simulateWhenShown }) => lookForClass().then(() => simulateWhenShown),
     () => null
   )
@@ -138,7 +138,7 @@ if (isFramed) location.replace(`embed.html${location.search}${location.hash}`)
 else if (isStudentsPage && !resumesNode) void openOnJoinForm()
 else {
   if (isClassPage)
-    void import('./features/classroom/ClassPage.svelte').then(({ default: ClassPage }) =>
+    void import('./class/ClassPage.svelte').then(({ default: ClassPage }) =>
       mount(ClassPage, { target, props: { hash: repairHash(location.hash).path } })
     )
   else mount(App, { target, props: { session } })

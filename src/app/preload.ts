@@ -8,7 +8,7 @@
 import { createSubscriber } from 'svelte/reactivity'
 import { LOAD_FAILURE_EVENT } from '#bridge/workers/client'
 import { fetchWithRetry } from './shell/fetchWithRetry'
-import { LOAD_RETRY_EVENT, whenServerReturns } from './shell/serverReturn'
+import { LOAD_RETRY_EVENT, whenServerReturns } from './session/serverReturn'
 
 /** Files that are loaded or loading, by URL. A failed file is removed, so it is tried again. */
 const files = new Map<string, Promise<void>>()

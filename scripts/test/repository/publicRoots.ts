@@ -77,9 +77,9 @@ export const ROOTS: Record<string, Record<string, Root>> = {
     signed: ['data', 'src/bridge/classroom/classroom.ts', 'SignedPayload'],
     teacher: ['data', 'src/bridge/classroom/classRequests.ts', 'TeacherCommand'],
     port: ['data', 'src/bridge/classroom/classRequests.ts', 'NetworkCommand'],
-    teacherRequest: ['json', 'src/app/features/classroom/classClient.svelte.ts'],
-    studentRequest: ['json', 'src/app/features/classroom/student/studentClient.svelte.ts'],
-    savedClass: ['json', 'src/app/features/classroom/classHistory.svelte.ts'],
+    teacherRequest: ['json', 'src/app/class/classClient.svelte.ts'],
+    studentRequest: ['json', 'src/app/class/student/studentClient.svelte.ts'],
+    savedClass: ['json', 'src/app/class/classHistory.svelte.ts'],
     frame: ['data', 'src/bridge/classroom/classroom.ts', 'ClassFrame'],
     classFile: ['json', 'src/node/runtime/classroom/classRecord.ts']
   },
@@ -99,8 +99,8 @@ export const ROOTS: Record<string, Record<string, Root>> = {
   links: {
     labKeys: ['strings', 'src/bridge/lab/labLink.ts', 'formatLabLink'],
     labActions: ['values', 'src/bridge/lab/lab.ts', 'LabAction'],
-    roomKeys: ['strings', 'src/app/shell/routes.ts', 'roomHref'],
-    sharedAgent: ['json', 'src/app/features/agent/agentLink.ts']
+    roomKeys: ['strings', 'src/app/session/navigation/routes.ts', 'roomHref'],
+    sharedAgent: ['json', 'src/app/room/agent/agentLink.ts']
   },
   recordings: {
     line: ['json', 'src/sim/engine/recording.ts'],
@@ -125,7 +125,7 @@ export const ROOTS: Record<string, Record<string, Root>> = {
     fork: ['json', 'src/node/light/forkFile.ts'],
     minerSettings: ['data', 'server/cli/mine/minerSettings.ts', 'MinerSettings'],
     plotList: ['json', 'server/cli/mine/plotList.ts'],
-    hideList: ['json', 'src/app/features/memes/gallery/hiddenMemes.svelte.ts']
+    hideList: ['json', 'src/app/room/memes/gallery/hiddenMemes.svelte.ts']
   },
   paths: {
     store: ['strings', 'server/node/dataDirectory.ts', 'STORE_FOLDER'],
@@ -157,12 +157,12 @@ export const ROOTS: Record<string, Record<string, Root>> = {
   },
   localStorage: {
     settings: ['data', 'src/app/session/settings.svelte.ts', 'Stored'],
-    guide: ['data', 'src/app/features/goals/reachedGoals.svelte.ts', 'GuideProgress'],
+    guide: ['data', 'src/app/room/goals/reachedGoals.svelte.ts', 'GuideProgress'],
     agents: ['data', 'src/app/session/node/agentPrograms.ts', 'RememberedProgram'],
-    agentDraft: ['data', 'src/app/features/agent/agentEditor.svelte.ts', 'Draft'],
-    protocolDraft: ['data', 'src/app/features/lab/workbench/protocolDraft.svelte.ts', 'StoredDraft'],
-    labDrafts: ['data', 'src/app/features/lab/customRules/rulesDraft.svelte.ts', 'SavedDraft'],
-    memeDraft: ['data', 'src/app/features/memes/studio/draft.ts', 'Draft']
+    agentDraft: ['data', 'src/app/room/agent/agentEditor.svelte.ts', 'Draft'],
+    protocolDraft: ['data', 'src/app/workbench/protocolDraft.svelte.ts', 'StoredDraft'],
+    labDrafts: ['data', 'src/app/lab/customRules/rulesDraft.svelte.ts', 'SavedDraft'],
+    memeDraft: ['data', 'src/app/room/memes/studio/draft.ts', 'Draft']
   },
   network: {
     topics: ['values', 'src/node/ports.ts', 'Topic'],

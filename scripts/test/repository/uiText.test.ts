@@ -8,7 +8,7 @@ import { textInComponent, textInScript } from './uiText'
 const app = fileURLToPath(new URL('../../../src/app', import.meta.url))
 
 /** These files hold code examples and the captions that become part of a published meme. */
-const DATA_FILES = ['features/lab/customRules/examples.ts', 'features/memes/art/templates.ts']
+const DATA_FILES = ['lab/customRules/examples.ts', 'room/memes/art/templates.ts']
 
 describe('UI text', () => {
   it('is defined only in the text catalogue, src/app/i18n', () => {

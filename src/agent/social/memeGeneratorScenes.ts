@@ -1,6 +1,6 @@
 /**
  * Lays out a generated meme. The numbers of templates, stickers and colours are those of the page's
- * artwork in src/app/features/memes/art, and lengths are in units of its 1000 × 1000 canvas.
+ * artwork in src/app/room/memes/art, and lengths are in units of its 1000 × 1000 canvas.
  */
 import type { MemeLayer, MemePicture } from '#bridge/social/memes'
 import { marked } from './memeGeneratorMark'

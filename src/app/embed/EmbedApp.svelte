@@ -2,15 +2,15 @@
   import { tick } from 'svelte'
   import { LOAD_FAILURE_EVENT } from '#bridge/workers/client'
   import { webAssemblyProblem } from '#bridge/workers/webAssembly'
-  import BackToLesson from '../features/lab/lessons/BackToLesson.svelte'
+  import BackToLesson from '../ui/BackToLesson.svelte'
   import { t } from '../i18n'
   import { frameText as text } from '../i18n/lab/embed'
   import type { Session } from '../session/session.svelte'
-  import { Announcer } from '../shell/announcer.svelte'
-  import { provideApp } from '../shell/appContext'
-  import { PageClock } from '../shell/pageClock.svelte'
+  import { Announcer } from '../session/announcer.svelte'
+  import { provideApp } from '../session/appContext'
+  import { PageClock } from '../session/pageClock.svelte'
   import TabLinks from '../ui/TabLinks.svelte'
-  import { mainPageUrl, provideFrame, type Frame } from './frameContext'
+  import { mainPageUrl, provideFrame, type Frame } from '../session/navigation/frameContext'
   import { FrameRouter } from './frameRouter.svelte'
 
   /** The shell of the embedded view: the lab or a lesson, and a link to it on the main page. */
@@ -31,7 +31,7 @@
   })
 
   const wasmProblem = webAssemblyProblem()
-  const labScreen = import('../features/lab/LabScreen.svelte')
+  const labScreen = import('../shell/LabScreen.svelte')
   /** The replay of a real room is part of the lab, but it needs a node. */
   const isLab = $derived(router.route.screen === 'lab' && router.route.path !== 'room')
   const TABS = [

@@ -3,8 +3,8 @@
  * changing the URL would make the Back button step through the frame instead of the slides. This
  * router keeps the route and a history of its own in memory.
  */
-import { Router } from '../shell/router.svelte'
-import { parseRoute } from '../shell/routes'
+import { Router } from '../session/navigation/router.svelte'
+import { parseRoute } from '../session/navigation/routes'
 
 /** How many screens the view's Back button remembers. The oldest is dropped first. */
 const MAX_EARLIER_SCREENS = 50

@@ -3,7 +3,7 @@
  * Messages that contain a value are functions. A translation must have the type `Messages`.
  */
 import type { StartStep } from '../session/node/tabNode.svelte'
-import { duration } from '../ui/format'
+import { duration } from './format'
 import { ANY_FAMILY, FAMILIES } from './room/families'
 import { isolate } from '#core/text/direction'
 

@@ -2,7 +2,7 @@
  * Loads lazy modules while the server is still reachable, so that a room can continue after its
  * server has stopped.
  */
-import { openClass } from '../features/classroom/openClass.svelte'
+import { openClass } from '../session/openClass.svelte'
 import { wasServedToClass } from '../session/declaredServer'
 import { LAZY_COMPONENTS } from '../shell/lazyComponents'
 import { SCREEN_LOADERS } from '../shell/screenTable'
@@ -21,9 +21,9 @@ const NEXT_IN_CLASS_MS = { from: 20_000, spread: 40_000 }
 
 const NEXT_IN_CLASS: Loader[] = [
   SCREEN_LOADERS.apps,
-  () => import('../features/classroom/experiments/ResultExplanation.svelte'),
-  () => import('../features/classroom/experiments/ResultPicture.svelte'),
-  () => import('../features/classroom/teacher/StudentSummary.svelte')
+  () => import('../class/experiments/ResultExplanation.svelte'),
+  () => import('../class/experiments/ResultPicture.svelte'),
+  () => import('../class/teacher/StudentSummary.svelte')
 ]
 
 const sleep = (ms: number) => new Promise(resolve => setTimeout(resolve, ms))

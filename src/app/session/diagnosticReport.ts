@@ -3,7 +3,7 @@
  * a secret: keys are not reachable from here, and only an explicit list of key-free fields is
  * copied.
  */
-import type { PageClock } from '../shell/pageClock.svelte'
+import type { PageClock } from './pageClock.svelte'
 import type { Session } from './session.svelte'
 import { sessionText } from '../i18n/shell/session'
 

@@ -17,13 +17,13 @@ import type { MiningStatus } from '#bridge/views/production'
 import type { FamilyRules } from '#bridge/views/room'
 import type { Status } from '#bridge/views/status'
 import type { Update } from '#bridge/views/update'
-import type { ReceiptView } from '../features/account/receipt'
-import type { ProposerRanking } from '../features/chain/proposerRanking'
+import type { ReceiptView } from '../room/account/receipt'
+import type { ProposerRanking } from './proposerRanking'
 import { AgentRoster, isRecipient, type AgentNames } from './agentRoster'
 import { reuseUnchangedRows } from './reuseRows'
-import { avatarAt, UNKNOWN_AVATAR } from '../ui/avatars/avatars'
-import type { Avatar } from '../ui/avatars/avatars'
-import { batchChange } from '../ui/motion'
+import { avatarAt, UNKNOWN_AVATAR } from './avatars/avatars'
+import type { Avatar } from './avatars/avatars'
+import { batchChange } from './motion'
 
 /**
  * The maximum number of events retained for the feed. This covers about an hour in a quiet room and

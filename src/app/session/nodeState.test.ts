@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { facesOf } from '#bridge/social/faces'
 import type { AgentView } from '#bridge/views/agents'
 import { FakeNetwork } from '../testing/fakeBackend'
-import { avatarAt } from '../ui/avatars/avatars'
+import { avatarAt } from './avatars/avatars'
 import { MAX_DEPARTED_SHOWN } from './agentRoster'
 import { NodeState } from './nodeState.svelte'
 

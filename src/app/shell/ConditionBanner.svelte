@@ -1,18 +1,18 @@
 <script lang="ts">
   import { t } from '../i18n'
   import { conditionText as text } from '../i18n/shell/problemBanner'
-  import { pauseText } from '../i18n/classroom/pausedRoom'
-  import { linkProblemText, serverLinkText } from '../i18n/classroom/serverLink'
+  import { pauseText } from '../i18n/class/pausedRoom'
+  import { linkProblemText, serverLinkText } from '../i18n/class/serverLink'
   import { anchorText } from '../i18n/room/anchor'
   import { whyText } from '../i18n/room/why'
-  import { useApp } from './appContext'
-  import { sectionOf, showsSimulation } from './sections'
-  import { hearsNoVotes } from '../features/room/committeeTurn'
-  import { absentAuthority, presentAndMissing } from '../features/room/governance'
-  import type { Condition } from './nodeCondition'
+  import { useApp } from '../session/appContext'
+  import { sectionOf, showsSimulation } from '../session/navigation/sections'
+  import { hearsNoVotes } from '../room/joining/committeeTurn'
+  import { absentAuthority, presentAndMissing } from '../room/joining/governance'
+  import type { Condition } from '../room/nodeCondition'
   import { remediesFor, type Remedy } from './remedies'
-  import { unfinishedRecoveryText } from '../features/why/explainRoom'
-  import WhyButton from '../features/why/WhyButton.svelte'
+  import { unfinishedRecoveryText } from '../room/why/explainRoom'
+  import WhyButton from '../room/why/WhyButton.svelte'
 
   /**
    * Shows the live node's most important problem, with buttons for any remedies. Storage problems

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { t } from '../i18n'
   import { helpText } from '../i18n/shell/help'
-  import { useApp } from './appContext'
-  import { STATUS_ICON } from '../features/chain/blockStatus'
+  import { useApp } from '../session/appContext'
+  import { STATUS_ICON } from '../room/chain/blockStatus'
   import Dialog from '../ui/Dialog.svelte'
 
   let { onclose }: { onclose: () => void } = $props()

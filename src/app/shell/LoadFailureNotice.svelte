@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { diagnoseLoadFailure, type LoadFailureCause } from './loadFailure'
-  import RejoinCard from '../features/room/RejoinCard.svelte'
+  import { diagnoseLoadFailure, type LoadFailureCause } from '../session/loadFailure'
+  import RejoinCard from '../room/joining/RejoinCard.svelte'
 
   /**
    * Explains why part of the app failed to load and offers a remedy. This component is loaded in

@@ -1,13 +1,13 @@
 <script lang="ts">
   import { onDestroy, tick, untrack, type Snippet } from 'svelte'
-  import { appView } from '../features/apps/appView.svelte'
-  import { statusLine } from '../features/classroom/student/statusLine'
-  import type { Student } from '../features/classroom/student/student.svelte'
-  import { classText } from '../i18n/classroom/classroom'
-  import { statusLineText } from '../i18n/classroom/statusLine'
-  import { studentText } from '../i18n/classroom/student'
+  import { appView } from '../session/appView.svelte'
+  import { statusLine } from '../class/student/statusLine'
+  import type { Student } from '../class/student/student.svelte'
+  import { classText } from '../i18n/class/classroom'
+  import { statusLineText } from '../i18n/class/statusLine'
+  import { studentText } from '../i18n/class/student'
   import Dialog from '../ui/Dialog.svelte'
-  import type { Condition } from './nodeCondition'
+  import type { Condition } from '../room/nodeCondition'
   import StatusBar from './StatusBar.svelte'
 
   interface Props {

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { t } from '../i18n'
-  import { useApp } from './appContext'
-  import { sectionOf, TAB_HREFS, tabOf } from './sections'
+  import { useApp } from '../session/appContext'
+  import { sectionOf, TAB_HREFS, tabOf } from '../session/navigation/sections'
   import TabLinks from '../ui/TabLinks.svelte'
 
   /**

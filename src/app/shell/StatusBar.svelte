@@ -1,13 +1,13 @@
 <script lang="ts">
   import { t } from '../i18n'
-  import { useApp } from './appContext'
-  import { showsSimulation } from './sections'
+  import { useApp } from '../session/appContext'
+  import { showsSimulation } from '../session/navigation/sections'
   import { scheduledChangeText } from '../ui/familyText'
-  import { openClass } from '../features/classroom/openClass.svelte'
-  import { isFinalising } from '../features/live/roomProgress'
-  import { describeTurn } from '../features/room/committeeTurn'
-  import { INACTIVE_REASONS, isReturning, isVoting } from '../features/why/isVoting'
-  import WhyButton from '../features/why/WhyButton.svelte'
+  import { openClass } from '../session/openClass.svelte'
+  import { isFinalising } from '../room/live/roomProgress'
+  import { describeTurn } from '../room/joining/committeeTurn'
+  import { INACTIVE_REASONS, isReturning, isVoting } from '../room/why/isVoting'
+  import WhyButton from '../room/why/WhyButton.svelte'
 
   /**
    * Says which kind of place the screen shows: a room, a testnet or a simulation. In a room and a

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { t } from '../i18n'
-  import { useApp } from './appContext'
+  import { useApp } from '../session/appContext'
   import type { Theme } from '../session/settings.svelte'
 
   const { session, announcer } = useApp()

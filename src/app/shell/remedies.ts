@@ -4,9 +4,9 @@
  */
 import type { AgentView } from '#bridge/views/agents'
 import type { Status } from '#bridge/views/status'
-import type { Condition } from './nodeCondition'
-import { hearsNoVotes } from '../features/room/committeeTurn'
-import { absentAuthority } from '../features/room/governance'
+import type { Condition } from '../room/nodeCondition'
+import { hearsNoVotes } from '../room/joining/committeeTurn'
+import { absentAuthority } from '../room/joining/governance'
 
 export type Remedy =
   | 'reload'

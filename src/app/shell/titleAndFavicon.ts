@@ -4,7 +4,7 @@
  */
 import type { Status } from '#bridge/views/status'
 import { t } from '../i18n'
-import type { Avatar } from '../ui/avatars/avatars'
+import type { Avatar } from '../session/avatars/avatars'
 import { isolate } from '#core/text/direction'
 
 /** @param status the running node's status, or null if this tab is not a node */

@@ -1,10 +1,10 @@
 import { online } from 'svelte/reactivity/window'
-import { serverLink } from '../features/connection/serverLink.svelte'
-import { serverTrouble } from '../features/connection/serverTrouble.svelte'
-import { missingInPause } from '../features/room/pauseDetection'
-import type { App } from './appContext'
-import { conditionOf } from './nodeCondition'
-import type { Condition } from './nodeCondition'
+import { serverLink } from '../room/connection/serverLink.svelte'
+import { serverTrouble } from '../room/connection/serverTrouble.svelte'
+import { missingInPause } from '../room/joining/pauseDetection'
+import type { App } from '../session/appContext'
+import { conditionOf } from '../room/nodeCondition'
+import type { Condition } from '../room/nodeCondition'
 
 /** Tracks the live node's most important problem. Call it while a component initialises. */
 export function watchCondition({ session, clock }: App): { readonly current: Condition } {

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { nameInClass } from '../features/classroom/openClass.svelte'
+  import { nameInClass } from '../session/openClass.svelte'
   import { t } from '../i18n'
-  import { useApp } from '../shell/appContext'
+  import { useApp } from '../session/appContext'
   import Avatar from './avatars/Avatar.svelte'
   import { namesakeTag } from './namesakeTag'
 

@@ -1,7 +1,7 @@
 <script lang="ts" generics="T extends Named">
   import type { Snippet } from 'svelte'
   import { searchText as text } from '../i18n/ui/agentSearch'
-  import { useApp } from '../shell/appContext'
+  import { useApp } from '../session/appContext'
   import { findAgents, type Named } from './findAgents'
 
   /**

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { t } from '../i18n'
-  import { useApp } from '../shell/appContext'
+  import { useApp } from '../session/appContext'
   import { copyText } from './clipboard'
 
   let {

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte'
   import { t } from '../i18n'
-  import { useApp } from '../shell/appContext'
+  import { useApp } from '../session/appContext'
   import Avatar from './avatars/Avatar.svelte'
   import NoBreakText from './NoBreakText.svelte'
 

@@ -2,7 +2,7 @@
   import type { FamilyRules } from '#bridge/views/room'
   import { t } from '../i18n'
   import { familyText, modeName } from './familyText'
-  import { capitalise } from './format'
+  import { capitalise } from '../i18n/format'
 
   /**
    * Lets the user select a consensus family and, if it has several variants (modes), one of them.

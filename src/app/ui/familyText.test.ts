@@ -4,7 +4,7 @@ import { FAMILIES } from '#core/families/registry'
 import { t } from '../i18n'
 import { explainRanking } from '../i18n/room/rankingExplanations'
 import { describeRules, familyName, familyText, modeName, rulesName, scheduledChangeText } from './familyText'
-import { isKnownInAdvance } from '../features/chain/proposerRanking'
+import { isKnownInAdvance } from '../session/proposerRanking'
 
 const families = FAMILIES.map(({ name, modes }) => ({ name, modes: [...modes] }))
 const all = families.flatMap(({ name, modes }) => modes.map(mode => ({ family: name, mode })))

@@ -7,7 +7,7 @@ import type { FamilyRules } from '#bridge/views/room'
 import type { Status } from '#bridge/views/status'
 import { t } from '../i18n'
 import type { FamilyText } from '../i18n/room/families'
-import { isKnownInAdvance } from '../features/chain/proposerRanking'
+import { isKnownInAdvance } from '../session/proposerRanking'
 
 /** Turns `firstToQuorum` into `first to quorum`, for names that have no UI text. */
 const splitCamelCase = (name: string) => name.replace(/([a-z])([A-Z])/g, '$1 $2').toLowerCase()

@@ -1,7 +1,7 @@
 /** Connects the bridge to its host through a real message channel. The node has an empty chain and signs nothing. */
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { problemOf } from '#app/features/apps/frameProblems'
-import { openClass } from '#app/features/classroom/openClass.svelte.js'
+import { problemOf } from '#app/apps/frameProblems'
+import { openClass } from '#app/session/openClass.svelte.js'
 import { MAX_APP_CHANNELS, MAX_APP_PENDING_ACTIONS } from '#bridge/apps/apps'
 import { START_CURSOR } from '#bridge/apps/channels'
 import { frameNode } from '../frame/frameNode'

@@ -7,8 +7,8 @@ import type { DryRunRow, Restraint } from '#bridge/views/agents'
 import type { AttemptOutcome, AttemptStep } from '#bridge/views/production'
 import type { FamilyRules } from '#bridge/views/room'
 import { isolate } from '#core/text/direction'
-import type { Tally, Verdict } from '../../features/agent/winTally'
-import { byteSize, interval, percent } from '../../ui/format'
+import type { Tally, Verdict } from '../../room/agent/winTally'
+import { byteSize, interval, percent } from '../format'
 import { plural } from '../en'
 
 function whatWasHeldBack({ kind, height, agent }: Restraint): string {

@@ -1,5 +1,5 @@
 /** Text for the Turns section of the Blocks screen. */
-import { duration } from '../../ui/format'
+import { duration } from '../format'
 import { plural } from '../en'
 
 export const miningText = {

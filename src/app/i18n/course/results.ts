@@ -1,5 +1,5 @@
 /** The names of the lessons' runs, and the sentences that report their results. */
-import { seconds } from '../../ui/format'
+import { seconds } from '../format'
 import { plural } from '../en'
 
 const percent = (rate: number) => `${(100 * rate).toFixed(1)} %`

@@ -1,6 +1,6 @@
 /** Text for the course page and for the parts that every lesson or exercise has. */
-import type { Chip, Frame } from '../../features/lab/lessons/scenes/story'
-import { seconds } from '../../ui/format'
+import type { Chip, Frame } from '../../course/lessons/scenes/story'
+import { seconds } from '../format'
 import { listed, plural } from '../en'
 
 const duration = (minutes: number) => (minutes < 90 ? `${minutes} min` : `${Math.round(minutes / 30) / 2} hours`)

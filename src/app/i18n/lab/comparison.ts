@@ -1,5 +1,5 @@
 /** Text for the lab's charts of whole runs. */
-import { seconds } from '../../ui/format'
+import { seconds } from '../format'
 import { listed } from '../en'
 
 export const comparisonText = {

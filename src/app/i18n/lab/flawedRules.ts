@@ -1,6 +1,6 @@
 /** Text for the list of flawed rules and for their runs. */
 import { isolate } from '#core/text/direction'
-import { seconds } from '../../ui/format'
+import { seconds } from '../format'
 import { listed, plural } from '../en'
 
 export const flawText = {

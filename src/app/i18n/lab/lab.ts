@@ -2,7 +2,7 @@
 import type { LabAction, LabMessageKind, ByzantineBehaviour } from '#bridge/lab/lab'
 import { listed, plural } from '../en'
 import { isolate } from '#core/text/direction'
-import { capitalise, seconds } from '../../ui/format'
+import { capitalise, seconds } from '../format'
 
 const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine', 'ten']
 export const number = (n: number) => NUMBERS[n] ?? String(n)

@@ -1,7 +1,7 @@
 /** The sentences with which the lab describes a moment of a run. */
 import type { Fate, LabAction, LabMessageKind } from '#bridge/lab/lab'
 import { isolate } from '#core/text/direction'
-import { capitalise } from '../../ui/format'
+import { capitalise } from '../format'
 import { listed, plural } from '../en'
 import { labText, MESSAGE, number, possessive, shortDuration } from './lab'
 

@@ -1,6 +1,6 @@
 /** The verdicts on attempts at the lab's levels. Their numbers come from the run being checked. */
 import type { LabAction } from '#bridge/lab/lab'
-import { seconds } from '../../ui/format'
+import { seconds } from '../format'
 import { listed, plural } from '../en'
 
 const span = (ms: number) => (ms < 1000 ? `${Math.round(ms)} ms` : seconds(ms, 1))

@@ -1,7 +1,7 @@
 /** Text for the comparison of a run with and without the user's last change. */
 import type { LabAction, LabMessageKind } from '#bridge/lab/lab'
 import { isolate } from '#core/text/direction'
-import { capitalise, seconds } from '../../ui/format'
+import { capitalise, seconds } from '../format'
 import { plural } from '../en'
 import { MESSAGE, possessive } from './lab'
 

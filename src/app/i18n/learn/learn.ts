@@ -2,8 +2,8 @@
 import type { CatalogueGroup } from '#bridge/chain/catalogue'
 import type { RoundView } from '#bridge/views/chain'
 import type { Status } from '#bridge/views/status'
-import { duration, interval, percent } from '../../ui/format'
-import { formatAmount } from '../../ui/formatAmount'
+import { duration, interval, percent } from '../format'
+import { formatAmount } from '../formatAmount'
 import { plural } from '../en'
 import type { TermId } from './glossary'
 

@@ -1,5 +1,5 @@
 /** Text for the connection check. The causes of a missing server link are in serverLink.ts. */
-import { byteSize } from '../../ui/format'
+import { byteSize } from '../format'
 import { plural } from '../en'
 import { formatClockOffset } from '../shell/problemBanner'
 

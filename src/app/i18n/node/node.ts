@@ -1,7 +1,7 @@
 /** Text for the Node screen. */
 import type { SignatureCountView } from '#bridge/views/diagnostics'
 import type { LightSyncView } from '#bridge/views/light'
-import { byteSize, percent } from '../../ui/format'
+import { byteSize, percent } from '../format'
 import { isolate } from '#core/text/direction'
 import { plural } from '../en'
 

@@ -1,6 +1,6 @@
 /** Text for the health checks at the top of the Node screen. */
 import type { MiningStatus } from '#bridge/views/production'
-import type { DeliveryProblem } from '../../features/mining/miningStats'
+import type { DeliveryProblem } from '../../room/mining/miningStats'
 import { plural } from '../en'
 
 export const healthText = {

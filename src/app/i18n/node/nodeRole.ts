@@ -1,5 +1,5 @@
 /** Text for light and full node roles. */
-import { byteSize } from '../../ui/format'
+import { byteSize } from '../format'
 
 export const roleText = {
   light: 'Light node',

@@ -1,6 +1,6 @@
 /** Text for an agent's plots, the files that it stores for proof of space. */
 import type { PlotView, SpaceView } from '#bridge/space'
-import { duration, percent } from '../../ui/format'
+import { duration, percent } from '../format'
 import { listed, plural } from '../en'
 
 /** Bytes per mebibyte. Plot sizes are powers of two, so they are shown in binary units. */

@@ -1,5 +1,5 @@
 /** Text for a node's storage and its export files. */
-import { byteSize, clockTime } from '../../ui/format'
+import { byteSize, clockTime } from '../format'
 import { plural } from '../en'
 
 export const storageText = {

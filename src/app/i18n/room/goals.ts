@@ -1,7 +1,7 @@
 /** Text for the goals and the next step. */
 import type { CriticView } from '#bridge/social/standings'
 import { isolate } from '#core/text/direction'
-import type { Goal } from '../../features/goals/step'
+import type { Goal } from '../../room/goals/step'
 import { signed } from '../social/standings'
 
 interface GoalText {

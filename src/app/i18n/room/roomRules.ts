@@ -1,6 +1,6 @@
 /** Text for a room's rules and the actions of its authority. */
 import type { RoomRules } from '#bridge/views/room'
-import { duration, interval } from '../../ui/format'
+import { duration, interval } from '../format'
 import { plural } from '../en'
 import { isolate } from '#core/text/direction'
 

@@ -1,9 +1,9 @@
 /** Text for the banner that reports a live node's most important problem and its remedies. */
 import type { SyncingView } from '#bridge/views/status'
-import { byteSize, duration } from '../../ui/format'
+import { byteSize, duration } from '../format'
 import type { Remedy } from '../../shell/remedies'
 import { en, plural } from '../en'
-import { pauseText } from '../classroom/pausedRoom'
+import { pauseText } from '../class/pausedRoom'
 
 /** From this offset on, the date itself is wrong, which no time zone explains. */
 const WRONG_DATE_MS = 48 * 3_600_000

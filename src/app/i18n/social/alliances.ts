@@ -1,8 +1,8 @@
 /** Text for the Allies screen. */
 import type { AllianceStatus } from '#bridge/social/alliances'
 import type { AllianceEffectView, AllianceRecordView, BeforeAndAfter } from '#bridge/social/standings'
-import { duration } from '../../ui/format'
-import { formatAmount } from '../../ui/formatAmount'
+import { duration } from '../format'
+import { formatAmount } from '../formatAmount'
 import { listed, plural } from '../en'
 import { signed, withMinus } from './standings'
 import { isolate } from '#core/text/direction'

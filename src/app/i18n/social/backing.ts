@@ -2,7 +2,7 @@
 import type { Loan, MemeChanceForecast } from '#bridge/views/backing'
 import { ENDORSEMENT_BLOCKS } from '#core/limits'
 import { isolate } from '#core/text/direction'
-import { duration } from '../../ui/format'
+import { duration } from '../format'
 import { listed, plural } from '../en'
 
 /** An agent's name, or null for the user. */

@@ -2,7 +2,7 @@
 import type { MemeChange, MemeFormatName, MemeTaste, MemeTip, ReactionName, VoteForecast } from '#bridge/social/memes'
 import type { ReasonName } from '#core/social/blockEvaluation'
 import { isolate } from '#core/text/direction'
-import { interval } from '../../ui/format'
+import { interval } from '../format'
 import { listed, plural } from '../en'
 
 const FORMATS: Record<MemeFormatName, string> = {

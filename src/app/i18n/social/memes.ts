@@ -1,6 +1,6 @@
 /** Text for the Memes screen: the studio, the gallery and the accessible descriptions of memes. */
 import type { MemeQuality, TextStyle } from '#bridge/social/memes'
-import { byteSize } from '../../ui/format'
+import { byteSize } from '../format'
 import { plural } from '../en'
 import { isolate } from '#core/text/direction'
 

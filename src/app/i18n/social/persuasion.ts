@@ -1,7 +1,7 @@
 /** Text about how validators take a block, on the ring and in the activity list. */
 import type { JudgedBlockView, Objection, Sway } from '#bridge/social/persuasion'
 import { isolate } from '#core/text/direction'
-import { interval } from '../../ui/format'
+import { interval } from '../format'
 
 /** For each objection, a few words for the ring, and the reason in full. */
 const OBJECTIONS: Record<Objection, readonly [short: string, full: string]> = {

@@ -4,7 +4,7 @@
  */
 import type { SimNodeView, SimStart, SimUpdate } from '#bridge/api'
 import type { FamilyRules } from '#bridge/views/room'
-import { simulatedAvatarAt, type Avatar } from '../../ui/avatars/avatars'
+import { simulatedAvatarAt, type Avatar } from '../avatars/avatars'
 import { NodeState } from '../nodeState.svelte'
 
 /**

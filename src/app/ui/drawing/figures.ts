@@ -10,7 +10,7 @@
  * 4. Different things look different, so no two messages share a signature.
  */
 import { drawingText as text } from '../../i18n/ui/drawings'
-import type { Avatar } from '../avatars/avatars'
+import type { Avatar } from '../../session/avatars/avatars'
 import { between, box, COLOUR, disc, face, faded, group, label, line, moved, note, path, placeInGrid } from './marks'
 import type { Marks, Paint, Point } from './marks'
 

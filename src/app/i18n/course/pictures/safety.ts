@@ -1,5 +1,5 @@
 /** The words inside the drawings of part 2, and the sentences of its activities. */
-import { seconds } from '#app/ui/format'
+import { seconds } from '#app/i18n/format'
 import { listed } from '../../en'
 
 export const pictureText = {

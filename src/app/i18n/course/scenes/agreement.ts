@@ -1,5 +1,5 @@
 /** The sentences of the scenes of part 1. */
-import { seconds } from '#app/ui/format'
+import { seconds } from '#app/i18n/format'
 import { plural } from '../../en'
 
 export const agreementScenes = {

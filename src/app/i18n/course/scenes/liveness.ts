@@ -1,5 +1,5 @@
 /** The sentences of the scenes of part 3. */
-import { seconds } from '#app/ui/format'
+import { seconds } from '#app/i18n/format'
 
 const time = (ms: number) => seconds(ms, 1)
 

@@ -1,6 +1,6 @@
 /** The sentences of the scenes of part 4. */
 import type { Tally } from '#bridge/lab/longestChainAttacks'
-import { seconds } from '#app/ui/format'
+import { seconds } from '#app/i18n/format'
 
 const share = (rate: number) => `${Math.round(100 * rate)}\u00A0%`
 const count = (value: number) => value.toLocaleString('en-GB')

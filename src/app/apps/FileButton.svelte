@@ -1,0 +1,16 @@
+<script lang="ts">
+  import { pickedFiles } from '../ui/pickedFiles'
+
+  /** A button that asks for an HTML file. */
+  let { label, onfile }: { label: string; onfile: (file: File) => void } = $props()
+
+  function onchange({ currentTarget }: { currentTarget: HTMLInputElement }): void {
+    const [file] = pickedFiles(currentTarget)
+    if (file !== undefined) onfile(file)
+  }
+</script>
+
+<label class="button">
+  {label}
+  <input class="visually-hidden" type="file" accept="text/html" {onchange} />
+</label>

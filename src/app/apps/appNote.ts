@@ -1,0 +1,11 @@
+import { isExampleApp } from '#bridge/apps/apps'
+import type { AppSummary } from '#bridge/apps/apps'
+import { appText } from '../i18n/room/apps'
+import { exampleText } from '../i18n/room/examples'
+import type { Example } from '../room/joining/examples'
+
+/** Returns the line below an application's title, which says what it is or where it came from. */
+export function appNote({ id, author }: AppSummary): string {
+  if (isExampleApp(id)) return exampleText[id as Example].about
+  return author === null ? appText.added : appText.by(author)
+}

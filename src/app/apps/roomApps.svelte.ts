@@ -1,0 +1,35 @@
+import { EXAMPLE_APPS } from '#bridge/apps/apps'
+import type { RoomApp } from '#bridge/apps/apps'
+import { declaredServer } from '../session/declaredServer'
+import type { Session } from '../session/session.svelte'
+import { fetchAppList } from './appRequests'
+
+/** How often the list is fetched, so that a reset or a withdrawal reaches an open application. */
+const POLL_MS = 5000
+
+/** The room's applications, which are kept current while the component that creates this is mounted. */
+export class RoomApps {
+  /** Null until the first request has ended. */
+  items = $state.raw<readonly RoomApp[] | null>(null)
+  isServerLost = $state(false)
+
+  constructor(session: Session) {
+    $effect(() => {
+      const hasServer = declaredServer().kind !== 'unknown' || session.tab.server?.networkId != null
+      if (!hasServer) {
+        this.items = EXAMPLE_APPS
+        return undefined
+      }
+      void this.#fetch()
+      const timer = setInterval(() => void this.#fetch(), POLL_MS)
+      return () => clearInterval(timer)
+    })
+  }
+
+  async #fetch(): Promise<void> {
+    const list = await fetchAppList()
+    // A server of an earlier release has no list.
+    this.isServerLost = !list.ok && list.code !== 'no-such-endpoint'
+    this.items = list.ok ? list.value.items : (this.items ?? EXAMPLE_APPS)
+  }
+}

@@ -1,0 +1,116 @@
+<script lang="ts">
+  import { onDestroy, untrack } from 'svelte'
+  import { namesOn, withTypedNames } from '#bridge/classroom/typedNames'
+  import { classText as c } from '../i18n/class/classroom'
+  import { answerText } from '../i18n/class/answers'
+  import { keepScreenOn } from '../ui/wakeLock'
+  import ProjectorView from './projector/ProjectorView.svelte'
+  import { ClassClient } from './classClient.svelte'
+  import { ClassHistory } from './classHistory.svelte'
+  import { takeCredential } from './credentials'
+  import ClassCodeForm from './joining/ClassCodeForm.svelte'
+  import { connectionLostText } from './boardText'
+  import TeacherScreen from './teacher/TeacherScreen.svelte'
+  import RewindSlider from './projector/RewindSlider.svelte'
+  import { t } from '../i18n'
+
+  /**
+   * The class pages that run without a node: the projector view (`#/class`), the teacher's screen
+   * (`#/class/teacher`) and the replay (`#/class/past`).
+   */
+  let { hash }: { hash: string } = $props()
+  // A change of the hash reloads this page.
+  const path = untrack(() => hash)
+  const view = path.includes('/teacher') ? 'teacher' : path.includes('/past') ? 'past' : 'projector'
+  const credential = view === 'past' ? '' : takeCredential(view, path)
+  const client =
+    view === 'past' ? null : view === 'teacher' ? new ClassClient(credential) : new ClassClient(null, credential)
+  /** Only a class on a server has an address, and only there can a projector be someone else's. */
+  const lacksKey = $derived(view === 'projector' && credential === '' && client?.advertised != null)
+  const classHistory = new ClassHistory()
+  /** How often the clock updates. Countdowns show whole seconds, so twice a second is enough. */
+  const TICK_MS = 500
+  let clock = $state(Date.now())
+  let at = $state<number | null>(null)
+  const timer = setInterval(() => (clock = Date.now()), TICK_MS)
+  onDestroy(() => {
+    clearInterval(timer)
+    client?.stop()
+  })
+
+  $effect(() => (view === 'past' ? undefined : keepScreenOn()))
+
+  const now = $derived(clock + (client?.aheadMs ?? 0))
+  const rewoundTo = $derived(client?.board?.rewoundTo ?? null)
+  $effect(() => {
+    // The projector view fetches the history only when the teacher rewinds.
+    if (view === 'past' || (view === 'projector' && rewoundTo !== null)) void classHistory.fetch()
+  })
+  const lastFrameAt = $derived(classHistory.frames.at(-1)?.at ?? now)
+  const shownBoard = $derived.by(() => {
+    if (client === null) return classHistory.boardAt(at ?? lastFrameAt)
+    const live = client.board
+    if (live === null || rewoundTo === null) return live
+    const past = withTypedNames(classHistory.boardAt(rewoundTo) ?? live, namesOn(live))
+    // Names that the teacher has hidden since then must not come back.
+    return client.withCurrentAddress({ ...past, namesHidden: live.namesHidden })
+  })
+  const agoMs = $derived(view === 'past' ? lastFrameAt - (at ?? lastFrameAt) : rewoundTo === null ? 0 : now - rewoundTo)
+  const remainingMs = $derived(
+    shownBoard?.experiment && agoMs < 1500 ? Math.max(0, shownBoard.experiment.until - now) : null
+  )
+</script>
+
+<svelte:window onhashchange={() => location.reload()} />
+<svelte:head><title>{c.title}{shownBoard ? ` ${shownBoard.joinCode}` : ''} · {t.title}</title></svelte:head>
+{#if view === 'teacher' && client?.board}
+  <TeacherScreen {client} {now} />
+{:else if shownBoard}
+  <ProjectorView
+    board={shownBoard}
+    app={rewoundTo === null ? client?.board?.app : undefined}
+    {remainingMs}
+    advertised={client?.advertised ?? null}
+    isLost={client?.error != null}
+    notice={agoMs >= 1500 ? c.replayNotice(c.ago(agoMs)) : client?.error ? connectionLostText(shownBoard) : null}
+  />
+  {#if lacksKey}<p class="keyless small muted">{c.keylessProjector}</p>{/if}
+{:else}
+  <main class="message stack far">
+    <h1 tabindex="-1">{view === 'past' ? answerText.watching : c.title}</h1>
+    <p role="status">
+      {#if view === 'past'}{c.noPast}
+      {:else if client?.error === 'teacher'}{c.notTeacher}
+      {:else if client?.error === 'refused'}{client.refusal}
+      {:else if client?.error === 'lost'}{c.lost}
+      {:else if client?.isOnBreak}{c.onBreak}
+      {:else}{client?.error ? c.noServer : c.loading}{/if}
+    </p>
+    <div class="actions">
+      <a class="button" href="#/">{c.mainPage}</a>
+      <a class="button" href="#/learn/teach">{c.howToTeach}</a>
+      {#if view === 'projector' && client?.error}<ClassCodeForm />{/if}
+    </div>
+  </main>
+{/if}
+{#if view === 'past'}<div class="wind card">
+    <RewindSlider {classHistory} {at} {now} openable onseek={to => (at = to)} />
+  </div>{/if}
+
+<style>
+  .message {
+    max-width: 40rem;
+    margin: 12vh auto;
+    padding: var(--gap-4);
+  }
+  .keyless {
+    position: fixed;
+    inset: auto 0 0;
+    text-align: center;
+  }
+  .wind {
+    position: sticky;
+    bottom: max(var(--gap-3), env(safe-area-inset-bottom));
+    margin: var(--gap-3);
+  }
+</style>

@@ -1,0 +1,35 @@
+<script lang="ts">
+  import type { ClassBoard } from '#bridge/classroom/classroom'
+  import { LOCAL_TEACHER_SECRET } from '#bridge/classroom/classroom'
+  import { classText as c } from '../i18n/class/classroom'
+  import { headline } from './boardText'
+
+  /**
+   * Links to the teacher's screen and the projector view. Shown during a class in the tab that
+   * founded the room.
+   */
+  let { board }: { board: ClassBoard } = $props()
+</script>
+
+<section class="card flow apart" aria-label={c.title}>
+  <div>
+    <h2>{c.host.title(board.joinCode)}</h2>
+    <p class="small muted" role="status">
+      {board.experiment === null ? c.host.more : `${headline(board).heading} ${c.host.notInExperiment}`}
+    </p>
+  </div>
+  <p class="actions">
+    <a class="button" href="#/class/teacher={LOCAL_TEACHER_SECRET}" target="_blank">{c.host.teach}</a>
+    <a class="button" href="#/class" target="_blank">{c.projector}</a>
+  </p>
+</section>
+
+<style>
+  section {
+    padding-block: var(--gap-2);
+    border-color: var(--accent);
+  }
+  div {
+    flex: 1 1 20rem;
+  }
+</style>

@@ -1,0 +1,54 @@
+<script lang="ts">
+  import { classText } from '#app/i18n/class/classroom'
+  import { resolveClassAddress } from './classAddress'
+  import { VERBATIM } from '#app/ui/verbatim'
+
+  /**
+   * Asks for a class's six-letter code or its address. `onaddress` receives a valid one, and the
+   * parent reports what became of it in `progress` or `problem`.
+   */
+  let {
+    label,
+    action,
+    progress,
+    problem = $bindable(''),
+    onaddress
+  }: { label: string; action: string; progress: string; problem?: string; onaddress: (url: URL) => void } = $props()
+  const id = $props.id()
+  let typed = $state('')
+
+  function submit(event: SubmitEvent) {
+    event.preventDefault()
+    const target = resolveClassAddress(typed)
+    problem = typeof target === 'string' ? classText.codeForm.errors[target] : ''
+    if (typeof target !== 'string') onaddress(target)
+  }
+</script>
+
+<form class="stack" onsubmit={submit} novalidate>
+  <label for={id}><strong>{label}</strong></label>
+  <div class="actions">
+    <input
+      {id}
+      translate="no"
+      {...VERBATIM}
+      enterkeyhint="go"
+      aria-invalid={problem !== ''}
+      aria-describedby="{id}-status"
+      bind:value={typed}
+    />
+    <button class="button primary" type="submit">{action}</button>
+  </div>
+  <p id="{id}-status" class={{ error: problem !== '' }} role="status">{problem || progress}</p>
+</form>
+
+<style>
+  input {
+    flex: 1 1 10rem;
+    width: auto;
+    max-width: 24rem;
+  }
+  p:empty {
+    display: none;
+  }
+</style>

@@ -1,0 +1,51 @@
+/** The state of a class in words, and what it needs next. The teacher's screen and the projector both use it. */
+import type { ClassBoard, ClassStudent } from '#bridge/classroom/classroom'
+import { headcountOf } from '#core/classroom/hall'
+import { readinessOf } from '#core/classroom/readiness'
+import { classText as c } from '../i18n/class/classroom'
+import { hallText } from '../i18n/class/hall'
+import { presentStudents } from './presentStudents'
+
+/** A student whose phone is locked has joined, but is not here. */
+export function attendanceText(board: ClassBoard): string {
+  const { here } = headcountOf(board)
+  return here < board.pupils.length ? c.joined(board.pupils.length) : c.here(here)
+}
+
+const isAsleep = ({ blocked, state }: ClassStudent): boolean => state !== 'here' && blocked === undefined
+
+/** Counts the devices that their students could wake. */
+export const lockedCount = ({ pupils }: ClassBoard): number =>
+  pupils.filter(student => isAsleep(student) && !student.isSimulated).length
+
+/** Whether too few devices vote for an experiment, and some are locked. */
+export function needsUnlocking(board: ClassBoard): boolean {
+  const obstacle = readinessOf('out', board)?.obstacle
+  return (obstacle === 'too-few-voters' || obstacle === 'seats-absent') && lockedCount(board) > 0
+}
+
+/**
+ * Says who votes on blocks, including the server, so that the numbers agree with a block's votes. It speaks of devices,
+ * because students who "vote" would seem to be answering a question.
+ */
+export function voterCountText(board: ClassBoard): string {
+  const { committee, otherVotes = 0, pupils, server, voters } = board
+  const present = presentStudents(board)
+  const seated = pupils.filter(({ votes }) => votes).length
+  const isServerAlone = voters === 1 && seated === 0
+  const sentences: string[] = []
+  if (committee !== undefined) {
+    const waiting = pupils.filter(({ isWaiting }) => isWaiting).length
+    sentences.push(hallText.counts(seated, committee.holders.includes(server.publicKey), waiting))
+  } else if (present.length > 0) {
+    const voting = present.filter(({ part, votes }) => votes && part !== 'out').length
+    const isServerSuspended = board.experiment?.name === 'split' || board.experiment?.name === 'pause'
+    sentences.push(c.voting(voting, present.length, otherVotes > 0 && !isServerAlone && !isServerSuspended))
+  }
+  const simulated = present.filter(({ isSimulated }) => isSimulated).length
+  if (simulated > 0) sentences.push(c.simulatedCount(simulated))
+  if (isServerAlone) sentences.push(c.serverAlone)
+  const asleep = pupils.filter(isAsleep).length
+  if (asleep > 0) sentences.push(c.asleepCount(asleep))
+  return sentences.map(sentence => `${sentence}.`).join(' ')
+}

@@ -1,0 +1,133 @@
+/**
+ * Sends the page's classroom requests to the host of the class. If the page came from a server,
+ * requests go to that server over HTTP. Otherwise they go to the browser tab that founded the room.
+ */
+import { CREDENTIAL_HEADER } from '#bridge/apps/apps'
+import { PAGE_URL_HEADER } from '#bridge/classroom/classAddress'
+import { ClassFrames, ClassRefusal, ClassUpdateSchema } from '#bridge/classroom/classReplies'
+import { ClassChannelMessage, toWireCall } from '#bridge/classroom/classRequests'
+import { CLASS_CHANNEL } from '#bridge/classroom/classroom'
+import type { ClassCall, ClassReply } from '#bridge/classroom/classroom'
+import { parse } from '#bridge/parse'
+import { isTemporaryStatus } from '#bridge/serverUrl'
+import { declaredServer } from '../session/declaredServer'
+import { newRequestId } from '../session/repeatRequest'
+
+/** The reply used when the host has no class API. */
+const NOT_FOUND: ClassReply = { status: 404, body: null }
+
+/** Shows the server that a request comes from its own page, since no other origin may send it. */
+const SAME_ORIGIN_PROOF = { 'x-requested-with': 'quorumble' }
+
+/**
+ * Whether the page has a server, or null if not yet known. This holds for as long as the page is
+ * open.
+ */
+let hasServer: boolean | null = null
+
+/**
+ * Records whether the page has a server, as soon as this tab's node knows. This module then needs
+ * no HTTP request to find out.
+ */
+export function setHasServer(has: boolean): void {
+  hasServer = has
+}
+
+let resolveServerAbsent = (): void => undefined
+/**
+ * Resolves once the page is known to have no server. A teacher's class must then be hosted by
+ * another server or by a tab of this browser.
+ */
+export const serverAbsent = new Promise<void>(resolve => (resolveServerAbsent = resolve))
+
+/**
+ * Sends a request to the class. The promise rejects if no well-formed reply arrives in time.
+ * @returns the reply; status 404 means that the host has no class API
+ */
+export async function askClass(call: ClassCall, timeoutMs: number): Promise<ClassReply> {
+  const { body, status } = await requestFromHost(call, timeoutMs)
+  if (status === 404) return NOT_FOUND
+  const schema = status >= 300 ? ClassRefusal : call.ask === 'past' ? ClassFrames : ClassUpdateSchema
+  const parsed = parse<unknown>(schema, body)
+  if (!parsed.ok) throw new Error(`the reply of the class is malformed: ${parsed.detail}`)
+  return { status, body: parsed.value }
+}
+
+async function requestFromHost(call: ClassCall, timeoutMs: number): Promise<ClassReply> {
+  const { kind } = declaredServer()
+  // A default room's class is not available to this page, because it belongs to another origin.
+  if (kind !== 'unknown') hasServer = kind === 'own'
+  if (hasServer !== false) {
+    const reply = await requestOverHttp(call, timeoutMs, kind === 'own')
+    if (hasServer === true || reply.status !== 404) {
+      hasServer = true
+      return reply
+    }
+  }
+  resolveServerAbsent()
+  const reply = await requestOverChannel(call, timeoutMs)
+  hasServer = false
+  return reply
+}
+
+async function requestOverHttp(call: ClassCall, timeoutMs: number, isServed: boolean): Promise<ClassReply> {
+  const url = new URL('api/class', document.baseURI)
+  if (call.ask === 'past') {
+    url.pathname += '/past'
+    url.search = `${call.packed ? 'packed&' : ''}after=${call.after}`
+  }
+  if (call.ask === 'board')
+    url.search = `${call.isProjector ? 'wall&' : ''}${call.brief ? 'brief&' : ''}since=${call.since}`
+  const { origin, pathname } = new URL('.', document.baseURI)
+  const headers: Record<string, string> = { [PAGE_URL_HEADER]: `${origin}${pathname}` }
+  if (call.ask === 'board' && call.key) headers[CREDENTIAL_HEADER] = call.key
+  const init =
+    call.ask === 'message'
+      ? { method: 'POST', body: call.text, headers: { ...headers, ...SAME_ORIGIN_PROOF } }
+      : { headers }
+  const response = await fetch(url, { ...init, signal: AbortSignal.timeout(timeoutMs) })
+  // A static host responds to an unknown path with a 404 or with a fallback page, and neither is
+  // JSON.
+  const isJson = response.headers.get('content-type')?.startsWith('application/json') === true
+  // A server that is starting answers 503, and some proxies report their own errors as JSON.
+  if (isJson && response.status <= 500) return { status: response.status, body: await response.json() }
+  // A reverse proxy sends its own error page when the server behind it is down. Some use 404.
+  if (isServed || response.status >= 500 || isTemporaryStatus(response.status))
+    throw new Error(`the class server responded with status ${response.status}`)
+  return NOT_FOUND
+}
+
+function requestOverChannel(call: ClassCall, timeoutMs: number): Promise<ClassReply> {
+  const id = newRequestId()
+  const channel = new BroadcastChannel(CLASS_CHANNEL)
+  return new Promise<ClassReply>((resolve, reject) => {
+    const timer = setTimeout(() => reject(new Error('no tab replied to the class request in time')), timeoutMs)
+    channel.onmessage = ({ data }: MessageEvent<unknown>) => {
+      const message = parse(ClassChannelMessage, data)
+      if (!message.ok || message.value.say !== 'answer' || message.value.id !== id) return
+      clearTimeout(timer)
+      resolve(message.value.reply)
+    }
+    channel.postMessage({ say: 'ask', id, call: toWireCall(call) } satisfies ClassChannelMessage)
+  }).finally(() => channel.close())
+}
+
+/**
+ * Calls `listener` when a browser-only class opens (`open`) or a new room replaces its room
+ * (`next`).
+ * @returns a function that stops listening
+ */
+export function onTabClassEvent(listener: (what: 'open' | 'next') => void): () => void {
+  let channel: BroadcastChannel
+  try {
+    channel = new BroadcastChannel(CLASS_CHANNEL)
+  } catch {
+    // Firefox throws here when cookies are blocked. A class on a server works without a channel.
+    return () => undefined
+  }
+  channel.onmessage = ({ data }: MessageEvent<unknown>) => {
+    const message = parse(ClassChannelMessage, data)
+    if (message.ok && (message.value.say === 'open' || message.value.say === 'next')) listener(message.value.say)
+  }
+  return () => channel.close()
+}

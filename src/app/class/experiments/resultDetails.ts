@@ -1,0 +1,91 @@
+/** Derives the bars and the facts under "What happened" from an experiment's outcome. */
+import type { Outcome } from '#bridge/classroom/classroom'
+import type { Hex } from '#bridge/hex'
+import { classText as c } from '#app/i18n/class/classroom'
+import { hallText } from '#app/i18n/class/hall'
+
+export interface Lane {
+  label: string
+  votes: number
+  note?: string
+  isFinal?: boolean
+}
+
+/**
+ * Returns the bar of the votes that ended a split. There is none if the validator set has shrunk so
+ * far that they would appear to fall short of the quorum.
+ */
+function reconnectionLane({ afterMs, afterVotes, needed }: Outcome): Lane | null {
+  if (afterMs === null || afterVotes === undefined || afterVotes < needed) return null
+  return { label: c.together, votes: afterVotes, note: c.finalAfter(afterMs), isFinal: true }
+}
+
+/** Returns the bars that are compared with the quorum. */
+export function voteLanes(outcome: Outcome): Lane[] {
+  const { convicted, halves, hit, hitVotes, name, verdict, voters } = outcome
+  if (name === 'pause') return []
+  if (halves === null)
+    return hitVotes === undefined || hit === 0
+      ? []
+      : [
+          { label: convicted > 0 ? c.excludedNode : c.affectedNodes(hit), votes: hitVotes },
+          { label: c.otherNodes, votes: voters - hitVotes }
+        ]
+  // Until the check is complete, the host may not know all final blocks of a half. An outcome
+  // from an older version has no verdict, and is shown as it was recorded.
+  const isKnown = verdict === undefined || verdict.state === 'conclusive'
+  const lanes = halves.map((half, i) => ({
+    label: c.halves[i]!,
+    votes: half.voters,
+    note: isKnown ? c.blocksOf(half.blocks.length, half.finals) : undefined,
+    isFinal: isKnown && half.finals > 0
+  }))
+  const reconnection = reconnectionLane(outcome)
+  return reconnection === null ? lanes : [...lanes, reconnection]
+}
+
+/** Counts one proposer's share of the discarded blocks. A half's blocks form a chain, so those are its newest. */
+export function discardedBlocksOf({ halves }: Outcome, proposer: Hex): number {
+  const discarded = (halves ?? []).flatMap(({ blocks, dropped }) => (dropped ? blocks.slice(-dropped) : []))
+  return discarded.filter(({ maker }) => maker === proposer).length
+}
+
+function resumptionFact({ afterMs, resumedByCheckpoint }: Outcome): string {
+  if (resumedByCheckpoint === true) return c.resumedByCheckpoint
+  return afterMs === null ? c.finalSoon : `${c.together}: ${c.finalAfter(afterMs)}`
+}
+
+function experimentFacts(outcome: Outcome): string[] {
+  const { convicted, finals, halves, lastedMs, longestMs, lostTurns = 0, usualMs, verdict } = outcome
+  if (outcome.name === 'pause') return [resumptionFact(outcome)]
+  if (halves !== null)
+    return [
+      ...halves.flatMap(({ blocks, dropped }, i) =>
+        dropped ? [c.dropped(c.halves[i]!, dropped, blocks.filter(({ final }) => !final).length)] : []
+      ),
+      ...(reconnectionLane(outcome) === null ? [resumptionFact(outcome)] : [])
+    ]
+  if (verdict?.state === 'conclusive' && verdict.finding === 'recovered') return [c.withoutAuthority]
+  // Only a slow node is about time. Beside the other drawings, the gaps would distract.
+  if (convicted > 0) return [c.convicted(convicted)]
+  if (outcome.name === 'out' && verdict?.state === 'conclusive') return [c.finals(finals, lastedMs)]
+  return [
+    lostTurns > 0 ? c.results.lostTurns(lostTurns) : c.finals(finals, lastedMs),
+    ...(usualMs === null ? [] : [c.usual(usualMs)]),
+    c.longest(longestMs)
+  ]
+}
+
+/**
+ * @param votersNow the number of votes in the room at present
+ * @param hasCommittee whether students are waiting for the seats that a checkpoint has emptied
+ */
+export function resultFacts(outcome: Outcome, votersNow: number, hasCommittee = false): string[] {
+  const { anchor, name, validatorsLeft, voters } = outcome
+  if (name === 'campaign') return []
+  const facts = experimentFacts(outcome)
+  if (validatorsLeft !== undefined)
+    return [...facts, (hasCommittee ? hallText.refilled : c.validatorsLeft)(validatorsLeft)]
+  if (anchor !== undefined) return [...facts, c.splitAnchor.ended[anchor]]
+  return name === 'pause' || voters === votersNow ? facts : [...facts, c.votesNow(voters, votersNow)]
+}

@@ -1,0 +1,63 @@
+<script lang="ts">
+  import type { ClassBoard } from '#bridge/classroom/classroom'
+  import { headcountOf } from '#core/classroom/hall'
+  import { hallText } from '#app/i18n/class/hall'
+  import { studentText as s } from '#app/i18n/class/student'
+  import Avatar from '#app/ui/avatars/Avatar.svelte'
+  import { avatarAt } from '#app/session/avatars/avatars'
+  import JoinPanel from '../../room/joining/JoinPanel.svelte'
+
+  /** The first screen while a class is running: the join form and the faces of those who are already in. */
+  let { board }: { board: ClassBoard } = $props()
+  const nodes = $derived([board.server, ...board.pupils.filter(({ state }) => state === 'here')])
+  const unlisted = $derived(headcountOf(board).here - (nodes.length - 1))
+</script>
+
+<div class="join-class">
+  <div class="stack wide">
+    <h1 tabindex="-1">{s.joinHeading}</h1>
+    <p class="muted">{board.committee ? hallText.joinLead : s.joinLead}</p>
+    <JoinPanel />
+  </div>
+  <section class="stack wide" aria-labelledby="already-here">
+    <h2 id="already-here">{s.alreadyHere}</h2>
+    <ul>
+      {#each nodes as { publicKey, name, place, face } (publicKey)}
+        {@const isServer = publicKey === board.server.publicKey}
+        <li>
+          <Avatar known={avatarAt(face ?? place)} size="44px" eyes="open" />
+          {#if isServer}
+            <strong class="small" translate="no" dir="auto">{name}</strong>
+            <span class="small muted">{board.address === '' ? s.hostTab : s.server}</span>
+          {/if}
+        </li>
+      {/each}
+    </ul>
+    {#if unlisted > 0}<p class="muted">{hallText.more(unlisted)}</p>{/if}
+  </section>
+</div>
+
+<style>
+  .join-class {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, 24rem), 1fr));
+    gap: var(--gap-5) var(--gap-6);
+    align-items: start;
+  }
+  /* The status bar would describe the simulation, which this screen does not show. */
+  :global(body:has(.join-class) .head .status) {
+    display: none;
+  }
+  ul {
+    display: grid;
+    grid-template-columns: repeat(auto-fill, minmax(5.25rem, 1fr));
+    gap: var(--gap-3) var(--gap-1);
+  }
+  li {
+    display: grid;
+    align-content: start;
+    justify-items: center;
+    text-align: center;
+    overflow-wrap: anywhere;
+  }
+</style>

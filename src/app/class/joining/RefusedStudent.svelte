@@ -1,0 +1,35 @@
+<script lang="ts">
+  import { useApp } from '#app/session/appContext'
+  import { studentText as s } from '#app/i18n/class/student'
+  import { classNameOf, rememberClassName } from './className'
+  import { rememberNamedRoom } from '../../session/namedRoom'
+  import NameForm from './NameForm.svelte'
+  import type { Student } from '../student/student.svelte'
+
+  /** Says why the class refuses this page. In a closed or full class, a student can still ask for their place. */
+  let { student, refusal }: { student: Student; refusal: { code: string; message: string } } = $props()
+  const { session } = useApp()
+  const { status } = $derived(session.node)
+  const isNewcomer = $derived(!refusal.code.startsWith('place-'))
+  let name = $state(classNameOf() ?? '')
+
+  async function claim(typed: string): Promise<string> {
+    rememberClassName(typed)
+    rememberNamedRoom(status!.networkId)
+    student.namedRoomId = status!.networkId
+    await student.client.askForPlace()
+    return ''
+  }
+</script>
+
+{#if refusal.code === 'return-waiting'}
+  <p class="caution" role="status">{s.back.waiting(status?.name ?? '')}</p>
+{:else}
+  <p class="caution" role="status">{refusal.message} {s.keepsTrying}</p>
+  {#if isNewcomer}
+    <div class="card stack wide">
+      <p>{s.back.refused}</p>
+      <NameForm bind:name action={s.back.action} onsubmit={claim} />
+    </div>
+  {/if}
+{/if}

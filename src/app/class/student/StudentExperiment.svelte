@@ -1,0 +1,59 @@
+<script lang="ts">
+  import type { ClassBoard, ClassStudent, Experiment } from '#bridge/classroom/classroom'
+  import { isHall } from '#core/classroom/hall'
+  import { classText as c } from '#app/i18n/class/classroom'
+  import { hallText } from '#app/i18n/class/hall'
+  import { studentText as s } from '#app/i18n/class/student'
+  import { headline, quorumHindrance, recoveryText } from '../boardText'
+  import type { StudentClient } from './studentClient.svelte'
+
+  interface Props {
+    client: StudentClient
+    board: ClassBoard
+    me: ClassStudent
+    running: Experiment
+    remainingMs: number
+  }
+  /** Says what the running experiment does to this student's node, and lets the student leave it. */
+  let { client, board, me, running, remainingMs }: Props = $props()
+  const half = $derived(running.halves && me.part ? (me.part === 'left' ? 0 : 1) : null)
+  /** In a hall most students only watch an experiment, and have nothing to leave. */
+  const isBystander = $derived(
+    isHall(board) && me.part === null && !me.votes && running.name !== 'pause' && client.follows
+  )
+</script>
+
+<div role="status">
+  {#if !client.follows}
+    <h2>{s.stepped}</h2>
+  {:else if half !== null && running.halves}
+    <h2>{s.halves(c.halves[half]!, running.halves[half]!.voters, board.voters)}</h2>
+    <p>{quorumHindrance(board, half) ?? s.canMake(board.needed, running.halves[half]!.voters)}</p>
+  {:else if running.halves && isHall(board)}
+    <h2>{headline(board).heading}</h2>
+    <p>{hallText.outsideSplit}</p>
+  {:else if me.part === 'out'}<h2>{s.out}</h2>
+    <p>{s.outMore}</p>
+  {:else if me.part === 'slow'}<h2>{s.slow}</h2>
+    <p>{s.slowMore}</p>
+  {:else if running.name === 'pause'}
+    <h2>{c.experiments.pause.now}</h2>
+    <p>{c.experiments.pause.nowMore}</p>
+  {:else}<h2>{s.others(headline(board).heading)}</h2>
+    {#if running.hadCheckpoint}<p>{recoveryText(running)}</p>{/if}
+  {/if}
+</div>
+<p class="flow">
+  {#if !isBystander && running.name !== 'lie'}
+    <button class="button" type="button" onclick={() => client.send({ follows: !client.follows })}>
+      {client.follows ? s.stepOut : s.stepIn}
+    </button>
+  {/if}
+  <span class="small muted">{c.left(remainingMs)}</span>
+</p>
+
+<style>
+  h2 {
+    font-size: var(--step-2);
+  }
+</style>

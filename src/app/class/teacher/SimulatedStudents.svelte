@@ -1,0 +1,78 @@
+<script lang="ts">
+  import type { ClassBoard } from '#bridge/classroom/classroom'
+  import type { SimulationView } from '#bridge/classroom/simulatedStudents'
+  import { simulatedText as text } from '#app/i18n/class/simulatedStudents'
+  import SimulatedProgress from './SimulatedProgress.svelte'
+  import type { SendCommand } from '../classClient.svelte'
+
+  /** Lets the teacher add simulated students and remove them again. */
+  let { board, simulated, sendCommand }: { board: ClassBoard; simulated: SimulationView; sendCommand: SendCommand } =
+    $props()
+  const { count, max, obstacle, failure, isSociable } = $derived(simulated)
+  const isLocked = $derived(board.experiment !== null || board.isOver)
+  const isFull = $derived(count >= max)
+  let extra = $state(5)
+
+  function add(event: SubmitEvent) {
+    event.preventDefault()
+    void sendCommand({ kind: 'simulate', count: count + extra })
+  }
+
+  async function setSociable(box: HTMLInputElement) {
+    if (!(await sendCommand({ kind: 'sociable', on: box.checked }))) box.checked = isSociable === true
+  }
+</script>
+
+<section class="card stack" aria-label={text.title}>
+  <h2>{text.title}</h2>
+  {#if obstacle !== null}
+    <p class="small muted">{text.obstacles[obstacle]}</p>
+  {:else}
+    <p class="small muted">{text.about}</p>
+    <form class="actions" onsubmit={add}>
+      <input
+        type="number"
+        min="1"
+        max={max - count}
+        required
+        aria-label={text.howMany}
+        disabled={isLocked || isFull}
+        bind:value={extra}
+      />
+      <button class="button" type="submit" disabled={isLocked || isFull}>{text.add}</button>
+      <button
+        class="button"
+        type="button"
+        disabled={isLocked || count === 0}
+        onclick={() => sendCommand({ kind: 'simulate', count: 0 })}
+      >
+        {text.removeAll}
+      </button>
+    </form>
+    {#if isSociable !== undefined}
+      <label class="check small">
+        <input
+          type="checkbox"
+          checked={isSociable}
+          disabled={board.isOver}
+          onchange={event => setSociable(event.currentTarget)}
+        />
+        {text.sociable}
+      </label>
+    {/if}
+    <div role="status">
+      {#if isLocked}<p class="small muted">{board.isOver ? text.over : text.busy}</p>
+      {:else}
+        {#if count > 0}<SimulatedProgress {board} />{/if}
+        {#if isFull}<p class="small muted">{text.full(max)}</p>{/if}
+      {/if}
+    </div>
+    {#if failure !== null}<p class="small error" role="alert">{text.failed(failure)}</p>{/if}
+  {/if}
+</section>
+
+<style>
+  input[type='number'] {
+    width: 4.5rem;
+  }
+</style>

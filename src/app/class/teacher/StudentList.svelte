@@ -1,0 +1,223 @@
+<script lang="ts">
+  import { tick, untrack } from 'svelte'
+  import type { ClassBoard } from '#bridge/classroom/classroom'
+  import type { Hex } from '#bridge/hex'
+  import { isHall } from '#core/classroom/hall'
+  import { classText as c } from '#app/i18n/class/classroom'
+  import { hallText } from '#app/i18n/class/hall'
+  import SegmentedControl from '#app/ui/SegmentedControl.svelte'
+  import { returnFocus } from '#app/ui/returnFocus'
+  import BlockedStudents from '../../room/connection/BlockedStudents.svelte'
+  import AdmissionControls from './AdmissionControls.svelte'
+  import type { SendCommand } from '../classClient.svelte'
+  import { rememberRemovedName, removedNameOf } from './removedNames'
+  import StudentListRow from './StudentListRow.svelte'
+  import { allRows, holdRows, selectRows } from './studentRows'
+  import type { StudentGroup } from './studentRows'
+
+  /**
+   * The teacher's list of students. In a hall it has a search field and scrolls by itself. `chosen`
+   * holds the students selected for the next experiment.
+   */
+  let {
+    board,
+    chosen = $bindable(),
+    isSelecting,
+    sendCommand
+  }: { board: ClassBoard; chosen: Hex[]; isSelecting: boolean; sendCommand: SendCommand } = $props()
+  let open = $state<Hex | null>(null)
+  let typed = $state('')
+  let field = $state<HTMLInputElement>()
+  let list = $state<HTMLElement>()
+  /** The rows that were shown when the pointer entered the list, or null while it is elsewhere. */
+  let held = $state.raw<Hex[] | null>(null)
+
+  const isSearchable = $derived(isHall(board))
+  const selectsSeats = $derived(isSelecting && board.committee !== undefined)
+  let group = $derived<StudentGroup>(selectsSeats ? 'voters' : 'all')
+  const groups = $derived<[StudentGroup, string][]>([
+    ['all', hallText.groups.all],
+    ['voters', board.committee ? hallText.groups.voters : hallText.validators],
+    ['absent', hallText.groups.absent]
+  ])
+  const all = $derived(allRows(board))
+  const selected = $derived(isSearchable ? selectRows(all, group, typed) : all)
+  const rows = $derived(held === null ? selected : holdRows(held, selected, all))
+  const keysOf = (shown: typeof rows) => shown.map(({ publicKey }) => publicKey)
+
+  const selection = $derived(`${group} ${typed}`)
+  let shownSelection = ''
+  $effect(() => {
+    if (selection === shownSelection) return
+    shownSelection = selection
+    untrack(() => {
+      if (held !== null) held = keysOf(selected)
+      list?.scrollTo({ top: 0 })
+    })
+  })
+
+  const rowButtons = () => [...(list?.querySelectorAll<HTMLElement>('li > .row > button') ?? [])]
+
+  /** Enter opens the first match. The arrow keys move between the field and the rows. */
+  function onFieldKey(event: KeyboardEvent) {
+    if (event.isComposing || !['Enter', 'ArrowDown'].includes(event.key)) return
+    event.preventDefault()
+    const [first] = rowButtons()
+    first?.focus()
+    if (event.key === 'Enter' && first?.getAttribute('aria-expanded') === 'false') first.click()
+  }
+  function onListKey(event: KeyboardEvent) {
+    if (!isSearchable || event.isComposing) return
+    if (event.key === 'Escape') return field?.focus()
+    const buttons = rowButtons()
+    const at = buttons.indexOf(event.target as HTMLElement)
+    if (at < 0 || !['ArrowUp', 'ArrowDown'].includes(event.key)) return
+    event.preventDefault()
+    const next = event.key === 'ArrowDown' ? buttons[at + 1] : (buttons[at - 1] ?? field)
+    next?.focus()
+  }
+
+  // Another of the teacher's screens may bring a student back, without knowing the name.
+  let removedBefore: readonly Hex[] = []
+  $effect(() => {
+    const { pupils, removed } = board
+    for (const who of removedBefore) {
+      const [listed, name] = [pupils.find(({ publicKey }) => publicKey === who), removedNameOf(who)]
+      if (listed && name !== undefined && listed.name !== name)
+        untrack(() => void sendCommand({ kind: 'remove', who, back: true, name }))
+    }
+    removedBefore = removed.map(({ publicKey }) => publicKey)
+  })
+
+  /** The row's controls are replaced, so the focus moves to the button that undoes the command. */
+  async function setRemoved(who: Hex, isRemoved: boolean) {
+    const listed = board.pupils.find(({ publicKey }) => publicKey === who)
+    if (listed) rememberRemovedName(who, listed.name)
+    const name = isRemoved ? undefined : removedNameOf(who)
+    if (!(await sendCommand({ kind: 'remove', who, back: !isRemoved, name }))) return
+    open = null
+    await tick()
+    const row = list?.querySelector(`[data-key="${who}"]`) ?? null
+    returnFocus(row?.querySelector<HTMLElement>(':scope > .row > button'), row, { preventScroll: true })
+  }
+</script>
+
+{#snippet admission()}
+  <BlockedStudents students={board.pupils} />
+  <AdmissionControls {board} {sendCommand} />
+{/snippet}
+
+<section class={['stack', { hall: isSearchable }]} aria-label={c.students}>
+  <h2>{c.students}</h2>
+  {#if isSearchable}
+    <input
+      type="search"
+      dir="auto"
+      autocomplete="off"
+      autocorrect="off"
+      spellcheck="false"
+      aria-label={hallText.find}
+      placeholder={hallText.find}
+      bind:this={field}
+      bind:value={typed}
+      onkeydown={onFieldKey}
+    />
+    <div class="flow apart">
+      <SegmentedControl
+        label={hallText.show}
+        options={groups}
+        bind:value={() => (typed.trim() === '' ? group : 'all'), value => ([group, typed] = [value, ''])}
+      />
+      <span class="small muted" aria-live={typed === '' ? 'off' : 'polite'}>
+        {hallText.shown(selected.length, all.length)}
+      </span>
+    </div>
+  {:else}
+    {@render admission()}
+  {/if}
+  {#if isSelecting}<p class="small muted">{selectsSeats ? hallText.choose : c.choose}</p>{/if}
+  {#if all.length === 0}<p class="muted">{c.noStudents}</p>{/if}
+  <!-- The keys only move the focus between the rows' own buttons. -->
+  <!-- svelte-ignore a11y_no_noninteractive_element_interactions -->
+  <ul
+    bind:this={list}
+    onpointerenter={() => (held = keysOf(rows))}
+    onpointerleave={() => (held = null)}
+    onkeydown={onListKey}
+  >
+    {#each rows as { publicKey, name, student } (publicKey)}
+      <li class={{ open: open === publicKey }} data-key={publicKey}>
+        {#if student}
+          <StudentListRow
+            {board}
+            {student}
+            {sendCommand}
+            isChosen={isSelecting ? chosen.includes(publicKey) : null}
+            isOpen={open === publicKey}
+            onchoose={isChosen =>
+              (chosen = isChosen ? [...chosen, publicKey] : chosen.filter(key => key !== publicKey))}
+            ontoggle={() => (open = open === publicKey ? null : publicKey)}
+            onremove={() => setRemoved(publicKey, true)}
+          />
+        {:else}
+          <div class="row">
+            <span class="name muted" translate="no" dir="auto">{name}</span>
+            <span class="small muted">{c.removed}</span>
+            <button class="button" type="button" onclick={() => setRemoved(publicKey, false)}>{c.bringBack}</button>
+          </div>
+        {/if}
+      </li>
+    {:else}
+      {#if all.length > 0}<li class="none muted">
+          {typed.trim() === '' ? hallText.noneInGroup : hallText.noMatch}
+        </li>{/if}
+    {/each}
+  </ul>
+  {#if isSearchable}{@render admission()}{/if}
+</section>
+
+<style>
+  li {
+    border-bottom: 1px solid var(--line);
+  }
+  li.open {
+    border-radius: var(--radius-small);
+    background: var(--raised);
+  }
+  li.none {
+    padding-block: var(--gap-3);
+    border: 0;
+  }
+  /* The height and the width of the states are fixed, so that no change in the class moves a control. */
+  .hall ul {
+    --state-width: 6.25rem;
+    position: relative;
+    height: clamp(16rem, 100dvh - 24rem, 44rem);
+    margin-inline: calc(-1 * var(--gap-1));
+    padding-inline: var(--gap-1);
+    border-block: 1px solid var(--line);
+    overflow-y: auto;
+    scrollbar-gutter: stable;
+    scrollbar-width: thin;
+  }
+  .hall li :global(:focus-visible) {
+    outline-offset: -3px;
+  }
+  .hall li :global(form input) {
+    flex-basis: 7rem;
+  }
+  .row {
+    display: flex;
+    align-items: center;
+    gap: var(--gap-3);
+    min-height: var(--target);
+  }
+  .name {
+    flex: 1;
+    min-width: 0;
+    overflow-wrap: anywhere;
+  }
+  .row > .button {
+    flex: none;
+  }
+</style>

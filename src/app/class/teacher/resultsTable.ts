@@ -1,0 +1,46 @@
+/** Lays out the results of a class as a table with one row per student. */
+import type { AnsweredQuestion, ClassResults } from '#bridge/classroom/classroom'
+import { withoutFences } from '#bridge/classroom/questionParts'
+import { questionText } from '#app/i18n/class/questions'
+import type { CsvCell } from '#bridge/text/csv'
+
+const text = questionText.download
+
+export function resultsTable({ questions, students }: ClassResults): CsvCell[][] {
+  const scored = questions.filter(({ correct }) => correct !== null).length
+  const header = labelsOf(questions).flatMap((label, i) => [
+    text.question(label, withoutFences(questions[i]!.text)),
+    text.expected(label),
+    text.mark(label)
+  ])
+  const answers = questions.map(question => new Map(question.answers))
+  const rows = students.map(({ name, publicKey }) => {
+    const chosen = answers.map(byStudent => byStudent.get(publicKey) ?? null)
+    return [
+      name,
+      chosen.filter(option => option !== null).length,
+      chosen.filter((option, i) => option !== null && option === questions[i]!.correct).length,
+      scored,
+      ...questions.flatMap((question, i) => cellsOf(question, chosen[i]!))
+    ]
+  })
+  return [[text.student, text.answered, text.right, text.scored, ...header], ...rows]
+}
+
+/** A prepared question has its number on the teacher's screen. The other kinds are counted apart. */
+function labelsOf(questions: readonly AnsweredQuestion[]): string[] {
+  const counts = new Map<string, number>()
+  return questions.map(({ isPrediction, number }) => {
+    const kind = number === undefined ? (isPrediction ? text.prediction : text.unprepared) : text.prepared(number)
+    const count = (counts.get(kind) ?? 0) + 1
+    counts.set(kind, count)
+    if (number === undefined) return `${kind} ${count}`
+    return count === 1 ? kind : text.repeated(kind, count)
+  })
+}
+
+function cellsOf({ correct, options }: AnsweredQuestion, chosen: number | null): CsvCell[] {
+  const { right, unanswered, unscored, wrong } = text.marks
+  const mark = chosen === null ? unanswered : correct === null ? unscored : chosen === correct ? right : wrong
+  return [chosen === null ? null : options[chosen]!, correct === null ? null : options[correct]!, mark]
+}

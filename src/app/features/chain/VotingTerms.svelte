@@ -1,9 +1,0 @@
-<script lang="ts">
-  import { votesText } from '../../i18n/chain/blockVotes'
-  import TermLinks from '../learn/TermLinks.svelte'
-</script>
-
-<div class="flow">
-  <span class="small muted">{votesText.terms}</span>
-  <TermLinks terms={['validator', 'proposer', 'quorum', 'notarisation', 'finality', 'certificate', 'stale-block']} />
-</div>

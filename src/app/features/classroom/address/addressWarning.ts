@@ -1,8 +1,0 @@
-import type { ClassAddress } from '#bridge/classroom/classAddress'
-import { addressText } from '#app/i18n/classroom/classAddress'
-
-/** Says why students may be unable to open the address, or returns null if there is no reason. */
-export function addressWarning(advertised: ClassAddress | null): string | null {
-  const problem = advertised?.offline ?? advertised?.kind ?? 'network'
-  return problem === 'network' ? null : addressText.warnings[problem]
-}

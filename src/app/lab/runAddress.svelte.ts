@@ -1,0 +1,49 @@
+import { useFrame } from '../session/navigation/frameContext'
+import { useApp } from '../session/appContext'
+import type { Lab } from './labState.svelte'
+
+/** How long the time must rest before the address follows it. Browsers limit history updates. */
+const REST_MS = 400
+
+/** The query of the simulator's latest run outside a level, which a return to the lab continues. */
+export const latestRun = { query: '' }
+
+/**
+ * Writes the run into the current history entry once the user has changed it, so that it survives
+ * a reload and the Back button. Call it while a component initialises.
+ * @param hashOf returns the run's address, or null if it has none
+ */
+export function keepRunInAddress(lab: Pick<Lab, 'script'>, hashOf: () => string | null): void {
+  const { router } = useApp()
+  let written: { hash: string; script: Lab['script'] } | null = null
+  let writtenAt = -Infinity
+  $effect(() => {
+    const hash = hashOf()
+    const { script } = lab
+    if (hash === null) return undefined
+    written ??= { hash, script }
+    if (hash === written.hash) return undefined
+    const write = (): void => {
+      written = { hash, script }
+      writtenAt = performance.now()
+      router.replace(hash)
+    }
+    // A changed run is written at once, unless a held key is changing it repeatedly.
+    if (script !== written.script && performance.now() - writtenAt >= REST_MS) {
+      write()
+      return undefined
+    }
+    const timer = setTimeout(write, REST_MS)
+    return () => clearTimeout(timer)
+  })
+}
+
+/** Tells the embedded view which run its link to a new tab must open. Call it while a component initialises. */
+export function reportRunToFrame(hashOf: () => string | null): void {
+  const frame = useFrame()
+  if (frame === undefined) return
+  $effect(() => {
+    frame.runHash = hashOf()
+    return () => (frame.runHash = null)
+  })
+}

@@ -1,0 +1,56 @@
+<script lang="ts">
+  import type { Status } from '#bridge/views/status'
+  import { accountText } from '../../i18n/chain/account'
+  import { nodeText } from '../../i18n/node/node'
+  import { eraseAgent } from '../../session/node/replaceNode'
+  import { useApp } from '../../session/appContext'
+  import Dialog from '../../ui/Dialog.svelte'
+  import NameInput from '../../ui/NameInput.svelte'
+  import { nameProblem, onChainNote } from '../../ui/nameFeedback'
+  import { saveKey } from '../node/saveKey'
+  import { chosenName, joinUnderChosenName } from '../joining/chosenName.svelte'
+
+  /** Explains why a registered name is fixed, and replaces the key in order to join under another. */
+  let { status, onclose }: { status: Status; onclose: () => void } = $props()
+  const app = useApp()
+  const { session } = app
+  const text = accountText.name
+
+  let name = $state('')
+  let rejection = $state('')
+  let isWorking = $state(false)
+
+  async function joinAgain(event: SubmitEvent) {
+    event.preventDefault()
+    rejection = nameProblem(name)
+    if (rejection !== '') return
+    // Erasing forgets the room.
+    const { room } = session.settings
+    chosenName.typed = name
+    isWorking = true
+    await session.tab.leave()
+    const erased = await eraseAgent(session, () => {
+      onclose()
+      return joinUnderChosenName(session, room)
+    })
+    isWorking = false
+    if (!erased.ok) rejection = erased.message
+  }
+</script>
+
+<Dialog title={text.title} {onclose}>
+  <p>{text.why}</p>
+  {#if status.room.authority?.mine || session.settings.isInTestnet}
+    <p class="caution">{text.isFounder}</p>
+  {:else}
+    <form class="stack" onsubmit={joinAgain}>
+      <p class="caution">{text.cost(status.name)} {status.room.membership === 'invited' ? text.needsInvitation : ''}</p>
+      <label for="new-name">{text.label}</label>
+      <NameInput id="new-name" bind:value={name} bind:rejection note={onChainNote(name)} />
+      <div class="actions">
+        <button class="button danger" type="submit" disabled={isWorking}>{text.confirm}</button>
+        <button class="button" type="button" onclick={() => saveKey(app)}>{nodeText.eraseKeep}</button>
+      </div>
+    </form>
+  {/if}
+</Dialog>

@@ -1,0 +1,111 @@
+<script lang="ts">
+  import { EXAMPLES, type ExampleName } from '#agent/config/presets'
+  import { hasBacking } from '../../backing/hasBacking'
+  import { agentText } from '#app/i18n/agent/agent'
+  import { BACKING_API } from '#app/i18n/agent/scriptBacking'
+  import { useApp } from '#app/session/appContext'
+  import type { EditorProblem, AgentEditor } from '../agentEditor.svelte'
+  import CodeEditor from '#app/ui/editor/CodeEditor.svelte'
+  import Disclosure from '#app/ui/Disclosure.svelte'
+
+  /**
+   * The script tab of the agent editor, with a switch that enables the script, example scripts, the
+   * code editor and an API reference.
+   */
+  let {
+    editor,
+    problems,
+    goTo,
+    onexample,
+    onsyntax
+  }: {
+    editor: AgentEditor
+    problems: readonly EditorProblem[]
+    goTo: { line: number } | null
+    onexample: (name: ExampleName) => void
+    onsyntax: (problems: EditorProblem[]) => void
+  } = $props()
+  const text = agentText.editor
+  const { session } = useApp()
+  const isBacked = $derived(hasBacking(session.view.status))
+  const api = $derived(isBacked ? agentText.api.toSpliced(1, 0, ...BACKING_API) : agentText.api)
+</script>
+
+<div class="top">
+  <label class="check">
+    <input
+      type="checkbox"
+      checked={editor.draft.scripted}
+      onchange={event => editor.change({ scripted: event.currentTarget.checked }, 'scripted')}
+    />
+    {text.scriptOn}
+  </label>
+  <div class="examples flow" role="group" aria-label={text.examples}>
+    <span class="muted small">{text.examples}</span>
+    {#each EXAMPLES as name (name)}
+      <button class="button" type="button" onclick={() => onexample(name)}>
+        {agentText.example[name]}
+      </button>
+    {/each}
+  </div>
+</div>
+{#if !editor.draft.scripted}<p class="muted small">{text.scriptOnNote}</p>{/if}
+<CodeEditor
+  value={editor.draft.script}
+  language="javascript"
+  label={text.scriptLabel}
+  {problems}
+  {goTo}
+  {onsyntax}
+  onchange={script => editor.change({ script, scripted: editor.draft.scripted || script.trim() !== '' }, 'script')}
+/>
+<div class="reference">
+  <Disclosure id="reference" title={text.api} summary={text.apiSummary}>
+    <dl>
+      {#each api as [name, meaning] (name)}
+        <div>
+          <dt><code>{name}</code></dt>
+          <dd>{meaning}</dd>
+        </div>
+      {/each}
+    </dl>
+  </Disclosure>
+</div>
+
+<style>
+  .top {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    justify-content: space-between;
+    gap: var(--gap-2) var(--gap-4);
+  }
+  .check {
+    font-weight: 600;
+  }
+  .examples .button {
+    min-height: 36px;
+    padding-block: 0;
+    font-size: var(--step-small);
+  }
+  .reference {
+    border: 1px solid var(--line);
+    border-radius: var(--radius-small);
+  }
+  dl {
+    display: grid;
+    gap: var(--gap-1);
+  }
+  dl div {
+    display: grid;
+    grid-template-columns: minmax(0, 17rem) minmax(0, 1fr);
+    gap: 0 var(--gap-4);
+    padding-block: var(--gap-1);
+    border-bottom: 1px solid var(--line);
+  }
+  @media (max-width: 719px) {
+    dl div {
+      grid-template-columns: minmax(0, 1fr);
+    }
+  }
+</style>

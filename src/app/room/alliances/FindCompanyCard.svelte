@@ -1,0 +1,41 @@
+<script lang="ts">
+  import { CAST } from '#bridge/social/practiceNodes'
+  import { allianceText } from '../../i18n/social/alliances'
+  import { liveText } from '../../i18n/room/live'
+  import { ExtraNodes } from '../../session/node/extraNodes.svelte'
+  import { useApp } from '../../session/appContext'
+
+  /** Offers ways to get more agents into the room, for a user who has nobody left to ask. */
+  let { reason }: { reason: string } = $props()
+  const { session, overlay } = useApp()
+  const text = allianceText.company
+
+  let progress = $state('')
+  let isAdding = $state(false)
+  const bot = $derived(CAST.find(({ name }) => !session.node.agents.some(agent => agent.online && agent.name === name)))
+  /** One at most, because a tab with most of the votes can pause the room when it closes. */
+  const mayAddNode = $derived(
+    session.full && bot !== undefined && !session.tab.extras?.list.some(({ phase }) => phase === 'live')
+  )
+
+  async function addPracticeNode() {
+    const options = session.tab.extraNodeOptions
+    if (options === null || bot === undefined) return
+    isAdding = true
+    progress = text.joining
+    const added = await (session.tab.extras ??= new ExtraNodes(session.backend)).add({ ...options, name: bot.name })
+    if (added?.phase === 'failed') progress = liveText.practiceFailed(added.failure)
+    isAdding = false
+  }
+</script>
+
+<div class="stack">
+  <p>{reason} {mayAddNode ? text.addOrInvite : text.inviteOnly}</p>
+  <p class="flow">
+    {#if mayAddNode}
+      <button class="button primary" type="button" onclick={addPracticeNode} disabled={isAdding}>{text.add}</button>
+    {/if}
+    <button class="button" type="button" onclick={() => (overlay.open = 'invite')}>{text.invite}</button>
+  </p>
+  {#if progress !== ''}<p class="small muted" role="status">{progress}</p>{/if}
+</div>

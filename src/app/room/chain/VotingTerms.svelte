@@ -1,0 +1,9 @@
+<script lang="ts">
+  import { votesText } from '../../i18n/chain/blockVotes'
+  import TermLinks from '../../ui/TermLinks.svelte'
+</script>
+
+<div class="flow">
+  <span class="small muted">{votesText.terms}</span>
+  <TermLinks terms={['validator', 'proposer', 'quorum', 'notarisation', 'finality', 'certificate', 'stale-block']} />
+</div>

@@ -1,0 +1,204 @@
+<script lang="ts">
+  import { t } from '../../i18n'
+  import { useApp } from '../../session/appContext'
+  import { buildDiagnosticReport } from '../../session/diagnosticReport'
+  import type { StartStep } from '../../session/node/tabNode.svelte'
+  import CopyButton from '../../ui/CopyButton.svelte'
+  import { onChainNote } from '../../ui/nameFeedback'
+  import NameInput from '../../ui/NameInput.svelte'
+  import { openClass } from '../../session/openClass.svelte'
+  import { chosenName, joinUnderChosenName, nameToJoinUnder, selectSuggestion } from './chosenName.svelte'
+  import ServerWait from './ServerWait.svelte'
+
+  /**
+   * Starts this tab's node. It asks for a name, then shows the start-up steps, and then the error
+   * if the start failed. It renders nothing once the node is running.
+   */
+  const { session, clock, overlay } = useApp()
+  const id = $props.id()
+
+  const STEPS: StartStep[] = ['server', 'worker', 'node']
+  /** If a start-up step takes longer than this, the panel explains the delay. */
+  const SLOW_MS = 5000
+  /**
+   * How long the start may wait for browser storage before the user is offered a temporary
+   * in-memory agent. The wait is long because the user keeps the stored agent only by waiting.
+   */
+  const OFFER_TEMPORARY_MS = 15_000
+  const stepIndex = $derived(STEPS.indexOf(session.tab.step))
+  const waitedMs = $derived(Math.max(0, clock.seconds - session.tab.stepSince))
+  /** A light node follows the real room and neither makes blocks nor votes. */
+  function joinAsLightNode() {
+    if (nameToJoinUnder(session) !== null) session.settings.change({ role: 'light' })
+    void joinUnderChosenName(session)
+  }
+  function join(event: SubmitEvent) {
+    event.preventDefault()
+    void joinUnderChosenName(session)
+  }
+  const serverProblem = $derived(session.tab.step === 'server' ? session.tab.serverWait.problem : null)
+  const lastEvent = $derived(session.node.events.at(-1)?.text)
+  const loadClassForm = () => import('../../class/joining/JoinClassForm.svelte')
+</script>
+
+{#snippet buttons()}
+  <button class="button primary" type="submit">{t.now.join}</button>
+  <button class="button plain" type="button" onclick={joinAsLightNode}>{t.now.watch}</button>
+{/snippet}
+{#snippet temporary()}
+  {#if session.tab.blockedByStorage}
+    <div class="temporary">
+      <p class="muted small">{t.start.temporaryNote}</p>
+      <button class="button" type="button" onclick={() => session.tab.joinTemporarily()}>{t.start.temporary}</button>
+    </div>
+  {/if}
+{/snippet}
+
+{#if session.tab.phase === 'simulation'}
+  <div class="join">
+    {#await loadClassForm() then { default: JoinClassForm }}<JoinClassForm />{/await}
+    <!-- During a class, its own form asks for the name. -->
+    {#if openClass.board === null}
+      <form onsubmit={join} novalidate>
+        {#if session.settings.name === null}
+          <label class="small muted" for={id}>{t.now.name} {t.now.nameIsFixed}</label>
+          <NameInput
+            {id}
+            autocomplete="nickname"
+            enterkeyhint="go"
+            onclick={selectSuggestion}
+            note={onChainNote(chosenName.typed)}
+            bind:value={chosenName.typed}
+            bind:rejection={chosenName.rejection}
+          >
+            {@render buttons()}
+          </NameInput>
+        {:else}
+          <p class="flow">
+            <span>{t.now.name}: <strong><bdi>{session.settings.name}</bdi></strong></span>
+            {@render buttons()}
+          </p>
+        {/if}
+      </form>
+    {/if}
+  </div>
+{:else if session.tab.phase === 'starting'}
+  {@const heading = session.tab.isRestarting ? t.start.restarting : t.start.heading}
+  <section class="card steps" aria-label={heading}>
+    <h2>{heading}</h2>
+    <ol class="stack wide">
+      {#each STEPS as step, i (step)}
+        <li
+          class={{ done: i < stepIndex, active: i === stepIndex }}
+          aria-current={i === stepIndex ? 'step' : undefined}
+        >
+          <span class="mark" aria-hidden="true">{i < stepIndex ? '✓' : ''}</span>
+          <span>
+            {t.start.steps[step]}{#if i < stepIndex}<span class="visually-hidden">: {t.start.done}</span>{/if}
+            {#if i === stepIndex && step === 'node' && lastEvent}<span class="muted small below">{lastEvent}</span>{/if}
+            {#if i === stepIndex && waitedMs >= SLOW_MS}
+              <span class="muted small below">
+                {serverProblem ? '' : t.start.slow[step]}
+                {t.start.elapsed(waitedMs)}.
+              </span>
+            {/if}
+          </span>
+        </li>
+      {/each}
+    </ol>
+    {#if serverProblem}<ServerWait problem={serverProblem} />{/if}
+    {#if waitedMs >= OFFER_TEMPORARY_MS}{@render temporary()}{/if}
+  </section>
+{:else if session.tab.phase === 'failed' && session.tab.key.locked}
+  {#await import('./UnlockPanel.svelte') then { default: UnlockPanel }}
+    <UnlockPanel agent={session.tab.key.locked} />
+  {/await}
+{:else if session.tab.phase === 'failed' && session.tab.failure?.code === 'key-lost'}
+  {@const { message } = session.tab.failure}
+  {#await import('./LostKeyPanel.svelte') then { default: LostKeyPanel }}
+    <LostKeyPanel {message} />
+  {/await}
+{:else if session.tab.phase === 'failed' && session.tab.failure}
+  {@const heading = session.tab.hasCrashed ? t.start.crashed : t.start.failed}
+  <section class="card failed stack wide" aria-label={heading}>
+    <h2>{heading}</h2>
+    <p>{overlay.loadFailures > 0 ? t.screenFailed : session.tab.failure.message}</p>
+    {#if session.tab.failure.code === 'bad-name'}
+      {#await loadClassForm() then { default: JoinClassForm }}
+        <JoinClassForm />
+      {/await}
+    {/if}
+    <div class="actions">
+      {#if session.tab.failure.code === 'outdated'}
+        <button class="button primary" type="button" onclick={() => location.reload()}>{t.start.reload}</button>
+      {:else if session.tab.failure.code !== 'bad-name'}
+        <button class="button primary" type="button" onclick={() => session.tab.retry()}>
+          {session.tab.hasCrashed ? t.start.restart : t.start.retry}
+        </button>
+      {/if}
+      <CopyButton text={() => buildDiagnosticReport(session, clock)} what={t.start.reportName} label={t.start.report} />
+    </div>
+    {@render temporary()}
+  </section>
+{/if}
+
+<style>
+  .join {
+    flex: 1 1 26rem;
+    max-width: 34rem;
+    min-width: 0;
+  }
+  /* The field and both buttons share one row on a phone. */
+  .join form :global(input) {
+    flex: 1 1 6rem;
+    width: 6rem;
+    font-size: var(--step-0);
+  }
+  .join .plain {
+    padding-inline: var(--gap-1);
+    text-decoration: underline;
+    text-underline-offset: 0.2em;
+  }
+  ol {
+    margin-top: var(--gap-3);
+  }
+  li {
+    display: grid;
+    grid-template-columns: 2rem 1fr;
+    gap: var(--gap-2);
+    color: var(--muted);
+  }
+  li.active {
+    color: var(--text);
+    font-weight: 600;
+  }
+  li .small {
+    font-weight: 400;
+  }
+  .active .mark {
+    border-color: var(--accent);
+    animation: beat 1.2s ease-in-out infinite alternate;
+  }
+  @keyframes beat {
+    to {
+      box-shadow: 0 0 0 5px var(--accent-soft);
+    }
+  }
+  .temporary {
+    display: grid;
+    justify-items: start;
+    gap: var(--gap-2);
+  }
+  .steps .temporary {
+    margin-top: var(--gap-4);
+  }
+  .failed {
+    border-color: var(--bad);
+  }
+  /* The whole list would cover the ring. */
+  @media (max-width: 719px) {
+    li:not(.active) {
+      display: none;
+    }
+  }
+</style>

@@ -1,0 +1,29 @@
+<script lang="ts">
+  import type { ConflictRule } from '#bridge/views/room'
+  import { t } from '../../i18n'
+  import { nodeText } from '../../i18n/node/node'
+  import { useApp } from '../../session/appContext'
+  import { createNewNetwork } from '../../session/node/replaceNode'
+  import ConflictRuleChoice from '../../ui/ConflictRuleChoice.svelte'
+  import Dialog from '../../ui/Dialog.svelte'
+
+  /** Archives this browser's own room and founds a new one, after confirmation. */
+  let { onclose }: { onclose: () => void } = $props()
+  const { session, announcer } = useApp()
+  let conflicts = $state<ConflictRule>('majority')
+
+  async function foundRoom() {
+    onclose()
+    const result = await createNewNetwork(session, conflicts)
+    if (!result.ok) announcer.announceNow(nodeText.failed(nodeText.newNetwork, result.message))
+  }
+</script>
+
+<Dialog title={nodeText.newNetworkTitle} {onclose}>
+  <p>{nodeText.newNetworkText}</p>
+  <ConflictRuleChoice bind:rule={conflicts} />
+  <div class="actions">
+    <button class="button primary" type="button" onclick={foundRoom}>{nodeText.newNetworkDo}</button>
+    <button class="button" type="button" onclick={onclose}>{t.cancel}</button>
+  </div>
+</Dialog>

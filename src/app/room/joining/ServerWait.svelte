@@ -1,0 +1,26 @@
+<script lang="ts">
+  import { t as shellText } from '../../i18n'
+  import { serverWaitText as t } from '../../i18n/shell/serverWait'
+  import type { ServerProblem } from '../../session/bootstrap'
+  import { useApp } from '../../session/appContext'
+
+  /** Explains why a starting tab is waiting for its server, and lets the user stop waiting. */
+  const { problem }: { problem: ServerProblem } = $props()
+  const { session } = useApp()
+</script>
+
+<p role="status">{t.cause[problem.cause](problem.address, problem.status)}</p>
+<div class="actions">
+  <a class="button" href="#/check">{shellText.checkConnection}</a>
+  <button class="button" type="button" onclick={() => session.tab.stop()}>{t.cancel}</button>
+  {#if problem.kind !== 'own' && session.settings.room === null}
+    <button class="button" type="button" onclick={() => session.tab.serverWait.skip()}>{t.withoutServer}</button>
+  {/if}
+</div>
+
+<style>
+  p {
+    margin-block: var(--gap-4) var(--gap-3);
+    overflow-wrap: anywhere;
+  }
+</style>

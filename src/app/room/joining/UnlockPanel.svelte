@@ -1,0 +1,64 @@
+<script lang="ts">
+  import { t } from '../../i18n'
+  import { keyLockText as k } from '../../i18n/node/keyLock'
+  import { useApp } from '../../session/appContext'
+  import Dialog from '../../ui/Dialog.svelte'
+  import Avatar from '../../ui/avatars/Avatar.svelte'
+  import { avatarNamed } from '../../session/avatars/avatars'
+
+  /**
+   * Asks for the passphrase when the node's key is locked at start-up. It reports a wrong
+   * passphrase and lets a user who has lost it discard the key.
+   */
+  let { agent }: { agent: { publicKey: string; name: string } } = $props()
+  const { session } = useApp()
+  let passphrase = $state('')
+  let isConfirmingForget = $state(false)
+  const error = $derived(session.tab.failure?.code === 'needs-passphrase' ? '' : (session.tab.failure?.message ?? ''))
+
+  function unlock(event: SubmitEvent) {
+    event.preventDefault()
+    void session.tab.unlock(passphrase)
+  }
+  function forget() {
+    isConfirmingForget = false
+    void session.tab.forgetLocked()
+  }
+  const focus = (input: HTMLInputElement) => input.focus()
+</script>
+
+<section class="card stack" aria-label={k.unlockTitle(agent.name)}>
+  <h2><Avatar known={avatarNamed(agent.name)} /> {k.unlockTitle(agent.name)}</h2>
+  <p>{k.unlockText(agent.name)}</p>
+  <form class="stack" onsubmit={unlock}>
+    <label for="unlock-passphrase">{k.passphrase}</label>
+    <input
+      id="unlock-passphrase"
+      type="password"
+      autocomplete="current-password"
+      bind:value={passphrase}
+      required
+      aria-describedby="unlock-error"
+      aria-invalid={error !== ''}
+      {@attach focus}
+    />
+    <p id="unlock-error" class="error" role="alert">{error}</p>
+    <div class="actions">
+      <button class="button primary" type="submit">{k.unlock}</button>
+      <button class="button" type="button" onclick={() => session.tab.stop()}>{k.notNow}</button>
+      <button class="button plain" type="button" onclick={() => (isConfirmingForget = true)} aria-haspopup="dialog">
+        {k.forgot}
+      </button>
+    </div>
+  </form>
+</section>
+{#if isConfirmingForget}
+  <Dialog title={k.forgetTitle(agent.name)} onclose={() => (isConfirmingForget = false)}>
+    <p>{k.forgetText(agent.name)}</p>
+    <p>{k.forgetKey}</p>
+    <div class="actions">
+      <button class="button danger" type="button" onclick={forget}>{k.forget(agent.name)}</button>
+      <button class="button" type="button" onclick={() => (isConfirmingForget = false)}>{t.cancel}</button>
+    </div>
+  </Dialog>
+{/if}

@@ -1,0 +1,18 @@
+<script lang="ts">
+  import { useApp } from '../../session/appContext'
+  import { goalFacts } from '../goals/goalFacts'
+  import { goalStep } from '../goals/goals'
+  import StepButton from '../goals/StepButton.svelte'
+  import { practiceRequest } from './practiceNodes.svelte'
+
+  /** Offers bots on a screen other than Live while the room is too small, and reports their arrival. */
+  const { session } = useApp()
+  const facts = $derived(goalFacts(session))
+</script>
+
+{#if facts?.company && facts.company.step.kind !== 'voting'}
+  {@const { title, how, action } = goalStep('vote', facts)}
+  <p class="small" role="status">{action || facts.company.step.kind === 'invite' ? how : title}</p>
+  {#if action}<p><StepButton {action} /></p>{/if}
+  {#if practiceRequest.failure !== null}<p class="error" role="alert">{practiceRequest.failure}</p>{/if}
+{/if}

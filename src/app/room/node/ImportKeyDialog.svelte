@@ -1,0 +1,100 @@
+<script lang="ts">
+  import type { ImportedKey } from '#bridge/api'
+  import { plainTextOf } from '#bridge/text/fileText'
+  import { t } from '../../i18n'
+  import { nodeText } from '../../i18n/node/node'
+  import { storageText } from '../../i18n/node/storage'
+  import { importKey } from '../../session/node/importKey'
+  import { useApp } from '../../session/appContext'
+  import { pickedFiles } from '../../ui/pickedFiles'
+  import Dialog from '../../ui/Dialog.svelte'
+  import ReplacedKey from './ReplacedKey.svelte'
+  import { VERBATIM } from '../../ui/verbatim'
+
+  /**
+   * A dialog that takes this tab's key from pasted text or a file, before or after the tab has joined.
+   * Nothing changes until the user confirms.
+   */
+  let { onclose }: { onclose: () => void } = $props()
+  const { session } = useApp()
+  const words = session.live ? nodeText.laterImport : nodeText.firstImport
+
+  /**
+   * A key file has at most about 1,000 characters, so anything longer than this is another kind of file.
+   */
+  const MAX_KEY_TEXT_LENGTH = 4096
+
+  let text = $state('')
+  let error = $state('')
+  let passphrase = $state('')
+  let working = $state(false)
+  let imported = $state.raw<ImportedKey | null>(null)
+
+  async function readFile(event: Event & { currentTarget: HTMLInputElement }) {
+    const [file] = pickedFiles(event.currentTarget)
+    if (!file) return
+    // Clear the field first, so that a rejected file does not leave an earlier key ready to be
+    // imported.
+    text = ''
+    const content = file.size > MAX_KEY_TEXT_LENGTH ? null : plainTextOf(file.name, await file.arrayBuffer())
+    error = ''
+    if (content === null) error = nodeText.importTooLong
+    else if (!content.ok) error = content.message
+    else text = content.value
+  }
+  async function replaceKey(event: SubmitEvent) {
+    event.preventDefault()
+    error = text.length > MAX_KEY_TEXT_LENGTH ? nodeText.importTooLong : ''
+    if (error !== '') return
+    working = true
+    const result = await importKey(session, text, passphrase === '' ? null : passphrase)
+    working = false
+    if (!result.ok) {
+      error = result.message
+      return
+    }
+    text = passphrase = ''
+    imported = result.value
+  }
+  async function restart() {
+    const { tab } = session
+    onclose()
+    await (tab.live ? tab.restart() : tab.join())
+  }
+</script>
+
+<Dialog title={words.title} closable={!working} {onclose}>
+  {#if imported}
+    <p>{words.done(imported.name)}</p>
+    {#if imported.replaced !== null}<ReplacedKey text={imported.replaced} note={nodeText.importOld} />{/if}
+    <button class="button primary" type="button" onclick={restart}>{words.start}</button>
+  {:else}
+    <form class="stack" onsubmit={replaceKey}>
+      <p>{words.note}</p>
+      <label for="key-text">{nodeText.importText}</label>
+      <textarea
+        id="key-text"
+        class="mono"
+        rows="5"
+        bind:value={text}
+        required
+        {...VERBATIM}
+        aria-describedby="key-error"></textarea>
+      <label for="key-file">{nodeText.importFile}</label>
+      <input id="key-file" type="file" onchange={readFile} />
+      <label for="key-passphrase">{storageText.importPassphrase}</label>
+      <input id="key-passphrase" type="password" autocomplete="off" bind:value={passphrase} />
+      <p id="key-error" class="error" role="alert">{error}</p>
+      <div class="actions">
+        <button
+          class={['button', session.live ? 'danger' : 'primary']}
+          type="submit"
+          disabled={working || text.trim() === ''}
+        >
+          {words.submit}
+        </button>
+        <button class="button" type="button" onclick={onclose} disabled={working}>{t.cancel}</button>
+      </div>
+    </form>
+  {/if}
+</Dialog>

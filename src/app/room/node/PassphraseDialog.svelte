@@ -1,0 +1,73 @@
+<script lang="ts">
+  import { t } from '../../i18n'
+  import { keyLockText as k } from '../../i18n/node/keyLock'
+  import { useApp } from '../../session/appContext'
+  import Dialog from '../../ui/Dialog.svelte'
+
+  /** A dialog that sets, changes or removes the passphrase of the agent's key. */
+  let { onclose }: { onclose: () => void } = $props()
+  const { session, announcer } = useApp()
+  /** Whether the key had a passphrase when the dialog opened. */
+  const isLocked = session.tab.key.protection === 'passphrase'
+  let current = $state('')
+  let next = $state('')
+  let repeated = $state('')
+  let error = $state('')
+  let working = $state(false)
+
+  async function change(passphrase: string | null) {
+    working = true
+    const result = await session.tab.key.changePassphrase(isLocked ? current : null, passphrase)
+    working = false
+    error = result.ok ? '' : result.message
+    if (!result.ok) return
+    announcer.announceNow(k.done[result.value])
+    onclose()
+  }
+  function save(event: SubmitEvent) {
+    event.preventDefault()
+    error = next === repeated ? '' : k.differs
+    if (error === '') void change(next)
+  }
+</script>
+
+<Dialog title={isLocked ? k.title.change : k.title.protect} {onclose}>
+  <form class="stack" onsubmit={save}>
+    <p>{k.why}</p>
+    <p class="caution">{k.lost}</p>
+    {#if isLocked}
+      <label for="key-current">{k.current}</label>
+      <input
+        id="key-current"
+        type="password"
+        autocomplete="current-password"
+        bind:value={current}
+        required
+        aria-describedby="key-lock-error"
+      />
+    {/if}
+    <label for="key-next">{k.next}</label>
+    <input
+      id="key-next"
+      type="password"
+      autocomplete="new-password"
+      bind:value={next}
+      required
+      aria-describedby="key-next-note key-lock-error"
+    />
+    <p id="key-next-note" class="muted small">{k.note}</p>
+    <label for="key-again">{k.again}</label>
+    <input id="key-again" type="password" autocomplete="new-password" bind:value={repeated} required />
+    <p class="muted small">{k.residue}</p>
+    <p id="key-lock-error" class="error" role="alert">{error}</p>
+    <div class="actions">
+      <button class="button primary" type="submit" disabled={working}>{working ? k.saving : k.save}</button>
+      {#if isLocked}
+        <button class="button danger" type="button" disabled={working || current === ''} onclick={() => change(null)}>
+          {k.open}
+        </button>
+      {/if}
+      <button class="button" type="button" onclick={onclose}>{t.cancel}</button>
+    </div>
+  </form>
+</Dialog>

@@ -1,0 +1,39 @@
+/** Explains why this tab's agent votes, or what it still needs before it can. */
+import type { AgentView } from '#bridge/views/agents'
+import type { Status } from '#bridge/views/status'
+import { committeeText } from '../../i18n/node/committee'
+import { whyText } from '../../i18n/room/why'
+import { voteText } from '../node/voteText'
+import { describeTurn } from '../joining/committeeTurn'
+import type { Answer } from './answer'
+import { INACTIVE_REASONS, isVoting } from './isVoting'
+
+const text = whyText.me
+
+export interface OwnVoteFacts {
+  status: Status
+  me: AgentView | null
+  agents: readonly AgentView[]
+}
+
+export function explainOwnVote({ status, me, agents }: OwnVoteFacts): Answer {
+  const answer = (sentence: string, help: string | null = null): Answer => ({
+    question: status.role !== 'light' && isVoting(status) ? text.votes : text.waits,
+    sentence,
+    steps: [],
+    help
+  })
+  const { committee, registration, reasonCode, reason, room, quorum } = status
+  if (status.role === 'light')
+    return answer(reasonCode === 'fork' || reasonCode === 'ahead-of-peers' ? reason : text.light, text.lightHelp)
+  const size = committee && committeeText.size(committee.seats, committee.members)
+  if (isVoting(status) && size !== null)
+    return answer(`${voteText(status, me, agents)} ${size} ${whyText.room.need(quorum.needed, quorum.weight)}`)
+  if (isVoting(status)) return answer(text.votesSentence(quorum.needed, quorum.weight))
+  if (INACTIVE_REASONS.has(reasonCode)) return answer(reason)
+  if (registration.registeredAt === null && room.membership === 'invited')
+    return answer(text.invited(room.authority?.name ?? ''))
+  const turn = describeTurn(status)
+  if (turn !== null) return answer(`${size} ${turn.sentence} ${committeeText.follows}`, turn.advice ?? text.keepOpen)
+  return answer(voteText(status, me, agents))
+}

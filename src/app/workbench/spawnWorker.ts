@@ -1,0 +1,24 @@
+import { LISTENING, RetryingWorker } from '#bridge/workers/retryingWorker'
+import { TrustedWorker as Worker } from '#bridge/workers/trustedWorker'
+import type { WorkbenchClient } from '#bridge/workbench/workbenchClient'
+
+/** Starts the worker that runs the user's protocol. */
+export const spawnWorker: ConstructorParameters<typeof WorkbenchClient>[0] = () => {
+  const worker = new RetryingWorker(
+    () =>
+      new Worker(new URL('../../../workers/workbench.worker.ts', import.meta.url), {
+        type: 'module',
+        name: 'quorumble workbench'
+      })
+  )
+  return {
+    post: job => worker.postMessage(job),
+    onNote: handler =>
+      worker.addEventListener('message', event => {
+        const { data } = event as MessageEvent<Parameters<typeof handler>[0] | typeof LISTENING>
+        if (data !== LISTENING) handler(data)
+      }),
+    onError: handler => worker.addEventListener('error', event => handler((event as ErrorEvent).message)),
+    terminate: () => worker.terminate()
+  }
+}
