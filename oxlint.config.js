@@ -10,7 +10,7 @@ import globals from 'globals'
  * Code that must be deterministic on every machine and in replays. It receives time, randomness and
  * I/O as inputs.
  */
-const PURE = ['src/core/**/*.ts', 'src/agent/**/*.ts', 'src/node/**/*.ts', 'src/sim/**/*.ts', 'src/workbench/**/*.ts']
+const PURE = ['src/core/**/*.ts', 'src/agent/**/*.ts', 'src/node/**/*.ts', 'src/classHost/**/*.ts', 'src/sim/**/*.ts', 'src/workbench/**/*.ts']
 /**
  * Files that are exempt from the lint rules for deterministic code. They are the tests, the
  * simulator's command-line entry points (which measure wall time and print), and the shim that
@@ -170,7 +170,7 @@ export default {
     { files: ['**/*.cjs'], rules: { 'typescript/no-require-imports': 'off' } },
     {
       // Without a comparator, `sort` orders numbers as strings.
-      files: ['src/core/**', 'src/agent/**', 'src/node/**', 'src/sim/**'],
+      files: ['src/core/**', 'src/agent/**', 'src/node/**', 'src/classHost/**', 'src/sim/**'],
       rules: { 'typescript/require-array-sort-compare': ['error', { ignoreStringArrays: true }] }
     },
     {
@@ -207,10 +207,11 @@ export default {
     {
       // The protocol code is synchronous (`handle(input) → effects`), so nothing can run between a
       // read of the state and a write. Only the node's runtime and storage may await.
-      files: ['src/core/**/*.ts', 'src/agent/**/*.ts', 'src/node/**/*.ts'],
+      files: ['src/core/**/*.ts', 'src/agent/**/*.ts', 'src/node/**/*.ts', 'src/classHost/**/*.ts'],
       excludeFiles: [
         ...PURITY_EXCEPTIONS,
         'src/node/{runtime,storage,testing}/**',
+        'src/classHost/runtime/**',
         // This file may await, because it verifies signatures with WebCrypto before a message
         // reaches the synchronous core.
         'src/core/crypto/verifier.ts'

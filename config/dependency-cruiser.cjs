@@ -122,7 +122,6 @@ const NODE_FOLDERS = [
   'intents',
   'views',
   'plots',
-  'classroom',
   'testnet',
   // The driver that both kinds of node share, and the asynchronous part of each feature.
   'runtime/driver',
@@ -133,7 +132,6 @@ const NODE_FOLDERS = [
   'runtime/lookups',
   'runtime/plots',
   'runtime/agent',
-  'runtime/classroom',
   // The runtimes, which assemble those parts.
   'runtime/light',
   'runtime',
@@ -241,10 +239,17 @@ module.exports = {
     ),
     ...layer(
       'node',
-      'The node may import only core, agent, the bots, the class schemas and the bridge types that describe its views.',
+      'The node may import only core, agent, the bots and the bridge types that describe its views.',
       { path: '^src/node/' },
-      { to: ['^src/node/', '^src/core/', '^src/agent/', CAST, AGENT_LOOKUP, ...CLASS_SCHEMAS], types: BRIDGE_TYPES }
+      { to: ['^src/node/', '^src/core/', '^src/agent/', CAST, AGENT_LOOKUP], types: BRIDGE_TYPES }
     ),
+    ...layer(
+      'class-host',
+      'The host of a class may import only the node, core, the bots, the class schemas and bridge types.',
+      { path: '^src/classHost/' },
+      { to: ['^src/(classHost|node|core)/', CAST, AGENT_LOOKUP, ...CLASS_SCHEMAS], types: BRIDGE_TYPES }
+    ),
+    ...folderOrder('src/classHost', ['.', 'runtime']),
     ...folderOrder('src/node', NODE_FOLDERS),
     ...folderOrder('src/agent', AGENT_FOLDERS),
     ...folderOrder('src/platform', PLATFORM_FOLDERS),
@@ -312,6 +317,7 @@ module.exports = {
         to: [
           '^src/tab/',
           '^src/library/',
+          '^src/classHost/',
           '^src/node/',
           '^src/core/',
           '^src/agent/',
@@ -415,7 +421,7 @@ module.exports = {
       severity: 'error',
       comment: 'The fast signer leaks its key through timing, so no real node may reach it, even indirectly.',
       from: {
-        path: '^(src/(core|agent|node|platform|tab|bridge|app)|workers|server)/',
+        path: '^(src/(core|agent|node|classHost|platform|tab|bridge|app)|workers|server)/',
         pathNot: [TESTS, '/testing/', '^src/platform/contract/', SIM_STARTERS, INSECURE_SIGNER]
       },
       to: { path: INSECURE_SIGNER, reachable: true }

@@ -27,11 +27,11 @@ const SECTIONS: readonly Section[] = [
       'src/core/limits.ts MAX_VALIDATORS MAX_AGENTS MAX_NAME_BYTES MAX_TENTATIVE_HEIGHTS',
       'src/core/text/displayName.ts MAX_DISPLAY_NAME_LENGTH',
       'src/node/recovery/coordinator.ts SILENCE_SLOTS',
-      'src/node/classroom/roster.ts MAX_STUDENTS MAX_REMOVED MAX_KEYS_PER_PLACE',
-      'src/node/runtime/classroom/classArchive.ts MAX_BREAK_MS',
+      'src/classHost/roster.ts MAX_STUDENTS MAX_REMOVED MAX_KEYS_PER_PLACE',
+      'src/classHost/runtime/classArchive.ts MAX_BREAK_MS',
       'src/bridge/classroom/classQuestions.ts MAX_PREPARED_QUESTIONS MAX_QUESTION_LENGTH MAX_CODE_LENGTH MAX_CODE_LINES MAX_OPTIONS MAX_OPTION_LENGTH',
       'src/app/class/questions/questionLimits.ts MAX_QUESTIONS_TEXT_LENGTH MAX_LISTED_QUESTIONS MAX_QUESTIONS_FILE_BYTES MAX_WORKBOOK_XML_BYTES',
-      'src/node/runtime/classroom/simulatedClass.ts MAX_SIMULATED_STUDENTS',
+      'src/classHost/runtime/simulatedClass.ts MAX_SIMULATED_STUDENTS',
       'server/cli/options/optionValues.ts BLOCK_INTERVAL_MS.min BLOCK_INTERVAL_MS.max',
       'src/core/social/blockEvaluation.ts MAX_TASTE_SLOTS'
     ]

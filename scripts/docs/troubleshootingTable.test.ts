@@ -13,7 +13,7 @@ const root = fileURLToPath(new URL('../..', import.meta.url))
 const read = (path: string): string => readFileSync(join(root, path), 'utf8')
 
 /** The folders whose strings reach the page, the terminal or an HTTP response. */
-const TEXT_FOLDERS = ['src/app/i18n', 'src/node/views', 'src/node/runtime/classroom', 'server']
+const TEXT_FOLDERS = ['src/app/i18n', 'src/node/views', 'src/classHost/runtime', 'server']
 
 const withoutComments = (source: string): string => source.replaceAll(/^\s*(?:\/\*[\s\S]*?\*\/|\/\/.*)/gm, '')
 

@@ -76,8 +76,7 @@ export const FEATURES = {
     sources: [
       'src/app/class/',
       'src/core/classroom/',
-      'src/node/classroom/',
-      'src/node/runtime/classroom/',
+      'src/classHost/',
       'src/tab/classroom/',
       'server/classroom/'
     ],

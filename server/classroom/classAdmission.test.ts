@@ -3,9 +3,9 @@ import type { ClassUpdate, TeacherCommand } from '#bridge/classroom/classroom'
 import { classMessageHash } from '#core/classroom/classSigning'
 import { toHex } from '#core/encoding/bytes'
 import { signerAt } from '#core/testing/network'
-import { MAX_STUDENTS, NODE_START_MS } from '#node/classroom/roster'
-import { ClassHost } from '#node/runtime/classroom/classHost'
-import { parseClassRecord, createClassRecordWriter } from '#node/runtime/classroom/classRecord'
+import { MAX_STUDENTS, NODE_START_MS } from '#classHost/roster'
+import { ClassHost } from '#classHost/runtime/classHost'
+import { parseClassRecord, createClassRecordWriter } from '#classHost/runtime/classRecord'
 import { FakeNode, fakeSlices } from '../testing/fakeNode'
 
 let host: ClassHost, node: FakeNode, poll: () => void

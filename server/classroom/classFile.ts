@@ -2,9 +2,9 @@
  * Keeps the latest class and the results of the earlier ones in the data folder.
  */
 import { join } from 'node:path'
-import type { PastClass } from '#node/classroom/pastClass'
-import { parseClassRecord, parsePastClasses, createClassRecordWriter } from '#node/runtime/classroom/classRecord'
-import type { ClassDocument, ClassRecord, ClassStorage } from '#node/runtime/classroom/classRecord'
+import type { PastClass } from '#classHost/pastClass'
+import { parseClassRecord, parsePastClasses, createClassRecordWriter } from '#classHost/runtime/classRecord'
+import type { ClassDocument, ClassRecord, ClassStorage } from '#classHost/runtime/classRecord'
 import { PRIVATE_MODE, writeAtomically } from '#platform/server/atomicFile'
 import { isNoSpace } from '#platform/server/diskSpace'
 import { readDataFile } from '../node/dataFile'

@@ -7,8 +7,8 @@ import { parse } from '#bridge/parse'
 import { classMessageHash } from '#core/classroom/classSigning'
 import { toHex } from '#core/encoding/bytes'
 import { signerAt } from '#core/testing/network'
-import { ClassHost } from '#node/runtime/classroom/classHost'
-import { parseClassRecord } from '#node/runtime/classroom/classRecord'
+import { ClassHost } from '#classHost/runtime/classHost'
+import { parseClassRecord } from '#classHost/runtime/classRecord'
 import { FakeNode } from '../testing/fakeNode'
 
 const student = signerAt(5)

@@ -4,8 +4,8 @@ import type { ClassUpdate, OwnQuestion, TeacherCommand } from '#bridge/classroom
 import { classMessageHash } from '#core/classroom/classSigning'
 import { toHex } from '#core/encoding/bytes'
 import { signerAt } from '#core/testing/network'
-import { ClassHost } from '#node/runtime/classroom/classHost'
-import { parseClassRecord } from '#node/runtime/classroom/classRecord'
+import { ClassHost } from '#classHost/runtime/classHost'
+import { parseClassRecord } from '#classHost/runtime/classRecord'
 import { FakeNode, fakeStatus } from '../testing/fakeNode'
 
 const QUORUM: OwnQuestion = { text: 'How many?', options: ['Five', 'Four'], correct: 0 }

@@ -2,7 +2,7 @@ import { expect, it, onTestFinished, vi } from 'vitest'
 import { classMessageHash } from '#core/classroom/classSigning'
 import { toHex } from '#core/encoding/bytes'
 import { signerAt } from '#core/testing/network'
-import { ClassHost } from '#node/runtime/classroom/classHost'
+import { ClassHost } from '#classHost/runtime/classHost'
 import { FakeNode, fakeStatus } from '../testing/fakeNode'
 
 const MINUTE_MS = 60_000

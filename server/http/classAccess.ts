@@ -4,8 +4,8 @@
  */
 import type { IncomingHttpHeaders, IncomingMessage } from 'node:http'
 import { isIP } from 'node:net'
-import { MAX_MESSAGE_LENGTH } from '#node/runtime/classroom/classHost'
-import { parseJsonObject } from '#node/runtime/classroom/classMessages'
+import { MAX_MESSAGE_LENGTH } from '#classHost/runtime/classHost'
+import { parseJsonObject } from '#classHost/runtime/classMessages'
 import { readRequestBody } from './requestBody'
 import type { ApiError } from './apiTypes'
 

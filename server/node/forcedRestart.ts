@@ -5,7 +5,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Status } from '#bridge/views/status'
 import { AwakeClock } from '#node/awakeClock'
-import type { HostControls } from '#node/runtime/classroom/classHost'
+import type { HostControls } from '#classHost/runtime/classHost'
 import type { NodeStore } from '#node/ports'
 import type { ServerNode } from './serverNode'
 import { printError } from '#platform/server/output'

@@ -2,7 +2,7 @@
  * Watches one room for the operator. It reports a full disk and a lost quorum, forces a restart if
  * `--re-anchor` was given, and asks the server for a new room when one is needed.
  */
-import type { HostControls } from '#node/runtime/classroom/classHost'
+import type { HostControls } from '#classHost/runtime/classHost'
 import type { Status } from '#bridge/views/status'
 import { shouldStartNewRoom } from '#node/recovery/newRoomPolicy'
 import { hasSpaceForAutomaticRoom, MAX_AUTOMATIC_ROOMS } from './dataDirectory'

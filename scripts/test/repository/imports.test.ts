@@ -305,7 +305,7 @@ it(
     const modules = await loadModules('src/app')
     const protocolFiles = (includeDynamic: boolean): string[] =>
       reachableFrom(modules, ['src/app/main.ts'], includeDynamic).filter(source =>
-        /^src\/(core|node|agent|sim)\//.test(source)
+        /^src\/(core|node|classHost|agent|sim)\//.test(source)
       )
     // The first screen shows names, tells namesakes apart, and checks the one that the user types.
     expect(protocolFiles(false)).toEqual(

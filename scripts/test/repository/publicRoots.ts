@@ -81,7 +81,7 @@ export const ROOTS: Record<string, Record<string, Root>> = {
     studentRequest: ['json', 'src/app/class/student/studentClient.svelte.ts'],
     savedClass: ['json', 'src/app/class/classHistory.svelte.ts'],
     frame: ['data', 'src/bridge/classroom/classroom.ts', 'ClassFrame'],
-    classFile: ['json', 'src/node/runtime/classroom/classRecord.ts']
+    classFile: ['json', 'src/classHost/runtime/classRecord.ts']
   },
   scripts: {
     view: ['data', 'src/agent/script/view.ts', 'ScriptView'],

@@ -3,7 +3,7 @@ import { StudentMessage } from '#bridge/classroom/classRequests'
 import type { ClassBoard } from '#bridge/classroom/classroom'
 import { parse } from '#bridge/parse'
 import type { OutboxEntry } from '#library/outbox/outboxStore'
-import { MAX_MESSAGE_LENGTH } from '#node/runtime/classroom/classHost'
+import { MAX_MESSAGE_LENGTH } from '#classHost/runtime/classHost'
 import { ActionReporter } from './actionReporter'
 
 const MESSAGE = { token: 't', since: 0 }

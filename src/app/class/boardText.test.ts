@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { verdictOf } from '#node/classroom/verdict'
+import { verdictOf } from '#classHost/verdict'
 import { classText } from '../i18n/class/classroom'
 import { correctAnswer, headline, listedStateText, quorumHindrance, resultText, stateText } from './boardText'
 import { voterCountText } from './classStatus'

@@ -3,8 +3,8 @@
  * founder may return in a different tab.
  */
 import { ok } from '#core/result'
-import { createClassRecordWriter, parseClassRecord, parsePastClasses } from '#node/runtime/classroom/classRecord'
-import type { ClassStorage } from '#node/runtime/classroom/classRecord'
+import { createClassRecordWriter, parseClassRecord, parsePastClasses } from '#classHost/runtime/classRecord'
+import type { ClassStorage } from '#classHost/runtime/classRecord'
 import { withOriginDatabase } from '#platform/browser/originDb'
 
 const RISK = 'closing the tab that hosts it would lose the latest names and answers'

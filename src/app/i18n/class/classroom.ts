@@ -10,7 +10,7 @@ const ofVotes = (n: number, all: number): string => `${n} of ${plural(all, 'vote
 /**
  * For each experiment: the teacher's button, the question that the class answers beforehand, and
  * the headline shown while the experiment runs. The order of the options must match `ANSWERS` in
- * src/node/classroom/verdict.ts.
+ * src/classHost/verdict.ts.
  */
 const experiments: Readonly<
   Record<

@@ -1,7 +1,7 @@
 /** Decides whether the stored class continues, and keeps the results of those that do not. */
 import type { ClassResults, ClassUpdate } from '#bridge/classroom/classroom'
-import { pastClassOf, resultsOfPast, summaryOfPast } from '../../classroom/pastClass'
-import type { PastClass } from '../../classroom/pastClass'
+import { pastClassOf, resultsOfPast, summaryOfPast } from '../pastClass'
+import type { PastClass } from '../pastClass'
 import type { ClassRecord, ClassStorage } from './classRecord'
 
 /**

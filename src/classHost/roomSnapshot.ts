@@ -6,7 +6,7 @@ import type { NodeSlices } from '#bridge/views/update'
 import { blocksQuorum } from '#core/consensus/recoveryMode'
 import type { RecoveryMode } from '#core/consensus/recoveryMode'
 import { quorumWeight } from '#core/state/worldState'
-import type { FinalityView, Weights } from '../views/finalityView'
+import type { FinalityView, Weights } from '#node/views/finalityView'
 
 export interface RoomSnapshot extends FinalityView {
   networkId: Hex

@@ -14,11 +14,11 @@ import type { SignatureCheck, Signer } from '#core/crypto/ed25519'
 import { blockHash, proposalBytes } from '#core/crypto/signing'
 import { fromHex, toHex } from '#core/encoding/bytes'
 import { decodeMessage, encodeMessage } from '#core/encoding/wire'
-import type { Clock } from '../../clock'
-import { publicKeyOfPeerId } from '../../peerIds'
-import type { Network, PeerId } from '../../ports'
-import { peersCutByOwner } from '../driver/suspendNode'
-import { suspendTimers } from '../driver/suspendTimers'
+import type { Clock } from '#node/clock'
+import { publicKeyOfPeerId } from '#node/peerIds'
+import type { Network, PeerId } from '#node/ports'
+import { peersCutByOwner } from '#node/runtime/driver/suspendNode'
+import { suspendTimers } from '#node/runtime/driver/suspendTimers'
 
 /** How often an active command is reapplied, because links open and close while it is in force. */
 const REAPPLY_INTERVAL_MS = 500

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { familyViews } from '../../views/nodeViews'
+import { familyViews } from '#node/views/nodeViews'
 import { rulesChangeIntent } from './rulesChange'
 
 const statusOf = (family, mode, rules) => ({

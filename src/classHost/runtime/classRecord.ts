@@ -3,8 +3,8 @@ import * as v from 'valibot'
 import { OwnQuestion } from '#bridge/classroom/classRequests'
 import { Finite, parseJson } from '#bridge/parse'
 import type { Result } from '#core/result'
-import { PastClass } from '../../classroom/pastClass'
-import { SavedClass } from '../../classroom/savedClass'
+import { PastClass } from '../pastClass'
+import { SavedClass } from '../savedClass'
 
 /** The versions that are written. CONTRIBUTING lists the earlier ones. */
 const CLASS_VERSION = 2

@@ -2,7 +2,7 @@
 import type { Campaign, Candidate, ClassStudent, Favourite } from '#bridge/classroom/classroom'
 import type { Hex } from '#bridge/hex'
 import { isQuorum } from '#core/state/worldState'
-import type { TicketDraw, VerifiedBlock, Weights } from '../views/finalityView'
+import type { TicketDraw, VerifiedBlock, Weights } from '#node/views/finalityView'
 import { totalWeight } from './roomSnapshot'
 
 /** The most candidates on the board. More cannot be read from the back of a room. */

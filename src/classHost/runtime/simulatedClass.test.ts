@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest'
-import { ClassState } from '../../classroom/classState'
-import { MAX_STUDENTS } from '../../classroom/roster'
+import { ClassState } from '../classState'
+import { MAX_STUDENTS } from '../roster'
 import { MAX_SIMULATED_STUDENTS, SimulatedClass } from './simulatedClass'
 
 const key = n => n.toString(16).padStart(64, '0')

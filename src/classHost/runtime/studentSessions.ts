@@ -11,9 +11,9 @@ import { classMessageHash } from '#core/classroom/classSigning'
 import { checkDisplayName } from '#core/text/displayName'
 import { verifyZip215 } from '#core/crypto/ed25519'
 import { fromHex } from '#core/encoding/bytes'
-import type { ClassState } from '../../classroom/classState'
-import { MAX_STUDENTS } from '../../classroom/roster'
-import type { Refusal } from '../../classroom/roster'
+import type { ClassState } from '../classState'
+import { MAX_STUDENTS } from '../roster'
+import type { Refusal } from '../roster'
 import { errorReply, malformed } from './classMessages'
 
 /**

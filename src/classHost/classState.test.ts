@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto'
 import { beforeEach, describe, expect, it } from 'vitest'
 import { ClassState } from './classState'
 import { FrameLog } from './frameLog'
-import { parseClassRecord } from '../runtime/classroom/classRecord'
+import { parseClassRecord } from './runtime/classRecord'
 import { pronounceableCodeOf } from './pronounceableCode'
 import { MAX_STUDENTS } from './roster'
 

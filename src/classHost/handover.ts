@@ -4,7 +4,7 @@
  * experiment is about the usual room, and waits until the server has its seat again.
  */
 import type { ClassBoard, ExperimentName } from '#bridge/classroom/classroom'
-import type { VerifiedBlock } from '../views/finalityView'
+import type { VerifiedBlock } from '#node/views/finalityView'
 import { stretchOf } from './experimentRun'
 import type { RoomSnapshot } from './roomSnapshot'
 

@@ -9,8 +9,8 @@ import type { Hex } from '#bridge/hex'
 import type { SimulationView } from '#bridge/classroom/simulatedStudents'
 import { fail, ok } from '#core/result'
 import type { Result } from '#core/result'
-import type { ClassState } from '../../classroom/classState'
-import { MAX_STUDENTS } from '../../classroom/roster'
+import type { ClassState } from '../classState'
+import { MAX_STUDENTS } from '../roster'
 
 /**
  * The maximum number of simulated students. It is enough for a teacher who rehearses a class of

@@ -2,7 +2,7 @@
 import type { ClassTally } from '#bridge/classroom/classroom'
 import type { Hex } from '#bridge/hex'
 import { quorumWeight } from '#core/state/worldState'
-import type { VerifiedBlock } from '../views/finalityView'
+import type { VerifiedBlock } from '#node/views/finalityView'
 import { totalWeight } from './roomSnapshot'
 import type { RoomSnapshot } from './roomSnapshot'
 
