@@ -10,7 +10,14 @@ import globals from 'globals'
  * Code that must be deterministic on every machine and in replays. It receives time, randomness and
  * I/O as inputs.
  */
-const PURE = ['src/core/**/*.ts', 'src/agent/**/*.ts', 'src/node/**/*.ts', 'src/classHost/**/*.ts', 'src/sim/**/*.ts', 'src/workbench/**/*.ts']
+const PURE = [
+  'src/core/**/*.ts',
+  'src/agent/**/*.ts',
+  'src/node/**/*.ts',
+  'src/classHost/**/*.ts',
+  'src/sim/**/*.ts',
+  'src/workbench/**/*.ts'
+]
 /**
  * Files that are exempt from the lint rules for deterministic code. They are the tests, the
  * simulator's command-line entry points (which measure wall time and print), and the shim that

@@ -23,7 +23,7 @@ const testsIn = (...folders: string[]): string[] => folders.map(folder => `${fol
 // The tests of each group leave no state behind except caches, so they share a process and load the code only once.
 const PURE_TESTS = testsIn(
   'scripts',
-  ...['core', 'agent', 'node', 'classHost', 'sim', 'bridge', 'app', 'workbench'].map(folder => `src/${folder}`)
+  ...['core', 'agent', 'node', 'classHost', 'sim', 'shared', 'app', 'workbench'].map(folder => `src/${folder}`)
 )
 /** These install the server's polyfills or a fake IndexedDB. */
 const IO_TESTS = testsIn('server', 'workers', 'src')

@@ -1,7 +1,7 @@
 /** The part of docs/reference/PRESETS.md about rooms with backing. */
-import { IDLE_ENTRANT, presetEntrant, runContest, runTournament } from '#bridge/contest/contest'
-import type { ContestSettings, Entrant, EntrantResults } from '#bridge/contest/contest'
-import { describeProblem } from '#bridge/contest/contestEntrants'
+import { IDLE_ENTRANT, presetEntrant, runContest, runTournament } from '#shared/contest/contest'
+import type { ContestSettings, Entrant, EntrantResults } from '#shared/contest/contest'
+import { describeProblem } from '#shared/contest/contestEntrants'
 import { playContestRoom, playSharedRoom } from '#sim/workloads/contestRoom'
 import type { ContestPlatform } from '#sim/workloads/contestRoom'
 

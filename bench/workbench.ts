@@ -5,8 +5,8 @@
  * process exit with code 1.
  */
 import { readFileSync } from 'node:fs'
-import { plantBug, REFERENCE_PROTOCOLS } from '#bridge/workbench/referenceProtocols'
-import { DEFAULT_RUNS, type PlantedBug } from '#bridge/workbench/workbench'
+import { plantBug, REFERENCE_PROTOCOLS } from '#shared/workbench/referenceProtocols'
+import { DEFAULT_RUNS, type PlantedBug } from '#shared/workbench/workbench'
 import { nativeInterpreter } from '#platform/sandbox/testing/nativeInterpreter'
 import { check } from '#workbench/check'
 import { median } from './measure'

@@ -45,28 +45,28 @@ const SCRIPT_VIEW = '^src/agent/script/view[.]ts$'
 /** The interpreter that runs user scripts. */
 const SANDBOX_LIBRARIES = npm('quickjs-emscripten-core/', '@jitl/quickjs-wasmfile-release-sync/')
 /** The protocol workbench and the data that it exchanges. */
-const WORKBENCH = ['^src/workbench/', '^src/bridge/workbench/workbench(Faults|Scenario|Text)?[.]ts$']
+const WORKBENCH = ['^src/workbench/', '^src/shared/workbench/workbench(Faults|Scenario|Text)?[.]ts$']
 /** The reader of a teacher's assignment, which the page and the command share. */
-const ASSIGNMENT = '^src/bridge/workbench/assignment[.]ts$'
+const ASSIGNMENT = '^src/shared/workbench/assignment[.]ts$'
 /** The types that the page and the node share: display data, transaction requests and replies. */
-const BRIDGE_TYPES = [
-  '^src/bridge/(views/[a-z]+|api|apiResult|hex|space|contest/contest)[.]ts$',
-  '^src/bridge/apps/(apps|channels|outbox)[.]ts$',
-  '^src/bridge/chain/(arrivalHistory|audit|blockVotes|intents|lookups|resubmission|transactionFields)[.]ts$',
-  '^src/bridge/classroom/(classroom|simulatedStudents)[.]ts$',
-  '^src/bridge/social/(alliances|conflicts|memes|persuasion|standings)[.]ts$'
+const SHARED_TYPES = [
+  '^src/shared/(views/[a-z]+|api|apiResult|hex|space|contest/contest)[.]ts$',
+  '^src/shared/apps/(apps|channels|outbox)[.]ts$',
+  '^src/shared/chain/(arrivalHistory|audit|blockVotes|intents|lookups|resubmission|transactionFields)[.]ts$',
+  '^src/shared/classroom/(classroom|simulatedStudents)[.]ts$',
+  '^src/shared/social/(alliances|conflicts|memes|persuasion|standings)[.]ts$'
 ]
 /** The characters of the bots and the faces of a room's members, which the page, the node and the simulator share. */
-const CAST = '^src/bridge/social/(practiceNodes|faces)[.]ts$'
+const CAST = '^src/shared/social/(practiceNodes|faces)[.]ts$'
 /** The index of a list of agents, which the page and the node share. */
-const AGENT_LOOKUP = '^src/bridge/views/agentLookup[.]ts$'
+const AGENT_LOOKUP = '^src/shared/views/agentLookup[.]ts$'
 /** The schemas of a class's messages, which the page and the host share, and their library. */
 const CLASS_SCHEMAS = [
-  '^src/bridge/(parse|apps/apps|classroom/(class(Requests|Questions|Frames)|halfActions|questionParts|typedNames))[.]ts$',
+  '^src/shared/(parse|apps/apps|classroom/(class(Requests|Questions|Frames)|halfActions|questionParts|typedNames))[.]ts$',
   ...npm('valibot/')
 ]
 /** The lab's requests, replies and link format, which the page and the simulator share. */
-const LAB = '^src/bridge/lab/'
+const LAB = '^src/shared/lab/'
 /**
  * The interfaces between a node and its platform, and the mapping from peer ids to keys. The clock
  * interface has its own file, so that deterministic code can import it without the other
@@ -230,24 +230,24 @@ module.exports = {
     },
     ...layer(
       'agent',
-      'An agent may import only core and bridge types, the schemas, and what it needs to parse and validate its TOML configuration.',
+      'An agent may import only core and shared types, the schemas, and what it needs to parse and validate its TOML configuration.',
       { path: '^src/agent/' },
       {
         to: ['^src/agent/', SCHEMA, AGENT_CONFIG_RULES, ...npm('smol-toml/')],
-        types: ['^src/core/', CAST, ...BRIDGE_TYPES]
+        types: ['^src/core/', CAST, ...SHARED_TYPES]
       }
     ),
     ...layer(
       'node',
-      'The node may import only core, agent, the bots and the bridge types that describe its views.',
+      'The node may import only core, agent, the bots and the shared types that describe its views.',
       { path: '^src/node/' },
-      { to: ['^src/node/', '^src/core/', '^src/agent/', CAST, AGENT_LOOKUP], types: BRIDGE_TYPES }
+      { to: ['^src/node/', '^src/core/', '^src/agent/', CAST, AGENT_LOOKUP], types: SHARED_TYPES }
     ),
     ...layer(
       'class-host',
-      'The host of a class may import only the node, core, the bots, the class schemas and bridge types.',
+      'The host of a class may import only the node, core, the bots, the class schemas and shared types.',
       { path: '^src/classHost/' },
-      { to: ['^src/(classHost|node|core)/', CAST, AGENT_LOOKUP, ...CLASS_SCHEMAS], types: BRIDGE_TYPES }
+      { to: ['^src/(classHost|node|core)/', CAST, AGENT_LOOKUP, ...CLASS_SCHEMAS], types: SHARED_TYPES }
     ),
     ...folderOrder('src/classHost', ['.', 'runtime']),
     ...folderOrder('src/node', NODE_FOLDERS),
@@ -261,9 +261,9 @@ module.exports = {
     ),
     ...layer(
       'sim',
-      'The simulator may import only core, agent, node, the bots, the lab definitions and bridge types.',
+      'The simulator may import only core, agent, node, the bots, the lab definitions and shared types.',
       { path: '^src/sim/', pathNot: [SIM_DRIVERS] },
-      { to: ['^src/sim/', '^src/core/', '^src/agent/', '^src/node/', CAST, LAB], types: BRIDGE_TYPES }
+      { to: ['^src/sim/', '^src/core/', '^src/agent/', '^src/node/', CAST, LAB], types: SHARED_TYPES }
     ),
     ...layer(
       'sim-drivers',
@@ -286,7 +286,7 @@ module.exports = {
     ),
     ...layer(
       'workbench',
-      'The workbench is separate from the node. It may import only its bridge files, the parser, and the event queue and random numbers of the simulator.',
+      'The workbench is separate from the node. It may import only its shared files, the parser, and the event queue and random numbers of the simulator.',
       { path: '^src/workbench/' },
       { to: [...WORKBENCH, '^src/sim/engine/(eventQueue|random)[.]ts$', ...npm('acorn/', 'acorn-walk/')] }
     ),
@@ -321,7 +321,7 @@ module.exports = {
           '^src/node/',
           '^src/core/',
           '^src/agent/',
-          '^src/bridge/',
+          '^src/shared/',
           '^src/platform/(?!server/|contract/)',
           ...npm('comlink/')
         ]
@@ -345,40 +345,40 @@ module.exports = {
       }
     ),
     ...layer(
-      'bridge',
-      'The bridge may import only Comlink, Valibot and the types of core, agent and node.',
-      { path: '^src/bridge/', pathNot: [ASSIGNMENT] },
-      { to: ['^src/bridge/', ...npm('comlink/', 'valibot/')], types: ['^src/core/', '^src/agent/', '^src/node/'] }
+      'shared',
+      'Shared code may import only Comlink, Valibot and the types of core, agent and node.',
+      { path: '^src/shared/', pathNot: [ASSIGNMENT] },
+      { to: ['^src/shared/', ...npm('comlink/', 'valibot/')], types: ['^src/core/', '^src/agent/', '^src/node/'] }
     ),
     ...layer(
       'library',
-      'The handles of the library run in Node.js and in a page, so they may import only the bridge, a hash function and Valibot.',
+      'The handles of the library run in Node.js and in a page, so they may import only shared code, a hash function and Valibot.',
       { path: '^src/library/', pathNot: ['^src/library/discovery/'] },
       {
-        to: ['^src/library/(?!discovery/)', '^src/bridge/', ...npm('@noble/hashes/', 'valibot/')],
+        to: ['^src/library/(?!discovery/)', '^src/shared/', ...npm('@noble/hashes/', 'valibot/')],
         types: ['^src/library/discovery/']
       }
     ),
     ...layer(
       'discovery',
-      'Room discovery runs in Node.js and in a worker, so it may import only the bridge and core.',
+      'Room discovery runs in Node.js and in a worker, so it may import only shared code and core.',
       { path: '^src/library/discovery/' },
-      { to: ['^src/library/', '^src/bridge/', '^src/core/'] }
+      { to: ['^src/library/', '^src/shared/', '^src/core/'] }
     ),
     ...layer(
       'assignment',
-      'The reader of assignments may import only the bridge, Valibot, and the TOML parser with its helpers.',
+      'The reader of assignments may import only shared code, Valibot, and the TOML parser with its helpers.',
       { path: ASSIGNMENT },
-      { to: ['^src/bridge/', '^src/agent/config/', ...npm('smol-toml/', 'valibot/')] }
+      { to: ['^src/shared/', '^src/agent/config/', ...npm('smol-toml/', 'valibot/')] }
     ),
     ...layer(
       'app',
-      'The page may import only the bridge, the host of applications, the agent configuration schema, core types and its UI libraries. A single file connects the WebRTC bridge.',
+      'The page may import only shared code, the host of applications, the agent configuration schema, core types and its UI libraries. A single file connects the WebRTC bridge.',
       { path: '^src/app/', pathNot: [RTC_WIRE, STORED_IDENTITIES, STORED_MESSAGES] },
       {
         to: [
           '^src/app/',
-          '^src/bridge/',
+          '^src/shared/',
           '^src/library/host/',
           '^src/agent/config/',
           SCRIPT_VIEW,
@@ -393,21 +393,21 @@ module.exports = {
     ),
     ...layer(
       'app-rtc-wire',
-      'The file that connects the WebRTC bridge may import only the page, the bridge and browser adapters.',
+      'The file that connects the WebRTC bridge may import only the page, shared code and browser adapters.',
       { path: RTC_WIRE },
-      { to: ['^src/app/', '^src/bridge/', '^src/platform/browser/'] }
+      { to: ['^src/app/', '^src/shared/', '^src/platform/browser/'] }
     ),
     ...layer(
       'app-stored-identities',
-      'The files that deal with other tabs’ identities may import only the page, the bridge and the two adapters that they need.',
+      'The files that deal with other tabs’ identities may import only the page, shared code and the two adapters that they need.',
       { path: STORED_IDENTITIES },
-      { to: ['^src/app/', '^src/bridge/', '^src/platform/browser/(databaseName|slotPresence)[.]ts$'] }
+      { to: ['^src/app/', '^src/shared/', '^src/platform/browser/(databaseName|slotPresence)[.]ts$'] }
     ),
     ...layer(
       'app-stored-messages',
-      'The file that stores the messages of channels may import only the page, the bridge and the adapter that it needs.',
+      'The file that stores the messages of channels may import only the page, shared code and the adapter that it needs.',
       { path: STORED_MESSAGES },
-      { to: ['^src/app/', '^src/bridge/', '^src/platform/browser/channelStore[.]ts$'], types: ['^src/library/'] }
+      { to: ['^src/app/', '^src/shared/', '^src/platform/browser/channelStore[.]ts$'], types: ['^src/library/'] }
     ),
     {
       name: 'secret-keys-use-library-curve',
@@ -421,7 +421,7 @@ module.exports = {
       severity: 'error',
       comment: 'The fast signer leaks its key through timing, so no real node may reach it, even indirectly.',
       from: {
-        path: '^(src/(core|agent|node|classHost|platform|tab|bridge|app)|workers|server)/',
+        path: '^(src/(core|agent|node|classHost|platform|tab|shared|app)|workers|server)/',
         pathNot: [TESTS, '/testing/', '^src/platform/contract/', SIM_STARTERS, INSECURE_SIGNER]
       },
       to: { path: INSECURE_SIGNER, reachable: true }
@@ -445,7 +445,7 @@ module.exports = {
       name: 'no-server-code-in-browser',
       severity: 'error',
       comment: 'Code that runs in a browser tab must not import code that needs Node.js.',
-      from: { path: '^(workers|src/tab|src/app|src/bridge|src/platform/browser)/' },
+      from: { path: '^(workers|src/tab|src/app|src/shared|src/platform/browser)/' },
       to: { path: [SERVER_ADAPTERS, '^server/'] }
     },
     {

@@ -2,7 +2,7 @@
 import { hostname } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import type { Status } from '#bridge/views/status'
+import type { Status } from '#shared/views/status'
 import { openLevelStore } from '#platform/server/levelStore'
 import type { Unlock } from '#platform/server/levelDatabase'
 import { printError } from '#platform/server/output'

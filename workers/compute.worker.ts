@@ -2,7 +2,7 @@
  * The worker that verifies signatures for a tab's node, so that the node is not blocked. It sends
  * one reply per request, in request order.
  */
-import { answerPings } from '#bridge/workers/workerWatch'
+import { answerPings } from '#shared/workers/workerWatch'
 import { packVerdicts, unpackChecks } from '#core/crypto/checkBatch'
 import { VerificationCache } from '#core/crypto/verificationCache'
 import { createAsyncVerifier } from '#core/crypto/verifier'

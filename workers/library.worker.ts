@@ -1,5 +1,5 @@
 /** The worker that runs the browser library's light node. It is inlined into `quorumble.js`. */
-import { answerPings } from '#bridge/workers/workerWatch'
+import { answerPings } from '#shared/workers/workerWatch'
 import type { Call } from '#library/browser/messages'
 import { LibraryService } from '#tab/library/libraryService'
 import { openLibraryNode } from '#tab/library/openLibraryNode'

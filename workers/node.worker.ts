@@ -3,9 +3,9 @@
  * broker, and all later messages go through Comlink.
  */
 import { expose } from 'comlink'
-import { RTC_PORT_MESSAGE } from '#bridge/api'
-import { LISTENING } from '#bridge/workers/retryingWorker'
-import { answerPings } from '#bridge/workers/workerWatch'
+import { RTC_PORT_MESSAGE } from '#shared/api'
+import { LISTENING } from '#shared/workers/retryingWorker'
+import { answerPings } from '#shared/workers/workerWatch'
 import { NodeService } from '#tab/nodeService'
 
 const rtcPort = new Promise<MessagePort | null>(resolve => {

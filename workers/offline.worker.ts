@@ -1,5 +1,5 @@
 /** The service worker that keeps the lab and the lessons available offline. */
-import { isClassRunningAt } from '#bridge/classroom/runningClass'
+import { isClassRunningAt } from '#shared/classroom/runningClass'
 import { OfflineCopy, type Build } from '#platform/offline/offlineCopy'
 import type { ServiceWorkerScope } from '#platform/offline/serviceWorkerScope'
 

@@ -1,6 +1,6 @@
 /** The worker that generates and scans the proof-of-space plots of a tab's agent. */
 import { expose } from 'comlink'
-import { LISTENING } from '#bridge/workers/retryingWorker'
+import { LISTENING } from '#shared/workers/retryingWorker'
 import { PlotService } from '#node/runtime/plots/plotService'
 import { yieldToEventLoop } from '#platform/yieldToEventLoop'
 import { openPlotFolder } from '#platform/browser/plotFolder'

@@ -1,7 +1,7 @@
 /** The worker that verifies proof files for the page. */
 import { expose } from 'comlink'
-import { LISTENING } from '#bridge/workers/retryingWorker'
-import { answerPings } from '#bridge/workers/workerWatch'
+import { LISTENING } from '#shared/workers/retryingWorker'
+import { answerPings } from '#shared/workers/workerWatch'
 import { createWebCryptoFastVerifier } from '#platform/crypto/webCryptoFast'
 import { ProofChecker } from '#tab/proofChecker'
 

@@ -1,7 +1,7 @@
 /** The worker that runs a tab's simulator. */
 import { expose } from 'comlink'
-import { LISTENING } from '#bridge/workers/retryingWorker'
-import { answerPings } from '#bridge/workers/workerWatch'
+import { LISTENING } from '#shared/workers/retryingWorker'
+import { answerPings } from '#shared/workers/workerWatch'
 import { systemClock } from '#platform/systemClock'
 import { SimService } from '#sim/service/simService'
 import type { SimPlatform } from '#sim/engine/simulation'

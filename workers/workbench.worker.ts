@@ -1,6 +1,6 @@
 /** The worker that runs and attacks the protocols that users write. */
-import { LISTENING } from '#bridge/workers/retryingWorker'
-import type { WorkbenchJob } from '#bridge/workbench/workbench'
+import { LISTENING } from '#shared/workers/retryingWorker'
+import type { WorkbenchJob } from '#shared/workbench/workbench'
 import { serveWorkbench } from '#platform/sandbox/serveWorkbench'
 
 const serving = serveWorkbench(note => self.postMessage(note))

@@ -11,8 +11,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import type { HallOrder, HallReport } from '#scripts/test/fixtures/hallNodes'
-import type { BlockDetail } from '#bridge/views/chain'
-import type { Status } from '#bridge/views/status'
+import type { BlockDetail } from '#shared/views/chain'
+import type { Status } from '#shared/views/status'
 
 /** The numbers of nodes that the room grows to. The server is one of the full nodes. */
 export interface Stage {

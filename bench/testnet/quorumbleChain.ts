@@ -1,6 +1,6 @@
 /** Runs `quorumble testnet` from the built package, as a user who has installed it would. */
 import { fileURLToPath } from 'node:url'
-import type { TransactionStatus } from '#bridge/chain/lookups'
+import type { TransactionStatus } from '#shared/chain/lookups'
 import { createSigner } from '#core/crypto/ed25519'
 import { signTransaction, transactionId } from '#core/crypto/signing'
 import { fromHex, toHex } from '#core/encoding/bytes'

@@ -29,7 +29,7 @@ const SECTIONS: readonly Section[] = [
       'src/node/recovery/coordinator.ts SILENCE_SLOTS',
       'src/classHost/roster.ts MAX_STUDENTS MAX_REMOVED MAX_KEYS_PER_PLACE',
       'src/classHost/runtime/classArchive.ts MAX_BREAK_MS',
-      'src/bridge/classroom/classQuestions.ts MAX_PREPARED_QUESTIONS MAX_QUESTION_LENGTH MAX_CODE_LENGTH MAX_CODE_LINES MAX_OPTIONS MAX_OPTION_LENGTH',
+      'src/shared/classroom/classQuestions.ts MAX_PREPARED_QUESTIONS MAX_QUESTION_LENGTH MAX_CODE_LENGTH MAX_CODE_LINES MAX_OPTIONS MAX_OPTION_LENGTH',
       'src/app/class/questions/questionLimits.ts MAX_QUESTIONS_TEXT_LENGTH MAX_LISTED_QUESTIONS MAX_QUESTIONS_FILE_BYTES MAX_WORKBOOK_XML_BYTES',
       'src/classHost/runtime/simulatedClass.ts MAX_SIMULATED_STUDENTS',
       'server/cli/options/optionValues.ts BLOCK_INTERVAL_MS.min BLOCK_INTERVAL_MS.max',
@@ -53,9 +53,9 @@ const SECTIONS: readonly Section[] = [
     limits: [
       'src/core/limits.ts MAX_POST_BYTES MAX_CHANNEL_NAME_BYTES MAX_BLOCK_POSTS MAX_BLOCK_POSTS_PER_SENDER MAX_CHANNEL_LENGTH MAX_CHANNELS MAX_CHANNELS_PER_AGENT CHANNEL_IDLE_MS',
       'src/library/app/actionSender.ts MAX_PENDING_ACTIONS',
-      'src/bridge/apps/apps.ts MAX_APP_BYTES MAX_HOSTED_APPS MAX_APP_CHANNELS MAX_APP_PENDING_ACTIONS MAX_APP_STORE_LENGTH',
+      'src/shared/apps/apps.ts MAX_APP_BYTES MAX_HOSTED_APPS MAX_APP_CHANNELS MAX_APP_PENDING_ACTIONS MAX_APP_STORE_LENGTH',
       'src/app/apps/keptGames.ts MAX_KEPT_GAMES',
-      'src/bridge/classroom/halfActions.ts MAX_REPORTED_ACTIONS MAX_REPORTED_ACTIONS_LENGTH MAX_HALF_ACTIONS MAX_HALF_ACTIONS_LENGTH',
+      'src/shared/classroom/halfActions.ts MAX_REPORTED_ACTIONS MAX_REPORTED_ACTIONS_LENGTH MAX_HALF_ACTIONS MAX_HALF_ACTIONS_LENGTH',
       'server/apps/classApps.ts MAX_OFFERED_BYTES',
       'src/library/app/state/plainData.ts MAX_ARRAY_LENGTH',
       'src/library/outbox/signer.ts MAX_SIGNED_ACTIONS',
@@ -130,7 +130,7 @@ const SECTIONS: readonly Section[] = [
       'src/agent/script/view.ts SCRIPT_MEMORY_BYTES',
       'src/platform/sandbox/boundedMemory.ts INTERPRETER_BYTES',
       'src/agent/config/schema.ts MAX_SPEND_THOUSANDTHS',
-      'src/bridge/contest/contest.ts MAX_ENTRANTS MAX_TOURNAMENT_ENTRANTS MAX_AGENT_FILE_BYTES MAX_SEEDS MAX_CONTEST_BLOCKS'
+      'src/shared/contest/contest.ts MAX_ENTRANTS MAX_TOURNAMENT_ENTRANTS MAX_AGENT_FILE_BYTES MAX_SEEDS MAX_CONTEST_BLOCKS'
     ]
   },
   {
@@ -161,15 +161,15 @@ const SECTIONS: readonly Section[] = [
     limits: [
       'src/sim/service/labScenario.ts MAX_LAB_NODES MAX_LAB_SECONDS',
       'src/app/lab/customRules/rulesDraft.svelte.ts MAX_DRAFTS',
-      'src/bridge/lab/longestChain.ts MIN_CHAIN_PACE_MS MAX_HASH_POWER MAX_CHAIN_INTERVALS'
+      'src/shared/lab/longestChain.ts MIN_CHAIN_PACE_MS MAX_HASH_POWER MAX_CHAIN_INTERVALS'
     ]
   },
   {
     heading: 'Protocol workbench',
     limits: [
-      'src/bridge/workbench/workbench.ts WORKBENCH_LIMITS.sourceLength WORKBENCH_LIMITS.nodes WORKBENCH_LIMITS.runs WORKBENCH_LIMITS.terminationMs',
-      'src/bridge/workbench/workbench.ts WORKBENCH_LIMITS.steps WORKBENCH_LIMITS.actionsPerStep WORKBENCH_LIMITS.messageLength',
-      'src/bridge/workbench/assignment.ts MAX_STAGES MAX_POINTS',
+      'src/shared/workbench/workbench.ts WORKBENCH_LIMITS.sourceLength WORKBENCH_LIMITS.nodes WORKBENCH_LIMITS.runs WORKBENCH_LIMITS.terminationMs',
+      'src/shared/workbench/workbench.ts WORKBENCH_LIMITS.steps WORKBENCH_LIMITS.actionsPerStep WORKBENCH_LIMITS.messageLength',
+      'src/shared/workbench/assignment.ts MAX_STAGES MAX_POINTS',
       'server/library/protocolOptions.ts STEPS_PER_RUN MIN_STEP_LIMIT',
       'server/library/protocolSearch.ts RUN_CPU_SECONDS',
       'server/cli/check/submissions/submittedFiles.ts MAX_FILE_BYTES MAX_ARCHIVE_BYTES MAX_FOLDER_DEPTH',

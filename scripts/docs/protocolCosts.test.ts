@@ -1,7 +1,7 @@
 /** Checks how the reference protocols are measured, and that the page shows the current figures. */
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import type { Fault } from '#bridge/workbench/workbench'
+import type { Fault } from '#shared/workbench/workbench'
 import { nativeInterpreter } from '#platform/sandbox/testing/nativeInterpreter'
 import { traceRun } from '#workbench/check'
 import { COSTS_FILE, firstDecisionCost, leaderCrash, measureCosts } from './protocolCosts'

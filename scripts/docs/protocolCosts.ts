@@ -1,7 +1,7 @@
 /** Measures the time and the messages that each reference protocol needs for its first decision. */
 import { readFileSync } from 'node:fs'
-import { REFERENCE_PROTOCOLS } from '#bridge/workbench/referenceProtocols'
-import type { Fault, RunTrace } from '#bridge/workbench/workbench'
+import { REFERENCE_PROTOCOLS } from '#shared/workbench/referenceProtocols'
+import type { Fault, RunTrace } from '#shared/workbench/workbench'
 import { nativeInterpreter } from '#platform/sandbox/testing/nativeInterpreter'
 import { traceRun } from '#workbench/check'
 

@@ -11,10 +11,10 @@ import { freePort, TIMEOUT_MS, waitFor } from './installation.mjs'
 /**
  * @typedef {import('./installation.mjs').Installation} Installation
  * @typedef {import('./installation.mjs').Program} Program
- * @typedef {import('../../src/bridge/classroom/classroom').ClassBoard} ClassBoard
- * @typedef {import('../../src/bridge/classroom/classroom').ClassUpdate} ClassUpdate
- * @typedef {import('../../src/bridge/classroom/classroom').TeacherCommand} TeacherCommand
- * @typedef {import('../../src/bridge/views/status').Status} Status
+ * @typedef {import('../../src/shared/classroom/classroom').ClassBoard} ClassBoard
+ * @typedef {import('../../src/shared/classroom/classroom').ClassUpdate} ClassUpdate
+ * @typedef {import('../../src/shared/classroom/classroom').TeacherCommand} TeacherCommand
+ * @typedef {import('../../src/shared/views/status').Status} Status
  * @typedef {import('../../server/testnet/commandOutput').TestnetSummary} TestnetSummary
  * @typedef {Record<string, () => Promise<unknown>>} Steps each may rely on those before it
  */

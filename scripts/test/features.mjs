@@ -1,7 +1,7 @@
 // @ts-check
 /**
  * Says which browser specs test which source. A spec runs the built page, so its imports do not tell.
- * Every spec must be listed. Source that many features share, such as `src/bridge`, is left out: it
+ * Every spec must be listed. Source that many features share, such as `src/shared`, is left out: it
  * belongs to the features that import it.
  */
 
@@ -40,14 +40,22 @@ export const FEATURES = {
   },
   sync: { sources: ['src/core/sync/', 'src/node/sync/'], specs: ['stateSync', 'longChain'] },
   transactions: {
-    sources: ['src/core/transactions/', 'src/node/transactions/', 'src/app/room/transactions/', 'src/app/room/account/'],
+    sources: [
+      'src/core/transactions/',
+      'src/node/transactions/',
+      'src/app/room/transactions/',
+      'src/app/room/account/'
+    ],
     specs: ['outcomes', 'transactions', 'receiving']
   },
   network: {
     sources: ['src/platform/libp2p/', 'src/platform/browser/rtc', 'src/node/network/', 'src/tab/network/'],
     specs: ['network', 'iceServers', 'debugLog', 'backgroundTab', 'slowLink']
   },
-  connection: { sources: ['src/app/room/connection/'], specs: ['connectionCheck', 'returning', 'newerRoom', 'slowLink'] },
+  connection: {
+    sources: ['src/app/room/connection/'],
+    specs: ['connectionCheck', 'returning', 'newerRoom', 'slowLink']
+  },
   storage: {
     sources: ['src/node/storage/', 'src/node/runtime/storage/', 'src/platform/browser/', 'src/tab/storage/'],
     specs: ['storage', 'released', 'severalTabs', 'storageAtStart']
@@ -57,7 +65,10 @@ export const FEATURES = {
     sources: ['src/core/light/', 'src/node/light/', 'src/node/lightServer/', 'src/node/runtime/light/'],
     specs: ['light', 'longChain', 'phoneGallery']
   },
-  proofs: { sources: ['src/core/proofs/', 'src/app/room/proofs/', 'src/app/room/chain/'], specs: ['light', 'outcomes'] },
+  proofs: {
+    sources: ['src/core/proofs/', 'src/app/room/proofs/', 'src/app/room/chain/'],
+    specs: ['light', 'outcomes']
+  },
   library: {
     sources: ['src/library/', 'src/tab/library/', 'server/library/', 'workers/library.'],
     specs: ['browserLibrary', 'pendingWork', 'installedBrowserLibrary'],
@@ -73,13 +84,7 @@ export const FEATURES = {
     specs: ['classApps', 'classOwnApps', 'classAppKeepsRunning', 'appTrial', 'appFromVite', 'appsInRoom']
   },
   class: {
-    sources: [
-      'src/app/class/',
-      'src/core/classroom/',
-      'src/classHost/',
-      'src/tab/classroom/',
-      'server/classroom/'
-    ],
+    sources: ['src/app/class/', 'src/core/classroom/', 'src/classHost/', 'src/tab/classroom/', 'server/classroom/'],
     specs: [
       'classLesson',
       'classSlips',
@@ -129,9 +134,18 @@ export const FEATURES = {
     sources: ['src/app/session/node/standIns', 'src/app/session/node/storedNodes', 'src/tab/awaitedPlaces'],
     specs: ['closingTabs', 'room', 'emptyRoom']
   },
-  rooms: { sources: ['src/app/room/joining/', 'src/app/room/goals/'], specs: ['room', 'emptyRoom', 'conflictRule', 'firstWin'] },
+  rooms: {
+    sources: ['src/app/room/joining/', 'src/app/room/goals/'],
+    specs: ['room', 'emptyRoom', 'conflictRule', 'firstWin']
+  },
   'memes and alliances': {
-    sources: ['src/app/room/memes/', 'src/app/room/alliances/', 'src/app/room/backing/', 'src/core/social/', 'src/node/social/'],
+    sources: [
+      'src/app/room/memes/',
+      'src/app/room/alliances/',
+      'src/app/room/backing/',
+      'src/core/social/',
+      'src/node/social/'
+    ],
     specs: ['memes', 'alone', 'conflicts', 'backing', 'studioOnPhone', 'whoIsHere']
   },
   agents: {
@@ -139,7 +153,13 @@ export const FEATURES = {
     specs: ['agent', 'bots', 'tryAgent', 'editor']
   },
   plots: {
-    sources: ['src/app/room/mining/', 'src/core/plots/', 'src/node/plots/', 'src/node/runtime/plots/', 'src/tab/plots/'],
+    sources: [
+      'src/app/room/mining/',
+      'src/core/plots/',
+      'src/node/plots/',
+      'src/node/runtime/plots/',
+      'src/tab/plots/'
+    ],
     specs: ['plots']
   },
   simulator: { sources: ['src/sim/', 'workers/sim.'], specs: ['lab'], slowTests: ['src/sim/scenarios/'] },
@@ -152,7 +172,13 @@ export const FEATURES = {
   },
   embedding: { sources: ['src/app/lab/embedding/', 'src/app/embed/', 'embed.html'], specs: ['embedding'] },
   workbench: {
-    sources: ['src/app/workbench/', 'src/app/course/exercises/', 'src/workbench/', 'public/protocols/', 'public/assignments/'],
+    sources: [
+      'src/app/workbench/',
+      'src/app/course/exercises/',
+      'src/workbench/',
+      'public/protocols/',
+      'public/assignments/'
+    ],
     specs: ['workbench', 'workbenchViewer']
   },
   learn: { sources: ['src/app/course/learn/', 'src/app/room/why/'], specs: ['learn'] },

@@ -1,6 +1,6 @@
 /** Ranks this machine's addresses by how likely it is that a student's device can reach them. */
 import { isIP } from 'node:net'
-import type { AddressKind } from '#bridge/classroom/classAddress'
+import type { AddressKind } from '#shared/classroom/classAddress'
 import type { Adapters, Routing } from './systemNetwork'
 
 export interface HostAddress {

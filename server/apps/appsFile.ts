@@ -1,8 +1,8 @@
 /** Reads and writes `apps.json`, which holds the applications that a server hosts. */
 import { join } from 'node:path'
 import * as v from 'valibot'
-import { AppFileSchema, AppId, RoomAppSchema } from '#bridge/apps/appSchemas'
-import { parseJson } from '#bridge/parse'
+import { AppFileSchema, AppId, RoomAppSchema } from '#shared/apps/appSchemas'
+import { parseJson } from '#shared/parse'
 import { describeWriteFailure, PRIVATE_MODE, writeAtomically } from '#platform/server/atomicFile'
 import { readDataFile } from '../node/dataFile'
 

@@ -1,9 +1,9 @@
 /** The applications that the teacher or the operator has accepted, beside the examples. */
 import { randomBytes } from 'node:crypto'
-import type { ApiFailure, ApiResult } from '#bridge/apiResult'
-import { EXAMPLE_APPS, isExampleApp, MAX_HOSTED_APPS } from '#bridge/apps/apps'
-import type { AppFile, RoomApp, ShownApp } from '#bridge/apps/apps'
-import type { NameOf } from '#bridge/classroom/typedNames'
+import type { ApiFailure, ApiResult } from '#shared/apiResult'
+import { EXAMPLE_APPS, isExampleApp, MAX_HOSTED_APPS } from '#shared/apps/apps'
+import type { AppFile, RoomApp, ShownApp } from '#shared/apps/apps'
+import type { NameOf } from '#shared/classroom/typedNames'
 import { isNoSpace } from '#platform/server/diskSpace'
 import { printError } from '#platform/server/output'
 import { describeAppsFailure, NO_APPS, readAppsFile, writeAppsFile } from './appsFile'

@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest'
-import type { ClassUpdate, TeacherCommand } from '#bridge/classroom/classroom'
+import type { ClassUpdate, TeacherCommand } from '#shared/classroom/classroom'
 import { classMessageHash } from '#core/classroom/classSigning'
 import { toHex } from '#core/encoding/bytes'
 import { signerAt } from '#core/testing/network'

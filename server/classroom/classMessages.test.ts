@@ -1,9 +1,9 @@
 /** Sends values of every JSON type to every field of the class's messages and of its saved file. */
 import fc from 'fast-check'
 import { beforeEach, expect, it, vi } from 'vitest'
-import { ClassFrames, ClassUpdateSchema } from '#bridge/classroom/classReplies'
-import type { ClassUpdate, StudentMessage, TeacherCommand } from '#bridge/classroom/classroom'
-import { parse } from '#bridge/parse'
+import { ClassFrames, ClassUpdateSchema } from '#shared/classroom/classReplies'
+import type { ClassUpdate, StudentMessage, TeacherCommand } from '#shared/classroom/classroom'
+import { parse } from '#shared/parse'
 import { classMessageHash } from '#core/classroom/classSigning'
 import { toHex } from '#core/encoding/bytes'
 import { signerAt } from '#core/testing/network'

@@ -1,6 +1,6 @@
 /** Who gets typed names from the class. e2e/classPrivacy.spec.ts searches the chain and the logs of real pages too. */
 import { beforeEach, expect, it } from 'vitest'
-import { CREDENTIAL_HEADER } from '#bridge/apps/apps'
+import { CREDENTIAL_HEADER } from '#shared/apps/apps'
 import { MAX_LISTED_STUDENTS } from '#core/classroom/hall'
 import { serveClass, textOfFolder } from '../testing/servedClass'
 

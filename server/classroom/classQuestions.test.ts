@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest'
-import { MAX_OPTION_LENGTH, MAX_PREPARED_QUESTIONS } from '#bridge/classroom/classQuestions'
-import type { ClassUpdate, OwnQuestion, TeacherCommand } from '#bridge/classroom/classroom'
+import { MAX_OPTION_LENGTH, MAX_PREPARED_QUESTIONS } from '#shared/classroom/classQuestions'
+import type { ClassUpdate, OwnQuestion, TeacherCommand } from '#shared/classroom/classroom'
 import { classMessageHash } from '#core/classroom/classSigning'
 import { toHex } from '#core/encoding/bytes'
 import { signerAt } from '#core/testing/network'

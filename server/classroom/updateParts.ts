@@ -1,4 +1,4 @@
-import type { ClassUpdate } from '#bridge/classroom/classroom'
+import type { ClassUpdate } from '#shared/classroom/classroom'
 import { bodyPart } from '../http/compression'
 import type { BodyPart } from '../http/compression'
 

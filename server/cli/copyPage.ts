@@ -1,7 +1,7 @@
 /** The `quorumble page <folder>` command, which copies the built page for static hosting. */
 import { cp, mkdir, readdir, readFile, stat, writeFile } from 'node:fs/promises'
 import { basename, join, relative } from 'node:path'
-import { declareServer } from '#bridge/serverUrl'
+import { declareServer } from '#shared/serverUrl'
 import { describeWriteFailure } from '#platform/server/atomicFile'
 import { isNoSpace } from '#platform/server/diskSpace'
 import { removeWithRetry, renameWithRetry, retryWhileLocked } from '#platform/server/lockedFiles'

@@ -1,5 +1,5 @@
 /** The options of `quorumble page`. */
-import { serverFolder } from '#bridge/serverUrl'
+import { serverFolder } from '#shared/serverUrl'
 import { expandHome } from '#platform/server/homePath'
 import { parseServerAddress } from '../node/roomDiscovery'
 import { formatFlags, HELP_FLAG, readFlags } from './options/flags'

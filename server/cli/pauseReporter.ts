@@ -1,5 +1,5 @@
 /** Reports to the operator when the room pauses or resumes, and explains the available remedies. */
-import type { PauseView, Status } from '#bridge/views/status'
+import type { PauseView, Status } from '#shared/views/status'
 import { NEW_ROOM_AFTER_MS } from '#node/recovery/newRoomPolicy'
 import { NEWER_RULES } from '#node/views/upgradeRequest'
 

@@ -1,4 +1,4 @@
-import type { ApiFailure } from '#bridge/apiResult'
+import type { ApiFailure } from '#shared/apiResult'
 
 /**
  * An error caused by the operator's input or the environment. It is printed as one line without a

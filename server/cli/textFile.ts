@@ -3,7 +3,7 @@
  * encoding that editors commonly save.
  */
 import { readFile, stat } from 'node:fs/promises'
-import { plainTextOf } from '#bridge/text/fileText'
+import { plainTextOf } from '#shared/text/fileText'
 import { StartError } from './startError'
 
 /** The default limit on a file's size. Configurations, scripts and keys are far smaller. */

@@ -1,6 +1,6 @@
 /** `quorumble verify`, which checks a proof file without a node or a network. */
-import type { CheckedProof } from '#bridge/api'
-import { printableJson } from '#bridge/text/printableJson'
+import type { CheckedProof } from '#shared/api'
+import { printableJson } from '#shared/text/printableJson'
 import { cleanPastedHex } from '#core/encoding/pastedText'
 import { printable } from '#core/text/printable'
 import { expandHome } from '#platform/server/homePath'

@@ -1,10 +1,10 @@
 /** The bodies of the API's responses. The schemas in docs/openapi.json are generated from them. */
-import type { AllianceView } from '#bridge/social/alliances'
-import type { AppFile, ClassApps, RoomApp } from '#bridge/apps/apps'
-import type { BlockCheck } from '#bridge/chain/audit'
-import type { ChannelPage } from '#bridge/apps/channels'
-import type { ClassFrame, ClassUpdate } from '#bridge/classroom/classroom'
-import type { IceServer } from '#bridge/iceServers'
+import type { AllianceView } from '#shared/social/alliances'
+import type { AppFile, ClassApps, RoomApp } from '#shared/apps/apps'
+import type { BlockCheck } from '#shared/chain/audit'
+import type { ChannelPage } from '#shared/apps/channels'
+import type { ClassFrame, ClassUpdate } from '#shared/classroom/classroom'
+import type { IceServer } from '#shared/iceServers'
 import type {
   AgentAccount,
   AgentCharacter,
@@ -12,17 +12,17 @@ import type {
   CustomState,
   DisputeList,
   TransactionStatus
-} from '#bridge/chain/lookups'
-import type { MemeView } from '#bridge/social/memes'
-import type { PracticeNodesView } from '#bridge/social/practiceNodes'
-import type { SpaceView } from '#bridge/space'
-import type { Hex } from '#bridge/hex'
-import type { AgentView } from '#bridge/views/agents'
-import type { BlockDetail, Candidate, TransactionView } from '#bridge/views/chain'
-import type { ListPage } from '#bridge/views/lists'
-import type { PeerView } from '#bridge/views/network'
-import type { MiningStatus } from '#bridge/views/production'
-import type { ReasonCode, Status, StorageStatus } from '#bridge/views/status'
+} from '#shared/chain/lookups'
+import type { MemeView } from '#shared/social/memes'
+import type { PracticeNodesView } from '#shared/social/practiceNodes'
+import type { SpaceView } from '#shared/space'
+import type { Hex } from '#shared/hex'
+import type { AgentView } from '#shared/views/agents'
+import type { BlockDetail, Candidate, TransactionView } from '#shared/views/chain'
+import type { ListPage } from '#shared/views/lists'
+import type { PeerView } from '#shared/views/network'
+import type { MiningStatus } from '#shared/views/production'
+import type { ReasonCode, Status, StorageStatus } from '#shared/views/status'
 import type { ProofFile } from '#core/proofs/proofFile'
 
 /** An API error, with a stable code and a message that gives the cause and the remedy. */

@@ -1,6 +1,6 @@
 /** Streams the final blocks as server-sent events, each once and in order. */
 import type { IncomingMessage, ServerResponse } from 'node:http'
-import type { ApiFailure } from '#bridge/apiResult'
+import type { ApiFailure } from '#shared/apiResult'
 import { finalBlocks } from '../node/finalBlocks'
 import type { ServerNode } from '../node/serverNode'
 import type { ApiError } from './apiTypes'

@@ -1,6 +1,6 @@
 /** @module-tag slow */
 import { describe, expect, it, onTestFinished } from 'vitest'
-import type { ChannelPage } from '#bridge/apps/channels'
+import type { ChannelPage } from '#shared/apps/channels'
 import { VerificationCache } from '#core/crypto/verificationCache'
 import { createSyncVerifier } from '#core/crypto/verifier'
 import { checkProof } from '#core/proofs/checkProofFile'

@@ -1,7 +1,7 @@
 import { gunzipSync } from 'node:zlib'
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import type { ClassBoard, ClassUpdate } from '#bridge/classroom/classroom'
+import type { ClassBoard, ClassUpdate } from '#shared/classroom/classroom'
 import { updateParts } from '../classroom/updateParts'
 import { RELEASE_A177DE3B } from '../testing/released'
 import { bodyPart, gzipOf } from './compression'

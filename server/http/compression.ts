@@ -4,7 +4,7 @@
  */
 import type { IncomingMessage } from 'node:http'
 import { constants, crc32, deflateRawSync } from 'node:zlib'
-import { MAX_APP_BYTES } from '#bridge/apps/apps'
+import { MAX_APP_BYTES } from '#shared/apps/apps'
 
 /** Below this size, compression enlarges a text or saves less than one packet. */
 export const MIN_COMPRESSED_BYTES = 512

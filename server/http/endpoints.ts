@@ -2,7 +2,7 @@
  * The route table. The server routes requests by it, and docs/reference/API.md and
  * docs/openapi.json are generated from it. A test sends each example to a real server.
  */
-import { CREDENTIAL_HEADER } from '#bridge/apps/apps'
+import { CREDENTIAL_HEADER } from '#shared/apps/apps'
 import { MAX_ALLIANCES, MAX_MEMES } from '#core/limits'
 import { MAX_INDEXED_BLOCKS, MAX_INDEXED_TRANSACTIONS } from '#node/runtime/lookups/finalIndex'
 import { MAX_REMEMBERED_DROPS } from '#node/runtime/lookups/transactionTracker'

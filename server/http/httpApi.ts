@@ -1,7 +1,7 @@
 /** The server's HTTP API. It finds a request's endpoint in the route table and sends the reply. */
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import type { Registry } from 'prom-client'
-import type { IceServer } from '#bridge/iceServers'
+import type { IceServer } from '#shared/iceServers'
 import type { AppCommandRoute } from '../apps/appCommandRoute'
 import type { HostedApps } from '../apps/hostedApps'
 import type { ClassService } from '../classroom/classService'

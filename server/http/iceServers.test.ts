@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { parseIceServers } from '#bridge/iceServers'
+import { parseIceServers } from '#shared/iceServers'
 import { iceServerNotice, issueIceServers } from './iceServers'
 
 const SETTINGS = [

@@ -1,6 +1,6 @@
 /** Turns the operator's STUN and TURN settings into the list that `/api/bootstrap` gives to pages. */
 import { createHmac } from 'node:crypto'
-import type { IceServer } from '#bridge/iceServers'
+import type { IceServer } from '#shared/iceServers'
 
 /** A STUN server, a TURN server with a fixed password, or one with a shared secret. */
 export type IceServerSetting =

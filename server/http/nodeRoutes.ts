@@ -1,9 +1,9 @@
 /** The handlers of the endpoints that query the node or submit to it. */
 import type { IncomingMessage, OutgoingHttpHeaders, ServerResponse } from 'node:http'
-import type { ApiFailure } from '#bridge/apiResult'
-import { EXAMPLE_APPS } from '#bridge/apps/apps'
-import type { IceServer } from '#bridge/iceServers'
-import type { ListName } from '#bridge/views/lists'
+import type { ApiFailure } from '#shared/apiResult'
+import { EXAMPLE_APPS } from '#shared/apps/apps'
+import type { IceServer } from '#shared/iceServers'
+import type { ListName } from '#shared/views/lists'
 import { UNKNOWN_APP } from '../apps/hostedApps'
 import type { HostedApps } from '../apps/hostedApps'
 import { PRACTICE_DISABLED } from '../node/practiceNodes'

@@ -38,7 +38,7 @@ const FRAMEABLE_POLICY = [...COMMON_POLICY, "worker-src 'self'"].join('; ')
 const CONTENT_SECURITY_POLICY = `${FRAMEABLE_POLICY}; frame-ancestors 'self'`
 /**
  * Any page may frame the embedded view. In a sandboxed frame it starts its worker through a `data:`
- * URL (src/bridge/workers/trustedWorker.ts).
+ * URL (src/shared/workers/trustedWorker.ts).
  */
 const EMBED_POLICY = [...COMMON_POLICY, "worker-src 'self' data:"].join('; ')
 

@@ -1,7 +1,7 @@
 /** Streams a status of the node as server-sent events: one immediately, and one after each change. */
 import type { ServerResponse } from 'node:http'
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { ApiFailure } from '#bridge/apiResult'
+import type { ApiFailure } from '#shared/apiResult'
 import { CORS_HEADERS } from './cors'
 import type { EventStreams } from './eventStreams'
 

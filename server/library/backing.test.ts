@@ -3,7 +3,7 @@
  * @module-tag slow
  */
 import { expect, it, onTestFinished } from 'vitest'
-import type { TransactionIntent } from '#bridge/chain/intents'
+import type { TransactionIntent } from '#shared/chain/intents'
 import { ENDORSEMENT_BLOCKS } from '#core/limits'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'
 import { readOptions } from '../cli/options/options'

@@ -1,6 +1,6 @@
 /** Implements the library's `checkProtocol`. */
-import { parseProtocolFile } from '#bridge/workbench/protocolFile'
-import type { CheckProgress } from '#bridge/workbench/workbench'
+import { parseProtocolFile } from '#shared/workbench/protocolFile'
+import type { CheckProgress } from '#shared/workbench/workbench'
 import { StartError } from '../cli/startError'
 import { withWorkbench } from '../threads/workbenchThread'
 import { gradeOf } from './protocolGrade'

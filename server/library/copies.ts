@@ -1,7 +1,7 @@
 /** Recognises a copy of a bundled reference or solution, whatever its comments, spacing and names, or if it is minified. */
 import { tokenizer, tokTypes } from 'acorn'
 import type { TokenType } from 'acorn'
-import type { Exercise } from '#bridge/workbench/exercises'
+import type { Exercise } from '#shared/workbench/exercises'
 import { readBundledProtocols } from '../bundledProtocols'
 
 /** The tokens in a phrase, which is about a line of code. Shorter phrases occur in every protocol. */

@@ -3,8 +3,8 @@
  * to look in, and the node verifies that block.
  */
 import * as v from 'valibot'
-import type { ApiFailure, ApiResult } from '#bridge/apiResult'
-import type { TransactionStatus } from '#bridge/chain/lookups'
+import type { ApiFailure, ApiResult } from '#shared/apiResult'
+import type { TransactionStatus } from '#shared/chain/lookups'
 import { blockHash } from '#core/crypto/signing'
 import { fromHex, toHex } from '#core/encoding/bytes'
 import type { Block } from '#core/schema'

@@ -3,8 +3,8 @@
  * join a room as a peer, run a testnet or check a protocol.
  */
 import type { ScriptMessage } from '#agent/script/message'
-import type { ApiResult } from '#bridge/apiResult'
-import type { Status } from '#bridge/views/status'
+import type { ApiResult } from '#shared/apiResult'
+import type { Status } from '#shared/views/status'
 import type { OutboxStore } from '#library/outbox/outboxStore'
 import type { Testnet, TestnetOptions } from '../testnet/types'
 import { checkNodeOptions } from '#library/nodeOptions'
@@ -30,9 +30,9 @@ export type {
   ScriptMessage,
   Unsigned
 }
-export type { TransactionIntent } from '#bridge/api'
-export type { FailureCode, KnownFailureCode } from '#bridge/failureCodes'
-export type { ChannelMessage } from '#bridge/apps/channels'
+export type { TransactionIntent } from '#shared/api'
+export type { FailureCode, KnownFailureCode } from '#shared/failureCodes'
+export type { ChannelMessage } from '#shared/apps/channels'
 export type {
   AgentAccount,
   AgentTrust,
@@ -44,15 +44,15 @@ export type {
   OwnTransaction,
   Payment,
   TransactionStatus
-} from '#bridge/chain/lookups'
-export type { Submission } from '#bridge/chain/intents'
-export type { SpaceCommand, SpaceCommand as SpaceWish, SpaceView } from '#bridge/space'
-export type { TransactionFields } from '#bridge/chain/transactionFields'
-export type { BlockDetail, TransactionView } from '#bridge/views/chain'
-export type { FinalHead } from '#bridge/views/light'
-export type { ConnectionView, Status } from '#bridge/views/status'
-export type { Update } from '#bridge/views/update'
-export type { Attack, CheckProgress, CheckResult, Fault, Scenario } from '#bridge/workbench/workbench'
+} from '#shared/chain/lookups'
+export type { Submission } from '#shared/chain/intents'
+export type { SpaceCommand, SpaceCommand as SpaceWish, SpaceView } from '#shared/space'
+export type { TransactionFields } from '#shared/chain/transactionFields'
+export type { BlockDetail, TransactionView } from '#shared/views/chain'
+export type { FinalHead } from '#shared/views/light'
+export type { ConnectionView, Status } from '#shared/views/status'
+export type { Update } from '#shared/views/update'
+export type { Attack, CheckProgress, CheckResult, Fault, Scenario } from '#shared/workbench/workbench'
 export type { AcceptedAction, ActionContext, App, AppOptions, AppSnapshot, FinalAction } from '#library/app/types'
 export { sha256 } from '#library/sha256'
 export type { NodeWaitOptions, PaymentOptions } from '#library/runningNode'

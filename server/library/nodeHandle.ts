@@ -1,6 +1,6 @@
 /** Wraps a node in the library's public interface. */
 import type { NodeRuntime } from '#node/runtime/nodeRuntime'
-import type { BlockDetail } from '#bridge/views/chain'
+import type { BlockDetail } from '#shared/views/chain'
 import type { AppWatcher } from '#library/app/openApp'
 import { errorOf } from '#library/failures'
 import type { HandleHost } from '#library/nodeSource'

@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
-import type { Status } from '#bridge/views/status'
+import type { Status } from '#shared/views/status'
 import type { OutboxStore } from '#library/outbox/outboxStore'
 import { PrivateOutboxStore } from '#library/outbox/privateStore'
 import type { OutboxContents } from '#library/outbox/privateStore'

@@ -1,9 +1,9 @@
 /** Adds the score, and the reasons to read a protocol, to the result of its search. */
-import { scoreStages } from '#bridge/workbench/stages'
-import type { Score } from '#bridge/workbench/stages'
-import { CHECKS_FAILED } from '#bridge/workbench/workbench'
-import type { Attack, CheckProgress, CheckResult } from '#bridge/workbench/workbench'
-import type { WorkbenchClient } from '#bridge/workbench/workbenchClient'
+import { scoreStages } from '#shared/workbench/stages'
+import type { Score } from '#shared/workbench/stages'
+import { CHECKS_FAILED } from '#shared/workbench/workbench'
+import type { Attack, CheckProgress, CheckResult } from '#shared/workbench/workbench'
+import type { WorkbenchClient } from '#shared/workbench/workbenchClient'
 import type { Search } from './protocolOptions'
 import { searchProtocol } from './protocolSearch'
 

@@ -1,8 +1,8 @@
 /** Runs one search within its limits. Only a time limit that the user gave depends on the wall clock. */
-import type { ProtocolFile } from '#bridge/workbench/protocolFile'
-import type { CheckProgress, CheckResult } from '#bridge/workbench/workbench'
-import type { WorkbenchClient } from '#bridge/workbench/workbenchClient'
-import { failedCheck } from '#bridge/workbench/workbenchScenario'
+import type { ProtocolFile } from '#shared/workbench/protocolFile'
+import type { CheckProgress, CheckResult } from '#shared/workbench/workbench'
+import type { WorkbenchClient } from '#shared/workbench/workbenchClient'
+import { failedCheck } from '#shared/workbench/workbenchScenario'
 import { StartError } from '../cli/startError'
 import { MIN_STEP_LIMIT } from './protocolOptions'
 import type { Search } from './protocolOptions'

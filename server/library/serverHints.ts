@@ -1,6 +1,6 @@
 /** Asks a node's servers over HTTP what the peers' protocol cannot tell it. Their answers have no proof. */
-import { passwordHeaders } from '#bridge/proxyPassword'
-import { serverFolder } from '#bridge/serverUrl'
+import { passwordHeaders } from '#shared/proxyPassword'
+import { serverFolder } from '#shared/serverUrl'
 import { parseServerAddress } from '#library/discovery/fetchRoom'
 import type { JoinOptions } from '#library/joinOptions'
 

@@ -3,8 +3,8 @@
  * network connection.
  */
 import { getRandomValues } from 'node:crypto'
-import type { TransactionIntent } from '#bridge/api'
-import type { ApiResult } from '#bridge/apiResult'
+import type { TransactionIntent } from '#shared/api'
+import type { ApiResult } from '#shared/apiResult'
 import { fromHex, toHex } from '#core/encoding/bytes'
 import type { BlockEntry } from '#core/chain/blockTree'
 import { encode } from '#core/encoding/codec'

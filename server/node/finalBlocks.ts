@@ -1,7 +1,7 @@
 /** Reads a node's final blocks in order, and waits for those that are not final yet. */
 import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises'
-import type { ApiResult } from '#bridge/apiResult'
-import type { BlockDetail } from '#bridge/views/chain'
+import type { ApiResult } from '#shared/apiResult'
+import type { BlockDetail } from '#shared/views/chain'
 import type { ServerNode } from './serverNode'
 
 /** How long to wait before asking again when the node has too many calls pending. */

@@ -3,7 +3,7 @@
  * reports whether the chain continues.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { Status } from '#bridge/views/status'
+import type { Status } from '#shared/views/status'
 import { AwakeClock } from '#node/awakeClock'
 import type { HostControls } from '#classHost/runtime/classHost'
 import type { NodeStore } from '#node/ports'

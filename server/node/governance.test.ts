@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import type { TransactionIntent } from '#bridge/api'
-import type { Status } from '#bridge/views/status'
+import type { TransactionIntent } from '#shared/api'
+import type { Status } from '#shared/views/status'
 import type { NodeRuntime } from '#node/runtime/nodeRuntime'
 import { scheduleGovernance } from './governance'
 import { readOptions } from '../cli/options/options'

@@ -2,8 +2,8 @@
  * Submits the governance transactions that the operator requested with `--family` and `--invite`,
  * and logs the results.
  */
-import type { TransactionIntent } from '#bridge/api'
-import type { Status } from '#bridge/views/status'
+import type { TransactionIntent } from '#shared/api'
+import type { Status } from '#shared/views/status'
 import type { NodeRuntime } from '#node/runtime/nodeRuntime'
 import { firstConfig } from './firstGenesis'
 import type { ServerOptions } from '../cli/options/options'

@@ -1,6 +1,6 @@
 /** Decides whether a server may replace its room, and prepares the options for the new one. */
 import { join } from 'node:path'
-import type { Status } from '#bridge/views/status'
+import type { Status } from '#shared/views/status'
 import { fromHex } from '#core/encoding/bytes'
 import { plotFolderName } from '#node/plots/plotStorage'
 import { setRoomAside } from './dataDirectory'

@@ -3,8 +3,8 @@
  * server, it creates a room with itself as the first validator.
  */
 import { getRandomValues } from 'node:crypto'
-import { withoutPassword } from '#bridge/proxyPassword'
-import type { TransactionIntent } from '#bridge/api'
+import { withoutPassword } from '#shared/proxyPassword'
+import type { TransactionIntent } from '#shared/api'
 import { toHex } from '#core/encoding/bytes'
 import { encode } from '#core/encoding/codec'
 import { createSigner, publicKeyOf } from '#core/crypto/ed25519'

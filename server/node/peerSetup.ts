@@ -2,7 +2,7 @@
 import '#platform/server/polyfills'
 import { getRandomValues } from 'node:crypto'
 import { join } from 'node:path'
-import { passwordHeaders } from '#bridge/proxyPassword'
+import { passwordHeaders } from '#shared/proxyPassword'
 import { defaultName } from '#agent/names'
 import { publicKeyOf } from '#core/crypto/ed25519'
 import { checkDisplayName } from '#core/text/displayName'

@@ -5,12 +5,12 @@
  * goodbye, and the server could then not recover the room (R14). This way the visitor holds one of
  * four votes, and blocks become final with or without it.
  */
-import type { ApiFailure, ApiResult } from '#bridge/apiResult'
-import type { Hex } from '#bridge/hex'
-import { AgentLookup } from '#bridge/views/agentLookup'
-import type { AgentView } from '#bridge/views/agents'
-import { practiceNodeName } from '#bridge/social/practiceNodes'
-import type { PracticeNodesView } from '#bridge/social/practiceNodes'
+import type { ApiFailure, ApiResult } from '#shared/apiResult'
+import type { Hex } from '#shared/hex'
+import { AgentLookup } from '#shared/views/agentLookup'
+import type { AgentView } from '#shared/views/agents'
+import { practiceNodeName } from '#shared/social/practiceNodes'
+import type { PracticeNodesView } from '#shared/social/practiceNodes'
 import { AwakeClock } from '#node/awakeClock'
 import type { ServerStudentPool } from '../classroom/simulated/studentPool'
 import type { ServerNode } from './serverNode'

@@ -1,5 +1,5 @@
 /** Spells the addresses of the server's port as multiaddrs. */
-import { relayAddressAt } from '#bridge/serverUrl'
+import { relayAddressAt } from '#shared/serverUrl'
 import { hostAddresses, listensEverywhere, localHost } from '../address/hostAddresses'
 import { listAdapters, NO_ROUTING } from '../address/systemNetwork'
 import type { ServerOptions } from '../cli/options/options'

@@ -1,5 +1,5 @@
 /** Checks the recovery options against the room, and warns about those that weaken finality. */
-import type { RoomRules } from '#bridge/views/room'
+import type { RoomRules } from '#shared/views/room'
 import { recoveryModeOf } from '#core/consensus/recoveryMode'
 import type { Genesis } from '#core/schema'
 import { FIRST_VERSION } from '#core/state/version'

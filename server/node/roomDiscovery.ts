@@ -1,5 +1,5 @@
 /** Finds a server's room for the commands and the library, which report failures as `StartError`. */
-import { withoutPassword } from '#bridge/proxyPassword'
+import { withoutPassword } from '#shared/proxyPassword'
 import { fetchRoom, JoinError, parseServerAddress as parseAddress } from '#library/discovery/fetchRoom'
 import type { Room } from '#library/discovery/fetchRoom'
 import { findPinnedRoom } from '#library/discovery/pinnedRoom'

@@ -2,16 +2,16 @@
  * The interface through which the server uses a node. `NodeRuntime` satisfies it, and tests
  * substitute a fake.
  */
-import type { ApiResult } from '#bridge/apiResult'
-import type { BlockCheck } from '#bridge/chain/audit'
-import type { ChannelPage } from '#bridge/apps/channels'
-import type { AgentAccount, AgentTrust, CustomState, DisputeList, TransactionStatus } from '#bridge/chain/lookups'
-import type { SpaceView } from '#bridge/space'
-import type { BlockDetail, Candidate } from '#bridge/views/chain'
-import type { ListName, ListPage } from '#bridge/views/lists'
-import type { MiningStatus } from '#bridge/views/production'
-import type { Status } from '#bridge/views/status'
-import type { NodeSlices } from '#bridge/views/update'
+import type { ApiResult } from '#shared/apiResult'
+import type { BlockCheck } from '#shared/chain/audit'
+import type { ChannelPage } from '#shared/apps/channels'
+import type { AgentAccount, AgentTrust, CustomState, DisputeList, TransactionStatus } from '#shared/chain/lookups'
+import type { SpaceView } from '#shared/space'
+import type { BlockDetail, Candidate } from '#shared/views/chain'
+import type { ListName, ListPage } from '#shared/views/lists'
+import type { MiningStatus } from '#shared/views/production'
+import type { Status } from '#shared/views/status'
+import type { NodeSlices } from '#shared/views/update'
 import type { FinalityView } from '#node/views/finalityView'
 
 export interface ServerNode {

@@ -3,7 +3,7 @@
  * `--re-anchor` was given, and asks the server for a new room when one is needed.
  */
 import type { HostControls } from '#classHost/runtime/classHost'
-import type { Status } from '#bridge/views/status'
+import type { Status } from '#shared/views/status'
 import { shouldStartNewRoom } from '#node/recovery/newRoomPolicy'
 import { hasSpaceForAutomaticRoom, MAX_AUTOMATIC_ROOMS } from './dataDirectory'
 import { forceRestart } from './forcedRestart'

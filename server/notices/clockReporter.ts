@@ -2,7 +2,7 @@
  * Tells the operator about a wrong clock. A block is never dated before its parent (R10), so one block
  * from a clock that is ahead keeps all later ones ahead, and only a warning can prevent that.
  */
-import type { Status } from '#bridge/views/status'
+import type { Status } from '#shared/views/status'
 import { decode } from '#core/encoding/codec'
 import { Block } from '#core/schema'
 import type { Stored } from '#node/ports'

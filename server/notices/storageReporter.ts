@@ -1,5 +1,5 @@
 /** Reports to the operator when a node's disk is filling up, when its writes fail and when they succeed again. */
-import type { Status } from '#bridge/views/status'
+import type { Status } from '#shared/views/status'
 import { LowSpaceWatch } from '#node/storage/lowSpace'
 
 export const isStorageFailing = ({ storage }: Status): boolean =>

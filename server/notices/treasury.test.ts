@@ -1,5 +1,5 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import type { Status } from '#bridge/views/status'
+import type { Status } from '#shared/views/status'
 import { FIXED_TREASURY } from '#core/chain/fixedTreasury'
 import { genesisState } from '#core/chain/genesis'
 import { publicKeyOf } from '#core/crypto/ed25519'

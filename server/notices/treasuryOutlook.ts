@@ -1,5 +1,5 @@
 /** Works out how long a room's treasury lasts, and which rewards it can afford. */
-import type { RoomRules } from '#bridge/views/room'
+import type { RoomRules } from '#shared/views/room'
 import { MAX_REWARD_RECIPIENTS, rewardPool } from '#core/families/midnight/rewards'
 import { YEAR_MS } from './roughDuration'
 

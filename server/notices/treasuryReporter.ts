@@ -1,5 +1,5 @@
 /** Tells the operator when the room's treasury will be empty, and what prevents or repairs that. */
-import type { Status } from '#bridge/views/status'
+import type { Status } from '#shared/views/status'
 import { REWARDS_BY_TIER } from '#core/families/midnight/parameters'
 import { DAY_MS, roughDuration, YEAR_MS } from './roughDuration'
 import { affordableRewardScale, TREASURY_HORIZON_MS, treasuryOutlook } from './treasuryOutlook'

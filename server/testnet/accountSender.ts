@@ -5,7 +5,7 @@
  * all later nonces, so a heartbeat is sent with its nonce. It counts as dropped only when that
  * heartbeat is final, because until then a block could still include it.
  */
-import type { TransactionIntent } from '#bridge/api'
+import type { TransactionIntent } from '#shared/api'
 import type { BlockEntry } from '#core/chain/blockTree'
 import { nextContext } from '#core/chain/execute'
 import type { ChainRules } from '#core/chain/execute'

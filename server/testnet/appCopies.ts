@@ -1,5 +1,5 @@
 /** Records what each copy of an application makes of each action, so that they can be compared. */
-import type { ChannelMessage } from '#bridge/apps/channels'
+import type { ChannelMessage } from '#shared/apps/channels'
 import type { AppWatcher } from '#library/app/openApp'
 import { StateMachine } from '#library/app/stateMachine'
 import type { App, AppOptions } from '#library/app/types'

@@ -1,6 +1,6 @@
 /** Finds the first action at which two copies of an application differ, and says how. */
 import { createHash } from 'node:crypto'
-import type { ChannelMessage } from '#bridge/apps/channels'
+import type { ChannelMessage } from '#shared/apps/channels'
 import { stateToJson } from '#library/app/stateJson'
 import { TestnetError } from './testnetError'
 

@@ -1,5 +1,5 @@
 /** Implements the public `Testnet`: it checks each call's arguments and delegates the work. */
-import type { TransactionIntent } from '#bridge/api'
+import type { TransactionIntent } from '#shared/api'
 import { channelId } from '#core/channels/schema'
 import { fromHex, utf8 } from '#core/encoding/bytes'
 import { findChannel } from '#core/state/channels'

@@ -1,7 +1,7 @@
 /** Validates the options and arguments that a script passes to a testnet. */
 import { inspect } from 'node:util'
-import { CONFLICT_RULES } from '#bridge/views/room'
-import type { ConflictRule } from '#bridge/views/room'
+import { CONFLICT_RULES } from '#shared/views/room'
+import type { ConflictRule } from '#shared/views/room'
 import { RULES_VERSION } from '#core/state/version'
 import { expandHome } from '#platform/server/homePath'
 import { LOG_LEVELS } from '../cli/nodeLog'

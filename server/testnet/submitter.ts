@@ -1,5 +1,5 @@
 /** Submits the transactions of a testnet's accounts and validators, and follows them to finality. */
-import type { TransactionIntent } from '#bridge/api'
+import type { TransactionIntent } from '#shared/api'
 import type { BlockEntry } from '#core/chain/blockTree'
 import { createSigner } from '#core/crypto/ed25519'
 import { cachedHex, toHex } from '#core/encoding/bytes'

@@ -1,4 +1,4 @@
-import type { FailureCode } from '#bridge/failureCodes'
+import type { FailureCode } from '#shared/failureCodes'
 import { StartError } from '../cli/startError'
 import type { Obstacle } from '../library/testEnvironment'
 import type { TestnetFailure } from './types'

@@ -3,10 +3,10 @@
  * The public types of `startTestnet`. Amounts are whole numbers of thousandths of a unit, and keys
  * and hashes are hex-encoded, as in the HTTP API.
  */
-import type { FailureCode } from '#bridge/failureCodes'
-import type { TransactionIntent } from '#bridge/api'
-import type { ConflictRule } from '#bridge/views/room'
-import type { TransactionContent } from '#bridge/chain/transactionFields'
+import type { FailureCode } from '#shared/failureCodes'
+import type { TransactionIntent } from '#shared/api'
+import type { ConflictRule } from '#shared/views/room'
+import type { TransactionContent } from '#shared/chain/transactionFields'
 import type { App } from '#library/app/types'
 import type { RunningNode } from '#library/runningNode'
 

@@ -2,7 +2,7 @@
 import { readdir, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { PlotView, SpaceView } from '#bridge/space'
+import type { PlotView, SpaceView } from '#shared/space'
 import { HASH_BYTES } from '#core/crypto/hash'
 import { fromHex } from '#core/encoding/bytes'
 import { MAX_PLOTS_PER_OWNER, PLOT_BYTES } from '#core/limits'

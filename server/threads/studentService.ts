@@ -1,8 +1,8 @@
 /** Runs in a thread of simulated students, and starts and stops them on request. */
 import { setMaxListeners } from 'node:events'
 import { parentPort, workerData } from 'node:worker_threads'
-import { messageOf } from '#bridge/text/errorMessage'
-import type { Hex } from '#bridge/hex'
+import { messageOf } from '#shared/text/errorMessage'
+import type { Hex } from '#shared/hex'
 import { SimulatedStudent } from '../classroom/simulated/simulatedStudent'
 import { StartQueue } from '../classroom/simulated/startQueue'
 import type { FromThread, StudentRoom, StudentUpdate, ToThread } from '../classroom/simulated/threadMessages'

@@ -1,7 +1,7 @@
 /** Runs the protocol workbench outside the browser, in a sandbox on a worker thread. */
 import { Worker } from 'node:worker_threads'
-import { WorkbenchClient } from '#bridge/workbench/workbenchClient'
-import type { WorkbenchWorker } from '#bridge/workbench/workbenchClient'
+import { WorkbenchClient } from '#shared/workbench/workbenchClient'
+import type { WorkbenchWorker } from '#shared/workbench/workbenchClient'
 
 /** Gives `work` a client with a thread of its own, and ends the thread afterwards. */
 export async function withWorkbench<T>(work: (client: WorkbenchClient) => Promise<T>): Promise<T> {

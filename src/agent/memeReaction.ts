@@ -3,7 +3,7 @@
  * has a taste that a player can learn. The functions are pure, and the caller decides whether to
  * send the reaction.
  */
-import type { MemeFormatName, MemeTaste, ReactionName } from '#bridge/social/memes'
+import type { MemeFormatName, MemeTaste, ReactionName } from '#shared/social/memes'
 import type { Personality, PersonalityType } from '#core/social/personalities'
 
 /** What an agent can read about a meme in the state. Scores are in permille. */

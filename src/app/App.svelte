@@ -1,8 +1,8 @@
 <script lang="ts">
   import { onMount, tick, untrack } from 'svelte'
-  import type { EventView } from '#bridge/views/events'
-  import { LOAD_FAILURE_EVENT } from '#bridge/workers/client'
-  import { webAssemblyProblem } from '#bridge/workers/webAssembly'
+  import type { EventView } from '#shared/views/events'
+  import { LOAD_FAILURE_EVENT } from '#shared/workers/client'
+  import { webAssemblyProblem } from '#shared/workers/webAssembly'
   import { t } from './i18n'
   import { provideApp, type App, type Overlay } from './session/appContext'
   import { updateTitleAndFavicon } from './shell/titleAndFavicon'

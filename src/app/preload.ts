@@ -6,7 +6,7 @@
  * If they do not arrive, an `{#await import(…)}` runs again once the server responds.
  */
 import { createSubscriber } from 'svelte/reactivity'
-import { LOAD_FAILURE_EVENT } from '#bridge/workers/client'
+import { LOAD_FAILURE_EVENT } from '#shared/workers/client'
 import { fetchWithRetry } from './shell/fetchWithRetry'
 import { LOAD_RETRY_EVENT, whenServerReturns } from './session/serverReturn'
 

@@ -1,7 +1,7 @@
 /** Counts the students whose pages report an error in the application on show. Only the teacher is told. */
-import { HIDDEN_ERROR } from '#bridge/apps/apps'
-import type { AppError, AppErrors } from '#bridge/apps/apps'
-import type { Hex } from '#bridge/hex'
+import { HIDDEN_ERROR } from '#shared/apps/apps'
+import type { AppError, AppErrors } from '#shared/apps/apps'
+import type { Hex } from '#shared/hex'
 
 export class ReportedAppErrors {
   /** Each student's latest report, in order of arrival. */

@@ -2,8 +2,8 @@
  * Cuts the board of a large class down to what one student's page shows. Sending every student's
  * entry to every student would make the host's work grow with the square of the class.
  */
-import type { ClassBoard, ClassStudent, PartitionSide } from '#bridge/classroom/classroom'
-import type { Hex } from '#bridge/hex'
+import type { ClassBoard, ClassStudent, PartitionSide } from '#shared/classroom/classroom'
+import type { Hex } from '#shared/hex'
 import { headcountOf, MAX_LISTED_STUDENTS } from '#core/classroom/hall'
 
 /** The number of the latest arrivals that the join screen shows, which fill a few rows on a phone. */

@@ -1,6 +1,6 @@
 import * as v from 'valibot'
 import { describe, expect, it } from 'vitest'
-import { ClassFrames } from '#bridge/classroom/classReplies'
+import { ClassFrames } from '#shared/classroom/classReplies'
 import { BoardExcerpts } from './boardExcerpts'
 import { MAX_LEADERS } from './campaignLog'
 import { ClassState } from './classState'

@@ -1,6 +1,6 @@
 /** Records who holds the tickets and who wins the blocks during a campaign, as the host's own node sees them. */
-import type { Campaign, Candidate, ClassStudent, Favourite } from '#bridge/classroom/classroom'
-import type { Hex } from '#bridge/hex'
+import type { Campaign, Candidate, ClassStudent, Favourite } from '#shared/classroom/classroom'
+import type { Hex } from '#shared/hex'
 import { isQuorum } from '#core/state/worldState'
 import type { TicketDraw, VerifiedBlock, Weights } from '#node/views/finalityView'
 import { totalWeight } from './roomSnapshot'

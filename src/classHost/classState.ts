@@ -19,10 +19,10 @@ import type {
   ExperimentName,
   StudentReport,
   TeacherCommand
-} from '#bridge/classroom/classroom'
-import { isSameStudent } from '#bridge/classroom/classFrames'
-import { faceFinder } from '#bridge/social/faces'
-import type { Hex } from '#bridge/hex'
+} from '#shared/classroom/classroom'
+import { isSameStudent } from '#shared/classroom/classFrames'
+import { faceFinder } from '#shared/social/faces'
+import type { Hex } from '#shared/hex'
 import { isHall, keepsSeat, MAX_LISTED_STUDENTS, VOLUNTEER_BLOCKS } from '#core/classroom/hall'
 import { joinCodeOfAddress } from '#core/classroom/joinCode'
 import { readinessOf } from '#core/classroom/readiness'

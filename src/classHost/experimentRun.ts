@@ -11,8 +11,8 @@ import type {
   Outcome,
   StudentReport,
   Verdict
-} from '#bridge/classroom/classroom'
-import type { Hex } from '#bridge/hex'
+} from '#shared/classroom/classroom'
+import type { Hex } from '#shared/hex'
 import { SIDES } from '#core/classroom/halves'
 import type { Obstacle } from '#core/classroom/readiness'
 import { isQuorum, quorumWeight } from '#core/state/worldState'

@@ -1,6 +1,6 @@
 /** Chooses the students whom an experiment affects, unless the teacher has chosen them. */
-import type { ExperimentName } from '#bridge/classroom/classroom'
-import type { Hex } from '#bridge/hex'
+import type { ExperimentName } from '#shared/classroom/classroom'
+import type { Hex } from '#shared/hex'
 import { keepsSeat } from '#core/classroom/hall'
 import { SIDES, smallerHalf } from '#core/classroom/halves'
 import type { Side } from '#core/classroom/halves'

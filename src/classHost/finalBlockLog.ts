@@ -1,6 +1,6 @@
 /** Records the final blocks of the host's own node. Students' reports never enter this log. */
-import type { ClassBlock } from '#bridge/classroom/classroom'
-import type { Hex } from '#bridge/hex'
+import type { ClassBlock } from '#shared/classroom/classroom'
+import type { Hex } from '#shared/hex'
 import type { VerifiedBlock } from '#node/views/finalityView'
 
 /** The maximum number of blocks in the log. It covers an experiment at one block per second. */

@@ -1,6 +1,6 @@
 /** Records the recent boards of a class, so that the teacher can rewind it. */
-import { packFrame } from '#bridge/classroom/classFrames'
-import type { ClassBoard, ClassFrame } from '#bridge/classroom/classroom'
+import { packFrame } from '#shared/classroom/classFrames'
+import type { ClassBoard, ClassFrame } from '#shared/classroom/classroom'
 
 /** How far back the teacher can rewind the view of a class. */
 const HISTORY_MS = 600_000

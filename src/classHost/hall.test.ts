@@ -3,8 +3,8 @@
  * @module-tag slow
  */
 import { beforeAll, beforeEach, expect, it } from 'vitest'
-import { unpackFrames } from '#bridge/classroom/classFrames'
-import type { ClassBoard, TeacherCommand } from '#bridge/classroom/classroom'
+import { unpackFrames } from '#shared/classroom/classFrames'
+import type { ClassBoard, TeacherCommand } from '#shared/classroom/classroom'
 import { headcountOf } from '#core/classroom/hall'
 import { readinessOf } from '#core/classroom/readiness'
 import { committeeTurns } from '#core/consensus/committeeTurns'

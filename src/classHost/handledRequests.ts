@@ -1,6 +1,6 @@
 /** Carries out each of the teacher's commands once, although the page repeats one whose reply it has not got. */
-import type { TeacherMessage } from '#bridge/classroom/classRequests'
-import type { TeacherCommand } from '#bridge/classroom/classroom'
+import type { TeacherMessage } from '#shared/classroom/classRequests'
+import type { TeacherCommand } from '#shared/classroom/classroom'
 
 /** A page repeats only its latest few commands. */
 const MAX_REMEMBERED = 64

@@ -3,7 +3,7 @@
  * final without a seated anchor, so a split teaches plain quorums only after a handover. Every other
  * experiment is about the usual room, and waits until the server has its seat again.
  */
-import type { ClassBoard, ExperimentName } from '#bridge/classroom/classroom'
+import type { ClassBoard, ExperimentName } from '#shared/classroom/classroom'
 import type { VerifiedBlock } from '#node/views/finalityView'
 import { stretchOf } from './experimentRun'
 import type { RoomSnapshot } from './roomSnapshot'

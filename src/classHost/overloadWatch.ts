@@ -2,7 +2,7 @@
  * Notices that a room cannot keep up with its blocks. Votes then arrive too late, so the room drops validators that
  * never went away, and either cannot admit them again or drops them again. At worst it pauses for lack of their votes.
  */
-import type { Hex } from '#bridge/hex'
+import type { Hex } from '#shared/hex'
 import type { RoomSnapshot } from './roomSnapshot'
 
 /** An absence or an experiment explains a drop for this long afterwards, because the room takes time to react. */

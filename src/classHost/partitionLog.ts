@@ -5,8 +5,8 @@
  * wholly in that half. Tentative blocks are unverified. They are shown if most of a half's voters
  * report them, and never affect the verdict.
  */
-import type { ClassBlock, PartitionSide, StudentReport } from '#bridge/classroom/classroom'
-import type { Hex } from '#bridge/hex'
+import type { ClassBlock, PartitionSide, StudentReport } from '#shared/classroom/classroom'
+import type { Hex } from '#shared/hex'
 import { SIDES, smallerHalf } from '#core/classroom/halves'
 import type { Side } from '#core/classroom/halves'
 import { certificateChecks, inspectCertificate } from '#core/consensus/certificates'

@@ -1,8 +1,8 @@
 /** The results of a class that is over. They are kept until the teacher deletes them. */
 import * as v from 'valibot'
-import { RESULT_QUESTION_FIELDS } from '#bridge/classroom/classQuestions'
-import type { ClassResults, PastClassSummary } from '#bridge/classroom/classroom'
-import { Finite, Integer } from '#bridge/parse'
+import { RESULT_QUESTION_FIELDS } from '#shared/classroom/classQuestions'
+import type { ClassResults, PastClassSummary } from '#shared/classroom/classroom'
+import { Finite, Integer } from '#shared/parse'
 
 const PastQuestion = v.pipe(
   v.object({

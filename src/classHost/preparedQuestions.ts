@@ -8,15 +8,15 @@ import {
   MAX_PREPARED_QUESTIONS,
   MAX_QUESTION_LENGTH,
   questionsBeyond
-} from '#bridge/classroom/classQuestions'
+} from '#shared/classroom/classQuestions'
 import type {
   AnsweredQuestion,
   ClassResults,
   OwnQuestion,
   PreparedList,
   TeacherCommand
-} from '#bridge/classroom/classroom'
-import { proseLength } from '#bridge/classroom/questionParts'
+} from '#shared/classroom/classroom'
+import { proseLength } from '#shared/classroom/questionParts'
 import { sha256 } from '#core/crypto/hash'
 import { toHex, utf8 } from '#core/encoding/bytes'
 import { fail, ok } from '#core/result'

@@ -3,7 +3,7 @@
  * make it pronounceable. It is used when the server's address does not fit into a join code (see
  * core/classroom/joinCode.ts).
  */
-import type { Hex } from '#bridge/hex'
+import type { Hex } from '#shared/hex'
 
 const CONSONANTS = 'BDFGKLMNPRSTVWZ'
 const VOWELS = 'AEIOU'

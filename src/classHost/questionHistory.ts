@@ -1,6 +1,6 @@
 /** Keeps the questions of a class with each student's answer, for the teacher's results. */
-import type { AnsweredQuestion, ClassScore } from '#bridge/classroom/classroom'
-import type { Hex } from '#bridge/hex'
+import type { AnsweredQuestion, ClassScore } from '#shared/classroom/classroom'
+import type { Hex } from '#shared/hex'
 
 const positionsByQuestion = new WeakMap<AnsweredQuestion, Map<Hex, number>>()
 

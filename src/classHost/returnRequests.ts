@@ -2,8 +2,8 @@
  * The pages with a new key that ask for the place of a student on the list. A name proves nothing, so
  * each waits until the teacher or the place's own device approves it. Requests are not saved.
  */
-import type { ClassUpdate, ReturnRequest } from '#bridge/classroom/classroom'
-import type { Hex } from '#bridge/hex'
+import type { ClassUpdate, ReturnRequest } from '#shared/classroom/classroom'
+import type { Hex } from '#shared/hex'
 import { fail } from '#core/result'
 import type { Result } from '#core/result'
 import { MAX_STUDENTS } from './roster'

@@ -1,8 +1,8 @@
 /** The room as the host's own node sees it. No field comes from a student's report. */
-import type { ClassBoard } from '#bridge/classroom/classroom'
-import type { Hex } from '#bridge/hex'
-import type { PauseView, Status } from '#bridge/views/status'
-import type { NodeSlices } from '#bridge/views/update'
+import type { ClassBoard } from '#shared/classroom/classroom'
+import type { Hex } from '#shared/hex'
+import type { PauseView, Status } from '#shared/views/status'
+import type { NodeSlices } from '#shared/views/update'
 import { blocksQuorum } from '#core/consensus/recoveryMode'
 import type { RecoveryMode } from '#core/consensus/recoveryMode'
 import { quorumWeight } from '#core/state/worldState'

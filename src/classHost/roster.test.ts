@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { defaultName } from '#agent/names'
 import { fromHex } from '#core/encoding/bytes'
-import { faceOf, facesOf } from '#bridge/social/faces'
+import { faceOf, facesOf } from '#shared/social/faces'
 import { MAX_REMOVED, MAX_STUDENTS, NODE_START_MS, Roster } from './roster'
 
 const key = (n: number): string => n.toString(16).padStart(64, '0')

@@ -11,10 +11,10 @@
  * The list has only the names on the chain. A typed name leaves the roster through `typedNameOf` alone.
  */
 import { defaultName } from '#agent/names'
-import type { ClassStudent, WebSocketBlock } from '#bridge/classroom/classroom'
-import { DISTINCT_FACES, faceFinder } from '#bridge/social/faces'
-import type { Hex } from '#bridge/hex'
-import { AgentLookup } from '#bridge/views/agentLookup'
+import type { ClassStudent, WebSocketBlock } from '#shared/classroom/classroom'
+import { DISTINCT_FACES, faceFinder } from '#shared/social/faces'
+import type { Hex } from '#shared/hex'
+import { AgentLookup } from '#shared/views/agentLookup'
 import { UniqueNames } from '#core/classroom/uniqueName'
 import { fromHex } from '#core/encoding/bytes'
 import { fail, ok } from '#core/result'

@@ -3,8 +3,8 @@
  * network commands expire on their own. A field that a release did not write must be optional.
  */
 import * as v from 'valibot'
-import { AnsweredQuestionSchema, AskedQuestion } from '#bridge/classroom/classQuestions'
-import { Integer } from '#bridge/parse'
+import { AnsweredQuestionSchema, AskedQuestion } from '#shared/classroom/classQuestions'
+import { Integer } from '#shared/parse'
 
 const Name = v.nullable(v.string())
 

@@ -2,8 +2,8 @@
  * Describes the committee of a crowded room (R20) for the class. The rules know only a set of
  * validators, so the chart gives each a seat that it keeps, and a newcomer the seat that fell free.
  */
-import type { ClassCommittee, ClassStudent } from '#bridge/classroom/classroom'
-import type { Hex } from '#bridge/hex'
+import type { ClassCommittee, ClassStudent } from '#shared/classroom/classroom'
+import type { Hex } from '#shared/hex'
 import { STANDBY_MEMBERS } from '#core/limits'
 import type { RoomSnapshot } from './roomSnapshot'
 

@@ -1,7 +1,7 @@
 /** Builds the report that a student's node sends to the host of the class, and reads it there. */
-import type { ClassBlock, StudentReport } from '#bridge/classroom/classroom'
-import type { Status } from '#bridge/views/status'
-import type { NodeSlices } from '#bridge/views/update'
+import type { ClassBlock, StudentReport } from '#shared/classroom/classroom'
+import type { Status } from '#shared/views/status'
+import type { NodeSlices } from '#shared/views/update'
 import { toHex } from '#core/encoding/bytes'
 import { encode } from '#core/encoding/codec'
 import { Certificate, Header } from '#core/schema'

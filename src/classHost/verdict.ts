@@ -2,7 +2,7 @@
  * Decides what an experiment has shown, from what the host has verified. No rule here compares the
  * times between blocks, because a busy device would then change the answer.
  */
-import type { ExperimentName, Finding, InconclusiveReason, Verdict } from '#bridge/classroom/classroom'
+import type { ExperimentName, Finding, InconclusiveReason, Verdict } from '#shared/classroom/classroom'
 
 /** The position of each finding among the options of its experiment's question. */
 const ANSWERS: Readonly<Record<Finding, number | null>> = {

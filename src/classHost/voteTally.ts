@@ -1,6 +1,6 @@
 /** Selects the block whose votes the class sees, and counts the votes that the host has verified. */
-import type { ClassTally } from '#bridge/classroom/classroom'
-import type { Hex } from '#bridge/hex'
+import type { ClassTally } from '#shared/classroom/classroom'
+import type { Hex } from '#shared/hex'
 import { quorumWeight } from '#core/state/worldState'
 import type { VerifiedBlock } from '#node/views/finalityView'
 import { totalWeight } from './roomSnapshot'

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
-import { EXAMPLE_APPS } from '#bridge/apps/apps'
-import { StudentMessage } from '#bridge/classroom/classRequests'
-import type { ClassBoard } from '#bridge/classroom/classroom'
-import { MAX_HALF_ACTIONS, MAX_HALF_ACTIONS_LENGTH, MAX_REPORTED_ACTIONS } from '#bridge/classroom/halfActions'
-import type { ReportedAction } from '#bridge/classroom/halfActions'
-import { parse } from '#bridge/parse'
+import { EXAMPLE_APPS } from '#shared/apps/apps'
+import { StudentMessage } from '#shared/classroom/classRequests'
+import type { ClassBoard } from '#shared/classroom/classroom'
+import { MAX_HALF_ACTIONS, MAX_HALF_ACTIONS_LENGTH, MAX_REPORTED_ACTIONS } from '#shared/classroom/halfActions'
+import type { ReportedAction } from '#shared/classroom/halfActions'
+import { parse } from '#shared/parse'
 import { WaitingActions } from './waitingActions'
 
 const APP = EXAMPLE_APPS[0]!

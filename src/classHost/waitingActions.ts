@@ -1,9 +1,9 @@
 /** Collects what students' pages report of their actions in the application on show, for the projector during a split. */
-import type { RoomApp, ShownApp } from '#bridge/apps/apps'
-import type { ClassBoard, ClassStudent } from '#bridge/classroom/classroom'
-import { leadingItems, MAX_HALF_ACTIONS, MAX_HALF_ACTIONS_LENGTH } from '#bridge/classroom/halfActions'
-import type { ActionReport, HalfAction } from '#bridge/classroom/halfActions'
-import type { Hex } from '#bridge/hex'
+import type { RoomApp, ShownApp } from '#shared/apps/apps'
+import type { ClassBoard, ClassStudent } from '#shared/classroom/classroom'
+import { leadingItems, MAX_HALF_ACTIONS, MAX_HALF_ACTIONS_LENGTH } from '#shared/classroom/halfActions'
+import type { ActionReport, HalfAction } from '#shared/classroom/halfActions'
+import type { Hex } from '#shared/hex'
 import { SIDES } from '#core/classroom/halves'
 import type { Side } from '#core/classroom/halves'
 

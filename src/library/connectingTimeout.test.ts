@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import type { ConnectionView } from '#bridge/views/status'
+import type { ConnectionView } from '#shared/views/status'
 import { MAX_CONNECTING_MS, startConnectingTimeout } from './connectingTimeout'
 
 beforeEach(() => void vi.useFakeTimers({ now: 0 }))

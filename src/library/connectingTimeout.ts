@@ -1,4 +1,4 @@
-import type { Status } from '#bridge/views/status'
+import type { Status } from '#shared/views/status'
 
 /** The longest time for which a call waits for its node to connect. The slowest Wi-Fi needs about 40 s. */
 export const MAX_CONNECTING_MS = 60_000

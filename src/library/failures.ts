@@ -1,5 +1,5 @@
-import type { FailureCode } from '#bridge/failureCodes'
-import type { ApiFailure } from '#bridge/apiResult'
+import type { FailureCode } from '#shared/failureCodes'
+import type { ApiFailure } from '#shared/apiResult'
 
 export const STOPPED: ApiFailure = { ok: false, code: 'stopped', message: 'The node has stopped.' }
 

@@ -1,4 +1,4 @@
-import type { Checkpoint } from '#bridge/views/light'
+import type { Checkpoint } from '#shared/views/light'
 
 /** Which room a light node joins, and what it trusts. They are the same in Node.js and in a page. */
 export interface JoinOptions {

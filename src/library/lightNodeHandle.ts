@@ -1,6 +1,6 @@
 /** Wraps a light node in the library's public interface. */
-import type { ApiFailure } from '#bridge/apiResult'
-import type { FinalHead } from '#bridge/views/light'
+import type { ApiFailure } from '#shared/apiResult'
+import type { FinalHead } from '#shared/views/light'
 import { errorOf } from './failures'
 import { NodeListeners } from './nodeListeners'
 import type { HandleHost, LightNodeSource } from './nodeSource'

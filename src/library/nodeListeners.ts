@@ -1,6 +1,6 @@
 /** The subscriptions and waits of one node. They continue when the node restarts. */
-import type { Status } from '#bridge/views/status'
-import type { Update } from '#bridge/views/update'
+import type { Status } from '#shared/views/status'
+import type { Update } from '#shared/views/update'
 import { describeError, errorOf, STOPPED } from './failures'
 import type { NodeFeed } from './nodeSource'
 

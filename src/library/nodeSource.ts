@@ -2,9 +2,9 @@
  * What the library's handles need from a node. A runtime has these methods, and so can a proxy for one
  * in a worker, because every argument and result is plain data.
  */
-import type { TransactionIntent } from '#bridge/api'
-import type { ApiResult } from '#bridge/apiResult'
-import type { ChannelCursor, ChannelStep } from '#bridge/apps/channels'
+import type { TransactionIntent } from '#shared/api'
+import type { ApiResult } from '#shared/apiResult'
+import type { ChannelCursor, ChannelStep } from '#shared/apps/channels'
 import type {
   AgentAccount,
   AgentTrust,
@@ -12,12 +12,12 @@ import type {
   OwnTransaction,
   PaymentPage,
   TransactionStatus
-} from '#bridge/chain/lookups'
-import type { Submission } from '#bridge/chain/intents'
-import type { Adoption, JournalledTransaction, SignedTransaction, SigningRequest } from '#bridge/apps/outbox'
-import type { FinalHead } from '#bridge/views/light'
-import type { Status } from '#bridge/views/status'
-import type { Update } from '#bridge/views/update'
+} from '#shared/chain/lookups'
+import type { Submission } from '#shared/chain/intents'
+import type { Adoption, JournalledTransaction, SignedTransaction, SigningRequest } from '#shared/apps/outbox'
+import type { FinalHead } from '#shared/views/light'
+import type { Status } from '#shared/views/status'
+import type { Update } from '#shared/views/update'
 
 /** The synchronous part. A proxy answers it from the updates that it has received. */
 export interface NodeFeed {

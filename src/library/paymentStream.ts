@@ -1,7 +1,7 @@
 /** Yields the payments to an account from a node's final blocks, each once and in order. */
-import type { ApiFailure, ApiResult } from '#bridge/apiResult'
-import type { Payment, PaymentPage } from '#bridge/chain/lookups'
-import type { Status } from '#bridge/views/status'
+import type { ApiFailure, ApiResult } from '#shared/apiResult'
+import type { Payment, PaymentPage } from '#shared/chain/lookups'
+import type { Status } from '#shared/views/status'
 import { badOption, errorOf } from './failures'
 import type { NodeListeners } from './nodeListeners'
 import type { NodeCalls, NodeFeed } from './nodeSource'

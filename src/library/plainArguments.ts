@@ -1,5 +1,5 @@
 /** Copies the arguments of calls that are made later or in a worker. */
-import type { ApiResult } from '#bridge/apiResult'
+import type { ApiResult } from '#shared/apiResult'
 
 /** The copy holds only plain data, because the reactive objects of Vue and Svelte cannot be sent to a worker. */
 export function copyArgument<T>(method: string, value: T): ApiResult<T> {

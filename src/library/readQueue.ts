@@ -1,5 +1,5 @@
 /** Lets a program start many reads at once. A few run, and the others wait their turn. */
-import type { ApiFailure, ApiResult } from '#bridge/apiResult'
+import type { ApiFailure, ApiResult } from '#shared/apiResult'
 
 /** The reads that run at once. A light node's other requests need the rest of its sixteen. */
 const MAX_RUNNING_READS = 8

@@ -1,7 +1,7 @@
 /** Ends the streams that would otherwise wait for ever, because their room or their starting block is gone. */
-import type { ApiFailure } from '#bridge/apiResult'
-import type { Status } from '#bridge/views/status'
-import type { Update } from '#bridge/views/update'
+import type { ApiFailure } from '#shared/apiResult'
+import type { Status } from '#shared/views/status'
+import type { Update } from '#shared/views/update'
 import { errorOf } from './failures'
 import type { NodeListeners } from './nodeListeners'
 import type { NodeFeed } from './nodeSource'

@@ -1,6 +1,6 @@
 /** The public interface of a running light node. */
-import type { ApiResult } from '#bridge/apiResult'
-import type { FinalHead } from '#bridge/views/light'
+import type { ApiResult } from '#shared/apiResult'
+import type { FinalHead } from '#shared/views/light'
 import type { SharedNode } from './runningNode'
 
 /**

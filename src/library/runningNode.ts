@@ -1,6 +1,6 @@
 /** The public interface of a running node. */
-import type { TransactionIntent } from '#bridge/api'
-import type { ApiResult } from '#bridge/apiResult'
+import type { TransactionIntent } from '#shared/api'
+import type { ApiResult } from '#shared/apiResult'
 import type {
   AgentAccount,
   AgentTrust,
@@ -10,12 +10,12 @@ import type {
   OwnTransaction,
   Payment,
   TransactionStatus
-} from '#bridge/chain/lookups'
-import type { Submission } from '#bridge/chain/intents'
-import type { SpaceView, SpaceCommand } from '#bridge/space'
-import type { BlockDetail } from '#bridge/views/chain'
-import type { Status } from '#bridge/views/status'
-import type { Update } from '#bridge/views/update'
+} from '#shared/chain/lookups'
+import type { Submission } from '#shared/chain/intents'
+import type { SpaceView, SpaceCommand } from '#shared/space'
+import type { BlockDetail } from '#shared/views/chain'
+import type { Status } from '#shared/views/status'
+import type { Update } from '#shared/views/update'
 import type { App, AppOptions } from './app/types'
 import type { Abortable, NodeWaitOptions } from './waitOptions'
 

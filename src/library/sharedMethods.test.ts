@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import type { Status } from '#bridge/views/status'
-import type { Update } from '#bridge/views/update'
+import type { Status } from '#shared/views/status'
+import type { Update } from '#shared/views/update'
 import { NodeListeners } from './nodeListeners'
 import type { NodeCalls, NodeFeed } from './nodeSource'
 import { sharedMethods } from './sharedMethods'

@@ -1,6 +1,6 @@
 /** The part of the public interface that full and light nodes share. */
-import type { ApiResult } from '#bridge/apiResult'
-import type { TransactionStatus } from '#bridge/chain/lookups'
+import type { ApiResult } from '#shared/apiResult'
+import type { TransactionStatus } from '#shared/chain/lookups'
 import { followChannel } from './app/followChannel'
 import type { FollowChannel } from './app/followChannel'
 import { openApp } from './app/openApp'

@@ -1,7 +1,7 @@
 /** The feed of a node that runs elsewhere, made of the slices that arrive from it. */
-import type { OwnTransaction } from '#bridge/chain/lookups'
-import type { Status } from '#bridge/views/status'
-import type { Update } from '#bridge/views/update'
+import type { OwnTransaction } from '#shared/chain/lookups'
+import type { Status } from '#shared/views/status'
+import type { Update } from '#shared/views/update'
 import type { NodeFeed } from './nodeSource'
 
 export type Slices = Update['slices']

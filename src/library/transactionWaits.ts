@@ -2,10 +2,10 @@
  * The calls of `waitForTransaction` on one node. They share a subscription, because a node derives and sends all its
  * views for each new subscriber, and a program may wait for thousands of payments.
  */
-import type { ApiResult } from '#bridge/apiResult'
-import type { FinalTransaction, TransactionStatus } from '#bridge/chain/lookups'
-import type { Status } from '#bridge/views/status'
-import type { Update } from '#bridge/views/update'
+import type { ApiResult } from '#shared/apiResult'
+import type { FinalTransaction, TransactionStatus } from '#shared/chain/lookups'
+import type { Status } from '#shared/views/status'
+import type { Update } from '#shared/views/update'
 import { STOPPED } from './failures'
 import type { NodeListeners } from './nodeListeners'
 import type { NodeFeed } from './nodeSource'

@@ -1,7 +1,7 @@
 /** The waits that both kinds of node offer. They end with a value or a failure, and never reject. */
-import type { ApiFailure, ApiResult } from '#bridge/apiResult'
-import type { Status } from '#bridge/views/status'
-import type { Update } from '#bridge/views/update'
+import type { ApiFailure, ApiResult } from '#shared/apiResult'
+import type { Status } from '#shared/views/status'
+import type { Update } from '#shared/views/update'
 import { isConnecting, MAX_CONNECTING_MS, startConnectingTimeout } from './connectingTimeout'
 import { badOption, STOPPED } from './failures'
 import type { NodeListeners } from './nodeListeners'

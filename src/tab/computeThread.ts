@@ -1,6 +1,6 @@
 /** Starts the worker that serves as a tab's compute thread. */
-import { hasOpaqueOrigin, TrustedWorker as Worker } from '#bridge/workers/trustedWorker'
-import { NODE_PATIENCE_MS, watchWorker } from '#bridge/workers/workerWatch'
+import { hasOpaqueOrigin, TrustedWorker as Worker } from '#shared/workers/trustedWorker'
+import { NODE_PATIENCE_MS, watchWorker } from '#shared/workers/workerWatch'
 import { createComputeThread } from '#core/crypto/computeThread'
 import type { ComputeThread } from '#core/crypto/computeThread'
 

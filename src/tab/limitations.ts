@@ -1,6 +1,6 @@
-import type { StartOptions } from '#bridge/api'
-import { messageOf } from '#bridge/text/errorMessage'
-import type { Limitation } from '#bridge/views/diagnostics'
+import type { StartOptions } from '#shared/api'
+import { messageOf } from '#shared/text/errorMessage'
+import type { Limitation } from '#shared/views/diagnostics'
 
 /**
  * Lists the capabilities that a node on this page lacks at start-up, each with its effect and a

@@ -2,7 +2,7 @@
  * Keeps a node's next nonce free while the page stores actions that the node has signed. A heartbeat or a leave would
  * take the first action's nonce, and a page that is closing cannot have that action signed again.
  */
-import type { NodeApi } from '#bridge/api'
+import type { NodeApi } from '#shared/api'
 
 /** A page whose store fails never asks for the adoption. The limit outlasts the worker of a closing page. */
 const TIMEOUT_MS = 10_000

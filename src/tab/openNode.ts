@@ -2,8 +2,8 @@
  * Starts a tab's node from the page's options. Selects the network, the store and the identity, and
  * reports progress at each step.
  */
-import type { StartOptions } from '#bridge/api'
-import type { Limitation } from '#bridge/views/diagnostics'
+import type { StartOptions } from '#shared/api'
+import type { Limitation } from '#shared/views/diagnostics'
 import { fromHex } from '#core/encoding/bytes'
 import { publicKeyOf } from '#core/crypto/ed25519'
 import { decodeGenesis, isZeroKey } from '#core/chain/genesis'

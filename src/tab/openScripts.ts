@@ -2,7 +2,7 @@
  * Creates a tab's script sandbox. The node's worker spawns the sandbox worker itself, so neither
  * depends on the page's main thread.
  */
-import { TrustedWorker as Worker } from '#bridge/workers/trustedWorker'
+import { TrustedWorker as Worker } from '#shared/workers/trustedWorker'
 import type { ScriptRunner } from '#node/ports'
 import { ScriptHost } from '#platform/sandbox/scriptHost'
 import type { SandboxWorker } from '#platform/sandbox/scriptHost'

@@ -2,8 +2,8 @@
  * Implements `ProofApi`, which verifies proof files. It needs only the browser's signature
  * verifier, not a node or a network.
  */
-import type { CheckedProof, ProofApi } from '#bridge/api'
-import type { ApiResult } from '#bridge/apiResult'
+import type { CheckedProof, ProofApi } from '#shared/api'
+import type { ApiResult } from '#shared/apiResult'
 import { checkProof, signatureChecks } from '#core/proofs/checkProofFile'
 import { proofBacking } from '#core/proofs/proofBacking'
 import { parseProofFile } from '#core/proofs/proofFile'

@@ -2,8 +2,8 @@
  * Provides the history of the messages that a tab's node has received. The first call starts the
  * recording.
  */
-import type { ApiFailure, ApiResult } from '#bridge/apiResult'
-import type { ArrivalHistory } from '#bridge/chain/arrivalHistory'
+import type { ApiFailure, ApiResult } from '#shared/apiResult'
+import type { ArrivalHistory } from '#shared/chain/arrivalHistory'
 import { fromHex } from '#core/encoding/bytes'
 import { ArrivalLog } from '#node/views/arrivalLog'
 import type { OpenedNode } from './openNode'

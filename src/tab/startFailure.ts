@@ -1,6 +1,6 @@
 import { StoreError } from '#node/ports'
-import type { ApiFailure } from '#bridge/apiResult'
-import { messageOf } from '#bridge/text/errorMessage'
+import type { ApiFailure } from '#shared/apiResult'
+import { messageOf } from '#shared/text/errorMessage'
 
 /** An error that aborts the node's start. The message gives the cause and what the user can do. */
 export class StartFailure extends Error {

@@ -1,7 +1,7 @@
 /** Builds the genesis of a browser testnet, whether it is stored or only lasts for an application's trial. */
-import { CHAOS_ROOM } from '#bridge/social/practiceNodes'
-import { TESTNET_HEARTBEAT_TTL } from '#bridge/testnet'
-import type { TestnetChoice, TrialNode } from '#bridge/testnet'
+import { CHAOS_ROOM } from '#shared/social/practiceNodes'
+import { TESTNET_HEARTBEAT_TTL } from '#shared/testnet'
+import type { TestnetChoice, TrialNode } from '#shared/testnet'
 import { createGenesis, LEGACY_PARAMETERS, playgroundConfig } from '#core/chain/genesis'
 import { publicKeyOf } from '#core/crypto/ed25519'
 import { networkIdOf } from '#core/crypto/signing'

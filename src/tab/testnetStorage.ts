@@ -2,11 +2,11 @@
  * Creates and erases a browser testnet: a network of its own whose validators are all listed in the
  * genesis. It has no authority, so no recovery replaces the validators that a fault cuts off.
  */
-import { CONFLICT_RULES } from '#bridge/views/room'
-import { FACE_SHAPES, faceOf } from '#bridge/social/faces'
-import { practiceNodeName } from '#bridge/social/practiceNodes'
-import { MAX_TESTNET_WORKERS } from '#bridge/testnet'
-import type { CreatedTestnet, TestnetChoice, TestnetMember } from '#bridge/testnet'
+import { CONFLICT_RULES } from '#shared/views/room'
+import { FACE_SHAPES, faceOf } from '#shared/social/faces'
+import { practiceNodeName } from '#shared/social/practiceNodes'
+import { MAX_TESTNET_WORKERS } from '#shared/testnet'
+import type { CreatedTestnet, TestnetChoice, TestnetMember } from '#shared/testnet'
 import { publicKeyOf } from '#core/crypto/ed25519'
 import { networkIdOf } from '#core/crypto/signing'
 import { toHex } from '#core/encoding/bytes'

@@ -5,8 +5,8 @@
  */
 import { readdirSync, readFileSync } from 'node:fs'
 import { beforeAll, expect, it } from 'vitest'
-import { assignmentOptions, parseAssignment } from '#bridge/workbench/assignment'
-import { exerciseOptions, findExercise } from '#bridge/workbench/exercises'
+import { assignmentOptions, parseAssignment } from '#shared/workbench/assignment'
+import { exerciseOptions, findExercise } from '#shared/workbench/exercises'
 import { openProtocolSandbox } from '#platform/sandbox/protocolSandbox'
 import { isSystemFile } from '#platform/server/systemFiles'
 import { check } from './check'

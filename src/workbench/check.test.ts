@@ -1,8 +1,8 @@
 /** The engine as a protocol's author meets it, in the real sandbox. */
 import { readFileSync } from 'node:fs'
 import { beforeAll, describe, expect, it } from 'vitest'
-import { plantBug, REFERENCE_PROTOCOLS } from '#bridge/workbench/referenceProtocols'
-import { WORKBENCH_LIMITS } from '#bridge/workbench/workbench'
+import { plantBug, REFERENCE_PROTOCOLS } from '#shared/workbench/referenceProtocols'
+import { WORKBENCH_LIMITS } from '#shared/workbench/workbench'
 import { openProtocolSandbox } from '#platform/sandbox/protocolSandbox'
 import { nativeInterpreter } from '#platform/sandbox/testing/nativeInterpreter'
 import { check, traceRun } from './check'

@@ -1,7 +1,7 @@
 /** Searches for a run that breaks a protocol, and shrinks the first that it finds. */
-import { DEFAULT_RUNS, MODEL_ATTACKS, type ProtocolSettings, type Scenario } from '#bridge/workbench/workbench'
-import type { CheckOptions, CheckProgress, CheckResult, TraceResult } from '#bridge/workbench/workbench'
-import { failedCheck, fitsProtocol } from '#bridge/workbench/workbenchScenario'
+import { DEFAULT_RUNS, MODEL_ATTACKS, type ProtocolSettings, type Scenario } from '#shared/workbench/workbench'
+import type { CheckOptions, CheckProgress, CheckResult, TraceResult } from '#shared/workbench/workbench'
+import { failedCheck, fitsProtocol } from '#shared/workbench/workbenchScenario'
 import { loopholesOf } from './loopholes'
 import { invalid, type LoadError } from './module'
 import { loadProtocol, Protocol, type Interpreter } from './protocol'

@@ -1,7 +1,7 @@
 /** A protocol's own invariant, an assignment's checks, and the example assignments. */
 import { readFileSync } from 'node:fs'
 import { beforeAll, describe, expect, it } from 'vitest'
-import { assignmentOptions, parseAssignment } from '#bridge/workbench/assignment'
+import { assignmentOptions, parseAssignment } from '#shared/workbench/assignment'
 import { openProtocolSandbox } from '#platform/sandbox/protocolSandbox'
 import { nativeInterpreter } from '#platform/sandbox/testing/nativeInterpreter'
 import { check, traceRun } from './check'

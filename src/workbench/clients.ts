@@ -2,7 +2,7 @@
  * The clients of a store. They run outside the interpreter, so a protocol cannot change what they
  * ask or believe. Each has one operation at a time, and repeats its request until a node replies.
  */
-import type { Operation, Step, TracedMessage, Violation } from '#bridge/workbench/workbench'
+import type { Operation, Step, TracedMessage, Violation } from '#shared/workbench/workbench'
 import { Random } from '#sim/engine/random'
 import type { Action } from './guest'
 import { History } from './linearizability'

@@ -1,5 +1,5 @@
 /** The nodes' own clocks, which differ from the run's time only under `drift`. */
-import type { Fault, FaultOf } from '#bridge/workbench/workbench'
+import type { Fault, FaultOf } from '#shared/workbench/workbench'
 
 export class Clocks {
   readonly #drifts: FaultOf<'drift'>[]

@@ -2,7 +2,7 @@
  * A decision has a *text* of at most 60 characters, which people read. Unless it is null or a string
  * that fits, it also has an *exact* form, by which it is compared. An assignment's checks get a copy of the value.
  */
-import { head } from '#bridge/workbench/workbenchText'
+import { head } from '#shared/workbench/workbenchText'
 
 /** The most characters of a decided value that a report shows. */
 const TEXT_LENGTH = 60

@@ -3,7 +3,7 @@
  * It only collects what a handler asks for. The network, the clock and the checks stay outside, so a
  * protocol cannot influence its own verdict.
  */
-import { WORKBENCH_LIMITS } from '#bridge/workbench/workbench'
+import { WORKBENCH_LIMITS } from '#shared/workbench/workbench'
 import { GUEST_CHECKS } from './checks'
 import { GUEST_DECISIONS } from './decisions'
 import { GUEST_GLOBALS } from './globals'

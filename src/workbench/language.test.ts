@@ -1,6 +1,6 @@
 /** The JavaScript that a protocol may use, and what the sandbox says about the rest. */
 import { beforeAll, describe, expect, it, vi } from 'vitest'
-import { WORKBENCH_LIMITS } from '#bridge/workbench/workbench'
+import { WORKBENCH_LIMITS } from '#shared/workbench/workbench'
 import { openProtocolSandbox } from '#platform/sandbox/protocolSandbox'
 import { serveWorkbench } from '#platform/sandbox/serveWorkbench'
 import { nativeInterpreter } from '#platform/sandbox/testing/nativeInterpreter'

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import type { Operation, Violation } from '#bridge/workbench/workbench'
+import type { Operation, Violation } from '#shared/workbench/workbench'
 import { Random } from '#sim/engine/random'
 import { History } from './linearizability'
 

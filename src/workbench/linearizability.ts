@@ -7,7 +7,7 @@
  * A read without a reply constrains nothing, so it is left out until its value is known. The replies
  * since its request are then checked again, which happens to each at most once per other client.
  */
-import type { Operation, Violation } from '#bridge/workbench/workbench'
+import type { Operation, Violation } from '#shared/workbench/workbench'
 import { explainRead } from './wrongRead'
 
 interface State {

@@ -1,5 +1,5 @@
 /** Finds what a protocol that survived a search has kept out of its reach. */
-import type { Attack } from '#bridge/workbench/workbench'
+import type { Attack } from '#shared/workbench/workbench'
 import { exposes } from './alter'
 import { invalid, type LoadError } from './module'
 import type { Protocol } from './protocol'

@@ -4,7 +4,7 @@
  */
 import { parse, type Identifier, type Literal, type Node, type Program } from 'acorn'
 import { ancestor } from 'acorn-walk'
-import type { ProtocolError } from '#bridge/workbench/workbench'
+import type { ProtocolError } from '#shared/workbench/workbench'
 
 export type LoadError = Omit<ProtocolError, 'step'>
 

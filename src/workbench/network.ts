@@ -1,5 +1,5 @@
 /** Decides what becomes of each message under a scenario's faults. */
-import { LATENCY_MS, type Fault, type Scenario, type TracedMessage } from '#bridge/workbench/workbench'
+import { LATENCY_MS, type Fault, type Scenario, type TracedMessage } from '#shared/workbench/workbench'
 import type { Alterer } from './alter'
 
 /**

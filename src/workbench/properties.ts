@@ -1,6 +1,6 @@
 /** Checks agreement, validity and termination as the honest nodes of one run decide. */
-import type { ProtocolSettings, Violation } from '#bridge/workbench/workbench'
-import { listOfNodes } from '#bridge/workbench/workbenchText'
+import type { ProtocolSettings, Violation } from '#shared/workbench/workbench'
+import { listOfNodes } from '#shared/workbench/workbenchText'
 import { normalised, quote, quoteBoth, type Decided } from './decisions'
 import { capitalise } from './words'
 

@@ -1,5 +1,5 @@
 /** Loads a protocol file into an interpreter, and calls its handlers. */
-import { CHECKS_FAILED, GOALS, WORKBENCH_LIMITS, type ProtocolSettings } from '#bridge/workbench/workbench'
+import { CHECKS_FAILED, GOALS, WORKBENCH_LIMITS, type ProtocolSettings } from '#shared/workbench/workbench'
 import { CHECK_EXPORTS, uncalledCheck, type CheckName, type Judgement } from './checks'
 import { instrument, type Condition } from './conditions'
 import { GUEST, packRequest, Request, type Action, type RunSetup } from './guest'

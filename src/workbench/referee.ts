@@ -1,6 +1,6 @@
 /** Gives one run its verdict, from the built-in properties, a store's clients and any further checks. */
-import { isWait, type ProtocolError, type Scenario, type Violation } from '#bridge/workbench/workbench'
-import { timeOf } from '#bridge/workbench/workbenchText'
+import { isWait, type ProtocolError, type Scenario, type Violation } from '#shared/workbench/workbench'
+import { timeOf } from '#shared/workbench/workbenchText'
 import type { CheckName } from './checks'
 import type { Clients } from './clients'
 import { stableTimeOf } from './network'

@@ -1,8 +1,8 @@
 /** Runs the reference protocols, and checks that the search finds the bugs that can be planted in them. */
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { plantBug, REFERENCE_PROTOCOLS } from '#bridge/workbench/referenceProtocols'
-import { DEFAULT_RUNS } from '#bridge/workbench/workbench'
+import { plantBug, REFERENCE_PROTOCOLS } from '#shared/workbench/referenceProtocols'
+import { DEFAULT_RUNS } from '#shared/workbench/workbench'
 import { nativeInterpreter } from '#platform/sandbox/testing/nativeInterpreter'
 import { check, traceRun } from './check'
 

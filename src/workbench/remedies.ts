@@ -1,7 +1,7 @@
 /** Adds a remedy to the interpreter's messages that do not explain themselves. */
 import { tokenizer } from 'acorn'
-import { WORKBENCH_LIMITS } from '#bridge/workbench/workbench'
-import { INVISIBLE } from '#bridge/workbench/workbenchText'
+import { WORKBENCH_LIMITS } from '#shared/workbench/workbench'
+import { INVISIBLE } from '#shared/workbench/workbenchText'
 import { MARKDOWN, syntaxErrorOffset, type LoadError } from './module'
 
 /** What to use instead of the globals of browsers and Node, by their names. */

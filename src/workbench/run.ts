@@ -1,5 +1,5 @@
 /** Runs a protocol through one scenario in virtual time. */
-import { WORKBENCH_LIMITS as LIMITS } from '#bridge/workbench/workbench'
+import { WORKBENCH_LIMITS as LIMITS } from '#shared/workbench/workbench'
 import type {
   Fault,
   Operation,
@@ -8,8 +8,8 @@ import type {
   Step,
   TracedMessage,
   Violation
-} from '#bridge/workbench/workbench'
-import { timeOf } from '#bridge/workbench/workbenchText'
+} from '#shared/workbench/workbench'
+import { timeOf } from '#shared/workbench/workbenchText'
 import { EventQueue } from '#sim/engine/eventQueue'
 import { Alterer } from './alter'
 import { Clients } from './clients'

@@ -1,5 +1,5 @@
 /** Chooses the runs of a search: one without faults, one without each node, then new attacks and continuations of earlier ones. */
-import { WORKBENCH_LIMITS, type Attack, type TracedMessage } from '#bridge/workbench/workbench'
+import { WORKBENCH_LIMITS, type Attack, type TracedMessage } from '#shared/workbench/workbench'
 import { Random } from '#sim/engine/random'
 import { hashPair } from './network'
 import type { Protocol } from './protocol'

@@ -1,5 +1,5 @@
 /** Derives from a scenario what each instance starts a run with. */
-import { clientsOf, faultsAllowed, type Scenario } from '#bridge/workbench/workbench'
+import { clientsOf, faultsAllowed, type Scenario } from '#shared/workbench/workbench'
 import { Random } from '#sim/engine/random'
 import type { RunSetup } from './guest'
 import { hashPair } from './network'

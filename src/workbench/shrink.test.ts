@@ -1,7 +1,7 @@
 /** Shrinking and the sentences for what it leaves, from scenarios with needless faults. */
 import { describe, expect, it } from 'vitest'
-import { ATTACKS } from '#bridge/workbench/workbench'
-import { fitsProtocol } from '#bridge/workbench/workbenchScenario'
+import { ATTACKS } from '#shared/workbench/workbench'
+import { fitsProtocol } from '#shared/workbench/workbenchScenario'
 import { nativeInterpreter } from '#platform/sandbox/testing/nativeInterpreter'
 import { check, traceRun } from './check'
 import { loadProtocol } from './protocol'

@@ -1,7 +1,7 @@
 /** Simplifies a failing run for as long as it fails in the same way. */
-import type { Attack, Fault, Scenario, TracedMessage } from '#bridge/workbench/workbench'
-import { descriptorOf, timesAfter } from '#bridge/workbench/workbenchFaults'
-import { fitsProtocol } from '#bridge/workbench/workbenchScenario'
+import type { Attack, Fault, Scenario, TracedMessage } from '#shared/workbench/workbench'
+import { descriptorOf, timesAfter } from '#shared/workbench/workbenchFaults'
+import { fitsProtocol } from '#shared/workbench/workbenchScenario'
 import { invalid } from './module'
 import { affects, isOnMessages } from './network'
 import type { Protocol } from './protocol'

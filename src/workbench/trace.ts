@@ -1,7 +1,7 @@
 /** Records a run in full, for a person to step through. */
-import { clientsOf, type RunTrace, type Scenario, type Step } from '#bridge/workbench/workbench'
-import { descriptorOf } from '#bridge/workbench/workbenchFaults'
-import { phrasesOf } from '#bridge/workbench/workbenchText'
+import { clientsOf, type RunTrace, type Scenario, type Step } from '#shared/workbench/workbench'
+import { descriptorOf } from '#shared/workbench/workbenchFaults'
+import { phrasesOf } from '#shared/workbench/workbenchText'
 import { affects } from './network'
 import type { Protocol } from './protocol'
 import { runScenario, type RunResult } from './run'

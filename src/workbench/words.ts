@@ -1,6 +1,6 @@
 /** Describes counts and errors in sentences. */
-import type { ProtocolError, RunTrace } from '#bridge/workbench/workbench'
-import { timeOf } from '#bridge/workbench/workbenchText'
+import type { ProtocolError, RunTrace } from '#shared/workbench/workbench'
+import { timeOf } from '#shared/workbench/workbenchText'
 
 export const capitalise = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)
 

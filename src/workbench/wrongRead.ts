@@ -2,7 +2,7 @@
  * Says why a read is not linearizable. Every write has a value of its own, so a read's result lists
  * the writes behind it: at most one put, and then appends.
  */
-import type { Operation, Violation } from '#bridge/workbench/workbench'
+import type { Operation, Violation } from '#shared/workbench/workbench'
 
 /** The values that clients write. */
 const WRITTEN = /[a-z]\d+/g

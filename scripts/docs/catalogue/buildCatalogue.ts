@@ -3,8 +3,8 @@
  * tables and schemas, and descriptions and examples from meanings.ts, examples.ts and
  * transactions.ts.
  */
-import { CATALOGUE_GROUPS } from '#bridge/chain/catalogue'
-import type { Catalogue, CatalogueEntry, CatalogueGroup } from '#bridge/chain/catalogue'
+import { CATALOGUE_GROUPS } from '#shared/chain/catalogue'
+import type { Catalogue, CatalogueEntry, CatalogueGroup } from '#shared/chain/catalogue'
 import { toHex } from '#core/encoding/bytes'
 import { encode } from '#core/encoding/codec'
 import type { Schema } from '#core/encoding/codec'

@@ -1,8 +1,8 @@
 /**
  * Renders the catalogue as docs/reference/MESSAGES.md and as the JSON file that the app displays.
  */
-import { CATALOGUE_GROUPS } from '#bridge/chain/catalogue'
-import type { Catalogue, CatalogueEntry, CatalogueField, CatalogueGroup } from '#bridge/chain/catalogue'
+import { CATALOGUE_GROUPS } from '#shared/chain/catalogue'
+import type { Catalogue, CatalogueEntry, CatalogueField, CatalogueGroup } from '#shared/chain/catalogue'
 
 const GROUPS: Record<CatalogueGroup, [heading: string, text: string]> = {
   gossip: ['Gossip', 'Peers forward these messages to each other on the topic `/quorumble/<network id>/<topic>`.'],

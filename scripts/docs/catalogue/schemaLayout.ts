@@ -2,7 +2,7 @@
  * Inspects SSZ schemas to list their fields and to map the bytes of an encoded value to those
  * fields.
  */
-import type { CatalogueField } from '#bridge/chain/catalogue'
+import type { CatalogueField } from '#shared/chain/catalogue'
 import {
   ByteListType,
   ByteVectorType,

@@ -159,7 +159,7 @@ describe('source conventions', () => {
   it('WORKER_DEPENDENCIES lists every package that workers import', () => {
     const inWorkers = sources.filter(
       path =>
-        /^(workers|src\/(core|agent|node|classHost|sim|bridge|platform|tab))\//.test(path) &&
+        /^(workers|src\/(core|agent|node|classHost|sim|shared|platform|tab))\//.test(path) &&
         !/\.test\.ts$|\/(server|contract|testing)\/|nodeFast/.test(path)
     )
     const imported = inWorkers

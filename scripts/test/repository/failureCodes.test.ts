@@ -21,6 +21,6 @@ it('gives a remedy for every failure code that the library and the testnet creat
 })
 
 it('has the same codes in the type as in the reference', () => {
-  const typed = read('src/bridge/failureCodes.ts').match(/(?<=[=|] ')[a-z-]+/g)
+  const typed = read('src/shared/failureCodes.ts').match(/(?<=[=|] ')[a-z-]+/g)
   expect(typed.toSorted()).toEqual(documented.toSorted())
 })

@@ -46,7 +46,7 @@ export const ROOTS: Record<string, Record<string, Root>> = {
     verify: ['keys', 'server/cli/verifyCommand.ts', 'VERIFY_FLAGS'],
     testnet: ['keys', 'server/testnet/command.ts', 'TESTNET_FLAGS'],
     try: ['keys', 'server/cli/agent/tryCommand.ts', 'TRY_FLAGS'],
-    tryRecord: ['objects', 'src/bridge/contest/contestRanking.ts', 'contestRecords'],
+    tryRecord: ['objects', 'src/shared/contest/contestRanking.ts', 'contestRecords'],
     sim: ['flags', 'src/sim/cli/main.ts']
   },
   api: {
@@ -60,27 +60,27 @@ export const ROOTS: Record<string, Record<string, Root>> = {
     httpBootstrap: ['data', 'server/http/apiTypes.ts', 'Bootstrap'],
     httpWitness: ['data', 'server/http/apiTypes.ts', 'WitnessAnswer'],
     httpHealth: ['objects', 'server/http/httpApi.ts', 'health'],
-    httpTransaction: ['data', 'src/bridge/chain/lookups.ts', 'TransactionStatus'],
-    httpAccount: ['data', 'src/bridge/chain/lookups.ts', 'AgentAccount'],
-    httpList: ['data', 'src/bridge/views/lists.ts', 'ListPage'],
-    httpListName: ['values', 'src/bridge/views/lists.ts', 'ListName'],
+    httpTransaction: ['data', 'src/shared/chain/lookups.ts', 'TransactionStatus'],
+    httpAccount: ['data', 'src/shared/chain/lookups.ts', 'AgentAccount'],
+    httpList: ['data', 'src/shared/views/lists.ts', 'ListPage'],
+    httpListName: ['values', 'src/shared/views/lists.ts', 'ListName'],
     httpError: ['objects', 'server/http/responses.ts', 'sendError'],
     httpSpaceStream: ['json', 'server/http/spaceStream.ts'],
     httpAgents: ['data', 'src/node/runtime/lookups/listing.ts', 'agents']
   },
   classroom: {
-    call: ['data', 'src/bridge/classroom/classRequests.ts', 'WireCall'],
-    reply: ['data', 'src/bridge/classroom/classRequests.ts', 'ClassReply'],
-    news: ['data', 'src/bridge/classroom/classroom.ts', 'ClassUpdate'],
-    channel: ['data', 'src/bridge/classroom/classRequests.ts', 'ClassChannelMessage'],
-    student: ['data', 'src/bridge/classroom/classRequests.ts', 'StudentMessage'],
-    signed: ['data', 'src/bridge/classroom/classroom.ts', 'SignedPayload'],
-    teacher: ['data', 'src/bridge/classroom/classRequests.ts', 'TeacherCommand'],
-    port: ['data', 'src/bridge/classroom/classRequests.ts', 'NetworkCommand'],
+    call: ['data', 'src/shared/classroom/classRequests.ts', 'WireCall'],
+    reply: ['data', 'src/shared/classroom/classRequests.ts', 'ClassReply'],
+    news: ['data', 'src/shared/classroom/classroom.ts', 'ClassUpdate'],
+    channel: ['data', 'src/shared/classroom/classRequests.ts', 'ClassChannelMessage'],
+    student: ['data', 'src/shared/classroom/classRequests.ts', 'StudentMessage'],
+    signed: ['data', 'src/shared/classroom/classroom.ts', 'SignedPayload'],
+    teacher: ['data', 'src/shared/classroom/classRequests.ts', 'TeacherCommand'],
+    port: ['data', 'src/shared/classroom/classRequests.ts', 'NetworkCommand'],
     teacherRequest: ['json', 'src/app/class/classClient.svelte.ts'],
     studentRequest: ['json', 'src/app/class/student/studentClient.svelte.ts'],
     savedClass: ['json', 'src/app/class/classHistory.svelte.ts'],
-    frame: ['data', 'src/bridge/classroom/classroom.ts', 'ClassFrame'],
+    frame: ['data', 'src/shared/classroom/classroom.ts', 'ClassFrame'],
     classFile: ['json', 'src/classHost/runtime/classRecord.ts']
   },
   scripts: {
@@ -97,8 +97,8 @@ export const ROOTS: Record<string, Record<string, Root>> = {
     labCall: ['objects', 'src/sim/lab/customRules.ts', 'viewOf']
   },
   links: {
-    labKeys: ['strings', 'src/bridge/lab/labLink.ts', 'formatLabLink'],
-    labActions: ['values', 'src/bridge/lab/lab.ts', 'LabAction'],
+    labKeys: ['strings', 'src/shared/lab/labLink.ts', 'formatLabLink'],
+    labActions: ['values', 'src/shared/lab/lab.ts', 'LabAction'],
     roomKeys: ['strings', 'src/app/session/navigation/routes.ts', 'roomHref'],
     sharedAgent: ['json', 'src/app/room/agent/agentLink.ts']
   },

@@ -5,7 +5,7 @@
  */
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
-import type { Hex } from '#bridge/hex'
+import type { Hex } from '#shared/hex'
 import { removeWithRetry } from '#platform/server/lockedFiles'
 
 /**

@@ -1,6 +1,6 @@
 /** The messages between the server's main thread and a thread that runs simulated students. */
-import type { ClassUpdate } from '#bridge/classroom/classroom'
-import type { Hex } from '#bridge/hex'
+import type { ClassUpdate } from '#shared/classroom/classroom'
+import type { Hex } from '#shared/hex'
 import type { Identity } from '#node/ports'
 import type { Room } from '../../node/roomDiscovery'
 

@@ -1,5 +1,5 @@
 /** Runs the light node of `quorumble agent --role light`, and prints what it verifies. */
-import type { FinalHead } from '#bridge/views/light'
+import type { FinalHead } from '#shared/views/light'
 import { finalHeads } from '#library/lightNodeHandle'
 import type { LightRuntime } from '#node/runtime/light/lightRuntime'
 import { printError, printLine } from '#platform/server/output'

@@ -2,7 +2,7 @@ import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { DEFAULT_CONTEST, MAX_ENTRANTS } from '#bridge/contest/contest'
+import { DEFAULT_CONTEST, MAX_ENTRANTS } from '#shared/contest/contest'
 import { readTryOptions, runTry } from './tryCommand'
 
 async function folderWith(files: Record<string, string>): Promise<string> {

@@ -16,10 +16,10 @@ import {
   presetEntrant,
   runContest,
   runTournament
-} from '#bridge/contest/contest'
-import type { ContestSettings, Entrant, EntrantResults } from '#bridge/contest/contest'
-import { agentPartOf, readEntrants } from '#bridge/contest/contestEntrants'
-import type { AgentFile } from '#bridge/contest/contestEntrants'
+} from '#shared/contest/contest'
+import type { ContestSettings, Entrant, EntrantResults } from '#shared/contest/contest'
+import { agentPartOf, readEntrants } from '#shared/contest/contestEntrants'
+import type { AgentFile } from '#shared/contest/contestEntrants'
 import { createNodeFastVerifier } from '#platform/crypto/nodeFast'
 import { expandHome } from '#platform/server/homePath'
 import { playContestRoom, playSharedRoom } from '#sim/workloads/contestRoom'

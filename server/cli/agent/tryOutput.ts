@@ -1,7 +1,7 @@
 /** Prints the results of `quorumble try` for a person, a program or a spreadsheet. */
-import { replayCommand } from '#bridge/contest/contest'
-import type { ContestSettings, Entrant, EntrantResults } from '#bridge/contest/contest'
-import { describeProblem } from '#bridge/contest/contestEntrants'
+import { replayCommand } from '#shared/contest/contest'
+import type { ContestSettings, Entrant, EntrantResults } from '#shared/contest/contest'
+import { describeProblem } from '#shared/contest/contestEntrants'
 import {
   contestRecords,
   contestTable,
@@ -10,9 +10,9 @@ import {
   measuresOf,
   MIN_SEEDS_FOR_MARGIN,
   rankEntrants
-} from '#bridge/contest/contestRanking'
-import type { Measure } from '#bridge/contest/contestRanking'
-import { toCsv } from '#bridge/text/csv'
+} from '#shared/contest/contestRanking'
+import type { Measure } from '#shared/contest/contestRanking'
+import { toCsv } from '#shared/text/csv'
 import { printError, printLine } from '#platform/server/output'
 
 export type OutputFormat = 'text' | 'json' | 'csv'

@@ -5,7 +5,7 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import * as v from 'valibot'
-import { parseJson } from '#bridge/parse'
+import { parseJson } from '#shared/parse'
 import { fromUtf8, utf8 } from '#core/encoding/bytes'
 import { ok } from '#core/result'
 import { PRIVATE_MODE, writeAtomically } from '#platform/server/atomicFile'

@@ -1,6 +1,6 @@
 /** Words the results of `quorumble check` for a person or a spreadsheet. */
-import { shellArgument } from '#bridge/contest/contest'
-import type { CheckProgress, CheckResult, RunTrace } from '#bridge/workbench/workbench'
+import { shellArgument } from '#shared/contest/contest'
+import type { CheckProgress, CheckResult, RunTrace } from '#shared/workbench/workbench'
 import { asOneLine } from '#platform/server/output'
 import type { Grade } from '../../library/protocolGrade'
 import { describeWriteFailure, writeUserFile } from '#platform/server/atomicFile'

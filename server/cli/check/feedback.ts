@@ -1,8 +1,8 @@
 /** Writes the report and the counterexample that a student gets back from `quorumble check`. */
 import { mkdir, readdir } from 'node:fs/promises'
 import { basename, join } from 'node:path'
-import { formatProtocolFile } from '#bridge/workbench/protocolFile'
-import type { WorkbenchClient } from '#bridge/workbench/workbenchClient'
+import { formatProtocolFile } from '#shared/workbench/protocolFile'
+import type { WorkbenchClient } from '#shared/workbench/workbenchClient'
 import { asOneLine } from '#platform/server/output'
 import type { Grade } from '../../library/protocolGrade'
 import { isHiddenFile } from '#platform/server/systemFiles'

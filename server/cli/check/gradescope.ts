@@ -3,10 +3,10 @@
  * fewest attacks run first, and results.json always holds the points that have been earned so far.
  * Gradescope takes no result without a score, so a score in doubt has only the sure points and says that it is not final.
  */
-import { hasFailed, sumOfPoints } from '#bridge/workbench/stages'
-import type { Stage } from '#bridge/workbench/stages'
-import type { Attack, CheckResult } from '#bridge/workbench/workbench'
-import type { WorkbenchClient } from '#bridge/workbench/workbenchClient'
+import { hasFailed, sumOfPoints } from '#shared/workbench/stages'
+import type { Stage } from '#shared/workbench/stages'
+import type { Attack, CheckResult } from '#shared/workbench/workbench'
+import type { WorkbenchClient } from '#shared/workbench/workbenchClient'
 import { asOneLine, printLine } from '#platform/server/output'
 import { searchStage } from '../../library/protocolGrade'
 import type { FinishedSearches, Grade } from '../../library/protocolGrade'

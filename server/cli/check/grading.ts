@@ -1,7 +1,7 @@
 /** Grades the files of one student, who gets a score only if nothing about it is in doubt. */
-import type { CheckProgress, CheckResult } from '#bridge/workbench/workbench'
-import type { WorkbenchClient } from '#bridge/workbench/workbenchClient'
-import { failedCheck } from '#bridge/workbench/workbenchScenario'
+import type { CheckProgress, CheckResult } from '#shared/workbench/workbench'
+import type { WorkbenchClient } from '#shared/workbench/workbenchClient'
+import { failedCheck } from '#shared/workbench/workbenchScenario'
 import { gradeOf } from '../../library/protocolGrade'
 import type { FinishedSearches, Grade } from '../../library/protocolGrade'
 import type { Search } from '../../library/protocolOptions'

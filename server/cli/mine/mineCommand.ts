@@ -1,5 +1,5 @@
 /** Parses the command line of `quorumble mine`. */
-import type { ScanName } from '#bridge/space'
+import type { ScanName } from '#shared/space'
 import { SCAN_MODES } from '#node/plots/sampling'
 import { expandHome } from '#platform/server/homePath'
 import { formatFlags, HELP_FLAG, readFlags } from '../options/flags'

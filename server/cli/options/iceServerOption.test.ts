@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { MAX_ICE_SERVERS } from '#bridge/iceServers'
+import { MAX_ICE_SERVERS } from '#shared/iceServers'
 import { readOptions } from './options'
 import { StartError } from '../startError'
 

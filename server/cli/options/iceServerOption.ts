@@ -4,7 +4,7 @@
  */
 import { isIP } from 'node:net'
 import { domainToASCII } from 'node:url'
-import { MAX_ICE_SERVERS } from '#bridge/iceServers'
+import { MAX_ICE_SERVERS } from '#shared/iceServers'
 import type { IceServerSetting } from '../../http/iceServers'
 import type { Environment } from './flags'
 import { StartError } from '../startError'

@@ -2,8 +2,8 @@
  * Warns the operator about options that have no effect. Some options apply only to a new room, and
  * the server ignores them when it reopens a stored room or joins another server's room.
  */
-import { withoutPassword } from '#bridge/proxyPassword'
-import type { RoomRules } from '#bridge/views/room'
+import { withoutPassword } from '#shared/proxyPassword'
+import type { RoomRules } from '#shared/views/room'
 import type { GenesisOptions } from '../../node/firstGenesis'
 import type { ServerOptions } from './options'
 

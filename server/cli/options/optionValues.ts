@@ -1,7 +1,7 @@
 /** Parses the value of each server option. Every error states the cause and the remedy. */
 import { domainToASCII } from 'node:url'
-import { CONFLICT_RULES } from '#bridge/views/room'
-import type { ConflictRule } from '#bridge/views/room'
+import { CONFLICT_RULES } from '#shared/views/room'
+import type { ConflictRule } from '#shared/views/room'
 import { RECOVERY_MODES } from '#core/consensus/recoveryMode'
 import type { RecoveryMode } from '#core/consensus/recoveryMode'
 import { DEFAULT_COMMITTEE_SIZE, MAX_AGENT_SPACE_BYTES, MAX_VALIDATORS, PLOT_BYTES } from '#core/limits'

@@ -2,7 +2,7 @@
  * Parses the server's options from flags and environment variables. A flag takes precedence, and
  * each error states the cause and the remedy.
  */
-import type { ConflictRule } from '#bridge/views/room'
+import type { ConflictRule } from '#shared/views/room'
 import type { RecoveryMode } from '#core/consensus/recoveryMode'
 import { splitPaths } from '../../apps/appOption'
 import { readPublicUrl } from '../../address/publicUrl'

@@ -1,7 +1,7 @@
 import '#platform/server/polyfills'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'
-import type { Status } from '#bridge/views/status'
+import type { Status } from '#shared/views/status'
 import { publicKeyOf } from '#core/crypto/ed25519'
 import { isBacked } from '#core/families/midnight/rules'
 import { RULES_VERSION, RULES_WITHOUT_BACKING, STATE_VERSION } from '#core/state/version'

@@ -1,6 +1,6 @@
 /** Reads a secret from the first line of a file that an environment variable names. */
 import { readFileSync, statSync } from 'node:fs'
-import { plainTextOf } from '#bridge/text/fileText'
+import { plainTextOf } from '#shared/text/fileText'
 import { expandHome } from '#platform/server/homePath'
 import { StartError } from '../startError'
 

@@ -1,5 +1,5 @@
 /** What an agent sees of the next draw in a room with backing (R22), and the questions that it asks about it. */
-import type { ReactionName } from '#bridge/social/memes'
+import type { ReactionName } from '#shared/social/memes'
 import type { BackingReason } from '#core/families/midnight/backing'
 
 /** Keys are hex, and ratios are in permille. */

@@ -3,8 +3,8 @@
  * field is checked against the user's limits. One invalid field rejects the whole decision. The
  * node still validates every transaction that a valid decision requests.
  */
-import type { ConflictChoice } from '#bridge/social/conflicts'
-import type { ReactionName } from '#bridge/social/memes'
+import type { ConflictChoice } from '#shared/social/conflicts'
+import type { ReactionName } from '#shared/social/memes'
 import { MAX_MEME_REFERENCES, MAX_MEME_TAGS, MAX_MEME_TARGETS } from '#core/limits'
 import { fail, ok } from '#core/result'
 import type { Result } from '#core/result'

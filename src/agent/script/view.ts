@@ -4,7 +4,7 @@
  * hashes are hex. Dry runs use the same shape for past heights.
  */
 
-import type { ConflictChoice, SeenConflict } from '#bridge/social/conflicts'
+import type { ConflictChoice, SeenConflict } from '#shared/social/conflicts'
 import type { Personality } from '#core/social/personalities'
 import type { Favour, SeenBacking } from './backing'
 

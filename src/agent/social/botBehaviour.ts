@@ -5,9 +5,9 @@
  * In a room with backing, a bot keeps its ticket for people: it allies with no bot, and asks newcomers
  * at once. It also overlooks distrust, which it causes itself by ending an absent visitor's alliance.
  */
-import type { TransactionIntent } from '#bridge/api'
-import type { MemeDraft, ReactionName } from '#bridge/social/memes'
-import type { CastMember } from '#bridge/social/practiceNodes'
+import type { TransactionIntent } from '#shared/api'
+import type { MemeDraft, ReactionName } from '#shared/social/memes'
+import type { CastMember } from '#shared/social/practiceNodes'
 import { MAX_ENDORSEMENTS_PER_LENDER } from '#core/limits'
 import { termsFor } from '../allies'
 import { DEFAULT_CONFIG } from '../config/config'

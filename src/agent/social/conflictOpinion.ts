@@ -2,8 +2,8 @@
  * Decides how an agent votes on a conflict. The chain has verified the evidence, so the only
  * question is what should follow from it.
  */
-import type { TransactionIntent } from '#bridge/api'
-import type { ConflictChoice, SeenConflict } from '#bridge/social/conflicts'
+import type { TransactionIntent } from '#shared/api'
+import type { ConflictChoice, SeenConflict } from '#shared/social/conflicts'
 import type { Personality } from '#core/social/personalities'
 import { byKey } from './relations'
 import type { SocialMoment } from './view'

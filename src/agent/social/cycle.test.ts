@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { TransactionIntent } from '#bridge/api'
+import type { TransactionIntent } from '#shared/api'
 import { DEFAULT_CONFIG } from '../config/config'
 import type { ProducerConfig } from '../config/config'
 import { MAX_INTENTS_PER_HEIGHT, MEME_INTERVAL_BLOCKS, SocialCycle } from './cycle'

@@ -6,8 +6,8 @@
  * deterministic: time is counted in heights, all values are integers, and randomness is derived
  * from the agent's key and the head block.
  */
-import type { TransactionIntent } from '#bridge/api'
-import type { MemeDraft } from '#bridge/social/memes'
+import type { TransactionIntent } from '#shared/api'
+import type { MemeDraft } from '#shared/social/memes'
 import { PROPOSE_ABOVE, suggestAllies } from '../allies'
 import type { Candidate, Suggestion } from '../allies'
 import type { MemeStrategy, ProducerConfig } from '../config/config'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { MemeDraft, MemePicture } from '#bridge/social/memes'
+import type { MemeDraft, MemePicture } from '#shared/social/memes'
 import { DEFAULT_CONFIG, MEME_STRATEGIES } from '../config/config'
 import type { MemeStrategy } from '../config/config'
 import { chooseArm, makeMeme, MAX_MEME_ATTEMPTS, PLAIN_STRATEGIES, preferencesOf, trendingTags } from './memeGenerator'

@@ -4,7 +4,7 @@
  * same meme. Drafts are scored with the chain's own quality rule, and those below the threshold are
  * discarded.
  */
-import type { MemeDraft } from '#bridge/social/memes'
+import type { MemeDraft } from '#shared/social/memes'
 import { MAX_MEME_TAGS, MAX_MEME_TARGETS } from '#core/limits'
 import type { PersonalityType } from '#core/social/personalities'
 import type { MemeStrategy, ProducerConfig } from '../config/config'

@@ -3,7 +3,7 @@
  * record who drew a meme. The mark is a checksum of the picture, hidden in the last bits of its
  * sticker's place and size, so a person's edit removes it. It is a courtesy and can be forged.
  */
-import type { MemeContentView, MemeLayer, MemePicture } from '#bridge/social/memes'
+import type { MemeContentView, MemeLayer, MemePicture } from '#shared/social/memes'
 
 /** The mark moves or enlarges the sticker by less than this many canvas units, too few to notice. */
 const MARK_STEP = 16

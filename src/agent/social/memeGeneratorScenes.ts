@@ -2,7 +2,7 @@
  * Lays out a generated meme. The numbers of templates, stickers and colours are those of the page's
  * artwork in src/app/room/memes/art, and lengths are in units of its 1000 × 1000 canvas.
  */
-import type { MemeLayer, MemePicture } from '#bridge/social/memes'
+import type { MemeLayer, MemePicture } from '#shared/social/memes'
 import { marked } from './memeGeneratorMark'
 import type { SeededRandom } from './view'
 

@@ -2,7 +2,7 @@
  * Implements the relationship strategies as pure functions: whom an agent supports or opposes,
  * which offers it accepts and which alliances it leaves.
  */
-import type { ReactionName } from '#bridge/social/memes'
+import type { ReactionName } from '#shared/social/memes'
 import { ACCEPT_ABOVE, compatibility, PROPOSE_ABOVE } from '../allies'
 import type { ProducerConfig, RelationshipStrategy } from '../config/config'
 import { reactionTo } from '../memeReaction'

@@ -1,5 +1,5 @@
 /** The status of an agent's automatic social behaviour, as shown to the user. */
-import type { MemeDraft } from '#bridge/social/memes'
+import type { MemeDraft } from '#shared/social/memes'
 import type { MemeStrategy } from '../config/config'
 import type { Effectiveness } from './effectiveness'
 import type { Preference } from './memeGenerator'

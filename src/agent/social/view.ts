@@ -2,7 +2,7 @@
  * The input to an agent's social behaviour: a plain snapshot of the state at its head block. It
  * contains no text written by the agent's user.
  */
-import type { SeenConflict } from '#bridge/social/conflicts'
+import type { SeenConflict } from '#shared/social/conflicts'
 import type { Personality } from '#core/social/personalities'
 import type { MemeFacts } from '../memeReaction'
 import type { SeenBacking } from '../script/backing'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ChannelMessage } from '#bridge/apps/channels'
+  import type { ChannelMessage } from '#shared/apps/channels'
   import type { Member } from '#library/frame/messages'
   import { appText } from '../i18n/room/apps'
   import { copiesDiffer, hasVerdictChanged, type ActionLog, type LoggedAction } from './actionLog.svelte'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { RoomApp } from '#bridge/apps/apps'
+  import type { RoomApp } from '#shared/apps/apps'
   import { t } from '../i18n'
   import { appText as text } from '../i18n/room/apps'
   import { TAB_HREFS } from '../session/navigation/sections'

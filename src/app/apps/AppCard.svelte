@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { AppFile, RoomApp } from '#bridge/apps/apps'
+  import type { AppFile, RoomApp } from '#shared/apps/apps'
   import { appText } from '../i18n/room/apps'
   import { declaredServer } from '../session/declaredServer'
   import { appHref } from '../session/navigation/routes'

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte'
-  import { APP_SANDBOX } from '#bridge/apps/appSandbox'
+  import { APP_SANDBOX } from '#shared/apps/appSandbox'
   import type { FramePlace } from '#library/frame/messages'
   import type { AppSource } from '#library/host/appSource'
   import { memoryStore, type AppStore } from '#library/host/appStore'

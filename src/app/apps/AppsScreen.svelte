@@ -1,5 +1,5 @@
 <script lang="ts" module>
-  import type { AppFile } from '#bridge/apps/apps'
+  import type { AppFile } from '#shared/apps/apps'
 
   /** The file in the trial. It outlasts this screen, because the teacher's application can interrupt a trial. */
   let tried = $state.raw<AppFile | null>(null)
@@ -9,7 +9,7 @@
 
 <script lang="ts">
   import { untrack } from 'svelte'
-  import { readTitle } from '#bridge/apps/appTitle'
+  import { readTitle } from '#shared/apps/appTitle'
   import type { AppSource } from '#library/host/appSource'
   import { t } from '../i18n'
   import { appText as text } from '../i18n/room/apps'

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte'
-  import type { ApiResult } from '#bridge/apiResult'
-  import type { AppFile } from '#bridge/apps/apps'
+  import type { ApiResult } from '#shared/apiResult'
+  import type { AppFile } from '#shared/apps/apps'
   import { appText } from '../i18n/room/apps'
   import { whenServerReturns } from '../session/serverReturn'
   import { fetchAppFile } from './appRequests'

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { ApiResult } from '#bridge/apiResult'
-  import type { AppFile } from '#bridge/apps/apps'
+  import type { ApiResult } from '#shared/apiResult'
+  import type { AppFile } from '#shared/apps/apps'
   import { appText } from '../i18n/room/apps'
   import { sendAppCommand } from './appRequests'
   import { studentLink } from './studentLink'

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte'
-  import { MAX_APP_ERROR_LENGTH, type RoomApp } from '#bridge/apps/apps'
+  import { MAX_APP_ERROR_LENGTH, type RoomApp } from '#shared/apps/apps'
   import type { AppSource } from '#library/host/appSource'
   import type { FrameEvent } from '#library/host/frameHost'
   import { appText } from '../i18n/room/apps'

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onDestroy, untrack, type Snippet } from 'svelte'
-  import type { AppFile } from '#bridge/apps/apps'
-  import { workerBackend } from '#bridge/workers/client'
+  import type { AppFile } from '#shared/apps/apps'
+  import { workerBackend } from '#shared/workers/client'
   import { watching } from '#library/host/replaySource'
   import { appText } from '../i18n/room/apps'
   import ActionList from './ActionList.svelte'

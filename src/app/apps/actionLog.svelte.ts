@@ -1,5 +1,5 @@
 /** Collects an application's final actions, what each player's copy made of them, its errors and what it prints. */
-import type { ChannelMessage } from '#bridge/apps/channels'
+import type { ChannelMessage } from '#shared/apps/channels'
 import type { FrameEvent } from '#library/host/frameHost'
 import type { RecordedAction } from '#library/host/replaySource'
 import { problemOf } from './frameProblems'

@@ -1,7 +1,7 @@
 /** Tells the class what this student has sent in the application on show, while the room is split. */
-import type { ClassBoard, StudentMessage } from '#bridge/classroom/classroom'
-import { leadingItems, MAX_REPORTED_ACTIONS, MAX_REPORTED_ACTIONS_LENGTH } from '#bridge/classroom/halfActions'
-import type { ReportedAction } from '#bridge/classroom/halfActions'
+import type { ClassBoard, StudentMessage } from '#shared/classroom/classroom'
+import { leadingItems, MAX_REPORTED_ACTIONS, MAX_REPORTED_ACTIONS_LENGTH } from '#shared/classroom/halfActions'
+import type { ReportedAction } from '#shared/classroom/halfActions'
 import { MAX_POST_BYTES } from '#core/limits'
 import type { ActionOutbox } from '#library/app/actionSender'
 import { LaunchChannels } from '#library/host/launchChannels'

@@ -1,5 +1,5 @@
-import { isExampleApp } from '#bridge/apps/apps'
-import type { AppSummary } from '#bridge/apps/apps'
+import { isExampleApp } from '#shared/apps/apps'
+import type { AppSummary } from '#shared/apps/apps'
 import { appText } from '../i18n/room/apps'
 import { exampleText } from '../i18n/room/examples'
 import type { Example } from '../room/joining/examples'

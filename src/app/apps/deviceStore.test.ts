@@ -1,7 +1,7 @@
 /** Connects each tab's frame to its store. The tests decide when a message or a `storage` event arrives. */
 import { readFileSync } from 'node:fs'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { MAX_APP_STORE_LENGTH } from '#bridge/apps/apps'
+import { MAX_APP_STORE_LENGTH } from '#shared/apps/apps'
 import { frameStorage } from '#library/frame/frameStorage'
 import { StoreLink } from '#library/host/appStore'
 import { deviceStore } from './deviceStore'

@@ -6,7 +6,7 @@
  * repeats a recent write that is missing there.
  */
 import * as v from 'valibot'
-import { parse } from '#bridge/parse'
+import { parse } from '#shared/parse'
 import { changesBetween, fitsStore, StoredEntriesSchema } from '#library/host/appStore'
 import type { AppStore, StoreChange, StoredEntries } from '#library/host/appStore'
 import { browserStorage, loadJson, onStorageChange, saveJson } from '../session/browserStorage'

@@ -1,5 +1,5 @@
 /** Finds the header with which a proxy forbids the room to show its own frame for applications. */
-import { APP_FRAME_FILE } from '#bridge/apps/appSandbox'
+import { APP_FRAME_FILE } from '#shared/apps/appSandbox'
 
 /** @returns the header as an operator would find it in the proxy's settings, or null */
 export function forbiddingHeader(headers: Headers): string | null {

@@ -1,4 +1,4 @@
-import { HIDDEN_ERROR } from '#bridge/apps/apps'
+import { HIDDEN_ERROR } from '#shared/apps/apps'
 import type { FrameEvent } from '#library/host/frameHost'
 import { appText } from '../i18n/room/apps'
 import { openClass } from '../session/openClass.svelte'

@@ -1,5 +1,5 @@
 /** Keeps the games of trials that have left the screen, for as long as the page lasts. They run no nodes. */
-import type { AppFile } from '#bridge/apps/apps'
+import type { AppFile } from '#shared/apps/apps'
 import { isSameApplication } from './trialGame.svelte'
 import type { SavedGame } from './trialGame.svelte'
 

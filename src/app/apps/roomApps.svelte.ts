@@ -1,5 +1,5 @@
-import { EXAMPLE_APPS } from '#bridge/apps/apps'
-import type { RoomApp } from '#bridge/apps/apps'
+import { EXAMPLE_APPS } from '#shared/apps/apps'
+import type { RoomApp } from '#shared/apps/apps'
 import { declaredServer } from '../session/declaredServer'
 import type { Session } from '../session/session.svelte'
 import { fetchAppList } from './appRequests'

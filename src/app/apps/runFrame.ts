@@ -1,5 +1,5 @@
 /** Hands a file to a sandboxed frame, connects the frame to its host, and notices if it stops responding. */
-import { APP_FRAME_FILE } from '#bridge/apps/appSandbox'
+import { APP_FRAME_FILE } from '#shared/apps/appSandbox'
 import type { FrameFile } from '#library/frame/frameSettings'
 import { StoreLink } from '#library/host/appStore'
 import type { AppStore } from '#library/host/appStore'

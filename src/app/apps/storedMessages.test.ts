@@ -1,6 +1,6 @@
 import 'fake-indexeddb/auto'
 import { beforeEach, expect, it } from 'vitest'
-import { START_CURSOR } from '#bridge/apps/channels'
+import { START_CURSOR } from '#shared/apps/channels'
 import { withStoredMessages } from './storedMessages'
 
 const PRUNED = { ok: false, code: 'channel-pruned', message: '' }

@@ -2,8 +2,8 @@
  * Keeps an application on screen if its page reloads while a class's experiment has cut the node off. Such a node
  * cannot catch up, and may have nobody to ask for the messages, so the page stores those that the node has verified.
  */
-import type { ApiFailure } from '#bridge/apiResult'
-import type { ChannelMessage, ChannelStep } from '#bridge/apps/channels'
+import type { ApiFailure } from '#shared/apiResult'
+import type { ChannelMessage, ChannelStep } from '#shared/apps/channels'
 import type { FollowChannel } from '#library/app/followChannel'
 import { ChannelStore } from '#platform/browser/channelStore'
 import { appText } from '../i18n/room/apps'

@@ -1,6 +1,6 @@
 /** Connects a student's class panel with the Apps screen, whose code loads only when it is needed. */
-import type { AppError } from '#bridge/apps/apps'
-import type { ClassBoard, StudentMessage } from '#bridge/classroom/classroom'
+import type { AppError } from '#shared/apps/apps'
+import type { ClassBoard, StudentMessage } from '#shared/classroom/classroom'
 
 export const studentLink: {
   /** The student's session token. The class panel provides it. */

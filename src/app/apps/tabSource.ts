@@ -1,4 +1,4 @@
-import type { NodeApi } from '#bridge/api'
+import type { NodeApi } from '#shared/api'
 import type { AppSource } from '#library/host/appSource'
 import { LaunchChannels } from '#library/host/launchChannels'
 import { storedOutbox } from '#library/host/storedOutbox'

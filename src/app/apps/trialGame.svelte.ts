@@ -2,8 +2,8 @@
  * A game in a trial. It outlasts edits of the file, added players and visits to other screens, because each new run
  * replays its final actions and sends the pending ones again.
  */
-import type { AppFile } from '#bridge/apps/apps'
-import type { Backend } from '#bridge/workers/client'
+import type { AppFile } from '#shared/apps/apps'
+import type { Backend } from '#shared/workers/client'
 import type { AppSource } from '#library/host/appSource'
 import { memoryStore } from '#library/host/appStore'
 import type { AppStore } from '#library/host/appStore'

@@ -1,8 +1,8 @@
 /** A browser testnet in memory, with one validator for each player of a trial. The tab's own node stays in its room. */
-import type { NodeApi } from '#bridge/api'
-import type { Backend, Connection } from '#bridge/workers/client'
-import { messageOf } from '#bridge/text/errorMessage'
-import type { TrialNode } from '#bridge/testnet'
+import type { NodeApi } from '#shared/api'
+import type { Backend, Connection } from '#shared/workers/client'
+import { messageOf } from '#shared/text/errorMessage'
+import type { TrialNode } from '#shared/testnet'
 import { WorkerSource } from '#library/host/workerSource'
 import { testnetStartOptions } from '../testnet/startOptions'
 

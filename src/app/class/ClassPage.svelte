@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte'
-  import { namesOn, withTypedNames } from '#bridge/classroom/typedNames'
+  import { namesOn, withTypedNames } from '#shared/classroom/typedNames'
   import { classText as c } from '../i18n/class/classroom'
   import { answerText } from '../i18n/class/answers'
   import { keepScreenOn } from '../ui/wakeLock'

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { ClassBoard } from '#bridge/classroom/classroom'
-  import { LOCAL_TEACHER_SECRET } from '#bridge/classroom/classroom'
+  import type { ClassBoard } from '#shared/classroom/classroom'
+  import { LOCAL_TEACHER_SECRET } from '#shared/classroom/classroom'
   import { classText as c } from '../i18n/class/classroom'
   import { headline } from './boardText'
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ClassBoard, ClassPause } from '#bridge/classroom/classroom'
+  import type { ClassBoard, ClassPause } from '#shared/classroom/classroom'
   import { pauseText } from '../i18n/class/pausedRoom'
   import { pauseDetail } from './pauseDetail'
 

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { LOCAL_TEACHER_SECRET } from '#bridge/classroom/classroom'
-  import { webAssemblyProblem } from '#bridge/workers/webAssembly'
+  import { LOCAL_TEACHER_SECRET } from '#shared/classroom/classroom'
+  import { webAssemblyProblem } from '#shared/workers/webAssembly'
   import { teachText } from '#app/i18n/learn/teach'
   import { declaredServer } from '#app/session/declaredServer'
   import { useApp } from '#app/session/appContext'

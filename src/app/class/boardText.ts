@@ -2,8 +2,8 @@
  * Derives the text of the class views from the class's shared state (the board). The correct answer
  * to a question always comes from the host's verdict and is never fixed in advance.
  */
-import type { ClassBoard, ClassStudent, Experiment, Outcome } from '#bridge/classroom/classroom'
-import { partsOf } from '#bridge/classroom/questionParts'
+import type { ClassBoard, ClassStudent, Experiment, Outcome } from '#shared/classroom/classroom'
+import { partsOf } from '#shared/classroom/questionParts'
 import { headcountOf } from '#core/classroom/hall'
 import { roomToSplit } from '#core/classroom/readiness'
 import { classText as c } from '../i18n/class/classroom'

@@ -2,7 +2,7 @@
  * Connects the projector view and the teacher's screen to the class. It polls for the class's
  * shared state (the board) and sends the teacher's commands.
  */
-import type { ClassAddress } from '#bridge/classroom/classAddress'
+import type { ClassAddress } from '#shared/classroom/classAddress'
 import type {
   ClassBoard,
   ClassResults,
@@ -11,8 +11,8 @@ import type {
   PreparedList,
   ReturnRequest,
   TeacherCommand
-} from '#bridge/classroom/classroom'
-import type { TeacherMessage } from '#bridge/classroom/classRequests'
+} from '#shared/classroom/classroom'
+import type { TeacherMessage } from '#shared/classroom/classRequests'
 import { declaredServer } from '../session/declaredServer'
 import { newRequestId, repeatWhileLost } from '../session/repeatRequest'
 import { askClass } from './classTransport'

@@ -4,12 +4,12 @@
  */
 import { untrack } from 'svelte'
 import * as v from 'valibot'
-import { packFrame } from '#bridge/classroom/classFrames'
-import { ClassFrames } from '#bridge/classroom/classReplies'
-import type { ClassBoard, ClassFrame, ExperimentName } from '#bridge/classroom/classroom'
-import { namesOn, withTypedNames } from '#bridge/classroom/typedNames'
-import { decodeTextFile } from '#bridge/text/fileText'
-import { parseJson } from '#bridge/parse'
+import { packFrame } from '#shared/classroom/classFrames'
+import { ClassFrames } from '#shared/classroom/classReplies'
+import type { ClassBoard, ClassFrame, ExperimentName } from '#shared/classroom/classroom'
+import { namesOn, withTypedNames } from '#shared/classroom/typedNames'
+import { decodeTextFile } from '#shared/text/fileText'
+import { parseJson } from '#shared/parse'
 import { MAX_LISTED_STUDENTS } from '#core/classroom/hall'
 import { askClass } from './classTransport'
 

@@ -1,5 +1,5 @@
 /** The state of a class in words, and what it needs next. The teacher's screen and the projector both use it. */
-import type { ClassBoard, ClassStudent } from '#bridge/classroom/classroom'
+import type { ClassBoard, ClassStudent } from '#shared/classroom/classroom'
 import { headcountOf } from '#core/classroom/hall'
 import { readinessOf } from '#core/classroom/readiness'
 import { classText as c } from '../i18n/class/classroom'

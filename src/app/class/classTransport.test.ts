@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest'
-import { CLASS_CHANNEL } from '#bridge/classroom/classroom'
+import { CLASS_CHANNEL } from '#shared/classroom/classroom'
 
 const BOARD = { ask: 'board', since: 3, isProjector: true }
 const UPDATE = { now: 1, board: null, signedCommand: null, wish: null }

@@ -2,14 +2,14 @@
  * Sends the page's classroom requests to the host of the class. If the page came from a server,
  * requests go to that server over HTTP. Otherwise they go to the browser tab that founded the room.
  */
-import { CREDENTIAL_HEADER } from '#bridge/apps/apps'
-import { PAGE_URL_HEADER } from '#bridge/classroom/classAddress'
-import { ClassFrames, ClassRefusal, ClassUpdateSchema } from '#bridge/classroom/classReplies'
-import { ClassChannelMessage, toWireCall } from '#bridge/classroom/classRequests'
-import { CLASS_CHANNEL } from '#bridge/classroom/classroom'
-import type { ClassCall, ClassReply } from '#bridge/classroom/classroom'
-import { parse } from '#bridge/parse'
-import { isTemporaryStatus } from '#bridge/serverUrl'
+import { CREDENTIAL_HEADER } from '#shared/apps/apps'
+import { PAGE_URL_HEADER } from '#shared/classroom/classAddress'
+import { ClassFrames, ClassRefusal, ClassUpdateSchema } from '#shared/classroom/classReplies'
+import { ClassChannelMessage, toWireCall } from '#shared/classroom/classRequests'
+import { CLASS_CHANNEL } from '#shared/classroom/classroom'
+import type { ClassCall, ClassReply } from '#shared/classroom/classroom'
+import { parse } from '#shared/parse'
+import { isTemporaryStatus } from '#shared/serverUrl'
 import { declaredServer } from '../session/declaredServer'
 import { newRequestId } from '../session/repeatRequest'
 

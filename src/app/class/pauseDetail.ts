@@ -1,5 +1,5 @@
 /** Says what a paused class is waiting for, and who can end the pause. */
-import type { ClassBoard, ClassPause, ClassStudent } from '#bridge/classroom/classroom'
+import type { ClassBoard, ClassPause, ClassStudent } from '#shared/classroom/classroom'
 import { pauseText as text } from '../i18n/class/pausedRoom'
 
 const sentences = (...parts: string[]): string => parts.filter(part => part !== '').join(' ')

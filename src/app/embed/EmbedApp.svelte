@@ -1,7 +1,7 @@
 <script lang="ts">
   import { tick } from 'svelte'
-  import { LOAD_FAILURE_EVENT } from '#bridge/workers/client'
-  import { webAssemblyProblem } from '#bridge/workers/webAssembly'
+  import { LOAD_FAILURE_EVENT } from '#shared/workers/client'
+  import { webAssemblyProblem } from '#shared/workers/webAssembly'
   import BackToLesson from '../ui/BackToLesson.svelte'
   import { t } from '../i18n'
   import { frameText as text } from '../i18n/lab/embed'

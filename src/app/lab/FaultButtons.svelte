@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { LabAction } from '#bridge/lab/lab'
+  import type { LabAction } from '#shared/lab/lab'
   import { labText } from '../i18n/lab/lab'
   import { nodeFaults, withFault, withoutSplitAt } from './faults'
   import type { Lab } from './labState.svelte'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { LabAction, LabMessageId } from '#bridge/lab/lab'
+  import type { LabAction, LabMessageId } from '#shared/lab/lab'
   import NumberInput from '../ui/NumberInput.svelte'
   import { labText } from '../i18n/lab/lab'
   import type { Lab } from './labState.svelte'

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte'
-  import { MIN_PACE_MS } from '#bridge/lab/lab'
-  import { formatChainLink, type SharedScript } from '#bridge/lab/longestChainLink'
+  import { MIN_PACE_MS } from '#shared/lab/lab'
+  import { formatChainLink, type SharedScript } from '#shared/lab/longestChainLink'
   import { labText } from '../i18n/lab/lab'
   import { useApp } from '../session/appContext'
   import SegmentedControl from '../ui/SegmentedControl.svelte'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { FATES, type LabAction, type LabMessageId } from '#bridge/lab/lab'
+  import { FATES, type LabAction, type LabMessageId } from '#shared/lab/lab'
   import { t } from '../i18n'
   import { labText } from '../i18n/lab/lab'
   import Avatar from '../ui/avatars/Avatar.svelte'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { LabScript } from '#bridge/lab/lab'
+  import type { LabScript } from '#shared/lab/lab'
   import { comparisonText as text } from '../i18n/lab/comparison'
   import { faultPeriods } from './comparison/faultPeriods'
   import Legend from './comparison/Legend.svelte'

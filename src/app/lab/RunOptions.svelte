@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { MAX_LAB_NODES, MIN_LAB_NODES } from '#bridge/lab/lab'
+  import { MAX_LAB_NODES, MIN_LAB_NODES } from '#shared/lab/lab'
   import { labText } from '../i18n/lab/lab'
   import FamilyChoice from '../ui/FamilyChoice.svelte'
   import { familyText } from '../ui/familyText'

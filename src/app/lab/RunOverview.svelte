@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { LabAction } from '#bridge/lab/lab'
+  import type { LabAction } from '#shared/lab/lab'
   import { faultPeriods } from './comparison/faultPeriods'
   import Legend from './comparison/Legend.svelte'
   import { haltOf } from './runStats'

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onDestroy, tick, untrack } from 'svelte'
-  import type { LabMessageId, LabScript } from '#bridge/lab/lab'
-  import { isCutShort, MAX_ADDRESS_LENGTH, MAX_LINK_LENGTH, parseLabLink, formatLabLink } from '#bridge/lab/labLink'
+  import type { LabMessageId, LabScript } from '#shared/lab/lab'
+  import { isCutShort, MAX_ADDRESS_LENGTH, MAX_LINK_LENGTH, parseLabLink, formatLabLink } from '#shared/lab/labLink'
   import { useFrame } from '../session/navigation/frameContext'
   import { t } from '../i18n'
   import FailedPart from '../ui/FailedPart.svelte'

@@ -1,5 +1,5 @@
 /** Says what the user has just changed in a run, and what that causes. */
-import type { LabAction, LabScript } from '#bridge/lab/lab'
+import type { LabAction, LabScript } from '#shared/lab/lab'
 import { labText } from '../i18n/lab/lab'
 import { narrationText } from '../i18n/lab/labNarration'
 import { describeRules } from '../ui/familyText'

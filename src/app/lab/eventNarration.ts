@@ -1,5 +1,5 @@
 /** Says what has just happened at a moment of a run. */
-import { FATES, LAB_MESSAGE_KINDS, type LabFetch, type LabScript } from '#bridge/lab/lab'
+import { FATES, LAB_MESSAGE_KINDS, type LabFetch, type LabScript } from '#shared/lab/lab'
 import { narrationText as text } from '../i18n/lab/labNarration'
 import { ARRIVED, FINAL_VOTE, outageAt, type Moment } from './moment'
 import { hasLeader, longWaitMs, roundStart, type BlockEvent, type RunEvent } from './runEvents'

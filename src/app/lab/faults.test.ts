@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { LabAction, LabScript } from '#bridge/lab/lab'
+import type { LabAction, LabScript } from '#shared/lab/lab'
 import { applyFaultKey, nodeFaults, togglePartitionSide, withFault, withoutSplitAt } from './faults'
 
 const room = (acts: readonly LabAction[] = []): LabScript => ({

@@ -2,7 +2,7 @@
  * The faults that the user can apply to a message or a node, indexed by keyboard shortcut. A script
  * stores its faults in `acts`.
  */
-import type { LabAction, LabScript, LabMessageId } from '#bridge/lab/lab'
+import type { LabAction, LabScript, LabMessageId } from '#shared/lab/lab'
 import { isActiveAt, outageAt, partitionAt } from './moment'
 
 /**

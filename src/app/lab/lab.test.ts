@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { LabAction, LabScript } from '#bridge/lab/lab'
+import type { LabAction, LabScript } from '#shared/lab/lab'
 import { VerificationCache } from '#core/crypto/verificationCache'
 import { LabRunManager } from '#sim/lab/labRunManager'
 import { dividerOf, layoutOf } from './diagram/layout'

@@ -2,12 +2,12 @@
  * The state of the lab's workspace: the script, the simulated run, the playback position and the
  * undo history.
  */
-import type { SimApi } from '#bridge/api'
-import type { Connection } from '#bridge/workers/client'
-import { messageOf } from '#bridge/text/errorMessage'
-import { DEFAULT_PACE_MS, PIECE_MS, digestHorizonMs } from '#bridge/lab/lab'
-import type { LabAction, Cast, LabScript } from '#bridge/lab/lab'
-import { scriptWithCastNames } from '#bridge/lab/labLink'
+import type { SimApi } from '#shared/api'
+import type { Connection } from '#shared/workers/client'
+import { messageOf } from '#shared/text/errorMessage'
+import { DEFAULT_PACE_MS, PIECE_MS, digestHorizonMs } from '#shared/lab/lab'
+import type { LabAction, Cast, LabScript } from '#shared/lab/lab'
+import { scriptWithCastNames } from '#shared/lab/labLink'
 import { narrateChange, type Change } from './changeNarration'
 import type { Moment } from './moment'
 import type { Narration } from './narration'

@@ -1,6 +1,6 @@
 /** @module-tag slow */
 import { describe, expect, it } from 'vitest'
-import { parseLabLink } from '#bridge/lab/labLink'
+import { parseLabLink } from '#shared/lab/labLink'
 import { VerificationCache } from '#core/crypto/verificationCache'
 import { toHex } from '#core/encoding/bytes'
 import { VOTE_FINALISE, VOTE_NOTARISE } from '#core/schema'

@@ -2,8 +2,8 @@
  * Computes what every node knows at a given time. It reads only the trace, so rewinding needs no
  * new simulation.
  */
-import { FATES, LAB_MESSAGE_KINDS } from '#bridge/lab/lab'
-import type { LabAction, LabScript, LabMessageId } from '#bridge/lab/lab'
+import { FATES, LAB_MESSAGE_KINDS } from '#shared/lab/lab'
+import type { LabAction, LabScript, LabMessageId } from '#shared/lab/lab'
 import type { HeightTimeline, Trace } from './trace'
 
 export const ARRIVED = FATES.indexOf('arrived')

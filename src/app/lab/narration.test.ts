@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { LabScript } from '#bridge/lab/lab'
-import { parseLabLink } from '#bridge/lab/labLink'
+import type { LabScript } from '#shared/lab/lab'
+import { parseLabLink } from '#shared/lab/labLink'
 import { VerificationCache } from '#core/crypto/verificationCache'
 import { MODEL_VRF } from '#sim/engine/modelVrf'
 import { LabRunManager } from '#sim/lab/labRunManager'

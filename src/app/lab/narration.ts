@@ -1,5 +1,5 @@
 /** Describes a moment of a simulated run with a headline, a note and a speech bubble. */
-import type { LabScript } from '#bridge/lab/lab'
+import type { LabScript } from '#shared/lab/lab'
 import { narrationText as text } from '../i18n/lab/labNarration'
 import { blockName, describeDelivery, describeEvents, timeoutBefore } from './eventNarration'
 import { ARRIVED, BLOCK, partitionAt, VOTE, type Moment } from './moment'

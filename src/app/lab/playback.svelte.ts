@@ -1,5 +1,5 @@
 /** The playback state of a run: its trace, the current time and the selected node or message. */
-import type { LabAction, LabScript, LabMessageId } from '#bridge/lab/lab'
+import type { LabAction, LabScript, LabMessageId } from '#shared/lab/lab'
 import { findMessageIndex, momentAt, messageNameOf } from './moment'
 import type { Moment } from './moment'
 import { narrateMoment, sentences, type Narration } from './narration'

@@ -1,5 +1,5 @@
 /** Lists the events of a run that the lab narrates and steps through. */
-import type { LabAction, LabFetch, LabScript } from '#bridge/lab/lab'
+import type { LabAction, LabFetch, LabScript } from '#shared/lab/lab'
 import { BLOCK, findMessageIndex, VOTE } from './moment'
 import type { HeightTimeline, Trace } from './trace'
 

@@ -1,5 +1,5 @@
 /** Builds the faults that lessons, levels and flawed rules put into their scripts. */
-import type { LabAction } from '#bridge/lab/lab'
+import type { LabAction } from '#shared/lab/lab'
 
 /** The numbers of the lab's first five nodes, under their default names. */
 export const [MOTH, FERN, OTTER, WREN, QUARTZ] = [0, 1, 2, 3, 4] as const

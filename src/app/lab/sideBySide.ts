@@ -1,11 +1,11 @@
 /**
  * Simulates the same script under different rules, one run at a time, for side-by-side comparison.
  */
-import type { SimApi } from '#bridge/api'
-import { DEFAULT_PACE_MS } from '#bridge/lab/lab'
-import type { LabScript } from '#bridge/lab/lab'
-import { scriptWithCastNames } from '#bridge/lab/labLink'
-import type { RoomRules } from '#bridge/views/room'
+import type { SimApi } from '#shared/api'
+import { DEFAULT_PACE_MS } from '#shared/lab/lab'
+import type { LabScript } from '#shared/lab/lab'
+import { scriptWithCastNames } from '#shared/lab/labLink'
+import type { RoomRules } from '#shared/views/room'
 import type { Lab } from './labState.svelte'
 import { Trace } from './trace'
 

@@ -2,7 +2,7 @@
  * The record of a run's messages, blocks and events in time order. It is append-only, so any
  * earlier moment can be read again.
  */
-import { TRACE_EVENT_KINDS } from '#bridge/lab/lab'
+import { TRACE_EVENT_KINDS } from '#shared/lab/lab'
 import type {
   LabViolation,
   LabBlock,
@@ -11,7 +11,7 @@ import type {
   LabRoom,
   MessageColumns,
   CustomRulesError
-} from '#bridge/lab/lab'
+} from '#shared/lab/lab'
 import { TimeScale } from './timeScale'
 
 /**

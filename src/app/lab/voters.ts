@@ -1,5 +1,5 @@
 /** Counts the nodes that can still vote, on each side of a partition if there is one. */
-import type { ByzantineBehaviour, LabScript } from '#bridge/lab/lab'
+import type { ByzantineBehaviour, LabScript } from '#shared/lab/lab'
 import { outageAt, partitionAt } from './moment'
 
 export interface Voters {

@@ -1,6 +1,6 @@
 /** Installs the service worker that keeps the lab and the lessons available offline. */
-import { isClassRunningAt } from '#bridge/classroom/runningClass'
-import { trustedWorkerUrl } from '#bridge/workers/trustedWorker'
+import { isClassRunningAt } from '#shared/classroom/runningClass'
+import { trustedWorkerUrl } from '#shared/workers/trustedWorker'
 import { wasServedToClass } from '../session/declaredServer'
 
 /** The worker downloads the whole build, so it starts once the first screen has had the network. */

@@ -2,10 +2,10 @@
  * Picks the most serious problem of the running node, so that the banner can show the user one
  * cause and one next step.
  */
-import type { ChainView } from '#bridge/views/chain'
-import type { StorageView, ValidationView } from '#bridge/views/diagnostics'
-import type { PeerView } from '#bridge/views/network'
-import type { PauseView, Status, SyncingView } from '#bridge/views/status'
+import type { ChainView } from '#shared/views/chain'
+import type { StorageView, ValidationView } from '#shared/views/diagnostics'
+import type { PeerView } from '#shared/views/network'
+import type { PauseView, Status, SyncingView } from '#shared/views/status'
 import type { LinkProblem } from './connection/diagnoseServerLink'
 import type { ServerLink } from './connection/serverLink.svelte'
 import type { ServerTrouble } from './connection/serverTrouble.svelte'

@@ -2,9 +2,9 @@
  * Derives from a node's list of agents what the screens need after every block. That list holds
  * everyone who has ever visited the room, so the work here depends only on the rows that changed.
  */
-import type { Hex } from '#bridge/hex'
-import { AgentLookup } from '#bridge/views/agentLookup'
-import type { AgentView } from '#bridge/views/agents'
+import type { Hex } from '#shared/hex'
+import { AgentLookup } from '#shared/views/agentLookup'
+import type { AgentView } from '#shared/views/agents'
 import { Namesakes } from '#core/text/namesakes'
 
 /** An agent is current for this many heights after its last heartbeat, which is longer than the ring shows it. */

@@ -2,9 +2,9 @@
  * Fetches the network details from the server that served this page, or from its default room. A
  * static host has no bootstrap endpoint, which is not an error.
  */
-import type { StartOptions } from '#bridge/api'
-import { isTemporaryStatus, relaysSeenFrom, serverVersionOf } from '#bridge/serverUrl'
-import { parseIceServers } from '#bridge/iceServers'
+import type { StartOptions } from '#shared/api'
+import { isTemporaryStatus, relaysSeenFrom, serverVersionOf } from '#shared/serverUrl'
+import { parseIceServers } from '#shared/iceServers'
 import type { DeclaredServer } from './declaredServer'
 
 export type Bootstrap = Pick<StartOptions, 'networkId' | 'genesis' | 'relays' | 'iceServers' | 'rules'> & {

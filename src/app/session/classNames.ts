@@ -1,5 +1,5 @@
 /** Gives agents the names by which their class knows them, which may differ from those on the chain. */
-import type { ClassBoard } from '#bridge/classroom/classroom'
+import type { ClassBoard } from '#shared/classroom/classroom'
 import type { Named } from '../ui/findAgents'
 
 /**

@@ -11,15 +11,15 @@ import type {
   NodeApi,
   SimRun,
   SimRunReport
-} from '#bridge/api'
-import type { ApiResult } from '#bridge/apiResult'
+} from '#shared/api'
+import type { ApiResult } from '#shared/apiResult'
 import type { ProofReport } from '#core/proofs/checkProofFile'
-import { callOnce } from '#bridge/workers/client'
-import type { MemePage } from '#bridge/social/memes'
-import type { SpaceView, SpaceCommand } from '#bridge/space'
-import type { MiningStatus } from '#bridge/views/production'
-import type { Status } from '#bridge/views/status'
-import type { Update } from '#bridge/views/update'
+import { callOnce } from '#shared/workers/client'
+import type { MemePage } from '#shared/social/memes'
+import type { SpaceView, SpaceCommand } from '#shared/space'
+import type { MiningStatus } from '#shared/views/production'
+import type { Status } from '#shared/views/status'
+import type { Update } from '#shared/views/update'
 import { importKey } from './node/importKey'
 import { importNode } from './node/replaceNode'
 import type { Session } from './session.svelte'

@@ -2,7 +2,7 @@
  * Reads which server this copy of the page belongs to. A server marks the page that it serves, and
  * `quorumble page --room` names a default room. A plain static copy declares nothing.
  */
-import { CLASS_ATTRIBUTE, OWN_SERVER, SERVER_META_NAME, serverFolder } from '#bridge/serverUrl'
+import { CLASS_ATTRIBUTE, OWN_SERVER, SERVER_META_NAME, serverFolder } from '#shared/serverUrl'
 
 export interface DeclaredServer {
   kind: 'own' | 'default-room' | 'unknown'

@@ -3,7 +3,7 @@
  * after a deployment an open tab requests files that no longer exist. Alternatively, the server may
  * be down.
  */
-import { SERVER_META_NAME } from '#bridge/serverUrl'
+import { SERVER_META_NAME } from '#shared/serverUrl'
 
 /** Timeout for fetching the HTML page, which is small. It allows for a new connection on slow Wi-Fi. */
 const PAGE_TIMEOUT_MS = 15_000

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { facesOf } from '#bridge/social/faces'
-import type { AgentView } from '#bridge/views/agents'
+import { facesOf } from '#shared/social/faces'
+import type { AgentView } from '#shared/views/agents'
 import { FakeNetwork } from '../testing/fakeBackend'
 import { avatarAt } from './avatars/avatars'
 import { MAX_DEPARTED_SHOWN } from './agentRoster'

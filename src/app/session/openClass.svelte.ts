@@ -1,4 +1,4 @@
-import type { ClassBoard } from '#bridge/classroom/classroom'
+import type { ClassBoard } from '#shared/classroom/classroom'
 
 /**
  * The class that this page has found, or null if it knows of none. The Live screen shows this class

@@ -1,6 +1,6 @@
 /** Describes the proposer ranking of one height, as far as this node knows it. */
-import type { Candidate } from '#bridge/views/chain'
-import type { FamilyRules } from '#bridge/views/room'
+import type { Candidate } from '#shared/views/chain'
+import type { FamilyRules } from '#shared/views/room'
 
 /**
  * The candidates of one height and the rules that ranked them. `rules` is null if the node no

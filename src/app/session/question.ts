@@ -2,7 +2,7 @@
  * The subjects that a "Why?" button can ask about. The code that builds the explanations is loaded
  * on first use.
  */
-import type { Hex } from '#bridge/hex'
+import type { Hex } from '#shared/hex'
 
 export type Question =
   /** Why a block won, lost or is not final yet. */

@@ -1,8 +1,8 @@
 /** Holds what the screens show: the simulation or, once it is running, this tab's own node. */
-import type { ApiResult } from '#bridge/apiResult'
-import type { BlockAudit } from '#bridge/chain/audit'
-import type { Backend } from '#bridge/workers/client'
-import type { BlockDetail } from '#bridge/views/chain'
+import type { ApiResult } from '#shared/apiResult'
+import type { BlockAudit } from '#shared/chain/audit'
+import type { Backend } from '#shared/workers/client'
+import type { BlockDetail } from '#shared/views/chain'
 import { NOT_A_NODE } from './node/nodeClient'
 import { TabNode } from './node/tabNode.svelte'
 import type { NodeState } from './nodeState.svelte'

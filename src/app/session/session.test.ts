@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
-import type { FamilyRules } from '#bridge/views/room'
+import type { FamilyRules } from '#shared/views/room'
 import { NO_SERVER, type Bootstrap } from './bootstrap'
 import { createConsoleApi } from './consoleApi'
 import { FakeWorkers } from '../testing/fakeBackend'

@@ -1,6 +1,6 @@
 /** Stores the user's preferences and what this tab needs to resume its node after a reload. */
-import type { Checkpoint } from '#bridge/views/light'
-import type { FamilyRules } from '#bridge/views/room'
+import type { Checkpoint } from '#shared/views/light'
+import type { FamilyRules } from '#shared/views/room'
 import { loadFields, saveFields, onStorageChange } from './browserStorage'
 
 export type Theme = 'auto' | 'light' | 'dark'

@@ -1,4 +1,4 @@
-import type { Status } from '#bridge/views/status'
+import type { Status } from '#shared/views/status'
 
 /**
  * Whether this node is the authority of a paused room and its own vote is missing. A node withholds

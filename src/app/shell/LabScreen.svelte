@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack, type Component } from 'svelte'
-  import { parseLabLink } from '#bridge/lab/labLink'
+  import { parseLabLink } from '#shared/lab/labLink'
   import { t } from '../i18n'
   import FailedPart from '../ui/FailedPart.svelte'
   import { useApp } from '../session/appContext'

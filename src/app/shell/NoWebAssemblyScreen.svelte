@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { WebAssemblyProblem } from '#bridge/workers/webAssembly'
+  import type { WebAssemblyProblem } from '#shared/workers/webAssembly'
   import { webAssemblyText as text } from '../i18n/shell/webAssembly'
 
   /** Replaces every screen that needs a node or the simulator while WebAssembly is unavailable. */

@@ -1,5 +1,5 @@
-import { pauseForRestart } from '#bridge/serverRestart'
-import { isTemporaryStatus } from '#bridge/serverUrl'
+import { pauseForRestart } from '#shared/serverRestart'
+import { isTemporaryStatus } from '#shared/serverUrl'
 import { pageLoadText } from '../i18n/shell/pageLoad'
 
 /** How long the first attempt may take before another one starts. Each retry gets twice as long. */

@@ -2,8 +2,8 @@
  * Chooses the buttons to offer when the running node has a problem. It offers only actions that
  * help, and none if other users have to act.
  */
-import type { AgentView } from '#bridge/views/agents'
-import type { Status } from '#bridge/views/status'
+import type { AgentView } from '#shared/views/agents'
+import type { Status } from '#shared/views/status'
 import type { Condition } from '../room/nodeCondition'
 import { hearsNoVotes } from '../room/joining/committeeTurn'
 import { absentAuthority } from '../room/joining/governance'

@@ -1,5 +1,5 @@
 /** Shows a notice for as long as part of the page is waiting for the server to restart. */
-import { RESTART_POLL_MS, SERVER_WAIT_EVENT } from '#bridge/serverRestart'
+import { RESTART_POLL_MS, SERVER_WAIT_EVENT } from '#shared/serverRestart'
 import { serverWaitText } from '../i18n/shell/serverWait'
 import './serverWaitNotice.css'
 

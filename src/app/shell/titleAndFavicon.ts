@@ -2,7 +2,7 @@
  * Shows the node's name and avatar as the tab's title and favicon, so that the tabs of a local
  * testnet are easy to distinguish.
  */
-import type { Status } from '#bridge/views/status'
+import type { Status } from '#shared/views/status'
 import { t } from '../i18n'
 import type { Avatar } from '../session/avatars/avatars'
 import { isolate } from '#core/text/direction'

@@ -3,13 +3,13 @@
  * its workers record the calls they receive. It runs no consensus and provides only the data that
  * the tests need.
  */
-import type { LockedFailure, NodeApi, SimApi, SimStart, SimUpdate, StartOptions } from '#bridge/api'
-import type { ApiResult } from '#bridge/apiResult'
-import type { Backend, Connection } from '#bridge/workers/client'
-import type { BlockDetail, BlockView, RoundView } from '#bridge/views/chain'
-import type { FamilyRules } from '#bridge/views/room'
-import type { Status } from '#bridge/views/status'
-import type { NodeSlices, Update } from '#bridge/views/update'
+import type { LockedFailure, NodeApi, SimApi, SimStart, SimUpdate, StartOptions } from '#shared/api'
+import type { ApiResult } from '#shared/apiResult'
+import type { Backend, Connection } from '#shared/workers/client'
+import type { BlockDetail, BlockView, RoundView } from '#shared/views/chain'
+import type { FamilyRules } from '#shared/views/room'
+import type { Status } from '#shared/views/status'
+import type { NodeSlices, Update } from '#shared/views/update'
 
 const NAMES = ['Moth-42', 'Fern-07', 'Ash-19', 'Wren-88', 'Quill-3', 'Otter-61', 'Sable-12']
 const INTERVAL_MS = 4000

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount } from 'svelte'
-  import { MAX_TESTNET_WORKERS, TESTNET_HEARTBEAT_TTL } from '#bridge/testnet'
+  import { MAX_TESTNET_WORKERS, TESTNET_HEARTBEAT_TTL } from '#shared/testnet'
   import { conflictRuleText } from '../i18n/social/conflictRule'
   import { testnetText as text } from '../i18n/node/testnet'
   import { useApp } from '../session/appContext'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { MAX_TESTNET_WORKERS, type TestnetChoice } from '#bridge/testnet'
+  import { MAX_TESTNET_WORKERS, type TestnetChoice } from '#shared/testnet'
   import { t } from '../i18n'
   import { testnetText } from '../i18n/node/testnet'
   import { keptFields } from '../session/drafts/keptFields.svelte'

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { PRESETS, type PresetName } from '#agent/config/presets'
-  import { messageOf } from '#bridge/text/errorMessage'
+  import { messageOf } from '#shared/text/errorMessage'
   import { t } from '../i18n'
   import { nodeText } from '../i18n/node/node'
   import { tabBotsText as text, testnetText } from '../i18n/node/testnet'

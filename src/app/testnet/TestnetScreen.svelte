@@ -1,6 +1,6 @@
 <script lang="ts">
   import { tick } from 'svelte'
-  import type { TestnetChoice } from '#bridge/testnet'
+  import type { TestnetChoice } from '#shared/testnet'
   import { t } from '../i18n'
   import { testnetText as text } from '../i18n/node/testnet'
   import { useApp } from '../session/appContext'

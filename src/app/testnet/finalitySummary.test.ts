@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { Status } from '#bridge/views/status'
+import type { Status } from '#shared/views/status'
 import { summariseFinality } from './finalitySummary'
 import type { NodeReport } from './nodeReports'
 import { newWorkerPlan, partitionOf, peersToCut } from './testnetPlan'

@@ -2,10 +2,10 @@
  * Does this tab's part while it is in the testnet: applies the partition to its own node, runs the
  * worker nodes if it is chosen to, and reports all of them to the other tabs.
  */
-import type { NodeApi } from '#bridge/api'
-import type { TestnetMember } from '#bridge/testnet'
-import type { Hex } from '#bridge/hex'
-import type { Status } from '#bridge/views/status'
+import type { NodeApi } from '#shared/api'
+import type { TestnetMember } from '#shared/testnet'
+import type { Hex } from '#shared/hex'
+import type { Status } from '#shared/views/status'
 import type { Session } from '../session/session.svelte'
 import { standForHost } from './hostElection'
 import { ReportChannel, type NodeReport } from './nodeReports'

@@ -2,8 +2,8 @@
  * Lets the tabs of a testnet tell each other about the nodes that they run. A tab reports only when
  * another one asks, because browsers throttle the timers of hidden tabs but deliver their messages.
  */
-import type { Hex } from '#bridge/hex'
-import type { Status } from '#bridge/views/status'
+import type { Hex } from '#shared/hex'
+import type { Status } from '#shared/views/status'
 
 export interface NodeReport {
   /** The node's index in the plan's workers, or null for a tab's own node. */

@@ -1,4 +1,4 @@
-import type { StartOptions } from '#bridge/api'
+import type { StartOptions } from '#shared/api'
 
 /** The options of a full node that reaches only the other workers of this browser. */
 export const testnetStartOptions = (networkId: StartOptions['networkId']): StartOptions => ({

@@ -3,10 +3,10 @@
  * can change it, every tab follows it, and it survives a reload.
  */
 import { PRESETS, type PresetName } from '#agent/config/presets'
-import { CONFLICT_RULES } from '#bridge/views/room'
-import { CAST } from '#bridge/social/practiceNodes'
-import { MAX_TESTNET_WORKERS, type TestnetChoice, type TestnetMember } from '#bridge/testnet'
-import type { Hex } from '#bridge/hex'
+import { CONFLICT_RULES } from '#shared/views/room'
+import { CAST } from '#shared/social/practiceNodes'
+import { MAX_TESTNET_WORKERS, type TestnetChoice, type TestnetMember } from '#shared/testnet'
+import type { Hex } from '#shared/hex'
 import { loadFields } from '../session/browserStorage'
 import { CHAOS_ROOM_STORAGE_KEY, TESTNET_STORAGE_KEY } from '../session/settings.svelte'
 

@@ -1,5 +1,5 @@
 /** Combines the plan and the nodes' reports into the rows of the table. */
-import type { TestnetMember } from '#bridge/testnet'
+import type { TestnetMember } from '#shared/testnet'
 import type { NodeReport } from './nodeReports'
 import { sideOf, type Side, type TabPlan, type TestnetPlan } from './testnetPlan'
 

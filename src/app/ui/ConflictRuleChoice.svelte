@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { CONFLICT_RULES, type ConflictRule } from '#bridge/views/room'
+  import { CONFLICT_RULES, type ConflictRule } from '#shared/views/room'
   import { conflictRuleText as text } from '../i18n/social/conflictRule'
 
   /** Lets the founder of a room or testnet choose how its disputes are decided. */

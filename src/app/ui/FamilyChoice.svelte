@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { FamilyRules } from '#bridge/views/room'
+  import type { FamilyRules } from '#shared/views/room'
   import { t } from '../i18n'
   import { familyText, modeName } from './familyText'
   import { capitalise } from '../i18n/format'

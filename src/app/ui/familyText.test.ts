@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { Candidate } from '#bridge/views/chain'
+import type { Candidate } from '#shared/views/chain'
 import { FAMILIES } from '#core/families/registry'
 import { t } from '../i18n'
 import { explainRanking } from '../i18n/room/rankingExplanations'

@@ -2,9 +2,9 @@
  * Looks up the UI text for a consensus family and its mode. Unknown names get generic text instead
  * of causing an error.
  */
-import type { Candidate } from '#bridge/views/chain'
-import type { FamilyRules } from '#bridge/views/room'
-import type { Status } from '#bridge/views/status'
+import type { Candidate } from '#shared/views/chain'
+import type { FamilyRules } from '#shared/views/room'
+import type { Status } from '#shared/views/status'
 import { t } from '../i18n'
 import type { FamilyText } from '../i18n/room/families'
 import { isKnownInAdvance } from '../session/proposerRanking'

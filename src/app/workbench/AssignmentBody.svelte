@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { assignmentOptions, type Assignment } from '#bridge/workbench/assignment'
-  import type { CheckResult } from '#bridge/workbench/workbench'
+  import { assignmentOptions, type Assignment } from '#shared/workbench/assignment'
+  import type { CheckResult } from '#shared/workbench/workbench'
   import { mainPageUrl, useFrame } from '#app/session/navigation/frameContext'
   import { assignmentText as text } from '#app/i18n/lab/assignment'
   import { courseText } from '#app/i18n/course/screen'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { parseAssignment, readAssignmentLink } from '#bridge/workbench/assignment'
+  import { parseAssignment, readAssignmentLink } from '#shared/workbench/assignment'
   import { assignmentText as text } from '#app/i18n/lab/assignment'
   import { workbenchText } from '#app/i18n/lab/workbench'
   import { saveFile } from '#app/ui/saveFile'

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte'
-  import { formatProtocolFile } from '#bridge/workbench/protocolFile'
+  import { formatProtocolFile } from '#shared/workbench/protocolFile'
   import { workbenchText as text } from '#app/i18n/lab/workbench'
   import { saveFile } from '#app/ui/saveFile'
   import { reportRunToFrame } from '../lab/runAddress.svelte'

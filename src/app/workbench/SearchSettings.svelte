@@ -1,8 +1,8 @@
 <script lang="ts">
   import { untrack } from 'svelte'
   import { SvelteSet } from 'svelte/reactivity'
-  import { BEYOND_MODEL, DEFAULT_RUNS, MODEL_ATTACKS, WORKBENCH_LIMITS } from '#bridge/workbench/workbench'
-  import type { Attack, CheckOptions, FaultModel } from '#bridge/workbench/workbench'
+  import { BEYOND_MODEL, DEFAULT_RUNS, MODEL_ATTACKS, WORKBENCH_LIMITS } from '#shared/workbench/workbench'
+  import type { Attack, CheckOptions, FaultModel } from '#shared/workbench/workbench'
   import { workbenchText as text } from '#app/i18n/lab/workbench'
   import Disclosure from '#app/ui/Disclosure.svelte'
   import NumberInput from '#app/ui/NumberInput.svelte'

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { onDestroy } from 'svelte'
-  import { scoreStages, sumOfPoints, type Score, type Stage } from '#bridge/workbench/stages'
-  import type { CheckOptions, CheckResult } from '#bridge/workbench/workbench'
-  import { WorkbenchClient } from '#bridge/workbench/workbenchClient'
+  import { scoreStages, sumOfPoints, type Score, type Stage } from '#shared/workbench/stages'
+  import type { CheckOptions, CheckResult } from '#shared/workbench/workbench'
+  import { WorkbenchClient } from '#shared/workbench/workbenchClient'
   import { assignmentText as text } from '#app/i18n/lab/assignment'
   import { workbenchText } from '#app/i18n/lab/workbench'
   import { spawnWorker } from './spawnWorker'

@@ -7,8 +7,8 @@
 
 <script lang="ts">
   import { onDestroy, untrack, type Snippet } from 'svelte'
-  import type { CheckOptions, CheckResult, FaultModel } from '#bridge/workbench/workbench'
-  import { WorkbenchClient } from '#bridge/workbench/workbenchClient'
+  import type { CheckOptions, CheckResult, FaultModel } from '#shared/workbench/workbench'
+  import { WorkbenchClient } from '#shared/workbench/workbenchClient'
   import { draftText } from '#app/i18n/ui/drafts'
   import { workbenchText as text } from '#app/i18n/lab/workbench'
   import { browserStorage } from '#app/session/browserStorage'

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { EXERCISES } from '#bridge/workbench/exercises'
-  import { plantBug, REFERENCE_PROTOCOLS } from '#bridge/workbench/referenceProtocols'
+  import { EXERCISES } from '#shared/workbench/exercises'
+  import { plantBug, REFERENCE_PROTOCOLS } from '#shared/workbench/referenceProtocols'
   import { t } from '#app/i18n'
   import { referenceText } from '#app/i18n/lab/referenceProtocols'
   import { workbenchText as text } from '#app/i18n/lab/workbench'

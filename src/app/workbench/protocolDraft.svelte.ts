@@ -2,8 +2,8 @@
  * The code in the workbench's editor and its last counterexample, saved on every change. Code that
  * a file, a link, a reset or another tab would overwrite moves to a list of earlier versions.
  */
-import type { Scenario } from '#bridge/workbench/workbench'
-import { parseScenario } from '#bridge/workbench/workbenchScenario'
+import type { Scenario } from '#shared/workbench/workbench'
+import { parseScenario } from '#shared/workbench/workbenchScenario'
 import { loadJson, onStorageChange } from '#app/session/browserStorage'
 import { MAX_EARLIER_VERSIONS } from '#app/session/drafts/draftHistory.svelte.js'
 import { isUnsaved, loadDraft, saveDraft } from '#app/session/drafts/draftStorage'

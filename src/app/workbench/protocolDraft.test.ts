@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { Scenario } from '#bridge/workbench/workbench'
+import type { Scenario } from '#shared/workbench/workbench'
 import { fakeStorage } from '#app/testing/fakeStorage'
 import { ProtocolDraft } from './protocolDraft.svelte'
 

@@ -1,5 +1,5 @@
 /** Runs and attacks the code of a draft, and holds the latest outcome. */
-import { CHECKS_FAILED } from '#bridge/workbench/workbench'
+import { CHECKS_FAILED } from '#shared/workbench/workbench'
 import type {
   CheckOptions,
   CheckProgress,
@@ -8,8 +8,8 @@ import type {
   RunTrace,
   Scenario,
   TraceResult
-} from '#bridge/workbench/workbench'
-import type { WorkbenchClient } from '#bridge/workbench/workbenchClient'
+} from '#shared/workbench/workbench'
+import type { WorkbenchClient } from '#shared/workbench/workbenchClient'
 import { workbenchText as text } from '#app/i18n/lab/workbench'
 import type { ProtocolDraft } from './protocolDraft.svelte'
 

@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto'
 import { describe, expect, it } from 'vitest'
-import { WORKBENCH_LIMITS, type Scenario } from '#bridge/workbench/workbench'
+import { WORKBENCH_LIMITS, type Scenario } from '#shared/workbench/workbench'
 import { assignmentAddress, formatQuery, openFile, openQuery } from './sharing'
 
 const SOURCE = '// Zoë’s protocol\nexport const nodes = 3\n'

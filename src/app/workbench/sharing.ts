@@ -1,8 +1,8 @@
 /** Reads protocols and assignments from files and links, and writes links. A link carries the text of a file. */
-import { decodeTextFile, documentFormatOf } from '#bridge/text/fileText'
-import { packText, unpackText } from '#bridge/text/packedText'
-import { formatProtocolFile, parseProtocolFile } from '#bridge/workbench/protocolFile'
-import { WORKBENCH_LIMITS, type Scenario } from '#bridge/workbench/workbench'
+import { decodeTextFile, documentFormatOf } from '#shared/text/fileText'
+import { packText, unpackText } from '#shared/text/packedText'
+import { formatProtocolFile, parseProtocolFile } from '#shared/workbench/protocolFile'
+import { WORKBENCH_LIMITS, type Scenario } from '#shared/workbench/workbench'
 
 export const ASSIGNMENT_ADDRESS = '#/lab/assignment'
 const LINK_VERSION = '1'

@@ -1,6 +1,6 @@
-import { LISTENING, RetryingWorker } from '#bridge/workers/retryingWorker'
-import { TrustedWorker as Worker } from '#bridge/workers/trustedWorker'
-import type { WorkbenchClient } from '#bridge/workbench/workbenchClient'
+import { LISTENING, RetryingWorker } from '#shared/workers/retryingWorker'
+import { TrustedWorker as Worker } from '#shared/workers/trustedWorker'
+import type { WorkbenchClient } from '#shared/workbench/workbenchClient'
 
 /** Starts the worker that runs the user's protocol. */
 export const spawnWorker: ConstructorParameters<typeof WorkbenchClient>[0] = () => {

@@ -1,5 +1,5 @@
 /** Decides whether the stored class continues, and keeps the results of those that do not. */
-import type { ClassResults, ClassUpdate } from '#bridge/classroom/classroom'
+import type { ClassResults, ClassUpdate } from '#shared/classroom/classroom'
 import { pastClassOf, resultsOfPast, summaryOfPast } from '../pastClass'
 import type { PastClass } from '../pastClass'
 import type { ClassRecord, ClassStorage } from './classRecord'

@@ -3,10 +3,10 @@
  * `/api/class` endpoint, and by the tab that founded a room without a server. See docs/TEACHING.md
  * for the user guide.
  */
-import type { TransactionIntent } from '#bridge/api'
-import type { ApiResult } from '#bridge/apiResult'
-import { questionsBeyond } from '#bridge/classroom/classQuestions'
-import { SignedGreeting, StudentMessage, TeacherMessage } from '#bridge/classroom/classRequests'
+import type { TransactionIntent } from '#shared/api'
+import type { ApiResult } from '#shared/apiResult'
+import { questionsBeyond } from '#shared/classroom/classQuestions'
+import { SignedGreeting, StudentMessage, TeacherMessage } from '#shared/classroom/classRequests'
 import type {
   ClassBoard,
   ClassCall,
@@ -15,11 +15,11 @@ import type {
   ClassStudent,
   SignedPayload,
   TeacherCommand
-} from '#bridge/classroom/classroom'
-import { withTypedNames } from '#bridge/classroom/typedNames'
-import type { NameOf } from '#bridge/classroom/typedNames'
-import type { Hex } from '#bridge/hex'
-import { parse } from '#bridge/parse'
+} from '#shared/classroom/classroom'
+import { withTypedNames } from '#shared/classroom/typedNames'
+import type { NameOf } from '#shared/classroom/typedNames'
+import type { Hex } from '#shared/hex'
+import { parse } from '#shared/parse'
 import { toHex } from '#core/encoding/bytes'
 import { classMessageHash } from '#core/classroom/classSigning'
 import type { Signer } from '#core/crypto/ed25519'

@@ -1,7 +1,7 @@
 /** Parses the untrusted JSON of class requests and builds the replies. */
 import * as v from 'valibot'
-import type { ClassReply } from '#bridge/classroom/classroom'
-import { parseJson } from '#bridge/parse'
+import type { ClassReply } from '#shared/classroom/classroom'
+import { parseJson } from '#shared/parse'
 
 export const reply = (body: unknown): ClassReply => ({ status: 200, body })
 

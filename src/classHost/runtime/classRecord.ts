@@ -1,7 +1,7 @@
 /** The formats of a host's two stored documents: its latest class, and the results of the earlier ones. */
 import * as v from 'valibot'
-import { OwnQuestion } from '#bridge/classroom/classRequests'
-import { Finite, parseJson } from '#bridge/parse'
+import { OwnQuestion } from '#shared/classroom/classRequests'
+import { Finite, parseJson } from '#shared/parse'
 import type { Result } from '#core/result'
 import { PastClass } from '../pastClass'
 import { SavedClass } from '../savedClass'

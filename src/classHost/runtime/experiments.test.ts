@@ -4,7 +4,7 @@
  * @module-tag slow
  */
 import { afterEach, describe, expect, it } from 'vitest'
-import type { ClassBoard, ClassUpdate, StudentReport, TeacherCommand } from '#bridge/classroom/classroom'
+import type { ClassBoard, ClassUpdate, StudentReport, TeacherCommand } from '#shared/classroom/classroom'
 import { createGenesis } from '#core/chain/genesis'
 import type { NetworkOptions } from '#core/chain/genesis'
 import { classMessageHash } from '#core/classroom/classSigning'

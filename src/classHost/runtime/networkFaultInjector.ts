@@ -3,11 +3,11 @@
  * only what the node sends and receives, so it still decides what it votes for and stores. Every
  * command expires by itself, even if its sender disappears.
  */
-import { NetworkCommand } from '#bridge/classroom/classRequests'
-import type { SignedPayload } from '#bridge/classroom/classroom'
-import { parseJson } from '#bridge/parse'
-import type { PeerView } from '#bridge/views/network'
-import type { Status } from '#bridge/views/status'
+import { NetworkCommand } from '#shared/classroom/classRequests'
+import type { SignedPayload } from '#shared/classroom/classroom'
+import { parseJson } from '#shared/parse'
+import type { PeerView } from '#shared/views/network'
+import type { Status } from '#shared/views/status'
 import { classMessageHash } from '#core/classroom/classSigning'
 import { KEY_BYTES, verifyZip215 } from '#core/crypto/ed25519'
 import type { SignatureCheck, Signer } from '#core/crypto/ed25519'

@@ -1,6 +1,6 @@
 /** Turns a teacher's choice of family and block interval into a transaction. */
-import type { TransactionIntent } from '#bridge/api'
-import type { Status } from '#bridge/views/status'
+import type { TransactionIntent } from '#shared/api'
+import type { Status } from '#shared/views/status'
 
 const BACKED_MODE = 'backed'
 

@@ -4,9 +4,9 @@
  */
 import { keepsSeat, VOLUNTEER_BLOCKS } from '#core/classroom/hall'
 import { needsVolunteer } from '#core/classroom/readiness'
-import type { ClassBoard, ClassStudent, TeacherCommand } from '#bridge/classroom/classroom'
-import type { Hex } from '#bridge/hex'
-import type { SimulationView } from '#bridge/classroom/simulatedStudents'
+import type { ClassBoard, ClassStudent, TeacherCommand } from '#shared/classroom/classroom'
+import type { Hex } from '#shared/hex'
+import type { SimulationView } from '#shared/classroom/simulatedStudents'
 import { fail, ok } from '#core/result'
 import type { Result } from '#core/result'
 import type { ClassState } from '../classState'

@@ -2,11 +2,11 @@
  * Authenticates students. A page signs a greeting once with its node's key, and receives a session
  * token for its later messages.
  */
-import { Greeting } from '#bridge/classroom/classRequests'
-import type { SignedGreeting } from '#bridge/classroom/classRequests'
-import type { ClassReply } from '#bridge/classroom/classroom'
-import type { Hex } from '#bridge/hex'
-import { parseJson } from '#bridge/parse'
+import { Greeting } from '#shared/classroom/classRequests'
+import type { SignedGreeting } from '#shared/classroom/classRequests'
+import type { ClassReply } from '#shared/classroom/classroom'
+import type { Hex } from '#shared/hex'
+import { parseJson } from '#shared/parse'
 import { classMessageHash } from '#core/classroom/classSigning'
 import { checkDisplayName } from '#core/text/displayName'
 import { verifyZip215 } from '#core/crypto/ed25519'

@@ -4,8 +4,8 @@
  * News of an action comes from two sides, in either order. The outbox reports the nonce with which it was signed, or
  * that it has failed. The application reports its verdict on each final message of this key. The nonce matches the two.
  */
-import type { ApiFailure, ApiResult } from '#bridge/apiResult'
-import type { ChannelMessage } from '#bridge/apps/channels'
+import type { ApiFailure, ApiResult } from '#shared/apiResult'
+import type { ChannelMessage } from '#shared/apps/channels'
 import type { Outbox } from '../outbox/outbox'
 import { isQueued, keyOf } from '../outbox/outboxStore'
 import type { OutboxEntry } from '../outbox/outboxStore'

@@ -1,5 +1,5 @@
 /** Encodes an action as the JSON text of a message, unless readers would then get something else. */
-import type { ApiResult } from '#bridge/apiResult'
+import type { ApiResult } from '#shared/apiResult'
 import { badOption } from '../failures'
 import { isObject, kindOf, namedPropertyOf, tagOf } from './state/plainData'
 

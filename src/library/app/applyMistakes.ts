@@ -1,5 +1,5 @@
 /** Tells the author of the usual mistakes in `apply`, each once. */
-import type { ChannelMessage } from '#bridge/apps/channels'
+import type { ChannelMessage } from '#shared/apps/channels'
 import { describeError } from '../failures'
 import { isObject, kindOf } from './state/plainData'
 

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { START_CURSOR } from '#bridge/apps/channels'
+import { START_CURSOR } from '#shared/apps/channels'
 import { NodeListeners } from '../nodeListeners'
 import { followChannel } from './followChannel'
 

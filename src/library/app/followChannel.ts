@@ -1,6 +1,6 @@
 /** Yields what a node reads from a channel, and retries through lost connections and restarts. */
-import type { ApiFailure, ApiResult } from '#bridge/apiResult'
-import type { ChannelCursor, ChannelStep } from '#bridge/apps/channels'
+import type { ApiFailure, ApiResult } from '#shared/apiResult'
+import type { ChannelCursor, ChannelStep } from '#shared/apps/channels'
 import { STOPPED } from '../failures'
 import type { NodeListeners } from '../nodeListeners'
 import type { NodeCalls, NodeFeed } from '../nodeSource'

@@ -1,6 +1,6 @@
 /** Implements `node.app`: it applies a channel's messages to a state, and tells subscribers of each change. */
-import type { ApiFailure, ApiResult } from '#bridge/apiResult'
-import type { ChannelMessage, ChannelStep } from '#bridge/apps/channels'
+import type { ApiFailure, ApiResult } from '#shared/apiResult'
+import type { ChannelMessage, ChannelStep } from '#shared/apps/channels'
 import { badOption, describeError, errorOf, STOPPED } from '../failures'
 import type { NodeListeners } from '../nodeListeners'
 import type { NodeFeed } from '../nodeSource'

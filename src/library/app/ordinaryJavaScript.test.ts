@@ -1,7 +1,7 @@
 /** Compares applications with a reference that replays the accepted actions on plain objects. */
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { START_CURSOR } from '#bridge/apps/channels'
+import { START_CURSOR } from '#shared/apps/channels'
 import { NodeListeners } from '../nodeListeners'
 import { Outbox } from '../outbox/outbox'
 import { followChannel } from './followChannel'

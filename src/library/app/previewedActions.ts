@@ -1,6 +1,6 @@
 /** Others' actions that a watching copy of an application shows, although its own node has not seen them. */
-import type { ChannelMessage } from '#bridge/apps/channels'
-import type { HalfAction } from '#bridge/classroom/halfActions'
+import type { ChannelMessage } from '#shared/apps/channels'
+import type { HalfAction } from '#shared/classroom/halfActions'
 import { parseAction } from './stateMachine'
 
 export type PreviewedAction = HalfAction & { name: string }

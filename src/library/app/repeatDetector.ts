@@ -2,8 +2,8 @@
  * Finds a message that the validators have repeated, which still has a valid signature. A sender's
  * nonce rises with each transaction and never restarts, so it must rise within a channel too.
  */
-import type { ApiFailure } from '#bridge/apiResult'
-import type { ChannelMessage } from '#bridge/apps/channels'
+import type { ApiFailure } from '#shared/apiResult'
+import type { ChannelMessage } from '#shared/apps/channels'
 
 export class RepeatDetector {
   /** By sender. A channel's maximum length bounds its size. */

@@ -1,5 +1,5 @@
 /** Applies messages to an application's state, and undoes whatever a refused one has changed. */
-import type { ChannelMessage } from '#bridge/apps/channels'
+import type { ChannelMessage } from '#shared/apps/channels'
 import { withApplyGlobals } from './applyGlobals'
 import { ApplyMistakes } from './applyMistakes'
 import { prepareInitial } from './initialState'

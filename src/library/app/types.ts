@@ -1,5 +1,5 @@
 /** The public types of `node.app`. */
-import type { ApiFailure, ApiResult } from '#bridge/apiResult'
+import type { ApiFailure, ApiResult } from '#shared/apiResult'
 import type { NodeWaitOptions } from '../waitOptions'
 
 /** What `apply` knows about an action. Every reader gets the same values. */

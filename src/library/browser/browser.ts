@@ -14,8 +14,8 @@ import { RemoteNode } from './remoteNode'
 import { openSiteOutbox } from './siteOutbox'
 import { withStorage } from './webStorage'
 
-export type { TransactionIntent } from '#bridge/api'
-export type { ApiResult as Result } from '#bridge/apiResult'
+export type { TransactionIntent } from '#shared/api'
+export type { ApiResult as Result } from '#shared/apiResult'
 export type {
   AgentAccount,
   AgentTrust,
@@ -26,14 +26,14 @@ export type {
   OwnTransaction,
   Payment,
   TransactionStatus
-} from '#bridge/chain/lookups'
-export type { FailureCode, KnownFailureCode } from '#bridge/failureCodes'
-export type { Submission } from '#bridge/chain/intents'
-export type { TransactionFields } from '#bridge/chain/transactionFields'
-export type { TransactionView } from '#bridge/views/chain'
-export type { FinalHead } from '#bridge/views/light'
-export type { ConnectionView, Status } from '#bridge/views/status'
-export type { Update } from '#bridge/views/update'
+} from '#shared/chain/lookups'
+export type { FailureCode, KnownFailureCode } from '#shared/failureCodes'
+export type { Submission } from '#shared/chain/intents'
+export type { TransactionFields } from '#shared/chain/transactionFields'
+export type { TransactionView } from '#shared/views/chain'
+export type { FinalHead } from '#shared/views/light'
+export type { ConnectionView, Status } from '#shared/views/status'
+export type { Update } from '#shared/views/update'
 export type { AcceptedAction, ActionContext, App, AppOptions, AppSnapshot, FinalAction } from '../app/types'
 export type { NodeWaitOptions, PaymentOptions } from '../runningNode'
 export type { RoomDescription } from './describeRoom'

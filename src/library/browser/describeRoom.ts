@@ -1,5 +1,5 @@
 /** Puts a node's status into the sentences that an application's page shows. */
-import type { Status } from '#bridge/views/status'
+import type { Status } from '#shared/views/status'
 
 export interface RoomDescription {
   /** Why nothing that this node sends can become final now, or null. */

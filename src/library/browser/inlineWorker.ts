@@ -2,9 +2,9 @@
  * Starts the worker from code inside this module. A worker in a file of its own would need support from
  * the user's bundler, and could not be loaded from another origin.
  */
-import type { ApiFailure } from '#bridge/apiResult'
-import { WEB_ASSEMBLY_MESSAGES, webAssemblyProblem } from '#bridge/workers/webAssembly'
-import { NODE_PATIENCE_MS, watchWorker } from '#bridge/workers/workerWatch'
+import type { ApiFailure } from '#shared/apiResult'
+import { WEB_ASSEMBLY_MESSAGES, webAssemblyProblem } from '#shared/workers/webAssembly'
+import { NODE_PATIENCE_MS, watchWorker } from '#shared/workers/workerWatch'
 import type { WorkerMessage } from './messages'
 import type { WorkerHandle, WorkerListener } from './remoteNode'
 

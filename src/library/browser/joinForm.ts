@@ -1,5 +1,5 @@
 /** The form in which a visitor of an application's own page chooses a name. It has no styles, so the page's apply. */
-import { messageOf } from '#bridge/text/errorMessage'
+import { messageOf } from '#shared/text/errorMessage'
 import { badOption, errorOf } from '../failures'
 import type { RunningLightNode } from '../runningLightNode'
 import type { LightNodeOptions } from './options'

@@ -1,8 +1,8 @@
 /** What the browser library's page and its worker say to each other. Every exchange is a call and its reply. */
-import type { ApiResult } from '#bridge/apiResult'
-import type { OwnTransaction } from '#bridge/chain/lookups'
-import type { Status } from '#bridge/views/status'
-import type { Update } from '#bridge/views/update'
+import type { ApiResult } from '#shared/apiResult'
+import type { OwnTransaction } from '#shared/chain/lookups'
+import type { Status } from '#shared/views/status'
+import type { Update } from '#shared/views/update'
 import type { PinnedRoom } from '../discovery/pinnedRoom'
 import type { JoinOptions } from '../joinOptions'
 import type { LightNodeCalls } from '../nodeSource'

@@ -1,5 +1,5 @@
 /** The options of the browser's `startNode`, and the checks that need no worker. */
-import type { ApiResult } from '#bridge/apiResult'
+import type { ApiResult } from '#shared/apiResult'
 import { badOption } from '../failures'
 import type { JoinOptions } from '../joinOptions'
 import { checkNodeOptions } from '../nodeOptions'

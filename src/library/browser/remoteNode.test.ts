@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from 'vitest'
-import type { ApiFailure, ApiResult } from '#bridge/apiResult'
-import type { Update } from '#bridge/views/update'
+import type { ApiFailure, ApiResult } from '#shared/apiResult'
+import type { Update } from '#shared/views/update'
 import { LibraryService } from '#tab/library/libraryService'
 import type { LightNodeSource } from '../nodeSource'
 import type { Session, WorkerOptions } from './messages'

@@ -2,9 +2,9 @@
  * Stands in the page for the light node in a worker. The worker can be replaced at any time, and the
  * calls and subscriptions then continue with the next one.
  */
-import type { ApiFailure, ApiResult } from '#bridge/apiResult'
-import type { Status } from '#bridge/views/status'
-import type { Update } from '#bridge/views/update'
+import type { ApiFailure, ApiResult } from '#shared/apiResult'
+import type { Status } from '#shared/views/status'
+import type { Update } from '#shared/views/update'
 import { STOPPED } from '../failures'
 import { LIGHT_NODE_CALLS } from '../nodeSource'
 import type { LightNodeCalls, LightNodeSource } from '../nodeSource'

@@ -1,5 +1,5 @@
 /** Opens the outbox that all tabs of a site share for one agent and room. */
-import type { Status } from '#bridge/views/status'
+import type { Status } from '#shared/views/status'
 import type { OutboxOptions } from '../outbox/outbox'
 import { randomId } from '../outbox/outboxStore'
 import { IdbOutboxStore, outboxName } from './idbOutboxStore'

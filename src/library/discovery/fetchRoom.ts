@@ -2,9 +2,9 @@
  * Fetches the genesis and relays of a server's room from its address, as a page does from the
  * server that delivered it.
  */
-import type { FailureCode } from '#bridge/failureCodes'
-import { passwordHeaders, takePassword, withoutPassword } from '#bridge/proxyPassword'
-import { isTemporaryStatus, relaysSeenFrom, serverFolder, serverVersionOf } from '#bridge/serverUrl'
+import type { FailureCode } from '#shared/failureCodes'
+import { passwordHeaders, takePassword, withoutPassword } from '#shared/proxyPassword'
+import { isTemporaryStatus, relaysSeenFrom, serverFolder, serverVersionOf } from '#shared/serverUrl'
 import { fromHex, toHex } from '#core/encoding/bytes'
 import { decodeGenesis } from '#core/chain/genesis'
 import { newerRulesOf } from '#core/chain/newerRules'

@@ -1,6 +1,6 @@
 /** Finds a light node's room at the first of its servers that responds with the room that the user trusts. */
-import { relayAddressAt, serverFolder } from '#bridge/serverUrl'
-import type { Checkpoint } from '#bridge/views/light'
+import { relayAddressAt, serverFolder } from '#shared/serverUrl'
+import type { Checkpoint } from '#shared/views/light'
 import type { JoinOptions } from '../joinOptions'
 import { fetchRoom, JoinError, nameOf, parseServerAddress, roomIdInLink } from './fetchRoom'
 import type { Room } from './fetchRoom'

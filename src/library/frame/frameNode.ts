@@ -1,6 +1,6 @@
 /** What `startNode` returns in a frame: the calls of a light node, of which those about money and keys fail. */
-import type { ApiFailure } from '#bridge/apiResult'
-import type { FinalHead } from '#bridge/views/light'
+import type { ApiFailure } from '#shared/apiResult'
+import type { FinalHead } from '#shared/views/light'
 import type { FollowChannel } from '../app/followChannel'
 import { openApp } from '../app/openApp'
 import type { AppWatcher } from '../app/openApp'

@@ -1,5 +1,5 @@
 /** A frame's copy of its launch's entries in the page's outbox, which signs and stores the actions. */
-import type { Post } from '#bridge/apps/outbox'
+import type { Post } from '#shared/apps/outbox'
 import type { ActionOutbox } from '../app/actionSender'
 import { keyOf } from '../outbox/outboxStore'
 import type { OutboxEntry } from '../outbox/outboxStore'

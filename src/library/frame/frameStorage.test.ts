@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest'
-import { MAX_APP_STORE_LENGTH } from '#bridge/apps/apps'
+import { MAX_APP_STORE_LENGTH } from '#shared/apps/apps'
 import { frameStorage } from './frameStorage'
 
 it('behaves like a browser’s storage, and saves the changes of one task together', async () => {

@@ -1,5 +1,5 @@
 /** Stands in for `localStorage`, which a frame without an origin lacks. The page keeps the contents. */
-import { MAX_APP_STORE_LENGTH } from '#bridge/apps/apps'
+import { MAX_APP_STORE_LENGTH } from '#shared/apps/apps'
 import type { FrameMessage, StoredMessage } from './messages'
 import { changesBetween, fitsStore } from './storedEntries'
 import type { StoreChange, StoredEntries } from './storedEntries'

@@ -1,6 +1,6 @@
 /** A frame's end of the connection to the page. It offers the page's messages as a node would. */
-import type { ApiFailure, ApiResult } from '#bridge/apiResult'
-import type { ChannelStep } from '#bridge/apps/channels'
+import type { ApiFailure, ApiResult } from '#shared/apiResult'
+import type { ChannelStep } from '#shared/apps/channels'
 import { STOPPED } from '../failures'
 import { SliceFeed } from '../sliceFeed'
 import type { Slices } from '../sliceFeed'

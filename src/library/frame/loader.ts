@@ -3,7 +3,7 @@
  * A frame can always navigate itself unless its parent's policy forbids that, and on a static host the page has
  * no policy. This document is the parent that has one.
  */
-import { APP_POLICY, APP_SANDBOX } from '#bridge/apps/appSandbox'
+import { APP_POLICY, APP_SANDBOX } from '#shared/apps/appSandbox'
 import { framedDocument } from './framedDocument'
 import type { FrameFile } from './frameSettings'
 

@@ -3,12 +3,12 @@
  * the bridge and can send anything, so `FrameMessage` is the complete list of what a hostile file can ask for.
  */
 import * as v from 'valibot'
-import type { ApiFailure, ApiResult } from '#bridge/apiResult'
-import { MAX_APP_STORE_LENGTH } from '#bridge/apps/apps'
-import type { ChannelStep } from '#bridge/apps/channels'
-import { Integer } from '#bridge/parse'
-import type { FinalHead } from '#bridge/views/light'
-import type { Status } from '#bridge/views/status'
+import type { ApiFailure, ApiResult } from '#shared/apiResult'
+import { MAX_APP_STORE_LENGTH } from '#shared/apps/apps'
+import type { ChannelStep } from '#shared/apps/channels'
+import { Integer } from '#shared/parse'
+import type { FinalHead } from '#shared/views/light'
+import type { Status } from '#shared/views/status'
 import type { PreviewedAction } from '../app/previewedActions'
 import type { OutboxEntry } from '../outbox/outboxStore'
 import { fitsStore } from './storedEntries'

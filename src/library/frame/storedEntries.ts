@@ -1,5 +1,5 @@
 /** Compares and measures the contents of an application's `localStorage`, for both the frame and the page. */
-import { MAX_APP_STORE_LENGTH } from '#bridge/apps/apps'
+import { MAX_APP_STORE_LENGTH } from '#shared/apps/apps'
 
 export type StoredEntries = [key: string, value: string][]
 

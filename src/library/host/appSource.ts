@@ -1,7 +1,7 @@
 /** What the page needs from a node in order to run applications on it. */
-import type { BlockView } from '#bridge/views/chain'
-import type { FinalHead } from '#bridge/views/light'
-import type { Status } from '#bridge/views/status'
+import type { BlockView } from '#shared/views/chain'
+import type { FinalHead } from '#shared/views/light'
+import type { Status } from '#shared/views/status'
 import type { ActionOutbox } from '../app/actionSender'
 import type { FollowChannel } from '../app/followChannel'
 import type { PreviewFeed } from '../app/previewedActions'

@@ -2,11 +2,11 @@
  * The page's end of the connection to an application's frame, and the boundary of trust. The page reads and signs
  * on the frame's behalf, so no cursor, nonce or kind of transaction ever comes from the application.
  */
-import type { ApiFailure } from '#bridge/apiResult'
-import { MAX_APP_PENDING_ACTIONS } from '#bridge/apps/apps'
-import type { ChannelMessage } from '#bridge/apps/channels'
-import type { DroppedTransaction } from '#bridge/chain/lookups'
-import { parse } from '#bridge/parse'
+import type { ApiFailure } from '#shared/apiResult'
+import { MAX_APP_PENDING_ACTIONS } from '#shared/apps/apps'
+import type { ChannelMessage } from '#shared/apps/channels'
+import type { DroppedTransaction } from '#shared/chain/lookups'
+import { parse } from '#shared/parse'
 import type { PreviewFeed } from '../app/previewedActions'
 import { FrameMessage } from '../frame/messages'
 import type { FramePlace, HostMessage, Member, RoomFacts, StoredMessage } from '../frame/messages'

@@ -1,6 +1,6 @@
 /** Confines an application to the channels of its launch. */
-import type { ApiResult } from '#bridge/apiResult'
-import { MAX_APP_CHANNELS } from '#bridge/apps/apps'
+import type { ApiResult } from '#shared/apiResult'
+import { MAX_APP_CHANNELS } from '#shared/apps/apps'
 import type { OutboxEntry } from '../outbox/outboxStore'
 
 const OWN_NAME = /^[A-Za-z0-9][\w.-]*$/

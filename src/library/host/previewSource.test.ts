@@ -1,6 +1,6 @@
 /** Runs an application on a source with previewed actions, through a real message channel. */
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { START_CURSOR } from '#bridge/apps/channels'
+import { START_CURSOR } from '#shared/apps/channels'
 import type { PreviewedAction } from '../app/previewedActions'
 import { frameNode } from '../frame/frameNode'
 import { HostLink } from '../frame/hostLink'

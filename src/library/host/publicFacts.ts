@@ -1,5 +1,5 @@
 /** An application can reach the outside through WebRTC, so the page tells it only what is public in the room. */
-import type { Status } from '#bridge/views/status'
+import type { Status } from '#shared/views/status'
 import type { Member } from '../frame/messages'
 
 /**

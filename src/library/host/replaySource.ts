@@ -1,7 +1,7 @@
 /** Puts recorded actions in front of a source's channels, so that a trial keeps its game when its file changes. */
-import type { ApiFailure, ApiResult } from '#bridge/apiResult'
-import { START_CURSOR } from '#bridge/apps/channels'
-import type { ChannelMessage, ChannelStep } from '#bridge/apps/channels'
+import type { ApiFailure, ApiResult } from '#shared/apiResult'
+import { START_CURSOR } from '#shared/apps/channels'
+import type { ChannelMessage, ChannelStep } from '#shared/apps/channels'
 import { STOPPED } from '../failures'
 import type { RoomFacts } from '../frame/messages'
 import type { AppSource } from './appSource'

@@ -2,11 +2,11 @@
  * Lets the projector and the teacher's screen, which run no node, watch an application. They read the HTTP API of
  * the server that their own code came from, whose full node has checked every signature.
  */
-import type { ApiFailure, ApiResult } from '#bridge/apiResult'
-import { START_CURSOR } from '#bridge/apps/channels'
-import type { ChannelPage, ChannelStep } from '#bridge/apps/channels'
-import type { BlockView } from '#bridge/views/chain'
-import type { Status } from '#bridge/views/status'
+import type { ApiFailure, ApiResult } from '#shared/apiResult'
+import { START_CURSOR } from '#shared/apps/channels'
+import type { ChannelPage, ChannelStep } from '#shared/apps/channels'
+import type { BlockView } from '#shared/views/chain'
+import type { Status } from '#shared/views/status'
 import { STOPPED } from '../failures'
 import type { Member, RoomFacts } from '../frame/messages'
 import { headOf, withConnection } from './appSource'

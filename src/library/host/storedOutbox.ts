@@ -1,4 +1,4 @@
-import type { Status } from '#bridge/views/status'
+import type { Status } from '#shared/views/status'
 import { IdbOutboxStore, pageOutboxName } from '../browser/idbOutboxStore'
 import { UnloadBuffer } from '../browser/unloadBuffer'
 import type { OutboxStore } from '../outbox/outboxStore'

@@ -1,7 +1,7 @@
 /** Runs applications on a node in one of the page's workers, whether full or light. */
-import type { NodeApi } from '#bridge/api'
-import { replacedRows } from '#bridge/views/agentLookup'
-import type { Status } from '#bridge/views/status'
+import type { NodeApi } from '#shared/api'
+import { replacedRows } from '#shared/views/agentLookup'
+import type { Status } from '#shared/views/status'
 import { followChannel } from '../app/followChannel'
 import type { FollowChannel } from '../app/followChannel'
 import type { Member, RoomFacts } from '../frame/messages'

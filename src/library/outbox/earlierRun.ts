@@ -2,8 +2,8 @@
  * Guards a node that was given a key but has no record of what that key has signed. A transaction of an
  * earlier run may still be pending. A new one would get the same nonce, so one of the two would be dropped.
  */
-import type { ApiFailure } from '#bridge/apiResult'
-import type { Status } from '#bridge/views/status'
+import type { ApiFailure } from '#shared/apiResult'
+import type { Status } from '#shared/views/status'
 import type { SendingNode } from '../nodeSource'
 
 /** The final blocks within which a pending transaction gets into the chain, including those already proposed. */

@@ -1,6 +1,6 @@
 /** Compares an outbox's entries with its node's journal, in both directions. */
-import type { OwnTransaction } from '#bridge/chain/lookups'
-import type { Adoption, TransactionOutcome } from '#bridge/apps/outbox'
+import type { OwnTransaction } from '#shared/chain/lookups'
+import type { Adoption, TransactionOutcome } from '#shared/apps/outbox'
 import type { OutboxEntry } from './outboxStore'
 
 function outcomeOf(own: OwnTransaction): TransactionOutcome | null {

@@ -6,10 +6,10 @@
  * The work happens in *passes*, one at a time. A pass reads the store, compares it with the node's
  * journal, and has the next entries signed.
  */
-import type { TransactionIntent } from '#bridge/api'
-import type { ApiResult } from '#bridge/apiResult'
-import type { Submission } from '#bridge/chain/intents'
-import type { Post } from '#bridge/apps/outbox'
+import type { TransactionIntent } from '#shared/api'
+import type { ApiResult } from '#shared/apiResult'
+import type { Submission } from '#shared/chain/intents'
+import type { Post } from '#shared/apps/outbox'
 import { STOPPED } from '../failures'
 import type { NodeListeners } from '../nodeListeners'
 import type { SendingNode } from '../nodeSource'

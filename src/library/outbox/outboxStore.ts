@@ -1,6 +1,6 @@
 /** The entries of an outbox, and what it needs from the storage that holds them. */
-import type { ApiFailure } from '#bridge/apiResult'
-import type { Post, SignedTransaction, TransactionOutcome } from '#bridge/apps/outbox'
+import type { ApiFailure } from '#shared/apiResult'
+import type { Post, SignedTransaction, TransactionOutcome } from '#shared/apps/outbox'
 
 /** The end of an entry that has no transaction to show for it. */
 export interface Refusal {

@@ -1,5 +1,5 @@
 /** Tells an outbox when to stop waiting for its agent's registration. The node's refusal then says why. */
-import type { Status } from '#bridge/views/status'
+import type { Status } from '#shared/views/status'
 
 /** How long a call on behalf of a new node waits for its registration, which takes a block or two. */
 export const REGISTRATION_TIMEOUT_MS = 15_000

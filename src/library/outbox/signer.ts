@@ -5,8 +5,8 @@
  * the store takes the signed entry unless another tab has committed first, and only then does the node
  * adopt and send it.
  */
-import type { SigningRequest } from '#bridge/apps/outbox'
-import type { Status } from '#bridge/views/status'
+import type { SigningRequest } from '#shared/apps/outbox'
+import type { Status } from '#shared/views/status'
 import { STOPPED } from '../failures'
 import type { NodeListeners } from '../nodeListeners'
 import type { SendingNode } from '../nodeSource'

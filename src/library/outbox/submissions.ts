@@ -1,7 +1,7 @@
 /** The calls of `submit` that have no answer yet. One is not accepted until it is signed, so no store has it. */
-import type { TransactionIntent } from '#bridge/api'
-import type { ApiFailure, ApiResult } from '#bridge/apiResult'
-import type { Submission } from '#bridge/chain/intents'
+import type { TransactionIntent } from '#shared/api'
+import type { ApiFailure, ApiResult } from '#shared/apiResult'
+import type { Submission } from '#shared/chain/intents'
 import { copyArgument } from '../plainArguments'
 import type { OutboxEntry } from './outboxStore'
 

@@ -1,5 +1,5 @@
 /** Converts between a founder's choice of how disputes are decided and its code in the genesis. */
-import type { ConflictRule } from '#bridge/views/room'
+import type { ConflictRule } from '#shared/views/room'
 import { STRATEGY_MAJORITY, STRATEGY_PERSONALITY, STRATEGY_SOCIAL } from '#core/schema'
 
 /** The code in the genesis for each way of deciding a dispute. */

@@ -1,5 +1,5 @@
 /** Converts between a channel's encoded forms and the plain data that users see. */
-import type { ChannelMessage } from '#bridge/apps/channels'
+import type { ChannelMessage } from '#shared/apps/channels'
 import { channelId } from '#core/channels/schema'
 import type { Batch, SignedBatch } from '#core/channels/schema'
 import { transactionsOf } from '#core/channels/signedBatches'

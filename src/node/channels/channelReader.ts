@@ -5,7 +5,7 @@
  *
  * The validators decide what the digest covers, so every message must also have its sender's signature.
  */
-import type { ChannelCursor, ChannelStep } from '#bridge/apps/channels'
+import type { ChannelCursor, ChannelStep } from '#shared/apps/channels'
 import { EMPTY_DIGEST, nextDigest } from '#core/channels/batches'
 import { openChannelProof } from '#core/channels/channelProof'
 import { channelId } from '#core/channels/schema'

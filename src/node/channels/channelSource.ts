@@ -1,5 +1,5 @@
 /** What a channel reader needs from its node. */
-import type { ChannelCursor } from '#bridge/apps/channels'
+import type { ChannelCursor } from '#shared/apps/channels'
 import type { ProvedChannel } from '#core/channels/channelProof'
 import type { ChannelRequest, SignedChannelReply } from '#core/channels/schema'
 import type { Result } from '#core/result'

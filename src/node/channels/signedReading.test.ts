@@ -1,6 +1,6 @@
 /** Checks what a reader accepts from validators that forge messages, and from peers that withhold signatures. */
 import { describe, expect, it } from 'vitest'
-import type { ChannelCursor } from '#bridge/apps/channels'
+import type { ChannelCursor } from '#shared/apps/channels'
 import { RECOVERABLE_PARAMETERS } from '#core/chain/genesis'
 import { channelId } from '#core/channels/schema'
 import type { SignedBatch, SignedChannelReply } from '#core/channels/schema'

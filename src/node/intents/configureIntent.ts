@@ -2,7 +2,7 @@
  * A request by a room's authority to change the block timing or the proposer selection rules. The
  * rules are named by a family and a variant of that family (mode).
  */
-import type { ApiFailure } from '#bridge/apiResult'
+import type { ApiFailure } from '#shared/apiResult'
 import { checkConfig, configWith, FAMILIES, familyModule } from '#core/families/registry'
 import type { Intent } from '../base/messages'
 import { reject } from './intentFields'

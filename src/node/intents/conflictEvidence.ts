@@ -2,7 +2,7 @@
  * Builds the transactions with which users open a dispute against an agent and submit their
  * evidence.
  */
-import type { ApiFailure } from '#bridge/apiResult'
+import type { ApiFailure } from '#shared/apiResult'
 import { compareBytes } from '#core/encoding/bytes'
 import { decode, encode } from '#core/encoding/codec'
 import { branchOf } from '#core/proofs/merkleBranch'

@@ -1,5 +1,5 @@
 /** Builds the transaction for an action of any custom kind. */
-import type { ApiFailure } from '#bridge/apiResult'
+import type { ApiFailure } from '#shared/apiResult'
 import { encode } from '#core/encoding/codec'
 import { MAX_CUSTOM_ACTION_BYTES } from '#core/limits'
 import { CustomPayload } from '#core/schema'

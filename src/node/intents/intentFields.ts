@@ -3,7 +3,7 @@
  * from the console, pages and scripts, so a field can hold any value, and numbers may arrive as
  * strings. An invalid field is rejected with a message that describes the expected value.
  */
-import type { ApiFailure } from '#bridge/apiResult'
+import type { ApiFailure } from '#shared/apiResult'
 import { fromHex, utf8 } from '#core/encoding/bytes'
 import { cleanPastedHex } from '#core/encoding/pastedText'
 

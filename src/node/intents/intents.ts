@@ -4,8 +4,8 @@
  * that it produces. All such requests go through `parseIntent`. Messages for rejections by the
  * chain itself are in rejectionMessages.ts.
  */
-import type { TransactionIntent } from '#bridge/api'
-import type { ApiFailure, ApiResult } from '#bridge/apiResult'
+import type { TransactionIntent } from '#shared/api'
+import type { ApiFailure, ApiResult } from '#shared/apiResult'
 import { PostPayload } from '#core/channels/schema'
 import { compareBytes, utf8 } from '#core/encoding/bytes'
 import { encode } from '#core/encoding/codec'

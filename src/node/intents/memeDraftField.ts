@@ -2,7 +2,7 @@
  * Checks the shape of the meme draft in a request to publish a meme. The values are validated
  * later, in social/memeContent.ts.
  */
-import type { MemeDraft, MemeLayer, MemeContentView } from '#bridge/social/memes'
+import type { MemeDraft, MemeLayer, MemeContentView } from '#shared/social/memes'
 import { field, listOf, optional, objectOf, text } from './intentFields'
 import type { Reader } from './intentFields'
 

@@ -1,5 +1,5 @@
 /** Converts an internal failure into an API failure with a human-readable message. */
-import type { ApiFailure } from '#bridge/apiResult'
+import type { ApiFailure } from '#shared/apiResult'
 import type { Failure } from '#core/result'
 import { ACCOUNT_UNPROVED } from '../base/accountUnproved'
 

@@ -2,7 +2,7 @@
  * Lets a light node read channels. Each update of a server's feed has a *hint*, which says what its blocks have
  * touched. While the node follows a feed, it rarely asks about a channel that no hint names.
  */
-import type { ChannelCursor } from '#bridge/apps/channels'
+import type { ChannelCursor } from '#shared/apps/channels'
 import type { ProvedChannel } from '#core/channels/channelProof'
 import { equalBytes, toHex } from '#core/encoding/bytes'
 import { isHinted } from '#core/light/headerUpdate'

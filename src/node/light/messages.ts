@@ -2,7 +2,7 @@
  * Defines the inputs and effects of a light node. They are plain data: a subset of a full node's,
  * plus some that only a light node has.
  */
-import type { ChannelCursor, ChannelStep } from '#bridge/apps/channels'
+import type { ChannelCursor, ChannelStep } from '#shared/apps/channels'
 import type { Result } from '#core/result'
 import type { TrustedState } from '#core/light/stateHeader'
 import type { StateHeader } from '#core/light/schema'

@@ -3,7 +3,7 @@
  * node.
  */
 import { describe, expect, it } from 'vitest'
-import type { TransactionIntent } from '#bridge/api'
+import type { TransactionIntent } from '#shared/api'
 import { toHex } from '#core/encoding/bytes'
 import { VerificationCache } from '#core/crypto/verificationCache'
 import { createSyncVerifier } from '#core/crypto/verifier'

@@ -3,7 +3,7 @@
  * When time runs short, the last plots in that order are skipped.
  */
 import { HASH_BYTES } from '#core/crypto/hash'
-import type { PlotStats } from '#bridge/space'
+import type { PlotStats } from '#shared/space'
 
 /**
  * The weight of the newest read in the moving average of a plot's speed, so that one busy moment

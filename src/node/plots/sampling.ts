@@ -2,7 +2,7 @@
  * Maps the user's scan setting to the portion of each plot file that is read for a proof-of-space
  * challenge.
  */
-import type { ScanName } from '#bridge/space'
+import type { ScanName } from '#shared/space'
 import { equalBytes } from '#core/encoding/bytes'
 import type { Sampling } from '#core/families/spacetime/sampling'
 import { PAGE_LEAVES } from '#core/plots/leafFunctions'

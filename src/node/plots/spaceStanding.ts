@@ -2,7 +2,7 @@
  * Computes an agent's standing in a proof-of-space room: its fraction of the total disk space, its
  * expected time between blocks and its reward pool.
  */
-import type { SpaceView } from '#bridge/space'
+import type { SpaceView } from '#shared/space'
 import { equalBytes, toHex } from '#core/encoding/bytes'
 import { decodeTrusted } from '#core/encoding/codec'
 import { MEMBERSHIP_SPACE } from '#core/consensus/validatorSet'

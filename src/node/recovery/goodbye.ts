@@ -1,5 +1,5 @@
 /** Decides whether a node that is shutting down should sign a Leave transaction. */
-import type { Status } from '#bridge/views/status'
+import type { Status } from '#shared/views/status'
 
 /** Whether another node is an authority that needs this node's goodbye to recover the room (R13). */
 export const isAwaitedByAuthority = ({ room }: Pick<Status, 'room'>): boolean =>

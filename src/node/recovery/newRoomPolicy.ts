@@ -2,7 +2,7 @@
  * Decides when an unattended server abandons a paused room and starts a new one. The new room has a
  * new network id, so it cannot fork the old chain.
  */
-import type { PauseView } from '#bridge/views/status'
+import type { PauseView } from '#shared/views/status'
 
 /**
  * How long missing validators have to return before the server starts a new room for a waiting

@@ -4,9 +4,9 @@
  * real runtime with a subscriber, on a virtual clock.
  */
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import type { AgentView } from '#bridge/views/agents'
-import type { Update } from '#bridge/views/update'
-import { decodeRowDeltas, encodeRowDeltas } from '#bridge/workers/changedRows'
+import type { AgentView } from '#shared/views/agents'
+import type { Update } from '#shared/views/update'
+import { decodeRowDeltas, encodeRowDeltas } from '#shared/workers/changedRows'
 import { taggedHash } from '#core/crypto/hash'
 import { createInsecureSigner } from '#core/crypto/insecureSigner'
 import { networkIdOf } from '#core/crypto/signing'

@@ -4,9 +4,9 @@
  * them. To avoid paying twice, the node waits until final blocks have used the originals' nonces.
  * It then signs only the transfers that those blocks do not contain.
  */
-import type { TransactionIntent } from '#bridge/api'
-import type { ApiFailure, ApiResult } from '#bridge/apiResult'
-import type { DiscardedHistory, ResubmissionReport } from '#bridge/chain/resubmission'
+import type { TransactionIntent } from '#shared/api'
+import type { ApiFailure, ApiResult } from '#shared/apiResult'
+import type { DiscardedHistory, ResubmissionReport } from '#shared/chain/resubmission'
 import { equalBytes, fromHex, toHex } from '#core/encoding/bytes'
 import { decode } from '#core/encoding/codec'
 import { MAX_MEMPOOL_PER_SENDER } from '#core/limits'

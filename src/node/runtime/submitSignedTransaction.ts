@@ -1,6 +1,6 @@
 /** Accepts transactions that were signed outside this node. */
-import type { ApiResult } from '#bridge/apiResult'
-import type { TransactionStatus } from '#bridge/chain/lookups'
+import type { ApiResult } from '#shared/apiResult'
+import type { TransactionStatus } from '#shared/chain/lookups'
 import { cachedHex, concat, toHex } from '#core/encoding/bytes'
 import { decodeTrusted } from '#core/encoding/codec'
 import { assert, fail } from '#core/result'

@@ -1,5 +1,5 @@
 /** Converts an alliance's on-chain record into its view. */
-import type { AllianceStatus, AllianceView } from '#bridge/social/alliances'
+import type { AllianceStatus, AllianceView } from '#shared/social/alliances'
 import { equalBytes, toHex } from '#core/encoding/bytes'
 import { nameFromBytes } from '#core/names'
 import { ALLIANCE_ACTIVE, ALLIANCE_BROKEN, ALLIANCE_EXPIRED, ALLIANCE_LAPSED, ALLIANCE_OFFERED } from '#core/schema'

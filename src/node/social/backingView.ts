@@ -1,5 +1,5 @@
 /** Describes the next draw of a room with backing. It reads the proposers and their lenders, and no other member. */
-import type { BackingView, Loan, MoveForecast, ProposerChance } from '#bridge/views/backing'
+import type { BackingView, Loan, MoveForecast, ProposerChance } from '#shared/views/backing'
 import { cachedHex } from '#core/encoding/bytes'
 import { pointsOf } from '#core/families/midnight/backing'
 import type { Lender } from '#core/families/midnight/backing'

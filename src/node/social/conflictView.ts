@@ -10,7 +10,7 @@ import type {
   DisputableView,
   DisputedView,
   NamedAgent
-} from '#bridge/social/conflicts'
+} from '#shared/social/conflicts'
 import { compareBytes, equalBytes, cachedHex, toHex } from '#core/encoding/bytes'
 import type { BlockEntry, BlockTree } from '#core/chain/blockTree'
 import { encode } from '#core/encoding/codec'

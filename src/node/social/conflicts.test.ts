@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { ConflictView } from '#bridge/social/conflicts'
+import type { ConflictView } from '#shared/social/conflicts'
 import { compareBytes, toHex } from '#core/encoding/bytes'
 import type { BlockEntry } from '#core/chain/blockTree'
 import { decode, encode } from '#core/encoding/codec'

@@ -1,6 +1,6 @@
 /** Lets a user stage a conflict about an inconsistent state, for which no honest node gives cause. */
-import type { ApiResult } from '#bridge/apiResult'
-import type { Hex } from '#bridge/hex'
+import type { ApiResult } from '#shared/apiResult'
+import type { Hex } from '#shared/hex'
 import { toHex } from '#core/encoding/bytes'
 import { encode } from '#core/encoding/codec'
 import { AgentRecord, RecordClaim } from '#core/schema'

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import type { MemeContentView, MemeDraft, MemeLayer } from '#bridge/social/memes'
+import type { MemeContentView, MemeDraft, MemeLayer } from '#shared/social/memes'
 import { fromUtf8 } from '#core/encoding/bytes'
 import { decodeContent, FORMAT_DRAWN, FORMAT_REMIX, FORMAT_TEMPLATE, FORMAT_TEXT } from '#core/social/memeRecipe'
 import { TYPED_TEXT } from '#core/testing/typedText'

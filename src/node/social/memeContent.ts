@@ -2,7 +2,7 @@
  * Converts memes between the page's layers and text and the chain's canonical bytes. Input from the
  * page is untrusted and may not match its declared types.
  */
-import type { MemeContentView, MemeDraft, MemeLayer, TextStyle } from '#bridge/social/memes'
+import type { MemeContentView, MemeDraft, MemeLayer, TextStyle } from '#shared/social/memes'
 import { fromHex, fromUtf8, utf8 } from '#core/encoding/bytes'
 import {
   decodeContent,

@@ -4,7 +4,7 @@
  */
 import { memeAppeal, reactionTo, MEME_PREFERENCES, WARMTH } from '#agent/memeReaction'
 import { trendingTags } from '#agent/social/memeGenerator'
-import type { AudienceForecast, MemeChange, MemeForecast, MemeTip, VoteForecast } from '#bridge/social/memes'
+import type { AudienceForecast, MemeChange, MemeForecast, MemeTip, VoteForecast } from '#shared/social/memes'
 import { cachedHex, equalBytes, fromHex, fromUtf8, utf8 } from '#core/encoding/bytes'
 import { MAX_MEME_TAGS } from '#core/limits'
 import { AGENT_ACTIVE } from '#core/schema'

@@ -4,7 +4,7 @@
  */
 import { reasonFor, MEME_PREFERENCES } from '#agent/memeReaction'
 import type { MemeFacts, ReactionReason } from '#agent/memeReaction'
-import type { MemeTaste, ReactionName } from '#bridge/social/memes'
+import type { MemeTaste, ReactionName } from '#shared/social/memes'
 import { equalBytes, fromUtf8 } from '#core/encoding/bytes'
 import { decode } from '#core/encoding/codec'
 import { isBacked } from '#core/families/midnight/rules'

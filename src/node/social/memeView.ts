@@ -1,5 +1,5 @@
 /** Builds meme views from the record in the state and the content in the publishing block. */
-import type { MemeContentView, MemeInspection, MemeQuality, MemeView, ReactionName } from '#bridge/social/memes'
+import type { MemeContentView, MemeInspection, MemeQuality, MemeView, ReactionName } from '#shared/social/memes'
 import { cachedHex, equalBytes, fromUtf8, toHex } from '#core/encoding/bytes'
 import { decode } from '#core/encoding/codec'
 import { MAX_MEMES, MAX_RECIPE_BYTES, MAX_SKETCHES } from '#core/limits'

@@ -1,5 +1,5 @@
 /** The draw for the next block in a room with backing (R22), as it is and as a move would leave it. */
-import type { ReactionName } from '#bridge/social/memes'
+import type { ReactionName } from '#shared/social/memes'
 import { settledAgents } from '#core/families/common'
 import { lendersOf } from '#core/families/midnight/backing'
 import type { Lender } from '#core/families/midnight/backing'

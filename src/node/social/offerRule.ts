@@ -2,7 +2,7 @@
  * The rule by which a node without a user answers alliance offers. It never gives away rewards or
  * reputation, and it always has room for the next agent that asks.
  */
-import type { AllianceTermsView } from '#bridge/social/alliances'
+import type { AllianceTermsView } from '#shared/social/alliances'
 import { equalBytes } from '#core/encoding/bytes'
 import { isBacked } from '#core/families/midnight/rules'
 import { MAX_ALLIANCES_PER_AGENT } from '#core/limits'

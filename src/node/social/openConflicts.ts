@@ -1,5 +1,5 @@
 /** Reads from the chain what an agent needs to know to give its opinions on conflicts. */
-import type { SeenConflict } from '#bridge/social/conflicts'
+import type { SeenConflict } from '#shared/social/conflicts'
 import { toHex } from '#core/encoding/bytes'
 import { decode } from '#core/encoding/codec'
 import { MAX_BALLOTS, MAX_CONFLICTS } from '#core/limits'

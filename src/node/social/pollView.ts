@@ -1,5 +1,5 @@
 /** Builds the view of the room's most recent poll. */
-import type { PollView } from '#bridge/social/alliances'
+import type { PollView } from '#shared/social/alliances'
 import { fromUtf8 } from '#core/encoding/bytes'
 import type { PollMemory } from '#core/schema'
 import { POLL_BLOCKS } from '#core/state/poll'

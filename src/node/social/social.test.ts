@@ -3,8 +3,8 @@
  * views.
  */
 import { beforeEach, describe, expect, it } from 'vitest'
-import type { TransactionIntent } from '#bridge/api'
-import type { MemeDraft } from '#bridge/social/memes'
+import type { TransactionIntent } from '#shared/api'
+import type { MemeDraft } from '#shared/social/memes'
 import { toHex } from '#core/encoding/bytes'
 import { decode } from '#core/encoding/codec'
 import { decodeMessage } from '#core/encoding/wire'

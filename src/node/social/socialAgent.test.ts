@@ -5,7 +5,7 @@
 import { beforeEach, describe, expect, it } from 'vitest'
 import { DEFAULT_CONFIG } from '#agent/config/config'
 import type { ProducerConfig } from '#agent/config/config'
-import type { TransactionIntent } from '#bridge/api'
+import type { TransactionIntent } from '#shared/api'
 import { toHex } from '#core/encoding/bytes'
 import { VerificationCache } from '#core/crypto/verificationCache'
 import { createSyncVerifier } from '#core/crypto/verifier'

@@ -2,7 +2,7 @@
  * Derives the view of alliances, trust, drama and suggested allies from the latest state. The view
  * is computed once per state.
  */
-import type { AllySuggestion, DramaView, SocialView, TrustView } from '#bridge/social/alliances'
+import type { AllySuggestion, DramaView, SocialView, TrustView } from '#shared/social/alliances'
 import { equalBytes, cachedHex, toHex } from '#core/encoding/bytes'
 import { MAX_ALLIANCES, MAX_ALLIANCES_SHOWN } from '#core/limits'
 import { nameFromBytes } from '#core/names'

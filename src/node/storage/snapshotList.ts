@@ -2,7 +2,7 @@
  * Describes the stored snapshots for the UI. An old room's snapshot has thousands of chunks, so the
  * list is read only after it has changed, and each chunk only once.
  */
-import type { StorageView } from '#bridge/views/diagnostics'
+import type { StorageView } from '#shared/views/diagnostics'
 import type { CommitBatch, NodeStore, StoredChunk, StoredSnapshot } from '../ports'
 
 type SnapshotView = StorageView['snapshots'][number]

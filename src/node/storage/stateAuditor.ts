@@ -10,7 +10,7 @@ import { toHex } from '#core/encoding/bytes'
 import type { BlockEntry } from '#core/chain/blockTree'
 import { recomputeRoot } from '#core/state/recomputeRoot'
 import type { WorldState } from '#core/state/worldState'
-import type { ValidationView } from '#bridge/views/diagnostics'
+import type { ValidationView } from '#shared/views/diagnostics'
 
 /** The number of final blocks between audits, which is about a minute in a playground room. */
 const VALIDATE_EVERY_BLOCKS = 32

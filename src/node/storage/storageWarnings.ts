@@ -1,6 +1,6 @@
 /** User-facing descriptions of storage problems, each with its effect and remedy. */
-import type { Limitation } from '#bridge/views/diagnostics'
-import type { StorageStatus } from '#bridge/views/status'
+import type { Limitation } from '#shared/views/diagnostics'
+import type { StorageStatus } from '#shared/views/status'
 import type { StoreError, StoreFinding, StoreUsage } from '../ports'
 import { LOW_SPACE_BYTES } from './lowSpace'
 

@@ -4,8 +4,8 @@
  * It writes batches in order, retries failed writes, prunes when the store is full or over budget,
  * and reports errors with their cause and remedy. It makes no consensus decisions.
  */
-import type { Limitation, StorageView } from '#bridge/views/diagnostics'
-import type { StorageStatus } from '#bridge/views/status'
+import type { Limitation, StorageView } from '#shared/views/diagnostics'
+import type { StorageStatus } from '#shared/views/status'
 import type { VoteOutcome, VoteRow } from '#core/consensus/voteGuard'
 import type { Clock } from '../clock'
 import { EMPTY_BATCH, StoreError } from '../ports'

@@ -11,7 +11,7 @@
  * With recovery it is a room like a server's, whose anchor (R23) is the first validator. That one can
  * then replace any number of crashed validators. Under rules without anchors, recovery must be proven.
  */
-import type { ConflictRule } from '#bridge/views/room'
+import type { ConflictRule } from '#shared/views/room'
 import { checkGenesis, createGenesis, rulesVersionFor } from '#core/chain/genesis'
 import type { Founder } from '#core/chain/genesis'
 import { MEMBERSHIP_OPEN, MEMBERSHIP_STAKE } from '#core/consensus/validatorSet'

@@ -3,9 +3,9 @@
  * so only those are described again. An unchanged agent keeps its view and an unchanged list keeps
  * its array.
  */
-import type { AgentCharacter } from '#bridge/chain/lookups'
-import { withRows } from '#bridge/views/agentLookup'
-import type { AgentView } from '#bridge/views/agents'
+import type { AgentCharacter } from '#shared/chain/lookups'
+import { withRows } from '#shared/views/agentLookup'
+import type { AgentView } from '#shared/views/agents'
 import { cachedHex, flatHex } from '#core/encoding/bytes'
 import { memo } from '#core/memo'
 import { nameFromBytes } from '#core/names'

@@ -1,6 +1,6 @@
 /** @module-tag slow */
 import { afterEach, describe, expect, it, vi } from 'vitest'
-import type { Status } from '#bridge/views/status'
+import type { Status } from '#shared/views/status'
 import { toHex } from '#core/encoding/bytes'
 import { RULES_VERSION } from '#core/state/version'
 import { signerAt } from '#core/testing/network'

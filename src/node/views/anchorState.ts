@@ -1,5 +1,5 @@
 /** Says whether the room's anchor votes, is awaited or has handed the room over (R23). */
-import type { Status } from '#bridge/views/status'
+import type { Status } from '#shared/views/status'
 import { anchorOf, hasSeat } from '#core/consensus/anchor'
 import type { NodeCore } from '../full/nodeCore'
 import type { LightCore } from '../light/lightCore'

@@ -7,7 +7,7 @@ import { VOTE_FINALISE } from '#core/schema'
 import type { Vote } from '#core/schema'
 import { blockHash } from '#core/crypto/signing'
 import type { MessageOf } from '#core/encoding/wire'
-import type { ReceivedBlock, ReceivedVote, ArrivalHistory } from '#bridge/chain/arrivalHistory'
+import type { ReceivedBlock, ReceivedVote, ArrivalHistory } from '#shared/chain/arrivalHistory'
 import type { Opening } from '../full/opening'
 import type { CoreEvent, Effect, GossipName, Input } from '../base/messages'
 

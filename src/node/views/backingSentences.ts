@@ -1,5 +1,5 @@
 /** Says in words who stands behind a valid proof. The page and the `verify` command show the same sentences. */
-import type { ProofStatement } from '#bridge/api'
+import type { ProofStatement } from '#shared/api'
 import type { ProofReport } from '#core/proofs/checkProofFile'
 import type { ProofBacking, WeakLink } from '#core/proofs/proofBacking'
 

@@ -9,7 +9,7 @@ import { formatSubject } from '#core/proofs/subject'
 import { ok } from '#core/result'
 import type { Result } from '#core/result'
 import { StateWitness } from '#core/state/witnessSchema'
-import type { BlockCheck } from '#bridge/chain/audit'
+import type { BlockCheck } from '#shared/chain/audit'
 import type { CheckedBlock } from '../light/messages'
 import { toBlockId } from '../queries/blockId'
 

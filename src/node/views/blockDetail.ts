@@ -15,7 +15,7 @@ import type {
   OpinionView,
   SignatureView,
   TransactionView
-} from '#bridge/views/chain'
+} from '#shared/views/chain'
 import type { NodeCore } from '../full/nodeCore'
 import { memeIdOf } from '../social/socialSentences'
 import { signingSet, validatorVotes } from './blockVotes'

@@ -1,5 +1,5 @@
 /** Describes when this node votes: its registration and, in a crowded room, its turn on the committee. */
-import type { CommitteeTurnView, CommitteeView, ValidatorSlotView } from '#bridge/views/status'
+import type { CommitteeTurnView, CommitteeView, ValidatorSlotView } from '#shared/views/status'
 import { awakeFrom, committeeTurns } from '#core/consensus/committeeTurns'
 import { rotationPeriod } from '#core/consensus/seatTiming'
 import { epochOf } from '#core/consensus/validatorSet'

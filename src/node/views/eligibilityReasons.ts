@@ -2,7 +2,7 @@
  * The sentence for each reason why a node can or cannot propose the next block. Each gives the
  * cause and then the remedy. The page, the console and the HTTP API all show this text.
  */
-import type { ReasonCode, Status } from '#bridge/views/status'
+import type { ReasonCode, Status } from '#shared/views/status'
 
 const REASONS = {
   eligible: 'This agent may propose the next block.',

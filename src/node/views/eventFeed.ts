@@ -1,5 +1,5 @@
 /** A bounded feed of a node's most recent events, each described in a sentence for the user. */
-import type { EventView } from '#bridge/views/events'
+import type { EventView } from '#shared/views/events'
 
 /** The number of events retained for subscribers that join later. */
 const MAX_EVENTS = 200

@@ -1,5 +1,5 @@
 /** Derives the parts of the round's view that only one family has: who is in sync, or whose space counts. */
-import type { RoundView, SpaceRoundView } from '#bridge/views/chain'
+import type { RoundView, SpaceRoundView } from '#shared/views/chain'
 import type { BlockEntry } from '#core/chain/blockTree'
 import { HASH_BYTES } from '#core/crypto/hash'
 import { cachedHex, equalBytes, toHex } from '#core/encoding/bytes'

@@ -2,8 +2,8 @@
  * Describes the blocks and votes that a full node has verified itself. The host of a class takes
  * everything that it presents as fact from this view.
  */
-import type { Equivocation } from '#bridge/classroom/classroom'
-import type { Hex } from '#bridge/hex'
+import type { Equivocation } from '#shared/classroom/classroom'
+import type { Hex } from '#shared/hex'
 import type { BlockEntry } from '#core/chain/blockTree'
 import { rotationPeriod } from '#core/consensus/seatTiming'
 import { committeeTurns } from '#core/consensus/committeeTurns'

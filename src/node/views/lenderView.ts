@@ -1,5 +1,5 @@
 /** Names the member whose ticket gave a block its rank (R22). The header alone tells, so light nodes use it too. */
-import type { BlockView } from '#bridge/views/chain'
+import type { BlockView } from '#shared/views/chain'
 import { toHex } from '#core/encoding/bytes'
 import { lenderOf } from '#core/families/midnight/rules'
 import type { ChainConfig, Header } from '#core/schema'

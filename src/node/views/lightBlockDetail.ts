@@ -2,7 +2,7 @@
  * Builds a light node's view of a final block. It lists no votes, because a block's hash covers none
  * and the node does not know the validators of an earlier height.
  */
-import type { BlockDetail } from '#bridge/views/chain'
+import type { BlockDetail } from '#shared/views/chain'
 import { blockHash } from '#core/crypto/signing'
 import { toHex } from '#core/encoding/bytes'
 import type { Block } from '#core/schema'

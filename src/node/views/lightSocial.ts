@@ -3,9 +3,9 @@
  * Ratings, trust and influence are part of the state, so they are left empty. `ProvedGallery` has the
  * room's other memes.
  */
-import type { PollView, SocialView } from '#bridge/social/alliances'
-import type { ApiResult } from '#bridge/apiResult'
-import type { MemeDraft, MemeInspection, MemeView } from '#bridge/social/memes'
+import type { PollView, SocialView } from '#shared/social/alliances'
+import type { ApiResult } from '#shared/apiResult'
+import type { MemeDraft, MemeInspection, MemeView } from '#shared/social/memes'
 import { equalBytes, fromUtf8, cachedHex, toHex } from '#core/encoding/bytes'
 import { decode } from '#core/encoding/codec'
 import { MAX_RECIPE_BYTES } from '#core/limits'

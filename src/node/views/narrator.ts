@@ -1,5 +1,5 @@
 /** Turns core events into one-sentence feed entries for the user. */
-import type { Objection } from '#bridge/social/persuasion'
+import type { Objection } from '#shared/social/persuasion'
 import { equalBytes, fromHex, toHex } from '#core/encoding/bytes'
 import { memeAt, memePosition } from '#core/state/memes'
 import type { CoreEvent } from '../base/messages'

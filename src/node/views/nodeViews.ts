@@ -32,9 +32,9 @@ import type {
   ChainView,
   OpinionCount,
   RoundView
-} from '#bridge/views/chain'
-import type { FamilyRules, PayoutView, RoomRules, RoomTerms } from '#bridge/views/room'
-import type { Status, SyncingView } from '#bridge/views/status'
+} from '#shared/views/chain'
+import type { FamilyRules, PayoutView, RoomRules, RoomTerms } from '#shared/views/room'
+import type { Status, SyncingView } from '#shared/views/status'
 import { committeeView, registrationView } from './committeeView'
 import { familyRoundView } from './familyRoundView'
 import { finalisedByView } from './finalisedByView'

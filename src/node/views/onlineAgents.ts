@@ -1,5 +1,5 @@
 /** Decides which agents a full node shows as online. */
-import type { NodeSlices } from '#bridge/views/update'
+import type { NodeSlices } from '#shared/views/update'
 import type { NodeCore } from '../full/nodeCore'
 import { presentKeys } from '../queries/presence'
 

@@ -1,5 +1,5 @@
 /** Describes the balance of a node's own agent, for both kinds of node. */
-import type { OwnFunds } from '#bridge/chain/lookups'
+import type { OwnFunds } from '#shared/chain/lookups'
 import type { AgentRecord, Genesis } from '#core/schema'
 
 /** @param height that of the final block whose resulting state contains the record */

@@ -1,6 +1,6 @@
 /** Describes the entries of a node's transaction journal, in the same way on full and light nodes. */
-import type { DropReason, OwnTransaction, PendingTransaction, TransactionStatus } from '#bridge/chain/lookups'
-import type { TransactionView } from '#bridge/views/chain'
+import type { DropReason, OwnTransaction, PendingTransaction, TransactionStatus } from '#shared/chain/lookups'
+import type { TransactionView } from '#shared/views/chain'
 import type { Transaction } from '#core/schema'
 import { STATE_ERRORS } from '#core/transactions/rule'
 import type { JournalEntry, Reason, Receipt } from '../transactions/journalText'

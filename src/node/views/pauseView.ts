@@ -1,4 +1,4 @@
-import type { PauseView } from '#bridge/views/status'
+import type { PauseView } from '#shared/views/status'
 import { fromHex, toHex } from '#core/encoding/bytes'
 import type { NodeCore } from '../full/nodeCore'
 import { anchorState } from './anchorState'

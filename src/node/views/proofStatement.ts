@@ -1,5 +1,5 @@
 /** Says in words what a valid proof file proves. It uses nothing but the file. */
-import type { ProofStatement } from '#bridge/api'
+import type { ProofStatement } from '#shared/api'
 import { decodeGenesis } from '#core/chain/genesis'
 import { fromHex, toHex } from '#core/encoding/bytes'
 import { nameFromBytes } from '#core/names'

@@ -3,7 +3,7 @@
  * from `timeout`.
  */
 
-import type { Acceptance } from '#bridge/views/chain'
+import type { Acceptance } from '#shared/views/chain'
 
 export interface ProposalFacts {
   /** The hash of the final block at the proposal's height, or null if there is none yet. */

@@ -1,6 +1,6 @@
 /** Provides the trusted checkpoint that a user can include in a room link. */
-import type { SharedCheckpoint } from '#bridge/api'
-import type { ApiResult } from '#bridge/apiResult'
+import type { SharedCheckpoint } from '#shared/api'
+import type { ApiResult } from '#shared/apiResult'
 import { toHex } from '#core/encoding/bytes'
 import { fail } from '#core/result'
 import { blockHash } from '#core/crypto/signing'

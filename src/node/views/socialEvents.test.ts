@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { AllianceStatus } from '#bridge/social/alliances'
+import type { AllianceStatus } from '#shared/social/alliances'
 import { toHex } from '#core/encoding/bytes'
 import { encode } from '#core/encoding/codec'
 import { AllianceReferencePayload, ReactPayload } from '#core/schema'

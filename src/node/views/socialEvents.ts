@@ -1,5 +1,5 @@
 /** Tells what a meme or alliance transaction means for the room, as an entry in the feed. */
-import type { AllianceView } from '#bridge/social/alliances'
+import type { AllianceView } from '#shared/social/alliances'
 import { fromUtf8, toHex } from '#core/encoding/bytes'
 import { decode } from '#core/encoding/codec'
 import { AlliancePayload, AllianceReferencePayload, MemePayload, ReactPayload } from '#core/schema'

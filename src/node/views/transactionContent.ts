@@ -1,6 +1,6 @@
 /** Decodes the payload of each kind of transaction into the fields that the API shows. */
-import type { ReactionName } from '#bridge/social/memes'
-import type { TransactionContent, TransactionFields } from '#bridge/chain/transactionFields'
+import type { ReactionName } from '#shared/social/memes'
+import type { TransactionContent, TransactionFields } from '#shared/chain/transactionFields'
 import { blockHash } from '#core/crypto/signing'
 import { fromUtf8, toHex } from '#core/encoding/bytes'
 import { decode } from '#core/encoding/codec'

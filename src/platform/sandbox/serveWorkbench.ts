@@ -1,5 +1,5 @@
 /** The worker's side of the workbench: runs searches and records runs, one job at a time. */
-import type { ProtocolError, WorkbenchJob, WorkbenchNote } from '#bridge/workbench/workbench'
+import type { ProtocolError, WorkbenchJob, WorkbenchNote } from '#shared/workbench/workbench'
 import { check, traceRun } from '#workbench/check'
 import { systemClock } from '../systemClock'
 import { openProtocolSandbox } from './protocolSandbox'

@@ -1,5 +1,5 @@
 /** Checks what readers accept from a channel against the transactions of the final blocks (R21). */
-import type { ChannelMessage, ChannelStep } from '#bridge/apps/channels'
+import type { ChannelMessage, ChannelStep } from '#shared/apps/channels'
 import type { BlockTree } from '#core/chain/blockTree'
 import { PostPayload } from '#core/channels/schema'
 import { fromUtf8, toHex } from '#core/encoding/bytes'

@@ -2,7 +2,7 @@
  * A simulated node: the real core and ingress, plus the state that the simulation tracks for them.
  */
 import { nameAt } from '#agent/names'
-import type { PauseView } from '#bridge/views/status'
+import type { PauseView } from '#shared/views/status'
 import type { ChainRules } from '#core/chain/execute'
 import { encode } from '#core/encoding/codec'
 import type { Signer } from '#core/crypto/ed25519'

@@ -4,7 +4,7 @@
  * arguments, so a run is deterministic on every device. If a call fails, the default behaviour
  * applies.
  */
-import type { CustomRulesError, CustomRules } from '#bridge/lab/lab'
+import type { CustomRulesError, CustomRules } from '#shared/lab/lab'
 import { cachedHex, toHex } from '#core/encoding/bytes'
 import type { Family, RankedProposer } from '#core/families/family'
 import { fail, ok } from '#core/result'

@@ -1,4 +1,4 @@
-import type { LabFetch } from '#bridge/lab/lab'
+import type { LabFetch } from '#shared/lab/lab'
 import { blockHash } from '#core/crypto/signing'
 import { toHex } from '#core/encoding/bytes'
 import { VOTE_FINALISE, type RoundsReply } from '#core/schema'

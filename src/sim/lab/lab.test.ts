@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { FATES, LAB_MESSAGE_KINDS, TRACE_EVENT_KINDS } from '#bridge/lab/lab'
-import type { LabAction, LabPiece, LabScript, LabMessageId } from '#bridge/lab/lab'
+import { FATES, LAB_MESSAGE_KINDS, TRACE_EVENT_KINDS } from '#shared/lab/lab'
+import type { LabAction, LabPiece, LabScript, LabMessageId } from '#shared/lab/lab'
 import { VerificationCache } from '#core/crypto/verificationCache'
 import { FAMILIES } from '#core/families/registry'
 import { createNodeFastVerifier } from '#platform/crypto/nodeFast'

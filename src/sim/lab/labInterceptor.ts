@@ -3,8 +3,8 @@
  * from its name (kind, height, sender, receiver and occurrence), so its latency stays the same no
  * matter what else changes in the run.
  */
-import { LAB_MESSAGE_KINDS } from '#bridge/lab/lab'
-import type { LabAction, LabMessageKind, LabMessageId } from '#bridge/lab/lab'
+import { LAB_MESSAGE_KINDS } from '#shared/lab/lab'
+import type { LabAction, LabMessageKind, LabMessageId } from '#shared/lab/lab'
 import { VOTE_FINALISE } from '#core/schema'
 import type { ReplyName } from '#node/base/messages'
 import type { MessageInterceptor, Interception } from '../engine/simTransport'

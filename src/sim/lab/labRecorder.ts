@@ -2,8 +2,8 @@
  * Records what the lab displays: every consensus message, and each node's fetches, notarisations,
  * finalisations and evidence. Most data is stored in numeric columns to keep long runs small.
  */
-import { FATES, LAB_MESSAGE_KINDS, TRACE_EVENT_KINDS } from '#bridge/lab/lab'
-import type { Fate, LabBlock, LabFetch, LabPiece, TraceEventColumns, MessageColumns } from '#bridge/lab/lab'
+import { FATES, LAB_MESSAGE_KINDS, TRACE_EVENT_KINDS } from '#shared/lab/lab'
+import type { Fate, LabBlock, LabFetch, LabPiece, TraceEventColumns, MessageColumns } from '#shared/lab/lab'
 import { toHex } from '#core/encoding/bytes'
 import { blockHash } from '#core/crypto/signing'
 import { LOST } from '../engine/simNetwork'

@@ -2,7 +2,7 @@
  * One lab run: real nodes in a simulation that a lab script describes. A run only moves forward,
  * and a changed script needs a new run.
  */
-import type { LabAction, LabViolation, LabPiece, LabRoom, LabScript, ByzantineBehaviour } from '#bridge/lab/lab'
+import type { LabAction, LabViolation, LabPiece, LabRoom, LabScript, ByzantineBehaviour } from '#shared/lab/lab'
 import {
   MIN_LAB_NODES,
   MIN_PACE_MS,
@@ -10,7 +10,7 @@ import {
   MAX_LAB_NODES,
   MAX_PACE_MS,
   DEFAULT_PACE_MS
-} from '#bridge/lab/lab'
+} from '#shared/lab/lab'
 import { nameAt } from '#agent/names'
 import { FAMILIES, familyModule, parametersOf } from '#core/families/registry'
 import { fail, ok } from '#core/result'

@@ -1,7 +1,7 @@
 /** Manages the lab runs that a page has open. */
-import { MAX_CUSTOM_RULES_LENGTH } from '#bridge/lab/lab'
-import type { LabPiece, LabRoom, LabScript, CustomRules } from '#bridge/lab/lab'
-import type { ApiFailure, ApiResult } from '#bridge/apiResult'
+import { MAX_CUSTOM_RULES_LENGTH } from '#shared/lab/lab'
+import type { LabPiece, LabRoom, LabScript, CustomRules } from '#shared/lab/lab'
+import type { ApiFailure, ApiResult } from '#shared/apiResult'
 import type { SimPlatform } from '../engine/simulation'
 import { fail } from '#core/result'
 import type { Result as CoreResult } from '#core/result'

@@ -1,7 +1,7 @@
 /** Plays the run that a lab link encodes and describes it for the terminal. */
-import { FATES, LAB_MESSAGE_KINDS, TRACE_EVENT_KINDS, digestHorizonMs } from '#bridge/lab/lab'
-import type { LabPiece } from '#bridge/lab/lab'
-import { isCutShort, parseLabLink, scriptWithCastNames } from '#bridge/lab/labLink'
+import { FATES, LAB_MESSAGE_KINDS, TRACE_EVENT_KINDS, digestHorizonMs } from '#shared/lab/lab'
+import type { LabPiece } from '#shared/lab/lab'
+import { isCutShort, parseLabLink, scriptWithCastNames } from '#shared/lab/labLink'
 import type { SimPlatform } from '../engine/simulation'
 import { describeChainLink } from '../longestChain/describeChainLink'
 import { CustomRulesRunner } from './customRules'

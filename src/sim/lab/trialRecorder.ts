@@ -2,7 +2,7 @@
  * Records a trial of a flawed or sound rule in the format that the lab displays. It only observes,
  * so the trial keeps its own randomness and no message is intercepted.
  */
-import type { LabViolation, LabPiece, LabRoom } from '#bridge/lab/lab'
+import type { LabViolation, LabPiece, LabRoom } from '#shared/lab/lab'
 import type { SimObserver, Simulation } from '../engine/simulation'
 import { LOST } from '../engine/simNetwork'
 import { SIM_EPOCH_MS } from '../engine/simGenesis'

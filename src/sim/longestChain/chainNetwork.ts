@@ -3,9 +3,9 @@
  * decides the fate of each message. A block message gets the same latency as the BFT lab's block
  * message of the same height on the same link.
  */
-import type { Fate, LabAction } from '#bridge/lab/lab'
-import { affectsLongestChain } from '#bridge/lab/longestChain'
-import type { ChainMessage, ChainScript } from '#bridge/lab/longestChain'
+import type { Fate, LabAction } from '#shared/lab/lab'
+import { affectsLongestChain } from '#shared/lab/longestChain'
+import type { ChainMessage, ChainScript } from '#shared/lab/longestChain'
 import { Random, streams } from '../engine/random'
 import { SimNetwork } from '../engine/simNetwork'
 import { keyOf, randomForLink, randomForMessage } from '../lab/labInterceptor'

@@ -4,9 +4,9 @@
  * it saw first.
  */
 import { nameAt } from '#agent/names'
-import { DEFAULT_PACE_MS } from '#bridge/lab/lab'
-import { GENESIS, commonAncestor, faultTimes } from '#bridge/lab/longestChain'
-import type { ChainBlock, ChainMessage, ChainScript, ChainTrace, TipChange } from '#bridge/lab/longestChain'
+import { DEFAULT_PACE_MS } from '#shared/lab/lab'
+import { GENESIS, commonAncestor, faultTimes } from '#shared/lab/longestChain'
+import type { ChainBlock, ChainMessage, ChainScript, ChainTrace, TipChange } from '#shared/lab/longestChain'
 import { EventQueue } from '../engine/eventQueue'
 import { digestOf } from '../lab/digest'
 import { hashNumbers } from '../lab/labInterceptor'

@@ -1,6 +1,6 @@
 /** Plays the run that a longest-chain link encodes and describes it for the terminal. */
-import { chainHorizonMs, confirmations } from '#bridge/lab/longestChain'
-import { parseChainLink } from '#bridge/lab/longestChainLink'
+import { chainHorizonMs, confirmations } from '#shared/lab/longestChain'
+import { parseChainLink } from '#shared/lab/longestChainLink'
 import { traceLongestChain } from './traceLongestChain'
 
 /** @returns the lines to print, or a single error message if the link is invalid */

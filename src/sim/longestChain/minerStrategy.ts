@@ -1,5 +1,5 @@
 /** The interface through which a miner chooses where to mine and when to publish. */
-import type { ChainBlock } from '#bridge/lab/longestChain'
+import type { ChainBlock } from '#shared/lab/longestChain'
 
 /** What a strategy can see and do. Blocks are passed by id. */
 export interface Miner {

@@ -1,8 +1,8 @@
 /** Validates a user's longest-chain script and runs it with honest miners. */
-import type { ApiResult } from '#bridge/apiResult'
-import { DEFAULT_PACE_MS, MAX_PACE_MS } from '#bridge/lab/lab'
-import { MAX_CHAIN_INTERVALS, MAX_HASH_POWER, MIN_CHAIN_PACE_MS } from '#bridge/lab/longestChain'
-import type { ChainScript, ChainTrace } from '#bridge/lab/longestChain'
+import type { ApiResult } from '#shared/apiResult'
+import { DEFAULT_PACE_MS, MAX_PACE_MS } from '#shared/lab/lab'
+import { MAX_CHAIN_INTERVALS, MAX_HASH_POWER, MIN_CHAIN_PACE_MS } from '#shared/lab/longestChain'
+import type { ChainScript, ChainTrace } from '#shared/lab/longestChain'
 import { isIntegerInRange, validateNetwork } from '../lab/labRun'
 import { ChainRun } from './chainRun'
 

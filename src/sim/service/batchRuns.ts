@@ -2,8 +2,8 @@
  * Runs simulations at full speed, independently of the one on screen: either a scenario with given
  * settings, or a flawed rule and its sound replacement.
  */
-import type { FlawedRuleReport, FlawedRuleRun, SimRun, SimRunReport } from '#bridge/api'
-import type { ApiResult } from '#bridge/apiResult'
+import type { FlawedRuleReport, FlawedRuleRun, SimRun, SimRunReport } from '#shared/api'
+import type { ApiResult } from '#shared/apiResult'
 import type { Clock } from '#node/clock'
 import { FLAWED_RULES } from '../flawedRules/index'
 import { compareOutcomes } from '../flawedRules/report'

@@ -2,8 +2,8 @@
  * Builds the scenario of the on-screen simulation: an endless, fault-free room with the consensus
  * family that the user chose.
  */
-import type { SimStart } from '#bridge/api'
-import type { ApiFailure, ApiResult } from '#bridge/apiResult'
+import type { SimStart } from '#shared/api'
+import type { ApiFailure, ApiResult } from '#shared/apiResult'
 import type { Signer } from '#core/crypto/ed25519'
 import { FAMILIES, familyModule } from '#core/families/registry'
 import type { NetworkOptions } from '#core/chain/genesis'

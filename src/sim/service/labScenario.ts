@@ -2,7 +2,7 @@
  * Builds a scenario from a few settings for the lab, benchmarks and engine comparisons. The same
  * settings give the same scenario on every platform.
  */
-import type { SimRun } from '#bridge/api'
+import type { SimRun } from '#shared/api'
 import { familyModule } from '#core/families/registry'
 import { fail, ok } from '#core/result'
 import type { Result } from '#core/result'

@@ -1,5 +1,5 @@
 /** Builds a real Merkle proof over an example ledger, for the lesson on light clients. */
-import type { MerkleCheck } from '#bridge/api'
+import type { MerkleCheck } from '#shared/api'
 import { toHex, utf8 } from '#core/encoding/bytes'
 import { merklePath, merkleTree, rootFromPath } from '#core/encoding/merkle'
 

@@ -2,8 +2,8 @@
  * Plays the on-screen simulation in real time. It publishes the view of one focused node and
  * applies the faults that the user injects.
  */
-import type { SimFault, SimStart, SimUpdate } from '#bridge/api'
-import type { Update } from '#bridge/views/update'
+import type { SimFault, SimStart, SimUpdate } from '#shared/api'
+import type { Update } from '#shared/views/update'
 import { findInTree } from '#node/queries/findBlock'
 import type { FoundBlock } from '#node/queries/findBlock'
 import type { Clock } from '#node/clock'

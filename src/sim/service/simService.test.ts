@@ -1,7 +1,7 @@
 /** @module-tag slow */
 import { afterEach, describe, expect, it } from 'vitest'
-import type { SimStart, SimUpdate } from '#bridge/api'
-import { TRACE_EVENT_KINDS } from '#bridge/lab/lab'
+import type { SimStart, SimUpdate } from '#shared/api'
+import { TRACE_EVENT_KINDS } from '#shared/lab/lab'
 import { VerificationCache } from '#core/crypto/verificationCache'
 import { FAMILIES, parametersOf } from '#core/families/registry'
 import { createNodeFastVerifier } from '#platform/crypto/nodeFast'

@@ -1,6 +1,6 @@
 /** Implements `SimApi`, the simulator interface that a page calls. */
 import type { AgentProgram } from '#agent/config/config'
-import type { BlockAudit } from '#bridge/chain/audit'
+import type { BlockAudit } from '#shared/chain/audit'
 import type {
   FlawedRuleReport,
   FlawedRuleRun,
@@ -11,13 +11,13 @@ import type {
   SimRunReport,
   SimStart,
   SimUpdate
-} from '#bridge/api'
-import type { ApiFailure, ApiResult } from '#bridge/apiResult'
-import type { RoomResult } from '#bridge/contest/contest'
-import type { LabPiece, LabRoom, LabScript } from '#bridge/lab/lab'
-import type { ChainScript, ChainTrace } from '#bridge/lab/longestChain'
-import type { Attack, AttackBatch, AttackRun, Tally } from '#bridge/lab/longestChainAttacks'
-import type { BlockDetail } from '#bridge/views/chain'
+} from '#shared/api'
+import type { ApiFailure, ApiResult } from '#shared/apiResult'
+import type { RoomResult } from '#shared/contest/contest'
+import type { LabPiece, LabRoom, LabScript } from '#shared/lab/lab'
+import type { ChainScript, ChainTrace } from '#shared/lab/longestChain'
+import type { Attack, AttackBatch, AttackRun, Tally } from '#shared/lab/longestChainAttacks'
+import type { BlockDetail } from '#shared/views/chain'
 import type { FoundBlock } from '#node/queries/findBlock'
 import type { Clock } from '#node/clock'
 import type { NodeCore } from '#node/full/nodeCore'

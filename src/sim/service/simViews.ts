@@ -2,9 +2,9 @@
  * Presents simulated nodes through the same views as live nodes. `shift` converts virtual time to
  * wall-clock time, so that the page's countdowns work.
  */
-import type { SimNodeView } from '#bridge/api'
-import type { MessagePulse } from '#bridge/views/network'
-import type { NodeSlices } from '#bridge/views/update'
+import type { SimNodeView } from '#shared/api'
+import type { MessagePulse } from '#shared/views/network'
+import type { NodeSlices } from '#shared/views/update'
 import { toHex } from '#core/encoding/bytes'
 import { decodeMessage } from '#core/encoding/wire'
 import { agentsView } from '#node/views/agentViews'

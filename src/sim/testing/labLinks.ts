@@ -2,9 +2,9 @@
  * Generates a lab link from a seed. Across seeds, the links cover every consensus family, every
  * variant of a family and every kind of action.
  */
-import { LAB_MESSAGE_KINDS, BYZANTINE_BEHAVIOURS } from '#bridge/lab/lab'
-import type { LabAction, LabMessageId } from '#bridge/lab/lab'
-import { formatLabLink } from '#bridge/lab/labLink'
+import { LAB_MESSAGE_KINDS, BYZANTINE_BEHAVIOURS } from '#shared/lab/lab'
+import type { LabAction, LabMessageId } from '#shared/lab/lab'
+import { formatLabLink } from '#shared/lab/labLink'
 import { FAMILIES } from '#core/families/registry'
 import { Random } from '../engine/random'
 import { labModesOf } from '../lab/labModes'

@@ -2,7 +2,7 @@
  * Lets the users of full and light nodes post to channels and read them, with the code of a live node.
  * Until the faults end, every node that serves a channel lies in some of its replies.
  */
-import type { ChannelCursor, ChannelStep } from '#bridge/apps/channels'
+import type { ChannelCursor, ChannelStep } from '#shared/apps/channels'
 import { channelId, PostPayload } from '#core/channels/schema'
 import type { ChannelRequest, SignedChannelReply } from '#core/channels/schema'
 import { toHex, utf8 } from '#core/encoding/bytes'

@@ -1,12 +1,12 @@
 /**
- * Plays one room of a contest (bridge/contest/contest.ts): an entrant and the bots, as a visitor who is
+ * Plays one room of a contest (shared/contest/contest.ts): an entrant and the bots, as a visitor who is
  * alone meets them, or all entrants of a tournament. They run on the agent code and the script sandbox
  * of a real node. Virtual time is paused while a script runs, so the seed determines the whole room.
  */
 import type { AgentProgram } from '#agent/config/config'
 import { parseConfig } from '#agent/config/toml'
-import type { EntryProblem, RoomResult, SharedRoomResult } from '#bridge/contest/contest'
-import { CAST, CHAOS_ROOM } from '#bridge/social/practiceNodes'
+import type { EntryProblem, RoomResult, SharedRoomResult } from '#shared/contest/contest'
+import { CAST, CHAOS_ROOM } from '#shared/social/practiceNodes'
 import { DEFAULT_SLOT_MS } from '#core/families/midnight/parameters'
 import { MODE_BACKED } from '#core/families/midnight/rules'
 import { defaultPersonality } from '#core/social/personalities'

@@ -1,7 +1,7 @@
 /** Watches an entrant's script in one room of a contest, and decides which errors end its entry. */
 import type { ScriptListener } from '#agent/script/message'
 import type { ScriptFailure, ScriptRun, ScriptView } from '#agent/script/view'
-import type { EntryProblem } from '#bridge/contest/contest'
+import type { EntryProblem } from '#shared/contest/contest'
 import type { ScriptRunner } from '#node/ports'
 
 /**

@@ -1,5 +1,5 @@
 /** Scores the agents of a contest's room from the final blocks of one of its nodes. */
-import type { RoomScore } from '#bridge/contest/contest'
+import type { RoomScore } from '#shared/contest/contest'
 import { cachedHex, equalBytes } from '#core/encoding/bytes'
 import { settledAgents } from '#core/families/common'
 import { lendersOf } from '#core/families/midnight/backing'

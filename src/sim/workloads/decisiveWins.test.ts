@@ -4,8 +4,8 @@
  */
 import { setImmediate } from 'node:timers/promises'
 import { expect, it } from 'vitest'
-import type { TransactionIntent } from '#bridge/api'
-import { CAST } from '#bridge/social/practiceNodes'
+import type { TransactionIntent } from '#shared/api'
+import { CAST } from '#shared/social/practiceNodes'
 import { toHex } from '#core/encoding/bytes'
 import { finalChain } from '#node/queries/findBlock'
 import { OwnAgent } from '#node/runtime/agent/ownAgent'

@@ -1,6 +1,6 @@
 /** Connects the agent code of a real node to a simulated node. */
-import type { TransactionIntent } from '#bridge/api'
-import type { ApiResult } from '#bridge/apiResult'
+import type { TransactionIntent } from '#shared/api'
+import type { ApiResult } from '#shared/apiResult'
 import type { ScriptRunner } from '#node/ports'
 import type { AgentHost } from '#node/runtime/agent/agentRunner'
 import { parseIntent, requesterOf } from '#node/intents/intents'

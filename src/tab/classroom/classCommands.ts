@@ -3,9 +3,9 @@
  * commands. The commands come from the node's server or, in a room without a server, from the tab
  * that founded the room.
  */
-import type { ClassroomResponse, ClassroomRequest } from '#bridge/api'
-import type { ApiResult } from '#bridge/apiResult'
-import type { SignedPayload } from '#bridge/classroom/classroom'
+import type { ClassroomResponse, ClassroomRequest } from '#shared/api'
+import type { ApiResult } from '#shared/apiResult'
+import type { SignedPayload } from '#shared/classroom/classroom'
 import { toHex } from '#core/encoding/bytes'
 import { classMessageHash } from '#core/classroom/classSigning'
 import { createSigner } from '#core/crypto/ed25519'

@@ -3,7 +3,7 @@
  * follow, because a browser stores it for the old address only. With the node's goodbye, the room
  * can replace it by a recovery checkpoint (R14) and needs no forced restart.
  */
-import type { ApiResult } from '#bridge/apiResult'
+import type { ApiResult } from '#shared/apiResult'
 import { AwakeClock } from '#node/awakeClock'
 import { goodbyeHelps } from '#node/recovery/goodbye'
 import type { OpenedNode } from '../openNode'

@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, it, vi } from 'vitest'
-import { CLASS_CHANNEL, LOCAL_TEACHER_SECRET } from '#bridge/classroom/classroom'
+import { CLASS_CHANNEL, LOCAL_TEACHER_SECRET } from '#shared/classroom/classroom'
 import { toHex } from '#core/encoding/bytes'
 import { classMessageHash } from '#core/classroom/classSigning'
 import { signerAt } from '#core/testing/network'

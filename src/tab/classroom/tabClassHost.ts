@@ -2,10 +2,10 @@
  * Hosts a classroom lesson in a room that has no server. The tab that founded the room takes the
  * place of the server's `/api/class` endpoint, and serves the other tabs of the same browser.
  */
-import { ClassChannelMessage, fromWireCall } from '#bridge/classroom/classRequests'
-import { CLASS_CHANNEL, LOCAL_TEACHER_SECRET } from '#bridge/classroom/classroom'
-import type { ClassCall } from '#bridge/classroom/classroom'
-import { parse } from '#bridge/parse'
+import { ClassChannelMessage, fromWireCall } from '#shared/classroom/classRequests'
+import { CLASS_CHANNEL, LOCAL_TEACHER_SECRET } from '#shared/classroom/classroom'
+import type { ClassCall } from '#shared/classroom/classroom'
+import { parse } from '#shared/parse'
 import { toHex } from '#core/encoding/bytes'
 import type { Signer } from '#core/crypto/ed25519'
 import { ClassHost } from '#classHost/runtime/classHost'

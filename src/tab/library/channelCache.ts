@@ -1,7 +1,7 @@
 /** Lets a returning tab fetch only the messages that it has not stored. */
-import type { ApiResult } from '#bridge/apiResult'
-import { START_CURSOR } from '#bridge/apps/channels'
-import type { ChannelCursor, ChannelStep } from '#bridge/apps/channels'
+import type { ApiResult } from '#shared/apiResult'
+import { START_CURSOR } from '#shared/apps/channels'
+import type { ChannelCursor, ChannelStep } from '#shared/apps/channels'
 import type { NodeCalls } from '#library/nodeSource'
 import { ChannelStore } from '#platform/browser/channelStore'
 

@@ -1,7 +1,7 @@
 /** Answers the calls of the browser library's page with the light node in this worker. */
-import type { ApiResult } from '#bridge/apiResult'
-import type { OwnTransaction } from '#bridge/chain/lookups'
-import type { Update } from '#bridge/views/update'
+import type { ApiResult } from '#shared/apiResult'
+import type { OwnTransaction } from '#shared/chain/lookups'
+import type { Update } from '#shared/views/update'
 import type { Call, Session, Snapshot, WorkerCalls, WorkerMessage, WorkerOptions } from '#library/browser/messages'
 import { STOPPED } from '#library/failures'
 import type { LightNodeCalls, LightNodeSource } from '#library/nodeSource'

@@ -2,7 +2,7 @@
  * Reads the journals in all of an agent's databases. Release 0.6.0 had no shared outbox, and left each
  * tab's pending transactions in the database of its slot.
  */
-import type { JournalledTransaction } from '#bridge/apps/outbox'
+import type { JournalledTransaction } from '#shared/apps/outbox'
 import { toJournalled } from '#node/runtime/driver/signedTransactions'
 import { isInFlight } from '#node/transactions/journal'
 import { parseJournal } from '#node/transactions/journalText'

@@ -3,7 +3,7 @@
  * This applies when the room has continued without the node. Other peers may still be on the node's
  * old chain and would lead it back there.
  */
-import type { NodeSlices } from '#bridge/views/update'
+import type { NodeSlices } from '#shared/views/update'
 import { AwakeClock } from '#node/awakeClock'
 import type { PeerId } from '#node/ports'
 import type { DeferredNetwork } from './deferredNetwork'

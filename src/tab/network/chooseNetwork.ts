@@ -2,8 +2,8 @@
  * Chooses the network that a tab joins: the one named by a link or by the server, or else this
  * origin's own network, which the first tab creates.
  */
-import type { StartOptions } from '#bridge/api'
-import type { Limitation } from '#bridge/views/diagnostics'
+import type { StartOptions } from '#shared/api'
+import type { Limitation } from '#shared/views/diagnostics'
 import { fromHex, toHex } from '#core/encoding/bytes'
 import { decodeGenesis } from '#core/chain/genesis'
 import { networkIdOf } from '#core/crypto/signing'

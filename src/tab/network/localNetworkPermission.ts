@@ -3,7 +3,7 @@
  * the user's local network only if the user accepts the browser's prompt. A user who misses the
  * prompt sees an empty room.
  */
-import type { Limitation } from '#bridge/views/diagnostics'
+import type { Limitation } from '#shared/views/diagnostics'
 
 /**
  * The permissions for a server on the local network and on this device. Their former common name,

@@ -2,7 +2,7 @@
 import 'fake-indexeddb/auto'
 import { IDBFactory } from 'fake-indexeddb'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import type { StartOptions } from '#bridge/api'
+import type { StartOptions } from '#shared/api'
 import { createGenesis } from '#core/chain/genesis'
 import { publicKeyOf } from '#core/crypto/ed25519'
 import { networkIdOf, networkIdOfBytes } from '#core/crypto/signing'

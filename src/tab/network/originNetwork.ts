@@ -2,8 +2,8 @@
  * Opens or creates this origin's own network, which is used when neither a server nor a link names
  * one.
  */
-import type { StartOptions } from '#bridge/api'
-import type { Limitation } from '#bridge/views/diagnostics'
+import type { StartOptions } from '#shared/api'
+import type { Limitation } from '#shared/views/diagnostics'
 import { toHex } from '#core/encoding/bytes'
 import { encode } from '#core/encoding/codec'
 import { publicKeyOf } from '#core/crypto/ed25519'

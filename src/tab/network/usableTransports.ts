@@ -1,5 +1,5 @@
-import type { StartOptions } from '#bridge/api'
-import type { Limitation } from '#bridge/views/diagnostics'
+import type { StartOptions } from '#shared/api'
+import type { Limitation } from '#shared/views/diagnostics'
 import { openChannel } from '#platform/browser/openChannel'
 import { StartFailure } from '../startFailure'
 

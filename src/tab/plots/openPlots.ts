@@ -1,7 +1,7 @@
 /** Starts the worker that manages a tab's proof-of-space plots. */
 import { wrap } from 'comlink'
-import { RetryingWorker } from '#bridge/workers/retryingWorker'
-import { TrustedWorker as Worker } from '#bridge/workers/trustedWorker'
+import { RetryingWorker } from '#shared/workers/retryingWorker'
+import { TrustedWorker as Worker } from '#shared/workers/trustedWorker'
 import { PLOT_BYTES } from '#core/limits'
 import type { PlotThread } from '#node/runtime/plots/plotService'
 import type { OpenedPlots } from '#node/runtime/plots/minerLauncher'

@@ -3,7 +3,7 @@
  * threads.
  */
 import { wrap } from 'comlink'
-import { TrustedWorker as Worker } from '#bridge/workers/trustedWorker'
+import { TrustedWorker as Worker } from '#shared/workers/trustedWorker'
 import type { HelperThread, PlotThread } from '#node/runtime/plots/plotService'
 
 /** Starts another instance of the current worker script. Must be called from the plot worker. */

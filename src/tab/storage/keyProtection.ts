@@ -1,6 +1,6 @@
 /** Protects a tab's key with a passphrase, using the browser's random number generator. */
-import type { KeyProtection } from '#bridge/api'
-import type { ApiResult } from '#bridge/apiResult'
+import type { KeyProtection } from '#shared/api'
+import type { ApiResult } from '#shared/apiResult'
 import { SEAL_RANDOM_BYTES } from '#core/crypto/seal'
 import { changePassphrase, sealKey } from '#node/storage/keyLock'
 import type { Identity, NodeStore, SealedKey } from '#node/ports'

@@ -2,9 +2,9 @@
  * Exports and imports node files and key files for this browser's databases. A file is fully
  * verified before anything is written.
  */
-import type { ImportedKey, ImportedNode, KeyTarget } from '#bridge/api'
-import type { ApiFailure, ApiResult } from '#bridge/apiResult'
-import { BACKUP_NODE_START, backupNodeEnd } from '#bridge/backupLayout'
+import type { ImportedKey, ImportedNode, KeyTarget } from '#shared/api'
+import type { ApiFailure, ApiResult } from '#shared/apiResult'
+import { BACKUP_NODE_START, backupNodeEnd } from '#shared/backupLayout'
 import { checkPassphrase } from '#core/crypto/seal'
 import { VerificationCache } from '#core/crypto/verificationCache'
 import { createAsyncVerifier } from '#core/crypto/verifier'

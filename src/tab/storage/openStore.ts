@@ -2,8 +2,8 @@
  * Opens the store of a tab's node. It is either the database of one of the browser's stored
  * identities (an identity slot) or an in-memory store.
  */
-import type { StartOptions } from '#bridge/api'
-import type { Limitation } from '#bridge/views/diagnostics'
+import type { StartOptions } from '#shared/api'
+import type { Limitation } from '#shared/views/diagnostics'
 import { unlockStore } from '#node/storage/keyLock'
 import { findingText } from '#node/storage/storageWarnings'
 import type { OwnerRecord } from '#node/storage/store/backendStore'

@@ -2,7 +2,7 @@
  * A page can end after its outbox has stored signed actions, and before the node's journal has. The next node must
  * know them before it signs anything, or it gives their nonces to other transactions.
  */
-import type { Adoption } from '#bridge/apps/outbox'
+import type { Adoption } from '#shared/apps/outbox'
 import { toHex } from '#core/encoding/bytes'
 import { entriesIn, pageOutboxName } from '#library/browser/idbOutboxStore'
 import { adoptionsOf } from '#library/outbox/journalSync'

@@ -1,5 +1,5 @@
 /** Plans the attack of one run: from the start, or from a prefix. Chances are in permille. */
-import { faultsAllowed, type Attack, type Scenario } from '#bridge/workbench/workbench'
+import { faultsAllowed, type Attack, type Scenario } from '#shared/workbench/workbench'
 import type { Random } from '#sim/engine/random'
 import type { Protocol } from '../protocol'
 import { delayReplies, hideHolders, hideStep, hideWithTwins, release, restartInRace, starve } from './exploit'

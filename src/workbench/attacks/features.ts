@@ -2,7 +2,7 @@
  * Describes the steps of a run by *features*, which need no knowledge of the protocol. Two steps with
  * the same feature are alike for the search, which continues from the rare ones.
  */
-import type { TracedMessage } from '#bridge/workbench/workbench'
+import type { TracedMessage } from '#shared/workbench/workbench'
 import type { Random } from '#sim/engine/random'
 import type { RunResult } from '../run'
 import type { Prefix } from './prefix'

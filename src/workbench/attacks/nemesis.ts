@@ -4,7 +4,7 @@
  * just there, so it times its faults by those moments and not by the clock.
  * All chances are in permille.
  */
-import { LATENCY_MS, type Step } from '#bridge/workbench/workbench'
+import { LATENCY_MS, type Step } from '#shared/workbench/workbench'
 import { BROADCAST, type Action } from '../guest'
 import type { Nemesis } from '../run'
 import { VALUE } from './features'

@@ -2,7 +2,7 @@
  * Finds the steps at which runs did something rare, so that the search can continue from there. A bug
  * that needs several unlikely steps is then reached one step at a time.
  */
-import type { Attack } from '#bridge/workbench/workbench'
+import type { Attack } from '#shared/workbench/workbench'
 import type { Random } from '#sim/engine/random'
 import type { RunResult } from '../run'
 import { Features } from './features'

@@ -1,6 +1,6 @@
 /** A scenario that the search is still adding faults to, with the random choices that its attacks share. */
-import { clientsOf, faultsAllowed, WORKBENCH_LIMITS } from '#bridge/workbench/workbench'
-import type { Attack, Fault, ProtocolSettings, Scenario } from '#bridge/workbench/workbench'
+import { clientsOf, faultsAllowed, WORKBENCH_LIMITS } from '#shared/workbench/workbench'
+import type { Attack, Fault, ProtocolSettings, Scenario } from '#shared/workbench/workbench'
 import type { Random } from '#sim/engine/random'
 
 export const idsOf = (count: number): number[] => Array.from({ length: count }, (_, id) => id)

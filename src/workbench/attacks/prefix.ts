@@ -3,7 +3,7 @@
  * decides. Random faults seldom arrange that, but it is easy with hindsight. The search repeats the *prefix* of an
  * earlier run up to such a step, and the nemesis then withholds what led to it from everybody else.
  */
-import type { Fault, ProtocolSettings, Scenario, TracedMessage } from '#bridge/workbench/workbench'
+import type { Fault, ProtocolSettings, Scenario, TracedMessage } from '#shared/workbench/workbench'
 import type { Random } from '#sim/engine/random'
 import type { RunResult } from '../run'
 import { roundIn, roundKeyOf } from './rounds'

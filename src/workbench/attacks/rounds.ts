@@ -2,7 +2,7 @@
  * Guesses which number in a protocol's messages is its round, term or view: the one whose key most
  * types of message share. A *phase* is the messages that have one type and one round.
  */
-import type { TracedMessage } from '#bridge/workbench/workbench'
+import type { TracedMessage } from '#shared/workbench/workbench'
 
 /** A number in JSON, with its key. The signer of signed data is not a round. */
 const NUMBER = /"(?!signer")(\w+)":(-?\d+)/

@@ -1,5 +1,5 @@
 /** The faults that a run gets in advance, because they depend on no particular moment. Chances are in permille. */
-import { WORKBENCH_LIMITS, type Attack } from '#bridge/workbench/workbench'
+import { WORKBENCH_LIMITS, type Attack } from '#shared/workbench/workbench'
 import type { Condition } from '../conditions'
 import { idsOf, sample, type Plan } from './plan'
 import type { Reaction } from './style'

@@ -1,5 +1,5 @@
 /** Puts the sure scores into the empty cells of a copy of the teacher's gradebook, and lists every other student. */
-import type { Cell } from '#bridge/text/csvReader'
+import type { Cell } from '#shared/text/csvReader'
 import type { Grade } from '../../../library/protocolGrade'
 import { StartError } from '../../startError'
 import { describeScore, isSure, listed, TO_REVIEW, writeOutput } from '../checkOutput'

@@ -1,8 +1,8 @@
 /** Reads the teacher's gradebook, and writes it again with other grades. Every other cell that it writes stays as it was. */
 import { isUtf8 } from 'node:buffer'
-import { readTable, separatorOf } from '#bridge/text/csvReader'
-import type { Cell, Separator, TableRow } from '#bridge/text/csvReader'
-import { documentFormatOf } from '#bridge/text/fileText'
+import { readTable, separatorOf } from '#shared/text/csvReader'
+import type { Cell, Separator, TableRow } from '#shared/text/csvReader'
+import { documentFormatOf } from '#shared/text/fileText'
 import { StartError } from '../../startError'
 import { onDisk } from '../submissions/submittedFiles'
 import { readClassList } from './platforms'

@@ -2,7 +2,7 @@
  * Finds the students and their grades in a table from Canvas or Moodle. The columns follow `gradebook_importer.rb` in
  * Canvas, and `gradingtable.php` and `importgradeslib.php` in Moodle's assignment module.
  */
-import type { Cell } from '#bridge/text/csvReader'
+import type { Cell } from '#shared/text/csvReader'
 import { StartError } from '../../startError'
 
 export interface ListedStudent {

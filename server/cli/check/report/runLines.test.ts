@@ -1,6 +1,6 @@
 /** @module-tag slow */
 import { describe, expect, it } from 'vitest'
-import type { Fault } from '#bridge/workbench/workbench'
+import type { Fault } from '#shared/workbench/workbench'
 import { nativeInterpreter } from '#platform/sandbox/testing/nativeInterpreter'
 import { traceRun } from '#workbench/check'
 import { lastSteps } from './runLines'

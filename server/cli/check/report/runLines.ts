@@ -1,6 +1,6 @@
 /** Prints the steps of a workbench run for `quorumble check`. */
-import type { RunTrace, Step, TracedMessage } from '#bridge/workbench/workbench'
-import { alterationOf, callOf, head, notation, timeOf, unsigned } from '#bridge/workbench/workbenchText'
+import type { RunTrace, Step, TracedMessage } from '#shared/workbench/workbench'
+import { alterationOf, callOf, head, notation, timeOf, unsigned } from '#shared/workbench/workbenchText'
 import { chooseStory, readSteps, repeatsFrom, type ReadStep } from './runStory'
 import { describeChange, isScalar } from './stateChanges'
 

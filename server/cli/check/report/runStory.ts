@@ -1,6 +1,6 @@
 /** Chooses the few steps of a failed workbench run that tell how it went wrong, without knowing the protocol. */
-import type { RunTrace, Step, TracedMessage } from '#bridge/workbench/workbench'
-import { descriptorOf } from '#bridge/workbench/workbenchFaults'
+import type { RunTrace, Step, TracedMessage } from '#shared/workbench/workbench'
+import { descriptorOf } from '#shared/workbench/workbenchFaults'
 import { isScalar, type Change } from './stateChanges'
 
 /** The steps in a story, which take about two lines each. A stall has fewer, because its report has further sections. */

@@ -1,5 +1,5 @@
 /** Words a change in a workbench node's state, which a trace holds as text in JavaScript notation. */
-import { head } from '#bridge/workbench/workbenchText'
+import { head } from '#shared/workbench/workbenchText'
 
 /** The characters that are shown of an old or a new value, so that both fit on a line. */
 const VALUE_LENGTH = 45

@@ -1,5 +1,5 @@
 /** Finds the attempt of a student that counts, and opens the archives in it. */
-import { compareText } from '#bridge/contest/contestEntrants'
+import { compareText } from '#shared/contest/contestEntrants'
 import { UNDATED } from './layouts'
 import type { Student } from './studentOfEntry'
 import { filesInZip, isCodeOrZip, isSupport, isZip, unreadable } from './submittedFiles'

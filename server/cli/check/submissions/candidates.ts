@@ -1,5 +1,5 @@
 /** Reads the files of one attempt, and ranks them by how likely each is to be the protocol. */
-import type { ProtocolFile } from '#bridge/workbench/protocolFile'
+import type { ProtocolFile } from '#shared/workbench/protocolFile'
 import type { OwnFile } from './attempts'
 import { CODE, COPY_SUFFIX, isHelper, isTypeScript, isZip, readProtocol } from './submittedFiles'
 

@@ -1,5 +1,5 @@
 /** Chooses which of one student's files to grade: first the latest attempt, and then the protocol within it. */
-import { sharedFolder } from '#bridge/contest/contestEntrants'
+import { sharedFolder } from '#shared/contest/contestEntrants'
 import { attemptToGrade, mayHoldCode } from './attempts'
 import type { Attempt, OwnFile } from './attempts'
 import { RANK, readCandidates, USUAL_NAME } from './candidates'

@@ -1,8 +1,8 @@
 /** Finds the submissions that `quorumble check` grades. Every student gets at least one row. */
 import { realpath } from 'node:fs/promises'
 import { dirname, resolve, sep } from 'node:path'
-import { compareText, sharedFolder } from '#bridge/contest/contestEntrants'
-import type { ProtocolFile } from '#bridge/workbench/protocolFile'
+import { compareText, sharedFolder } from '#shared/contest/contestEntrants'
+import type { ProtocolFile } from '#shared/workbench/protocolFile'
 import { printError } from '#platform/server/output'
 import { chooseFiles } from './gradedFiles'
 import { isPlatform, LAYOUT_NAMES } from './layouts'

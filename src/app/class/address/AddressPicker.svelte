@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ClassAddress } from '#bridge/classroom/classAddress'
+  import type { ClassAddress } from '#shared/classroom/classAddress'
   import { addressText as t } from '#app/i18n/class/classAddress'
   import { addressWarning } from './addressWarning'
   import type { ClassClient } from '../classClient.svelte'

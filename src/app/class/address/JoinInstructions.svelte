@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { ClassAddress } from '#bridge/classroom/classAddress'
-  import type { ClassBoard } from '#bridge/classroom/classroom'
+  import type { ClassAddress } from '#shared/classroom/classAddress'
+  import type { ClassBoard } from '#shared/classroom/classroom'
   import QrCode from '#app/ui/QrCode.svelte'
   import { addressText } from '#app/i18n/class/classAddress'
   import { classText as c } from '#app/i18n/class/classroom'

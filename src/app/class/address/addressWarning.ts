@@ -1,4 +1,4 @@
-import type { ClassAddress } from '#bridge/classroom/classAddress'
+import type { ClassAddress } from '#shared/classroom/classAddress'
 import { addressText } from '#app/i18n/class/classAddress'
 
 /** Says why students may be unable to open the address, or returns null if there is no reason. */

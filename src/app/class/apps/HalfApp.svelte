@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { RoomApp } from '#bridge/apps/apps'
-  import type { ClassBoard } from '#bridge/classroom/classroom'
-  import type { HalfAction } from '#bridge/classroom/halfActions'
+  import type { RoomApp } from '#shared/apps/apps'
+  import type { ClassBoard } from '#shared/classroom/classroom'
+  import type { HalfAction } from '#shared/classroom/halfActions'
   import { PreviewSource } from '#library/host/previewSource'
   import { ServerSource } from '#library/host/serverSource'
   import { onDestroy } from 'svelte'

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { HIDDEN_ERROR, isExampleApp, type AppErrors, type AppSummary } from '#bridge/apps/apps'
-  import type { AppCommand } from '#bridge/apps/appSchemas'
+  import { HIDDEN_ERROR, isExampleApp, type AppErrors, type AppSummary } from '#shared/apps/apps'
+  import type { AppCommand } from '#shared/apps/appSchemas'
   import { t } from '#app/i18n'
   import { appText } from '#app/i18n/room/apps'
   import { classAppText as text } from '#app/i18n/class/classApps'

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import type { ApiResult } from '#bridge/apiResult'
-  import { isExampleApp, type AppErrors, type AppFile, type AppSummary, type ClassApps } from '#bridge/apps/apps'
-  import type { AppCommand } from '#bridge/apps/appSchemas'
-  import type { ClassBoard } from '#bridge/classroom/classroom'
+  import type { ApiResult } from '#shared/apiResult'
+  import { isExampleApp, type AppErrors, type AppFile, type AppSummary, type ClassApps } from '#shared/apps/apps'
+  import type { AppCommand } from '#shared/apps/appSchemas'
+  import type { ClassBoard } from '#shared/classroom/classroom'
   import { onMount, tick } from 'svelte'
   import { t } from '#app/i18n'
   import FailedPart from '#app/ui/FailedPart.svelte'

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { RoomApp } from '#bridge/apps/apps'
-  import type { ClassBoard } from '#bridge/classroom/classroom'
+  import type { RoomApp } from '#shared/apps/apps'
+  import type { ClassBoard } from '#shared/classroom/classroom'
   import { ServerSource } from '#library/host/serverSource'
   import { onDestroy } from 'svelte'
   import { classAppText } from '#app/i18n/class/classApps'

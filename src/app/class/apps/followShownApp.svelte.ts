@@ -1,5 +1,5 @@
 import { untrack } from 'svelte'
-import type { ClassBoard } from '#bridge/classroom/classroom'
+import type { ClassBoard } from '#shared/classroom/classroom'
 import type { Router } from '#app/session/navigation/router.svelte.js'
 import { appHref } from '#app/session/navigation/routes'
 

@@ -1,4 +1,4 @@
-import type { ClassBoard } from '#bridge/classroom/classroom'
+import type { ClassBoard } from '#shared/classroom/classroom'
 import type { Member } from '#library/frame/messages'
 
 /** Returns the class's names for the students' keys. They are for the teacher's list, and never for an application. */

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte'
-  import type { Campaign } from '#bridge/classroom/campaign'
-  import type { ClassBoard, Outcome } from '#bridge/classroom/classroom'
+  import type { Campaign } from '#shared/classroom/campaign'
+  import type { ClassBoard, Outcome } from '#shared/classroom/classroom'
   import { campaignText } from '#app/i18n/class/campaign'
   import type { Lane } from '../experiments/resultDetails'
   import { campaignRows, fullBarShare } from './campaignRows'

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Campaign } from '#bridge/classroom/campaign'
-  import type { ClassBoard } from '#bridge/classroom/classroom'
+  import type { Campaign } from '#shared/classroom/campaign'
+  import type { ClassBoard } from '#shared/classroom/classroom'
   import { campaignText as text } from '#app/i18n/class/campaign'
   import { campaignRows, fullBarShare } from './campaignRows'
   import CampaignTable from './CampaignTable.svelte'

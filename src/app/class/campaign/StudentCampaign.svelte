@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ClassBoard, ClassStudent } from '#bridge/classroom/classroom'
+  import type { ClassBoard, ClassStudent } from '#shared/classroom/classroom'
   import { campaignText } from '#app/i18n/class/campaign'
   import { classText as c } from '#app/i18n/class/classroom'
   import { useApp } from '#app/session/appContext'

@@ -1,6 +1,6 @@
 /** Fits a campaign's candidates into the rows that a screen has room for. */
-import type { Campaign } from '#bridge/classroom/campaign'
-import type { ClassBoard } from '#bridge/classroom/classroom'
+import type { Campaign } from '#shared/classroom/campaign'
+import type { ClassBoard } from '#shared/classroom/classroom'
 import { campaignText } from '#app/i18n/class/campaign'
 
 export interface CampaignRow {

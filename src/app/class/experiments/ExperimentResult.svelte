@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { ClassBoard, ClassQuestion, Outcome } from '#bridge/classroom/classroom'
-  import { withoutFences } from '#bridge/classroom/questionParts'
+  import type { ClassBoard, ClassQuestion, Outcome } from '#shared/classroom/classroom'
+  import { withoutFences } from '#shared/classroom/questionParts'
   import { classText as c } from '#app/i18n/class/classroom'
   import FailedPart from '#app/ui/FailedPart.svelte'
   import { correctAnswer } from '../boardText'

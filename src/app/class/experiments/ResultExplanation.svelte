@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ClassQuestion, Outcome } from '#bridge/classroom/classroom'
+  import type { ClassQuestion, Outcome } from '#shared/classroom/classroom'
   import TermLinks from '../../ui/TermLinks.svelte'
   import { resultText } from '../boardText'
   import { FINDING_TERMS, predictionFeedback } from '../student/predictionFeedback'

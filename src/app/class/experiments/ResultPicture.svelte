@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte'
-  import type { Outcome } from '#bridge/classroom/classroom'
+  import type { Outcome } from '#shared/classroom/classroom'
   import Drawing from '#app/ui/drawing/Drawing.svelte'
   import { wordsOf } from '#app/ui/drawing/marks'
   import { RESULT_HEIGHT, resultDrawing } from './resultDrawing'

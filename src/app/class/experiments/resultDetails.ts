@@ -1,6 +1,6 @@
 /** Derives the bars and the facts under "What happened" from an experiment's outcome. */
-import type { Outcome } from '#bridge/classroom/classroom'
-import type { Hex } from '#bridge/hex'
+import type { Outcome } from '#shared/classroom/classroom'
+import type { Hex } from '#shared/hex'
 import { classText as c } from '#app/i18n/class/classroom'
 import { hallText } from '#app/i18n/class/hall'
 

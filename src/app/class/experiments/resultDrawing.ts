@@ -1,5 +1,5 @@
 /** Draws what an experiment has shown, with the same figures as the lesson on that subject. */
-import type { Outcome } from '#bridge/classroom/classroom'
+import type { Outcome } from '#shared/classroom/classroom'
 import { abbreviate } from '#core/text/graphemes'
 import { classText as c } from '#app/i18n/class/classroom'
 import { drawingText } from '#app/i18n/ui/drawings'

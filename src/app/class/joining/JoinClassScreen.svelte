@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ClassBoard } from '#bridge/classroom/classroom'
+  import type { ClassBoard } from '#shared/classroom/classroom'
   import { headcountOf } from '#core/classroom/hall'
   import { hallText } from '#app/i18n/class/hall'
   import { studentText as s } from '#app/i18n/class/student'

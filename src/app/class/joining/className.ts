@@ -1,5 +1,5 @@
 /** Remembers the name that this tab's student has typed for the class. The node knows only the name on the chain. */
-import type { Hex } from '#bridge/hex'
+import type { Hex } from '#shared/hex'
 import { browserStorage, loadFields, loadJson, saveJson } from '#app/session/browserStorage'
 import { MAX_NAMED_KEYS } from './namedKeys'
 

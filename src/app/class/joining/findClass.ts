@@ -1,5 +1,5 @@
 /** Asks the host of this page whether a class is running. */
-import type { ClassUpdate } from '#bridge/classroom/classroom'
+import type { ClassUpdate } from '#shared/classroom/classroom'
 import { declaredServer } from '#app/session/declaredServer'
 import { askClass } from '../classTransport'
 

@@ -1,4 +1,4 @@
-import { relayAddressAt, serverFolder } from '#bridge/serverUrl'
+import { relayAddressAt, serverFolder } from '#shared/serverUrl'
 import type { TabNode } from '#app/session/node/tabNode.svelte.js'
 
 /**

@@ -2,7 +2,7 @@
  * Remembers the keys whose students have entered a name. A reopened tab has lost its sessionStorage
  * but holds the same key, whereas a second tab holds another key and needs a name of its own.
  */
-import type { Hex } from '#bridge/hex'
+import type { Hex } from '#shared/hex'
 import { loadJson, saveJson } from '#app/session/browserStorage'
 
 const STORAGE_KEY = 'quorumble.class.named'

@@ -1,5 +1,5 @@
 /** Takes a student from one class into the next, which the server has opened in a new room. */
-import type { Status } from '#bridge/views/status'
+import type { Status } from '#shared/views/status'
 import { displayNameOf } from '#app/session/displayName'
 import type { Session } from '#app/session/session.svelte.js'
 import { classNameOf, rememberClassName } from './className'

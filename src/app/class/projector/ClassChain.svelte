@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ClassBlock, ClassBoard } from '#bridge/classroom/classroom'
+  import type { ClassBlock, ClassBoard } from '#shared/classroom/classroom'
   import Avatar from '#app/ui/avatars/Avatar.svelte'
   import { classText as c } from '#app/i18n/class/classroom'
   import { avatarAt } from '#app/session/avatars/avatars'

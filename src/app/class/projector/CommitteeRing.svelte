@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { ClassBoard, ClassStudent } from '#bridge/classroom/classroom'
-  import type { Hex } from '#bridge/hex'
+  import type { ClassBoard, ClassStudent } from '#shared/classroom/classroom'
+  import type { Hex } from '#shared/hex'
   import { classText as c } from '#app/i18n/class/classroom'
   import { hallText } from '#app/i18n/class/hall'
   import Avatar from '#app/ui/avatars/Avatar.svelte'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ClassBoard } from '#bridge/classroom/classroom'
+  import type { ClassBoard } from '#shared/classroom/classroom'
   import { MAX_LISTED_STUDENTS } from '#core/classroom/hall'
   import { hallText } from '#app/i18n/class/hall'
   import Avatar from '#app/ui/avatars/Avatar.svelte'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ClassBoard, PartitionSide } from '#bridge/classroom/classroom'
+  import type { ClassBoard, PartitionSide } from '#shared/classroom/classroom'
   import { classAppText } from '#app/i18n/class/classApps'
   import { classText as c } from '#app/i18n/class/classroom'
   import { splitAppText } from '#app/i18n/class/splitApp'

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { ClassBoard, ClassQuestion } from '#bridge/classroom/classroom'
-  import { withoutFences } from '#bridge/classroom/questionParts'
+  import type { ClassBoard, ClassQuestion } from '#shared/classroom/classroom'
+  import { withoutFences } from '#shared/classroom/questionParts'
   import { answeredText } from '../boardText'
   import { letterOf } from '../questions/letterOf'
 

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { ClassAddress } from '#bridge/classroom/classAddress'
-  import type { ClassBoard } from '#bridge/classroom/classroom'
-  import { partsOf } from '#bridge/classroom/questionParts'
+  import type { ClassAddress } from '#shared/classroom/classAddress'
+  import type { ClassBoard } from '#shared/classroom/classroom'
+  import { partsOf } from '#shared/classroom/questionParts'
   import { classAppText } from '#app/i18n/class/classApps'
   import { classText as c } from '#app/i18n/class/classroom'
   import { pauseText } from '#app/i18n/class/pausedRoom'

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { ClassBoard } from '#bridge/classroom/classroom'
-  import { notUnicodeMessage } from '#bridge/text/fileText'
+  import type { ClassBoard } from '#shared/classroom/classroom'
+  import { notUnicodeMessage } from '#shared/text/fileText'
   import { classText as c } from '#app/i18n/class/classroom'
   import { teacherText } from '#app/i18n/class/teacherScreen'
   import { saveFile } from '#app/ui/saveFile'

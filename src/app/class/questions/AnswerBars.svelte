@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ClassQuestion } from '#bridge/classroom/classroom'
+  import type { ClassQuestion } from '#shared/classroom/classroom'
   import { MAX_LISTED_STUDENTS } from '#core/classroom/hall'
   import { classText as c } from '#app/i18n/class/classroom'
   import { hallText } from '#app/i18n/class/hall'

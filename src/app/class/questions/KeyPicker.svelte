@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { OwnQuestion } from '#bridge/classroom/classroom'
-  import { partsOf } from '#bridge/classroom/questionParts'
+  import type { OwnQuestion } from '#shared/classroom/classroom'
+  import { partsOf } from '#shared/classroom/questionParts'
   import { editorText } from '#app/i18n/class/questionEditor'
   import { withExamples } from './keyExamples'
   import MarkedAnswers from './MarkedAnswers.svelte'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { OwnQuestion } from '#bridge/classroom/classroom'
+  import type { OwnQuestion } from '#shared/classroom/classroom'
   import { editorText } from '#app/i18n/class/questionEditor'
   import { letterOf } from './letterOf'
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { tick } from 'svelte'
-  import type { OwnQuestion, PreparedList } from '#bridge/classroom/classroom'
-  import { partsOf } from '#bridge/classroom/questionParts'
+  import type { OwnQuestion, PreparedList } from '#shared/classroom/classroom'
+  import { partsOf } from '#shared/classroom/questionParts'
   import { editorText as q } from '#app/i18n/class/questionEditor'
   import { returnFocus } from '#app/ui/returnFocus'
   import type { ClassClient } from '../classClient.svelte'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { partsOf } from '#bridge/classroom/questionParts'
+  import { partsOf } from '#shared/classroom/questionParts'
 
   /** Shows what follows a question's heading: its numbered statements and its code. Most questions have neither. */
   let { text }: { text: string } = $props()

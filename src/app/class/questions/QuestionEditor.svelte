@@ -1,8 +1,8 @@
 <script lang="ts">
   import { untrack } from 'svelte'
   import { SvelteMap } from 'svelte/reactivity'
-  import { fingerprintOf, MAX_PREPARED_QUESTIONS, questionsBeyond } from '#bridge/classroom/classQuestions'
-  import type { OwnQuestion } from '#bridge/classroom/classroom'
+  import { fingerprintOf, MAX_PREPARED_QUESTIONS, questionsBeyond } from '#shared/classroom/classQuestions'
+  import type { OwnQuestion } from '#shared/classroom/classroom'
   import { editorText as q } from '#app/i18n/class/questionEditor'
   import { pickedFiles } from '#app/ui/pickedFiles'
   import type { ClassClient } from '../classClient.svelte'

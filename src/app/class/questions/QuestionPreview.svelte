@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { fingerprintOf } from '#bridge/classroom/classQuestions'
-  import type { OwnQuestion } from '#bridge/classroom/classroom'
-  import { partsOf } from '#bridge/classroom/questionParts'
+  import { fingerprintOf } from '#shared/classroom/classQuestions'
+  import type { OwnQuestion } from '#shared/classroom/classroom'
+  import { partsOf } from '#shared/classroom/questionParts'
   import { editorText } from '#app/i18n/class/questionEditor'
   import MarkedAnswers from './MarkedAnswers.svelte'
   import QuestionDetails from './QuestionDetails.svelte'

@@ -1,5 +1,5 @@
 /** Finds the code in a question, which must keep its lines and must not be taken for answers. */
-import { withCode } from '#bridge/classroom/questionParts'
+import { withCode } from '#shared/classroom/questionParts'
 import { isProblem, problem } from './reading'
 import type { Reading, ReadQuestion } from './reading'
 import { asks, isStatement, readAnswer, readAnswerKey, readQuestion, tidied } from './textLines'

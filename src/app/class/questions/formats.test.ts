@@ -1,7 +1,7 @@
 /** Writes random questions in each accepted format, and reads them back. */
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { withCode } from '#bridge/classroom/questionParts'
+import { withCode } from '#shared/classroom/questionParts'
 import { letterOf } from './letterOf'
 import { formatQuestions, parseQuestions } from './parseQuestions'
 

@@ -1,5 +1,5 @@
 /** Finds the question that best shows how the readings of numbered keys differ. */
-import type { OwnQuestion } from '#bridge/classroom/classroom'
+import type { OwnQuestion } from '#shared/classroom/classroom'
 import { checkQuestions } from './parseQuestions'
 import { isProblem } from './reading'
 import type { KeyChoice, QuestionProblem } from './reading'

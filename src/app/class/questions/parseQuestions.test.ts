@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { MAX_CODE_LINES, MAX_OPTION_LENGTH, MAX_QUESTION_LENGTH } from '#bridge/classroom/classQuestions'
+import { MAX_CODE_LINES, MAX_OPTION_LENGTH, MAX_QUESTION_LENGTH } from '#shared/classroom/classQuestions'
 import { checkQuestions, formatQuestions, parseQuestions } from './parseQuestions'
 import { MAX_LISTED_QUESTIONS, MAX_QUESTIONS_TEXT_LENGTH } from './questionLimits'
 import { suggestedRoles, withHeadings } from './tableColumns'

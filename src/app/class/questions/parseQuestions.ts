@@ -1,7 +1,7 @@
 /** Reads multiple-choice questions in any of the accepted formats, and writes them back for editing. */
-import { hasTooMuchCode, MAX_OPTION_LENGTH, MAX_OPTIONS, MAX_QUESTION_LENGTH } from '#bridge/classroom/classQuestions'
-import type { OwnQuestion } from '#bridge/classroom/classroom'
-import { partsOf, proseLength } from '#bridge/classroom/questionParts'
+import { hasTooMuchCode, MAX_OPTION_LENGTH, MAX_OPTIONS, MAX_QUESTION_LENGTH } from '#shared/classroom/classQuestions'
+import type { OwnQuestion } from '#shared/classroom/classroom'
+import { partsOf, proseLength } from '#shared/classroom/questionParts'
 import { readAiken } from './aiken'
 import { readAroundCode } from './codeBlocks'
 import { doubtAmong } from './doubtfulCells'

@@ -1,6 +1,6 @@
 /** Reads the text of a file of questions, or says what kind of file it is instead. */
-import { decodeTextFile, documentFormatOf } from '#bridge/text/fileText'
-import type { DocumentFormat } from '#bridge/text/fileText'
+import { decodeTextFile, documentFormatOf } from '#shared/text/fileText'
+import type { DocumentFormat } from '#shared/text/fileText'
 import { MAX_QUESTIONS_FILE_BYTES } from './questionLimits'
 import type { WorkbookProblem } from './workbook/workbook'
 

@@ -1,5 +1,5 @@
 /** What the reader of each format returns. */
-import type { OwnQuestion } from '#bridge/classroom/classroom'
+import type { OwnQuestion } from '#shared/classroom/classroom'
 import type { NumberMeaning } from './keyColumn'
 
 /** The reasons for which a spreadsheet's cell may not say what the teacher means. */

@@ -1,8 +1,8 @@
 /** Reads questions that were copied from a spreadsheet or saved as CSV, one in each row. Cells are taken literally. */
-import { MAX_OPTIONS } from '#bridge/classroom/classQuestions'
-import type { OwnQuestion } from '#bridge/classroom/classroom'
-import { readTable } from '#bridge/text/csvReader'
-import type { Separator } from '#bridge/text/csvReader'
+import { MAX_OPTIONS } from '#shared/classroom/classQuestions'
+import type { OwnQuestion } from '#shared/classroom/classroom'
+import { readTable } from '#shared/text/csvReader'
+import type { Separator } from '#shared/text/csvReader'
 import { questionTextOf } from './codeBlocks'
 import { doubtAmong, isErrorValue, marked, unhidden } from './doubtfulCells'
 import { judgeKeys } from './keyColumn'

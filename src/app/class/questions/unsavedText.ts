@@ -1,7 +1,7 @@
 /** Keeps the text of the question editor through a reload. Each tab has its own, and closing the tab removes the answers. */
 import * as v from 'valibot'
-import { OwnQuestion } from '#bridge/classroom/classRequests'
-import { parse } from '#bridge/parse'
+import { OwnQuestion } from '#shared/classroom/classRequests'
+import { parse } from '#shared/parse'
 import { browserStorage, loadJson, saveJson } from '#app/session/browserStorage'
 
 /** The saved questions from which an edit started. */

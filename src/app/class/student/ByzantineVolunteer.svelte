@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte'
-  import type { ClassBoard, ClassStudent } from '#bridge/classroom/classroom'
+  import type { ClassBoard, ClassStudent } from '#shared/classroom/classroom'
   import { classText as c } from '#app/i18n/class/classroom'
   import { hallText } from '#app/i18n/class/hall'
   import { studentText as s } from '#app/i18n/class/student'

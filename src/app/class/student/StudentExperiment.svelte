@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ClassBoard, ClassStudent, Experiment } from '#bridge/classroom/classroom'
+  import type { ClassBoard, ClassStudent, Experiment } from '#shared/classroom/classroom'
   import { isHall } from '#core/classroom/hall'
   import { classText as c } from '#app/i18n/class/classroom'
   import { hallText } from '#app/i18n/class/hall'

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte'
-  import type { ClassBoard, ClassStudent } from '#bridge/classroom/classroom'
+  import type { ClassBoard, ClassStudent } from '#shared/classroom/classroom'
   import { studentText as s } from '#app/i18n/class/student'
   import { useApp } from '#app/session/appContext'
   import { keepClassNameWith, rememberClassName } from '../joining/className'

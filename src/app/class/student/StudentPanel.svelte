@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte'
-  import { withoutFences } from '#bridge/classroom/questionParts'
+  import { withoutFences } from '#shared/classroom/questionParts'
   import { headcountOf } from '#core/classroom/hall'
   import { needsVolunteer } from '#core/classroom/readiness'
   import { useApp } from '#app/session/appContext'

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { ClassBoard, ClassStudent } from '#bridge/classroom/classroom'
-  import { partsOf } from '#bridge/classroom/questionParts'
+  import type { ClassBoard, ClassStudent } from '#shared/classroom/classroom'
+  import { partsOf } from '#shared/classroom/questionParts'
   import FailedPart from '#app/ui/FailedPart.svelte'
   import { answerText as a } from '#app/i18n/class/answers'
   import { answeredText, headline } from '../boardText'

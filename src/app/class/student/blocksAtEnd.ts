@@ -1,5 +1,5 @@
 /** Remembers how many final blocks this tab's node had proposed when the class ended, because the node goes on proposing. */
-import type { Hex } from '#bridge/hex'
+import type { Hex } from '#shared/hex'
 import { loadFields, saveJson } from '#app/session/browserStorage'
 
 const STORAGE_KEY = 'quorumble.class.blocksAtEnd'

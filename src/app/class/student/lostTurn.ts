@@ -1,5 +1,5 @@
 /** Works out what a phone's sleep has cost its student, who would otherwise only see a new, longer wait. */
-import type { Status } from '#bridge/views/status'
+import type { Status } from '#shared/views/status'
 
 export type LostTurn = 'gave-up-seat' | 'missed-turn'
 export type TurnMoment = Pick<Status, 'committee' | 'finalHeight' | 'validator'>

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { Status } from '#bridge/views/status'
+import type { Status } from '#shared/views/status'
 import { reasonOf } from '#node/views/eligibilityReasons'
 import { FakeNetwork } from '#app/testing/fakeBackend'
 import { explainOwnVote } from '../../room/why/explainOwnVote'

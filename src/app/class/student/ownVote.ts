@@ -1,5 +1,5 @@
 /** Tells a student whether the device votes, and why. */
-import type { Status } from '#bridge/views/status'
+import type { Status } from '#shared/views/status'
 import { committeeText } from '#app/i18n/node/committee'
 import { hallText } from '#app/i18n/class/hall'
 import { studentText } from '#app/i18n/class/student'

@@ -1,5 +1,5 @@
 /** Tells a student how their prediction compares with an experiment's verified result. */
-import type { ClassQuestion, Finding, Outcome } from '#bridge/classroom/classroom'
+import type { ClassQuestion, Finding, Outcome } from '#shared/classroom/classroom'
 import type { TermId } from '#app/i18n/learn/glossary'
 import { answerText } from '#app/i18n/class/answers'
 import { correctAnswer } from '../boardText'

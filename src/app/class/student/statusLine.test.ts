@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { ClassBoard, ClassStudent } from '#bridge/classroom/classroom'
+import type { ClassBoard, ClassStudent } from '#shared/classroom/classroom'
 import { statusLine } from './statusLine'
 import type { LineFacts } from './statusLine'
 

@@ -1,5 +1,5 @@
 /** Chooses the one thing that a user of an application most needs to know about the class and the node. */
-import type { ClassBoard, ClassStudent, Experiment } from '#bridge/classroom/classroom'
+import type { ClassBoard, ClassStudent, Experiment } from '#shared/classroom/classroom'
 import { classText } from '#app/i18n/class/classroom'
 import { statusLineText as text } from '#app/i18n/class/statusLine'
 import type { Condition } from '#app/room/nodeCondition'

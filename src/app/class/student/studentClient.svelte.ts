@@ -11,8 +11,8 @@ import type {
   ClassScore,
   StudentMessage,
   SignedPayload
-} from '#bridge/classroom/classroom'
-import type { Status } from '#bridge/views/status'
+} from '#shared/classroom/classroom'
+import type { Status } from '#shared/views/status'
 import type { TabNode } from '#app/session/node/tabNode.svelte.js'
 import { studentLink } from '../../apps/studentLink'
 import { isAway, wasJustAway } from './recentAbsence'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ClassBoard } from '#bridge/classroom/classroom'
+  import type { ClassBoard } from '#shared/classroom/classroom'
   import { rosterText } from '#app/i18n/class/roster'
   import type { SendCommand } from '../classClient.svelte'
 

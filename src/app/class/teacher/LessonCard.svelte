@@ -1,8 +1,8 @@
 <script lang="ts">
   import { tick } from 'svelte'
   import type { Snippet } from 'svelte'
-  import type { ClassBoard, ExperimentName, OwnQuestion, PreparedList } from '#bridge/classroom/classroom'
-  import { partsOf } from '#bridge/classroom/questionParts'
+  import type { ClassBoard, ExperimentName, OwnQuestion, PreparedList } from '#shared/classroom/classroom'
+  import { partsOf } from '#shared/classroom/questionParts'
   import { needsVolunteer } from '#core/classroom/readiness'
   import { classText as c } from '#app/i18n/class/classroom'
   import { questionText as q } from '#app/i18n/class/questions'

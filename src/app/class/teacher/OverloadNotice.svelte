@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ClassBoard } from '#bridge/classroom/classroom'
+  import type { ClassBoard } from '#shared/classroom/classroom'
   import { classText as c } from '#app/i18n/class/classroom'
   import { teacherText } from '#app/i18n/class/teacherScreen'
   import type { SendCommand } from '../classClient.svelte'

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { tick, untrack } from 'svelte'
-  import type { ClassBoard } from '#bridge/classroom/classroom'
-  import type { Hex } from '#bridge/hex'
+  import type { ClassBoard } from '#shared/classroom/classroom'
+  import type { Hex } from '#shared/hex'
   import { isHall } from '#core/classroom/hall'
   import { SIDES } from '#core/classroom/halves'
   import { roomToSplit } from '#core/classroom/readiness'

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { tick } from 'svelte'
-  import type { PastClassSummary } from '#bridge/classroom/classroom'
+  import type { PastClassSummary } from '#shared/classroom/classroom'
   import { questionText } from '#app/i18n/class/questions'
 
   interface Props {

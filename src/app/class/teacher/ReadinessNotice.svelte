@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ClassBoard } from '#bridge/classroom/classroom'
+  import type { ClassBoard } from '#shared/classroom/classroom'
   import type { Unready } from '#core/classroom/readiness'
   import { classText as c } from '#app/i18n/class/classroom'
   import { simulatedText } from '#app/i18n/class/simulatedStudents'

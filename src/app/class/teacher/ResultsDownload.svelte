@@ -1,9 +1,9 @@
 <script lang="ts">
-  import type { PastClassSummary } from '#bridge/classroom/classroom'
+  import type { PastClassSummary } from '#shared/classroom/classroom'
   import { questionText as q } from '#app/i18n/class/questions'
   import { saveFile } from '#app/ui/saveFile'
   import type { ClassClient, SendCommand } from '../classClient.svelte'
-  import { toCsv } from '#bridge/text/csv'
+  import { toCsv } from '#shared/text/csv'
   import PastClasses from './PastClasses.svelte'
   import { resultsTable } from './resultsTable'
 

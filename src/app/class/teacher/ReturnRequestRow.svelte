@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ClassBoard, ReturnRequest } from '#bridge/classroom/classroom'
+  import type { ClassBoard, ReturnRequest } from '#shared/classroom/classroom'
   import { rosterText } from '#app/i18n/class/roster'
   import type { SendCommand } from '../classClient.svelte'
   import { byName } from './studentRows'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ClassBoard } from '#bridge/classroom/classroom'
+  import type { ClassBoard } from '#shared/classroom/classroom'
   import { classText as c } from '#app/i18n/class/classroom'
   import { FAMILIES } from '#app/i18n/room/families'
   import { describeRules } from '#app/ui/familyText'

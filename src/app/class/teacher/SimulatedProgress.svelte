@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ClassBoard } from '#bridge/classroom/classroom'
+  import type { ClassBoard } from '#shared/classroom/classroom'
   import { simulatedText as text } from '#app/i18n/class/simulatedStudents'
   import { simulatedProgress } from './simulatedProgress'
 

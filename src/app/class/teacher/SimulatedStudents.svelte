@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { ClassBoard } from '#bridge/classroom/classroom'
-  import type { SimulationView } from '#bridge/classroom/simulatedStudents'
+  import type { ClassBoard } from '#shared/classroom/classroom'
+  import type { SimulationView } from '#shared/classroom/simulatedStudents'
   import { simulatedText as text } from '#app/i18n/class/simulatedStudents'
   import SimulatedProgress from './SimulatedProgress.svelte'
   import type { SendCommand } from '../classClient.svelte'

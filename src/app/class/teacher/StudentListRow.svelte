@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ClassBoard, ClassStudent } from '#bridge/classroom/classroom'
+  import type { ClassBoard, ClassStudent } from '#shared/classroom/classroom'
   import { classText as c } from '#app/i18n/class/classroom'
   import { rosterText } from '#app/i18n/class/roster'
   import { blockedStudentsText } from '#app/i18n/class/serverLink'

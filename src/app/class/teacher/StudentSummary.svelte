@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte'
-  import type { ClassBoard, ClassScore } from '#bridge/classroom/classroom'
-  import type { MemeView } from '#bridge/social/memes'
+  import type { ClassBoard, ClassScore } from '#shared/classroom/classroom'
+  import type { MemeView } from '#shared/social/memes'
   import { useApp } from '#app/session/appContext'
   import { classText as c } from '#app/i18n/class/classroom'
   import { answerText as s } from '#app/i18n/class/answers'

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { ClassBoard } from '#bridge/classroom/classroom'
-  import type { MemeView } from '#bridge/social/memes'
+  import type { ClassBoard } from '#shared/classroom/classroom'
+  import type { MemeView } from '#shared/social/memes'
   import { classText as c } from '#app/i18n/class/classroom'
   import type { SendCommand } from '../classClient.svelte'
 

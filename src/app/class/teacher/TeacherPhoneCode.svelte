@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ClassAddress } from '#bridge/classroom/classAddress'
+  import type { ClassAddress } from '#shared/classroom/classAddress'
   import { teacherText } from '#app/i18n/class/teacherScreen'
   import QrCode from '#app/ui/QrCode.svelte'
   import { addressWarning } from '../address/addressWarning'

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte'
-  import type { ExperimentName, OwnQuestion, TeacherCommand } from '#bridge/classroom/classroom'
-  import type { Hex } from '#bridge/hex'
+  import type { ExperimentName, OwnQuestion, TeacherCommand } from '#shared/classroom/classroom'
+  import type { Hex } from '#shared/hex'
   import { isHall } from '#core/classroom/hall'
   import { DEFAULT_COMMITTEE_SIZE } from '#core/limits'
   import { readinessOf } from '#core/classroom/readiness'

@@ -1,5 +1,5 @@
-import type { ClassStudent, ReturnRequest } from '#bridge/classroom/classroom'
-import type { Hex } from '#bridge/hex'
+import type { ClassStudent, ReturnRequest } from '#shared/classroom/classroom'
+import type { Hex } from '#shared/hex'
 
 /** Returns the requests that leave no choice: one student has that name, is absent, and nobody else asks for the place. */
 export function clearReturns(

@@ -1,6 +1,6 @@
 /** Keeps the planned halves of a split up to date while students join, fall asleep and gain votes. */
-import type { ClassStudent } from '#bridge/classroom/classroom'
-import type { Hex } from '#bridge/hex'
+import type { ClassStudent } from '#shared/classroom/classroom'
+import type { Hex } from '#shared/hex'
 import { SIDES, smallerHalf } from '#core/classroom/halves'
 import type { HalfSize, Side } from '#core/classroom/halves'
 import { weightOf } from '#core/classroom/readiness'

@@ -1,5 +1,5 @@
 /** Keeps the names of removed students in the teacher's tab. The host erases them, and *Bring back* needs them. */
-import type { Hex } from '#bridge/hex'
+import type { Hex } from '#shared/hex'
 import { browserStorage, loadFields, saveFields } from '#app/session/browserStorage'
 
 const STORAGE_KEY = 'quorumble.class.removed'

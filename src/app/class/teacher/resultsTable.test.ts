@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { toCsv } from '#bridge/text/csv'
+import { toCsv } from '#shared/text/csv'
 import { resultsTable } from './resultsTable'
 
 it('writes one row per student, scores only questions with a correct answer, and keeps text as text', () => {

@@ -1,8 +1,8 @@
 /** Lays out the results of a class as a table with one row per student. */
-import type { AnsweredQuestion, ClassResults } from '#bridge/classroom/classroom'
-import { withoutFences } from '#bridge/classroom/questionParts'
+import type { AnsweredQuestion, ClassResults } from '#shared/classroom/classroom'
+import { withoutFences } from '#shared/classroom/questionParts'
 import { questionText } from '#app/i18n/class/questions'
-import type { CsvCell } from '#bridge/text/csv'
+import type { CsvCell } from '#shared/text/csv'
 
 const text = questionText.download
 

@@ -1,5 +1,5 @@
 /** Works out from the board how far the simulated students are on their way to voting. */
-import type { ClassBoard } from '#bridge/classroom/classroom'
+import type { ClassBoard } from '#shared/classroom/classroom'
 import { MIN_VOTING_STUDENTS } from '#core/classroom/readiness'
 
 export interface SimulatedProgress {

@@ -1,6 +1,6 @@
 /** Selects and orders the rows of the teacher's list of students. */
-import type { ClassBoard, ClassStudent } from '#bridge/classroom/classroom'
-import type { Hex } from '#bridge/hex'
+import type { ClassBoard, ClassStudent } from '#shared/classroom/classroom'
+import type { Hex } from '#shared/hex'
 import { isHall } from '#core/classroom/hall'
 import { removedNameOf } from './removedNames'
 import { searchByName } from './nameSearch'

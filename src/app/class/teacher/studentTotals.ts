@@ -1,7 +1,7 @@
 /** Adds up what a student has done under several keys. The chain knows each key as an agent of its own. */
-import type { ApiResult } from '#bridge/apiResult'
-import type { Hex } from '#bridge/hex'
-import type { AgentView } from '#bridge/views/agents'
+import type { ApiResult } from '#shared/apiResult'
+import type { Hex } from '#shared/hex'
+import type { AgentView } from '#shared/views/agents'
 
 export type AgentTotals = Pick<AgentView, 'registeredAt' | 'blocksFinal'>
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { tick, untrack } from 'svelte'
-  import { exerciseOptions, type Exercise } from '#bridge/workbench/exercises'
-  import type { CheckResult } from '#bridge/workbench/workbench'
+  import { exerciseOptions, type Exercise } from '#shared/workbench/exercises'
+  import type { CheckResult } from '#shared/workbench/workbench'
   import { exerciseTexts } from '#app/i18n/course/exercises'
   import { courseText } from '#app/i18n/course/screen'
   import { workbenchText } from '#app/i18n/lab/workbench'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { findExercise } from '#bridge/workbench/exercises'
+  import { findExercise } from '#shared/workbench/exercises'
   import { courseText } from '#app/i18n/course/screen'
   import ExerciseBody from './ExerciseBody.svelte'
 

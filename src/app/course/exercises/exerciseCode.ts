@@ -1,5 +1,5 @@
 /** The exercises' files are bundled, so that they work offline. */
-import type { Exercise, ExerciseId } from '#bridge/workbench/exercises'
+import type { Exercise, ExerciseId } from '#shared/workbench/exercises'
 
 const FILES = import.meta.glob<string>(['/public/protocols/exercises/*.js', '/public/protocols/store.js'], {
   query: '?raw',

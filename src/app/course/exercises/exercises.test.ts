@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { EXERCISES, exerciseOptions, findExercise, type ExerciseId } from '#bridge/workbench/exercises'
-import type { CheckOptions, ViolationKind } from '#bridge/workbench/workbench'
+import { EXERCISES, exerciseOptions, findExercise, type ExerciseId } from '#shared/workbench/exercises'
+import type { CheckOptions, ViolationKind } from '#shared/workbench/workbench'
 import { nativeInterpreter } from '#platform/sandbox/testing/nativeInterpreter'
 import { check } from '#workbench/check'
 import { solutionCode, starterCode } from './exerciseCode'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { CatalogueEntry } from '#bridge/chain/catalogue'
+  import type { CatalogueEntry } from '#shared/chain/catalogue'
   import { learnText } from '../../i18n/learn/learn'
   import { messageHref } from '../../session/navigation/learnLinks'
   import EncodedExample from './EncodedExample.svelte'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { CatalogueEntry } from '#bridge/chain/catalogue'
+  import type { CatalogueEntry } from '#shared/chain/catalogue'
   import { learnText } from '../../i18n/learn/learn'
   import { decodeSpans, type SpanValue } from './byteSpans'
   import HorizontalScroll from '../../ui/HorizontalScroll.svelte'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { CATALOGUE_GROUPS, type Catalogue } from '#bridge/chain/catalogue'
+  import { CATALOGUE_GROUPS, type Catalogue } from '#shared/chain/catalogue'
   import { learnText } from '../../i18n/learn/learn'
   import { MESSAGES_HREF, messageHref } from '../../session/navigation/learnLinks'
   import catalogue from './catalogue.json'

@@ -1,7 +1,7 @@
 /**
  * Decodes the byte spans of an encoded message into values that the message catalogue can display.
  */
-import type { CatalogueSpan } from '#bridge/chain/catalogue'
+import type { CatalogueSpan } from '#shared/chain/catalogue'
 
 export type SpanValue =
   | { kind: 'number' | 'time' | 'text'; text: string }

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { tick } from 'svelte'
-  import type { SimApi } from '#bridge/api'
+  import type { SimApi } from '#shared/api'
   import { courseText as text } from '#app/i18n/course/screen'
   import type { Step } from './lesson'
   import { nonBreaking } from './nonBreaking'

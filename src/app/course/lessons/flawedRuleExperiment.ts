@@ -1,8 +1,8 @@
 /**
  * Experiments that run a flawed rule (docs/reference/FLAWED-RULES.md) beside its sound replacement.
  */
-import type { FlawedRuleReport, SimApi } from '#bridge/api'
-import type { LabScript } from '#bridge/lab/lab'
+import type { FlawedRuleReport, SimApi } from '#shared/api'
+import type { LabScript } from '#shared/lab/lab'
 import { finalBlocks } from '../../lab/finalBlocks'
 import { TrialPlayback, runTrial, type TrialSide } from '../../lab/flawedRules/trialPlayback.svelte'
 import { forkOf, haltOf } from '../../lab/runStats'

@@ -1,6 +1,6 @@
 /** A student's answers in one lesson, and the runs that checked them. */
-import type { SimApi } from '#bridge/api'
-import { messageOf } from '#bridge/text/errorMessage'
+import type { SimApi } from '#shared/api'
+import { messageOf } from '#shared/text/errorMessage'
 import type { QuestionText } from '#app/i18n/course/lessonText'
 import { courseText } from '#app/i18n/course/screen'
 import type { Evidence, Experiment, Lesson, Outcome, Step } from './lesson'

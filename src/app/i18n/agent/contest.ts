@@ -1,6 +1,6 @@
 /** Text for trying an agent against the presets, on the Agent screen. */
-import type { Entrant } from '#bridge/contest/contest'
-import type { Difference, Measure } from '#bridge/contest/contestRanking'
+import type { Entrant } from '#shared/contest/contest'
+import type { Difference, Measure } from '#shared/contest/contestRanking'
 import { agentText } from './agent'
 import { plural } from '../en'
 

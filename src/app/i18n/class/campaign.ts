@@ -1,5 +1,5 @@
 /** Text for a class's campaign. It loads only when one runs. */
-import type { Campaign, Favourite } from '#bridge/classroom/campaign'
+import type { Campaign, Favourite } from '#shared/classroom/campaign'
 import { isolate } from '#core/text/direction'
 import { abbreviate } from '#core/text/graphemes'
 import { plural } from '../en'

@@ -1,5 +1,5 @@
 /** The text about the address at which students join a class. */
-import type { AddressChoice } from '#bridge/classroom/classAddress'
+import type { AddressChoice } from '#shared/classroom/classAddress'
 
 const KIND_LABELS = { network: '', 'link-local': ', no router', vpn: ', VPN', virtual: ', virtual', loopback: '' }
 

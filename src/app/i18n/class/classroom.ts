@@ -1,5 +1,5 @@
 /** Text for a class: the projector view and the teacher's screen. */
-import type { ClassTally, ExperimentName, Finding, InconclusiveReason } from '#bridge/classroom/classroom'
+import type { ClassTally, ExperimentName, Finding, InconclusiveReason } from '#shared/classroom/classroom'
 import type { Obstacle } from '#core/classroom/readiness'
 import { plural } from '../en'
 import { isolate } from '#core/text/direction'

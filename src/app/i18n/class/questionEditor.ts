@@ -6,8 +6,8 @@ import {
   MAX_OPTIONS,
   MAX_PREPARED_QUESTIONS,
   MAX_QUESTION_LENGTH
-} from '#bridge/classroom/classQuestions'
-import { partsOf } from '#bridge/classroom/questionParts'
+} from '#shared/classroom/classQuestions'
+import { partsOf } from '#shared/classroom/questionParts'
 import { isolate } from '#core/text/direction'
 import { abbreviate } from '#core/text/graphemes'
 import { markOf } from '../../class/questions/doubtfulCells'

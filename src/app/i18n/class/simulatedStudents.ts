@@ -1,5 +1,5 @@
 /** Text for the teacher's controls of simulated students. */
-import type { SimulationView } from '#bridge/classroom/simulatedStudents'
+import type { SimulationView } from '#shared/classroom/simulatedStudents'
 
 const students = (count: number): string => `${count} simulated student${count === 1 ? '' : 's'}`
 const OPEN_ROOM = 'To use them, start the server with --new-network and no other room options.'

@@ -1,5 +1,5 @@
 /** The text of the workbench exercises. Backticks mark code. */
-import type { ExerciseId } from '#bridge/workbench/exercises'
+import type { ExerciseId } from '#shared/workbench/exercises'
 import type { SourceId } from './sources'
 
 interface ExerciseText {

@@ -1,5 +1,5 @@
 /** Text for the Lab screen. */
-import type { LabAction, LabMessageKind, ByzantineBehaviour } from '#bridge/lab/lab'
+import type { LabAction, LabMessageKind, ByzantineBehaviour } from '#shared/lab/lab'
 import { listed, plural } from '../en'
 import { isolate } from '#core/text/direction'
 import { capitalise, seconds } from '../format'

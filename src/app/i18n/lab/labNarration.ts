@@ -1,5 +1,5 @@
 /** The sentences with which the lab describes a moment of a run. */
-import type { Fate, LabAction, LabMessageKind } from '#bridge/lab/lab'
+import type { Fate, LabAction, LabMessageKind } from '#shared/lab/lab'
 import { isolate } from '#core/text/direction'
 import { capitalise } from '../format'
 import { listed, plural } from '../en'

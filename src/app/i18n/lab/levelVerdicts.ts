@@ -1,5 +1,5 @@
 /** The verdicts on attempts at the lab's levels. Their numbers come from the run being checked. */
-import type { LabAction } from '#bridge/lab/lab'
+import type { LabAction } from '#shared/lab/lab'
 import { seconds } from '../format'
 import { listed, plural } from '../en'
 

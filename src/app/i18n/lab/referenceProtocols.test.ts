@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { REFERENCE_PROTOCOLS } from '#bridge/workbench/referenceProtocols'
+import { REFERENCE_PROTOCOLS } from '#shared/workbench/referenceProtocols'
 import { referenceText } from './referenceProtocols'
 
 it('has words for exactly the reference protocols and their planted bugs', () => {

@@ -1,5 +1,5 @@
 /** Text for the comparison of a run with and without the user's last change. */
-import type { LabAction, LabMessageKind } from '#bridge/lab/lab'
+import type { LabAction, LabMessageKind } from '#shared/lab/lab'
 import { isolate } from '#core/text/direction'
 import { capitalise, seconds } from '../format'
 import { plural } from '../en'

@@ -1,5 +1,5 @@
 /** Text for the protocol workbench. */
-import { WORKBENCH_LIMITS, type Attack, type Fault, type FaultOf } from '#bridge/workbench/workbench'
+import { WORKBENCH_LIMITS, type Attack, type Fault, type FaultOf } from '#shared/workbench/workbench'
 import { plural } from '../en'
 
 const count = (n: number) => n.toLocaleString('en-GB')

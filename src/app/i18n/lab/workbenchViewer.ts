@@ -1,5 +1,5 @@
 /** Text for the workbench's view of one run. */
-import { timeOf } from '#bridge/workbench/workbenchText'
+import { timeOf } from '#shared/workbench/workbenchText'
 import { plural } from '../en'
 import { labText, shortDuration } from './lab'
 

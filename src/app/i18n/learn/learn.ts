@@ -1,7 +1,7 @@
 /** Text for the reference. The descriptions of individual messages are in the generated catalogue. */
-import type { CatalogueGroup } from '#bridge/chain/catalogue'
-import type { RoundView } from '#bridge/views/chain'
-import type { Status } from '#bridge/views/status'
+import type { CatalogueGroup } from '#shared/chain/catalogue'
+import type { RoundView } from '#shared/views/chain'
+import type { Status } from '#shared/views/status'
 import { duration, interval, percent } from '../format'
 import { formatAmount } from '../formatAmount'
 import { plural } from '../en'

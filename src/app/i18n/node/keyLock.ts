@@ -1,5 +1,5 @@
 /** Text for protecting a key with a passphrase, used by the Node screen and the unlock panel. */
-import type { KeyProtection } from '#bridge/api'
+import type { KeyProtection } from '#shared/api'
 import { isolate } from '#core/text/direction'
 
 export const keyLockText = {

@@ -1,6 +1,6 @@
 /** Text for the Node screen. */
-import type { SignatureCountView } from '#bridge/views/diagnostics'
-import type { LightSyncView } from '#bridge/views/light'
+import type { SignatureCountView } from '#shared/views/diagnostics'
+import type { LightSyncView } from '#shared/views/light'
 import { byteSize, percent } from '../format'
 import { isolate } from '#core/text/direction'
 import { plural } from '../en'

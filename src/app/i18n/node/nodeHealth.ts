@@ -1,5 +1,5 @@
 /** Text for the health checks at the top of the Node screen. */
-import type { MiningStatus } from '#bridge/views/production'
+import type { MiningStatus } from '#shared/views/production'
 import type { DeliveryProblem } from '../../room/mining/miningStats'
 import { plural } from '../en'
 

@@ -1,5 +1,5 @@
 /** Text for an agent's plots, the files that it stores for proof of space. */
-import type { PlotView, SpaceView } from '#bridge/space'
+import type { PlotView, SpaceView } from '#shared/space'
 import { duration, percent } from '../format'
 import { listed, plural } from '../en'
 

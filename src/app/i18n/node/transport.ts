@@ -1,5 +1,5 @@
 /** The name and description of each kind of connection. */
-import type { Transport } from '#bridge/views/network'
+import type { Transport } from '#shared/views/network'
 
 export const transportText = {
   webrtc: ['direct', 'A direct browser-to-browser connection over WebRTC. It stays open if the server stops.'],

@@ -1,5 +1,5 @@
 /** Text for the goals and the next step. */
-import type { CriticView } from '#bridge/social/standings'
+import type { CriticView } from '#shared/social/standings'
 import { isolate } from '#core/text/direction'
 import type { Goal } from '../../room/goals/step'
 import { signed } from '../social/standings'

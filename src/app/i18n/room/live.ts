@@ -1,5 +1,5 @@
 /** Text for the Live screen while this tab is a node. */
-import type { ReactionName } from '#bridge/social/memes'
+import type { ReactionName } from '#shared/social/memes'
 import { isolate } from '#core/text/direction'
 
 export const liveText = {

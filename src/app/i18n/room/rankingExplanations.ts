@@ -1,5 +1,5 @@
 /** Explains each family's ranking in the "Why?" panel. The first screen does not need these long texts. */
-import type { FamilyRules } from '#bridge/views/room'
+import type { FamilyRules } from '#shared/views/room'
 
 const AT_ONCE =
   'Nodes normally propose at the same time. New members wait for a turn, and in a room of more than seven validators all take turns while blocks are not becoming final.'

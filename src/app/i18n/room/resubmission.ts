@@ -1,5 +1,5 @@
 /** Text for the report on the transfers that were sent again after the user rejoined a room. */
-import type { ResubmissionReport } from '#bridge/chain/resubmission'
+import type { ResubmissionReport } from '#shared/chain/resubmission'
 
 export const resubmissionText = {
   heading: 'Your discarded transactions',

@@ -1,5 +1,5 @@
 /** Text for a room's rules and the actions of its authority. */
-import type { RoomRules } from '#bridge/views/room'
+import type { RoomRules } from '#shared/views/room'
 import { duration, interval } from '../format'
 import { plural } from '../en'
 import { isolate } from '#core/text/direction'

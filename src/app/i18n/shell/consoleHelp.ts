@@ -1,5 +1,5 @@
 /** The text that `quorumble.help()` returns in the browser console. */
-import { SUBMIT_HELP } from '#bridge/chain/intents'
+import { SUBMIT_HELP } from '#shared/chain/intents'
 
 export const consoleHelp = `quorumble.status()            the node's status, as GET /api/status; null while this tab is not a node
 quorumble.mining()            the next proposer and the outcomes of this node's turns, as GET /api/mining/status

@@ -1,5 +1,5 @@
 /** Text for the banner that reports a live node's most important problem and its remedies. */
-import type { SyncingView } from '#bridge/views/status'
+import type { SyncingView } from '#shared/views/status'
 import { byteSize, duration } from '../format'
 import type { Remedy } from '../../shell/remedies'
 import { en, plural } from '../en'

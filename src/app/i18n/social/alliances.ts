@@ -1,6 +1,6 @@
 /** Text for the Allies screen. */
-import type { AllianceStatus } from '#bridge/social/alliances'
-import type { AllianceEffectView, AllianceRecordView, BeforeAndAfter } from '#bridge/social/standings'
+import type { AllianceStatus } from '#shared/social/alliances'
+import type { AllianceEffectView, AllianceRecordView, BeforeAndAfter } from '#shared/social/standings'
 import { duration } from '../format'
 import { formatAmount } from '../formatAmount'
 import { listed, plural } from '../en'

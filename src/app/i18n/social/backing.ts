@@ -1,5 +1,5 @@
 /** Text for a room with backing, in which members lend tickets to their allies and to the authors of memes. */
-import type { Loan, MemeChanceForecast } from '#bridge/views/backing'
+import type { Loan, MemeChanceForecast } from '#shared/views/backing'
 import { ENDORSEMENT_BLOCKS } from '#core/limits'
 import { isolate } from '#core/text/direction'
 import { duration } from '../format'

@@ -1,5 +1,5 @@
 /** Text for a founder's choice of how disputes are decided. */
-import type { ConflictRule } from '#bridge/views/room'
+import type { ConflictRule } from '#shared/views/room'
 
 export const conflictRuleText = {
   label: 'Disputes are decided',

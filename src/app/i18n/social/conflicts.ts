@@ -1,5 +1,5 @@
 /** Text for conflicts, the on-chain disputes about an agent's contradictory actions. */
-import type { ConflictChoice, ConflictKind, ConflictStrategy, ConflictView } from '#bridge/social/conflicts'
+import type { ConflictChoice, ConflictKind, ConflictStrategy, ConflictView } from '#shared/social/conflicts'
 import { duration } from '../format'
 import { plural } from '../en'
 import { isolate } from '#core/text/direction'

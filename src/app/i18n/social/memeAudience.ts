@@ -1,5 +1,5 @@
 /** Text for how the room takes a meme: the reactions to it, and the studio's forecast. */
-import type { MemeChange, MemeFormatName, MemeTaste, MemeTip, ReactionName, VoteForecast } from '#bridge/social/memes'
+import type { MemeChange, MemeFormatName, MemeTaste, MemeTip, ReactionName, VoteForecast } from '#shared/social/memes'
 import type { ReasonName } from '#core/social/blockEvaluation'
 import { isolate } from '#core/text/direction'
 import { interval } from '../format'

@@ -1,5 +1,5 @@
 /** Text for the Memes screen: the studio, the gallery and the accessible descriptions of memes. */
-import type { MemeQuality, TextStyle } from '#bridge/social/memes'
+import type { MemeQuality, TextStyle } from '#shared/social/memes'
 import { byteSize } from '../format'
 import { plural } from '../en'
 import { isolate } from '#core/text/direction'

@@ -1,5 +1,5 @@
 /** Text about how validators take a block, on the ring and in the activity list. */
-import type { JudgedBlockView, Objection, Sway } from '#bridge/social/persuasion'
+import type { JudgedBlockView, Objection, Sway } from '#shared/social/persuasion'
 import { isolate } from '#core/text/direction'
 import { interval } from '../format'
 

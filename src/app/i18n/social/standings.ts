@@ -1,5 +1,5 @@
 /** Text for the standings. */
-import type { InfluenceCause, StandingsMeasure, StandingsView, StandingView } from '#bridge/social/standings'
+import type { InfluenceCause, StandingsMeasure, StandingsView, StandingView } from '#shared/social/standings'
 import { isolate } from '#core/text/direction'
 import { plural } from '../en'
 

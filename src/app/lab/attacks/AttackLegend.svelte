@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { ATTACKER } from '#bridge/lab/longestChainAttacks'
+  import { ATTACKER } from '#shared/lab/longestChainAttacks'
   import { attackScreenText } from '#app/i18n/lab/attackScreens'
   import Avatar from '#app/ui/avatars/Avatar.svelte'
   import '../longestChain/blockLegend.css'

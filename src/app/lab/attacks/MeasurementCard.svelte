@@ -1,6 +1,6 @@
 <script lang="ts" generics="Results">
   import type { Snippet } from 'svelte'
-  import { ATTACK_INTERVAL_MS, type Attack } from '#bridge/lab/longestChainAttacks'
+  import { ATTACK_INTERVAL_MS, type Attack } from '#shared/lab/longestChainAttacks'
   import { attackScreenText as text } from '#app/i18n/lab/attackScreens'
   import Bar from '#app/ui/Bar.svelte'
   import type { AttackLab } from './attackLab.svelte'

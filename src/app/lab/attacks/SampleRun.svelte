@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte'
-  import { ATTACKER, type AttackRun } from '#bridge/lab/longestChainAttacks'
+  import { ATTACKER, type AttackRun } from '#shared/lab/longestChainAttacks'
   import { attackScreenText as text } from '#app/i18n/lab/attackScreens'
   import ChainTree from '../longestChain/ChainTree.svelte'
   import AttackLegend from './AttackLegend.svelte'

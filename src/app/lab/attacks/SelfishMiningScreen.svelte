@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte'
-  import { ATTACK_LIMITS } from '#bridge/lab/longestChainAttacks'
+  import { ATTACK_LIMITS } from '#shared/lab/longestChainAttacks'
   import { attackText } from '#app/i18n/lab/attacks'
   import { doubleSpendText, selfishMiningText as text } from '#app/i18n/lab/attackScreens'
   import { doubleSpendHref, parseSelfishMiningLink, selfishMiningHref } from './attackLinks'

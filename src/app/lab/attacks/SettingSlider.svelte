@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Range } from '#bridge/lab/longestChainAttacks'
+  import type { Range } from '#shared/lab/longestChainAttacks'
 
   /** A labelled slider that shows its value. */
   let {

@@ -1,9 +1,9 @@
 /** The state of an attack screen: one sample run and a measurement, both from one worker. */
-import type { SimApi } from '#bridge/api'
-import type { ApiResult } from '#bridge/apiResult'
-import type { Connection } from '#bridge/workers/client'
-import { messageOf } from '#bridge/text/errorMessage'
-import type { Attack, AttackRun } from '#bridge/lab/longestChainAttacks'
+import type { SimApi } from '#shared/api'
+import type { ApiResult } from '#shared/apiResult'
+import type { Connection } from '#shared/workers/client'
+import { messageOf } from '#shared/text/errorMessage'
+import type { Attack, AttackRun } from '#shared/lab/longestChainAttacks'
 import type { Sampling } from './measurements'
 
 /** A slider must rest this long before a measurement starts, so that dragging stays smooth. */

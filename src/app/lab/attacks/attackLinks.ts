@@ -1,5 +1,5 @@
 /** The addresses of the attack screens. A link holds every setting, so it shows the same runs anywhere. */
-import { ATTACK_LIMITS, isInRange, type Range } from '#bridge/lab/longestChainAttacks'
+import { ATTACK_LIMITS, isInRange, type Range } from '#shared/lab/longestChainAttacks'
 
 interface Field extends Range {
   /** The name in the link. */

@@ -1,5 +1,5 @@
 import { onDestroy } from 'svelte'
-import { ATTACK_LIMITS, type Attack } from '#bridge/lab/longestChainAttacks'
+import { ATTACK_LIMITS, type Attack } from '#shared/lab/longestChainAttacks'
 import { useApp } from '#app/session/appContext'
 import { AttackLab } from './attackLab.svelte'
 import { nextIn } from './attackLinks'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { ATTACKER, type Attack, type AttackRun } from '#bridge/lab/longestChainAttacks'
+import { ATTACKER, type Attack, type AttackRun } from '#shared/lab/longestChainAttacks'
 import { traceAttack } from '#sim/longestChain/attacks/runAttack'
 import { doubleSpendSteps, momentOf, selfishMiningSteps, type AttackStep } from './attackSteps'
 

@@ -1,5 +1,5 @@
 /** Divides one run of an attack into the steps that the time slider stops at, and narrates them. */
-import { ATTACKER, type AttackRun, type DoubleSpendEvent, type SelfishEvent } from '#bridge/lab/longestChainAttacks'
+import { ATTACKER, type AttackRun, type DoubleSpendEvent, type SelfishEvent } from '#shared/lab/longestChainAttacks'
 import { doubleSpendText, selfishMiningText } from '#app/i18n/lab/attackScreens'
 import { chainMomentAt, type ChainMoment } from '../longestChain/chainStats'
 

@@ -1,5 +1,5 @@
 /** Turns the counts of many runs into a rate with a confidence interval. */
-import type { Tally } from '#bridge/lab/longestChainAttacks'
+import type { Tally } from '#shared/lab/longestChainAttacks'
 
 /** A measured rate from 0 to 1, with the bounds of its confidence interval. */
 export interface Estimate extends Tally {

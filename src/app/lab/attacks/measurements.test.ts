@@ -3,8 +3,8 @@
  * interval, because the tests make dozens of them. The seeds are fixed, so the results are too.
  */
 import { describe, expect, it, vi } from 'vitest'
-import type { ApiResult } from '#bridge/apiResult'
-import { giveUpDeficit, type Attack, type AttackBatch } from '#bridge/lab/longestChainAttacks'
+import type { ApiResult } from '#shared/apiResult'
+import { giveUpDeficit, type Attack, type AttackBatch } from '#shared/lab/longestChainAttacks'
 import { runAttacks } from '#sim/longestChain/attacks/runAttack'
 import { proportionOf, shareOf, sumOf, type Estimate } from './estimates'
 import { measureDoubleSpend, measureSelfishMining, measureSybil } from './measurements'

@@ -1,8 +1,8 @@
 /** Measures the attacks in the simulator's worker, and puts the theory beside each measurement. */
-import type { SimApi } from '#bridge/api'
-import type { ApiFailure, ApiResult } from '#bridge/apiResult'
-import { ATTACK_LIMITS, SYBIL_OTHERS, SYBIL_PERCENT, giveUpDeficit } from '#bridge/lab/longestChainAttacks'
-import type { Attack, Tally } from '#bridge/lab/longestChainAttacks'
+import type { SimApi } from '#shared/api'
+import type { ApiFailure, ApiResult } from '#shared/apiResult'
+import { ATTACK_LIMITS, SYBIL_OTHERS, SYBIL_PERCENT, giveUpDeficit } from '#shared/lab/longestChainAttacks'
+import type { Attack, Tally } from '#shared/lab/longestChainAttacks'
 import { attackText } from '#app/i18n/lab/attacks'
 import { proportionOf, shareOf, sumOf, type Estimate } from './estimates'
 import { exactSuccess, nakamotoSuccess, selfishShare, selfishThreshold } from './theory'

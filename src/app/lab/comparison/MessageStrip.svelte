@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { LabAction } from '#bridge/lab/lab'
+  import type { LabAction } from '#shared/lab/lab'
   import { useAvatars } from '#app/session/appContext'
   import { isSampled } from '../diagram/scene'
   import { ARRIVED, FINAL_VOTE } from '../moment'

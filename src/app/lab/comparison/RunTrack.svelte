@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { LabAction } from '#bridge/lab/lab'
+  import type { LabAction } from '#shared/lab/lab'
   import { comparisonText as text } from '#app/i18n/lab/comparison'
   import { labText } from '#app/i18n/lab/lab'
   import { useAvatars } from '#app/session/appContext'

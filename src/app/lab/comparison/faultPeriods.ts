@@ -1,5 +1,5 @@
 /** Places a script's faults on a time axis. */
-import type { LabAction } from '#bridge/lab/lab'
+import type { LabAction } from '#shared/lab/lab'
 import { findMessageIndex } from '../moment'
 import type { Trace } from '../trace'
 import type { Period } from './sharedAxis'

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { messageOf } from '#bridge/text/errorMessage'
-  import { scriptWithCastNames } from '#bridge/lab/labLink'
+  import { messageOf } from '#shared/text/errorMessage'
+  import { scriptWithCastNames } from '#shared/lab/labLink'
   import { t } from '#app/i18n'
   import { draftText } from '#app/i18n/ui/drafts'
   import { labText } from '#app/i18n/lab/lab'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { LabScript } from '#bridge/lab/lab'
+  import type { LabScript } from '#shared/lab/lab'
   import { labText } from '#app/i18n/lab/lab'
   import Avatar from '#app/ui/avatars/Avatar.svelte'
   import { partitionAt } from '../moment'

@@ -1,5 +1,5 @@
 /** What the diagram's painters draw, and the rules that they share. */
-import { FATES, type LabScript } from '#bridge/lab/lab'
+import { FATES, type LabScript } from '#shared/lab/lab'
 import type { Avatar } from '#app/session/avatars/avatars'
 import { ARRIVED, partitionAt, type Moment } from '../moment'
 import type { Trace } from '../trace'

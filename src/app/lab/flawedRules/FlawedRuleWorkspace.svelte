@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte'
-  import { messageOf } from '#bridge/text/errorMessage'
+  import { messageOf } from '#shared/text/errorMessage'
   import { flawText } from '#app/i18n/lab/flawedRules'
   import { labText } from '#app/i18n/lab/lab'
   import { useApp } from '#app/session/appContext'

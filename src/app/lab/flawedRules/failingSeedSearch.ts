@@ -1,5 +1,5 @@
 /** Tries random seeds to find another run in which a flawed rule fails. */
-import type { SimApi } from '#bridge/api'
+import type { SimApi } from '#shared/api'
 import { secureRandomInt } from '../search/faultSearch'
 import type { RandomInt } from '../search/faultSearch'
 

@@ -1,6 +1,6 @@
 /** @module-tag slow */
 import { describe, expect, it } from 'vitest'
-import { FATES } from '#bridge/lab/lab'
+import { FATES } from '#shared/lab/lab'
 import type { FlawedRule } from '#sim/flawedRules/flawedRule'
 import { FLAWED_RULES } from '#sim/flawedRules/index'
 import { formatOutcome } from '#sim/flawedRules/report'

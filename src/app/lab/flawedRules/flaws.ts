@@ -1,5 +1,5 @@
 /** What each flawed rule breaks, the faults of its trial, and how to find its failure in a run. */
-import type { LabAction } from '#bridge/lab/lab'
+import type { LabAction } from '#shared/lab/lab'
 import { flawText } from '#app/i18n/lab/flawedRules'
 import { finalBlocks } from '../finalBlocks'
 import { forkOf, haltOf } from '../runStats'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { formatLabLink } from '#bridge/lab/labLink'
+  import { formatLabLink } from '#shared/lab/labLink'
   import { t } from '#app/i18n'
   import { GLOSSARY } from '#app/i18n/learn/glossary'
   import { levelText } from '#app/i18n/lab/levels'

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { LabAction, LabScript } from '#bridge/lab/lab'
-import { formatLabLink, parseLabLink } from '#bridge/lab/labLink'
+import type { LabAction, LabScript } from '#shared/lab/lab'
+import { formatLabLink, parseLabLink } from '#shared/lab/labLink'
 import { levelText } from '#app/i18n/lab/levels'
 import { verdictText } from '#app/i18n/lab/levelVerdicts'
 import { brokenRule } from './levelRules'

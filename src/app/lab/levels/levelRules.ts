@@ -1,6 +1,6 @@
 /** Decides whether a level allows the user's script, whatever the run then does. */
-import { DEFAULT_PACE_MS } from '#bridge/lab/lab'
-import type { LabScript } from '#bridge/lab/lab'
+import { DEFAULT_PACE_MS } from '#shared/lab/lab'
+import type { LabScript } from '#shared/lab/lab'
 import { verdictText } from '#app/i18n/lab/levelVerdicts'
 import type { Level } from './levels'
 import { classifyFaults } from './moves'

@@ -1,6 +1,6 @@
 /** One attempt at a level: the user's prediction, moves and answer, and the verdict on them. */
 import { untrack } from 'svelte'
-import type { LabScript } from '#bridge/lab/lab'
+import type { LabScript } from '#shared/lab/lab'
 import { levelText } from '#app/i18n/lab/levels'
 import { endFault, slowdownAt } from '../faults'
 import type { Lab } from '../labState.svelte'

@@ -1,7 +1,7 @@
 /** Plays right and wrong answers to every level on the simulator. */
 import { describe, expect, it } from 'vitest'
-import { BYZANTINE_BEHAVIOURS } from '#bridge/lab/lab'
-import type { LabAction, LabScript } from '#bridge/lab/lab'
+import { BYZANTINE_BEHAVIOURS } from '#shared/lab/lab'
+import type { LabAction, LabScript } from '#shared/lab/lab'
 import { VerificationCache } from '#core/crypto/verificationCache'
 import { FAMILIES } from '#core/families/registry'
 import { labModesOf } from '#sim/lab/labModes'

@@ -1,5 +1,5 @@
 /** Defines the lab's twenty levels: how each starts, what the user may change, and one solution. */
-import type { LabAction, LabMessageId, LabScript } from '#bridge/lab/lab'
+import type { LabAction, LabMessageId, LabScript } from '#shared/lab/lab'
 import type { TermId } from '#app/i18n/learn/glossary'
 import type { LevelName } from '#app/i18n/lab/levels'
 import { LESSONS, type LessonSlug } from '../../session/progress/outline'

@@ -1,5 +1,5 @@
 /** Compares the user's faults with a level's own, to find the moves that the user has made. */
-import type { LabAction, LabScript } from '#bridge/lab/lab'
+import type { LabAction, LabScript } from '#shared/lab/lab'
 import type { Level } from './levels'
 
 /** The fields that identify a fault, in a fixed order. Its end time is not among them. */

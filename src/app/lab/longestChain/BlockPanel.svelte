@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { confirmations } from '#bridge/lab/longestChain'
+  import { confirmations } from '#shared/lab/longestChain'
   import { chainText } from '#app/i18n/lab/longestChain'
   import Avatar from '#app/ui/avatars/Avatar.svelte'
   import type { ChainLab } from './chainLab.svelte'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ChainTrace } from '#bridge/lab/longestChain'
+  import type { ChainTrace } from '#shared/lab/longestChain'
   import { labText } from '#app/i18n/lab/lab'
   import { chainText } from '#app/i18n/lab/longestChain'
   import Table from '#app/ui/Table.svelte'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ChainTrace } from '#bridge/lab/longestChain'
+  import type { ChainTrace } from '#shared/lab/longestChain'
   import { narrateChain } from './chainNarration'
   import ChainSlider from './ChainSlider.svelte'
   import { chainMomentAt } from './chainStats'

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { DEFAULT_PACE_MS, MAX_LAB_NODES, MIN_LAB_NODES, MIN_PACE_MS } from '#bridge/lab/lab'
-  import { MAX_HASH_POWER, MIN_CHAIN_PACE_MS } from '#bridge/lab/longestChain'
+  import { DEFAULT_PACE_MS, MAX_LAB_NODES, MIN_LAB_NODES, MIN_PACE_MS } from '#shared/lab/lab'
+  import { MAX_HASH_POWER, MIN_CHAIN_PACE_MS } from '#shared/lab/longestChain'
   import { labText } from '#app/i18n/lab/lab'
   import { chainText } from '#app/i18n/lab/longestChain'
   import Avatar from '#app/ui/avatars/Avatar.svelte'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ChainTrace } from '#bridge/lab/longestChain'
+  import type { ChainTrace } from '#shared/lab/longestChain'
   import { useAvatars } from '#app/session/appContext'
   import { partitionsOf, reorganisations } from './chainStats'
   import TimeTrack from '../TimeTrack.svelte'

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { tick } from 'svelte'
-  import { GENESIS, confirmations, type ChainTrace } from '#bridge/lab/longestChain'
+  import { GENESIS, confirmations, type ChainTrace } from '#shared/lab/longestChain'
   import { chainText } from '#app/i18n/lab/longestChain'
   import Avatar from '#app/ui/avatars/Avatar.svelte'
   import { chainMomentAt, displayedStatus, powerShares, type ChainMoment } from './chainStats'

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { onDestroy, tick, untrack } from 'svelte'
-  import { DEFAULT_PACE_MS } from '#bridge/lab/lab'
-  import { affectsLongestChain } from '#bridge/lab/longestChain'
-  import { formatChainLink, parseChainLink } from '#bridge/lab/longestChainLink'
+  import { DEFAULT_PACE_MS } from '#shared/lab/lab'
+  import { affectsLongestChain } from '#shared/lab/longestChain'
+  import { formatChainLink, parseChainLink } from '#shared/lab/longestChainLink'
   import { labText } from '#app/i18n/lab/lab'
   import { chainText } from '#app/i18n/lab/longestChain'
   import { useApp } from '#app/session/appContext'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { LabAction } from '#bridge/lab/lab'
+  import type { LabAction } from '#shared/lab/lab'
   import { labText } from '#app/i18n/lab/lab'
   import { chainText } from '#app/i18n/lab/longestChain'
   import { applyFaultKey, withFault, messageFaults, slowdownAt } from '../faults'

@@ -13,8 +13,8 @@
 </script>
 
 <script lang="ts">
-  import type { ChainTrace } from '#bridge/lab/longestChain'
-  import { DEFAULT_PACE_MS } from '#bridge/lab/lab'
+  import type { ChainTrace } from '#shared/lab/longestChain'
+  import { DEFAULT_PACE_MS } from '#shared/lab/lab'
   import { useAvatars } from '#app/session/appContext'
   import Avatar from '#app/ui/avatars/Avatar.svelte'
   import { partitionAt } from '../moment'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { ancestorAt } from '#bridge/lab/longestChain'
+  import { ancestorAt } from '#shared/lab/longestChain'
   import { chainText } from '#app/i18n/lab/longestChain'
   import type { ChainLab } from './chainLab.svelte'
   import { chainStats, reorganisations } from './chainStats'

@@ -1,5 +1,5 @@
 /** The keyboard shortcuts of the longest-chain workspace. They match those of the BFT workspace. */
-import { affectsLongestChain } from '#bridge/lab/longestChain'
+import { affectsLongestChain } from '#shared/lab/longestChain'
 import { applyFaultKey } from '../faults'
 import { shortcutOf, timeKeys } from '../keyboard'
 import type { StepBy } from '../playback.svelte'

@@ -1,6 +1,6 @@
 /** Describes one moment of a longest-chain run with honest miners in a headline and a note. */
-import { GENESIS, confirmations } from '#bridge/lab/longestChain'
-import type { ChainTrace } from '#bridge/lab/longestChain'
+import { GENESIS, confirmations } from '#shared/lab/longestChain'
+import type { ChainTrace } from '#shared/lab/longestChain'
 import { chainText } from '#app/i18n/lab/longestChain'
 import { partitionAt } from '../moment'
 import { partitionStats, reorganisations } from './chainStats'

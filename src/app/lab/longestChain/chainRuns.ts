@@ -1,8 +1,8 @@
 /** Runs longest-chain scripts in the simulator's worker, and builds links to them. */
-import type { SimApi } from '#bridge/api'
-import { chainHorizonMs } from '#bridge/lab/longestChain'
-import type { ChainScript, ChainTrace } from '#bridge/lab/longestChain'
-import { formatChainLink, withBftRules } from '#bridge/lab/longestChainLink'
+import type { SimApi } from '#shared/api'
+import { chainHorizonMs } from '#shared/lab/longestChain'
+import type { ChainScript, ChainTrace } from '#shared/lab/longestChain'
+import { formatChainLink, withBftRules } from '#shared/lab/longestChainLink'
 
 /**
  * Simulates a script with honest miners from the start to `until`.

@@ -1,7 +1,7 @@
 /** Computes the state and the statistics of a longest-chain run at any time, from its trace. */
-import type { LabAction, LabMessageId } from '#bridge/lab/lab'
-import { GENESIS, commonAncestor, confirmations, faultTimes } from '#bridge/lab/longestChain'
-import type { ChainBlock, ChainScript, ChainTrace } from '#bridge/lab/longestChain'
+import type { LabAction, LabMessageId } from '#shared/lab/lab'
+import { GENESIS, commonAncestor, confirmations, faultTimes } from '#shared/lab/longestChain'
+import type { ChainBlock, ChainScript, ChainTrace } from '#shared/lab/longestChain'
 import { outageAt } from '../moment'
 
 type Partition = Extract<LabAction, { do: 'split' }>

@@ -1,7 +1,7 @@
 /** The runs that the longest-chain views show when a link names none. */
-import { DEFAULT_PACE_MS } from '#bridge/lab/lab'
-import type { ChainScript } from '#bridge/lab/longestChain'
-import { withBftRules } from '#bridge/lab/longestChainLink'
+import { DEFAULT_PACE_MS } from '#shared/lab/lab'
+import type { ChainScript } from '#shared/lab/longestChain'
+import { withBftRules } from '#shared/lab/longestChainLink'
 
 /** A run without faults. Its seed gives a natural fork at height 7, and evenly spaced blocks. */
 export const EXAMPLE_SCRIPT = withBftRules({ seed: 367_614, nodes: 5, acts: [] })

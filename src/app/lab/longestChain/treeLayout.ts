@@ -1,6 +1,6 @@
 /** Arranges a block tree in rows. A block's column is its height. */
-import { GENESIS } from '#bridge/lab/longestChain'
-import type { ChainBlock } from '#bridge/lab/longestChain'
+import { GENESIS } from '#shared/lab/longestChain'
+import type { ChainBlock } from '#shared/lab/longestChain'
 import type { BlockStatus } from './chainStats'
 
 /**

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { LAB_MESSAGE_KINDS } from '#bridge/lab/lab'
+  import { LAB_MESSAGE_KINDS } from '#shared/lab/lab'
   import { t } from '#app/i18n'
   import { labText } from '#app/i18n/lab/lab'
   import { clockTime } from '#app/i18n/format'

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte'
-  import type { LabAction } from '#bridge/lab/lab'
-  import { formatLabLink } from '#bridge/lab/labLink'
+  import type { LabAction } from '#shared/lab/lab'
+  import { formatLabLink } from '#shared/lab/labLink'
   import { useApp } from '#app/session/appContext'
   import { labText } from '#app/i18n/lab/lab'
   import { clockTime } from '#app/i18n/format'

@@ -6,14 +6,14 @@ import {
   TRACE_EVENT_KINDS,
   MAX_LAB_NODES,
   MAX_PACE_MS
-} from '#bridge/lab/lab'
-import type { LabAction, LabBlock, LabPiece, LabScript } from '#bridge/lab/lab'
-import type { LabLink } from '#bridge/lab/labLink'
-import type { ReceivedBlock, ArrivalHistory } from '#bridge/chain/arrivalHistory'
-import { faceFinder } from '#bridge/social/faces'
-import type { Hex } from '#bridge/hex'
-import type { AgentView } from '#bridge/views/agents'
-import type { FamilyRules } from '#bridge/views/room'
+} from '#shared/lab/lab'
+import type { LabAction, LabBlock, LabPiece, LabScript } from '#shared/lab/lab'
+import type { LabLink } from '#shared/lab/labLink'
+import type { ReceivedBlock, ArrivalHistory } from '#shared/chain/arrivalHistory'
+import { faceFinder } from '#shared/social/faces'
+import type { Hex } from '#shared/hex'
+import type { AgentView } from '#shared/views/agents'
+import type { FamilyRules } from '#shared/views/room'
 import { momentAt } from '../moment'
 import type { Moment } from '../moment'
 import { Trace } from '../trace'

@@ -2,10 +2,10 @@
  * The playback state for the last few minutes of the real room. Playback follows new messages only
  * while it is at the end of the recording.
  */
-import type { ApiResult } from '#bridge/apiResult'
-import type { ReceivedBlock, ArrivalHistory } from '#bridge/chain/arrivalHistory'
-import type { Hex } from '#bridge/hex'
-import type { AgentView } from '#bridge/views/agents'
+import type { ApiResult } from '#shared/apiResult'
+import type { ReceivedBlock, ArrivalHistory } from '#shared/chain/arrivalHistory'
+import type { Hex } from '#shared/hex'
+import type { AgentView } from '#shared/views/agents'
 import type { Moment } from '../moment'
 import type { Narration } from '../narration'
 import { Playback } from '../playback.svelte'

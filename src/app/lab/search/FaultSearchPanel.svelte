@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { scriptWithCastNames } from '#bridge/lab/labLink'
+  import { scriptWithCastNames } from '#shared/lab/labLink'
   import { labText } from '#app/i18n/lab/lab'
   import type { BackgroundSearch } from './backgroundSearch.svelte'
   import type { Lab } from '../labState.svelte'

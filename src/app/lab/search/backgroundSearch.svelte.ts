@@ -2,10 +2,10 @@
  * Runs a fault search in a separate worker, so playback stays responsive. The result is kept until
  * the user chooses to open it.
  */
-import type { SimApi } from '#bridge/api'
-import type { Connection } from '#bridge/workers/client'
-import { messageOf } from '#bridge/text/errorMessage'
-import type { LabScript } from '#bridge/lab/lab'
+import type { SimApi } from '#shared/api'
+import type { Connection } from '#shared/workers/client'
+import { messageOf } from '#shared/text/errorMessage'
+import type { LabScript } from '#shared/lab/lab'
 import { secureRandomInt, FaultSearch } from './faultSearch'
 import type { RandomInt, SearchResult } from './faultSearch'
 

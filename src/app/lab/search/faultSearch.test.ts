@@ -1,7 +1,7 @@
 /** @module-tag slow */
 import { describe, expect, it } from 'vitest'
-import type { SimApi } from '#bridge/api'
-import type { LabScript } from '#bridge/lab/lab'
+import type { SimApi } from '#shared/api'
+import type { LabScript } from '#shared/lab/lab'
 import { VerificationCache } from '#core/crypto/verificationCache'
 import { LabRunManager } from '#sim/lab/labRunManager'
 import { MODEL_VRF } from '#sim/engine/modelVrf'

@@ -2,8 +2,8 @@
  * Tries random sets of faults until a run violates an invariant or stalls, and then shrinks that
  * set to the faults that are needed.
  */
-import type { SimApi } from '#bridge/api'
-import type { LabAction, LabScript } from '#bridge/lab/lab'
+import type { SimApi } from '#shared/api'
+import type { LabAction, LabScript } from '#shared/lab/lab'
 import { simulateUntil } from '../sideBySide'
 import type { Trace } from '../trace'
 

@@ -1,6 +1,6 @@
 /** Matches the messages of two runs with the same seed, and finds their first difference. */
-import { FATES } from '#bridge/lab/lab'
-import type { LabScript } from '#bridge/lab/lab'
+import { FATES } from '#shared/lab/lab'
+import type { LabScript } from '#shared/lab/lab'
 import { ARRIVED, FINAL_VOTE, outageAt } from '../moment'
 import type { Trace } from '../trace'
 

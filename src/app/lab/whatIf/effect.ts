@@ -1,6 +1,6 @@
 /** Measures what a change did to a run, and describes it. */
-import { LAB_MESSAGE_KINDS } from '#bridge/lab/lab'
-import type { LabAction } from '#bridge/lab/lab'
+import { LAB_MESSAGE_KINDS } from '#shared/lab/lab'
+import type { LabAction } from '#shared/lab/lab'
 import { whatIfText as text } from '#app/i18n/lab/whatIf'
 import { outageAt } from '../moment'
 import { compareHeight, compareHeights, differenceOf, outcomeOf } from '../runDifference'

@@ -1,6 +1,6 @@
 /** @module-tag slow */
 import { describe, expect, it } from 'vitest'
-import type { LabAction, LabMessageId, LabScript } from '#bridge/lab/lab'
+import type { LabAction, LabMessageId, LabScript } from '#shared/lab/lab'
 import { VerificationCache } from '#core/crypto/verificationCache'
 import { MODEL_VRF } from '#sim/engine/modelVrf'
 import { LabRunManager } from '#sim/lab/labRunManager'

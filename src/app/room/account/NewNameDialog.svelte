@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Status } from '#bridge/views/status'
+  import type { Status } from '#shared/views/status'
   import { accountText } from '../../i18n/chain/account'
   import { nodeText } from '../../i18n/node/node'
   import { eraseAgent } from '../../session/node/replaceNode'

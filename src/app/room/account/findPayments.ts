@@ -1,6 +1,6 @@
 /** Explains what an account has gained, by reading as few final blocks as it can. */
-import type { ApiResult } from '#bridge/apiResult'
-import type { Payment, PaymentPage } from '#bridge/chain/lookups'
+import type { ApiResult } from '#shared/apiResult'
+import type { Payment, PaymentPage } from '#shared/chain/lookups'
 
 /** The number of blocks that are read first. A node that is awake finds its payment in these. */
 const FIRST_BLOCKS = 4

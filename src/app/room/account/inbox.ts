@@ -3,9 +3,9 @@
  * while its device sleeps. So the inbox remembers the last balance that it has explained, and reads blocks only
  * once the account has gained something.
  */
-import type { ApiResult } from '#bridge/apiResult'
-import type { FinalBalance, OwnFunds, OwnTransaction, Payment, PaymentPage } from '#bridge/chain/lookups'
-import type { Hex } from '#bridge/hex'
+import type { ApiResult } from '#shared/apiResult'
+import type { FinalBalance, OwnFunds, OwnTransaction, Payment, PaymentPage } from '#shared/chain/lookups'
+import type { Hex } from '#shared/hex'
 import { findPayments } from './findPayments'
 import type { Gain } from './findPayments'
 import type { Receipt } from './receipt'

@@ -1,5 +1,5 @@
 /** What the user has received. */
-import type { Hex } from '#bridge/hex'
+import type { Hex } from '#shared/hex'
 
 export interface Receipt {
   id: string

@@ -1,7 +1,7 @@
 /** Stores each account's receipts together with the balance that they explain, so that a reload repeats none. */
 import { array, boolean, nullable, number, object, pipe, regex, string } from 'valibot'
-import type { FinalBalance } from '#bridge/chain/lookups'
-import { parse } from '#bridge/parse'
+import type { FinalBalance } from '#shared/chain/lookups'
+import { parse } from '#shared/parse'
 import { loadJson, saveJson } from '../../session/browserStorage'
 import type { Receipt } from './receipt'
 

@@ -1,5 +1,5 @@
 /** Connects the inbox to the tab's node, and announces each new payment once. */
-import type { Hex } from '#bridge/hex'
+import type { Hex } from '#shared/hex'
 import { receiptText } from '../../i18n/chain/receipts'
 import { browserStorage } from '../../session/browserStorage'
 import type { NodeState } from '../../session/nodeState.svelte'

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte'
-  import type { MemeView } from '#bridge/social/memes'
+  import type { MemeView } from '#shared/social/memes'
   import { agentText } from '../../i18n/agent/agent'
   import { useApp } from '../../session/appContext'
   import { memeHref } from '../../session/navigation/routes'

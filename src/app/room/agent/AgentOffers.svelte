@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { AllianceView } from '#bridge/social/alliances'
+  import type { AllianceView } from '#shared/social/alliances'
   import { agentText } from '../../i18n/agent/agent'
   import { useApp } from '../../session/appContext'
   import AgentLabel from '../../ui/AgentLabel.svelte'

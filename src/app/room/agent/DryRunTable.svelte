@@ -1,6 +1,6 @@
 <script lang="ts">
   import { SCRIPT_MEMORY_BYTES } from '#agent/script/view'
-  import type { DryRunRow } from '#bridge/views/agents'
+  import type { DryRunRow } from '#shared/views/agents'
   import { agentText } from '../../i18n/agent/agent'
   import { percent } from '../../i18n/format'
   import { blockHref } from '../../session/navigation/routes'

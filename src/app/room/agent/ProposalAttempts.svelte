@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { AttemptView } from '#bridge/views/production'
+  import type { AttemptView } from '#shared/views/production'
   import { t } from '../../i18n'
   import { agentText } from '../../i18n/agent/agent'
   import { useApp } from '../../session/appContext'

@@ -4,7 +4,7 @@
  * until the user accepts it.
  */
 import type { AgentProgram } from '#agent/config/config'
-import { packText, unpackText } from '#bridge/text/packedText'
+import { packText, unpackText } from '#shared/text/packedText'
 
 /**
  * Limit on the decompressed JSON, which guards against decompression bombs. The longest valid

@@ -1,5 +1,5 @@
 /** Prepares an agent's block attempts for display. */
-import type { AttemptView } from '#bridge/views/production'
+import type { AttemptView } from '#shared/views/production'
 
 /** Returns each step of an attempt with the milliseconds elapsed since the attempt started. */
 export function stepTimes({

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { AllianceView } from '#bridge/social/alliances'
+  import type { AllianceView } from '#shared/social/alliances'
   import { isolate } from '#core/text/direction'
   import { allianceText } from '../../i18n/social/alliances'
   import { useApp } from '../../session/appContext'

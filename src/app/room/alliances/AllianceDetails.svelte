@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { AllianceView } from '#bridge/social/alliances'
+  import type { AllianceView } from '#shared/social/alliances'
   import { allianceText } from '../../i18n/social/alliances'
   import { useApp } from '../../session/appContext'
   import { allianceTicketLines } from '../backing/allianceTickets'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { AllianceView } from '#bridge/social/alliances'
+  import type { AllianceView } from '#shared/social/alliances'
   import AllianceCard from './AllianceCard.svelte'
 
   let { alliances }: { alliances: AllianceView[] } = $props()

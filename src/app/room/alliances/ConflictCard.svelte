@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ConflictChoice, ConflictView } from '#bridge/social/conflicts'
+  import type { ConflictChoice, ConflictView } from '#shared/social/conflicts'
   import { conflictText } from '../../i18n/social/conflicts'
   import { useApp } from '../../session/appContext'
   import { Submission } from '../transactions/submission.svelte'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ConflictView, DisputableView } from '#bridge/social/conflicts'
+  import type { ConflictView, DisputableView } from '#shared/social/conflicts'
   import { conflictText } from '../../i18n/social/conflicts'
   import DisputeButton from './DisputeButton.svelte'
   import { shortHash } from '../../i18n/format'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { DisputableView } from '#bridge/social/conflicts'
+  import type { DisputableView } from '#shared/social/conflicts'
   import { conflictText } from '../../i18n/social/conflicts'
   import { useApp } from '../../session/appContext'
   import { Submission } from '../transactions/submission.svelte'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Hex } from '#bridge/hex'
+  import type { Hex } from '#shared/hex'
   import { allianceText } from '../../i18n/social/alliances'
   import { useApp } from '../../session/appContext'
   import { hasOpinions } from '../live/turnSummary'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { InfluenceCause, StandingsView } from '#bridge/social/standings'
+  import type { InfluenceCause, StandingsView } from '#shared/social/standings'
   import { listed } from '../../i18n/en'
   import { signed, standingsText } from '../../i18n/social/standings'
   import { useApp } from '../../session/appContext'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { AllianceView, DramaView } from '#bridge/social/alliances'
+  import type { AllianceView, DramaView } from '#shared/social/alliances'
   import { allianceText } from '../../i18n/social/alliances'
   import { proofLinkText } from '../../i18n/chain/proofLink'
   import { blockHref } from '../../session/navigation/routes'

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte'
-  import type { Hex } from '#bridge/hex'
+  import type { Hex } from '#shared/hex'
   import { allianceText } from '../../i18n/social/alliances'
   import { useApp } from '../../session/appContext'
   import { Submission } from '../transactions/submission.svelte'

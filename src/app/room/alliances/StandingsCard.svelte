@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { StandingsView } from '#bridge/social/standings'
+  import type { StandingsView } from '#shared/social/standings'
   import { standingsText as text } from '../../i18n/social/standings'
   import { useApp } from '../../session/appContext'
   import AgentLabel from '../../ui/AgentLabel.svelte'

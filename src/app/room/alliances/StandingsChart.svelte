@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { StandingsMeasure, StandingsView, StandingView } from '#bridge/social/standings'
+  import type { StandingsMeasure, StandingsView, StandingView } from '#shared/social/standings'
   import { standingsText } from '../../i18n/social/standings'
   import { isRecipient } from '../../session/agentRoster'
   import { useApp } from '../../session/appContext'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { TrustView } from '#bridge/social/alliances'
+  import type { TrustView } from '#shared/social/alliances'
   import { allianceText } from '../../i18n/social/alliances'
   import { useApp } from '../../session/appContext'
   import AgentLabel from '../../ui/AgentLabel.svelte'

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import type { AllianceRecordView } from '#bridge/social/standings'
-import type { Status } from '#bridge/views/status'
+import type { AllianceRecordView } from '#shared/social/standings'
+import type { Status } from '#shared/views/status'
 import { effectLines, recordLines, termsSentence } from './allianceSentences'
 import { DEFAULT_ALLIANCE_TERMS, suggestedOffer } from './offers'
 

@@ -1,7 +1,7 @@
 /** Puts into words an alliance's state and terms, what it has done for the user, and what its end costs. */
-import type { AllianceTermsView, AllianceView } from '#bridge/social/alliances'
-import type { AllianceEffectView, AllianceRecordView } from '#bridge/social/standings'
-import type { Status } from '#bridge/views/status'
+import type { AllianceTermsView, AllianceView } from '#shared/social/alliances'
+import type { AllianceEffectView, AllianceRecordView } from '#shared/social/standings'
+import type { Status } from '#shared/views/status'
 import { allianceText } from '../../i18n/social/alliances'
 import type { NodeState } from '../../session/nodeState.svelte'
 import { hasOpinions } from '../live/turnSummary'

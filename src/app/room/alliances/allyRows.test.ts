@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { AllianceStatus, AllianceView } from '#bridge/social/alliances'
+import type { AllianceStatus, AllianceView } from '#shared/social/alliances'
 import { candidatesOf, nextAllyRows, alliancesOfOthers } from './allyRows'
 import type { AllyRow } from './allyRows'
 import { DEFAULT_ALLIANCE_TERMS } from './offers'

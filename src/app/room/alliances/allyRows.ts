@@ -1,6 +1,6 @@
 /** Lists the user's alliances and the agents to ask, in an order that holds while the screen is open. */
-import type { AllianceView } from '#bridge/social/alliances'
-import type { Hex } from '#bridge/hex'
+import type { AllianceView } from '#shared/social/alliances'
+import type { Hex } from '#shared/hex'
 
 /** An agent that the user can ask. A light node does not know how well it suits the user's agent. */
 export interface Candidate {

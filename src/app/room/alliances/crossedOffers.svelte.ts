@@ -4,9 +4,9 @@
  * Neither withdraws its own, because that transaction would break an alliance formed in the meantime.
  */
 import { untrack } from 'svelte'
-import type { OwnTransaction } from '#bridge/chain/lookups'
-import type { Hex } from '#bridge/hex'
-import type { AllianceView, SocialView } from '#bridge/social/alliances'
+import type { OwnTransaction } from '#shared/chain/lookups'
+import type { Hex } from '#shared/hex'
+import type { AllianceView, SocialView } from '#shared/social/alliances'
 import type { Session } from '../../session/session.svelte'
 
 /** A program accepts within two blocks, and knows nothing of this choice. The page leaves it the first move. */

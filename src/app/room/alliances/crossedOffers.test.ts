@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { AllianceTermsView, AllianceView } from '#bridge/social/alliances'
+import type { AllianceTermsView, AllianceView } from '#shared/social/alliances'
 import { answersToCrossedOffers, CROSSING_WAIT_BLOCKS, withoutCrossedOffers } from './crossedOffers.svelte'
 import { DEFAULT_ALLIANCE_TERMS } from './offers'
 

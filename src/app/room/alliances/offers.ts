@@ -1,9 +1,9 @@
 /** Builds the user's alliance offers, and recognises them among this node's transactions. */
-import type { AllianceTermsView } from '#bridge/social/alliances'
-import type { TransactionIntent } from '#bridge/api'
-import type { Hex } from '#bridge/hex'
-import type { TransactionView } from '#bridge/views/chain'
-import type { Status } from '#bridge/views/status'
+import type { AllianceTermsView } from '#shared/social/alliances'
+import type { TransactionIntent } from '#shared/api'
+import type { Hex } from '#shared/hex'
+import type { TransactionView } from '#shared/views/chain'
+import type { Status } from '#shared/views/status'
 import type { NodeState } from '../../session/nodeState.svelte'
 import { hasOpinions } from '../live/turnSummary'
 

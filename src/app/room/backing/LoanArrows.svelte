@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Hex } from '#bridge/hex'
-  import type { Loan } from '#bridge/views/backing'
+  import type { Hex } from '#shared/hex'
+  import type { Loan } from '#shared/views/backing'
   import { backingText } from '../../i18n/social/backing'
   import { useApp } from '../../session/appContext'
   import RingLayer from '../live/RingLayer.svelte'

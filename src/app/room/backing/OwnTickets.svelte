@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Hex } from '#bridge/hex'
+  import type { Hex } from '#shared/hex'
   import { backingText } from '../../i18n/social/backing'
   import { useApp } from '../../session/appContext'
   import { blockHref } from '../../session/navigation/routes'

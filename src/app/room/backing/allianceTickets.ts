@@ -1,8 +1,8 @@
 /** Says what an alliance of the user's does in a room with backing: the tickets that it lends, and what they won. */
-import type { Hex } from '#bridge/hex'
-import type { AllianceView } from '#bridge/social/alliances'
-import type { Loan } from '#bridge/views/backing'
-import type { ChainView } from '#bridge/views/chain'
+import type { Hex } from '#shared/hex'
+import type { AllianceView } from '#shared/social/alliances'
+import type { Loan } from '#shared/views/backing'
+import type { ChainView } from '#shared/views/chain'
 import { backingText } from '../../i18n/social/backing'
 import { lentBlocks } from './lentBlocks'
 import { wasInForce } from './loanReason'

@@ -1,6 +1,6 @@
 /** Says what a reaction or an alliance would do to the chances of the next block. */
-import type { Hex } from '#bridge/hex'
-import type { BackingView, MoveForecast } from '#bridge/views/backing'
+import type { Hex } from '#shared/hex'
+import type { BackingView, MoveForecast } from '#shared/views/backing'
 import { backingText } from '../../i18n/social/backing'
 
 const text = backingText.forecast

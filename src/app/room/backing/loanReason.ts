@@ -1,6 +1,6 @@
 /** Works out why a member lent the ticket that won a block. The block names the lender, but not the reason. */
-import type { Hex } from '#bridge/hex'
-import type { AllianceView, SocialView } from '#bridge/social/alliances'
+import type { Hex } from '#shared/hex'
+import type { AllianceView, SocialView } from '#shared/social/alliances'
 import { MAX_ALLIANCES_SHOWN } from '#core/limits'
 
 export type KnownAlliances = Pick<SocialView, 'alliances' | 'standings'>

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { ApiResult } from '#bridge/apiResult'
-  import type { AuditChange, AuditStep, BlockAudit } from '#bridge/chain/audit'
+  import type { ApiResult } from '#shared/apiResult'
+  import type { AuditChange, AuditStep, BlockAudit } from '#shared/chain/audit'
   import { useApp } from '../../session/appContext'
   import { audit as text } from '../../i18n/chain/auditTrail'
   import AgentLabel from '../../ui/AgentLabel.svelte'

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { ApiResult } from '#bridge/apiResult'
-  import type { BlockDetail, ChainView } from '#bridge/views/chain'
+  import type { ApiResult } from '#shared/apiResult'
+  import type { BlockDetail, ChainView } from '#shared/views/chain'
   import { votesText as text } from '../../i18n/chain/blockVotes'
   import { blockText } from '../../i18n/chain/chain'
   import { useApp } from '../../session/appContext'

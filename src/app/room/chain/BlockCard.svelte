@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { MemeView } from '#bridge/social/memes'
-  import type { BlockDetail } from '#bridge/views/chain'
+  import type { MemeView } from '#shared/social/memes'
+  import type { BlockDetail } from '#shared/views/chain'
   import { chainText } from '../../i18n/chain/chain'
   import { browserStorage } from '../../session/browserStorage'
   import { useApp } from '../../session/appContext'

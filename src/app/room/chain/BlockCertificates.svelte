@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { BlockDetail } from '#bridge/views/chain'
+  import type { BlockDetail } from '#shared/views/chain'
   import { blockText as text } from '../../i18n/chain/chain'
   import { byCheckpointText } from '../../i18n/chain/finalisedBy'
   import { proofLinkText } from '../../i18n/chain/proofLink'

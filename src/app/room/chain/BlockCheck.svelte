@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { ApiResult } from '#bridge/apiResult'
-  import type { BlockCheck } from '#bridge/chain/audit'
+  import type { ApiResult } from '#shared/apiResult'
+  import type { BlockCheck } from '#shared/chain/audit'
   import { useApp } from '../../session/appContext'
   import { check as text } from '../../i18n/chain/blockCheck'
   import { byteSize } from '../../i18n/format'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { BlockDetail } from '#bridge/views/chain'
+  import type { BlockDetail } from '#shared/views/chain'
   import { blockText as text } from '../../i18n/chain/chain'
   import { useApp } from '../../session/appContext'
   import { blockHref } from '../../session/navigation/routes'

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { BlockDetail } from '#bridge/views/chain'
-  import type { ApiResult } from '#bridge/apiResult'
+  import type { BlockDetail } from '#shared/views/chain'
+  import type { ApiResult } from '#shared/apiResult'
   import { t } from '../../i18n'
   import { blockText, chainText } from '../../i18n/chain/chain'
   import { useApp } from '../../session/appContext'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { BlockDetail } from '#bridge/views/chain'
+  import type { BlockDetail } from '#shared/views/chain'
   import { votesText as text } from '../../i18n/chain/blockVotes'
   import { useApp } from '../../session/appContext'
   import BlockCard from './BlockCard.svelte'

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { tick } from 'svelte'
-  import type { ApiResult } from '#bridge/apiResult'
-  import type { CertificateCheck } from '#bridge/chain/blockVotes'
-  import type { BlockDetail } from '#bridge/views/chain'
+  import type { ApiResult } from '#shared/apiResult'
+  import type { CertificateCheck } from '#shared/chain/blockVotes'
+  import type { BlockDetail } from '#shared/views/chain'
   import { certificateText as text } from '../../i18n/chain/blockVotes'
   import { useApp } from '../../session/appContext'
   import { proofHref } from '../../session/navigation/routes'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { BlockView } from '#bridge/views/chain'
+  import type { BlockView } from '#shared/views/chain'
   import { parsePastedBlock } from '#core/encoding/pastedText'
   import { t } from '../../i18n'
   import { chainText } from '../../i18n/chain/chain'

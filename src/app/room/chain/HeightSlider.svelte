@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { BlockView } from '#bridge/views/chain'
+  import type { BlockView } from '#shared/views/chain'
   import { votesText as text } from '../../i18n/chain/blockVotes'
   import Avatar from '../../ui/avatars/Avatar.svelte'
   import { clockTime } from '../../i18n/format'

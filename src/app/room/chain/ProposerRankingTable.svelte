@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Candidate } from '#bridge/views/chain'
-  import type { FamilyRules } from '#bridge/views/room'
+  import type { Candidate } from '#shared/views/chain'
+  import type { FamilyRules } from '#shared/views/room'
   import { t } from '../../i18n'
   import { familyText } from '../../ui/familyText'
   import { isKnownInAdvance } from '../../session/proposerRanking'

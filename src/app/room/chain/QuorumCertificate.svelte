@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { SignatureView } from '#bridge/views/chain'
+  import type { SignatureView } from '#shared/views/chain'
   import { blockText } from '../../i18n/chain/chain'
   import { shortHash } from '../../i18n/format'
   import AgentLabel from '../../ui/AgentLabel.svelte'

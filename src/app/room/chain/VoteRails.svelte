@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ValidatorVotes } from '#bridge/chain/blockVotes'
+  import type { ValidatorVotes } from '#shared/chain/blockVotes'
   import { t } from '../../i18n'
   import { votesText as text } from '../../i18n/chain/blockVotes'
   import { useAvatars } from '../../session/appContext'

@@ -1,5 +1,5 @@
 /** Searches the blocks that the page has loaded. */
-import type { BlockView } from '#bridge/views/chain'
+import type { BlockView } from '#shared/views/chain'
 
 /** Maximum number of results. A proposer's older blocks can still be found by height. */
 const MAX_SEARCH_RESULTS = 100

@@ -2,7 +2,7 @@
  * The status that the screens show for a block: the status from the node, or `fault` if the
  * proposer equivocated at that height.
  */
-import type { BlockStatus, BlockView, Candidate } from '#bridge/views/chain'
+import type { BlockStatus, BlockView, Candidate } from '#shared/views/chain'
 
 export type DisplayStatus = BlockStatus | 'fault'
 

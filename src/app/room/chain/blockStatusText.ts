@@ -1,4 +1,4 @@
-import type { BlockView } from '#bridge/views/chain'
+import type { BlockView } from '#shared/views/chain'
 import { t } from '../../i18n'
 import { byCheckpointText } from '../../i18n/chain/finalisedBy'
 import { isTimedOut, type DisplayStatus } from './blockStatus'

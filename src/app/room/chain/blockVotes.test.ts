@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { CertificateCheck, ValidatorVotes } from '#bridge/chain/blockVotes'
+import type { CertificateCheck, ValidatorVotes } from '#shared/chain/blockVotes'
 import { certificateFindings, findingsHeading } from './certificateFindings'
 import { voteSummary, votersOf, type VotedBlock } from './voteSummary'
 

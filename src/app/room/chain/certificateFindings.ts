@@ -1,5 +1,5 @@
 /** Turns the result of a certificate check into sentences, each with its own verdict. */
-import type { CertificateCheck } from '#bridge/chain/blockVotes'
+import type { CertificateCheck } from '#shared/chain/blockVotes'
 import { certificateText as text } from '../../i18n/chain/blockVotes'
 
 export interface Finding {

@@ -1,4 +1,4 @@
-import type { BlockView } from '#bridge/views/chain'
+import type { BlockView } from '#shared/views/chain'
 import { goalText } from '../../i18n/room/goals'
 import type { NodeState } from '../../session/nodeState.svelte'
 

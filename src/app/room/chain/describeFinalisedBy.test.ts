@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { Status } from '#bridge/views/status'
+import type { Status } from '#shared/views/status'
 import { FakeNetwork } from '../../testing/fakeBackend'
 import { describeFinalisedBy } from './describeFinalisedBy'
 

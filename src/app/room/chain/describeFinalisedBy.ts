@@ -1,6 +1,6 @@
 /** Says who made a node's newest final block final. */
-import type { Hex } from '#bridge/hex'
-import type { Status } from '#bridge/views/status'
+import type { Hex } from '#shared/hex'
+import type { Status } from '#shared/views/status'
 import { finalisedByText as text } from '../../i18n/chain/finalisedBy'
 
 /**

@@ -1,4 +1,4 @@
-import type { BlockDetail, OpinionView } from '#bridge/views/chain'
+import type { BlockDetail, OpinionView } from '#shared/views/chain'
 import { blockText as text } from '../../i18n/chain/chain'
 
 /** Words what follows a validator's verdict: the reasons for it, and then those that it overruled. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { BlockView, ChainView } from '#bridge/views/chain'
+import type { BlockView, ChainView } from '#shared/views/chain'
 import { layoutTree, MAX_TREE_LANES } from './treeLayout'
 
 const block = (hash: string, height: number, parent: string, rank = 0) => ({ hash, height, parent, rank }) as BlockView

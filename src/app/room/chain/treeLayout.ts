@@ -2,8 +2,8 @@
  * Lays out the tree of recent blocks. Each row is a height, newest first. Lane 0 holds the head's
  * chain, and every other branch keeps one lane for its whole length.
  */
-import type { Hex } from '#bridge/hex'
-import type { BlockView, ChainView } from '#bridge/views/chain'
+import type { Hex } from '#shared/hex'
+import type { BlockView, ChainView } from '#shared/views/chain'
 
 export interface TreeCell {
   block: BlockView

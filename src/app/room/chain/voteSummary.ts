@@ -1,6 +1,6 @@
 /** Describes who voted for a block, claiming no more than the node knows. */
-import type { ValidatorVotes } from '#bridge/chain/blockVotes'
-import type { BlockDetail } from '#bridge/views/chain'
+import type { ValidatorVotes } from '#shared/chain/blockVotes'
+import type { BlockDetail } from '#shared/views/chain'
 import { t } from '../../i18n'
 import { votesText as text } from '../../i18n/chain/blockVotes'
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { BlockView, Candidate } from '#bridge/views/chain'
+import type { BlockView, Candidate } from '#shared/views/chain'
 import { winnerText } from './winnerText'
 import { decidedHead, winnerStory } from './winnerStory'
 

@@ -2,7 +2,7 @@
  * Works out why a block won, using only the proposer ranking and which blocks arrived (R1). Each
  * consensus family ranks proposers differently, and `winnerText` supplies the wording for that.
  */
-import type { BlockView, Candidate } from '#bridge/views/chain'
+import type { BlockView, Candidate } from '#shared/views/chain'
 
 export type WinnerStory =
   /** The top-ranked proposer won. `ranking` lists all candidates by rank. */

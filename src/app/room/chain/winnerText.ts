@@ -2,9 +2,9 @@
  * Explains in one sentence why a block won, using the wording of the family that ranked the
  * proposers.
  */
-import type { Hex } from '#bridge/hex'
-import type { Candidate } from '#bridge/views/chain'
-import type { FamilyRules } from '#bridge/views/room'
+import type { Hex } from '#shared/hex'
+import type { Candidate } from '#shared/views/chain'
+import type { FamilyRules } from '#shared/views/room'
 import { t } from '../../i18n'
 import { winText } from '../../i18n/chain/chain'
 import { familyText } from '../../ui/familyText'

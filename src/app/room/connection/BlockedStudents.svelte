@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ClassStudent, WebSocketBlock } from '#bridge/classroom/classroom'
+  import type { ClassStudent, WebSocketBlock } from '#shared/classroom/classroom'
   import { blockedStudentsText as text, linkProblemText } from '../../i18n/class/serverLink'
 
   /** Tells the teacher why some students cannot connect, and what to do about each cause. */

@@ -1,5 +1,5 @@
 /** Turns the measurements of the connection check into its five rows. */
-import type { PeerView } from '#bridge/views/network'
+import type { PeerView } from '#shared/views/network'
 import { checkText as text } from '../../i18n/node/connectionCheck'
 import { linkProblemText, type Finding } from '../../i18n/class/serverLink'
 import { CLOCK_SKEW_WARNING_MS } from '../nodeCondition'

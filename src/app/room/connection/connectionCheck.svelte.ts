@@ -1,4 +1,4 @@
-import { relayAddressAt } from '#bridge/serverUrl'
+import { relayAddressAt } from '#shared/serverUrl'
 import { createBootstrap, NO_SERVER } from '../../session/bootstrap'
 import { declaredServer } from '../../session/declaredServer'
 import type { Session } from '../../session/session.svelte'

@@ -1,5 +1,5 @@
 /** Explains why a node cannot reach its relay, by comparing a WebSocket with a plain request. */
-import type { WebSocketBlock } from '#bridge/classroom/classroom'
+import type { WebSocketBlock } from '#shared/classroom/classroom'
 import { probePage, type PageOutcome, type PageProbe } from './probePage'
 import { probeWebSocket, webSocketUrlOf, type WebSocketOutcome } from './probeWebSocket'
 

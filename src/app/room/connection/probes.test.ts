@@ -2,7 +2,7 @@
 import { createServer, type RequestListener } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { relayAddressAt } from '#bridge/serverUrl'
+import { relayAddressAt } from '#shared/serverUrl'
 import { problemOf } from './diagnoseServerLink'
 import { probePage } from './probePage'
 import { webSocketUrlOf } from './probeWebSocket'

@@ -1,4 +1,4 @@
-import type { WebSocketBlock } from '#bridge/classroom/classroom'
+import type { WebSocketBlock } from '#shared/classroom/classroom'
 import type { LinkProblem } from './diagnoseServerLink'
 
 export interface ServerLink {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { Transport } from '#bridge/views/network'
+import type { Transport } from '#shared/views/network'
 import type { LinkProblem } from './diagnoseServerLink'
 import { DIAGNOSIS_INTERVAL_MS, GRACE_MS, ServerLinkMonitor, STABLE_LINK_MS } from './serverLinkMonitor'
 

@@ -1,4 +1,4 @@
-import type { Transport } from '#bridge/views/network'
+import type { Transport } from '#shared/views/network'
 import type { ServerLink } from './serverLink.svelte'
 
 /** How long a node may be without its server before the cause is sought. A dial takes less. */

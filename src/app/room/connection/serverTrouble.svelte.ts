@@ -1,5 +1,5 @@
 /** Learns whether a room has stalled because its server's disk is full or was restored, which no peer message says. */
-import type { Status } from '#bridge/views/status'
+import type { Status } from '#shared/views/status'
 import { declaredServer } from '../../session/declaredServer'
 import type { TabNode } from '../../session/node/tabNode.svelte'
 

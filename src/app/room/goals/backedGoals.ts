@@ -1,5 +1,5 @@
 /** The goals of a room with backing, where allies and memes win blocks without a detour to a testnet. */
-import type { Status } from '#bridge/views/status'
+import type { Status } from '#shared/views/status'
 import { backedGoalText, goalText } from '../../i18n/room/goals'
 import { hasBacking } from '../backing/hasBacking'
 import { GOALS, type Goal } from './step'

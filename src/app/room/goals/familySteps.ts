@@ -1,8 +1,8 @@
 /** The one thing to try under proof of space, and the one under proof of sync. */
-import type { Hex } from '#bridge/hex'
-import type { ChainView, RoundView, SpaceRoundView } from '#bridge/views/chain'
-import type { PeerView } from '#bridge/views/network'
-import type { Status } from '#bridge/views/status'
+import type { Hex } from '#shared/hex'
+import type { ChainView, RoundView, SpaceRoundView } from '#shared/views/chain'
+import type { PeerView } from '#shared/views/network'
+import type { Status } from '#shared/views/status'
 import { leaderCutText as cutText, plotStepText as plotText } from '../../i18n/room/familySteps'
 import type { AgentNames } from '../../session/agentRoster'
 import type { Step, StepAction } from './step'

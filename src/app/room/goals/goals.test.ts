@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { JudgedBlockView } from '#bridge/social/persuasion'
-import type { Status } from '#bridge/views/status'
+import type { JudgedBlockView } from '#shared/social/persuasion'
+import type { Status } from '#shared/views/status'
 import { FakeNetwork } from '../../testing/fakeBackend'
 import { goalStep, nextStep, type GoalFacts } from './goals'
 import { GOALS, type Goal } from './step'

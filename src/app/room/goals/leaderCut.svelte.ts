@@ -1,5 +1,5 @@
 /** Cuts off a testnet's leader through the testnet's own partition, and keeps track of what follows. */
-import type { Hex } from '#bridge/hex'
+import type { Hex } from '#shared/hex'
 import type { Session } from '../../session/session.svelte'
 import { afterCut, leaderToCut, type CutStage } from './familySteps'
 

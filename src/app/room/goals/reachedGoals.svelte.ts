@@ -1,6 +1,6 @@
 /** Notices the goals that the user reaches, and remembers them across reloads and rooms. */
 import { untrack } from 'svelte'
-import type { MemeView } from '#bridge/social/memes'
+import type { MemeView } from '#shared/social/memes'
 import { browserStorage, loadFields, loadJson, onStorageChange, saveJson } from '../../session/browserStorage'
 import type { NodeState } from '../../session/nodeState.svelte'
 import type { Session } from '../../session/session.svelte'

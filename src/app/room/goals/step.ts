@@ -1,6 +1,6 @@
 /** The goals in their order, and the step that leads to one. */
-import type { Hex } from '#bridge/hex'
-import type { DecisiveWin } from '#bridge/social/persuasion'
+import type { Hex } from '#shared/hex'
+import type { DecisiveWin } from '#shared/social/persuasion'
 import type { PracticeHost } from '../live/companyStep'
 
 export const GOALS = [

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { serverFolder } from '#bridge/serverUrl'
+  import { serverFolder } from '#shared/serverUrl'
   import { exampleText } from '../../i18n/room/examples'
   import QrCode from '../../ui/QrCode.svelte'
   import type { Example } from './examples'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { FamilyRules } from '#bridge/views/room'
+  import type { FamilyRules } from '#shared/views/room'
   import { t } from '../../i18n'
   import { roomText } from '../../i18n/room/roomRules'
   import { useApp } from '../../session/appContext'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { SharedCheckpoint } from '#bridge/api'
+  import type { SharedCheckpoint } from '#shared/api'
   import { t } from '../../i18n'
   import { checkpointText } from '../../i18n/node/checkpoint'
   import { exampleText } from '../../i18n/room/examples'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ConflictRule } from '#bridge/views/room'
+  import type { ConflictRule } from '#shared/views/room'
   import { t } from '../../i18n'
   import { nodeText } from '../../i18n/node/node'
   import { useApp } from '../../session/appContext'

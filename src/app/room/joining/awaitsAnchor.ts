@@ -1,5 +1,5 @@
 /** Tells whether finality waits for the room's anchor, from what the node and the page know together. */
-import type { Status } from '#bridge/views/status'
+import type { Status } from '#shared/views/status'
 import type { LinkProblem } from '../connection/diagnoseServerLink'
 import type { ServerLink } from '../connection/serverLink.svelte'
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { CommitteeTurnView } from '#bridge/views/status'
+import type { CommitteeTurnView } from '#shared/views/status'
 import { describeTurn } from './committeeTurn'
 
 const describeAt = (turn: CommitteeTurnView | null, blockIntervalMs = 2000, stalledSince: number | null = null) =>

@@ -1,5 +1,5 @@
 /** Says when this node votes in a room that has more members than seats (R20). */
-import type { Status } from '#bridge/views/status'
+import type { Status } from '#shared/views/status'
 import { committeeText as text } from '../../i18n/node/committee'
 
 export interface TurnDescription {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { AgentView } from '#bridge/views/agents'
+import type { AgentView } from '#shared/views/agents'
 import {
   blocksUntil,
   presentAndMissing,

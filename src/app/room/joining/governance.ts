@@ -2,9 +2,9 @@
  * Helpers for the authority's actions: tracking a requested rule change, and working out who can
  * recover a stalled room.
  */
-import type { AgentView } from '#bridge/views/agents'
-import type { FamilyRules, RoomRules } from '#bridge/views/room'
-import type { Status } from '#bridge/views/status'
+import type { AgentView } from '#shared/views/agents'
+import type { FamilyRules, RoomRules } from '#shared/views/room'
+import type { Status } from '#shared/views/status'
 import { sameRules } from '../../ui/familyText'
 
 /** A change of consensus family that has been submitted to the network. */

@@ -2,7 +2,7 @@
  * Chooses the relays for an invitation link. The candidates are the connected relays, the relays
  * that the server listed, and the relays in the link that this tab joined through.
  */
-import type { NodeInfoView } from '#bridge/views/diagnostics'
+import type { NodeInfoView } from '#shared/views/diagnostics'
 import { MAX_ROOM_RELAYS } from '../../session/navigation/routes'
 
 /**

@@ -1,6 +1,6 @@
 /** Detects whether the room is paused, from this node's point of view. */
-import type { AgentView } from '#bridge/views/agents'
-import type { Status } from '#bridge/views/status'
+import type { AgentView } from '#shared/views/agents'
+import type { Status } from '#shared/views/status'
 import { hearsNoVotes } from './committeeTurn'
 import { presentAndMissing } from './governance'
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Hex } from '#bridge/hex'
+  import type { Hex } from '#shared/hex'
   import { activityText as text } from '../../i18n/room/live'
   import { pollText } from '../../i18n/social/poll'
   import { useApp } from '../../session/appContext'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { MemeView } from '#bridge/social/memes'
+  import type { MemeView } from '#shared/social/memes'
   import { activityText as text } from '../../i18n/room/live'
   import { useApp } from '../../session/appContext'
   import { memeHref } from '../../session/navigation/routes'

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { CastMember } from '#bridge/social/practiceNodes'
-  import type { Hex } from '#bridge/hex'
+  import type { CastMember } from '#shared/social/practiceNodes'
+  import type { Hex } from '#shared/hex'
   import { persuasionText } from '../../i18n/social/persuasion'
   import { storyText } from '../../i18n/room/roomStory'
   import { useApp } from '../../session/appContext'

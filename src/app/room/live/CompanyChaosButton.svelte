@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { messageOf } from '#bridge/text/errorMessage'
+  import { messageOf } from '#shared/text/errorMessage'
   import { chaosRoomText as text } from '../../i18n/room/company'
   import { useApp } from '../../session/appContext'
   import { hasBacking } from '../backing/hasBacking'

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { activityText } from '../../i18n/room/live'
-  import type { EventView } from '#bridge/views/events'
+  import type { EventView } from '#shared/views/events'
   import { blockHref } from '../../session/navigation/routes'
   import { iconOf, linkParts, sentenceOf } from './feedEvents'
 

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Hex } from '#bridge/hex'
-  import type { BlockView } from '#bridge/views/chain'
+  import type { Hex } from '#shared/hex'
+  import type { BlockView } from '#shared/views/chain'
   import { t } from '../../i18n'
   import { useApp } from '../../session/appContext'
   import NoBreakText from '../../ui/NoBreakText.svelte'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { PollView } from '#bridge/social/alliances'
+  import type { PollView } from '#shared/social/alliances'
   import { pollText as text } from '../../i18n/social/poll'
   import { useApp } from '../../session/appContext'
   import { Submission } from '../transactions/submission.svelte'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Hex } from '#bridge/hex'
+  import type { Hex } from '#shared/hex'
   import { persuasionText } from '../../i18n/social/persuasion'
   import { useApp } from '../../session/appContext'
   import StanceIcon from './StanceIcon.svelte'

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Hex } from '#bridge/hex'
-  import type { MessagePulse } from '#bridge/views/network'
+  import type { Hex } from '#shared/hex'
+  import type { MessagePulse } from '#shared/views/network'
   import type { RingPosition } from './ringLayout'
   import { glide } from '../../session/motion'
   import type { NodeState } from '../../session/nodeState.svelte'

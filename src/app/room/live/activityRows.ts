@@ -1,8 +1,8 @@
 /** Merges the room's events, memes and poll and the user's payments into the rows of one list. */
-import type { PollView } from '#bridge/social/alliances'
-import type { OwnTransaction } from '#bridge/chain/lookups'
-import type { MemeView } from '#bridge/social/memes'
-import type { EventView } from '#bridge/views/events'
+import type { PollView } from '#shared/social/alliances'
+import type { OwnTransaction } from '#shared/chain/lookups'
+import type { MemeView } from '#shared/social/memes'
+import type { EventView } from '#shared/views/events'
 import type { ReceiptView } from '../account/receipt'
 
 export type ActivityFilter = 'all' | 'mine'

@@ -1,5 +1,5 @@
 /** The room's latest memes, without the hidden ones. `watchMemes` keeps them up to date. */
-import type { MemeView } from '#bridge/social/memes'
+import type { MemeView } from '#shared/social/memes'
 
 const prominence = ({ mine, automatic }: MemeView): number => (mine ? 2 : automatic ? 0 : 1)
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { Status } from '#bridge/views/status'
+import type { Status } from '#shared/views/status'
 import { FakeNetwork } from '../../testing/fakeBackend'
 import { voteText } from '../node/voteText'
 import { companyStep, practiceHost, REQUEST_BLOCKS } from './companyStep'

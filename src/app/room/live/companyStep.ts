@@ -1,6 +1,6 @@
 /** Decides what the Live screen offers and reports to a visitor whose room is too small to vote in. */
-import type { AgentView } from '#bridge/views/agents'
-import type { Status } from '#bridge/views/status'
+import type { AgentView } from '#shared/views/agents'
+import type { Status } from '#shared/views/status'
 
 /** Where practice nodes run. They run beside the room's authority, which can recover the room. */
 export type PracticeHost = 'server' | 'tab'

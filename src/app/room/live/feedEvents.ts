@@ -1,5 +1,5 @@
 /** Decides how an event is shown: its icon, its link, its speech bubble and whether it is announced. */
-import type { EventView } from '#bridge/views/events'
+import type { EventView } from '#shared/views/events'
 
 const ANNOUNCED_KINDS = new Set<EventView['kind']>(['evidence', 'no-quorum', 'quorum-back', 'seat', 'warning', 'error'])
 

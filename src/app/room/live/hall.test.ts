@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { AgentView } from '#bridge/views/agents'
-import type { Status } from '#bridge/views/status'
+import type { AgentView } from '#shared/views/agents'
+import type { Status } from '#shared/views/status'
 import { conditionOf, type ConditionInput } from '../nodeCondition'
 import { FakeNetwork } from '../../testing/fakeBackend'
 import { nextStep } from '../goals/goals'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { BlockView, Candidate, ChainView } from '#bridge/views/chain'
+import type { BlockView, Candidate, ChainView } from '#shared/views/chain'
 import { headlineBlock, headlineText } from './headlineText'
 
 const block = { height: 7, proposer: 'moth', proposerName: 'Moth', status: 'final', rank: 1 } as BlockView

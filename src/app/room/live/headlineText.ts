@@ -1,6 +1,6 @@
 /** Builds the Live screen's headline, which says in one sentence how the latest block fared. */
-import type { BlockView, Candidate, ChainView } from '#bridge/views/chain'
-import type { Status } from '#bridge/views/status'
+import type { BlockView, Candidate, ChainView } from '#shared/views/chain'
+import type { Status } from '#shared/views/status'
 import { t } from '../../i18n'
 import { decidedHead } from '../chain/winnerStory'
 

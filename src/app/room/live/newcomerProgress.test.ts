@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { AgentView } from '#bridge/views/agents'
-import type { ValidatorSlotView, Status } from '#bridge/views/status'
+import type { AgentView } from '#shared/views/agents'
+import type { ValidatorSlotView, Status } from '#shared/views/status'
 import { voteOutlook } from './newcomerProgress'
 
 const SELF = 'ab'.repeat(32)

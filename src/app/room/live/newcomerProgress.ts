@@ -1,6 +1,6 @@
 /** Works out what an agent still needs before it can vote. */
-import type { AgentView } from '#bridge/views/agents'
-import type { Status } from '#bridge/views/status'
+import type { AgentView } from '#shared/views/agents'
+import type { Status } from '#shared/views/status'
 
 /** Whether an agent votes in this room and, if not, what it still needs. */
 export type VoteOutlook =

@@ -1,6 +1,6 @@
 /** Looks up the user's alliances and offers. */
-import type { AllianceView, SocialView } from '#bridge/social/alliances'
-import type { Hex } from '#bridge/hex'
+import type { AllianceView, SocialView } from '#shared/social/alliances'
+import type { Hex } from '#shared/hex'
 
 /** Returns the active alliances and open offers that the user shares with an agent. */
 export const openAlliancesWith = (social: SocialView | null, agent: Hex): AllianceView[] =>

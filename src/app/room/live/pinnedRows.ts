@@ -1,5 +1,5 @@
 /** Orders the activity list's rows that have buttons, so that none moves and none takes another's place. */
-import type { AllianceView, PollView } from '#bridge/social/alliances'
+import type { AllianceView, PollView } from '#shared/social/alliances'
 
 type OpenRow = { key: string } & ({ offer: AllianceView } | { poll: PollView })
 

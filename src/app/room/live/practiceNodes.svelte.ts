@@ -1,7 +1,7 @@
 /** Starts practice nodes on the server or, in a room without a server, in this tab. */
 import { untrack } from 'svelte'
-import { practiceNodeName, type PracticeNodesView } from '#bridge/social/practiceNodes'
-import type { Status } from '#bridge/views/status'
+import { practiceNodeName, type PracticeNodesView } from '#shared/social/practiceNodes'
+import type { Status } from '#shared/views/status'
 import { companyText } from '../../i18n/room/company'
 import { liveText } from '../../i18n/room/live'
 import { browserStorage, loadFields, saveFields } from '../../session/browserStorage'

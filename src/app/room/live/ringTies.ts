@@ -1,7 +1,7 @@
 /** Chooses the alliances that the ring shows, and lays out their lines. */
-import type { AllianceView } from '#bridge/social/alliances'
-import type { Hex } from '#bridge/hex'
-import type { EventView } from '#bridge/views/events'
+import type { AllianceView } from '#shared/social/alliances'
+import type { Hex } from '#shared/hex'
+import type { EventView } from '#shared/views/events'
 import { isCoveredBy, lineBetween, pointsOf, type Curve } from './ringCurves'
 import { RING_CROWD_THRESHOLD, type RingGeometry, type RingPosition } from './ringLayout'
 

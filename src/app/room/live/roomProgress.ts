@@ -1,5 +1,5 @@
 /** Tells whether the room is making progress, so that the status bar and the clock promise none while it is not. */
-import type { Status } from '#bridge/views/status'
+import type { Status } from '#shared/views/status'
 import { hearsNoVotes } from '../joining/committeeTurn'
 
 type Progress = Pick<Status, 'paused' | 'stalledSince' | 'role' | 'isFollowing'>

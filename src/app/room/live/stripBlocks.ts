@@ -1,5 +1,5 @@
 /** Selects the blocks for the block strip on the Live screen. */
-import type { BlockView, ChainView } from '#bridge/views/chain'
+import type { BlockView, ChainView } from '#shared/views/chain'
 import { t } from '../../i18n'
 import type { NodeState } from '../../session/nodeState.svelte'
 import { nameInClass } from '../../session/openClass.svelte'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { Objection, StanceView, Sway } from '#bridge/social/persuasion'
+import type { Objection, StanceView, Sway } from '#shared/social/persuasion'
 import { persuasionText } from '../../i18n/social/persuasion'
 import { adviceFor, stanceLines } from './turnSummary'
 

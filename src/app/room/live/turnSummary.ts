@@ -1,7 +1,7 @@
 /** Condenses the stances on a block into a few lines, and picks one thing for its proposer to try. */
-import type { JudgedBlockView, Objection, StanceView } from '#bridge/social/persuasion'
-import type { Hex } from '#bridge/hex'
-import type { Status } from '#bridge/views/status'
+import type { JudgedBlockView, Objection, StanceView } from '#shared/social/persuasion'
+import type { Hex } from '#shared/hex'
+import type { Status } from '#shared/views/status'
 import { t } from '../../i18n'
 import { goalText } from '../../i18n/room/goals'
 import { persuasionText as text } from '../../i18n/social/persuasion'

@@ -1,8 +1,8 @@
 /** Loads the room's latest memes, and after that only those that an event is about. */
 import { untrack } from 'svelte'
-import type { MemeView } from '#bridge/social/memes'
-import type { Hex } from '#bridge/hex'
-import type { EventView } from '#bridge/views/events'
+import type { MemeView } from '#shared/social/memes'
+import type { Hex } from '#shared/hex'
+import type { EventView } from '#shared/views/events'
 import { browserStorage } from '../../session/browserStorage'
 import type { Session } from '../../session/session.svelte'
 import { HiddenMemes } from '../memes/gallery/hiddenMemes.svelte'

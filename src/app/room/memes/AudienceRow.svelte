@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte'
-  import type { ReactionName } from '#bridge/social/memes'
+  import type { ReactionName } from '#shared/social/memes'
   import AgentLabel from '../../ui/AgentLabel.svelte'
   import ReactionIcon from './gallery/ReactionIcon.svelte'
 

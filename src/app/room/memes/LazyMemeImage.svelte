@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { MemeContentView } from '#bridge/social/memes'
+  import type { MemeContentView } from '#shared/social/memes'
   import { activityText } from '../../i18n/room/live'
 
   /** Loads the artwork with the first meme, so that it is not part of a student's first download. */

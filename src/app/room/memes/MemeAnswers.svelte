@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { MemeView } from '#bridge/social/memes'
+  import type { MemeView } from '#shared/social/memes'
   import { audienceText as text } from '../../i18n/social/memeAudience'
   import { useApp } from '../../session/appContext'
   import CompanyOffer from '../live/CompanyOffer.svelte'

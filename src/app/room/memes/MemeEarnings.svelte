@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { MemeView } from '#bridge/social/memes'
+  import type { MemeView } from '#shared/social/memes'
   import { memeText } from '../../i18n/social/memes'
   import { useApp } from '../../session/appContext'
   import { hasBacking } from '../backing/hasBacking'

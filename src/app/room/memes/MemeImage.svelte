@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { MemeContentView } from '#bridge/social/memes'
+  import type { MemeContentView } from '#shared/social/memes'
   import { describeMeme } from './describeMeme'
   import { thumbnailOf, type PictureUse } from './thumbnails'
   import { isolate } from '#core/text/direction'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { MemeQuality } from '#bridge/social/memes'
+  import type { MemeQuality } from '#shared/social/memes'
   import { memeText } from '../../i18n/social/memes'
   import Bar from '../../ui/Bar.svelte'
 

@@ -1,5 +1,5 @@
 /** Describes memes and their layers in text, for screen readers and for the layer list. */
-import type { MemeContentView, MemeLayer } from '#bridge/social/memes'
+import type { MemeContentView, MemeLayer } from '#shared/social/memes'
 import { memeText } from '../../i18n/social/memes'
 import { PALETTE } from './art/shapes'
 import { stickerOf } from './art/stickers'

@@ -2,7 +2,7 @@
  * Loads the page's font for drawing on a canvas. Unlike DOM text, a canvas is not redrawn when a
  * font finishes loading.
  */
-import type { MemeContentView } from '#bridge/social/memes'
+import type { MemeContentView } from '#shared/social/memes'
 
 /**
  * Must match `--sans` and `--mono` in tokens.css, because a canvas cannot read CSS custom

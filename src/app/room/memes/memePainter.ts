@@ -3,7 +3,7 @@
  * `loadFontFor` first. Pixels differ between browsers, so a meme is identified by its encoded
  * drawing instructions (its recipe).
  */
-import type { MemeContentView, MemeLayer, MemePicture } from '#bridge/social/memes'
+import type { MemeContentView, MemeLayer, MemePicture } from '#shared/social/memes'
 import { colourOf, INK, PAPER } from './art/shapes'
 import type { Shape } from './art/shapes'
 import { stickerOf } from './art/stickers'

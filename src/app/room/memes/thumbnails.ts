@@ -2,7 +2,7 @@
  * Renders and caches meme thumbnails. At most one is painted per animation frame, so a long gallery
  * never blocks the page.
  */
-import type { MemeContentView } from '#bridge/social/memes'
+import type { MemeContentView } from '#shared/social/memes'
 import { loadFontFor, textOf } from './font'
 import { paintMeme } from './memePainter'
 

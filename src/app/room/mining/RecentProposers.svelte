@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { MiningStatus } from '#bridge/views/production'
+  import type { MiningStatus } from '#shared/views/production'
   import { miningText } from '../../i18n/chain/mining'
   import { proofLinkText } from '../../i18n/chain/proofLink'
   import { useApp } from '../../session/appContext'

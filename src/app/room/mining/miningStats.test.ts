@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import type { AgentView } from '#bridge/views/agents'
-import type { BlockView } from '#bridge/views/chain'
-import type { MiningStatus } from '#bridge/views/production'
+import type { AgentView } from '#shared/views/agents'
+import type { BlockView } from '#shared/views/chain'
+import type { MiningStatus } from '#shared/views/production'
 import { oddsOf, winShares, diagnoseDelivery, winnersOf } from './miningStats'
 
 const block = (height: number, proposer: string, change: Partial<BlockView> = {}): BlockView => ({

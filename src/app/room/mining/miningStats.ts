@@ -2,11 +2,11 @@
  * Computes the statistics of proposers' turns: who won recent blocks, what they earned and how long
  * this node can expect to wait. The numbers are for display only.
  */
-import type { Hex } from '#bridge/hex'
-import type { AgentView } from '#bridge/views/agents'
-import type { BlockView, ChainView } from '#bridge/views/chain'
-import type { Transport } from '#bridge/views/network'
-import type { MiningStatus } from '#bridge/views/production'
+import type { Hex } from '#shared/hex'
+import type { AgentView } from '#shared/views/agents'
+import type { BlockView, ChainView } from '#shared/views/chain'
+import type { Transport } from '#shared/views/network'
+import type { MiningStatus } from '#shared/views/production'
 
 /** The block that won one height. */
 export type Win = Pick<BlockView, 'hash' | 'height' | 'proposer' | 'proposerName' | 'rank' | 'status'>

@@ -1,5 +1,5 @@
 <script lang="ts" module>
-  import type { TrafficView } from '#bridge/views/diagnostics'
+  import type { TrafficView } from '#shared/views/diagnostics'
 
   /** What this tab last received in each role, which outlasts the switch from one to the other. */
   const measured = $state<{ full?: TrafficView; light?: TrafficView }>({})

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { ImportedKey } from '#bridge/api'
-  import { plainTextOf } from '#bridge/text/fileText'
+  import type { ImportedKey } from '#shared/api'
+  import { plainTextOf } from '#shared/text/fileText'
   import { t } from '../../i18n'
   import { nodeText } from '../../i18n/node/node'
   import { storageText } from '../../i18n/node/storage'

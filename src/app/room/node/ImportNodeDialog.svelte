@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { BACKUP_NODE_START, backupNodeEnd } from '#bridge/backupLayout'
-  import { IMPORT_ROLLED_BACK } from '#bridge/api'
-  import type { ImportedNode } from '#bridge/api'
+  import { BACKUP_NODE_START, backupNodeEnd } from '#shared/backupLayout'
+  import { IMPORT_ROLLED_BACK } from '#shared/api'
+  import type { ImportedNode } from '#shared/api'
   import { t } from '../../i18n'
   import { storageText as s } from '../../i18n/node/storage'
   import { useApp } from '../../session/appContext'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { NodeApi } from '#bridge/api'
+  import type { NodeApi } from '#shared/api'
   import { t } from '../../i18n'
   import { nodeText } from '../../i18n/node/node'
   import { useApp } from '../../session/appContext'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { PeerView } from '#bridge/views/network'
+  import type { PeerView } from '#shared/views/network'
   import { transportText } from '../../i18n/node/transport'
   import { nodeText } from '../../i18n/node/node'
   import { useApp } from '../../session/appContext'

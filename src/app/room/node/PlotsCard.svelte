@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { SpaceView, SpaceCommand } from '#bridge/space'
+  import type { SpaceView, SpaceCommand } from '#shared/space'
   import { spaceText as s } from '../../i18n/node/plots'
   import { useApp } from '../../session/appContext'
   import Bar from '../../ui/Bar.svelte'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Limitation } from '#bridge/views/diagnostics'
+  import type { Limitation } from '#shared/views/diagnostics'
 
   /** Lists problems of the browser or its storage, each with its effect and a remedy. */
   let { title, warnings }: { title: string; warnings: readonly Limitation[] } = $props()

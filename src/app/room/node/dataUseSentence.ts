@@ -1,4 +1,4 @@
-import type { TrafficView } from '#bridge/views/diagnostics'
+import type { TrafficView } from '#shared/views/diagnostics'
 import { dataUseText as text } from '../../i18n/node/nodeRole'
 
 const kilobytesAMinute = ({ bytes, ms }: TrafficView): number => Math.round((60 * bytes) / ms)

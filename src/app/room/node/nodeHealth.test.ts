@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { MiningStatus } from '#bridge/views/production'
+import type { MiningStatus } from '#shared/views/production'
 import { FakeNetwork } from '../../testing/fakeBackend'
 import { nodeHealth, type HealthInput } from './nodeHealth'
 

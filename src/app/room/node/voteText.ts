@@ -1,6 +1,6 @@
 /** Describes in one sentence whether an agent votes and, if not, what it still needs. */
-import type { AgentView } from '#bridge/views/agents'
-import type { Status } from '#bridge/views/status'
+import type { AgentView } from '#shared/views/agents'
+import type { Status } from '#shared/views/status'
 import { committeeText } from '../../i18n/node/committee'
 import { stepsText } from '../../i18n/room/firstSteps'
 import { voteOutlook } from '../live/newcomerProgress'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ProofStatement } from '#bridge/api'
+  import type { ProofStatement } from '#shared/api'
   import { proofText } from '../../i18n/chain/proof'
 
   /**

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte'
-  import type { CheckedProof } from '#bridge/api'
-  import { plainTextOf } from '#bridge/text/fileText'
+  import type { CheckedProof } from '#shared/api'
+  import { plainTextOf } from '#shared/text/fileText'
   import { parsePastedBlock, extractPastedJson } from '#core/encoding/pastedText'
   import { createBootstrap } from '../../session/bootstrap'
   import { declaredServer } from '../../session/declaredServer'

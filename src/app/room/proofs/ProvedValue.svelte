@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { CheckedProof } from '#bridge/api'
+  import type { CheckedProof } from '#shared/api'
   import { proofText } from '../../i18n/chain/proof'
   import Disclosure from '../../ui/Disclosure.svelte'
   import { shortHash } from '../../i18n/format'

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import type { ApiResult } from '#bridge/apiResult'
+import type { ApiResult } from '#shared/apiResult'
 import { awaitProof } from './awaitProof'
 
 beforeEach(() => void vi.useFakeTimers())

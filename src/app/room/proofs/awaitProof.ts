@@ -1,4 +1,4 @@
-import type { ApiResult } from '#bridge/apiResult'
+import type { ApiResult } from '#shared/apiResult'
 
 /** Asks again while the block is too new to be proved, and while `keepWaiting` agrees. */
 export async function awaitProof(prove: () => Promise<ApiResult<string>>, keepWaiting: () => boolean) {

@@ -1,5 +1,5 @@
 /** Adds to a transaction's proof the records that prove its parties' names. */
-import type { ApiResult } from '#bridge/apiResult'
+import type { ApiResult } from '#shared/apiResult'
 import type { ProofFile } from '#core/proofs/proofFile'
 
 /** How often the proofs are requested before the file is left without names. */

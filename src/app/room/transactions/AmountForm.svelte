@@ -1,7 +1,7 @@
 <script lang="ts" generics="Kind extends string">
   import { tick, type Snippet } from 'svelte'
-  import type { TransactionIntent } from '#bridge/api'
-  import type { TransactionView } from '#bridge/views/chain'
+  import type { TransactionIntent } from '#shared/api'
+  import type { TransactionView } from '#shared/views/chain'
   import { accountText } from '../../i18n/chain/account'
   import { useApp } from '../../session/appContext'
   import { Submission } from './submission.svelte'

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte'
-  import type { TransactionIntent } from '#bridge/api'
-  import type { Hex } from '#bridge/hex'
+  import type { TransactionIntent } from '#shared/api'
+  import type { Hex } from '#shared/hex'
   import { cleanPastedHex } from '#core/encoding/pastedText'
   import { accountText } from '../../i18n/chain/account'
   import { keptFields } from '../../session/drafts/keptFields.svelte'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Hex } from '#bridge/hex'
+  import type { Hex } from '#shared/hex'
   import { transactionText as text } from '../../i18n/chain/transactions'
   import { anchorText } from '../../i18n/room/anchor'
   import { useApp } from '../../session/appContext'

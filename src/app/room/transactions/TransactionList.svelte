@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { OwnTransaction } from '#bridge/chain/lookups'
+  import type { OwnTransaction } from '#shared/chain/lookups'
   import { transactionText } from '../../i18n/chain/transactions'
   import { useApp } from '../../session/appContext'
   import { dateAndTime } from '../../i18n/format'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { OwnTransaction } from '#bridge/chain/lookups'
+import type { OwnTransaction } from '#shared/chain/lookups'
 import { makerOf } from './makerOf'
 
 const sent = (kind: string, fields: object, byAgent: boolean, status = 'final') =>

@@ -1,5 +1,5 @@
-import type { Hex } from '#bridge/hex'
-import type { OwnTransaction } from '#bridge/chain/lookups'
+import type { Hex } from '#shared/hex'
+import type { OwnTransaction } from '#shared/chain/lookups'
 
 /**
  * Returns whether the user or their agent published a meme or offered an alliance.

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { OwnTransaction } from '#bridge/chain/lookups'
+import type { OwnTransaction } from '#shared/chain/lookups'
 import { AwaitedTransactions } from '../../session/node/awaitedTransactions'
 import { fakeStorage } from '../../testing/fakeStorage'
 import { outcomeNotices } from './outcomeNotices'

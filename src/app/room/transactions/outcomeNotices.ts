@@ -1,7 +1,7 @@
 /** Chooses what to tell the user about transactions that have just finished. */
-import type { Hex } from '#bridge/hex'
-import type { OwnTransaction } from '#bridge/chain/lookups'
-import type { TransactionView } from '#bridge/views/chain'
+import type { Hex } from '#shared/hex'
+import type { OwnTransaction } from '#shared/chain/lookups'
+import type { TransactionView } from '#shared/views/chain'
 import { transactionText } from '../../i18n/chain/transactions'
 
 const text = transactionText.notice

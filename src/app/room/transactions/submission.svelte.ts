@@ -1,8 +1,8 @@
 /** The state of a form or button that sends a transaction, from the request to the outcome. */
-import type { TransactionIntent } from '#bridge/api'
-import type { Hex } from '#bridge/hex'
-import type { OwnTransaction } from '#bridge/chain/lookups'
-import type { TransactionView } from '#bridge/views/chain'
+import type { TransactionIntent } from '#shared/api'
+import type { Hex } from '#shared/hex'
+import type { OwnTransaction } from '#shared/chain/lookups'
+import type { TransactionView } from '#shared/views/chain'
 import type { Session } from '../../session/session.svelte'
 
 /** Create it while a component is being initialised. */

@@ -1,6 +1,6 @@
 /** Describes a transaction, with what only the chain's state can tell. */
-import type { AllianceView } from '#bridge/social/alliances'
-import type { TransactionView } from '#bridge/views/chain'
+import type { AllianceView } from '#shared/social/alliances'
+import type { TransactionView } from '#shared/views/chain'
 import { transactionText } from '../../i18n/chain/transactions'
 
 /** An answer names its alliance only by id, and one kind of answer declines, withdraws and breaks. */

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount } from 'svelte'
-  import type { BlockDetail } from '#bridge/views/chain'
+  import type { BlockDetail } from '#shared/views/chain'
   import { whyText } from '../../i18n/room/why'
   import { useApp } from '../../session/appContext'
   import { blockHref } from '../../session/navigation/routes'

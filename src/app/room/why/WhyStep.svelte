@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { BlockDetail } from '#bridge/views/chain'
+  import type { BlockDetail } from '#shared/views/chain'
   import { t } from '../../i18n'
   import { whyText } from '../../i18n/room/why'
   import { useApp } from '../../session/appContext'

@@ -2,7 +2,7 @@
  * The structure of a "Why?" answer: a summary sentence, the steps that lead to it, and advice.
  * Detailed numbers are collapsed until the user opens them.
  */
-import type { Hex } from '#bridge/hex'
+import type { Hex } from '#shared/hex'
 
 /**
  * A node shown in one step of an explanation. `note` is the caption under its avatar, or null for

@@ -2,7 +2,7 @@
  * Builds the answer to a "Why?" question from the session's live view, so that the answer stays
  * current while the panel is open.
  */
-import type { BlockDetail } from '#bridge/views/chain'
+import type { BlockDetail } from '#shared/views/chain'
 import type { Session } from '../../session/session.svelte'
 import { isCutOff } from '../nodeCondition'
 import { serverTrouble } from '../connection/serverTrouble.svelte'

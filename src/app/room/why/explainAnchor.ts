@@ -1,5 +1,5 @@
 /** Explains a room whose anchor is awaited or runs from a backup. */
-import type { Status } from '#bridge/views/status'
+import type { Status } from '#shared/views/status'
 import { anchorText as text } from '../../i18n/room/anchor'
 import { whyText } from '../../i18n/room/why'
 import type { Answer } from './answer'

@@ -2,9 +2,9 @@
  * Explains why a block won, lost or is not final yet, from the block, its votes and the proposer
  * ranking at its height.
  */
-import type { BlockDetail, BlockView, SignatureView } from '#bridge/views/chain'
-import type { FamilyRules, RoomRules } from '#bridge/views/room'
-import type { Status } from '#bridge/views/status'
+import type { BlockDetail, BlockView, SignatureView } from '#shared/views/chain'
+import type { FamilyRules, RoomRules } from '#shared/views/room'
+import type { Status } from '#shared/views/status'
 import { byCheckpointText } from '../../i18n/chain/finalisedBy'
 import { anchorText } from '../../i18n/room/anchor'
 import { whyText } from '../../i18n/room/why'

@@ -1,6 +1,6 @@
 /** Explains why this tab's agent votes, or what it still needs before it can. */
-import type { AgentView } from '#bridge/views/agents'
-import type { Status } from '#bridge/views/status'
+import type { AgentView } from '#shared/views/agents'
+import type { Status } from '#shared/views/status'
 import { committeeText } from '../../i18n/node/committee'
 import { whyText } from '../../i18n/room/why'
 import { voteText } from '../node/voteText'

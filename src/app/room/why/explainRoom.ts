@@ -1,6 +1,6 @@
 /** Explains why no blocks are becoming final, and who can fix that. */
-import type { AgentView } from '#bridge/views/agents'
-import type { Status } from '#bridge/views/status'
+import type { AgentView } from '#shared/views/agents'
+import type { Status } from '#shared/views/status'
 import { pauseText } from '../../i18n/class/pausedRoom'
 import { anchorText } from '../../i18n/room/anchor'
 import { whyText } from '../../i18n/room/why'

@@ -1,4 +1,4 @@
-import type { ReasonCode, Status } from '#bridge/views/status'
+import type { ReasonCode, Status } from '#shared/views/status'
 
 /** Reasons for which a node neither proposes nor votes, even if it is in the validator set. */
 export const INACTIVE_REASONS: ReadonlySet<ReasonCode> = new Set<ReasonCode>([

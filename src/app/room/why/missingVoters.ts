@@ -1,6 +1,6 @@
 /** Lists the validators with their online status, and advises the user when too few are online. */
-import type { AgentView } from '#bridge/views/agents'
-import type { RoomRules } from '#bridge/views/room'
+import type { AgentView } from '#shared/views/agents'
+import type { RoomRules } from '#shared/views/room'
 import { whyText } from '../../i18n/room/why'
 import { absentAuthority, presentAndMissing } from '../joining/governance'
 import type { StepParticipant } from './answer'

@@ -1,5 +1,5 @@
 /** Opens an answer again when the reader returns to the history entry on which it was open. */
-import type { BlockDetail } from '#bridge/views/chain'
+import type { BlockDetail } from '#shared/views/chain'
 import type { App } from '../../session/appContext'
 import type { Question } from '../../session/question'
 

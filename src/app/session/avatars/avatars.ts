@@ -1,8 +1,8 @@
 /**
- * Node avatars: coloured outlines that help users recognise each other. bridge/social/faces.ts chooses
+ * Node avatars: coloured outlines that help users recognise each other. shared/social/faces.ts chooses
  * them for the members of a room, and a simulation takes them in order.
  */
-import { faceOf } from '#bridge/social/faces'
+import { faceOf } from '#shared/social/faces'
 import { OUTLINES } from './outlines'
 import type { Outline } from './outlines'
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { parseLabLink } from '#bridge/lab/labLink'
+import { parseLabLink } from '#shared/lab/labLink'
 import { repairHash } from './repairHash'
 import { blockHref, blockQuery, parseRoute, MAX_RELAY_ADDRESS_LENGTH, MAX_ROOM_RELAYS, roomHref } from './routes'
 

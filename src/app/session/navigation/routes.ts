@@ -2,8 +2,8 @@
  * Parses and builds the app's URLs. Routes live in the URL hash, so the app works on any static
  * host.
  */
-import type { Hex } from '#bridge/hex'
-import type { Checkpoint } from '#bridge/views/light'
+import type { Hex } from '#shared/hex'
+import type { Checkpoint } from '#shared/views/light'
 import { repairHash } from './repairHash'
 
 export type Route =
@@ -11,7 +11,7 @@ export type Route =
   | { screen: 'chain' }
   /**
    * The lab interprets `path` (see src/app/lab/labRoutes.ts). `query` is the encoded run
-   * (see src/bridge/lab/labLink.ts), or ''.
+   * (see src/shared/lab/labLink.ts), or ''.
    */
   | { screen: 'lab'; path: string; query: string }
   | { screen: 'block'; id: string }

@@ -3,7 +3,7 @@
  * keys or consensus data. If storage is denied, programs last until the tab closes.
  */
 import type { AgentProgram } from '#agent/config/config'
-import type { Hex } from '#bridge/hex'
+import type { Hex } from '#shared/hex'
 import { loadFields, loadJson, saveFields, saveJson } from '../browserStorage'
 
 const STORAGE_KEY = 'quorumble.agents'

@@ -2,8 +2,8 @@
  * Remembers the transactions whose outcome the user has not been told yet. The list is stored, so
  * that an outcome is reported once, even if it arrives after a reload.
  */
-import type { Hex } from '#bridge/hex'
-import type { OwnTransaction } from '#bridge/chain/lookups'
+import type { Hex } from '#shared/hex'
+import type { OwnTransaction } from '#shared/chain/lookups'
 import { loadJson, saveJson } from '../browserStorage'
 
 const STORAGE_KEY = 'quorumble.awaitedTransactions'

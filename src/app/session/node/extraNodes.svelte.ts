@@ -3,11 +3,11 @@
  * and agent, so a crash of one does not affect the others.
  */
 import type { AgentProgram } from '#agent/config/config'
-import type { NodeApi, StartOptions } from '#bridge/api'
-import type { ApiResult } from '#bridge/apiResult'
-import type { Backend, Connection } from '#bridge/workers/client'
-import { messageOf } from '#bridge/text/errorMessage'
-import { castMemberOf } from '#bridge/social/practiceNodes'
+import type { NodeApi, StartOptions } from '#shared/api'
+import type { ApiResult } from '#shared/apiResult'
+import type { Backend, Connection } from '#shared/workers/client'
+import { messageOf } from '#shared/text/errorMessage'
+import { castMemberOf } from '#shared/social/practiceNodes'
 import { NodeState } from '../nodeState.svelte'
 
 /**

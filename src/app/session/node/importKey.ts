@@ -1,7 +1,7 @@
 /** Imports a key file, into the running node or into the agent that this tab starts next. */
-import type { ImportedKey } from '#bridge/api'
-import type { ApiResult } from '#bridge/apiResult'
-import { callOnce } from '#bridge/workers/client'
+import type { ImportedKey } from '#shared/api'
+import type { ApiResult } from '#shared/apiResult'
+import { callOnce } from '#shared/workers/client'
 import type { Session } from '../session.svelte'
 
 /** The key takes effect at the node's next start. */

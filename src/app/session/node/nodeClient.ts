@@ -1,5 +1,5 @@
-import type { NodeApi } from '#bridge/api'
-import type { ApiResult } from '#bridge/apiResult'
+import type { NodeApi } from '#shared/api'
+import type { ApiResult } from '#shared/apiResult'
 import type { NodeState } from '../nodeState.svelte'
 import { sessionText } from '../../i18n/shell/session'
 

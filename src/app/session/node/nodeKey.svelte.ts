@@ -2,8 +2,8 @@
  * Holds what the UI may know about the node's key: how it is protected on this device, and the
  * passphrase that the user entered.
  */
-import type { KeyProtection, LockedFailure } from '#bridge/api'
-import type { ApiResult } from '#bridge/apiResult'
+import type { KeyProtection, LockedFailure } from '#shared/api'
+import type { ApiResult } from '#shared/apiResult'
 import type { NodeClient } from './nodeClient'
 
 export class NodeKey {

@@ -1,8 +1,8 @@
 /** Actions that replace this tab's node with an imported node, a new agent or a new network. */
-import { IMPORT_ROLLED_BACK, type ImportedNode } from '#bridge/api'
-import type { ApiResult } from '#bridge/apiResult'
-import { callOnce } from '#bridge/workers/client'
-import type { ConflictRule } from '#bridge/views/room'
+import { IMPORT_ROLLED_BACK, type ImportedNode } from '#shared/api'
+import type { ApiResult } from '#shared/apiResult'
+import { callOnce } from '#shared/workers/client'
+import type { ConflictRule } from '#shared/views/room'
 import type { Session } from '../session.svelte'
 
 /**

@@ -1,7 +1,7 @@
 /** Switches the agent program of this tab's node and whom it holds back, and stores both for the next start. */
-import type { ApiResult } from '#bridge/apiResult'
-import type { Hex } from '#bridge/hex'
-import type { Status } from '#bridge/views/status'
+import type { ApiResult } from '#shared/apiResult'
+import type { Hex } from '#shared/hex'
+import type { Status } from '#shared/views/status'
 import type { AgentPrograms, RememberedProgram } from './agentPrograms'
 import { NOT_A_NODE, type NodeClient } from './nodeClient'
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import type { NodeApi } from '#bridge/api'
-import type { Status } from '#bridge/views/status'
+import type { NodeApi } from '#shared/api'
+import type { Status } from '#shared/views/status'
 import { AgentPrograms } from './agentPrograms'
 import type { NodeClient } from './nodeClient'
 import { RunningAgent } from './runningAgent.svelte'

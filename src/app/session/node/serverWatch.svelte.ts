@@ -3,7 +3,7 @@
  * each reconnection. The server may now host a different room, or use rules that this build does
  * not know. The node cannot detect either case, because it only looks for peers of its own network.
  */
-import type { Hex } from '#bridge/hex'
+import type { Hex } from '#shared/hex'
 import type { Bootstrap } from '../bootstrap'
 import type { Room } from '../settings.svelte'
 

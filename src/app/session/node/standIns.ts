@@ -7,7 +7,7 @@
  * The authority's stand-in stays, because later departures need it too. Every stand-in gives its
  * identity up to a tab that wants it, so a tab that reloads or opens gets the same agent as ever.
  */
-import type { Status } from '#bridge/views/status'
+import type { Status } from '#shared/views/status'
 import type { Session } from '../session.svelte'
 import { ExtraNodes, MAX_EXTRA_NODES, type ExtraNode } from './extraNodes.svelte'
 import { loadStoredNodes, rememberNode } from './storedNodes'

@@ -2,8 +2,8 @@
  * Builds a node's start options from the joined room, the server's bootstrap data and the user's
  * settings.
  */
-import type { StartOptions } from '#bridge/api'
-import type { Hex } from '#bridge/hex'
+import type { StartOptions } from '#shared/api'
+import type { Hex } from '#shared/hex'
 import type { Bootstrap } from '../bootstrap'
 import type { Settings } from '../settings.svelte'
 

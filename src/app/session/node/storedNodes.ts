@@ -1,5 +1,5 @@
 /** Lists the full nodes that this browser's tabs have run, so that an open tab can stand in for a closed one. */
-import type { Hex } from '#bridge/hex'
+import type { Hex } from '#shared/hex'
 import { databasePrefix } from '#platform/browser/databaseName'
 import { browserStorage, loadFields, saveFields, saveJson } from '../browserStorage'
 

@@ -1,5 +1,5 @@
 /** The order of the course, and the addresses and stored names of its lessons and exercises. */
-import { EXERCISES, type ExerciseId } from '#bridge/workbench/exercises'
+import { EXERCISES, type ExerciseId } from '#shared/workbench/exercises'
 import { outlineText } from '#app/i18n/course/outline'
 import { FIRST_HOUR_QUERY } from '../navigation/firstHourQuery'
 

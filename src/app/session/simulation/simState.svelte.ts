@@ -2,8 +2,8 @@
  * Holds the UI's view of the simulation: the full state of one focused node, the heads of the
  * others and a virtual clock.
  */
-import type { SimNodeView, SimStart, SimUpdate } from '#bridge/api'
-import type { FamilyRules } from '#bridge/views/room'
+import type { SimNodeView, SimStart, SimUpdate } from '#shared/api'
+import type { FamilyRules } from '#shared/views/room'
 import { simulatedAvatarAt, type Avatar } from '../avatars/avatars'
 import { NodeState } from '../nodeState.svelte'
 

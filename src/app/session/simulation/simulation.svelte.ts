@@ -2,11 +2,11 @@
  * Controls the simulation that a tab shows while it is not a node: opens and closes it, and takes
  * its nodes offline.
  */
-import type { SimApi, SimFault } from '#bridge/api'
-import type { ApiFailure } from '#bridge/apiResult'
-import type { Connection } from '#bridge/workers/client'
-import type { FamilyRules } from '#bridge/views/room'
-import { messageOf } from '#bridge/text/errorMessage'
+import type { SimApi, SimFault } from '#shared/api'
+import type { ApiFailure } from '#shared/apiResult'
+import type { Connection } from '#shared/workers/client'
+import type { FamilyRules } from '#shared/views/room'
+import { messageOf } from '#shared/text/errorMessage'
 import type { SessionEnvironment } from '../environment'
 import { DEFAULT_RULES, DEFAULT_SIMULATION, SimState } from './simState.svelte'
 

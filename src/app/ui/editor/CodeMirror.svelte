@@ -32,7 +32,7 @@
     lineNumbers
   } from '@codemirror/view'
   import { tags } from '@lezer/highlight'
-  import { INVISIBLE } from '#bridge/workbench/workbenchText'
+  import { INVISIBLE } from '#shared/workbench/workbenchText'
   import { codeEditorText } from '#app/i18n/agent/codeEditor'
   import type { EditorProblem } from '../../room/agent/agentEditor.svelte'
   import { memberCompletion, type ObjectHelp } from './memberCompletion'

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { TracedMessage } from '#bridge/workbench/workbench'
-  import { alterationOf } from '#bridge/workbench/workbenchText'
+  import type { TracedMessage } from '#shared/workbench/workbench'
+  import { alterationOf } from '#shared/workbench/workbenchText'
   import { viewerText } from '#app/i18n/lab/workbenchViewer'
   import { messageLines } from './narration'
 

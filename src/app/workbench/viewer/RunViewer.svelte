@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { RunTrace } from '#bridge/workbench/workbench'
-  import { callOf } from '#bridge/workbench/workbenchText'
+  import type { RunTrace } from '#shared/workbench/workbench'
+  import { callOf } from '#shared/workbench/workbenchText'
   import { capitalise } from '#app/i18n/format'
   import { viewerText as text } from '#app/i18n/lab/workbenchViewer'
   import { isDiagramKey } from '../../lab/keyboard'

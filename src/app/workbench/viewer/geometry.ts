@@ -1,5 +1,5 @@
 /** Where the lanes, steps, faults and messages of a run lie on the canvas, and what a tap selects. */
-import type { TracedMessage } from '#bridge/workbench/workbench'
+import type { TracedMessage } from '#shared/workbench/workbench'
 import type { Point } from '../../lab/diagram/layout'
 import { interpolate } from '../../lab/diagram/shapes'
 import type { RunModel } from './runModel'

@@ -1,5 +1,5 @@
 /** Puts a step into words, for the step's panel and for screen readers. */
-import { callOf, head, notation, unsigned } from '#bridge/workbench/workbenchText'
+import { callOf, head, notation, unsigned } from '#shared/workbench/workbenchText'
 import { capitalise } from '#app/i18n/format'
 import { viewerText } from '#app/i18n/lab/workbenchViewer'
 import type { RunModel } from './runModel'

@@ -1,7 +1,7 @@
 /** Paints the visible part of a workbench run as a space-time diagram. */
-import { isWait, type Fault, type TracedMessage } from '#bridge/workbench/workbench'
-import { descriptorOf } from '#bridge/workbench/workbenchFaults'
-import { callOf } from '#bridge/workbench/workbenchText'
+import { isWait, type Fault, type TracedMessage } from '#shared/workbench/workbench'
+import { descriptorOf } from '#shared/workbench/workbenchFaults'
+import { callOf } from '#shared/workbench/workbenchText'
 import { workbenchText, type FaultLabel } from '#app/i18n/lab/workbench'
 import { viewerText } from '#app/i18n/lab/workbenchViewer'
 import { simulatedAvatarAt } from '#app/session/avatars/avatars'

@@ -1,5 +1,5 @@
 /** What the viewer works out from a trace: lanes, causes, decisions, outages and the nodes' state. */
-import type { Operation, RunTrace, TracedMessage } from '#bridge/workbench/workbench'
+import type { Operation, RunTrace, TracedMessage } from '#shared/workbench/workbench'
 import { StepAxis } from './stepAxis'
 
 export type StepSize = 'cause' | 'event' | 'node' | 'decision'

@@ -2,7 +2,7 @@
  * The time axis of a workbench run. Steps keep their order, and each takes only the room that it
  * needs to be told apart, so a burst of messages spreads out and an idle stretch shrinks.
  */
-import type { RunTrace } from '#bridge/workbench/workbench'
+import type { RunTrace } from '#shared/workbench/workbench'
 
 /** The least distance from a message's sending to its receipt, in units of one step's width. */
 export const FLIGHT = 2

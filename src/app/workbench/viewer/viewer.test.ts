@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { RunTrace, Step, TracedMessage } from '#bridge/workbench/workbench'
+import type { RunTrace, Step, TracedMessage } from '#shared/workbench/workbench'
 import { Geometry } from './geometry'
 import { changedPart, describeStep, messageLines } from './narration'
 import { RunModel } from './runModel'

@@ -3,7 +3,7 @@
  * The answers are ordinary transactions without a fee. In a room with backing, the node also ends
  * its alliances with members who have left.
  */
-import type { TransactionIntent } from '#bridge/api'
+import type { TransactionIntent } from '#shared/api'
 import { equalBytes, toHex } from '#core/encoding/bytes'
 import { MAX_ALLIANCES } from '#core/limits'
 import { AGENT_ACTIVE, ALLIANCE_OFFERED } from '#core/schema'

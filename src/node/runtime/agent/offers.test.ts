@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs'
 import { runInNewContext } from 'node:vm'
 import { afterEach, describe, expect, it } from 'vitest'
-import type { AllianceTermsView, AllianceView } from '#bridge/social/alliances'
+import type { AllianceTermsView, AllianceView } from '#shared/social/alliances'
 import { createGenesis, LEGACY_PARAMETERS, playgroundConfig } from '#core/chain/genesis'
 import { publicKeyOf } from '#core/crypto/ed25519'
 import { VerificationCache } from '#core/crypto/verificationCache'

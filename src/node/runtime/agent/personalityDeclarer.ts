@@ -2,8 +2,8 @@
  * Declares on the chain the personality that the user's program chooses, so that other agents aim
  * their memes and alliance offers at the right type. An agent that chooses none sends nothing.
  */
-import type { TransactionIntent } from '#bridge/api'
-import type { ApiResult } from '#bridge/apiResult'
+import type { TransactionIntent } from '#shared/api'
+import type { ApiResult } from '#shared/apiResult'
 import { equalBytes, toHex } from '#core/encoding/bytes'
 import type { AgentRecord } from '#core/schema'
 import { PERSONALITY_TYPES } from '#core/social/personalities'

@@ -2,7 +2,7 @@
  * Follows a node's contact with its room, and finds the cause while it has none. A failed WebSocket
  * does not say why it failed, so the monitor asks the server over HTTP.
  */
-import type { ConnectionView } from '#bridge/views/status'
+import type { ConnectionView } from '#shared/views/status'
 import type { PeerState } from '../../base/peerBook'
 import type { NetworkInfo, ServerAnswer, ServerProbe } from '../../ports'
 

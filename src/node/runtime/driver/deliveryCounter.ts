@@ -2,7 +2,7 @@
  * Counts published messages and their successful and failed sends per topic, since the node
  * started.
  */
-import type { DeliveryView } from '#bridge/views/network'
+import type { DeliveryView } from '#shared/views/network'
 import type { Delivery, Topic } from '../../ports'
 import { TOPICS } from '../../ports'
 

@@ -2,8 +2,8 @@
  * Signs transactions for the library's outbox without sending them. The outbox stores each one first and
  * then has the node adopt it, so that a request can never get two nonces.
  */
-import type { ApiResult } from '#bridge/apiResult'
-import type { SignedTransaction } from '#bridge/apps/outbox'
+import type { ApiResult } from '#shared/apiResult'
+import type { SignedTransaction } from '#shared/apps/outbox'
 import { MAX_MEMPOOL_PER_SENDER } from '#core/limits'
 import { fail } from '#core/result'
 import type { Result } from '#core/result'

@@ -1,5 +1,5 @@
 /** Tracks the best link to each connected peer, for display to the user. */
-import type { PeerView } from '#bridge/views/network'
+import type { PeerView } from '#shared/views/network'
 import type { PeerBook } from '../../base/peerBook'
 import { toHex } from '#core/encoding/bytes'
 import { publicKeyOfPeerId } from '../../peerIds'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { NodeSlices, Update } from '#bridge/views/update'
+import type { NodeSlices, Update } from '#shared/views/update'
 import type { Clock } from '../../clock'
 import { Publisher } from './publisher'
 

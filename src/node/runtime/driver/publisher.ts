@@ -4,11 +4,11 @@
  * one, and never while the page is hidden. Ten thousand separate callbacks would block the page for
  * 200 ms, whereas ten coalesced updates are unnoticeable.
  */
-import { changedPositions } from '#bridge/views/agentLookup'
-import type { AgentView } from '#bridge/views/agents'
-import type { EventView } from '#bridge/views/events'
-import type { MessagePulse } from '#bridge/views/network'
-import type { NodeSlices, SliceName, Update } from '#bridge/views/update'
+import { changedPositions } from '#shared/views/agentLookup'
+import type { AgentView } from '#shared/views/agents'
+import type { EventView } from '#shared/views/events'
+import type { MessagePulse } from '#shared/views/network'
+import type { NodeSlices, SliceName, Update } from '#shared/views/update'
 import type { Clock } from '../../clock'
 
 /**

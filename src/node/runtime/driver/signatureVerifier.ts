@@ -2,7 +2,7 @@
  * Sets up a node's signature verifier. Its counters show how many signatures the cache and the
  * compute thread handle.
  */
-import type { SignatureCountView } from '#bridge/views/diagnostics'
+import type { SignatureCountView } from '#shared/views/diagnostics'
 import type { ComputeThread } from '#core/crypto/computeThread'
 import { VerificationCache } from '#core/crypto/verificationCache'
 import { createAsyncVerifier, createOffloadingVerifier } from '#core/crypto/verifier'

@@ -1,6 +1,6 @@
 /** Converts transactions between a node's journal and the library's outbox. */
-import type { Adoption, JournalledTransaction, SignedTransaction, TransactionOutcome } from '#bridge/apps/outbox'
-import type { DroppedTransaction } from '#bridge/chain/lookups'
+import type { Adoption, JournalledTransaction, SignedTransaction, TransactionOutcome } from '#shared/apps/outbox'
+import type { DroppedTransaction } from '#shared/chain/lookups'
 import { PostPayload } from '#core/channels/schema'
 import { fromHex, fromUtf8, toHex } from '#core/encoding/bytes'
 import { decode, encode } from '#core/encoding/codec'

@@ -2,7 +2,7 @@
  * Suspends a node for a classroom experiment. A suspended node sends and receives nothing, and its
  * timers do not fire.
  */
-import type { PeerView } from '#bridge/views/network'
+import type { PeerView } from '#shared/views/network'
 import type { Clock } from '../../clock'
 import type { Network, PeerId } from '../../ports'
 import { suspendTimers } from './suspendTimers'

@@ -1,4 +1,4 @@
-import type { TrafficView } from '#bridge/views/diagnostics'
+import type { TrafficView } from '#shared/views/diagnostics'
 
 /** A shorter measurement may contain no block at all. */
 const MIN_MEASURED_MS = 10_000

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { FinalHead } from '#bridge/views/light'
+import type { FinalHead } from '#shared/views/light'
 import { FinalHeadLog } from './finalHeadLog'
 
 /** A log over a chain that remembers only its newest block. */

@@ -1,6 +1,6 @@
 /** Holds the final blocks that a light node has verified until their readers have caught up. */
-import type { ApiResult } from '#bridge/apiResult'
-import type { FinalHead } from '#bridge/views/light'
+import type { ApiResult } from '#shared/apiResult'
+import type { FinalHead } from '#shared/views/light'
 
 /** How many blocks a reader may fall behind. They take about two megabytes. */
 const MAX_UNREAD_HEADS = 4096

@@ -10,11 +10,11 @@ import { formatProofFile, buildProofFile } from '#core/proofs/proofFile'
 import { fail } from '#core/result'
 import type { Failure, Result } from '#core/result'
 import type { Block } from '#core/schema'
-import type { BlockAudit } from '#bridge/chain/audit'
-import type { ChannelCursor, ChannelStep } from '#bridge/apps/channels'
-import type { CertificateCheck } from '#bridge/chain/blockVotes'
-import type { SharedCheckpoint, TransactionIntent } from '#bridge/api'
-import type { ApiFailure, ApiResult } from '#bridge/apiResult'
+import type { BlockAudit } from '#shared/chain/audit'
+import type { ChannelCursor, ChannelStep } from '#shared/apps/channels'
+import type { CertificateCheck } from '#shared/chain/blockVotes'
+import type { SharedCheckpoint, TransactionIntent } from '#shared/api'
+import type { ApiFailure, ApiResult } from '#shared/apiResult'
 import type {
   AgentAccount,
   AgentTrust,
@@ -23,12 +23,12 @@ import type {
   OwnTransaction,
   PaymentPage,
   TransactionStatus
-} from '#bridge/chain/lookups'
-import type { BlockDetail } from '#bridge/views/chain'
-import type { CheckpointTrustView, FinalHead } from '#bridge/views/light'
-import type { MiningStatus } from '#bridge/views/production'
-import type { Status } from '#bridge/views/status'
-import type { NodeSlices } from '#bridge/views/update'
+} from '#shared/chain/lookups'
+import type { BlockDetail } from '#shared/views/chain'
+import type { CheckpointTrustView, FinalHead } from '#shared/views/light'
+import type { MiningStatus } from '#shared/views/production'
+import type { Status } from '#shared/views/status'
+import type { NodeSlices } from '#shared/views/update'
 import { loadChain } from '../../storage/storedChain'
 import type { StoredChain } from '../../storage/storedChain'
 import { fromStoredHeaders } from '../../storage/storedHeaders'

@@ -1,6 +1,6 @@
 /** Finds a final block for a light node's screen. A peer supplies it, and the state proves its hash. */
-import type { ApiFailure, ApiResult } from '#bridge/apiResult'
-import type { BlockDetail } from '#bridge/views/chain'
+import type { ApiFailure, ApiResult } from '#shared/apiResult'
+import type { BlockDetail } from '#shared/views/chain'
 import { genesisHeader } from '#core/chain/blockTree'
 import { genesisState } from '#core/chain/genesis'
 import { toHex } from '#core/encoding/bytes'

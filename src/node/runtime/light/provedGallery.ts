@@ -2,8 +2,8 @@
  * A light node's gallery. Counts, scores and reactions are proved from the state, and a meme's content
  * from the block that published it. Only what a screen asks for is fetched, whatever the room's size or age.
  */
-import type { ApiResult } from '#bridge/apiResult'
-import type { MemeDraft, MemeInspection, MemePage, MemeView } from '#bridge/social/memes'
+import type { ApiResult } from '#shared/apiResult'
+import type { MemeDraft, MemeInspection, MemePage, MemeView } from '#shared/social/memes'
 import { fromHex, toHex } from '#core/encoding/bytes'
 import { GenerationMap } from '#core/generationMap'
 import { MAX_MEMES } from '#core/limits'

@@ -1,5 +1,5 @@
 /** Reads trust and disputes for a light node, with a proof of each record and of each key that it refers to. */
-import type { AgentTrust, DisputeList } from '#bridge/chain/lookups'
+import type { AgentTrust, DisputeList } from '#shared/chain/lookups'
 import { fromUtf8 } from '#core/encoding/bytes'
 import { ok } from '#core/result'
 import type { Result } from '#core/result'

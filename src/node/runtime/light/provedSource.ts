@@ -1,5 +1,5 @@
 /** What a tab's light node offers to the parts that fetch data for its screens. Every answer is verified. */
-import type { ApiFailure } from '#bridge/apiResult'
+import type { ApiFailure } from '#shared/apiResult'
 import type { Failure, Result } from '#core/result'
 import type { Block } from '#core/schema'
 import type { LightCore } from '../../light/lightCore'

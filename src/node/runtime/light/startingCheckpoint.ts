@@ -2,8 +2,8 @@
  * Compares a link's trusted checkpoint with the local store before a light node starts, so that a
  * link never overwrites an existing chain.
  */
-import type { ApiResult } from '#bridge/apiResult'
-import type { Checkpoint as NamedCheckpoint } from '#bridge/views/light'
+import type { ApiResult } from '#shared/apiResult'
+import type { Checkpoint as NamedCheckpoint } from '#shared/views/light'
 import { equalBytes, fromHex, toHex } from '#core/encoding/bytes'
 import type { Checkpoint } from '#core/light/stateHeader'
 import { blockHash } from '#core/crypto/signing'

@@ -1,8 +1,8 @@
 /** Tests a light node's gallery and blocks against real full nodes, in a room that is older than its recent blocks. */
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
-import type { TransactionIntent } from '#bridge/api'
-import type { ApiResult } from '#bridge/apiResult'
-import type { MemePage, MemeView } from '#bridge/social/memes'
+import type { TransactionIntent } from '#shared/api'
+import type { ApiResult } from '#shared/apiResult'
+import type { MemePage, MemeView } from '#shared/social/memes'
 import { createGenesis, LEGACY_PARAMETERS, playgroundConfig } from '#core/chain/genesis'
 import { publicKeyOf } from '#core/crypto/ed25519'
 import { VerificationCache } from '#core/crypto/verificationCache'

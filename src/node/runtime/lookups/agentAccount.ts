@@ -1,6 +1,6 @@
 /** Looks up one agent in the state after the newest final block. */
-import type { ApiResult } from '#bridge/apiResult'
-import type { AgentAccount } from '#bridge/chain/lookups'
+import type { ApiResult } from '#shared/apiResult'
+import type { AgentAccount } from '#shared/chain/lookups'
 import { equalBytes, fromHex, toHex } from '#core/encoding/bytes'
 import type { NodeCore } from '../../full/nodeCore'
 import { agentCharacter, agentView } from '../../views/agentViews'

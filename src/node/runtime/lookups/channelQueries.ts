@@ -1,5 +1,5 @@
 /** Connects a full node's channel service and reader to its store and its peers. */
-import type { ChannelCursor, ChannelPage, ChannelStep } from '#bridge/apps/channels'
+import type { ChannelCursor, ChannelPage, ChannelStep } from '#shared/apps/channels'
 import type { ChannelRequest, SignedChannelReply } from '#core/channels/schema'
 import { blockHash } from '#core/crypto/signing'
 import { toHex } from '#core/encoding/bytes'

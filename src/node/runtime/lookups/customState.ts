@@ -1,6 +1,6 @@
 /** Reads a custom transaction kind's memory in the state after the newest final block. */
-import type { ApiResult } from '#bridge/apiResult'
-import type { CustomState } from '#bridge/chain/lookups'
+import type { ApiResult } from '#shared/apiResult'
+import type { CustomState } from '#shared/chain/lookups'
 import { toJson } from '#core/state/customJson'
 import { customMemory } from '#core/state/customRegistry'
 import { newerRulesRejection } from '#core/transactions/custom'

@@ -1,5 +1,5 @@
 /** Works out why a transaction has just left the mempool without becoming final. */
-import type { DroppedTransaction } from '#bridge/chain/lookups'
+import type { DroppedTransaction } from '#shared/chain/lookups'
 import type { BlockEntry } from '#core/chain/blockTree'
 import { nextContext, transactionRules } from '#core/chain/execute'
 import { equalBytes } from '#core/encoding/bytes'

@@ -2,7 +2,7 @@
  * An in-memory index from transaction id to final block. It covers consecutive blocks up to the
  * newest final one, and grows backwards from the stored blocks when a look-up needs older ones.
  */
-import type { FinalTransaction } from '#bridge/chain/lookups'
+import type { FinalTransaction } from '#shared/chain/lookups'
 import type { BlockEntry, BlockTree } from '#core/chain/blockTree'
 import { toHex } from '#core/encoding/bytes'
 import { decode } from '#core/encoding/codec'

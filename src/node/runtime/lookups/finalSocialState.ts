@@ -1,6 +1,6 @@
 /** Reads trust and disputes from a full node's state after the newest final block. */
-import type { ApiResult } from '#bridge/apiResult'
-import type { AgentTrust, DisputeList } from '#bridge/chain/lookups'
+import type { ApiResult } from '#shared/apiResult'
+import type { AgentTrust, DisputeList } from '#shared/chain/lookups'
 import { fromHex } from '#core/encoding/bytes'
 import { conflictAt } from '#core/state/conflicts'
 import { cachedRelationsOf } from '#core/state/trust'

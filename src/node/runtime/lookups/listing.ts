@@ -2,11 +2,11 @@
  * Paginated lists of a node's peers, agents, alliances, pending transactions and memes, for
  * scripts.
  */
-import type { ApiResult } from '#bridge/apiResult'
-import type { AgentCharacter } from '#bridge/chain/lookups'
-import type { AgentView } from '#bridge/views/agents'
-import type { ListName, ListPage } from '#bridge/views/lists'
-import type { NodeSlices } from '#bridge/views/update'
+import type { ApiResult } from '#shared/apiResult'
+import type { AgentCharacter } from '#shared/chain/lookups'
+import type { AgentView } from '#shared/views/agents'
+import type { ListName, ListPage } from '#shared/views/lists'
+import type { NodeSlices } from '#shared/views/update'
 import { fromHex, toHex } from '#core/encoding/bytes'
 import type { NodeCore } from '../../full/nodeCore'
 import { idOf } from '../../transactions/journal'

@@ -1,6 +1,6 @@
 /** Tests look-ups of transactions and agents on real nodes, with a virtual clock and network. */
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
-import type { ApiResult } from '#bridge/apiResult'
+import type { ApiResult } from '#shared/apiResult'
 import { createGenesis } from '#core/chain/genesis'
 import { MIN_MEMPOOL_TRANSACTIONS } from '#core/chain/mempool'
 import { createSigner } from '#core/crypto/ed25519'

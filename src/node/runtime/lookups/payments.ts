@@ -1,6 +1,6 @@
 /** Finds the payments to an account in final blocks, for both kinds of node. */
-import type { ApiFailure, ApiResult } from '#bridge/apiResult'
-import type { Payment, PaymentPage } from '#bridge/chain/lookups'
+import type { ApiFailure, ApiResult } from '#shared/apiResult'
+import type { Payment, PaymentPage } from '#shared/chain/lookups'
 import { blockHash } from '#core/crypto/signing'
 import { toHex } from '#core/encoding/bytes'
 import { decode } from '#core/encoding/codec'

@@ -1,6 +1,6 @@
 /** Describes the state's records of trust and disputes, for both kinds of node. */
-import type { ConflictChoice } from '#bridge/social/conflicts'
-import type { AgentTrust, DisputeList } from '#bridge/chain/lookups'
+import type { ConflictChoice } from '#shared/social/conflicts'
+import type { AgentTrust, DisputeList } from '#shared/chain/lookups'
 import { toHex } from '#core/encoding/bytes'
 import type { ConflictRecord, Relation } from '#core/schema'
 import { CHOICES } from '#core/state/conflicts'

@@ -1,5 +1,5 @@
 /** Adds the transaction itself to the result of a look-up. */
-import type { TransactionStatus } from '#bridge/chain/lookups'
+import type { TransactionStatus } from '#shared/chain/lookups'
 import { decode } from '#core/encoding/codec'
 import { Block } from '#core/schema'
 import type { Transaction } from '#core/schema'

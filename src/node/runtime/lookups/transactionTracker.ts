@@ -2,8 +2,8 @@
  * Answers look-ups by transaction id. It observes the mempool and the final chain after each input
  * to the core, and changes neither.
  */
-import type { ApiResult } from '#bridge/apiResult'
-import type { PendingTransaction, TransactionStatus } from '#bridge/chain/lookups'
+import type { ApiResult } from '#shared/apiResult'
+import type { PendingTransaction, TransactionStatus } from '#shared/chain/lookups'
 import type { BlockEntry } from '#core/chain/blockTree'
 import type { Transaction } from '#core/schema'
 import type { NodeCore } from '../../full/nodeCore'

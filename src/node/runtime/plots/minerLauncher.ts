@@ -1,6 +1,6 @@
 /** Starts the proof-of-space miner and its thread when they are first needed, and stops them. */
-import type { ApiFailure, ApiResult } from '#bridge/apiResult'
-import type { SpaceCommand, SpaceView } from '#bridge/space'
+import type { ApiFailure, ApiResult } from '#shared/apiResult'
+import type { SpaceCommand, SpaceView } from '#shared/space'
 import { Miner, emptySpaceView, plotFailure } from './miner'
 import type { MinerHost } from './miner'
 import type { PlotThread } from './plotService'

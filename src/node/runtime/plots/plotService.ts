@@ -2,7 +2,7 @@
  * Generates, checks and scans one agent's proof-of-space plots in a dedicated thread. Work is done
  * in steps of about 0.1 s, so that a search for a proof can start promptly.
  */
-import type { PlotView } from '#bridge/space'
+import type { PlotView } from '#shared/space'
 import { compareBytes, equalBytes, cachedHex, toHex } from '#core/encoding/bytes'
 import { HASH_BYTES, taggedHash } from '#core/crypto/hash'
 import { GenerationMap } from '#core/generationMap'

@@ -5,7 +5,7 @@
  */
 import { expect, it } from 'vitest'
 import { plotSeedAt } from '#agent/plotting'
-import type { ScanName } from '#bridge/space'
+import type { ScanName } from '#shared/space'
 import { equalBytes } from '#core/encoding/bytes'
 import { configWith } from '#core/families/registry'
 import { plotRoot } from '#core/families/spacetime/plot'

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs'
 import { runInNewContext } from 'node:vm'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import type { TransactionIntent } from '#bridge/api'
+import type { TransactionIntent } from '#shared/api'
 import { createGenesis, playgroundConfig } from '#core/chain/genesis'
 import { publicKeyOf } from '#core/crypto/ed25519'
 import { VerificationCache } from '#core/crypto/verificationCache'

@@ -2,8 +2,8 @@
  * Loads memes for display. Records come from the state, and contents come from the blocks that
  * published them, which may be in memory, in storage or on a peer.
  */
-import type { ApiFailure, ApiResult } from '#bridge/apiResult'
-import type { MemeDraft, MemeInspection, MemePage, MemeView } from '#bridge/social/memes'
+import type { ApiFailure, ApiResult } from '#shared/apiResult'
+import type { MemeDraft, MemeInspection, MemePage, MemeView } from '#shared/social/memes'
 import { fromHex, toHex } from '#core/encoding/bytes'
 import { decode } from '#core/encoding/codec'
 import { GenerationMap } from '#core/generationMap'

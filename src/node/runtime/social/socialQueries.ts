@@ -1,5 +1,5 @@
 /** Answers the page's queries about memes and alliances. */
-import type { SocialView } from '#bridge/social/alliances'
+import type { SocialView } from '#shared/social/alliances'
 import type { NodeCore } from '../../full/nodeCore'
 import type { NodeStore } from '../../ports'
 import { Gallery } from './gallery'

@@ -3,7 +3,7 @@
  * each rival block from the validators' opinions of both, with that one cause taken away.
  * Whatever this node does not know counts against the claim.
  */
-import type { DecisiveWin } from '#bridge/social/persuasion'
+import type { DecisiveWin } from '#shared/social/persuasion'
 import type { BlockEntry } from '#core/chain/blockTree'
 import { cachedHex, equalBytes } from '#core/encoding/bytes'
 import { evaluateBlock, NEUTRAL_FACTS, technicalScore } from '#core/social/blockEvaluation'

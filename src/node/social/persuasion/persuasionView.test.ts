@@ -1,7 +1,7 @@
 /** Tests on real nodes that the views and the feed give the true cause of a lost turn. */
 import { describe, expect, it } from 'vitest'
 import { DEFAULT_CONFIG } from '#agent/config/config'
-import type { TransactionIntent } from '#bridge/api'
+import type { TransactionIntent } from '#shared/api'
 import { playgroundConfig } from '#core/chain/genesis'
 import { toHex } from '#core/encoding/bytes'
 import { chaos } from '#core/families/chaos/rules'

@@ -1,5 +1,5 @@
 /** Derives how the validators took the newest block, and this node's own latest one. */
-import type { JudgedBlockView, PersuasionView, StanceView } from '#bridge/social/persuasion'
+import type { JudgedBlockView, PersuasionView, StanceView } from '#shared/social/persuasion'
 import type { BlockEntry } from '#core/chain/blockTree'
 import { cachedHex, equalBytes } from '#core/encoding/bytes'
 import { RETAINED_FINAL_BLOCKS } from '#core/limits'

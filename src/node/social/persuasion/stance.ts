@@ -7,7 +7,7 @@
  * weights, which are not signed and may differ from those of its declared personality. A difference
  * is therefore reported only if the declared weights reproduce the signed points exactly.
  */
-import type { Objection, Sway } from '#bridge/social/persuasion'
+import type { Objection, Sway } from '#shared/social/persuasion'
 import { evaluateBlock, NEUTRAL_FACTS, REASON_CODES, reasonName } from '#core/social/blockEvaluation'
 import type { EvaluationFacts, Reason } from '#core/social/blockEvaluation'
 import type { DecodedOpinion } from '#core/social/opinion'

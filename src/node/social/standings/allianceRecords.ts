@@ -1,5 +1,5 @@
 /** Keeps a running account of what each of the own agent's alliances has done for it. */
-import type { AllianceRecordView, StandingsView } from '#bridge/social/standings'
+import type { AllianceRecordView, StandingsView } from '#shared/social/standings'
 import { cachedHex, equalBytes } from '#core/encoding/bytes'
 import { decode } from '#core/encoding/codec'
 import { MAX_ALLIANCES_PER_AGENT } from '#core/limits'

@@ -1,7 +1,7 @@
 /** Judges the goals that teach the social game, from final blocks and validators' opinions. */
-import type { DecisiveWin } from '#bridge/social/persuasion'
-import type { CriticView, GoalName, GoalsView } from '#bridge/social/standings'
-import type { LentWin } from '#bridge/views/backing'
+import type { DecisiveWin } from '#shared/social/persuasion'
+import type { CriticView, GoalName, GoalsView } from '#shared/social/standings'
+import type { LentWin } from '#shared/views/backing'
 import { cachedHex, equalBytes } from '#core/encoding/bytes'
 import { decode } from '#core/encoding/codec'
 import { lendersOf } from '#core/families/midnight/backing'

@@ -2,7 +2,7 @@
  * Explains how a block changed one agent's influence. It applies the block's transactions again and
  * measures the agent after each, so the steps follow the chain's own rules and add up exactly.
  */
-import type { AllianceEffectView, InfluenceCause } from '#bridge/social/standings'
+import type { AllianceEffectView, InfluenceCause } from '#shared/social/standings'
 import { transactionRules } from '#core/chain/execute'
 import type { ChainRules } from '#core/chain/execute'
 import { cachedHex, equalBytes } from '#core/encoding/bytes'

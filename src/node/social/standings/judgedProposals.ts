@@ -1,5 +1,5 @@
 /** Collects what the other validators thought of the blocks that this node's agent proposed. */
-import type { DecisiveWin, Sway } from '#bridge/social/persuasion'
+import type { DecisiveWin, Sway } from '#shared/social/persuasion'
 import { equalBytes } from '#core/encoding/bytes'
 import { decodeOpinion } from '#core/social/opinion'
 import type { DecodedOpinion } from '#core/social/opinion'

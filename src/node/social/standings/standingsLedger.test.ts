@@ -1,6 +1,6 @@
 /** Tests the standings against blocks that the production rules build and execute. */
 import { describe, expect, it } from 'vitest'
-import type { StandingsView } from '#bridge/social/standings'
+import type { StandingsView } from '#shared/social/standings'
 import { playgroundConfig } from '#core/chain/genesis'
 import { toHex, utf8 } from '#core/encoding/bytes'
 import { chaos } from '#core/families/chaos/rules'

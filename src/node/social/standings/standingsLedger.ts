@@ -2,7 +2,7 @@
  * Follows the final chain and keeps the recent history that the standings show. Nothing is stored:
  * after a restart, the history begins with the blocks that the node replayed from its snapshot.
  */
-import type { StandingsView } from '#bridge/social/standings'
+import type { StandingsView } from '#shared/social/standings'
 import type { BlockEntry } from '#core/chain/blockTree'
 import { memberPredicate } from '#core/consensus/committee'
 import { cachedHex, equalBytes } from '#core/encoding/bytes'

@@ -1,5 +1,5 @@
 /** Turns the ledger's entries into ranks, histories and the causes of the own agent's influence. */
-import type { InfluenceCause, InfluenceChangeView, StandingView } from '#bridge/social/standings'
+import type { InfluenceCause, InfluenceChangeView, StandingView } from '#shared/social/standings'
 import type { InfluenceParts } from '#core/state/trust'
 
 /** The most steps in an agent's history, which keeps the view small in a room of sixty. */

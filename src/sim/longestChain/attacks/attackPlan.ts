@@ -1,6 +1,6 @@
 /** What the runner needs to know about an attack. */
-import type { Tally } from '#bridge/lab/longestChainAttacks'
-import type { ChainBlock } from '#bridge/lab/longestChain'
+import type { Tally } from '#shared/lab/longestChainAttacks'
+import type { ChainBlock } from '#shared/lab/longestChain'
 import type { ChainRun } from '../chainRun'
 import type { MinerStrategy } from '../minerStrategy'
 

@@ -3,8 +3,8 @@
  * spends a coin, then pays a merchant with the same coin. The first honest block contains the
  * payment. Once the merchant has delivered, the attacker publishes its chain if that is longer.
  */
-import { ATTACKER, MERCHANT, giveUpDeficit, type DoubleSpendEvent } from '#bridge/lab/longestChainAttacks'
-import { GENESIS, ancestorAt } from '#bridge/lab/longestChain'
+import { ATTACKER, MERCHANT, giveUpDeficit, type DoubleSpendEvent } from '#shared/lab/longestChainAttacks'
+import { GENESIS, ancestorAt } from '#shared/lab/longestChain'
 import { HONEST, type Miner, type MinerStrategy } from '../minerStrategy'
 import type { AttackPlan } from './attackPlan'
 

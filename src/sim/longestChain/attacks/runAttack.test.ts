@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { ATTACKER, MERCHANT, giveUpDeficit } from '#bridge/lab/longestChainAttacks'
-import type { Attack, AttackBatch, AttackRun } from '#bridge/lab/longestChainAttacks'
-import { ancestorAt } from '#bridge/lab/longestChain'
+import { ATTACKER, MERCHANT, giveUpDeficit } from '#shared/lab/longestChainAttacks'
+import type { Attack, AttackBatch, AttackRun } from '#shared/lab/longestChainAttacks'
+import { ancestorAt } from '#shared/lab/longestChain'
 import { runAttacks, traceAttack } from './runAttack'
 
 function tracesOf(attack: Attack, count: number): AttackRun[] {

@@ -1,8 +1,8 @@
 /** Validates a request for an attack and runs it on the longest-chain model. */
-import type { ApiFailure, ApiResult } from '#bridge/apiResult'
-import { ATTACK_INTERVAL_MS, ATTACK_LIMITS, isInRange } from '#bridge/lab/longestChainAttacks'
-import type { Attack, AttackBatch, AttackRun, Range, Tally } from '#bridge/lab/longestChainAttacks'
-import type { ChainScript } from '#bridge/lab/longestChain'
+import type { ApiFailure, ApiResult } from '#shared/apiResult'
+import { ATTACK_INTERVAL_MS, ATTACK_LIMITS, isInRange } from '#shared/lab/longestChainAttacks'
+import type { Attack, AttackBatch, AttackRun, Range, Tally } from '#shared/lab/longestChainAttacks'
+import type { ChainScript } from '#shared/lab/longestChain'
 import { hashNumbers } from '../../lab/labInterceptor'
 import { TIMING } from '../../lab/labRun'
 import { ChainRun } from '../chainRun'

@@ -2,8 +2,8 @@
  * Eyal and Sirer's selfish mining. The attacker keeps its blocks private and publishes them when
  * that wastes the most honest work.
  */
-import { ATTACKER, type SelfishEvent } from '#bridge/lab/longestChainAttacks'
-import { GENESIS, ancestorAt } from '#bridge/lab/longestChain'
+import { ATTACKER, type SelfishEvent } from '#shared/lab/longestChainAttacks'
+import { GENESIS, ancestorAt } from '#shared/lab/longestChain'
 import { HONEST, type MinerStrategy } from '../minerStrategy'
 import { tallyChain, type AttackPlan } from './attackPlan'
 

@@ -1,5 +1,5 @@
 /** A Sybil attack: one participant runs several nodes, each of which follows the protocol. */
-import { ATTACKER, SYBIL_OTHERS } from '#bridge/lab/longestChainAttacks'
+import { ATTACKER, SYBIL_OTHERS } from '#shared/lab/longestChainAttacks'
 import { tallyChain, type AttackPlan } from './attackPlan'
 
 export function planSybil(identities: number, chances: 'identity' | 'hashPower', height: number): AttackPlan {

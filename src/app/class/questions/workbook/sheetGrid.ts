@@ -1,5 +1,5 @@
 /** Holds only the filled cells of a sheet, so that a distant cell costs no more than a near one. */
-import { MAX_OPTIONS } from '#bridge/classroom/classQuestions'
+import { MAX_OPTIONS } from '#shared/classroom/classQuestions'
 import { MAX_QUESTIONS_TEXT_LENGTH } from '../questionLimits'
 import { TooLarge } from './xmlArchive'
 

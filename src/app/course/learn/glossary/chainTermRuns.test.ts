@@ -1,7 +1,7 @@
 /** Checks what the glossary says about its longest-chain runs and attacks. */
 import { describe, expect, it } from 'vitest'
-import { confirmations } from '#bridge/lab/longestChain'
-import { parseChainLink } from '#bridge/lab/longestChainLink'
+import { confirmations } from '#shared/lab/longestChain'
+import { parseChainLink } from '#shared/lab/longestChainLink'
 import type { Result } from '#core/result'
 import { traceAttack } from '#sim/longestChain/attacks/runAttack'
 import { traceLongestChain } from '#sim/longestChain/traceLongestChain'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { parseLabLink } from '#bridge/lab/labLink'
+import { parseLabLink } from '#shared/lab/labLink'
 import { agreementText } from '#app/i18n/course/agreement'
 import { livenessText } from '#app/i18n/course/liveness'
 import { longestChainText } from '#app/i18n/course/longestChain'

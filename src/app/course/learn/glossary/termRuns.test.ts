@@ -1,8 +1,8 @@
 /** @module-tag slow */
 /** Plays each run that the glossary links to, and checks what its note says about that moment. */
 import { describe, expect, it } from 'vitest'
-import type { LabScript } from '#bridge/lab/lab'
-import { parseLabLink } from '#bridge/lab/labLink'
+import type { LabScript } from '#shared/lab/lab'
+import { parseLabLink } from '#shared/lab/labLink'
 import { VerificationCache } from '#core/crypto/verificationCache'
 import { LabRunManager } from '#sim/lab/labRunManager'
 import type { TermId } from '#app/i18n/learn/glossary'

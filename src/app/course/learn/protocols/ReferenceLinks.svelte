@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { REFERENCE_PROTOCOLS } from '#bridge/workbench/referenceProtocols'
+  import { REFERENCE_PROTOCOLS } from '#shared/workbench/referenceProtocols'
   import { protocolsText } from '#app/i18n/learn/protocols'
   import { referenceText } from '#app/i18n/lab/referenceProtocols'
   import { referenceHref } from '#app/session/navigation/learnLinks'

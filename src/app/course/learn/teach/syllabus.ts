@@ -1,6 +1,6 @@
 /** Maps the usual topics of a consensus syllabus to lessons, exercises and class experiments. */
-import type { ExperimentName } from '#bridge/classroom/classroom'
-import type { ExerciseId } from '#bridge/workbench/exercises'
+import type { ExperimentName } from '#shared/classroom/classroom'
+import type { ExerciseId } from '#shared/workbench/exercises'
 import type { syllabusText } from '#app/i18n/learn/teach'
 import type { LessonSlug } from '#app/session/progress/outline'
 

@@ -3,8 +3,8 @@
  * @module-tag slow
  */
 import { expect } from 'vitest'
-import { confirmations } from '#bridge/lab/longestChain'
-import { ATTACKER, MERCHANT } from '#bridge/lab/longestChainAttacks'
+import { confirmations } from '#shared/lab/longestChain'
+import { ATTACKER, MERCHANT } from '#shared/lab/longestChainAttacks'
 import { parseDoubleSpendLink, parseSelfishMiningLink } from '#app/lab/attacks/attackLinks'
 import { doubleSpendSteps, momentOf } from '#app/lab/attacks/attackSteps'
 import type { ChainLab } from '#app/lab/longestChain/chainLab.svelte.js'

@@ -1,5 +1,5 @@
 /** The experiments of part 5: longest-chain consensus. */
-import type { ChainTrace } from '#bridge/lab/longestChain'
+import type { ChainTrace } from '#shared/lab/longestChain'
 import { longestChainText as text } from '#app/i18n/course/longestChain'
 import { facts } from '#app/i18n/course/results'
 import { proportionOf, shareOf, sumOf, type Estimate } from '#app/lab/attacks/estimates'

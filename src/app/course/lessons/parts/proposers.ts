@@ -1,5 +1,5 @@
 /** The experiments of part 4: who proposes. */
-import type { Tally } from '#bridge/lab/longestChainAttacks'
+import type { Tally } from '#shared/lab/longestChainAttacks'
 import { proposersText as text } from '#app/i18n/course/proposers'
 import { facts, runNames } from '#app/i18n/course/results'
 import { sumOf } from '#app/lab/attacks/estimates'

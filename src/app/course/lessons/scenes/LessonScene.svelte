@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount } from 'svelte'
-  import type { SimApi } from '#bridge/api'
+  import type { SimApi } from '#shared/api'
   import { courseText, sceneText as text } from '#app/i18n/course/screen'
   import SegmentedControl from '#app/ui/SegmentedControl.svelte'
   import type { SceneState } from '../lessonState.svelte'

@@ -1,6 +1,6 @@
 /** The scenes of part 1: what consensus is for. */
-import type { SimApi } from '#bridge/api'
-import type { LabAction } from '#bridge/lab/lab'
+import type { SimApi } from '#shared/api'
+import type { LabAction } from '#shared/lab/lab'
 import { pictureText } from '#app/i18n/course/pictures/agreement'
 import { agreementScenes } from '#app/i18n/course/scenes/agreement'
 import { fractionOf } from '#app/ui/drawing/marks'

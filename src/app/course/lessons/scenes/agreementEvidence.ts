@@ -1,5 +1,5 @@
 /** The stories that answer the second questions of part 1. */
-import type { SimApi } from '#bridge/api'
+import type { SimApi } from '#shared/api'
 import { pictureText } from '#app/i18n/course/pictures/agreement'
 import { agreementScenes } from '#app/i18n/course/scenes/agreement'
 import { inOrder } from '#app/lab/finalBlocks'

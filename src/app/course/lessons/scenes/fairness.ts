@@ -1,5 +1,5 @@
 /** The scene in which Otter's slow blocks compete by ticket or by order of arrival. */
-import type { SimApi } from '#bridge/api'
+import type { SimApi } from '#shared/api'
 import { pictureText } from '#app/i18n/course/pictures/proposers'
 import { proposersScenes } from '#app/i18n/course/scenes/proposers'
 import { block } from '#app/ui/drawing/figures'

@@ -1,5 +1,5 @@
 /** The scenes of part 3 that are about a missing leader. Its other lessons have a file each. */
-import type { SimApi } from '#bridge/api'
+import type { SimApi } from '#shared/api'
 import { pictureText } from '#app/i18n/course/pictures/liveness'
 import { livenessScenes } from '#app/i18n/course/scenes/liveness'
 import { stopwatch } from '#app/ui/drawing/figures'

@@ -1,6 +1,6 @@
 /** @module-tag slow */
 import { expect, it } from 'vitest'
-import { withBftRules, parseChainLink } from '#bridge/lab/longestChainLink'
+import { withBftRules, parseChainLink } from '#shared/lab/longestChainLink'
 import { parseRoute } from '#app/session/navigation/routes'
 import { momentHref } from '../experiments'
 import { api, checkEvidence, checkScene, votingRun } from '../testing/checkScene'

@@ -1,7 +1,7 @@
 /** The scene of the forks that honest miners cause. */
-import type { SimApi } from '#bridge/api'
-import { chainHorizonMs } from '#bridge/lab/longestChain'
-import type { ChainTrace } from '#bridge/lab/longestChain'
+import type { SimApi } from '#shared/api'
+import { chainHorizonMs } from '#shared/lab/longestChain'
+import type { ChainTrace } from '#shared/lab/longestChain'
 import { pictureText } from '#app/i18n/course/pictures/longestChain'
 import { longestChainScenes } from '#app/i18n/course/scenes/longestChain'
 import { chainHref } from '#app/lab/longestChain/chainRuns'

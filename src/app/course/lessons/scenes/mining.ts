@@ -1,5 +1,5 @@
 /** Turns a longest-chain run into the steps of a story. Everything that it draws comes from the trace. */
-import type { ChainMessage, ChainTrace } from '#bridge/lab/longestChain'
+import type { ChainMessage, ChainTrace } from '#shared/lab/longestChain'
 import { miningText as text } from '#app/i18n/course/scenes/longestChain'
 import { sceneText } from '#app/i18n/course/screen'
 import { UNKNOWN_AVATAR, simulatedAvatarAt } from '#app/session/avatars/avatars'

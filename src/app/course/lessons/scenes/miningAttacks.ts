@@ -1,8 +1,8 @@
 /** The scenes of attacks on mining. Each plays one run, and ends with the rate that many runs measure. */
-import type { SimApi } from '#bridge/api'
-import { confirmations } from '#bridge/lab/longestChain'
-import { ATTACKER } from '#bridge/lab/longestChainAttacks'
-import type { Attack, Tally } from '#bridge/lab/longestChainAttacks'
+import type { SimApi } from '#shared/api'
+import { confirmations } from '#shared/lab/longestChain'
+import { ATTACKER } from '#shared/lab/longestChainAttacks'
+import type { Attack, Tally } from '#shared/lab/longestChainAttacks'
 import { pictureText } from '#app/i18n/course/pictures/longestChain'
 import { attackScenes, miningText } from '#app/i18n/course/scenes/longestChain'
 import { portrait } from '#app/ui/drawing/figures'

@@ -1,5 +1,5 @@
 /** Places a scene's creatures in a ring, and paints what lies between them with the lab's shapes. */
-import { LAB_MESSAGE_KINDS } from '#bridge/lab/lab'
+import { LAB_MESSAGE_KINDS } from '#shared/lab/lab'
 import { HEIGHT, WIDTH } from '#app/ui/drawing/marks'
 import type { Point } from '#app/lab/diagram/layout'
 import type { Palette } from '#app/lab/diagram/palette'

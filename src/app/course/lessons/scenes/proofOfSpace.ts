@@ -1,5 +1,5 @@
 /** The scene of proof of space, in which Wren has no disk and invents its values. */
-import type { SimApi } from '#bridge/api'
+import type { SimApi } from '#shared/api'
 import { pictureText } from '#app/i18n/course/pictures/proposers'
 import { proposersScenes } from '#app/i18n/course/scenes/proposers'
 import type { Marks } from '#app/ui/drawing/marks'

@@ -1,5 +1,5 @@
 /** The scenes of part 4 about drawing a proposer: from which list, and with how many attempts. */
-import type { SimApi } from '#bridge/api'
+import type { SimApi } from '#shared/api'
 import { pictureText } from '#app/i18n/course/pictures/proposers'
 import { proposersScenes } from '#app/i18n/course/scenes/proposers'
 import { FERN, MOTH } from '#app/lab/scriptedFaults'

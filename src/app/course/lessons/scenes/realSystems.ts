@@ -1,5 +1,5 @@
 /** The scenes of part 6: real systems. */
-import type { MerkleCheck, SimApi } from '#bridge/api'
+import type { MerkleCheck, SimApi } from '#shared/api'
 import { realSystemsScenes } from '#app/i18n/course/scenes/realSystems'
 import { finalBlocks, inOrder } from '#app/lab/finalBlocks'
 import { FAULT_MS, firstNodes, MOTH, OTTER, slow } from '#app/lab/scriptedFaults'

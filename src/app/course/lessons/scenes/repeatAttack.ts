@@ -1,7 +1,7 @@
 /** Measures an attack on mining over many runs. */
-import type { SimApi } from '#bridge/api'
-import { ATTACK_LIMITS } from '#bridge/lab/longestChainAttacks'
-import type { Attack, Tally } from '#bridge/lab/longestChainAttacks'
+import type { SimApi } from '#shared/api'
+import { ATTACK_LIMITS } from '#shared/lab/longestChainAttacks'
+import type { Attack, Tally } from '#shared/lab/longestChainAttacks'
 import { valueOf } from '../experiments'
 
 /** The seed that the attack screens start with. */

@@ -1,5 +1,5 @@
 /** Turns one height of a voting run into the steps of a story. Everything that it draws comes from the trace. */
-import type { LabMessageKind, LabScript } from '#bridge/lab/lab'
+import type { LabMessageKind, LabScript } from '#shared/lab/lab'
 import { sceneText as text } from '#app/i18n/course/screen'
 import { simulatedAvatarAt } from '#app/session/avatars/avatars'
 import type { Marks } from '#app/ui/drawing/marks'

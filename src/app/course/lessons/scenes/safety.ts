@@ -1,5 +1,5 @@
 /** The scenes of part 2: safety. */
-import type { SimApi } from '#bridge/api'
+import type { SimApi } from '#shared/api'
 import { pictureText } from '#app/i18n/course/pictures/safety'
 import { runNames } from '#app/i18n/course/results'
 import { safetyScenes } from '#app/i18n/course/scenes/safety'

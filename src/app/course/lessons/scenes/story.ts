@@ -1,6 +1,6 @@
 /** A lesson's scene as data: the steps in which one simulated run is told, and what each step shows. */
-import type { SimApi } from '#bridge/api'
-import type { LabMessageKind } from '#bridge/lab/lab'
+import type { SimApi } from '#shared/api'
+import type { LabMessageKind } from '#shared/lab/lab'
 import type { Marks, Point, Size } from '#app/ui/drawing/marks'
 
 /** How a block is drawn. Its votes have the same colour. */

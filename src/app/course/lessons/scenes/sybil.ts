@@ -1,8 +1,8 @@
 /** The scene of the Sybil attack. It plays one run, and ends with the rate that many runs measure. */
-import type { SimApi } from '#bridge/api'
-import type { ChainTrace } from '#bridge/lab/longestChain'
-import { SYBIL_OTHERS } from '#bridge/lab/longestChainAttacks'
-import type { Tally } from '#bridge/lab/longestChainAttacks'
+import type { SimApi } from '#shared/api'
+import type { ChainTrace } from '#shared/lab/longestChain'
+import { SYBIL_OTHERS } from '#shared/lab/longestChainAttacks'
+import type { Tally } from '#shared/lab/longestChainAttacks'
 import { pictureText } from '#app/i18n/course/pictures/proposers'
 import { proposersScenes } from '#app/i18n/course/scenes/proposers'
 import { fractionOf } from '#app/ui/drawing/marks'

@@ -1,5 +1,5 @@
 /** The scene and the second question's story of the lesson about commit votes. */
-import type { SimApi } from '#bridge/api'
+import type { SimApi } from '#shared/api'
 import { pictureText } from '#app/i18n/course/pictures/safety'
 import { safetyScenes } from '#app/i18n/course/scenes/safety'
 import { RIVAL_COLOURS } from '#app/ui/drawing/figures'

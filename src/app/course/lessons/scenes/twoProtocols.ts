@@ -1,7 +1,7 @@
 /** The scene that plays one partition under longest chain and under quorum voting. */
-import type { SimApi } from '#bridge/api'
-import type { ChainScript, ChainTrace } from '#bridge/lab/longestChain'
-import { withBftRules } from '#bridge/lab/longestChainLink'
+import type { SimApi } from '#shared/api'
+import type { ChainScript, ChainTrace } from '#shared/lab/longestChain'
+import { withBftRules } from '#shared/lab/longestChainLink'
 import { longestChainScenes, miningText } from '#app/i18n/course/scenes/longestChain'
 import { COLOUR, label, MIDDLE } from '#app/ui/drawing/marks'
 import type { Marks, Point } from '#app/ui/drawing/marks'

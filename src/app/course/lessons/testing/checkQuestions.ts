@@ -3,8 +3,8 @@
  * the lab does, and checks that the moment on screen shows what the link's text and the question's reason say.
  */
 import { afterAll, describe, expect, it } from 'vitest'
-import { parseLabLink } from '#bridge/lab/labLink'
-import { parseChainLink } from '#bridge/lab/longestChainLink'
+import { parseLabLink } from '#shared/lab/labLink'
+import { parseChainLink } from '#shared/lab/longestChainLink'
 import { parseRoute } from '#app/session/navigation/routes'
 import { finalBlocks, inOrder } from '#app/lab/finalBlocks'
 import { TrialPlayback, runTrial } from '#app/lab/flawedRules/trialPlayback.svelte.js'

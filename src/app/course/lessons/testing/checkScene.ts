@@ -3,7 +3,7 @@
  * so a claim reads the simulator's own record and nothing that the scene computed.
  */
 import { describe, expect, it } from 'vitest'
-import { parseLabLink } from '#bridge/lab/labLink'
+import { parseLabLink } from '#shared/lab/labLink'
 import { VerificationCache } from '#core/crypto/verificationCache'
 import { systemClock } from '#platform/systemClock'
 import { SimService } from '#sim/service/simService'

@@ -1,7 +1,7 @@
 /** Opens the link of a scene about mining, for the claims of `checkScene`. */
 import { expect } from 'vitest'
-import { confirmations } from '#bridge/lab/longestChain'
-import { parseChainLink } from '#bridge/lab/longestChainLink'
+import { confirmations } from '#shared/lab/longestChain'
+import { parseChainLink } from '#shared/lab/longestChainLink'
 import { parseRoute } from '#app/session/navigation/routes'
 import { powerShares } from '#app/lab/longestChain/chainStats'
 import { repeatAttack } from '../scenes/repeatAttack'

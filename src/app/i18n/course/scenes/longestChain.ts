@@ -1,5 +1,5 @@
 /** The sentences of the scenes that use the longest-chain model. */
-import type { Tally } from '#bridge/lab/longestChainAttacks'
+import type { Tally } from '#shared/lab/longestChainAttacks'
 import { plural } from '../../en'
 
 const share = (rate: number) => `${Math.round(100 * rate)}\u00A0%`

@@ -1,5 +1,5 @@
 /** The sentences of the scenes of part 4. */
-import type { Tally } from '#bridge/lab/longestChainAttacks'
+import type { Tally } from '#shared/lab/longestChainAttacks'
 import { seconds } from '#app/i18n/format'
 
 const share = (rate: number) => `${Math.round(100 * rate)}\u00A0%`

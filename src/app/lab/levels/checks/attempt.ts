@@ -1,5 +1,5 @@
 /** What a level's check receives and returns, and the facts that several checks read from a run. */
-import type { LabScript } from '#bridge/lab/lab'
+import type { LabScript } from '#shared/lab/lab'
 import { finalBlocks } from '../../finalBlocks'
 import { outageAt, partitionAt } from '../../moment'
 import { firstNodes } from '../../scriptedFaults'

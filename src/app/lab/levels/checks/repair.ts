@@ -1,5 +1,5 @@
 /** The checks of the third chapter, in which the user finds a fault or repairs the network. */
-import type { LabScript } from '#bridge/lab/lab'
+import type { LabScript } from '#shared/lab/lab'
 import { verdictText } from '#app/i18n/lab/levelVerdicts'
 import { BLOCK, findMessageIndex, outageAt } from '../../moment'
 import type { Trace } from '../../trace'

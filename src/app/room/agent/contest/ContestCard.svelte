@@ -10,10 +10,10 @@
     presetEntrant,
     replayCommand,
     type Entrant
-  } from '#bridge/contest/contest'
-  import { describeProblem, readEntrants } from '#bridge/contest/contestEntrants'
-  import { contestTable, rankEntrants } from '#bridge/contest/contestRanking'
-  import { toCsv } from '#bridge/text/csv'
+  } from '#shared/contest/contest'
+  import { describeProblem, readEntrants } from '#shared/contest/contestEntrants'
+  import { contestTable, rankEntrants } from '#shared/contest/contestRanking'
+  import { toCsv } from '#shared/text/csv'
   import { contestText as text } from '#app/i18n/agent/contest'
   import { useApp } from '#app/session/appContext'
   import Bar from '#app/ui/Bar.svelte'

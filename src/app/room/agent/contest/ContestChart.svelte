@@ -5,8 +5,8 @@
     measuresOf,
     MIN_SEEDS_FOR_MARGIN,
     valueOf
-  } from '#bridge/contest/contestRanking'
-  import type { Measure, Standing } from '#bridge/contest/contestRanking'
+  } from '#shared/contest/contestRanking'
+  import type { Measure, Standing } from '#shared/contest/contestRanking'
   import { contestText as text } from '#app/i18n/agent/contest'
 
   /** The ranking as a table. Each cell plots every room as a dot, and the mean with its interval. */

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { AgentProgram } from '#agent/config/config'
-  import { differenceOf, measuresOf, MIN_SEEDS_FOR_MARGIN, type Standing } from '#bridge/contest/contestRanking'
+  import { differenceOf, measuresOf, MIN_SEEDS_FOR_MARGIN, type Standing } from '#shared/contest/contestRanking'
   import { contestText as text } from '#app/i18n/agent/contest'
   import { agentResults } from '../agentResults.svelte'
   import { isSameProgram } from './contestRun.svelte'

@@ -1,10 +1,10 @@
 /** Runs a contest in a simulator worker of its own, so that the page and its node stay responsive. */
 import type { AgentProgram } from '#agent/config/config'
-import type { SimApi } from '#bridge/api'
-import type { Connection } from '#bridge/workers/client'
-import { DEFAULT_CONTEST, runContest } from '#bridge/contest/contest'
-import type { ContestSettings, Entrant, EntrantResults } from '#bridge/contest/contest'
-import { messageOf } from '#bridge/text/errorMessage'
+import type { SimApi } from '#shared/api'
+import type { Connection } from '#shared/workers/client'
+import { DEFAULT_CONTEST, runContest } from '#shared/contest/contest'
+import type { ContestSettings, Entrant, EntrantResults } from '#shared/contest/contest'
+import { messageOf } from '#shared/text/errorMessage'
 
 export const isSameProgram = (a: AgentProgram, b: AgentProgram): boolean => a.toml === b.toml && a.script === b.script
 

@@ -1,8 +1,8 @@
 import { expect, it, vi } from 'vitest'
 import type { AgentProgram } from '#agent/config/config'
-import type { SimApi } from '#bridge/api'
-import { IDLE_ENTRANT } from '#bridge/contest/contest'
-import type { Entrant } from '#bridge/contest/contest'
+import type { SimApi } from '#shared/api'
+import { IDLE_ENTRANT } from '#shared/contest/contest'
+import type { Entrant } from '#shared/contest/contest'
 import { ContestRun } from './contestRun.svelte'
 
 const SETTINGS = { firstSeed: 1, seeds: 2, blocks: 8 }

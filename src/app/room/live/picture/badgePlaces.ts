@@ -1,5 +1,5 @@
 /** Finds a place beside each node for its badge, where it covers no avatar, name, clock or other badge. */
-import type { Hex } from '#bridge/hex'
+import type { Hex } from '#shared/hex'
 import { dialRadius, type RingGeometry } from '../ringLayout'
 import { BADGE_SIZE } from './emblems'
 

@@ -1,5 +1,5 @@
 /** Turns the facts of a round into a face for the dial, and a badge and a caption for each member. */
-import type { Hex } from '#bridge/hex'
+import type { Hex } from '#shared/hex'
 import { GOLD, GREY, ticket as drawTicket } from '#app/ui/drawing/things'
 import { pictureText as text } from '#app/i18n/room/familyPictures'
 import type { Avatar } from '#app/session/avatars/avatars'

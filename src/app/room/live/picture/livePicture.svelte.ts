@@ -1,4 +1,4 @@
-import type { Hex } from '#bridge/hex'
+import type { Hex } from '#shared/hex'
 import type { NodeState } from '#app/session/nodeState.svelte.js'
 import type { RingGeometry } from '../ringLayout'
 import { hasRoomForCaption } from './badgePlaces'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { BlockView, Candidate, RoundView } from '#bridge/views/chain'
+import type { BlockView, Candidate, RoundView } from '#shared/views/chain'
 import { avatarAt } from '#app/session/avatars/avatars'
 import { wordsOf } from '#app/ui/drawing/marks'
 import { RING_CROWD_THRESHOLD, ringAngles, ringPosition } from '../ringLayout'

@@ -2,9 +2,9 @@
  * Reads from a node's views what its family's picture shows. A lottery and a challenge are over in a moment, so their
  * pictures show the newest decided height. Turns and leaders are known in advance, so theirs show the next one.
  */
-import type { Hex } from '#bridge/hex'
-import type { BlockView, SpaceRoundView } from '#bridge/views/chain'
-import type { FamilyRules } from '#bridge/views/room'
+import type { Hex } from '#shared/hex'
+import type { BlockView, SpaceRoundView } from '#shared/views/chain'
+import type { FamilyRules } from '#shared/views/room'
 import type { pictureText } from '#app/i18n/room/familyPictures'
 import type { NodeState } from '#app/session/nodeState.svelte.js'
 import { isKnownInAdvance } from '#app/session/proposerRanking'

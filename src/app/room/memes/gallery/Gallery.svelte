@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte'
   import { WindowVirtualizer } from 'virtua/svelte'
-  import type { MemePage, MemeView } from '#bridge/social/memes'
+  import type { MemePage, MemeView } from '#shared/social/memes'
   import { memeText } from '#app/i18n/social/memes'
   import { useApp } from '#app/session/appContext'
   import { openClass } from '#app/session/openClass.svelte.js'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { MemeView } from '#bridge/social/memes'
+  import type { MemeView } from '#shared/social/memes'
   import { memeText } from '#app/i18n/social/memes'
   import AgentLabel from '#app/ui/AgentLabel.svelte'
   import { useApp } from '#app/session/appContext'

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { ApiResult } from '#bridge/apiResult'
-  import type { Hex } from '#bridge/hex'
-  import type { MemeView } from '#bridge/social/memes'
+  import type { ApiResult } from '#shared/apiResult'
+  import type { Hex } from '#shared/hex'
+  import type { MemeView } from '#shared/social/memes'
   import { memeText } from '#app/i18n/social/memes'
   import { useApp } from '#app/session/appContext'
   import AgentLabel from '#app/ui/AgentLabel.svelte'

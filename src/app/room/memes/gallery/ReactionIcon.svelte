@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ReactionName } from '#bridge/social/memes'
+  import type { ReactionName } from '#shared/social/memes'
 
   /** The symbol of a reaction, in the colour of the surrounding text. */
   let { reaction }: { reaction: ReactionName } = $props()

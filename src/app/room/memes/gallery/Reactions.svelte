@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { MemeView, ReactionName } from '#bridge/social/memes'
+  import type { MemeView, ReactionName } from '#shared/social/memes'
   import { memeText } from '#app/i18n/social/memes'
   import { useApp } from '#app/session/appContext'
   import { reactionForecasts } from '../../backing/forecastSentences'

@@ -3,7 +3,7 @@
  * affects only this device and removes nothing from the chain. The list can be shared as text, for
  * example between a teacher and a class.
  */
-import type { ApiResult } from '#bridge/apiResult'
+import type { ApiResult } from '#shared/apiResult'
 import { extractPastedJson } from '#core/encoding/pastedText'
 import { loadJson, saveJson, onStorageChange } from '#app/session/browserStorage'
 import { classModeration } from '../classModeration.svelte'

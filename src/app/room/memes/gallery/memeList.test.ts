@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { MemePage, MemeView } from '#bridge/social/memes'
+import type { MemePage, MemeView } from '#shared/social/memes'
 import { continuationOf, unlistedOf, updatedInPlace } from './memeList'
 
 const meme = (number: number, id = `meme ${number}`) => ({ id, number, final: false }) as MemeView

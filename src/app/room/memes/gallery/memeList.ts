@@ -1,5 +1,5 @@
 /** Combines the memes that the gallery lists with the node's newest page. */
-import type { MemePage, MemeView } from '#bridge/social/memes'
+import type { MemePage, MemeView } from '#shared/social/memes'
 
 /** Updates the counts and scores of the listed memes. No meme is added, removed or moved. */
 export function updatedInPlace(listed: readonly MemeView[], page: MemePage): MemeView[] {

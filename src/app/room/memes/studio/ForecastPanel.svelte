@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { MemeChange, MemeInspection } from '#bridge/social/memes'
+  import type { MemeChange, MemeInspection } from '#shared/social/memes'
   import { backingText } from '#app/i18n/social/backing'
   import { audienceText as text } from '#app/i18n/social/memeAudience'
   import { memeText } from '#app/i18n/social/memes'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { MemeLayer } from '#bridge/social/memes'
+  import type { MemeLayer } from '#shared/social/memes'
   import { memeText } from '#app/i18n/social/memes'
   import SegmentedControl from '#app/ui/SegmentedControl.svelte'
   import { LAYER_SIZE_RANGES } from './pictureEdits'

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { MediaQuery } from 'svelte/reactivity'
-  import type { ApiResult } from '#bridge/apiResult'
-  import type { Hex } from '#bridge/hex'
-  import type { MemeInspection, MemeView } from '#bridge/social/memes'
+  import type { ApiResult } from '#shared/apiResult'
+  import type { Hex } from '#shared/hex'
+  import type { MemeInspection, MemeView } from '#shared/social/memes'
   import { backingText } from '#app/i18n/social/backing'
   import { audienceText } from '#app/i18n/social/memeAudience'
   import { memeText } from '#app/i18n/social/memes'

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { MemeInspection } from '#bridge/social/memes'
-  import type { ApiResult } from '#bridge/apiResult'
+  import type { MemeInspection } from '#shared/social/memes'
+  import type { ApiResult } from '#shared/apiResult'
   import { memeText } from '#app/i18n/social/memes'
   import { useApp } from '#app/session/appContext'
   import AgentSearch from '#app/ui/AgentSearch.svelte'

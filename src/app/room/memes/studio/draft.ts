@@ -2,7 +2,7 @@
  * Saves the studio's draft so that it survives a reload. Every field is validated on load, because
  * an older build or the user may have stored something else under the same key.
  */
-import type { MemeLayer, MemePicture, TextStyle } from '#bridge/social/memes'
+import type { MemeLayer, MemePicture, TextStyle } from '#shared/social/memes'
 import { SavedDraft } from '#app/session/drafts/savedDraft.svelte.js'
 import { LAYERS_MAX } from './pictureEdits'
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import type { MemePicture } from '#bridge/social/memes'
+import type { MemePicture } from '#shared/social/memes'
 import { MAX_LAYER_BYTES, MAX_LAYERS } from '#core/limits'
 import {
   CANVAS,

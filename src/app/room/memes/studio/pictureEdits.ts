@@ -2,7 +2,7 @@
  * Pure functions that edit a meme's picture. They round and clamp every value to what a recipe (the
  * encoded form of a picture) can hold, so the studio shows exactly what will be published.
  */
-import type { MemeLayer, MemePicture } from '#bridge/social/memes'
+import type { MemeLayer, MemePicture } from '#shared/social/memes'
 import type { Template } from '../art/templates'
 import { GRID_STEP_UNITS, CANVAS_UNITS } from '../memePainter'
 

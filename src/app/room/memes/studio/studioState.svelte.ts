@@ -2,7 +2,7 @@
  * The state of the meme studio: the draft, the selected layer and the undo history. The studio's
  * components read it and call its methods.
  */
-import type { MemeContentView, MemeDraft, MemeLayer, MemePicture } from '#bridge/social/memes'
+import type { MemeContentView, MemeDraft, MemeLayer, MemePicture } from '#shared/social/memes'
 import { memeText } from '#app/i18n/social/memes'
 import type { Version } from '#app/session/drafts/draftHistory.svelte.js'
 import type { SavedDraft } from '#app/session/drafts/savedDraft.svelte.js'

@@ -1,6 +1,6 @@
 /** Draws a Merkle tree, and the path from Alice's account to its root. */
-import { hashOf } from '#bridge/social/faces'
-import type { MerkleCheck } from '#bridge/api'
+import { hashOf } from '#shared/social/faces'
+import type { MerkleCheck } from '#shared/api'
 import { pictureText } from '#app/i18n/course/pictures/realSystems'
 import { block, CARD, EMPTY, RIVAL_COLOURS, solid, tag } from '#app/ui/drawing/figures'
 import type { Tone } from '#app/ui/drawing/figures'
