@@ -17,7 +17,6 @@ export const COSTLY_TESTS = [
   'scripts/test/repository/conventions.test.ts',
   'scripts/test/repository/imports.test.ts',
   'scripts/test/repository/lint.test.ts',
-  'scripts/test/repository/publicNames.test.ts',
   'scripts/test/repository/uiText.test.ts',
   'scripts/test/requirements.test.ts',
   'scripts/test/slowSelection.test.ts',
