@@ -15,7 +15,7 @@ const parent = network.tree.final
 const founder = signerAt(0)
 
 const marked = (number: number) => signLightRegistration(networkId, nameToBytes('Phone'), signerAt(number))
-/** The two transactions as earlier releases sign them. */
+/** The two transactions of a full node that leaves at once. */
 const unmarked = (number: number): [Transaction, Transaction] => [
   compose.register(networkId, signerAt(number), 'Phone'),
   compose.leave(networkId, signerAt(number), 1)
@@ -34,9 +34,9 @@ function included(candidates: Transaction[], limits: Partial<BodyLimits> = {}): 
 }
 
 describe.each([
-  ['this release', marked],
-  ['an earlier release', unmarked]
-])('the registration and the leave of a light node of %s', (_release, sign) => {
+  ['a light node', marked],
+  ['a full node', unmarked]
+])('the registration and the leave of %s', (_node, sign) => {
   const [registration, leave] = sign(10)
 
   it('go into one block in either order', () => {
@@ -80,15 +80,6 @@ describe('a registration without a leave', () => {
     mempool.prune(() => false)
     expect(mempool.inArrivalOrder()).toEqual([light])
   })
-})
-
-it('a registration precedes its leave in the order in which earlier releases try transactions', () => {
-  for (let number = 10; number < 20; number++) {
-    const mempool = new Mempool()
-    const [registration, leave] = marked(number)
-    for (const transaction of [leave, registration]) mempool.add(transaction)
-    expect(mempool.ordered()).toEqual([registration, leave])
-  }
 })
 
 it('a leave that missed its registration’s block goes before paid transactions in a full block', () => {

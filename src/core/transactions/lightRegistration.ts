@@ -5,17 +5,13 @@
  * the two together or not at all. That is a policy; block validity does not depend on it.
  */
 import type { Signer } from '../crypto/ed25519'
-import { signTransaction, transactionId } from '../crypto/signing'
-import { compareBytes, concat } from '../encoding/bytes'
+import { signTransaction } from '../crypto/signing'
 import { decode, encode } from '../encoding/codec'
 import { RegisterPayload } from '../schema'
 import type { Transaction } from '../schema'
 import { PERSONALITY_CUSTOM } from '../social/personalities'
 import { TX_LEAVE, TX_REGISTER } from './dispatcher'
-import { hasLightMark, LIGHT_MARK } from './lightMark'
-
-/** The number of variants of a registration, one for each value of a byte. */
-const VARIANTS = 256
+import { hasLightMark, LIGHT_TRAITS_HASH } from './lightMark'
 
 export function isLightRegistration({ kind, payload }: Transaction): boolean {
   const decoded = kind === TX_REGISTER ? decode(RegisterPayload, payload) : null
@@ -27,34 +23,18 @@ export function isImmediateLeave({ kind, nonce, fee, payload }: Transaction): bo
   return kind === TX_LEAVE && nonce === 1 && fee === 0n && payload.length === 0
 }
 
-/**
- * Signs a light node's registration and its leave. The same key and name give the same two.
- *
- * Proposers of earlier releases try transactions in order of id, and skip a leave that precedes its
- * registration. The variant is therefore the first whose id is below the leave's, if there is one.
- */
+/** Signs a light node's registration and its leave. The same key and name give the same two. */
 export function signLightRegistration(
   networkId: Uint8Array,
   name: Uint8Array,
   signer: Signer
 ): [registration: Transaction, leave: Transaction] {
-  const leave = sign(networkId, signer, TX_LEAVE, 1, new Uint8Array(0))
-  for (let variant = 0; ; variant++) {
-    const registration = signMarkedRegistration(networkId, name, signer, variant)
-    if (variant === VARIANTS - 1 || compareBytes(transactionId(registration), transactionId(leave)) < 0)
-      return [registration, leave]
-  }
+  return [signMarkedRegistration(networkId, name, signer), sign(networkId, signer, TX_LEAVE, 1, new Uint8Array(0))]
 }
 
 /** Signs a light node's registration, which from rules version 8 needs no leave. */
-export function signMarkedRegistration(
-  networkId: Uint8Array,
-  name: Uint8Array,
-  signer: Signer,
-  variant = 0
-): Transaction {
-  const traitsHash = concat(LIGHT_MARK, Uint8Array.of(variant))
-  const payload = encode(RegisterPayload, { name, personality: PERSONALITY_CUSTOM, traitsHash })
+export function signMarkedRegistration(networkId: Uint8Array, name: Uint8Array, signer: Signer): Transaction {
+  const payload = encode(RegisterPayload, { name, personality: PERSONALITY_CUSTOM, traitsHash: LIGHT_TRAITS_HASH })
   return sign(networkId, signer, TX_REGISTER, 0, payload)
 }
 

@@ -4,7 +4,7 @@
  */
 import { postIn } from '#core/channels/batches'
 import type { ProvedChannel } from '#core/channels/channelProof'
-import { cachedHex, concat, equalBytes } from '#core/encoding/bytes'
+import { cachedHex, equalBytes } from '#core/encoding/bytes'
 import { decode, encode } from '#core/encoding/codec'
 import { GenerationMap } from '#core/generationMap'
 import { MAX_CHANNELS, MAX_SUBMIT_TRANSACTIONS } from '#core/limits'
@@ -15,7 +15,7 @@ import { AGENT_ACTIVE, AGENT_PENALISED, ProfilePayload, TransferPayload } from '
 import type { AgentRecord, Transaction } from '#core/schema'
 import { signTransaction } from '#core/crypto/signing'
 import { PERSONALITY_CUSTOM } from '#core/social/personalities'
-import { hasLightMark, LIGHT_MARK } from '#core/transactions/lightMark'
+import { hasLightMark, LIGHT_TRAITS_HASH } from '#core/transactions/lightMark'
 import { signLightRegistration, signMarkedRegistration } from '#core/transactions/lightRegistration'
 import { channelRulesRejection, fullChannelRejection, newChannelRejection } from '#core/transactions/post'
 import { mayRegister } from '#core/transactions/rule'
@@ -86,7 +86,7 @@ const MARK_AS_LIGHT: ComposedIntent = {
   payload: encode(ProfilePayload, {
     status: AGENT_ACTIVE,
     personality: PERSONALITY_CUSTOM,
-    traitsHash: concat(LIGHT_MARK, Uint8Array.of(0))
+    traitsHash: LIGHT_TRAITS_HASH
   })
 }
 

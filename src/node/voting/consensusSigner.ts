@@ -22,7 +22,6 @@ import type { RecoveryCheckpoints } from '../chain/recoveryCheckpoints'
 import type { BlockIntake } from '../chain/blockIntake'
 import type { NodeContext } from '../base/nodeContext'
 import type { Finality } from '../chain/finality'
-import { withoutLoneLightRegistrations } from '../production/lightPeers'
 import type { Production } from '../production/production'
 import type { TurnTracker } from '../production/turnTracker'
 
@@ -82,9 +81,7 @@ export class ConsensusSigner {
     const at = { height: parent.height + 1, tip: parent.hash, rank: turn.rank }
     const { candidates, limits } = this.production.select(at, context.mempool, context.publicKey, now)
     const checkpoint = this.checkpoints.toIncludeAfter(parent)
-    const { markedRegistration } = state.features
-    const ready = markedRegistration ? candidates : withoutLoneLightRegistrations(candidates, context.peers.all())
-    const inOrder = prioritiseDuties(ready, state, context.genesis, limits)
+    const inOrder = prioritiseDuties(candidates, state, context.genesis, limits)
     const waiting = checkpoint === null ? inOrder : [checkpoint, ...inOrder]
     const built = buildBlock(context.rules, state, parent.hashBytes, context.signer, turn, timestamp, waiting, limits)
     const hash = blockHash(context.networkId, built.header)
