@@ -11,6 +11,7 @@ import { taggedHash } from '#core/crypto/hash'
 import { makeStateHeader } from '#core/light/stateHeader'
 import { nameToBytes } from '#core/names'
 import { blockHashSubject } from '#core/proofs/blockWitness'
+import { BlockWitness } from '#core/proofs/blockWitnessSchema'
 import { prove } from '#core/proofs/prove'
 import { assert } from '#core/result'
 import type { Result } from '#core/result'
@@ -74,7 +75,7 @@ function replySizes({ agents, voting }: (typeof ROOMS)[number]): { whole: number
   }
   const code = new Uint8Array(0)
   return {
-    whole: encodeMessage('witnessReply', { found: [{ ...common, witness }], code }).length,
+    whole: BlockWitness.value_serializedSize({ ...common, witness }),
     packed: encodeMessage('packedWitnessReply', { found: [{ ...common, witness: packWitness(witness) }], code }).length
   }
 }

@@ -188,9 +188,9 @@ describe('catalogue examples', () => {
     const subject = parseSubject(fromUtf8(traffic.proofRequest.subject))
     const opened = subject.ok && openProof(light, subject.value, traffic.proofReply.proof[0]!)
     expect(opened).toMatchObject({ ok: true, value: { value: { nonce: 1, publicKey: traffic.transaction.sender } } })
-    const [found] = traffic.witnessReply.found
-    expect(openBlockWitness(rules, traffic.witnessRequest, found!).ok).toBe(true)
-    expect(reexecuteBlock(rules, found!, check => verifyZip215(check))).toMatchObject({
+    const found = examples.records.BlockWitness
+    expect(openBlockWitness(rules, traffic.packedWitnessRequest, found).ok).toBe(true)
+    expect(reexecuteBlock(rules, found, check => verifyZip215(check))).toMatchObject({
       ok: true,
       value: { height: 1, transactions: 1, finding: null }
     })

@@ -55,12 +55,11 @@ it('does not let a server hide a forgery from a reader or a newcomer by withhold
   const { join, forge } = await setUp()
   const log = await (await join()).app(LOG)
   await log.send('genuine')
-  const answer = vi.spyOn(ChannelQueries.prototype, 'answer').mockResolvedValue(fail('unknown-kind'))
+  vi.spyOn(ChannelQueries.prototype, 'answer').mockResolvedValue(fail('unknown-kind'))
   await forge(TX_POST, FORGED_POST)
   await expect((await join()).app(LOG)).rejects.toMatchObject({ code: 'signatures-unavailable' })
   await vi.waitFor(() => expect(log.failure).toMatchObject({ code: 'signatures-unavailable' }), SOON)
   expect(log.state).toEqual(['genuine'])
-  expect(answer.mock.calls.filter(([, isSigned]) => !isSigned)).toEqual([])
 })
 
 it('ends a stream of payments at one that its sender has not signed', async () => {

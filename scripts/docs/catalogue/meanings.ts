@@ -149,11 +149,6 @@ export const MESSAGE_MEANINGS: Record<MessageName, Meaning> = {
     who: 'A node that is downloading the state. It asks all its peers in parallel.',
     rules: []
   },
-  witnessRequest: {
-    what: 'Requests a final block and its witness, which is the part of the state that the block reads.',
-    who: 'A light node that wants to execute a block itself, if its peer does not support packedWitnessRequest.',
-    rules: []
-  },
   valuesRequest: {
     what: 'Requests up to 48 values of one state, with their proofs.',
     who: 'A light node that shows a page of memes, or the names in a block.',
@@ -169,19 +164,14 @@ export const MESSAGE_MEANINGS: Record<MessageName, Meaning> = {
     who: 'A node whose screen is visible, every 8 blocks.',
     rules: []
   },
-  channelRequest: {
-    what: 'Requests a channel’s messages without signatures. Every node refuses it.',
-    who: 'Only a reader of an earlier release.',
-    rules: ['R21']
-  },
   signedChannelRequest: {
     what: 'Requests a channel’s messages with their senders’ signatures, from a number on, up to a final block.',
     who: 'A light node that reads the channel, or a full node that lacks its older blocks.',
     rules: ['R21']
   },
   packedWitnessRequest: {
-    what: 'Requests a final block and its witness (the part of the state that the block reads) in a much smaller encoding.',
-    who: 'A light node that wants to execute a block itself. If the peer rejects this request as unknown, the node sends witnessRequest instead.',
+    what: 'Requests a final block and its witness (the part of the state that the block reads) in a compact encoding.',
+    who: 'A light node that wants to execute a block itself.',
     rules: []
   },
   helloReply: {
@@ -227,7 +217,6 @@ export const MESSAGE_MEANINGS: Record<MessageName, Meaning> = {
     who: REPLY_SENDER,
     rules: []
   },
-  witnessReply: { what: 'The block and its witness, or an error code.', who: REPLY_SENDER, rules: [] },
   valuesReply: {
     what: 'A state header and every requested value, or the reason why one cannot be proved.',
     who: REPLY_SENDER,
@@ -242,11 +231,6 @@ export const MESSAGE_MEANINGS: Record<MessageName, Meaning> = {
     what: 'The number of linked light nodes, and their keys if there are at most 48. It has no proof.',
     who: REPLY_SENDER,
     rules: []
-  },
-  channelReply: {
-    what: 'A page of a channel’s messages without signatures. No node accepts it.',
-    who: 'Only a node of an earlier release.',
-    rules: ['R21']
   },
   signedChannelReply: {
     what: 'A proof of the channel’s length and digest after that block, and a page of its messages, each with the fee and signature of its transaction.',

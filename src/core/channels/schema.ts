@@ -93,18 +93,12 @@ export type ChannelProof = ValueOf<typeof ChannelProof>
 export const ChannelRequest = new ContainerType({ channel: ChannelId, height: U32, from: U32 })
 export type ChannelRequest = ValueOf<typeof ChannelRequest>
 
-/** The reply without signatures, which no node sends or accepts. Recordings of earlier releases can hold it. */
-export const ChannelReply = new ContainerType({
-  proof: new ListCompositeType(ChannelProof, 1),
-  batches: new ListCompositeType(Batch, MAX_PAGE_BATCHES)
-})
-
 /**
  * `proof` is empty if the peer does not hold the state at the requested height, and `batches` if it
  * does not hold the first requested message.
  */
 export const SignedChannelReply = new ContainerType({
-  proof: ChannelReply.fields.proof,
+  proof: new ListCompositeType(ChannelProof, 1),
   batches: new ListCompositeType(SignedBatch, MAX_PAGE_BATCHES)
 })
 export type SignedChannelReply = ValueOf<typeof SignedChannelReply>

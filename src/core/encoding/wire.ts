@@ -5,12 +5,12 @@
  */
 import { decode, encodeWithPrefix } from './codec'
 import type { Schema } from './codec'
-import { ChannelReply, ChannelRequest, PAGE_BYTES, SignedChannelReply } from '../channels/schema'
+import { ChannelRequest, PAGE_BYTES, SignedChannelReply } from '../channels/schema'
 import { HeaderUpdate } from '../light/headerUpdate'
 import { StateHeaderReply, StateHeaderRequest } from '../light/schema'
 import { MAX_BLOCK_BYTES, MAX_WITNESS_REPLY } from '../limits'
 import { AgentsReply, AgentsRequest, ProofReply, ProofRequest, ValuesReply, ValuesRequest } from '../proofs/proofSchema'
-import { PackedWitnessReply, WitnessReply, WitnessRequest } from '../proofs/blockWitnessSchema'
+import { PackedWitnessReply, WitnessRequest } from '../proofs/blockWitnessSchema'
 import { fail, ok } from '../result'
 import type { Result } from '../result'
 import {
@@ -48,7 +48,7 @@ export const PROTOCOL_MAJOR = 3
 
 /**
  * The kind byte, schema and size limit of every message. The catalogue page and the fuzzers are
- * generated from this table.
+ * generated from this table. Never reuse a number: 44, 48, 76 and 80 are retired.
  */
 export const MESSAGES = {
   announce: { id: 1, schema: Announce, maxBytes: 48 * 1024 },
@@ -69,11 +69,9 @@ export const MESSAGES = {
   proofRequest: { id: 41, schema: ProofRequest, maxBytes: 256 },
   manifestRequest: { id: 42, schema: ManifestRequest, maxBytes: 16 },
   chunksRequest: { id: 43, schema: ChunksRequest, maxBytes: 1088 },
-  witnessRequest: { id: 44, schema: WitnessRequest, maxBytes: 64 },
   packedWitnessRequest: { id: 45, schema: WitnessRequest, maxBytes: 64 },
   roundGapsRequest: { id: 46, schema: RoundDigest, maxBytes: 8 * 1024 },
   agentsRequest: { id: 47, schema: AgentsRequest, maxBytes: 2048 },
-  channelRequest: { id: 48, schema: ChannelRequest, maxBytes: 32 },
   signedChannelRequest: { id: 49, schema: ChannelRequest, maxBytes: 32 },
   rehearsalRequest: { id: 50, schema: SubmitRequest, maxBytes: 272 * 1024 },
   valuesRequest: { id: 51, schema: ValuesRequest, maxBytes: 10 * 1024 },
@@ -88,10 +86,8 @@ export const MESSAGES = {
   proofReply: { id: 73, schema: ProofReply, maxBytes: 256 * 1024 },
   manifestReply: { id: 74, schema: ManifestReply, maxBytes: MAX_MANIFEST_REPLY },
   chunksReply: { id: 75, schema: ChunksReply, maxBytes: 8 * MAX_BLOCK_BYTES },
-  witnessReply: { id: 76, schema: WitnessReply, maxBytes: MAX_WITNESS_REPLY },
   packedWitnessReply: { id: 77, schema: PackedWitnessReply, maxBytes: MAX_WITNESS_REPLY },
   agentsReply: { id: 79, schema: AgentsReply, maxBytes: 256 * 1024 },
-  channelReply: { id: 80, schema: ChannelReply, maxBytes: 2 * PAGE_BYTES + MAX_BLOCK_BYTES },
   signedChannelReply: { id: 81, schema: SignedChannelReply, maxBytes: 2 * PAGE_BYTES + MAX_BLOCK_BYTES },
   rehearsalReply: { id: 82, schema: RehearsalReply, maxBytes: 1024 },
   valuesReply: { id: 83, schema: ValuesReply, maxBytes: 256 * 1024 },

@@ -28,13 +28,6 @@ export const BlockWitness = new ContainerType({
 })
 export type BlockWitness = ValueOf<typeof BlockWitness>
 
-/** Either a block witness or an error code. */
-export const WitnessReply = new ContainerType({
-  found: new ListCompositeType(BlockWitness, 1),
-  code: new ByteListType(MAX_CODE_CHARS)
-})
-export type WitnessReply = ValueOf<typeof WitnessReply>
-
 /** A `BlockWitness` whose state witness is in packed form. */
 export const PackedBlockWitness = new ContainerType({ ...BlockWitness.fields, witness: PackedWitness })
 export type PackedBlockWitness = ValueOf<typeof PackedBlockWitness>
@@ -42,6 +35,6 @@ export type PackedBlockWitness = ValueOf<typeof PackedBlockWitness>
 /** Either a packed block witness or an error code. */
 export const PackedWitnessReply = new ContainerType({
   found: new ListCompositeType(PackedBlockWitness, 1),
-  code: WitnessReply.fields.code
+  code: new ByteListType(MAX_CODE_CHARS)
 })
 export type PackedWitnessReply = ValueOf<typeof PackedWitnessReply>

@@ -54,8 +54,6 @@ export const FIRST_VERSION = {
   thinnedHeaders: 8,
   /** A light node gets a whole path of headers in one reply, or steps back to one that links to the genesis. */
   headerPaths: 8,
-  /** Every full node proves single agents, so a light node never asks for the whole registry. */
-  agentProofs: 8,
   /** A custom action is rejected if it would overfill a list in its kind's memory. */
   customListLimits: 8,
   /** The custom kind `lease`. */

@@ -41,11 +41,9 @@ export const REQUEST_NAMES = [
   'proofRequest',
   'manifestRequest',
   'chunksRequest',
-  'witnessRequest',
   'packedWitnessRequest',
   'roundGapsRequest',
   'agentsRequest',
-  'channelRequest',
   'signedChannelRequest',
   'rehearsalRequest',
   'valuesRequest',
@@ -273,11 +271,11 @@ export type Effect =
    * Answer a peer's request with a block and its witness (the part of the state that the block
    * reads). This takes as long as executing the block and needs only the core's current state.
    */
-  | { type: 'serveWitness'; id: number; asked: WitnessRequest; packed: boolean }
+  | { type: 'serveWitness'; id: number; asked: WitnessRequest }
   /** Answer a peer's request for a Merkle proof, reading old blocks from the store if necessary. */
   | { type: 'serveProof'; id: number; subject: Uint8Array }
   /** Answer a peer's request for a channel's messages, reading old blocks from the store if necessary. */
-  | { type: 'serveChannel'; id: number; asked: ChannelRequest; isSigned: boolean }
+  | { type: 'serveChannel'; id: number; asked: ChannelRequest }
   /** Persist the vote record together with these blocks (R6), then deliver a `stored` input. */
   | { type: 'store'; row: VoteRow; blocks: StoredBlock[] }
   | { type: 'commit'; batch: CommitBatch }

@@ -107,22 +107,10 @@ export class RequestHandler {
         })
       case 'proofRequest':
         return context.effect({ type: 'serveProof', id, subject: message.value.subject })
-      case 'channelRequest':
       case 'signedChannelRequest':
-        return context.effect({
-          type: 'serveChannel',
-          id,
-          asked: message.value,
-          isSigned: message.kind === 'signedChannelRequest'
-        })
-      case 'witnessRequest':
+        return context.effect({ type: 'serveChannel', id, asked: message.value })
       case 'packedWitnessRequest':
-        return context.effect({
-          type: 'serveWitness',
-          id,
-          asked: message.value,
-          packed: message.kind === 'packedWitnessRequest'
-        })
+        return context.effect({ type: 'serveWitness', id, asked: message.value })
     }
   }
 }

@@ -88,7 +88,7 @@ const MESSAGES_BY_CODE: Record<string, string> = {
   'bad-signature':
     'A message or payment lacks its sender’s valid signature, so this node has stopped reading. The room’s server or validators have forged it. Join through another server, or use another room.',
   'signatures-unavailable':
-    'The connected nodes refuse to send this channel’s messages with their senders’ signatures. The server may be overloaded, of release 0.6.0, or hiding a forgery. Try again, upgrade it, or join through another.',
+    'The connected nodes refuse to send this channel’s messages with their senders’ signatures. The server may be overloaded, or hiding a forgery. Try again, or join through another.',
   'not-current': 'Every connected node is behind a block that this node has already verified. Try again shortly.',
   'no-peer': 'No full node is connected, so there is no peer to ask. Wait for one, or check the Node screen.',
   timeout: 'The peer did not answer in time. Try again.',

@@ -101,11 +101,7 @@ export class AgentDirectory {
   #askForAgents(peer: PeerId, keys: readonly string[], height: number): void {
     this.#isAsking = this.context.ask(peer, 'agentsRequest', { keys: keys.map(key => fromHex(key)!) }, answer => {
       this.#isAsking = false
-      if (!answer.ok) {
-        // A peer of an earlier release refuses the request, and can prove only the whole registry.
-        if (answer.code === 'refused' && !this.context.network.features.agentProofs) this.#fallBackToRegistry(peer)
-        return
-      }
+      if (!answer.ok) return
       const [header] = answer.value.headers
       if (header === undefined || this.trust.acceptIfOnChain(header, peer) !== null) return
       const opened = openAgents(answer.value.records, header.header.stateRoot)
@@ -114,14 +110,6 @@ export class AgentDirectory {
       for (const key of keys) if (!this.#records.has(key)) this.#unregistered.set(key, height)
       this.#dueHeight = height + 1
     })
-  }
-
-  #fallBackToRegistry(peer: PeerId): void {
-    const done = (found: Result<LookupResult>): void => {
-      if (found.ok) this.#add(found.value.value as AgentRecord[])
-      else this.#dueHeight += UNREGISTERED_BLOCKS
-    }
-    this.lookups.start({ subject: { kind: 'state', path: AGENTS_PATH }, done }, this.context.now, peer)
   }
 
   #add(records: readonly AgentRecord[]): void {

@@ -94,12 +94,10 @@ describe('a light node', () => {
     const blocks = Array.from({ length: sender.tree.final.height }, (_, i) => finalAt(i + 1))
     const full = blocks.find(({ transactions }) => (transactions?.length ?? 0) > 0)!
     const asked: string[] = []
-    // Peer 1 sends a valid proof with a witness in which one tree node is corrupted. Peer 2 runs an
-    // earlier release and supports only unpacked witnesses.
+    // Peer 1 sends a valid proof with a witness in which one tree node is corrupted. Peer 2 is honest.
     const light = new TestLightNode(cluster, LIGHT, [1, 2], {}, (peer, name, bytes) => {
       if (name.endsWith('itnessRequest')) asked.push(`${peer} ${name}`)
-      if (name !== 'packedWitnessRequest') return bytes
-      if (peer === 2) return null
+      if (name !== 'packedWitnessRequest' || peer === 2) return bytes
       const message = decodeMessage(bytes, ['packedWitnessReply'])
       const [found] = message.ok ? message.value.value.found : []
       if (found === undefined) return bytes
@@ -133,16 +131,7 @@ describe('a light node', () => {
     expect(light.penalised).toContain('1')
     expect(light.penalised).not.toContain('2')
     expect(light.events.some(({ kind }) => kind === 'broken')).toBe(false)
-    expect(new Set(asked)).toEqual(new Set(['1 packedWitnessRequest', '2 packedWitnessRequest', '2 witnessRequest']))
-    const other = new TestLightNode(cluster, LIGHT + 1, [3])
-    other.run(2000)
-    other.give({ type: 'checkBlock', id: 2, block: { hash: [full.hashBytes], height: 0 } })
-    other.run(1000)
-    const [whole, packed] = [results.get(2), other.done.at(-1)?.result].map(each =>
-      each?.ok === true && 'witness' in each.value ? each.value.witness.witness : null
-    )
-    expect(packed).not.toBeNull()
-    expect(packed).toEqual(whole)
+    expect(new Set(asked)).toEqual(new Set(['1 packedWitnessRequest', '2 packedWitnessRequest']))
   })
 
   it('refuses to check a block if it has no checker of witnesses', () => {

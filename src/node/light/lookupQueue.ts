@@ -16,7 +16,7 @@ import { formatSubject } from '#core/proofs/subject'
 import type { Subject } from '#core/proofs/subject'
 import { openProof } from '#core/proofs/verifyProof'
 import type { OpenedProof } from '#core/proofs/verifyProof'
-import type { BlockWitness, PackedWitnessReply, WitnessReply, WitnessRequest } from '#core/proofs/blockWitnessSchema'
+import type { BlockWitness, PackedWitnessReply, WitnessRequest } from '#core/proofs/blockWitnessSchema'
 import { fail, ok } from '#core/result'
 import type { Failure, Result } from '#core/result'
 import type { BlockRecord, Transaction } from '#core/schema'
@@ -114,28 +114,16 @@ export class LookupQueue {
   }
 
   #send(lookup: Lookup, to: PeerId): boolean {
-    if ('block' in lookup) return this.#askPacked(lookup, to)
+    if ('block' in lookup)
+      return this.context.ask(to, 'packedWitnessRequest', lookup.block, answer =>
+        answer.ok ? this.#takeWitness(lookup, to, answer.value) : this.#retry(lookup, answer)
+      )
     if ('subjects' in lookup)
       return this.context.ask(to, 'valuesRequest', { subjects: lookup.subjects.map(subjectBytes) }, answer =>
         answer.ok ? this.#takeValues(lookup, to, answer.value) : this.#retry(lookup, answer)
       )
     return this.context.ask(to, 'proofRequest', { subject: subjectBytes(lookup.subject) }, answer =>
       answer.ok ? this.#takeProof(lookup, to, answer.value) : this.#retry(lookup, answer)
-    )
-  }
-
-  #askPacked(lookup: BlockLookup, to: PeerId): boolean {
-    return this.context.ask(to, 'packedWitnessRequest', lookup.block, answer => {
-      if (answer.ok) this.#takePacked(lookup, to, answer.value)
-      // Peers on earlier releases refuse a request for a compressed (packed) witness, so ask them
-      // for the uncompressed one.
-      else if (answer.code !== 'refused' || !this.#askUnpacked(lookup, to)) this.#retry(lookup, answer)
-    })
-  }
-
-  #askUnpacked(lookup: BlockLookup, to: PeerId): boolean {
-    return this.context.ask(to, 'witnessRequest', lookup.block, answer =>
-      answer.ok ? this.#takeWitness(lookup, to, answer.value) : this.#retry(lookup, answer)
     )
   }
 
@@ -211,7 +199,8 @@ export class LookupQueue {
   }
 
   #takeProof(lookup: ValueLookup, from: PeerId, { proof: [proof], code }: ProofReply): void {
-    if (proof === undefined) return this.#takeRefusal(lookup, from, peerFailure(code))
+    // A peer cannot prove that the value does not exist, so another is asked.
+    if (proof === undefined) return this.#retry(lookup, peerFailure(code))
     const { network } = this.context
     const opened = openProof(network, lookup.subject, proof)
     if (!opened.ok) return this.#penaliseAndRetry(from, lookup, opened)
@@ -229,26 +218,6 @@ export class LookupQueue {
     this.#whenTrusted(lookup, from, header, () => this.#finishProof(lookup, proof, opened.value))
   }
 
-  #takeRefusal(lookup: ValueLookup, from: PeerId, failure: Failure): void {
-    const { subject } = lookup
-    // Peers before 0.6.0 find a transaction only by its block's hash.
-    if (failure.code === 'bad-subject' && subject.kind === 'transaction' && typeof subject.block === 'number')
-      return this.#askByHash(lookup, from, subject.block, subject.index)
-    // The peer says that the value does not exist, but its reply cannot prove that. Ask another
-    // peer instead of trusting this one.
-    this.#retry(lookup, failure)
-  }
-
-  #askByHash(lookup: ValueLookup, to: PeerId, height: number, index: number): void {
-    const ask = (block: Uint8Array): void =>
-      this.#ask({ ...lookup, subject: { kind: 'transaction', block, index } }, to)
-    const known = this.trust.headerChain.hashAt(height)
-    if (known !== null) return ask(known)
-    const done = (found: Result<LookupResult>): void =>
-      found.ok ? ask((found.value.value as BlockRecord).hash) : lookup.done(found)
-    this.start({ subject: { kind: 'block', height }, done }, this.context.now, to)
-  }
-
   #finishProof(lookup: ValueLookup | ValuesLookup, proof: StateProof, { value, stateHeader }: OpenedProof): void {
     this.trust.confirmations++
     const steps = this.trust.headerChain.stepsTo(proof.header)
@@ -257,15 +226,11 @@ export class LookupQueue {
     else lookup.done(ok({ value, height: stateHeader.state.height, hash: stateHeader.state.hash, proof, steps }))
   }
 
-  #takePacked(lookup: BlockLookup, from: PeerId, { found: [packed], code }: PackedWitnessReply): void {
+  #takeWitness(lookup: BlockLookup, from: PeerId, { found: [packed], code }: PackedWitnessReply): void {
     if (packed === undefined) return this.#retry(lookup, peerFailure(code))
-    const witness = lookup.checker.unpack(packed.witness)
-    if (witness.ok) this.#takeWitness(lookup, from, { found: [{ ...packed, witness: witness.value }], code })
-    else this.#penaliseAndRetry(from, lookup, witness)
-  }
-
-  #takeWitness(lookup: BlockLookup, from: PeerId, { found: [witness], code }: WitnessReply): void {
-    if (witness === undefined) return this.#retry(lookup, peerFailure(code))
+    const unpacked = lookup.checker.unpack(packed.witness)
+    if (!unpacked.ok) return this.#penaliseAndRetry(from, lookup, unpacked)
+    const witness = { ...packed, witness: unpacked.value }
     const opened = lookup.checker.open(this.rules, lookup.block, witness)
     if (!opened.ok) return this.#penaliseAndRetry(from, lookup, opened)
     this.#whenTrusted(lookup, from, witness.proof.header, () =>

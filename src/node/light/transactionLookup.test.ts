@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { transactionRoot } from '#core/crypto/signing'
 import { VerificationCache } from '#core/crypto/verificationCache'
 import { createSyncVerifier } from '#core/crypto/verifier'
-import { fromUtf8, toHex, utf8 } from '#core/encoding/bytes'
+import { toHex } from '#core/encoding/bytes'
 import { encodeMessage } from '#core/encoding/wire'
 import { makeStateHeader } from '#core/light/stateHeader'
 import { prove } from '#core/proofs/prove'
@@ -26,19 +26,8 @@ function lookUp(light: TestLightNode, subject: string) {
   return light.done.find(effect => effect.id === id)?.result
 }
 
-/** Makes the server refuse a transaction's subject that names its block by height, as 0.5.0 does. */
-function refuseHeights(cluster: TestCluster): void {
-  const ask = cluster.ask.bind(cluster)
-  cluster.ask = (node, from, message) => {
-    const subject = message.kind === 'proofRequest' ? (fromUtf8(message.value.subject) ?? '') : ''
-    const isByHeight = /^transaction\/\d{1,10}\//.test(subject)
-    return ask(node, from, isByHeight ? { kind: 'proofRequest', value: { subject: utf8('unknown-form') } } : message)
-  }
-}
-
-it.each(['before', 'after'])('gets a transaction by height from a 0.5.0 server, having joined %s its block', joined => {
+it.each(['before', 'after'])('gets a transaction by height, having joined %s its block', joined => {
   const cluster = createRoom(2)
-  refuseHeights(cluster)
   const earlyNode = joined === 'before' ? new TestLightNode(cluster, 50, [0]) : null
   const clock = earlyNode ?? cluster
   clock.run(4000)

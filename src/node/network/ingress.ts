@@ -91,13 +91,11 @@ const ANSWER_COST_BYTES: Readonly<Record<number, number>> = {
   [MESSAGES.proofRequest.id]: PROOF_COST_BYTES,
   [MESSAGES.agentsRequest.id]: 4 * PROOF_COST_BYTES,
   [MESSAGES.valuesRequest.id]: 4 * PROOF_COST_BYTES,
-  [MESSAGES.channelRequest.id]: PROOF_COST_BYTES,
   [MESSAGES.signedChannelRequest.id]: PROOF_COST_BYTES,
   [MESSAGES.rehearsalRequest.id]: 4 * PROOF_COST_BYTES,
   [MESSAGES.stateHeaderRequest.id]: STATE_HEADER_COST_BYTES,
   [MESSAGES.manifestRequest.id]: MANIFEST_COST_BYTES,
   [MESSAGES.chunksRequest.id]: CHUNKS_COST_BYTES,
-  [MESSAGES.witnessRequest.id]: WITNESS_COST_BYTES,
   [MESSAGES.packedWitnessRequest.id]: WITNESS_COST_BYTES
 }
 /**
@@ -556,7 +554,6 @@ export function signatureChecksOf(
       return all(message.value.proof.map(({ header }) => stateHeader(header)))
     // The light node verifies the block's own signatures, because it needs to know which of them is
     // invalid.
-    case 'witnessReply':
     case 'packedWitnessReply':
       return all(message.value.found.map(({ proof }) => stateHeader(proof.header)))
     default:

@@ -68,16 +68,9 @@ function packedWitnessOf(core: NodeCore, request: WitnessRequest): Result<Packed
   return fits(PackedBlockWitness.value_serializedSize(packed)) ? ok(packed) : TOO_LARGE
 }
 
-/**
- * Returns the encoded reply to a witness request.
- * @param packed whether the peer asked for the packed format
- */
-export function witnessReply(core: NodeCore, request: WitnessRequest, packed: boolean): Uint8Array {
-  return packed
-    ? encodeMessage('packedWitnessReply', replyOf(packedWitnessOf(core, request)))
-    : encodeMessage('witnessReply', replyOf(witnessOf(core, request)))
-}
-
-function replyOf<T>(found: Result<T>): { found: T[]; code: Uint8Array } {
-  return found.ok ? { found: [found.value], code: new Uint8Array(0) } : { found: [], code: utf8(found.code) }
+/** Returns the encoded reply to a witness request. */
+export function witnessReply(core: NodeCore, request: WitnessRequest): Uint8Array {
+  const packed = packedWitnessOf(core, request)
+  const reply = packed.ok ? { found: [packed.value], code: new Uint8Array(0) } : { found: [], code: utf8(packed.code) }
+  return encodeMessage('packedWitnessReply', reply)
 }

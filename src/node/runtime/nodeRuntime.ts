@@ -356,12 +356,12 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
       case 'serveWitness':
         return this.answers.answerWith(
           effect.id,
-          Promise.resolve().then(() => witnessReply(this.#core, effect.asked, effect.packed))
+          Promise.resolve().then(() => witnessReply(this.#core, effect.asked))
         )
       case 'serveProof':
         return this.answers.answerWith(effect.id, this.#proofs.answer(effect.subject))
       case 'serveChannel':
-        return this.answers.answerWith(effect.id, this.#channels.answer(effect.asked, effect.isSigned))
+        return this.answers.answerWith(effect.id, this.#channels.answer(effect.asked))
       case 'store':
       case 'commit':
       case 'findChunks':

@@ -17,8 +17,7 @@ import type { Effect, RequestName } from '../base/messages'
 import type { TestCluster } from './testCluster'
 
 /**
- * Modifies a peer's reply to simulate a Byzantine peer. Returning null rejects the request, as an
- * older release does for an unknown request kind.
+ * Modifies a peer's reply to simulate a Byzantine peer. Returning null refuses the request.
  */
 export type Tamper = (peer: number, name: RequestName, bytes: Uint8Array) => Uint8Array | null
 
@@ -106,7 +105,7 @@ export class TestLightNode {
     const core = this.cluster.cores[node]!
     if (effect.type === 'reply') answer(messageBytes(effect.message))
     else if (effect.type === 'serveProof') answer(answerProof(core, effect.subject))
-    else if (effect.type === 'serveWitness') answer(witnessReply(core, effect.asked, effect.packed))
+    else if (effect.type === 'serveWitness') answer(witnessReply(core, effect.asked))
     else if (effect.type === 'serveRange') answer(this.cluster.range(node, effect.from, effect.count))
   }
 

@@ -55,7 +55,7 @@ export class EarlierRecording {
     hashOf: (effect: Effect) => string,
     readonly revision: number
   ) {
-    this.#hashOf = hashOf
+    this.#hashOf = effect => hashOf(asRecorded(effect))
   }
 
   /**
@@ -139,6 +139,12 @@ export class EarlierRecording {
       ? { kind: 'unknown-block', block: { height: vote.height, hash: vote.hash } }
       : { kind: 'same' }
   }
+}
+
+/** Adds the fields that these effects have in the recordings. */
+function asRecorded(effect: Effect): Effect {
+  if (effect.type === 'serveWitness') return { ...effect, packed: true } as Effect
+  return effect.type === 'serveChannel' ? ({ ...effect, isSigned: true } as Effect) : effect
 }
 
 /** @returns the first index at which the lists differ, or -1 if they are equal */

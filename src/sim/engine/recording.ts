@@ -274,12 +274,21 @@ function intentOf(recorded: Intent | { kind: 'invite'; publicKey: Uint8Array; na
   })
 }
 
+/** Stored recordings can hold these retired requests. Each is replayed as its successor, which has the same fields. */
+const SUCCESSORS: Partial<Record<string, MessageName>> = {
+  witnessRequest: 'packedWitnessRequest',
+  channelRequest: 'signedChannelRequest'
+}
+
 /**
  * Decodes and verifies a recorded message.
  * @param recorded the `{kind, bytes}` that replaced the message in the recording
  */
 function admit(core: NodeCore, recorded: unknown, verifier: SyncVerifier): Message {
   const { kind, bytes } = recorded as { kind: MessageName; bytes: Uint8Array }
+  const successor = SUCCESSORS[kind]
+  if (successor !== undefined)
+    return admit(core, { kind: successor, bytes: bytes.with(0, MESSAGES[successor].id) }, verifier)
   if (!(kind in MESSAGES)) throw new Error(`The recording contains a message of unknown kind "${kind}".`)
   const ingress = new Ingress({
     networkId: networkIdOf(core.genesis),

@@ -182,19 +182,18 @@ describe('proofs of old blocks', () => {
     expect(await new ProofQueries(core(), broken, NO_PEERS).proofOf('block/3')).toMatchObject({ code: 'too-old' })
   })
 
-  it('are fetched by height from a peer that, like 0.5.0, finds a transaction only by its block’s hash', async () => {
-    const oldPeer: ProofPeers = {
+  it('are fetched by height from a peer', async () => {
+    const peer: ProofPeers = {
       peers: () => ['server'],
       async ask(_peer, bytes) {
         const request = decodeMessage(bytes, ['proofRequest'])
         if (!request.ok) return request
         const { subject } = request.value.value
-        const isByHeight = /^transaction\/\d{1,10}\//.test(new TextDecoder().decode(subject))
-        const reply = decodeMessage(await queries().answer(isByHeight ? new Uint8Array(0) : subject), ['proofReply'])
+        const reply = decodeMessage(await queries().answer(subject), ['proofReply'])
         return reply.ok ? ok(reply.value as never) : reply
       }
     }
-    expect(await queries(new CountingStore([]), oldPeer).findProof(`transaction/${old.height}/0`)).toEqual(
+    expect(await queries(new CountingStore([]), peer).findProof(`transaction/${old.height}/0`)).toEqual(
       await queries().proofOf(`transaction/${old.hash}/0`)
     )
   })

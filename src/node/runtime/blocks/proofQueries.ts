@@ -16,7 +16,6 @@ import type { OpenedProof } from '#core/proofs/verifyProof'
 import { ok } from '#core/result'
 import type { Result } from '#core/result'
 import { Block } from '#core/schema'
-import type { BlockRecord } from '#core/schema'
 import { encodeMessage } from '#core/encoding/wire'
 import type { Input } from '../../base/messages'
 import type { NodeCore } from '../../full/nodeCore'
@@ -112,28 +111,16 @@ export class ProofQueries {
     const own = await this.proofOf(text)
     if (own.ok || !PRUNED_CODES.has(own.code)) return own
     const subject = parseSubject(text)
-    const found = subject.ok ? await this.#askPeers(await this.#byHash(subject.value)) : null
-    return found === null ? own : ok(found.proof)
+    const found = subject.ok ? await this.#askPeers(subject.value) : null
+    return found === null ? own : ok(found)
   }
 
-  /** Names a transaction's block by its hash if possible, because peers before 0.6.0 accept no height. */
-  async #byHash(subject: Subject): Promise<Subject> {
-    if (subject.kind !== 'transaction' || typeof subject.block !== 'number') return subject
-    const height = subject.block
-    const ownHash = await this.#finalHashAt(height).catch(() => undefined)
-    if (ownHash !== undefined) return { ...subject, block: ownHash }
-    const found = await this.#askPeers({ kind: 'block', height })
-    return found === null ? subject : { ...subject, block: (found.value as BlockRecord).hash }
-  }
-
-  async #askPeers(subject: Subject): Promise<{ proof: StateProof; value: unknown } | null> {
+  async #askPeers(subject: Subject): Promise<StateProof | null> {
     const request = encodeMessage('proofRequest', { subject: utf8(formatSubject(subject)) })
     for (const peer of this.#peers.peers().slice(0, MAX_PEERS_ASKED)) {
       const answer = await this.#peers.ask(peer, request)
       const [proof] = answer.ok && answer.value.kind === 'proofReply' ? answer.value.value.proof : []
-      if (proof === undefined) continue
-      const opened = openProofOnOwnChain(this.#core, subject, proof)
-      if (opened !== null) return { proof, value: opened.value }
+      if (proof !== undefined && openProofOnOwnChain(this.#core, subject, proof) !== null) return proof
     }
     return null
   }

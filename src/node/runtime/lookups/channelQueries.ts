@@ -8,7 +8,7 @@ import { encodeMessage } from '#core/encoding/wire'
 import type { MessageOf } from '#core/encoding/wire'
 import { MAX_RANGE_BLOCKS } from '#core/limits'
 import { fail, ok } from '#core/result'
-import type { Failure, Result } from '#core/result'
+import type { Result } from '#core/result'
 import { Block } from '#core/schema'
 import type { ChannelLog } from '../../channels/channelLog'
 import { idOfChannel, messagesOf } from '../../channels/channelMessages'
@@ -53,9 +53,8 @@ export class ChannelQueries {
     this.#service.follow()
   }
 
-  /** @returns an encoded `signedChannelReply`, or the reason for refusing the request */
-  async answer(request: ChannelRequest, isSigned: boolean): Promise<Uint8Array | Failure> {
-    if (!isSigned) return fail('supplies-signatures')
+  /** @returns an encoded `signedChannelReply` */
+  async answer(request: ChannelRequest): Promise<Uint8Array> {
     const reply = await new Promise<SignedChannelReply>(resolve => this.#service.answer(request, resolve))
     return encodeMessage('signedChannelReply', reply)
   }
