@@ -11,9 +11,8 @@ import { multiaddr } from '@multiformats/multiaddr'
 import { createLibp2p } from 'libp2p'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'
-import { readFrames } from '#platform/libp2p/frames'
 import { MAX_TABS_PER_RELAY } from '#platform/libp2p/limits'
-import { directoryProtocol, peerListProtocol } from '#platform/libp2p/protocols'
+import { directoryProtocol } from '#platform/libp2p/protocols'
 import { createTabNetwork } from '#platform/libp2p/tabNode'
 import { createRelayNetwork } from '#platform/server/relayNode'
 import { FrontServer } from './frontServer'
@@ -21,14 +20,12 @@ import { RelayGate } from './relayGate'
 import { relayMultiaddr } from './requestAddress'
 
 const NETWORK_ID = 'capacity'
-/** The largest peer list that a tab of release 9675733 accepts. */
-const RELEASED_MAX_LIST_BYTES = 53 * 256
 const eventually = () => ({ timeout: scaledTimeout(30_000), interval: 100 })
 const randomSecretKey = () => crypto.getRandomValues(new Uint8Array(32))
 const handlers = { onGossip: async () => 'accept', onRequest: async (_, bytes) => bytes, onLinks: () => undefined }
 
 /** Holds a reservation and a place in the directory, as a tab does, but opens no other links. */
-async function startVisitor(address, protocol) {
+async function startVisitor(address) {
   const timeout = scaledTimeout(30_000)
   const node = await createLibp2p({
     connectionManager: { dialTimeout: timeout, addressDialTimeout: timeout },
@@ -41,9 +38,9 @@ async function startVisitor(address, protocol) {
   // Dial first, because the circuit listener's own dial has a fixed timeout of five seconds.
   await node.dial(multiaddr(address))
   await node.components.transportManager.listen([multiaddr(`${address}/p2p-circuit`)])
-  const stream = await node.dialProtocol(multiaddr(address), protocol)
-  if (protocol === directoryProtocol(NETWORK_ID)) stream.addEventListener('message', () => undefined)
-  return { node, stream }
+  const stream = await node.dialProtocol(multiaddr(address), directoryProtocol(NETWORK_ID))
+  stream.addEventListener('message', () => undefined)
+  return { node }
 }
 
 async function startTab(address) {
@@ -83,13 +80,7 @@ it(
       await Promise.all(visitors.map(({ node }) => node.stop()))
     })
     const address = relayMultiaddr({ host: '127.0.0.1', port, secure: false }, relay.network.peerId)
-    while (visitors.length < MAX_TABS_PER_RELAY - 2)
-      visitors.push(await startVisitor(address, directoryProtocol(NETWORK_ID)))
-
-    const released = await startVisitor(address, peerListProtocol(NETWORK_ID))
-    visitors.push(released)
-    const lists = readFrames(released.stream, RELEASED_MAX_LIST_BYTES)
-    expect(new TextDecoder().decode((await lists.next()).value.body).split('\n')).toHaveLength(256)
+    while (visitors.length < MAX_TABS_PER_RELAY - 1) visitors.push(await startVisitor(address))
 
     const last = await startTab(address)
     await vi.waitFor(() => expect(last.info().relays[0].state).toBe('connected'), eventually())

@@ -11,7 +11,6 @@ const message = (): Uint8Array => Buffer.concat([REPEATED, randomBytes(30)])
 function openRoom(peers = PEERS) {
   const encoder = new BatchEncoder()
   const streams = Array.from({ length: peers }, () => ({
-    isCompressed: true,
     chunks: [] as Uint8Array[],
     reader: new GossipDecompressor()
   }))
@@ -20,15 +19,15 @@ function openRoom(peers = PEERS) {
     streams.forEach((stream, peer) => (stream.chunks = messagesOf(peer)))
     const pending = streams.filter(({ chunks }) => chunks.length > 0)
     const batches = encoder.encode(pending)
-    const misread = pending.filter(({ isCompressed, chunks, reader }, index) => {
-      const read = isCompressed ? reader.decompress(batches[index]!) : [batches[index]!]
+    const misread = pending.filter(({ chunks, reader }, index) => {
+      const read = reader.decompress(batches[index]!)
       return !Buffer.concat(read).equals(Buffer.concat(chunks))
     })
     expect(misread).toEqual([])
     return [...new Set(batches)]
   }
   const broadcast = (bytes = message()): Uint8Array[] => send(() => [bytes])
-  return { streams, send, broadcast }
+  return { send, broadcast }
 }
 
 it('compresses a batch for the whole room once, against the earlier batches', () => {
@@ -47,12 +46,6 @@ it('lets a peer that got other bytes share again only after many batches', () =>
   send(peer => (peer === 0 ? [message()] : []))
   const encodings = Array.from({ length: MIN_BATCHES_PER_RESTART + 1 }, () => broadcast().length)
   expect(encodings).toEqual([...Array<number>(MIN_BATCHES_PER_RESTART - 1).fill(2), 1, 1])
-})
-
-it('leaves the batches of a peer of an earlier release uncompressed', () => {
-  const { streams, broadcast } = openRoom()
-  streams[3]!.isCompressed = false
-  expect(broadcast()).toHaveLength(2)
 })
 
 it('gives every peer its own bytes, whichever peers miss a batch or get more', () => {

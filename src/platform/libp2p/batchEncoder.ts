@@ -18,7 +18,6 @@ export type Chunk = Parameters<Stream['send']>[0]
 
 /** The sending end of a gossip stream. */
 export interface Outlet {
-  readonly isCompressed: boolean
   /** The writes of the current batch. Streams that get the same message hold the same object. */
   readonly chunks: Chunk[]
 }
@@ -61,7 +60,6 @@ export class BatchEncoder {
   }
 
   #encodeAlone(outlet: Outlet): Uint8Array {
-    if (!outlet.isCompressed) return contentOf(outlet)
     this.#inStep.delete(outlet)
     const compressor = this.#own.get(outlet) ?? new GossipCompressor()
     this.#own.set(outlet, compressor)
@@ -71,11 +69,10 @@ export class BatchEncoder {
 
 const contentOf = ({ chunks }: Outlet): Uint8Array => concat(...chunks.map(chunk => chunk.subarray()))
 
-/** Returns the compressed outlets with the batch of median length, which is the majority's if there is one. */
+/** Returns the outlets with the batch of median length, which is the majority's if there is one. */
 function withCommonBatch(outlets: readonly Outlet[]): Outlet[] {
-  const compressed = outlets.filter(({ isCompressed }) => isCompressed)
-  const common = compressed.sort((a, b) => a.chunks.length - b.chunks.length)[compressed.length >> 1]?.chunks
-  return compressed.filter(
+  const common = outlets.toSorted((a, b) => a.chunks.length - b.chunks.length)[outlets.length >> 1]?.chunks
+  return outlets.filter(
     ({ chunks }) => chunks.length === common?.length && chunks.every((chunk, index) => chunk === common[index])
   )
 }

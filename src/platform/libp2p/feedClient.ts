@@ -26,9 +26,6 @@ export interface FeedClientInit {
   isGossiping(peer: PeerId): boolean
 }
 
-/** `unsupported` is a server of an earlier release. */
-export type FeedRefusal = 'unsupported' | 'full'
-
 interface Subscription {
   peer: PeerId
   connection: Connection
@@ -36,7 +33,8 @@ interface Subscription {
   stream: Stream | null
   /** Null until the server has accepted the subscription. */
   status: ServerStatus | null
-  refusal: FeedRefusal | null
+  /** Whether the server has refused the subscription because it is full. */
+  isRefused: boolean
   /** The last `subscribe` or `unsubscribe` frame that was sent. */
   request: Uint8Array
   ticksSinceRead: number
@@ -78,8 +76,8 @@ export class FeedClient {
     return this.#subscriptions.has(connection)
   }
 
-  refusalOf(connection: Connection): FeedRefusal | null {
-    return this.#subscriptions.get(connection)?.refusal ?? null
+  isRefusedBy(connection: Connection): boolean {
+    return this.#subscriptions.get(connection)?.isRefused === true
   }
 
   /**
@@ -113,9 +111,9 @@ export class FeedClient {
   tick(): void {
     for (const subscription of this.#subscriptions.values()) {
       subscription.ticksSinceWrite++
-      if (++subscription.ticksSinceRead <= FEED_SERVER_TIMEOUT_TICKS || subscription.refusal === 'unsupported') continue
+      if (++subscription.ticksSinceRead <= FEED_SERVER_TIMEOUT_TICKS) continue
       this.#subscriptions.delete(subscription.connection)
-      if (subscription.refusal === null) subscription.connection.abort(new Error('the server is silent'))
+      if (!subscription.isRefused) subscription.connection.abort(new Error('the server is silent'))
     }
   }
 
@@ -164,7 +162,7 @@ export class FeedClient {
       connection,
       stream: null,
       status: null,
-      refusal: null,
+      isRefused: false,
       request: new Uint8Array(),
       ticksSinceRead: 0,
       ticksSinceWrite: 0,
@@ -189,12 +187,11 @@ export class FeedClient {
       await this.#read(subscription, stream)
       closeStream(stream)
     } catch (error) {
-      if (asError(error).name === 'UnsupportedProtocolError') subscription.refusal = 'unsupported'
       subscription.stream?.abort(asError(error))
     }
     Object.assign(subscription, { stream: null, status: null })
     if (!isCurrent()) return
-    if (subscription.refusal === null) connection.abort(new Error('the server has ended the feed'))
+    if (!subscription.isRefused) connection.abort(new Error('the server has ended the feed'))
     this.#init.onChange()
   }
 
@@ -207,7 +204,7 @@ export class FeedClient {
         this.#send(subscription, encodeFeedFrame({ kind: 'alive' }))
       const frame = decodeFeedFrame(bytes)
       if (frame?.kind === 'full') {
-        subscription.refusal = 'full'
+        subscription.isRefused = true
         return
       }
       if (frame?.kind === 'status' && JSON.stringify(frame) !== JSON.stringify(subscription.status)) {

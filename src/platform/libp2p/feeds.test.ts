@@ -107,11 +107,6 @@ async function startServer({
   return Object.assign(new TestNode(network), { address: localAddress }).start()
 }
 
-async function startServerWithoutFeeds(): Promise<TestNode> {
-  const serve = vi.spyOn(FeedServer.prototype, 'serve').mockResolvedValue()
-  return startServer().finally(() => serve.mockRestore())
-}
-
 async function startTab(servers: TestNode[], feed: Feed | null, secretKey = newKey()): Promise<TestNode> {
   const network = await createTabNetwork({
     secretKey,
@@ -411,21 +406,5 @@ describe('a follower', () => {
     const second = await startServer({ secretKey, listenPort: Number(first.address.split('/')[4]) })
     second.broadcast('header 9', 'headers')
     await node.hasFeed('header 9')
-  })
-
-  it('stays in gossip with a server of an earlier release', async () => {
-    const server = await startServerWithoutFeeds()
-    const [node, member] = [await startTab([server], 'blocks'), await startTab([server], null)]
-    await node.hasLinks([server, 'gossip'], [member, 'gossip'])
-    await Promise.all([node.reaches(member), member.reaches(node)])
-  })
-
-  it('does without a server of an earlier release until no other is left', async () => {
-    const [old, current] = [await startServerWithoutFeeds(), await startServer()]
-    const node = await startTab([old, current], 'blocks')
-    await Promise.all([node.hasLinks([current, 'blocks']), old.hasLinks()])
-    await current.network.stop()
-    await node.hasLinks([old, 'gossip'])
-    await old.reaches(node)
   })
 })

@@ -27,9 +27,9 @@ export interface FollowerInit {
   relays: readonly string[]
 }
 
-/** `RelayManager` asks for a reservation only at a server that offers no feeds. */
+/** A reservation serves gossip, in which a follower takes no part. */
 const NO_RESERVATIONS: Reservations = {
-  reserve: () => Promise.reject(new Error('the server runs an earlier release, which this node cannot follow')),
+  reserve: () => Promise.reject(new Error('a follower holds no reservation')),
   forget: () => undefined
 }
 

@@ -68,7 +68,7 @@ export class IceServerCache {
   }
 }
 
-/** @returns null if the relay gives no valid answer. Released servers do not know the protocol. */
+/** @returns null if the relay gives no valid answer */
 async function ask(relay: Connection, networkId: string): Promise<IceServer[] | null> {
   const signal = AbortSignal.timeout(ANSWER_TIMEOUT_MS + roundTripsMs(relay, 2))
   const stream = await relay.newStream(iceServerProtocol(networkId), { signal }).catch(() => null)

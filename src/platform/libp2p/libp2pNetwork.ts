@@ -340,8 +340,6 @@ export class Libp2pNetwork implements Network {
     // Gossipsub does not apply its graylist to direct peers.
     if (this.#isBlocked(from)) return TopicValidatorResult.Ignore
     this.#liveness.recordMessage(from, Date.now())
-    // A server of an earlier release does not compress, so the gate does not report its gossip.
-    this.#router.noteGossip(from)
     const size = message.data.length - NONCE_BYTES
     if (size < 0 || size > MAX_GOSSIP_BYTES) return TopicValidatorResult.Reject
     // Ask before verifying, because the server's copy may arrive in the meantime.

@@ -6,19 +6,16 @@
  * A frame holds lines of the form `<peer|relay> <peer id> <value>`, and a line without a value
  * deletes its entry. A peer's value is `forwarded` if the relay forwards gossip to and from that
  * peer, and `connected` otherwise. A relay entry lists the addresses of another server of the room.
- *
- * Version 1 of the protocol, which released tabs and servers use, has no values and no changes:
- * every frame lists the ids of the other peers, one per line.
  */
 import type { Connection, Libp2p, Stream } from '@libp2p/interface'
 import { publicKeyOfPeerId } from '#node/peerIds'
 import { asError, readFrames, writeFrame } from './frames'
 import { MAX_RELAY_ADDRESSES, MAX_RELAYS, MAX_TABS_PER_RELAY } from './limits'
-import { directoryProtocol, peerListProtocol } from './protocols'
+import { directoryProtocol } from './protocols'
 
 /** The only frame kind. */
 const DIRECTORY_FRAME = 0
-/** Maximum number of lines in a frame. A released tab rejects a longer list of peer ids. */
+/** Maximum number of lines in a frame. */
 const MAX_FRAME_LINES = 256
 /** Maximum size of a frame. A peer's line takes 68 bytes, and the rest is for relay addresses. */
 const MAX_FRAME_BYTES = 32 * 1024
@@ -50,8 +47,6 @@ const usableAddresses = (addresses: readonly string[]): string[] =>
 
 interface Subscriber {
   stream: Stream
-  /** Whether the subscriber speaks only version 1. */
-  wantsFullList: boolean
   /** The keys of the entries that have changed since they were last sent to this subscriber. */
   changed: Set<string>
   isSending: boolean
@@ -75,9 +70,9 @@ export class PeerDirectory {
     onUnsubscribe: (connection: Connection) => void
   ): Promise<void> {
     await libp2p.handle(
-      [directoryProtocol(networkId), peerListProtocol(networkId)],
+      directoryProtocol(networkId),
       (stream, connection) => {
-        this.#subscribe(connection.remotePeer.toString(), stream, stream.protocol === peerListProtocol(networkId))
+        this.#subscribe(connection.remotePeer.toString(), stream)
         stream.addEventListener('close', () => onUnsubscribe(connection))
         onSubscribe(connection)
       },
@@ -87,9 +82,8 @@ export class PeerDirectory {
 
   /** Publishes the set of peers to and from which this relay forwards gossip. */
   setForwarded(forwarded: ReadonlySet<string>): void {
-    // A version 1 tab keeps gossiping over its relayed links, so its peers have to do the same.
-    for (const [peer, { wantsFullList }] of this.#subscribers)
-      this.#set(`peer ${peer}`, forwarded.has(peer) && !wantsFullList ? 'forwarded' : 'connected')
+    for (const peer of this.#subscribers.keys())
+      this.#set(`peer ${peer}`, forwarded.has(peer) ? 'forwarded' : 'connected')
   }
 
   /** Lists another server of the room, so that tabs can stay connected if this one stops. */
@@ -109,11 +103,11 @@ export class PeerDirectory {
     return [...this.#relays].map(peer => `relay ${peer} ${this.#entries.get(`relay ${peer}`)}`).join('\n')
   }
 
-  #subscribe(peer: string, stream: Stream, wantsFullList: boolean): void {
+  #subscribe(peer: string, stream: Stream): void {
     const previous = this.#subscribers.get(peer)
     if (!previous && this.#subscribers.size >= MAX_TABS_PER_RELAY)
       return stream.abort(new Error('the peer directory of this relay is full'))
-    const subscriber = { stream, wantsFullList, changed: new Set(this.#entries.keys()), isSending: false }
+    const subscriber = { stream, changed: new Set(this.#entries.keys()), isSending: false }
     this.#subscribers.set(peer, subscriber)
     previous?.stream.abort(new Error('replaced by a newer stream'))
     stream.addEventListener('close', () => {
@@ -122,28 +116,28 @@ export class PeerDirectory {
       this.#set(`peer ${peer}`, undefined)
     })
     this.#set(`peer ${peer}`, 'connected')
-    void this.#send(peer, subscriber)
+    void this.#send(subscriber)
   }
 
   #set(key: string, value: string | undefined): void {
     if (this.#entries.get(key) === value) return
     if (value === undefined) this.#entries.delete(key)
     else this.#entries.set(key, value)
-    for (const [peer, subscriber] of this.#subscribers) {
+    for (const subscriber of this.#subscribers.values()) {
       subscriber.changed.add(key)
-      void this.#send(peer, subscriber)
+      void this.#send(subscriber)
     }
   }
 
   /** Sends a subscriber its pending changes, with at most one write in flight. */
-  async #send(peer: string, subscriber: Subscriber): Promise<void> {
+  async #send(subscriber: Subscriber): Promise<void> {
     if (subscriber.isSending) return
     subscriber.isSending = true
     try {
       // Let the caller finish, because it may be changing many entries.
       await Promise.resolve()
       while (subscriber.changed.size > 0) {
-        const body = new TextEncoder().encode(this.#takeLines(peer, subscriber).join('\n'))
+        const body = new TextEncoder().encode(this.#takeLines(subscriber).join('\n'))
         await writeFrame(subscriber.stream, DIRECTORY_FRAME, body, AbortSignal.timeout(WRITE_TIMEOUT_MS))
         if (subscriber.changed.size === 0)
           await new Promise(resolve => setTimeout(resolve, COALESCE_MS_PER_SUBSCRIBER * this.#subscribers.size))
@@ -155,11 +149,7 @@ export class PeerDirectory {
     }
   }
 
-  #takeLines(peer: string, { changed, wantsFullList }: Subscriber): string[] {
-    if (wantsFullList) {
-      changed.clear()
-      return [...this.#subscribers.keys()].filter(other => other !== peer).slice(0, MAX_FRAME_LINES)
-    }
+  #takeLines({ changed }: Subscriber): string[] {
     const keys = [...changed].slice(0, MAX_FRAME_LINES)
     for (const key of keys) changed.delete(key)
     return keys.map(key => (this.#entries.has(key) ? `${key} ${this.#entries.get(key)}` : key))
@@ -180,13 +170,10 @@ export async function followDirectory(
   let stream: Stream | null = null
   signal.addEventListener('abort', () => stream?.abort(asError(signal.reason)))
   try {
-    stream = await connection.newStream([directoryProtocol(networkId), peerListProtocol(networkId)])
+    stream = await connection.newStream(directoryProtocol(networkId))
     signal.throwIfAborted()
-    const isFullList = stream.protocol === peerListProtocol(networkId)
     for await (const { body } of readFrames(stream, MAX_FRAME_BYTES)) {
-      if (isFullList) directory.peers.clear()
-      for (const line of new TextDecoder().decode(body).split('\n'))
-        applyLine(directory, isFullList ? `peer ${line} connected` : line)
+      for (const line of new TextDecoder().decode(body).split('\n')) applyLine(directory, line)
       onChange()
     }
   } catch (error) {

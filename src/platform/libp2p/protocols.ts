@@ -16,8 +16,6 @@ export const COMPRESSED_GOSSIP_PROTOCOL = '/quorumble/gossip/1.0.0'
 export const requestProtocol = (networkId: string) => `${base(networkId)}/req/1.0.0`
 /** The protocol by which a relay lists its peers (see peerDirectory.ts). */
 export const directoryProtocol = (networkId: string) => `${base(networkId)}/peers/2.0.0`
-/** Version 1 of that protocol, which released tabs and servers use. */
-export const peerListProtocol = (networkId: string) => `${base(networkId)}/peers/1.0.0`
 /** The protocol by which a server pushes a feed to a follower (see feedFrames.ts). */
 export const feedProtocol = (networkId: string) => `${base(networkId)}/feed/1.0.0`
 /** The protocol by which a relay lists STUN and TURN servers (see iceServerExchange.ts). */

@@ -158,7 +158,7 @@ export class RelayManager {
 
   /**
    * Whether a connection may carry gossip. A node that wants a feed keeps the gossip that it has
-   * until a server accepts it, but starts gossip with a server only if that offers no feeds.
+   * until a server accepts it, but starts none with a server.
    */
   allowsGossip(connection: Connection): boolean {
     const { feeds } = this.#init
@@ -167,7 +167,7 @@ export class RelayManager {
     const relay = this.#relays.find(other => other.connection === connection)
     // A WebSocket leads to a relay, even while its dial has yet to return.
     if (relay === undefined) return transportOf(connection) !== 'websocket'
-    return relay.membership !== null || feeds.refusalOf(connection) === 'unsupported'
+    return relay.membership !== null
   }
 
   /** Whether the peer is a relay that this node is connected to. */
@@ -248,7 +248,6 @@ export class RelayManager {
       return
     }
     const status = feeds.statusOf(connection)
-    const refusal = feeds.refusalOf(connection)
     if (relay.membership !== null) {
       this.#leave(relay)
       this.#init.reservations.forget()
@@ -257,10 +256,9 @@ export class RelayManager {
       if (status !== relay.feedStatus) relay.directory.relays = parseRelayLines(status.relayLines)
       Object.assign(relay, { feedStatus: status, hasRefusedFeed: false })
       this.#markConnected(relay)
-    } else if (refusal !== null) {
+    } else if (feeds.isRefusedBy(connection)) {
       relay.hasRefusedFeed = true
-      if (refusal === 'full') this.#markFailed(relay, FULL_SERVER, now, (0.5 + Math.random()) * FULL_SERVER_RETRY_MS)
-      else this.#markFailed(relay, 'the server runs an earlier release, which this node cannot follow', now)
+      this.#markFailed(relay, FULL_SERVER, now, (0.5 + Math.random()) * FULL_SERVER_RETRY_MS)
       connection.abort(new Error('the server offers this node no feed'))
     }
   }

@@ -6,7 +6,7 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import '../../server/polyfills'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'
 import { createNode } from '../createNode'
-import { COMPRESSED_GOSSIP_PROTOCOL, GOSSIPSUB_PROTOCOL, topicName } from '../protocols'
+import { COMPRESSED_GOSSIP_PROTOCOL, topicName } from '../protocols'
 
 const NETWORK_ID = 'compression'
 const TOPIC = topicName(NETWORK_ID, 'vote')
@@ -68,13 +68,6 @@ describe('compressed gossip', { timeout: scaledTimeout(30_000) }, () => {
     server.pubsub.sendRpc(tab.libp2p.peerId.toString(), { subscriptions: [], messages: [{ topic: TOPIC, data }] })
     await vi.waitFor(() => expect(heard).toHaveBeenCalledWith(server.libp2p.peerId.toString()), eventually())
     expect(tab.received).toHaveLength(3)
-  })
-
-  it('gives way to plain gossipsub for a peer of an earlier release', async () => {
-    const pair = await connectedPair()
-    await pair[0].libp2p.unhandle(COMPRESSED_GOSSIP_PROTOCOL)
-    await expectGossipBothWays(pair)
-    expect(inboundGossip(pair[0])).toEqual([GOSSIPSUB_PROTOCOL])
   })
 
   it('resets a stream with a malformed frame, and accepts a new one', async () => {

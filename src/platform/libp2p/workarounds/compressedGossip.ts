@@ -5,18 +5,12 @@ import type { GossipBatcher } from './gossipBatcher'
 import { GossipDecompressor } from '../gossipCodec'
 import { COMPRESSED_GOSSIP_PROTOCOL, GOSSIPSUB_PROTOCOL } from '../protocols'
 
-/** Opens a batched gossip stream, which is compressed unless the peer runs an earlier release. */
-export async function openGossipStream(
-  connection: Connection,
-  gossipsubProtocols: string[],
-  batcher: GossipBatcher
-): Promise<Stream> {
-  const protocols = [COMPRESSED_GOSSIP_PROTOCOL, ...gossipsubProtocols]
-  const stream = await connection.newStream(protocols, { runOnLimitedConnection: true })
-  const isCompressed = stream.protocol === COMPRESSED_GOSSIP_PROTOCOL
+/** Opens a batched and compressed gossip stream. */
+export async function openGossipStream(connection: Connection, batcher: GossipBatcher): Promise<Stream> {
+  const stream = await connection.newStream(COMPRESSED_GOSSIP_PROTOCOL, { runOnLimitedConnection: true })
   // Gossipsub derives the features of a peer from the protocol of its outbound stream.
-  if (isCompressed) stream.protocol = GOSSIPSUB_PROTOCOL
-  return batcher.wrap(stream, isCompressed)
+  stream.protocol = GOSSIPSUB_PROTOCOL
+  return batcher.wrap(stream)
 }
 
 /**

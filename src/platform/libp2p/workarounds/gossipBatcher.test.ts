@@ -1,6 +1,7 @@
 import type { Stream } from '@libp2p/interface'
 import { beforeEach, describe, expect, it, vi } from 'vitest'
 import { GossipBatcher } from './gossipBatcher'
+import { GossipDecompressor } from '../gossipCodec'
 import { GOSSIP_BATCH_MS, MAX_GOSSIP_BATCH_MS } from '../limits'
 
 describe('GossipBatcher', () => {
@@ -9,16 +10,17 @@ describe('GossipBatcher', () => {
   let stream: Stream
 
   const open = (): Stream => {
+    const reader = new GossipDecompressor()
     const fake = {
       writeStatus: 'writable',
       send(data: Uint8Array) {
         if (fake.writeStatus !== 'writable') throw new Error('too late')
-        sent.push([...data])
+        sent.push([...Buffer.concat(reader.decompress(data))])
         return true
       },
       close: async () => void (fake.writeStatus = 'closed')
     }
-    return batcher.wrap(fake as unknown as Stream, false)
+    return batcher.wrap(fake as unknown as Stream)
   }
 
   beforeEach(() => {

@@ -58,8 +58,8 @@ export class GossipBatcher {
   }
 
   /** Makes the stream batch its writes, and returns it. */
-  wrap(stream: Stream, isCompressed: boolean): Stream {
-    const outlet: StreamOutlet = { isCompressed, chunks: [], send: stream.send.bind(stream) }
+  wrap(stream: Stream): Stream {
+    const outlet: StreamOutlet = { chunks: [], send: stream.send.bind(stream) }
     const close = stream.close.bind(stream)
     stream.send = data => {
       // Let the original `send` throw its usual error for a closed stream.

@@ -9,7 +9,7 @@ import { MIN_SHARING_STREAMS } from '../batchEncoder'
 import type { NodeParts } from '../createNode'
 import { GossipCompressor } from '../gossipCodec'
 import { forwardToAll } from './gossipForwarding'
-import { COMPRESSED_GOSSIP_PROTOCOL, topicName } from '../protocols'
+import { topicName } from '../protocols'
 
 const TOPIC = topicName('test', 'vote')
 const eventually = () => ({ timeout: scaledTimeout(20_000), interval: 20 })
@@ -30,10 +30,9 @@ it('reaches each tab once, with one compression', { timeout: scaledTimeout(60_00
     return TopicValidatorResult.Ignore
   })
   const tabs: (NodeParts & { received: string[] })[] = []
-  const join = async (isOfEarlierRelease = false): Promise<void> => {
+  const join = async (): Promise<void> => {
     const tab = { ...(await startBareNode()), received: [] as string[] }
     tabs.push(tab)
-    if (isOfEarlierRelease) await tab.libp2p.unhandle(COMPRESSED_GOSSIP_PROTOCOL)
     tab.libp2p.services.pubsub.addEventListener('message', ({ detail }) =>
       tab.received.push(Buffer.from(detail.data).toString('hex'))
     )
@@ -53,7 +52,6 @@ it('reaches each tab once, with one compression', { timeout: scaledTimeout(60_00
     for (const tab of tabs) tab.received = []
   }
 
-  await join(true)
   while (tabs.length <= MIN_SHARING_STREAMS) await join()
   await untilSubscribed()
   const compress = vi.spyOn(GossipCompressor.prototype, 'compress')

@@ -25,23 +25,19 @@ export class GossipGate {
   readonly #opening = new WeakSet<Connection>()
   readonly #batcher = new GossipBatcher()
   #topology: Topology | null = null
-  #protocols: string[] = []
   /** Called when a peer has opened its gossip stream, so that this node can open its own. */
   onStream = (): void => undefined
-  /** Called when compressed gossip arrives from a peer, even if gossipsub drops it as a duplicate. */
+  /** Called when gossip arrives from a peer, even if gossipsub drops it as a duplicate. */
   onData: (peer: string) => void = () => undefined
 
   /** Wraps the gossipsub factory so that gossipsub uses the gate's registrar. */
   wrapFactory(create: (components: GossipSubComponents) => GossipSub): (components: GossipSubComponents) => GossipSub {
-    return components => {
-      const gossip = create(
+    return components =>
+      create(
         Object.create(components, {
           registrar: { value: this.#wrapRegistrar(components.registrar) }
         }) as GossipSubComponents
       )
-      this.#protocols = gossip.protocols
-      return gossip
-    }
   }
 
   /**
@@ -57,7 +53,7 @@ export class GossipGate {
     const peer = connection.remotePeer.toString()
     if (this.#blocked.has(peer) || this.#opening.has(connection)) return
     this.#opening.add(connection)
-    const stream = await openGossipStream(connection, this.#protocols, this.#batcher).catch(() => null)
+    const stream = await openGossipStream(connection, this.#batcher).catch(() => null)
     this.#opening.delete(connection)
     if (stream === null) return
     const abortUnused = (): void => stream.abort(new Error('gossip does not need this stream'))
@@ -99,14 +95,14 @@ export class GossipGate {
       const accept: typeof handler = (stream, connection) => {
         const peer = connection.remotePeer.toString()
         if (this.#blocked.has(peer)) return stream.abort(new Error('gossip with this peer is blocked'))
-        const content =
-          stream.protocol === COMPRESSED_GOSSIP_PROTOCOL ? decompressed(stream, () => this.onData(peer)) : stream
+        const content = decompressed(stream, () => this.onData(peer))
         const handled = handler(content, withNewStream(connection, rejectNewStream))
         this.onStream()
         return handled
       }
       if (protocol === GOSSIPSUB_PROTOCOL) await registrar.handle(COMPRESSED_GOSSIP_PROTOCOL, accept, options)
-      await registrar.handle(protocol, accept, options)
+      // libp2p tells gossipsub of a disconnection only if the peer advertises one of gossipsub's own protocols.
+      await registrar.handle(protocol, stream => stream.abort(new Error('gossip must be compressed')), options)
     }
     const register: Registrar['register'] = (protocol, topology, options) => {
       this.#topology = topology
