@@ -144,7 +144,7 @@ class Room {
       await programFile('server'),
       '--data',
       this.server.dataDir,
-      '--relive',
+      '--replay',
       this.recordingPath
     ])
     expect(stdout).toMatch(/^\d+ steps replayed, and all of them match the recording/)

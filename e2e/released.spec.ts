@@ -109,7 +109,7 @@ describe('browser data from release 9675733', () => {
     report('released-progress', async () => {
       await showScreen(page, '#/lab/levels')
       await page.getByText(/^You have solved 1 of \d+ levels/).waitFor()
-      await showScreen(page, '#/lab/lessons')
+      await showScreen(page, '#/learn')
       await page.locator('a[href="#/lab/lesson/leader-or-lottery"]', { hasText: '✓' }).waitFor()
       expect(await page.locator('a[href^="#/lab/lesson/"]', { hasText: '✓' }).count()).toBe(1)
     }))
@@ -157,7 +157,7 @@ describe('browser data from release 83bdf80b', () => {
       const status = await waitForStatus(page, 'the stored chain', each => each.finalHeight >= 4, START_MS)
       expect(status).toMatchObject({ name: 'Vole-64', family: 'chaos', quorum: { validators: 4 } })
       expect(await hashAt(page, 4)).toBe('f265dc80c1041bde6f229553549c28c46a88a4b423bf49a7a1cf152295813330')
-      await showScreen(page, '#/alliances?open=goals')
+      await showScreen(page, '#/?open=goals')
       await page.locator('li.done[data-goal="ally"]').waitFor()
       await page.keyboard.press('Escape')
       await waitForStatus(page, 'new final blocks', each => each.finalHeight > status.finalHeight + 2, START_MS)
@@ -230,7 +230,7 @@ describe('browser data from release 83bdf80b', () => {
       await openFile('paxos-broken-promise.js')
       await page.getByText(DISAGREEMENT).first().waitFor()
 
-      await showScreen(page, '#/lab/lessons')
+      await showScreen(page, '#/learn')
       await showScreen(page, (await readFile(sample('83bdf80b/workbench/link.txt'), 'utf8')).trim())
       await page.getByText(/^Step 47 of 47/).waitFor()
       await page.getByText(DISAGREEMENT).first().waitFor()
@@ -296,7 +296,7 @@ describe('browser data from release a177de3b', () => {
       await page.getByText(/^Step 23 of 23/).waitFor()
       await page.getByText(APPLIED_TWICE).first().waitFor()
 
-      await showScreen(page, '#/lab/lessons')
+      await showScreen(page, '#/learn')
       await showScreen(page, '#/lab/workbench/raft')
       await page.getByLabel('Open file').setInputFiles(sample('a177de3b/workbench/counterexample.js'))
       await page.getByText(/^Step \d+ of 23/).waitFor()

@@ -117,7 +117,7 @@ describe('a room with a random leader and backup proposers (the vision family)',
   it('shows the same leader and backup proposers for the next block in every tab, and keeps that list up to date', () =>
     report('turns screen', async () => {
       const page = pages[0]!
-      await showScreen(page, '#/miner')
+      await showScreen(page, '#/chain?open=turns')
       await showTab(page)
       const heading = page.locator('section h3', { hasText: 'In line for block' })
       await heading.waitFor()

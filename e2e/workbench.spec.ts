@@ -148,7 +148,7 @@ describe('the protocol workbench', () => {
     await context.close()
     context = await newContext({ serviceWorkers: 'allow' })
     const ownHost = await startStaticServer()
-    const page = await openPage(context, `${ownHost.url}#/lab/lessons`)
+    const page = await openPage(context, `${ownHost.url}#/learn`)
     try {
       const hasCopy = () => page.evaluate(() => navigator.serviceWorker.controller !== null)
       await waitFor('the offline copy', hasCopy, Boolean, STORE_MS)

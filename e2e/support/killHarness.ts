@@ -393,7 +393,7 @@ export class KillHarness {
    */
   async #countEvidence(): Promise<number> {
     const metrics = await (await fetch(`${this.server.url}/metrics`)).text()
-    let seen = Number(/quorumble_events\{event="evidence"\} (\d+)/.exec(metrics)?.[1] ?? 0)
+    let seen = Number(/quorumble_events_total\{event="evidence"\} (\d+)/.exec(metrics)?.[1] ?? 0)
     for (const page of this.#pages) {
       const log = (await page.evaluate(() => window.quorumble!.log())) as { text: string }[]
       seen += log.filter(({ text }) => text.includes('That is evidence')).length

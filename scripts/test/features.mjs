@@ -187,7 +187,7 @@ export const FEATURES = {
     specs: [
       'app',
       'newcomer',
-      'releasedAddresses',
+      'addresses',
       'viewing',
       'longLivedTab',
       'deadWorker',

@@ -375,10 +375,10 @@ describe('GET /metrics', () => {
       'quorumble_peers{transport="webrtc"} 1',
       'quorumble_peers{transport="websocket"} 2',
       'quorumble_round_votes{rank="2"} 3',
-      'quorumble_messages_by_verdict{verdict="reject"} 1',
-      'quorumble_deliveries_failed{topic="announce"} 1',
-      'quorumble_messages_refused_by_reason{reason="too-large"} 1',
-      'quorumble_events{event="votesCast"} 9',
+      'quorumble_messages_by_verdict_total{verdict="reject"} 1',
+      'quorumble_deliveries_failed_total{topic="announce"} 1',
+      'quorumble_messages_refused_by_reason_total{reason="too-large"} 1',
+      'quorumble_events_total{event="votesCast"} 9',
       'quorumble_relay_sockets 3'
     ]) {
       expect(text.split('\n')).toContain(line)
@@ -392,7 +392,7 @@ describe('GET /metrics', () => {
       'quorumble_mining_eligible_nodes 8',
       'quorumble_mining_my_slot 2',
       'quorumble_mining_claims_total 4',
-      'quorumble_mining_blocks_produced 3',
+      'quorumble_mining_blocks_produced_total 3',
       `quorumble_mining_slot_distribution_bucket{le="0"} ${5 + more}`,
       `quorumble_mining_slot_distribution_bucket{le="1"} ${7 + more}`,
       `quorumble_mining_slot_distribution_bucket{le="6"} ${8 + more}`,

@@ -83,16 +83,15 @@ describe('the Prometheus conventions', () => {
     const families = [...text.matchAll(/^# HELP (\w+) (.*)\n# TYPE \1 (\w+)$/gm)].map(([, name, help, type]) => ({
       name: name!,
       help: help!,
-      type: type!,
-      replacement: /^Deprecated: use (?:sum\()?(\w+)/.exec(help!)?.[1]
+      type: type!
     }))
     return { text, families }
   }
 
-  it('hold for every name that is not deprecated', async () => {
+  it('hold for every name', async () => {
     const { text, families } = await scrape()
     expect(families).toHaveLength(text.match(/^# TYPE /gm)!.length)
-    for (const { name, help, type } of families.filter(({ replacement }) => replacement === undefined)) {
+    for (const { name, help, type } of families) {
       expect(name).toMatch(/^[a-z]+(_[a-z0-9]+)+$/)
       expect(name, 'times are in seconds and sizes in bytes').not.toMatch(/_(ms|milliseconds|minutes|[kmg]i?b)(_|$)/)
       expect(help, name).not.toBe('')
@@ -101,35 +100,17 @@ describe('the Prometheus conventions', () => {
     }
   })
 
-  it('give each deprecated name a replacement, and each counter the value of its alias', async () => {
-    const { text, families } = await scrape()
-    const samples = (name: string) => [...text.matchAll(new RegExp(`^${name}([{ ].*)$`, 'gm'))].map(match => match[1])
-    for (const { name, replacement } of families.filter(family => family.replacement !== undefined)) {
-      expect(families.map(family => family.name)).toContain(replacement)
-      if (replacement === `${name}_total`) expect(samples(replacement)).toEqual(samples(name))
-    }
-    expect(samples('quorumble_events_total')).toEqual(['{event="votesCast"} 9'])
-    expect(Number(samples('quorumble_worst_tick_gap_seconds'))).toBe(
-      Number(samples('quorumble_worst_tick_gap_ms')) / 1000
-    )
-  })
+  it('give a counter the node’s total, however often it is scraped', async () =>
+    expect((await scrape()).text).toContain('quorumble_events_total{event="votesCast"} 9\n'))
 
   it('escape label values', async () =>
     expect((await scrape({ 'a"b\\c\nd': 1 })).text).toContain(String.raw`quorumble_events_total{event="a\"b\\c\nd"} 1`))
 
-  it(
-    'pass `promtool check metrics`, apart from deprecated names',
-    { tags: 'slow', timeout: scaledTimeout(180_000) },
-    async ({ skip }) => {
-      const promtool = findPromtool()
-      if (promtool === undefined) return skip('promtool is not on the PATH. It comes with Prometheus.')
-      const { text, families } = await scrape({ 'a"b\\c\nd': 1 })
-      const { status, stdout, stderr } = spawnSync(promtool, ['check', 'metrics'], { input: text, encoding: 'utf8' })
-      const deprecated = families.filter(({ replacement }) => replacement !== undefined).map(({ name }) => name)
-      const findings = `${stdout}${stderr}`.split('\n').filter(line => line !== '')
-      expect(findings.filter(line => !deprecated.includes(line.split(' ')[0]!))).toEqual([])
-      // promtool exits with 3 if it has parsed the text and has only remarks about names.
-      expect(status).toBe(3)
-    }
-  )
+  it('pass `promtool check metrics`', { tags: 'slow', timeout: scaledTimeout(180_000) }, async ({ skip }) => {
+    const promtool = findPromtool()
+    if (promtool === undefined) return skip('promtool is not on the PATH. It comes with Prometheus.')
+    const { text } = await scrape({ 'a"b\\c\nd': 1 })
+    const { status, stdout, stderr } = spawnSync(promtool, ['check', 'metrics'], { input: text, encoding: 'utf8' })
+    expect({ status, findings: `${stdout}${stderr}`.trim() }).toEqual({ status: 0, findings: '' })
+  })
 })

@@ -38,9 +38,6 @@ interface Definition {
   read: Read<number | Record<string, number>>
 }
 
-/** The help text of a name that breaks the conventions and stays for existing dashboards. */
-const deprecatedFor = (replacement: string): string => `Deprecated: use ${replacement}.`
-
 /**
  * Caches the node's views for the current turn of the event loop. A scrape reads about thirty
  * values, and the node should derive each view only once for them.
@@ -101,12 +98,7 @@ export function createMetrics(
   const gauge = (name: string, help: string, read: Read<number>): void => register(Gauge, { name, help, read })
   const labelledGauge = (name: string, help: string, label: string, read: Read<Record<string, number>>): void =>
     register(Gauge, { name, help, label, read })
-  /** Registers the counter `<name>_total`, and the gauge `<name>` that earlier releases offered. */
-  const counterWithAlias = (definition: Definition): void => {
-    const total = `${definition.name}_total`
-    register(Counter, { ...definition, name: total })
-    register(Gauge, { ...definition, help: deprecatedFor(`quorumble_${total}`) })
-  }
+  const counter = (definition: Definition): void => register(Counter, definition)
 
   gauge('height', 'Height of the head.', n => n.status().height)
   gauge('final_height', 'Height of the latest final block.', n => n.status().finalHeight)
@@ -141,13 +133,13 @@ export function createMetrics(
     n => n.slices().storage.problems.length
   )
   gauge('state_cache_states', 'States in the in-memory state cache.', n => n.slices().storage.cache.states)
-  counterWithAlias({
-    name: 'state_cache_hits',
+  counter({
+    name: 'state_cache_hits_total',
     help: 'State cache hits since the start.',
     read: n => n.slices().storage.cache.hits
   })
-  counterWithAlias({
-    name: 'state_cache_misses',
+  counter({
+    name: 'state_cache_misses_total',
     help: 'State cache misses since the start.',
     read: n => n.slices().storage.cache.misses
   })
@@ -182,15 +174,13 @@ export function createMetrics(
     'Weight of the validators that were seen in recent rounds.',
     n => n.status().quorum.present
   )
-  gauge('stored_blocks', deprecatedFor('quorumble_store_blocks'), n => n.slices().storage.blocks)
   gauge(
     'worst_tick_gap_seconds',
     'Longest gap between two ticks in the last minute.',
     n => n.slices().info.worstGapMs / 1000
   )
-  gauge('worst_tick_gap_ms', deprecatedFor('quorumble_worst_tick_gap_seconds'), n => n.slices().info.worstGapMs)
-  counterWithAlias({
-    name: 'signatures',
+  counter({
+    name: 'signatures_total',
     help: 'Signature checks since the start, by source: known (cache), here (main thread) or elsewhere (compute thread).',
     label: 'verdict',
     read: n => ({ ...n.slices().info.signatures })
@@ -205,8 +195,8 @@ export function createMetrics(
   labelledGauge('round_votes', 'Notarisation votes seen in the current round, by candidate rank.', 'rank', n =>
     Object.fromEntries((n.slices().round?.candidates ?? []).map(candidate => [candidate.rank, candidate.votes]))
   )
-  counterWithAlias({
-    name: 'messages_by_verdict',
+  counter({
+    name: 'messages_by_verdict_total',
     help: 'Messages from peers since the start, by verdict.',
     label: 'verdict',
     read: n => {
@@ -214,21 +204,21 @@ export function createMetrics(
       return { accept, ignore, reject }
     }
   })
-  counterWithAlias({
-    name: 'messages_refused_by_reason',
+  counter({
+    name: 'messages_refused_by_reason_total',
     help: 'Messages not accepted since the start, by reason.',
     label: 'reason',
     read: n => n.slices().info.verdicts.reasons
   })
   for (const count of ['messages', 'sent', 'failed', 'unheard'] as const)
-    counterWithAlias({
-      name: `deliveries_${count}`,
+    counter({
+      name: `deliveries_${count}_total`,
       help: DELIVERY_HELP[count],
       label: 'topic',
       read: n => Object.fromEntries(Object.entries(n.slices().info.deliveries).map(([topic, of]) => [topic, of[count]]))
     })
-  counterWithAlias({
-    name: 'events',
+  counter({
+    name: 'events_total',
     help: 'Node events since the start, by name.',
     label: 'event',
     read: n => ({ ...n.counters })
@@ -243,13 +233,13 @@ export function createMetrics(
     'Rank of this node at the next height: 0 for the winner, k for backup k, -1 if unranked.',
     n => n.mining().my_slot ?? -1
   )
-  register(Counter, {
+  counter({
     name: 'mining_claims_total',
     help: 'Turns that this node has claimed since the start.',
     read: n => n.mining().claims_total
   })
-  counterWithAlias({
-    name: 'mining_blocks_produced',
+  counter({
+    name: 'mining_blocks_produced_total',
     help: 'Claimed blocks that this node has published since the start.',
     read: n => n.mining().blocks_produced
   })
@@ -275,14 +265,12 @@ export function createMetrics(
   return registry
 }
 
-/** Creates prom-client's default metrics, three of which are gauges with a counter's suffix. */
+/** Creates prom-client's default metrics, without three sums that are gauges with a counter's suffix. */
 function createProcessMetrics(): Registry {
   const registry = new Registry()
   collectDefaultMetrics({ register: registry })
-  for (const metric of registry.getMetricsAsArray()) {
-    const byType = /^(nodejs_active_\w+)_total$/.exec(metric.name)?.[1]
-    if (byType !== undefined) metric.help = deprecatedFor(`sum(${byType})`)
-  }
+  for (const { name } of registry.getMetricsAsArray())
+    if (/^nodejs_active_\w+_total$/.test(name)) registry.removeSingleMetric(name)
   return registry
 }
 

@@ -59,13 +59,6 @@ describe('readOptions', () => {
     expect(readOptions(['--carry-on'], { QUORUMBLE_CARRY_ON: '0' })).toMatchObject({ carriesOn: true })
   })
 
-  it('accepts --relive as an alias of --replay, and lists only --replay in the help', () => {
-    for (const flag of ['--replay', '--relive'])
-      expect(readOptions([flag, 'run.jsonl'], {})).toMatchObject({ replay: 'run.jsonl' })
-    expect(HELP).toContain('--replay <file>')
-    expect(HELP).not.toContain('--relive')
-  })
-
   it('lists each flag in the help with its environment variable', () => {
     expect(HELP).toMatch(/^ {2}--port <number> +PORT +TCP port/m)
     expect(HELP).toMatch(/^ {2}--new-network +QUORUMBLE_NEW_NETWORK=1 /m)

@@ -198,7 +198,7 @@ export function readOptions(
     forcesRestart: flags['re-anchor'] ?? false,
     log: readLogLevel(flags.log),
     record: flags.record || null,
-    replay: flags.replay ?? flags.relive ?? null,
+    replay: flags.replay ?? null,
     transfer: readTransfer(flags.export, flags.import, flags['with-key'] ?? false, flags['without-history'] ?? false),
     ...readPassphrase(env),
     openKey: flags['open-key'] ?? false

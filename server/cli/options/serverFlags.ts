@@ -166,8 +166,6 @@ export const SERVER_FLAGS = {
     help: 'record all inputs of this node to a file; the key is not included'
   },
   replay: { value: '<file>', help: 'replay a recording with the key in the data folder, compare every step and exit' },
-  // An alias of --replay that earlier releases offered.
-  relive: { value: '<file>' },
   'open-key': { help: 'remove the passphrase and store the key unencrypted' },
   help: HELP_FLAG
 } as const satisfies FlagTable

@@ -4,7 +4,6 @@ import { createGenesis } from '#core/chain/genesis'
 import { quorumWeight } from '#core/state/worldState'
 import { roomTerms } from '#node/views/nodeViews'
 import { CHAPTERS, tolerated } from '../../i18n/learn/learn'
-import { currentAddress } from '../../session/navigation/movedAddresses'
 import { parseRoute } from '../../session/navigation/routes'
 import { FakeNetwork } from '../../testing/fakeBackend'
 import { messageHref } from '../../session/navigation/learnLinks'
@@ -94,11 +93,9 @@ describe('the concept chapters', () => {
     }
   })
 
-  it('links only to the current address of an existing screen', () => {
-    for (const [, href] of CHAPTERS.flatMap(({ links }) => links)) {
+  it('links only to existing screens', () => {
+    for (const [, href] of CHAPTERS.flatMap(({ links }) => links))
       expect(parseRoute(href).screen, href).not.toBe('unknown')
-      expect(currentAddress(href)).toBe(href)
-    }
   })
 })
 

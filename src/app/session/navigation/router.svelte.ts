@@ -2,7 +2,6 @@
  * Exposes the current route as reactive state. Routes live in the URL hash, so back, forward and
  * bookmarks work on any static host.
  */
-import { currentAddress } from './movedAddresses'
 import type { Route } from './routes'
 import { parseRoute } from './routes'
 
@@ -23,7 +22,7 @@ interface Visit {
 }
 
 export class Router {
-  route = $state.raw<Route>(parseRoute(currentAddress(globalThis.location.hash)))
+  route = $state.raw<Route>(parseRoute(globalThis.location.hash))
   readonly #visits = new Map<number, Visit>()
   #visit: Visit = { y: 0, screenState: {} }
   /** The address of the current visit. `location.hash` changes before the router is told. */
@@ -62,8 +61,7 @@ export class Router {
    */
   #enterVisit(): void {
     const { visit = Date.now() } = (history.state ?? {}) as { visit?: number }
-    const address = currentAddress(location.hash)
-    history.replaceState({ visit }, '', address === location.hash ? undefined : address)
+    history.replaceState({ visit }, '')
     this.#hash = location.hash
     this.#visit = this.#visits.get(visit) ?? { y: 0, screenState: {} }
     this.#visits.set(visit, this.#visit)

@@ -1,4 +1,4 @@
-/** Opens every screen address and shortcut that a release offered, and checks what the page shows. */
+/** Opens every screen address and shortcut, and checks what the page shows. */
 import { readFileSync } from 'node:fs'
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
@@ -38,7 +38,6 @@ const SCREENS: Row[] = [
   ['#/', 'Live', /block #\d+/],
   ['#/chain', 'Blocks', /^Blocks/],
   ['#/chain/block/1', 'Blocks', /^Block #1/],
-  ['#/miner', 'Blocks', /Turns/],
   ['#/proof', 'Blocks', /^Proof/],
   ['#/proof/example', 'Blocks', /^Proof/],
   ['#/proof/block/1', 'Blocks', /^Proof/],
@@ -59,14 +58,11 @@ const SCREENS: Row[] = [
   ['#/learn/protocols', 'Reference', /^Real protocols/],
   ['#/learn/messages', 'Reference', /^Message formats/],
   ['#/learn/messages/vote', 'Reference', /^Message formats/],
-  ['#/learn/syllabus', 'Teach', /^How to run a class/],
   ['#/learn/teach', 'Teach', /^How to run a class/],
-  ['#/lab/lessons', 'Course', /^A course in consensus/],
   ['#/lab/levels', 'Course', /^A course in consensus/],
   ...[...LESSONS, ...upTo(12)].map((name): Row => [`#/lab/lesson/${name}`, 'Course', /^(?!A course in)./]),
   ...upTo(20).map((level): Row => [`#/lab/level/${level}`, 'Course', /^(?!A course in)./]),
   ...EXERCISES.map((id): Row => [`#/lab/exercise/${id}`, 'Course', /^(?!A course in)./]),
-  ['#/experiment', 'Simulator', /block/],
   ['#/lab', 'Simulator', /block/],
   ['#/lab/room', 'Simulator', /./],
   ['#/lab/rules', 'Simulator', /rules/i],
@@ -95,28 +91,21 @@ const SECTIONS: Row[] = [
   ['#/agent?open=attempts', 'Agent', /Attempts/],
   ['#/agent?open=social', 'Agent', /Scores/],
   ['#/agent?open=presets', 'Agent', /^Agent/],
-  ['#/agent?open=tips', 'Live', /Goals/],
-  ['#/alliances?open=goals', 'Live', /Goals/],
   ['#/alliances?open=standings', 'Allies', /Standings/],
   ['#/alliances?open=influence', 'Allies', /[Ii]nfluence/],
   ['#/alliances?open=suggestions', 'Allies', /whom to ask/],
   ['#/alliances?open=reasons', 'Allies', /whom to ask/],
   ['#/alliances?open=answers', 'Allies', /whom to ask/],
   ['#/alliances?open=alliances', 'Allies', /alliances/],
-  ['#/alliances?open=drama', 'Allies', /alliances/],
   ['#/alliances?open=conflicts', 'Allies', /Conflicts/],
   ['#/alliances?open=trust', 'Allies', /trust/],
-  ['#/node?open=room', 'Blocks', /rules/i],
-  ['#/node?open=transfer', 'Account', /^Account/],
-  ['#/node?open=deposit', 'Account', /^Account/],
+  ['#/chain?open=room', 'Blocks', /rules/i],
+  ['#/you', 'Account', /^Account/],
+  ['#/you?open=deposit', 'Account', /^Account/],
   ['#/node?open=membership', 'Node', /Membership/],
-  ['#/node?open=role', 'Node', /Membership/],
   ['#/node?open=peers', 'Node', /Connections/],
-  ['#/node?open=transports', 'Node', /Connections/],
   ['#/node?open=storage', 'Node', /Storage/],
   ['#/node?open=diagnostics', 'Node', /Diagnostics/],
-  ['#/node?open=identity', 'Node', /Diagnostics/],
-  ['#/node?open=log', 'Node', /Diagnostics/],
   ['#/node?open=stop', 'Node', /Stop or erase/],
   ['#/lab/workbench?open=reference', 'Write a protocol', /API reference/],
   ['#/lab/workbench?open=search', 'Write a protocol', /Search settings/]
@@ -183,7 +172,7 @@ async function leaveScreen(): Promise<void> {
   await page.getByRole('heading', { name: 'Screen not found' }).waitFor()
 }
 
-describe('a released address', () => {
+describe('an address', () => {
   it.each([...SCREENS, ...SECTIONS])('%s opens under %s', (...row) =>
     report(`address ${row[0].slice(0, 40)}`, async () => {
       await leaveScreen()
@@ -191,17 +180,6 @@ describe('a released address', () => {
       expect((await waitForScreen(row)).tab).toBe(row[1])
     })
   )
-
-  it('is redirected when it loads the page, and leaves no step for the Back button', async () => {
-    const visitor = await openPage(await (await sharedBrowser()).newContext(), `${server.url}/#/learn/syllabus?utm=1`)
-    await waitForScreen(['the syllabus', 'Teach', /class/], visitor)
-    expect(new URL(visitor.url()).hash).toBe('#/learn/teach')
-    await showScreen(visitor, '#/experiment')
-    await waitForScreen(['the practice room', 'Simulator', /block/], visitor)
-    await visitor.goBack()
-    await waitForScreen(['going back', 'Teach', /class/], visitor)
-    await visitor.context().close()
-  })
 
   it('of a room or a class opens its own page', async () => {
     const context = await (await sharedBrowser()).newContext()
@@ -220,7 +198,7 @@ describe('a released address', () => {
   })
 })
 
-it.each(SHORTCUTS)('the released shortcut %s opens %s', (...row) =>
+it.each(SHORTCUTS)('the shortcut %s opens %s', (...row) =>
   report(`shortcut ${row[0]}`, async () => {
     await leaveScreen()
     await page.keyboard.press(row[0])
@@ -228,6 +206,6 @@ it.each(SHORTCUTS)('the released shortcut %s opens %s', (...row) =>
   })
 )
 
-it('no released address causes an error in the page', () => {
+it('no address causes an error in the page', () => {
   expect(consoleOf(page).filter(line => line.startsWith('uncaught'))).toEqual([])
 })
