@@ -146,7 +146,7 @@ describe('a classroom lesson', () => {
       await waitForProjector('now', /^6 students have joined/)
       const [file] = await Promise.all([teacher.waitForEvent('download'), press(teacher, 'Save the class as a file')])
       const saved = JSON.parse(await readFile(await file.path(), 'utf8')) as { format: string; frames: unknown[] }
-      expect([saved.format, saved.frames.length > 10]).toEqual(['quorumble-class', true])
+      expect([saved.format, saved.packedFrames.length > 10]).toEqual(['quorumble-class', true])
       const past = await room.visit(`${server.url}/#/class/past`)
       await past.getByLabel('Open a saved class').setInputFiles(await file.path())
       await past.getByText('Replay: the class as it was').waitFor()

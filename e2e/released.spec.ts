@@ -100,7 +100,7 @@ describe('browser data from release 9675733', () => {
       })
       expect(await hashAt(page, 25)).toBe('4e3ce36c19eaa7052ecce8be1987fa7eff6ee7f364cd19bf031a1cd42dd414a7')
       expect(await waitForPlots(page, 'the stored plot', plot => plot.state === 'whole')).toMatchObject([
-        { bytes: 1081344, mended: 0, trouble: null }
+        { bytes: 1081344, repairedParts: 0, problem: null }
       ])
       await waitForStatus(page, 'a new final block', each => each.finalHeight > 26, START_MS)
     }))

@@ -412,9 +412,9 @@ for (const expected of RELEASES)
               state: 'whole',
               bytes: 1081344,
               repairedParts: 0,
-              mended: 0,
+              repairedParts: 0,
               problem: null,
-              trouble: null,
+              problem: null,
               ...expected.serverPlot
             }
           ])
@@ -429,9 +429,9 @@ for (const expected of RELEASES)
           ...expected.miner.plot,
           state: 'whole',
           repairedParts: 0,
-          mended: 0,
+          repairedParts: 0,
           problem: null,
-          trouble: null
+          problem: null
         }
         await expect.poll(async () => (await miner.node.space(null)).value.plots, POLL).toMatchObject([plot])
         await expect.poll(() => miner.node.status().finalHeight, POLL).toBeGreaterThan(rooms['spacetime-plot'].height)

@@ -74,25 +74,6 @@ describe('docs/openapi.json', () => {
     expect(violations, 'run "npm run api -- --write"').toEqual([])
   })
 
-  it.each([
-    ['parted', 'divergence'],
-    ['seat', 'registration'],
-    ['feesToMakerMilli', 'feesToProposerPermille'],
-    ['letters', 'joinCode'],
-    ['wish', 'signedCommand'],
-    ['woundTo', 'rewoundTo']
-  ])('marks `%s` as deprecated, and a real server gives it the value of `%s`', (alias, name) => {
-    const declarations = objectsIn(openApi.components).filter(properties => alias in properties)
-    expect(declarations).not.toEqual([])
-    for (const properties of declarations)
-      expect(properties[alias]).toMatchObject({ deprecated: true, description: `Use \`${name}\`.` })
-
-    const bodies = answers.filter(({ endpoint }) => endpoint.id !== 'getOpenApi').map(({ body }) => body)
-    const owners = objectsIn(bodies).filter(owner => name in owner)
-    expect(owners).not.toEqual([])
-    for (const owner of owners) expect(owner).toHaveProperty(alias, owner[name])
-  })
-
   it('lists the code of each error under its status', () => {
     const failed = answers.filter(({ status }) => status >= 400)
     expect(failed).toMatchObject(FAILURES.map(([, , status, code]) => ({ status, body: { code } })))

@@ -5,7 +5,6 @@ export interface Schema {
   $ref?: string
   type?: string
   description?: string
-  deprecated?: boolean
   const?: unknown
   enum?: unknown[]
   pattern?: string
@@ -138,8 +137,6 @@ export class TypeSchemas {
   }
 
   #describe(symbol: ts.Symbol): Schema {
-    const deprecation = symbol.getJsDocTags(this.#checker).find(({ name }) => name === 'deprecated')
-    if (deprecation !== undefined) return { description: ts.displayPartsToString(deprecation.text), deprecated: true }
     const text = ts.displayPartsToString(symbol.getDocumentationComment(this.#checker))
     return text === '' ? {} : { description: text.replace(/\r?\n(?![\n-])/g, ' ') }
   }

@@ -142,12 +142,8 @@ describe('/api/class', () => {
     expect(opened.advertised!.localUrl).toBe('http://127.0.0.1:8080/')
     await moveTo(ON_HOTSPOT)
     const { advertised } = await get(`?wall&since=${opened.board!.serial}`)
-    for (const { address, joinCode, letters } of [advertised!, (await get('')).board!])
-      expect([address, addressOfJoinCode(joinCode), letters]).toEqual([
-        '192.168.60.7:8080',
-        '192.168.60.7:8080',
-        joinCode
-      ])
+    for (const { address, joinCode } of [advertised!, (await get('')).board!])
+      expect([address, addressOfJoinCode(joinCode)]).toEqual(['192.168.60.7:8080', '192.168.60.7:8080', joinCode])
   })
 
   it('gives pages behind a proxy a code that leads nowhere else, without affecting other pages', async () => {

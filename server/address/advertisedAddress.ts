@@ -137,7 +137,7 @@ export class AdvertisedAddress {
    * forwarded port or a domain name offers its own address, unless the teacher has chosen one.
    * @param pageUrl the base URL that the page reports, which is untrusted
    */
-  seenFrom(pageUrl: string): Omit<ClassAddress, 'joinCode' | 'letters' | 'choices'> {
+  seenFrom(pageUrl: string): Omit<ClassAddress, 'joinCode' | 'choices'> {
     const page = parsePageUrl(pageUrl)
     const { current } = this
     const isIndirect = typeof page !== 'string' && current.source === 'automatic' && !this.#isDirect(page, current)

@@ -117,6 +117,6 @@ it(
     expect(signatures).toBe(1)
     for (let i = 0; i < 6; i++, now += 500) poll()
     expect([writes, (await teach()).board!.question!.answers]).toEqual([1, 299])
-    expect((await post({ token: tokens[1] })).board!.pupils, 'a page of an earlier release').toHaveLength(299)
+    expect((await post({ token: tokens[1] })).board!.pupils, 'without `brief`').toHaveLength(299)
   }
 )

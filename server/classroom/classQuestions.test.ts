@@ -52,10 +52,16 @@ function greet() {
   return post({ text, publicKey: toHex(student.publicKey), signature })
 }
 
+/** Replaces the prepared questions. */
+async function prepare(questions, more = {}) {
+  const replaces = (await teach()).prepared.revision
+  return teach({ kind: 'save', upload: 'all', from: 0, total: questions.length, questions, replaces, ...more })
+}
+
 beforeEach(async () => {
   ;[now, savedText] = [DAY_MS, '']
   start()
-  await teach({ kind: 'prepare', questions: [QUORUM, POLL] })
+  await prepare([QUORUM, POLL])
 })
 
 describe('prepared questions', () => {
@@ -63,7 +69,7 @@ describe('prepared questions', () => {
     await ask(POLL)
     start()
     expect(await askedMarks()).toEqual([false, true])
-    await teach({ kind: 'prepare', questions: [POLL, QUORUM] })
+    await prepare([POLL, QUORUM])
     expect(await askedMarks()).toEqual([true, false])
   })
 
@@ -84,18 +90,13 @@ describe('prepared questions', () => {
     expect((await post(poll)).prepared).toBeDefined()
   })
 
-  it('can arrive in parts', async () => {
-    const { prepared } = await teach({ kind: 'prepare', from: 1, questions: [QUORUM, POLL] })
-    expect(prepared!.questions).toMatchObject([QUORUM, QUORUM, POLL])
-  })
-
   it.each([
     { questions: [POLL, { ...QUORUM, correct: 2 }] },
     { questions: [{ ...POLL, options: ['a', 'b'.repeat(MAX_OPTION_LENGTH + 1)] }] },
     { questions: Array.from({ length: MAX_PREPARED_QUESTIONS + 1 }, () => POLL) },
     { questions: [POLL], from: 3 }
-  ])('stay as they were after the invalid list %#', async list => {
-    expect((await teach({ kind: 'prepare', ...list })).code).toBe('bad-question')
+  ])('stay as they were after the invalid list %#', async ({ questions, ...more }) => {
+    expect((await prepare(questions, more)).code).toBe('bad-question')
     expect((await teach()).prepared!.questions).toMatchObject([QUORUM, POLL])
   })
 })
@@ -138,13 +139,13 @@ describe('a corrected key', () => {
 
   it('counts for the open question if that is asked again, which keeps its answers', async () => {
     await teach({ kind: 'ask', about: null, ...CORRECTED, keepsAnswers: true })
-    await teach({ kind: 'prepare', questions: [QUORUM] })
+    await prepare([QUORUM])
     expect(await scored()).toEqual([[1, 1]])
   })
 
   it.each([1, null])('counts as %s once it is saved, also on screens that show the results', async correct => {
     await teach({ kind: 'reveal' })
-    const { board } = await teach({ kind: 'prepare', questions: [{ ...QUORUM, correct }] })
+    const { board } = await prepare([{ ...QUORUM, correct }])
     expect(board!.question!.correct).toBe(correct ?? undefined)
     expect(await scored()).toEqual([[1, correct]])
   })
@@ -177,7 +178,7 @@ describe('a save', () => {
   const texts = async () => (await list()).questions.map(({ text }) => text).join()
   const save = (questions: OwnQuestion[], more = {}) =>
     teach({ kind: 'save', upload: 'a', from: 0, total: questions.length, questions, ...more })
-  beforeEach(() => teach({ kind: 'prepare', questions: [] }))
+  beforeEach(() => prepare([]))
 
   it('changes nothing until its last part has arrived, even across a restart', async () => {
     await save(numbered(1, 2))

@@ -29,7 +29,7 @@ const pastOf = async room => (await room.teach()).past.classes
 
 async function holdClass() {
   const room = await serveClass()
-  await room.teach({ kind: 'prepare', questions: [POLL, QUORUM] })
+  await room.teach({ kind: 'save', upload: 'a', from: 0, total: 2, questions: [POLL, QUORUM] })
   const students = [await room.enter(5, 'Ada Quill'), await room.enter(6, 'Ben Ostrow')]
   await ask(room, { ...POLL, text: 'Will it halt?', about: 'split' }, students[1])
   await ask(room, QUORUM, ...students)

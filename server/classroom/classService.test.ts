@@ -70,7 +70,7 @@ function signedGreeting(signer, at = now, networkId = fakeStatus.networkId, name
 
 describe('/api/class', () => {
   it('reports that no class exists until the projector view or the teacher’s screen opens one', async () => {
-    expect(await get()).toEqual({ now, board: null, signedCommand: null, wish: null })
+    expect(await get()).toEqual({ now, board: null, signedCommand: null })
     expect(await post(signedGreeting(signerAt(5)))).toMatchObject({ status: 409, code: 'no-class' })
     const { board } = await get('?wall')
     expect(board).toMatchObject({ networkId: fakeStatus.networkId, pupils: [], experiment: null })
@@ -109,8 +109,14 @@ describe('/api/class', () => {
 
   it('signs the teacher’s commands with the server key, and the signature is not valid for another room', async () => {
     await post({ teacher: SECRET, do: { kind: 'begin', name: 'pause' } })
-    const { signedCommand: command, wish } = await get()
-    expect(wish, 'the deprecated alias').toEqual(command)
+    const { signedCommand: command, board: shown } = await get()
+    const askAsPage = async path => (await fetch(base + path, { headers: { 'quorumble-page': base } })).json()
+    expect(await askAsPage('?wall'), 'what an open page of the last release reads').toMatchObject({
+      wish: command,
+      board: { letters: expect.any(String), woundTo: shown.rewoundTo },
+      advertised: { letters: expect.any(String) }
+    })
+    expect((await askAsPage('/past'))[0].board).toMatchObject({ letters: expect.any(String), woundTo: null })
     const [publicKey, signature] = [command.publicKey, command.signature].map(hex =>
       Uint8Array.from(Buffer.from(hex, 'hex'))
     )

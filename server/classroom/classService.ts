@@ -21,6 +21,7 @@ import { CLASS_PATH } from '../http/endpoints'
 import type { ServerNode } from '../node/serverNode'
 import { readRequestBody } from '../http/requestBody'
 import { sendJson, sendJsonArray, sendParts } from '../http/responses'
+import { boardWithFormerNames, updateWithFormerNames } from './formerNames'
 import { isTeacher, projectorKeyOf } from './teacherSecret'
 import { updateParts } from './updateParts'
 
@@ -122,8 +123,13 @@ export class ClassService {
     const call = await readClassCall(request, path)
     const pageUrl = String(request.headers[PAGE_URL_HEADER] ?? '')
     const { body, status } = call === null ? BODY_TOO_LARGE : await this.#answerPage(call, pageUrl, node)
-    if (call?.ask === 'past') return sendJsonArray(request, response, (body as ClassFrame[]).map(encodedFrame))
-    if (status === 200) return sendParts(request, response, status, updateParts(body as ClassUpdate))
+    const isPage = pageUrl !== ''
+    if (call?.ask === 'past')
+      return sendJsonArray(request, response, (body as ClassFrame[]).map(isPage ? encodeForPage : encodeForProgram))
+    if (status === 200) {
+      const update = body as ClassUpdate
+      return sendParts(request, response, status, updateParts(isPage ? updateWithFormerNames(update) : update))
+    }
     // Close the connection after an oversized body, or its unread part would be parsed as the next
     // request.
     sendJson(request, response, status, body, call === null ? { connection: 'close' } : {})
@@ -148,24 +154,27 @@ export class ClassService {
     const seen = this.init.address.seenFrom(pageUrl)
     const { address } = seen
     const joinCode = joinCodeOfAddress(address) ?? pronounceableCodeOf(update.board?.networkId ?? node.networkId)
-    const code = { joinCode, letters: joinCode }
-    const body: ClassUpdate = { ...update, board: update.board && { ...update.board, address, ...code } }
+    const body: ClassUpdate = { ...update, board: update.board && { ...update.board, address, joinCode } }
     if (isFromTeacher) {
-      body.advertised = { ...seen, ...code, choices: this.init.address.choices }
+      body.advertised = { ...seen, joinCode, choices: this.init.address.choices }
       body.projectorKey = this.#projectorKey!
-    } else if (isFromProjector) body.advertised = { ...seen, ...code }
+    } else if (isFromProjector) body.advertised = { ...seen, joinCode }
     return { ...reply, body }
   }
 }
 
-const encodedFrames = new WeakMap<ClassFrame, BodyPart>()
-
 /** Encodes each frame of the history once, so that all responses share its bytes. */
-function encodedFrame(frame: ClassFrame): BodyPart {
-  const part = encodedFrames.get(frame) ?? new BodyPart(JSON.stringify(frame))
-  encodedFrames.set(frame, part)
-  return part
+function frameEncoder(toJson: (frame: ClassFrame) => unknown): (frame: ClassFrame) => BodyPart {
+  const encoded = new WeakMap<ClassFrame, BodyPart>()
+  return frame => {
+    const part = encoded.get(frame) ?? new BodyPart(JSON.stringify(toJson(frame)))
+    encoded.set(frame, part)
+    return part
+  }
 }
+
+const encodeForProgram = frameEncoder(frame => frame)
+const encodeForPage = frameEncoder(frame => ({ ...frame, board: boardWithFormerNames(frame.board) }))
 
 /**
  * Converts an HTTP request into a call to the class host.

@@ -49,10 +49,10 @@ export interface Bootstrap {
   version: string
   /** The room's rules version. A page that does not support it must be reloaded. */
   rules: number
-  /** The room's consensus family and mode. A node that lacks them must be upgraded. Servers up to 0.8.0 omit them. */
-  family?: string
-  mode?: string
-  /** The size of the room's state in bytes, which a new full node downloads. Servers up to 0.8.0 omit it. */
+  /** The room's consensus family and mode. A node that lacks them must be upgraded. */
+  family: string
+  mode: string
+  /** The size of the room's state in bytes, which a new full node downloads. */
   stateBytes?: number
   /** The STUN and TURN servers for direct links. Omitted unless the operator names some. */
   iceServers?: IceServer[]

@@ -43,7 +43,6 @@ it.each([
       now: phone,
       board: boardFor(phone),
       signedCommand: null,
-      wish: null,
       token: `t${phone}`
     }
     const parts = updateParts(update)

@@ -23,7 +23,7 @@ export interface TreasuryOutlook {
 
 /** @returns null if the node has no state */
 export function treasuryOutlook({ payout, terms, blockIntervalMs }: RoomRules): TreasuryOutlook | null {
-  if (payout?.treasury === undefined) return null
+  if (payout === null) return null
   const balance = BigInt(payout.treasury)
   const grant = BigInt(terms.registrationGrant)
   const reward = BigInt(payout.amount)

@@ -38,7 +38,7 @@ export const fakeStatus: Status = {
       committeeSize: 32,
       conflicts: 'majority'
     },
-    payout: { amount: '1000', recipients: 1, feesToProposerPermille: 1000, feesToMakerMilli: 1000 }
+    payout: { amount: '1000', recipients: 1, feesToProposerPermille: 1000, treasury: '1000000000000' }
   },
   publicKey: hex('1'),
   agentId: 'b'.repeat(40),
@@ -49,6 +49,7 @@ export const fakeStatus: Status = {
   headHash: hex('c'),
   finalHeight: 10,
   finalHash: hex('d'),
+  finalisedBy: null,
   stateRoot: hex('e'),
   isCurrent: true,
   connection: null,
@@ -62,10 +63,8 @@ export const fakeStatus: Status = {
   reasonCode: 'eligible',
   syncing: null,
   divergence: null,
-  parted: null,
   validator: true,
   registration: { registeredAt: 0, votesFrom: 1, members: 4, membersNeeded: 4 },
-  seat: { registeredAt: 0, votesFrom: 1, members: 4, membersNeeded: 4 },
   committee: null,
   quorum: { validators: 4, weight: 4, present: 3, needed: 3 },
   stalledSince: null,
@@ -150,8 +149,7 @@ export const fakeSlices: NodeSlices = {
     budgetBytes: null,
     snapshots: [],
     cache: { states: 5, hits: 3, misses: 1 },
-    problems: [],
-    troubles: []
+    problems: []
   },
   info: {
     missing: [],

@@ -61,11 +61,15 @@ export const RELEASE_7D81F30B = new Samples('7d81f30b', 1_798_817_100_000)
 export const RELEASE_3DEAA5F0 = new Samples('3deaa5f0', 1_799_040_700_000)
 export const RELEASE_6670D1E3 = new Samples('6670d1e3', 1_799_120_400_000)
 
+/** The aliases in the samples that an upgrade step has withdrawn. */
+const WITHDRAWN = /\.(feesToMakerMilli|letters|mended|parted|seat|troubles?|wish|woundTo)$/
+
 /**
- * Lists every field of a JSON value as `path: type`. A null field has no type, and all items of an
- * array have the same path.
+ * Lists every field of a JSON value as `path: type`, except withdrawn ones. A null field has no type, and
+ * all items of an array have the same path.
  */
 export function fieldsOf(value: unknown, path = ''): string[] {
+  if (WITHDRAWN.test(path)) return []
   if (value === null) return [path]
   const own = [path, `${path}: ${Array.isArray(value) ? 'array' : typeof value}`]
   if (typeof value !== 'object') return own

@@ -664,8 +664,6 @@ export class ClassState {
       serial: this.#boardSerial,
       at: now,
       joinCode,
-      // oxlint-disable-next-line typescript/no-deprecated -- the name that earlier releases offered
-      letters: joinCode,
       address,
       pupils,
       namesSerial: this.roster.namesSerial,
@@ -712,9 +710,7 @@ export class ClassState {
       hidden: [...this.#hidden],
       ...this.#order,
       isOver: this.#isOver,
-      rewoundTo: this.#rewoundTo,
-      // oxlint-disable-next-line typescript/no-deprecated -- the name that earlier releases offered
-      woundTo: this.#rewoundTo
+      rewoundTo: this.#rewoundTo
     }
   }
 

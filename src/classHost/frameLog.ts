@@ -16,7 +16,7 @@ export class FrameLog {
     if (board === this.#lastRecorded || (last !== undefined && now - last.at < FRAME_MS)) return
     this.#lastRecorded = board
     // The class continues during a replay, which is no part of its history.
-    const whole = { at: now, board: { ...board, rewoundTo: null, woundTo: null } }
+    const whole = { at: now, board: { ...board, rewoundTo: null } }
     this.#frames.push({ whole, packed: packFrame(whole, last) })
     while (now - this.#frames[0]!.whole.at > HISTORY_MS) this.#frames.shift()
   }

@@ -32,7 +32,7 @@ export class LessonSteps {
 export class HandledRequests<Outcome> {
   readonly #outcomes = new Map<string, Promise<Outcome>>()
 
-  /** @param requestId undefined for a page of release 0.7.0 or earlier, which repeats nothing by itself */
+  /** @param requestId without one, the command is carried out each time */
   once(requestId: string | undefined, execute: () => Promise<Outcome>): Promise<Outcome> {
     if (requestId === undefined) return execute()
     const outcome = this.#outcomes.get(requestId) ?? execute()

@@ -79,14 +79,6 @@ export class PreparedQuestions {
     return this.#questions
   }
 
-  /** Keeps the questions before position `from`, and replaces the others. */
-  replace(questions: readonly OwnQuestion[], from = 0): Result<null> {
-    if (from < 0 || from > this.#questions.length)
-      return fail('bad-question', 'the prepared questions have changed in the meantime, so save them again')
-    const checked = checkAll(questions)
-    return checked.ok ? this.#set([...this.#questions.slice(0, from), ...checked.value]) : checked
-  }
-
   /** Takes one part of a save. The list changes only with the last, and saving the same again changes nothing. */
   save({ upload, from, total, questions, replaces }: Extract<TeacherCommand, { kind: 'save' }>): Result<null> {
     if (total > MAX_PREPARED_QUESTIONS) return TOO_MANY

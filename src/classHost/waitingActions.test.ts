@@ -105,7 +105,7 @@ describe('the actions of the halves', () => {
     expect(projected(waiting, board).halves).toEqual([[], []])
   })
 
-  it('are only counted for a page of release 0.8.0, which does not report them', () => {
+  it('are only counted for a page that has not reported them', () => {
     const waiting = new WaitingActions()
     waiting.report('anna', 3)
     expect(projected(waiting, splitBoard({ anna: 'left' }))).toMatchObject({ waiting: { left: 3 }, halves: [[], []] })

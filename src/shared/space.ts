@@ -53,8 +53,6 @@ export interface PlotView extends PlotStats {
   parts: number
   /** The number of damaged parts of the plot file that were regenerated since the node started. */
   repairedParts: number
-  /** @deprecated Use `repairedParts`. */
-  mended: number
   /** Whether a GPU is or was used to generate the plot. */
   onCard: boolean
   /** The estimated time until the plot is complete, or null while it is not being generated. */
@@ -67,8 +65,6 @@ export interface PlotView extends PlotStats {
   answerMs: number | null
   computeMs: number | null
   problem: string | null
-  /** @deprecated Use `problem`. */
-  trouble: string | null
   /** A one-sentence summary of the statistics, or null if there are none yet. */
   record: string | null
   /**

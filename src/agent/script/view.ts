@@ -49,7 +49,7 @@ export interface ScriptAgent {
 export interface ScriptOpinion {
   readonly height: number
   readonly proposer: string
-  /** @deprecated Use `proposer`. */
+  /** The same as `proposer`. Saved agents read it. */
   readonly maker: string
   readonly judge: string
   readonly approves: boolean
@@ -134,7 +134,7 @@ export interface ScriptView {
     readonly hash: string
     readonly finalHeight: number
     readonly proposer: string
-    /** @deprecated Use `proposer`. */
+    /** The same as `proposer`. Saved agents read it. */
     readonly maker: string
   }
   readonly rules: {

@@ -88,8 +88,7 @@ export class ClassClient {
   /** Replaces the address and the join code of a board that dates from before they changed. */
   withCurrentAddress(board: ClassBoard): ClassBoard {
     const { address, joinCode } = this.advertised ?? board
-    // oxlint-disable-next-line typescript/no-deprecated -- the name that earlier releases offered
-    return address === board.address ? board : { ...board, address, joinCode, letters: joinCode }
+    return address === board.address ? board : { ...board, address, joinCode }
   }
 
   async #poll(): Promise<void> {

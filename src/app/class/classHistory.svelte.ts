@@ -10,16 +10,25 @@ import type { ClassBoard, ClassFrame, ExperimentName } from '#shared/classroom/c
 import { namesOn, withTypedNames } from '#shared/classroom/typedNames'
 import { decodeTextFile } from '#shared/text/fileText'
 import { parseJson } from '#shared/parse'
-import { MAX_LISTED_STUDENTS } from '#core/classroom/hall'
 import { askClass } from './classTransport'
 
 /** The format marker that distinguishes a saved class from other files. */
 const FORMAT = 'quorumble-class'
-/** Version 2 has packed frames, under a name of their own so that an earlier release refuses the file. */
+/** Classes saved before release 0.4.0 call the join code `letters`, and `rewoundTo` `woundTo`. */
+const SavedBoard = v.pipe(
+  v.looseObject({}),
+  v.transform(({ letters, woundTo, ...board }) => ({ joinCode: letters, rewoundTo: woundTo, ...board }))
+)
+const SavedFrames = v.pipe(
+  v.array(v.looseObject({ board: SavedBoard })),
+  v.transform((frames): unknown => frames),
+  ClassFrames
+)
+/** Saved classes of version 1 have whole frames, and those of version 2 packed ones. */
 const SavedFile = v.union([
-  v.object({ format: v.literal(FORMAT), frames: ClassFrames }),
+  v.object({ format: v.literal(FORMAT), frames: SavedFrames }),
   v.pipe(
-    v.object({ format: v.literal(FORMAT), packedFrames: ClassFrames }),
+    v.object({ format: v.literal(FORMAT), packedFrames: SavedFrames }),
     v.transform(({ format, packedFrames }) => ({ format, frames: packedFrames }))
   )
 ])
@@ -92,18 +101,13 @@ export class ClassHistory {
     }
   }
 
-  /**
-   * A small class is saved whole, so that earlier releases can open it too.
-   * @param named the teacher's board. The host's history has no typed names, so the file takes them from there.
-   */
+  /** @param named the teacher's board. The host's history has no typed names, so the file takes them from there. */
   toText(named?: ClassBoard): string {
     const nameOf = named?.namesHidden === false ? namesOn(named) : () => undefined
     const frames = [...this.#lostByHost, ...this.frames].map(({ at, board }) => ({
       at,
       board: withTypedNames(board, nameOf)
     }))
-    if (frames.every(({ board }) => board.pupils.length <= MAX_LISTED_STUDENTS))
-      return JSON.stringify({ format: FORMAT, version: 1, frames })
     const packedFrames = frames.map((frame, i) => packFrame(frame, frames[i - 1]))
     return JSON.stringify({ format: FORMAT, version: 2, packedFrames })
   }

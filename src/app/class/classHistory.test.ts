@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 
 const RELEASED = new URL('../../../vectors/released/9675733/class/quorumble-class.json', import.meta.url)
 const { board } = JSON.parse(readFileSync(RELEASED, 'utf8')).frames.findLast(each => each.board.pupils.length > 0)
-const withCurrentNames = old => ({ ...old, joinCode: old.letters, rewoundTo: old.woundTo })
+const withCurrentNames = ({ letters, woundTo, ...old }) => ({ ...old, joinCode: letters, rewoundTo: woundTo })
 const frame = (at, networkId) => ({ at, board: { ...withCurrentNames(board), networkId } })
 const LIVE = [frame(1000, 'live'), frame(2000, 'live')]
 
@@ -33,10 +33,12 @@ it('offers only the frames that a restarted host has, and still saves the earlie
     await history.fetch()
     expect(history.frames).toEqual(reply)
   }
-  expect(JSON.parse(history.toText()).frames).toEqual([...LIVE, ...later])
+  const reopened = new ClassHistory()
+  await reopened.open(new File([history.toText()], 'class.json'))
+  expect(reopened.frames).toEqual([...LIVE, ...later])
 })
 
-it('opens every frame of a released class unchanged, and adds the current names of its fields', async () => {
+it('opens every frame of a released class under the current names of its fields', async () => {
   const text = readFileSync(RELEASED, 'utf8')
   const history = new ClassHistory()
   expect(await history.open(new File([text], 'class.json'))).toBe('opened')
@@ -93,12 +95,6 @@ it('saves a class of 300 without repeating its students, and opens it unchanged'
   expect(history.toText().length).toBeLessThan(JSON.stringify(frames).length / 8)
   expect(await reopened.open(new File([history.toText()], 'class.json'))).toBe('opened')
   expect(reopened.frames).toEqual(frames)
-})
-
-it('saves a small class in the released format', async () => {
-  const history = new ClassHistory()
-  await history.fetch()
-  expect(JSON.parse(history.toText())).toEqual({ format: 'quorumble-class', version: 1, frames: LIVE })
 })
 
 it('refuses a packed frame that refers to students who do not exist', async () => {

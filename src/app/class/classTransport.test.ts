@@ -2,7 +2,7 @@ import { beforeEach, describe, expect, it, vi } from 'vitest'
 import { CLASS_CHANNEL } from '#shared/classroom/classroom'
 
 const BOARD = { ask: 'board', since: 3, isProjector: true }
-const UPDATE = { now: 1, board: null, signedCommand: null, wish: null }
+const UPDATE = { now: 1, board: null, signedCommand: null }
 const json = (body, status = 200) =>
   new Response(JSON.stringify(body), { status, headers: { 'content-type': 'application/json' } })
 const htmlPage = status => new Response('<p>Sorry</p>', { status, headers: { 'content-type': 'text/html' } })
@@ -38,18 +38,12 @@ describe('class transport', () => {
   })
 
   it('rejects a malformed reply, and passes on fields that a newer host has added', async () => {
-    respond = () => json({ ...UPDATE, wish: { text: 7 } })
-    await expect(askClass(BOARD, 100)).rejects.toThrow('"wish.text" must be string')
+    respond = () => json({ ...UPDATE, signedCommand: { text: 7 } })
+    await expect(askClass(BOARD, 100)).rejects.toThrow('"signedCommand.text" must be string')
     respond = () => json({ code: 7 }, 409)
     await expect(askClass(BOARD, 100)).rejects.toThrow('"code" must be string')
     respond = () => json({ ...UPDATE, added: 1 })
     expect((await askClass(BOARD, 100)).body).toEqual({ ...UPDATE, added: 1 })
-  })
-
-  it('reads the command of a host from before 0.4.0', async () => {
-    const wish = { text: '{}', publicKey: '01', signature: '02' }
-    respond = () => json({ now: 1, board: null, wish })
-    expect((await askClass(BOARD, 100)).body.signedCommand).toEqual(wish)
   })
 
   it('keeps asking the server that delivered the page, whatever its proxy answers', async () => {

@@ -10,7 +10,7 @@ import type { DeclaredServer } from './declaredServer'
 export type Bootstrap = Pick<StartOptions, 'networkId' | 'genesis' | 'relays' | 'iceServers' | 'rules'> & {
   /** Whether the server can run practice nodes in its room. */
   practiceNodes?: boolean | undefined
-  /** The size of the room's state in bytes. Servers up to 0.8.0 do not state it. */
+  /** The size of the room's state in bytes. */
   stateBytes?: number
 }
 

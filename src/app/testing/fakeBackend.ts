@@ -109,7 +109,7 @@ export class FakeNetwork {
           committeeSize: 32,
           conflicts: 'majority'
         },
-        payout: { amount: '1000', recipients: 1, feesToProposerPermille: 1000, feesToMakerMilli: 1000 }
+        payout: { amount: '1000', recipients: 1, feesToProposerPermille: 1000, treasury: '1000000000000' }
       },
       publicKey,
       agentId: publicKey.slice(0, 40),
@@ -120,6 +120,7 @@ export class FakeNetwork {
       headHash: fakeHash(1000 + height),
       finalHeight: height - 1,
       finalHash: fakeHash(999 + height),
+      finalisedBy: null,
       stateRoot: fakeHash(998),
       peers: [],
       eligible: true,
@@ -127,7 +128,6 @@ export class FakeNetwork {
       reasonCode: 'eligible',
       validator: true,
       registration: { registeredAt: 3, votesFrom: 17, members: weight, membersNeeded: 4 },
-      seat: { registeredAt: 3, votesFrom: 17, members: weight, membersNeeded: 4 },
       committee: null,
       quorum: { validators: weight, weight, present: weight, needed: Math.floor((2 * weight) / 3) + 1 },
       stalledSince: null,
@@ -135,7 +135,6 @@ export class FakeNetwork {
       mempool: 0,
       syncing: null,
       divergence: null,
-      parted: null,
       version: '0.1.0',
       at: 0,
       isCurrent: true,
@@ -154,6 +153,7 @@ export class FakeNetwork {
         headHash: status.headHash,
         headHeight: height,
         finalHash: status.finalHash,
+        finalisedBy: null,
         finalHeight: status.finalHeight,
         blocks
       },
@@ -191,8 +191,7 @@ export class FakeNetwork {
         budgetBytes: null,
         snapshots: [],
         cache: { states: 0, hits: 0, misses: 0 },
-        problems: [],
-        troubles: []
+        problems: []
       },
       info: {
         missing: [],

@@ -365,10 +365,10 @@ export class ClassHost {
       return this.#submit({ kind: 'reanchor' })
     }
     if (command.kind === 'rules') return this.#submit(rulesChangeIntent(node.status(), command))
-    if (command.kind === 'save' || command.kind === 'prepare') {
+    if (command.kind === 'save') {
       const prepared = this.#prepared
       const before = prepared.all
-      const saved = command.kind === 'save' ? prepared.save(command) : prepared.replace(command.questions, command.from)
+      const saved = prepared.save(command)
       state.correctKeys(questionsBeyond(before, prepared.all))
       return failureOf(saved)
     }
@@ -406,9 +406,7 @@ export class ClassHost {
     return {
       now: this.init.now(),
       board: changed && nameOf ? withTypedNames(changed, nameOf, this.#board!.pupils) : changed,
-      signedCommand,
-      // oxlint-disable-next-line typescript/no-deprecated -- the name that earlier releases offered
-      wish: signedCommand
+      signedCommand
     }
   }
 

@@ -405,7 +405,7 @@ describe('splitting the room', () => {
       expect(await room.finish()).toEqual(inconclusive('needs-anchor'))
     })
 
-    it('finds that half’s certificates after the heal if the pages send none, as older pages do', async () => {
+    it('finds that half’s certificates after the heal if the pages send none', async () => {
       await begin('split', [1, 2], weighted)
       room.alterReport = (_, { blocks, finalHeight }) => ({ blocks, finalHeight })
       await room.run(20)

@@ -44,7 +44,7 @@ export interface AppOptions<State, Action> extends Pick<NodeWaitOptions, 'signal
    */
   // oxlint-disable-next-line typescript/no-invalid-void-type -- a function without `return` has this type
   apply(state: NoInfer<State>, action: Action, context: ActionContext): NoInfer<State> | void
-  /** @deprecated It has no effect, because every action's signature is checked. */
+  /** Every action's signature is checked, whatever its value. Saved applications pass it. */
   requireSignatures?: boolean | undefined
   /** Is called while the application catches up, with the number of new messages that have arrived. */
   onProgress?: ((progress: { done: number; total: number }) => void) | undefined
@@ -78,7 +78,7 @@ export interface App<State = unknown, Action = unknown> {
   readonly state: State
   /** The number of final messages, including refused ones. */
   readonly length: number
-  /** @deprecated It is always true. */
+  /** Always true. Saved applications read it. */
   readonly signaturesChecked: boolean
   /** This node's own actions that are not final yet, oldest first. */
   readonly pending: readonly Action[]

@@ -414,8 +414,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
     if (finding !== null) status.reason = DIVERGENCE_WARNINGS[finding]
     // The room has not paused. It continues without this node.
     if (finding === 'rules') status.paused = null
-    // oxlint-disable-next-line typescript/no-deprecated -- the name that earlier releases offered
-    return this.withConnection({ ...status, isCurrent, divergence, parted: divergence, conflictingPeers })
+    return this.withConnection({ ...status, isCurrent, divergence, conflictingPeers })
   }
 
   /** A node that has caught up stays current while its peers finalise each block a moment sooner. */

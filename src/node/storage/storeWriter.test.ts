@@ -228,7 +228,7 @@ describe('StoreWriter', () => {
     expect(await vote).toEqual({ ok: true })
     expect((await store.load())?.final.height).toBe(2)
     expect(writer.isHealthy).toBe(true)
-    expect(writer.view(CACHE)).toMatchObject({ problems: [], troubles: [] })
+    expect(writer.view(CACHE)).toMatchObject({ problems: [] })
     expect(messages).toEqual([expect.stringContaining('abstains'), expect.stringContaining('accepting writes again')])
   })
 

@@ -398,9 +398,7 @@ export class StoreWriter {
       budgetBytes: this.#budget(),
       snapshots: this.#snapshots.view,
       cache,
-      problems,
-      // oxlint-disable-next-line typescript/no-deprecated -- the name that earlier releases offered
-      troubles: problems
+      problems
     }
   }
 }

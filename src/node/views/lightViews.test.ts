@@ -30,7 +30,7 @@ it("makes a light node's status show the time at which the chain stalled and the
   }
   runHalfMinute()
   expect(status().quorum).toMatchObject({ weight: 4, needed: 3 })
-  expect(status()).toMatchObject({ registration: { members: 4 }, seat: status().registration })
+  expect(status()).toMatchObject({ registration: { members: 4 } })
 
   linked = [2, 3]
   for (const gone of [0, 1]) cluster.kill(gone)

@@ -123,14 +123,10 @@ export function lightStatus(
     eligible: false,
     syncing: null,
     divergence,
-    // oxlint-disable-next-line typescript/no-deprecated -- the name that earlier releases offered
-    parted: divergence,
     conflictingPeers: core.peers.all().filter(({ conflicts }) => conflicts).length,
     ...reasonFor(core, environment.peers.length),
     validator: set.weights.has(toHex(core.publicKey)),
     registration,
-    // oxlint-disable-next-line typescript/no-deprecated -- the name that earlier releases offered
-    seat: registration,
     committee: null,
     quorum: {
       validators: set.weights.size,

@@ -173,8 +173,6 @@ export function statusView(core: NodeCore, environment: NodeEnvironment, at: num
     ...(reason.reasonCode === 'left' && !core.leaving && { isReturning: true }),
     validator: core.rounds.isValidator(decidedRound(core)),
     registration,
-    // oxlint-disable-next-line typescript/no-deprecated -- the name that earlier releases offered
-    seat: registration,
     committee: committeeView(core),
     ...(core.isFollowing && { isFollowing: true }),
     quorum: { validators, weight, present, needed: quorumWeight(weight) },
@@ -184,8 +182,6 @@ export function statusView(core: NodeCore, environment: NodeEnvironment, at: num
     mempool: core.mempool.size,
     syncing: syncingView(core, now),
     divergence: null,
-    // oxlint-disable-next-line typescript/no-deprecated -- the name that earlier releases offered
-    parted: null,
     version: environment.version,
     at,
     roomAheadMs: now - at
@@ -312,8 +308,7 @@ function payoutOf(core: NodeCore, state: WorldState): PayoutView {
     amount: String(sum(0n)),
     recipients: paid(0n).length,
     treasury: String(state.treasury),
-    feesToProposerPermille,
-    feesToMakerMilli: feesToProposerPermille
+    feesToProposerPermille
   }
   payouts.set(state, view)
   return view

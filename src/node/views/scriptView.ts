@@ -60,7 +60,6 @@ export function scriptView(
   return {
     height: parent.height + 1,
     now,
-    // oxlint-disable-next-line typescript/no-deprecated -- the name that earlier releases offered
     head: { height: parent.height, hash: parent.hash, finalHeight, proposer, maker: proposer },
     rules: { family: core.rules.familyOf(state).name, mode: modeName(state.config), blockIntervalMs, slotMs },
     turn: rank === null ? null : { rank },
@@ -179,7 +178,6 @@ function opinionsOnBranch(core: NodeCore, parent: BlockEntry): ScriptOpinion[] {
       found.push({
         height: entry.height,
         proposer,
-        // oxlint-disable-next-line typescript/no-deprecated -- the name that earlier releases offered
         maker: proposer,
         judge: toHex(opinion.agent),
         approves: verdict === 'approve',

@@ -28,8 +28,6 @@ export interface ClassAddress {
   /** The same values as in the board, but current even while the board is rewound or unchanged. */
   address: string
   joinCode: string
-  /** @deprecated Use `joinCode`. */
-  letters: string
   kind: AddressKind
   /** `page` means that the page was opened through a proxy or under a name, which it then offers. */
   source: 'automatic' | 'teacher' | 'public-url' | 'page'

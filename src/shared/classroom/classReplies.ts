@@ -1,6 +1,6 @@
 /**
  * The schemas of what a page receives from the host of a class, or reads from a saved class. A field
- * that a release did not write must be optional.
+ * that some saved classes lack must be optional.
  */
 import * as v from 'valibot'
 import type { Headcount } from '#core/classroom/hall'
@@ -217,13 +217,11 @@ const App = objectOf<Omit<ShownApp, 'replaces'>>({
   halves: v.optional(v.tuple([HalfActions, HalfActions]))
 })
 
-/** Older hosts and saved classes have only the deprecated names, so these are the ones that are read. */
-const BoardFields = objectOf<Omit<Class.ClassBoard, 'joinCode' | 'rewoundTo'>>({
+const Board = objectOf<Class.ClassBoard>({
   networkId: Text,
   serial: Finite,
   at: Finite,
-  // oxlint-disable-next-line typescript/no-deprecated -- every version writes this name
-  letters: Text,
+  joinCode: Text,
   address: Text,
   pupils: v.array(Student),
   namesSerial: Count,
@@ -271,15 +269,8 @@ const BoardFields = objectOf<Omit<Class.ClassBoard, 'joinCode' | 'rewoundTo'>>({
   studioLocked: v.boolean(),
   namesHidden: v.boolean(),
   isOver: v.boolean(),
-  // oxlint-disable-next-line typescript/no-deprecated -- every version writes this name
-  woundTo: v.nullable(Finite)
+  rewoundTo: v.nullable(Finite)
 })
-
-const Board = v.pipe(
-  BoardFields,
-  // oxlint-disable-next-line typescript/no-deprecated -- every version writes these names
-  v.transform(board => ({ ...board, joinCode: board.letters, rewoundTo: board.woundTo }))
-)
 
 const Runs = v.array(v.object({ from: Integer, to: Integer, count: Integer }))
 
@@ -295,10 +286,9 @@ export const ClassFrames = v.pipe(
 
 const Kind = oneOf<AddressKind>({ network: true, 'link-local': true, vpn: true, virtual: true, loopback: true })
 
-const AddressFields = objectOf<Omit<ClassAddress, 'joinCode'>>({
+const Address = objectOf<ClassAddress>({
   address: Text,
-  // oxlint-disable-next-line typescript/no-deprecated -- every version writes this name
-  letters: Text,
+  joinCode: Text,
   kind: Kind,
   source: oneOf<ClassAddress['source']>({ automatic: true, teacher: true, 'public-url': true, page: true }),
   offline: v.optional(oneOf<NonNullable<ClassAddress['offline']>>({ 'no-network': true, 'ipv6-only': true })),
@@ -306,17 +296,10 @@ const AddressFields = objectOf<Omit<ClassAddress, 'joinCode'>>({
   choices: v.optional(v.array(objectOf<AddressChoice>({ address: Text, adapter: Text, kind: Kind })))
 })
 
-const Address = v.pipe(
-  AddressFields,
-  // oxlint-disable-next-line typescript/no-deprecated -- every version writes this name
-  v.transform(address => ({ ...address, joinCode: address.letters }))
-)
-
-const UpdateFields = objectOf<Omit<Class.ClassUpdate, 'signedCommand'>>({
+export const ClassUpdateSchema = objectOf<Class.ClassUpdate>({
   now: Finite,
   board: v.nullable(Board),
-  // oxlint-disable-next-line typescript/no-deprecated -- every version writes this name
-  wish: v.nullable(objectOf<Class.SignedPayload>({ text: Text, publicKey: Text, signature: Text })),
+  signedCommand: v.nullable(objectOf<Class.SignedPayload>({ text: Text, publicKey: Text, signature: Text })),
   token: v.optional(Text),
   results: v.optional(
     objectOf<Class.ClassResults>({ students: v.array(Named), questions: v.array(AnsweredQuestionSchema) })
@@ -348,12 +331,6 @@ const UpdateFields = objectOf<Omit<Class.ClassUpdate, 'signedCommand'>>({
   ownReturn: v.optional(v.picklist(['offered', 'waiting', 'refused'])),
   otherDevice: v.optional(v.object({ publicKey: Text, device: Text }))
 })
-
-export const ClassUpdateSchema = v.pipe(
-  UpdateFields,
-  // oxlint-disable-next-line typescript/no-deprecated -- every version writes this name
-  v.transform(update => ({ ...update, signedCommand: update.wish }))
-)
 
 /** The body of a reply that refuses a request. */
 export const ClassRefusal = v.looseObject({ code: Text, message: Text })

@@ -102,8 +102,6 @@ const TeacherCommand = v.variant('kind', [
     // If the same question is still open, it stays so with its answers, and only takes this `correct`.
     keepsAnswers: v.optional(v.boolean())
   }),
-  // Replaces the prepared questions from position `from` on, at once. Pages up to release 0.7.0 send it.
-  command('prepare', { questions: v.array(OwnQuestion), from: v.optional(Integer) }),
   // Saves `total` questions, whole or not at all. A long list takes several requests with the same `upload`.
   // They replace the list whose revision is `replaces`. Without that, they are added to the current one.
   command('save', {

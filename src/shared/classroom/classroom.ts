@@ -360,8 +360,6 @@ export interface ClassBoard {
    * only identifies the room.
    */
   joinCode: string
-  /** @deprecated Use `joinCode`. */
-  letters: string
   /** The address of the page, in the form that a user would type. */
   address: string
   pupils: ClassStudent[]
@@ -442,8 +440,6 @@ export interface ClassBoard {
    * the projector shows the present.
    */
   rewoundTo: number | null
-  /** @deprecated Use `rewoundTo`. */
-  woundTo: number | null
 }
 
 /** A snapshot of the shared class state at time `at`, by the server's clock. */
@@ -477,8 +473,6 @@ export interface ClassUpdate {
    * in force.
    */
   signedCommand: SignedPayload | null
-  /** @deprecated Use `signedCommand`. */
-  wish: SignedPayload | null
   /**
    * The token that authenticates the student's later messages. The server sends it only in reply to
    * the student's first message.

@@ -160,8 +160,6 @@ export interface LabBlock {
   height: number
   /** The index of the node that proposed the block. */
   proposer: number
-  /** @deprecated Use `proposer`. */
-  maker: number
   rank: number
   madeAt: number
 }
@@ -200,8 +198,6 @@ export interface LabPiece {
    * with custom rules.
    */
   scriptError?: CustomRulesError | null
-  /** @deprecated Use `scriptError`. */
-  trouble?: CustomRulesError | null
 }
 
 export interface LabViolation {

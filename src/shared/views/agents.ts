@@ -96,8 +96,6 @@ export interface DryRunRow {
   height: number
   hash: Hex
   proposer: string
-  /** @deprecated Use `proposer`. */
-  maker: string
   mine: boolean
   waiting: number
   fees: string

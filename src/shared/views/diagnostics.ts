@@ -19,8 +19,6 @@ export interface StorageView extends StoreUsage {
   cache: { states: number; hits: number; misses: number }
   /** Current storage problems and the problems found at start-up. */
   problems: Limitation[]
-  /** @deprecated Use `problems`. */
-  troubles: Limitation[]
 }
 
 export interface SnapshotView {

@@ -40,8 +40,6 @@ export interface CheckpointTrustView extends Checkpoint {
    * message gives the cause and the remedy.
    */
   problem: { code: string; message: string } | null
-  /** @deprecated Use `problem`. */
-  trouble: { code: string; message: string } | null
 }
 
 /** The header of a block that a light node has verified to be final. */

@@ -65,12 +65,10 @@ export interface PayoutView {
   /** The total paid from the treasury to all recipients. */
   amount: string
   recipients: number
-  /** What the treasury holds before that block. Servers up to 0.8.0 omit it. */
-  treasury?: string
+  /** What the treasury holds before that block. */
+  treasury: string
   /** The proposer's share of the fees, in permille. The remainder stays in the treasury. */
   feesToProposerPermille: number
-  /** @deprecated Use `feesToProposerPermille`. */
-  feesToMakerMilli: number
 }
 
 /**

@@ -52,9 +52,9 @@ export interface Status {
   finalHash: Hex
   /**
    * Who made the latest final block final. Null if the node has not seen that, as at the genesis or
-   * at a snapshot or trusted checkpoint from which it starts. Servers up to 0.6.0 omit it.
+   * at a snapshot or trusted checkpoint from which it starts.
    */
-  finalisedBy?: FinalisedBy | null
+  finalisedBy: FinalisedBy | null
   /** The state root after the latest final block. */
   stateRoot: Hex
   peers: { peerId: string; transport: Transport }[]
@@ -75,8 +75,6 @@ export interface Status {
   validator: boolean
   /** This node's progress towards joining the validator set. */
   registration: ValidatorSlotView
-  /** @deprecated Use `registration`. */
-  seat: ValidatorSlotView
   /** Null unless the room has more members than seats, and always on a light node. */
   committee: CommitteeView | null
   /**
@@ -111,7 +109,7 @@ export interface Status {
    */
   paused: PauseView | null
   mempool: number
-  /** Whether the node can store its blocks and votes. Simulated nodes and servers up to 0.8.0 omit it. */
+  /** Whether the node can store its blocks and votes. Simulated nodes omit it. */
   storage?: StorageStatus
   /**
    * The progress of state sync, which fetches a recent state instead of the blocks that led to it.
@@ -124,8 +122,6 @@ export interface Status {
    * not support. Null if no divergence is known.
    */
   divergence: 'chain' | 'rules' | null
-  /** @deprecated Use `divergence`. */
-  parted: 'chain' | 'rules' | null
   /**
    * The number of connected peers whose final blocks conflict with this node's. Simulated nodes
    * omit it.

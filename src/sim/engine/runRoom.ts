@@ -41,8 +41,6 @@ export interface RoomReport extends RoomStats {
   diedAtMs: number | null
   /** The number of recovery checkpoints that the authority issued. */
   recoveryCheckpoints: number
-  /** @deprecated Use `recoveryCheckpoints`. */
-  anchors: number
   /** How often a node rejected a recovery checkpoint and warned its user. */
   alarms: number
   /** The first violation of each invariant, in order of occurrence. */
@@ -120,9 +118,7 @@ export function runRoom(run: Run, platform: SimPlatform): { simulation: Simulati
       diedAtMs,
       failures,
       longestWaitMs: newcomers.longestWaitMs,
-      ...counts,
-      // oxlint-disable-next-line typescript/no-deprecated -- the name that earlier releases offered
-      anchors: counts.recoveryCheckpoints
+      ...counts
     }
   }
 }

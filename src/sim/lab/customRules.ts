@@ -184,7 +184,7 @@ export class CustomRulesRunner {
     let tastes = this.#tastes.get(key)
     if (tastes === undefined) {
       const proposer = this.#nodes[this.#numbers.get(cachedHex(header.proposer)) ?? 0]!
-      // `maker` is a deprecated alias, which the scripts in shared links may use.
+      // The scripts in stored lab links may call the proposer `maker`.
       const block = { height: header.height, rank: header.rank, proposer, maker: proposer }
       const answers = this.#callScript(
         'taste',

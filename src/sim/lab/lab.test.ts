@@ -81,7 +81,6 @@ describe('LabRun', () => {
           const winners = [...block]
             .filter((_, i) => TRACE_EVENT_KINDS[mark[i]!] === 'final')
             .map(i => piece.blocks[i]!)
-          for (const { maker, proposer } of winners) expect(maker).toBe(proposer)
           for (const { height, proposer } of winners)
             expect([height > 0, proposer >= 0 && proposer < 5]).toEqual([true, true])
         }

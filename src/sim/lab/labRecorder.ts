@@ -108,8 +108,7 @@ export class LabRecorder {
     let number = this.#numbers.get(hash)
     if (number === undefined) {
       this.#numbers.set(hash, (number = this.#numbers.size))
-      // oxlint-disable-next-line typescript/no-deprecated -- the name that earlier releases offered
-      this.#blocks.push({ hash, height, madeAt: now - this.start, ...origin, maker: origin.proposer })
+      this.#blocks.push({ hash, height, madeAt: now - this.start, ...origin })
     }
     return number
   }

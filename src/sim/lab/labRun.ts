@@ -297,9 +297,7 @@ export class LabRun {
       ...this.#recorder.drain(),
       digest: digestOf(this.simulation.result().logHash),
       broken: this.#firstViolation,
-      scriptError,
-      // oxlint-disable-next-line typescript/no-deprecated -- the name that earlier releases offered
-      trouble: scriptError
+      scriptError
     }
   }
 }

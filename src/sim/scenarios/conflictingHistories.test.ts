@@ -104,7 +104,7 @@ describe('two conflicting final chains after the authority forces a restart duri
     expect(discarded.get(withMajority.head.height)).toBe(toHex(withMajority.head.hash))
     room.heal()
     room.pass(40)
-    expect(statusOf(withMajority)).toMatchObject({ divergence: 'chain', parted: 'chain' })
+    expect(statusOf(withMajority)).toMatchObject({ divergence: 'chain' })
     expect(statusOf(withServer)).toMatchObject({ divergence: null, conflictingPeers: MAJORITY.length })
 
     for (const [height, hash] of room.finals[1]!) discarded.set(height, hash)
@@ -112,7 +112,7 @@ describe('two conflicting final chains after the authority forces a restart duri
     room.pass(150)
     expect(room.height(0)).toBeGreaterThan(withMajority.head.height + 20)
     expect(discarded.get(withMajority.head.height)).toBe(toHex(withMajority.head.hash))
-    expect(statusOf(withMajority)).toMatchObject({ divergence: 'chain', parted: 'chain' })
+    expect(statusOf(withMajority)).toMatchObject({ divergence: 'chain' })
     expect(room.finals[0]!.get(withServer.head.height)).toBe(toHex(withServer.head.hash))
     expect(withServer.head.height).toBeGreaterThan(room.height(0) - 4)
     expect(room.phones.map(({ trust }) => trust.fork)).toEqual([null, null])

@@ -64,7 +64,7 @@ describe('visitor workload', () => {
     const run = createRun(60_000)
     expect(decodeRun(encodeRun(run))).toEqual(run)
     const { report } = runRoom(run, platform)
-    expect(report).toMatchObject({ diedAtMs: null, failures: [], recoveryCheckpoints: 0, anchors: 0, alarms: 0 })
+    expect(report).toMatchObject({ diedAtMs: null, failures: [], recoveryCheckpoints: 0, alarms: 0 })
     const first = Math.min(...run.plan.flatMap(fault => (fault.kind === 'visit' ? [fault.at] : [])))
     expect(report.peopledMs).toBeGreaterThan(0)
     expect(report.peopledMs).toBeLessThanOrEqual(60_000 - first)

@@ -97,7 +97,7 @@ describe('custom rules', () => {
     const [one, two, without] = [await play(text), await play(text), await play(null)]
     expect(one.digest).toBe(two.digest)
     expect(one.digest).not.toBe(without.digest)
-    expect(one).toMatchObject({ scriptError: null, trouble: null })
+    expect(one).toMatchObject({ scriptError: null })
   })
 
   it('reports script errors with their line numbers', async () => {

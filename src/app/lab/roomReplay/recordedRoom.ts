@@ -180,8 +180,6 @@ function columnsOf(
       height,
       rank,
       proposer: nodeIndex.get(proposer)!,
-      // oxlint-disable-next-line typescript/no-deprecated -- the name that earlier releases offered
-      maker: nodeIndex.get(proposer)!,
       madeAt: at - from
     }))
   }

@@ -321,7 +321,7 @@ describe('a dry run', () => {
     expect(rows).toHaveLength(DRY_RUN_HEIGHTS)
     expect(rows.map(({ height }) => height)).toEqual([...rows.map(({ height }) => height)].sort((a, b) => b - a))
     expect(rows.at(-1)!.decision!.note).toBe('null')
-    expect(rows[0]).toMatchObject({ proposer: expect.any(String), maker: rows[0]!.proposer })
+    expect(rows[0]).toMatchObject({ proposer: expect.any(String) })
     expect(rows[0]!.decision).toMatchObject({ produce: rows[0]!.height % 2 === 0, note: String(rows[1]!.height) })
     expect(stops).toBe(1)
     expect(sent).toEqual([])

@@ -522,8 +522,6 @@ function dryRunRowOf(
     height: entry.height,
     hash: entry.hash,
     proposer,
-    // oxlint-disable-next-line typescript/no-deprecated -- the name that earlier releases offered
-    maker: proposer,
     mine: toHex(entry.header.proposer) === toHex(core.publicKey),
     waiting: view.mempool.count,
     fees: String(view.mempool.fees),

@@ -390,14 +390,13 @@ describe('a full node', () => {
   })
 })
 
-it("reports a light node's checkpoint from another chain as `problem` and as the deprecated `trouble`", async () => {
+it("reports a light node's checkpoint from another chain as `problem`", async () => {
   const room = new LiveRoom(FOUNDERS)
   const founders = await room.open()
   await room.clock.runFor(6000)
   const light = await room.light(GUEST, { checkpoint: { height: 1, hash: new Uint8Array(32).fill(7) } })
   await room.clock.runFor(6000)
-  const { problem, trouble } = light.slices().info.light.checkpoint
+  const { problem } = light.slices().info.light.checkpoint
   for (const node of [light, ...founders]) await node.stop()
   expect(problem.code).toMatch(/^checkpoint-/)
-  expect(trouble).toEqual(problem)
 })

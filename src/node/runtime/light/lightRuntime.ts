@@ -438,9 +438,7 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
       height: checkpoint.height,
       hash: toHex(checkpoint.hash),
       begun: isBootstrapped,
-      problem,
-      // oxlint-disable-next-line typescript/no-deprecated -- the name that earlier releases offered
-      trouble: problem
+      problem
     }
   }
 

@@ -399,8 +399,7 @@ export class Miner {
     const { maturity } = standing.counts ? decodeTrusted(SpaceParameters, state!.config.parameters) : { maturity: null }
     const plots = this.#plots.map(({ root, ...plot }): PlotView => {
       const registeredAt = known.get(root ?? '')?.registeredAt ?? null
-      const aliases = { mended: plot.repairedParts, trouble: plot.problem }
-      const stats = { ...plot, ...aliases, wins: this.#wins.get(root ?? '') ?? 0 }
+      const stats = { ...plot, wins: this.#wins.get(root ?? '') ?? 0 }
       return {
         ...stats,
         record: describePlotStats(stats, this.#plots.length > 1),

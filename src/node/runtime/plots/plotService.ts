@@ -23,7 +23,7 @@ import { PAGE_PARTS } from '#core/plots/leafFunctions'
  * The plot thread's view of one file, which is `PlotView` without the fields that come from the
  * chain. `root` is in hex, and null until the plot is complete.
  */
-export type PlotFileView = Omit<PlotView, 'registeredAt' | 'countsFrom' | 'wins' | 'record' | 'mended' | 'trouble'> & {
+export type PlotFileView = Omit<PlotView, 'registeredAt' | 'countsFrom' | 'wins' | 'record'> & {
   root: string | null
 }
 
