@@ -49,13 +49,12 @@ export const FrameMessage = v.variant('type', [
   v.object({ type: v.literal('problem'), text: Text, line: v.nullable(Integer), column: v.nullable(Integer) }),
   v.object({ type: v.literal('blocked'), feature: v.picklist(BLOCKED_FEATURES) }),
   v.object({ type: v.literal('log'), text: Text }),
-  // The whole contents of the launch's `localStorage`, after and before the numbered save. A frame of release 0.8.0
-  // sends only `entries`, and a page of that release reads nothing else.
+  // The whole contents of the launch's `localStorage`, after and before the numbered save.
   v.object({
     type: v.literal('store'),
     entries: StoredEntriesSchema,
-    before: v.optional(StoredEntriesSchema),
-    save: v.optional(Integer)
+    before: StoredEntriesSchema,
+    save: Integer
   }),
   v.object({ type: v.literal('alert'), text: Text }),
   v.object({ type: v.literal('pong') })

@@ -40,7 +40,7 @@ export class StoreLink {
     this.#correct(handedOver)
   }
 
-  take({ entries, before = this.store.read(), save = 0 }: Extract<FrameMessage, { type: 'store' }>): void {
+  take({ entries, before, save }: Extract<FrameMessage, { type: 'store' }>): void {
     this.#lastSave = save
     this.store.write(entries, before)
     this.#correct(entries)

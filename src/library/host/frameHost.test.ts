@@ -174,7 +174,10 @@ it('signs the open application’s action before the queue of an earlier one', a
 it('passes on only a store that fits, and disconnects a frame that floods it', async () => {
   const { port, events } = await openFrame(openSource().source)
   for (const entries of [[['a', 'x'.repeat(20_000)]], Array(2 ** 32 - 1), [[1, 2]], [['a', 'b']]])
-    port.postMessage({ type: 'store', entries })
+    port.postMessage({ type: 'store', entries, before: [], save: 1 })
   for (let i = 0; i < 50_000; i++) port.postMessage(null)
-  await vi.waitFor(() => expect(events).toEqual([{ type: 'store', entries: [['a', 'b']] }, { type: 'flood' }]), 10_000)
+  await vi.waitFor(
+    () => expect(events).toEqual([{ type: 'store', entries: [['a', 'b']], before: [], save: 1 }, { type: 'flood' }]),
+    10_000
+  )
 })

@@ -21,11 +21,15 @@ describe('a protocol file', () => {
   })
 
   it('keeps the scenario within its comment, whatever a message type contains', () => {
-    expect(saved.slice(SOURCE.length)).toMatch(/^\n\/\/ quorumble-scenario: \{"version":1,.*\}\n$/)
+    expect(saved.slice(SOURCE.length)).toMatch(/^\n\/\/ quorumble-scenario: \{"version":2,.*\}\n$/)
   })
 
   it('survives an editor that adds a byte order mark, CRLF and empty lines', () => {
     expect(parseProtocolFile(`\ufeff${saved.replaceAll('\n', '\r\n')}\r\n \r\n`)).toEqual(parseProtocolFile(saved))
+  })
+
+  it('opens a file of version 1', () => {
+    expect(parseProtocolFile(saved.replace('"version":2', '"version":1')).scenario).toEqual(scenario)
   })
 
   it('keeps code below the scenario on its line', () => {
@@ -34,7 +38,7 @@ describe('a protocol file', () => {
 
   it.each([
     ['cut off', saved.slice(0, -10)],
-    ['from a newer release', saved.replace('"version":1', '"version":3')],
+    ['from a newer release', saved.replace('"version":2', '"version":3')],
     ['invalid', saved.replace('"hold"', '"steal"')]
   ])('keeps the source if the scenario is %s', (_, text) => {
     expect(parseProtocolFile(text)).toEqual({ source: SOURCE, scenario: null, isScenarioUnreadable: true })

@@ -3,14 +3,12 @@
  * scenario is a comment on the last line, so the file is still a protocol that any editor opens.
  */
 import { printableJson } from '../text/printableJson'
-import type { Fault, Scenario } from './workbench'
+import type { Scenario } from './workbench'
 import { parseScenario } from './workbenchScenario'
 
 const MARKER = '// quorumble-scenario:'
-/** Version 2 has further faults and a secret. Raise this when an earlier release would misread a scenario. */
+/** Saved files of version 1 use a subset of its faults, and have no secret. */
 const VERSION = 2
-/** The latest time of a fault in version 1. */
-const VERSION_1_TIME_MS = 60_000
 
 export interface ProtocolFile {
   source: string
@@ -19,18 +17,8 @@ export interface ProtocolFile {
   isScenarioUnreadable: boolean
 }
 
-/** A scenario gets the earliest version that can hold it, so that a class with an earlier release can open it. */
-function versionFor({ faults, secret }: Scenario): number {
-  const isOld = (fault: Fault): boolean =>
-    (fault.kind === 'crash' || (['partition', 'hold', 'alter'].includes(fault.kind) && fault.until !== null)) &&
-    Math.max(fault.at, fault.until ?? 0, ('releaseAt' in fault && fault.releaseAt) || 0) <= VERSION_1_TIME_MS
-  return secret === undefined && faults.every(isOld) ? 1 : VERSION
-}
-
 export function formatProtocolFile(source: string, scenario: Scenario | null): string {
-  return scenario === null
-    ? source
-    : `${source}\n${MARKER} ${printableJson({ version: versionFor(scenario), ...scenario })}\n`
+  return scenario === null ? source : `${source}\n${MARKER} ${printableJson({ version: VERSION, ...scenario })}\n`
 }
 
 /** Code that was added below the scenario's line stays part of the source. */
