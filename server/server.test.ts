@@ -161,7 +161,7 @@ describe('startServer', () => {
       expect(await entries()).toEqual(before)
     })
 
-    it('while an earlier release holds only the lock of the store', async () => {
+    it('while a testnet’s validator holds only the lock of the store', async () => {
       const store = await openStore(options())
       onTestFinished(() => store.close())
       await expect(intrude()).rejects.toThrow(/in use by another process/)

@@ -126,7 +126,7 @@ function checkUpgrade(room: { server: RunningServer }, setting: Setting): void {
   it('lets the new page deliver what the old one has stored', async () => {
     const addresses = await everyone(phone => phone.run(() => location.href))
     await stopServerAndSend()
-    // A page of 0.7.0 shows an action as pending a moment before it has stored it.
+    // A page may show an action as pending a moment before it has stored it.
     await everyone(phone => phone.until('the stored actions', hasStored, BURST))
     await everyone(phone => phone.open('about:blank'))
     await startCurrentServer()

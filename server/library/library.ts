@@ -180,7 +180,6 @@ async function startLightNode(options: LightNodeOptions): Promise<RunningLightNo
 async function startFullNode(options: NodeOptions): Promise<RunningNode> {
   const { join, name, data, agent } = options
   const { warnOfUnknownOptions } = await import('./unknownOptions')
-  // Earlier releases ignored `role`, so a program that passes one of its own must still start.
   if (![undefined, 'full'].includes(options.role))
     process.emitWarning("startNode() starts a full node, because 'role' is neither 'full' nor 'light'.", {
       code: 'QUORUMBLE_UNKNOWN_OPTION'

@@ -103,7 +103,7 @@ function roomsSetAside(dataDirectory: string): string[] {
 }
 
 async function move(from: string, to: string): Promise<void> {
-  // A server of an earlier release and a testnet's validator lock only their store.
+  // A testnet's validator locks only its store.
   if (await isDatabaseInUse(from)) throw new StartError(inUseError(from).message)
   try {
     await renameWithRetry(from, to)

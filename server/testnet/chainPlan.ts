@@ -50,7 +50,7 @@ export async function planChain(given: Partial<ChainSettings>, data: string | un
         `The testnet in ${data} was created with ${name} ${show(before)}, not ${show(value)}. Omit ${name} to resume it, or choose another data folder.`
       )
   }
-  // A testnet of an earlier release locks only the stores of its running nodes.
+  // A server that runs in one node's folder does not hold the testnet's lock.
   for (let index = 0; index < stored.settings.nodes; index++)
     if (await isDatabaseInUse(storeDirectory(join(data!, `node-${index}`)))) throw inUse(data!)
   return stored

@@ -57,8 +57,8 @@ const SEARCH_EVERY = 37
 /**
  * The part of the guest that calls them. It uses the variables of guest.ts.
  *
- * Release 0.5.0 gave checks the text of a decision, so some compare the number 1 with '1'. A run's
- * `reading` says whether the checks expect values or texts. While it is unknown, further instances of
+ * Release 0.5.0 gave checks the text of a decision, so some stored assignments compare the number 1 with '1'.
+ * A run's `reading` says whether the checks expect values or texts. While it is unknown, further instances of
  * them get the texts, and texts that are spelt differently. Only checks that expect texts tell those apart.
  */
 export const GUEST_CHECKS = `

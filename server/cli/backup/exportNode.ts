@@ -78,7 +78,7 @@ function walkFromSnapshot({ blocks, genesis, snapshot }: Stored): HistoryWalk | 
   return new HistoryWalk(networkIdOf(decoded.value), first)
 }
 
-/** Without other files, it has the version that release 0.9.0 reads. */
+/** Only version 3 has a frame for other files. */
 function backupOf(
   node: Uint8Array,
   companions: CompanionFiles,

@@ -19,7 +19,7 @@ const MAX_WRITERS = 8
 /** Which of its writes a tab can repeat. A write reaches the other tabs long before either limit. */
 const RECENT = { writes: 64, ms: 5000 }
 
-/** In both lists, the latest to write comes last. Release 0.8.0 ignores `writers`, and drops it when it writes. */
+/** In both lists, the latest to write comes last. The stores that release 0.8.0 wrote lack `writers`. */
 const Stores = v.array(
   v.object({
     owner: v.string(),

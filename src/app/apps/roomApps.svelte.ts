@@ -28,8 +28,7 @@ export class RoomApps {
 
   async #fetch(): Promise<void> {
     const list = await fetchAppList()
-    // A server of an earlier release has no list.
-    this.isServerLost = !list.ok && list.code !== 'no-such-endpoint'
+    this.isServerLost = !list.ok
     this.items = list.ok ? list.value.items : (this.items ?? EXAMPLE_APPS)
   }
 }

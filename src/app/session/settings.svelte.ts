@@ -35,7 +35,7 @@ interface PreviousRoom {
 
 /**
  * A testnet's plan is in `localStorage` under this key, a dot and its network id (see
- * features/testnet/testnetPlan.ts). Earlier releases used the key alone, and the next one.
+ * testnetPlan.ts). Plans that releases up to 0.4.0 stored are under the key alone, and under the next one.
  */
 export const TESTNET_STORAGE_KEY = 'quorumble.testnet'
 export const CHAOS_ROOM_STORAGE_KEY = 'quorumble.chaosRoom'
@@ -71,7 +71,7 @@ interface Stored {
   shortcuts: boolean
   /** Whether chain events are announced in the live region. */
   announcements: boolean
-  /** Whether Live opens the list of goals. Releases up to 0.4.0 set it while their guide was open. */
+  /** Whether Live opens the list of goals. */
   guided: boolean
   /**
    * The browser stores several node identities, and each open tab holds a different one. This value

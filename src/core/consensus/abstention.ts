@@ -40,7 +40,7 @@ export function forbidsVoteAt(abstention: AbstentionRange | null, height: number
 
 /**
  * A goodbye and a request for its release carry the serial number of the sender's record in `about`.
- * It orders goodbyes that start at the same height. Releases before 0.6.0 send zeros and ignore it.
+ * It orders goodbyes that start at the same height.
  */
 export const serialToBytes = (serial: number): Uint8Array => concat(u32le(serial), new Uint8Array(28))
 export const serialFromBytes = (about: Uint8Array): number =>

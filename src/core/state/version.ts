@@ -9,8 +9,7 @@ export const RULES_VERSION = 11
 export const RULES_WITHOUT_BACKING = 9
 /**
  * The newest version to which an older room upgrades. Version 8 needs a committee size in the
- * genesis, and staying below it lets tabs of earlier releases remain in their rooms. For a feature
- * of a later version, the genesis and every state of a room therefore give the same answer.
+ * genesis. For a feature of a later version, the genesis and every state of a room therefore give the same answer.
  */
 export const HIGHEST_UPGRADE = 7
 

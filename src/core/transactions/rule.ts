@@ -115,7 +115,7 @@ export interface Rule<P> {
   shape?(payload: P): Rejection | null
   /**
    * Rejects a payload that the room's rules do not have. It runs before the nonce is checked, so that
-   * no mempool holds and relays a transaction for which nodes of earlier releases would blame the relay.
+   * no mempool holds and relays a transaction that can never execute.
    */
   underRules?(payload: P, rulesVersion: number): Rejection | null
   /** Returns the signatures inside the payload that must be verified. */

@@ -174,7 +174,7 @@ function refuseNewerRoom(answer: Answer, folder: URL, version: string): void {
   )
 }
 
-/** A room may have switched since its genesis. Servers up to 0.8.0 do not say so, but have no unknown mode either. */
+/** A room may have switched since its genesis. */
 function refuseUnknownFamily(answer: Answer, folder: URL, version: string): void {
   const problem = unknownFamilyIn(answer)
   if (problem === null) return

@@ -10,7 +10,7 @@ export interface StoreChange {
   newValue: string | null
 }
 
-/** Release 0.8.0 discards every store on the device if one fails this check, so it must not accept more. */
+/** Stored entries are checked again when they are read, so the limit must never shrink. */
 export const fitsStore = (entries: StoredEntries): boolean => JSON.stringify(entries).length <= MAX_APP_STORE_LENGTH
 
 export function changesBetween(before: StoredEntries, after: StoredEntries): StoreChange[] {

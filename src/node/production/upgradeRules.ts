@@ -10,8 +10,7 @@ import type { OwnTransactions } from '../transactions/ownTransactions'
 
 /**
  * Submits an upgrade to the next rules version if this node is the authority and the only
- * validator. With other validators present, those running an older release could not follow the new
- * rules.
+ * validator. Other validators have not agreed to new rules.
  */
 export function upgradeRules(
   { closedUpTo, genesis, head, mempool, publicKey, rounds, tree }: NodeContext,

@@ -431,7 +431,7 @@ export class RecoveryCoordinator {
     const set = rounds.setAt(rounds.round)
     const [parent] = rounds.notarisedAt(rounds.round - 1)
     if (set === null || parent === undefined) return false
-    // A full node of an earlier release ignores R19, so any sign of one overrides its record.
+    // A record only suggests a non-voter (R19), so a vote or any other sign of a full node overrides it.
     const isSilent = (validator: string): boolean =>
       !this.#hasVoted(validator) && (abstains(validator) || !this.#isPresent(validator, now))
     const withholds = (validator: string): boolean =>

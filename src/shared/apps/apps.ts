@@ -60,7 +60,7 @@ export interface ShownApp extends RoomApp {
    * `revision` changes whenever `halves` does.
    */
   waiting?: { left: number; right: number; neither: number; revision?: number }
-  /** During a split, the actions of the left and the right half. Only the projector gets them, and not from release 0.8.0. */
+  /** During a split, the actions of the left and the right half. Only the projector gets them. */
   halves?: [HalfAction[], HalfAction[]]
 }
 

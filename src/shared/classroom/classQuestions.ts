@@ -35,7 +35,7 @@ export function questionsBeyond(known: readonly OwnQuestion[], questions: readon
 
 const QUESTION_FIELDS = { id: Finite, text: v.string(), options: v.array(v.string()) }
 
-/** Earlier hosts stored any value as `about`, so an unknown one counts as the teacher's own question. */
+/** A stored `class.json` can have any value as `about`, so an unknown one counts as the teacher's own question. */
 export const AskedQuestion = v.object({
   ...QUESTION_FIELDS,
   about: v.fallback(v.nullable(ExperimentNameSchema), null)

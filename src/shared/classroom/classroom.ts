@@ -40,7 +40,7 @@ export interface ClassStudent {
   /** The student's position in the order of joining the room. It stays when the student returns with a new key. */
   place: number
   /**
-   * The number of the avatar of the student's present key. A board from release 0.4.0 or earlier has
+   * The number of the avatar of the student's present key. A class saved by release 0.4.0 or earlier has
    * none, and `place` selects the avatar.
    */
   face?: number
@@ -108,7 +108,7 @@ export interface ClassTally {
 export interface PartitionSide {
   /** The number of votes on this side. */
   voters: number
-  /** The height of the last final block that both sides share. Older versions do not write it. */
+  /** The height of the last final block that both sides share. Classes saved by older versions lack it. */
   sharedHeight?: number
   /**
    * The blocks that this side has produced since the partition began, oldest first. `finals` is the

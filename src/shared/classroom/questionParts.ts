@@ -1,6 +1,6 @@
 /**
  * A question's text is one string: a heading, then any numbered statements on lines of their own, and last any code
- * between two fences. Earlier releases show such a text on one line.
+ * between two fences.
  */
 
 export interface QuestionParts {

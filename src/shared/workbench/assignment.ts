@@ -13,7 +13,7 @@ import type { Stage } from './stages'
 import { ATTACKS, DEFAULT_RUNS, GOALS, MODEL_ATTACKS, WORKBENCH_LIMITS } from './workbench'
 import type { Attack, CheckOptions, ProtocolSettings } from './workbench'
 
-/** The version of the file's format. Raise it when an earlier release would misjudge a new file. */
+/** The version of the file's format. Raise it when the meaning of a field changes. */
 const FORMAT = 1
 /** The most characters in a file. Its checks keep their line numbers, and must then fit the limit on code. */
 const MAX_LENGTH = WORKBENCH_LIMITS.sourceLength

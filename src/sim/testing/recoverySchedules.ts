@@ -209,7 +209,7 @@ export function restartBelowOwnVote(changes: Changes = {}): Room {
   for (let step = 0; step < 3000 && room.height(2) <= STUCK_HEIGHT; step++) room.pass(0.02)
   room.sim.partition([0, 1, 4])
   isLossy = false
-  // Without this block, a restart drops the next one. Earlier releases did not store it.
+  // Without this block, a restart drops the next one. Data folders of earlier releases lack it.
   const removeBlocks = [room.core(2).tree.final.parent]
   room.sim.nodes[0]!.store.commit({ ...EMPTY_BATCH, removeBlocks }, room.sim.now, 0)
   room.sim.crash(0, 1000, 'kept')

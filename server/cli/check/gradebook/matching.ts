@@ -53,7 +53,7 @@ export function studentFinder({ platform, students }: ClassList): (author: Autho
     const given = lettersOf(folderName)
     const participants = withId(platformId).filter(({ name, identifier = '' }) => {
       const isAnonymous = lettersOf(identifier) === given + platformId
-      // Older versions put the name of the group in front.
+      // Older versions of Moodle put the name of the group in front.
       return isAnonymous || (lettersOf(name) !== '' && given.endsWith(lettersOf(name)))
     })
     return participants.length > 0 ? participants : inGroup(folderName)

@@ -90,7 +90,7 @@
   )
   /** A question, its answers and the large QR code need the whole screen. */
   const showsApp = $derived(app !== undefined && !isInviting && !isAboutQuestion)
-  /** During a split, each half has its own copy of the application. A host of release 0.8.0 cannot supply them. */
+  /** During a split, each half has its own copy of the application. */
   const splitsApp = $derived(showsApp && experiment?.halves != null && app?.halves !== undefined)
   const isAppBeside = $derived(showsApp && !splitsApp)
   const title = $derived.by(() => {

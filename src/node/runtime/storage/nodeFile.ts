@@ -123,7 +123,7 @@ export interface NodeContents {
  * Encodes the contents of a store as a node file.
  * @param isRunning true if the node is running. An export that includes the key then fails with
  *   `unsettled` while the key has signed a block that is not final. Retrying between blocks gives a
- *   file without unfinalised data, which earlier releases can also read.
+ *   file without unfinalised data.
  * @returns the error `empty` if the store holds no network yet, or `unsettled` if the caller should
  *   retry shortly
  * @throws StoreError
