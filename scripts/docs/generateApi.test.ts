@@ -19,12 +19,6 @@ function fieldNames(body: unknown): string[] {
   return [...Object.keys(Object(body) as object), ...Object.keys(Object(items?.[0]) as object)].sort()
 }
 
-/** Returns every object within a JSON value. */
-const objectsIn = (value: unknown): Record<string, unknown>[] =>
-  typeof value === 'object' && value !== null
-    ? [value as Record<string, unknown>, ...Object.values(value).flatMap(objectsIn)]
-    : []
-
 const openApi = JSON.parse(readFileSync(new URL('../../docs/openapi.json', import.meta.url), 'utf8')) as OpenApi
 
 const FAILURES = [

@@ -143,7 +143,7 @@ describe('/api/class', () => {
     await moveTo(ON_HOTSPOT)
     const { advertised } = await get(`?wall&since=${opened.board!.serial}`)
     for (const { address, joinCode } of [advertised!, (await get('')).board!])
-      expect([address, addressOfJoinCode(joinCode)]).toEqual(['192.168.60.7:8080', '192.168.60.7:8080', joinCode])
+      expect([address, addressOfJoinCode(joinCode)]).toEqual(['192.168.60.7:8080', '192.168.60.7:8080'])
   })
 
   it('gives pages behind a proxy a code that leads nowhere else, without affecting other pages', async () => {

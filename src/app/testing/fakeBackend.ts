@@ -153,7 +153,6 @@ export class FakeNetwork {
         headHash: status.headHash,
         headHeight: height,
         finalHash: status.finalHash,
-        finalisedBy: null,
         finalHeight: status.finalHeight,
         blocks
       },
