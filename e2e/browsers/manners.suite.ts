@@ -54,7 +54,7 @@ const JOURNEYS: Record<string, Journey> = {
     await person.press(/^Add a player/, /Cleo/)
     await person.press(/^Split$/, /Reconnect/)
     await person.press(/^Reconnect$/, /Split/)
-    return person.tab.run(() => document.querySelectorAll('.app-frame').length)
+    return person.tab.until('the players', () => document.querySelectorAll('.app-frame').length)
   },
 
   async 'a testnet'(person, url) {

@@ -49,7 +49,7 @@ async function shownBy(tab: Tab) {
   const recipients = await read(tab, '#/you', /Dana\W*away/, '.recipients label')
   const allies = await read(tab, '#/alliances', /Allied\./, '[data-alliance][data-status=active]')
   const isDanaOffered = await tab.run(() => document.querySelector('[aria-label*=Dana]:enabled') !== null)
-  const memes = await read(tab, '#/memes/gallery', /Pia\W+block/, '[data-testid=meme-count]')
+  const memes = await read(tab, '#/memes/gallery', /Pia\W+(you\W+)?block/, '[data-testid=meme-count]')
   await tab.waitForElement(`[data-meme] [role=img][aria-label*="${CAPTION}"]`)
   const away = recipients.filter(text => text.endsWith('away')).map(text => /\w+/.exec(text)![0])
   return { away, alliances: allies.length, isDanaOffered, memes }
