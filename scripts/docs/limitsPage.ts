@@ -30,7 +30,7 @@ const SECTIONS: readonly Section[] = [
       'src/classHost/roster.ts MAX_STUDENTS MAX_REMOVED MAX_KEYS_PER_PLACE',
       'src/classHost/runtime/classArchive.ts MAX_BREAK_MS',
       'src/shared/classroom/classQuestions.ts MAX_PREPARED_QUESTIONS MAX_QUESTION_LENGTH MAX_CODE_LENGTH MAX_CODE_LINES MAX_OPTIONS MAX_OPTION_LENGTH',
-      'src/app/class/questions/questionLimits.ts MAX_QUESTIONS_TEXT_LENGTH MAX_LISTED_QUESTIONS MAX_QUESTIONS_FILE_BYTES MAX_WORKBOOK_XML_BYTES',
+      'src/shared/classroom/questionLimits.ts MAX_QUESTIONS_TEXT_LENGTH MAX_LISTED_QUESTIONS MAX_QUESTIONS_FILE_BYTES MAX_WORKBOOK_XML_BYTES',
       'src/classHost/runtime/simulatedClass.ts MAX_SIMULATED_STUDENTS',
       'server/cli/options/optionValues.ts BLOCK_INTERVAL_MS.min BLOCK_INTERVAL_MS.max',
       'src/core/social/blockEvaluation.ts MAX_TASTE_SLOTS'

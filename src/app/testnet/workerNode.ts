@@ -8,7 +8,7 @@ import type { Hex } from '#shared/hex'
 import type { Status } from '#shared/views/status'
 import { testnetText } from '../i18n/node/testnet'
 import type { NodeReport } from './nodeReports'
-import { fetchPresetProgram } from './presetProgram'
+import { fetchPresetProgram } from '../room/agent/presetProgram'
 import { testnetStartOptions } from './startOptions'
 import type { WorkerPlan } from './testnetPlan'
 

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { MAX_CODE_LINES, MAX_OPTION_LENGTH, MAX_QUESTION_LENGTH } from '#shared/classroom/classQuestions'
 import { checkQuestions, formatQuestions, parseQuestions } from './parseQuestions'
-import { MAX_LISTED_QUESTIONS, MAX_QUESTIONS_TEXT_LENGTH } from './questionLimits'
+import { MAX_LISTED_QUESTIONS, MAX_QUESTIONS_TEXT_LENGTH } from '#shared/classroom/questionLimits'
 import { suggestedRoles, withHeadings } from './tableColumns'
 
 const QUIZ = [

@@ -2,7 +2,7 @@ import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate'
 import { expect, it } from 'vitest'
 import { workbookOf } from '#scripts/test/workbook'
 import { readQuestionFile } from './questionFile'
-import { MAX_QUESTIONS_FILE_BYTES, MAX_QUESTIONS_TEXT_LENGTH } from './questionLimits'
+import { MAX_QUESTIONS_FILE_BYTES, MAX_QUESTIONS_TEXT_LENGTH } from '#shared/classroom/questionLimits'
 
 const read = (text: string, encoding: 'utf8' | 'utf16le' | 'latin1') =>
   readQuestionFile(new Blob([Buffer.from(text, encoding)]))

@@ -1,7 +1,7 @@
 /** Reads the text of a file of questions, or says what kind of file it is instead. */
 import { decodeTextFile, documentFormatOf } from '#shared/text/fileText'
 import type { DocumentFormat } from '#shared/text/fileText'
-import { MAX_QUESTIONS_FILE_BYTES } from './questionLimits'
+import { MAX_QUESTIONS_FILE_BYTES } from '#shared/classroom/questionLimits'
 import type { WorkbookProblem } from './workbook/workbook'
 
 export type FileProblem = DocumentFormat | 'not-text' | 'too-large' | 'unreadable' | WorkbookProblem | 'no-reader'

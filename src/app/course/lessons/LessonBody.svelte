@@ -10,7 +10,7 @@
   import { savePlace } from './lessonPlace'
   import { attemptsAt } from './lessonState.svelte'
   import LevelLinks from './LevelLinks.svelte'
-  import { nonBreaking } from './nonBreaking'
+  import { nonBreaking } from '../../i18n/nonBreaking'
   import { EXERCISE_PART, FIRST_HOUR_END, lessonAfter, type LessonEntry } from '../../session/progress/outline'
   import Question from './Question.svelte'
   import SourceList from './SourceList.svelte'

@@ -3,7 +3,7 @@
   import type { SimApi } from '#shared/api'
   import { courseText as text } from '#app/i18n/course/screen'
   import type { Step } from './lesson'
-  import { nonBreaking } from './nonBreaking'
+  import { nonBreaking } from '../../i18n/nonBreaking'
   import type { Attempt, SceneState } from './lessonState.svelte'
   import LessonScene from './scenes/LessonScene.svelte'
   import StoryPlayer from './scenes/StoryPlayer.svelte'

@@ -18,7 +18,7 @@ import {
   MAX_QUESTIONS_FILE_BYTES,
   MAX_QUESTIONS_TEXT_LENGTH,
   MAX_WORKBOOK_XML_BYTES
-} from '../../class/questions/questionLimits'
+} from '#shared/classroom/questionLimits'
 import { plural } from '../en'
 import { questionText } from './questions'
 

@@ -8,7 +8,7 @@ import type { FinalBalance, OwnFunds, OwnTransaction, Payment, PaymentPage } fro
 import type { Hex } from '#shared/hex'
 import { findPayments } from './findPayments'
 import type { Gain } from './findPayments'
-import type { Receipt } from './receipt'
+import type { Receipt } from '../../session/receipt'
 import { loadInbox, saveInbox } from './storedInbox'
 
 /** The most received payments that a page lists. Older ones are in the blocks. */

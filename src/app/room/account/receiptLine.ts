@@ -2,7 +2,7 @@
 import { receiptText as text } from '../../i18n/chain/receipts'
 import type { NodeState } from '../../session/nodeState.svelte'
 import { formatBalance } from '../../i18n/formatAmount'
-import type { Receipt } from './receipt'
+import type { Receipt } from '../../session/receipt'
 
 export function receiptLine({ amount, height, payer }: Receipt, node: Pick<NodeState, 'namesakeTagOf'>): string {
   const units = text.units(formatBalance(amount))

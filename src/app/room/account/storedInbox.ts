@@ -3,7 +3,7 @@ import { array, boolean, nullable, number, object, pipe, regex, string } from 'v
 import type { FinalBalance } from '#shared/chain/lookups'
 import { parse } from '#shared/parse'
 import { loadJson, saveJson } from '../../session/browserStorage'
-import type { Receipt } from './receipt'
+import type { Receipt } from '../../session/receipt'
 
 const STORAGE_KEY = 'quorumble.receipts'
 /** The most accounts whose receipts a browser stores. Each tab has its own account in each room. */

@@ -5,7 +5,7 @@
   import { storageText } from '../../i18n/node/storage'
   import DisclosureList from '../../ui/DisclosureList.svelte'
   import NodeNeeded from '../joining/NodeNeeded.svelte'
-  import TabBots from '../../testnet/TabBots.svelte'
+  import TabBots from './TabBots.svelte'
   import ConnectionsCard from './ConnectionsCard.svelte'
   import DiagnosticsCard from './DiagnosticsCard.svelte'
   import StopOrEraseCard from './StopOrEraseCard.svelte'

@@ -1,6 +1,6 @@
 /** Holds only the filled cells of a sheet, so that a distant cell costs no more than a near one. */
 import { MAX_OPTIONS } from '#shared/classroom/classQuestions'
-import { MAX_QUESTIONS_TEXT_LENGTH } from '../questionLimits'
+import { MAX_QUESTIONS_TEXT_LENGTH } from '#shared/classroom/questionLimits'
 import { TooLarge } from './xmlArchive'
 
 /** The rows and cells that a sheet's merged ranges may visit. Excel has about a million rows. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { workbookOf } from '#scripts/test/workbook'
 import { checkQuestions } from '../parseQuestions'
-import { MAX_QUESTIONS_TEXT_LENGTH } from '../questionLimits'
+import { MAX_QUESTIONS_TEXT_LENGTH } from '#shared/classroom/questionLimits'
 import { readWorkbook } from './workbook'
 
 const QUIZ = [

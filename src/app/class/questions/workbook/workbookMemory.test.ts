@@ -5,7 +5,7 @@
 import { spawnSync } from 'node:child_process'
 import { expect, it } from 'vitest'
 import { workbookOf } from '#scripts/test/workbook'
-import { MAX_QUESTIONS_FILE_BYTES, MAX_WORKBOOK_XML_BYTES } from '../questionLimits'
+import { MAX_QUESTIONS_FILE_BYTES, MAX_WORKBOOK_XML_BYTES } from '#shared/classroom/questionLimits'
 
 const READER = `
   import { readFileSync } from 'node:fs'

@@ -6,7 +6,7 @@ import { Uint8ArrayReader, ZipReader } from '@zip.js/zip.js/lib/zip-core-custom.
 import type { FileEntry, ZipReaderConstructorOptions } from '@zip.js/zip.js/lib/zip-core-custom.js'
 import { decodeXML } from 'entities/decode'
 import { Parser } from 'saxen'
-import { MAX_WORKBOOK_XML_BYTES } from '../questionLimits'
+import { MAX_WORKBOOK_XML_BYTES } from '#shared/classroom/questionLimits'
 
 /** A workbook has a few parts for each sheet and picture. */
 const MAX_PARTS = 5000

@@ -2,7 +2,7 @@
   import { tick } from 'svelte'
   import { Tween, prefersReducedMotion } from 'svelte/motion'
   import { sceneText as text } from '#app/i18n/course/screen'
-  import { nonBreaking } from '../nonBreaking'
+  import { nonBreaking } from '#app/i18n/nonBreaking'
   import { heightOf } from './paintScene'
   import ScenePicture from './ScenePicture.svelte'
   import { timeAt, type Position, type Scene, type Story } from './story'

@@ -1,15 +1,15 @@
 <script lang="ts">
   import { PRESETS, type PresetName } from '#agent/config/presets'
   import { messageOf } from '#shared/text/errorMessage'
-  import { t } from '../i18n'
-  import { nodeText } from '../i18n/node/node'
-  import { tabBotsText as text, testnetText } from '../i18n/node/testnet'
-  import { useApp } from '../session/appContext'
-  import { MAX_EXTRA_NODES, ExtraNodes, type ExtraNode } from '../session/node/extraNodes.svelte'
-  import Avatar from '../ui/avatars/Avatar.svelte'
-  import Disclosure from '../ui/Disclosure.svelte'
-  import { forgetPracticeNode } from '../room/live/practiceNodes.svelte'
-  import { fetchPresetProgram } from './presetProgram'
+  import { t } from '../../i18n'
+  import { nodeText } from '../../i18n/node/node'
+  import { tabBotsText as text, testnetText } from '../../i18n/node/testnet'
+  import { useApp } from '../../session/appContext'
+  import { MAX_EXTRA_NODES, ExtraNodes, type ExtraNode } from '../../session/node/extraNodes.svelte'
+  import Avatar from '../../ui/avatars/Avatar.svelte'
+  import Disclosure from '../../ui/Disclosure.svelte'
+  import { forgetPracticeNode } from '../live/practiceNodes.svelte'
+  import { fetchPresetProgram } from '../agent/presetProgram'
 
   /** Lists the bots that this tab runs in its room, and starts and stops them. */
   const { session, announcer } = useApp()
