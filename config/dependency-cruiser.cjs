@@ -155,6 +155,30 @@ const PLATFORM_FOLDERS = [
   'contract/harness'
 ]
 
+/** The parts of the page, in the same kind of order. Each includes its subfolders. */
+const APP_FOLDERS = [
+  ...[
+    // What all parts share.
+    'i18n',
+    'session',
+    'ui',
+    // The parts of the product.
+    'room',
+    'testnet',
+    'apps',
+    'lab',
+    'workbench',
+    'class',
+    'course',
+    // What assembles them.
+    'shell',
+    'offline',
+    'embed'
+  ].map(part => `${part}(|/.+)`),
+  '.',
+  'testing'
+]
+
 /**
  * Builds the rules that keep the folders under `root` in order, so that no two of them can import
  * each other, even for types. A folder does not include its subfolders, which are listed separately.
@@ -245,12 +269,13 @@ module.exports = {
     ),
     ...layer(
       'class-host',
-      'The host of a class may import only the node, core, the bots, the class schemas and shared types.',
+      'The host of a class may import only the node, agent, core, the bots, the class schemas and shared types.',
       { path: '^src/classHost/' },
-      { to: ['^src/(classHost|node|core)/', CAST, AGENT_LOOKUP, ...CLASS_SCHEMAS], types: SHARED_TYPES }
+      { to: ['^src/(classHost|node|agent|core)/', CAST, AGENT_LOOKUP, ...CLASS_SCHEMAS], types: SHARED_TYPES }
     ),
     ...folderOrder('src/classHost', ['.', 'runtime']),
     ...folderOrder('src/node', NODE_FOLDERS),
+    ...folderOrder('src/app', APP_FOLDERS),
     ...folderOrder('src/agent', AGENT_FOLDERS),
     ...folderOrder('src/platform', PLATFORM_FOLDERS),
     ...layer(

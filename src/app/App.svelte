@@ -26,6 +26,7 @@
   import LiveScreen from './room/live/LiveScreen.svelte'
   import JoinPanel from './room/joining/JoinPanel.svelte'
   import RejoinCard from './room/joining/RejoinCard.svelte'
+  import { provideOtherParts } from './room/otherParts'
   import FailedPart from './ui/FailedPart.svelte'
   import LoadFailureNotice from './shell/LoadFailureNotice.svelte'
   import { prefetchLazyModules } from './offline/prefetch'
@@ -52,6 +53,7 @@
   // svelte-ignore state_referenced_locally
   const app: App = { session, router: new Router(), announcer: new Announcer(), clock: new PageClock(), overlay }
   provideApp(app)
+  provideOtherParts(LAZY_COMPONENTS)
   const route = $derived(app.router.route)
   /**
    * Changes only when the route names a different screen, so navigating from one block to another

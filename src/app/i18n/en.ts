@@ -2,7 +2,6 @@
  * The English text of the app shell and the Live screen, and helpers shared by all text files.
  * Messages that contain a value are functions. A translation must have the type `Messages`.
  */
-import type { StartStep } from '../session/node/tabNode.svelte'
 import { duration } from './format'
 import { ANY_FAMILY, FAMILIES } from './room/families'
 import { isolate } from '#core/text/direction'
@@ -182,14 +181,14 @@ export const en = {
       server: 'Ask the server for the network’s details',
       worker: 'Load the node',
       node: 'Find the other nodes'
-    } satisfies Record<StartStep, string>,
+    },
     done: 'done',
     elapsed: (ms: number) => `${duration(ms)} so far`,
     slow: {
       server: 'The server is slow to respond. This tab keeps waiting for it.',
       worker: 'Downloading about 300 kB.',
       node: 'This is taking longer than usual.'
-    } satisfies Record<StartStep, string>,
+    },
     failed: 'The node could not start',
     crashed: 'Your node has stopped',
     restart: 'Restart the node',

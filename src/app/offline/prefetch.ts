@@ -4,6 +4,7 @@
  */
 import { openClass } from '../session/openClass.svelte'
 import { wasServedToClass } from '../session/declaredServer'
+import { LAZY_PARTS } from '../room/live/lazyParts'
 import { LAZY_COMPONENTS } from '../shell/lazyComponents'
 import { SCREEN_LOADERS } from '../shell/screenTable'
 
@@ -30,7 +31,7 @@ const sleep = (ms: number) => new Promise(resolve => setTimeout(resolve, ms))
 
 /** What a student can reach from the room. The lab, the course and the agent's editor are most of the rest. */
 function studentModules({ help, why }: Record<'help' | 'why', Loader>): Loader[] {
-  const { blockPicture, goalsDialog, nodeDialog } = LAZY_COMPONENTS
+  const { blockPicture, goalsDialog, nodeDialog } = LAZY_PARTS
   const { alliances, block, chain, check, memes, node, you } = SCREEN_LOADERS
   return [why, nodeDialog, check, chain, block, you, blockPicture, memes, alliances, goalsDialog, node, help]
 }
@@ -48,7 +49,7 @@ export async function prefetchLazyModules(
     }
   }
   if (!isStudent) {
-    const all = [LAZY_COMPONENTS, dialogs, SCREEN_LOADERS].flatMap(group => Object.values<Loader>(group))
+    const all = [LAZY_PARTS, LAZY_COMPONENTS, dialogs, SCREEN_LOADERS].flatMap(group => Object.values<Loader>(group))
     // The banner about a stopped server leads to “Why?”, so that comes first.
     return loadInTurn([...new Set([dialogs.why, ...all])])
   }

@@ -15,7 +15,7 @@
   import { useApp } from '#app/session/appContext'
   import DisclosureList from '#app/ui/DisclosureList.svelte'
   import EarlierVersions from '#app/ui/EarlierVersions.svelte'
-  import type { EditorProblem } from '../room/agent/agentEditor.svelte'
+  import type { EditorProblem } from '../ui/editor/editorProblem'
   import CodeEditor from '../ui/editor/CodeEditor.svelte'
   import ApiReference from './ApiReference.svelte'
   import DraftActions from './DraftActions.svelte'

@@ -19,12 +19,14 @@
   import { rememberDiscoveredClass, announceName } from '../student/studentClient.svelte'
   import { checkDisplayName } from '#core/text/displayName'
   import { allowAwakeVideoOnTap } from '#app/ui/awakeVideo'
+  import { useOtherParts } from '../../room/otherParts'
 
   /**
    * The form for joining while a class is running. It asks for the name that the class will see,
    * and offers to watch instead of voting.
    */
   const { session } = useApp()
+  const { notices } = useOtherParts()
   /** How often the list of students is refreshed while the form is shown. */
   const REFRESH_INTERVAL_MS = 2000
   const board = $derived(openClass.board)
@@ -53,7 +55,7 @@
     if (board) rememberNamedRoom(board.networkId)
     if (board && !board.isOver) void session.tab.enterClass(board.networkId)
     // Load the code that connects to the class while the node is starting.
-    void import('#app/shell/Notices.svelte').catch(() => undefined)
+    void notices().catch(() => undefined)
     const formerToken = returning('proof')
     if (formerToken !== null) setPlaceClaim({ isReturning: true, formerToken })
     forgetReturn()

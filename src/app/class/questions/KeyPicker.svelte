@@ -5,7 +5,8 @@
   import { withExamples } from './keyExamples'
   import MarkedAnswers from './MarkedAnswers.svelte'
   import QuestionDetails from './QuestionDetails.svelte'
-  import { isProblem, type KeyChoice, type QuestionProblem } from './reading'
+  import type { QuestionProblem } from '#shared/classroom/questionProblems'
+  import { isProblem, type KeyChoice } from './reading'
 
   interface Props {
     choices: readonly KeyChoice[]

@@ -5,7 +5,8 @@
   import { editorText } from '#app/i18n/class/questionEditor'
   import MarkedAnswers from './MarkedAnswers.svelte'
   import QuestionDetails from './QuestionDetails.svelte'
-  import { isProblem, type QuestionProblem } from './reading'
+  import type { QuestionProblem } from '#shared/classroom/questionProblems'
+  import { isProblem } from './reading'
 
   interface Props {
     entries: readonly (OwnQuestion | QuestionProblem)[]

@@ -2,10 +2,10 @@
  * Marks a cell that may not say what the teacher means, as in `[[formula]] =2*2`. The mark is part of the text, so it
  * survives a reload and the choice of columns, and the teacher removes it to accept the cell.
  */
-import { DOUBTS, problem } from './reading'
-import type { Doubt, QuestionProblem } from './reading'
+import { DOUBTS, markOf } from '#shared/classroom/questionProblems'
+import type { Doubt, QuestionProblem } from '#shared/classroom/questionProblems'
+import { problem } from './reading'
 
-export const markOf = (doubt: Doubt): string => `[[${doubt}]]`
 export const marked = (doubt: Doubt, text: string): string => (text.trim() === '' ? text : `${markOf(doubt)} ${text}`)
 
 const without = (doubt: Doubt, text: string): string => text.replaceAll(markOf(doubt), '').trim()

@@ -3,7 +3,8 @@ import { decodeHTML } from 'entities/decode'
 import { questionTextOf, tidiedCode } from './codeBlocks'
 import { raisedText } from './raisedText'
 import { problem } from './reading'
-import type { QuestionProblem, Reading, ReadQuestion } from './reading'
+import type { QuestionProblem } from '#shared/classroom/questionProblems'
+import type { Reading, ReadQuestion } from './reading'
 import { tidied } from './textLines'
 
 /** The start of a list of answers, or a question's title. No other format has either. */

@@ -2,7 +2,8 @@
 import type { OwnQuestion } from '#shared/classroom/classroom'
 import { checkQuestions } from './parseQuestions'
 import { isProblem } from './reading'
-import type { KeyChoice, QuestionProblem } from './reading'
+import type { QuestionProblem } from '#shared/classroom/questionProblems'
+import type { KeyChoice } from './reading'
 
 type Entry = OwnQuestion | QuestionProblem
 

@@ -4,7 +4,7 @@ import type { DocumentFormat } from '#shared/text/fileText'
 import { MAX_QUESTIONS_FILE_BYTES } from '#shared/classroom/questionLimits'
 import type { WorkbookProblem } from './workbook/workbook'
 
-export type FileProblem = DocumentFormat | 'not-text' | 'too-large' | 'unreadable' | WorkbookProblem | 'no-reader'
+type FileProblem = DocumentFormat | 'not-text' | 'too-large' | 'unreadable' | WorkbookProblem | 'no-reader'
 
 /**
  * `isLegacy` means that the file is not Unicode, so that its encoding is a guess. `sheet` names the one that was read,

@@ -1,40 +1,7 @@
 /** What the reader of each format returns. */
 import type { OwnQuestion } from '#shared/classroom/classroom'
+import type { QuestionProblem } from '#shared/classroom/questionProblems'
 import type { NumberMeaning } from './keyColumn'
-
-/** The reasons for which a spreadsheet's cell may not say what the teacher means. */
-export const DOUBTS = ['hidden', 'formula', 'error', 'format', 'font', 'struck'] as const
-export type Doubt = (typeof DOUBTS)[number]
-
-export interface QuestionProblem {
-  code:
-    | 'text-too-long'
-    | 'line-too-long'
-    | 'too-many-questions'
-    | 'no-question'
-    | 'question-too-long'
-    | 'code-too-long'
-    | 'code-in-answer'
-    | 'too-few-answers'
-    | 'too-many-answers'
-    | 'answer-too-long'
-    | 'several-correct'
-    | 'unknown-key'
-    | 'unclear-star'
-    | 'separate-key'
-    | 'needs-header'
-    | 'unknown-column'
-    | 'mixed-formats'
-    | 'gift-syntax'
-    | 'gift-type'
-    | 'gift-markup'
-    | `cell-${Doubt}`
-  line: number
-  /** The question, answer or key that has the problem. */
-  text: string
-  /** The length or number that is out of range. */
-  count: number
-}
 
 /** A question whose lengths have not been checked yet. */
 export interface ReadQuestion extends OwnQuestion {

@@ -7,7 +7,6 @@ import type { DryRunRow, Restraint } from '#shared/views/agents'
 import type { AttemptOutcome, AttemptStep } from '#shared/views/production'
 import type { FamilyRules } from '#shared/views/room'
 import { isolate } from '#core/text/direction'
-import type { Tally, Verdict } from '../../room/agent/winTally'
 import { byteSize, interval, percent } from '../format'
 import { plural } from '../en'
 
@@ -46,6 +45,9 @@ function whyHeldBack({ setting, agent, found = 0, required = 0 }: Restraint): st
 const shareOf = (part: number, all: number): string =>
   all === 0 ? '' : ` (${percent(Math.round((1000 * part) / all))})`
 const VERDICTS = { same: 'about as much as', more: 'clearly more than', fewer: 'clearly less than' }
+
+/** How an agent's wins compare with its fair share, or with those of the previous agent. */
+export type Verdict = 'tooFew' | 'same' | 'more' | 'fewer'
 
 export const agentText = {
   lead: 'Your agent is a program that acts for you. Run one of these presets, or write your own below.',
@@ -242,8 +244,8 @@ export const agentText = {
     columns: ['Blocks won', 'Fair share'],
     current: 'This agent',
     previous: 'Previous agent',
-    won: ({ won, blocks }: Tally) => `${won} of ${blocks}${shareOf(won, blocks)}`,
-    fair: ({ fair, blocks }: Tally) => `${Math.round(fair)}${shareOf(fair, blocks)}`,
+    won: ({ won, blocks }: { won: number; blocks: number }) => `${won} of ${blocks}${shareOf(won, blocks)}`,
+    fair: ({ fair, blocks }: { fair: number; blocks: number }) => `${Math.round(fair)}${shareOf(fair, blocks)}`,
     verdict(fair: Verdict, previous: Verdict | null): string {
       if (fair === 'tooFew') return 'These are too few blocks to tell skill from luck.'
       const first = `It wins ${VERDICTS[fair]} its fair share.`

@@ -10,9 +10,8 @@ import {
 import { partsOf } from '#shared/classroom/questionParts'
 import { isolate } from '#core/text/direction'
 import { abbreviate } from '#core/text/graphemes'
-import { markOf } from '../../class/questions/doubtfulCells'
-import type { QuestionProblem } from '../../class/questions/reading'
-import type { FileProblem } from '../../class/questions/questionFile'
+import { markOf } from '#shared/classroom/questionProblems'
+import type { QuestionProblem } from '#shared/classroom/questionProblems'
 import {
   MAX_LISTED_QUESTIONS,
   MAX_QUESTIONS_FILE_BYTES,
@@ -82,7 +81,7 @@ const problems: Readonly<Record<QuestionProblem['code'], (problem: QuestionProbl
 }
 
 const SAVE_AS_TEXT = 'Copy its text and paste it here, or save it as plain text (.txt).'
-const fileProblems: Readonly<Record<FileProblem, string>> = {
+const fileProblems = {
   document: `is a Word or other office document. ${SAVE_AS_TEXT} Of spreadsheets, only .xlsx and CSV open here.`,
   pdf: 'is a PDF. Copy its text and paste it here.',
   'rich-text': `is formatted text (RTF). ${SAVE_AS_TEXT}`,
@@ -166,7 +165,7 @@ export const editorText = {
         ? `Line ${lines[0]} is left out as a heading or remark.`
         : `Lines ${lines.join(', ')} are left out as headings or remarks.`,
     line: (line: number) => `Line ${line}`,
-    fileProblem: (name: string, problem: FileProblem) => `${isolate(name)} ${fileProblems[problem]}`,
+    fileProblem: (name: string, problem: keyof typeof fileProblems) => `${isolate(name)} ${fileProblems[problem]}`,
     legacy: (name: string) =>
       `${isolate(name)} was read as Western European text. If any letters look wrong, save it as UTF-8 and open it again.`,
     notSaved:

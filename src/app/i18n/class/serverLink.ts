@@ -1,5 +1,4 @@
 /** Text about a missing link to the server, for the banner, the connection check and the teacher. */
-import type { LinkProblem } from '../../room/connection/diagnoseServerLink'
 import { plural } from '../en'
 
 export interface Finding {
@@ -14,7 +13,7 @@ export interface Finding {
 
 const OTHER_NETWORK = 'Tell the teacher, or try another network, such as a hotspot. Switch off any VPN.'
 
-export const linkProblemText: Record<LinkProblem, Finding> = {
+export const linkProblemText = {
   refused: {
     result: 'blocked',
     cause: 'The page loads, but a filter or proxy refuses its live connection (WebSocket).',
@@ -67,7 +66,7 @@ export const linkProblemText: Record<LinkProblem, Finding> = {
     remedy: 'If the browser asks for access to the local network, allow it. Otherwise try another network.',
     forTeacher: 'Check that the server is running, and that this network can reach its address.'
   }
-}
+} satisfies Record<string, Finding>
 
 export const serverLinkText = {
   connecting: 'Connecting to the server.',

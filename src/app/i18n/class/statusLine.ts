@@ -1,6 +1,4 @@
 /** Text for the line above a running application. A phone has room for about 32 characters. */
-import type { OwnVote } from '../../class/student/ownVote'
-import type { Condition } from '../../room/nodeCondition'
 
 export const statusLineText = {
   node: 'Your node',
@@ -18,7 +16,7 @@ export const statusLineText = {
     waits: 'You wait for a committee seat',
     watches: 'You check blocks',
     not: 'You do not vote on blocks'
-  } satisfies Record<OwnVote['state'], string>,
+  },
   keepScreenOn: 'You vote: keep the screen on',
   turnIsNear: 'Your turn to vote is near',
   excluded: 'Your node is excluded',
@@ -56,5 +54,5 @@ export const statusLineText = {
     standstill: 'No new block is final',
     cut: 'You have cut yourself off',
     alone: 'No other node is connected'
-  } as Partial<Record<Condition['kind'], string>>
+  } as Partial<Record<string, string>>
 }

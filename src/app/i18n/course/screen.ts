@@ -1,5 +1,4 @@
 /** Text for the course page and for the parts that every lesson or exercise has. */
-import type { Chip, Frame } from '../../course/lessons/scenes/story'
 import { seconds } from '../format'
 import { listed, plural } from '../en'
 
@@ -88,6 +87,13 @@ export const courseText = {
   }
 }
 
+/** The parts of a scene's chip that its description reads. */
+interface Chip {
+  block?: { name?: string }
+  text?: string
+  seats?: { voters: readonly number[]; needed: number }
+}
+
 const describeChip = ({ block, text, seats }: Chip) =>
   [block && (block.name ?? 'a block'), text, seats?.needed && `${seats.voters.length} of ${seats.needed} votes`]
     .filter(Boolean)
@@ -117,6 +123,6 @@ export const sceneText = {
   commits: 'commits',
   notFinal: 'waiting',
   list: (names: string[]) => listed(names, 0),
-  describe: ({ creatures }: Frame) =>
+  describe: ({ creatures }: { creatures: readonly { name: string; role?: string; chips: readonly Chip[] }[] }) =>
     creatures.map(({ name, role, chips }) => [name, role ?? [], chips.map(describeChip)].flat().join(', ')).join('. ')
 }

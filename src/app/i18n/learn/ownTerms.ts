@@ -2,6 +2,7 @@
  * Quorumble's own terms, which no lesson has to teach. Together with the field's terms in glossary.ts, they make up the
  * glossary. After a change, `npm run catalogue -- --write` updates docs/GLOSSARY.md.
  */
+import type { TermId } from './glossary'
 export const OWN_TERMS = [
   {
     title: 'Rooms and participants',
@@ -455,3 +456,4 @@ export const OWN_TERMS = [
 
 type IdsOf<Section> = Section extends { terms: infer Terms } ? keyof Terms : never
 export type OwnTermId = IdsOf<(typeof OWN_TERMS)[number]>
+export type AnyTermId = TermId | OwnTermId

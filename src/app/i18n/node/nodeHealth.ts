@@ -1,6 +1,5 @@
 /** Text for the health checks at the top of the Node screen. */
 import type { MiningStatus } from '#shared/views/production'
-import type { DeliveryProblem } from '../../room/mining/miningStats'
 import { plural } from '../en'
 
 export const healthText = {
@@ -52,7 +51,7 @@ export const healthText = {
         'No relay is responding, so other browsers cannot find yours. Reload the page, or ask for a new link.',
       'lost-turns':
         'At least half of your recent first-ranked blocks lost. They may arrive late, or validators may hold back their votes.'
-    } satisfies Record<DeliveryProblem, string>
+    }
   },
   storage: {
     saved: 'Your node’s data is saved in this browser.',

@@ -1,8 +1,9 @@
 /** Text for the goals and the next step. */
 import type { CriticView } from '#shared/social/standings'
 import { isolate } from '#core/text/direction'
-import type { Goal } from '../../room/goals/step'
 import { signed } from '../social/standings'
+
+type Goal = keyof typeof goalText.goals
 
 interface GoalText {
   title: string
@@ -158,7 +159,7 @@ export const goalText = {
       lesson:
         'Influence multiplies reputation, alliances and trust, and adds fame. Even the leader’s vote weighs no more than before.'
     }
-  } satisfies Record<Goal, GoalText>,
+  } satisfies Record<string, GoalText>,
   critic: {
     title: (name: string) => `Win over ${isolate(name)}`,
     score: (name: string, { height, score, target, latest }: CriticView) =>

@@ -1,4 +1,4 @@
-import type { AnyTermId } from '../../session/navigation/learnLinks'
+import type { AnyTermId } from '../learn/ownTerms'
 
 /**
  * How the answers in the "Why?" panel spell the glossary's terms, as regular expressions. A phrase comes before the

@@ -1,7 +1,6 @@
 /** Text for the banner that reports a live node's most important problem and its remedies. */
 import type { SyncingView } from '#shared/views/status'
 import { byteSize, duration } from '../format'
-import type { Remedy } from '../../shell/remedies'
 import { en, plural } from '../en'
 import { pauseText } from '../class/pausedRoom'
 
@@ -53,5 +52,5 @@ export const conditionText = {
     'save-key': 'Save your key',
     storage: 'See storage',
     check: en.checkConnection
-  } satisfies Record<Remedy, string>
+  }
 }

@@ -1,5 +1,4 @@
 /** Text for a tab whose server does not answer. */
-import type { ServerProblem } from '../../session/bootstrap'
 
 const KEEPS_TRYING = 'This tab keeps trying, and joins as soon as it is back.'
 
@@ -12,7 +11,7 @@ export const serverWaitText = {
       `${address} answers (HTTP ${status}), but not as a Quorumble server. The network may want you to sign in first. ${KEEPS_TRYING}`,
     'mixed-content': address =>
       `This page uses https, so your browser blocks its room at http://${address}. Open that address directly, or ask the site’s owner to serve the room over https.`
-  } satisfies Record<ServerProblem['cause'], (address: string, status: number | null) => string>,
+  } satisfies Record<string, (address: string, status: number | null) => string>,
   loading: 'Waiting for the server, which is restarting or stopped. Loading continues when it is back.',
   cancel: 'Cancel',
   withoutServer: 'Start a room in this browser only'

@@ -25,9 +25,6 @@ const COALESCE_WINDOW_MS = 1500
 const OTHER_TAB_CHANGE = 'elsewhere'
 const UNDO_CHANGE = 'undo'
 
-/** A configuration problem or script syntax error that an editor highlights. */
-export type EditorProblem = Omit<Problem, 'key'>
-
 export interface Draft {
   toml: string
   script: string

@@ -1,4 +1,5 @@
 /** Compares the blocks that agents won with their fair share, and tells a difference from luck. */
+import type { Verdict } from '../../i18n/agent/agent'
 
 export interface Tally {
   blocks: number
@@ -7,7 +8,6 @@ export interface Tally {
   fair: number
   variance: number
 }
-export type Verdict = 'tooFew' | 'same' | 'more' | 'fewer'
 
 /** The tally of an agent that has not yet competed for a block. */
 export const NO_BLOCKS: Tally = { blocks: 0, won: 0, fair: 0, variance: 0 }

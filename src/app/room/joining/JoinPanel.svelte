@@ -9,12 +9,14 @@
   import { openClass } from '../../session/openClass.svelte'
   import { chosenName, joinUnderChosenName, nameToJoinUnder, selectSuggestion } from './chosenName.svelte'
   import ServerWait from './ServerWait.svelte'
+  import { useOtherParts } from '../otherParts'
 
   /**
    * Starts this tab's node. It asks for a name, then shows the start-up steps, and then the error
    * if the start failed. It renders nothing once the node is running.
    */
   const { session, clock, overlay } = useApp()
+  const { joinClassForm } = useOtherParts()
   const id = $props.id()
 
   const STEPS: StartStep[] = ['server', 'worker', 'node']
@@ -38,7 +40,6 @@
   }
   const serverProblem = $derived(session.tab.step === 'server' ? session.tab.serverWait.problem : null)
   const lastEvent = $derived(session.node.events.at(-1)?.text)
-  const loadClassForm = () => import('../../class/joining/JoinClassForm.svelte')
 </script>
 
 {#snippet buttons()}
@@ -56,7 +57,7 @@
 
 {#if session.tab.phase === 'simulation'}
   <div class="join">
-    {#await loadClassForm() then { default: JoinClassForm }}<JoinClassForm />{/await}
+    {#await joinClassForm() then { default: JoinClassForm }}<JoinClassForm />{/await}
     <!-- During a class, its own form asks for the name. -->
     {#if openClass.board === null}
       <form onsubmit={join} novalidate>
@@ -124,7 +125,7 @@
     <h2>{heading}</h2>
     <p>{overlay.loadFailures > 0 ? t.screenFailed : session.tab.failure.message}</p>
     {#if session.tab.failure.code === 'bad-name'}
-      {#await loadClassForm() then { default: JoinClassForm }}
+      {#await joinClassForm() then { default: JoinClassForm }}
         <JoinClassForm />
       {/await}
     {/if}

@@ -4,6 +4,7 @@
   import { useApp } from '../../session/appContext'
   import { saveFile } from '../../ui/saveFile'
   import { getNamedRoom } from '../../session/namedRoom'
+  import { useOtherParts } from '../otherParts'
 
   /**
    * Shown when this tab's chain, room or app version is out of date, its node is silent, or the app
@@ -11,6 +12,7 @@
    */
   let { why }: { why: 'chain' | 'room' | 'rules' | 'earlier' | 'unresponsive' | LoadFailureCause } = $props()
   const { session, announcer } = useApp()
+  const { nextClass: loadNextClass } = useOtherParts()
   const { settings, tab } = session
   const id = $props.id()
   const notice = $derived(r[why])
@@ -33,7 +35,7 @@
   async function joinNewRoom() {
     const { status } = session.node
     const wasStudent = status !== null && getNamedRoom() === status.networkId
-    const nextClass = wasStudent && (await import('../../class/joining/nextClass').catch(() => null))
+    const nextClass = wasStudent && (await loadNextClass().catch(() => null))
     await (nextClass ? nextClass.joinNextClass(session, status) : tab.rejoin('room'))
   }
 

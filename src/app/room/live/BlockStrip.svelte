@@ -8,7 +8,7 @@
   import { newestBlocks, proposerLabel } from './stripBlocks'
   import { RAPID_INTERVAL_MS } from './dialReading'
   import { glide } from '../../session/motion'
-  import { LAZY_COMPONENTS } from '../../shell/lazyComponents'
+  import { LAZY_PARTS } from './lazyParts'
   import type { NodeState } from '../../session/nodeState.svelte'
   import Avatar from '../../ui/avatars/Avatar.svelte'
 
@@ -64,7 +64,7 @@
   let BlockPicture = $state<Component<{ height: number }>>()
   $effect(() => {
     if (outlineMine && !BlockPicture && decided.length > 0)
-      void LAZY_COMPONENTS.blockPicture().then(loaded => (BlockPicture = loaded.default))
+      void LAZY_PARTS.blockPicture().then(loaded => (BlockPicture = loaded.default))
   })
 </script>
 

@@ -4,6 +4,7 @@
   import { useApp } from '../../session/appContext'
   import { hasBacking } from '../backing/hasBacking'
   import { openClass } from '../../session/openClass.svelte'
+  import { useOtherParts } from '../otherParts'
 
   /**
    * Moves this tab to a chaos testnet with bots. It is not offered there, in a room with backing, or during a class.
@@ -15,6 +16,7 @@
     isExplained = false
   }: { primary?: boolean; stays?: boolean; isExplained?: boolean } = $props()
   const { session } = useApp()
+  const { testnet: loadTestnets } = useOtherParts()
   let isOpening = $state(false)
   let problem = $state('')
 
@@ -22,7 +24,7 @@
     isOpening = true
     problem = ''
     try {
-      const testnet = (await import('../../testnet/testnet.svelte')).openTestnet(session)
+      const testnet = (await loadTestnets()).openTestnet(session)
       await testnet.joinChaos()
       problem = testnet.problem
       if (problem === '' && !stays) location.hash = '#/'

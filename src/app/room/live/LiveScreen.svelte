@@ -2,7 +2,7 @@
   import { t } from '../../i18n'
   import { useApp } from '../../session/appContext'
   import { isHall, liveNodes, simulatedNodes } from './ringLayout'
-  import { LAZY_COMPONENTS } from '../../shell/lazyComponents'
+  import { LAZY_PARTS } from './lazyParts'
   import { repairHash } from '../../session/navigation/repairHash'
   import { TAB_HREFS } from '../../session/navigation/sections'
   import { wasServedToClass } from '../../session/declaredServer'
@@ -29,7 +29,7 @@
       : simulatedNodes(session.sim.nodes, view.agents)
   )
   const hasCommittee = $derived(session.live && isHall(view.status))
-  let loaded = $state.raw<Awaited<ReturnType<typeof LAZY_COMPONENTS.liveParts>>>()
+  let loaded = $state.raw<Awaited<ReturnType<typeof LAZY_PARTS.liveParts>>>()
   const placement = $derived(session.live && loaded ? new loaded.RingPlacement() : undefined)
   const onRing = $derived(hasCommittee && placement ? placement.committeeOf(nodes) : nodes)
   let showsList = $state(false)
@@ -61,19 +61,19 @@
   const isBacked = $derived(hasBacking(view.status))
   const Backed = $derived(isBacked ? Live : undefined)
   $effect(() => {
-    if (session.live) void LAZY_COMPONENTS.liveParts().then(parts => (loaded = parts))
+    if (session.live) void LAZY_PARTS.liveParts().then(parts => (loaded = parts))
   })
 
   /** A class shares one Wi-Fi, so a student's page fetches the picture at some time after everyone has joined. */
   const STUDENT_PICTURE_MS = { from: 120_000, spread: 180_000 }
   const isStudent = $derived(wasServedToClass() && !session.settings.isInTestnet)
   const hasStatus = $derived(view.status !== null)
-  let Family = $state.raw<Awaited<ReturnType<typeof LAZY_COMPONENTS.familyPicture>>>()
+  let Family = $state.raw<Awaited<ReturnType<typeof LAZY_PARTS.familyPicture>>>()
   const picture = $derived(Family && new Family.LivePicture(view))
   $effect(() => {
     if (!hasStatus) return
     const dueAt = isStudent ? STUDENT_PICTURE_MS.from + Math.random() * STUDENT_PICTURE_MS.spread : 0
-    const load = () => void LAZY_COMPONENTS.familyPicture().then(parts => (Family = parts))
+    const load = () => void LAZY_PARTS.familyPicture().then(parts => (Family = parts))
     const timer = setTimeout(load, dueAt - performance.now())
     return () => clearTimeout(timer)
   })
@@ -147,11 +147,11 @@
 
 {#if Live && showsList}<Live.NodeTable {nodes} {onpick} onclose={() => (showsList = false)} />{/if}
 {#if pickedNode}
-  {#await LAZY_COMPONENTS.nodeDialog() then { default: NodeDialog }}
+  {#await LAZY_PARTS.nodeDialog() then { default: NodeDialog }}
     <NodeDialog node={pickedNode} onclose={() => (picked = null)} />
   {/await}
 {:else if showsGoals || session.settings.guided}
-  {#await LAZY_COMPONENTS.goalsDialog() then { default: GoalsDialog }}
+  {#await LAZY_PARTS.goalsDialog() then { default: GoalsDialog }}
     <GoalsDialog {onpick} onclose={closeGoals} />
   {/await}
 {/if}

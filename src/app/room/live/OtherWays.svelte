@@ -1,9 +1,10 @@
 <script lang="ts">
   import { t } from '../../i18n'
-  import { LAZY_COMPONENTS } from '../../shell/lazyComponents'
+  import { useOtherParts } from '../otherParts'
   import { TAB_HREFS } from '../../session/navigation/sections'
 
   /** The front page's ways into the rest of the page, for a visitor who has not come to play. A student's come first. */
+  const { continueCourse, classCodeForm } = useOtherParts()
   const text = t.now.ways
   const WAYS = [
     { ...text.teach, href: TAB_HREFS.teach },
@@ -16,8 +17,8 @@
 <section aria-label={text.label}>
   <div class="more card stack">
     <h2>{text.learn}</h2>
-    {#await LAZY_COMPONENTS.continueCourse() then { default: ContinueCourse }}<ContinueCourse />{/await}
-    {#await LAZY_COMPONENTS.classCodeForm() then { default: ClassCodeForm }}<ClassCodeForm />{/await}
+    {#await continueCourse() then { default: ContinueCourse }}<ContinueCourse />{/await}
+    {#await classCodeForm() then { default: ClassCodeForm }}<ClassCodeForm />{/await}
   </div>
   {#each WAYS as { title, about, href } (href)}
     <a {href}>

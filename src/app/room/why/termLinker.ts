@@ -1,6 +1,6 @@
 /** Finds the glossary's terms in the sentences of an answer. */
 import { TERM_SPELLINGS } from '../../i18n/room/whyTerms'
-import type { AnyTermId } from '../../session/navigation/learnLinks'
+import type { AnyTermId } from '../../i18n/learn/ownTerms'
 
 /** A run of text. `term` is the entry that it links to, if any. */
 export interface Piece {

@@ -1,8 +1,5 @@
 /** Links to the pages of the reference. */
-import type { TermId } from '../../i18n/learn/glossary'
-import type { OwnTermId } from '../../i18n/learn/ownTerms'
-
-export type AnyTermId = TermId | OwnTermId
+import type { AnyTermId } from '../../i18n/learn/ownTerms'
 
 export const MESSAGES_HREF = '#/learn/messages'
 export const GLOSSARY_HREF = '#/learn/glossary'

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { agentText } from '#app/i18n/agent/agent'
-  import type { EditorProblem } from '../../room/agent/agentEditor.svelte'
+  import type { EditorProblem } from './editorProblem'
   import type { ObjectHelp } from './memberCompletion'
   import { VERBATIM } from '#app/ui/verbatim'
 

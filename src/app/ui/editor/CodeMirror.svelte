@@ -34,7 +34,7 @@
   import { tags } from '@lezer/highlight'
   import { INVISIBLE } from '#shared/workbench/workbenchText'
   import { codeEditorText } from '#app/i18n/agent/codeEditor'
-  import type { EditorProblem } from '../../room/agent/agentEditor.svelte'
+  import type { EditorProblem } from './editorProblem'
   import { memberCompletion, type ObjectHelp } from './memberCompletion'
   import SearchBar from './SearchBar.svelte'
   import { syntaxErrorLines } from './syntaxErrors'

@@ -3,7 +3,7 @@ import { GLOSSARY } from '#app/i18n/learn/glossary'
 import { SYNONYMS } from '#app/i18n/learn/glossaryPage'
 import { OWN_TERMS } from '#app/i18n/learn/ownTerms'
 import { COURSE } from '#app/session/progress/outline'
-import type { AnyTermId } from '#app/session/navigation/learnLinks'
+import type { AnyTermId } from '#app/i18n/learn/ownTerms'
 import { TERM_INDEX, type IndexedTerm } from './termIndex'
 
 export interface GlossaryEntry {

@@ -4,7 +4,8 @@
   import { agentText } from '#app/i18n/agent/agent'
   import { BACKING_API } from '#app/i18n/agent/scriptBacking'
   import { useApp } from '#app/session/appContext'
-  import type { EditorProblem, AgentEditor } from '../agentEditor.svelte'
+  import type { EditorProblem } from '#app/ui/editor/editorProblem'
+  import type { AgentEditor } from '../agentEditor.svelte'
   import CodeEditor from '#app/ui/editor/CodeEditor.svelte'
   import Disclosure from '#app/ui/Disclosure.svelte'
 
