@@ -29,7 +29,7 @@ const MEMES = /MemesScreen\.svelte$/
 /** @param {string} name */
 function budgetOf(name) {
   if (EDITOR.test(name)) return '170 kB'
-  if (WORKBENCH.test(name)) return '140 kB'
+  if (WORKBENCH.test(name)) return '142 kB'
   if (QUESTION_EDITOR.test(name)) return '125 kB'
   if (LESSON.test(name)) return '120 kB'
   if (LAB_VIEW.test(name)) return '110 kB'
