@@ -230,11 +230,6 @@ export default {
       rules: { 'eslint/no-console': 'off' }
     },
     {
-      // Tests check the deprecated names that earlier releases offered, and fakes must provide them.
-      files: ['**/*.test.ts', '**/testing/**', 'e2e/**'],
-      rules: { 'typescript/no-deprecated': 'off' }
-    },
-    {
       // Tests are not in any TypeScript project. Floating promises are still reported in them, but
       // untyped values are allowed.
       files: [

@@ -25,7 +25,7 @@ const COMMANDS: { [Kind in TeacherCommand['kind']]: Required<Omit<Extract<Teache
     begin: { name: 'pause', who: [KEY] },
     normal: {},
     ask: { about: 'out', text: 'Which?', options: ['a', 'b'], correct: 0 },
-    prepare: { questions: [{ text: 'Which?', options: ['a', 'b'], correct: 1 }], from: 0 },
+    save: { upload: 'a', from: 0, total: 1, questions: [{ text: 'Which?', options: ['a', 'b'], correct: 1 }] },
     invite: { back: false },
     reveal: {},
     clear: {},

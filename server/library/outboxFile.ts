@@ -29,7 +29,7 @@ export async function openOutboxFile(
   return new PrivateOutboxStore(await readContents(path), save)
 }
 
-/** Releases up to 0.9.0 use the earlier name. Both files exist if one of them has run since an upgrade. */
+/** An outbox that a release up to 0.9.0 wrote has the earlier name. Both files exist if such a release has run since an upgrade. */
 async function adoptEarlierFile(earlier: string, path: string): Promise<void> {
   if (!existsSync(earlier)) return
   await readContents(earlier)

@@ -257,7 +257,7 @@ export class ClassState {
 
   /**
    * Executes a teacher's command. `ClassHost` handles the commands that concern the server itself
-   * (`rules`, `save`, `prepare`, `delete`, `next` and `restart`) and replies to `results`.
+   * (`rules`, `save`, `delete`, `next` and `restart`) and replies to `results`.
    */
   execute(command: TeacherCommand, now: number): Result<null> {
     this.#recordQuestion()

@@ -74,7 +74,7 @@ function sitesOf(program: Program): Site[] {
   return sites.sort((a, b) => a.test.start - b.test.start || a.depth - b.depth)
 }
 
-/** Counterexamples up to release 0.6.0 do not count shorthands, so those are numbered after the others. */
+/** Counterexamples saved up to release 0.6.0 do not count shorthands, so those are numbered after the others. */
 function conditionsOf(text: string, sites: Site[]): Map<Site, Condition> {
   const conditions = new Map<Site, Condition>()
   const countByLine = new Map<number, number>()

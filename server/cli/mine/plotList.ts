@@ -21,7 +21,7 @@ export interface MinerPaths {
 
 const PlotList = v.object({
   plots: v.array(v.object({ name: v.string() })),
-  // Releases up to 0.8.0 did not record the paths.
+  // A list that a release up to 0.8.0 wrote lacks the paths.
   plotDirectory: v.optional(v.string()),
   privateKeyPath: v.optional(v.string())
 })
