@@ -1,6 +1,6 @@
 /**
- * R19: a validator that left before its first turn to vote notarises nothing. Proposers of earlier
- * releases let light nodes into the validator sets in that way. A full node can have the same
+ * R19: a validator that left before its first turn to vote notarises nothing. Stored rooms with
+ * rules below 8 have light nodes in their validator sets in that way. A full node can have the same
  * record, so it withholds its vote too, and the authority can rely on the chain alone.
  */
 import type { BlockEntry, BlockTree } from '../chain/blockTree'

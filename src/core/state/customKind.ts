@@ -17,7 +17,7 @@ export interface CustomKind<M = unknown, A = unknown> {
   readonly name: string
   /**
    * The first rules version that has this kind. It must be one that no release has yet, because
-   * nodes reject a block with a kind that they do not know.
+   * a released version of the rules must never change.
    */
   readonly rules: number
   /** Both schemas are containers of the types that customJson.ts converts. */
