@@ -167,7 +167,6 @@ const RELEASES = [
     routes: { 'api-class.json': '/api/class?wall' },
     // Only a class that students are joining has this.
     needsPeers: /^\.board\.isFilling/,
-    withdrawn: /\.canReturn/,
     keys: [['lin.key', 'Lin', 0]]
   },
   {
@@ -463,9 +462,7 @@ for (const expected of RELEASES)
         const room = expected.roomOfResponse[name] ?? mainRoom
         const route = expected.routes?.[name] ?? routeOf(name, response)
         const server = (servers[room] ??= await resumeSample(room))
-        const fields = fieldsOf(response).filter(
-          field => !expected.needsPeers?.test(field) && !expected.withdrawn?.test(field)
-        )
+        const fields = fieldsOf(response).filter(field => !expected.needsPeers?.test(field))
         await expectFields(() => server.get(route), fields, route)
       }
     })

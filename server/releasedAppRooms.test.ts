@@ -89,7 +89,8 @@ describe('the data of release 7d81f30b', () => {
     expect(await get('/api/apps/378d49f5718c')).toMatchObject(json('api-apps-id'))
     const { height: _height, ...launch } = json('api-channels-launch')
     expect(await get(`/api/channels/${launch.channel}`)).toMatchObject(launch)
-    expect(Object.keys(await get('/api/status'))).toEqual(expect.arrayContaining(Object.keys(json('api-status'))))
+    const topLevel = fieldsOf(json('api-status')).filter(field => /^\.\w+$/.test(field))
+    expect(fieldsOf(await get('/api/status'))).toEqual(expect.arrayContaining(topLevel))
     expect(lostFrom(json('openapi'), await get('/api/openapi.json'))).toEqual([])
 
     const reader = await joinLight({ join: url })

@@ -61,8 +61,8 @@ export const RELEASE_7D81F30B = new Samples('7d81f30b', 1_798_817_100_000)
 export const RELEASE_3DEAA5F0 = new Samples('3deaa5f0', 1_799_040_700_000)
 export const RELEASE_6670D1E3 = new Samples('6670d1e3', 1_799_120_400_000)
 
-/** The aliases in the samples that an upgrade step has withdrawn. */
-const WITHDRAWN = /\.(feesToMakerMilli|letters|mended|parted|seat|troubles?|wish|woundTo)$/
+/** The fields in the samples that an upgrade step has withdrawn. */
+const WITHDRAWN = /\.(canReturn|feesToMakerMilli|letters|mended|parted|seat|troubles?|wish|woundTo)$/
 
 /**
  * Lists every field of a JSON value as `path: type`, except withdrawn ones. A null field has no type, and
