@@ -1,6 +1,6 @@
 /** Tests that a phone's light node shows the memes and blocks from before the blocks that it holds. */
 import type { BrowserContext, Page } from 'playwright-core'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { sharedBrowser } from './support/chromium'
 import { join, serverStatus, waitForStatus } from './support/node'
 import { openPage, showScreen } from './support/page'
@@ -104,6 +104,20 @@ describe('a phone in a room that is older than its recent blocks', () => {
       await phone.getByRole('heading', { name: 'Block #4', exact: true }).waitFor()
       await search('ab'.repeat(32))
       await phone.getByText('It finds any block by its height').waitFor()
+    }))
+
+  it('is no better off than a full node that has just joined, which finds block 5 too', () =>
+    report('old block on a laptop', async () => {
+      const laptop = await openPage(await (await sharedBrowser()).newContext({ reducedMotion: 'reduce' }), server.url)
+      onTestFinished(() => laptop.context().close())
+      await join(laptop)
+      await waitForStatus(laptop, 'the state', ({ finalHeight }) => finalHeight > AGE_BLOCKS, SOON_MS)
+      await showScreen(laptop, '#/chain')
+      await laptop.getByLabel('Find a block or a transaction').fill('5')
+      await laptop.getByRole('button', { name: 'Find', exact: true }).click()
+      await laptop.getByRole('heading', { name: 'Block #5', exact: true }).waitFor()
+      await laptop.getByRole('link', { name: 'Older' }).click()
+      await laptop.getByRole('heading', { name: 'Block #4', exact: true }).waitFor()
     }))
 
   it('says why it cannot find a block while it has no peer', () =>

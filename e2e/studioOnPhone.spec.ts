@@ -132,8 +132,10 @@ it('keeps the focus in Tags, publishes any script intact, and says that tags do 
     await button('Publish').click()
     await page.getByTestId('progress').getByText('Final in').waitFor()
     await page.getByText('Other tags or another caption do not make a new meme.').waitFor()
+    expect(await page.getByLabel('Caption').inputValue()).toBe('')
     await showScreen(page, '#/memes/gallery')
     expect(await page.locator('[data-meme] .caption').innerText()).toBe(caption)
+    expect(await page.locator('[data-meme] .tags').innerText()).toBe('#one #friends')
   }))
 
 it('holds the gallery still when a meme arrives, and offers it', () =>

@@ -46,7 +46,7 @@ function createRoom(tamper?: Tamper) {
   const light = new TestLightNode(cluster, LIGHT, [0, 1, 2], {}, tamper)
   light.give({ type: 'watch', on: true })
   light.run(14_000)
-  const phone = new LightSocial(light.core)
+  const phone = new LightSocial(light.core, () => [])
   const submit = (intent: TransactionIntent, from: number | 'phone') => {
     const asker =
       from === 'phone'

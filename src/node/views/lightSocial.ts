@@ -44,14 +44,18 @@ export class LightSocial {
   #cachedVersion = -1
   #memes: MemeView[] = []
 
-  constructor(readonly core: LightCore) {}
+  /** @param provedAlliances returns the own agent's alliances, oldest first, which may be older than those blocks */
+  constructor(
+    readonly core: LightCore,
+    readonly provedAlliances: () => readonly AllianceRecord[]
+  ) {}
 
   view(): SocialView {
     const viewer = { self: this.core.publicKey, nameOf: (key: Uint8Array) => lightNameOf(this.core, key) }
     return {
       poll: this.#poll(),
       memes: { total: this.memes().length, version: this.memeVersion },
-      alliances: alliancesIn(this.core).map(record => allianceView(viewer, record)),
+      alliances: alliancesIn(this.core, this.provedAlliances()).map(record => allianceView(viewer, record)),
       influence: [],
       standings: null,
       suggestions: [],
@@ -166,18 +170,22 @@ export class LightSocial {
 // -------------------------------------------------------------------------------------- alliances
 
 /**
- * Replays recent alliance offers with the chain's own transition rules and returns their records,
- * newest first.
+ * Replays the recent blocks on the proved alliances, with the chain's own transition rules, and
+ * returns the records, newest first.
  */
-function alliancesIn(core: LightCore): AllianceRecord[] {
+function alliancesIn(core: LightCore, proved: readonly AllianceRecord[]): AllianceRecord[] {
   const { networkId } = core.network
-  const known = new Map<string, AllianceRecord>()
+  const listed = new Set(core.account.known?.record?.alliances.map(id => cachedHex(id)))
+  // One that the agent's record no longer lists has ended, perhaps in a block that this node has missed.
+  const known = new Map(proved.map(record => [cachedHex(record.id), record] as const).filter(([id]) => listed.has(id)))
   for (const { height, transaction } of core.recent.activities) {
     const { kind, payload, sender, nonce } = transaction
     const offered = kind === TX_ALLIANCE ? decode(AlliancePayload, payload) : null
     if (offered?.ok) {
       const offer = { proposer: sender, nonce, ...offered.value }
       const id = allianceId(networkId, offer)
+      // The replay starts this record again, in its place among the recent ones.
+      known.delete(cachedHex(id))
       known.set(
         cachedHex(id),
         withMemberSignature({ ...newOffer(id, known.size, offer, height), next: 0 }, sender, height)
@@ -186,11 +194,10 @@ function alliancesIn(core: LightCore): AllianceRecord[] {
     const reference =
       kind === TX_ALLIANCE_SIGN || kind === TX_ALLIANCE_BREAK ? decode(AllianceReferencePayload, payload) : null
     const record = reference?.ok ? known.get(toHex(reference.value.alliance)) : undefined
-    if (record !== undefined)
-      known.set(
-        cachedHex(record.id),
-        kind === TX_ALLIANCE_SIGN ? withMemberSignature(record, sender, height) : endedBy(record, sender)
-      )
+    if (record === undefined) continue
+    if (kind === TX_ALLIANCE_BREAK) known.set(cachedHex(record.id), endedBy(record, sender))
+    else if (record.status === ALLIANCE_OFFERED)
+      known.set(cachedHex(record.id), withMemberSignature(record, sender, height))
   }
   return [...known.values()].map(record => asOf(record, core.head.height)).reverse()
 }

@@ -89,7 +89,12 @@ function socialLookup(core: NodeCore, audience: Audience): SocialLookup {
     alliance(id) {
       const record = state.alliance(fromHex(id)!)
       return record === null ? null : allianceView(viewer, record)
-    }
+    },
+    alliancesOf: key =>
+      (state.agent(fromHex(key)!)?.alliances ?? []).flatMap(id => {
+        const record = state.alliance(id)
+        return record === null ? [] : allianceView(viewer, record)
+      })
   }
 }
 

@@ -18,6 +18,7 @@ const roomWith = (status: AllianceStatus, formedAt = 0): SocialLookup => ({
   isByAgent: () => false,
   nameOf: key => (key === toHex(MOTH) ? 'Moth' : 'Fern'),
   creatorOf: () => toHex(MOTH),
+  alliancesOf: () => [],
   alliance: () => ({
     status,
     formedAt,
@@ -37,6 +38,11 @@ it.each([
 ])('says what an answer to an offer or the end of an alliance was (%#)', (sender, kind, room, topic, sentence) =>
   expect(entry(sender, kind, REFERENCE, room)).toMatchObject({ topic, text: `#9: ${sentence}.`, mine: true })
 )
+
+it('reports no refusal of the spare one of two crossed offers', () => {
+  const room = { ...roomWith('lapsed'), alliancesOf: () => [roomWith('active').alliance('')!] }
+  expect(entry(FERN, TX_ALLIANCE_BREAK, REFERENCE, room).text).toBe('#9: Fern needed no second alliance with you.')
+})
 
 it('addresses only the reader as “you”', () => {
   const room = roomWith('active')

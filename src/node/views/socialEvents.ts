@@ -21,6 +21,8 @@ export interface SocialLookup {
   /** Returns a bot's reason for a reaction, or null. A light node cannot derive it. */
   remarkOn?(reaction: Transaction): string | null
   alliance(id: string): Pick<AllianceView, 'status' | 'proposer' | 'members' | 'formedAt'> | null
+  /** Returns at least the agent's active alliances, as far as the node knows them. */
+  alliancesOf(key: string): Pick<AllianceView, 'status' | 'members'>[]
 }
 
 type Story = Pick<FeedEntry, 'topic' | 'subject' | 'says'> & { sentence: string; others: string[] }
@@ -28,6 +30,8 @@ type Story = Pick<FeedEntry, 'topic' | 'subject' | 'says'> & { sentence: string;
 /** Joins names as in `Moth, Fern and Wren`. */
 export const joinNames = (names: readonly string[]): string =>
   names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`
+
+const keysOf = (members: AllianceView['members']): string => members.map(({ publicKey }) => publicKey).join()
 
 const quoted = (text: string): string => (text === '' ? '' : `: “${isolate(text)}”`)
 
@@ -156,6 +160,12 @@ class Storyteller {
         : { ...about, topic: 'offer', sentence: `${actor} accepted ${offer}, which needs more signatures` }
     if (alliance.status === 'broken')
       return { ...about, topic: 'broken', sentence: `${actor} broke the alliance with ${names}`, says: 'It’s over.' }
+    // Of two offers that have crossed, the page declines the spare one by itself.
+    const isSpare = this.room
+      .alliancesOf(this.sender)
+      .some(({ status, members }) => status === 'active' && keysOf(members) === keysOf(alliance.members))
+    if (isSpare && alliance.proposer !== this.sender)
+      return { ...about, topic: 'declined', sentence: `${actor} needed no second alliance with ${names}` }
     return alliance.proposer === this.sender
       ? { ...about, topic: 'declined', sentence: `${actor} withdrew the offer to ${names}` }
       : { ...about, topic: 'declined', sentence: `${actor} declined ${offer}`, says: 'No, thanks.' }

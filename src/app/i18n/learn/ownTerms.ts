@@ -120,7 +120,7 @@ export const OWN_TERMS = [
       rank: {
         term: 'Rank',
         definition:
-          'A proposer’s position in the proposer ranking of a height. Validators prefer the block of the first, which has rank 0. A proposer’s right to propose is its turn.'
+          'A proposer’s position in the proposer ranking of a height. Validators prefer the block of the first, which has rank 1 on the screens and rank 0 in the protocol. A proposer’s right to propose is its turn.'
       },
       slot: { term: 'Slot', definition: 'The time that each proposer in the ranking waits for the one before it.' },
       epoch: {
@@ -278,6 +278,10 @@ export const OWN_TERMS = [
       'trusted-checkpoint': {
         term: 'Trusted checkpoint',
         definition: 'A final block, named in a link, from which a light node starts instead of from the genesis.'
+      },
+      unit: {
+        term: 'Unit',
+        definition: 'The room’s play money. Each new agent gets some units, and each block pays a reward in them.'
       },
       permille: { term: 'Permille', definition: 'Parts per thousand, the unit of ratios in consensus code.' },
       witness: {

@@ -3,11 +3,11 @@ import { plural } from '../en'
 
 export const companyText = {
   findCompany: 'Find some company',
-  serverVotesAlone: (needed: number) => `Only the server votes for now: sharing the vote takes ${needed} nodes.`,
+  serverVotesAlone: (needed: number) => `Only the server votes for now: sharing the vote takes ${needed} full nodes.`,
   onlyProposes: (needed: number) =>
-    `Your node proposes blocks by itself, but only the server votes until the room has ${needed} nodes.`,
-  youVoteAlone: (needed: number) => `You decide alone until the room has ${needed} nodes.`,
-  tooFew: (needed: number) => `The room has fewer than ${needed} nodes online.`,
+    `Your node proposes blocks by itself, but only the server votes until the room has ${needed} full nodes.`,
+  youVoteAlone: (needed: number) => `You decide alone until the room has ${needed} full nodes.`,
+  tooFew: (needed: number) => `The room has fewer than ${needed} full nodes online.`,
   pitch: 'Bots can fill the empty places.',
   botsLeft:
     'Your bots left when the server restarted or the room was empty. New ones restore your vote, but not your alliances.',
@@ -20,7 +20,7 @@ export const companyText = {
   inviteVoters: 'Invite others, and ask them to become voting nodes. Light nodes, such as yours, do not vote.',
   runs: { server: 'The server runs them.', tab: 'They run in this tab.' },
   dataUse: 'Voting uses tens of MB of data an hour.',
-  joining: (members: number, needed: number) => `The bots are joining: ${members} of ${needed} nodes.`,
+  joining: (members: number, needed: number) => `The bots are joining: ${members} of ${needed} full nodes.`,
   votesIn: (blocks: number) => `You vote in ${plural(blocks, 'block')}.`,
   votesSoon: 'You vote in a few blocks.',
   othersVoteSoon: 'The bots vote in a few blocks.',

@@ -16,7 +16,7 @@
   import NameInput from '../../ui/NameInput.svelte'
   import { hasOpinions } from '../live/turnSummary'
   import { orderedRecipients } from '../transactions/recipientOrder.svelte'
-  import { hasMiningPools, suggestedOffer } from './offers'
+  import { MAX_DURATION_BLOCKS, hasMiningPools, suggestedOffer } from './offers'
 
   /** A dialog for proposing an alliance with custom terms or with several other members, starting with `publicKey`. */
   let { publicKey, onclose }: { publicKey: Hex | null; onclose: () => void } = $props()
@@ -34,7 +34,6 @@
   const MAX_REWARD_SHARE_PERMILLE = 500
   const MAX_POOL_SHARE_PERMILLE = 1000
   const MAX_BREAK_PENALTY = 500
-  const MAX_DURATION_BLOCKS = 10_000
   /**
    * The maximum number of agents that the dialog lists as possible members. The limit keeps the
    * dialog short, and a search finds the others.

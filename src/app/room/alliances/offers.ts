@@ -17,9 +17,20 @@ export const DEFAULT_ALLIANCE_TERMS: AllianceTermsView = {
   breakPenalty: 0
 }
 
+/** An alliance lasts as long as one that a full node suggests. */
+const DEFAULT_DURATION_MS = 3_600_000
+/** The longest alliance that the chain accepts. */
+export const MAX_DURATION_BLOCKS = 10_000
+
+function defaultTerms(status: Status | null): AllianceTermsView {
+  if (status === null) return DEFAULT_ALLIANCE_TERMS
+  const blocks = Math.ceil(DEFAULT_DURATION_MS / status.room.blockIntervalMs)
+  return { ...DEFAULT_ALLIANCE_TERMS, durationBlocks: Math.min(blocks, MAX_DURATION_BLOCKS) }
+}
+
 /** Returns an offer on the suggested terms, without those that have no effect in this room. */
 export function suggestedOffer({ social, status }: Pick<NodeState, 'social' | 'status'>, publicKey: Hex) {
-  const terms = social?.suggestions.find(each => each.publicKey === publicKey)?.terms ?? DEFAULT_ALLIANCE_TERMS
+  const terms = social?.suggestions.find(each => each.publicKey === publicKey)?.terms ?? defaultTerms(status)
   return {
     kind: 'propose-alliance',
     members: [publicKey],

@@ -63,8 +63,10 @@
   )
   const status = $derived(block ? displayStatus(block, block.candidates) : 'proposed')
   const rules = $derived(block?.rules ?? session.view.rules)
-  /** After a reload, a light node finds a block only by its height. */
-  const older = $derived(block && block.height > 0 ? blockHref(light ? block.height - 1 : block.parent) : null)
+  /** A node finds a final block that it does not store only by its height. */
+  const older = $derived(
+    block && block.height > 0 ? blockHref(status === 'final' ? block.height - 1 : block.parent) : null
+  )
   /**
    * The link to the next block. Final blocks link by height, because a block received during
    * catch-up has no list of children.

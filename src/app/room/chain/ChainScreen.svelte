@@ -84,7 +84,7 @@
         .sort((a, b) => b.height - a.height || a.rank - b.rank)
   )
 
-  /** After a reload, a light node finds a block only by its height. */
+  /** A node finds a block that it does not store only by its height. */
   const hrefOf = (block: BlockView): string => blockHref(isLight ? block.height : block.hash)
 
   async function find(event: SubmitEvent) {
@@ -100,9 +100,10 @@
     const result = blockId === null ? null : await session.block(blockId)
     if (search !== searches) return
     isSearching = false
-    if (result?.ok) return router.go(hrefOf(result.value))
+    const isFinalHeight = typeof blockId === 'number' && blockId <= (view.chain?.finalHeight ?? 0)
+    if (result?.ok) return router.go(isFinalHeight ? blockHref(blockId) : hrefOf(result.value))
     // The chain has reached this height, so the node's reason says more than a search that finds nothing.
-    if (result !== null && typeof blockId === 'number' && blockId <= (view.chain?.finalHeight ?? 0)) {
+    if (result !== null && isFinalHeight) {
       noResult = result.message
       return
     }

@@ -11,6 +11,7 @@ import { utf8 } from '#core/encoding/bytes'
 import { encode } from '#core/encoding/codec'
 import { decodeMessage, messageBytes, MESSAGES } from '#core/encoding/wire'
 import type { Message, MessageName } from '#core/encoding/wire'
+import { OFFER_BLOCKS } from '#core/state/alliances'
 import { Genesis } from '#core/schema'
 import { TEST_TIME } from '#core/testing/network'
 import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
@@ -266,4 +267,32 @@ describe('a light node in an old room', { tags: 'slow' }, () => {
     onLinks([{ peerId: 'peer 0', transport: 'tab', since: clock.now() }])
     expect((await valueOf(gallery.page(null))).total).toBe(MEMES)
   })
+
+  it('still lists its alliance after a restart, long after the offer, until that is broken', async () => {
+    const terms = {
+      durationBlocks: 1000,
+      supportVote: false,
+      exclusive: false,
+      memeBoost: 0,
+      rewardShare: 0,
+      breakPenalty: 0
+    }
+    const members = [server.status().publicKey]
+    const { phone: first } = await openPhone(5)
+    await first.watchSocial(true)
+    await valueOf(first.submit({ kind: 'propose-alliance', members, purpose: 'blockProduction', label: '', terms }))
+    await runBlocks(4)
+    const alliance = first.slices().social!.alliances[0]!.id
+    await valueOf(server.submit({ kind: 'accept-alliance', alliance }))
+    await closePhones()
+    await runBlocks(OFFER_BLOCKS + 40)
+
+    const { phone } = await openPhone(5)
+    await phone.watchSocial(true)
+    await runBlocks(4)
+    expect(phone.slices().social!.alliances).toMatchObject([{ id: alliance, status: 'active', mine: true }])
+    await valueOf(server.submit({ kind: 'break-alliance', alliance }))
+    await runBlocks(4)
+    expect(phone.slices().social!.alliances.filter(({ status }) => status === 'active')).toEqual([])
+  }, 120_000)
 })

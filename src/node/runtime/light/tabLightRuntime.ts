@@ -25,6 +25,7 @@ import { LightListReader } from '../network/lightListReader'
 import { LightRuntime, restoreLightNode } from './lightRuntime'
 import type { LightRuntimeOptions } from './lightRuntime'
 import { ProvedAgents } from './provedAgents'
+import { ProvedAlliances } from './provedAlliances'
 import { ProvedBlocks } from './provedBlocks'
 import { ProvedGallery } from './provedGallery'
 import type { ProvedSource } from './provedSource'
@@ -42,7 +43,8 @@ export class TabLightRuntime extends LightRuntime {
     block: height => this.userCalls.ask(id => this.input({ type: 'readBlock', id, height })),
     explain: failure => this.explain(failure)
   }
-  readonly #social = new LightSocial(this.core)
+  readonly #alliances = new ProvedAlliances(this.#source)
+  readonly #social = new LightSocial(this.core, () => this.#alliances.records)
   readonly #agents = new ProvedAgents(this.#source)
   readonly #gallery = new ProvedGallery(this.#source, this.#agents, this.#social)
   readonly #blocks = new ProvedBlocks(this.#source, this.#agents)
@@ -61,6 +63,7 @@ export class TabLightRuntime extends LightRuntime {
 
   protected override beat(): void {
     if (this.core.agents.isShown) void this.#lightList.follow(this.links.transports(), this.core.head.height)
+    if (this.#isWatched) void this.#alliances.refresh().then(hasChanged => hasChanged && this.publisher.changed())
     super.beat()
   }
 
@@ -89,7 +92,9 @@ export class TabLightRuntime extends LightRuntime {
       isByAgent: sent => this.core.account.journal.isByAgent(sent),
       nameOf: key => this.#agents.nameOf(fromHex(key)!),
       creatorOf: () => creator,
-      alliance: id => this.#social.view().alliances.find(alliance => alliance.id === id) ?? null
+      alliance: id => this.#social.view().alliances.find(alliance => alliance.id === id) ?? null,
+      alliancesOf: key =>
+        this.#social.view().alliances.filter(({ members }) => members.some(each => each.publicKey === key))
     }
     this.kind.events.add(socialFeedEntry(height, hash, transaction, lookup), now)
     this.publisher.changed()

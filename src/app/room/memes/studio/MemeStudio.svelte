@@ -109,6 +109,8 @@
     else if (inspected.ok) {
       sentView = null
       sent = { id: inspected.value.id, transactionId: result.value.id }
+      // The caption describes this picture, and must not go out with the next.
+      if (draft.caption !== '' && studio.draft.caption === draft.caption) studio.change({ caption: '' })
     }
   }
 

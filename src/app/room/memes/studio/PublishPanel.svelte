@@ -42,10 +42,15 @@
   const trending = $derived(classModeration.hidden.length > 0 ? undefined : inspected?.forecast?.trending)
   const offered = $derived(trending?.filter(each => !studio.draft.tags.includes(each)) ?? [])
 
-  function addTag(event: Event) {
+  function submitTag(event: Event) {
     event.preventDefault()
     // If the focus stayed on the button, the letters of the next tag would act as shortcuts.
     tagField.focus()
+    addTag()
+  }
+
+  /** Also runs when the field loses the focus, so that a typed tag is published without a press on Add. */
+  function addTag() {
     const word = tag.trim().replace(/^#/, '').toLowerCase()
     if (word === '' || studio.draft.tags.length >= TAGS_MAX || studio.draft.tags.includes(word)) return
     studio.change({ tags: [...studio.draft.tags, word] })
@@ -117,7 +122,7 @@
     <TextLimitNote text={studio.draft.caption} {...CAPTION_RULE} />
     <p id="{id}-caption-hint" class="muted small">{text.captionHint}</p>
   </div>
-  <form onsubmit={addTag}>
+  <form onsubmit={submitTag}>
     <label for="{id}-tag">{text.tags}</label>
     <div class="row actions">
       <input
@@ -127,6 +132,7 @@
         autocomplete="off"
         bind:this={tagField}
         bind:value={tag}
+        onchange={addTag}
         aria-describedby="{id}-tag-hint"
       />
       <button class="button" type="submit" disabled={studio.draft.tags.length >= TAGS_MAX}>{text.addTag}</button>
