@@ -5,7 +5,7 @@
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { format } from 'prettier'
+import { format } from 'oxfmt'
 import { ENDPOINTS } from '#server/http/endpoints'
 import type { Endpoint } from '#server/http/endpoints'
 import { ROOM_DIGITS } from '#server/http/blockStream'
@@ -174,7 +174,7 @@ const renderResponse = async ({ body }: ApiExample): Promise<string> =>
         .split('\n')
         .filter(line => /^quorumble_(final_)?height /.test(line))
         .join('\n')}\n…\n\`\`\``
-    : `\`\`\`json\n${(await format(JSON.stringify(abbreviate(body)), { parser: 'json', printWidth: PAGE_WIDTH })).trim()}\n\`\`\``
+    : `\`\`\`json\n${(await format('response.json', JSON.stringify(abbreviate(body)), { printWidth: PAGE_WIDTH })).code.trim()}\n\`\`\``
 
 /** Some responses are left out, because they are long or repeat another section's. */
 export const showsResponse = ({ id }: Endpoint): boolean =>

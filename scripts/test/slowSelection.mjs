@@ -23,7 +23,7 @@ const INERT_FILES = [
   // The suites have commands of their own.
   /^e2e\/(browsers|networks)\//,
   // Only the checks and the editor read these.
-  /^(config\/(?!tsconfig)|\.(editorconfig|git|oxfmt|prettier|size-limit)|(es|ox)lint\.config\.)/
+  /^(config\/(?!tsconfig)|\.(editorconfig|git|oxfmt|size-limit)|(es|ox)lint\.config\.)/
 ]
 /** @param {string} path */
 const isInert = path => INERT_FILES.some(pattern => pattern.test(path))

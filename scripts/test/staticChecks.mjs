@@ -24,12 +24,9 @@ const TEST_WITH_NODE_TYPES = 'scripts/test/testPlan.test.ts'
  * @typedef {{changed: string[], affected: string[]}} Scope
  */
 
-/**
- * The options with which ESLint and Prettier skip a file whose content has passed before.
- * @param {string} tool
- */
-function contentCache(tool) {
-  const folder = join(CACHES, tool)
+/** The options with which ESLint skips a file whose content has passed before. */
+function eslintCache() {
+  const folder = join(CACHES, 'eslint')
   prepareCache(folder, root)
   return ['--cache', '--cache-strategy', 'content', '--cache-location', join(folder, 'results')]
 }
@@ -55,24 +52,20 @@ export function componentCheckCommand() {
  * @type {Record<string, (scope?: Scope) => string[][]>}
  */
 const CHECKS = {
-  // ESLint and Prettier handle the Svelte files. The much faster oxlint and oxfmt handle everything
-  // else.
+  // ESLint handles the Svelte files. The much faster oxlint handles everything else.
   lint: scope => [
     ...onFiles(
       [...toolCommand('oxlint'), '-c', 'oxlint.config.js', '--type-aware', '--deny-warnings'],
       scope && [...scope.affected, TEST_WITH_NODE_TYPES]
     ),
-    [...toolCommand('eslint'), '.', '--max-warnings', '0', ...contentCache('eslint')]
+    [...toolCommand('eslint'), '.', '--max-warnings', '0', ...eslintCache()]
   ],
   components: () => {
     const timed = projectFiles(root).filter(path => path.endsWith('.svelte'))
     prepareCache(join(root, '.svelte-check'), root, { timed })
     return [componentCheckCommand()]
   },
-  format: scope => [
-    ...onFiles([...toolCommand('oxfmt'), '--check'], scope?.changed),
-    [...toolCommand('prettier'), '--check', '**/*.svelte', '--log-level', 'warn', ...contentCache('prettier')]
-  ],
+  format: scope => onFiles([...toolCommand('oxfmt'), '--check'], scope?.changed),
   imports: () => [
     [
       ...toolCommand('dependency-cruiser', 'depcruise'),
