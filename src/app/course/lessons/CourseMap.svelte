@@ -7,7 +7,15 @@
   import { hasEndedFirstHour, latestLesson, loadCourseProgress, nextEntry } from '../../session/progress/courseProgress'
   import EntryLink from './EntryLink.svelte'
   import LevelLinks from './LevelLinks.svelte'
-  import { COURSE, EXERCISE_PART, FIRST_HOUR, FIRST_HOUR_END, LESSONS, minutesOf, type CourseEntry } from '../../session/progress/outline'
+  import {
+    COURSE,
+    EXERCISE_PART,
+    FIRST_HOUR,
+    FIRST_HOUR_END,
+    LESSONS,
+    minutesOf,
+    type CourseEntry
+  } from '../../session/progress/outline'
   import PartEmblem from './PartEmblem.svelte'
 
   /** The course page. It leads with the first hour, except at the address that lists every lesson's levels. */

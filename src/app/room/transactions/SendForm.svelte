@@ -74,9 +74,10 @@
             </div>
           {/snippet}
         </AgentSearch>
-        <label class="check"
-          ><input type="radio" name={id} value={OTHER} bind:group={fields.chosen} /> {text.other}</label
-        >
+        <label class="check">
+          <input type="radio" name={id} value={OTHER} bind:group={fields.chosen} />
+          {text.other}
+        </label>
       </fieldset>
     {/if}
     {#if chosen === OTHER}
