@@ -233,7 +233,7 @@ module.exports = {
       'An agent may import only core and shared types, the schemas, and what it needs to parse and validate its TOML configuration.',
       { path: '^src/agent/' },
       {
-        to: ['^src/agent/', SCHEMA, AGENT_CONFIG_RULES, ...npm('smol-toml/')],
+        to: ['^src/agent/', SCHEMA, AGENT_CONFIG_RULES, ...npm('leven/', 'smol-toml/')],
         types: ['^src/core/', CAST, ...SHARED_TYPES]
       }
     ),
@@ -261,9 +261,9 @@ module.exports = {
     ),
     ...layer(
       'sim',
-      'The simulator may import only core, agent, node, the bots, the lab definitions and shared types.',
+      'The simulator may import only core, agent, node, the bots, the lab definitions, an edit distance and shared types.',
       { path: '^src/sim/', pathNot: [SIM_DRIVERS] },
-      { to: ['^src/sim/', '^src/core/', '^src/agent/', '^src/node/', CAST, LAB], types: SHARED_TYPES }
+      { to: ['^src/sim/', '^src/core/', '^src/agent/', '^src/node/', CAST, LAB, ...npm('leven/')], types: SHARED_TYPES }
     ),
     ...layer(
       'sim-drivers',
@@ -338,7 +338,15 @@ module.exports = {
           STORE,
           ...CORE_FOR_ADAPTERS,
           ...P2P_LIBRARIES,
-          ...npm('classic-level/', 'crc-32/', 'libsodium-wrappers-sumo/', 'prom-client/', 'snappyjs/', 'ws/')
+          ...npm(
+            '@exodus/bytes/',
+            'classic-level/',
+            'crc-32/',
+            'libsodium-wrappers-sumo/',
+            'prom-client/',
+            'snappyjs/',
+            'ws/'
+          )
         ],
         types: ['^src/core/'],
         node: true
@@ -346,9 +354,12 @@ module.exports = {
     ),
     ...layer(
       'shared',
-      'Shared code may import only Comlink, Valibot and the types of core, agent and node.',
+      'Shared code may import only Comlink, Valibot, the reader of byte order marks and the types of core, agent and node.',
       { path: '^src/shared/', pathNot: [ASSIGNMENT] },
-      { to: ['^src/shared/', ...npm('comlink/', 'valibot/')], types: ['^src/core/', '^src/agent/', '^src/node/'] }
+      {
+        to: ['^src/shared/', ...npm('@exodus/bytes/', 'comlink/', 'valibot/')],
+        types: ['^src/core/', '^src/agent/', '^src/node/']
+      }
     ),
     ...layer(
       'library',
@@ -369,7 +380,7 @@ module.exports = {
       'assignment',
       'The reader of assignments may import only shared code, Valibot, and the TOML parser with its helpers.',
       { path: ASSIGNMENT },
-      { to: ['^src/shared/', '^src/agent/config/', ...npm('smol-toml/', 'valibot/')] }
+      { to: ['^src/shared/', '^src/agent/config/', ...npm('leven/', 'smol-toml/', 'valibot/')] }
     ),
     ...layer(
       'app',
@@ -384,8 +395,8 @@ module.exports = {
           SCRIPT_VIEW,
           '^src/core/(classroom/(hall|halves|joinCode|readiness|uniqueName)|limits|text/[a-zA-Z]+|social/(memeText|personalities)|encoding/pastedText)[.]ts$',
           ...npm('svelte/', 'comlink/', 'qr/', 'valibot/', 'virtua/', '@codemirror/', '@lezer/'),
-          // The readers of teachers' files.
-          ...npm('@zip.js/zip.js/', 'entities/', 'numfmt/', 'saxen/'),
+          // The readers of users' files.
+          ...npm('@zip.js/zip.js/', 'entities/', 'image-size/', 'numfmt/', 'saxen/'),
           '[.]css$'
         ],
         types: ['^src/core/', '^src/library/']

@@ -16,14 +16,13 @@ import type { RunningServer } from './support/server'
 import { askPrepared, downloadPastClass, downloadResults, showPreparedQuestions } from './support/teacher'
 import { waitFor } from './support/wait'
 
-/** As Notepad saves it in Windows-1252, with a curly apostrophe and Aiken's answer lines. */
+/** As Notepad saves it in UTF-8, with a curly apostrophe and Aiken's answer lines. */
 const QUIZ = Buffer.from(
   [
-    ...['1. What\x92s a quorum of 13 votes?', 'A. 7', 'B. 9', 'C. 10', 'ANSWER: B'],
-    ...['2. Caf\xe9 or tea?', 'a) =Caf\xe9', 'b) <b>Tea</b>'],
+    ...['1. What’s a quorum of 13 votes?', 'A. 7', 'B. 9', 'C. 10', 'ANSWER: B'],
+    ...['2. Café or tea?', 'a) =Café', 'b) <b>Tea</b>'],
     ...[3, 4, 5, 6, 7].flatMap(n => [`${n}. Spare question ${n}?`, '- Yes *', '- No'])
-  ].join('\r\n'),
-  'latin1'
+  ].join('\r\n')
 )
 
 const isOnScreen = (element: Element): boolean => {
@@ -65,6 +64,8 @@ describe('the teacher’s own questions', () => {
       await teacher.getByText('is damaged, or is not an Excel workbook.').waitFor()
       await open('quiz.txt', Buffer.from('Why?\na) So\nb) No\nAnswer: C'))
       await teacher.getByText(/Line 4\s*: It is not clear which answer/).waitFor()
+      await open('quiz.txt', Buffer.from('Café?', 'latin1'))
+      await teacher.getByText('is saved in an old encoding').waitFor()
       await open('quiz.txt', QUIZ)
       await teacher.getByText('7 questions, 6 with a correct answer.').waitFor()
       expect(await audit(teacher, 'the editor of prepared questions')).toEqual([])

@@ -88,15 +88,14 @@ describe('the meme studio', () => {
     return picker.getByText('after compression').or(picker.getByRole('alert')).innerText()
   }
 
-  it('opens phone photos of 48 to 200 megapixels upright, and saves them without their location', async () => {
+  it('opens phone photos of 48 to 64 megapixels upright, and saves them without their location', async () => {
     const page = await open('#/memes')
     // Each case lists the stored quadrants in the order in which an upright picture shows them.
     for (const [width, height, orientation, upright] of [
       [8000, 6000, 6, [2, 0, 3, 1]],
       [8160, 6144, 1, [0, 1, 2, 3]],
-      [12_000, 9000, 8, [1, 3, 0, 2]],
-      [12_000, 9000, 7, [3, 1, 2, 0]],
-      [16_320, 12_240, 6, [2, 0, 3, 1]]
+      [8160, 6144, 8, [1, 3, 0, 2]],
+      [9248, 6936, 7, [3, 1, 2, 0]]
     ] as const) {
       expect(await choose(page, syntheticPhoto(width, height, orientation, 10))).toContain('1024 × 1024')
       const [download] = await Promise.all([
@@ -109,6 +108,19 @@ describe('the meme studio', () => {
       const levels = await levelsAt(page, png, corners)
       expect(levels.map(level => QUADRANTS.findIndex(stored => Math.abs(stored - level) < 8))).toEqual(upright)
     }
+  })
+
+  it('opens a photo whose full bitmap does not fit in memory, and names the limit for a larger one', async () => {
+    const page = await open('#/memes')
+    await page.evaluate(() => {
+      const decode = createImageBitmap
+      globalThis.createImageBitmap = (source, options) =>
+        source.size > 200_000 && options === undefined
+          ? Promise.reject(new Error('No memory'))
+          : decode(source, options)
+    })
+    expect(await choose(page, syntheticPhoto(8000, 6000, 6, 10))).toContain('1024 × 1024')
+    expect(await choose(page, syntheticPhoto(12_000, 9000))).toContain('The limits are 65 megapixels')
   })
 
   it('recognises AVIF and HEIC files that are named .jpg, and advises on the one that Chromium cannot read', async () => {

@@ -250,9 +250,7 @@ function sameTarget(reported: string, to: string): boolean {
 const ALLOWED_IN_PAGE = [
   // The store of the applications' messages throws its `StoreError`.
   'src/node/ports.ts',
-  ...['config', 'editDistance', 'tomlLines', 'syntaxHints', 'presets', 'schema', 'toml'].map(
-    name => `src/agent/config/${name}.ts`
-  ),
+  ...['config', 'tomlLines', 'syntaxHints', 'presets', 'schema', 'toml'].map(name => `src/agent/config/${name}.ts`),
   'src/agent/script/view.ts',
   ...[
     'encoding/bytes',

@@ -133,8 +133,7 @@ describe('submissions', () => {
       CRLF: Buffer.from(text.replaceAll('\n', '\r\n')),
       'a byte order mark': Buffer.from(`\ufeff${text}`),
       'UTF-16LE': Buffer.from(`\ufeff${text}`, 'utf16le'),
-      'UTF-16BE without a mark': Buffer.from(text, 'utf16le').swap16(),
-      'a legacy code page': Buffer.from(text, 'latin1')
+      'UTF-16BE': Buffer.from(`\ufeff${text}`, 'utf16le').swap16()
     })
   )('can be saved with %s', async (_, bytes) => {
     expect(await readSubmission(await fileWith(bytes))).toMatchObject({ source: text })
@@ -144,6 +143,8 @@ describe('submissions', () => {
     ['', 'is empty'],
     ['\ufeff\r\n', 'is empty'],
     [String.raw`{\rtf1\ansi export const model}`, 'a document, a web page or an archive'],
+    [Buffer.from('// Zoë', 'latin1'), 'Save the protocol as UTF-8'],
+    [Buffer.from('// Zoe', 'utf16le'), 'Save the protocol as UTF-8'],
     ['%PDF-1.7', 'a document, a web page or an archive'],
     ['\n<!DOCTYPE html><title>protocol.js</title>', 'a document, a web page or an archive']
   ])('that hold %j are refused with the cause', async (contents, cause) => {

@@ -146,7 +146,8 @@ describe('grading', { tags: 'slow', timeout: scaledTimeout(120_000) }, () => {
       copied: { 'p.js': readBundledProtocols().get('paxos.js') },
       twice: { 'a.js': FRAGILE, 'b.js': split },
       document: { 'p.pdf': '%PDF' },
-      python: { 'p.py': 'def start(node): pass' }
+      python: { 'p.py': 'def start(node): pass' },
+      ansi: { 'p.js': Buffer.from(`// Zoë\n${FRAGILE}`, 'latin1') }
     }
     const names = Object.keys(handIns)
     const files = Object.entries(handIns).flatMap(([name, own], id) =>
@@ -172,7 +173,8 @@ describe('grading', { tags: 'slow', timeout: scaledTimeout(120_000) }, () => {
         'a copy of the bundled reference paxos.js',
         '^10 of 10. The student has 2 protocols',
         '^0 of 10. The file is a document',
-        '^0 of 10. The file does not look like a protocol'
+        '^0 of 10. The file does not look like a protocol',
+        '^0 of 10. The file is saved in an old encoding'
       ].map(reason => expect.stringMatching(reason))
     )
     const rows = out

@@ -29,6 +29,15 @@ it.each([
   expect(await expandWildcards(join(folder, pattern))).toEqual(expected.map(path => join(folder, path)))
 })
 
+it('takes every other sign literally, and finds a student whose name begins with a dot', async () => {
+  const names = ['. Rahul/p.js', '[a] {b,c}/p.js', '!late+(2)/p.js']
+  const folder = join(folderWith(names.map(name => `Lab [1] (A)/${name}`)), 'Lab [1] (A)')
+  const expand = (pattern: string) => expandWildcards(join(folder, pattern))
+  expect(await expand('*/p.js')).toEqual(names.map(name => join(folder, name)).sort())
+  expect(await expand('[a] {b,c}*/p.js')).toEqual([join(folder, names[1])])
+  expect(await expand('!late+(?)/*.js')).toEqual([join(folder, names[2])])
+})
+
 it.skipIf(process.platform === 'win32')('prefers a file whose own name contains a wildcard', async () => {
   const folder = folderWith(['why?.js', 'whys.js'])
   expect(await expandWildcards(join(folder, 'why?.js'))).toEqual([join(folder, 'why?.js')])

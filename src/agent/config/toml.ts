@@ -2,11 +2,11 @@
  * Parses and formats agent configuration files. Problems are reported with their key and line.
  * Unknown keys are errors, because a misspelt limit would otherwise be silently ignored.
  */
+import editDistance from 'leven'
 import { parse, stringify, TomlError } from 'smol-toml'
 import { checkDisplayName } from '#core/text/displayName'
 import { checkPersonality, PERSONALITY_TYPES, personalityOf } from '#core/social/personalities'
 import type { Personality, PersonalityType } from '#core/social/personalities'
-import { editDistance } from './editDistance'
 import { findKeyLine, setTomlValue } from './tomlLines'
 import { DEFAULT_CONFIG } from './config'
 import { explainSyntaxError } from './syntaxHints'

@@ -46,7 +46,7 @@ export async function openFile(file: Blob & { name?: string }): Promise<Opened |
   if (file.size > MAX_FILE_SIZE) return 'tooLarge'
   const bytes = new Uint8Array(await file.arrayBuffer().catch(() => new ArrayBuffer(0)))
   const content = documentFormatOf(bytes) === null ? decodeTextFile(bytes) : null
-  if (content === null || content.trim() === '' || content.includes('\0')) return 'notText'
+  if (content === null || content.trim() === '') return 'notText'
   // Notepad may add ".txt" to the name, and a learning platform may replace it.
   if (/\.toml(\.txt)?$/i.test(file.name ?? '') || /^starter\s*=\s*'''/m.test(content))
     return content.length > WORKBENCH_LIMITS.sourceLength ? 'tooLarge' : { address: await assignmentAddress(content) }

@@ -3,7 +3,8 @@
  * string length and the memory of a small server.
  */
 import { closeSync, openSync, readSync } from 'node:fs'
-import { StringDecoder } from 'node:string_decoder'
+import { TextDecoder } from 'node:util'
+import { getBOMEncoding } from '@exodus/bytes/encoding-lite.js'
 
 /** Bytes per read call. Larger reads are no faster. */
 const CHUNK_BYTES = 1024 * 1024
@@ -12,21 +13,6 @@ const CHUNK_BYTES = 1024 * 1024
  * a recording holds the blocks since the last snapshot and takes a few MiB.
  */
 const MAX_LINE_BYTES = 64 * 1024 * 1024
-
-type Decode = (chunk: Buffer) => string
-
-/** Chooses by the byte order mark, since redirection in Windows PowerShell writes UTF-16. */
-function decoderFor([first, second]: Buffer): Decode {
-  const encoding =
-    first === 0xff && second === 0xfe ? 'utf-16le' : first === 0xfe && second === 0xff ? 'utf-16be' : null
-  if (encoding === null && first !== 0xef) {
-    // Without a byte order mark to remove, this is faster than a streaming TextDecoder.
-    const plain = new StringDecoder()
-    return chunk => plain.write(chunk)
-  }
-  const decoder = new TextDecoder(encoding ?? 'utf-8')
-  return chunk => decoder.decode(chunk, { stream: true })
-}
 
 /**
  * Yields each complete line of a UTF-8 or UTF-16 file, without a byte order mark or line ending.
@@ -37,13 +23,14 @@ export function* readLines(path: string): Generator<string, string> {
   const file = openSync(path, 'r')
   try {
     const chunk = Buffer.allocUnsafe(CHUNK_BYTES)
-    let decode: Decode | undefined
+    let decoder: TextDecoder | undefined
     let partialLine = ''
     for (;;) {
       const bytes = chunk.subarray(0, readSync(file, chunk))
       if (bytes.length === 0) return partialLine
-      decode ??= decoderFor(bytes)
-      const lines = decode(bytes).split('\n')
+      // Redirection in Windows PowerShell writes UTF-16. A damaged byte is left to the reader of its line.
+      decoder ??= new TextDecoder(getBOMEncoding(bytes) ?? 'utf-8')
+      const lines = decoder.decode(bytes, { stream: true }).split('\n')
       lines[0] = partialLine + lines[0]!
       partialLine = lines.pop()!
       for (const line of lines) yield line.endsWith('\r') ? line.slice(0, -1) : line

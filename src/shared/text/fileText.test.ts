@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { decodeTextFile } from './fileText'
+import { decodeTextFile, plainTextOf } from './fileText'
 
 const TEXT = 'name = "Zoë 🦊"\n# fine\n'
 const utf16Bytes = (text: string, littleEndian: boolean): number[] => [
@@ -14,8 +14,10 @@ it.each([
   ['big-endian UTF-16 with a byte order mark', [0xfe, 0xff, ...utf16Bytes(TEXT, false)]]
 ])('decodes a text file saved with %s', (_, bytes) => expect(decodeTextFile(Uint8Array.from(bytes))).toBe(TEXT))
 
-it.each([true, false])('detects UTF-16 without a byte order mark from its zero bytes', littleEndian =>
-  expect(decodeTextFile(Uint8Array.from(utf16Bytes('a = 1\n', littleEndian)))).toBe('a = 1\n')
+it.each([true, false])('refuses UTF-16 without a byte order mark, and says so', littleEndian =>
+  expect(plainTextOf('a.toml', Uint8Array.from(utf16Bytes('a = 1\n', littleEndian)))).toMatchObject({
+    message: expect.stringMatching(/UTF-16 without a byte order mark.*save it as UTF-8/)
+  })
 )
 
 it('returns null for a file in a legacy code page instead of guessing its encoding', () =>

@@ -1,34 +1,17 @@
 /** Decodes text files saved by any editor, for both the page and the command line. */
+import { getBOMEncoding } from '@exodus/bytes/encoding-lite.js'
 import type { ApiResult } from '../apiResult'
 
 /**
- * The number of bytes at the start of a file that are searched for zero bytes. Zero bytes indicate
- * UTF-16.
- */
-const SAMPLE_BYTES = 64
-
-/**
- * UTF-16 files usually start with a byte order mark. Without one, they are recognised by a zero in
- * every other byte of the first characters.
- */
-function detectEncoding(bytes: Uint8Array): 'utf-8' | 'utf-16le' | 'utf-16be' {
-  const [first, second] = bytes
-  if (first === 0xff && second === 0xfe) return 'utf-16le'
-  if (first === 0xfe && second === 0xff) return 'utf-16be'
-  const sample = [...bytes.subarray(0, SAMPLE_BYTES)]
-  const zeros = (odd: number) => sample.length > 1 && sample.every((byte, i) => (byte === 0) === (i % 2 === odd))
-  return zeros(1) ? 'utf-16le' : zeros(0) ? 'utf-16be' : 'utf-8'
-}
-
-/**
- * Decodes UTF-8 or UTF-16, strips the byte order mark and normalises line endings.
- * @returns null for legacy code pages ("ANSI"). A file does not identify its code page, and a wrong
- *   guess could register a garbled name permanently.
+ * Decodes UTF-8, or UTF-16 with a byte order mark, strips the mark and normalises line endings.
+ * @returns null for binary data and for any other encoding, such as "ANSI". A file does not identify
+ *   its code page, and a wrong guess could register a garbled name permanently.
  */
 export function decodeTextFile(file: ArrayBuffer | Uint8Array): string | null {
   const bytes = new Uint8Array(file)
   try {
-    return new TextDecoder(detectEncoding(bytes), { fatal: true }).decode(bytes).replace(/\r\n?/g, '\n')
+    const text = new TextDecoder(getBOMEncoding(bytes) ?? 'utf-8', { fatal: true }).decode(bytes)
+    return text.includes('\0') ? null : text.replace(/\r\n?/g, '\n')
   } catch {
     return null
   }
@@ -50,6 +33,8 @@ const SIGNATURES: readonly [string, DocumentFormat][] = [
   ['%PDF-', 'pdf'],
   ['{\\rtf', 'rich-text']
 ]
+/** The length of the longest signature. */
+const SIGNATURE_BYTES = 5
 const FORMAT_NAMES: Record<DocumentFormat, string> = {
   document: 'a Word or other office document, or a zip archive',
   pdf: 'a PDF',
@@ -58,7 +43,7 @@ const FORMAT_NAMES: Record<DocumentFormat, string> = {
 
 /** Recognises what a word processor saves, whatever the file is called. */
 export function documentFormatOf(bytes: Uint8Array): DocumentFormat | null {
-  const start = String.fromCharCode(...bytes.subarray(0, SAMPLE_BYTES))
+  const start = String.fromCharCode(...bytes.subarray(0, SIGNATURE_BYTES))
   return SIGNATURES.find(([signature]) => start.startsWith(signature))?.[1] ?? null
 }
 
@@ -74,10 +59,6 @@ export function plainTextOf(name: string, file: ArrayBuffer | Uint8Array): ApiRe
     }
   const text = decodeTextFile(bytes)
   if (text !== null) return { ok: true, value: text }
-  const isBinary = bytes.includes(0)
-  return {
-    ok: false,
-    code: 'not-text',
-    message: isBinary ? `${name} is not a text file. Choose another.` : notUnicodeMessage(name)
-  }
+  const notText = `${name} is not a text file, or is UTF-16 without a byte order mark. Choose another, or save it as UTF-8.`
+  return { ok: false, code: 'not-text', message: bytes.includes(0) ? notText : notUnicodeMessage(name) }
 }

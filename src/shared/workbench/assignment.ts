@@ -2,9 +2,9 @@
  * A teacher's own assignment: one TOML file with a task, starter code, the search that judges it and
  * optional checks. public/assignments has examples. A link carries the whole file in its path.
  */
+import editDistance from 'leven'
 import { parse, TomlError } from 'smol-toml'
 import * as v from 'valibot'
-import { editDistance } from '#agent/config/editDistance'
 import { explainSyntaxError } from '#agent/config/syntaxHints'
 import { findKeyLine } from '#agent/config/tomlLines'
 import { unpackText } from '../text/packedText'

@@ -1,5 +1,5 @@
 /** Words the mistakes on a command line, for the simulator and for the server's commands. */
-import { editDistance } from '#agent/config/editDistance'
+import editDistance from 'leven'
 
 /** A name that needs more edits than this is no longer a likely typing mistake. */
 const MAX_EDITS = 2

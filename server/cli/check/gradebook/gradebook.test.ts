@@ -58,7 +58,6 @@ describe('a gradebook from Canvas', () => {
   it.each([
     ['UTF-8', text => Buffer.from(text)],
     ['UTF-8 with a byte order mark', text => Buffer.from(`\ufeff${text}`)],
-    ['a legacy encoding', text => Buffer.from(text, 'latin1')],
     ['semicolons and decimal commas', text => Buffer.from(text.replace(/,(?! )/g, ';').replace(/\.(?=\d)/g, ','))]
   ])('in %s becomes an upload that holds only the new grades', async (_, save) => {
     const { bytes, report } = await fill(save(table()), FILES, 'lab 2, raft')
@@ -106,6 +105,7 @@ describe('a gradebook from Canvas', () => {
     [table().slice(0, -9), '72', 'Line 8 has 4 cells instead of 8'],
     [zipOf({ 'xl/workbook.xml': '' }), '72', 'is a workbook'],
     [Buffer.from(table(), 'utf16le'), '72', 'UTF-16'],
+    [Buffer.from(table(), 'latin1'), '72', 'save it as “CSV UTF-8”'],
     ['', '72', 'lists no students'],
     ['First name,Last name,Lab\nAda,Li,-', undefined, '"Download grading worksheet"']
   ])('is refused with the cause (%#)', async (file, column, cause) => {

@@ -33,10 +33,10 @@ export async function readGradebook(path: string, column?: string): Promise<Grad
 
 function parseGradebook(bytes: Buffer, column?: string): Omit<Gradebook, 'path'> {
   if (documentFormatOf(bytes) !== null) throw new StartError(`It is a workbook or another document. ${USE_ORIGINAL}`)
-  if (bytes.includes(0)) throw new StartError(`It is saved as UTF-16, or is not text. ${USE_ORIGINAL}`)
-  // Latin-1 gives back every byte, whichever legacy encoding a spreadsheet has used.
-  const encoding = isUtf8(bytes) ? 'utf8' : 'latin1'
-  const text = bytes.toString(encoding)
+  if (bytes.includes(0) || !isUtf8(bytes))
+    throw new StartError(`It is saved as UTF-16 or “ANSI”, or is not text. ${USE_ORIGINAL} Or save it as “CSV UTF-8”.`)
+  // The byte order mark and the line endings stay, so that the file is written back as it came.
+  const text = bytes.toString()
   const mark = text.startsWith(BYTE_ORDER_MARK) ? BYTE_ORDER_MARK : ''
   const table = text.slice(mark.length)
   const separator = separatorOf(table)
@@ -52,7 +52,7 @@ function parseGradebook(bytes: Buffer, column?: string): Omit<Gradebook, 'path'>
     list.uploadedColumns === undefined
       ? replaceCells(table, separator, grades)
       : excerpt({ table, separator, rows }, list, grades)
-  return { ...list, separator, withGrades: grades => Buffer.from(mark + write(grades), encoding) }
+  return { ...list, separator, withGrades: grades => Buffer.from(mark + write(grades)) }
 }
 
 const quotedFor = (separator: Separator, grade: string): string => (grade.includes(separator) ? `"${grade}"` : grade)

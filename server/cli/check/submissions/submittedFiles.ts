@@ -2,7 +2,7 @@
 import { isUtf8 } from 'node:buffer'
 import { readdir, readFile, stat } from 'node:fs/promises'
 import { join, sep } from 'node:path'
-import { decodeTextFile } from '#shared/text/fileText'
+import { decodeTextFile, documentFormatOf } from '#shared/text/fileText'
 import { parseProtocolFile } from '#shared/workbench/protocolFile'
 import type { ProtocolFile } from '#shared/workbench/protocolFile'
 import { isSystemFile } from '#platform/server/systemFiles'
@@ -16,8 +16,8 @@ const MAX_FILE_BYTES = 1024 * 1024
 export const MAX_ARCHIVE_BYTES = 1024 * 1024 * 1024
 /** The levels of subfolders that `quorumble check` searches for submissions. */
 const MAX_FOLDER_DEPTH = 12
-/** Binary data, RTF, PDF or HTML, which a word processor or a browser saves under any name. */
-const OTHER_FORMAT = /\0|^\s*(?:\{\\rtf|%PDF|<!doctype|<html)/i
+/** RTF, PDF or HTML, which a word processor or a browser saves under any name. */
+const OTHER_FORMAT = /^\s*(?:\{\\rtf|%PDF|<!doctype|<html)/i
 /** A regular expression for what a platform or a browser may add to the name of a second copy: `-1`, ` (1)` or a UUID. */
 export const COPY_SUFFIX = String.raw`(?:-[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}|-\d+| ?\(\d+\)){0,3}`
 /** Notepad appends `.txt`, and Windows hides it. */
@@ -155,12 +155,12 @@ const readerOf =
 export async function readProtocol(file: SubmittedFile): Promise<ProtocolFile | string> {
   const bytes = await file.read(MAX_FILE_BYTES)
   if (typeof bytes === 'string') return bytes
-  // A legacy code page changes only how comments and strings look, so it need not fail a student.
-  const text = decodeTextFile(bytes) ?? bytes.toString('latin1')
-  if (text.trim() === '') return 'The file is empty. Check that the protocol was saved.'
+  const text = decodeTextFile(bytes)
+  if (text?.trim() === '') return 'The file is empty. Check that the protocol was saved.'
   if (isZip(file.path))
     return 'The archive is inside the student’s own archive. Hand in one archive, without others in it.'
-  if (OTHER_FORMAT.test(text))
+  if (documentFormatOf(bytes) !== null || OTHER_FORMAT.test(text ?? ''))
     return 'The file is a document, a web page or an archive. Save the protocol as plain text, or use a .zip archive.'
+  if (text === null) return 'The file is saved in an old encoding (“ANSI”), or is not text. Save the protocol as UTF-8.'
   return parseProtocolFile(text)
 }

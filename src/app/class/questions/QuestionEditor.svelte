@@ -92,7 +92,6 @@
     failure = 'problem' in read ? p.fileProblem(file.name, read.problem) : ''
     caution = ''
     if ('problem' in read) return
-    if (read.isLegacy) caution = p.legacy(file.name)
     if (read.sheet !== undefined) caution = p.sheet(read.sheet)
     text = read.text
     isPartlySaved = false

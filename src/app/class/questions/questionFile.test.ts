@@ -8,11 +8,7 @@ const read = (text: string, encoding: 'utf8' | 'utf16le' | 'latin1') =>
   readQuestionFile(new Blob([Buffer.from(text, encoding)]))
 
 it.each(['utf8', 'utf16le'] as const)('reads %s with a byte order mark', async encoding => {
-  expect(await read('\ufeffCafé?\r\n✓ Oui', encoding)).toEqual({ text: 'Café?\n✓ Oui', isLegacy: false })
-})
-
-it('reads other text as Windows-1252, and says so', async () => {
-  expect(await read('Café?\r\nOui', 'latin1')).toEqual({ text: 'Café?\nOui', isLegacy: true })
+  expect(await read('\ufeffCafé?\r\n✓ Oui', encoding)).toEqual({ text: 'Café?\n✓ Oui' })
 })
 
 it.each([
@@ -21,6 +17,7 @@ it.each([
   ['pdf', '%PDF-1.7'],
   ['rich-text', '{\\rtf1\\ansi Why?}'],
   ['not-text', '\x89PNG\r\n\x1a\n\0\0\0\r'],
+  ['not-unicode', 'Café?\r\nOui'],
   ['too-large', 'x'.repeat(MAX_QUESTIONS_FILE_BYTES + 1)],
   ['empty', ' \r\n']
 ])('refuses a file as %s', async (problem, bytes) => {
@@ -34,7 +31,7 @@ it('reads the sheet that has questions, with every cell as text', async () => {
   ]
   const text = 'Question\tA\tB\tC\n"""Why""\n<b>?"\t=1+1\t0.3\t007'
   const file = new Blob([workbookOf({ Notes: [['Read me']], Quiz: rows })])
-  expect(await readQuestionFile(file)).toEqual({ text, isLegacy: false, sheet: 'Quiz' })
+  expect(await readQuestionFile(file)).toEqual({ text, sheet: 'Quiz' })
 })
 
 it('skips a hidden sheet, and keeps a superscript', async () => {
@@ -44,8 +41,7 @@ it('skips a hidden sheet, and keeps a superscript', async () => {
     strToU8(strFromU8(part).replace('state="visible"', 'state="hidden"').replace('<t>28</t>', raised))
   ])
   expect(await readQuestionFile(new Blob([zipSync(Object.fromEntries(edited))]))).toEqual({
-    text: '2^8',
-    isLegacy: false
+    text: '2^8'
   })
 })
 

@@ -4,18 +4,22 @@ import type { DocumentFormat } from '#shared/text/fileText'
 import { MAX_QUESTIONS_FILE_BYTES } from './questionLimits'
 import type { WorkbookProblem } from './workbook/workbook'
 
-export type FileProblem = DocumentFormat | 'not-text' | 'too-large' | 'unreadable' | WorkbookProblem | 'no-reader'
+export type FileProblem =
+  | DocumentFormat
+  | 'not-text'
+  | 'not-unicode'
+  | 'too-large'
+  | 'unreadable'
+  | WorkbookProblem
+  | 'no-reader'
 
-/**
- * `isLegacy` means that the file is not Unicode, so that its encoding is a guess. `sheet` names the one that was read,
- * if a workbook has several.
- */
-export type QuestionFile = { text: string; isLegacy: boolean; sheet?: string } | { problem: FileProblem }
+/** `sheet` names the one that was read, if a workbook has several. */
+export type QuestionFile = { text: string; sheet?: string } | { problem: FileProblem }
 
 async function readWorkbookFile(bytes: Uint8Array): Promise<QuestionFile> {
   const reader = await import('./workbook/workbook').catch(() => null)
   const read = (await reader?.readWorkbook(bytes)) ?? 'no-reader'
-  return typeof read === 'string' ? { problem: read } : { ...read, isLegacy: false }
+  return typeof read === 'string' ? { problem: read } : read
 }
 
 export async function readQuestionFile(file: Blob): Promise<QuestionFile> {
@@ -31,9 +35,7 @@ export async function readQuestionFile(file: Blob): Promise<QuestionFile> {
   if (isArchive && file instanceof File && /\.xlsx$/i.test(file.name)) return { problem: 'too-large' }
   if (format !== null) return { problem: format }
   if (isTooLarge) return { problem: 'too-large' }
-  const unicode = decodeTextFile(start)
-  // A guess is safe here, because the teacher sees the text before it is used.
-  const text = unicode ?? new TextDecoder('windows-1252').decode(start).replace(/\r\n?/g, '\n')
-  if (text.includes('\0')) return { problem: 'not-text' }
-  return text.trim() === '' ? { problem: 'empty' } : { text, isLegacy: unicode === null }
+  const text = decodeTextFile(start)
+  if (text === null) return { problem: new Uint8Array(start).includes(0) ? 'not-text' : 'not-unicode' }
+  return text.trim() === '' ? { problem: 'empty' } : { text }
 }

@@ -86,7 +86,9 @@ const fileProblems: Readonly<Record<FileProblem, string>> = {
   document: `is a Word or other office document. ${SAVE_AS_TEXT} Of spreadsheets, only .xlsx and CSV open here.`,
   pdf: 'is a PDF. Copy its text and paste it here.',
   'rich-text': `is formatted text (RTF). ${SAVE_AS_TEXT}`,
-  'not-text': 'is not a text file. Choose a plain text file (.txt), or paste the questions here.',
+  'not-text': 'is not a text file. Choose a plain text file (.txt) in UTF-8, or paste the questions here.',
+  'not-unicode':
+    'is saved in an old encoding (“ANSI”). Save it as UTF-8, which Excel calls “CSV UTF-8”, or paste the questions here.',
   'too-large': `is larger than ${MAX_QUESTIONS_FILE_BYTES / 1e6} MB. Export a part of it, or copy the questions and paste them here.`,
   'workbook-too-large': `expands to more than ${MAX_WORKBOOK_XML_BYTES / 1e6} MB, or has a sheet that is too large to search for questions. Copy the rows of the questions and paste them here.`,
   'bad-workbook':
@@ -167,8 +169,6 @@ export const editorText = {
         : `Lines ${lines.join(', ')} are left out as headings or remarks.`,
     line: (line: number) => `Line ${line}`,
     fileProblem: (name: string, problem: FileProblem) => `${isolate(name)} ${fileProblems[problem]}`,
-    legacy: (name: string) =>
-      `${isolate(name)} was read as Western European text. If any letters look wrong, save it as UTF-8 and open it again.`,
     notSaved:
       'The class did not respond, so the questions may not be saved. Save them again when it is back. An unchanged one is not added twice.',
     changed: (added: number) =>

@@ -145,7 +145,7 @@ export const memeText = {
       avif: 'This browser cannot read this AVIF picture. Export it as JPEG or take a screenshot of it.',
       'too-large-file': 'The file is larger than 128 MB. Choose a smaller one.',
       'too-many-pixels':
-        'This picture is too large. The limits are 210 megapixels for JPEG, 65 for HEIC and AVIF, 16 for other formats, and 16,384 pixels per side. Choose a smaller one, or take a screenshot of it.',
+        'This picture is too large. The limits are 65 megapixels for JPEG, HEIC and AVIF, 16 for other formats, and 16,384 pixels per side. Take a screenshot of it, or set the camera to fewer megapixels.',
       'cannot-decode':
         'The browser cannot read this picture. It may be damaged, or too large for this device. Choose another one.',
       'too-large-encoded': 'This picture cannot be compressed to less than 100 kB. Choose a simpler one.'

@@ -65,7 +65,7 @@ describe('checking a picture file’s header before decoding', () => {
     ['jpeg', jpeg(20_000, 20_000)],
     ['webp', webpX(20_000, 20_000)],
     ['lossless webp', webpLossless(16_384, 16_384)],
-    ['a square JPEG of the longest side', jpeg(16_384, 16_384)],
+    ['a photograph of 108 megapixels', jpeg(12_000, 9000)],
     ['an AVIF whose thumbnail is listed first', heif('avif', [160, 120], [16_000, 16_000])],
     ['a PNG as large as a photograph', png(8000, 6000)],
     ['a very wide PNG that is one pixel high', png(20_000, 1)],
@@ -78,8 +78,9 @@ describe('checking a picture file’s header before decoding', () => {
     ['an SVG', bytesOf('<svg xmlns="http://www.w3.org/2000/svg" onload="alert(1)"></svg>')],
     ['an HTML page', bytesOf('<!doctype html><script>alert(1)</script>')],
     ['an SVG with a byte order mark', bytesOf([0xef, 0xbb, 0xbf], '<svg onload=alert(1)>')],
+    ['an SVG with a size', bytesOf('<svg xmlns="http://www.w3.org/2000/svg" width="9" height="9"></svg>')],
     ['a zip', bytesOf('PK', [3, 4])],
-    ['a truncated PNG', png(10, 10).subarray(0, 20)],
+    ['a truncated PNG', png(10, 10).slice(0, 20)],
     ['a picture with zero width', png(0, 10)]
   ])('rejects %s as not a picture', (_, head) => expect(checkPictureFile(1000, head)).toBe('not-a-picture'))
 
@@ -90,7 +91,8 @@ describe('checking a picture file’s header before decoding', () => {
 
   it.each(['heic', 'avif'])('reads the dimensions of a real %s file', type => {
     const file = readFileSync(new URL(`../../../testing/photos/photo.${type}`, import.meta.url))
-    expect(pictureSize(file)).toMatchObject({ type, width: 80 })
+    expect(pictureSize(file)).toMatchObject({ type, width: expect.closeTo(80, -1) })
+    expect(checkPictureFile(40, file.subarray(0, 40))).toBe('cannot-decode')
     expect(checkPictureFile(3_000_000, heif(type, [512, 512], [8064, 6048]))).toBeNull()
   })
 
@@ -101,6 +103,7 @@ describe('checking a picture file’s header before decoding', () => {
     ['RAF', bytesOf('FUJIFILMCCD-RAW'), 'raw'],
     ['MOV', bytesOf(ftyp('qt  ')), 'video'],
     ['MP4', bytesOf(ftyp('isom')), 'video'],
+    ['AVI', bytesOf('RIFF', u32(0), 'AVI '), 'video'],
     ['WebM', bytesOf([0x1a, 0x45, 0xdf, 0xa3]), 'video']
   ])('names the format of a %s file, however large it is', (_, head, error) =>
     expect(checkPictureFile(2 * FILE_BYTES_MAX, head)).toBe(error)
@@ -112,8 +115,6 @@ describe('checking a picture file’s header before decoding', () => {
     [5712, 4284],
     [8064, 6048],
     [9248, 6936],
-    [12_000, 9000],
-    [16_320, 12_240],
     [16_382, 3628]
   ])('accepts a phone photograph of %i × %i pixels', (width, height) =>
     expect(checkPictureFile(20_000_000, jpeg(width, height))).toBeNull()

@@ -5,36 +5,31 @@
  * declared size. Only raster formats are accepted, which excludes SVG and HTML. An accepted picture
  * is re-encoded, so none of its metadata, such as the location, or original bytes remain.
  */
-import { jpegOrientation } from './jpegHeader'
-import { isJpeg, pictureSize, unsupportedFormat, type PictureSize } from './pictureHeader'
-import { decodeReducedJpeg } from './reducedJpeg'
+import { otherFormat, pictureSize, type PictureType } from './pictureHeader'
 
-/** The largest picture file that is read. It leaves room for a detailed 200-megapixel photograph. */
+/** The largest picture file that is read. It leaves room for the most detailed photograph that opens. */
 export const FILE_BYTES_MAX = 128 * 1024 * 1024
 /** The most pixels of a PNG, GIF or WebP picture, which limits the bitmap to 64 MB of memory. */
 const DRAWING_PIXELS_MAX = 16_000_000
-/**
- * The most pixels of a photograph that the browser decodes at full size. The bitmap takes 260 MB
- * and is released immediately.
- */
+/** The most pixels of a photograph. Its bitmap takes 260 MB and is released immediately. */
 const PHOTO_PIXELS_MAX = 65_000_000
-/** The most pixels of a JPEG, which can be decoded at a reduced size. Phones reach 200 million. */
-const JPEG_PIXELS_MAX = 210_000_000
-const PIXELS_MAX: Record<PictureSize['type'], number> = {
+const PIXELS_MAX: Record<PictureType, number> = {
   png: DRAWING_PIXELS_MAX,
   gif: DRAWING_PIXELS_MAX,
   webp: DRAWING_PIXELS_MAX,
   heic: PHOTO_PIXELS_MAX,
   avif: PHOTO_PIXELS_MAX,
-  jpeg: JPEG_PIXELS_MAX
+  jpeg: PHOTO_PIXELS_MAX
 }
 /** The longest side in pixels, which is enough for a panorama. */
 const SIDE_MAX = 16_384
 /** Limits for the re-encoded picture: its size in bytes and its side length in pixels. */
 const ENCODED_BYTES_MAX = 100 * 1024
 const ENCODED_SIDE = 1024
-/** How much of a file is read to identify it. */
-const HEADER_BYTES = 512 * 1024
+/** The width of a bitmap that does not fit in memory at full size. A photograph's central square still fills the side. */
+const REDUCED_WIDTH = 2 * ENCODED_SIDE
+/** How much of a file is read to identify it. A portrait can have megabytes of depth data before its dimensions. */
+const HEADER_BYTES = 16 * 1024 * 1024
 const QUALITIES = [0.9, 0.8, 0.65, 0.5, 0.35] as const
 const SIDES = [ENCODED_SIDE, 768, 512] as const
 
@@ -58,11 +53,10 @@ export type PictureError =
  */
 export function checkPictureFile(fileBytes: number, head: Uint8Array): PictureError | null {
   if (fileBytes === 0) return 'empty-file'
-  const unsupported = unsupportedFormat(head)
-  if (unsupported !== null) return unsupported
-  if (fileBytes > FILE_BYTES_MAX) return 'too-large-file'
   const size = pictureSize(head)
-  if (size === null || size.width === 0 || size.height === 0) return isJpeg(head) ? 'cannot-decode' : 'not-a-picture'
+  if (size === null) return otherFormat(head)
+  if (size.width === 0 || size.height === 0) return 'not-a-picture'
+  if (fileBytes > FILE_BYTES_MAX) return 'too-large-file'
   return size.width > SIDE_MAX || size.height > SIDE_MAX || size.width * size.height > PIXELS_MAX[size.type]
     ? 'too-many-pixels'
     : null
@@ -83,55 +77,22 @@ export async function openPicture(file: Blob): Promise<LocalPicture | PictureErr
   return decodeAndShrink(file).catch(() => 'cannot-decode')
 }
 
-const bytesOf = async (blob: Blob) => new Uint8Array(await blob.arrayBuffer())
-
 async function decodeAndShrink(file: Blob): Promise<LocalPicture | PictureError> {
-  let bytes = await bytesOf(file.slice(0, HEADER_BYTES))
-  // A portrait photograph can have megabytes of depth data before its dimensions.
-  if (isJpeg(bytes) && file.size <= FILE_BYTES_MAX) bytes = await bytesOf(file)
-  const error = checkPictureFile(file.size, bytes)
+  const head = new Uint8Array(await file.slice(0, HEADER_BYTES).arrayBuffer())
+  const error = checkPictureFile(file.size, head)
   if (error !== null) return error
-  const { type, width, height } = pictureSize(bytes)!
-  let decoded =
-    width * height > PHOTO_PIXELS_MAX
-      ? null
-      : await createImageBitmap(new Blob([file], { type: `image/${type}` })).catch(() => null)
-  // This also rescues a smaller photograph on a device that lacks the memory for its bitmap.
-  if (type === 'jpeg') decoded ??= await reducedBitmap(bytes)
+  const { type } = pictureSize(head)!
+  const picture = new Blob([file], { type: `image/${type}` })
+  // The browser turns a photograph upright. A phone may lack the memory for its full bitmap.
+  const decoded = await createImageBitmap(picture)
+    .catch(() => createImageBitmap(picture, { resizeWidth: REDUCED_WIDTH, resizeQuality: 'high' }))
+    .catch(() => null)
   if (decoded === null) return type === 'heic' || type === 'avif' ? type : 'cannot-decode'
   try {
     return await encodeSmall(decoded)
   } finally {
     decoded.close()
   }
-}
-
-/** The linear transforms that turn a picture upright, for the EXIF orientations from 1 to 8. */
-const UPRIGHT_TRANSFORMS = [
-  [1, 0, 0, 1],
-  [-1, 0, 0, 1],
-  [-1, 0, 0, -1],
-  [1, 0, 0, -1],
-  [0, 1, 1, 0],
-  [0, 1, -1, 0],
-  [0, -1, -1, 0],
-  [0, -1, 1, 0]
-] as const
-
-/** Returns the upright central square of a JPEG, at an eighth of its size. */
-async function reducedBitmap(bytes: Uint8Array): Promise<ImageBitmap | null> {
-  const pixels = await decodeReducedJpeg(bytes)
-  if (pixels === null) return null
-  const { rgba, width, height } = pixels
-  const stored = await createImageBitmap(new ImageData(rgba, width, height))
-  const side = Math.min(width, height)
-  const canvas = new OffscreenCanvas(side, side)
-  const context = canvas.getContext('2d')!
-  const [a, b, c, d] = UPRIGHT_TRANSFORMS[jpegOrientation(bytes) - 1]!
-  context.setTransform(a, b, c, d, side / 2, side / 2)
-  context.drawImage(stored, -width / 2, -height / 2)
-  stored.close()
-  return canvas.transferToImageBitmap()
 }
 
 const [LIGHT_BACKGROUND, DARK_BACKGROUND] = ['#ffffff', '#16181f']
