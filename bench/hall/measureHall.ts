@@ -3,16 +3,14 @@
  * process one result per stage. Every link passes through the server, so the bytes on the loopback
  * interface are its traffic. It must therefore run in its own network namespace.
  */
-import { fork, spawn } from 'node:child_process'
+import { fork } from 'node:child_process'
 import type { ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import type { HallOrder, HallReport } from '#scripts/test/fixtures/hallNodes'
 import type { BlockDetail } from '#shared/views/chain'
 import type { Status } from '#shared/views/status'
+import { adopt, giveUp, loopbackBytes, POLL_INTERVAL_MS, SERVER_URL, SETTLING_MS, startServer } from '../measuredRoom'
 
 /** The numbers of nodes that the room grows to. The server is one of the full nodes. */
 export interface Stage {
@@ -44,38 +42,15 @@ export interface StageResult extends Stage {
   generatorCpuMs: number
 }
 
-const PORT = 8400
-const SERVER_URL = `http://127.0.0.1:${PORT}`
 /** Full nodes arrive at this interval, and light nodes as fast as it takes to arrive within a minute. */
 const ARRIVAL_INTERVAL_MS = 200
 const MAX_ARRIVAL_MS = 55_000
 /** How long after the last arrival a node may take to join, and the committee to fill. */
 const JOIN_TIMEOUT_MS = 60_000
-/** The delay before the measurement, in which the last links are set up. */
-const SETTLING_MS = 10_000
-/** The interval between status requests. It is long, because their cost is counted too. */
-const POLL_INTERVAL_MS = 4000
 /** The time allowed for a stage besides its measurement. */
 const STAGE_TIMEOUT_MS = 240_000
 
 const plan = JSON.parse(process.argv[2]!) as HallPlan
-const data = mkdtempSync(join(tmpdir(), 'quorumble-hall-'))
-const children: ChildProcess[] = []
-process.on('exit', () => {
-  for (const child of children) child.kill('SIGKILL')
-  rmSync(data, { recursive: true, force: true, maxRetries: 5 })
-})
-for (const event of ['disconnect', 'SIGINT', 'SIGTERM']) process.on(event, () => process.exit(1))
-
-function giveUp(reason: string): never {
-  console.error(reason)
-  process.exit(1)
-}
-
-function adopt(child: ChildProcess): ChildProcess {
-  children.push(child)
-  return child.on('exit', (code, signal) => giveUp(`A process of the hall ended early (${code ?? signal}).`))
-}
 
 const limitMs = plan.stages.length * (STAGE_TIMEOUT_MS + 1000 * plan.seconds)
 setTimeout(() => giveUp(`The hall did not finish within ${limitMs / 1000} s.`), limitMs)
@@ -95,8 +70,7 @@ async function tell<T>(host: ChildProcess, order: HallOrder): Promise<T> {
   return (await once(host, 'message'))[0] as T
 }
 
-const options = ['--port', String(PORT), '--data', data, '--committee', String(plan.seats)]
-adopt(spawn(process.execPath, [plan.serverProgram, ...options], { stdio: ['ignore', 'ignore', 'inherit'] }))
+startServer(plan.serverProgram, ['--committee', String(plan.seats)])
 while (((await status().catch(() => null))?.finalHeight ?? 0) === 0) await pause(500)
 const fullHosts = await Promise.all([startHost(), startHost()])
 const lightHosts = plan.stages.some(({ light }) => light > 0) ? await Promise.all([startHost(), startHost()]) : []
@@ -114,7 +88,7 @@ async function serverUsage() {
   return {
     cpuMs: 1000 * metric('process_cpu_seconds_total'),
     memoryBytes: metric('process_resident_memory_bytes'),
-    bytes: Number(/lo:\s*(\d+)/.exec(readFileSync('/proc/self/net/dev', 'utf8'))![1]),
+    bytes: loopbackBytes(),
     height: (await status()).finalHeight,
     at: Date.now()
   }

@@ -2,14 +2,11 @@
  * Runs one room with a server and real libp2p voters, and sends the result to the parent process.
  * It counts every byte on the loopback interface, so it must run in its own network namespace.
  */
-import { fork, spawn } from 'node:child_process'
-import type { ChildProcess } from 'node:child_process'
+import { fork } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import type { Status } from '#shared/views/status'
+import { adopt, giveUp, loopbackBytes, POLL_INTERVAL_MS, SERVER_URL, SETTLING_MS, startServer } from '../measuredRoom'
 import { DEFAULT_COMMITTEE_SIZE } from '#core/limits'
 import { median } from '../measure'
 import type { VoterAnswers } from '#scripts/test/fixtures/voters'
@@ -41,39 +38,16 @@ export interface RoomResult {
   split: { bytesPerSecond: number; cores: number; resumedMs: number } | null
 }
 
-const PORT = 8400
-const SERVER_URL = `http://127.0.0.1:${PORT}`
 /** The time allowed for all nodes to start and link, and for the blocks that make them validators. */
 const JOIN_TIMEOUT_MS = 180_000
 const JOIN_TIMEOUT_MS_PER_VOTER = 4000
 const JOIN_TIMEOUT_BLOCKS = 16
 /** The time allowed for timing finality and for resuming after a split. */
 const FINISH_TIMEOUT_MS = 300_000
-/** The delay before the measurement, in which the last links are set up. */
-const SETTLING_MS = 10_000
-/** The interval between status requests. It is long, because their bytes are counted too. */
-const POLL_INTERVAL_MS = 4000
 /** The resolution of the time that a room needs to resume. */
 const RESUME_POLL_MS = 250
 
 const plan = JSON.parse(process.argv[2]!) as RoomPlan
-const data = mkdtempSync(join(tmpdir(), 'quorumble-traffic-'))
-const children: ChildProcess[] = []
-process.on('exit', () => {
-  for (const child of children) child.kill('SIGKILL')
-  rmSync(data, { recursive: true, force: true, maxRetries: 5 })
-})
-for (const event of ['disconnect', 'SIGINT', 'SIGTERM']) process.on(event, () => process.exit(1))
-
-function giveUp(reason: string): never {
-  console.error(reason)
-  process.exit(1)
-}
-
-function adopt(child: ChildProcess): ChildProcess {
-  children.push(child)
-  return child.on('exit', (code, signal) => giveUp(`A process of the room ended early (${code ?? signal}).`))
-}
 
 const status = async (): Promise<Status> => (await (await fetch(`${SERVER_URL}/api/status`)).json()) as Status
 
@@ -94,12 +68,12 @@ async function untilValidators(count: number): Promise<void> {
   }
 }
 
-const options = ['--port', String(PORT), '--data', data, '--block-interval', String(plan.blockIntervalMs)]
+const options = ['--block-interval', String(plan.blockIntervalMs)]
 // Without recovery, a split ends in votes and not in a checkpoint.
 if (plan.splitSeconds > 0) options.push('--recovery', 'none')
 // Every voter needs a seat. Earlier releases have no committee, and would reject the flag.
 const env = { ...process.env, QUORUMBLE_COMMITTEE: String(Math.max(DEFAULT_COMMITTEE_SIZE, plan.voters)) }
-adopt(spawn(process.execPath, [plan.serverProgram, ...options], { env, stdio: ['ignore', 'ignore', 'inherit'] }))
+startServer(plan.serverProgram, options, env)
 await untilValidators(1)
 const library = plan.library === null ? [] : [plan.library]
 const hosts = [Math.floor((plan.voters - 1) / 2), Math.ceil((plan.voters - 1) / 2)].map(count =>
@@ -122,7 +96,6 @@ const ask = <K extends keyof VoterAnswers>(question: K, asked = hosts): Promise<
       return (await once(host, 'message'))[0] as VoterAnswers[K]
     })
   )
-const loopbackBytes = (): number => Number(/lo:\s*(\d+)/.exec(readFileSync('/proc/self/net/dev', 'utf8'))![1])
 async function cpuMs(): Promise<{ server: number; voters: number }> {
   const metrics = await (await fetch(`${SERVER_URL}/metrics`)).text()
   const server = 1000 * Number(/^process_cpu_seconds_total (\S+)$/m.exec(metrics)![1])
