@@ -97,9 +97,7 @@ export const backingText = {
     lead: 'Allies lend each other their tickets, and the lowest ticket in the draw wins the block.',
     aboutOffers: (ms: number) =>
       `The alliance that you propose lasts ${duration(ms)}. Bots and the server answer within a few blocks.`,
-    broken: 'This alliance will no longer lend you a ticket, but a recent love or like still does.',
-    standings: 'Influence and standings',
-    standingsSummary: 'They do not count in the draw'
+    broken: 'This alliance will no longer lend you a ticket, but a recent love or like still does.'
   },
   agent:
     'An agent raises your chance with allies, and with memes that others love or like. Tickets that you gained before it started count for it too.'

@@ -3,7 +3,6 @@
   import { allianceText as text } from '../../i18n/social/alliances'
   import { backingText } from '../../i18n/social/backing'
   import { useApp } from '../../session/appContext'
-  import Disclosure from '../../ui/Disclosure.svelte'
   import DisclosureList from '../../ui/DisclosureList.svelte'
   import ChanceTable from '../backing/ChanceTable.svelte'
   import { hasBacking } from '../backing/hasBacking'
@@ -25,7 +24,7 @@
   import TrustCard from './TrustCard.svelte'
   import '../../ui/cards.css'
 
-  /** The Allies screen, which leads with the user's alliances and the agents to ask, beside the standings. */
+  /** The Allies screen: the user's alliances and the agents to ask, beside the one ranking that counts in this room. */
   const { session, router, announcer } = useApp()
   /** The most agents that are offered as allies. A room that is larger than a class has a search. */
   const MAX_CANDIDATES = 32
@@ -99,11 +98,6 @@
       {#if isBacked}<ChanceTable />{:else}<StandingsCard standings={social.standings} />{/if}
     </div>
     <DisclosureList>
-      {#if isBacked && social.standings !== null}
-        <Disclosure id="standings" title={backingText.allies.standings} summary={backingText.allies.standingsSummary}>
-          <StandingsCard standings={social.standings} />
-        </Disclosure>
-      {/if}
       {#if social.standings !== null}<InfluenceChanges standings={social.standings} />{/if}
       <OtherAlliances
         alliances={alliances.filter(each => !rows.some(({ alliance }) => alliance === each))}

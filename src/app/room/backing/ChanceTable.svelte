@@ -3,9 +3,10 @@
   import { useApp } from '../../session/appContext'
   import AgentLabel from '../../ui/AgentLabel.svelte'
   import Bar from '../../ui/Bar.svelte'
+  import { revealWhenLinked } from '../alliances/links'
 
   /** Ranks the proposers by their chance of the next block. */
-  const { session } = useApp()
+  const { session, router } = useApp()
   const id = $props.id()
   const text = backingText.table
 
@@ -20,7 +21,7 @@
 </script>
 
 <section class="card stack wide" aria-labelledby={id}>
-  <h2 {id}>{text.heading}</h2>
+  <h2 {id} tabindex="-1" {@attach revealWhenLinked(router, 'standings')}>{text.heading}</h2>
   {#if backing === undefined}
     <p class="muted">{text.light}</p>
   {:else}
@@ -53,6 +54,9 @@
 </section>
 
 <style>
+  h2:focus-visible {
+    outline: none;
+  }
   th,
   td {
     padding-inline: var(--gap-2);
