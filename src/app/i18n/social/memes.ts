@@ -148,6 +148,7 @@ export const memeText = {
         'This picture is too large. The limits are 65 megapixels for JPEG, HEIC and AVIF, 16 for other formats, and 16,384 pixels per side. Take a screenshot of it, or set the camera to fewer megapixels.',
       'cannot-decode':
         'The browser cannot read this picture. It may be damaged, or too large for this device. Choose another one.',
+      'no-reader': 'A part of this page did not load. Check the connection, reload, and choose the picture again.',
       'too-large-encoded': 'This picture cannot be compressed to less than 100 kB. Choose a simpler one.'
     }
   },

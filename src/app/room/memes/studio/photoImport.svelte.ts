@@ -1,11 +1,11 @@
 /** Opens a photo that the user has chosen, dropped or pasted, and makes it the draft's background. */
-import { openPicture, type PictureError } from './pictureFile'
+import type { PictureError } from './pictureFile'
 import type { StudioState } from './studioState.svelte'
 
 export class PhotoImport {
   isBusy = $state(false)
   /** Why the latest file was rejected. */
-  error = $state<PictureError | null>(null)
+  error = $state<PictureError | 'no-reader' | null>(null)
   #latest: File | null = null
   readonly #studio: StudioState
 
@@ -20,7 +20,8 @@ export class PhotoImport {
     this.#latest = file
     this.error = null
     this.isBusy = true
-    const opened = await openPicture(file)
+    const reader = await import('./pictureFile').catch(() => null)
+    const opened = (await reader?.openPicture(file)) ?? 'no-reader'
     if (file !== this.#latest) return
     this.isBusy = false
     if (typeof opened === 'string') this.error = opened
