@@ -1,10 +1,10 @@
 /** Reads the text of a file of questions, or says what kind of file it is instead. */
 import { decodeTextFile, documentFormatOf } from '#shared/text/fileText'
 import type { DocumentFormat } from '#shared/text/fileText'
-import { MAX_QUESTIONS_FILE_BYTES } from './questionLimits'
+import { MAX_QUESTIONS_FILE_BYTES } from '#shared/classroom/questionLimits'
 import type { WorkbookProblem } from './workbook/workbook'
 
-export type FileProblem =
+type FileProblem =
   | DocumentFormat
   | 'not-text'
   | 'not-unicode'
