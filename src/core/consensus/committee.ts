@@ -4,16 +4,17 @@
  */
 import { cachedHex, equalBytes } from '../encoding/bytes'
 import { MAX_VALIDATORS } from '../limits'
+import { SeatsOfRules8 } from '../oldRules/seatsOfRules8'
 import { AGENT_ACTIVE, AGENT_LEFT } from '../schema'
 import type { AgentRecord, Genesis, ValidatorEntry } from '../schema'
 import { expectedAgents, isListed } from '../state/attendance'
 import { spaceOf } from '../state/provedSpace'
 import { calledKeys, guestsOf, seatingOf } from '../state/seating'
-import type { Seating } from '../state/seating'
+import type { Seating } from '../state/seatingSchema'
 import type { StateReader, WorldState } from '../state/worldState'
 import { hasLightMark } from '../transactions/lightMark'
 import { anchorOf, withAnchorSeat } from './anchor'
-import { keyOf, Seats, SeatsOfRules8 } from './seats'
+import { keyOf, Seats } from './seats'
 import type { Electorate } from './seats'
 import { answerBlocks, awayLifetime, readyBlocks, rotationPeriod, waitingLifetime } from './seatTiming'
 import { agentsWithWeight, MEMBERSHIP_OPEN, MEMBERSHIP_STAKE, selectCommittee } from './validatorSet'
@@ -90,10 +91,11 @@ export function heartbeatLifetime(
   shortest: number
 ): number {
   if (isOnCommittee(state, publicKey)) return shortest
+  const isCalled = calledKeys(seatingOf(state)!).has(cachedHex(publicKey))
+  if (!isCalled) return isListed(state, publicKey) ? waitingLifetime(genesis) : shortest
+  if (!state.features.fairQueue) return shortest
   // With three heartbeats per lifetime, a member that has been called is ready at every election.
-  if (calledKeys(seatingOf(state)!).has(cachedHex(publicKey)))
-    return Math.min(shortest, state.features.fairQueue ? 3 * (readyBlocks(genesis) - 1) : shortest)
-  return isListed(state, publicKey) ? waitingLifetime(genesis) : shortest
+  return Math.min(shortest, 3 * (readyBlocks(genesis) - 1))
 }
 
 /** What the last block of an epoch decides. `seating` is null unless the room is crowded. */
@@ -126,6 +128,14 @@ export function elect(state: StateReader, members: readonly AgentRecord[], heigh
 /** Returns the greatest size of a validator set. */
 export const seatLimit = ({ committeeSize }: Genesis): number => committeeSize || MAX_VALIDATORS
 
+function seatsFor(state: StateReader, electorate: Omit<Electorate, 'away'>, height: number, genesis: Genesis): Seats {
+  if (!state.features.fairQueue) return new SeatsOfRules8(state, { ...electorate, away: [] }, height, genesis)
+  const isAway = awayPredicate(state, height, genesis)
+  const memberKeys = new Set(electorate.members.map(keyOf))
+  const away = expectedAgents(state).filter(each => isAway(each) && !memberKeys.has(keyOf(each)))
+  return new Seats(state, { ...electorate, away }, height, genesis)
+}
+
 function electAmong(
   state: StateReader,
   { members, present }: Omit<Electorate, 'away'>,
@@ -139,11 +149,7 @@ function electAmong(
   }
   if (genesis.committeeSize === 0 || members.length <= genesis.committeeSize)
     return { set: select(present), seating: null }
-  const isAway = awayPredicate(state, height, genesis)
-  const memberKeys = new Set(members.map(keyOf))
-  const { fairQueue } = state.features
-  const away = fairQueue ? expectedAgents(state).filter(each => isAway(each) && !memberKeys.has(keyOf(each))) : []
-  const seats = new (fairQueue ? Seats : SeatsOfRules8)(state, { members, present, away }, height, genesis)
+  const seats = seatsFor(state, { members, present }, height, genesis)
   const hadVacancy = seats.vacancies > 0
   seats.callStandby()
   if (hadVacancy) seats.fill()

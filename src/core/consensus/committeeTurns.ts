@@ -6,7 +6,7 @@ import { cachedHex } from '../encoding/bytes'
 import type { Genesis } from '../schema'
 import { STANDBY_MEMBERS } from '../limits'
 import { callsOf, seatingOf } from '../state/seating'
-import type { Seating } from '../state/seating'
+import type { Seating } from '../state/seatingSchema'
 import { featuresOf } from '../state/version'
 import type { WorldState } from '../state/worldState'
 import { weighMembers } from './committee'
@@ -49,8 +49,8 @@ export function committeeTurns(state: WorldState, genesis: Genesis): Turns | nul
  */
 export function awakeFrom(height: number, genesis: Genesis): number {
   const electedAt = height - 1 - genesis.lookahead * genesis.epochLength
-  const { fairQueue } = featuresOf(genesis.schemaVersion)
-  return electedAt - (fairQueue ? answerBlocks(genesis) : STANDBY_MEMBERS * rotationPeriod(genesis))
+  if (!featuresOf(genesis.schemaVersion).fairQueue) return electedAt - STANDBY_MEMBERS * rotationPeriod(genesis)
+  return electedAt - answerBlocks(genesis)
 }
 
 function predict(state: WorldState, seating: Seating, genesis: Genesis): Turns {

@@ -111,10 +111,8 @@ export class Leak {
     const set = state.currentSet
     const last = final.state!.currentSet
     const retainedWeight = [...set.weights.keys()].reduce((sum, member) => sum + (last.weights.get(member) ?? 0), 0)
-    const isEnough = state.features.majorityLeak
-      ? 2 * retainedWeight > last.total - leftWeight(state, last)
-      : 3 * retainedWeight >= last.total
-    return isEnough ? set : null
+    if (!state.features.majorityLeak) return 3 * retainedWeight >= last.total ? set : null
+    return 2 * retainedWeight > last.total - leftWeight(state, last) ? set : null
   }
 
   /**

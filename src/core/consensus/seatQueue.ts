@@ -9,7 +9,7 @@ import { taggedHash } from '../crypto/hash'
 import { compareBytes, concat, u32le } from '../encoding/bytes'
 import { SETTLING_BLOCKS } from '../limits'
 import type { AgentRecord, Genesis } from '../schema'
-import type { Lap } from '../state/seating'
+import type { Lap } from '../state/seatingSchema'
 import { featuresOf } from '../state/version'
 import { MEMBERSHIP_OPEN } from './validatorSet'
 

@@ -11,11 +11,13 @@ export const rotationPeriod = ({ epochLength }: Pick<Genesis, 'epochLength'>): n
 export const answerBlocks = ({ heartbeatTtl }: Genesis): number => Math.ceil(heartbeatTtl / 2)
 
 /**
- * The greatest age of a heartbeat with which a member on standby gets a seat. From rules 9 it covers
- * one rotation, so only the next two members can be seated after losing touch with the room.
+ * The greatest age of a heartbeat with which a member on standby gets a seat. It covers one
+ * rotation, so only the next two members can be seated after losing touch with the room.
  */
-export const readyBlocks = (genesis: Genesis): number =>
-  Math.min(answerBlocks(genesis), featuresOf(genesis.schemaVersion).fairQueue ? rotationPeriod(genesis) : Infinity)
+export function readyBlocks(genesis: Genesis): number {
+  if (!featuresOf(genesis.schemaVersion).fairQueue) return answerBlocks(genesis)
+  return Math.min(answerBlocks(genesis), rotationPeriod(genesis))
+}
 
 /** The heartbeat lifetime of a member that waits in the queue. */
 export const waitingLifetime = ({ heartbeatTtl }: Genesis): number => WAITING_LIFETIMES * heartbeatTtl

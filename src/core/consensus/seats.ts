@@ -14,7 +14,7 @@ import { MAX_HELD_CALLS, MAX_STANDBY, STANDBY_MEMBERS } from '../limits'
 import type { AgentRecord, Genesis, ValidatorEntry } from '../schema'
 import { spaceOf } from '../state/provedSpace'
 import { callsOf, seatingOf } from '../state/seating'
-import type { Call, Lap } from '../state/seating'
+import type { Call, Lap } from '../state/seatingSchema'
 import { isAlive } from '../state/worldState'
 import type { StateReader } from '../state/worldState'
 import { newLap, restOfLap } from './seatQueue'
@@ -252,15 +252,4 @@ export class Seats {
     const others = this.seated.filter(({ publicKey }) => !equalBytes(publicKey, this.genesis.authority))
     return others.toSorted((a, b) => this.weightOf(a) - this.weightOf(b))[0]
   }
-}
-
-/** Rules 8 hold no calls, and call every member in its turn, however light it is. */
-export class SeatsOfRules8 extends Seats {
-  override callStandby(): void {
-    const wanted = (): number => Math.min(MAX_STANDBY, STANDBY_MEMBERS + this.vacancies) - this.standby.length
-    this.callHeaviest(this.heavierThanSeated(), wanted())
-    this.callInTurn(() => true, wanted)
-  }
-
-  protected override hold(): void {}
 }

@@ -2,6 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { toHex } from '../encoding/bytes'
 import { MAX_VALIDATORS } from '../limits'
+import { LEAVES_PER_WEIGHT } from '../oldRules/registeredSpace'
 import { AGENT_LEFT, AGENT_PENALISED } from '../schema'
 import type { AgentRecord, Plot } from '../schema'
 import { TIERS } from '../state/stake'
@@ -11,7 +12,6 @@ import {
   selectCommittee,
   epochOf,
   isLastOfEpoch,
-  LEAVES_PER_WEIGHT,
   MEMBERSHIP_INVITED,
   MEMBERSHIP_OPEN,
   MEMBERSHIP_SPACE,

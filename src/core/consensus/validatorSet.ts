@@ -7,6 +7,7 @@
  */
 import { compareBytes, equalBytes, toHex } from '../encoding/bytes'
 import { MAX_VALIDATORS } from '../limits'
+import { weighByRegisteredSpace } from '../oldRules/registeredSpace'
 import type { AgentRecord, Genesis, Plot, ValidatorEntry } from '../schema'
 import { votingPower } from '../state/stake'
 
@@ -22,36 +23,25 @@ export const MEMBERSHIP_INVITED = 2
  * to count.
  */
 export const MEMBERSHIP_STAKE = 3
-/**
- * An agent's voting weight is the disk space that it has recently proved. Before rules version 6,
- * the weight is the agent's registered disk space instead. Registered disk space is capped but not
- * verified.
- */
+/** An agent's voting weight is the disk space that it has recently proved. */
 export const MEMBERSHIP_SPACE = 4
 export const MEMBERSHIPS: readonly number[] = [MEMBERSHIP_OPEN, MEMBERSHIP_INVITED, MEMBERSHIP_STAKE, MEMBERSHIP_SPACE]
 
 /** The number of blocks before a new deposit or newly registered disk space adds voting weight. */
 export const STAKE_MATURITY_BLOCKS = 16
-/**
- * The amount of registered disk space that gives one unit of voting weight. It is measured in
- * leaves, the 32-byte entries of a proof-of-space file.
- */
-export const LEAVES_PER_WEIGHT = 64
-/**
- * Caps an agent's registered disk space at this multiple of the median. Registering disk space is
- * free, so without a cap one agent could halt the room.
- */
-const MAX_SPACE_MEDIANS = 2
 
 /**
- * The disk space from which voting weights are computed. Before rules version 6, it is the list of
- * registered plots (proof-of-space files). From version 6, `proved` maps each public key (hex) to
- * the number of plot pages that the agent has recently proved to store. `proved` is null until
- * enough proofs exist.
+ * The number of plot pages that each agent has recently proved to store, by public key (hex).
+ * `proved` is null until enough proofs exist.
  */
-export type Space = readonly Plot[] | { readonly proved: ReadonlyMap<string, number> | null }
+interface ProvedSpace {
+  readonly proved: ReadonlyMap<string, number> | null
+}
 
-const isProved = (space: Space): space is Exclude<Space, readonly Plot[]> => 'proved' in space
+/** The disk space from which voting weights are computed. Rooms of rules 3 to 5 have only their registered plots. */
+export type Space = ProvedSpace | readonly Plot[]
+
+const isProved = (space: Space): space is ProvedSpace => 'proved' in space
 
 export type CommitteeRules = Pick<Genesis, 'minCommittee' | 'membership'>
 
@@ -88,38 +78,6 @@ export function hasMatured(since: number, height: number): boolean {
 }
 
 /**
- * Returns each owner's voting weight from its registered disk space, by public key (hex). Only
- * plots that are old enough count.
- */
-function spaceWeights(plots: readonly Plot[], height: number): ReadonlyMap<string, number> {
-  const leaves = new Map<string, number>()
-  for (const plot of plots) {
-    if (hasMatured(plot.registeredAt, height))
-      leaves.set(toHex(plot.owner), (leaves.get(toHex(plot.owner)) ?? 0) + plot.leaves)
-  }
-  return new Map([...leaves].map(([owner, count]) => [owner, Math.floor(count / LEAVES_PER_WEIGHT)]))
-}
-
-/**
- * Returns a function that gives an agent's voting weight under the room's membership rule, such as
- * stake or disk space. A weight of 0 means that the agent has no vote.
- */
-function weightFunction(space: Space, height: number, membership: number): (agent: AgentRecord) => number {
-  if (membership === MEMBERSHIP_STAKE)
-    return agent => (hasMatured(agent.depositedAt, height) ? votingPower(agent.deposit) : 0)
-  if (membership !== MEMBERSHIP_SPACE) return () => 1
-  if (isProved(space)) {
-    const { proved } = space
-    // Until enough disk space has been proved, the genesis members vote with equal weight.
-    return proved === null
-      ? agent => Number(agent.registeredAt === 0)
-      : agent => proved.get(toHex(agent.publicKey)) ?? 0
-  }
-  const weights = spaceWeights(space, height)
-  return agent => weights.get(toHex(agent.publicKey)) ?? 0
-}
-
-/**
  * Returns the agents that have voting weight under the room's membership rule, whether or not they
  * are live.
  * @param height The height of the block whose registry is being read.
@@ -130,11 +88,17 @@ export function agentsWithWeight(
   height: number,
   membership: number
 ): { agent: AgentRecord; weight: number }[] {
-  const weightOf = weightFunction(space, height, membership)
-  const members = agents.map(agent => ({ agent, weight: weightOf(agent) })).filter(({ weight }) => weight > 0)
-  if (membership !== MEMBERSHIP_SPACE || isProved(space)) return members
-  const median = members.map(({ weight }) => weight).sort((a, b) => a - b)[Math.floor((members.length - 1) / 2)] ?? 0
-  return members.map(({ agent, weight }) => ({ agent, weight: Math.min(weight, MAX_SPACE_MEDIANS * median) }))
+  const weighBy = (weightOf: (agent: AgentRecord) => number) =>
+    agents.map(agent => ({ agent, weight: weightOf(agent) })).filter(({ weight }) => weight > 0)
+  if (membership === MEMBERSHIP_STAKE)
+    return weighBy(agent => (hasMatured(agent.depositedAt, height) ? votingPower(agent.deposit) : 0))
+  if (membership !== MEMBERSHIP_SPACE) return weighBy(() => 1)
+  const isMature = (plot: Plot): boolean => hasMatured(plot.registeredAt, height)
+  if (!isProved(space)) return weighByRegisteredSpace(agents, space.filter(isMature))
+  const { proved } = space
+  // Until enough disk space has been proved, the genesis members vote with equal weight.
+  if (proved === null) return weighBy(agent => Number(agent.registeredAt === 0))
+  return weighBy(agent => proved.get(toHex(agent.publicKey)) ?? 0)
 }
 
 /**

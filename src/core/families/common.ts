@@ -2,16 +2,17 @@
  * Helpers for proposer ranking, slot timing and payouts. Most consensus families (rules for ranking
  * proposers) share them. A family that needs different behaviour provides its own versions.
  */
-import { compareBytes, equalBytes, cachedHex } from '../encoding/bytes'
+import { compareBytes, equalBytes } from '../encoding/bytes'
 import { taggedHash } from '../crypto/hash'
 import { SETTLING_BLOCKS } from '../limits'
+import { lastResortByFullScan } from '../oldRules/registryScans'
 import { fail } from '../result'
 import type { Failure } from '../result'
 import { AGENT_PENALISED } from '../schema'
 import type { AgentRecord, ChainConfig, Genesis, Header } from '../schema'
 import { expectedAgents } from '../state/attendance'
 import { guestsOf, seatingOf } from '../state/seating'
-import type { Seating } from '../state/seating'
+import type { Seating } from '../state/seatingSchema'
 import type { WorldState } from '../state/worldState'
 import type { Family, Payout, RankedProposer, RoundClock, Turn } from './family'
 import { gridTimestamp } from './grid'
@@ -112,22 +113,18 @@ interface LastResort {
  * ranking. Validators come first, ordered by lottery ticket. Nothing can be finalised without
  * validators, so they should not wait behind thousands of departed agents. The other agents follow
  * in registration order, so that choosing a key cannot improve an agent's position.
+ * Such an agent's position is the number of validators plus its own registry index, which spares
+ * reading the whole registry. The positions of ranked agents, validators and penalised agents stay
+ * unused.
  */
 function lastResort(parent: WorldState, ranked: readonly RankedProposer[]): LastResort {
-  return (parent.features.attendanceList ? lastResortByRegistryIndex : lastResortByFullScan)(parent, ranked)
-}
-
-/**
- * Implements `lastResort` without reading the whole agent registry. Validators come first. Every
- * other fallback proposer's position is their number plus its own registry index. The positions of
- * ranked agents, validators and penalised agents stay unused.
- */
-function lastResortByRegistryIndex(parent: WorldState, ranked: readonly RankedProposer[]): LastResort {
+  const inTicketOrder = (keys: readonly Uint8Array[]) => lowestTicketFirst(parent.chain.previousSeed, keys)
+  if (!parent.features.attendanceList) return lastResortByFullScan(parent, ranked, inTicketOrder)
   const validators = (parent.decidedSets().sets[0] ?? []).map(({ publicKey }) => publicKey)
   const unranked = validators.filter(
     key => rankIn(ranked, key) === null && parent.agent(key)?.status !== AGENT_PENALISED
   )
-  const first = lowestTicketFirst(parent.chain.previousSeed, unranked)
+  const first = inTicketOrder(unranked)
   return {
     count: first.length + parent.agentCount,
     positionOf(publicKey) {
@@ -137,22 +134,6 @@ function lastResortByRegistryIndex(parent: WorldState, ranked: readonly RankedPr
       return first.length + position
     }
   }
-}
-
-function lastResortByFullScan(parent: WorldState, ranked: readonly RankedProposer[]): LastResort {
-  const rankedKeys = new Set(ranked.map(({ publicKey }) => cachedHex(publicKey)))
-  const { weights } = parent.currentSet
-  const validators: Uint8Array[] = []
-  const others: Uint8Array[] = []
-  for (const { publicKey, status } of parent.agents()) {
-    const key = cachedHex(publicKey)
-    if (status !== AGENT_PENALISED && !rankedKeys.has(key)) (weights.has(key) ? validators : others).push(publicKey)
-  }
-  const keys = [
-    ...lowestTicketFirst(parent.chain.previousSeed, validators).map(({ publicKey }) => publicKey),
-    ...others
-  ]
-  return { count: keys.length, positionOf: publicKey => keys.findIndex(key => equalBytes(key, publicKey)) }
 }
 
 /** Returns the first of start, start + step, start + 2 · step, … that is at least `min`. */

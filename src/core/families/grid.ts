@@ -16,24 +16,25 @@ export function gridFloor(origin: number, intervalMs: number, time: number): num
 }
 
 /**
- * Returns the spacing of valid timestamps for the block after `parent`. From rules version 5, a
+ * Returns the spacing of valid timestamps for the block after `parent`. A
  * scheduled shorter block interval applies immediately instead of at the start of its epoch.
  * Different branches may use different intervals, because ranks, votes and validator sets do not
  * depend on the interval.
  */
 function effectivePeriodMs(parent: WorldState, intervalMs: number): number {
-  const scheduled = parent.features.promptPace ? parent.scheduled : null
-  return Math.min(intervalMs, scheduled?.config.blockIntervalMs ?? intervalMs)
+  if (!parent.features.promptPace) return intervalMs
+  return Math.min(intervalMs, parent.scheduled?.config.blockIntervalMs ?? intervalMs)
 }
 
 /**
  * Returns the minimum time between a parent block and its child. This matters only after a change
- * of block interval, when the parent's timestamp may lie between two grid points. From rules
- * version 5, the minimum is one slot, which leaves time to deliver the parent and vote on it. The
+ * of block interval, when the parent's timestamp may lie between two grid points. The
+ * minimum is one slot, which leaves time to deliver the parent and vote on it. The
  * child then takes the next grid point.
  */
 function minGapMs(parent: WorldState, periodMs: number): number {
-  return parent.features.promptPace ? Math.min(periodMs, parent.config.slotMs) : periodMs
+  if (!parent.features.promptPace) return periodMs
+  return Math.min(periodMs, parent.config.slotMs)
 }
 
 /**

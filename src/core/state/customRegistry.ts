@@ -14,6 +14,8 @@ import { lease } from './lease'
 import { poll } from './poll'
 import type { StateEdit, StateReader } from './worldState'
 
+const STORAGE_FULL = 'the storage of this custom kind is full'
+
 /** All custom kinds. Their numbers are part of the protocol. */
 export const CUSTOM_KINDS: readonly CustomKind[] = [poll, lease]
 
@@ -43,11 +45,9 @@ export function checkCustom(
   const reason = kind.check(memory, action.value, context)
   if (reason !== null) return reason
   const next = encode(kind.memory, kind.step(memory, action.value, context))
+  if (!state.features.customListLimits) return next.length <= MAX_CUSTOM_BYTES ? null : STORAGE_FULL
   // Only decoding checks the schema's limits, and every later reader relies on them.
-  const fits = state.features.customListLimits
-    ? decode(kind.memory, next, MAX_CUSTOM_BYTES).ok
-    : next.length <= MAX_CUSTOM_BYTES
-  return fits ? null : 'the storage of this custom kind is full'
+  return decode(kind.memory, next, MAX_CUSTOM_BYTES).ok ? null : STORAGE_FULL
 }
 
 export function applyCustomAction(edit: StateEdit, kind: CustomKind, bytes: Uint8Array, context: CustomContext): void {

@@ -23,6 +23,7 @@ export function maxAttendanceParts(features: Features): number {
 }
 
 export function registryCapacity(features: Features): number {
-  if (!features.attendanceList || features.backing) return MAX_AGENTS
-  return maxAttendanceParts(features) * AGENTS_PER_PART
+  // Rooms of rules 7 to 9 can store the list only as a bitmap.
+  if (features.attendanceList && !features.backing) return maxAttendanceParts(features) * AGENTS_PER_PART
+  return MAX_AGENTS
 }

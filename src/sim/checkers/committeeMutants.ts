@@ -4,7 +4,7 @@ import type { Election } from '#core/consensus/committee'
 import { lowestTicketFirst } from '#core/families/common'
 import type { AgentRecord, ValidatorEntry } from '#core/schema'
 import { seatingOf } from '#core/state/seating'
-import type { Seating } from '#core/state/seating'
+import type { Seating } from '#core/state/seatingSchema'
 import { FAULT_FREE } from '../engine/scenario'
 import type { Mutant } from '../engine/scenario'
 

@@ -163,12 +163,12 @@ const memoryOf = (parent: WorldState): SpaceMemory => decodeTrusted(SpaceMemory,
 
 /**
  * Returns the registered plots in the order in which they count towards their owner's disk space
- * limit. From rules version 5 the largest come first, so that a small plot cannot crowd out a large
- * one. Earlier versions use registration order.
+ * limit. The largest come first, so that a small plot cannot crowd out a large one.
  */
 function plotsByPriority(parent: WorldState): [number, Plot][] {
   const plots = [...parent.plots().entries()]
-  return parent.features.pagedPlots ? plots.sort(([, a], [, b]) => b.leaves - a.leaves) : plots
+  if (!parent.features.pagedPlots) return plots
+  return plots.sort(([, a], [, b]) => b.leaves - a.leaves)
 }
 
 /**

@@ -12,6 +12,7 @@ import { holdsStandbyRank } from '../../consensus/anchor'
 import { compareBytes, equalBytes } from '../../encoding/bytes'
 import { decode, decodeTrusted, encode } from '../../encoding/codec'
 import { memo } from '../../memo'
+import { rosterByKey } from '../../oldRules/registryScans'
 import { assert, fail } from '../../result'
 import type { AgentRecord, ChainConfig, Genesis, Header } from '../../schema'
 import { networkIdOf } from '../../crypto/signing'
@@ -137,11 +138,12 @@ const settledOn =
  * and of the newest agents only. The newest records show which registrations are too recent for the
  * lottery.
  */
-function rosterByRegistryIndex(
+function rosterOf(
   parent: WorldState,
   synced: readonly AgentRecord[],
   isSettled: (agent: AgentRecord) => boolean
 ): Roster {
+  if (!parent.features.attendanceList) return rosterByKey(parent, synced, isSettled)
   let settled = parent.agentCount
   while (settled > 0 && !isSettled(parent.agentAt(settled - 1))) settled--
   const placed = synced.map(agent => ({ agent, place: parent.positionOf(agent.publicKey)! }))
@@ -154,20 +156,6 @@ function rosterByRegistryIndex(
   return { pool: drawn.map(({ agent }) => agent).sort(byKey), keys }
 }
 
-/** Builds the roster in ascending key order, as rules versions before 7 require. */
-function rosterByKey(
-  parent: WorldState,
-  synced: readonly AgentRecord[],
-  isSettled: (agent: AgentRecord) => boolean
-): Roster {
-  const members = new Set(synced)
-  const settled = parent.agents().filter(isSettled).sort(byKey)
-  const roster = settled.some(agent => members.has(agent)) ? settled : [...synced].sort(byKey)
-  const keys = Array.from<Uint8Array>({ length: roster.length })
-  roster.forEach((agent, position) => members.has(agent) && (keys[position] = agent.publicKey))
-  return { pool: roster.filter(agent => members.has(agent)), keys }
-}
-
 const memoryOf = (parent: WorldState): VisionMemory => decodeTrusted(VisionMemory, parent.memory)
 
 function drawOn(
@@ -178,11 +166,7 @@ function drawOn(
   adaptive: boolean
 ): Draw {
   const synced = syncedAgents(parent, parameters.heartbeatWithin, genesis.heartbeatTtl)
-  const { pool, keys } = (parent.features.attendanceList ? rosterByRegistryIndex : rosterByKey)(
-    parent,
-    synced,
-    settledOn(parent, parameters.settlingBlocks)
-  )
+  const { pool, keys } = rosterOf(parent, synced, settledOn(parent, parameters.settlingBlocks))
   const unreliable = pool.filter(({ missed }) => missed > 0).length
   const backups = adaptive ? backupsByAvailability(pool.length, unreliable, parameters.backups) : parameters.backups
   const size = Math.min(backups + 1, pool.length)
