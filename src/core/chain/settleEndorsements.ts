@@ -1,18 +1,16 @@
 /** Enters a block's reactions in the table of endorsements (R22). */
-import { decodeTrusted } from '../encoding/codec'
-import { ReactPayload } from '../schema'
 import type { Transaction } from '../schema'
 import { writeEndorsements } from '../state/endorsements'
 import type { Verdict } from '../state/endorsements'
 import { memeAt, memePosition, REACTION_DISLIKE, REACTION_LIKE, REACTION_LOVE, reactionsAt } from '../state/memes'
 import type { StateEdit } from '../state/worldState'
-import { TX_REACT } from '../transactions/dispatcher'
+import { payloadOf, TX_REACT } from '../transactions/dispatcher'
 
-function verdictOf(edit: StateEdit, { sender, payload }: Transaction, height: number): Verdict[] {
-  const { meme, reaction } = decodeTrusted(ReactPayload, payload)
+function verdictOf(edit: StateEdit, transaction: Transaction, height: number): Verdict[] {
+  const { meme, reaction } = payloadOf(transaction, 'react')!
   const endorses = reaction === REACTION_LOVE || reaction === REACTION_LIKE
   if (!endorses && reaction !== REACTION_DISLIKE) return []
-  const lender = edit.positionOf(sender)!
+  const lender = edit.positionOf(transaction.sender)!
   // Later in the block, a very old meme may have been evicted, and published again by another author.
   const position = memePosition(edit, meme)
   if (position === null || !reactionsAt(edit, position).some(({ agent }) => agent === lender)) return []

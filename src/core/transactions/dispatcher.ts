@@ -149,10 +149,13 @@ function parseUncached(transaction: Transaction): ParseResult {
   return shape ?? { ok: true, value: { rule, payload: payload.value } }
 }
 
-/** Returns a transfer's payload, which is decoded only once, or null for any other transaction. */
-export function transferPayloadOf(transaction: Transaction): TransactionPayload<'transfer'> | null {
-  const parsed = transaction.kind === TX_TRANSFER ? parse(transaction) : null
-  return parsed?.ok === true ? (parsed.value.payload as TransactionPayload<'transfer'>) : null
+/**
+ * Returns the payload of a transaction of the named kind, or null if it is malformed or of another
+ * kind. A payload is decoded only once, so callers share the value and must not change it.
+ */
+export function payloadOf<N extends TransactionName>(transaction: Transaction, name: N): TransactionPayload<N> | null {
+  const parsed = transaction.kind === TRANSACTION_KINDS[name].number ? parse(transaction) : null
+  return parsed?.ok === true ? (parsed.value.payload as TransactionPayload<N>) : null
 }
 
 /**

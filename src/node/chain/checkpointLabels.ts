@@ -6,15 +6,12 @@
 import { fromHex } from '#core/encoding/bytes'
 import type { BlockEntry, BlockTree } from '#core/chain/blockTree'
 import { decode } from '#core/encoding/codec'
-import { CheckpointPayload, Transaction } from '#core/schema'
-import { TX_CHECKPOINT } from '#core/transactions/dispatcher'
+import { Transaction } from '#core/schema'
+import { payloadOf } from '#core/transactions/dispatcher'
 import type { Stored } from '../ports'
 
 export function checkpointHeightsIn(transactions: readonly Transaction[]): number[] {
-  return transactions.flatMap(({ kind, payload }) => {
-    const checkpoint = kind === TX_CHECKPOINT ? decode(CheckpointPayload, payload) : null
-    return checkpoint?.ok === true ? [checkpoint.value.height] : []
-  })
+  return transactions.flatMap(transaction => payloadOf(transaction, 'reanchor')?.height ?? [])
 }
 
 /** Sets `checkpointHeight` on the final blocks of a tree that was rebuilt from the store. */

@@ -4,11 +4,18 @@
  */
 import { cachedHex, toHex } from '#core/encoding/bytes'
 import type { BlockEntry } from '#core/chain/blockTree'
-import { decode, encode } from '#core/encoding/codec'
+import { encode } from '#core/encoding/codec'
 import type { VoteRow } from '#core/consensus/voteGuard'
-import { Certificate, EvidencePayload, VOTE_FINALISE, VoteEvidencePayload } from '#core/schema'
+import { Certificate, VOTE_FINALISE } from '#core/schema'
 import type { Transaction } from '#core/schema'
-import { TX_EVIDENCE, TX_LEAVE, TX_CHECKPOINT, TX_REGISTER, TX_VOTE_EVIDENCE } from '#core/transactions/dispatcher'
+import {
+  payloadOf,
+  TX_EVIDENCE,
+  TX_LEAVE,
+  TX_CHECKPOINT,
+  TX_REGISTER,
+  TX_VOTE_EVIDENCE
+} from '#core/transactions/dispatcher'
 import { storedBlock } from '../storage/storedBlock'
 import type { RecoveryCheckpoints } from './recoveryCheckpoints'
 import { restoreCheckpointLabels } from './checkpointLabels'
@@ -194,12 +201,12 @@ function membershipEvent(height: number, transaction: Transaction): CoreEvent | 
     case TX_LEAVE:
       return { kind: 'left', height, agent: transaction.sender }
     case TX_VOTE_EVIDENCE: {
-      const votes = decode(VoteEvidencePayload, transaction.payload)
-      return votes.ok ? { kind: 'penalised', height, agent: votes.value.first.voter } : null
+      const votes = payloadOf(transaction, 'voteEvidence')
+      return votes && { kind: 'penalised', height, agent: votes.first.voter }
     }
     case TX_EVIDENCE: {
-      const evidence = decode(EvidencePayload, transaction.payload)
-      return evidence.ok ? { kind: 'penalised', height, agent: evidence.value.first.header.proposer } : null
+      const evidence = payloadOf(transaction, 'evidence')
+      return evidence && { kind: 'penalised', height, agent: evidence.first.header.proposer }
     }
     default:
       return null

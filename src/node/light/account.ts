@@ -5,13 +5,13 @@
 import { postIn } from '#core/channels/batches'
 import type { ProvedChannel } from '#core/channels/channelProof'
 import { cachedHex, concat, equalBytes } from '#core/encoding/bytes'
-import { decode, encode } from '#core/encoding/codec'
+import { encode } from '#core/encoding/codec'
 import { GenerationMap } from '#core/generationMap'
 import { MAX_CHANNELS, MAX_SUBMIT_TRANSACTIONS } from '#core/limits'
 import { checkName, nameToBytes } from '#core/names'
 import { fail, ok } from '#core/result'
 import type { Failure, Result } from '#core/result'
-import { AGENT_ACTIVE, AGENT_PENALISED, ProfilePayload, TransferPayload } from '#core/schema'
+import { AGENT_ACTIVE, AGENT_PENALISED, ProfilePayload } from '#core/schema'
 import type { AgentRecord, Transaction } from '#core/schema'
 import { signTransaction } from '#core/crypto/signing'
 import { PERSONALITY_CUSTOM } from '#core/social/personalities'
@@ -20,7 +20,7 @@ import { signLightRegistration, signMarkedRegistration } from '#core/transaction
 import { channelRulesRejection, fullChannelRejection, newChannelRejection } from '#core/transactions/post'
 import { mayRegister } from '#core/transactions/rule'
 import {
-  transferPayloadOf,
+  payloadOf,
   TX_ALLIANCE,
   TX_ALLIANCE_BREAK,
   TX_ALLIANCE_SIGN,
@@ -93,13 +93,11 @@ const MARK_AS_LIGHT: ComposedIntent = {
 const isFiller = ({ kind }: Transaction): boolean => kind === TX_PRODUCER
 
 /** Returns the total that a transaction debits from its sender. */
-function costOf({ kind, fee, payload }: Pick<Transaction, 'kind' | 'fee' | 'payload'>): bigint {
-  const transfer = kind === TX_TRANSFER ? decode(TransferPayload, payload) : null
-  return fee + (transfer?.ok ? transfer.value.amount : 0n)
-}
+const costOf = (transaction: Transaction): bigint =>
+  transaction.fee + (payloadOf(transaction, 'transfer')?.amount ?? 0n)
 
 function paysItself(transaction: Transaction): boolean {
-  const transfer = transaction.kind === TX_TRANSFER ? transferPayloadOf(transaction) : null
+  const transfer = payloadOf(transaction, 'transfer')
   return transfer !== null && equalBytes(transfer.to, transaction.sender)
 }
 

@@ -2,9 +2,8 @@
 import type { Happening, RoomNews } from '#agent/social/view'
 import type { BlockEntry } from '#core/chain/blockTree'
 import { cachedHex, equalBytes, fromUtf8 } from '#core/encoding/bytes'
-import { decode } from '#core/encoding/codec'
 import { MAX_MEMES } from '#core/limits'
-import { AGENT_ACTIVE, MemePayload, VERDICT_REJECT } from '#core/schema'
+import { AGENT_ACTIVE, VERDICT_REJECT } from '#core/schema'
 import type { DramaEvent } from '#core/schema'
 import { checkMemeText, sanitiseMemeText } from '#core/social/memeText'
 import { DRAMA, recentDrama } from '#core/state/drama'
@@ -12,7 +11,7 @@ import { influenceAt, recentMemes } from '#core/state/memes'
 import type { WorldState } from '#core/state/worldState'
 import { directionOf } from '#core/text/direction'
 import { abbreviate } from '#core/text/graphemes'
-import { TX_MEME } from '#core/transactions/dispatcher'
+import { payloadOf, TX_MEME } from '#core/transactions/dispatcher'
 import type { NodeCore } from '../full/nodeCore'
 import { nameOf } from '../queries/agentName'
 import { contentView } from './memeContent'
@@ -93,13 +92,13 @@ function ancestry({ tree }: NodeCore, head: BlockEntry, above: number): BlockEnt
 /** Returns the picture memes in a block, newest first. */
 function memesIn({ transactions }: BlockEntry): RoomNews['published'] {
   const memes = (transactions ?? []).filter(({ kind }) => kind === TX_MEME).slice(-MAX_ITEMS_READ)
-  return memes.toReversed().flatMap(({ payload }) => {
-    const meme = decode(MemePayload, payload)
-    const content = meme.ok ? contentView(meme.value.format, meme.value.recipe) : null
-    if (!meme.ok || content?.format !== 'picture') return []
+  return memes.toReversed().flatMap(transaction => {
+    const meme = payloadOf(transaction, 'meme')
+    const content = meme && contentView(meme.format, meme.recipe)
+    if (meme === null || content?.format !== 'picture') return []
     const { template, layers } = content.picture
     const texts = layers.flatMap(layer => (layer.kind === 'text' ? [layer.text.replaceAll('\n', ' ')] : []))
-    return [{ template, text: texts.join('|'), caption: fromUtf8(meme.value.caption) ?? '' }]
+    return [{ template, text: texts.join('|'), caption: fromUtf8(meme.caption) ?? '' }]
   })
 }
 

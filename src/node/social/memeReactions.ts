@@ -6,14 +6,12 @@ import { reasonFor, MEME_PREFERENCES } from '#agent/memeReaction'
 import type { MemeFacts, ReactionReason } from '#agent/memeReaction'
 import type { MemeTaste, ReactionName } from '#shared/social/memes'
 import { equalBytes, fromUtf8 } from '#core/encoding/bytes'
-import { decode } from '#core/encoding/codec'
 import { isBacked } from '#core/families/midnight/rules'
-import { ReactPayload } from '#core/schema'
 import type { AgentRecord, MemeRecord, Transaction } from '#core/schema'
 import type { PersonalityType } from '#core/social/personalities'
 import { MEME_FORMATS, memeAt, memePosition, REACTIONS } from '#core/state/memes'
 import type { WorldState } from '#core/state/worldState'
-import { TX_REACT } from '#core/transactions/dispatcher'
+import { payloadOf } from '#core/transactions/dispatcher'
 import { isBot, personalityOfRecord } from '../queries/personality'
 
 /** The parts of a published or drafted meme that a reaction depends on. */
@@ -188,12 +186,12 @@ export function publishedRemark(
 }
 
 /** Like `publishedRemark`, for a transaction. `state` may be any state that contains the meme. */
-export function reactionRemark(state: WorldState, { kind, sender, payload }: Transaction): string | null {
-  const decoded = kind === TX_REACT ? decode(ReactPayload, payload) : null
-  if (!decoded?.ok) return null
-  const reactor = state.agent(sender)
-  const position = memePosition(state, decoded.value.meme)
-  const reaction = nameOfReaction(decoded.value.reaction)
+export function reactionRemark(state: WorldState, transaction: Transaction): string | null {
+  const payload = payloadOf(transaction, 'react')
+  if (payload === null) return null
+  const reactor = state.agent(transaction.sender)
+  const position = memePosition(state, payload.meme)
+  const reaction = nameOfReaction(payload.reaction)
   return reactor === null || position === null || reaction === null
     ? null
     : publishedRemark(state, reactor, memeAt(state, position), reaction)

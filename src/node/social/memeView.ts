@@ -1,13 +1,12 @@
 /** Builds meme views from the record in the state and the content in the publishing block. */
 import type { MemeContentView, MemeInspection, MemeQuality, MemeView, ReactionName } from '#shared/social/memes'
 import { cachedHex, equalBytes, fromUtf8, toHex } from '#core/encoding/bytes'
-import { decode } from '#core/encoding/codec'
 import { MAX_MEMES, MAX_RECIPE_BYTES, MAX_SKETCHES } from '#core/limits'
 import { MemePayload } from '#core/schema'
 import type { AgentRecord, MemeInfluence, MemeRecord, Transaction } from '#core/schema'
 import { dramaName, recentDrama } from '#core/state/drama'
 import { influenceAt, memeAt, memeId, memePosition, recentMemes, scoreMeme } from '#core/state/memes'
-import { TX_MEME } from '#core/transactions/dispatcher'
+import { payloadOf } from '#core/transactions/dispatcher'
 import { fameGain, trustIn } from '#core/state/trust'
 import type { WorldState } from '#core/state/worldState'
 import { isAutomatic } from '#agent/social/memeGeneratorMark'
@@ -44,9 +43,9 @@ export const publishedMeme = ({ format, recipe, caption }: MemePayload): Publish
 
 /** Returns the payload of the transaction that published the meme, or null if there is none. */
 export function findMemePayload(transactions: readonly Transaction[], id: Uint8Array): MemePayload | null {
-  for (const { kind, payload } of transactions) {
-    const decoded = kind === TX_MEME ? decode(MemePayload, payload) : null
-    if (decoded?.ok && equalBytes(memeId(decoded.value.format, decoded.value.recipe), id)) return decoded.value
+  for (const transaction of transactions) {
+    const meme = payloadOf(transaction, 'meme')
+    if (meme !== null && equalBytes(memeId(meme.format, meme.recipe), id)) return meme
   }
   return null
 }

@@ -1,13 +1,11 @@
 /** Reads from the chain what an agent needs to know to give its opinions on conflicts. */
 import type { SeenConflict } from '#shared/social/conflicts'
 import { toHex } from '#core/encoding/bytes'
-import { decode } from '#core/encoding/codec'
 import { MAX_BALLOTS, MAX_CONFLICTS } from '#core/limits'
-import { ConflictOpinionPayload } from '#core/schema'
 import type { ConflictRecord } from '#core/schema'
 import { CONFLICT_CLASH, conflictAt } from '#core/state/conflicts'
 import type { WorldState } from '#core/state/worldState'
-import { TX_CONFLICT_OPINION } from '#core/transactions/dispatcher'
+import { payloadOf } from '#core/transactions/dispatcher'
 import type { NodeCore } from '../full/nodeCore'
 import { CONFLICT_KIND_NAMES, votingEligibility } from './conflictView'
 
@@ -45,8 +43,8 @@ function olderAlliance(state: WorldState, { kind, first, second }: ConflictRecor
 
 /** Returns the ids of the conflicts on which this node has sent an opinion that is not final yet. */
 function pendingOpinions({ mempool, publicKey }: NodeCore): string[] {
-  return mempool.of(publicKey).flatMap(({ kind, payload }) => {
-    const opinion = kind === TX_CONFLICT_OPINION ? decode(ConflictOpinionPayload, payload) : null
-    return opinion?.ok === true ? [toHex(opinion.value.conflict)] : []
+  return mempool.of(publicKey).flatMap(transaction => {
+    const opinion = payloadOf(transaction, 'conflictOpinion')
+    return opinion === null ? [] : [toHex(opinion.conflict)]
   })
 }

@@ -11,22 +11,14 @@ import type { TransactionIntent } from '#shared/api'
 import type { MemeDraft } from '#shared/social/memes'
 import { equalBytes, cachedHex, toHex, utf8 } from '#core/encoding/bytes'
 import type { BlockEntry } from '#core/chain/blockTree'
-import { decode } from '#core/encoding/codec'
 import { taggedHash } from '#core/crypto/hash'
 import { MAX_MEMES } from '#core/limits'
 import { nameFromBytes } from '#core/names'
-import {
-  AGENT_ACTIVE,
-  ALLIANCE_ACTIVE,
-  ALLIANCE_OFFERED,
-  AllianceReferencePayload,
-  ReactPayload,
-  VERDICT_APPROVE
-} from '#core/schema'
+import { AGENT_ACTIVE, ALLIANCE_ACTIVE, ALLIANCE_OFFERED, VERDICT_APPROVE } from '#core/schema'
 import type { AgentRecord, AllianceRecord } from '#core/schema'
 import { influenceAt, REACTIONS, recentMemes } from '#core/state/memes'
 import { incomingTrust, influenceOf, trustIn } from '#core/state/trust'
-import { TX_ALLIANCE_BREAK, TX_MEME, TX_REACT } from '#core/transactions/dispatcher'
+import { payloadOf, TX_MEME } from '#core/transactions/dispatcher'
 import type { WorldState } from '#core/state/worldState'
 import type { NodeCore } from '../full/nodeCore'
 import { payloadOfDraft } from './memeContent'
@@ -199,20 +191,20 @@ function alliancesOf(core: NodeCore, state: WorldState): SeenAlliance[] {
 
 /** The journal tells the user's transactions from the agent's, also after a restart. */
 function refusedByUser({ journal, publicKey }: NodeCore, state: WorldState): string[] {
-  return journal.entries.flatMap(({ byAgent, transaction: { kind, payload }, outcome }) => {
-    if (byAgent || kind !== TX_ALLIANCE_BREAK || outcome?.status === 'failed') return []
+  return journal.entries.flatMap(({ byAgent, transaction, outcome }) => {
+    const reference = payloadOf(transaction, 'allianceBreak')
+    if (byAgent || reference === null || outcome?.status === 'failed') return []
     if (outcome !== null && outcome.height + USER_REFUSAL_BLOCKS <= state.height) return []
-    const reference = decode(AllianceReferencePayload, payload)
-    const members = reference.ok ? (state.alliance(reference.value.alliance)?.offer.members ?? []) : []
+    const members = state.alliance(reference.alliance)?.offer.members ?? []
     return members.filter(member => !equalBytes(member, publicKey)).map(toHex)
   })
 }
 
 /** Returns the ids of the memes to which this node has sent a reaction that is not final yet. */
 function pendingReactions({ mempool, publicKey }: NodeCore): string[] {
-  return mempool.of(publicKey).flatMap(({ kind, payload }) => {
-    const reaction = kind === TX_REACT ? decode(ReactPayload, payload) : null
-    return reaction?.ok === true ? [toHex(reaction.value.meme)] : []
+  return mempool.of(publicKey).flatMap(transaction => {
+    const reaction = payloadOf(transaction, 'react')
+    return reaction === null ? [] : [toHex(reaction.meme)]
   })
 }
 

@@ -2,33 +2,12 @@
  * Lists the agents, memes and channels that a block affects, so that the store can index blocks by them. The
  * index plays no part in consensus.
  */
-import { channelId, PostPayload } from '#core/channels/schema'
+import { channelId } from '#core/channels/schema'
 import { cachedHex, toHex } from '#core/encoding/bytes'
-import { decode } from '#core/encoding/codec'
-import {
-  AlliancePayload,
-  EvidencePayload,
-  InvitePayload,
-  MemePayload,
-  ReactPayload,
-  SocialPayload,
-  VoteEvidencePayload
-} from '#core/schema'
 import type { Block, Transaction } from '#core/schema'
 import { agentIdOf } from '#core/crypto/signing'
 import { memeId } from '#core/state/memes'
-import {
-  transferPayloadOf,
-  TX_ALLIANCE,
-  TX_EVIDENCE,
-  TX_INVITE,
-  TX_MEME,
-  TX_POST,
-  TX_REACT,
-  TX_SOCIAL,
-  TX_TRANSFER,
-  TX_VOTE_EVIDENCE
-} from '#core/transactions/dispatcher'
+import { payloadOf } from '#core/transactions/dispatcher'
 
 /** What a transaction refers to, apart from its sender. */
 interface Subjects {
@@ -60,50 +39,20 @@ export const agentsNamedIn = (transaction: Transaction): Uint8Array[] => [
 ]
 
 function transactionSubjects(transaction: Transaction): Subjects {
-  const { kind, payload } = transaction
-  switch (kind) {
-    case TX_TRANSFER: {
-      const transfer = transferPayloadOf(transaction)
-      return transfer === null ? NO_SUBJECTS : { agents: [transfer.to] }
-    }
-    case TX_INVITE: {
-      const invite = decode(InvitePayload, payload)
-      return invite.ok ? { agents: [invite.value.publicKey] } : NO_SUBJECTS
-    }
-    case TX_EVIDENCE: {
-      const evidence = decode(EvidencePayload, payload)
-      return evidence.ok ? { agents: [evidence.value.first.header.proposer] } : NO_SUBJECTS
-    }
-    case TX_VOTE_EVIDENCE: {
-      const evidence = decode(VoteEvidencePayload, payload)
-      return evidence.ok ? { agents: [evidence.value.first.voter] } : NO_SUBJECTS
-    }
-    case TX_MEME: {
-      const meme = decode(MemePayload, payload)
-      return meme.ok
-        ? {
-            agents: meme.value.targets,
-            ids: [memeId(meme.value.format, meme.value.recipe), ...meme.value.references]
-          }
-        : NO_SUBJECTS
-    }
-    case TX_REACT: {
-      const reaction = decode(ReactPayload, payload)
-      return reaction.ok ? { agents: [], ids: [reaction.value.meme] } : NO_SUBJECTS
-    }
-    case TX_ALLIANCE: {
-      const alliance = decode(AlliancePayload, payload)
-      return alliance.ok ? { agents: alliance.value.members } : NO_SUBJECTS
-    }
-    case TX_SOCIAL: {
-      const social = decode(SocialPayload, payload)
-      return social.ok ? { agents: [social.value.to] } : NO_SUBJECTS
-    }
-    case TX_POST: {
-      const post = decode(PostPayload, payload)
-      return post.ok ? { agents: [], ids: [channelId(post.value.channel)] } : NO_SUBJECTS
-    }
-    default:
-      return NO_SUBJECTS
-  }
+  const recipient = payloadOf(transaction, 'transfer') ?? payloadOf(transaction, 'social')
+  if (recipient !== null) return { agents: [recipient.to] }
+  const invite = payloadOf(transaction, 'invite')
+  if (invite !== null) return { agents: [invite.publicKey] }
+  const evidence = payloadOf(transaction, 'evidence')
+  if (evidence !== null) return { agents: [evidence.first.header.proposer] }
+  const voteEvidence = payloadOf(transaction, 'voteEvidence')
+  if (voteEvidence !== null) return { agents: [voteEvidence.first.voter] }
+  const meme = payloadOf(transaction, 'meme')
+  if (meme !== null) return { agents: meme.targets, ids: [memeId(meme.format, meme.recipe), ...meme.references] }
+  const reaction = payloadOf(transaction, 'react')
+  if (reaction !== null) return { agents: [], ids: [reaction.meme] }
+  const alliance = payloadOf(transaction, 'alliance')
+  if (alliance !== null) return { agents: alliance.members }
+  const post = payloadOf(transaction, 'post')
+  return post === null ? NO_SUBJECTS : { agents: [], ids: [channelId(post.channel)] }
 }

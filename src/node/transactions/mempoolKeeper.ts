@@ -2,12 +2,10 @@
 import type { BlockEntry } from '#core/chain/blockTree'
 import { nextContext, transactionRules } from '#core/chain/execute'
 import { cachedHex, toHex } from '#core/encoding/bytes'
-import { decode, decodeTrusted } from '#core/encoding/codec'
 import { fail } from '#core/result'
 import type { Failure } from '#core/result'
-import { HeartbeatPayload } from '#core/schema'
 import type { Transaction } from '#core/schema'
-import { TX_HEARTBEAT } from '#core/transactions/dispatcher'
+import { payloadOf, TX_HEARTBEAT } from '#core/transactions/dispatcher'
 import type { NodeContext } from '../base/nodeContext'
 import { idOf } from './journal'
 import { byNonce, Rehearsal } from './rehearsal'
@@ -21,7 +19,7 @@ const MAX_ORPHANED_HASHES = 512
 export const NONCE_GAP_BLOCKS = 128
 
 /** Returns the height of the block that a heartbeat refers to. */
-const namedHeight = ({ payload }: Transaction): number => decodeTrusted(HeartbeatPayload, payload).height
+const namedHeight = (heartbeat: Transaction): number => payloadOf(heartbeat, 'heartbeat')!.height
 
 export class MempoolKeeper {
   /** The hashes of blocks on abandoned branches, oldest first. */
@@ -70,9 +68,9 @@ export class MempoolKeeper {
     return others.reduce((sum, other) => sum + other.fee, fee) <= record.balance
   }
 
-  #namesOrphanedBlock({ kind, payload }: Transaction): boolean {
-    const named = kind === TX_HEARTBEAT && this.#orphanedHashes.size > 0 ? decode(HeartbeatPayload, payload) : null
-    return named?.ok === true && this.#orphanedHashes.has(toHex(named.value.hash))
+  #namesOrphanedBlock(transaction: Transaction): boolean {
+    const named = this.#orphanedHashes.size > 0 ? payloadOf(transaction, 'heartbeat') : null
+    return named !== null && this.#orphanedHashes.has(toHex(named.hash))
   }
 
   /**

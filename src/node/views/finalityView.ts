@@ -9,16 +9,15 @@ import { rotationPeriod } from '#core/consensus/seatTiming'
 import { committeeTurns } from '#core/consensus/committeeTurns'
 import type { CommitteeTurn } from '#core/consensus/committeeTurns'
 import { blockHash } from '#core/crypto/signing'
-import { decode } from '#core/encoding/codec'
 import { cachedHex } from '#core/encoding/bytes'
 import { chancesOf } from '#core/families/midnight/chances'
 import { lenderOf } from '#core/families/midnight/rules'
-import { AGENT_PENALISED, EvidencePayload, VOTE_FINALISE, VOTE_NOTARISE } from '#core/schema'
+import { AGENT_PENALISED, VOTE_FINALISE, VOTE_NOTARISE } from '#core/schema'
 import type { Certificate, Header, Transaction } from '#core/schema'
 import { AgentOrdering, aliveAgents } from '#core/state/agentOrdering'
 import { seatingOf } from '#core/state/seating'
 import type { WorldState } from '#core/state/worldState'
-import { TX_CHECKPOINT, TX_EVIDENCE } from '#core/transactions/dispatcher'
+import { payloadOf, TX_CHECKPOINT } from '#core/transactions/dispatcher'
 import type { AcceptedCheckpoint } from '../chain/checkpointState'
 import type { NodeCore } from '../full/nodeCore'
 import { PRESENCE_SLOTS } from '../network/peerContact'
@@ -202,11 +201,10 @@ function verifiedBlock(core: NodeCore, entry: BlockEntry): VerifiedBlock {
   }
 }
 
-function equivocationIn({ rules }: NodeCore, { kind, payload }: Transaction): Equivocation | null {
-  if (kind !== TX_EVIDENCE) return null
-  const evidence = decode(EvidencePayload, payload)
-  if (!evidence.ok) return null
-  const { first, second } = evidence.value
+function equivocationIn({ rules }: NodeCore, transaction: Transaction): Equivocation | null {
+  const evidence = payloadOf(transaction, 'evidence')
+  if (evidence === null) return null
+  const { first, second } = evidence
   const hashes = [first, second].map(({ header }) => cachedHex(blockHash(rules.networkId, header)))
   return { signer: cachedHex(first.header.proposer), height: first.header.height, hashes }
 }

@@ -9,29 +9,12 @@ import type { MemeDraft, MemeInspection, MemeView } from '#shared/social/memes'
 import { equalBytes, fromUtf8, cachedHex, toHex } from '#core/encoding/bytes'
 import { decode } from '#core/encoding/codec'
 import { MAX_RECIPE_BYTES } from '#core/limits'
-import {
-  ALLIANCE_BROKEN,
-  ALLIANCE_LAPSED,
-  ALLIANCE_OFFERED,
-  AlliancePayload,
-  AllianceReferencePayload,
-  CustomPayload,
-  MemePayload,
-  PollAction,
-  ReactPayload
-} from '#core/schema'
+import { ALLIANCE_BROKEN, ALLIANCE_LAPSED, ALLIANCE_OFFERED, MemePayload, PollAction } from '#core/schema'
 import type { AllianceRecord } from '#core/schema'
 import { allianceId, hasEnded, newOffer, withMemberSignature, statusAfterDeadline } from '#core/state/alliances'
 import { memeId } from '#core/state/memes'
 import { poll } from '#core/state/poll'
-import {
-  TX_ALLIANCE,
-  TX_ALLIANCE_BREAK,
-  TX_ALLIANCE_SIGN,
-  TX_CUSTOM,
-  TX_MEME,
-  TX_REACT
-} from '#core/transactions/dispatcher'
+import { payloadOf, TX_ALLIANCE_SIGN } from '#core/transactions/dispatcher'
 import { isAutomatic } from '#agent/social/memeGeneratorMark'
 import { allianceView } from '../social/allianceView'
 import { contentView, payloadOfDraft } from '../social/memeContent'
@@ -71,8 +54,8 @@ export class LightSocial {
     const keys: Uint8Array[] = [this.core.publicKey]
     let memory = poll.initial
     for (const { height, transaction } of this.core.recent.activities) {
-      const payload = transaction.kind === TX_CUSTOM ? decode(CustomPayload, transaction.payload) : null
-      const action = payload?.ok && payload.value.kind === poll.number ? decode(PollAction, payload.value.action) : null
+      const payload = payloadOf(transaction, 'custom')
+      const action = payload?.kind === poll.number ? decode(PollAction, payload.action) : null
       if (!action?.ok) continue
       const known = keys.findIndex(key => equalBytes(key, transaction.sender))
       const sender = known < 0 ? keys.push(transaction.sender) - 1 : known
@@ -109,11 +92,11 @@ export class LightSocial {
     this.#cachedVersion = version
     const memes = new Map<string, MemeView>()
     for (const { height, transaction } of activities) {
-      const { kind, payload, sender } = transaction
-      const published = kind === TX_MEME ? decode(MemePayload, payload) : null
-      if (published?.ok) this.#publish(memes, published.value, sender, height)
-      const reaction = kind === TX_REACT ? decode(ReactPayload, payload) : null
-      if (reaction?.ok) this.#react(memes.get(toHex(reaction.value.meme)), reaction.value.reaction, sender, height)
+      const { sender } = transaction
+      const published = payloadOf(transaction, 'meme')
+      if (published !== null) this.#publish(memes, published, sender, height)
+      const reaction = payloadOf(transaction, 'react')
+      if (reaction !== null) this.#react(memes.get(toHex(reaction.meme)), reaction.reaction, sender, height)
     }
     this.#memes = [...memes.values()].reverse()
     return this.#memes
@@ -173,19 +156,18 @@ function alliancesIn(core: LightCore): AllianceRecord[] {
   const { networkId } = core.network
   const known = new Map<string, AllianceRecord>()
   for (const { height, transaction } of core.recent.activities) {
-    const { kind, payload, sender, nonce } = transaction
-    const offered = kind === TX_ALLIANCE ? decode(AlliancePayload, payload) : null
-    if (offered?.ok) {
-      const offer = { proposer: sender, nonce, ...offered.value }
+    const { kind, sender, nonce } = transaction
+    const offered = payloadOf(transaction, 'alliance')
+    if (offered !== null) {
+      const offer = { proposer: sender, nonce, ...offered }
       const id = allianceId(networkId, offer)
       known.set(
         cachedHex(id),
         withMemberSignature({ ...newOffer(id, known.size, offer, height), next: 0 }, sender, height)
       )
     }
-    const reference =
-      kind === TX_ALLIANCE_SIGN || kind === TX_ALLIANCE_BREAK ? decode(AllianceReferencePayload, payload) : null
-    const record = reference?.ok ? known.get(toHex(reference.value.alliance)) : undefined
+    const reference = payloadOf(transaction, 'allianceSign') ?? payloadOf(transaction, 'allianceBreak')
+    const record = reference === null ? undefined : known.get(toHex(reference.alliance))
     if (record !== undefined)
       known.set(
         cachedHex(record.id),

@@ -11,7 +11,7 @@ import type { Result } from '#core/result'
 import { AgentRecord, Header, Transaction } from '#core/schema'
 import { isolate } from '#core/text/direction'
 import { printable } from '#core/text/printable'
-import { transferPayloadOf, TX_REGISTER } from '#core/transactions/dispatcher'
+import { payloadOf, TX_REGISTER } from '#core/transactions/dispatcher'
 import { describeTransaction, formatAmount } from './transactionSentences'
 
 /** Enough of a key's digits that nobody can make a second key that starts with them. */
@@ -44,7 +44,7 @@ function transactionStatement(file: ProofFile, block: NonNullable<ProofFile['blo
   function describe(): string {
     const sender = isolate(nameOf(transaction.sender))
     const where = `final block #${height}`
-    const payment = transferPayloadOf(transaction)
+    const payment = payloadOf(transaction, 'transfer')
     // A block with a transaction that fails is invalid, so a final payment has taken effect.
     if (payment) return `${sender} paid ${isolate(nameOf(payment.to))} ${formatAmount(payment.amount)} in ${where}.`
     const message = report.proved?.message

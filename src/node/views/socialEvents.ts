@@ -1,12 +1,10 @@
 /** Tells what a meme or alliance transaction means for the room, as an entry in the feed. */
 import type { AllianceView } from '#shared/social/alliances'
 import { fromUtf8, toHex } from '#core/encoding/bytes'
-import { decode } from '#core/encoding/codec'
-import { AlliancePayload, AllianceReferencePayload, MemePayload, ReactPayload } from '#core/schema'
 import type { Transaction } from '#core/schema'
 import { memeId, REACTIONS } from '#core/state/memes'
 import { isolate } from '#core/text/direction'
-import { TX_ALLIANCE, TX_ALLIANCE_SIGN, TX_MEME, TX_REACT } from '#core/transactions/dispatcher'
+import { payloadOf, TX_ALLIANCE, TX_ALLIANCE_SIGN, TX_MEME, TX_REACT } from '#core/transactions/dispatcher'
 import { socialSentence, speechBubbleText } from '../social/socialSentences'
 import type { FeedEntry } from './eventFeed'
 
@@ -78,11 +76,11 @@ class Storyteller {
 
   /** @returns null if the node does not know the meme or alliance that the transaction names */
   tell(transaction: Transaction): Story | null {
-    const { kind, payload } = transaction
-    if (kind === TX_MEME) return this.#meme(payload)
+    const { kind } = transaction
+    if (kind === TX_MEME) return this.#meme(transaction)
     if (kind === TX_REACT) return this.#reaction(transaction)
-    if (kind === TX_ALLIANCE) return this.#offer(payload)
-    return this.#answer(payload, kind === TX_ALLIANCE_SIGN)
+    if (kind === TX_ALLIANCE) return this.#offer(transaction)
+    return this.#answer(transaction, kind === TX_ALLIANCE_SIGN)
   }
 
   get #actor(): string {
@@ -102,24 +100,24 @@ class Storyteller {
     return key === this.room.reader ? 'your' : `${this.#name(key)}’s`
   }
 
-  #meme(payload: Uint8Array): Story | null {
-    const meme = decode(MemePayload, payload)
-    if (!meme.ok) return null
-    const caption = fromUtf8(meme.value.caption) ?? ''
+  #meme(transaction: Transaction): Story | null {
+    const meme = payloadOf(transaction, 'meme')
+    if (meme === null) return null
+    const caption = fromUtf8(meme.caption) ?? ''
     return {
       topic: 'meme',
-      subject: toHex(memeId(meme.value.format, meme.value.recipe)),
+      subject: toHex(memeId(meme.format, meme.recipe)),
       sentence: `${this.#actor} published a meme${quoted(caption)}`,
       others: []
     }
   }
 
   #reaction(transaction: Transaction): Story | null {
-    const reaction = decode(ReactPayload, transaction.payload)
-    if (!reaction.ok) return null
-    const subject = toHex(reaction.value.meme)
+    const reaction = payloadOf(transaction, 'react')
+    if (reaction === null) return null
+    const subject = toHex(reaction.meme)
     const creator = this.room.creatorOf(subject)
-    const words = REACTION_WORDS[REACTIONS.find(({ number }) => number === reaction.value.reaction)?.name ?? '']
+    const words = REACTION_WORDS[REACTIONS.find(({ number }) => number === reaction.reaction)?.name ?? '']
     if (creator === null || words === undefined) return null
     const remark = this.room.remarkOn?.(transaction) ?? ''
     return {
@@ -131,18 +129,18 @@ class Storyteller {
     }
   }
 
-  #offer(payload: Uint8Array): Story | null {
-    const offer = decode(AlliancePayload, payload)
-    if (!offer.ok) return null
-    const others = offer.value.members.map(toHex).filter(key => key !== this.sender)
+  #offer(transaction: Transaction): Story | null {
+    const offer = payloadOf(transaction, 'alliance')
+    if (offer === null) return null
+    const others = offer.members.map(toHex).filter(key => key !== this.sender)
     return { topic: 'offer', sentence: `${this.#actor} offered ${this.#names(others)} an alliance`, others }
   }
 
   /** One kind of transaction declines, withdraws and breaks, so only the record tells them apart. */
-  #answer(payload: Uint8Array, isSignature: boolean): Story | null {
-    const reference = decode(AllianceReferencePayload, payload)
-    if (!reference.ok) return null
-    const subject = toHex(reference.value.alliance)
+  #answer(transaction: Transaction, isSignature: boolean): Story | null {
+    const reference = payloadOf(transaction, isSignature ? 'allianceSign' : 'allianceBreak')
+    if (reference === null) return null
+    const subject = toHex(reference.alliance)
     const alliance = this.room.alliance(subject)
     if (alliance === null) return null
     const others = alliance.members.map(({ publicKey }) => publicKey).filter(key => key !== this.sender)

@@ -8,16 +8,15 @@
 import { equalBytes, toHex } from '#core/encoding/bytes'
 import type { BlockEntry, BlockTree } from '#core/chain/blockTree'
 import type { Mempool } from '#core/chain/mempool'
-import { decode } from '#core/encoding/codec'
 import type { Signer } from '#core/crypto/ed25519'
 import { GenerationMap } from '#core/generationMap'
 import { RETAINED_FINAL_BLOCKS, MAX_BLOCK_TRANSACTIONS } from '#core/limits'
 import type { Failure } from '#core/result'
-import { MemePayload, SocialPayload, VERDICT_REJECT } from '#core/schema'
+import { VERDICT_REJECT } from '#core/schema'
 import type { AgentRecord, Header, Opinion, Transaction } from '#core/schema'
 import { recentDrama } from '#core/state/drama'
 import { memeAt, memeId, memePosition, recentMemes } from '#core/state/memes'
-import { TX_MEME, TX_SOCIAL } from '#core/transactions/dispatcher'
+import { payloadOf } from '#core/transactions/dispatcher'
 import { activeAlliances, trustIn } from '#core/state/trust'
 import type { WorldState } from '#core/state/worldState'
 import { evaluateBlock, HELD_BACK, NEUTRAL_FACTS, SLIGHT_BLOCKS, technicalScore } from '#core/social/blockEvaluation'
@@ -150,12 +149,10 @@ export class BlockEvaluator {
       ...relation,
       meme: bestMemeQuality(state, transactions, entry.header.proposer),
       drama: dramaOf(state, entry.height),
-      offers: transactions.flatMap(({ kind, sender, payload }) => {
-        const paid =
-          kind === TX_SOCIAL && equalBytes(sender, entry.header.proposer) ? decode(SocialPayload, payload) : null
-        return paid?.ok === true && paid.value.amount > 0n && equalBytes(paid.value.to, signer.publicKey)
-          ? [{ amount: paid.value.amount, paid: true }]
-          : []
+      offers: transactions.flatMap(transaction => {
+        const paid = payloadOf(transaction, 'social')
+        if (paid === null || !equalBytes(transaction.sender, entry.header.proposer)) return []
+        return paid.amount > 0n && equalBytes(paid.to, signer.publicKey) ? [{ amount: paid.amount, paid: true }] : []
       })
     }
   }
@@ -265,9 +262,9 @@ export function bestMemeQuality(
 ): number | null {
   if (state.view.memes.count === 0) return NEUTRAL_FACTS.meme
   const qualities = (all: readonly Transaction[]): number[] =>
-    all.flatMap(({ kind, payload }) => {
-      const meme = kind === TX_MEME ? decode(MemePayload, payload) : null
-      const index = meme?.ok === true ? memePosition(state, memeId(meme.value.format, meme.value.recipe)) : null
+    all.flatMap(transaction => {
+      const meme = payloadOf(transaction, 'meme')
+      const index = meme && memePosition(state, memeId(meme.format, meme.recipe))
       return index === null ? [] : [memeAt(state, index).quality]
     })
   const own = qualities(transactions.filter(({ sender }) => equalBytes(sender, proposer)))

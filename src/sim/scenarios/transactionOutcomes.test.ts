@@ -5,7 +5,7 @@
 import { describe, expect, it } from 'vitest'
 import { AGENT_ACTIVE, AGENT_LEFT } from '#core/schema'
 import { MAX_MEMPOOL_PER_SENDER } from '#core/limits'
-import { transferPayloadOf, TX_MEME, TX_TRANSFER } from '#core/transactions/dispatcher'
+import { payloadOf, TX_MEME, TX_TRANSFER } from '#core/transactions/dispatcher'
 import { TransactionTracker } from '#node/runtime/lookups/transactionTracker'
 import { range } from '../testing/defaultRoom'
 import { userRoom } from '../testing/userRoom'
@@ -58,7 +58,7 @@ describe.for(range(1, 4))('a node that restarts with a payment in flight (seed %
     expect(status).toMatchObject(
       room.executed.has(second) ? { status: 'final' } : { status: 'dropped', permanent: true }
     )
-    const payments = room.executedBy(2, TX_TRANSFER).filter(each => transferPayloadOf(each).amount === 777n)
+    const payments = room.executedBy(2, TX_TRANSFER).filter(each => payloadOf(each, 'transfer').amount === 777n)
     expect(payments).toHaveLength(status.status === 'final' ? 1 : 0)
   })
 })

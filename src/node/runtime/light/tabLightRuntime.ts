@@ -3,11 +3,9 @@
  * their checks. The library offers none of these, so its bundle leaves them out.
  */
 import { fromHex, toHex } from '#core/encoding/bytes'
-import { decode } from '#core/encoding/codec'
 import { ok } from '#core/result'
 import type { Result } from '#core/result'
-import { ReactPayload } from '#core/schema'
-import { TX_REACT } from '#core/transactions/dispatcher'
+import { payloadOf } from '#core/transactions/dispatcher'
 import type { ApiResult } from '#shared/apiResult'
 import type { BlockCheck } from '#shared/chain/audit'
 import type { BlockDetail } from '#shared/views/chain'
@@ -66,9 +64,8 @@ export class TabLightRuntime extends LightRuntime {
 
   protected override onEvent(event: LightEvent, now: number): void {
     if (event.kind !== 'social') return super.onEvent(event, now)
-    const { kind, payload } = event.transaction
-    const reaction = kind === TX_REACT ? decode(ReactPayload, payload) : null
-    if (reaction?.ok) void this.#announceReaction(event, toHex(reaction.value.meme))
+    const reaction = payloadOf(event.transaction, 'react')
+    if (reaction !== null) void this.#announceReaction(event, toHex(reaction.meme))
     else this.#announce(event, null, now)
   }
 

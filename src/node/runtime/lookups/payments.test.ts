@@ -9,7 +9,7 @@ import { toHex } from '#core/encoding/bytes'
 import { decodeMessage, encodeMessage } from '#core/encoding/wire'
 import type { MessageOf } from '#core/encoding/wire'
 import type { Block } from '#core/schema'
-import { transferPayloadOf } from '#core/transactions/dispatcher'
+import { payloadOf } from '#core/transactions/dispatcher'
 import { createNodeFastVerifier } from '#platform/crypto/nodeFast'
 import { parseIntent, requesterOf } from '../../intents/intents'
 import { TestCluster } from '../../testing/testCluster'
@@ -79,7 +79,9 @@ describe.each(Object.entries(FETCHERS))('a %s node', (_role, fetchBlocks) => {
 it('lists a payment that the validators repeat only in its first place, however often that is read', async () => {
   const { cluster, to } = roomWithPayment()
   const blocks = await FETCHERS.full(cluster, honest => honest)
-  const { header, signature, transactions } = blocks.find(block => block.transactions.some(transferPayloadOf))!
+  const { header, signature, transactions } = blocks.find(block =>
+    block.transactions.some(each => payloadOf(each, 'transfer'))
+  )!
   const original = { header, signature, transactions: [...transactions, ...transactions] }
   const repeat = { header: { ...header, height: header.height + 1 }, signature, transactions }
   const finder = new PaymentFinder(cluster.cores[0]!.networkId)

@@ -3,11 +3,9 @@ import type { ApiFailure, ApiResult } from '#shared/apiResult'
 import type { Payment, PaymentPage } from '#shared/chain/lookups'
 import { blockHash } from '#core/crypto/signing'
 import { toHex } from '#core/encoding/bytes'
-import { decode } from '#core/encoding/codec'
 import { GenerationMap } from '#core/generationMap'
-import { SocialPayload } from '#core/schema'
 import type { Block, Transaction } from '#core/schema'
-import { transferPayloadOf, TX_SOCIAL } from '#core/transactions/dispatcher'
+import { payloadOf } from '#core/transactions/dispatcher'
 import { idOf } from '../../transactions/journal'
 
 /**
@@ -64,8 +62,8 @@ export class PaymentFinder {
 }
 
 function paymentIn(transaction: Transaction): { kind: Payment['kind']; to: Uint8Array; amount: bigint } | null {
-  const transfer = transferPayloadOf(transaction)
+  const transfer = payloadOf(transaction, 'transfer')
   if (transfer !== null) return { kind: 'transfer', to: transfer.to, amount: transfer.amount }
-  const social = transaction.kind === TX_SOCIAL ? decode(SocialPayload, transaction.payload) : null
-  return social?.ok === true && social.value.amount > 0n ? { ...social.value, kind: 'offer' } : null
+  const social = payloadOf(transaction, 'social')
+  return social !== null && social.amount > 0n ? { ...social, kind: 'offer' } : null
 }

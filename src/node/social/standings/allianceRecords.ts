@@ -1,14 +1,13 @@
 /** Keeps a running account of what each of the own agent's alliances has done for it. */
 import type { AllianceRecordView, StandingsView } from '#shared/social/standings'
 import { cachedHex, equalBytes } from '#core/encoding/bytes'
-import { decode } from '#core/encoding/codec'
 import { MAX_ALLIANCES_PER_AGENT } from '#core/limits'
-import { ALLIANCE_LAPSED, AllianceReferencePayload } from '#core/schema'
+import { ALLIANCE_LAPSED } from '#core/schema'
 import type { AllianceRecord } from '#core/schema'
 import { recentMemes } from '#core/state/memes'
 import { activeAlliances, fameAfter } from '#core/state/trust'
 import type { WorldState } from '#core/state/worldState'
-import { TX_ALLIANCE_BREAK } from '#core/transactions/dispatcher'
+import { payloadOf } from '#core/transactions/dispatcher'
 import type { BlockEarnings } from './blockEarnings'
 import { allianceEffect, alliancesOnlyIn, alliesIn, previewBreak } from './influenceSteps'
 import type { ExecutedBlock, InfluenceStep } from './influenceSteps'
@@ -103,11 +102,12 @@ export class AllianceRecords {
 
   /** An alliance's record says that an offer has lapsed, but not who ended it. */
   #noteDeclines({ transactions, state }: ExecutedBlock): void {
-    for (const { kind, payload, sender } of transactions) {
-      const reference = kind === TX_ALLIANCE_BREAK ? decode(AllianceReferencePayload, payload) : null
-      const offer = reference?.ok === true ? state.alliance(reference.value.alliance) : null
-      if (offer?.status === ALLIANCE_LAPSED && this.#isMember(offer))
-        this.#declined = [...this.#declined, { id: cachedHex(offer.id), by: cachedHex(sender) }].slice(-MAX_ENDED)
+    for (const transaction of transactions) {
+      const reference = payloadOf(transaction, 'allianceBreak')
+      const offer = reference && state.alliance(reference.alliance)
+      if (offer?.status !== ALLIANCE_LAPSED || !this.#isMember(offer)) continue
+      const decline = { id: cachedHex(offer.id), by: cachedHex(transaction.sender) }
+      this.#declined = [...this.#declined, decline].slice(-MAX_ENDED)
     }
   }
 

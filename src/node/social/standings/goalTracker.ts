@@ -3,9 +3,7 @@ import type { DecisiveWin } from '#shared/social/persuasion'
 import type { CriticView, GoalName, GoalsView } from '#shared/social/standings'
 import type { LentWin } from '#shared/views/backing'
 import { cachedHex, equalBytes } from '#core/encoding/bytes'
-import { decode } from '#core/encoding/codec'
 import { lendersOf } from '#core/families/midnight/backing'
-import { ReactPayload } from '#core/schema'
 import type { Transaction } from '#core/schema'
 import { REASON_CODES, reasonName } from '#core/social/blockEvaluation'
 import type { ReasonName } from '#core/social/blockEvaluation'
@@ -15,7 +13,7 @@ import { memeAt, memePosition, REACTIONS } from '#core/state/memes'
 import { activeAlliances, trustIn } from '#core/state/trust'
 import type { InfluenceParts } from '#core/state/trust'
 import type { WorldState } from '#core/state/worldState'
-import { TX_MEME, TX_REACT, TX_SOCIAL } from '#core/transactions/dispatcher'
+import { payloadOf, TX_MEME, TX_SOCIAL } from '#core/transactions/dispatcher'
 import { personalityOfRecord } from '../../queries/personality'
 import type { ExecutedBlock } from './influenceSteps'
 import type { JudgedProposal } from './judgedProposals'
@@ -143,10 +141,10 @@ export class GoalTracker {
     return from === null || to === null ? 0 : trustIn(state, from, to, state.height)
   }
 
-  #lovesOwnMeme(state: WorldState, { kind, payload }: Transaction): boolean {
-    const reaction = kind === TX_REACT ? decode(ReactPayload, payload) : null
-    if (reaction?.ok !== true || reaction.value.reaction !== LOVE) return false
-    const position = memePosition(state, reaction.value.meme)
+  #lovesOwnMeme(state: WorldState, transaction: Transaction): boolean {
+    const reaction = payloadOf(transaction, 'react')
+    if (reaction?.reaction !== LOVE) return false
+    const position = memePosition(state, reaction.meme)
     return position !== null && equalBytes(memeAt(state, position).creator, this.self)
   }
 }

@@ -6,8 +6,7 @@ import type { AllianceEffectView, InfluenceCause } from '#shared/social/standing
 import { transactionRules } from '#core/chain/execute'
 import type { ChainRules } from '#core/chain/execute'
 import { cachedHex, equalBytes } from '#core/encoding/bytes'
-import { decode } from '#core/encoding/codec'
-import { ALLIANCE_EXPIRED, ReactPayload, SocialPayload } from '#core/schema'
+import { ALLIANCE_EXPIRED } from '#core/schema'
 import type { AllianceRecord, Header, Transaction } from '#core/schema'
 import { breakAlliance } from '#core/state/alliances'
 import { beginBlock } from '#core/state/blockStart'
@@ -16,6 +15,7 @@ import { activeAlliances, incomingTrust, influenceParts } from '#core/state/trus
 import type { IncomingTrust, InfluenceParts } from '#core/state/trust'
 import type { StateReader, WorldState } from '#core/state/worldState'
 import {
+  payloadOf,
   TX_ALLIANCE_BREAK,
   TX_ALLIANCE_SIGN,
   TX_EVIDENCE,
@@ -121,14 +121,15 @@ function scheduledCause(state: StateReader, ended: readonly AllianceRecord[]): I
   return ended.every(({ id }) => state.alliance(id)?.status === ALLIANCE_EXPIRED) ? 'completed' : 'other'
 }
 
-function causeOf({ kind, sender, payload }: Transaction, self: Uint8Array): InfluenceCause {
+function causeOf(transaction: Transaction, self: Uint8Array): InfluenceCause {
+  const { kind, sender } = transaction
   switch (kind) {
     case TX_MEME:
       // Another agent's meme counts only if it refers to one of this agent's.
       return equalBytes(sender, self) ? 'meme' : 'praise'
     case TX_REACT: {
-      const decoded = decode(ReactPayload, payload)
-      const reaction = REACTIONS.find(({ number }) => decoded.ok && number === decoded.value.reaction)
+      const payload = payloadOf(transaction, 'react')
+      const reaction = REACTIONS.find(({ number }) => number === payload?.reaction)
       return reaction?.name === 'dislike' ? 'dislike' : 'praise'
     }
     case TX_ALLIANCE_SIGN:
@@ -136,10 +137,10 @@ function causeOf({ kind, sender, payload }: Transaction, self: Uint8Array): Infl
     case TX_ALLIANCE_BREAK:
       return equalBytes(sender, self) ? 'broke' : 'betrayed'
     case TX_SOCIAL: {
-      const decoded = decode(SocialPayload, payload)
-      if (!decoded.ok) return 'other'
-      if (decoded.value.kind === SOCIAL_OFFER) return 'payment'
-      return decoded.value.kind === SOCIAL_SUPPORT ? 'support' : 'oppose'
+      const payload = payloadOf(transaction, 'social')
+      if (payload === null) return 'other'
+      if (payload.kind === SOCIAL_OFFER) return 'payment'
+      return payload.kind === SOCIAL_SUPPORT ? 'support' : 'oppose'
     }
     case TX_EVIDENCE:
     case TX_VOTE_EVIDENCE:
