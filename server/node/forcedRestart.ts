@@ -51,12 +51,12 @@ export function classControls(
   reopenByForce: () => Promise<string | null>
 ): HostControls | null {
   if (controls === undefined) return null
-  const submit: HostControls['submit'] = async intent => {
-    if (intent.kind !== 'reanchor' || node.status().paused?.cause !== 'restored') return controls.submit(intent)
+  const restart: HostControls['forceRestart'] = async () => {
+    if (node.status().paused?.cause !== 'restored') return controls.forceRestart()
     const message = await reopenByForce()
-    return message === null ? { ok: true, value: { id: '' } } : { ok: false, code: 'room-unchanged', message }
+    return message === null ? { ok: true, value: null } : { ok: false, code: 'room-unchanged', message }
   }
-  return { ...controls, submit }
+  return { ...controls, forceRestart: restart }
 }
 
 /**
@@ -65,7 +65,7 @@ export function classControls(
  */
 export async function forceRestart(
   node: Pick<ServerNode, 'status'>,
-  submit: HostControls['submit'],
+  restart: HostControls['forceRestart'],
   signal: AbortSignal
 ): Promise<string> {
   const poll = async (): Promise<Status> => {
@@ -89,7 +89,7 @@ export async function forceRestart(
     if (status.paused === null && (steps >= RUNNING_STEPS || isIdle))
       return `The chain continues from this server’s blocks (final block ${status.finalHeight}), without a checkpoint.`
   }
-  const result = await submit({ kind: 'reanchor' })
+  const result = await restart()
   if (!result.ok) return `The forced restart was rejected: ${result.message}`
   const checkpoint = node.status()
   const deadline = awake.read(checkpoint.at) + checkpoint.room.blockIntervalMs + SETTLE_MS

@@ -139,7 +139,8 @@ export async function openNode(
     setSuspended: createSuspendSwitch({ network, runtime: node }, systemClock),
     setHandedOver: (on: boolean) => node.stepAside(on),
     anchorsNextRoom: isAnchoredBy(options) && options.authority === null,
-    submit: (intent: TransactionIntent) => node.submit(intent)
+    submit: (intent: TransactionIntent) => node.submit(intent),
+    forceRestart: () => node.forceRestart()
   }
   return {
     node,

@@ -43,7 +43,7 @@ export function supervise(
 ): () => void {
   const ended = new AbortController()
   if (options.forcesRestart && controls !== undefined)
-    forceRestart(node, intent => controls.submit(intent), ended.signal).then(printLine, (error: unknown) => {
+    forceRestart(node, () => controls.forceRestart(), ended.signal).then(printLine, (error: unknown) => {
       if (!ended.signal.aborted) console.error(error)
     })
   const reporter = new PauseReporter(

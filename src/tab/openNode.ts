@@ -2,6 +2,8 @@
  * Starts a tab's node from the page's options. Selects the network, the store and the identity, and
  * reports progress at each step.
  */
+import { fail } from '#core/result'
+import { apiFailure } from '#node/intents/rejectionMessages'
 import type { StartOptions } from '#shared/api'
 import type { Limitation } from '#shared/views/diagnostics'
 import { fromHex } from '#core/encoding/bytes'
@@ -76,6 +78,10 @@ export interface OpenedNode {
   slotName: string | null
   release(): Promise<void>
 }
+
+/** Forces a restart of the room's chain, which only a full node can do. */
+export const forceRestartOf = async ({ runtime }: OpenedNode) =>
+  'forceRestart' in runtime ? runtime.forceRestart() : apiFailure(fail('light'))
 
 export interface StartListener {
   onProgress: ProgressListener

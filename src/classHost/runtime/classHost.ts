@@ -83,7 +83,8 @@ export interface HostControls {
   setHandedOver?(on: boolean): void
   /** Whether the room that `ClassInit.next` opens has an anchor. Only a server sets it. */
   anchorsNextRoom?: boolean
-  submit(intent: TransactionIntent): Promise<ApiResult<{ id: string }>>
+  submit(intent: TransactionIntent): Promise<ApiResult<unknown>>
+  forceRestart(): Promise<ApiResult<unknown>>
 }
 
 export interface ClassInit {
@@ -362,9 +363,10 @@ export class ClassHost {
       // it.
       if (this.#isSuspended || node.status().paused === null)
         return { code: 'not-paused', message: 'The room is not paused, so it needs no restart.' }
-      return this.#submit({ kind: 'reanchor' })
+      return this.#control(controls => controls.forceRestart())
     }
-    if (command.kind === 'rules') return this.#submit(rulesChangeIntent(node.status(), command))
+    if (command.kind === 'rules')
+      return this.#control(controls => controls.submit(rulesChangeIntent(node.status(), command)))
     if (command.kind === 'save' || command.kind === 'prepare') {
       const prepared = this.#prepared
       const before = prepared.all
@@ -387,9 +389,10 @@ export class ClassHost {
     return message ? { code: 'room-unchanged', message } : null
   }
 
-  async #submit(intent: TransactionIntent): Promise<CommandFailure | null> {
-    const result = await this.init.controls()?.submit(intent)
-    if (result === undefined) return { code: 'stopped', message: 'The room is closing. Try again in a moment.' }
+  async #control(call: (controls: HostControls) => Promise<ApiResult<unknown>>): Promise<CommandFailure | null> {
+    const controls = this.init.controls()
+    if (controls === null) return { code: 'stopped', message: 'The room is closing. Try again in a moment.' }
+    const result = await call(controls)
     return result.ok ? null : { code: result.code, message: result.message }
   }
 

@@ -107,7 +107,8 @@ class LiveClass {
         signer: signerOf(0),
         setSuspended,
         setHandedOver: on => runtime.stepAside(on),
-        submit: intent => runtime.submit(intent)
+        submit: intent => runtime.submit(intent),
+        forceRestart: () => runtime.forceRestart()
       }),
       isProjectorKey: () => false,
       isTeacher: secret => secret === 'secret',

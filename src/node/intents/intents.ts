@@ -118,7 +118,7 @@ type FieldOf<K extends Kind, T = TransactionIntent> = T extends { kind: infer U 
 interface IntentSpec {
   readonly fields: Readonly<Record<string, Field<unknown>>>
   make(values: never, requester: Requester): IntentOrFailure
-  /** Whether a light node can also submit this kind of transaction request. */
+  /** Whether a light node may submit it too, because it is useful to a node that neither proposes nor votes. */
   readonly light: boolean
 }
 

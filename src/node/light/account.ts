@@ -19,22 +19,7 @@ import { hasLightMark, LIGHT_MARK } from '#core/transactions/lightMark'
 import { signLightRegistration, signMarkedRegistration } from '#core/transactions/lightRegistration'
 import { channelRulesRejection, fullChannelRejection, newChannelRejection } from '#core/transactions/post'
 import { mayRegister } from '#core/transactions/rule'
-import {
-  payloadOf,
-  TX_ALLIANCE,
-  TX_ALLIANCE_BREAK,
-  TX_ALLIANCE_SIGN,
-  TX_CUSTOM,
-  TX_HEARTBEAT,
-  TX_LEAVE,
-  TX_MEME,
-  TX_POST,
-  TX_PRODUCER,
-  TX_PROFILE,
-  TX_REACT,
-  TX_SOCIAL,
-  TX_TRANSFER
-} from '#core/transactions/dispatcher'
+import { payloadOf, TX_HEARTBEAT, TX_LEAVE, TX_PRODUCER, TX_PROFILE } from '#core/transactions/dispatcher'
 import type { AdoptedTransaction, Intent } from '../base/messages'
 import { ACCOUNT_UNPROVED } from '../base/accountUnproved'
 import type { PeerId } from '../ports'
@@ -53,18 +38,6 @@ const RESUBMIT_INTERVALS = 2
 const MAX_RESUBMIT_DOUBLINGS = 4
 
 const NEEDS_FULL_NODE = fail('light', 'a light node cannot propose blocks or vote')
-/** The transaction kinds that are useful to a node that neither proposes nor votes. */
-const SENDABLE_KINDS: ReadonlySet<number> = new Set([
-  TX_TRANSFER,
-  TX_MEME,
-  TX_REACT,
-  TX_ALLIANCE,
-  TX_ALLIANCE_SIGN,
-  TX_ALLIANCE_BREAK,
-  TX_SOCIAL,
-  TX_CUSTOM,
-  TX_POST
-])
 /** The final blocks after which a light node asks why its next transaction is in none. Most need fewer. */
 const STUCK_AFTER_BLOCKS = 2
 /**
@@ -270,8 +243,7 @@ export class Account {
     const record = this.known?.record ?? null
     if (intent.kind === 'leave' && record?.status !== AGENT_ACTIVE) return fail('not-active')
     const composed = intent.kind === 'leave' ? LEAVE : intent
-    if (composed.kind !== 'compose' || (composed !== LEAVE && !SENDABLE_KINDS.has(composed.transaction)))
-      return NEEDS_FULL_NODE
+    if (composed.kind !== 'compose') return NEEDS_FULL_NODE
     if (this.known === null) return ACCOUNT_UNPROVED
     if (record === null) return fail('unknown-sender')
     if (record.status === AGENT_PENALISED) return fail('penalised')

@@ -12,6 +12,8 @@ import type { BlockAudit, BlockCheck } from '#shared/chain/audit'
 import type { ChannelCursor, ChannelPage, ChannelStep } from '#shared/apps/channels'
 import type { CertificateCheck } from '#shared/chain/blockVotes'
 import type { SharedCheckpoint, TransactionIntent } from '#shared/api'
+import type { SigningRequest } from '#shared/apps/outbox'
+import type { Submission } from '#shared/chain/intents'
 import type { ApiFailure, ApiResult } from '#shared/apiResult'
 import type { BlockDetail, Candidate } from '#shared/views/chain'
 import type { ListName, ListPage } from '#shared/views/lists'
@@ -52,7 +54,7 @@ import { witnessReply } from '../queries/witnessService'
 import { submitSignedTransaction } from './submitSignedTransaction'
 import { LiveNode } from './driver/liveNode'
 import type { LiveOptions, SharedInput } from './driver/liveNode'
-import type { CoreEvent, Effect, Input, Intent, SharedEffect, RequestName } from '../base/messages'
+import type { CoreEvent, Effect, Input, SharedEffect, RequestName } from '../base/messages'
 import type { NodeCore } from '../full/nodeCore'
 import { fromStoredHeaders } from '../storage/storedHeaders'
 import { isRejection } from '../network/ingress'
@@ -680,30 +682,39 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
     this.publisher.changed()
   }
 
-  /**
-   * @param intent unvalidated input, which may be malformed or missing when it comes from the
-   *   console
-   */
-  protected async parse(intent: TransactionIntent | undefined): Promise<ApiResult<Intent>> {
-    // A restart could discard final blocks, and would not help a node that cannot store its votes.
-    if (intent?.kind === 'reanchor' && !this.storeWriter.isHealthy)
-      return { ok: false, code: 'store-doubtful', message: this.storeWriter.status().message }
-    return parseIntent(intent, requesterOf(this.#core))
-  }
-
   protected async explain(failure: Failure): Promise<ApiFailure> {
     return apiFailure(failure)
   }
 
-  override async submit(intent: TransactionIntent, by?: 'user' | 'agent'): Promise<ApiResult<{ id: string }>> {
-    const result = await super.submit(intent, by)
+  /** @param intent unvalidated input, which may be malformed or missing when it comes from the console */
+  async submit(intent: TransactionIntent, by?: 'user' | 'agent'): Promise<ApiResult<Submission>> {
+    const parsed = parseIntent(intent, requesterOf(this.#core))
+    if (!parsed.ok) return parsed
+    if (parsed.value.kind === 'reanchor') return this.forceRestart()
+    const result = await this.send(parsed.value, by)
     // A user who leaves usually closes the tab next, so wait until a peer has the transaction.
-    if (result.ok && intent.kind === 'leave') {
+    if (result.ok && parsed.value.kind === 'leave') {
       const acknowledged = this.requests.askPeers(this.#core.peers, submitPendingQuestion(this.#core))
       const timeUp = new Promise(resolve => this.timers.after(GOODBYE_TIMEOUT_MS, () => resolve(null)))
       await Promise.race([acknowledged, timeUp]).catch(() => null)
     }
     return result
+  }
+
+  sign(requests: readonly SigningRequest[], lowestNonce: number) {
+    const parsed = requests.map(({ intent, window }) => ({
+      intent: parseIntent(intent, requesterOf(this.#core)),
+      window
+    }))
+    return this.signParsed(parsed, lowestNonce)
+  }
+
+  /** Restarts the chain without its missing validators. Only the room's authority can. */
+  async forceRestart(): Promise<ApiResult<Submission>> {
+    // A restart could discard final blocks, and would not help a node that cannot store its votes.
+    if (!this.storeWriter.isHealthy)
+      return { ok: false, code: 'store-doubtful', message: this.storeWriter.status().message }
+    return this.send({ kind: 'reanchor' })
   }
 
   /**

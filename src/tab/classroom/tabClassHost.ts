@@ -13,6 +13,7 @@ import { INTERNAL_ERROR } from '#classHost/runtime/classMessages'
 import { createSuspendSwitch } from '#node/runtime/driver/suspendNode'
 import { forgetOriginGenesis } from '#platform/browser/originDb'
 import { systemClock } from '#platform/systemClock'
+import { forceRestartOf } from '../openNode'
 import type { OpenedNode } from '../openNode'
 import { openClassStorage } from './classStorage'
 
@@ -35,7 +36,8 @@ export async function hostClass(node: OpenedNode, signer: Signer): Promise<void>
   const controls = {
     signer,
     setSuspended: createSuspendSwitch(node, systemClock),
-    submit: runtime.submit.bind(runtime)
+    submit: runtime.submit.bind(runtime),
+    forceRestart: () => forceRestartOf(node)
   }
   let wasOpen = false
   const host = new ClassHost({

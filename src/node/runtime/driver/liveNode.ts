@@ -11,15 +11,14 @@ import type { FastSign } from '#core/crypto/ed25519'
 import { freshNoise } from '#core/crypto/secretKey'
 import type { AsyncVerifier } from '#core/crypto/verifier'
 import type { VrfScheme } from '#core/crypto/vrfScheme'
-import { AssertionFailure, fail } from '#core/result'
+import { AssertionFailure, fail, ok } from '#core/result'
 import type { Failure, Result } from '#core/result'
 import { agentIdOf } from '#core/crypto/signing'
 import { RULES_VERSION } from '#core/state/version'
 import { messageBytes } from '#core/encoding/wire'
-import type { TransactionIntent } from '#shared/api'
 import type { ApiFailure, ApiResult } from '#shared/apiResult'
 import type { OwnTransaction, TransactionStatus } from '#shared/chain/lookups'
-import type { Adoption, JournalledTransaction, SignedTransaction, SigningRequest } from '#shared/apps/outbox'
+import type { Adoption, JournalledTransaction, SignedTransaction } from '#shared/apps/outbox'
 import type { NodeInfoView, SignatureCountView } from '#shared/views/diagnostics'
 import type { Status } from '#shared/views/status'
 import type { NodeSlices, Update } from '#shared/views/update'
@@ -41,7 +40,7 @@ import { LIVE_MAX_BURST_MS, LIVE_PACE_MS, Publisher } from './publisher'
 import { ZERO_SIGNATURE_COUNTS } from './signatureVerifier'
 import { JournalWriter } from './journalWriter'
 import { signRequests } from './outboxSigner'
-import type { OwnSigner } from './outboxSigner'
+import type { OwnSigner, ParsedRequest } from './outboxSigner'
 import { inNonceOrder, toJournalled } from './signedTransactions'
 import { PendingCalls } from './pendingCalls'
 import { InboundVerifier } from './inboundVerifier'
@@ -104,6 +103,12 @@ const peersOf = (links: readonly PeerLink[]): PeerId[] => [...new Set(links.map(
 
 const haveSamePeers = (a: readonly PeerLink[], b: readonly PeerLink[]): boolean =>
   a.length === b.length && a.every(({ peerId }, i) => peerId === b[i]!.peerId)
+
+/**
+ * Two holders of one key may choose the same nonce for equal transactions. With equal ids, both would report as
+ * final what has executed once. The kinds that get no noise only set the agent's membership or the room's rules.
+ */
+const withNoise = (intent: Intent): Intent => (intent.kind === 'compose' ? { ...intent, noise: freshNoise() } : intent)
 
 export abstract class LiveNode<OwnInput, OwnEffect> {
   readonly networkId: string
@@ -199,7 +204,6 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
   /** Performs an effect that is specific to this kind of node. */
   protected abstract perform(effect: OwnEffect, now: number): void
   protected abstract onGossip(from: PeerId, topic: Topic, bytes: Uint8Array): Promise<Verdict>
-  protected abstract parse(intent: TransactionIntent): Promise<ApiResult<Intent>>
   /** Converts a failure into one with a user-facing message. */
   protected abstract explain(failure: Failure): Promise<ApiFailure>
   /** See `NetworkHandlers.isOutOfSync`. */
@@ -420,25 +424,15 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
   }
 
   /**
-   * Two holders of one key may choose the same nonce for equal transactions. With equal ids, both would report as
-   * final what has executed once. The kinds that get no noise only set the agent's membership or the room's rules.
-   */
-  async #parseUnique(intent: TransactionIntent): Promise<ApiResult<Intent>> {
-    const parsed = await this.parse(intent)
-    if (!parsed.ok || parsed.value.kind !== 'compose') return parsed
-    return { ok: true, value: { ...parsed.value, noise: freshNoise() } }
-  }
-
-  /**
    * Signs and sends a transaction. Resolves once it is stored, so that a restart cannot lose it, or
    * with `isStored: false` if the store has not managed that yet.
    * @param by `agent` for anything that the user did not ask for, such as the leave of a closing tab
    */
-  async submit(intent: TransactionIntent, by: 'user' | 'agent' = 'user'): Promise<ApiResult<Submission>> {
-    const parsed = await this.#parseUnique(intent)
-    if (!parsed.ok) return parsed
+  protected async send(intent: Intent, by: 'user' | 'agent' = 'user'): Promise<ApiResult<Submission>> {
+    // An agent submits while it follows an input, which must end before the next one begins.
+    await Promise.resolve()
     const result = await this.userCalls.ask<Result<{ id: string }>>(id =>
-      this.input({ type: 'submit', id, intent: parsed.value, ...(by === 'agent' && { byAgent: true }) })
+      this.input({ type: 'submit', id, intent: withNoise(intent), ...(by === 'agent' && { byAgent: true }) })
     )
     if (!result.ok) return this.explain(result)
     return (await this.isJournalStored()) ? result : { ok: true, value: { ...result.value, isStored: false } }
@@ -453,14 +447,16 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
    * Checks and signs transactions with consecutive nonces, but neither sends nor records them.
    * @returns for each request its transaction or its refusal, or null if it must wait
    */
-  async sign(
-    requests: readonly SigningRequest[],
+  protected async signParsed(
+    requests: readonly ParsedRequest[],
     lowestNonce: number
   ): Promise<ApiResult<(ApiResult<SignedTransaction> | null)[]>> {
-    const parsing = requests.map(async ({ intent, window }) => ({ intent: await this.#parseUnique(intent), window }))
-    const parsed = await Promise.all(parsing)
     if (this.#halting !== null) return this.explain(STOPPED)
-    return { ok: true, value: signRequests(this.kind.signer, parsed, lowestNonce) }
+    const unique = requests.map(({ intent, window }) => ({
+      intent: intent.ok ? ok(withNoise(intent.value)) : intent,
+      window
+    }))
+    return { ok: true, value: signRequests(this.kind.signer, unique, lowestNonce) }
   }
 
   /**

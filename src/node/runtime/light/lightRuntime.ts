@@ -14,6 +14,8 @@ import type { BlockAudit } from '#shared/chain/audit'
 import type { ChannelCursor, ChannelStep } from '#shared/apps/channels'
 import type { CertificateCheck } from '#shared/chain/blockVotes'
 import type { SharedCheckpoint, TransactionIntent } from '#shared/api'
+import type { SigningRequest } from '#shared/apps/outbox'
+import type { Submission } from '#shared/chain/intents'
 import type { ApiFailure, ApiResult } from '#shared/apiResult'
 import type {
   AgentAccount,
@@ -34,7 +36,7 @@ import type { StoredChain } from '../../storage/storedChain'
 import { fromStoredHeaders } from '../../storage/storedHeaders'
 import { LiveNode } from '../driver/liveNode'
 import type { LiveOptions } from '../driver/liveNode'
-import type { Intent, SharedEffect } from '../../base/messages'
+import type { SharedEffect } from '../../base/messages'
 import { CONFLICT_WITH_AUTHORITY, CONFLICT_WITH_PEER } from '../../network/historyConflicts'
 import { EMPTY_BATCH } from '../../ports'
 import type { Verdict } from '../../ports'
@@ -49,6 +51,7 @@ import { NEWER_RULES } from '../../views/upgradeRequest'
 import { LogBuffer } from '../../views/logBuffer'
 import { apiFailure } from '../../intents/rejectionMessages'
 import { parseIntent } from '../../intents/intents'
+import type { Requester } from '../../intents/intents'
 import { formatForkFile } from '../../light/forkFile'
 import { lightIngressContext } from '../../light/ingressContext'
 import { LightCore } from '../../light/lightCore'
@@ -470,12 +473,18 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
     return NO_BLOCKS
   }
 
-  protected async parse(intent: TransactionIntent): Promise<ApiResult<Intent>> {
-    return parseIntent(intent, {
-      publicKey: this.core.publicKey,
-      record: this.core.own?.record ?? null,
-      stateAt: null
-    })
+  get #requester(): Requester {
+    return { publicKey: this.core.publicKey, record: this.core.own?.record ?? null, stateAt: null }
+  }
+
+  async submit(intent: TransactionIntent, by?: 'user' | 'agent'): Promise<ApiResult<Submission>> {
+    const parsed = parseIntent(intent, this.#requester)
+    return parsed.ok ? this.send(parsed.value, by) : parsed
+  }
+
+  sign(requests: readonly SigningRequest[], lowestNonce: number) {
+    const parsed = requests.map(({ intent, window }) => ({ intent: parseIntent(intent, this.#requester), window }))
+    return this.signParsed(parsed, lowestNonce)
   }
 
   protected async explain(failure: Failure): Promise<ApiFailure> {
