@@ -1,89 +1,50 @@
 /**
- * The runtime of a full node. It connects a `NodeCore` and `LiveNode` to the components in the
- * subfolders (storage, look-ups, mining, the user's agent), and offers the user's API over them.
+ * The runtime of a full node. It assembles a `NodeCore` with the components in the subfolders
+ * (storage, mining, the user's agent), performs its effects, and takes the user's commands. The calls
+ * that only read are in fullNodeQueries.ts.
  */
 import type { MessageOf } from '#core/encoding/wire'
 import { toHex } from '#core/encoding/bytes'
 import { quorumWeight } from '#core/state/worldState'
 import { ok } from '#core/result'
 import type { Failure, Result } from '#core/result'
-import type { Block } from '#core/schema'
-import type { BlockAudit, BlockCheck } from '#shared/chain/audit'
-import type { ChannelCursor, ChannelPage, ChannelStep } from '#shared/apps/channels'
-import type { CertificateCheck } from '#shared/chain/blockVotes'
-import type { SharedCheckpoint, TransactionIntent } from '#shared/api'
+import type { TransactionIntent } from '#shared/api'
 import type { SigningRequest } from '#shared/apps/outbox'
 import type { Submission } from '#shared/chain/intents'
 import type { ApiFailure, ApiResult } from '#shared/apiResult'
-import type { BlockDetail, Candidate } from '#shared/views/chain'
-import type { ListName, ListPage } from '#shared/views/lists'
 import type { MiningStatus } from '#shared/views/production'
 import type { Status } from '#shared/views/status'
 import type { NodeSlices } from '#shared/views/update'
 import type { DiscardedHistory, ResubmissionReport } from '#shared/chain/resubmission'
 import type { SpaceView, SpaceCommand } from '#shared/space'
-import type {
-  AgentAccount,
-  AgentTrust,
-  CustomState,
-  DisputeList,
-  OwnFunds,
-  OwnTransaction,
-  PaymentPage,
-  TransactionStatus
-} from '#shared/chain/lookups'
-import { agentAccount } from './lookups/agentAccount'
-import { ChannelQueries } from './lookups/channelQueries'
-import { customState } from './lookups/customState'
-import { finalDisputes, finalTrust } from './lookups/finalSocialState'
-import { PaymentFinder } from './lookups/payments'
-import { finalRun } from './blocks/finalRun'
-import { FinalWaiters } from './lookups/finalWaiters'
-import type { Abortable } from './lookups/finalWaiters'
-import { TransactionReader } from './lookups/transactionReader'
-import { TransactionTracker } from './lookups/transactionTracker'
-import { BlockQueries } from './blocks/blockQueries'
 import type { StoredChain } from '../storage/storedChain'
 import { openCore } from './storage/openCore'
 import type { CoreOptions } from './storage/openCore'
 import type { Opening } from '../full/opening'
 import { StateAuditor } from '../storage/stateAuditor'
-import { ProofQueries } from './blocks/proofQueries'
-import { sharedCheckpoint } from '../views/sharedCheckpoint'
-import { witnessReply } from '../queries/witnessService'
+import { FullNodeQueries } from './fullNodeQueries'
+import type { OwnEffect } from './fullNodeQueries'
 import { submitSignedTransaction } from './submitSignedTransaction'
-import { LiveNode } from './driver/liveNode'
-import type { LiveOptions, SharedInput } from './driver/liveNode'
-import type { CoreEvent, Effect, Input, SharedEffect, RequestName } from '../base/messages'
+import type { LiveOptions } from './driver/liveNode'
+import type { CoreEvent, Effect, Input, RequestName } from '../base/messages'
 import type { NodeCore } from '../full/nodeCore'
 import { fromStoredHeaders } from '../storage/storedHeaders'
 import { isRejection } from '../network/ingress'
 import { KnownTransactions } from '../network/knownTransactions'
 import { submitPendingQuestion } from '../queries/peerQuestion'
 import { LightListReader } from './network/lightListReader'
-import { RangeCache } from './network/rangeCache'
 import { DIVERGENCE_WARNINGS, DivergenceMonitor } from './network/divergenceMonitor'
 import type { PeerId, ScriptRunner, Topic, Verdict } from '../ports'
-import { SocialQueries } from './social/socialQueries'
-import { StandingsLedger } from '../social/standings/standingsLedger'
 import { OwnAgent } from './agent/ownAgent'
-import { listing } from './lookups/listing'
-import { finalCertificate, finalityView } from '../views/finalityView'
-import type { FinalityView } from '../views/finalityView'
-import { transactionView } from '../views/blockDetail'
-import { ownFunds } from '../views/ownFunds'
-import { OwnTransactionList } from '../views/ownTransactionView'
 import { LogBuffer } from '../views/logBuffer'
 import { miningView } from '../views/miningView'
 import { miningLogLine, Narrator } from '../views/narrator'
-import { persuasionView } from '../social/persuasion/persuasionView'
 import { agentsView } from '../views/agentViews'
 import { chainView, roundView, statusView } from '../views/nodeViews'
-import { StateSize } from '../views/stateSize'
 import { registeredName } from '../queries/agentName'
 import { apiFailure } from '../intents/rejectionMessages'
 import { awaitBodies } from './network/awaitBodies'
-import { readOwnHistory, resubmit } from './resubmission'
+import { resubmit } from './resubmission'
 import { requesterOf, parseIntent } from '../intents/intents'
 import { onlineAgents } from '../views/onlineAgents'
 import { MinerLauncher } from './plots/minerLauncher'
@@ -113,13 +74,9 @@ export interface RuntimeOptions extends LiveOptions, CoreOptions {
   onInput?: (input: Input | Opening, now: number, effects: readonly Effect[]) => void
 }
 
-type OwnInput = Exclude<Input, SharedInput>
-type OwnEffect = Exclude<Effect, SharedEffect>
-
-export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
+export class NodeRuntime extends FullNodeQueries {
   /** The agent that the user configures and runs on this node. */
   readonly agent: OwnAgent
-  readonly #core: NodeCore
   readonly #role: RuntimeOptions['role']
   readonly #isRelay: boolean
   readonly #keepsStandings: boolean
@@ -128,23 +85,9 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
   readonly #auditor: StateAuditor
   /** Detects when this node's chain or rules have diverged from the room's. */
   readonly #divergenceMonitor: DivergenceMonitor
-  readonly #transactions: TransactionTracker
-  readonly #transactionReader: TransactionReader
-  readonly #ownTransactions: OwnTransactionList
-  readonly #finalWaiters: FinalWaiters
-  readonly #standings: StandingsLedger
   readonly #storeEffects: StoreEffects
   readonly #miner: MinerLauncher
-  readonly #blocks: BlockQueries
-  readonly #proofs: ProofQueries
-  readonly #ranges: RangeCache
-  readonly #payments: PaymentFinder
-  readonly #channels: ChannelQueries
   readonly #lightList = new LightListReader(this.kind.peers, this.requests)
-  readonly #stateSize = new StateSize()
-  #social: SocialQueries | null = null
-  /** Whether a subscriber is watching the `SocialView`. */
-  #socialWatched = false
   /** The period of contact with the room in which this node last had no block to catch up on. */
   #caughtUpIn: number | null = null
 
@@ -165,7 +108,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
 
   private constructor(options: RuntimeOptions, core: NodeCore, log: LogBuffer) {
     const narrator = new Narrator('owner')
-    super(options, {
+    super(options, core, {
       handle: (input, now) => {
         const effects = core.handle(input, now)
         options.onInput?.(input, now, effects)
@@ -188,20 +131,10 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
       keepsAll: options.role === 'archive',
       beatIntervalMs: BEAT_INTERVAL_MS
     })
-    this.#core = core
     this.#role = options.role
     this.#isRelay = options.isRelay === true
     this.#keepsStandings = options.keepsStandings === true
     this.#narrator = narrator
-    this.#standings = new StandingsLedger(core)
-    this.#transactions = new TransactionTracker(core, options.store)
-    this.#transactionReader = new TransactionReader(core, options.store)
-    this.#ownTransactions = new OwnTransactionList(
-      core.journal,
-      entry => this.#transactions.statusOfOwn(entry),
-      transaction => transactionView(core, transaction)
-    )
-    this.#finalWaiters = new FinalWaiters(core.tree.final.height)
     const ask: DivergenceMonitor['ask'] = (to, name, bytes) => this.requests.ask(to, name, bytes)
     this.#divergenceMonitor = new DivergenceMonitor(core, options.store, ask, found =>
       this.notify('warning', DIVERGENCE_WARNINGS[found])
@@ -216,14 +149,6 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
     this.#storeEffects = new StoreEffects(this.storeWriter, {
       input: input => void this.input(input),
       count: name => this.incrementCounter(name)
-    })
-    this.#blocks = new BlockQueries(core, options.store, question => this.requests.askPeers(core.peers, question))
-    this.#ranges = new RangeCache(options.store)
-    this.#payments = new PaymentFinder(core.networkId)
-    this.#channels = new ChannelQueries(core, options, this.requests)
-    this.#proofs = new ProofQueries(core, options.store, {
-      peers: () => core.peers.all().map(({ peer }) => peer),
-      ask: (peer, bytes) => this.requests.ask(peer, 'proofRequest', bytes)
     })
     this.#miner = new MinerLauncher(
       {
@@ -264,13 +189,10 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
 
   // --------------------------------------------------------------------------- inputs and effects
 
-  protected override input(input: Parameters<LiveNode<OwnInput, OwnEffect>['input']>[0]): Effect[] {
+  protected override input(input: Input): Effect[] {
     const effects = super.input(input)
-    this.#transactions.follow()
-    this.#channels.follow()
-    this.#finalWaiters.advance(this.#core.tree.final.height)
     try {
-      if (this.#keepsStandings) this.#standings.follow()
+      if (this.#keepsStandings) this.standings.follow()
       this.agent.follow()
     } catch (error) {
       // Consensus needs neither of them, so a bug there must not stop a validator.
@@ -282,12 +204,12 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
 
   /** Whether this node is the room's anchor, and enough other validators are present to take over (R23). */
   get canHandOver(): boolean {
-    return this.#core.canHandOver
+    return this.core.canHandOver
   }
 
   /** How far the handover has come. Null unless this node is the room's anchor. */
   get handover(): NodeCore['handover'] {
-    return this.#core.handover
+    return this.core.handover
   }
 
   /** An anchor steps aside by handing the room over, and returns by taking its seat back. */
@@ -318,23 +240,23 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
   }
 
   protected override isOutOfSync(): boolean {
-    return this.#core.blocksBehind > MAX_FORWARDING_LAG || this.#divergenceMonitor.divergence !== null
+    return this.core.blocksBehind > MAX_FORWARDING_LAG || this.#divergenceMonitor.divergence !== null
   }
 
   /** A server's tabs ask it first for block bodies. */
   protected override prepareAnswer(request: MessageOf<RequestName>): Promise<void> | null {
     return this.#isRelay && request.kind === 'bodiesRequest'
-      ? awaitBodies(this.#core.tree, request.value.hashes, this.timers)
+      ? awaitBodies(this.core.tree, request.value.hashes, this.timers)
       : null
   }
 
   #showMessage(peer: PeerId, kind: 'vote' | 'announce', height: number): void {
-    const from = this.#core.peers.all().find(note => note.peer === peer)?.publicKey
+    const from = this.core.peers.all().find(note => note.peer === peer)?.publicKey
     const now = this.timers.now()
     if (from != null)
       this.publisher.addPulse({
         from,
-        to: toHex(this.#core.publicKey),
+        to: toHex(this.core.publicKey),
         kind,
         height,
         sentAt: now,
@@ -345,43 +267,34 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
 
   /** Periodic checks of this node's own state and of whether it is still on the room's chain. */
   #audit(): void {
-    if (this.#core.tree.final.height === 0 && !this.#core.isRoomNewer) return
+    if (this.core.tree.final.height === 0 && !this.core.isRoomNewer) return
     this.#miner.resume()
-    this.#auditor.step(this.#core.tree.final)
+    this.#auditor.step(this.core.tree.final)
     this.#divergenceMonitor.follow(this.timers.now())
   }
 
   protected perform(effect: OwnEffect, now: number): void {
     switch (effect.type) {
-      case 'serveRange':
-        return this.answers.answerWith(effect.id, this.#ranges.reply(effect.from, effect.count))
-      case 'serveWitness':
-        return this.answers.answerWith(
-          effect.id,
-          Promise.resolve().then(() => witnessReply(this.#core, effect.asked, effect.packed))
-        )
-      case 'serveProof':
-        return this.answers.answerWith(effect.id, this.#proofs.answer(effect.subject))
-      case 'serveChannel':
-        return this.answers.answerWith(effect.id, this.#channels.answer(effect.asked, effect.isSigned))
       case 'store':
       case 'commit':
       case 'findChunks':
       case 'keepChunks':
         return this.#storeEffects.perform(effect)
       case 'findFinalBlock':
-        return void this.#blocks.finalAt(effect.height).then(block => this.input({ type: 'finalBlock', block }))
+        return void this.blocks.finalAt(effect.height).then(block => this.input({ type: 'finalBlock', block }))
       case 'event':
         return this.#onEvent(effect.event, now)
       case 'verdict':
         return
+      default:
+        return this.serve(effect)
     }
   }
 
   #onEvent(event: CoreEvent, now: number): void {
     const name = { final: 'blocksFinal', proposed: 'blocksProposed' }[event.kind as string]
     this.incrementCounter(name ?? event.kind.replace(/-(\w)/g, (_, letter: string) => letter.toUpperCase()))
-    const narration = this.#narrator.narrate(this.#core, event, now)
+    const narration = this.#narrator.narrate(this.core, event, now)
     if (event.kind === 'anchor-refused') this.#divergenceMonitor.noteCheckpointRejected()
     const mining = miningLogLine(event)
     if (mining !== null) return this.writeLog('info', 'mining', mining)
@@ -393,13 +306,13 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
   protected override beat(): void {
     this.#audit()
     if (!this.#isRelay && this.publisher.isRead)
-      void this.#lightList.follow(this.links.transports(), this.#core.tree.final.height)
+      void this.#lightList.follow(this.links.transports(), this.core.tree.final.height)
     super.beat()
   }
 
-  protected onHalt(): void {
+  protected override onHalt(): void {
     this.agent.stop()
-    this.#finalWaiters.end()
+    super.onHalt()
     this.#miner.stop()
   }
 
@@ -407,7 +320,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
 
   status(): Status {
     const status = statusView(
-      this.#core,
+      this.core,
       { ...this.environment, role: this.#role, storeSound: this.storeWriter.isHealthy },
       this.timers.now()
     )
@@ -423,7 +336,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
   /** A node that has caught up stays current while its peers finalise each block a moment sooner. */
   #isCurrent(): boolean {
     const { connection } = this
-    const core = this.#core
+    const core = this.core
     connection.observe()
     if (connection.isStopped || core.stateSync !== null || this.isOutOfSync()) {
       this.#caughtUpIn = null
@@ -436,32 +349,8 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
     return set != null && (set.weights.get(toHex(core.publicKey)) ?? 0) >= quorumWeight(set.total)
   }
 
-  /** @param above final blocks up to this height are omitted */
-  finality(above: number): FinalityView {
-    return finalityView(this.#core, above)
-  }
-
-  /** The chain and the mempool, for code in this process that only reads them. */
-  get chain(): Pick<NodeCore, 'tree' | 'rules' | 'mempool'> {
-    return this.#core
-  }
-
-  /** The size of a recent final state in bytes, which a new full node downloads. */
-  stateBytes(): number {
-    return this.#stateSize.at(this.#core.tree.final)
-  }
-
-  finalCertificate(): ReturnType<typeof finalCertificate> {
-    return finalCertificate(this.#core)
-  }
-
   mining(): MiningStatus {
-    return miningView(this.#core, this.#roomNow)
-  }
-
-  /** Every candidate of the current round. The `round` slice has only the first. */
-  candidates(): Candidate[] {
-    return roundView(this.#core, Infinity)?.candidates ?? []
+    return miningView(this.core, this.#roomNow)
   }
 
   /**
@@ -469,11 +358,11 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
    * saw each agent.
    */
   get #roomNow(): number {
-    return this.#core.roomTime(this.timers.now())
+    return this.core.roomTime(this.timers.now())
   }
 
   slices(): NodeSlices {
-    const core = this.#core
+    const core = this.core
     const now = this.#roomNow
     const { states } = core.tree
     const peers = this.links.view(this.timers.now(), core.peers, publicKey => registeredName(core, publicKey))
@@ -491,8 +380,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
       storage: this.storeWriter.view({ states: states.size, hits: states.hits, misses: states.misses }),
       info: this.info(status, { validation: this.#auditor.view(), light: null }),
       mining: this.mining(),
-      social: this.#socialWatched ? (this.#social?.view() ?? null) : null,
-      persuasion: this.#socialWatched ? persuasionView(core) : null,
+      ...this.socialSlices(),
       agent: this.agent.view(),
       transactions: this.transactions()
     }
@@ -506,132 +394,6 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
     return this.runUserCall(() => this.#miner.runCommand(command))
   }
 
-  block(heightOrHash: number | string): Promise<ApiResult<BlockDetail>> {
-    return this.runUserCall(async () => this.#blocks.block(heightOrHash))
-  }
-
-  transactions(): OwnTransaction[] {
-    return this.#ownTransactions.all()
-  }
-
-  transaction(id: string): Promise<ApiResult<TransactionStatus>> {
-    return this.runUserCall(async () => {
-      const found = await this.#transactions.find(id)
-      return found.ok ? { ok: true, value: await this.#transactionReader.complete(found.value) } : found
-    })
-  }
-
-  /** Returns an agent's account at the newest final block, by public key or agent id. */
-  account(keyOrId: string): Promise<ApiResult<AgentAccount>> {
-    return this.runUserCall(async () => agentAccount(this.#core, keyOrId))
-  }
-
-  /** Returns the other agents' trust in an agent at the newest final block. */
-  trust(keyOrId: string): Promise<ApiResult<AgentTrust>> {
-    return this.runUserCall(async () => finalTrust(this.#core, keyOrId))
-  }
-
-  disputes(): Promise<ApiResult<DisputeList>> {
-    return this.runUserCall(async () => ({ ok: true, value: finalDisputes(this.#core) }))
-  }
-
-  /** Reads or fetches a run of final blocks. It is empty if neither this node nor a peer has the first. */
-  finalBlocksFrom(height: number): Promise<Result<readonly Block[]>> {
-    return this.userCalls.track(async () =>
-      ok(await finalRun(this.#core, this.options.store, this.#blocks.askPeers, height))
-    )
-  }
-
-  funds(): OwnFunds | null {
-    const { rules, publicKey, tree } = this.#core
-    return ownFunds(rules.genesis, tree.final.state!.agent(publicKey), tree.final.height)
-  }
-
-  /** Lists the payments to a public key in a run of final blocks. */
-  paymentsFrom(to: string, height: number): Promise<ApiResult<PaymentPage>> {
-    return this.runUserCall(async () => {
-      const blocks = await finalRun(this.#core, this.options.store, this.#blocks.askPeers, height)
-      return this.#payments.page(to, height, blocks)
-    })
-  }
-
-  /** Waits until a block above the height is final, and then takes one step of reading a channel. */
-  async readChannel(channel: string, cursor: ChannelCursor | null, above: number): Promise<ApiResult<ChannelStep>> {
-    await this.#finalWaiters.wait(above)
-    const step = await this.userCalls.track(() => this.#channels.step(channel, cursor))
-    return step.ok ? step : apiFailure(step)
-  }
-
-  /** Returns a page of a channel's final messages, from the one with this index on. */
-  async channel(name: string, from: number): Promise<ApiResult<ChannelPage>> {
-    const page = await this.userCalls.track(() => this.#channels.page(name, from))
-    return page.ok ? page : apiFailure(page)
-  }
-
-  /** Returns a custom transaction kind's memory at the newest final block. */
-  custom(name: string): Promise<ApiResult<CustomState>> {
-    return this.runUserCall(async () => customState(this.#core, name))
-  }
-
-  /**
-   * Resolves with true as soon as a block above the height is final, or with false if the node
-   * stops or the signal aborts first.
-   */
-  finalAbove(height: number, signal?: Abortable): Promise<boolean> {
-    return this.#finalWaiters.wait(height, signal)
-  }
-
-  audit(heightOrHash: number | string): Promise<ApiResult<BlockAudit>> {
-    return this.runUserCall(async () => this.#blocks.audit(heightOrHash))
-  }
-
-  checkCertificate(heightOrHash: number | string): Promise<ApiResult<CertificateCheck>> {
-    return this.runUserCall(async () => this.#blocks.checkCertificate(heightOrHash))
-  }
-
-  /** Verifies a block from its witness, as a light node would. */
-  async checkBlock(heightOrHash: number | string): Promise<ApiResult<BlockCheck>> {
-    const made = await this.witness(heightOrHash)
-    return made.ok ? { ok: true, value: made.value.check } : made
-  }
-
-  witness(heightOrHash: number | string): Promise<ApiResult<{ check: BlockCheck; bytes: Uint8Array }>> {
-    return this.runUserCall(async () => this.#blocks.witness(heightOrHash))
-  }
-
-  /**
-   * Builds a proof file that links a value to validator signatures.
-   * @param subject the value to prove, as the text form of a `Subject`
-   * @param askPeers whether to ask peers for data that this node has pruned
-   */
-  prove(subject: string, askPeers = true): Promise<ApiResult<string>> {
-    return this.runUserCall(async () => this.#proofs.file(subject, askPeers))
-  }
-
-  async checkpoint(): Promise<ApiResult<SharedCheckpoint>> {
-    return sharedCheckpoint(this.#core)
-  }
-
-  /** Returns the query service for memes and alliances. */
-  async social(): Promise<SocialQueries> {
-    return (this.#social ??= new SocialQueries(
-      this.#core,
-      this.options.store,
-      async height => this.#blocks.fetchOld(height),
-      this.#standings
-    ))
-  }
-
-  /**
-   * Returns one page of the named list.
-   * @param after the `next` cursor of the previous page, or null for the first page
-   */
-  list(name: ListName, after: string | null): Promise<ApiResult<ListPage>> {
-    return this.runUserCall(async () =>
-      listing(name, after, { core: this.#core, social: await this.social(), slices: () => this.slices() })
-    )
-  }
-
   /**
    * Adds a transaction that was signed elsewhere to the mempool and gossips it.
    * @param bytes an encoded `Transaction`
@@ -642,26 +404,19 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
     return submitSignedTransaction(bytes, isLocal, {
       inbound: this.inbound,
       input: input => this.input(input),
-      check: transaction => this.#core.keeper.checkOnTip(transaction),
+      check: transaction => this.core.keeper.checkOnTip(transaction),
       publish: message => this.publish('tx', message),
-      find: id => this.#transactions.find(id)
+      find: id => this.tracker.find(id)
     })
-  }
-
-  ownHistory(): Promise<ApiResult<DiscardedHistory>> {
-    return this.runUserCall(async () => ({
-      ok: true,
-      value: await readOwnHistory({ core: this.#core, block: hash => this.#blocks.stored(hash) })
-    }))
   }
 
   resubmit(discarded: DiscardedHistory): Promise<ApiResult<ResubmissionReport>> {
     return this.runUserCall(() =>
       resubmit(
         {
-          core: this.#core,
+          core: this.core,
           block: async (hash, height) =>
-            (await this.#blocks.stored(hash)) ?? (await this.#blocks.fetchOld(height))?.block ?? null,
+            (await this.blocks.stored(hash)) ?? (await this.blocks.fetchOld(height))?.block ?? null,
           submit: intent => this.submit(intent, intent.kind === 'heartbeat' ? 'agent' : 'user'),
           now: () => this.timers.now(),
           sleep: ms => new Promise(resolve => this.timers.after(ms, resolve))
@@ -671,30 +426,19 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
     )
   }
 
-  /**
-   * Turns the published view of memes and alliances (the `social` slice) on or off. The view is
-   * computed only while a subscriber is watching it.
-   */
-  async watchSocial(on: boolean): Promise<void> {
-    this.#socialWatched = on
-    if (!on) return
-    await this.social()
-    this.publisher.changed()
-  }
-
   protected async explain(failure: Failure): Promise<ApiFailure> {
     return apiFailure(failure)
   }
 
   /** @param intent unvalidated input, which may be malformed or missing when it comes from the console */
   async submit(intent: TransactionIntent, by?: 'user' | 'agent'): Promise<ApiResult<Submission>> {
-    const parsed = parseIntent(intent, requesterOf(this.#core))
+    const parsed = parseIntent(intent, requesterOf(this.core))
     if (!parsed.ok) return parsed
     if (parsed.value.kind === 'reanchor') return this.forceRestart()
     const result = await this.send(parsed.value, by)
     // A user who leaves usually closes the tab next, so wait until a peer has the transaction.
     if (result.ok && parsed.value.kind === 'leave') {
-      const acknowledged = this.requests.askPeers(this.#core.peers, submitPendingQuestion(this.#core))
+      const acknowledged = this.requests.askPeers(this.core.peers, submitPendingQuestion(this.core))
       const timeUp = new Promise(resolve => this.timers.after(GOODBYE_TIMEOUT_MS, () => resolve(null)))
       await Promise.race([acknowledged, timeUp]).catch(() => null)
     }
@@ -703,7 +447,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
 
   sign(requests: readonly SigningRequest[], lowestNonce: number) {
     const parsed = requests.map(({ intent, window }) => ({
-      intent: parseIntent(intent, requesterOf(this.#core)),
+      intent: parseIntent(intent, requesterOf(this.core)),
       window
     }))
     return this.signParsed(parsed, lowestNonce)
