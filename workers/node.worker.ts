@@ -6,7 +6,7 @@ import { expose } from 'comlink'
 import { RTC_PORT_MESSAGE } from '#shared/api'
 import { LISTENING } from '#shared/workers/retryingWorker'
 import { answerPings } from '#shared/workers/workerWatch'
-import { NodeService } from '#tab/nodeService'
+import { createNodeService } from '#tab/nodeService'
 
 const rtcPort = new Promise<MessagePort | null>(resolve => {
   const onFirstMessage = (event: MessageEvent<{ type?: string; port?: MessagePort | null } | null>): void => {
@@ -18,5 +18,5 @@ const rtcPort = new Promise<MessagePort | null>(resolve => {
 })
 
 answerPings(self)
-expose(new NodeService(rtcPort))
+expose(createNodeService(rtcPort))
 self.postMessage(LISTENING)

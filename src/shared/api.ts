@@ -8,7 +8,7 @@
 import type { IceServer } from './iceServers'
 import type { StudentReport, SignedPayload } from './classroom/classroom'
 import type { RoomResult } from './contest/contest'
-import type { TransactionIntent } from './chain/intents'
+import type { Submission, TransactionIntent } from './chain/intents'
 import type { LabPiece, LabRoom, LabScript } from './lab/lab'
 import type { ChainScript, ChainTrace } from './lab/longestChain'
 import type { Attack, AttackBatch, AttackRun, Tally } from './lab/longestChainAttacks'
@@ -267,8 +267,13 @@ export interface NodeApi extends ApplicationCalls {
    * @returns the failure `light` on a light node
    */
   past(since: number): Promise<ApiResult<ArrivalHistory>>
-  /** Signs and sends a transaction. Success means that it is pending, not that it is final. */
-  submit(intent: TransactionIntent): Promise<ApiResult<{ id: Hex }>>
+  /**
+   * Signs and sends a transaction. Success means that it is pending, not that it is final.
+   * @returns also its `view`, as the next update will list it, or null if the node does not list it
+   */
+  submit(intent: TransactionIntent): Promise<ApiResult<Submission & { view: OwnTransaction | null }>>
+  /** Restarts the chain without its missing validators. Only the room's authority can. */
+  forceRestart(): Promise<ApiResult<Submission>>
   /** Reports whether a transaction is pending, final or dropped. A light node knows only its own. */
   transaction(id: Hex): Promise<ApiResult<TransactionStatus>>
   /** Lists this node's pending and latest finished transactions, newest first. */

@@ -2,14 +2,14 @@
  * Starts a tab's node from the page's options. Selects the network, the store and the identity, and
  * reports progress at each step.
  */
-import { fail } from '#core/result'
-import { apiFailure } from '#node/intents/rejectionMessages'
 import type { StartOptions } from '#shared/api'
 import type { Limitation } from '#shared/views/diagnostics'
 import { fromHex } from '#core/encoding/bytes'
 import { publicKeyOf } from '#core/crypto/ed25519'
 import { decodeGenesis, isZeroKey } from '#core/chain/genesis'
 import type { Checkpoint } from '#core/light/stateHeader'
+import { fail } from '#core/result'
+import { apiFailure } from '#node/intents/rejectionMessages'
 import { NewerRulesError } from '#node/storage/restoreTree'
 import { loadChain } from '#node/storage/storedChain'
 import type { StoredChain } from '#node/storage/storedChain'

@@ -1,6 +1,6 @@
 /** @module-tag slow */
 /**
- * Tests restoring a node through the page's session and a real `NodeService`, with no worker in
+ * Tests restoring a node through the page's session and a real node service, with no worker in
  * between.
  */
 import 'fake-indexeddb/auto'
@@ -13,7 +13,7 @@ import { Settings } from './settings.svelte'
 import { fakeStorage } from '../testing/fakeStorage'
 import { exportNode } from '#node/runtime/storage/nodeFile'
 import { storedIdentity } from '#node/storage/storedIdentity'
-import { NodeService } from '#tab/nodeService'
+import { createNodeService } from '#tab/nodeService'
 import { openSlotStore } from '#tab/storage/openStore'
 
 const POLL = { timeout: scaledTimeout(45_000), interval: 100 }
@@ -23,7 +23,7 @@ function newTab() {
   const environment = {
     backend: {
       openNode: () => ({
-        api: new NodeService(Promise.resolve(null)),
+        api: createNodeService(Promise.resolve(null)),
         onFailure: () => undefined,
         close: () => undefined
       })
@@ -67,12 +67,12 @@ it(
     const { networkId, publicKey } = await status()
     await tab.stop()
 
-    const imported = await new NodeService(Promise.resolve(null)).importNode(await oldMidBlockExport(networkId), null)
+    const imported = await createNodeService(Promise.resolve(null)).importNode(await oldMidBlockExport(networkId), null)
     await tab.join()
     await expect.poll(async () => (await status()).paused, POLL).not.toBeNull()
     expect(await status()).toMatchObject({ publicKey, finalHeight: imported.value.finalHeight })
 
-    expect(await tab.submit({ kind: 'reanchor' })).toMatchObject({ ok: true })
+    expect(await tab.forceRestart()).toMatchObject({ ok: true })
     await expect
       .poll(async () => (await status()).finalHeight, POLL)
       .toBeGreaterThan(Number(imported.value.finalHeight) + 1)
