@@ -198,14 +198,14 @@
   {#if notice}
     <RejoinCard why={notice} />
   {/if}
-  {#if session.tab.resubmission !== null}
+  {#if session.tab.transactions.resubmission !== null}
     {#await import('./room/joining/ResubmissionCard.svelte') then { default: Resubmission }}<Resubmission />{/await}
   {/if}
   {#if reservesClassCard}<div class="card" style:height="{classCardSpace.reserved}px"></div>{/if}
   {#if session.live}
     {#await LAZY_COMPONENTS.notices() then { default: Notices }}<Notices />{/await}
   {/if}
-  {#if route.screen === 'now' && session.live && session.tab.isLightForSize && !notice}
+  {#if route.screen === 'now' && session.live && session.tab.role.isLightForSize && !notice}
     {#await import('./room/node/LargeRoomNotice.svelte') then { default: LargeRoom }}<LargeRoom />{/await}
   {/if}
   {#if wasmProblem !== null && route.screen !== 'learn' && route.screen !== 'check'}

@@ -10,9 +10,11 @@ import type {
   ImportedNode,
   NodeApi,
   SimRun,
-  SimRunReport
+  SimRunReport,
+  TransactionIntent
 } from '#shared/api'
 import type { ApiResult } from '#shared/apiResult'
+import type { Submission } from '#shared/chain/intents'
 import type { ProofReport } from '#core/proofs/checkProofFile'
 import { callOnce } from '#shared/workers/client'
 import type { MemePage } from '#shared/social/memes'
@@ -36,13 +38,14 @@ type NodeCommands = Pick<
   | 'log'
   | 'cut'
   | 'prune'
-  | 'submit'
   | 'transaction'
   | 'transactions'
   | 'changePassphrase'
 >
 
 export interface QuorumbleConsole extends NodeCommands {
+  /** Signs and sends a transaction. A caller may pass anything, including nothing. */
+  submit(intent?: TransactionIntent): Promise<ApiResult<Submission>>
   /** Returns the same JSON as `GET /api/status`, or null while this tab is not a node. */
   status(): Promise<Status | null>
   /**
@@ -113,7 +116,7 @@ export function createConsoleApi(session: Session): QuorumbleConsole {
     block: heightOrHash => session.block(heightOrHash),
     audit: heightOrHash => session.audit(heightOrHash),
     checkBlock: heightOrHash => tab.ask(api => api.checkBlock(heightOrHash)),
-    submit: intent => tab.submit(intent),
+    submit: intent => (intent?.kind === 'reanchor' ? tab.forceRestart() : tab.transactions.submit(intent!)),
     transaction: id => tab.ask(api => api.transaction(id)),
     transactions: () => tab.ask(api => api.transactions()),
     prove: subject => tab.ask(api => api.prove(subject)),

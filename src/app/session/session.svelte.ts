@@ -58,6 +58,6 @@ export class Session {
   }
 
   async setVisible(visible: boolean): Promise<void> {
-    await Promise.all([this.tab.setVisible(visible), this.simulation.setVisible(visible)])
+    await Promise.all([this.tab.visibility.set(visible), this.simulation.setVisible(visible)])
   }
 }

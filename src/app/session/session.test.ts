@@ -435,7 +435,7 @@ it.each([
   })
   const { tab } = session(server)
   await tab.join()
-  await tab.setVisible(false)
+  await tab.visibility.set(false)
   registeredAt = registeredLater
   server.networkId = 'bb'.repeat(32)
   await vi.advanceTimersByTimeAsync(20_000)

@@ -100,6 +100,8 @@ export abstract class FullNodeQueries extends LiveNode<OwnInput, OwnEffect> {
     })
   }
 
+  abstract override slices(): NodeSlices
+
   protected override input(input: Input): Effect[] {
     const effects = super.input(input)
     this.tracker.follow()

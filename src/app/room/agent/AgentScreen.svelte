@@ -132,10 +132,10 @@
     busy = true
     try {
       // A light node cannot propose blocks, so running an agent requires a full node.
-      if (session.tab.role === 'light') await session.tab.changeRole('full')
+      if (session.tab.role.current === 'light') await session.tab.changeRole('full')
       if (!session.live) await session.tab.join(null, joinName)
       // The room has turned out to be large. The screen now says what running the agent would download.
-      if (session.tab.isLightForSize) return
+      if (session.tab.role.isLightForSize) return
       const before = currentProgram
       if (session.live && (await switchTo(program, { renewsSpendLimit: true }))) replaced = { program: before }
     } finally {
@@ -232,8 +232,8 @@
       <section class="card stack wide" aria-label={agentText.presets}>
         <h2>{agentText.presets}</h2>
         <p class="muted">{agentText.lead}</p>
-        {#if session.tab.votingDownload !== null}
-          <p role="status">{largeRoomText.agentDownload(session.tab.votingDownload)}</p>
+        {#if session.tab.role.votingDownload !== null}
+          <p role="status">{largeRoomText.agentDownload(session.tab.role.votingDownload)}</p>
         {/if}
         <PresetCards {running} disabled={busy || starting} onrun={runPreset} />
         {#if starting}<p class="muted small" role="status">{t.start.heading}: {t.start.steps[session.tab.step]}.</p>

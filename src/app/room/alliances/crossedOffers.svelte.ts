@@ -85,7 +85,7 @@ export function settleCrossedOffers({ node, tab }: Session): void {
     untrack(() => {
       for (const answer of due) {
         const isAnswered = node.transactions.some(sent => answers(sent, answer.alliance))
-        if (!isAnswered && !requested.includes(answer.alliance)) void tab.submit(answer)
+        if (!isAnswered && !requested.includes(answer.alliance)) void tab.transactions.submit(answer)
       }
     })
     requested = due.map(({ alliance }) => alliance)

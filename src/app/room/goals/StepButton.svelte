@@ -40,6 +40,6 @@
   {@const label = 'label' in action ? action.label : roleText.takePartNow}
   {@const makesFull = action.kind === 'addBots' || action.kind === 'becomeFull'}
   <button class={['button', { primary }]} type="button" onclick={act}>
-    {largeRoomText.withDownload(label, makesFull ? session.tab.votingDownload : null)}
+    {largeRoomText.withDownload(label, makesFull ? session.tab.role.votingDownload : null)}
   </button>
 {/if}

@@ -39,6 +39,6 @@ export function goalFacts(session: Session): GoalFacts | null {
     hasPlayedChaos: reachedGoals.all.some(goal => ['allyBlock', 'memeBlock', 'critic'].includes(goal)),
     isInClass: openClass.board?.isOver === false,
     onlyWatches: session.settings.role === 'light',
-    isLargeRoom: session.tab.votingDownload !== null
+    isLargeRoom: session.tab.role.votingDownload !== null
   }
 }

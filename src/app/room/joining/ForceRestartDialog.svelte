@@ -23,7 +23,7 @@
   let error = $state('')
 
   async function restart() {
-    const result = await session.tab.submit({ kind: 'reanchor' })
+    const result = await session.tab.forceRestart()
     // A duplicate means that the restart was already requested, here or by another tab with the
     // same key.
     done = result.ok || result.code === 'duplicate'

@@ -54,12 +54,12 @@
   {#if notice.do}
     <div class="actions">
       <button class={['button', why !== 'earlier' && 'primary']} type="button" onclick={proceed}>{notice.do}</button>
-      {#if why === 'chain' && tab.role === 'full'}
+      {#if why === 'chain' && tab.role.current === 'full'}
         <button
           class="button"
           type="button"
-          disabled={tab.resubmission === 'running'}
-          onclick={() => tab.rejoinAndResubmit()}
+          disabled={tab.transactions.resubmission === 'running'}
+          onclick={() => tab.transactions.rejoinAndResubmit()}
         >
           {r.resubmit}
         </button>

@@ -8,7 +8,7 @@
    */
   const { tab } = useApp().session
   const id = $props.id()
-  const outcome = $derived(tab.resubmission)
+  const outcome = $derived(tab.transactions.resubmission)
 </script>
 
 <section class="card stack" aria-labelledby={id}>
@@ -24,6 +24,8 @@
     {/if}
   </div>
   {#if outcome !== 'running'}
-    <p><button class="button" type="button" onclick={() => (tab.resubmission = null)}>{text.close}</button></p>
+    <p>
+      <button class="button" type="button" onclick={() => (tab.transactions.resubmission = null)}>{text.close}</button>
+    </p>
   {/if}
 </section>

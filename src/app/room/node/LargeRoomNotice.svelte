@@ -8,7 +8,7 @@
   const STORAGE_KEY = 'quorumble.largeRoom'
   let dismissedIn = $state(loadFields(browserStorage(), STORAGE_KEY).dismissedIn)
   const networkId = $derived(session.node.status?.networkId)
-  const bytes = $derived(session.tab.votingDownload)
+  const bytes = $derived(session.tab.role.votingDownload)
 
   function dismiss() {
     dismissedIn = networkId

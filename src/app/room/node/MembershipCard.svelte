@@ -17,7 +17,7 @@
   /** A light node gives up its membership by itself, so it has nothing more to choose. */
   const status = $derived(session.full ? session.node.status : null)
   const me = $derived(session.full ? session.node.me : null)
-  const isLight = $derived(session.tab.role === 'light')
+  const isLight = $derived(session.tab.role.current === 'light')
   const AVAILABILITIES = ['active', 'inactive', 'maintenance'] as const
   type Availability = (typeof AVAILABILITIES)[number]
   const availability = $derived(AVAILABILITIES.find(each => each === me?.status))
@@ -39,7 +39,7 @@
   needsAttention={isOut}
 >
   <p>{isLight ? roleText.lightText : roleText.fullText}</p>
-  {#if session.tab.votingDownload !== null}<p>{largeRoomText.download(session.tab.votingDownload)}</p>{/if}
+  {#if session.tab.role.votingDownload !== null}<p>{largeRoomText.download(session.tab.role.votingDownload)}</p>{/if}
   {#if session.live}<DataUse />{/if}
   <p>
     <button class="button" type="button" onclick={() => session.tab.changeRole(isLight ? 'full' : 'light')}>

@@ -19,7 +19,7 @@
 
   $effect(() => {
     if (visibilityState === 'hidden') return
-    const finished = session.tab.awaited.takeFinished(session.node.transactions)
+    const finished = session.tab.transactions.awaited.takeFinished(session.node.transactions)
     untrack(() => {
       for (const notice of outcomeNotices(finished, isOnScreen, appView.title !== null))
         announcer.announceOutcome(notice)

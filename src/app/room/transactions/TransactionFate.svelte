@@ -27,10 +27,8 @@
   const { session, overlay } = useApp()
   const ICONS = { pending: '…', final: '✓', dropped: '✕' } as const
 
-  const fate = $derived(session.tab.transactionStatus(id))
-  const description = $derived(
-    isDescribed ? session.node.transactions.find(each => each.id === id)?.transaction.text : undefined
-  )
+  const fate = $derived(session.tab.transactions.find(id))
+  const description = $derived(isDescribed ? fate?.transaction.text : undefined)
   const obstacle = $derived.by(() => {
     const { status, peers } = session.node
     if (status === null) return null

@@ -16,10 +16,9 @@ export class Submission {
   #intent = $state.raw<TransactionIntent | null>(null)
   readonly #session: Session
 
-  readonly #status = $derived.by(() => this.#session.tab.transactionStatus(this.id)?.status)
-  readonly transaction = $derived.by(
-    () => this.#session.node.transactions.find(({ id }) => id === this.id)?.transaction
-  )
+  readonly #sent = $derived.by(() => this.#session.tab.transactions.find(this.id))
+  readonly #status = $derived(this.#sent?.status)
+  readonly transaction = $derived(this.#sent?.transaction)
   readonly isPending = $derived(this.isSending || this.#status === 'pending')
   readonly isFinal = $derived(this.#status === 'final')
   /** Whether the transaction is pending or final, so that a second one would repeat it. */
@@ -47,7 +46,7 @@ export class Submission {
     this.refusal = ''
     this.#intent = intent
     this.isSending = true
-    const result = await this.#session.tab.submit(intent).finally(() => (this.isSending = false))
+    const result = await this.#session.tab.transactions.submit(intent).finally(() => (this.isSending = false))
     if (result.ok) this.id = result.value.id
     else [this.refusal, this.#intent] = [result.message, null]
     return result.ok

@@ -34,7 +34,7 @@ export function standInForClosedTabs(session: Session): () => void {
 
   function mayStart(): boolean {
     const isStarting = [...standIns.list, ...(tab.extras?.list ?? [])].some(({ phase }) => phase === 'starting')
-    return tab.standIns === standIns && !isStarting && !tab.mayBeSuspended
+    return tab.standIns === standIns && !isStarting && !tab.visibility.mayBeSuspended
   }
 
   async function check(): Promise<void> {

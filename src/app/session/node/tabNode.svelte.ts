@@ -1,32 +1,31 @@
 /**
- * Manages this tab's node: starts its worker, forwards requests to it and stops it. Separate
- * helpers manage the key, the agent program and extra nodes.
+ * This tab's node: joins a room, rejoins it and stops. Its parts manage the worker, the role, the
+ * transactions, the page's visibility, the key, the agent program and extra nodes.
  */
-import type { NodeApi, StartOptions, TransactionIntent } from '#shared/api'
+import type { NodeApi, StartOptions } from '#shared/api'
 import type { ApiResult } from '#shared/apiResult'
-import type { Connection } from '#shared/workers/client'
 import type { ConflictRule } from '#shared/views/room'
 import { messageOf } from '#shared/text/errorMessage'
-import type { TransactionStatus } from '#shared/chain/lookups'
-import type { ResubmissionReport } from '#shared/chain/resubmission'
+import type { Submission } from '#shared/chain/intents'
 import type { Status } from '#shared/views/status'
 import type { Update } from '#shared/views/update'
 import type { Bootstrap } from '../bootstrap'
-import { browserStorage } from '../browserStorage'
 import { isSilentAuthority } from '../silentAuthority'
-import type { RtcWire } from '../rtcWire'
 import { NodeState } from '../nodeState.svelte'
 import type { Room } from '../settings.svelte'
 import type { SessionEnvironment } from '../environment'
-import { AwaitedTransactions } from './awaitedTransactions'
-import { NOT_A_NODE, PendingRequests, type NodeClient } from './nodeClient'
+import { NOT_A_NODE, type NodeClient } from './nodeClient'
 import type { ExtraNodes } from './extraNodes.svelte'
 import { NodeKey } from './nodeKey.svelte'
+import { NodeRole } from './nodeRole.svelte'
+import { NodeWorker } from './nodeWorker.svelte'
+import { PageVisibility } from './pageVisibility'
 import { RunningAgent } from './runningAgent.svelte'
 import { SocialWatch } from './socialWatch'
 import { ServerWait } from './serverWait.svelte'
 import { ServerWatch } from './serverWatch.svelte'
-import { extraNodeStartOptions, largeStateOf, networkOptions } from './startOptions'
+import { extraNodeStartOptions, networkOptions } from './startOptions'
+import { TabTransactions } from './tabTransactions.svelte'
 import { sessionText } from '../../i18n/shell/session'
 
 /** In the `simulation` phase, no node is running or starting. */
@@ -48,19 +47,8 @@ interface FallbackView {
  */
 export const MAX_UPDATE_LISTENERS = 32
 
-/**
- * How long to wait for the worker to stop. Closing the store and telling peers that the node is
- * leaving normally take milliseconds.
- */
-const STOP_TIMEOUT_MS = 3000
-
 /** Codes of start failures that come from the browser's storage. */
 const STORAGE_FAILURES = ['full', 'denied', 'damaged', 'closed', 'unavailable']
-
-interface NodeWorker {
-  connection: Connection<NodeApi>
-  rtc: RtcWire | null
-}
 
 export class TabNode implements NodeClient {
   phase = $state<Phase>('simulation')
@@ -71,16 +59,9 @@ export class TabNode implements NodeClient {
   failure = $state.raw<StartFailure | null>(null)
   /** Whether the failure has ended a running node, and not a start. */
   hasCrashed = $state(false)
-  /** Whether the node's worker has been silent for a long time. It may have ended, or may only be busy. */
-  isUnresponsive = $state(false)
   /** The server's bootstrap data from the last start, or null before the first start. */
   server = $state.raw<Bootstrap | null>(null)
   view = $state.raw<NodeState>(new NodeState())
-  /**
-   * The last transaction request that the user submitted and the node accepted, or null if there is
-   * none.
-   */
-  lastIntent = $state.raw<TransactionIntent | null>(null)
   /** The stored identity that the running node holds (`StartOptions.place`), or null if it runs in memory. */
   place: string | null = null
   /** The extra nodes in this tab. Null until a screen that starts them has loaded their code. */
@@ -91,8 +72,6 @@ export class TabNode implements NodeClient {
   cutHandler: ((peerIds: string[]) => void) | null = null
   /** How disputes are decided if a start founds this browser's own room. */
   newRoomConflicts: ConflictRule | undefined
-  /** The progress or result of `rejoinAndResubmit`. It is kept until the user dismisses it. */
-  resubmission = $state.raw<'running' | ApiResult<ResubmissionReport> | null>(null)
   readonly live = $derived(this.phase === 'live')
   /**
    * Whether storage has made the start fail or is delaying it. A starting node reports such a delay
@@ -118,40 +97,35 @@ export class TabNode implements NodeClient {
   readonly key = new NodeKey(this)
   readonly agent = new RunningAgent(this)
   readonly social = new SocialWatch(this)
-  readonly awaited = new AwaitedTransactions(browserStorage())
+  readonly transactions = new TabTransactions(this)
+  readonly role: NodeRole
+  readonly visibility: PageVisibility
 
   readonly #environment: SessionEnvironment
   readonly #fallback: FallbackView
-  #connection: Connection<NodeApi> | null = null
-  #rtc: RtcWire | null = null
-  /** A worker that was opened ahead of the next start. */
-  #preloadedWorker: Promise<NodeWorker> | null = null
+  readonly #worker: NodeWorker
   /** The name that the last start requested. */
   #requestedName: string | null = null
   /** Incremented on every start and stop, so that results from a superseded start are ignored. */
   #generation = 0
-  /** The network of the last class that this page has found, or null if it has found none. */
-  #classNetworkId = $state<string | null>(null)
-  /** Whether the last start asked for a full node and got a light one, because of the state's size. */
-  #hasDeclinedState = $state(false)
   /** Resolves when the start that `join` began last has succeeded or failed. */
   #joining = Promise.resolve()
   #wasSuspended = false
-  #isVisible = true
-  readonly #requests = new PendingRequests()
   readonly #listeners = new Set<(update: Update) => void>()
 
   constructor(environment: SessionEnvironment, fallback: FallbackView) {
     this.#environment = environment
     this.#fallback = fallback
+    this.#worker = new NodeWorker(environment)
+    this.role = new NodeRole(environment, () => this.server)
+    this.visibility = new PageVisibility(this, environment.suspendsHiddenPages)
     this.#serverWatch = new ServerWatch(() => this.#pollServer())
   }
 
   /** The running node's API, or null while this tab is not a node. */
   get api(): NodeApi | null {
-    // Check the connection too, because an effect's teardown still sees the previous value of
-    // `live`.
-    return this.live && this.#connection !== null ? this.#connection.api : null
+    // An effect's teardown still sees the previous value of `live`, but the worker's API is null by then.
+    return this.live ? this.#worker.api : null
   }
 
   /**
@@ -159,25 +133,25 @@ export class TabNode implements NodeClient {
    * started.
    */
   get startingApi(): NodeApi | null {
-    return this.#connection && this.#connection.api
+    return this.#worker.api
+  }
+
+  get isUnresponsive(): boolean {
+    return this.#worker.isUnresponsive
   }
 
   async query<T>(request: (api: NodeApi) => Promise<T>): Promise<T | null> {
-    return this.api && this.#requests.wait(request(this.api))
+    return this.api && this.#worker.wait(request(this.api))
   }
 
   async ask<T>(request: (api: NodeApi) => Promise<ApiResult<T>>): Promise<ApiResult<T>> {
     return (await this.query(request)) ?? NOT_A_NODE
   }
 
-  async submit(intent: TransactionIntent): Promise<ApiResult<{ id: string }>> {
-    // A console caller may pass anything, including undefined.
-    const isForced = (intent as TransactionIntent | undefined)?.kind === 'reanchor'
-    const before = isForced ? await this.query(api => api.status()) : null
-    const result = await this.ask(api => api.submit(intent))
-    if (result.ok) this.lastIntent = intent
-    // A forced restart is a checkpoint, which the node does not list among its transactions.
-    if (result.ok && !isForced) this.#await(result.value.id)
+  /** Restarts the chain without its missing validators. Only the room's authority can. */
+  async forceRestart(): Promise<ApiResult<Submission>> {
+    const before = await this.query(api => api.status())
+    const result = await this.ask(api => api.forceRestart())
     // This node's key was restored from a backup and is barred from voting, to prevent double
     // signing. The room cannot resume without its vote, so restart the node with that bar lifted.
     if (before !== null && isSilentAuthority(before) && this.live) {
@@ -185,19 +159,6 @@ export class TabNode implements NodeClient {
       await this.#start(++this.#generation, null, { reopenHeights: true })
     }
     return result
-  }
-
-  /** An update may have overtaken the reply to `submit`, and its outcome must not be told twice. */
-  #await(id: string): void {
-    if ((this.transactionStatus(id)?.status ?? 'pending') === 'pending') this.awaited.add(id)
-  }
-
-  /** Returns the status of one of this node's transactions, or null if the node no longer lists it. */
-  transactionStatus(id: string | null): TransactionStatus | null {
-    if (id === null) return null
-    const listed = this.view.transactions.find(each => each.id === id)
-    // `submit` can return before the update that lists its transaction arrives.
-    return listed ?? (this.awaited.has(id) ? { id, status: 'pending', tentative: null } : null)
   }
 
   /** Drops all traffic to and from these peers. An empty list heals the partition. */
@@ -221,35 +182,6 @@ export class TabNode implements NodeClient {
   }
 
   /**
-   * The node's current or future role. Unless the user has chosen one, a phone is a full node in a
-   * class or a testnet, which need its vote, and a light node elsewhere. So is any device that lacks
-   * the state of a large room.
-   */
-  get role(): 'light' | 'full' {
-    const { isSmallDevice, settings } = this.#environment
-    const prefersLight = isSmallDevice || this.#hasDeclinedState
-    return settings.role ?? (prefersLight && !this.#needsEveryVote ? 'light' : 'full')
-  }
-
-  /** Whether the tab is a light node only because the room's state is large. */
-  get isLightForSize(): boolean {
-    return this.#hasDeclinedState && this.#environment.settings.role === null
-  }
-
-  /** What a light node would download to vote, in bytes, or null if that is little or the node is a full one. */
-  get votingDownload(): number | null {
-    return this.role === 'light' ? largeStateOf(this.#environment.settings, this.server) : null
-  }
-
-  get #needsEveryVote(): boolean {
-    const { settings } = this.#environment
-    // A network that exists only in this browser has no id until its node runs.
-    const networkId = settings.room?.networkId ?? this.server?.networkId ?? this.#classNetworkId
-    const isInClass = this.#classNetworkId !== null && this.#classNetworkId === networkId
-    return isInClass || settings.isInTestnet
-  }
-
-  /**
    * Whether the network exists only in this browser, because there is no server and no room link.
    */
   get ownNetwork(): boolean {
@@ -268,11 +200,7 @@ export class TabNode implements NodeClient {
 
   /** Preloads the worker when the user is likely to join soon. */
   prepare(): void {
-    if (this.phase !== 'simulation' || this.#preloadedWorker) return
-    const preloaded = (this.#preloadedWorker = this.#openWorker())
-    // Ignore a failure here. The real start opens a new worker and reports any error.
-    const discard = () => this.#preloadedWorker === preloaded && (this.#preloadedWorker = null)
-    preloaded.then(({ connection }) => connection.onFailure(discard), discard)
+    if (this.phase === 'simulation') this.#worker.preload()
   }
 
   /**
@@ -327,8 +255,8 @@ export class TabNode implements NodeClient {
 
   /** Records that a class is running, and restarts a node that is light by default, so that it votes there. */
   async enterClass(networkId: string): Promise<void> {
-    this.#classNetworkId = networkId
-    if (this.live && this.view.status?.role === 'light' && this.role === 'full') await this.restart()
+    this.role.classNetworkId = networkId
+    if (this.live && this.view.status?.role === 'light' && this.role.current === 'full') await this.restart()
   }
 
   /**
@@ -360,18 +288,6 @@ export class TabNode implements NodeClient {
   }
 
   /**
-   * Replaces this node's diverged chain with the room's chain, and resends this agent's transfers
-   * from the discarded chain.
-   */
-  async rejoinAndResubmit(): Promise<void> {
-    if (this.resubmission === 'running') return
-    this.resubmission = 'running'
-    const history = await this.ask(api => api.ownHistory())
-    if (history.ok) await this.rejoin('chain')
-    this.resubmission = history.ok ? await this.ask(api => api.resubmit(history.value)) : history
-  }
-
-  /**
    * Stops the node. Its identity and chain stay in storage.
    * @param next may join again at once, in which case the simulation is not shown in between
    */
@@ -382,27 +298,6 @@ export class TabNode implements NodeClient {
     await this.extras?.removeAll()
     await this.#stopNode()
     await Promise.all([next?.(), this.phase === 'simulation' && this.#showFallback()])
-  }
-
-  async setVisible(visible: boolean): Promise<void> {
-    this.#isVisible = visible
-    if (this.#environment.suspendsHiddenPages) this.#stepAside(!visible)
-    // A suspended stand-in could not give its identity back.
-    if (this.mayBeSuspended) this.standIns?.terminateAll()
-    this.extras?.setVisible(visible)
-    await this.query(api => api.setVisible(visible))
-  }
-
-  /** Whether the page is hidden on a device that may then suspend it without warning. */
-  get mayBeSuspended(): boolean {
-    return this.#environment.suspendsHiddenPages && !this.#isVisible
-  }
-
-  /** A tab that holds the room's authority is suspended with all its nodes, so none of them steps aside. */
-  #stepAside(isAside: boolean): void {
-    if (isAside && this.view.status?.room.authority?.mine === true) return
-    void this.query(api => api.stepAside(isAside))
-    this.extras?.stepAside(isAside)
   }
 
   /**
@@ -454,7 +349,7 @@ export class TabNode implements NodeClient {
     this.failure = null
     this.hasCrashed = false
     // A node that discards its chain to rejoin keeps its role.
-    this.#hasDeclinedState &&= afresh
+    this.role.hasDeclinedState &&= afresh
     this.key.locked = null
     this.phase = 'starting'
     this.#enterStep('server')
@@ -465,26 +360,27 @@ export class TabNode implements NodeClient {
       // Avoid an unhandled rejection if the next step fails before this promise is awaited.
       bootstrapRequest.catch(() => undefined)
       // Load the worker while the bootstrap request is in flight.
-      const preloaded = this.#preloadedWorker
-      this.#preloadedWorker = null
-      const worker = await (preloaded ?? this.#openWorker())
+      const worker = await this.#worker.open()
       this.agent.programs ??= await this.#environment.programs()
-      if (generation !== this.#generation) return closeNodeWorker(worker)
-      const api = this.#adoptWorker(generation, worker)
+      if (generation !== this.#generation) return worker.close()
+      this.view = new NodeState()
+      const api = this.#worker.adopt(worker, message =>
+        this.#fail(generation, { code: 'worker-failed', message: sessionText.workerStopped(message) })
+      )
       const subscribed = api.subscribe(update => this.#receive(generation, update))
       const server = await bootstrapRequest
       if (generation !== this.#generation) return
       this.server = server
       this.#enterStep('worker')
-      await Promise.all([subscribed, this.#lookForClass(server)])
+      await Promise.all([subscribed, this.role.lookForClass(server)])
       if (generation !== this.#generation) return
       this.#enterStep('node')
       const { passphrase } = this.key
-      const largeStateBytes = afresh ? null : this.#stateToDecline
+      const largeStateBytes = afresh ? null : this.role.stateToDecline
       const result = await api.start({
         ...this.#networkOptions(server),
         name,
-        role: this.role,
+        role: this.role.current,
         ...(largeStateBytes !== null && { largeStateBytes }),
         passphrase,
         forget,
@@ -497,46 +393,13 @@ export class TabNode implements NodeClient {
         page: this.#environment.page
       })
       if (generation !== this.#generation) return
-      if (result.ok && largeStateBytes !== null) this.#hasDeclinedState = result.value.role === 'light'
+      if (result.ok && largeStateBytes !== null) this.role.hasDeclinedState = result.value.role === 'light'
       if (result.ok) return this.#onStarted(result.value, result.place)
       if ('agent' in result) this.key.locked = result.agent
       this.#fail(generation, result)
     } catch (error) {
       this.#fail(generation, { code: 'unexpected', message: messageOf(error) })
     }
-  }
-
-  /**
-   * Looks for a class if that decides the role. A phone that started as a light node would give up
-   * its vote at every reload.
-   */
-  async #lookForClass(server: Bootstrap): Promise<void> {
-    const mayBeLight = this.role === 'light' || this.#stateToDecline !== null
-    if (server.networkId === null || this.#environment.settings.role !== null || !mayBeLight) return
-    this.#classNetworkId = await this.#environment.findClass()
-  }
-
-  /** The size of a large state, if this tab would be a full node only by default. */
-  get #stateToDecline(): number | null {
-    const { settings } = this.#environment
-    const isFullByDefault = settings.role === null && this.role === 'full' && !this.#needsEveryVote
-    return isFullByDefault ? largeStateOf(settings, this.server) : null
-  }
-
-  async #openWorker(): Promise<NodeWorker> {
-    const rtc = await this.#environment.rtcWire()
-    return { rtc, connection: this.#environment.backend.openNode(rtc?.port ?? null) }
-  }
-
-  #adoptWorker(generation: number, { connection, rtc }: NodeWorker): NodeApi {
-    this.#rtc = rtc
-    this.#connection = connection
-    this.view = new NodeState()
-    connection.onFailure(message =>
-      this.#fail(generation, { code: 'worker-failed', message: sessionText.workerStopped(message) })
-    )
-    connection.onSilence?.(isSilent => (this.isUnresponsive = isSilent))
-    return connection.api
   }
 
   #networkOptions(server: Bootstrap) {
@@ -608,7 +471,7 @@ export class TabNode implements NodeClient {
     if (status === null || this.server === null || (this.server.networkId === null && room === null)) return null
     const ages = peers.flatMap(({ sinceS, transport }) => (transport === 'websocket' ? [sinceS] : []))
     // A hidden tab gets no updates, so its view may show a connection that has since closed.
-    const linkedAt = ages.length === 0 || !this.#isVisible ? null : updatedAt - 1000 * Math.min(...ages)
+    const linkedAt = ages.length === 0 || !this.visibility.isVisible ? null : updatedAt - 1000 * Math.min(...ages)
     return { networkId: status.networkId, linkedAt, knownRules: info?.knownRules ?? null, room }
   }
 
@@ -629,11 +492,8 @@ export class TabNode implements NodeClient {
 
   async #stopNode(): Promise<void> {
     this.#generation++
-    // A hung worker must not block the page, so it is terminated after the timeout. The store
-    // survives that.
-    const timeout = new Promise(resolve => setTimeout(resolve, STOP_TIMEOUT_MS))
     try {
-      await Promise.race([this.#connection?.api.stop(), timeout])
+      await this.#worker.stopNode()
     } finally {
       this.#closeWorker()
       this.isRestarting ||= this.live
@@ -643,15 +503,7 @@ export class TabNode implements NodeClient {
 
   #closeWorker(): void {
     this.#serverWatch.stop()
-    this.#requests.cancelAll()
     this.standIns?.terminateAll()
-    this.isUnresponsive = false
-    if (this.#connection !== null) closeNodeWorker({ connection: this.#connection, rtc: this.#rtc })
-    this.#connection = this.#rtc = null
+    this.#worker.close()
   }
-}
-
-function closeNodeWorker({ connection, rtc }: NodeWorker): void {
-  connection.close()
-  rtc?.stop()
 }

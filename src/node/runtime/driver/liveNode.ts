@@ -11,7 +11,7 @@ import type { FastSign } from '#core/crypto/ed25519'
 import { freshNoise } from '#core/crypto/secretKey'
 import type { AsyncVerifier } from '#core/crypto/verifier'
 import type { VrfScheme } from '#core/crypto/vrfScheme'
-import { AssertionFailure, fail, ok } from '#core/result'
+import { AssertionFailure, fail } from '#core/result'
 import type { Failure, Result } from '#core/result'
 import { agentIdOf } from '#core/crypto/signing'
 import { RULES_VERSION } from '#core/state/version'
@@ -453,7 +453,7 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
   ): Promise<ApiResult<(ApiResult<SignedTransaction> | null)[]>> {
     if (this.#halting !== null) return this.explain(STOPPED)
     const unique = requests.map(({ intent, window }) => ({
-      intent: intent.ok ? ok(withNoise(intent.value)) : intent,
+      intent: intent.ok ? { ...intent, value: withNoise(intent.value) } : intent,
       window
     }))
     return { ok: true, value: signRequests(this.kind.signer, unique, lowestNonce) }

@@ -103,7 +103,7 @@
     sending = true
     const draft = studio.memeDraft
     const inspected = await session.tab.ask(api => api.inspectMeme(draft))
-    const result = inspected.ok ? await session.tab.submit({ kind: 'meme', draft, attach }) : inspected
+    const result = inspected.ok ? await session.tab.transactions.submit({ kind: 'meme', draft, attach }) : inspected
     sending = false
     if (!result.ok) failure = result.message
     else if (inspected.ok) {
@@ -151,7 +151,7 @@
   const showsPhoto = $derived(studio.backdrop !== null && studio.draft.kind === 'picture')
   const wait = $derived(session.full ? waitForOwnBlock(session.node.status) : null)
   const prefersAttach = $derived(session.full && wait === null && hasOpinions(session.node.status))
-  const hasFailed = $derived(session.tab.transactionStatus(sent?.transactionId ?? null)?.status === 'dropped')
+  const hasFailed = $derived(session.tab.transactions.find(sent?.transactionId ?? null)?.status === 'dropped')
 </script>
 
 <svelte:window
