@@ -1,10 +1,10 @@
 /** Reads the text of a file of questions, or says what kind of file it is instead. */
 import { decodeTextFile, documentFormatOf } from '#shared/text/fileText'
 import type { DocumentFormat } from '#shared/text/fileText'
-import { MAX_QUESTIONS_FILE_BYTES } from './questionLimits'
+import { MAX_QUESTIONS_FILE_BYTES } from '#shared/classroom/questionLimits'
 import type { WorkbookProblem } from './workbook/workbook'
 
-export type FileProblem = DocumentFormat | 'not-text' | 'too-large' | 'unreadable' | WorkbookProblem | 'no-reader'
+type FileProblem = DocumentFormat | 'not-text' | 'too-large' | 'unreadable' | WorkbookProblem | 'no-reader'
 
 /**
  * `isLegacy` means that the file is not Unicode, so that its encoding is a guess. `sheet` names the one that was read,
