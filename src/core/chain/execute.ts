@@ -13,6 +13,7 @@ import type { PendingHeader, Turn } from '../families/family'
 import type { FamilyOf } from '../families/registry'
 import { IndexedHeap } from '../indexedHeap'
 import { BLOCK_HEADROOM_BYTES, MAX_BLOCK_BYTES, MAX_BLOCK_TRANSACTIONS } from '../limits'
+import { isLoneRegistration } from '../oldRules/loneRegistration'
 import { assert, fail, ok } from '../result'
 import type { Failure, Result } from '../result'
 import { Transaction, TransactionList } from '../schema'
@@ -345,6 +346,7 @@ function selectTransactions(
       .filter(each => isImmediateLeave(each) && context.state.agent(each.sender) === null)
       .map(leave => [cachedHex(leave.sender), leave])
   )
+  const { markedRegistration } = context.state.features
   const quota = new PostQuota()
   const fits = (...group: Transaction[]): boolean =>
     quota.allows(group[0]!) &&
@@ -358,7 +360,7 @@ function selectTransactions(
     const sender = cachedHex(transaction.sender)
     const leave = leaves.get(sender)
     if (transaction === leave) return
-    const isNonVoter = context.state.features.markedRegistration && isLightRegistration(transaction)
+    const isNonVoter = markedRegistration && isLightRegistration(transaction)
     const group = kind === TX_REGISTER && leave !== undefined && !isNonVoter ? [transaction, leave] : [transaction]
     if (!fits(...group)) {
       skipped.full += group.length
@@ -368,7 +370,8 @@ function selectTransactions(
     const byNonce = blocked.get(sender) ?? new Map<number, number[]>()
     if (failure?.code === 'nonce-gap')
       return void blocked.set(sender, byNonce.set(nonce, [...(byNonce.get(nonce) ?? []), position]))
-    if (failure !== null || (leave === undefined && !isNonVoter && isLightRegistration(transaction))) {
+    const isLone = !markedRegistration && isLoneRegistration(transaction, () => group)
+    if (failure !== null || isLone) {
       skipped.rejected += group.length
       return
     }

@@ -6,12 +6,12 @@
 import { cachedHex, equalBytes } from '../encoding/bytes'
 import { IndexedHeap } from '../indexedHeap'
 import { MAX_MEMPOOL_PER_SENDER, MAX_MEMPOOL_TRANSACTIONS } from '../limits'
+import { isLoneRegistration, registrationBefore } from '../oldRules/loneRegistration'
 import { fail } from '../result'
 import type { Failure } from '../result'
 import { Transaction } from '../schema'
 import { transactionId } from '../crypto/signing'
 import type { Features } from '../state/version'
-import { isImmediateLeave, isLightRegistration } from '../transactions/lightRegistration'
 
 interface MempoolEntry {
   readonly id: string
@@ -186,12 +186,14 @@ export class Mempool {
     return null
   }
 
-  /** A registration goes with its leave, or it could make a light node a validator. */
-  #evict({ id, sender, transaction }: MempoolEntry): void {
-    const registration =
-      !this.features.markedRegistration && isImmediateLeave(transaction) ? this.#entryAt(sender, 0) : undefined
-    if (registration !== undefined) this.remove(registration.id)
+  #evict({ id, transaction }: MempoolEntry): void {
+    if (!this.features.markedRegistration) this.#removeRegistrationBefore(transaction)
     this.remove(id)
+  }
+
+  #removeRegistrationBefore(evicted: Transaction): void {
+    const registration = registrationBefore(evicted, this.of(evicted.sender))
+    if (registration !== undefined) this.remove(entryOf(registration).id)
   }
 
   remove(id: string): void {
@@ -241,19 +243,14 @@ export class Mempool {
     return this.#entriesOf(sender).find(({ transaction }) => transaction.nonce === nonce)
   }
 
-  /**
-   * Removes every transaction for which `isDead` returns true, meaning that no block can ever
-   * include it. Before rules 8, it also removes each light node's registration whose leave is missing. A sender that
-   * is still online sends both again.
-   */
+  /** Removes every transaction for which `isDead` returns true, meaning that no block can ever include it. */
   prune(isDead: (transaction: Transaction) => boolean): void {
-    for (const entry of [...this.#byId.values()])
-      if (isDead(entry.transaction) || (!this.features.markedRegistration && this.#lacksLeave(entry)))
-        this.remove(entry.id)
+    for (const { id, transaction } of [...this.#byId.values()])
+      if (isDead(transaction) || this.#isLone(transaction)) this.remove(id)
   }
 
-  #lacksLeave({ sender, transaction }: MempoolEntry): boolean {
-    return isLightRegistration(transaction) && !this.#entriesOf(sender).some(each => isImmediateLeave(each.transaction))
+  #isLone(transaction: Transaction): boolean {
+    return !this.features.markedRegistration && isLoneRegistration(transaction, () => this.of(transaction.sender))
   }
 
   /**
