@@ -57,7 +57,7 @@ const SHARED_TYPES = [
   '^src/shared/social/(alliances|conflicts|memes|persuasion|standings)[.]ts$'
 ]
 /** The characters of the bots and the faces of a room's members, which the page, the node and the simulator share. */
-const CAST = '^src/shared/social/(practiceNodes|faces)[.]ts$'
+const CAST = '^src/shared/social/(bots|faces)[.]ts$'
 /** The index of a list of agents, which the page and the node share. */
 const AGENT_LOOKUP = '^src/shared/views/agentLookup[.]ts$'
 /** The schemas of a class's messages, which the page and the host share, and their library. */

@@ -14,7 +14,7 @@ import type {
   TransactionStatus
 } from '#shared/chain/lookups'
 import type { MemeView } from '#shared/social/memes'
-import type { PracticeNodesView } from '#shared/social/practiceNodes'
+import type { PracticeNodesView } from '#shared/social/bots'
 import type { SpaceView } from '#shared/space'
 import type { Hex } from '#shared/hex'
 import type { AgentView } from '#shared/views/agents'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { CHAOS_ROOM } from '#shared/social/practiceNodes'
+import { CHAOS_ROOM } from '#shared/social/bots'
 import { toHex } from '#core/encoding/bytes'
 import { decodeGenesis, genesisState } from '#core/chain/genesis'
 import { encode } from '#core/encoding/codec'

@@ -2,7 +2,7 @@
  * Builds the genesis of the network that a server creates on its first start, with the server as
  * the only validator.
  */
-import { CHAOS_ROOM } from '#shared/social/practiceNodes'
+import { CHAOS_ROOM } from '#shared/social/bots'
 import { fromHex, toHex } from '#core/encoding/bytes'
 import { MEMBERSHIP_INVITED, MEMBERSHIP_OPEN, MEMBERSHIP_SPACE, MEMBERSHIP_STAKE } from '#core/consensus/validatorSet'
 import { DAY_MS } from '#core/families/midnight/parameters'

@@ -1,5 +1,5 @@
 /** Builds the genesis of a browser testnet, whether it is stored or only lasts for an application's trial. */
-import { CHAOS_ROOM } from '#shared/social/practiceNodes'
+import { CHAOS_ROOM } from '#shared/social/bots'
 import { TESTNET_HEARTBEAT_TTL } from '#shared/testnet'
 import type { TestnetChoice, TrialNode } from '#shared/testnet'
 import { createGenesis, LEGACY_PARAMETERS, playgroundConfig } from '#core/chain/genesis'

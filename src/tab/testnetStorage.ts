@@ -4,7 +4,7 @@
  */
 import { CONFLICT_RULES } from '#shared/views/room'
 import { FACE_SHAPES, faceOf } from '#shared/social/faces'
-import { practiceNodeName } from '#shared/social/practiceNodes'
+import { practiceNodeName } from '#shared/social/bots'
 import { MAX_TESTNET_WORKERS } from '#shared/testnet'
 import type { CreatedTestnet, TestnetChoice, TestnetMember } from '#shared/testnet'
 import { publicKeyOf } from '#core/crypto/ed25519'

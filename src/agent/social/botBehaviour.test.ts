@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { CAST } from '#shared/social/practiceNodes'
-import type { CastMember } from '#shared/social/practiceNodes'
+import { CAST } from '#shared/social/bots'
+import type { CastMember } from '#shared/social/bots'
 import { botActions, objectionTo } from './botBehaviour'
 import type { BotSituation } from './botBehaviour'
 import { alliance, backing, moment, otherAgent, seenMeme } from './testing/moments'

@@ -7,7 +7,7 @@
  */
 import type { TransactionIntent } from '#shared/api'
 import type { MemeDraft, ReactionName } from '#shared/social/memes'
-import type { CastMember } from '#shared/social/practiceNodes'
+import type { CastMember } from '#shared/social/bots'
 import { MAX_ENDORSEMENTS_PER_LENDER } from '#core/limits'
 import { termsFor } from '../allies'
 import { DEFAULT_CONFIG } from '../config/config'

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { SeenConflict } from '#shared/social/conflicts'
-import { CAST } from '#shared/social/practiceNodes'
+import { CAST } from '#shared/social/bots'
 import { personalityOf } from '#core/social/personalities'
 import { DEFAULT_CONFIG } from '../config/config'
 import { opinionIntents, opinionOn } from './conflictOpinion'

@@ -5,7 +5,7 @@
 import type { SocialView } from '#shared/social/alliances'
 import type { PersuasionView } from '#shared/social/persuasion'
 import { DISTINCT_FACES, faceFinder } from '#shared/social/faces'
-import { castMemberOf, type CastMember } from '#shared/social/practiceNodes'
+import { castMemberOf, type CastMember } from '#shared/social/bots'
 import type { Hex } from '#shared/hex'
 import type { OwnTransaction } from '#shared/chain/lookups'
 import type { AgentRunView, AgentView } from '#shared/views/agents'

@@ -9,7 +9,7 @@
   import { watchServerTrouble } from '../room/connection/serverTrouble.svelte'
   import { watchServerLink } from '../room/connection/watchServerLink'
   import { watchGoals } from '../room/goals/reachedGoals.svelte'
-  import { quietenBotsInClass, resumePracticeNodes } from '../room/live/practiceNodes.svelte'
+  import { quietenBotsInClass, resumePracticeNodes } from '../room/live/bots.svelte'
   import OutcomeAnnouncer from '../room/transactions/OutcomeAnnouncer.svelte'
   import { standInForClosedTabs } from '../session/node/standIns'
   import { useApp } from '../session/appContext'

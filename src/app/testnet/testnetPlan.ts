@@ -4,7 +4,7 @@
  */
 import { PRESETS, type PresetName } from '#agent/config/presets'
 import { CONFLICT_RULES } from '#shared/views/room'
-import { CAST } from '#shared/social/practiceNodes'
+import { CAST } from '#shared/social/bots'
 import { MAX_TESTNET_WORKERS, type TestnetChoice, type TestnetMember } from '#shared/testnet'
 import type { Hex } from '#shared/hex'
 import { loadFields } from '../session/browserStorage'

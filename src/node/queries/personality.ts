@@ -1,5 +1,5 @@
 /** Resolves what an agent has declared in its on-chain record: its personality, and whether it is a bot. */
-import { castMemberOf } from '#shared/social/practiceNodes'
+import { castMemberOf } from '#shared/social/bots'
 import { taggedHash } from '#core/crypto/hash'
 import { equalBytes } from '#core/encoding/bytes'
 import { nameFromBytes } from '#core/names'

@@ -1,7 +1,7 @@
 /** Reads from the chain what a bot needs to know about its room, including how it has been treated. */
 import type { BotSituation } from '#agent/social/botBehaviour'
 import type { SocialMoment } from '#agent/social/view'
-import type { CastMember } from '#shared/social/practiceNodes'
+import type { CastMember } from '#shared/social/bots'
 import { equalBytes, fromHex, toHex } from '#core/encoding/bytes'
 import { ALLIANCE_ACTIVE, ALLIANCE_BROKEN, ALLIANCE_LAPSED } from '#core/schema'
 import type { AgentRecord } from '#core/schema'

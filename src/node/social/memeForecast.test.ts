@@ -5,7 +5,7 @@
 import { describe, expect, it } from 'vitest'
 import { DEFAULT_CONFIG } from '#agent/config/config'
 import type { MemeDraft, MemeForecast } from '#shared/social/memes'
-import { CAST } from '#shared/social/practiceNodes'
+import { CAST } from '#shared/social/bots'
 import { equalBytes } from '#core/encoding/bytes'
 import { VERDICT_APPROVE } from '#core/schema'
 import { recentMemes } from '#core/state/memes'

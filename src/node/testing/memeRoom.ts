@@ -1,7 +1,7 @@
 /** A room of real nodes with 2 s blocks, for tests of memes. Node 0 is the founder. */
 import type { ProducerConfig } from '#agent/config/config'
 import type { TransactionIntent } from '#shared/api'
-import { castMemberOf } from '#shared/social/practiceNodes'
+import { castMemberOf } from '#shared/social/bots'
 import { playgroundConfig } from '#core/chain/genesis'
 import { toHex } from '#core/encoding/bytes'
 import { chaos } from '#core/families/chaos/rules'

@@ -6,7 +6,7 @@
 import type { AgentProgram } from '#agent/config/config'
 import { parseConfig } from '#agent/config/toml'
 import type { EntryProblem, RoomResult, SharedRoomResult } from '#shared/contest/contest'
-import { CAST, CHAOS_ROOM } from '#shared/social/practiceNodes'
+import { CAST, CHAOS_ROOM } from '#shared/social/bots'
 import { DEFAULT_SLOT_MS } from '#core/families/midnight/parameters'
 import { MODE_BACKED } from '#core/families/midnight/rules'
 import { defaultPersonality } from '#core/social/personalities'

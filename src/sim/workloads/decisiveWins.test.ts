@@ -5,7 +5,7 @@
 import { setImmediate } from 'node:timers/promises'
 import { expect, it } from 'vitest'
 import type { TransactionIntent } from '#shared/api'
-import { CAST } from '#shared/social/practiceNodes'
+import { CAST } from '#shared/social/bots'
 import { toHex } from '#core/encoding/bytes'
 import { finalChain } from '#node/queries/findBlock'
 import { OwnAgent } from '#node/runtime/agent/ownAgent'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { CAST } from '#shared/social/practiceNodes'
+  import { CAST } from '#shared/social/bots'
   import { allianceText } from '../../i18n/social/alliances'
   import { liveText } from '../../i18n/room/live'
   import { ExtraNodes } from '../../session/node/extraNodes.svelte'

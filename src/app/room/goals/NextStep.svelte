@@ -2,7 +2,7 @@
   import { goalText as text } from '../../i18n/room/goals'
   import { useApp } from '../../session/appContext'
   import { blockHref } from '../../session/navigation/routes'
-  import { practiceRequest } from '../live/practiceNodes.svelte'
+  import { practiceRequest } from '../live/bots.svelte'
   import { goalFacts } from './goalFacts'
   import { nextStep } from './goals'
   import { goalsIn } from './backedGoals'

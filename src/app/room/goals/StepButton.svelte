@@ -5,7 +5,7 @@
   import { useApp } from '../../session/appContext'
   import CopyButton from '../../ui/CopyButton.svelte'
   import CompanyChaosButton from '../live/CompanyChaosButton.svelte'
-  import { addPracticeNodes } from '../live/practiceNodes.svelte'
+  import { addPracticeNodes } from '../live/bots.svelte'
   import { leaderCut } from './leaderCut.svelte'
   import { reachedGoals } from './reachedGoals.svelte'
   import type { StepAction } from './step'

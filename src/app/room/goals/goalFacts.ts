@@ -1,7 +1,7 @@
 import type { Session } from '../../session/session.svelte'
 import { openClass } from '../../session/openClass.svelte'
 import { openAlliancesWith } from '../live/ownAlliances'
-import { companyOf } from '../live/practiceNodes.svelte'
+import { companyOf } from '../live/bots.svelte'
 import type { GoalFacts } from './goals'
 import { leaderCut } from './leaderCut.svelte'
 import { reachedGoals } from './reachedGoals.svelte'

@@ -1,7 +1,7 @@
 /** Orders the goals, describes each for the current room, and picks the user's next step. */
 import type { Hex } from '#shared/hex'
 import type { DecisiveWin, JudgedBlockView } from '#shared/social/persuasion'
-import { castMemberOf } from '#shared/social/practiceNodes'
+import { castMemberOf } from '#shared/social/bots'
 import type { GoalsView } from '#shared/social/standings'
 import type { AgentView } from '#shared/views/agents'
 import type { LentWin } from '#shared/views/backing'

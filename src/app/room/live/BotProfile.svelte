@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { CastMember } from '#shared/social/practiceNodes'
+  import type { CastMember } from '#shared/social/bots'
   import type { Hex } from '#shared/hex'
   import { persuasionText } from '../../i18n/social/persuasion'
   import { storyText } from '../../i18n/room/roomStory'

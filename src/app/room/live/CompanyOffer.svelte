@@ -3,7 +3,7 @@
   import { goalFacts } from '../goals/goalFacts'
   import { goalStep } from '../goals/goals'
   import StepButton from '../goals/StepButton.svelte'
-  import { practiceRequest } from './practiceNodes.svelte'
+  import { practiceRequest } from './bots.svelte'
 
   /** Offers bots on a screen other than Live while the room is too small, and reports their arrival. */
   const { session } = useApp()

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { FACE_SHAPES, facesOf } from '#shared/social/faces'
-import { CAST } from '#shared/social/practiceNodes'
+import { CAST } from '#shared/social/bots'
 import { avatarAt, avatarNamed, simulatedAvatarAt, AVATARS, UNKNOWN_AVATAR } from './avatars'
 import { OUTLINES } from './outlines'
 

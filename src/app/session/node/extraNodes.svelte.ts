@@ -7,7 +7,7 @@ import type { NodeApi, StartOptions } from '#shared/api'
 import type { ApiResult } from '#shared/apiResult'
 import type { Backend, Connection } from '#shared/workers/client'
 import { messageOf } from '#shared/text/errorMessage'
-import { castMemberOf } from '#shared/social/practiceNodes'
+import { castMemberOf } from '#shared/social/bots'
 import { NodeState } from '../nodeState.svelte'
 
 /**

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { CAST } from '#shared/social/practiceNodes'
+import { CAST } from '#shared/social/bots'
 import { evaluateBlock, MAX_TASTE_SLOTS, NEUTRAL_FACTS } from '#core/social/blockEvaluation'
 import { PERSONALITIES, personalityOf } from '#core/social/personalities'
 import type { Personality } from '#core/social/personalities'

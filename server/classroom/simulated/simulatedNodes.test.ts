@@ -6,7 +6,7 @@ import { beforeEach, describe, expect, it, vi } from 'vitest'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'
 import { fakeStatus } from '../../testing/fakeNode'
 import { RETAINED_BLOCKS } from './departedStudents'
-import { ServerStudentPool } from './studentPool'
+import { ServerStudentPool } from './simulatedNodes'
 
 const STORED = ['1', '2'].map(digit => digit.repeat(64))
 const ROOM = { ...fakeStatus.room, authority: { mine: true }, carriesOn: true, recovery: 'anchored' }

@@ -1,6 +1,6 @@
 /** Starts practice nodes on the server or, in a room without a server, in this tab. */
 import { untrack } from 'svelte'
-import { practiceNodeName, type PracticeNodesView } from '#shared/social/practiceNodes'
+import { practiceNodeName, type PracticeNodesView } from '#shared/social/bots'
 import type { Status } from '#shared/views/status'
 import { companyText } from '../../i18n/room/company'
 import { liveText } from '../../i18n/room/live'

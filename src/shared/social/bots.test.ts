@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { checkPersonality } from '#core/social/personalities'
-import { CAST, castMemberOf, practiceNodeName } from './practiceNodes'
+import { CAST, castMemberOf, practiceNodeName } from './bots'
 
 it('gives each bot a valid personality of its own type', () => {
   expect(CAST.map(({ personality }) => checkPersonality(personality))).toEqual([null, null, null])

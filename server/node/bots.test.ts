@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { fakeStatus } from '../testing/fakeNode'
-import { PRACTICE_LINGER_MS, PracticeNodes } from './practiceNodes'
+import { PRACTICE_LINGER_MS, PracticeNodes } from './bots'
 
 let running, visitors, unidentified, programs, departed, status, obstacle, isClassRunning, practice, started
 

@@ -9,10 +9,10 @@ import type { ApiFailure, ApiResult } from '#shared/apiResult'
 import type { Hex } from '#shared/hex'
 import { AgentLookup } from '#shared/views/agentLookup'
 import type { AgentView } from '#shared/views/agents'
-import { practiceNodeName } from '#shared/social/practiceNodes'
-import type { PracticeNodesView } from '#shared/social/practiceNodes'
+import { practiceNodeName } from '#shared/social/bots'
+import type { PracticeNodesView } from '#shared/social/bots'
 import { AwakeClock } from '#node/awakeClock'
-import type { ServerStudentPool } from '../classroom/simulated/studentPool'
+import type { ServerStudentPool } from '../classroom/simulated/simulatedNodes'
 import type { ServerNode } from './serverNode'
 
 /**
