@@ -22,7 +22,7 @@ const PHONE = { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch:
 const visit = withoutServer()
 const card = (page: Page) => page.getByRole('region', { name: 'Next step' })
 
-async function addPracticeNodes(page: Page, label: string): Promise<void> {
+async function addBots(page: Page, label: string): Promise<void> {
   await card(page).getByRole('button', { name: label, exact: true }).click()
   await card(page).getByText('You vote now.').waitFor()
 }
@@ -58,7 +58,7 @@ it('gives a phone a vote, and keeps the room running after a crash, for the next
       const { networkId } = await room()
       const phone = await takePart(PHONE)
       await phone.getByRole('button', { name: /^Lighthouse, online.*, the server$/ }).waitFor()
-      await addPracticeNodes(phone, 'Add bots and vote')
+      await addBots(phone, 'Add bots and vote')
       expect(await phone.getByRole('button', { name: /, bot$/ }).count()).toBe(2)
       await phone.reload()
       await keepsVoting(phone)
@@ -116,11 +116,11 @@ it('resumes by itself after the server is interrupted or killed, and offers only
     () => [page],
     () => server.output(),
     async () => {
-      await addPracticeNodes(page, 'Add bots and vote')
+      await addBots(page, 'Add bots and vote')
       await keepsVoting(page)
       await restart('SIGINT', [])
       await card(page).getByText('Your bots left when the server restarted').waitFor()
-      await addPracticeNodes(page, 'Add bots and vote')
+      await addBots(page, 'Add bots and vote')
       await keepsVoting(page)
       // The flag must not stop the server from recalling the nodes that hold half of the votes.
       await restart('SIGKILL', ['--no-practice-nodes'])
@@ -141,7 +141,7 @@ it('runs the practice nodes in the tab on a static host, and after a reload rest
       const page = await openPage(context, url)
       pages.push(page)
       await page.getByRole('button', { name: 'Take part' }).click()
-      await addPracticeNodes(page, 'Add bots')
+      await addBots(page, 'Add bots')
       expect(await page.getByRole('button', { name: /, bot$/ }).count()).toBe(3)
       await page.reload()
       await keepsVoting(page)

@@ -25,7 +25,7 @@ import { addAppFiles } from './apps/appOption'
 import { HostedApps } from './apps/hostedApps'
 import { ClassFile } from './classroom/classFile'
 import { ClassService } from './classroom/classService'
-import { ServerStudentPool } from './classroom/simulated/simulatedNodes'
+import { ServerSimulatedNodes } from './classroom/simulated/simulatedNodes'
 import { ClassAccess } from './http/classAccess'
 import { FrontServer } from './http/frontServer'
 import { createHttpApi } from './http/httpApi'
@@ -34,7 +34,7 @@ import { createMetrics } from './http/metrics'
 import { classControls } from './node/forcedRestart'
 import { refuseLostDatabase } from './node/lostDatabase'
 import { nextRoomOptions, resumedRoomOptions, retireRoom, sameRulesOptions } from './node/newRoom'
-import { PracticeNodes } from './node/bots'
+import { ServerBots } from './node/bots'
 import { localMultiaddr } from './node/publicMultiaddrs'
 import type { ServerNode } from './node/serverNode'
 import type { StopCause } from './cli/process/shutdown'
@@ -110,8 +110,8 @@ export async function startServer(
     () => gate.traffic()
   )
   let secret: string | null = null
-  let students: ServerStudentPool | null = null
-  let practice: PracticeNodes | null = null
+  let students: ServerSimulatedNodes | null = null
+  let practice: ServerBots | null = null
   let endSupervision: (() => void) | null = null
   let servedOptions = options
   /**
@@ -132,7 +132,7 @@ export async function startServer(
     })
   }
   const startStudents = (room: OpenedNode, isClassRunning: () => boolean): void => {
-    students = new ServerStudentPool({
+    students = new ServerSimulatedNodes({
       node: room.node,
       folder: simulatedDirectory(options.dataDirectory, room.node.networkId),
       relay: localMultiaddr(options.host, port),
@@ -142,7 +142,7 @@ export async function startServer(
     })
     const hasBrowser = (): boolean => gate.hasBrowser
     if (options.practiceNodes)
-      practice = new PracticeNodes({ node: room.node, pool: students, isClassRunning, hasBrowser })
+      practice = new ServerBots({ node: room.node, pool: students, isClassRunning, hasBrowser })
   }
   const closeRoom = async (cause?: StopCause): Promise<void> => {
     const previous = opened

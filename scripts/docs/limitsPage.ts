@@ -139,7 +139,7 @@ const SECTIONS: readonly Section[] = [
       'server/http/frontServer.ts MAX_CONNECTIONS MAX_URL_LENGTH HEADERS_TIMEOUT_MS',
       'server/http/relayGate.ts RELAY_LIMITS.maxSockets RELAY_LIMITS.bytesPerSecond RELAY_LIMITS.burstBytes RELAY_LIMITS.idleTimeoutMs',
       'server/http/httpApi.ts MAX_TICK_AGE_MS',
-      'server/node/bots.ts MAX_PRACTICE_NODES PRACTICE_LINGER_MS',
+      'server/node/bots.ts MAX_SERVER_BOTS BOT_LINGER_MS',
       'server/http/eventStreams.ts MAX_BLOCK_STREAMS MAX_STATUS_STREAMS',
       'src/node/runtime/lookups/finalIndex.ts MAX_INDEXED_BLOCKS MAX_INDEXED_TRANSACTIONS',
       'src/node/runtime/lookups/transactionTracker.ts MAX_REMEMBERED_DROPS',

@@ -5,7 +5,7 @@ import type { IceServer } from '#shared/iceServers'
 import type { AppCommandRoute } from '../apps/appCommandRoute'
 import type { HostedApps } from '../apps/hostedApps'
 import type { ClassService } from '../classroom/classService'
-import type { PracticeNodes } from '../node/bots'
+import type { ServerBots } from '../node/bots'
 import type { ServerNode } from '../node/serverNode'
 import { readOpenApi } from '../openApiFile'
 import type { ApiResponses } from './apiTypes'
@@ -41,7 +41,7 @@ export interface HttpApiInit {
   /** Returns the STUN and TURN servers, with current credentials. If omitted, there are none. */
   iceServers?: () => IceServer[]
   /** If omitted or null, the server runs no practice nodes. */
-  practice?: () => PracticeNodes | null
+  practice?: () => ServerBots | null
 }
 
 const API_PATHS = [...new Set(ENDPOINTS.map(({ path }) => path))].filter(path => path.startsWith('/api/'))

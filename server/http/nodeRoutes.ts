@@ -6,8 +6,8 @@ import type { IceServer } from '#shared/iceServers'
 import type { ListName } from '#shared/views/lists'
 import { UNKNOWN_APP } from '../apps/hostedApps'
 import type { HostedApps } from '../apps/hostedApps'
-import { PRACTICE_DISABLED } from '../node/bots'
-import type { PracticeNodes } from '../node/bots'
+import { BOTS_DISABLED } from '../node/bots'
+import type { ServerBots } from '../node/bots'
 import type { ServerNode } from '../node/serverNode'
 import type { ApiResponses } from './apiTypes'
 import { streamBlocks } from './blockStream'
@@ -66,7 +66,7 @@ const BAD_BLOCK_ID = refuse(
 
 export function createNodeRoutes(
   iceServers: () => IceServer[],
-  practice: () => PracticeNodes | null,
+  practice: () => ServerBots | null,
   apps: HostedApps | undefined
 ): { [Id in NodeOperation]: Route<Id> } {
   const blockStreams = new EventStreams(MAX_BLOCK_STREAMS)
@@ -102,7 +102,7 @@ export function createNodeRoutes(
     getProof: proofFile,
     getWitness: witnessRoute(),
     getBootstrap: context => bootstrap(context, iceServers(), practice()?.isAvailable === true),
-    addPracticeNodes: () => practice()?.request() ?? PRACTICE_DISABLED
+    addPracticeNodes: () => practice()?.request() ?? BOTS_DISABLED
   }
 }
 

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { fakeStatus } from '../testing/fakeNode'
-import { PRACTICE_LINGER_MS, PracticeNodes } from './bots'
+import { BOT_LINGER_MS, ServerBots } from './bots'
 
 let running, visitors, unidentified, programs, departed, status, obstacle, isClassRunning, practice, started
 
@@ -16,7 +16,7 @@ beforeEach(() => {
   obstacle = null
   isClassRunning = false
   const validator = online => publicKey => ({ publicKey, validator: true, online, status: 'active' })
-  practice = new PracticeNodes({
+  practice = new ServerBots({
     node: {
       status: () => status,
       slices: () => ({
@@ -32,9 +32,9 @@ beforeEach(() => {
       get obstacle() {
         return obstacle
       },
-      addPracticeNode: name => (started++, running.add(name), name),
+      addBot: name => (started++, running.add(name), name),
       isRunning: key => running.has(key),
-      removePracticeNode: key => (running.delete(key), departed.push(key))
+      removeBot: key => (running.delete(key), departed.push(key))
     },
     isClassRunning: () => isClassRunning,
     hasBrowser: () => visitors.length > 0 || unidentified.length > 0
@@ -78,7 +78,7 @@ it('keeps the nodes through a reload, and removes them once no visitor has come 
   practice.request()
   for (const present of [[], ['visitor'], []]) {
     visitors = present
-    vi.advanceTimersByTime(PRACTICE_LINGER_MS - 2000)
+    vi.advanceTimersByTime(BOT_LINGER_MS - 2000)
     expect(running.size).toBe(2)
   }
   vi.advanceTimersByTime(2000)
@@ -90,7 +90,7 @@ it('does not keep the nodes for another server or an agent, unless it repeats th
   programs = ['agent']
   for (let i = 0; i < 3; i++) {
     practice.request()
-    vi.advanceTimersByTime(PRACTICE_LINGER_MS - 2000)
+    vi.advanceTimersByTime(BOT_LINGER_MS - 2000)
     expect([running.size, started]).toEqual([2, 2])
   }
   vi.advanceTimersByTime(2000)
@@ -104,7 +104,7 @@ it.each([
   practice.request()
   visitors = []
   status[field] = value
-  vi.advanceTimersByTime(2 * PRACTICE_LINGER_MS)
+  vi.advanceTimersByTime(2 * BOT_LINGER_MS)
   expect(running.size).toBe(2)
   status[field] = null
   vi.advanceTimersByTime(1000)
@@ -115,7 +115,7 @@ it.each([3_600_000, -3_600_000])('keeps the nodes for the usual time when the cl
   practice.request()
   visitors = []
   vi.setSystemTime(Date.now() + ms)
-  vi.advanceTimersByTime(PRACTICE_LINGER_MS - 5000)
+  vi.advanceTimersByTime(BOT_LINGER_MS - 5000)
   expect(running.size).toBe(2)
   vi.advanceTimersByTime(10_000)
   expect(running.size).toBe(0)

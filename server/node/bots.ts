@@ -9,25 +9,25 @@ import type { ApiFailure, ApiResult } from '#shared/apiResult'
 import type { Hex } from '#shared/hex'
 import { AgentLookup } from '#shared/views/agentLookup'
 import type { AgentView } from '#shared/views/agents'
-import { practiceNodeName } from '#shared/social/bots'
+import { botName } from '#shared/social/bots'
 import type { PracticeNodesView } from '#shared/social/bots'
 import { AwakeClock } from '#node/awakeClock'
-import type { ServerStudentPool } from '../classroom/simulated/simulatedNodes'
+import type { ServerSimulatedNodes } from '../classroom/simulated/simulatedNodes'
 import type { ServerNode } from './serverNode'
 
 /**
  * The most practice nodes that a server runs. With the server and one visitor they make the
  * smallest validator set.
  */
-const MAX_PRACTICE_NODES = 2
+const MAX_SERVER_BOTS = 2
 /** How long practice nodes stay after the last browser has gone, which covers a reload. */
-export const PRACTICE_LINGER_MS = 60_000
+export const BOT_LINGER_MS = 60_000
 /** How often the server checks whether the room still needs its practice nodes. */
 const WATCH_MS = 1000
 
 const refusal = (code: string, message: string): ApiFailure => ({ ok: false, code, message })
 
-export const PRACTICE_DISABLED = refusal(
+export const BOTS_DISABLED = refusal(
   'practice-disabled',
   'This server does not run bots. Invite someone, or open more tabs.'
 )
@@ -38,15 +38,15 @@ const UNSUITABLE_ROOM = refusal(
 )
 const ROOM_PAUSED = refusal('room-paused', 'The room is paused, so no node can join. Try again when it has resumed.')
 
-interface PracticeInit {
+interface ServerBotsInit {
   node: Pick<ServerNode, 'slices' | 'status'>
-  pool: Pick<ServerStudentPool, 'obstacle' | 'addPracticeNode' | 'isRunning' | 'removePracticeNode'>
+  pool: Pick<ServerSimulatedNodes, 'obstacle' | 'addBot' | 'isRunning' | 'removeBot'>
   isClassRunning: () => boolean
   /** Only a page keeps the nodes running. Other servers, agents and miners may never disconnect. */
   hasBrowser: () => boolean
 }
 
-export class PracticeNodes {
+export class ServerBots {
   /** The key of each running node, by its name. */
   readonly #keys = new Map<string, Hex>()
   readonly #agents = new AgentLookup<AgentView>()
@@ -57,7 +57,7 @@ export class PracticeNodes {
   #visitedAt = 0
   readonly #timer = setInterval(() => this.#watch(), WATCH_MS)
 
-  constructor(private readonly init: PracticeInit) {}
+  constructor(private readonly init: ServerBotsInit) {}
 
   /** Whether the room's rules and this server's recovery mode allow practice nodes. */
   get isAvailable(): boolean {
@@ -76,7 +76,7 @@ export class PracticeNodes {
     this.#forgetStopped()
     if (this.#hasVisitor() && !this.#hasEnoughValidators()) {
       this.#visitedAt = this.#awake.read(Date.now())
-      for (let number = 1; number <= MAX_PRACTICE_NODES; number++) this.#start(practiceNodeName(number))
+      for (let number = 1; number <= MAX_SERVER_BOTS; number++) this.#start(botName(number))
     }
     return { ok: true, value: { running: this.#keys.size } }
   }
@@ -87,7 +87,7 @@ export class PracticeNodes {
   }
 
   #start(name: string): void {
-    const publicKey = this.#keys.get(name) ?? this.init.pool.addPracticeNode(name)
+    const publicKey = this.#keys.get(name) ?? this.init.pool.addBot(name)
     if (publicKey !== null) this.#keys.set(name, publicKey)
   }
 
@@ -99,14 +99,14 @@ export class PracticeNodes {
     // A room that finalises nothing cannot replace them, and may need their votes to resume.
     const { paused, stalledSince } = this.init.node.status()
     if (paused !== null || stalledSince !== null) return
-    if (now - this.#visitedAt >= PRACTICE_LINGER_MS || this.init.isClassRunning()) this.#remove(this.#keys.size)
+    if (now - this.#visitedAt >= BOT_LINGER_MS || this.init.isClassRunning()) this.#remove(this.#keys.size)
     // One at a time, so that the others always have a quorum and the room needs no checkpoint.
     else if (this.#hasEnoughValidators() && !this.#isLastRemovalPending()) this.#remove(1)
   }
 
   #remove(count: number): void {
     for (const [name, publicKey] of [...this.#keys].slice(-count)) {
-      this.init.pool.removePracticeNode(publicKey)
+      this.init.pool.removeBot(publicKey)
       this.#keys.delete(name)
       this.#lastRemoved = publicKey
     }

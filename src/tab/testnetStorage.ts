@@ -4,7 +4,7 @@
  */
 import { CONFLICT_RULES } from '#shared/views/room'
 import { FACE_SHAPES, faceOf } from '#shared/social/faces'
-import { practiceNodeName } from '#shared/social/bots'
+import { botName } from '#shared/social/bots'
 import { MAX_TESTNET_WORKERS } from '#shared/testnet'
 import type { CreatedTestnet, TestnetChoice, TestnetMember } from '#shared/testnet'
 import { publicKeyOf } from '#core/crypto/ed25519'
@@ -40,7 +40,7 @@ export async function createTestnet(
     throw new StartFailure('bad-config', `Disputes cannot be decided by “${conflicts}”. Choose another rule.`)
   const identities = [createIdentity(name)]
   while (identities.length < size)
-    identities.push(hasBots ? createIdentity(practiceNodeName(identities.length)) : identityUnlike(identities))
+    identities.push(hasBots ? createIdentity(botName(identities.length)) : identityUnlike(identities))
   const salt = crypto.getRandomValues(new Uint8Array(32))
   const genesis = testnetGenesis(identities, { rules, conflicts, time: Date.now(), salt })
   const networkId = toHex(networkIdOf(genesis))

@@ -6,12 +6,12 @@ import { beforeEach, describe, expect, it, vi } from 'vitest'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'
 import { fakeStatus } from '../../testing/fakeNode'
 import { RETAINED_BLOCKS } from './departedStudents'
-import { ServerStudentPool } from './simulatedNodes'
+import { ServerSimulatedNodes } from './simulatedNodes'
 
 const STORED = ['1', '2'].map(digit => digit.repeat(64))
 const ROOM = { ...fakeStatus.room, authority: { mine: true }, carriesOn: true, recovery: 'anchored' }
 
-describe('ServerStudentPool', () => {
+describe('ServerSimulatedNodes', () => {
   let folder, status, validators, threads, isSuspended
   beforeEach(async () => {
     folder = await mkdtemp(join(tmpdir(), 'quorumble-pool-'))
@@ -28,7 +28,7 @@ describe('ServerStudentPool', () => {
   })
 
   const open = () =>
-    new ServerStudentPool({
+    new ServerSimulatedNodes({
       node: {
         status: () => status,
         slices: () => ({ agents: validators.map(publicKey => ({ publicKey, validator: true })) })

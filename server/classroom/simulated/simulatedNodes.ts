@@ -11,7 +11,7 @@ import type { Status } from '#shared/views/status'
 import { publicKeyOf } from '#core/crypto/ed25519'
 import { toHex } from '#core/encoding/bytes'
 import { MAX_SIMULATED_STUDENTS } from '#classHost/runtime/simulatedClass'
-import type { StudentPool } from '#classHost/runtime/simulatedClass'
+import type { SimulatedNodes } from '#classHost/runtime/simulatedClass'
 import type { ServerNode } from '../../node/serverNode'
 import type { StudentThread, StudentThreadEvents } from '../../threads/studentThread'
 import { DepartedStudents } from './departedStudents'
@@ -46,7 +46,7 @@ export interface PoolInit {
   startThread: (room: StudentRoom, events: StudentThreadEvents) => StudentThread
 }
 
-export class ServerStudentPool implements StudentPool {
+export class ServerSimulatedNodes implements SimulatedNodes {
   /** The name of each student who attends the class, in order of joining. */
   readonly #attending = new Map<Hex, string>()
   /** The thread of each student whose node runs, including those who are leaving. */
@@ -99,11 +99,11 @@ export class ServerStudentPool implements StudentPool {
   }
 
   /** @returns the node's public key, or null if the pool is full or closed */
-  addPracticeNode(name: string): Hex | null {
+  addBot(name: string): Hex | null {
     return this.#isClosed || this.#running.size >= MAX_NODES ? null : this.#startFresh('practise', name)
   }
 
-  removePracticeNode(publicKey: Hex): void {
+  removeBot(publicKey: Hex): void {
     this.#running.get(publicKey)?.post({ kind: 'leave', publicKey })
   }
 

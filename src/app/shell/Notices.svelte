@@ -9,7 +9,7 @@
   import { watchServerTrouble } from '../room/connection/serverTrouble.svelte'
   import { watchServerLink } from '../room/connection/watchServerLink'
   import { watchGoals } from '../room/goals/reachedGoals.svelte'
-  import { quietenBotsInClass, resumePracticeNodes } from '../room/live/bots.svelte'
+  import { quietenBotsInClass, resumeBots } from '../room/live/bots.svelte'
   import OutcomeAnnouncer from '../room/transactions/OutcomeAnnouncer.svelte'
   import { standInForClosedTabs } from '../session/node/standIns'
   import { useApp } from '../session/appContext'
@@ -41,7 +41,7 @@
   const isStarting = $derived(!hasSettled && isPartOfStartUp(condition.current, clock.seconds - startedAt))
   onMount(() => watchServerLink(session.tab))
   watchServerTrouble(session.tab)
-  resumePracticeNodes(session)
+  resumeBots(session)
   onMount(() => standInForClosedTabs(session))
   quietenBotsInClass(session)
   watchGoals(session)

@@ -3,7 +3,7 @@ import type { PresetName } from '#agent/config/presets'
 import type { NodeApi } from '#shared/api'
 import type { Backend, Connection } from '#shared/workers/client'
 import { messageOf } from '#shared/text/errorMessage'
-import { practiceNodeName } from '#shared/social/bots'
+import { botName } from '#shared/social/bots'
 import type { Hex } from '#shared/hex'
 import type { Status } from '#shared/views/status'
 import { testnetText } from '../i18n/node/testnet'
@@ -88,7 +88,7 @@ export class WorkerNode {
         ...testnetStartOptions(this.networkId),
         testnetWorker: this.index,
         cut,
-        ...(isBot && { isUnattended: true, name: practiceNodeName(this.index + 1) })
+        ...(isBot && { isUnattended: true, name: botName(this.index + 1) })
       })
       if (!started.ok) return this.#fail(connection, started.message)
       if (connection !== this.#connection) return

@@ -38,7 +38,7 @@ import type { ClassStorage } from './classRecord'
 import { readStudentReport } from '../studentReport'
 import { rulesChangeIntent } from './rulesChange'
 import { SimulatedClass } from './simulatedClass'
-import type { StudentPool } from './simulatedClass'
+import type { SimulatedNodes } from './simulatedClass'
 import { StudentSessions, UNKNOWN_SESSION } from './studentSessions'
 
 /**
@@ -118,7 +118,7 @@ export interface ClassInit {
    */
   next: () => Promise<string | null>
   /** Returns the runner of simulated students. A host that cannot run any omits it. */
-  simulated?: () => StudentPool | null
+  simulated?: () => SimulatedNodes | null
   /** Returns the application that the teacher shows in this room. A host that keeps none omits it. */
   shownApp?: (networkId: Hex) => ClassBoard['app']
 }

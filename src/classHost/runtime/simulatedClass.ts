@@ -1,6 +1,6 @@
 /**
  * The rules for a class's simulated students: how many there may be, when one volunteers to
- * equivocate, and when they leave. The host's `StudentPool` runs their nodes.
+ * equivocate, and when they leave. The host's `SimulatedNodes` runs their nodes.
  */
 import { keepsSeat, VOLUNTEER_BLOCKS } from '#core/classroom/hall'
 import { needsVolunteer } from '#core/classroom/readiness'
@@ -19,7 +19,7 @@ import { MAX_STUDENTS } from '../roster'
 export const MAX_SIMULATED_STUDENTS = 32
 
 /** Runs the nodes of simulated students. */
-export interface StudentPool extends Pick<SimulationView, 'failure' | 'obstacle'> {
+export interface SimulatedNodes extends Pick<SimulationView, 'failure' | 'obstacle'> {
   /** The students who have been added and not dismissed, oldest first. */
   readonly keys: readonly Hex[]
   /** Whether the students behave like bots, including those who join later. */
@@ -44,7 +44,7 @@ const BUSY = fail('busy', 'an experiment is still running, so end it first')
 
 export class SimulatedClass {
   /** @param pool returns null if the host cannot run simulated students */
-  constructor(readonly pool: () => StudentPool | null) {}
+  constructor(readonly pool: () => SimulatedNodes | null) {}
 
   #has(publicKey: Hex): boolean {
     return this.pool()?.keys.includes(publicKey) === true

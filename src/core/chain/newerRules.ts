@@ -23,10 +23,10 @@ export function newerRulesOf(genesis: Uint8Array): number | null {
 }
 
 /** The detail is a clause that names both versions. The caller adds the remedy. */
-export const newerRulesFailure = (rules: number): Failure =>
+export const newerRulesFailure = (rulesVersion: number): Failure =>
   fail(
     'newer-rules',
-    `the room uses rules ${rules}, but this version of Quorumble supports rules up to ${RULES_VERSION}`
+    `the room uses rules ${rulesVersion}, but this version of Quorumble supports rules up to ${RULES_VERSION}`
   )
 
 /** @returns `newer-rules`, with a clause as its detail, if this release lacks the family or the mode */

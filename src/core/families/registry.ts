@@ -92,9 +92,9 @@ export const needsBacking = isBacked
 export const backedConfig = (): ChainConfig => familyModule('midnight')!.defaultConfig(MODE_BACKED)
 
 /** @returns why a room with these rules cannot have the configuration, or null if it can */
-export const checkConfigRules = (config: ChainConfig, rules: number): string | null =>
-  isBacked(config) && !featuresOf(rules).backing
-    ? `backing needs a new room with rules ${FIRST_VERSION.backing}, but this room has rules ${rules}`
+export const checkConfigRules = (config: ChainConfig, rulesVersion: number): string | null =>
+  isBacked(config) && !featuresOf(rulesVersion).backing
+    ? `backing needs a new room with rules ${FIRST_VERSION.backing}, but this room has rules ${rulesVersion}`
     : null
 
 /**

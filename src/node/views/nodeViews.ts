@@ -278,15 +278,15 @@ function roomRules(core: NodeCore): RoomRules {
 const familyViewsByRules = new Map<number, RoomRules['families']>()
 
 /** Lists the families with the modes that a room can switch to under this version of the rules. */
-export function familyViews(rules: number): RoomRules['families'] {
+export function familyViews(rulesVersion: number): RoomRules['families'] {
   const views =
-    familyViewsByRules.get(rules) ??
+    familyViewsByRules.get(rulesVersion) ??
     FAMILIES.map(module => ({
       name: module.name,
-      modes: module.modes.filter((_, mode) => checkConfigRules(module.defaultConfig(mode), rules) === null),
+      modes: module.modes.filter((_, mode) => checkConfigRules(module.defaultConfig(mode), rulesVersion) === null),
       parameters: parametersOf(module, module.defaultConfig(0))
     }))
-  familyViewsByRules.set(rules, views)
+  familyViewsByRules.set(rulesVersion, views)
   return views
 }
 

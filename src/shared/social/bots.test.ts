@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { checkPersonality } from '#core/social/personalities'
-import { CAST, castMemberOf, practiceNodeName } from './bots'
+import { CAST, castMemberOf, botName } from './bots'
 
 it('gives each bot a valid personality of its own type', () => {
   expect(CAST.map(({ personality }) => checkPersonality(personality))).toEqual([null, null, null])
@@ -9,12 +9,8 @@ it('gives each bot a valid personality of its own type', () => {
 
 it('casts the named bots, their doubles and the numbered bots of earlier releases in the same order', () => {
   for (const [index, member] of CAST.entries())
-    for (const name of [
-      practiceNodeName(index + 1),
-      practiceNodeName(index + 1 + CAST.length),
-      `Practice-${index + 1}`
-    ])
+    for (const name of [botName(index + 1), botName(index + 1 + CAST.length), `Practice-${index + 1}`])
       expect(castMemberOf(name), name).toBe(member)
-  expect(new Set([1, 2, 3, 4, 5, 6, 7].map(practiceNodeName)).size).toBe(7)
+  expect(new Set([1, 2, 3, 4, 5, 6, 7].map(botName)).size).toBe(7)
   for (const name of ['', 'Abbot', 'Practice-', 'Practice-7', 'My Practice-1']) expect(castMemberOf(name)).toBeNull()
 })

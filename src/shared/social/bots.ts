@@ -106,7 +106,7 @@ export const CHAOS_ROOM = { blockIntervalMs: 2000, slotMs: 400 } as const
 const NUMBERED_NAME = /^Practice-(\d+)$/
 
 /** @param number the bot's position, counted from 1. After the cast come its doubles, such as `DivaBot-2`. */
-export function practiceNodeName(number: number): string {
+export function botName(number: number): string {
   const { name } = CAST[(number - 1) % CAST.length]!
   return number <= CAST.length ? name : `${name}-${Math.ceil(number / CAST.length)}`
 }

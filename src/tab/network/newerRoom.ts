@@ -4,12 +4,12 @@ import { RULES_VERSION } from '#core/state/version'
 import { outdatedPage } from '../startFailure'
 
 /**
- * @param rules the rules version of the room, or null if it is unknown
+ * @param rulesVersion that of the room, or null if it is unknown
  * @throws StartFailure if this page is too old for the room
  */
-export function refuseNewerRules(rules: number | null): void {
-  if (rules === null || rules <= RULES_VERSION) return
-  throw outdatedPage(`it uses rules ${rules}, and the page supports rules up to ${RULES_VERSION}`)
+export function refuseNewerRules(rulesVersion: number | null): void {
+  if (rulesVersion === null || rulesVersion <= RULES_VERSION) return
+  throw outdatedPage(`it uses rules ${rulesVersion}, and the page supports rules up to ${RULES_VERSION}`)
 }
 
 /** @throws StartFailure if the genesis has rules, a family or a mode that this page lacks */

@@ -18,7 +18,7 @@
     session.full && bot !== undefined && !session.tab.extras?.list.some(({ phase }) => phase === 'live')
   )
 
-  async function addPracticeNode() {
+  async function addBot() {
     const options = session.tab.extraNodeOptions
     if (options === null || bot === undefined) return
     isAdding = true
@@ -33,7 +33,7 @@
   <p>{reason} {mayAddNode ? text.addOrInvite : text.inviteOnly}</p>
   <p class="flow">
     {#if mayAddNode}
-      <button class="button primary" type="button" onclick={addPracticeNode} disabled={isAdding}>{text.add}</button>
+      <button class="button primary" type="button" onclick={addBot} disabled={isAdding}>{text.add}</button>
     {/if}
     <button class="button" type="button" onclick={() => (overlay.open = 'invite')}>{text.invite}</button>
   </p>

@@ -2,7 +2,7 @@
   import { goalText as text } from '../../i18n/room/goals'
   import { useApp } from '../../session/appContext'
   import { blockHref } from '../../session/navigation/routes'
-  import { practiceRequest } from '../live/bots.svelte'
+  import { botsRequest } from '../live/bots.svelte'
   import { goalFacts } from './goalFacts'
   import { nextStep } from './goals'
   import { goalsIn } from './backedGoals'
@@ -26,11 +26,11 @@
   const botStage = $derived(facts?.company?.step.kind ?? '')
   $effect(() => {
     if (botStage !== 'voting') return
-    const timer = setTimeout(() => (practiceRequest.height = null), SUCCESS_SHOWN_MS)
+    const timer = setTimeout(() => (botsRequest.height = null), SUCCESS_SHOWN_MS)
     // The request is complete. Nodes that leave later, as in a server restart, are not "joining".
     return () => {
       clearTimeout(timer)
-      practiceRequest.height = null
+      botsRequest.height = null
     }
   })
   $effect(() => leaderCut.follow(session))
@@ -55,8 +55,8 @@
       {text.count(goals.filter(goal => reachedGoals.all.includes(goal)).length, goals.length)}
     </button>
   </div>
-  {#if botStage === 'offer' && practiceRequest.failure !== null}<p class="error" role="alert">
-      {practiceRequest.failure}
+  {#if botStage === 'offer' && botsRequest.failure !== null}<p class="error" role="alert">
+      {botsRequest.failure}
     </p>{/if}
 </section>
 

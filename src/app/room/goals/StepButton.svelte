@@ -5,7 +5,7 @@
   import { useApp } from '../../session/appContext'
   import CopyButton from '../../ui/CopyButton.svelte'
   import CompanyChaosButton from '../live/CompanyChaosButton.svelte'
-  import { addPracticeNodes } from '../live/bots.svelte'
+  import { addBots } from '../live/bots.svelte'
   import { leaderCut } from './leaderCut.svelte'
   import { reachedGoals } from './reachedGoals.svelte'
   import type { StepAction } from './step'
@@ -20,7 +20,7 @@
   const { session } = useApp()
 
   function act() {
-    if (action.kind === 'addBots') void addPracticeNodes(session, action.host)
+    if (action.kind === 'addBots') void addBots(session, action.host)
     else if (action.kind === 'node') onpick?.(action.publicKey)
     else if (action.kind === 'dismiss') reachedGoals.dismissedWins.push(action.win)
     else if (action.kind === 'cutLeader') leaderCut.start()

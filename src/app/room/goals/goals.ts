@@ -14,7 +14,7 @@ import { GALLERY_HREF } from '../../session/navigation/routes'
 import { familyText } from '../../ui/familyText'
 import { FIND_ALLY_HREF } from '../alliances/links'
 import { hasBacking } from '../backing/hasBacking'
-import type { CompanyStep, PracticeHost } from '../live/companyStep'
+import type { CompanyStep, BotsHost } from '../live/companyStep'
 import { voteOutlook } from '../live/newcomerProgress'
 import { isHall } from '../live/ringLayout'
 import { adviceFor, hasOpinions } from '../live/turnSummary'
@@ -28,7 +28,7 @@ export interface GoalFacts extends FamilyFacts {
   me: AgentView | null
   agents: readonly AgentView[]
   /** What there is to offer or report about bots, in a room that is too small to vote in. */
-  company: { host: PracticeHost; step: CompanyStep } | null
+  company: { host: BotsHost; step: CompanyStep } | null
   /** The node's measurements. Null on a light node, and until they have arrived. */
   progress: GoalsView | null
   /** The user's last block that validators judged. */

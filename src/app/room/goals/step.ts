@@ -1,7 +1,7 @@
 /** The goals in their order, and the step that leads to one. */
 import type { Hex } from '#shared/hex'
 import type { DecisiveWin } from '#shared/social/persuasion'
-import type { PracticeHost } from '../live/companyStep'
+import type { BotsHost } from '../live/companyStep'
 
 export const GOALS = [
   'join',
@@ -25,7 +25,7 @@ export type StepAction =
   | { kind: 'link'; label: string; href: string }
   /** Opens a node's dialog on the Live screen. */
   | { kind: 'node'; label: string; publicKey: Hex }
-  | { kind: 'addBots'; label: string; host: PracticeHost }
+  | { kind: 'addBots'; label: string; host: BotsHost }
   /** Moves on from the report of a block that the user's move won. */
   | { kind: 'dismiss'; label: string; win: ReportedWin }
   /** Cuts off the next leader of a testnet, or ends that experiment. */

@@ -3,7 +3,7 @@
   import { goalFacts } from '../goals/goalFacts'
   import { goalStep } from '../goals/goals'
   import StepButton from '../goals/StepButton.svelte'
-  import { practiceRequest } from './bots.svelte'
+  import { botsRequest } from './bots.svelte'
 
   /** Offers bots on a screen other than Live while the room is too small, and reports their arrival. */
   const { session } = useApp()
@@ -14,5 +14,5 @@
   {@const { title, how, action } = goalStep('vote', facts)}
   <p class="small" role="status">{action || facts.company.step.kind === 'invite' ? how : title}</p>
   {#if action}<p><StepButton {action} /></p>{/if}
-  {#if practiceRequest.failure !== null}<p class="error" role="alert">{practiceRequest.failure}</p>{/if}
+  {#if botsRequest.failure !== null}<p class="error" role="alert">{botsRequest.failure}</p>{/if}
 {/if}

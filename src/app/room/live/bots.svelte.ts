@@ -1,6 +1,6 @@
 /** Starts practice nodes on the server or, in a room without a server, in this tab. */
 import { untrack } from 'svelte'
-import { practiceNodeName, type PracticeNodesView } from '#shared/social/bots'
+import { botName, type PracticeNodesView } from '#shared/social/bots'
 import type { Status } from '#shared/views/status'
 import { companyText } from '../../i18n/room/company'
 import { liveText } from '../../i18n/room/live'
@@ -10,7 +10,7 @@ import { ExtraNodes, type ExtraNode } from '../../session/node/extraNodes.svelte
 import type { Session } from '../../session/session.svelte'
 import { isCutOff } from '../nodeCondition'
 import { openClass } from '../../session/openClass.svelte'
-import { companyStep, countMembers, practiceHost, type CompanyStep, type PracticeHost } from './companyStep'
+import { companyStep, countMembers, botsHost, type CompanyStep, type BotsHost } from './companyStep'
 
 /**
  * Records the browser-only room that has practice nodes, their number and, once they have started,
@@ -21,31 +21,27 @@ const STORAGE_KEY = 'quorumble.practice'
 const REQUEST_TIMEOUT_MS = 10_000
 
 /** The user's last request. It is held here because a light node restarts to become a full node. */
-export const practiceRequest = $state<{ networkId: string; height: number | null; failure: string | null }>({
+export const botsRequest = $state<{ networkId: string; height: number | null; failure: string | null }>({
   networkId: '',
   height: null,
   failure: null
 })
 
 /** Returns where practice nodes would run, or null if this tab should not add any. */
-function practiceHostOf({ node, tab, settings }: Session): PracticeHost | null {
+function botsHostOf({ node, tab, settings }: Session): BotsHost | null {
   const { status, peers, servers } = node
   if (status === null || isCutOff(peers) || settings.isInTestnet || openClass.board?.isOver === false) return null
   const isServersRoom =
     tab.server?.networkId === status.networkId && servers.has(status.room.authority?.publicKey ?? '')
-  return practiceHost({ status, ownNetwork: tab.ownNetwork, isServersRoom })
+  return botsHost({ status, ownNetwork: tab.ownNetwork, isServersRoom })
 }
 
 /** Returns what the Live screen offers or reports about practice nodes, if anything. */
-export function companyOf(session: Session): { status: Status; host: PracticeHost; step: CompanyStep } | null {
+export function companyOf(session: Session): { status: Status; host: BotsHost; step: CompanyStep } | null {
   const { status, agents } = session.node
-  const host = practiceHostOf(session)
+  const host = botsHostOf(session)
   if (status === null || host === null) return null
-  const step = companyStep(
-    status,
-    agents,
-    practiceRequest.networkId === status.networkId ? practiceRequest.height : null
-  )
+  const step = companyStep(status, agents, botsRequest.networkId === status.networkId ? botsRequest.height : null)
   if (step?.kind === 'offer' && host === 'server' && session.tab.server?.practiceNodes !== true)
     return { status, host, step: { kind: 'invite', missing: status.registration.membersNeeded - countMembers(agents) } }
   if (step?.kind === 'offer' && loadFields(browserStorage(), STORAGE_KEY).serverRoom === status.networkId)
@@ -54,14 +50,14 @@ export function companyOf(session: Session): { status: Status; host: PracticeHos
 }
 
 /** Adds all the nodes that the room lacks, and makes this tab a full node so that it can vote. */
-export async function addPracticeNodes(session: Session, host: PracticeHost): Promise<void> {
+export async function addBots(session: Session, host: BotsHost): Promise<void> {
   const { networkId, height, role, registration } = session.node.status!
   const running = session.tab.extras?.list.filter(({ phase }) => phase === 'live').length ?? 0
   const count = Math.min(
     registration.membersNeeded - 1,
     running + registration.membersNeeded - countMembers(session.node.agents)
   )
-  Object.assign(practiceRequest, { networkId, height, failure: null })
+  Object.assign(botsRequest, { networkId, height, failure: null })
   let failure = host === 'server' ? await askServer() : null
   if (failure === null && host === 'server') saveFields(browserStorage(), STORAGE_KEY, { serverRoom: networkId })
   if (failure === null && role === 'light') await session.tab.changeRole('full')
@@ -69,7 +65,7 @@ export async function addPracticeNodes(session: Session, host: PracticeHost): Pr
     saveFields(browserStorage(), STORAGE_KEY, { networkId, count, places: [] })
     failure = await startInTab(session, count)
   }
-  if (failure !== null) Object.assign(practiceRequest, { height: null, failure })
+  if (failure !== null) Object.assign(botsRequest, { height: null, failure })
 }
 
 /** @returns the reason for a failure, or null */
@@ -99,7 +95,7 @@ async function startInTab({ tab, backend }: Session, count: number, places: stri
   if (options === null) return null
   for (const failed of extras.list.filter(({ phase }) => phase === 'failed')) await extras.remove(failed)
   for (let index = extras.list.length; index < count; index++) {
-    const added = await extras.add({ ...options, name: practiceNodeName(index + 1), place: places[index] ?? null })
+    const added = await extras.add({ ...options, name: botName(index + 1), place: places[index] ?? null })
     if (added?.phase === 'failed') return liveText.practiceFailed(added.failure)
   }
   savePlaces(
@@ -123,7 +119,7 @@ function loadSaved(): { networkId: unknown; count: number; places: string[] } {
 }
 
 /** Keeps a node that the user stops from returning after a reload. The others still return. */
-export function forgetPracticeNode(node: ExtraNode): void {
+export function forgetBot(node: ExtraNode): void {
   const { networkId, places } = loadSaved()
   savePlaces(
     networkId,
@@ -135,7 +131,7 @@ export function forgetPracticeNode(node: ExtraNode): void {
  * Restarts the practice nodes of a browser-only room after a reload, because the room may have no
  * quorum without them. Call it while a component that lives as long as the node initialises.
  */
-export function resumePracticeNodes(session: Session): void {
+export function resumeBots(session: Session): void {
   let hasRun = false
   $effect(() => {
     const { status } = session.node
@@ -149,7 +145,7 @@ export function resumePracticeNodes(session: Session): void {
   })
 }
 
-/** Keeps this tab's bots quiet during a class. Call it like `resumePracticeNodes`. */
+/** Keeps this tab's bots quiet during a class. Call it like `resumeBots`. */
 export function quietenBotsInClass({ tab }: Session): void {
   const isSociable = $derived(openClass.board?.isOver !== false)
   $effect(() => {

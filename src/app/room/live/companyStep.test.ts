@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { Status } from '#shared/views/status'
 import { FakeNetwork } from '../../testing/fakeBackend'
 import { voteText } from '../node/voteText'
-import { companyStep, practiceHost, REQUEST_BLOCKS } from './companyStep'
+import { companyStep, botsHost, REQUEST_BLOCKS } from './companyStep'
 
 const { agents, status: base } = new FakeNetwork(5).slices()
 /** The user's agent is the second. */
@@ -57,7 +57,7 @@ it.each([
   ['a stake room', { membership: 'stake' }, false, true, null]
 ])('chooses where practice nodes run in %s', (_, change, ownNetwork, isServersRoom, host) => {
   const room = { ...base.room, membership: 'open', carriesOn: true, authority: { mine: false }, ...change }
-  expect(practiceHost({ status: { ...base, room } as Status, ownNetwork, isServersRoom })).toBe(host)
+  expect(botsHost({ status: { ...base, room } as Status, ownNetwork, isServersRoom })).toBe(host)
 })
 
 it('says that one node finalises alone only if the validator set has one member', () => {

@@ -3,7 +3,7 @@ import type { AgentView } from '#shared/views/agents'
 import type { Status } from '#shared/views/status'
 
 /** Where practice nodes run. They run beside the room's authority, which can recover the room. */
-export type PracticeHost = 'server' | 'tab'
+export type BotsHost = 'server' | 'tab'
 
 export type CompanyStep =
   /** `haveBotsLeft` is set if the server ran practice nodes for this user before. */
@@ -30,7 +30,7 @@ interface HostFacts {
 }
 
 /** @returns null if practice nodes would get no vote, or could pause the room by leaving */
-export function practiceHost({ status: { room }, ownNetwork, isServersRoom }: HostFacts): PracticeHost | null {
+export function botsHost({ status: { room }, ownNetwork, isServersRoom }: HostFacts): BotsHost | null {
   if (room.membership !== 'open') return null
   if (ownNetwork) return room.authority?.mine === true ? 'tab' : null
   return isServersRoom && room.carriesOn ? 'server' : null

@@ -8,7 +8,7 @@
   import { MAX_EXTRA_NODES, ExtraNodes, type ExtraNode } from '../../session/node/extraNodes.svelte'
   import Avatar from '../../ui/avatars/Avatar.svelte'
   import Disclosure from '../../ui/Disclosure.svelte'
-  import { forgetPracticeNode } from '../live/bots.svelte'
+  import { forgetBot } from '../live/bots.svelte'
   import { fetchPresetProgram } from '../agent/presetProgram'
 
   /** Lists the bots that this tab runs in its room, and starts and stops them. */
@@ -27,7 +27,7 @@
   }
 
   function stop(node: ExtraNode) {
-    forgetPracticeNode(node)
+    forgetBot(node)
     void extras.remove(node)
   }
 
