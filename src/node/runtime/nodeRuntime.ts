@@ -6,7 +6,6 @@
 import type { MessageOf } from '#core/encoding/wire'
 import { toHex } from '#core/encoding/bytes'
 import { quorumWeight } from '#core/state/worldState'
-import { ok } from '#core/result'
 import type { Failure, Result } from '#core/result'
 import type { TransactionIntent } from '#shared/api'
 import type { SigningRequest } from '#shared/apps/outbox'
