@@ -8,6 +8,8 @@ import { fromHex } from '#core/encoding/bytes'
 import { publicKeyOf } from '#core/crypto/ed25519'
 import { decodeGenesis, isZeroKey } from '#core/chain/genesis'
 import type { Checkpoint } from '#core/light/stateHeader'
+import { fail } from '#core/result'
+import { apiFailure } from '#node/intents/rejectionMessages'
 import { NewerRulesError } from '#node/storage/restoreTree'
 import { loadChain } from '#node/storage/storedChain'
 import type { StoredChain } from '#node/storage/storedChain'
@@ -76,6 +78,10 @@ export interface OpenedNode {
   slotName: string | null
   release(): Promise<void>
 }
+
+/** Forces a restart of the room's chain, which only a full node can do. */
+export const forceRestartOf = async ({ runtime }: OpenedNode) =>
+  'forceRestart' in runtime ? runtime.forceRestart() : apiFailure(fail('light'))
 
 export interface StartListener {
   onProgress: ProgressListener
