@@ -75,13 +75,11 @@ interface Setting {
   phonesOf: () => Tab[]
   /** Returns the document in which the application runs. */
   listOn?: (phone: Tab) => View
-  /** Registers tests for the time between the server's upgrade and the pages' reload. */
-  checkOldPages?: () => void
 }
 
 /** Registers the tests. Each continues from the previous one, and only the last reloads the pages. */
 function checkUpgrade(room: { server: RunningServer }, setting: Setting): void {
-  const { phonesOf, listOn = phone => phone.app, checkOldPages } = setting
+  const { phonesOf, listOn = phone => phone.app } = setting
   const everyone = <T>(act: (phone: Tab) => Promise<T>) => Promise.all(phonesOf().map(act))
   const versions = () => everyone(async phone => (await phone.status()).version)
 
@@ -121,8 +119,6 @@ function checkUpgrade(room: { server: RunningServer }, setting: Setting): void {
     expect(new Set(await versions())).toEqual(new Set([release!.version]))
   })
 
-  checkOldPages?.()
-
   it('lets the new page deliver what the old one has stored', async () => {
     const addresses = await everyone(phone => phone.run(() => location.href))
     await stopServerAndSend()
@@ -146,21 +142,7 @@ describe.runIf(release)('an upgrade during a class, whose phones vote', () => {
     await room.everyone(({ phone }) => phone.app.waitForText(/0 final/))
   })
 
-  const checkOldPages = () =>
-    it('lets the open pages take part in a split', async () => {
-      const { teacher, projector } = room
-      await room.waitForAllVotes()
-      await teacher.click(/^Split the room/)
-      await teacher.click(/^Run it now/)
-      await room.waitForBoard('a result, and blocks in both halves', ({ experiment }) =>
-        Boolean(experiment?.hasResult && experiment.halves?.every(({ blocks }) => blocks.length > 0))
-      )
-      await teacher.click(/^Back to normal/)
-      await projector.waitForText(/Neither half finalised a block/, CLASS_MS)
-      await teacher.click(/^Done$/)
-      await room.waitForAllVotes()
-    })
-  checkUpgrade(room, { phonesOf: () => room.phones, checkOldPages })
+  checkUpgrade(room, { phonesOf: () => room.phones })
 })
 
 describe.runIf(release)('an upgrade of a room, whose phones run light nodes', () => {

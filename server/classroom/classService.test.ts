@@ -109,14 +109,7 @@ describe('/api/class', () => {
 
   it('signs the teacher’s commands with the server key, and the signature is not valid for another room', async () => {
     await post({ teacher: SECRET, do: { kind: 'begin', name: 'pause' } })
-    const { signedCommand: command, board: shown } = await get()
-    const askAsPage = async path => (await fetch(base + path, { headers: { 'quorumble-page': base } })).json()
-    expect(await askAsPage('?wall'), 'what an open page of the last release reads').toMatchObject({
-      wish: command,
-      board: { letters: expect.any(String), woundTo: shown.rewoundTo },
-      advertised: { letters: expect.any(String) }
-    })
-    expect((await askAsPage('/past'))[0].board).toMatchObject({ letters: expect.any(String), woundTo: null })
+    const { signedCommand: command } = await get()
     const [publicKey, signature] = [command.publicKey, command.signature].map(hex =>
       Uint8Array.from(Buffer.from(hex, 'hex'))
     )

@@ -21,7 +21,6 @@ import { CLASS_PATH } from '../http/endpoints'
 import type { ServerNode } from '../node/serverNode'
 import { readRequestBody } from '../http/requestBody'
 import { sendJson, sendJsonArray, sendParts } from '../http/responses'
-import { boardWithFormerNames, updateWithFormerNames } from './formerNames'
 import { isTeacher, projectorKeyOf } from './teacherSecret'
 import { updateParts } from './updateParts'
 
@@ -123,13 +122,8 @@ export class ClassService {
     const call = await readClassCall(request, path)
     const pageUrl = String(request.headers[PAGE_URL_HEADER] ?? '')
     const { body, status } = call === null ? BODY_TOO_LARGE : await this.#answerPage(call, pageUrl, node)
-    const isPage = pageUrl !== ''
-    if (call?.ask === 'past')
-      return sendJsonArray(request, response, (body as ClassFrame[]).map(isPage ? encodeForPage : encodeForProgram))
-    if (status === 200) {
-      const update = body as ClassUpdate
-      return sendParts(request, response, status, updateParts(isPage ? updateWithFormerNames(update) : update))
-    }
+    if (call?.ask === 'past') return sendJsonArray(request, response, (body as ClassFrame[]).map(encodedFrame))
+    if (status === 200) return sendParts(request, response, status, updateParts(body as ClassUpdate))
     // Close the connection after an oversized body, or its unread part would be parsed as the next
     // request.
     sendJson(request, response, status, body, call === null ? { connection: 'close' } : {})
@@ -163,18 +157,14 @@ export class ClassService {
   }
 }
 
-/** Encodes each frame of the history once, so that all responses share its bytes. */
-function frameEncoder(toJson: (frame: ClassFrame) => unknown): (frame: ClassFrame) => BodyPart {
-  const encoded = new WeakMap<ClassFrame, BodyPart>()
-  return frame => {
-    const part = encoded.get(frame) ?? new BodyPart(JSON.stringify(toJson(frame)))
-    encoded.set(frame, part)
-    return part
-  }
-}
+const encodedFrames = new WeakMap<ClassFrame, BodyPart>()
 
-const encodeForProgram = frameEncoder(frame => frame)
-const encodeForPage = frameEncoder(frame => ({ ...frame, board: boardWithFormerNames(frame.board) }))
+/** Encodes each frame of the history once, so that all responses share its bytes. */
+function encodedFrame(frame: ClassFrame): BodyPart {
+  const part = encodedFrames.get(frame) ?? new BodyPart(JSON.stringify(frame))
+  encodedFrames.set(frame, part)
+  return part
+}
 
 /**
  * Converts an HTTP request into a call to the class host.

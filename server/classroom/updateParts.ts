@@ -8,8 +8,8 @@ const membersOf = (value: object): string => JSON.stringify(value).slice(1, -1)
  * Encodes an update as JSON, cut so that what all phones get is apart from what only one gets: the
  * time, the token, and the student's own entry in an excerpt.
  */
-export function updateParts({ board, signedCommand, wish, ...own }: ClassUpdate & { wish?: unknown }): BodyPart[] {
-  const tail = [`,${membersOf({ signedCommand, wish })}`, `,${membersOf(own)}}`]
+export function updateParts({ board, signedCommand, ...own }: ClassUpdate): BodyPart[] {
+  const tail = [`,${membersOf({ signedCommand })}`, `,${membersOf(own)}}`]
   if (board?.excerpt === undefined) return [`{"board":${JSON.stringify(board)}`, ...tail].map(bodyPart)
   const { pupils, serial, at, ...shared } = board
   // No part is JSON by itself. The first opens the update and its board, and the tail closes the update.
