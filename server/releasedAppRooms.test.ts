@@ -60,6 +60,8 @@ async function joinLight(options) {
   return node
 }
 
+const topLevelFields = answer => fieldsOf(answer).filter(field => /^\.\w+$/.test(field))
+
 /** Returns the routes and fields of a released OpenAPI description that the current one lacks. */
 function lostFrom(released, current) {
   const namesOf = ({ paths, components }) => [
@@ -89,13 +91,12 @@ describe('the data of release 7d81f30b', () => {
     expect(await get('/api/apps/378d49f5718c')).toMatchObject(json('api-apps-id'))
     const { height: _height, ...launch } = json('api-channels-launch')
     expect(await get(`/api/channels/${launch.channel}`)).toMatchObject(launch)
-    const topLevel = fieldsOf(json('api-status')).filter(field => /^\.\w+$/.test(field))
-    expect(fieldsOf(await get('/api/status'))).toEqual(expect.arrayContaining(topLevel))
+    expect(fieldsOf(await get('/api/status'))).toEqual(expect.arrayContaining(topLevelFields(json('api-status'))))
     expect(lostFrom(json('openapi'), await get('/api/openapi.json'))).toEqual([])
 
     const reader = await joinLight({ join: url })
     expect(await reader.app({ channel: launch.channel, ...TALLY })).toMatchObject({ state: 42, length: 3 })
-    expect(Object.keys(reader.status())).toEqual(expect.arrayContaining(Object.keys(json('library-status-light'))))
+    expect(fieldsOf(reader.status())).toEqual(expect.arrayContaining(topLevelFields(json('library-status-light'))))
   })
 
   it('resumes the class with the student’s application on show', LONG, async () => {
