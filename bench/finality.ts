@@ -4,7 +4,6 @@
  * proposal, notarisation vote and finalisation vote. The reported ratio compares the measured time
  * with that minimum.
  */
-import { RULES_VERSION } from '#core/state/version'
 import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
 import { STANDARD } from '#sim/engine/scenario'
 import type { Scenario } from '#sim/engine/scenario'
@@ -19,7 +18,6 @@ const VIRTUAL_MS = 120_000
 
 const FAULT_FREE_SCENARIO: Omit<Scenario, 'nodes' | 'diskMs'> = {
   ...STANDARD,
-  rules: RULES_VERSION,
   recovery: 'anchored',
   seed: 1,
   byzantine: 0,

@@ -18,7 +18,6 @@ import { AGENT_LEFT, VOTE_FINALISE } from '#core/schema'
 import { newAgent } from '#core/state/agentRecord'
 import { settleAttendance } from '#core/state/attendanceUpdate'
 import { packWitness } from '#core/state/packedWitness'
-import { RULES_WITHOUT_BACKING } from '#core/state/version'
 import { makeWitness } from '#core/state/witness'
 import { headerOver } from '#core/testing/lightChain'
 import { compose, createNetwork, makeBlock, voteFor } from '#core/testing/network'
@@ -37,7 +36,7 @@ function unwrap<T>(result: Result<T>): T {
 
 /** Returns the sizes in bytes of the full and the packed reply for a block with one transfer. */
 function replySizes({ agents, voting }: (typeof ROOMS)[number]): { whole: number; packed: number } {
-  const network = createNetwork(voting, { schemaVersion: RULES_WITHOUT_BACKING })
+  const network = createNetwork(voting)
   const { genesis, networkId, rules, signers } = network
   const edit = network.tree.final.state!.edit()
   for (let i = voting; i < agents; i++) {

@@ -14,6 +14,7 @@ import { joinTab } from './support/node'
 import { consoleOf, recordConsole, showScreen } from './support/page'
 import { scanQrCode } from './support/qrScanner'
 import { startReverseProxy } from './support/reverseProxy'
+import { unpackSample } from './support/samples'
 import { startServer } from './support/server'
 import type { RunningServer, ServerOptions } from './support/server'
 import { teacherUrlOf } from './support/teacherUrl'
@@ -330,8 +331,10 @@ describe('the examples', () => {
     await says(auction, /^No server is reachable/)
   })
 
-  it('are not offered in a room of older rules, and say why they cannot run there', async () => {
-    const server = await serve({ args: ['--rules', '8'] })
+  it('are not offered in a stored room of older rules, and say why they cannot run there', async () => {
+    const folder = await unpackSample('de6050d3/server/vision.tar.gz')
+    onTestFinished(() => rmSync(folder, { recursive: true, force: true }))
+    const server = await serve({ dataDir: join(folder, 'data') })
     expect(await (await openInvitation(server)).getByText('Auction').count()).toBe(0)
     await enter(`${server.url}/examples/auction.html`, 'Ada', /rules.* 9/)
   })

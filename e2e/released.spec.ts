@@ -1,9 +1,6 @@
 /** Tests that the page can open the Chromium profiles and saved classes that releases wrote. */
-import { execFileSync } from 'node:child_process'
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
-import { tmpdir } from 'node:os'
+import { readFile, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { chromium, type BrowserContext, type Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { appIn } from './support/apps'
@@ -13,6 +10,7 @@ import { hashAt, waitForStatus } from './support/node'
 import { openPage, showScreen } from './support/page'
 import { waitForPlots } from './support/plots'
 import { withReport } from './support/report'
+import { sample, unpackSample } from './support/samples'
 import { startServer } from './support/server'
 import { startStaticServer, type StaticServer } from './support/staticServer'
 import { downloadResults, showPreparedQuestions } from './support/teacher'
@@ -21,15 +19,6 @@ import { scaleTimeout, waitFor } from './support/wait'
 /** Browser storage is tied to an origin, so the page must be served at its original address. */
 const ORIGINAL_HOST = '127.0.0.1:8320'
 const START_MS = 60_000
-
-const sample = (name: string) => fileURLToPath(new URL(`../vectors/released/${name}`, import.meta.url))
-
-/** @returns a new folder with the contents of the archive */
-async function unpack(archive: string): Promise<string> {
-  const folder = await mkdtemp(join(tmpdir(), 'quorumble-released-'))
-  execFileSync('tar', ['-xzf', '-', '--no-same-owner'], { cwd: folder, input: await readFile(sample(archive)) })
-  return folder
-}
 
 const remove = (folder: string) => rm(folder, { recursive: true, force: true, maxRetries: 5 })
 
@@ -43,9 +32,9 @@ async function openProfile(profile: string, port: number, original = ORIGINAL_HO
 
 /** Starts a release's room, and a browser with that release's profile for the address `original`. */
 async function openRoomWithProfile(release: string, room: string, profileName: string, original: string) {
-  const folder = await unpack(`${release}/server/${room}.tar.gz`)
+  const folder = await unpackSample(`${release}/server/${room}.tar.gz`)
   onTestFinished(() => remove(folder))
-  const profile = await unpack(`${release}/browser/${profileName}.tar.gz`)
+  const profile = await unpackSample(`${release}/browser/${profileName}.tar.gz`)
   onTestFinished(() => remove(profile))
   const server = await startServer({ dataDir: join(folder, 'data') })
   onTestFinished(() => server.stop())
@@ -68,7 +57,7 @@ function useProfile(release: string, reopenedAt: number): void {
 
   beforeAll(async () => {
     host = await startStaticServer('/', `const { now } = Date; Date.now = () => now() + ${reopenedAt - Date.now()}`)
-    profile = await unpack(`${release}/browser/profile-static-8320.tar.gz`)
+    profile = await unpackSample(`${release}/browser/profile-static-8320.tar.gz`)
     context = await openProfile(profile, host.port)
     page = await openPage(context, `http://${ORIGINAL_HOST}/`)
   })
@@ -317,9 +306,9 @@ describe('browser data from release b312a0f4', () => {
 
   /** Starts the room with channels, and a browser with the profile in which the library has stored its node. */
   async function openRoom() {
-    const folder = await unpack('b312a0f4/server/midnight-channels.tar.gz')
+    const folder = await unpackSample('b312a0f4/server/midnight-channels.tar.gz')
     onTestFinished(() => remove(folder))
-    const profile = await unpack('b312a0f4/browser/profile-library-8320.tar.gz')
+    const profile = await unpackSample('b312a0f4/browser/profile-library-8320.tar.gz')
     onTestFinished(() => remove(profile))
     const server = await startServer({ dataDir: join(folder, 'data') })
     onTestFinished(() => server.stop())
@@ -395,7 +384,7 @@ describe('browser data from release 3deaa5f0', () => {
 
   /** Starts the class as if it had just been taught, because a server resumes only a recent one. */
   async function resumeClass(): Promise<Classroom> {
-    const folder = await unpack('3deaa5f0/server/midnight-class-code.tar.gz')
+    const folder = await unpackSample('3deaa5f0/server/midnight-class-code.tar.gz')
     onTestFinished(() => remove(folder))
     const file = join(folder, 'data', 'class.json')
     await writeFile(file, (await readFile(file, 'utf8')).replace(/"taughtAt":\d+/, `"taughtAt":${Date.now()}`))

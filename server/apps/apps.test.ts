@@ -6,7 +6,7 @@ import { expect, it, onTestFinished, vi } from 'vitest'
 import { CREDENTIAL_HEADER, MAX_APP_BYTES, MAX_HOSTED_APPS } from '#shared/apps/apps'
 import { toHex } from '#core/encoding/bytes'
 import { signerAt } from '#core/testing/network'
-import { scratchFolder } from '../testing/released'
+import { RELEASE_DE6050D3, scratchFolder } from '../testing/released'
 import { ClassAppCommands, MAX_OFFERED_BYTES } from './classApps'
 import { serveClass } from '../testing/servedClass'
 import { HostedApps, newApp } from './hostedApps'
@@ -100,8 +100,8 @@ it('adds the file of --app once, and gives it fresh channels only when it has be
   expect(lists[2][0].launch).not.toBe(lists[0][0].launch)
 })
 
-it('refuses to show anything in a room without channels', async () => {
-  const { teacher } = await serve(scratchFolder(), '--rules', '8')
+it('refuses to show anything in a stored room without channels', async () => {
+  const { teacher } = await serve(join(RELEASE_DE6050D3.unpack('server/vision.tar.gz'), 'data'))
   expect(await teacher({ kind: 'show', id: 'pixels' })).toMatchObject({ status: 409, code: 'no-channels' })
 })
 

@@ -14,7 +14,6 @@ import { prove } from '#core/proofs/prove'
 import type { Subject } from '#core/proofs/subject'
 import { VOTE_FINALISE } from '#core/schema'
 import type { Transaction } from '#core/schema'
-import { FIRST_VERSION } from '#core/state/version'
 import { flipBits } from '#core/testing/alteredProof'
 import { forgeProof } from '#core/testing/forgedProof'
 import { addBlock, certificateFor, compose, createNetwork, makeBlock } from '#core/testing/network'
@@ -24,7 +23,7 @@ import { verifyProofFile } from './verifyCommand'
 const folder = mkdtempSync(join(tmpdir(), 'quorumble-verify-'))
 afterAll(() => rmSync(folder, { recursive: true }))
 
-const network = createNetwork(5, { schemaVersion: FIRST_VERSION.channels })
+const network = createNetwork(5)
 const { networkId, signers, tree } = network
 const keys = signers.map(({ publicKey }) => publicKey)
 const signed = (by: number, kind: number, payload: Uint8Array) =>

@@ -6,7 +6,7 @@ import { createSyncVerifier } from '#core/crypto/verifier'
 import { checkProof } from '#core/proofs/checkProofFile'
 import { parseProofFile } from '#core/proofs/proofFile'
 import { signTransaction, startNode } from '../library/library'
-import { advance, testnet, TESTNET_TEST } from '../testing/testnet'
+import { advance, testnet, TESTNET_TEST, testnetWithoutChannels } from '../testing/testnet'
 
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: null })
 
@@ -49,7 +49,7 @@ describe('channels in the HTTP API', TESTNET_TEST, () => {
   })
 
   it('need rules 9', async () => {
-    const net = await testnet({ nodes: 1, rules: 8 })
+    const net = await testnetWithoutChannels()
     const response = await fetch(`${net.url}/api/channels/wall`)
     expect([response.status, await response.json()]).toEqual([
       409,

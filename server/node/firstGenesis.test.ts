@@ -3,7 +3,9 @@ import { CHAOS_ROOM } from '#shared/social/practiceNodes'
 import { toHex } from '#core/encoding/bytes'
 import { decodeGenesis, genesisState } from '#core/chain/genesis'
 import { encode } from '#core/encoding/codec'
+import { isBacked } from '#core/families/midnight/rules'
 import { Genesis, STRATEGY_MAJORITY, STRATEGY_PERSONALITY, STRATEGY_SOCIAL } from '#core/schema'
+import { RULES_VERSION } from '#core/state/version'
 import { StateIndex } from '#core/state/worldState'
 import { signerAt } from '#core/testing/network'
 import { firstConfig, firstGenesis } from './firstGenesis'
@@ -14,6 +16,8 @@ import { StartError } from '../cli/startError'
 const keys = [signerAt(1).publicKey, signerAt(2).publicKey]
 const defaults = readOptions([], {})
 const unique = { time: 1_767_225_600_000, salt: new Uint8Array(32) }
+const genesisWith = (...args: string[]) =>
+  firstGenesis({ publicKey: keys[0]!, name: 'Server' }, readOptions(args, {}), unique)
 
 describe('firstGenesis', () => {
   const authorities = [null, keys[0]!, keys[1]!]
@@ -46,16 +50,22 @@ describe('firstGenesis', () => {
     [['--recovery', 'anchored'], 1],
     [['--recovery', 'proven'], 0],
     [['--recovery', 'none'], 0],
-    [['--rules', '10'], 0],
     [['--leak', '40'], 0]
-  ])('with the options %j sets `anchored` to %i', (args, anchored) => {
-    expect(firstGenesis({ publicKey: keys[0]!, name: 'Server' }, readOptions(args, {}), unique).anchored).toBe(anchored)
+  ])('with the options %j has the current rules, and sets `anchored` to %i', (args, anchored) => {
+    expect(genesisWith(...args)).toMatchObject({ schemaVersion: RULES_VERSION, anchored })
+  })
+
+  it('gives a room backing unless the operator chooses a family', () => {
+    const hasBacking = (...args: string[]) => isBacked(genesisWith(...args).config)
+    expect(hasBacking()).toBe(true)
+    expect(hasBacking('--block-interval', '1000', '--membership', 'stake')).toBe(true)
+    expect(hasBacking('--family', 'midnight')).toBe(false)
   })
 
   it('sets the genesis time to the preceding midnight in a room that produces one block per day', () => {
     const family = { name: 'midnight', mode: null, parameters: { daily: 1 } }
     const at = (time: number) => {
-      const options = { ...defaults, family, blockIntervalMs: 86_400_000, membership: 'open' as const, carriesOn: true }
+      const options = { ...defaults, family, blockIntervalMs: 86_400_000, membership: 'open' as const }
       return new Date(
         firstGenesis({ publicKey: keys[0]!, name: 'Server' }, options, { ...unique, time }).time
       ).toISOString()

@@ -7,19 +7,11 @@ import { fromHex, toHex } from '#core/encoding/bytes'
 import { MEMBERSHIP_INVITED, MEMBERSHIP_OPEN, MEMBERSHIP_SPACE, MEMBERSHIP_STAKE } from '#core/consensus/validatorSet'
 import { DAY_MS } from '#core/families/midnight/parameters'
 import { checkConfig, configWith, familyModule, FAMILIES } from '#core/families/registry'
-import {
-  RECOVERABLE_PARAMETERS,
-  checkGenesis,
-  createGenesis,
-  defaultRoomConfig,
-  LEGACY_PARAMETERS,
-  playgroundConfig,
-  rulesVersionFor
-} from '#core/chain/genesis'
+import { checkGenesis, createGenesis, defaultRoomConfig, playgroundConfig } from '#core/chain/genesis'
 import type { Founder, NetworkOptions } from '#core/chain/genesis'
 import type { ChainConfig, Genesis } from '#core/schema'
 import { TIERS } from '#core/state/stake'
-import { featuresOf, RULES_VERSION, STATE_VERSION } from '#core/state/version'
+import { RULES_VERSION } from '#core/state/version'
 import { CONFLICT_STRATEGIES } from '#node/base/conflictStrategies'
 import { foundersPlot } from '#node/production/foundersPlot'
 import { StartError } from '../cli/startError'
@@ -40,16 +32,7 @@ const STAKE_REWARD = FOUNDER_DEPOSIT / 10n
 /** The server options that determine the genesis. */
 export type GenesisOptions = Pick<
   ServerOptions,
-  | 'family'
-  | 'blockIntervalMs'
-  | 'membership'
-  | 'authority'
-  | 'leakAfter'
-  | 'committeeSize'
-  | 'conflicts'
-  | 'carriesOn'
-  | 'rules'
-  | 'recovery'
+  'family' | 'blockIntervalMs' | 'membership' | 'authority' | 'leakAfter' | 'committeeSize' | 'conflicts' | 'recovery'
 >
 type Admission = Pick<NetworkOptions, 'membership' | 'founders' | 'plots' | 'blockReward'>
 
@@ -57,7 +40,7 @@ type Admission = Pick<NetworkOptions, 'membership' | 'founders' | 'plots' | 'blo
  * For each kind of membership, gives the founder what it needs in order to vote from the first
  * block.
  */
-const ADMISSIONS: Record<Membership, (founder: Founder, rules: number) => Admission> = {
+const ADMISSIONS: Record<Membership, (founder: Founder) => Admission> = {
   open: founder => ({ membership: MEMBERSHIP_OPEN, founders: [founder] }),
   invited: founder => ({ membership: MEMBERSHIP_INVITED, founders: [founder] }),
   stake: founder => ({
@@ -65,16 +48,16 @@ const ADMISSIONS: Record<Membership, (founder: Founder, rules: number) => Admiss
     founders: [{ ...founder, deposit: FOUNDER_DEPOSIT }],
     blockReward: STAKE_REWARD
   }),
-  space: (founder, rules) => ({
+  space: founder => ({
     membership: MEMBERSHIP_SPACE,
     founders: [founder],
-    plots: [foundersPlot(founder.publicKey, rules)]
+    plots: [foundersPlot(founder.publicKey, RULES_VERSION)]
   })
 }
 
 /** Whether the options leave a server free to anchor its new room (R23), if it is the room's authority. */
-export function isAnchoredBy({ carriesOn, leakAfter, recovery = 'anchored', rules }: GenesisOptions): boolean {
-  return recovery === 'anchored' && leakAfter === null && carriesOn && featuresOf(rules ?? RULES_VERSION).anchor
+export function isAnchoredBy({ leakAfter, recovery = 'anchored' }: GenesisOptions): boolean {
+  return recovery === 'anchored' && leakAfter === null
 }
 
 /**
@@ -92,15 +75,9 @@ export function firstGenesis(
   options: GenesisOptions,
   unique: Pick<NetworkOptions, 'time' | 'salt'>
 ): Genesis {
-  const { authority, carriesOn, rules, committeeSize, conflicts = 'majority', leakAfter, membership } = options
+  const { authority, committeeSize, conflicts = 'majority', leakAfter, membership } = options
   const config = firstConfig(options)
   const isAnchored = isAnchoredBy(options) && (authority === null || authority === toHex(founder.publicKey))
-  const newestRules = rulesVersionFor(config, { isAnchored })
-  const schemaVersion = rules ?? (carriesOn ? newestRules : STATE_VERSION)
-  const ruleParameters = {
-    ...(featuresOf(schemaVersion).recovery ? RECOVERABLE_PARAMETERS : LEGACY_PARAMETERS),
-    schemaVersion
-  }
   const recoveryRules =
     leakAfter === null
       ? { authority: authority === null ? founder.publicKey : fromHex(authority)!, anchored: Number(isAnchored) }
@@ -114,11 +91,10 @@ export function firstGenesis(
       // tomorrow.
       time: options.family?.parameters.daily === 1 ? unique.time - (unique.time % DAY_MS) : unique.time,
       config,
-      ...ADMISSIONS[membership ?? 'open'](founder, schemaVersion),
+      ...ADMISSIONS[membership ?? 'open'](founder),
       conflictStrategy: CONFLICT_STRATEGIES[conflicts],
       ...recoveryRules,
-      ...ruleParameters,
-      ...(featuresOf(schemaVersion).committee && committeeSize !== null && { committeeSize })
+      ...(committeeSize !== null && { committeeSize })
     })
   )
   if (!checked.ok) throw new StartError(`The network cannot be created with these options: ${checked.detail}.`)
@@ -128,15 +104,10 @@ export function firstGenesis(
 /** @throws StartError if the family or mode is unknown, or its parameters are invalid */
 export function firstConfig({
   family,
-  blockIntervalMs,
-  rules,
-  carriesOn
-}: Pick<ServerOptions, 'family' | 'blockIntervalMs' | 'rules' | 'carriesOn'>): ChainConfig {
+  blockIntervalMs
+}: Pick<ServerOptions, 'family' | 'blockIntervalMs'>): ChainConfig {
   const intervalOverride = blockIntervalMs === null ? {} : { blockIntervalMs }
-  if (family === null) {
-    const newestRules = rules ?? (carriesOn ? RULES_VERSION : STATE_VERSION)
-    return { ...defaultRoomConfig(newestRules), ...intervalOverride }
-  }
+  if (family === null) return { ...defaultRoomConfig(), ...intervalOverride }
   const module = familyModule(family.name)
   const mode = family.mode === null ? 0 : (module?.modes.indexOf(family.mode) ?? -1)
   if (module === null || mode < 0) {

@@ -42,7 +42,7 @@ describe('a server’s room', () => {
     const url = await serverAnswering(answer)
     await expect(findRoom(url)).rejects.toThrow(
       `The room at ${url} uses rules ${NEWER} (Quorumble 99.0.0), but this node (Quorumble ${version}) supports rules up to ${RULES_VERSION}. ` +
-        `Upgrade it to a newer version, or ask the server's operator for a new room with --rules ${RULES_VERSION}.`
+        'Upgrade it to a newer version.'
     )
   })
 

@@ -44,7 +44,6 @@ import type { ServerOptions } from '../cli/options/options'
 import type { OpenedNode } from '../server'
 import { ignoredOptionsWarning } from '../cli/options/ignoredOptions'
 import { printLog } from '../cli/nodeLog'
-import { rulesNotice } from '../cli/options/rulesOption'
 import { warnOfClockStep } from '../notices/clockReporter'
 import { version } from '../version'
 import { recordToFile } from './recordingFile'
@@ -112,7 +111,7 @@ export async function openNode(
     ...UNATTENDED_SERVER,
     anchorAfterMs: options.anchorAfterMs,
     recovery: options.recovery,
-    renewsRules: options.carriesOn && options.rules === null,
+    renewsRules: true,
     clock: systemClock,
     ...createNodeVerifier({ verify: async check => fast.verify(check) }, createServerComputeThread()),
     fastSign: nodeFastSign,
@@ -128,7 +127,6 @@ export async function openNode(
   const ignoredWarning =
     chain.stored === null && room === null ? null : ignoredOptionsWarning(node.status().room, options)
   if (ignoredWarning !== null) printError(ignoredWarning)
-  if (options.rules === node.status().room.rules) printLine(rulesNotice(options.rules))
   for (const warning of recoveryWarnings(node.status().room, options)) printError(warning)
   const anchorNotice = missingAnchorNotice(node.status().room, options)
   if (anchorNotice !== null) printLine(anchorNotice)

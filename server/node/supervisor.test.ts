@@ -227,9 +227,9 @@ describe('recovery options', () => {
     await expect(serve(data, '--recovery', 'proven')).rejects.toThrow(/This room is anchored.*--new-network/)
   })
 
-  it('tell the operator of an older room how to get an anchor, unless it was declined', async () => {
+  it('tell the operator of an unanchored room how to get an anchor, unless it was declined', async () => {
     const data = scratchFolder()
-    await (await serve(data, '--rules', '10')).stop()
+    await (await serve(data, '--recovery', 'proven')).stop()
     await (await serve(data, '--recovery', 'proven')).stop()
     expect(output).not.toContain('no anchor')
     await serve(data)

@@ -1,8 +1,10 @@
 /** Helpers for the tests of the testnet. */
+import { join } from 'node:path'
 import { onTestFinished } from 'vitest'
 import { machineSlowdown, scaledTimeout } from '#scripts/test/timeouts.mjs'
 import { startTestnet } from '../library/library'
 import type { Testnet, TestnetAccount, TestnetOptions } from '../library/library'
+import { RELEASE_DE6050D3 } from './released'
 
 export const TESTNET_TEST = { timeout: scaledTimeout(120_000) }
 
@@ -22,6 +24,14 @@ export async function testnet(options: TestnetOptions = {}): Promise<Started> {
   })
   onTestFinished(() => net.stop())
   return net as Started
+}
+
+/** Resumes a stored testnet of rules 8, which have no channels. */
+export async function testnetWithoutChannels(): Promise<Testnet> {
+  const data = join(RELEASE_DE6050D3.unpack('testnet/midnight.tar.gz'), 'data')
+  const net = await startTestnet({ data, timeoutMs: scaledTimeout(60_000) })
+  onTestFinished(() => net.stop())
+  return net
 }
 
 export const finalHeights = (net: Testnet): number[] =>

@@ -6,6 +6,7 @@ import { join } from 'node:path'
 import { get } from 'svelte/store'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { startNode, startTestnet } from '../library/library'
+import { testnetWithoutChannels } from '../testing/testnet'
 
 vi.setConfig({ testTimeout: 180_000 })
 
@@ -135,7 +136,7 @@ it('refuses what is past a limit at once, with the cause', async () => {
   const waiting = (await net.nodes[0].app(LOG)).send(1)
   await net.stop()
   expect(await waiting).toMatchObject({ ok: false })
-  const older = await testnet({ nodes: 1, rules: 8 })
+  const older = await testnetWithoutChannels()
   await expect(older.nodes[0].app(LOG)).rejects.toMatchObject({ code: 'no-channels' })
   const inOlder = await joinAs(older.url, 'light')
   expect(await inOlder.submit({ kind: 'post', channel: 'a', text: '' })).toMatchObject({

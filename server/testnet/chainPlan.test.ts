@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { decodeGenesis } from '#core/chain/genesis'
+import { RULES_VERSION } from '#core/state/version'
 import { openLevelStore } from '#platform/server/levelStore'
 import { lockChain, planChain, writeManifest } from './chainPlan'
 
@@ -39,13 +40,24 @@ it('refuses a folder in which only the last validator of another testnet is runn
   expect(await planChain({}, data)).toMatchObject({ resumed: true })
 })
 
-it('creates a chain with older rules, and resumes it only with those', async () => {
+it.each([
+  [{}, 0],
+  [{ recovery: true }, 1],
+  [{ recovery: true, anchor: false }, 0]
+])('gives a chain with %j the current rules, and sets `anchored` to %i', async (given, anchored) => {
+  const { genesis } = await planChain(given, undefined)
+  expect(decodeGenesis(genesis)).toMatchObject({ value: { schemaVersion: RULES_VERSION, anchored } })
+})
+
+it('refuses an anchor without recovery', () =>
+  expect(planChain({ anchor: true }, undefined)).rejects.toThrow('an anchor needs recovery'))
+
+it('resumes a chain without an anchor only as it was created', async () => {
   const data = await dataFolder()
-  const plan = await planChain({ rules: 7 }, data)
-  expect(decodeGenesis(plan.genesis)).toMatchObject({ value: { schemaVersion: 7, committeeSize: 0 } })
+  const plan = await planChain({ recovery: true, anchor: false }, data)
   const unlock = await lockChain(data)
   await writeManifest(data, plan).finally(unlock)
-  for (const given of [{}, { rules: 7 }])
-    expect(await planChain(given, data)).toMatchObject({ resumed: true, settings: { rules: 7 } })
-  await expect(planChain({ rules: 8 }, data)).rejects.toThrow('was created with rules 7, not 8')
+  for (const given of [{}, { recovery: true }, { anchor: false }])
+    expect(await planChain(given, data)).toMatchObject({ resumed: true, settings: { anchor: false } })
+  await expect(planChain({ anchor: true }, data)).rejects.toThrow('was created with anchor false, not true')
 })

@@ -65,7 +65,7 @@ function newChain(settings: ChainSettings): ChainPlan {
   })
   const genesis = testnetGenesis(
     validators,
-    { ...settings, grant: BigInt(settings.balance), version: settings.rules },
+    { ...settings, grant: BigInt(settings.balance) },
     {
       time: Date.now() - Math.max(0, settings.blockIntervalMs - FIRST_BLOCK_MS),
       salt: getRandomValues(new Uint8Array(SALT_BYTES))
@@ -73,11 +73,16 @@ function newChain(settings: ChainSettings): ChainPlan {
   )
   if (!genesis.ok) throw badOption(`The testnet cannot be created: ${genesis.detail}.`)
   const mode = familyModule(settings.family)!.modes[genesis.value.config.mode]!
-  return planOf({ ...settings, mode, rules: genesis.value.schemaVersion }, genesis.value, false)
+  return planOf({ ...settings, mode }, genesis.value, false)
 }
 
 function planOf(settings: ChainSettings, genesis: Genesis, resumed: boolean): ChainPlan {
-  return { settings, genesis: encode(Genesis, genesis), networkId: toHex(networkIdOf(genesis)), resumed }
+  return {
+    settings: { ...settings, anchor: genesis.anchored === 1 },
+    genesis: encode(Genesis, genesis),
+    networkId: toHex(networkIdOf(genesis)),
+    resumed
+  }
 }
 
 async function readManifest(data: string): Promise<ChainPlan | null> {
@@ -91,7 +96,7 @@ async function readManifest(data: string): Promise<ChainPlan | null> {
         `${data} cannot be opened: ${genesis.detail}. Upgrade to a newer version, or choose another data folder.`
       )
     if (!genesis.ok) throw new Error('its genesis is invalid')
-    const settings = { ...DEFAULT_SETTINGS, ...readOptions(manifest.settings), rules: genesis.value.schemaVersion }
+    const settings = { ...DEFAULT_SETTINGS, ...readOptions(manifest.settings) }
     return planOf(settings, genesis.value, true)
   } catch (error) {
     if (error instanceof TestnetError && error.code === 'bad-data') throw error
@@ -125,8 +130,7 @@ export async function writeManifest(data: string, { settings, genesis }: ChainPl
   const file = join(data, MANIFEST)
   try {
     if (existsSync(file)) throw inUse(data)
-    // The genesis holds the rules, and earlier releases warn of a setting that they do not know.
-    const manifest = { settings: { ...settings, rules: undefined }, genesis: toHex(genesis) }
+    const manifest = { settings, genesis: toHex(genesis) }
     await writeAtomically(file, JSON.stringify(manifest, null, 2))
   } catch (error) {
     if (error instanceof TestnetError) throw error

@@ -25,7 +25,7 @@ describe('the options of quorumble testnet', () => {
   it('map to the options of startTestnet', () => {
     const line =
       '--nodes 7 --accounts 0 --balance 5 --seed demo --block-interval 500 --family midnight:vrf,slotMs=50 ' +
-      '--recovery --conflicts influence --log warn --data chain --port 0 --host [::1] --json'
+      '--recovery --no-anchor --conflicts influence --log warn --data chain --port 0 --host [::1] --json'
     expect(read(line)).toEqual({
       json: true,
       options: {
@@ -38,6 +38,7 @@ describe('the options of quorumble testnet', () => {
         mode: 'vrf',
         parameters: { slotMs: 50 },
         recovery: true,
+        anchor: false,
         conflicts: 'influence',
         log: 'warn',
         data: 'chain',

@@ -1,5 +1,4 @@
 /** `quorumble testnet`: runs `startTestnet` until the process is asked to stop. */
-import { RULES_VERSION, RULES_WITHOUT_BACKING } from '#core/state/version'
 import { printError } from '#platform/server/output'
 import { refusedPortWarnings } from '../address/refusedPort'
 import { formatFlags, HELP_FLAG, readFlags } from '../cli/options/flags'
@@ -32,13 +31,13 @@ export const TESTNET_FLAGS = {
   recovery: {
     help: 'let nodes that join become validators, and node 0 replace those that have gone; finality then needs node 0'
   },
+  anchor: {
+    negated: true,
+    help: 'with --recovery: finalise without node 0, but replace validators only while about two thirds remain'
+  },
   conflicts: {
     value: '<rule>',
     help: 'how disputes are decided: by majority (default), or with opinions weighted by personality or influence'
-  },
-  rules: {
-    value: '<version>',
-    help: `the rules version (default: ${RULES_WITHOUT_BACKING}, or ${RULES_VERSION} with backing or --recovery); use 8 for nodes of 0.5.0, and 7 for earlier ones`
   },
   data: { value: '<folder>', help: 'store the chain in this folder and resume from it (default: in memory)' },
   port: { value: '<number>', help: `TCP port; 0 picks a free one (default: ${DEFAULT_PORT})` },
@@ -64,11 +63,14 @@ ${formatFlags(TESTNET_FLAGS)}
  * @throws StartError if the arguments are invalid
  */
 export function readTestnetArguments(args: readonly string[]): { options: TestnetOptions; json: boolean } | null {
-  const { flags } = readFlags(TESTNET_FLAGS, args, process.env, { helpCommand: 'npm start -- testnet --help' })
+  const { flags } = readFlags(TESTNET_FLAGS, args, process.env, {
+    helpCommand: 'npm start -- testnet --help',
+    allowNegative: true
+  })
   if (flags.help) return null
   for (const [name, value] of Object.entries(flags))
     if (value === '') throw new StartError(`--${name} is empty. Give a value, or leave out the option.`)
-  const digits = (name: 'nodes' | 'accounts' | 'balance' | 'block-interval' | 'rules' | 'port'): string | undefined => {
+  const digits = (name: 'nodes' | 'accounts' | 'balance' | 'block-interval' | 'port'): string | undefined => {
     const text = flags[name]
     if (text === undefined || /^\d+$/.test(text)) return text
     throw new StartError(`--${name} is "${text}". Give a whole number.`)
@@ -85,8 +87,8 @@ export function readTestnetArguments(args: readonly string[]): { options: Testne
     mode: family?.mode ?? undefined,
     parameters: family?.parameters,
     recovery: flags.recovery,
+    anchor: flags.anchor,
     conflicts: flags.conflicts,
-    rules: numberOf(digits('rules')),
     log: flags.log,
     data: flags.data,
     host: readHost(flags.host),

@@ -106,8 +106,8 @@ describe("a testnet's faults", TESTNET_TEST, () => {
     await net.checkAgreement()
   })
 
-  it('continues without node 0 if recovery is on under rules without an anchor', async () => {
-    const net = await testnet({ recovery: true, rules: 9 })
+  it('continues without node 0 if recovery is on without an anchor', async () => {
+    const net = await testnet({ recovery: true, anchor: false })
     await advance(net, 3)
     await net.crash(0)
     await net.transfer({ from: net.accounts[0], to: net.accounts[1], amount: 1 })

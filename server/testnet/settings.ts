@@ -2,7 +2,6 @@
 import { inspect } from 'node:util'
 import { CONFLICT_RULES } from '#shared/views/room'
 import type { ConflictRule } from '#shared/views/room'
-import { RULES_VERSION } from '#core/state/version'
 import { expandHome } from '#platform/server/homePath'
 import { LOG_LEVELS } from '../cli/nodeLog'
 import { warnOfUnknownOptions } from '../library/unknownOptions'
@@ -23,8 +22,6 @@ const MAX_BALANCE = 10n ** 15n
 const MAX_AMOUNT = 2n ** 64n - 1n
 /** The longest delay that a timer supports. */
 const MAX_TIMEOUT_MS = 0x7fff_ffff
-/** The rules of the first release that had testnets. */
-const OLDEST_RULES = 7
 /** The highest TCP port number. */
 const MAX_PORT = 65_535
 
@@ -40,8 +37,8 @@ export interface ChainSettings {
   parameters: Record<string, number>
   recovery: boolean
   conflicts: ConflictRule
-  /** Undefined lets the family decide. */
-  rules: number | undefined
+  /** Undefined follows `recovery`. */
+  anchor: boolean | undefined
 }
 
 export const DEFAULT_SETTINGS: ChainSettings = {
@@ -55,7 +52,7 @@ export const DEFAULT_SETTINGS: ChainSettings = {
   parameters: {},
   recovery: false,
   conflicts: 'majority',
-  rules: undefined
+  anchor: undefined
 }
 
 type CheckedOptions = Partial<ChainSettings> & Pick<TestnetOptions, 'data' | 'host' | 'port' | 'log' | 'timeoutMs'>
@@ -72,7 +69,7 @@ const READERS: { [K in keyof TestnetOptions]-?: (value: unknown, name: string) =
   parameters: (value, name) => ({ ...(readObject(value, name) as Record<string, number>) }),
   recovery: readBoolean,
   conflicts: (value, name) => readChoice(value, name, CONFLICT_RULES),
-  rules: (value, name) => readInteger(value, name, OLDEST_RULES, RULES_VERSION),
+  anchor: readBoolean,
   data: (value, name) => expandHome(readText(value, name)),
   host: readText,
   port: (value, name) => readInteger(value, name, 0, MAX_PORT),

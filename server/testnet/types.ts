@@ -29,14 +29,16 @@ export interface TestnetOptions {
   parameters?: Record<string, number>
   /**
    * If true, the testnet follows the rules of an ordinary room: nodes that join become validators,
-   * and node 0 replaces validators that have gone. From rules 11, node 0 is the anchor, so nothing
-   * is final while it is down or cut off. By default the validator set is fixed.
+   * and node 0 replaces validators that have gone. By default the validator set is fixed.
    */
   recovery?: boolean
+  /**
+   * With `recovery`, node 0 is the anchor, so nothing is final while it is down or cut off. If this is
+   * false, the others finalise without it, but it replaces validators only while about two thirds remain.
+   */
+  anchor?: boolean
   /** How the opinions on a dispute are weighted. The default is `majority`. */
   conflicts?: ConflictRule
-  /** The rules version. The default is the newest. Use 8 for nodes of 0.5.0, and 7 for earlier ones. */
-  rules?: number
   /**
    * The folder in which the chain is stored and from which it resumes. Omitted options
    * then take their stored values, and different ones are refused. The default is memory.

@@ -2,7 +2,7 @@
 import { CHAOS_ROOM } from '#shared/social/practiceNodes'
 import { TESTNET_HEARTBEAT_TTL } from '#shared/testnet'
 import type { TestnetChoice, TrialNode } from '#shared/testnet'
-import { createGenesis, LEGACY_PARAMETERS, playgroundConfig } from '#core/chain/genesis'
+import { createGenesis, playgroundConfig } from '#core/chain/genesis'
 import { publicKeyOf } from '#core/crypto/ed25519'
 import { networkIdOf } from '#core/crypto/signing'
 import { toHex } from '#core/encoding/bytes'
@@ -33,10 +33,10 @@ export function testnetGenesis(
     founders,
     plots: rules.family === 'spacetime' ? founders.map(({ publicKey }) => foundersPlot(publicKey, RULES_VERSION)) : [],
     conflictStrategy: CONFLICT_STRATEGIES[conflicts],
-    // No checkpoint can restart a chain that runs out of decided validator sets, so look as far
-    // ahead as the other rooms without recovery do.
-    epochLength: LEGACY_PARAMETERS.epochLength,
-    lookahead: LEGACY_PARAMETERS.lookahead,
+    // No checkpoint can restart a chain that runs out of decided validator sets, so decide them
+    // further ahead than a room does.
+    epochLength: 4,
+    lookahead: 3,
     heartbeatTtl: TESTNET_HEARTBEAT_TTL,
     // With a higher minimum, the first node would vote alone once few others are left.
     minCommittee: 1

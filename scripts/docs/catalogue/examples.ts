@@ -40,6 +40,7 @@ import { proveChannel } from '#core/channels/channelProof'
 import { channelId } from '#core/channels/schema'
 import { chunkOf, manifestOf, readManifest } from '#core/state/chunks'
 import { conflictAt } from '#core/state/conflicts'
+import { poll } from '#core/state/poll'
 import { ledgerOf } from '#core/state/provedSpace'
 import { packWitness } from '#core/state/packedWitness'
 import { makeWitness } from '#core/state/witness'
@@ -277,7 +278,7 @@ export function buildExamples(): Examples {
   const relations = Array.from({ length: social.relationships.length }, (_, i) =>
     social.relationships.getReadonly(i).toValue()
   ).find(list => list.length > 0)
-  const memory = social.custom.getReadonly(0).toValue()
+  const memory = social.custom.toValue().find(({ kind }) => kind === poll.number)!
   const records = {
     ...traffic.records,
     ...inconsistentClaim(),

@@ -43,7 +43,7 @@ const EXPECTED: Record<TransactionName, object> = {
   deposit: { amount: '16000' },
   withdraw: { amount: '16000' },
   producer: { on: false },
-  plot: { seed: '03'.repeat(32), leaves: 1024, leafFunction: 1, root: '04'.repeat(32) },
+  plot: { seed: '03'.repeat(32), leaves: 1024, leafFunction: 2, root: '04'.repeat(32) },
   invite: { publicKey: toHex(examples.register.sender), name: 'Guest' },
   configure: expect.objectContaining({ epoch: 9, blockIntervalMs: 3000, approvers: [] }),
   reanchor: { height: 2, blockHash: hash, validators: [0, 1].map(index => ({ publicKey: key(index), weight: 1 })) },

@@ -28,7 +28,6 @@ import {
 } from '#core/schema'
 import type { Transaction } from '#core/schema'
 import { blockHash, proposalBytes, transactionId } from '#core/crypto/signing'
-import { RECOVERABLE_PARAMETERS } from '#core/chain/genesis'
 import { PAGE_FUNCTION } from '#core/plots/leafFunctions'
 import { ALLIANCE_PURPOSES } from '#core/state/alliances'
 import { CONFLICT_DIVERGENT, conflictAt } from '#core/state/conflicts'
@@ -233,7 +232,7 @@ export function agentTransactions(room: Room): Omit<Record<TransactionName, Tran
     room.sign(1, TX_PLOT, PlotPayload, {
       seed: ZERO_BYTES.slice().fill(3),
       leaves: 1024,
-      leafFunction: 1,
+      leafFunction: PAGE_FUNCTION,
       root: ZERO_BYTES.slice().fill(4)
     })
   )
@@ -279,7 +278,7 @@ export function agentTransactions(room: Room): Omit<Record<TransactionName, Tran
 
 /** Returns a room whose rules have channels, with one message in its last block. */
 export function postExample(): Room {
-  const room = new Room(4, RECOVERABLE_PARAMETERS)
+  const room = new Room(4)
   accept(room, room.post(2, 'auction-1', '{"price":5}'))
   return room
 }

@@ -4,11 +4,9 @@ import { ignoredOptionsWarning } from './ignoredOptions'
 
 const KEY = 'ab'.repeat(32)
 const ROOM = {
-  rules: 8,
   membership: 'invited',
   authority: { publicKey: KEY },
   leakAfter: null,
-  carriesOn: true,
   blockIntervalMs: 2000,
   terms: { committeeSize: 32, conflicts: 'personality' }
 } as const
@@ -22,8 +20,6 @@ it('warns that options for a new room have no effect on an existing room, and sh
   expect(warningFor('--authority', '01'.repeat(32))).toContain(`current: ${KEY}`)
   expect(warningFor('--committee', '16')).toContain('--committee 16 (current: 32)')
   expect(warningFor('--conflicts', 'majority')).toContain('--conflicts majority (current: personality)')
-  expect(warningFor('--rules', '7')).toContain('--rules 7 (current: 8)')
-  expect(warningFor('--no-carry-on')).toContain('ignores --no-carry-on. Add --new-network')
 })
 
 it('warns that options for a new room have no effect when joining another server’s room', () =>
@@ -33,7 +29,6 @@ it('warns that options for a new room have no effect when joining another server
 
 it('does not warn when the options match the room’s settings or request a switch to another consensus family', () => {
   expect(warningFor()).toBeNull()
-  expect(warningFor('--rules', '8')).toBeNull()
   expect(warningFor('--conflicts', 'personality')).toBeNull()
   expect(warningFor('--membership', 'invited', '--authority', KEY, '--block-interval', '2000')).toBeNull()
   expect(warningFor('--family', 'vision', '--block-interval', '500')).toBeNull()

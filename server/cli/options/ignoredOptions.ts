@@ -8,7 +8,7 @@ import type { GenesisOptions } from '../../node/firstGenesis'
 import type { ServerOptions } from './options'
 
 type RequestedOptions = GenesisOptions & Pick<ServerOptions, 'join'>
-type CurrentRules = Pick<RoomRules, 'rules' | 'membership' | 'leakAfter' | 'carriesOn' | 'blockIntervalMs'> & {
+type CurrentRules = Pick<RoomRules, 'membership' | 'leakAfter' | 'blockIntervalMs'> & {
   authority: { publicKey: string } | null
   terms: Pick<RoomRules['terms'], 'committeeSize' | 'conflicts'>
 }
@@ -20,21 +20,9 @@ type CurrentRules = Pick<RoomRules, 'rules' | 'membership' | 'leakAfter' | 'carr
  */
 export function ignoredOptionsWarning(
   room: CurrentRules,
-  {
-    membership,
-    authority,
-    leakAfter,
-    committeeSize,
-    conflicts,
-    carriesOn,
-    rules,
-    blockIntervalMs,
-    family,
-    join
-  }: RequestedOptions
+  { membership, authority, leakAfter, committeeSize, conflicts, blockIntervalMs, family, join }: RequestedOptions
 ): string | null {
   const options: [name: string, asked: string | number | null, ruling: string | number | null][] = [
-    ['rules', rules, room.rules],
     ['membership', membership, room.membership],
     ['authority', authority, room.authority?.publicKey ?? 'none'],
     ['leak', leakAfter, room.leakAfter ?? 'none'],
@@ -46,7 +34,6 @@ export function ignoredOptionsWarning(
   ]
   const ignored = options.filter(([, requested, current]) => requested !== null && requested !== current)
   const descriptions = ignored.map(([name, requested, current]) => `--${name} ${requested} (current: ${current})`)
-  if (!carriesOn && room.carriesOn) descriptions.push('--no-carry-on')
   if (descriptions.length === 0) return null
   if (join !== null)
     return `The room at ${withoutPassword(join)} keeps its rules, so the server ignores ${descriptions.join(' and ')}.`

@@ -24,8 +24,6 @@ describe('readOptions', () => {
       blockIntervalMs: null,
       family: null,
       membership: null,
-      carriesOn: true,
-      rules: null,
       join: null,
       authority: null,
       leakAfter: null,
@@ -51,12 +49,9 @@ describe('readOptions', () => {
       expect(() => readOptions(['--allow-host', wrong], {})).toThrow('is not a host name')
   })
 
-  it('parses the recovery options --carry-on and --anchor-after', () => {
-    expect(readOptions(['--anchor-after', '30'], {})).toMatchObject({ carriesOn: true, anchorAfterMs: 30_000 })
-    expect(readOptions([], { QUORUMBLE_ANCHOR_AFTER: 'off' })).toMatchObject({ carriesOn: true, anchorAfterMs: null })
-    expect(readOptions(['--no-carry-on'], {})).toMatchObject({ carriesOn: false })
-    expect(readOptions([], { QUORUMBLE_CARRY_ON: '0' })).toMatchObject({ carriesOn: false })
-    expect(readOptions(['--carry-on'], { QUORUMBLE_CARRY_ON: '0' })).toMatchObject({ carriesOn: true })
+  it('parses the recovery option --anchor-after', () => {
+    expect(readOptions(['--anchor-after', '30'], {})).toMatchObject({ anchorAfterMs: 30_000 })
+    expect(readOptions([], { QUORUMBLE_ANCHOR_AFTER: 'off' })).toMatchObject({ anchorAfterMs: null })
   })
 
   it('accepts --relive as an alias of --replay, and lists only --replay in the help', () => {
@@ -69,7 +64,7 @@ describe('readOptions', () => {
   it('lists each flag in the help with its environment variable', () => {
     expect(HELP).toMatch(/^ {2}--port <number> +PORT +TCP port/m)
     expect(HELP).toMatch(/^ {2}--new-network +QUORUMBLE_NEW_NETWORK=1 /m)
-    expect(HELP).toMatch(/^ {2}--no-carry-on +QUORUMBLE_CARRY_ON=0 /m)
+    expect(HELP).toMatch(/^ {2}--no-auto-new-room +QUORUMBLE_AUTO_NEW_ROOM=0 /m)
   })
 
   it('parses the disk space given with --plot, and rejects invalid sizes', () => {
@@ -85,9 +80,9 @@ describe('readOptions', () => {
     for (const yes of ['1', 'true', 'TRUE', ' yes ', 'on'])
       expect(readOptions([], { QUORUMBLE_NEW_NETWORK: yes })).toMatchObject({ newNetwork: true })
     for (const no of ['0', 'false', 'no', 'Off', ''])
-      expect(readOptions([], { QUORUMBLE_NEW_NETWORK: no, QUORUMBLE_CARRY_ON: no })).toMatchObject({
+      expect(readOptions([], { QUORUMBLE_NEW_NETWORK: no, QUORUMBLE_AUTO_NEW_ROOM: no })).toMatchObject({
         newNetwork: false,
-        carriesOn: no === ''
+        autoNewRoom: no === ''
       })
     expect(readOptions(['--no-practice-nodes'], {})).toMatchObject({ practiceNodes: false })
     expect(() => readOptions([], { QUORUMBLE_NEW_NETWORK: 'please' })).toThrow(
@@ -140,8 +135,6 @@ describe('readOptions', () => {
       blockIntervalMs: 500,
       family: null,
       membership: null,
-      carriesOn: true,
-      rules: null,
       join: null,
       authority: null,
       leakAfter: null,
@@ -164,8 +157,6 @@ describe('readOptions', () => {
         blockIntervalMs: 1000,
         family: null,
         membership: null,
-        carriesOn: true,
-        rules: null,
         join: null,
         authority: null,
         leakAfter: null,
@@ -198,7 +189,6 @@ describe('readOptions', () => {
     expect(() => readOptions(['--committee', '8', '--leak', '40'], {})).toThrow(
       'Every member votes in a room with --leak'
     )
-    expect(() => readOptions(['--committee', '8', '--no-carry-on'], {})).toThrow('with --no-carry-on')
   })
 
   it('parses each guest in --invite as a public key with an optional name', () => {
@@ -231,7 +221,7 @@ describe('readOptions', () => {
   })
 
   it('returns null for --help without validating other options', () => {
-    expect(readOptions(['--help'], { PORT: 'nonsense', QUORUMBLE_CARRY_ON: 'nonsense' })).toBeNull()
+    expect(readOptions(['--help'], { PORT: 'nonsense', QUORUMBLE_NEW_NETWORK: 'nonsense' })).toBeNull()
   })
 
   it.each([
@@ -246,7 +236,6 @@ describe('readOptions', () => {
     [['--bloc', '1'], {}, /--bloc.*--help/],
     [['--anchor-after', 'soon'], {}, /--anchor-after is "soon".*10 to 86400, or off/],
     [['--recovery', 'forced'], {}, /Unknown recovery mode "forced".*none, proven, anchored/],
-    [['--rules', '10'], { QUORUMBLE_RECOVERY: 'anchored' }, /--recovery anchored needs rules 11/],
     [['--leak', '40', '--recovery', 'proven'], {}, /needs an authority/],
     [['--reopen', 'node-until-x', '--new-network'], {}, /Give only one/],
     [['--anchor-after', '9'], {}, /10 to 86400/],

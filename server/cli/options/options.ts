@@ -32,7 +32,6 @@ import {
 } from './optionValues'
 import type { FamilyOption, Guest, Membership, Role, Transfer } from './optionValues'
 import { readPassphrase } from './passphraseOption'
-import { readRules, rejectOptionsThatRulesLack } from './rulesOption'
 import { DEFAULT_DATA_DIRECTORY, SERVER_FLAGS } from './serverFlags'
 import { StartError } from '../startError'
 import { requireUserFolder, stateFolder } from '../userFolder'
@@ -98,13 +97,6 @@ export interface ServerOptions {
   committeeSize: number | null
   /** How a new room weights the opinions on a dispute. The default is `majority`. */
   conflicts?: ConflictRule | undefined
-  /**
-   * Whether the room uses the newer protocol rules, which let the chain continue when validators
-   * leave. An existing room with the older rules is upgraded.
-   */
-  carriesOn: boolean
-  /** The rules version of a new room, or null for the newest. If it is set, no room is upgraded. */
-  rules: number | null
   /**
    * How long the room may lack a quorum before the server forces a restart of the chain. If null or
    * undefined, it never does.
@@ -189,8 +181,6 @@ export function readOptions(
     committeeSize: readCommittee(flags.committee),
     conflicts: readConflicts(flags.conflicts),
     leakAfter: readLeak(flags.leak, flags.authority),
-    carriesOn: flags['carry-on'] ?? true,
-    rules: readRules(flags.rules),
     anchorAfterMs: readForcedRestartDelay(flags['anchor-after']),
     recovery: readRecovery(flags.recovery),
     plotBytes: readPlot(flags.plot),
@@ -204,22 +194,21 @@ export function readOptions(
     openKey: flags['open-key'] ?? false
   }
   rejectConflictingOptions(options)
-  rejectOptionsThatRulesLack(options)
   return options
 }
 
 /** Rejects conflicting options before any room is archived or created. */
 function rejectConflictingOptions(options: ServerOptions): void {
-  const { authority, carriesOn, committeeSize, leakAfter, newNetwork, recovery, reopen } = options
-  if (committeeSize !== null && (leakAfter !== null || !carriesOn))
+  const { authority, committeeSize, leakAfter, newNetwork, recovery, reopen } = options
+  if (committeeSize !== null && leakAfter !== null)
     throw new StartError(
-      `Every member votes in a room with ${carriesOn ? '--leak' : '--no-carry-on'}, so it has no --committee. Leave out one of the two options.`
+      'Every member votes in a room with --leak, so it has no --committee. Leave out one of the two options.'
     )
   if (reopen !== null && newNetwork)
     throw new StartError('--reopen and --new-network both choose the room. Give only one of them.')
-  if (recovery === 'anchored' && (authority !== null || !carriesOn))
+  if (recovery === 'anchored' && authority !== null)
     throw new StartError(
-      `A room with ${carriesOn ? '--authority' : '--no-carry-on'} has no anchor, so it cannot have --recovery anchored. Leave out one of the two options.`
+      'A room with --authority has no anchor, so it cannot have --recovery anchored. Leave out one of the two options.'
     )
   if ((recovery ?? 'none') !== 'none' && leakAfter !== null)
     throw new StartError(

@@ -1,10 +1,8 @@
 /** The server's flags and environment variables, and the help that is derived from them. */
-import { RULES_VERSION } from '#core/state/version'
 import { formatFlags, HELP_FLAG } from './flags'
 import type { FlagTable } from './flags'
 import { LOG_FLAG } from '../nodeLog'
 import { COMMITTEE_SEATS, LEAK_HEIGHTS } from './optionValues'
-import { RULES_OF_RELEASES } from './rulesOption'
 
 /** The default data folder when the server runs from a source checkout. */
 export const DEFAULT_DATA_DIRECTORY = './data'
@@ -113,20 +111,6 @@ export const SERVER_FLAGS = {
       `create a room without an authority. After this many heights (${LEAK_HEIGHTS.min} to ${LEAK_HEIGHTS.max}) ` +
       'without a final block, those present vote alone if they hold more than half of the weight. ' +
       'One member on both sides of a partition, even an honest one, can fork the chain'
-  },
-  rules: {
-    value: '<version>',
-    env: 'QUORUMBLE_RULES',
-    help:
-      `the rules version of a new room (default: ${RULES_VERSION}), so that older nodes can join; no room is then upgraded. ` +
-      `Releases support rules ${RULES_OF_RELEASES}`
-  },
-  'carry-on': {
-    negated: true,
-    env: 'QUORUMBLE_CARRY_ON',
-    help:
-      'like --rules 3: a new room does not continue automatically when validators leave, ' +
-      'and an existing room keeps its older rules'
   },
   recovery: {
     value: '<mode>',

@@ -273,7 +273,7 @@ describe('block validation', () => {
   it.each<[string, Partial<Header>]>([
     ['bad-height', { height: 2 }],
     ['bad-parent', { parent: new Uint8Array(32) }],
-    ['too-early', { timestamp: TEST_TIME + 1999 }],
+    ['too-early', { timestamp: TEST_TIME + 1199 }],
     ['too-early', { timestamp: TEST_TIME }],
     ['off-grid', { timestamp: TEST_TIME + 2001 }],
     ['bad-rank', { rank: 1 }],

@@ -11,7 +11,8 @@ import { StateIndex } from '../state/worldState'
 import { RULES_VERSION } from '../state/version'
 import { createNetwork, signerAt, TEST_TIME } from '../testing/network'
 
-const { genesis } = createNetwork(4)
+// A committee would be a second reason to refuse every genesis with a leak.
+const { genesis } = createNetwork(4, { committeeSize: 0 })
 const config = (change: Partial<Genesis['config']>) => ({ config: { ...genesis.config, ...change } })
 const codeOf = (change: Partial<Genesis>) => {
   const checked = checkGenesis({ ...genesis, ...change })

@@ -8,21 +8,14 @@ import { isAcceptableKey } from '../crypto/ed25519'
 import { taggedHash } from '../crypto/hash'
 import { assert, fail, ok } from '../result'
 import type { Result } from '../result'
-import {
-  backedConfig,
-  checkConfig,
-  checkConfigRules,
-  FAMILIES,
-  createFamilyResolver,
-  needsBacking
-} from '../families/registry'
+import { backedConfig, checkConfig, checkConfigRules, FAMILIES, createFamilyResolver } from '../families/registry'
 import { DEFAULT_COMMITTEE_SIZE, MAX_LEAK_HEIGHTS, MAX_LOOKAHEAD_EPOCHS, MAX_VALIDATORS } from '../limits'
 import { Genesis, State, STRATEGY_MAJORITY, STRATEGY_SOCIAL } from '../schema'
 import type { ChainConfig, Plot } from '../schema'
 import { selectCommittee, MEMBERSHIP_OPEN, MEMBERSHIP_STAKE, MEMBERSHIPS } from '../consensus/validatorSet'
 import { networkIdOf } from '../crypto/signing'
 import { newAgent } from '../state/agentRecord'
-import { featuresOf, FIRST_VERSION, RULES_VERSION, RULES_WITHOUT_BACKING, STATE_VERSION } from '../state/version'
+import { featuresOf, FIRST_VERSION, RULES_VERSION, STATE_VERSION } from '../state/version'
 import { linkInKeyOrder } from '../state/orderedList'
 import { WorldState } from '../state/worldState'
 import type { StateIndex, StateView } from '../state/worldState'
@@ -49,17 +42,16 @@ const PLAYGROUND_INTERVAL_MS = 2000
 
 /** Parameters of networks that were opened under version 3 of the rules. */
 export const LEGACY_PARAMETERS = { schemaVersion: STATE_VERSION, epochLength: 4, lookahead: 3 } as const
-/**
- * Parameters of a network that recovers automatically when validators leave: its administrator (the
- * authority) replaces the validator set with a recovery checkpoint. Epochs and look-ahead are
- * short, so that a newcomer votes four to six blocks after it registers. If the chain runs out of
- * decided validator sets, a recovery checkpoint restarts it.
- */
-export const RECOVERABLE_PARAMETERS = { schemaVersion: RULES_WITHOUT_BACKING, epochLength: 2, lookahead: 2 } as const
 
-/** Default parameters of a playground network. */
+/**
+ * Default parameters of a playground network. Epochs and look-ahead are short, so that a newcomer
+ * votes four to six blocks after it registers. If the chain runs out of decided validator sets, the
+ * authority restarts it with a recovery checkpoint.
+ */
 export const DEFAULT_PARAMETERS = {
-  ...RECOVERABLE_PARAMETERS,
+  schemaVersion: RULES_VERSION,
+  epochLength: 2,
+  lookahead: 2,
   heartbeatTtl: 16,
   minCommittee: 4,
   leakAfter: 0,
@@ -96,19 +88,8 @@ export function playgroundConfig(config?: ChainConfig): ChainConfig {
   return { ...(config ?? first.defaultConfig(0)), blockIntervalMs: PLAYGROUND_INTERVAL_MS }
 }
 
-/**
- * Returns the configuration of a room that a person opens without choosing a family. It has backing,
- * unless the room is to have older rules.
- */
-export function defaultRoomConfig(rules = RULES_VERSION): ChainConfig {
-  return playgroundConfig(featuresOf(rules).backing ? backedConfig() : undefined)
-}
-
-/** Returns the rules version of a new room. It is the oldest that the room needs, so that older nodes can join. */
-export function rulesVersionFor(config: Pick<ChainConfig, 'family' | 'mode'>, { isAnchored = true } = {}): number {
-  if (isAnchored) return RULES_VERSION
-  return needsBacking(config) ? FIRST_VERSION.backing : RULES_WITHOUT_BACKING
-}
+/** Returns the configuration of a room that a person opens without choosing a family. It has backing. */
+export const defaultRoomConfig = (): ChainConfig => playgroundConfig(backedConfig())
 
 export type NetworkOptions = {
   name: string
@@ -148,12 +129,7 @@ export function createGenesis(options: NetworkOptions): Genesis {
   // Rooms that weight votes by stake pay nothing to newly registered agents. Keys are free, so an
   // attacker could otherwise combine the grants of many keys into one deposit.
   const grant = parameters.membership === MEMBERSHIP_STAKE ? { registrationGrant: 0n } : {}
-  const chosen = {
-    ...DEFAULT_PARAMETERS,
-    schemaVersion: rulesVersionFor(config, { isAnchored: false }),
-    ...grant,
-    ...parameters
-  }
+  const chosen = { ...DEFAULT_PARAMETERS, ...grant, ...parameters }
   const isBounded = featuresOf(chosen.schemaVersion).committee && chosen.leakAfter === 0
   return {
     ...chosen,

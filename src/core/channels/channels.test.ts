@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest'
 import { executeBlock } from '../chain/execute'
-import { RECOVERABLE_PARAMETERS } from '../chain/genesis'
 import { transactionRoot } from '../crypto/signing'
 import { verifyZip215 } from '../crypto/ed25519'
 import { toHex, utf8 } from '../encoding/bytes'
@@ -47,7 +46,8 @@ function codeAfter(room: Room, idleMs: number, transaction) {
 
 describe('R21, channels', () => {
   it('commits to the length of each channel and to its messages in order', () => {
-    const room = new Room(4, RECOVERABLE_PARAMETERS)
+    // The golden bytes below depend on the whole genesis.
+    const room = new Room(4, { schemaVersion: 9, epochLength: 2, lookahead: 2, committeeSize: 0 })
     const first = room
       .submit(room.post(0, 'a', 'one'))
       .submit(room.post(1, 'b', 'other'))
@@ -74,19 +74,19 @@ describe('R21, channels', () => {
   })
 
   it('rejects a bad name, bytes that are not text, and any message under rules 8', () => {
-    const room = new Room(4, RECOVERABLE_PARAMETERS)
+    const room = new Room(4)
     for (const name of ['', '..', '-x', 'a b', 'a/b', 'ü', 'a\n'])
       expect(room.rejectionCode(room.post(0, name, 'x'))).toBe('bad-post')
     const notText = room.sign(0, TX_POST, PostPayload, { channel: utf8('a'), text: Uint8Array.of(0xff) })
     expect(room.rejectionCode(notText)).toBe('bad-post')
     expect(room.rejectionCode(room.post(0, 'a', 'x'.repeat(MAX_POST_BYTES)))).toBeNull()
     expect(room.rejectionCode(room.post(0, 'a', 'x'.repeat(MAX_POST_BYTES + 1)))).not.toBeNull()
-    const older = new Room(4, { ...RECOVERABLE_PARAMETERS, schemaVersion: 8 })
+    const older = new Room(4, { schemaVersion: 8 })
     expect(older.rejectionCode(older.post(0, 'a', 'x'))).toBe('unknown-transaction')
   })
 
   it('leaves space in a block for payments, however many of the largest messages wait', { tags: 'slow' }, () => {
-    const room = new Room(24, RECOVERABLE_PARAMETERS)
+    const room = new Room(24)
     const waiting = []
     const add = transaction => waiting.push(transaction) && room.submit(transaction)
     for (const agent of range(23)) for (const _ of range(20)) add(room.post(agent, 'c'.repeat(64), 'x'.repeat(512)))
@@ -98,7 +98,7 @@ describe('R21, channels', () => {
   })
 
   it('rejects a block in which one sender exceeds its share', () => {
-    const room = new Room(4, RECOVERABLE_PARAMETERS)
+    const room = new Room(4)
     const posts = range(MAX_BLOCK_POSTS_PER_SENDER + 1).map(() => {
       const post = room.post(0, 'a', 'x')
       room.submit(post)
@@ -113,7 +113,7 @@ describe('R21, channels', () => {
   })
 
   it('limits the channels of one agent, until one of them has been idle for a day', () => {
-    const room = new Room(4, RECOVERABLE_PARAMETERS)
+    const room = new Room(4)
     open(room, 0, MAX_CHANNELS_PER_AGENT)
     const further = room.post(0, 'further', 'x')
     expect(room.rejectionCode(further)).toBe('too-many-channels')
@@ -124,7 +124,7 @@ describe('R21, channels', () => {
   })
 
   it('replaces the opener’s idlest channel at its own limit, even if others use it and the room has free places', () => {
-    const room = new Room(4, RECOVERABLE_PARAMETERS)
+    const room = new Room(4)
     room.submit(room.post(1, 'idlest', 'x')).mine()
     room.submit(room.post(0, 'shared', 'x'), room.post(2, 'shared', 'y')).mine()
     room.tip = makeBlock(room.network, room.tip, { timestamp: room.state.timestamp + CHANNEL_IDLE_MS + 120_000 })
@@ -137,7 +137,7 @@ describe('R21, channels', () => {
   })
 
   it('limits the channels of a room, and proves each of them', { tags: 'slow' }, () => {
-    const room = new Room(11, RECOVERABLE_PARAMETERS)
+    const room = new Room(11)
     for (const agent of range(10)) open(room, agent, MAX_CHANNELS_PER_AGENT)
     expect(channelHeads(room.state)).toHaveLength(MAX_CHANNELS)
     expect(room.rejectionCode(room.post(10, 'further', 'x'))).toBe('too-many-channels')
@@ -152,7 +152,7 @@ describe('R21, channels', () => {
   })
 
   it('rejects a message to a full channel', () => {
-    const room = new Room(4, RECOVERABLE_PARAMETERS)
+    const room = new Room(4)
     room.submit(room.post(0, 'a', 'x')).mine()
     const state = room.state.edit()
     writeChannel(state, 0, { ...headOf(room, 'a'), length: MAX_CHANNEL_LENGTH })
@@ -163,7 +163,7 @@ describe('R21, channels', () => {
   })
 
   it('lets a light node execute a block of messages from its witness', () => {
-    const room = new Room(4, RECOVERABLE_PARAMETERS)
+    const room = new Room(4)
     const parent = room.submit(room.post(0, 'a', 'x')).mine().state
     const { header, signature, transactions } = room.submit(room.post(1, 'a', 'y'), room.post(2, 'b', 'z')).mine().tip
     const block = { header, signature, transactions }
@@ -176,7 +176,7 @@ describe('R21, channels', () => {
 })
 
 describe('the proof of a channel', () => {
-  const room = new Room(4, RECOVERABLE_PARAMETERS)
+  const room = new Room(4)
   const before = room.state
   room.submit(room.post(0, 'a', 'x'), room.post(1, 'b', 'y')).mine()
   const { state } = room

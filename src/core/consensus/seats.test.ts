@@ -6,6 +6,7 @@ import { nameToBytes } from '../names'
 import { expectedAgents } from '../state/attendance'
 import { seatingOf } from '../state/seating'
 import { checkWitness, makeWitness } from '../state/witness'
+import { RULES_VERSION } from '../state/version'
 import { Hall } from '../testing/hall'
 import { signerAt } from '../testing/network'
 import { awakeFrom, committeeTurns } from './committeeTurns'
@@ -42,12 +43,12 @@ function stakeHall(schemaVersion, committeeSize, depositors, weightless) {
 }
 
 describe('a member that is away', () => {
-  const smallHall = (schemaVersion = 9) =>
+  const smallHall = (schemaVersion = RULES_VERSION) =>
     new Hall({ schemaVersion, committeeSize: 4 }).admit(24).mine(schemaVersion === 8 ? 12 : 48)
 
   it.each([
-    [9, 'says goodbye'],
-    [9, 'falls silent'],
+    [RULES_VERSION, 'says goodbye'],
+    [RULES_VERSION, 'falls silent'],
     [8, 'falls silent']
   ])('under rules %i %s, and gets its seat if it is awake from the announced height', (rules, how) => {
     const hall = smallHall(rules)
@@ -56,7 +57,7 @@ describe('a member that is away', () => {
     else hall.silent.add(member)
     mineTo(hall, awakeFrom(turn, hall.network.genesis)).silent.clear()
     expect(firstVote(hall, member, turn + 20)).toBe(turn)
-    expect(turn - awakeFrom(turn, hall.network.genesis)).toBe(rules === 9 ? 13 : 37)
+    expect(turn - awakeFrom(turn, hall.network.genesis)).toBe(rules === 8 ? 37 : 13)
   })
 
   it('keeps its turn through a glance at any moment before it', { tags: 'slow' }, () => {
@@ -119,7 +120,7 @@ describe('a member that is away', () => {
 
 describe('a fair queue', { tags: 'slow' }, () => {
   it.each([
-    [9, true],
+    [RULES_VERSION, true],
     [8, false]
   ])('under rules %i, old members get seats while a new key arrives for each rotation: %s', (schemaVersion, isFair) => {
     const hall = new Hall({ schemaVersion, committeeSize: 6 }).admit(23).mine(8)
@@ -146,7 +147,7 @@ describe('a fair queue', { tags: 'slow' }, () => {
   })
 
   it.each([
-    [9, true],
+    [RULES_VERSION, true],
     [8, false]
   ])('under rules %i, equal deposits take turns at full pace among 150 keys without one: %s', (rules, isPrompt) => {
     const hall = stakeHall(rules, 4, 12, 150).mine(8)

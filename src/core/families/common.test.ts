@@ -38,7 +38,7 @@ describe('createRankLookup (R1)', () => {
   const keys = Array.from({ length: 12 }, (_, i) => signerAt(i).publicKey)
   const state = createNetwork(keys.length).tree.final.state!
 
-  it('assigns each proposer rank to exactly one agent, and finds an agent’s first rank at or above a given minimum', () => {
+  it('assigns each proposer rank to at most one agent, and finds an agent’s first rank at or above a given minimum', () => {
     fc.assert(
       fc.property(
         fc.integer({ min: 1, max: keys.length }),
@@ -50,13 +50,14 @@ describe('createRankLookup (R1)', () => {
             lowestTicketFirst(state.chain.previousSeed, keys.slice(0, ranked)),
             from
           )
-          const first = Math.max(from, Math.min(minRank, MAX_RANK - 4 * keys.length))
+          const first = Math.max(from, Math.min(minRank, MAX_RANK - 8 * keys.length))
           const next = new Map<Uint8Array, number>()
-          for (let rank = first; rank < first + 4 * keys.length; rank++) {
+          for (let rank = first; rank < first + 8 * keys.length; rank++) {
             const holders = keys.filter(key => lookup(key, rank) === rank)
-            if (rank <= MAX_RANK - 4 * keys.length) expect(holders).toHaveLength(1)
+            expect(holders.length).toBeLessThanOrEqual(1)
             for (const key of holders) if (!next.has(key)) next.set(key, rank)
           }
+          expect(next.size, 'every agent has a turn').toBe(keys.length)
           expect(keys.map(key => lookup(key, minRank))).toEqual(keys.map(key => next.get(key)))
         }
       )

@@ -156,9 +156,15 @@ describe('situations that could halt a room permanently', () => {
 
   it('under the proposer lottery (the vision family), lets newly registered agents propose when all established agents are offline', () => {
     const newcomer = { registeredAt: 30, lastHeartbeat: 40 }
-    const waits = waitsIn(createRoom('vision'), [{ lastHeartbeat: 40 }, newcomer, newcomer, newcomer], 40)
+    // The registry is in the order of registration, so no established agent follows a newcomer.
+    const gone = { status: AGENT_PENALISED }
+    const waits = waitsIn(
+      createRoom('vision'),
+      [{ lastHeartbeat: 40 }, gone, gone, gone, newcomer, newcomer, newcomer],
+      40
+    )
     expect(waits[0]).toBeLessThan(1)
-    expect(Math.max(...waits)).toBeLessThan(16)
+    expect(Math.max(...waits.slice(4))).toBeLessThan(16)
   })
 
   it.each<[string, number[]]>([

@@ -85,9 +85,6 @@ export function checkConfig(config: ChainConfig): Failure | null {
   return module.check(config)
 }
 
-/** Whether the configuration needs rules with backing (R22). The rest of the core imports no family to ask. */
-export const needsBacking = isBacked
-
 /** Returns the default configuration of the mode that has backing. */
 export const backedConfig = (): ChainConfig => familyModule('midnight')!.defaultConfig(MODE_BACKED)
 

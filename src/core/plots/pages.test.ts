@@ -179,7 +179,7 @@ describe('a network that requires plots made of pages', () => {
   })
 
   it('still accepts a proof from a plot in the older format without pages, if the proof uses a leaf that the challenge selects', () => {
-    const plots = [0, 1].map(i => plotOf(signerAt(i).publicKey, i, 64))
+    const plots = [0, 1].map(i => plotOf(signerAt(i).publicKey, i, 64, 0, LEAF_FUNCTION))
     const old = createSpaceNetwork([0, 0], { ...CURRENT_RULES, plots })
     const { final } = old.tree
     const block = makeBlock(old, final)

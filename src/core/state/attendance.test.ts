@@ -4,7 +4,7 @@ import { AGENT_ACTIVE } from '../schema'
 import { compose } from '../testing/network'
 import { Room } from '../testing/room'
 import { expectedAgents } from './attendance'
-import { FIRST_VERSION } from './version'
+import { FIRST_VERSION, RULES_VERSION } from './version'
 import { makeWitness } from './witness'
 
 const REMAINING_AGENTS = 4
@@ -13,11 +13,7 @@ const REMAINING_AGENTS = 4
  * Builds a room in which all but `REMAINING_AGENTS` founders have left, adds a block with one
  * `support` transaction, and returns the room and the size of that block's witness.
  */
-function afterLeaving(
-  founders: number,
-  config: Room['network']['genesis']['config'],
-  schemaVersion = FIRST_VERSION.attendanceList
-) {
+function afterLeaving(founders: number, config: Room['network']['genesis']['config'], schemaVersion = RULES_VERSION) {
   const room = new Room(founders, { schemaVersion, config, epochLength: 2, lookahead: 2 })
   for (let who = REMAINING_AGENTS; who < founders; who++)
     room.submit(compose.leave(room.network.networkId, room.signers[who]!, 0))

@@ -10,7 +10,6 @@ import { Room } from '../testing/room'
 import { expectedAgents, expectedPositions, isListed } from './attendance'
 import { settleAttendance } from './attendanceUpdate'
 import { beginBlock } from './blockStart'
-import { FIRST_VERSION } from './version'
 import { checkWitness, makeWitness } from './witness'
 import { WorldState } from './worldState'
 
@@ -22,7 +21,7 @@ const MAX_LISTED = 16_362
 /** Returns a room with backing whose registry has this length. Reading an agent that is no founder throws. */
 function roomOf(agentCount: number): Room {
   const config = playgroundConfig(midnight.defaultConfig(MODE_BACKED))
-  const room = new Room(FOUNDERS, { schemaVersion: FIRST_VERSION.backing, config, epochLength: 2, lookahead: 2 }).mine()
+  const room = new Room(FOUNDERS, { config, epochLength: 2, lookahead: 2 }).mine()
   let { node } = room.state.view
   for (const path of [
     ['agents', 'records'],

@@ -7,7 +7,7 @@ import { ALLIANCE_PURPOSES } from './alliances'
 import { rewardWeightsOf } from './miningPool'
 import { FIRST_VERSION } from './version'
 
-const RULES = { schemaVersion: FIRST_VERSION.shares, minCommittee: 1, heartbeatTtl: 1000 }
+const RULES = { minCommittee: 1, heartbeatTtl: 1000 }
 const BLOCK_PRODUCTION_PURPOSE = ALLIANCE_PURPOSES.indexOf('blockProduction') + 1
 
 describe('mining pool', () => {

@@ -13,6 +13,7 @@ import type { Step } from '../testing/socialHistory'
 import { packWitness, unpackWitness } from './packedWitness'
 import { checkWitness, makeWitness, WITNESS_ERRORS } from './witness'
 import { PackedWitness, StateWitness } from './witnessSchema'
+import { STATE_VERSION } from './version'
 
 /**
  * After a deliberate protocol change, regenerate this file with `UPDATE_VECTORS=1 npx vitest run
@@ -36,8 +37,8 @@ const blockOf = ({ block: { header, signature, transactions } }: Step): Block =>
   transactions: transactions!
 })
 
-function witnessOf(step: Step): StateWitness {
-  const made = makeWitness(room.network.rules, step.parent.state!, blockOf(step))
+function witnessOf(step: Step, { network } = room): StateWitness {
+  const made = makeWitness(network.rules, step.parent.state!, blockOf(step))
   if (!made.ok) throw new Error(made.code)
   return made.value
 }
@@ -67,7 +68,8 @@ describe('packed witness', () => {
   })
 
   it('matches the stored golden vectors, both packed and unpacked', () => {
-    const witness = witnessOf(steps[0]!)
+    const golden = socialHistory({ schemaVersion: STATE_VERSION })
+    const witness = witnessOf(golden.steps[0]!, golden.room)
     const whole = encode(StateWitness, witness)
     const made = {
       whole: { bytes: whole.length, sha256: toHex(sha256(whole)) },

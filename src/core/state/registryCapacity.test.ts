@@ -11,7 +11,7 @@ import { CUSTOM_KINDS } from './customRegistry'
 import { ENDORSEMENT_RECORD_NUMBERS } from './endorsements'
 import { registryCapacity } from './registryCapacity'
 import { writeSeating } from './seating'
-import { featuresOf, RULES_VERSION, RULES_WITHOUT_BACKING } from './version'
+import { featuresOf, FIRST_VERSION, RULES_VERSION } from './version'
 
 const SPACE_LEDGER_NUMBER = 2
 
@@ -42,8 +42,10 @@ const settle = (rules: number, agents: number) => () => {
   settleAttendance(state, () => true, true)
 }
 
+const BEFORE_BACKING = FIRST_VERSION.backing - 1
+
 it.each([
-  [RULES_WITHOUT_BACKING, 229_376],
+  [BEFORE_BACKING, 229_376],
   [RULES_VERSION, MAX_AGENTS]
 ])('under rules %i, registers %i agents and then refuses', (rules, capacity) => {
   expect(fullRoom(rules, capacity - 1).rejection).toBeNull()
@@ -52,6 +54,6 @@ it.each([
 })
 
 it('has no record for the bit of one more agent without backing', () => {
-  const capacity = registryCapacity(featuresOf(RULES_WITHOUT_BACKING))
-  expect(settle(RULES_WITHOUT_BACKING, capacity + 1)).toThrow('over limit')
+  const capacity = registryCapacity(featuresOf(BEFORE_BACKING))
+  expect(settle(BEFORE_BACKING, capacity + 1)).toThrow('over limit')
 })

@@ -5,6 +5,7 @@ import { fromHex, toHex } from '../encoding/bytes'
 import { encode } from '../encoding/codec'
 import { State, Transaction } from '../schema'
 import { socialHistory } from '../testing/socialHistory'
+import { STATE_VERSION } from './version'
 
 /**
  * After a deliberate protocol change, regenerate this file with `UPDATE_VECTORS=1 npx vitest run
@@ -25,7 +26,7 @@ interface Vectors {
 }
 
 function buildVectors(): Vectors {
-  const { room, steps } = socialHistory()
+  const { room, steps } = socialHistory({ schemaVersion: STATE_VERSION })
   return {
     networkId: toHex(room.network.networkId),
     blocks: steps.map(({ block }) => {

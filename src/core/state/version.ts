@@ -5,8 +5,6 @@ export const STATE_VERSION = 3
  * transaction. Every block is therefore validated by the rules under which it was built.
  */
 export const RULES_VERSION = 11
-/** The version of a new room with neither backing nor an anchor, which are all that later versions add. */
-export const RULES_WITHOUT_BACKING = 9
 /**
  * The newest version to which an older room upgrades. Version 8 needs a committee size in the
  * genesis, and staying below it lets tabs of earlier releases remain in their rooms. For a feature

@@ -32,7 +32,7 @@ const SCRIPT: ((room: Room) => Transaction[])[] = [
 
 export function backingVectors() {
   const config = playgroundConfig(midnight.defaultConfig(MODE_BACKED))
-  const room = new Room(AGENTS, { schemaVersion: FIRST_VERSION.backing, config })
+  const room = new Room(AGENTS, { schemaVersion: FIRST_VERSION.backing, committeeSize: 0, config })
   const { genesis, rules } = room.network
   const numberOf = (key: Uint8Array): number => room.signers.findIndex(({ publicKey }) => equalBytes(publicKey, key))
   room.submit(...SCRIPT[0]!(room)).mine()

@@ -8,7 +8,6 @@ import type { Signer } from '../crypto/ed25519'
 import { cachedHex } from '../encoding/bytes'
 import { AGENT_LEFT } from '../schema'
 import type { Genesis, Transaction } from '../schema'
-import { RULES_WITHOUT_BACKING } from '../state/version'
 import type { WorldState } from '../state/worldState'
 import { compose, createNetwork, makeBlock, signerAt } from './network'
 import type { TestNetwork } from './network'
@@ -27,10 +26,8 @@ export class Hall {
   constructor(parameters: Partial<Genesis> = {}, founders = 1) {
     const authority = signerAt(0).publicKey
     const defaults = {
-      schemaVersion: RULES_WITHOUT_BACKING,
       epochLength: 2,
       lookahead: 2,
-      committeeSize: 32,
       authority
     }
     this.network = createNetwork(founders, { ...defaults, ...parameters })

@@ -20,7 +20,7 @@ import { assert } from '../result'
 import { Genesis } from '../schema'
 import { agentIdOf, transactionId } from '../crypto/signing'
 import { TIERS } from '../state/stake'
-import { FIRST_VERSION } from '../state/version'
+import { FIRST_VERSION, STATE_VERSION } from '../state/version'
 import { appendBlock, compose, createNetwork, signerAt, TEST_TIME } from './network'
 import type { TestNetwork } from './network'
 import type { BlockEntry } from '../chain/blockTree'
@@ -44,7 +44,12 @@ export function tieredNetwork(mode: number, parameters: Partial<Genesis> = {}): 
     balance: BALANCE,
     deposit: TIERS[i]!.deposit
   }))
-  return createNetwork(FOUNDERS, { config: playgroundConfig(midnight.defaultConfig(mode)), agents, ...parameters })
+  return createNetwork(FOUNDERS, {
+    schemaVersion: STATE_VERSION,
+    config: playgroundConfig(midnight.defaultConfig(mode)),
+    agents,
+    ...parameters
+  })
 }
 
 /** Returns the transactions that the golden vectors' chain includes at this height. */

@@ -16,13 +16,14 @@ import { ECVRF } from '../crypto/vrfScheme'
 import type { RoundClock } from '../families/family'
 import { createFamilyResolver } from '../families/registry'
 import { FIXED_TREASURY } from '../chain/fixedTreasury'
-import { createGenesis, genesisState, LEGACY_PARAMETERS } from '../chain/genesis'
+import { createGenesis, genesisState } from '../chain/genesis'
 import { nameToBytes } from '../names'
 import { assert } from '../result'
 import { HeartbeatPayload, RegisterPayload, TransferPayload, VOTE_NOTARISE } from '../schema'
 import type { Certificate, Genesis, Transaction, Vote } from '../schema'
 import { blockHash, networkIdOf, proposalBytes, signTransaction, signVote } from '../crypto/signing'
 import { TX_HEARTBEAT, TX_LEAVE, TX_REGISTER, TX_TRANSFER } from '../transactions/dispatcher'
+import { RULES_VERSION } from '../state/version'
 import { StateIndex } from '../state/worldState'
 import { makeCertificate } from '../consensus/certificates'
 
@@ -49,20 +50,27 @@ export interface TestNetwork {
 }
 
 /**
- * Creates a network with rules version 3, the version of the released golden vectors.
+ * Creates a network with the current rules. It has no authority to restart it, so it decides its
+ * validator sets further ahead than a server's room does.
  * @param parameters Overrides for the defaults, which are a 2 s block interval, 1.2 s slots, epochs
- *   of 4 blocks and a minimum committee of 4.
+ *   of 4 blocks, a look-ahead of 3 epochs and a minimum committee of 4.
  */
 export function createNetwork(founders: number, parameters: Partial<Genesis> = {}): TestNetwork {
   const signers = Array.from({ length: founders }, (_, i) => signerAt(i))
   const named = signers.map(({ publicKey }, i) => ({ publicKey, name: `Agent ${i}` }))
+  const { schemaVersion = RULES_VERSION, leakAfter = 0, minCommittee = 4 } = parameters
   const genesis = {
     ...createGenesis({
       name: 'Test',
       time: TEST_TIME,
       salt: new Uint8Array(32).fill(7),
       founders: named,
-      ...LEGACY_PARAMETERS
+      epochLength: 4,
+      lookahead: 3,
+      // These decide the default size of the committee.
+      schemaVersion,
+      leakAfter,
+      minCommittee
     }),
     treasury: FIXED_TREASURY,
     ...parameters

@@ -11,6 +11,7 @@ import { CONFLICT_DIVERGENT, conflictAt } from '../state/conflicts'
 import { memeId } from '../state/memes'
 import { poll, POLL_ASK } from '../state/poll'
 import { compose, signerAt } from './network'
+import type { Genesis } from '../schema'
 import { Room } from './room'
 
 /** One block of the chain, with its parent. */
@@ -19,8 +20,8 @@ export interface Step {
   block: BlockEntry
 }
 
-export function socialHistory(): { room: Room; steps: Step[] } {
-  const room = new Room(6)
+export function socialHistory(parameters: Partial<Genesis> = {}): { room: Room; steps: Step[] } {
+  const room = new Room(6, parameters)
   const steps: Step[] = []
   const mine = (): void => {
     const parent = room.tip

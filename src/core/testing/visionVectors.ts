@@ -16,6 +16,7 @@ import { AGENT_ACTIVE, Genesis } from '../schema'
 import type { Transaction } from '../schema'
 import { appendBlock, clockOn, compose, createNetwork, signerAt } from './network'
 import type { TestNetwork } from './network'
+import { STATE_VERSION } from '../state/version'
 
 const VECTOR_HEIGHTS = 14
 const FOUNDERS = 9
@@ -120,7 +121,7 @@ function drawEdgeCases(): object[] {
 /** Returns the vectors as JSON-ready data, with hashes and keys in hex. */
 export function visionVectors(): object {
   const config = { ...vision.defaultConfig(0), parameters: PARAMETERS }
-  const network = createNetwork(FOUNDERS, { config, heartbeatTtl: 8 })
+  const network = createNetwork(FOUNDERS, { schemaVersion: STATE_VERSION, config, heartbeatTtl: 8 })
   network.signers.push(signerAt(FOUNDERS))
   const { genesis, networkId, tree } = network
   let parent = tree.final

@@ -116,7 +116,7 @@ describe('alliances', () => {
       { durationBlocks: 0 },
       { durationBlocks: 10_001 },
       { memeBoost: 201 },
-      { rewardShare: 501 },
+      { rewardShare: 1001 },
       { breakPenalty: 501 },
       { supportVote: 2 },
       { exclusive: 2 }

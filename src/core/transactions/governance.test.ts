@@ -43,6 +43,7 @@ import {
   TX_VOTE_EVIDENCE,
   TX_WITHDRAW
 } from './dispatcher'
+import { LEAF_FUNCTION, PAGE_FUNCTION } from '../plots/leafFunctions'
 import { HIGHEST_UPGRADE, STATE_VERSION } from '../state/version'
 import type { WorldState } from '../state/worldState'
 import type { TestNetwork } from '../testing/network'
@@ -202,19 +203,22 @@ describe('producer, plot and invitation transactions', () => {
   })
 
   it('registers a proof-of-space plot only if its leaf count is a power of two and its owner has not used the seed before', () => {
-    const plot = (leaves: number, nonce = 0, leafFunction = 1, signer = alice) =>
+    const plot = (leaves: number, nonce = 0, leafFunction = PAGE_FUNCTION, signer = alice) =>
       signed(
         signer,
         nonce,
         TX_PLOT,
         encode(PlotPayload, { seed: new Uint8Array(32), leaves, leafFunction, root: new Uint8Array(32) })
       )
-    for (const leaves of [0, 1, 3, 2 ** 22]) expect(codeOf(plot(leaves)), `${leaves} leaves`).toBe('bad-plot')
-    expect(codeOf(plot(64, 0, 2))).toBe('bad-plot')
+    for (const leaves of [0, 1, 3, 4, 24, 2 ** 31]) expect(codeOf(plot(leaves)), `${leaves} leaves`).toBe('bad-plot')
+    expect(codeOf(plot(64, 0, LEAF_FUNCTION))).toBe('bad-plot')
     const state = stateAfter([plot(64)], root, {}, 9)
     expect(state.plots()).toMatchObject([{ leaves: 64, registeredAt: 9 }])
     expect(codeOf(plot(128, 1), state)).toBe('already-registered')
-    expect(codeOf(plot(64, 0, 1, bob), state), 'another owner gets different leaves from the same seed').toBe('ok')
+    expect(
+      codeOf(plot(64, 0, PAGE_FUNCTION, bob), state),
+      'another owner gets different leaves from the same seed'
+    ).toBe('ok')
     expect(root.plots(), 'the parent state is untouched').toEqual([])
   })
 
@@ -406,12 +410,13 @@ describe('rule upgrades', () => {
     )
 
   it('accepts a rules upgrade only if it comes from the authority and moves to the next known version', () => {
+    const oldest = createNetwork(4, { authority, schemaVersion: STATE_VERSION }).tree.final.state!
     const steps = Array.from({ length: HIGHEST_UPGRADE - STATE_VERSION }, (_, i) =>
       upgrade(alice, STATE_VERSION + 1 + i, i)
     )
-    expect(codeOf(upgrade(bob, STATE_VERSION + 1))).toBe('not-authority')
-    expect(codeOf(upgrade(alice, STATE_VERSION + 2))).toBe('no-change')
-    const upgraded = stateAfter(steps)
+    expect(codeOf(upgrade(bob, STATE_VERSION + 1), oldest)).toBe('not-authority')
+    expect(codeOf(upgrade(alice, STATE_VERSION + 2), oldest)).toBe('no-change')
+    const upgraded = stateAfter(steps, oldest)
     expect(codeOf(upgrade(alice, HIGHEST_UPGRADE, steps.length), upgraded)).toBe('no-change')
     expect(codeOf(upgrade(alice, HIGHEST_UPGRADE + 1, steps.length), upgraded)).toBe('newer-rules')
     // An upgrade to an unknown version is still well formed, so a peer that relays it is not at

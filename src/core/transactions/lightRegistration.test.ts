@@ -1,4 +1,4 @@
-/** Tests that a light node's registration and its leave reach a block together or not at all. */
+/** Tests that under rules 7 a light node's registration and its leave reach a block together or not at all. */
 import { describe, expect, it } from 'vitest'
 import { prioritiseDuties } from '../chain/dutyPriority'
 import { bodyBytesOf, buildBlock, CHAIN_LIMITS, executeBlock } from '../chain/execute'
@@ -6,10 +6,11 @@ import type { BodyLimits } from '../chain/execute'
 import { Mempool } from '../chain/mempool'
 import { nameToBytes } from '../names'
 import type { Transaction } from '../schema'
+import { HIGHEST_UPGRADE } from '../state/version'
 import { compose, createNetwork, makeBlock, signerAt } from '../testing/network'
 import { isLightRegistration, signLightRegistration } from './lightRegistration'
 
-const network = createNetwork(1)
+const network = createNetwork(1, { schemaVersion: HIGHEST_UPGRADE })
 const { networkId, rules, genesis } = network
 const parent = network.tree.final
 const founder = signerAt(0)

@@ -5,6 +5,7 @@ import { encode } from '../encoding/codec'
 import { taggedHash } from '../crypto/hash'
 import type { Signer } from '../crypto/ed25519'
 import { MAX_PLOTS, MAX_PLOTS_PER_OWNER } from '../limits'
+import { PAGE_FUNCTION } from '../plots/leafFunctions'
 import { AGENT_LEFT, PlotPayload } from '../schema'
 import type { Plot, Transaction } from '../schema'
 import { signTransaction } from '../crypto/signing'
@@ -22,12 +23,17 @@ const plotOf = ({ publicKey }: Signer, number: number): Plot => ({
   owner: publicKey,
   seed: seedAt(number),
   leaves: 256,
-  leafFunction: 1,
+  leafFunction: PAGE_FUNCTION,
   root: new Uint8Array(32),
   registeredAt: 1
 })
 const register = (signer: Signer, number: number, nonce = number): Transaction => {
-  const payload = encode(PlotPayload, { seed: seedAt(number), leaves: 256, leafFunction: 1, root: new Uint8Array(32) })
+  const payload = encode(PlotPayload, {
+    seed: seedAt(number),
+    leaves: 256,
+    leafFunction: PAGE_FUNCTION,
+    root: new Uint8Array(32)
+  })
   return signTransaction(networkId, { kind: TX_PLOT, sender: signer.publicKey, nonce, fee: 0n, payload }, signer)
 }
 const contextOn = (state: WorldState, height: number) => ({ state: state.edit(), height, genesis, networkId })

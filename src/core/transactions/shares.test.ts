@@ -21,7 +21,7 @@ import { FIRST_VERSION } from '../state/version'
 import { checkWitness, makeWitness } from '../state/witness'
 import type { WorldState } from '../state/worldState'
 
-const RULES = { schemaVersion: FIRST_VERSION.shares, membership: MEMBERSHIP_SPACE, minCommittee: 1, heartbeatTtl: 1000 }
+const RULES = { membership: MEMBERSHIP_SPACE, minCommittee: 1, heartbeatTtl: 1000 }
 
 /** Creates a network of three plot owners, the last of which has half of the disk space. */
 const roomOf = (rules = RULES) => createSpaceNetwork([256, 256, 512], rules)

@@ -170,7 +170,7 @@ function refuseNewerRoom(answer: Answer, folder: URL, version: string): void {
     'newer-room',
     `The room at ${nameOf(folder)} uses rules ${rules}${server === null ? '' : ` (Quorumble ${server.version})`}, ` +
       `but this node (Quorumble ${version}) supports rules up to ${RULES_VERSION}. ` +
-      `Upgrade it to a newer version, or ask the server's operator for a new room with --rules ${RULES_VERSION}.`
+      'Upgrade it to a newer version.'
   )
 }
 

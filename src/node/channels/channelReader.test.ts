@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest'
-import { RECOVERABLE_PARAMETERS } from '#core/chain/genesis'
 import { batchesOf } from '#core/channels/batches'
 import { channelId } from '#core/channels/schema'
 import { utf8 } from '#core/encoding/bytes'
@@ -13,7 +12,7 @@ const ID = channelId(utf8('a'))
 
 /** A chain with one message in each of five blocks, and a node that holds only the last two in memory. */
 function setUp({ storedFrom = 1, maxBytes = 1e6 } = {}) {
-  const room = new Room(4, RECOVERABLE_PARAMETERS)
+  const room = new Room(4)
   const blocks = ['0', '1', '2', '3', '4'].map(text => room.submit(room.post(0, 'a', text)).mine().tip)
   const tree = { final: room.tip, get: hash => blocks.slice(3).find(block => block.hash === hash) }
   const searches = []

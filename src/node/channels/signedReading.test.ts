@@ -1,7 +1,6 @@
 /** Checks what a reader accepts from validators that forge messages, and from peers that withhold signatures. */
 import { describe, expect, it } from 'vitest'
 import type { ChannelCursor } from '#shared/apps/channels'
-import { RECOVERABLE_PARAMETERS } from '#core/chain/genesis'
 import { channelId } from '#core/channels/schema'
 import type { SignedBatch, SignedChannelReply } from '#core/channels/schema'
 import { verifyZip215 } from '#core/crypto/ed25519'
@@ -42,7 +41,7 @@ const LURING: Peer = {
 
 /** A chain with two messages, and a reader of it. */
 function setUp(initialPeers: Record<string, Peer>) {
-  const room = new Room(4, RECOVERABLE_PARAMETERS)
+  const room = new Room(4)
   const { networkId } = room.network
   const tree = { final: room.tip, get: () => undefined }
   const service = new ChannelService(tree, (_id, _below, done) => done([]), Infinity)

@@ -23,10 +23,7 @@ const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: crea
 const LIGHT = 50
 const to = signerAt(2).publicKey
 
-/**
- * Returns a light node that has registered and then opted out of validating. Both transactions are
- * final.
- */
+/** Returns a light node whose registration is final. */
 function registeredLightNode(tamper?: Tamper): { cluster: TestCluster; light: TestLightNode } {
   const cluster = new TestCluster({
     verify: check => verifier.verify(check),
@@ -36,7 +33,7 @@ function registeredLightNode(tamper?: Tamper): { cluster: TestCluster; light: Te
   cluster.run(4000)
   const light = new TestLightNode(cluster, LIGHT, [0, 1, 2], {}, tamper)
   light.run(14_000)
-  expect(light.core.own?.record?.nonce).toBe(2)
+  expect(light.core.own?.record?.nonce).toBe(1)
   return { cluster, light }
 }
 
@@ -66,7 +63,7 @@ describe("a light node's transaction whose nonce has been used", () => {
       light.run(500)
       other.run(500)
     }
-    expect(light.core.own!.record!.nonce).toBe(3)
+    expect(light.core.own!.record!.nonce).toBe(2)
     const isFirst = outcomeOf(light, first)?.status === 'final'
     expect(isFirst ? outcomeOf(other, second) : outcomeOf(light, first)).toMatchObject({
       status: 'failed',
@@ -84,7 +81,7 @@ describe("a light node's transaction whose nonce has been used", () => {
     )
     const id = send(light, 5n)
     light.run(30_000)
-    expect(light.core.own!.record!.nonce).toBe(3)
+    expect(light.core.own!.record!.nonce).toBe(2)
     expect(outcomeOf(light, id)).toBeNull()
     hasBlocks = true
     light.run(20_000)
@@ -106,7 +103,7 @@ describe("a light node's transaction whose nonce has been used", () => {
       light.run(12_000)
       expect(outcomeOf(light, id)?.status).toBe('final')
     }
-    expect(cluster.cores[0]!.agent(signerAt(LIGHT).publicKey)!.nonce).toBe(6)
+    expect(cluster.cores[0]!.agent(signerAt(LIGHT).publicKey)!.nonce).toBe(5)
   })
 })
 
@@ -131,7 +128,7 @@ describe("a light node's transaction that no block accepts", () => {
     const next = send(light, 7n)
     for (let i = 0; i < 120 && outcomeOf(light, doomed) === null; i++) light.run(500)
     expect(outcomeOf(light, doomed)).toMatchObject({ status: 'failed', reason: { code } })
-    expect(light.core.own!.record!.nonce).toBeGreaterThan(2)
+    expect(light.core.own!.record!.nonce).toBeGreaterThan(1)
     light.run(10_000)
     expect(outcomeOf(light, next)?.status).toBe('final')
     expect(balanceOf(cluster)).toBe(100_000n - 7n)
@@ -249,7 +246,7 @@ describe('a light node that adopts signed transactions', () => {
 
   it('leaves a gap in the nonces to the node that has signed it, and fills it only if nothing arrives', () => {
     const { cluster, light } = registeredLightNode()
-    const adopted = presign(light, 3)
+    const adopted = presign(light, 2)
     light.give({ type: 'adopt', transactions: [adopted] })
     expect(light.core.account.waiting).toEqual([adopted.transaction])
     for (let i = 0; i < 60 && balanceOf(cluster) === 100_000n; i++) light.run(500)
@@ -259,20 +256,20 @@ describe('a light node that adopts signed transactions', () => {
   it('leaves the next nonce to another tab if a channel shows its action before a proof shows its payment', () => {
     const { light } = registeredLightNode()
     const { account } = light.core
-    const payment = presign(light, 2)
+    const payment = presign(light, 1)
     const payload = PostPayload.serialize({ channel: Buffer.from('shop'), text: Buffer.from('1') })
     const { network, signer } = account.context
     const action = signTransaction(
       network.networkId,
-      { ...payment.transaction, kind: TX_POST, nonce: 3, payload },
+      { ...payment.transaction, kind: TX_POST, nonce: 2, payload },
       signer
     )
     account.adopt([payment, { transaction: action, submittedAt: 0, outcome: null }], 0)
 
     account.notePost(idOf(action), { height: 99, blockHash: '00', index: 1 })
-    expect(account.provedNonce).toBe(4)
+    expect(account.provedNonce).toBe(3)
     account.maintain(0)
-    expect(account.waiting.map(({ nonce }) => nonce)).toEqual([2])
+    expect(account.waiting.map(({ nonce }) => nonce)).toEqual([1])
   })
 
   it('resends a backlog of more than one request together', () => {
@@ -286,7 +283,7 @@ describe('a light node that adopts signed transactions', () => {
           for (const { nonce } of effect.message.value.transactions) resent.add(nonce)
       return effects
     }
-    light.give({ type: 'adopt', transactions: Array.from({ length: 20 }, (_, i) => presign(light, 2 + i)) })
+    light.give({ type: 'adopt', transactions: Array.from({ length: 20 }, (_, i) => presign(light, 1 + i)) })
     light.run(300)
     expect(resent.size).toBe(20)
   })
@@ -300,7 +297,7 @@ describe("a light node's transfer that exceeds the balance", () => {
     expect(light.done.at(-1)).toMatchObject({ id: 2, result: { ok: false, code: 'insufficient-balance' } })
     send(light, 40_000n)
     light.run(12_000)
-    expect(light.core.own!.record).toMatchObject({ balance: 0n, nonce: 4 })
+    expect(light.core.own!.record).toMatchObject({ balance: 0n, nonce: 3 })
   })
 })
 

@@ -8,7 +8,7 @@ import { createSyncVerifier } from '#core/crypto/verifier'
 import { toHex } from '#core/encoding/bytes'
 import { genesisTrust } from '#core/light/stateHeader'
 import { AGENT_LEFT } from '#core/schema'
-import { FIRST_VERSION, HIGHEST_UPGRADE } from '#core/state/version'
+import { HIGHEST_UPGRADE, RULES_VERSION } from '#core/state/version'
 import { signerAt } from '#core/testing/network'
 import { createNodeFastVerifier } from '#platform/crypto/nodeFast'
 import type { RequestName } from '../base/messages'
@@ -20,7 +20,7 @@ const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: crea
 
 describe.each([
   [HIGHEST_UPGRADE, 0, 2],
-  [FIRST_VERSION.committee, 32, 1]
+  [RULES_VERSION, 32, 1]
 ])('under rules %i, a follower', (schemaVersion, committeeSize, registrationLength) => {
   function open() {
     const authority = signerAt(0).publicKey

@@ -43,7 +43,7 @@ describe('a light node', () => {
     expect(light.core.head.height).toBeGreaterThanOrEqual(cluster.cores[0]!.tree.final.height - 2)
     expectOnChain(cluster, light)
     const { record } = light.core.own!
-    expect(record).toMatchObject({ balance: 100_000n, nonce: 2, status: AGENT_LEFT })
+    expect(record).toMatchObject({ balance: 100_000n, nonce: 1, status: AGENT_LEFT })
     const to = signerAt(2).publicKey
     const before = cluster.cores[0]!.tree.final.state!.agent(to)!.balance
     light.give({ type: 'submit', id: 7, intent: transferOf(to, 1234n) })
@@ -55,7 +55,7 @@ describe('a light node', () => {
       'insufficient-balance'
     ])
     light.run(20_000)
-    expect(light.core.own!.record).toMatchObject({ balance: 98_765n, nonce: 4 })
+    expect(light.core.own!.record).toMatchObject({ balance: 98_765n, nonce: 3 })
     expect(light.core.account.journal.entries.map(({ outcome }) => outcome?.status)).toEqual(['final', 'final'])
     expect(cluster.cores[0]!.tree.final.state!.agent(to)!.balance - before).toBeGreaterThanOrEqual(1235n)
     for (const set of cluster.cores[0]!.tree.final.state!.sets)

@@ -4,7 +4,7 @@ import { VerificationCache } from '#core/crypto/verificationCache'
 import { createSyncVerifier } from '#core/crypto/verifier'
 import { DAY_MS, encodeParameters } from '#core/families/midnight/parameters'
 import { midnight } from '#core/families/midnight/rules'
-import { RECOVERABLE_PARAMETERS, playgroundConfig } from '#core/chain/genesis'
+import { playgroundConfig } from '#core/chain/genesis'
 import { createNodeFastVerifier } from '#platform/crypto/nodeFast'
 import { TestLightNode } from '../testing/testLightNode'
 import { TestCluster } from '../testing/testCluster'
@@ -19,7 +19,7 @@ it('polls once a minute even if blocks come once a day, so that it soon notices 
   }
   const cluster = new TestCluster({
     founders: 1,
-    parameters: { ...RECOVERABLE_PARAMETERS, config, minCommittee: 1 },
+    parameters: { epochLength: 2, lookahead: 2, config, minCommittee: 1 },
     verify: check => verifier.verify(check)
   })
   const light = new TestLightNode(cluster, 50, [0])

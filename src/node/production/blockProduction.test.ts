@@ -197,7 +197,10 @@ describe('block contents', () => {
       core!.mempool.add(
         compose.transfer(core!.networkId, signerAt(0), nonce + i, signerAt(good.includes(i) ? 1 : 99).publicKey, 1n)
       )
-    cluster.run(3 * INTERVAL_MS)
+    cluster.run(INTERVAL_MS / 2)
+    expect(core!.mempool.of(core!.publicKey).filter(({ kind }) => kind === TX_HEARTBEAT)).toHaveLength(5)
+    // Peers hold the invalid transactions until those are next in turn, and take the fillers when they are sent again.
+    cluster.run(4 * INTERVAL_MS)
     const { state } = core!.tree.final
     expect(state!.agent(core!.publicKey)!.nonce).toBe(nonce + 8)
     expect(core!.tree.final.state!.agent(signerAt(99).publicKey)).toBeNull()

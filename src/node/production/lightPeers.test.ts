@@ -4,6 +4,7 @@ import { createSyncVerifier } from '#core/crypto/verifier'
 import { PROTOCOL_MAJOR } from '#core/encoding/wire'
 import { AGENT_ACTIVE, AGENT_LEFT, ROLE_FULL, ROLE_LIGHT } from '#core/schema'
 import type { Transaction } from '#core/schema'
+import { HIGHEST_UPGRADE } from '#core/state/version'
 import { compose, signerAt } from '#core/testing/network'
 import { createNodeFastVerifier } from '#platform/crypto/nodeFast'
 import type { Input } from '../base/messages'
@@ -14,11 +15,11 @@ const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: crea
 it.each([
   ['waits for the leave of a light peer', ROLE_LIGHT, undefined],
   ['does not wait for a full peer', ROLE_FULL, AGENT_ACTIVE]
-])('a proposer that has an unmarked registration %s', (_, role, statusBeforeLeave) => {
+])('under rules 7, a proposer that has an unmarked registration %s', (_, role, statusBeforeLeave) => {
   const cluster = new TestCluster({
     verify: check => verifier.verify(check),
     founders: 1,
-    parameters: { minCommittee: 1 }
+    parameters: { schemaVersion: HIGHEST_UPGRADE, minCommittee: 1 }
   })
   const core = cluster.cores[0]!
   const { networkId } = core

@@ -15,7 +15,7 @@ const REACTIONS = { love: REACTION_LOVE, like: REACTION_LIKE, dislike: REACTION_
 
 /** The members after the proposers have stepped aside, as light nodes do. */
 function createRoom(proposers: number, fans: number): Room {
-  const room = new Room(proposers + fans, { schemaVersion: 10, config: BACKED, epochLength: 2, lookahead: 2 })
+  const room = new Room(proposers + fans, { config: BACKED, epochLength: 2, lookahead: 2 })
   for (const signer of room.signers.slice(proposers)) room.submit(compose.leave(room.network.networkId, signer, 0))
   return room.mine()
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { playgroundConfig, rulesVersionFor } from '#core/chain/genesis'
+import { playgroundConfig } from '#core/chain/genesis'
 import { utf8 } from '#core/encoding/bytes'
 import { midnight, MODE_BACKED } from '#core/families/midnight/rules'
 import { nameToBytes } from '#core/names'
@@ -15,7 +15,6 @@ const TERMS = { durationBlocks: 5000, supportVote: 0, exclusive: 0, memeBoost: 0
 function openRoom(mode: number): Room {
   const config = playgroundConfig(midnight.defaultConfig(mode))
   return new Room(2, {
-    schemaVersion: rulesVersionFor(config, { isAnchored: false }),
     config,
     epochLength: 2,
     lookahead: 2

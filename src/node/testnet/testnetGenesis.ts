@@ -9,10 +9,10 @@
  *   expires, however long it is away.
  *
  * With recovery it is a room like a server's, whose anchor (R23) is the first validator. That one can
- * then replace any number of crashed validators. Under rules without anchors, recovery must be proven.
+ * then replace any number of crashed validators. Without the anchor, recovery must be proven.
  */
 import type { ConflictRule } from '#shared/views/room'
-import { checkGenesis, createGenesis, rulesVersionFor } from '#core/chain/genesis'
+import { checkGenesis, createGenesis } from '#core/chain/genesis'
 import type { Founder } from '#core/chain/genesis'
 import { MEMBERSHIP_OPEN, MEMBERSHIP_STAKE } from '#core/consensus/validatorSet'
 import { checkConfig, configWith, FAMILIES, familyModule } from '#core/families/registry'
@@ -20,7 +20,7 @@ import { fail, ok } from '#core/result'
 import type { Result } from '#core/result'
 import type { ChainConfig, Genesis } from '#core/schema'
 import { TIERS } from '#core/state/stake'
-import { featuresOf } from '#core/state/version'
+import { RULES_VERSION } from '#core/state/version'
 import { CONFLICT_STRATEGIES } from '../base/conflictStrategies'
 import { foundersPlot } from '../production/foundersPlot'
 
@@ -50,13 +50,13 @@ export interface TestnetRules {
   mode: string | null
   parameters: Readonly<Record<string, number>>
   blockIntervalMs: number
-  /** If true, membership is open and the first validator is the authority and, if the rules allow, the anchor. */
+  /** If true, membership is open and the first validator is the authority. */
   recovery: boolean
+  /** Whether the authority is also the anchor. Defaults to `recovery`. */
+  anchor?: boolean | undefined
   conflicts: ConflictRule
   /** The amount that an agent receives when it registers. */
   grant: bigint
-  /** The rules version. The default is the oldest that has everything the family and `recovery` need. */
-  version?: number
 }
 
 /**
@@ -70,22 +70,21 @@ export function testnetGenesis(
 ): Result<Genesis> {
   const config = testnetConfig(rules, validators.length)
   if (!config.ok) return config
-  const schemaVersion = rules.version ?? rulesVersionFor(config.value, { isAnchored: rules.recovery })
+  if (rules.anchor === true && !rules.recovery) return fail('bad-config', 'an anchor needs recovery')
   const genesis = createGenesis({
     name: 'Testnet',
-    schemaVersion,
     ...unique,
     config: config.value,
     founders: validators.map(validator => ({ ...validator, deposit: rules.recovery ? 0n : VALIDATOR_DEPOSIT })),
     plots:
-      rules.family === 'spacetime' ? validators.map(({ publicKey }) => foundersPlot(publicKey, schemaVersion)) : [],
+      rules.family === 'spacetime' ? validators.map(({ publicKey }) => foundersPlot(publicKey, RULES_VERSION)) : [],
     registrationGrant: rules.grant,
     conflictStrategy: CONFLICT_STRATEGIES[rules.conflicts],
     ...(rules.recovery
       ? {
           ...RECOVERY_PARAMETERS,
           authority: validators[0]!.publicKey,
-          anchored: Number(featuresOf(schemaVersion).anchor),
+          anchored: Number(rules.anchor ?? true),
           minCommittee: Math.min(validators.length, FAULT_TOLERANT_SET)
         }
       : { ...FIXED_SET_PARAMETERS, minCommittee: validators.length })

@@ -1,7 +1,6 @@
 /** @module-tag slow */
 import { afterEach, beforeAll, describe, expect, it, vi } from 'vitest'
 import { toHex } from '#core/encoding/bytes'
-import { FIRST_VERSION } from '#core/state/version'
 import { signerAt } from '#core/testing/network'
 import type { NodeCore } from '../full/nodeCore'
 import { expectsOwnBlock } from '../queries/ownSeat'
@@ -20,7 +19,6 @@ const cluster = new TestCluster({
   founders: 1,
   guests: Array.from({ length: MEMBERS - 1 }, (_, i) => `Guest ${i}`),
   parameters: {
-    schemaVersion: FIRST_VERSION.committee,
     epochLength: 2,
     lookahead: 2,
     committeeSize: SEATS,

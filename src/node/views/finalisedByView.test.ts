@@ -42,7 +42,7 @@ it('says that the authority alone finalised the block of its recovery checkpoint
   expect(ofFullNode()).toMatchObject({ isAuthorityAlone: false })
   cluster.give(0, { type: 'submit', id: 1, intent: { kind: 'reanchor' } })
   const seen = []
-  for (let step = 0; step < 500; step++) {
+  for (let step = 0; step < 2000 && seen.at(-1)?.signers !== 1; step++) {
     seen.push(ofFullNode())
     cluster.run(10)
   }

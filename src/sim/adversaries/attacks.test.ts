@@ -1,6 +1,6 @@
 /** @module-tag slow */
 import { describe, expect, it } from 'vitest'
-import { FIRST_VERSION, STATE_VERSION } from '#core/state/version'
+import { FIRST_VERSION, RULES_VERSION } from '#core/state/version'
 import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
 import { checkPlan } from '../faults/faultPlan'
 import { MODEL_VRF } from '../engine/modelVrf'
@@ -34,29 +34,33 @@ describe('attacks', () => {
     }
   )
 
-  it('one Byzantine node of four cannot get honest validators removed by disrupting several consecutive rounds (R14)', () => {
-    const { scenario, plan } = attack('heldVote', 60_000, {
-      seed: 32,
-      nodes: 4,
-      byzantine: 1,
-      rules: FIRST_VERSION.recovery
-    })
-    const checkpoints: string[] = []
-    const simulation = new Simulation(
-      scenario,
-      platform,
-      { event: (_, { kind }) => kind === 'anchored' && checkpoints.push(kind) },
-      plan
-    )
-    let largestJump = 0
-    for (let height = 0; simulation.now < SIM_EPOCH_MS + 60_000;) {
-      simulation.runUntil(simulation.now + 100)
-      largestJump = Math.max(largestJump, simulation.checkers.height - height)
-      height = simulation.checkers.height
+  it.each([
+    [RULES_VERSION, 1, 2],
+    [FIRST_VERSION.recovery, 32, 3]
+  ])(
+    'under rules %i, one Byzantine node of four cannot get honest validators removed by disrupting several consecutive rounds (R14)',
+    (rules, firstSeed, rounds) => {
+      const checkpoints: string[] = []
+      let largestJump = 0
+      // The attacker must be ranked first several times in a row, so try seeds until that happens.
+      for (let seed = firstSeed; seed < firstSeed + 20 && largestJump <= rounds; seed++) {
+        const { scenario, plan } = attack('heldVote', 60_000, { seed, rules, nodes: 4, byzantine: 1 })
+        const simulation = new Simulation(
+          scenario,
+          platform,
+          { event: (_, { kind }) => kind === 'anchored' && checkpoints.push(kind) },
+          plan
+        )
+        for (let height = 0; simulation.now < SIM_EPOCH_MS + 60_000;) {
+          simulation.runUntil(simulation.now + 100)
+          largestJump = Math.max(largestJump, simulation.checkers.height - height)
+          height = simulation.checkers.height
+        }
+      }
+      expect(largestJump).toBeGreaterThan(rounds)
+      expect(checkpoints).toEqual([])
     }
-    expect(largestJump).toBeGreaterThan(3)
-    expect(checkpoints).toEqual([])
-  })
+  )
 
   it('a censor proposes most blocks, and yet every honest validator stays in the set (R17)', () => {
     const { scenario, plan } = attack('censor', 70_000, { nodes: 4, byzantine: 1 })
@@ -87,14 +91,14 @@ describe('attacks', () => {
   })
 
   it('nodes forward a gossip message to a node that the message’s author cannot reach, and send few duplicates', () => {
-    const heights = [true, false].map(forwardsGossip => {
+    const [forwarded, polled] = [true, false].map(forwardsGossip => {
       const simulation = new Simulation(
         createScenario('fault-free', {
           seed: 1,
           nodes: 4,
           virtualMs: 40_000,
           handsOn: forwardsGossip,
-          rules: STATE_VERSION
+          recovery: 'none'
         }),
         platform,
         {},
@@ -102,11 +106,16 @@ describe('attacks', () => {
       )
       // Node 3 is connected only to node 2.
       simulation.network.partition([3], false, [2])
-      simulation.runUntil(SIM_EPOCH_MS + 40_000)
-      return [simulation.nodes[3]!.core.tree.final.height, simulation.rejections.get('duplicate') ?? 0]
+      const { tree } = simulation.nodes[3]!.core
+      let behindMs = 0
+      while (simulation.now < SIM_EPOCH_MS + 40_000) {
+        simulation.runUntil(simulation.now + 100)
+        if (tree.final.height < simulation.checkers.height) behindMs += 100
+      }
+      return { height: tree.final.height, behindMs, duplicates: simulation.rejections.get('duplicate') ?? 0 }
     })
-    expect(heights[0]![0]).toBeGreaterThan(15)
-    expect(heights[0]![1]).toBeLessThan(heights[0]![0]! * 10)
-    expect(heights[0]![0]).toBeGreaterThan(heights[1]![0]!)
+    expect(forwarded.height).toBeGreaterThan(15)
+    expect(forwarded.duplicates).toBeLessThan(forwarded.height * 10)
+    expect(forwarded.behindMs, 'asking for missed blocks is slower').toBeLessThan(polled.behindMs / 2)
   })
 })

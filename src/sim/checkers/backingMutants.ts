@@ -10,7 +10,6 @@ import { MODE_BACKED } from '#core/families/midnight/rules'
 import { fail } from '#core/result'
 import type { AgentRecord } from '#core/schema'
 import { incomingTrust } from '#core/state/trust'
-import { FIRST_VERSION } from '#core/state/version'
 import type { WorldState } from '#core/state/worldState'
 import { FAULT_FREE } from '../engine/scenario'
 import type { Mutant, Scenario } from '../engine/scenario'
@@ -79,7 +78,6 @@ const WITH_LENDERS: Partial<Scenario> = {
   ...FAULT_FREE,
   family: 'midnight',
   mode: MODE_BACKED,
-  rules: FIRST_VERSION.backing,
   membership: MEMBERSHIP_OPEN,
   byzantine: 1,
   liars: ['lender'],

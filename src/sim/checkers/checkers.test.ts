@@ -8,7 +8,6 @@ import { Block, Certificate, VOTE_FINALISE, VOTE_NOTARISE } from '#core/schema'
 import { blockHash, signTransaction } from '#core/crypto/signing'
 import { rootEntry } from '#core/chain/blockTree'
 import { chunkOf, manifestOf } from '#core/state/chunks'
-import { FIRST_VERSION } from '#core/state/version'
 import { validatorSet } from '#core/state/worldState'
 import { TX_HEARTBEAT } from '#core/transactions/dispatcher'
 import { certificateFor, createNetwork, makeBlock, signerAt, voteFor } from '#core/testing/network'
@@ -185,7 +184,7 @@ describe('safety checkers', () => {
   })
 
   it('applies the validator set of a checkpoint that the authority has lost only if no votes finalised its block (S3)', () => {
-    const room = createNetwork(4, { authority: a.publicKey, schemaVersion: FIRST_VERSION.recovery })
+    const room = createNetwork(4, { authority: a.publicKey })
     const block = makeBlock(room, room.tree.final)
     const byCheckpoint = { ...batch([block]), certificates: [] }
     const certificate = stored(certificateFor(room, [b, c, d], block, VOTE_FINALISE), block.hash)

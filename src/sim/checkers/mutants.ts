@@ -15,7 +15,6 @@ import type { Failure } from '#core/result'
 import { TransferPayload, VOTE_FINALISE } from '#core/schema'
 import type { Vote } from '#core/schema'
 import { TX_TRANSFER } from '#core/transactions/dispatcher'
-import { STATE_VERSION } from '#core/state/version'
 import { isQuorum } from '#core/state/worldState'
 import type { ValidatorSet, WorldState } from '#core/state/worldState'
 import type { MessageOf } from '#core/encoding/wire'
@@ -190,9 +189,8 @@ export const MUTANTS: readonly Mutant[] = [
     breaks: 'R3: an equivocating proposer keeps blocking the ranks after it',
     finds: ['L1'],
     rounds: NoDisqualification,
-    // Use an older rules version. Under newer rules, the authority would end the stall with a
-    // recovery checkpoint and hide the bug.
-    scenario: { liars: ['twoFaces'], rules: STATE_VERSION },
+    // A recovery checkpoint would end the stall and hide the bug.
+    scenario: { liars: ['twoFaces'], recovery: 'none' },
     seeds: 30,
     seenWith: 23
   },

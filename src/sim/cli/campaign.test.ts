@@ -1,5 +1,6 @@
 import { parseArgs } from 'node:util'
 import { expect, it } from 'vitest'
+import { RULES_VERSION } from '#core/state/version'
 import { decodeRun, encodeRun } from '../engine/runFile'
 import { planCampaign } from './campaign'
 import { FLAGS, readOptions } from './flags'
@@ -11,17 +12,17 @@ function firstRun(args: string) {
 }
 
 it.each([
-  ['--mix room', 11, 11],
-  ['--mix fixed', 9, 10],
-  ['--mix hall', 11, 11],
-  ['--mix lecture', 11, 11],
-  ['--mix wifi', 11, 11],
-  ['--visitors class', 11, 11],
-  ['--attack echo', 9, 10]
-])('saves a run of %s with rules %i, or with rules %i and a social load if it has backing', (kind, rules, backed) => {
+  '--mix room',
+  '--mix fixed',
+  '--mix hall',
+  '--mix lecture',
+  '--mix wifi',
+  '--visitors class',
+  '--attack echo'
+])('saves a run of %s with the current rules, and with a social load if it has backing', kind => {
   const { scenario } = decodeRun(encodeRun(firstRun(`${kind} --family midnight --mode backed`)))
-  expect([scenario.rules, scenario.socialPerMinute > 0]).toEqual([backed, true])
-  expect(decodeRun(encodeRun(firstRun(`${kind} --family midnight`))).scenario.rules).toBe(rules)
+  expect([scenario.rules, scenario.socialPerMinute > 0]).toEqual([RULES_VERSION, true])
+  expect(decodeRun(encodeRun(firstRun(`${kind} --family midnight`))).scenario.rules).toBe(RULES_VERSION)
 })
 
 it.each([

@@ -1,11 +1,9 @@
 import { expect, it } from 'vitest'
 import { readOptions } from './flags'
 
-it('reads an alias as the flag that it stands for', () => {
-  expect(readOptions({ liars: 'echo,clone' }).adversaries).toEqual(['echo', 'clone'])
-  expect(readOptions({ adversaries: 'echo' }).adversaries).toEqual(['echo'])
-  expect(readOptions({ 'as-written': 'leader-only' }).flawed.id).toBe('leader-only')
-  expect(() => readOptions({ liars: 'echo', adversaries: 'clone' })).toThrow('Use only one')
+it('reads a list of adversaries and a flawed rule', () => {
+  expect(readOptions({ adversaries: 'echo,clone' }).adversaries).toEqual(['echo', 'clone'])
+  expect(readOptions({ flawed: 'leader-only' }).flawed.id).toBe('leader-only')
 })
 
 it.each(['0', '1.5'])('accepts the value %s for --max-seconds', text => {

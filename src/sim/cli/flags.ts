@@ -1,6 +1,6 @@
 /** The simulator's flags. Parsing, validation and `--help` all come from the `FLAGS` table. */
 import { FAMILIES } from '#core/families/registry'
-import { HIGHEST_UPGRADE, RULES_VERSION, RULES_WITHOUT_BACKING, STATE_VERSION } from '#core/state/version'
+import { HIGHEST_UPGRADE, RULES_VERSION, STATE_VERSION } from '#core/state/version'
 import { MUTANTS } from '../checkers/mutants'
 import { RECOVERY_MUTANTS } from '../checkers/recoveryMutants'
 import { ALL_ADVERSARY_KINDS } from '../engine/scenario'
@@ -24,7 +24,6 @@ interface Flag {
   placeholder?: string
   parse?: Parser<unknown>
   default?: string
-  aliasOf?: string
 }
 
 /** Maximum seeds per family, because all jobs are listed before the first one runs. */
@@ -58,11 +57,6 @@ const listOf =
     text.split(',').map(item => parse(item, flag))
 
 const toggle = (help: string): { type: 'boolean'; help: string } => ({ type: 'boolean', help })
-const alias = (aliasOf: string): { type: 'string'; help: string; aliasOf: string } => ({
-  type: 'string',
-  help: `the same as --${aliasOf}`,
-  aliasOf
-})
 const valued = <T>(
   placeholder: string,
   parse: Parser<T>,
@@ -108,7 +102,6 @@ export const FLAGS = {
     'how many members vote at once, or 0 for all (default: 32; by seed, 4 to 7 in a small hall)'
   ),
   adversaries: valued('KIND,KIND', listOf(behaviour), 'the behaviours that Byzantine nodes choose from'),
-  liars: alias('adversaries'),
   seeds: { ...valued('N', integer(1, MAX_SEEDS), 'how many seeds to run'), default: '20' },
   'seed-start': valued('N', integer(0), "the first seed (default: 1, or a flawed rule's stored seed)"),
   'max-seconds': valued('N', seconds, 'start no further seed after this much real time'),
@@ -117,7 +110,7 @@ export const FLAGS = {
   rules: valued(
     'N',
     integer(STATE_VERSION, RULES_VERSION),
-    `the rules version (default: ${RULES_VERSION}, or ${RULES_WITHOUT_BACKING} with neither an anchor nor backing); those below ${HIGHEST_UPGRADE} imply --mix fixed`
+    `the rules version, to repeat an older run (default: ${RULES_VERSION}); those below ${HIGHEST_UPGRADE} imply --mix fixed`
   ),
   mutant: valued('NAME', mutant, 'inject a deliberate bug; most imply --mix fixed'),
   plots: toggle("register the founders' plots before the first block; implies --mix fixed"),
@@ -131,7 +124,6 @@ export const FLAGS = {
   export: valued('FILE', anyText, 'write the event log of a single run (JSON lines)'),
   replay: valued('FILE', anyText, 'replay a saved run, and compare its event log if it has one'),
   flawed: valued('ID', flawedRule, 'compare a flawed rule with the sound one (docs/reference/FLAWED-RULES.md)'),
-  'as-written': alias('flawed'),
   explore: valued('N', integer(0), 'model-check two heights of four nodes, with up to N schedule deviations'),
   lab: valued('LINK', anyText, 'replay a lab link block by block, and print the digest of its history'),
   society: toggle('simulate agents with mixed personalities, and report on the health of the chain'),
@@ -147,20 +139,16 @@ export const FLAGS = {
 type Flags = typeof FLAGS
 type ValueOf<F> = F extends { parse: Parser<infer T> } ? (F extends { default: string } ? T : T | undefined) : boolean
 
-/** The validated value of every flag. An alias is stored under the flag that it stands for. */
-export type Options = { [K in keyof Flags as Flags[K] extends { aliasOf: string } ? never : K]: ValueOf<Flags[K]> }
+/** The validated value of every flag. */
+export type Options = { [K in keyof Flags]: ValueOf<Flags[K]> }
 
 /** Validates the values that `parseArgs` returned. */
 export function readOptions(values: Readonly<Record<string, string | boolean | undefined>>): Options {
-  const flags: Record<string, Flag> = FLAGS
   const options: Record<string, unknown> = {}
-  for (const [name, { type, aliasOf }] of Object.entries(flags)) {
+  for (const [name, { type, parse }] of Object.entries<Flag>(FLAGS)) {
     const given = values[name]
-    const key = aliasOf ?? name
-    if (type === 'boolean') options[key] = given === true
-    if (typeof given !== 'string') continue
-    if (key in options) reject(`--${name} is another name for --${key}. Use only one of them.`)
-    options[key] = flags[key]?.parse?.(given, `--${name}`)
+    if (type === 'boolean') options[name] = given === true
+    if (typeof given === 'string') options[name] = parse?.(given, `--${name}`)
   }
   return options as Options
 }

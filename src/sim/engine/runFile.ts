@@ -5,7 +5,7 @@
  */
 import { RECOVERY_MODES } from '#core/consensus/recoveryMode'
 import { familyModule } from '#core/families/registry'
-import { FIRST_VERSION, RULES_VERSION, RULES_WITHOUT_BACKING, STATE_VERSION } from '#core/state/version'
+import { FIRST_VERSION, RULES_VERSION, STATE_VERSION } from '#core/state/version'
 import { checkPlan } from '../faults/faultPlan'
 import type { FaultPlan } from '../faults/faultPlan'
 import { MUTANTS } from '../checkers/mutants'
@@ -37,7 +37,7 @@ export function encodeRun({ scenario, plan }: Run): string {
     quorumble: 'run',
     version: VERSION,
     recoveryRevision: RECOVERY_REVISION,
-    scenario: { ...plain, rules: plain.rules ?? RULES_WITHOUT_BACKING, mutant: mutant?.name ?? null },
+    scenario: { ...plain, rules: plain.rules ?? RULES_VERSION, mutant: mutant?.name ?? null },
     faults: plan
   })
 }

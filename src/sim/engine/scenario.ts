@@ -7,13 +7,13 @@ import type { RankedRounds } from '#core/consensus/rankedRounds'
 import type { ChainRules } from '#core/chain/execute'
 import type { Signer } from '#core/crypto/ed25519'
 import type { FamilyOf } from '#core/families/registry'
-import { DEFAULT_PARAMETERS, rulesVersionFor } from '#core/chain/genesis'
+import { DEFAULT_PARAMETERS } from '#core/chain/genesis'
 import type { NetworkOptions } from '#core/chain/genesis'
 import { familyModule } from '#core/families/registry'
 import { isBacked } from '#core/families/midnight/rules'
 import type { Genesis, Header } from '#core/schema'
 import type { Personality } from '#core/social/personalities'
-import { featuresOf, RULES_VERSION, RULES_WITHOUT_BACKING } from '#core/state/version'
+import { featuresOf, RULES_VERSION } from '#core/state/version'
 import type { NodeOptions } from '#node/full/nodeOptions'
 import type { CommitBatch } from '#node/ports'
 import type { Invariant } from '../checkers/violation'
@@ -320,7 +320,7 @@ export interface Scenario {
 }
 
 export const STANDARD: Omit<Scenario, 'seed' | 'nodes' | 'byzantine'> = {
-  rules: RULES_WITHOUT_BACKING,
+  rules: RULES_VERSION,
   family: 'midnight',
   mode: 0,
   liars: STANDARD_ADVERSARIES,
@@ -422,10 +422,9 @@ export const isWeighted = ({ membership }: Partial<Pick<Scenario, 'membership'>>
 
 type Rules = Pick<Scenario, 'family' | 'mode'>
 
-const configIdOf = ({ family, mode }: Rules) => ({ family: familyModule(family)?.id ?? -1, mode })
-
 /** Whether members can lend tickets (R22). */
-export const hasBacking = (rules: Rules): boolean => isBacked(configIdOf(rules))
+export const hasBacking = ({ family, mode }: Rules): boolean =>
+  isBacked({ family: familyModule(family)?.id ?? -1, mode })
 
 type Anchoring = Partial<Pick<Scenario, 'visitors' | 'recovery' | 'leakAfter' | 'rules'>>
 
@@ -434,10 +433,6 @@ export function isAnchored({ visitors, recovery, leakAfter = 0, rules = RULES_VE
   const isWanted = recovery === undefined ? visitors === true : recovery === 'anchored'
   return isWanted && leakAfter === 0 && featuresOf(rules).anchor
 }
-
-/** Returns the rules version of a scenario that names none. */
-const defaultRulesOf = (scenario: Rules & Anchoring): number =>
-  rulesVersionFor(configIdOf(scenario), { isAnchored: isAnchored({ ...scenario, rules: RULES_VERSION }) })
 
 /** The fields of a scenario that a `visitors` room takes from the server's defaults instead. */
 const SERVER_PARAMETERS = ['epochLength', 'lookahead', 'heartbeatTtl', 'minCommittee', 'membership'] as const
@@ -456,5 +451,5 @@ export function createScenario(
   if (overrides.visitors === true && ignored !== undefined)
     throw new Error(`A room with visitors ignores the scenario field "${ignored}". Set it through "genesis" instead.`)
   const scenario = { ...STANDARD, byzantine: 0, ...(faults === 'fault-free' ? FAULT_FREE : {}), ...overrides }
-  return { ...scenario, rules: overrides.rules ?? defaultRulesOf(scenario) }
+  return { ...scenario, rules: overrides.rules ?? RULES_VERSION }
 }

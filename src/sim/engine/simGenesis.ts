@@ -4,11 +4,11 @@ import { MEMBERSHIP_STAKE } from '#core/consensus/validatorSet'
 import type { Signer } from '#core/crypto/ed25519'
 import { familyModule } from '#core/families/registry'
 import { FIXED_TREASURY } from '#core/chain/fixedTreasury'
-import { RECOVERABLE_PARAMETERS, createGenesis, DEFAULT_PARAMETERS, LEGACY_PARAMETERS } from '#core/chain/genesis'
+import { createGenesis, DEFAULT_PARAMETERS, LEGACY_PARAMETERS } from '#core/chain/genesis'
 import type { NetworkOptions } from '#core/chain/genesis'
 import { MAX_VALIDATORS } from '#core/limits'
 import { assert } from '#core/result'
-import { featuresOf, FIRST_VERSION, RULES_WITHOUT_BACKING, STATE_VERSION } from '#core/state/version'
+import { featuresOf, FIRST_VERSION, RULES_VERSION, STATE_VERSION } from '#core/state/version'
 import type { ChainConfig, Genesis, Plot } from '#core/schema'
 import { foundersPlot } from '#node/production/foundersPlot'
 import type { Random } from './random'
@@ -43,19 +43,18 @@ function configOf({
 
 /** Returns the genesis parameters in which a scenario may differ from a default room. */
 function parametersOf({
-  rules = RULES_WITHOUT_BACKING,
   epochLength,
   lookahead,
   heartbeatTtl,
   minCommittee,
   membership
 }: Scenario): Partial<NetworkOptions> {
-  return { schemaVersion: rules, epochLength, lookahead, heartbeatTtl, minCommittee, membership }
+  return { epochLength, lookahead, heartbeatTtl, minCommittee, membership }
 }
 
 /** @returns why the scenario's room cannot have its `committeeSize`, or null if it can */
 export function checkCommitteeSize(scenario: Scenario): string | null {
-  const { committeeSize = 0, leakAfter, minCommittee, rules = RULES_WITHOUT_BACKING } = scenario
+  const { committeeSize = 0, leakAfter, minCommittee, rules = RULES_VERSION } = scenario
   if (committeeSize === 0) return null
   if (!featuresOf(rules).committee) return `needs rules version ${FIRST_VERSION.committee} or newer (got ${rules})`
   if (leakAfter > 0) return 'cannot be combined with an inactivity leak'
@@ -67,7 +66,7 @@ export function checkCommitteeSize(scenario: Scenario): string | null {
 
 /** @returns why the scenario's room cannot have its mode, or null if it can */
 export function checkMode(scenario: Scenario): string | null {
-  const { rules = RULES_WITHOUT_BACKING } = scenario
+  const { rules = RULES_VERSION } = scenario
   return hasBacking(scenario) && !featuresOf(rules).backing
     ? `backed needs rules version ${FIRST_VERSION.backing} or newer (got ${rules})`
     : null
@@ -77,7 +76,7 @@ export function checkMode(scenario: Scenario): string | null {
  * Returns each founder's proof-of-space plot. Byzantine founders may have a different plot size.
  */
 function plotsOf(
-  { nodes, byzantine, clones, liarLeaves: adversaryLeaves, rules = RULES_WITHOUT_BACKING }: Scenario,
+  { nodes, byzantine, clones, liarLeaves: adversaryLeaves, rules = RULES_VERSION }: Scenario,
   founders: readonly Signer[]
 ): Plot[] {
   return founders.map(({ publicKey: owner }, i) => {
@@ -110,9 +109,8 @@ export function genesisOf(scenario: Scenario, signers: readonly Signer[], random
     salt: random.bytes(32),
     founders: founders.map((signer, i) => ({ publicKey: signer.publicKey, name: nameAt(i), deposit: depositOf(i) })),
     config: configOf(scenario),
-    ...(scenario.visitors
-      ? { ...RECOVERABLE_PARAMETERS, schemaVersion: scenario.rules ?? RULES_WITHOUT_BACKING }
-      : parametersOf(scenario)),
+    schemaVersion: scenario.rules ?? RULES_VERSION,
+    ...(scenario.visitors ? {} : parametersOf(scenario)),
     ...(isWeighted(scenario) ? { membership: scenario.membership } : {}),
     ...(scenario.committeeSize === undefined ? {} : { committeeSize: scenario.committeeSize }),
     ...(scenario.rules === STATE_VERSION ? LEGACY_PARAMETERS : {}),

@@ -4,7 +4,6 @@
  */
 import { describe, expect, it } from 'vitest'
 import { toHex } from '#core/encoding/bytes'
-import { FIRST_VERSION } from '#core/state/version'
 import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
 import type { LogLine } from './eventLog'
 import { FAULT_KINDS, planFaults } from '../faults/faultPlan'
@@ -48,8 +47,8 @@ describe('Simulation', () => {
 
   it('logs inputs, events and faults in time order without changing the run', () => {
     const lines: LogLine[] = []
-    const unlogged = new Simulation(faultyScenario({ seed: 4, rules: FIRST_VERSION.recovery }), platform)
-    const logged = new Simulation(faultyScenario({ seed: 4, rules: FIRST_VERSION.recovery }), platform, {
+    const unlogged = new Simulation(faultyScenario({ seed: 4 }), platform)
+    const logged = new Simulation(faultyScenario({ seed: 4 }), platform, {
       log: line => lines.push(line)
     })
     for (const simulation of [unlogged, logged]) simulation.runUntil(SIM_EPOCH_MS + 30_000)

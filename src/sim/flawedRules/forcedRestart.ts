@@ -2,7 +2,6 @@
  * A flawed way to change the validator set: the authority treats a timeout as proof that the
  * missing validators have left. It runs the real forced restart (`--anchor-after`).
  */
-import { RULES_WITHOUT_BACKING } from '#core/state/version'
 import { defineFlawedRule } from './flawedRule'
 import { startTrial, useBaseFamily } from './trial'
 
@@ -28,7 +27,7 @@ export const forcedRestart = defineFlawedRule({
     majority: { label: 'final blocks on the side of five, until then', unit: '' }
   },
   run(isSound, seed, platform) {
-    const scenario = { rules: RULES_WITHOUT_BACKING, anchorAfterMs: isSound ? null : FORCE_AFTER_MS }
+    const scenario = { recovery: 'proven' as const, anchorAfterMs: isSound ? null : FORCE_AFTER_MS }
     const trial = startTrial({ seed, nodes: 7, endsAtFork: true, family: useBaseFamily, scenario }, platform)
     trial.runUntil(PARTITION_AT_MS).simulation.partition([0, 1])
     trial.runUntil(RUN_MS)

@@ -11,7 +11,6 @@ import { assert } from '#core/result'
 import type { ChainConfig, Genesis } from '#core/schema'
 import type { FaultPlan } from '../faults/faultPlan'
 import { MODEL_VRF } from '../engine/modelVrf'
-import { STATE_VERSION } from '#core/state/version'
 import { FAULT_FREE, createScenario } from '../engine/scenario'
 import type { Mutant, Scenario } from '../engine/scenario'
 import { SIM_EPOCH_MS } from '../engine/simGenesis'
@@ -98,9 +97,8 @@ export class Trial {
     const mutant: Mutant = { name: 'as-written', breaks: 'see src/sim/flawedRules', finds: [], ...setup.mutant }
     let signers: readonly Signer[] = []
     const scenario = createScenario('standard', {
-      // Use an older rules version. Under newer rules, the authority would issue a recovery
-      // checkpoint and hide the failure.
-      rules: STATE_VERSION,
+      // A recovery checkpoint would hide the failure.
+      recovery: 'none',
       // Use no faults, no transactions and exact clocks, so that only the rule can cause a failure.
       ...FAULT_FREE,
       transfersPerMinute: 0,

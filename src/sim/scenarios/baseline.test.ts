@@ -6,7 +6,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { FAMILIES } from '#core/families/registry'
-import { HIGHEST_UPGRADE, RULES_VERSION, RULES_WITHOUT_BACKING } from '#core/state/version'
+import { FIRST_VERSION, HIGHEST_UPGRADE, RULES_VERSION } from '#core/state/version'
 import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
 import { openSandbox } from '#platform/sandbox/quickjs'
 import { FLAWED_RULES } from '../flawedRules/index'
@@ -48,7 +48,7 @@ function expectRecorded(name, actual) {
 
 // Odd seeds have visitors; even seeds have a Byzantine node.
 it.each(
-  [HIGHEST_UPGRADE, RULES_WITHOUT_BACKING, RULES_VERSION].flatMap(rules =>
+  [HIGHEST_UPGRADE, FIRST_VERSION.channels, RULES_VERSION].flatMap(rules =>
     FAMILIES.map(({ name }, index) => [name, rules, index + 1])
   )
 )(

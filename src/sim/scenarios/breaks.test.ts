@@ -6,7 +6,6 @@
  */
 import { describe, expect, it } from 'vitest'
 import { familyModule } from '#core/families/registry'
-import { STATE_VERSION } from '#core/state/version'
 import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
 import { MODEL_VRF } from '../engine/modelVrf'
 import { BREAKS, LEAKS, createScenario } from '../engine/scenario'
@@ -82,7 +81,8 @@ describe('groups of nodes that go offline and return', () => {
     const simulation = new Simulation(
       createScenario('standard', {
         ...BREAKS,
-        rules: STATE_VERSION,
+        recovery: 'none',
+        minCommittee: 1,
         breakMilli: 0,
         seed: 4,
         nodes: 5,

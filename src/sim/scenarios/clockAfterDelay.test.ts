@@ -1,7 +1,6 @@
 /** Tests that a passing delay, which makes the others' clocks appear late, leaves no lasting error in room time. */
 import { expect, it } from 'vitest'
 import { VerificationCache } from '#core/crypto/verificationCache'
-import { RULES_WITHOUT_BACKING } from '#core/state/version'
 import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
 import { MODEL_VRF } from '../engine/modelVrf'
 import { createScenario } from '../engine/scenario'
@@ -11,7 +10,6 @@ it('returns to a correct clock when the messages are fast again', () => {
   const simulation = new Simulation(
     createScenario('fault-free', {
       seed: 1,
-      rules: RULES_WITHOUT_BACKING,
       nodes: 4,
       latencyMs: [40, 50],
       clockOffsetMs: 1,

@@ -5,7 +5,6 @@
  */
 import { expect, it } from 'vitest'
 import { VerificationCache } from '#core/crypto/verificationCache'
-import { RULES_WITHOUT_BACKING } from '#core/state/version'
 import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
 import { SimClock } from '../engine/simClock'
 import { MODEL_VRF } from '../engine/modelVrf'
@@ -25,7 +24,6 @@ it.each([
   const simulation = new Simulation(
     createScenario('fault-free', {
       seed: 5,
-      rules: RULES_WITHOUT_BACKING,
       nodes: 5,
       family,
       plots: true,
@@ -59,7 +57,6 @@ it.each([
     const simulation = new Simulation(
       createScenario('fault-free', {
         seed: 5,
-        rules: RULES_WITHOUT_BACKING,
         nodes: 5,
         family,
         plots: true,
@@ -95,7 +92,6 @@ it('a restarted node’s estimate of the network time is not set back by replaye
     createScenario('fault-free', {
       ...replayer,
       seed: 3,
-      rules: RULES_WITHOUT_BACKING,
       nodes: 4,
       family: 'midnight',
       socialPerMinute: 0

@@ -4,7 +4,7 @@
  * @module-tag slow
  */
 import { describe, expect, it } from 'vitest'
-import { RULES_WITHOUT_BACKING, STATE_VERSION } from '#core/state/version'
+import { RULES_VERSION, STATE_VERSION } from '#core/state/version'
 import { defaultRoom } from '../testing/defaultRoom'
 import {
   DATA_LOSSES,
@@ -49,7 +49,7 @@ describe('an automatic checkpoint (R14)', () => {
   })
 })
 
-describe.each([STATE_VERSION, RULES_WITHOUT_BACKING])('a forced restart under rules %i', rules => {
+describe.each([STATE_VERSION, RULES_VERSION])('a forced restart under rules %i', rules => {
   function pausedRoom() {
     const room = defaultRoom(5, { rules, visitors: false })
     room.pass(10)

@@ -2,12 +2,13 @@
 /** Tests which presence messages the authority of a room forwards, and what the other nodes conclude. */
 import { describe, expect, it } from 'vitest'
 import { toHex } from '#core/encoding/bytes'
+import { RULES_VERSION } from '#core/state/version'
 import { CountedRoom } from '../testing/countedRoom'
 
 const SLOT_MS = 1200
 
 /** Records when node 0 accepts, and so forwards, a presence message of node 1. */
-function watchedRoom(nodes, blockIntervalMs, rules = 8) {
+function watchedRoom(nodes, blockIntervalMs, rules = RULES_VERSION) {
   const room = new CountedRoom(nodes, { blockIntervalMs, rules, recovery: 'none' })
   const { core } = room.sim.nodes[0]
   const handle = core.handle.bind(core)
@@ -58,7 +59,7 @@ describe('the authority', () => {
 
   it.each([
     [7, 1],
-    [8, 2]
+    [RULES_VERSION, 2]
   ])('under rules %i forwards one presence message in %i by the time that a round stalls', (rules, share) => {
     const { room, presence, core } = watchedRoom(8, 10_000, rules)
     room.run(12)

@@ -4,7 +4,7 @@
  * room without an authority recover after it permanently loses more than a third of its validators.
  */
 import { describe, expect, it } from 'vitest'
-import { RULES_WITHOUT_BACKING, STATE_VERSION } from '#core/state/version'
+import { RULES_VERSION, STATE_VERSION } from '#core/state/version'
 import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
 import { MODEL_VRF } from '../engine/modelVrf'
 import { createScenario } from '../engine/scenario'
@@ -135,7 +135,7 @@ describe('inactivity leak (R12)', () => {
       simulation.partition([0, 1])
       return violationUntil(simulation, 300)
     }
-    expect([apart(STATE_VERSION), apart(RULES_WITHOUT_BACKING)]).toEqual(['S1', null])
+    expect([apart(STATE_VERSION), apart(RULES_VERSION)]).toEqual(['S1', null])
   })
 
   it('lets three of seven validators continue after the leak if two of the four absent validators announced that they were leaving', () => {

@@ -5,7 +5,7 @@
  */
 import { describe, expect, it } from 'vitest'
 import { ABSTENTION_CALL } from '#core/schema'
-import { RULES_WITHOUT_BACKING, STATE_VERSION } from '#core/state/version'
+import { RULES_VERSION, STATE_VERSION } from '#core/state/version'
 import { TX_UPGRADE } from '#core/transactions/dispatcher'
 import { RecoveryCoordinator } from '#node/recovery/coordinator'
 import { defaultRoom, range } from '../testing/defaultRoom'
@@ -180,13 +180,13 @@ function itGuardsAgainst(coordinator, failure, title, script) {
   it(`${title} (fails with ${mutant.name})`, () => expect(() => script(mutant)).toThrow(failure))
 }
 
-describe.each([7, RULES_WITHOUT_BACKING])('under rules %i', rules => {
+describe.each([7, RULES_VERSION])('without an anchor, under rules %i', rules => {
   itGuardsAgainst(
     IgnoresWatermark,
     /^S[13]:/,
     'a restored authority that is cut off does not checkpoint a height that the others have passed',
     mutant => {
-      const room = roomWithBackup({ rules, mutant })
+      const room = roomWithBackup({ ...PROVEN, rules, mutant })
       room.sim.crash(0, null, 'kept')
       room.sim.nodes[0].store.wipe(true)
       // The authority may not propose at its old height, so node 4 supplies a block to checkpoint.
@@ -210,7 +210,7 @@ describe.each([7, RULES_WITHOUT_BACKING])('under rules %i', rules => {
     mutant => {
       let isWithheld = false
       const untouched = { changed: null, isSilenced: false, isDouble: false, isLost: false, lateMs: 0, sent() {} }
-      const room = defaultRoom(3, { rules, mutant }, [], {
+      const room = defaultRoom(3, { ...PROVEN, rules, mutant }, [], {
         randomFor: () => room.sim.network.random,
         withholds: () => isWithheld,
         intercept: () => ({ ...untouched, random: room.sim.network.random })
@@ -218,7 +218,8 @@ describe.each([7, RULES_WITHOUT_BACKING])('under rules %i', rules => {
       room.join([1, 2])
       room.pass(10)
       room.sim.crash(0, 500, 'kept')
-      room.pass(20)
+      // Stop between rounds. After signing in the open round, only the operator could restart the room.
+      room.pass(21)
       room.sim.crash(0, null, 'kept')
       room.sim.nodes[0].store.wipe(true)
       isWithheld = true
@@ -238,7 +239,7 @@ describe.each([7, RULES_WITHOUT_BACKING])('under rules %i', rules => {
     /^S[13]:/,
     'an authority that has lost a checkpoint signs no other while the nodes that hold it are cut off',
     mutant => {
-      const room = votingRoom(6, { rules, mutant })
+      const room = votingRoom(6, { ...PROVEN, rules, mutant })
       for (const node of [4, 5]) room.sim.crash(node, null, 'kept')
       room.pass(20)
       const [checkpoint] = room.checkpoints

@@ -1,11 +1,12 @@
 /** @module-tag slow */
-import { afterEach, describe, expect, it } from 'vitest'
+import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import type { SimStart, SimUpdate } from '#shared/api'
 import { TRACE_EVENT_KINDS } from '#shared/lab/lab'
 import { VerificationCache } from '#core/crypto/verificationCache'
 import { FAMILIES, parametersOf } from '#core/families/registry'
 import { createNodeFastVerifier } from '#platform/crypto/nodeFast'
 import { systemClock } from '#platform/systemClock'
+import { FLAWED_RULES } from '../flawedRules/index'
 import { SimService } from './simService'
 
 const START: SimStart = {
@@ -46,8 +47,14 @@ describe('SimService: flawed rules', () => {
   })
 
   it('when searching for a failing seed, does not run the correct rule on a seed on which the flawed rule passes', async () => {
-    const passing = await service.asWritten({ asWritten: 'leader-only', seed: 31, seeks: true })
+    // Every flawed rule fails on nearly every seed, so let one run count as passed.
+    const rule = FLAWED_RULES.find(({ id }) => id === 'leader-only')!
+    const passed = rule.run(true, 1, { fastVerify: null, trustOwn: true })
+    const run = vi.spyOn(rule, 'run').mockReturnValueOnce(passed)
+    onTestFinished(() => run.mockRestore())
+    const passing = await service.asWritten({ asWritten: 'leader-only', seed: 1, seeks: true })
     expect(passing.ok && passing.value.failed).toEqual({ written: false, sound: false })
+    expect(run.mock.calls.map(([isSound]) => isSound)).toEqual([false])
     const failing = await service.asWritten({ asWritten: 'leader-only', seed: 1, seeks: true })
     expect(failing.ok && failing.value.failed).toEqual({ written: true, sound: false })
   })
@@ -104,8 +111,7 @@ describe('SimService: on-screen simulation', () => {
         expect(slices.status?.room.families).toEqual(
           FAMILIES.map(each => ({
             name: each.name,
-            // A simulated room gets the rules with backing only if it starts with it.
-            modes: each.modes.filter(offered => offered !== 'backed' || mode === 'backed'),
+            modes: each.modes,
             parameters: parametersOf(each, each.defaultConfig(0))
           }))
         )

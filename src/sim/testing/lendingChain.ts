@@ -5,7 +5,7 @@
  */
 import { buildBlock } from '#core/chain/execute'
 import type { BuiltBlock, ChainRules } from '#core/chain/execute'
-import { playgroundConfig, rulesVersionFor } from '#core/chain/genesis'
+import { playgroundConfig } from '#core/chain/genesis'
 import { taggedHash } from '#core/crypto/hash'
 import { blockHash } from '#core/crypto/signing'
 import { cachedHex, compareBytes, u32le, utf8 } from '#core/encoding/bytes'
@@ -58,7 +58,6 @@ export class LendingChain {
     const config = playgroundConfig(midnight.defaultConfig(mode))
     const { rules, signers, tree } = createNetwork(proposers, {
       config,
-      schemaVersion: rulesVersionFor(config, { isAnchored: false }),
       heartbeatTtl: HEARTBEAT_TTL
     })
     this.rules = { ...rules, ...mutant?.rules?.(rules), vrf: MODEL_VRF }

@@ -3,8 +3,8 @@ import { expect, it } from 'vitest'
 import { verifyZip215 } from '#core/crypto/ed25519'
 import { DAY_MS, encodeParameters } from '#core/families/midnight/parameters'
 import { midnight } from '#core/families/midnight/rules'
-import { RECOVERABLE_PARAMETERS, playgroundConfig } from '#core/chain/genesis'
-import { FIRST_VERSION } from '#core/state/version'
+import { playgroundConfig } from '#core/chain/genesis'
+import { FIRST_VERSION, RULES_VERSION } from '#core/state/version'
 import { signerAt, TEST_TIME } from '#core/testing/network'
 import { TestCluster } from '#node/testing/testCluster'
 import { roomOf, roomTerms, roundView } from '#node/views/nodeViews'
@@ -19,11 +19,12 @@ const quick = { ...playgroundConfig(midnight.defaultConfig(0)), slotMs: SLOT_MS 
 const daily = { ...quick, blockIntervalMs: DAY_MS, parameters: encodeParameters({ daily: 1 }) }
 
 it.each([
-  ['the next midnight, and reverting takes one block', FIRST_VERSION.promptPace],
+  ['the next midnight, and reverting takes one block', RULES_VERSION],
   ['the midnight after next under older rules, and reverting takes the estimated blocks', FIRST_VERSION.promptPace - 1]
 ])('predicts that a room slowed to one block a day makes its first daily block at %s', (_, schemaVersion) => {
   const parameters = {
-    ...RECOVERABLE_PARAMETERS,
+    epochLength: 2,
+    lookahead: 2,
     schemaVersion,
     config: quick,
     minCommittee: 1,
@@ -44,7 +45,7 @@ it.each([
   cluster.run(30_000)
   const last = tree.final
   expect(last.state!.config).toEqual(daily)
-  expect(estimate.isPrompt).toBe(schemaVersion === FIRST_VERSION.promptPace)
+  expect(estimate.isPrompt).toBe(schemaVersion === RULES_VERSION)
   expect(Math.floor((estimate.firstAt! - TEST_TIME) / DAY_MS), 'the test starts in the evening').toBe(
     estimate.isPrompt ? 0 : 1
   )

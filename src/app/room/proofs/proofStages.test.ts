@@ -13,13 +13,12 @@ import { buildProofFile, type ProofFile } from '#core/proofs/proofFile'
 import { prove, proveValue } from '#core/proofs/prove'
 import type { Subject } from '#core/proofs/subject'
 import { TransactionList, VOTE_FINALISE } from '#core/schema'
-import { FIRST_VERSION } from '#core/state/version'
 import { flipBits, withValueAt } from '#core/testing/alteredProof'
 import { addBlock, certificateFor, compose, createNetwork, makeBlock } from '#core/testing/network'
 import { proofStages } from './proofStages'
 
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: null })
-const network = createNetwork(4, { schemaVersion: FIRST_VERSION.channels })
+const network = createNetwork(4)
 const { networkId, signers, tree } = network
 const payload = encode(PostPayload, { channel: utf8('wall'), text: utf8('Hello') })
 const transactions = [

@@ -159,7 +159,8 @@ describe('producer registration', () => {
     for (let i = 0; i < 8; i++) parent = extend(network, parent)
     expect(rankingOn(network, parent)).not.toContain(hexOf(late))
     const family = familyOn(network, parent)
-    expect(family.turnOf(parent.state!, late.publicKey, clockOn(parent))).toMatchObject({ rank: 4 })
+    // Its registry index is 4. Passes through the four producers alternate with four fallback ranks.
+    expect(family.turnOf(parent.state!, late.publicKey, clockOn(parent))).toMatchObject({ rank: 12 })
     for (let rank = 0; rank < 4; rank++) {
       const timestamp = parent.state!.timestamp + CONFIG.blockIntervalMs
       const built = buildBlock(

@@ -30,7 +30,6 @@ const FAN = PROPOSERS
 /** Four proposers, followed by members that have stepped aside, as light nodes do. */
 function roomWithFans(fans: number): Room {
   const room = new Room(PROPOSERS + fans, {
-    schemaVersion: 10,
     config: BACKED,
     epochLength: 2,
     lookahead: 2

@@ -9,7 +9,6 @@ import { encode } from '../../encoding/codec'
 import { MemePayload, ReactPayload } from '../../schema'
 import { endorsementsOf } from '../../state/endorsements'
 import { memeId, REACTION_DISLIKE, REACTION_LOVE } from '../../state/memes'
-import { FIRST_VERSION } from '../../state/version'
 import { Hall } from '../../testing/hall'
 import { TX_MEME, TX_REACT } from '../../transactions/dispatcher'
 import { midnight, MODE_BACKED } from './rules'
@@ -23,7 +22,7 @@ const BLOCKS = 80
  */
 function play(reaction: number, rules: Pick<ChainRules, 'elect'> = {}) {
   const config = playgroundConfig(midnight.defaultConfig(MODE_BACKED))
-  const hall = new Hall({ schemaVersion: FIRST_VERSION.backing, config, committeeSize: 4 })
+  const hall = new Hall({ config, committeeSize: 4 })
   Object.assign(hall.network.rules, rules)
   hall.soleProposer = 0
   hall.admit(MEMBERS - 1).mine(8)

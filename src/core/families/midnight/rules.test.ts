@@ -163,8 +163,8 @@ describe('proposer ranking in the midnight family (R1)', () => {
     parent = extend(network, parent, { rank: ranksOn(parent)[0]! })
     for (let i = 0; i < 6; i++) {
       const ranks = ranksOn(parent)
-      expect(rankingOn(network, parent)).toHaveLength(i < 2 ? 1 : 4)
-      if (i < 2) expect(ranks[0], 'the agent that sent heartbeats ranks first').toBe(0)
+      expect(rankingOn(network, parent)).toHaveLength(1)
+      expect(ranks[0], 'the agent that was alive last ranks first, even once its heartbeat expires').toBe(0)
       expect(new Set(ranks).size, 'the other agents still have distinct turns').toBe(4)
       parent = extend(network, parent, { rank: ranks[0]! })
     }
@@ -337,7 +337,7 @@ describe('block timestamps in the midnight family', () => {
     const network = createNetwork(4, { config, heartbeatTtl: 1000 })
     expect(network.genesis.time % DAY_MS, 'the room was created in the middle of a day').not.toBe(0)
     const rounds = new RankedRounds(network.tree, { self: signerAt(0).publicKey }, TEST_TIME)
-    const midnightOf = (time: number) => Math.ceil((time + DAY_MS) / DAY_MS) * DAY_MS
+    const midnightOf = (time: number) => Math.ceil(time / DAY_MS) * DAY_MS
     expect(rounds.stalledSince(midnightOf(TEST_TIME) - 1), 'the round is not stalled before midnight').toBeNull()
     expect(rounds.stalledSince(midnightOf(TEST_TIME) + 60_000)).toBeGreaterThan(midnightOf(TEST_TIME))
     let parent = network.tree.final
@@ -350,8 +350,8 @@ describe('block timestamps in the midnight family', () => {
       expect(parent.header.timestamp, 'the proposal time and the timestamp are both midnight').toBe(proposesAt)
     }
     expect(hours).toEqual([0, 0, 0])
-    expect(parent.header.timestamp - network.genesis.time).toBeGreaterThanOrEqual(3 * DAY_MS)
-    expect(parent.header.timestamp - network.genesis.time).toBeLessThan(4 * DAY_MS)
+    expect(parent.header.timestamp - network.genesis.time).toBeGreaterThanOrEqual(2 * DAY_MS)
+    expect(parent.header.timestamp - network.genesis.time).toBeLessThan(3 * DAY_MS)
   })
 })
 

@@ -6,6 +6,7 @@ import { MEMBERSHIP_SPACE } from '../../consensus/validatorSet'
 import { PlotPayload } from '../../schema'
 import type { Transaction } from '../../schema'
 import { signTransaction } from '../../crypto/signing'
+import { FIRST_VERSION } from '../../state/version'
 import { TX_PLOT } from '../../transactions/dispatcher'
 import { addBlock, clockOn, compose, makeBlock, signerAt, TEST_TIME } from '../../testing/network'
 import type { TestNetwork } from '../../testing/network'
@@ -14,6 +15,7 @@ import { createSpaceNetwork, grow, plotOf } from './testing/spaceNetwork'
 
 const newcomer = signerAt(40)
 const LEAVES = 256
+const PARAMETERS = { membership: MEMBERSHIP_SPACE, minCommittee: 1, heartbeatTtl: 1000 }
 
 function plotTransaction(network: TestNetwork, nonce: number): Transaction {
   const { seed, leaves, leafFunction, root } = plotOf(newcomer.publicKey, 40, LEAVES)
@@ -33,8 +35,8 @@ function next(network: TestNetwork, parent: BlockEntry, transactions: Transactio
 }
 
 describe('plot lifecycle from registration to block', () => {
-  it('32 blocks after a newcomer registers disk space, the newcomer proposes and votes according to the amount of that disk space', () => {
-    const network = createSpaceNetwork([64, 64], { membership: MEMBERSHIP_SPACE, minCommittee: 1, heartbeatTtl: 1000 })
+  it('32 blocks after a newcomer registers disk space, the newcomer proposes according to the amount of that disk space', () => {
+    const network = createSpaceNetwork([64, 64], PARAMETERS)
     network.signers.push(newcomer)
     let parent = network.tree.final
     const made: number[] = []
@@ -59,6 +61,12 @@ describe('plot lifecycle from registration to block', () => {
     expect(made[0]).toBeGreaterThanOrEqual(35)
     expect(made.length).toBeGreaterThan(4)
     expect(decodeSpaceClaim(parent.header.claim)!.plot).toBeLessThan(3)
+  })
+
+  it('under rules without shares, gives a newcomer votes for the disk space that it has merely registered', () => {
+    const network = createSpaceNetwork([64, 64], { ...PARAMETERS, schemaVersion: FIRST_VERSION.shares - 1 })
+    const joined = next(network, grow(network, 1), [compose.register(network.networkId, newcomer, 'Nina')])
+    const parent = grow(network, 45, next(network, joined, [plotTransaction(network, 1)]))
     // An agent gets one unit of voting weight per 64 plot entries (leaves), up to twice the median.
     // Each founder therefore has 1, and the newcomer's 4 is capped at 2. Its plot is old enough to
     // vote from height 19, so it joins the set that is decided at height 20.

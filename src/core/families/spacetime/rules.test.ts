@@ -5,6 +5,7 @@ import { buildBlock, checkHeader, executeBlock } from '../../chain/execute'
 import type { BlockEntry } from '../../chain/blockTree'
 import { encode } from '../../encoding/codec'
 import { taggedHash } from '../../crypto/hash'
+import { memo } from '../../memo'
 import { genesisState } from '../../chain/genesis'
 import { merklePath, merkleTree, rootFromPath, rootOf } from '../../encoding/merkle'
 import { AGENT_LEFT, AGENT_PENALISED, EvidencePayload, TransactionList } from '../../schema'
@@ -19,16 +20,33 @@ import type { TestNetwork } from '../../testing/network'
 import { checkConfig, createFamilyResolver } from '../registry'
 import { decodeSpaceClaim, MAX_PATH_LENGTH, SpaceClaim } from './claim'
 import { EASE_AFTER_WINDOWS, RETARGET_BLOCKS, SpaceMemory } from './difficulty'
-import { plotLeaf } from '../../plots/leaves'
+import { PAGE_LEAVES } from '../../plots/leafFunctions'
 import { bestProof, createPlot } from './plot'
+import type { LeafRange } from './leafRange'
 import type { Challenge, FoundProof, NumberedPlot } from './proofSource'
-import { spacetime, spacetimeWith, SpaceParameters, windowSlots } from './rules'
+import { countedPlotsOf, spacetime, spacetimeWith, SpaceParameters, windowSlots } from './rules'
 import { createSpaceNetwork, grow, plotOf } from './testing/spaceNetwork'
-import { challengeOf, scoreOf } from '../../plots/challenge'
+import { challengeOf, columnOf, scoreOf } from '../../plots/challenge'
 
 const SLOTS = 9
 const INTERVAL_MS = 10_000
 const SLOT_MS = 1200
+
+/** The error for a proof of another challenge depends on whether the two select the same column. */
+const STALE_PROOF = /^wrong-(column|score)$/
+
+// A challenge reads one leaf of each page, so the tests give every size in pages.
+const networkWithPages = (pages: readonly number[], parameters?: Partial<Genesis>) =>
+  createSpaceNetwork(
+    pages.map(count => count * PAGE_LEAVES),
+    parameters
+  )
+const pagedPlot = (owner: Uint8Array, number: number, pages: number, registeredAt = 0) =>
+  plotOf(owner, number, pages * PAGE_LEAVES, registeredAt)
+
+const treeOf = memo(({ owner, seed, leaves, leafFunction }: Plot) => createPlot(owner, seed, leaves, leafFunction))
+const bestOf = (plot: Plot, challenge: Uint8Array, pages?: LeafRange) =>
+  bestProof(treeOf(plot), challenge, pages, columnOf(challenge, plot.root))!
 
 const familyOn = (network: TestNetwork, parent: BlockEntry) => network.rules.familyOf(parent.state!)
 const proofOf = (header: Pick<Header, 'claim'>) => decodeSpaceClaim(header.claim)!
@@ -118,23 +136,18 @@ describe('configuration of the spacetime family', () => {
 
 describe('proposer selection', () => {
   it('prefers the block whose proof of space has the lowest score, and derives the block’s rank from that score and the total disk space', () => {
-    const network = createSpaceNetwork([16, 32, 64])
+    const network = networkWithPages([16, 32, 64])
     let parent = network.tree.final
     for (let height = 1; height <= 12; height++) {
       const lowest = (window: number) => {
         const challenge = challengeOf(parent.state!.chain.previousSeed, height, window)
         return parent
           .state!.plots()
-          .map(({ owner, seed, leaves }, plot) => ({
-            plot,
-            window,
-            owner,
-            ...bestProof(createPlot(owner, seed, leaves), challenge)!
-          }))
+          .map((each, plot) => ({ plot, window, owner: each.owner, ...bestOf(each, challenge) }))
           .sort((a, b) => (toHex(a.score) < toHex(b.score) ? -1 : 1))[0]!
       }
-      // The initial difficulty aims for nine valid proofs among the network's 112 plot entries
-      // (leaves). It is therefore ⌈112 / 9⌉ = 13, and one score in 13 meets the target.
+      // The initial difficulty aims for nine valid proofs among the network's 112 pages.
+      // It is therefore ⌈112 / 9⌉ = 13, and one score in 13 meets the target.
       let best = lowest(0)
       while (numberOf(best.score) >= ((1n << 256n) - 1n) / 13n) best = lowest(best.window + 1)
       const blocks = [0, 1, 2].map(rank => makeBlock(network, parent, { rank }).header)
@@ -155,8 +168,8 @@ describe('proposer selection', () => {
 
   it('proposes a block with the best proof of space from all of the owner’s plot files', () => {
     const owner = signerAt(0).publicKey
-    const plots = [0, 1, 2, 3].map(number => plotOf(owner, number, 16))
-    const network = createSpaceNetwork([0], { plots })
+    const plots = [0, 1, 2, 3].map(number => pagedPlot(owner, number, 16))
+    const network = networkWithPages([0], { plots })
     const used = new Set<number>()
     let parent = network.tree.final
     for (let height = 1; height <= 16; height++) {
@@ -165,7 +178,7 @@ describe('proposer selection', () => {
         height,
         proofOf(makeBlock(network, parent).header).window
       )
-      const scores = plots.map(({ seed }) => toHex(bestProof(createPlot(owner, seed, 16), challenge)!.score))
+      const scores = plots.map(plot => toHex(bestOf(plot, challenge).score))
       parent = grow(network, 1, parent)
       expect(toHex(proofOf(parent.header).score)).toBe([...scores].sort()[0])
       used.add(proofOf(parent.header).plot)
@@ -174,7 +187,7 @@ describe('proposer selection', () => {
   })
 
   it('builds a signed, valid block that contains the pending transactions', () => {
-    const network = createSpaceNetwork([64, 64])
+    const network = networkWithPages([64, 64])
     const [a, b] = network.signers
     const transactions = [compose.transfer(network.networkId, a!, 0, b!.publicKey, 5n, 1n)]
     const { final } = network.tree
@@ -189,7 +202,7 @@ describe('proposer selection', () => {
   })
 
   it('gives an agent the same rank and proof on repeated calls, even in a new instance of the consensus rules', () => {
-    const network = createSpaceNetwork([16, 16, 16])
+    const network = networkWithPages([16, 16, 16])
     const parent = grow(network, 3)
     const again = createFamilyResolver(network.genesis)(parent.state!)
     const clock = clockOn(parent)
@@ -201,7 +214,7 @@ describe('proposer selection', () => {
   })
 
   it('when other agents have disk space, lets an agent without disk space propose only after a long wait', () => {
-    const network = createSpaceNetwork([64, 0])
+    const network = networkWithPages([64, 0])
     const { final } = network.tree
     const turn = familyOn(network, final).turnOf(final.state!, network.signers[1]!.publicKey, clockOn(final))
     // An agent without a proof of space may propose only after `heartbeatTtl` challenges have
@@ -220,7 +233,7 @@ describe('proposer selection', () => {
 })
 
 describe('proof verification', () => {
-  const network = createSpaceNetwork([64, 64])
+  const network = networkWithPages([64, 64])
   const parent = grow(network, 2)
   const { header } = makeBlock(network, parent)
   const check = (candidate: Header, on = parent) => familyOn(network, on).checkTurn(on.state!, candidate)?.code ?? 'ok'
@@ -234,13 +247,16 @@ describe('proof verification', () => {
   })
 
   it('returns a distinct error code when a proof of space has a wrong leaf, Merkle path, root, challenge or score', () => {
-    expect(check(altered(header, { leaf: 64 }))).toBe('wrong-leaf')
+    expect(check(altered(header, { leaf: mine.leaves }))).toBe('wrong-leaf')
     expect(check(altered(header, { siblings: claim.siblings.slice(1) }))).toBe('wrong-path')
     expect(check(altered(header, { siblings: [...claim.siblings, new Uint8Array(32)] }))).toBe('wrong-path')
     expect(
       check(altered(header, { siblings: claim.siblings.map((sibling, i) => (i === 3 ? flipped(sibling) : sibling)) }))
     ).toBe('wrong-root')
-    expect(check(altered(header, { leaf: claim.leaf ^ 1 })), 'a leaf that does not match the path').toBe('wrong-root')
+    expect(check(altered(header, { leaf: claim.leaf ^ 1 })), 'another leaf of the page').toBe('wrong-column')
+    expect(check(altered(header, { leaf: claim.leaf ^ PAGE_LEAVES })), 'a page that does not match the path').toBe(
+      'wrong-root'
+    )
     expect(check(altered(header, { window: claim.window + 1 })), 'a window that does not match the rank').toBe(
       'wrong-challenge'
     )
@@ -248,7 +264,7 @@ describe('proof verification', () => {
     expect(
       check(altered(header, { window: claim.window + 1 }, header.rank + SLOTS)),
       'a score reused in the next window'
-    ).toBe('wrong-score')
+    ).toMatch(STALE_PROOF)
   })
 
   it('rejects a proof of space from an unregistered plot or from another owner’s plot', () => {
@@ -265,21 +281,12 @@ describe('proof verification', () => {
     expect(check({ ...header, claim: new Uint8Array([...header.claim, 0]) })).toBe('bad-claim')
     expect(check({ ...header, claim: header.claim.slice(1) })).toBe('bad-claim')
     expect(check({ ...header, claim: new Uint8Array(0) }), 'a proof is required but missing').toBe('no-proof')
-    const { seed, owner, leaves } = mine
+    const { owner } = mine
     const challenge = challengeOf(parent.state!.chain.previousSeed, parent.height + 1, 0)
-    const tree = createPlot(owner, seed, leaves)
-    const scores = Array.from({ length: leaves }, (_, leaf) => ({
-      leaf,
-      score: scoreOf(challenge, plotLeaf(owner, seed, leaf))
-    }))
+    const scores = Array.from({ length: 64 }, (_, start) => bestOf(mine, challenge, { start, count: 1 }))
     const rankOf = ({ score }: { score: Uint8Array }) => Number((numberOf(score) * 128n) / (3n << 256n))
     const show = (entry: (typeof scores)[0], on = parent) => {
-      const proof = {
-        plot: claim.plot,
-        window: 0,
-        ...entry,
-        siblings: bestProof(tree, challenge, { start: entry.leaf, count: 1 })!.siblings
-      }
+      const proof = { plot: claim.plot, window: 0, ...entry }
       return check({ ...altered(header, proof, rankOf(entry)), proposer: owner }, on)
     }
     const late = scores.find(entry => rankOf(entry) >= SLOTS)!
@@ -288,21 +295,7 @@ describe('proof verification', () => {
     // header's rank therefore no longer matches the challenge that its proof names.
     expect(show(late)).toBe('wrong-challenge')
     const easy = withDifficulty(parent, 1n)
-    expect(
-      check(
-        altered(
-          header,
-          {
-            window: 0,
-            score: late.score,
-            leaf: late.leaf,
-            siblings: bestProof(tree, challenge, { start: late.leaf, count: 1 })!.siblings
-          },
-          8
-        ),
-        easy
-      )
-    ).toBe('outside-window')
+    expect(check(altered(header, { window: 0, ...late }, 8), easy)).toBe('outside-window')
     expect(show(within)).toBe('above-target')
     expect(show(within, easy), 'the same proof passes at a lower difficulty').toBe('ok')
   })
@@ -329,12 +322,12 @@ describe('proof verification', () => {
 })
 
 describe('which plots of disk space count', () => {
-  const network = createSpaceNetwork([64, 0])
+  const network = networkWithPages([64, 0])
   const [, newcomer] = network.signers
 
   it('accepts proofs from newly registered disk space only once enough blocks have passed since the registration', () => {
     const parent = grow(network, 6)
-    const plot = plotOf(newcomer!.publicKey, 7, 64, 3)
+    const plot = pagedPlot(newcomer!.publicKey, 7, 64, 3)
     const grown = withEditedState(parent, edit => addPlot(edit, plot))
     const at = (height: number) => withEditedState(grown, edit => (edit.chain.height = height))
     const turn = (on: BlockEntry) => familyOn(network, on).turnOf(on.state!, newcomer!.publicKey, clockOn(on))!
@@ -361,13 +354,19 @@ describe('which plots of disk space count', () => {
     let lucky = taggedHash('test-forgery', u32le(0))
     for (let i = 1; numberOf(scoreOf(challenge, lucky)) >> 246n > 0n; i++) lucky = taggedHash('test-forgery', u32le(i))
     const tree = merkleTree(2, () => lucky)
-    const on = withEditedState(parent, edit => addPlot(edit, { ...plotOf(mallory, 1, 2), root: rootOf(tree) }))
+    const on = withEditedState(parent, edit => addPlot(edit, { ...pagedPlot(mallory, 1, 2), root: rootOf(tree) }))
     expect(rootFromPath(lucky, 0, merklePath(tree, 0)), 'the Merkle path alone is valid').toEqual(rootOf(tree))
     const { header } = makeBlock(network, parent)
     const forged = {
       ...altered(
         header,
-        { plot: 1, leaf: 0, window: 0, score: scoreOf(challenge, lucky), siblings: merklePath(tree, 0) },
+        {
+          plot: 1,
+          leaf: columnOf(challenge, rootOf(tree)),
+          window: 0,
+          score: scoreOf(challenge, lucky),
+          siblings: merklePath(tree, 0)
+        },
         0
       ),
       proposer: mallory
@@ -384,7 +383,7 @@ describe('which plots of disk space count', () => {
   })
 
   it('ignores an owner’s disk space for both proofs and ranks if the owner is penalised, has left or has an expired heartbeat', () => {
-    const trio = createSpaceNetwork([64, 64, 64])
+    const trio = networkWithPages([64, 64, 64])
     let parent = grow(trio, 2)
     let { header } = makeBlock(trio, parent)
     // Find a parent block on which the very first challenge yields the best proof of space.
@@ -398,12 +397,16 @@ describe('which plots of disk space count', () => {
     }
     expect(code({ status: AGENT_PENALISED })).toBe('owner-gone')
     expect(code({ status: AGENT_LEFT })).toBe('owner-gone')
-    const late = withEditedState(parent, edit => {
-      edit.chain.height = 17
-      for (const { publicKey } of trio.signers)
-        if (toHex(publicKey) !== toHex(header.proposer)) edit.update(publicKey, { lastHeartbeat: 10 })
-    })
-    expect(familyOn(trio, late).checkTurn(late.state!, { ...header, height: 18 })).toMatchObject({ code: 'owner-gone' })
+    const others = trio.signers.filter(({ publicKey }) => toHex(publicKey) !== toHex(header.proposer))
+    let late = parent
+    for (let nonce = 0; nonce <= trio.genesis.heartbeatTtl; nonce++) {
+      const transactions = others.map(signer =>
+        compose.heartbeat(trio.networkId, signer, nonce, late.height, late.hashBytes)
+      )
+      late = makeBlock(trio, late, { transactions })
+    }
+    const timestamp = late.state!.timestamp + INTERVAL_MS + header.rank * SLOT_MS
+    expect(familyOn(trio, late).checkTurn(late.state!, { ...header, timestamp })).toMatchObject({ code: 'owner-gone' })
     // Two of the three owners leave, so the total disk space shrinks. The remaining owner's rank
     // number then falls to a third of its previous value.
     const alone = withEditedState(parent, edit => {
@@ -417,7 +420,7 @@ describe('which plots of disk space count', () => {
   })
 
   it('counts the disk space of all unpenalised owners when no agent is alive, so that the chain can resume', () => {
-    const trio = createSpaceNetwork([64, 64, 0])
+    const trio = networkWithPages([64, 64, 0])
     const dead = withEditedState(trio.tree.final, edit => (edit.chain.height = 1000))
     const claims = trio.signers.map(
       ({ publicKey }) => familyOn(trio, dead).turnOf(dead.state!, publicKey, clockOn(dead))!.claim.length > 0
@@ -425,31 +428,25 @@ describe('which plots of disk space count', () => {
     expect(claims).toEqual([true, true, false])
   })
 
-  it('counts an owner’s plot files in registration order, and skips any file that would exceed the per-owner disk space limit', () => {
+  it('counts an owner’s plot files from the largest down, and skips any file that would exceed the per-owner disk space limit', () => {
     const owner = signerAt(0).publicKey
-    const plots = [plotOf(owner, 0, 64), plotOf(owner, 1, 128), plotOf(owner, 2, 64)]
+    const plots = [pagedPlot(owner, 0, 64), pagedPlot(owner, 1, 128), pagedPlot(owner, 2, 64)]
     const config = {
       ...spacetime.defaultConfig(0),
-      parameters: encode(SpaceParameters, { maturity: 32, leavesPerOwner: 128 })
+      parameters: encode(SpaceParameters, { maturity: 32, leavesPerOwner: 192 })
     }
-    const limited = createSpaceNetwork([0, 64], { config, plots: [...plots, plotOf(signerAt(1).publicKey, 3, 64)] })
+    const limited = networkWithPages([0, 64], { config, plots: [...plots, pagedPlot(signerAt(1).publicKey, 3, 64)] })
     const { final } = limited.tree
-    const used = new Set<number>()
-    let parent = final
-    for (let i = 0; i < 12; i++) {
-      parent = grow(limited, 1, parent)
-      used.add(proofOf(parent.header).plot)
-    }
-    expect([...used].sort()).toEqual([0, 2, 3])
+    expect(countedPlotsOf(final.state!, limited.genesis.heartbeatTtl, owner)).toEqual([plots[1], plots[0]])
     const { header } = makeBlock(limited, final)
     expect(
-      familyOn(limited, final).checkTurn(final.state!, { ...altered(header, { plot: 1 }), proposer: owner })
+      familyOn(limited, final).checkTurn(final.state!, { ...altered(header, { plot: 2 }), proposer: owner })
     ).toMatchObject({ code: 'uncounted-plot' })
   })
 })
 
 describe('proof reuse', () => {
-  const network = createSpaceNetwork([128])
+  const network = networkWithPages([128])
   const parent = grow(network, 1)
   const { header } = makeBlock(network, parent)
   const codeOn = (on: BlockEntry, candidate: Header) =>
@@ -465,20 +462,20 @@ describe('proof reuse', () => {
         height: header.height + 1,
         timestamp: next.state!.timestamp + INTERVAL_MS + header.rank * SLOT_MS
       })
-    ).toBe('wrong-score')
+    ).toMatch(STALE_PROOF)
     for (const window of [1, 2, 50])
-      expect(codeOn(parent, altered(header, { window }, header.rank + window * SLOTS))).toBe('wrong-score')
+      expect(codeOn(parent, altered(header, { window }, header.rank + window * SLOTS))).toMatch(STALE_PROOF)
     const elsewhere = withEditedState(
       parent,
       edit => (edit.chain.previousSeed = taggedHash('seed', new Uint8Array(32)))
     )
-    expect(codeOn(elsewhere, header)).toBe('wrong-score')
+    expect(codeOn(elsewhere, header)).toMatch(STALE_PROOF)
     expect(
       codeOn(
         withEditedState(parent, edit => (edit.chain.height = 40)),
         { ...header, height: 41 }
       )
-    ).toBe('wrong-score')
+    ).toMatch(STALE_PROOF)
   })
 
   it('treats two blocks with the same parent and the same proof of space as evidence of equivocation', () => {
@@ -514,7 +511,7 @@ describe('proof reuse', () => {
 })
 
 describe('challenge windows', () => {
-  const network = createSpaceNetwork([16, 16, 32])
+  const network = networkWithPages([16, 16, 32])
   const parent = grow(network, 1)
   const turns = (on: BlockEntry, clock = clockOn(on)) =>
     network.signers.slice(0, 2).map(({ publicKey }) => familyOn(network, on).turnOf(on.state!, publicKey, clock)!)
@@ -523,8 +520,8 @@ describe('challenge windows', () => {
     'issues a new challenge when the previous one expires without a valid proof, and gives its proofs later ranks',
     { tags: 'slow' },
     () => {
-      // The difficulty is capped so that the 64 plot entries (leaves) yield about six valid proofs,
-      // which gives ⌈64 / 6⌉ = 11. The test reads only half of the leaves, so about one challenge in
+      // The difficulty is capped so that the 64 pages yield about six valid proofs,
+      // which gives ⌈64 / 6⌉ = 11. The test reads only half of the pages, so about one challenge in
       // twenty has no valid proof.
       const target = ((1n << 256n) - 1n) / 11n
       let empty = 0
@@ -537,9 +534,7 @@ describe('challenge windows', () => {
         expect(Math.floor(best!.rank / SLOTS)).toBe(window)
         for (let earlier = 0; earlier < window; earlier++) {
           const challenge = challengeOf(hard.state!.chain.previousSeed, hard.height + 1, earlier)
-          const scores = read.map(({ owner, seed, leaves }) =>
-            numberOf(bestProof(createPlot(owner, seed, leaves), challenge)!.score)
-          )
+          const scores = read.map(plot => numberOf(bestOf(plot, challenge).score))
           expect(
             scores.every(other => other >= target),
             'the earlier window had no proof'
@@ -554,12 +549,12 @@ describe('challenge windows', () => {
   )
 
   it('finds a valid proof of space within a bounded number of challenges, for any difficulty and beacon value', () => {
-    const lonely = createSpaceNetwork([2, 0], { heartbeatTtl: 2000 })
+    const lonely = networkWithPages([2, 0], { heartbeatTtl: 2000 })
     const { final } = lonely.tree
-    // Register a plot of half a million entries (leaves) whose owner is offline. Only two leaves
+    // Register a plot of half a million pages whose owner is offline. Only two pages
     // belong to online owners.
     const withOfflinePlot = withEditedState(final, edit =>
-      addPlot(edit, { ...plotOf(signerAt(1).publicKey, 5, 2), leaves: 1 << 19 })
+      addPlot(edit, { ...pagedPlot(signerAt(1).publicKey, 5, 2), leaves: 1 << 22 })
     )
     const last = EASE_AFTER_WINDOWS * 20
     fc.assert(
@@ -609,7 +604,7 @@ describe('challenge windows', () => {
 })
 
 describe('slot timing in the spacetime family', () => {
-  const network = createSpaceNetwork([32, 32, 32, 32])
+  const network = networkWithPages([32, 32, 32, 32])
   const parent = grow(network, 1)
   const family = familyOn(network, parent)
   const clock = clockOn(parent)
@@ -677,7 +672,7 @@ describe('slot timing in the spacetime family', () => {
 
 describe('fallback to a lottery without proofs of space', () => {
   it('ranks all live agents in a repeating lottery order while no agent has usable disk space', () => {
-    const network = createSpaceNetwork([0, 0, 0, 0])
+    const network = networkWithPages([0, 0, 0, 0])
     const { final } = network.tree
     const family = familyOn(network, final)
     const order = family.ranking(final.state!).map(({ publicKey }) => toHex(publicKey))
@@ -686,24 +681,26 @@ describe('fallback to a lottery without proofs of space', () => {
     for (const slot of [0, 1, 2, 3, 4, 7, 1001]) {
       const clock = { dueAt, start: dueAt + slot * SLOT_MS, slotMs: SLOT_MS }
       const ranks = network.signers.map(({ publicKey }) => family.turnOf(final.state!, publicKey, clock)!.rank)
-      expect([...ranks].sort((a, b) => a - b)).toEqual([slot, slot + 1, slot + 2, slot + 3])
-      network.signers.forEach(({ publicKey }, i) => expect(order[ranks[i]! % 4]).toBe(toHex(publicKey)))
+      // Each pass through the four is followed by four ranks for fallback proposers, which nobody holds here.
+      const nextHeld = Array.from({ length: 8 }, (_, i) => slot + i).filter(rank => rank % 8 < 4)
+      expect([...ranks].sort((a, b) => a - b)).toEqual(nextHeld)
+      network.signers.forEach(({ publicKey }, i) => expect(order[ranks[i]! % 8]).toBe(toHex(publicKey)))
     }
     expect(makeBlock(network, final).header).toMatchObject({ rank: 0, claim: new Uint8Array(0) })
     const { header } = makeBlock(network, final, { rank: 1 })
     expect(family.checkTurn(final.state!, header)).toBeNull()
-    expect(family.checkTurn(final.state!, { ...header, rank: 5, timestamp: header.timestamp + 4 * SLOT_MS })).toBeNull()
+    expect(family.checkTurn(final.state!, { ...header, rank: 9, timestamp: header.timestamp + 8 * SLOT_MS })).toBeNull()
     expect(family.checkTurn(final.state!, { ...header, rank: 2, timestamp: header.timestamp + SLOT_MS })).toMatchObject(
       { code: 'bad-rank' }
     )
   })
 
   it('starts to require proofs of space, and sets the initial difficulty, once the first registered disk space is old enough to count', () => {
-    const network = createSpaceNetwork([0, 0])
+    const network = networkWithPages([0, 0])
     const parent = grow(network, 2)
     expect(parent.header.claim).toHaveLength(0)
     expect(memoryOf(parent.state!).difficulty).toBe(0n)
-    const mature = withEditedState(parent, edit => addPlot(edit, plotOf(signerAt(0).publicKey, 0, 64)))
+    const mature = withEditedState(parent, edit => addPlot(edit, pagedPlot(signerAt(0).publicKey, 0, 64)))
     const family = familyOn(network, mature)
     expect(family.ranking(mature.state!)).toEqual([])
     const late = makeBlock(network, parent).header
@@ -718,7 +715,7 @@ describe('fallback to a lottery without proofs of space', () => {
   })
 
   it('if all owners of disk space are offline, lets agents without disk space propose after heartbeatTtl challenges have expired', () => {
-    const network = createSpaceNetwork([64, 0, 0])
+    const network = networkWithPages([64, 0, 0])
     const { final } = network.tree
     const family = familyOn(network, final)
     const from = network.genesis.heartbeatTtl * SLOTS
@@ -754,7 +751,7 @@ describe('fallback to a lottery without proofs of space', () => {
 })
 
 describe('external proof source', () => {
-  const network = createSpaceNetwork([64])
+  const network = networkWithPages([64])
   const { final } = network.tree
   const [signer] = network.signers
   const turnWith = (source: (plots: readonly NumberedPlot[], challenge: Challenge) => FoundProof | null) => {
@@ -763,7 +760,7 @@ describe('external proof source', () => {
   }
   const answer = (plots: readonly NumberedPlot[], { bytes: challenge }: Challenge): FoundProof => {
     const [{ number, plot }] = plots as [NumberedPlot]
-    const { leaf, siblings } = bestProof(createPlot(plot.owner, plot.seed, plot.leaves), challenge)!
+    const { leaf, siblings } = bestOf(plot, challenge)
     return { plot: number, leaf, siblings }
   }
 
@@ -775,7 +772,7 @@ describe('external proof source', () => {
     const wrong: ((found: FoundProof) => FoundProof | null)[] = [
       () => null,
       found => ({ ...found, plot: 1 }),
-      found => ({ ...found, leaf: 64 }),
+      found => ({ ...found, leaf: 64 * PAGE_LEAVES }),
       found => ({ ...found, siblings: found.siblings.slice(1) }),
       found => ({ ...found, siblings: found.siblings.map(() => new Uint8Array(32)) })
     ]
@@ -820,7 +817,7 @@ describe('fairness and grinding', () => {
     'does not let a proposer change the next two challenges by trying a thousand variants of its block',
     { tags: 'slow' },
     () => {
-      const network = createSpaceNetwork([16, 32, 64])
+      const network = networkWithPages([16, 32, 64])
       const { final } = network.tree
       const [a, b] = network.signers
       const winner = makeBlock(network, final).header
@@ -877,7 +874,7 @@ describe('fairness and grinding', () => {
 
 describe('difficulty in the chain state', () => {
   it('adjusts the difficulty every hundred blocks, based on the blocks’ timestamps', () => {
-    const network = createSpaceNetwork([128, 128])
+    const network = networkWithPages([128, 128])
     const first = grow(network, 1)
     expect(memoryOf(first.state!)).toEqual({
       difficulty: 29n,
@@ -903,7 +900,7 @@ describe('difficulty in the chain state', () => {
   })
 
   it('a node that replays the blocks computes the same difficulty and state roots', () => {
-    const make = () => createSpaceNetwork([64, 64])
+    const make = () => networkWithPages([64, 64])
     const [network, replay] = [make(), make()]
     let parent = network.tree.final
     let copy = replay.tree.final
@@ -918,7 +915,7 @@ describe('difficulty in the chain state', () => {
   })
 
   it('sets the difficulty to zero in the genesis state', () => {
-    const genesis: Genesis = createSpaceNetwork([4]).genesis
+    const genesis: Genesis = networkWithPages([4]).genesis
     const state = genesisState(genesis, new StateIndex())
     expect(memoryOf(state)).toEqual({ difficulty: 0n, periodStart: BigInt(genesis.time), periodStartHeight: 0 })
   })

@@ -6,7 +6,7 @@ import type { PresetName } from '#agent/config/presets'
 import { chanceOf, shareLent } from '#agent/script/backing'
 import type { TransactionIntent } from '#shared/api'
 import { CAST, CHAOS_ROOM } from '#shared/social/practiceNodes'
-import { createGenesis, playgroundConfig, rulesVersionFor } from '#core/chain/genesis'
+import { createGenesis, playgroundConfig } from '#core/chain/genesis'
 import { publicKeyOf } from '#core/crypto/ed25519'
 import { VerificationCache } from '#core/crypto/verificationCache'
 import { createAsyncVerifier } from '#core/crypto/verifier'
@@ -17,7 +17,6 @@ import { familyModule } from '#core/families/registry'
 import { Genesis } from '#core/schema'
 import { influenceAt, recentMemes } from '#core/state/memes'
 import { influenceOf, trustIn } from '#core/state/trust'
-import { RULES_VERSION } from '#core/state/version'
 import { TEST_TIME } from '#core/testing/network'
 import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
 import { MemoryStore } from '#platform/memoryStore'
@@ -60,7 +59,6 @@ class Room {
       name: 'bots',
       time: TEST_TIME,
       salt: new Uint8Array(32),
-      schemaVersion: rulesVersionFor(config, { isAnchored: false }),
       config: family === 'chaos' ? { ...config, ...CHAOS_ROOM } : config,
       founders: names.map((name, index) => ({ publicKey: keyOf(index), name })),
       plots: family === 'spacetime' ? names.map((_, index) => foundersPlot(keyOf(index), RULES_VERSION)) : []

@@ -5,6 +5,7 @@ import { runInNewContext } from 'node:vm'
 import { afterEach, describe, expect, it } from 'vitest'
 import type { AllianceTermsView, AllianceView } from '#shared/social/alliances'
 import { createGenesis, LEGACY_PARAMETERS, playgroundConfig } from '#core/chain/genesis'
+import type { NetworkOptions } from '#core/chain/genesis'
 import { publicKeyOf } from '#core/crypto/ed25519'
 import { VerificationCache } from '#core/crypto/verificationCache'
 import { createAsyncVerifier } from '#core/crypto/verifier'
@@ -61,19 +62,23 @@ class Room {
   readonly clock = new TestClock(() => new Promise(resolve => setImmediate(resolve)))
   readonly hub = new Hub(this.clock)
   readonly nodes: NodeRuntime[] = []
-  readonly genesis = encode(
-    Genesis,
-    createGenesis({
-      name: 'offers',
-      time: TEST_TIME,
-      salt: new Uint8Array(32),
-      config: playgroundConfig(),
-      founders: [{ publicKey: publicKeyOf(secretOf(0)), name: 'Agent 0' }],
-      authority: publicKeyOf(secretOf(0)),
-      ...LEGACY_PARAMETERS,
-      minCommittee: 16
-    })
-  )
+  readonly genesis: Uint8Array
+
+  constructor(parameters: Partial<NetworkOptions> = {}) {
+    this.genesis = encode(
+      Genesis,
+      createGenesis({
+        name: 'offers',
+        time: TEST_TIME,
+        salt: new Uint8Array(32),
+        config: playgroundConfig(),
+        founders: [{ publicKey: publicKeyOf(secretOf(0)), name: 'Agent 0' }],
+        authority: publicKeyOf(secretOf(0)),
+        minCommittee: 16,
+        ...parameters
+      })
+    )
+  }
 
   optionsOf(index: number): RuntimeOptions {
     return {
@@ -120,8 +125,10 @@ class Room {
 }
 
 let room: Room
-async function open(...nodes: Partial<RuntimeOptions>[]): Promise<void> {
-  room = new Room()
+const open = (...nodes: Partial<RuntimeOptions>[]): Promise<void> => openIn(new Room(), nodes)
+
+async function openIn(chosen: Room, nodes: Partial<RuntimeOptions>[]): Promise<void> {
+  room = chosen
   for (const [index, options] of nodes.entries())
     room.nodes.push(await NodeRuntime.open({ ...room.optionsOf(index), ...options }))
   await room.runBlocks(4)
@@ -242,7 +249,7 @@ describe('an agent', () => {
 })
 
 it('shows a light node the terms that an upgraded room allows', async () => {
-  await open({ renewsRules: true })
+  await openIn(new Room(LEGACY_PARAMETERS), [{ renewsRules: true }])
   const light = await LightRuntime.open(room.optionsOf(1))
   expect(light.status().room).toMatchObject({ rules: STATE_VERSION, pools: false })
   await room.runBlocks(20)

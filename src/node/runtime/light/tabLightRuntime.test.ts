@@ -3,7 +3,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
 import type { TransactionIntent } from '#shared/api'
 import type { ApiResult } from '#shared/apiResult'
 import type { MemePage, MemeView } from '#shared/social/memes'
-import { createGenesis, LEGACY_PARAMETERS, playgroundConfig } from '#core/chain/genesis'
+import { createGenesis, playgroundConfig } from '#core/chain/genesis'
 import { publicKeyOf } from '#core/crypto/ed25519'
 import { VerificationCache } from '#core/crypto/verificationCache'
 import { createAsyncVerifier } from '#core/crypto/verifier'
@@ -40,7 +40,6 @@ const genesis = createGenesis({
   config: playgroundConfig(),
   founders: [{ publicKey: publicKeyOf(secretOf(0)), name: 'Agent 0' }],
   authority: publicKeyOf(secretOf(0)),
-  ...LEGACY_PARAMETERS,
   minCommittee: 16
 })
 const optionsOf = (index: number) => ({

@@ -21,6 +21,7 @@ import { appendBlock, compose, createNetwork, signerAt } from '#core/testing/net
 import type { TestNetwork } from '#core/testing/network'
 import { encodeMessage } from '#core/encoding/wire'
 import { chaos } from '../rules'
+import { STATE_VERSION } from '#core/state/version'
 
 /**
  * The number of heights in the generated chain. It covers four round-robin cycles of four or five
@@ -69,7 +70,11 @@ function chain(
   heights: number,
   transactions: (height: number, network: TestNetwork) => Transaction[]
 ): object {
-  const network = createNetwork(founders, { config: playgroundConfig(chaos.defaultConfig(0)), heartbeatTtl: 1000 })
+  const network = createNetwork(founders, {
+    schemaVersion: STATE_VERSION,
+    config: playgroundConfig(chaos.defaultConfig(0)),
+    heartbeatTtl: 1000
+  })
   const agents = network.signers.map(({ publicKey }) => toHex(publicKey))
   // The agent that registers during the run also proposes later, so its signer is needed.
   network.signers.push(signerAt(founders))
@@ -146,7 +151,7 @@ function judgements(): object[] {
 
 function opinion(): object {
   const signer = signerAt(0)
-  const { networkId } = createNetwork(1)
+  const { networkId } = createNetwork(1, { schemaVersion: STATE_VERSION })
   const hash = taggedHash('test-block', u32le(7))
   const judgement = evaluateBlock(PERSONALITIES[4]!, NEUTRAL_FACTS, { judge: signer.publicKey, block: hash })
   const signedOpinion = createOpinion(networkId, { height: 7, hash }, judgement, signer)

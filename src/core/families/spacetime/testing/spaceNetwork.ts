@@ -6,12 +6,12 @@ import { u32le } from '#core/encoding/bytes'
 import type { BlockEntry } from '#core/chain/blockTree'
 import { taggedHash } from '#core/crypto/hash'
 import type { Genesis, Plot } from '#core/schema'
-import { featuresOf, STATE_VERSION } from '#core/state/version'
+import { featuresOf, RULES_VERSION } from '#core/state/version'
 import { appendBlock, createNetwork, signerAt } from '#core/testing/network'
 import type { TestNetwork } from '#core/testing/network'
 import { plotRoot } from '../plot'
 import { spacetime } from '../rules'
-import { LEAF_FUNCTION, leafFunctionFor } from '#core/plots/leafFunctions'
+import { leafFunctionFor, PAGE_FUNCTION } from '#core/plots/leafFunctions'
 
 /** Returns the deterministic seed of the test plot with this number. */
 function plotSeed(number: number): Uint8Array {
@@ -27,7 +27,7 @@ export function plotOf(
   number: number,
   leaves: number,
   registeredAt = 0,
-  leafFunction = LEAF_FUNCTION
+  leafFunction = PAGE_FUNCTION
 ): Plot {
   const seed = plotSeed(number)
   return { owner, seed, leaves, leafFunction, root: plotRoot(owner, seed, leaves, leafFunction), registeredAt }
@@ -38,7 +38,7 @@ export function plotOf(
  * that member's plot (proof-of-space data). A size of 0 means that the member has no plot.
  */
 export function createSpaceNetwork(leaves: readonly number[], parameters: Partial<Genesis> = {}): TestNetwork {
-  const leafFunction = leafFunctionFor(featuresOf(parameters.schemaVersion ?? STATE_VERSION))
+  const leafFunction = leafFunctionFor(featuresOf(parameters.schemaVersion ?? RULES_VERSION))
   const plots = leaves.flatMap((count, i) =>
     count === 0 ? [] : [plotOf(signerAt(i).publicKey, i, count, 0, leafFunction)]
   )

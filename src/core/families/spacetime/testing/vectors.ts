@@ -14,6 +14,7 @@ import { decodeSpaceClaim } from '../claim'
 import { scorePositionPermille, retarget, SpaceMemory, targetOf } from '../difficulty'
 import { createSpaceNetwork } from './spaceNetwork'
 import { challengeOf } from '#core/plots/challenge'
+import { STATE_VERSION } from '#core/state/version'
 
 const VECTOR_HEIGHTS = 14
 const SINGLE_HEIGHTS = 3
@@ -60,7 +61,7 @@ function blockVector(network: TestNetwork, parent: BlockEntry, entry: BlockEntry
 }
 
 function chainVector(leaves: readonly number[], heights: number): object {
-  const network = createSpaceNetwork(leaves)
+  const network = createSpaceNetwork(leaves, { schemaVersion: STATE_VERSION })
   let parent = network.tree.final
   const blocks: object[] = []
   for (let height = 1; height <= heights; height++) {
