@@ -25,8 +25,8 @@ const MAX_STEP_PIECES = 4
 /** Scales a duration so that it covers the same number of blocks at any block interval. */
 const scaleToPace = (ms: number, { pace = DEFAULT_PACE_MS }: LabScript): number => (ms * pace) / DEFAULT_PACE_MS
 
-const settingsOf = ({ family, mode, nodes, seed, own }: LabScript): string =>
-  JSON.stringify([family, mode, nodes, seed, own])
+const settingsOf = ({ family, mode, nodes, seed, own, rulesVersion }: LabScript): string =>
+  JSON.stringify([family, mode, nodes, seed, own, rulesVersion])
 
 export class Lab extends Playback {
   /**

@@ -69,6 +69,12 @@ export interface CustomRulesError {
   text: string
 }
 
+/**
+ * The rules version of a new run, which a test keeps equal to that of a new room. The version enters
+ * the network id, so another one gives every seed other proposers.
+ */
+export const LAB_RULES_VERSION = 11
+
 /** The complete input of a simulation run. The same input always produces the same run. */
 export interface LabScript {
   family: string
@@ -78,6 +84,8 @@ export interface LabScript {
   nodes: number
   /** The block interval in ms. Defaults to DEFAULT_PACE_MS. */
   pace?: number
+  /** Defaults to LAB_RULES_VERSION. */
+  rulesVersion?: number
   own?: CustomRules
   acts: readonly LabAction[]
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { MAX_LAB_ACTIONS } from './lab'
+import { LAB_RULES_VERSION, MAX_LAB_ACTIONS } from './lab'
 import type { LabAction, LabScript } from './lab'
 import { isCutShort, parseLabLink, MAX_LINK_LENGTH, formatLabLink } from './labLink'
 
@@ -23,12 +23,19 @@ describe('lab links', () => {
     for (const script of [
       SCRIPT,
       { ...SCRIPT, mode: null, acts: [] },
+      { ...SCRIPT, rulesVersion: 5 },
       ...ACTIONS.map(action => ({ ...SCRIPT, acts: [action] }))
     ]) {
       const query = formatLabLink({ script, at: 5121 })!
       expect(parseLabLink(query)).toEqual({ script, at: 5121 })
       expect(query).toMatch(/^[\w.=&-]+$/)
     }
+  })
+
+  it('names the rules version in a new link, and reads a link without one as rules 5', () => {
+    expect(formatLabLink({ script: SCRIPT, at: 0 })).toContain(`&v=${LAB_RULES_VERSION}&`)
+    expect(parseLabLink('r=midnight&s=1')!.script.rulesVersion).toBe(5)
+    expect(parseLabLink('r=midnight&s=1&v=new')).toBeNull()
   })
 
   it('preserves node names in any alphabet in a link, but omits the names if the link would be too long', () => {

@@ -2,13 +2,16 @@
  * Encodes a lab run as a URL query, so that anyone who opens the link sees the same run. Values use
  * only letters, digits, `.`, `-` and `_`, which chat apps leave intact.
  */
-import { LAB_MESSAGE_KINDS, BYZANTINE_BEHAVIOURS, MAX_LAB_ACTIONS } from './lab'
+import { LAB_MESSAGE_KINDS, BYZANTINE_BEHAVIOURS, LAB_RULES_VERSION, MAX_LAB_ACTIONS } from './lab'
 import type { LabAction, Cast, LabScript, LabMessageId, CustomRules } from './lab'
 
 /** The maximum length of a link, because some programs truncate longer ones. */
 export const MAX_LINK_LENGTH = 2000
 /** The maximum length of a run in the tab's own address. It holds the longest script, fully escaped. */
 export const MAX_ADDRESS_LENGTH = 50_000
+
+/** The rules of a link that names none, as every link up to release 0.9.0 does. */
+const IMPLIED_RULES_VERSION = 5
 
 export interface LabLink {
   script: LabScript
@@ -73,10 +76,11 @@ export function formatLabLink(
   maxLength = MAX_LINK_LENGTH,
   extra: readonly string[] = []
 ): string | null {
-  const { family, mode, nodes, seed, acts, pace, own } = script
+  const { family, mode, nodes, seed, acts, pace, own, rulesVersion = LAB_RULES_VERSION } = script
   const parts = [
     `r=${mode === null ? family : `${family}.${mode}`}`,
     HAS_END_MARK,
+    `v=${rulesVersion}`,
     `n=${nodes}`,
     `s=${seed.toString(16)}`,
     `t=${at}`
@@ -187,9 +191,10 @@ export function parseLabLink(query: string): LabLink | null {
   const nodes = parseInteger(values.get('n') ?? '5')
   const at = parseInteger(values.get('t') ?? '0')
   const pace = values.has('p') ? parseInteger(values.get('p')) : undefined
+  const rulesVersion = values.has('v') ? parseInteger(values.get('v')) : IMPLIED_RULES_VERSION
   const seed = values.get('s') ?? ''
   const own = values.has('j') ? parseCustomRules(values.get('j')!) : undefined
-  if (Number.isNaN(pace) || own === null) return null
+  if (Number.isNaN(pace) || Number.isNaN(rulesVersion) || own === null) return null
   if (!family || more.length > 0 || Number.isNaN(nodes) || Number.isNaN(at) || !/^[0-9a-f]{1,8}$/i.test(seed))
     return null
   const acts = (values.get('a') ?? '')
@@ -204,6 +209,7 @@ export function parseLabLink(query: string): LabLink | null {
     seed: Number.parseInt(seed, 16),
     acts: acts as LabAction[],
     ...(pace === undefined ? {} : { pace }),
+    ...(rulesVersion === LAB_RULES_VERSION ? {} : { rulesVersion }),
     ...(own === undefined ? {} : { own })
   }
   const cast = parseCast(values.get('w'), nodes)

@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import { FATES, LAB_MESSAGE_KINDS, TRACE_EVENT_KINDS } from '#shared/lab/lab'
+import { FATES, LAB_MESSAGE_KINDS, LAB_RULES_VERSION, TRACE_EVENT_KINDS } from '#shared/lab/lab'
 import type { LabAction, LabPiece, LabScript, LabMessageId } from '#shared/lab/lab'
 import { VerificationCache } from '#core/crypto/verificationCache'
 import { FAMILIES } from '#core/families/registry'
+import { RULES_VERSION } from '#core/state/version'
 import { createNodeFastVerifier } from '#platform/crypto/nodeFast'
 import { labModesOf } from './labModes'
 import { LabRunManager } from './labRunManager'
@@ -182,5 +183,17 @@ describe('LabRunManager', () => {
     expect([one.ok && one.value.until, two.ok && two.value.until]).toEqual([3000, 5000])
     for (let more = 0; more < 8; more++) await runs.open(FAULT_FREE_SCRIPT)
     expect(await runs.play(first.value.id, 6000)).toMatchObject({ ok: false, code: 'no-such-run' })
+  })
+})
+
+describe('the rules of a run', () => {
+  it('are those of a new room, unless the script names others', () => {
+    expect(LAB_RULES_VERSION).toBe(RULES_VERSION)
+    expect(scenarioOfScript(FAULT_FREE_SCRIPT)).toMatchObject({ value: { rules: RULES_VERSION } })
+    expect(scenarioOfScript({ ...FAULT_FREE_SCRIPT, rulesVersion: 5 })).toMatchObject({ value: { rules: 5 } })
+  })
+
+  it.each([0, RULES_VERSION + 1])('cannot be the unknown version %i', rulesVersion => {
+    expect(scenarioOfScript({ ...FAULT_FREE_SCRIPT, rulesVersion })).toMatchObject({ code: 'bad-run' })
   })
 })

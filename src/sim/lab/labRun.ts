@@ -9,13 +9,15 @@ import {
   MAX_LAB_ACTIONS,
   MAX_LAB_NODES,
   MAX_PACE_MS,
-  DEFAULT_PACE_MS
+  DEFAULT_PACE_MS,
+  LAB_RULES_VERSION
 } from '#shared/lab/lab'
 import { nameAt } from '#agent/names'
 import { FAMILIES, familyModule, parametersOf } from '#core/families/registry'
 import { fail, ok } from '#core/result'
 import type { Result } from '#core/result'
 import type { Genesis } from '#core/schema'
+import { RULES_VERSION, STATE_VERSION } from '#core/state/version'
 import type { Fault } from '../faults/faultPlan'
 import { NO_AUTHORITY, createScenario } from '../engine/scenario'
 import type { AdversaryKind, Scenario } from '../engine/scenario'
@@ -34,11 +36,6 @@ import { LabRecorder } from './labRecorder'
  * messages in flight.
  */
 export const TIMING = { slotMs: 1200, latencyMs: [30, 120] } as const
-/**
- * The rules version is pinned so that a shared link keeps showing the same run when new rooms get
- * newer rules.
- */
-const PINNED_RULES_VERSION = 5
 /** A time after the end of every run, used for actions that never end. */
 const NEVER_MS = 1_000_000_000
 
@@ -128,8 +125,14 @@ export function scenarioOfScript({
   seed,
   nodes,
   acts: actions,
-  pace = DEFAULT_PACE_MS
+  pace = DEFAULT_PACE_MS,
+  rulesVersion = LAB_RULES_VERSION
 }: LabScript): Result<Scenario> {
+  if (!isIntegerInRange(rulesVersion, STATE_VERSION, RULES_VERSION))
+    return fail(
+      'bad-run',
+      `it has rules ${rulesVersion}, but this release knows only rules ${STATE_VERSION} to ${RULES_VERSION}`
+    )
   const module = familyModule(family)
   const modeIndex = mode === null ? 0 : (module?.modes.indexOf(mode) ?? -1)
   if (module?.modes[modeIndex] === undefined)
@@ -148,7 +151,7 @@ export function scenarioOfScript({
       // Storage latency is constant. The only randomness left is that of each message, which is
       // derived from the message's identity.
       diskMs: [3, 3],
-      rules: PINNED_RULES_VERSION,
+      rules: rulesVersion,
       family,
       mode: modeIndex,
       seed,

@@ -24,14 +24,25 @@ export function valueOf<T>(result: ApiResult<T>): T {
   return result.value
 }
 
-/** Runs five nodes under the default rules, with the given changes. */
+/**
+ * Runs five nodes under the default family, with the given changes. The lessons' stories depend on
+ * who proposes each block, and another rules version would draw other proposers.
+ */
 export async function simulate(
   api: SimApi,
   name: string,
   changes: Partial<LabScript>,
   until = RUN_MS
 ): Promise<NamedRun> {
-  const script: LabScript = { family: 'midnight', mode: 'lowestHash', seed: 7, nodes: 5, acts: [], ...changes }
+  const script: LabScript = {
+    family: 'midnight',
+    mode: 'lowestHash',
+    rulesVersion: 5,
+    seed: 7,
+    nodes: 5,
+    acts: [],
+    ...changes
+  }
   const trace = await simulateUntil(api, script, until)
   if (typeof trace === 'string') throw new Error(trace)
   return { name, script, trace }

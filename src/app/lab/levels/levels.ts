@@ -43,7 +43,8 @@ type LevelSpec = Pick<Level, 'at' | 'solution' | 'terms' | 'lesson'> &
     script?: Partial<LabScript>
   }
 
-const ROOM: LabScript = { family: 'midnight', mode: 'lowestHash', seed: 7, nodes: 5, acts: [] }
+/** A level's moments and solution belong to one run, and so do the moves in a saved link to it. */
+const ROOM: LabScript = { family: 'midnight', mode: 'lowestHash', rulesVersion: 5, seed: 7, nodes: 5, acts: [] }
 const DEFAULTS = {
   checkedMs: 15_000,
   task: 'faults',

@@ -41,6 +41,8 @@ const crash = (node: number, at = 4500, until: number | null = null): LabAction 
 const partition = (until: number | null = null): LabAction => ({ do: 'split', left: [0, 1], at: 4500, until })
 const equivocate = (node: number): LabAction => ({ do: 'lie', node, at: 100, how: 'two' })
 const FORK: LabAction[] = [equivocate(0), equivocate(1), { do: 'split', left: [0, 2], at: 200, until: null }]
+/** A room in which the equivocators win a round, without which `FORK` cannot happen. */
+const FORKING = { nodes: 4, seed: 3 }
 
 describe('the statistics of a run', () => {
   it('report a halt and when it began, and never make a halted run look better than a live one', async () => {
@@ -60,7 +62,7 @@ describe('the statistics of a run', () => {
   })
 
   it('report the height of a safety violation', async () => {
-    const { trace } = await run(FORK, { nodes: 4 })
+    const { trace } = await run(FORK, FORKING)
     expect(statsOf(trace)!.fork).toEqual({
       at: trace.broken!.at,
       height: blocksOf(trace).find(each => each.isForked)!.height
@@ -143,12 +145,14 @@ describe('the effect of a change', () => {
   })
 
   it('names the block that a crash holds up most, not an earlier one that it shifts slightly', async () => {
-    const [before, now] = [await run([]), await run([crash(2)])]
+    const [before, now] = [await run([]), await run([crash(4)])]
     const { first, headline, note } = measure(before, now)
-    expect(first).toEqual({ what: 'down', node: 2, at: 4500 })
+    expect(first).toEqual({ what: 'down', node: 4, at: 4500 })
     expect(finalAt(now, 3)).not.toBe(finalAt(before, 3))
-    expect(headline).toBe(`Otter’s crash delays #4 by ${((finalAt(now, 4) - finalAt(before, 4)) / 1000).toFixed(2)} s.`)
-    expect(note).toContain('wins #4 instead of Otter’s')
+    expect(headline).toBe(
+      `Quartz’s crash delays #5 by ${((finalAt(now, 5) - finalAt(before, 5)) / 1000).toFixed(2)} s.`
+    )
+    expect(note).toContain('wins #5 instead of Quartz’s')
   })
 
   it('is a halt for a partition without a quorum, and progress once it is removed or ended', async () => {
@@ -182,8 +186,8 @@ describe('the effect of a change', () => {
     expect(slow.first).toMatchObject({ what: 'arrivalMoved', ms: 300 })
     expect(slow.headline).toMatch(/^Otter’s slowdown delays #\d by \d+ ms\.$/)
     expect(measure(calm, await run([equivocate(3)])).note).toContain('proof that Wren equivocated')
-    const [safe, forked] = [await run(FORK.slice(0, 2), { nodes: 4 }), await run(FORK, { nodes: 4 })]
-    expect(measure(safe, forked).headline).toBe('The split breaks safety: two blocks are final at #3.')
+    const [safe, forked] = [await run(FORK.slice(0, 2), FORKING), await run(FORK, FORKING)]
+    expect(measure(safe, forked).headline).toBe('The split breaks safety: two blocks are final at #1.')
   })
 
   it('finds a difference that comes much later, and none beyond the shorter run', async () => {
