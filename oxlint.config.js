@@ -230,6 +230,11 @@ export default {
       rules: { 'eslint/no-console': 'off' }
     },
     {
+      // Tests use deprecated features of browsers and tools on purpose, as users' programs do.
+      files: ['**/*.test.ts', '**/testing/**', 'e2e/**'],
+      rules: { 'typescript/no-deprecated': 'off' }
+    },
+    {
       // Tests are not in any TypeScript project. Floating promises are still reported in them, but
       // untyped values are allowed.
       files: [

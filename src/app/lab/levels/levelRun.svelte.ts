@@ -110,7 +110,7 @@ export class LevelRun {
     return guesses[this.level.name] ?? null
   }
 
-  set guess(index: number) {
+  predict(index: number): void {
     guesses[this.level.name] = index
   }
 
