@@ -59,6 +59,11 @@ export class JournalWriter {
   /** Resolves with whether everything given to `write` so far has been stored in time. */
   async written(): Promise<boolean> {
     const needed = this.#newest.number
+    // After many failures, the next attempt would come later than the submission waits.
+    if (this.#retryMs > FIRST_RETRY_MS) {
+      this.#retryMs = FIRST_RETRY_MS
+      this.#queue()
+    }
     if (needed > this.#storedNumber)
       await new Promise<void>(resolve => {
         const notify = (): void => {
