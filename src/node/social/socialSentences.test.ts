@@ -22,10 +22,10 @@ describe('speech bubble text', () => {
     )
     expect(remarks).toEqual(['Look at this!', 'Allies?', 'Allies!', 'Count me out.'])
   })
-  it('has a remark for every reaction', () => {
-    const remarks = REACTIONS.map(({ number }) =>
+  it('has a remark for every reaction that can be sent', () => {
+    const remarks = REACTIONS.filter(({ name }) => name !== 'reference').map(({ number }) =>
       speechBubbleText(transaction(TX_REACT, encode(ReactPayload, { meme: new Uint8Array(32), reaction: number })))
     )
-    expect(remarks).toEqual(['Love it!', 'Nice one!', 'Not for me.', 'Look what I made of it!', 'Hm.'])
+    expect(remarks).toEqual(['Love it!', 'Nice one!', 'Not for me.', 'Hm.'])
   })
 })

@@ -22,8 +22,7 @@ const REMARKS: Record<string, string> = {
   love: 'Love it!',
   like: 'Nice one!',
   neutral: 'Hm.',
-  dislike: 'Not for me.',
-  reference: 'Look what I made of it!'
+  dislike: 'Not for me.'
 }
 
 /** Returns the short remark shown in the sender's speech bubble. */
