@@ -14,7 +14,7 @@
 </script>
 
 {#if run.question !== undefined}
-  <PredictionPrompt {...run.question} onanswer={answer => (run.guess = answer)} />
+  <PredictionPrompt {...run.question} onanswer={answer => run.predict(answer)} />
 {:else if chosen === null && run.success !== null}
   {#await explanation then { default: LevelExplanation }}
     <LevelExplanation {run} success={run.success} />
