@@ -110,7 +110,8 @@ export const unlimitedVeto = defineFlawedRule({
   soundRule: 'A dislike delays a vote by at most seven slots, and by less while finality lags (R8).',
   symptom:
     'Two of four nodes never vote for one proposer’s blocks, and the other two will not vote for a lower-ranked block. No block gets a quorum, so the chain halts permanently.',
-  storedSeed: 6,
+  // The lesson shows the first round, so the disliked proposer must be ranked first in it.
+  storedSeed: 8,
   shipped: { chaos: 6, midnight: 6, spacetime: 6, vision: 6 },
   measures: {
     heights: { label: 'final blocks in 90 s', unit: '' },
