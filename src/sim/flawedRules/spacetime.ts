@@ -104,7 +104,8 @@ export const challengeIsBlockHash = defineFlawedRule({
   soundRule:
     'The challenge is derived from the chain’s random beacon, which does not depend on the contents of any block.',
   symptom: `Five miners have equal plots. One tries ${VARIANTS} variants of each block it proposes and picks the one whose next challenge favours its own plot. It almost never loses again.`,
-  storedSeed: 1,
+  // The lesson starts with a block by the grinding miner, so it must win the first.
+  storedSeed: 5,
   measures: {
     share: { label: 'blocks won by that node (of 5) after its first block', unit: '%', expected: '99 %' },
     heights: { label: 'final blocks in 120 s', unit: '' }
@@ -311,7 +312,8 @@ export const plotNotBound = defineFlawedRule({
   soundRule:
     'Each plot is registered to its owner, and the verifier recomputes the leaf from the owner’s key and the leaf’s index.',
   symptom: `One of four nodes has no plot. It makes up ${FORGED_LEAVES} leaves per challenge, presents the best as a one-leaf plot, and wins nearly every block.`,
-  storedSeed: 1,
+  // The lesson needs a seed in which no stored leaf has rank 0 at `SAMPLED_HEIGHT`.
+  storedSeed: 2,
   measures: {
     share: { label: 'blocks won by the node without a plot', unit: '%', expected: '98 %' },
     heights: { label: 'final blocks in 120 s', unit: '' }

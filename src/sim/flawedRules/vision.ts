@@ -146,7 +146,8 @@ export const localPool = defineFlawedRule({
   soundRule: 'The pool is the list of registered agents in the parent block’s state, which is the same on every node.',
   symptom:
     'One of the 28 links between 8 nodes is missing. The two affected nodes draw from 7 names instead of 8, get different winners, and reject the other nodes’ blocks.',
-  storedSeed: 1,
+  // The lesson shows the first six draws, so the full list must give no unlinked node in them.
+  storedSeed: 54,
   measures: {
     agree: { label: 'heights (of 20,000) where an affected node draws the same winner', unit: '%', expected: '12 %' },
     heights: { label: 'final blocks in 60 s on most nodes', unit: '' },

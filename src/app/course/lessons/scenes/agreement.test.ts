@@ -154,7 +154,7 @@ checkEvidence('own-block', [
 ])
 
 /** The first height at which Wren's block is the best. */
-const GREEDY_HEIGHT = 7
+const GREEDY_HEIGHT = 3
 const greedy = run => run.blockBy(WREN, GREEDY_HEIGHT)
 const blockOf = (run, name) => run.blockBy(run.nodes(name)[0], GREEDY_HEIGHT)
 

@@ -17,7 +17,7 @@ import { FAULTY_HEIGHT, Round } from './round'
 import { defineScene, drawnStep } from './story'
 import type { Story } from './story'
 
-/** Both runs draw the same numbers this often. Then a backup proposes in one of them, which changes the later ones. */
+/** Both runs draw the same numbers this often. Later they differ, once a backup has proposed in one of them. */
 const SHOWN_DRAWS = 6
 
 const sameLeaderRuns = defineScene(
