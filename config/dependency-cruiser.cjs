@@ -303,7 +303,7 @@ module.exports = {
           CAST,
           LAB,
           '^src/platform/crypto/nodeFast[.]ts$',
-          '^src/platform/server/(fileLines|output)[.]ts$',
+          '^src/platform/server/(fileLines|homePath|output)[.]ts$',
           '^src/platform/sandbox/quickjs[.]ts$'
         ],
         node: true

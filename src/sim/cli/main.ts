@@ -5,12 +5,12 @@
  * See docs/SIMULATOR.md, and docs/reference/FORMATS.md for its files.
  */
 import { closeSync, mkdirSync, openSync, writeFileSync } from 'node:fs'
-import { homedir } from 'node:os'
 import { dirname } from 'node:path'
 import { parseArgs } from 'node:util'
 import { ECVRF } from '#core/crypto/vrfScheme'
 import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
 import { readLines } from '#platform/server/fileLines'
+import { expandHome } from '#platform/server/homePath'
 import { openSandbox } from '#platform/sandbox/quickjs'
 import { compareOutcomes, supportedFamilies } from '../flawedRules/report'
 import type { LogLine } from '../engine/eventLog'
@@ -54,9 +54,6 @@ const RUNS_FOLDER = '.cache/sim'
  */
 const PROGRESS_INTERVAL_HEIGHTS = 200
 const HELP_COMMAND = process.env.npm_lifecycle_event === 'sim' ? 'npm run sim -- --help' : 'quorumble sim --help'
-
-/** Expands a leading `~`, which shells leave alone in `--export=~/x` and on Windows. */
-const inHome = (path: string): string => path.replace(/^~(?=[\\/])/, () => homedir())
 
 function exitWithError(errorMessage: string): never {
   printError(errorMessage)
@@ -276,7 +273,7 @@ function runSocietyCommand(): number {
 }
 
 if (options.society) process.exit(runSocietyCommand())
-if (options.replay !== undefined) process.exit(replay(inHome(options.replay)))
+if (options.replay !== undefined) process.exit(replay(expandHome(options.replay)))
 if (options.flawed !== undefined) process.exit(compareRules(options.flawed))
 if (options.explore !== undefined) process.exit(runModelChecker(options.explore))
 if (options.lab !== undefined) {
@@ -317,7 +314,7 @@ for (const job of campaign.jobs) {
   const run = campaign.createRun(job)
   const result =
     options.export !== undefined
-      ? exportLog(run, inHome(options.export))
+      ? exportLog(run, expandHome(options.export))
       : reportsRoomStats
         ? attemptRoom(run)
         : attempt(run)
