@@ -73,18 +73,18 @@ const PLAYS: readonly Play[] = [
   {
     wrong: [press('Check this moment')],
     reason: 'Go forward',
-    right: [stepUntil('forward', time => time >= 6149), press('Check this moment')],
-    result: /Fern had a quorum first, at 6.149 s/
+    right: [stepUntil('forward', time => time >= 6138), press('Check this moment')],
+    result: /Otter had a quorum first, at 6.138 s/
   },
   { wrong: [press('Moth')], reason: '4 nodes are later', right: [press('Otter')], result: /Otter finalised it last/ },
   {
     wrong: [onNode('Moth', 'Crash it')],
     reason: 'may not crash a node',
-    right: [undo, onVote('Moth', 'Fern', 'Drop it')],
-    result: /Block #3 took 2.0 s instead of 289 ms/
+    right: [undo, onVote('Quartz', 'Fern', 'Drop it')],
+    result: /Block #3 took 2.0 s instead of 266 ms/
   },
   {
-    wrong: [onVote('Moth', 'Fern', 'Drop it')],
+    wrong: [onVote('Quartz', 'Fern', 'Drop it')],
     reason: 'Fern needed that vote',
     right: [undo, onVote('Fern', 'Moth', 'Drop it')],
     result: /No node finalised block #3 any later/
@@ -119,14 +119,14 @@ const PLAYS: readonly Play[] = [
   {
     wrong: [onNode('Moth', 'Isolate it')],
     reason: 'still reaches enough nodes',
-    right: [undo, onNode('Fern', 'Isolate it')],
-    result: /Otter won block #4/
+    right: [undo, onNode('Quartz', 'Isolate it')],
+    result: /Wren won block #4/
   },
   {
-    wrong: [onNode('Moth', 'Equivocate')],
+    wrong: [onNode('Fern', 'Equivocate')],
     reason: 'vote for better-ranked blocks',
-    right: [undo, onNode('Quartz', 'Equivocate')],
-    result: /both of Quartz’s blocks/
+    right: [undo, onNode('Moth', 'Equivocate')],
+    result: /both of Moth’s blocks/
   },
   {
     wrong: [press('Reconnect')],
@@ -135,13 +135,13 @@ const PLAYS: readonly Play[] = [
     result: /All five nodes had finalised/
   },
   {
-    wrong: [onVote('Fern', 'Moth', 'Send it twice')],
+    wrong: [onVote('Moth', 'Otter', 'Send it twice')],
     reason: 'a second copy counts for nothing',
     right: [undo, onVote('Moth', 'Fern', 'Send it twice')],
-    result: /Block #3 took 289 ms/
+    result: /Block #3 took 266 ms/
   },
   { wrong: [press('Fern')], reason: 'Fern is honest', right: [press('Quartz')], result: /Quartz signed two/ },
-  { wrong: [press('Fern')], reason: 'Fern is not slow', right: [press('Otter')], result: /A block now takes 270 ms/ },
+  { wrong: [press('Fern')], reason: 'Fern is not slow', right: [press('Otter')], result: /A block now takes 251 ms/ },
   {
     predictions: ['One', 'Two'],
     wrong: [onNode('Moth', 'Restart it')],
@@ -284,7 +284,7 @@ describe('the lab’s levels', () => {
       const { page } = controls
       await waitForLevel(page, 11)
       // The other nodes have just obtained the evidence.
-      await stepUntil('back', time => time <= 4143)(controls)
+      await stepUntil('back', time => time <= 4142)(controls)
       await controls.choose('Quartz')
       await page.getByRole('region', { name: 'Received by Quartz' }).getByRole('listitem').nth(3).waitFor()
       await controls.press('Moth')

@@ -11,7 +11,6 @@ function hasOtherSettings({ script: given, task }: Level, script: LabScript): bo
   const hasOtherRules = script.family !== given.family || (script.mode ?? given.mode) !== given.mode
   return (
     script.seed !== given.seed ||
-    script.rulesVersion !== given.rulesVersion ||
     (script.pace ?? DEFAULT_PACE_MS) !== DEFAULT_PACE_MS ||
     script.own !== undefined ||
     (task !== 'size' && script.nodes !== given.nodes) ||

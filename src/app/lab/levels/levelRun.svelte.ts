@@ -22,6 +22,8 @@ export class LevelRun {
   #linked: LabScript | null = null
   /** The trace of the unmodified run, which level checks use for comparison. */
   #baseline = $state.raw<Trace | null>(null)
+  /** The same for a saved link that names older rules, which draw other proposers. */
+  #olderBaseline = $state.raw<Trace | null>(null)
 
   /** The checks of all levels, which load only when a level opens. */
   #verdictOf: typeof verdictOf | null = null
@@ -29,7 +31,7 @@ export class LevelRun {
   /** Null before the first attempt, and while a change is being simulated. */
   readonly verdict: Verdict | null = $derived.by(() => {
     const { lab } = this
-    const baseline = this.#baseline
+    const baseline = lab.script.rulesVersion === undefined ? this.#baseline : this.#olderBaseline
     if (baseline === null || lab.version === 0 || lab.script !== lab.shownScript || this.question !== undefined)
       return null
     return this.#verdictOf!(this.level, { script: lab.script, trace: lab.trace!, baseline, answer: this.#answer })
@@ -67,7 +69,13 @@ export class LevelRun {
     this.#verdictOf = checks.verdictOf
     this.#baseline = this.lab.trace
     this.#linked = linked?.script ?? null
-    if (linked !== null) await this.lab.open(linked.script, linked.at)
+    if (linked === null) return
+    const { rulesVersion } = linked.script
+    if (rulesVersion !== undefined) {
+      await this.lab.open({ ...this.level.script, rulesVersion }, this.level.at)
+      this.#olderBaseline = this.lab.trace
+    }
+    await this.lab.open(linked.script, linked.at)
   }
 
   async restart(): Promise<void> {

@@ -136,23 +136,25 @@ describe('the verdicts on levels', { tags: 'slow' }, () => {
   it('fourthVote accepts only the times at which exactly one node has a quorum', async () => {
     const { attempt } = player('fourthVote')
     const times = Array.from({ length: 400 }, (_, i) => 5950 + i)
-    expect(await accepted([0, ...times], at => attempt({}, { at }))).toEqual([6149, 6150, 6151])
-    expect(await attempt({}, { at: 6148 })).toEqual({
-      ...rejection(/^At 6.148 s, no node has more than 3 of/),
+    expect(await accepted([0, ...times], at => attempt({}, { at }))).toEqual(
+      times.filter(at => at >= 6138 && at < 6147)
+    )
+    expect(await attempt({}, { at: 6137 })).toEqual({
+      ...rejection(/^At 6.137 s, no node has more than 3 of/),
       at: null
     })
-    expect(await attempt({}, { at: 6152 })).toMatchObject(rejection(/2 nodes already/))
+    expect(await attempt({}, { at: 6147 })).toMatchObject(rejection(/2 nodes already/))
   })
 
   it('fourthVote shows a quorum of votes at every time that it accepts', async () => {
     const { attempt, run } = player('fourthVote', THIRD_BLOCK_DONE_MS)
     const times = Array.from({ length: 300 }, (_, i) => 6000 + i)
     const solving = await accepted(times, at => attempt({}, { at }))
-    expect(solving).toContain(6149)
+    expect(solving).toContain(6138)
     for (const at of solving) {
-      const fern = momentAt(await run(), levelNamed('fourthVote').script, at).nodeStates[FERN]!
-      expect(countsCommits(fern, FERN)).toBe(false)
-      expect(fern.mostVotes.length).toBeGreaterThanOrEqual(4)
+      const otter = momentAt(await run(), levelNamed('fourthVote').script, at).nodeStates[OTTER]!
+      expect(countsCommits(otter, OTTER)).toBe(false)
+      expect(otter.mostVotes.length).toBeGreaterThanOrEqual(4)
     }
   })
 
@@ -180,12 +182,12 @@ describe('the verdicts on levels', { tags: 'slow' }, () => {
     )
     const drop = (change: object) => add({ do: 'lose', message: { ...votes[0]!, ...change } })
     expect(await drop({ to: WREN })).toMatchObject(rejection(/has crashed/))
-    expect(await drop({ kind: 'final' })).toMatchObject(rejection(/Only Moth has to wait/))
+    expect(await drop({ kind: 'final' })).toMatchObject(rejection(/Only Fern has to wait/))
     for (const change of [{ kind: 'block' }, { height: 2 }, { nth: 9 }])
       expect(await drop(change)).toMatchObject(rejection(/must be a vote for block #3/))
   })
 
-  it('freeLoss accepts only the loss of a vote that arrives after its receiver has a quorum', async () => {
+  it('freeLoss accepts only the loss of a vote that arrives after the quorum, or that is replaced in time', async () => {
     const { add, run } = player('freeLoss', THIRD_BLOCK_DONE_MS)
     const trace = await run()
     const votes = votesForThirdBlock(trace)
@@ -193,7 +195,9 @@ describe('the verdicts on levels', { tags: 'slow' }, () => {
       ({ index, message }) => trace.messages.arriveAt[index]! > trace.heights.get(3)!.notarised.get(message.to)!.at
     )
     expect(spare).toHaveLength(5)
-    expect(await accepted(votes, ({ message }) => add({ do: 'lose', message }))).toEqual(spare)
+    // Moth soon gets its fifth vote instead, and no node finalises later for it.
+    const harmless = votes.filter(each => spare.includes(each) || each.message.to === MOTH)
+    expect(await accepted(votes, ({ message }) => add({ do: 'lose', message }))).toEqual(harmless)
     for (const change of [{ height: 4 }, { nth: 9 }])
       expect(await add({ do: 'lose', message: { ...spare[0]!.message, ...change } })).toMatchObject(
         rejection(/must be/)
@@ -246,17 +250,17 @@ describe('the verdicts on levels', { tags: 'slow' }, () => {
 
   it('stolenTurn accepts the isolation of only the first-ranked proposer', async () => {
     const { add } = player('stolenTurn')
-    expect(await accepted(NODES, node => add(partition([node], 7900)))).toEqual([FERN])
+    expect(await accepted(NODES, node => add(partition([node], 7900)))).toEqual([QUARTZ])
     expect(await add(partition([MOTH, FERN], 7900))).toMatchObject(rejection(/no longer becomes final/))
     expect(await add(crashBeforeThird(FERN))).toMatchObject(rejection(/may not crash/))
   })
 
   it('twoTruths accepts only the equivocator that is ranked first for block 3, and only in time', async () => {
     const { add } = player('twoTruths')
-    expect(await accepted(NODES, node => add(equivocate(node, BEFORE_THIRD_MS)))).toEqual([QUARTZ])
+    expect(await accepted(NODES, node => add(equivocate(node, BEFORE_THIRD_MS)))).toEqual([MOTH])
     expect(await add(equivocate(FERN, BEFORE_THIRD_MS))).toMatchObject(rejection(/better-ranked/))
-    expect(await add(equivocate(QUARTZ, 6100))).toMatchObject(rejection(/already proposed/))
-    expect(await add({ do: 'lie', node: QUARTZ, at: BEFORE_THIRD_MS, how: 'quiet' })).toMatchObject(
+    expect(await add(equivocate(MOTH, 6100))).toMatchObject(rejection(/already proposed/))
+    expect(await add({ do: 'lie', node: MOTH, at: BEFORE_THIRD_MS, how: 'quiet' })).toMatchObject(
       rejection(/at most one block/)
     )
   })
@@ -321,7 +325,7 @@ describe('the verdicts on levels', { tags: 'slow' }, () => {
   })
 
   it('noWaiting opens while the nodes wait for Fern', async () => {
-    const { rank, finalAt, waitMs, proposedAt } = finalBlockAt(await player('noWaiting').run(), 8)!
+    const { rank, finalAt, waitMs, proposedAt } = finalBlockAt(await player('noWaiting').run(), 13)!
     expect(rank).toBe(1)
     expect(levelNamed('noWaiting').at).toSatisfy((at: number) => finalAt - waitMs < at && at < proposedAt)
   })

@@ -43,8 +43,8 @@ type LevelSpec = Pick<Level, 'at' | 'solution' | 'terms' | 'lesson'> &
     script?: Partial<LabScript>
   }
 
-/** A level's moments and solution belong to one run, and so do the moves in a saved link to it. */
-const ROOM: LabScript = { family: 'midnight', mode: 'lowestHash', rulesVersion: 5, seed: 7, nodes: 5, acts: [] }
+/** A level's moments and solution belong to one run, so check them when the rules version changes. */
+const ROOM: LabScript = { family: 'midnight', mode: 'lowestHash', seed: 7, nodes: 5, acts: [] }
 const DEFAULTS = {
   checkedMs: 15_000,
   task: 'faults',
@@ -66,7 +66,7 @@ const LEVEL_SPECS: Record<Chapter, Partial<Record<LevelName, LevelSpec>>> = {
     fourthVote: {
       at: 6003,
       task: 'time',
-      solution: { answer: { at: 6149 } },
+      solution: { answer: { at: 6138 } },
       terms: ['quorum', 'notarisation'],
       lesson: 'own-block'
     },
@@ -82,7 +82,7 @@ const LEVEL_SPECS: Record<Chapter, Partial<Record<LevelName, LevelSpec>>> = {
       at: 6110,
       mayAdd: ['lose'],
       maxMoves: 1,
-      solution: faults(crash(WREN), drop(MOTH, FERN)),
+      solution: faults(crash(WREN), drop(QUARTZ, FERN)),
       terms: ['quorum', 'timeout'],
       lesson: 'quorum-size'
     },
@@ -133,7 +133,7 @@ const LEVEL_SPECS: Record<Chapter, Partial<Record<LevelName, LevelSpec>>> = {
     stolenTurn: {
       at: 7900,
       mayAdd: ['lose', 'late', 'twice', 'change', 'slow', 'split'],
-      solution: faults(partition([FERN], 7900)),
+      solution: faults(partition([QUARTZ], 7900)),
       terms: ['timeout', 'view-change'],
       lesson: 'leader-failure'
     },
@@ -141,7 +141,7 @@ const LEVEL_SPECS: Record<Chapter, Partial<Record<LevelName, LevelSpec>>> = {
       at: 5900,
       mayAdd: ['lie'],
       maxMoves: 1,
-      solution: faults(equivocate(QUARTZ, 5900)),
+      solution: faults(equivocate(MOTH, 5900)),
       terms: ['equivocation', 'byzantine-fault'],
       lesson: 'quorum-overlap'
     }
@@ -157,7 +157,7 @@ const LEVEL_SPECS: Record<Chapter, Partial<Record<LevelName, LevelSpec>>> = {
     },
     sentTwice: {
       ...faults(crash(WREN), drop(MOTH, FERN)),
-      at: 6110,
+      at: 6050,
       mayAdd: ['twice'],
       maxMoves: 1,
       solution: faults(crash(WREN), drop(MOTH, FERN), { do: 'twice', message: vote(MOTH, FERN) }),
@@ -204,11 +204,11 @@ const LEVEL_SPECS: Record<Chapter, Partial<Record<LevelName, LevelSpec>>> = {
       lesson: 'leader-or-lottery'
     },
     noWaiting: {
-      script: { family: 'spacetime', mode: null, acts: [crash(FERN, 2500)] },
-      // The nodes are waiting for Fern's block #8.
-      at: 16_000,
+      // Spacetime waits for Fern only if nobody else has a proof in its slot. With this seed, that happens at block #13.
+      script: { family: 'spacetime', mode: null, seed: 25, acts: [crash(FERN, 2500)] },
+      at: 29_500,
       // Every draw that still includes Fern ranks it first within this time.
-      checkedMs: 31_000,
+      checkedMs: 17_500,
       task: 'rules',
       solution: { script: { family: 'vision', mode: null } },
       terms: ['leader-election', 'timeout'],
@@ -234,7 +234,7 @@ const LEVEL_SPECS: Record<Chapter, Partial<Record<LevelName, LevelSpec>>> = {
       lesson: 'fault-threshold'
     },
     twoFinals: {
-      script: { nodes: 4, seed: 2 },
+      script: { nodes: 4, seed: 3 },
       at: 4500,
       mayAdd: ['lie', 'split'],
       solution: faults(equivocate(OTTER, 4500), equivocate(WREN, 4500), partition([MOTH], 4500)),

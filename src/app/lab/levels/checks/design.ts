@@ -61,11 +61,13 @@ export const DESIGN_CHECKS = {
     const last = blocks.at(-1)
     if (first === undefined || last === undefined) return unsolved(verdictText.notFinal(CRASH_NOTICED_HEIGHT))
     const crashed = nameOf(trace, script.acts.flatMap(act => (act.do === 'off' ? act.node : []))[0]!)
-    const late = blocks.find(({ waitMs }) => waitMs >= LATE_MS)
+    const isRanked = familyText(trace.room.rules).places
+    // Spacetime proposes ahead of its slot, so even its first-ranked block can take this long.
+    const late = blocks.find(({ waitMs, rank }) => waitMs >= LATE_MS && (rank > 0 || !isRanked))
     if (late === undefined)
       return solved(text.steady(first.height, last.height), text.steadyWhy(rulesOf(trace), crashed), first.finalAt)
     const { height, waitMs, finalAt } = late
-    const reason = familyText(trace.room.rules).places
+    const reason = isRanked
       ? text.timedOut(rulesOf(trace), height, waitMs, crashed)
       : text.votesScattered(rulesOf(trace), height, waitMs)
     return unsolved(reason, finalAt - Math.round(waitMs / 2))
@@ -99,7 +101,9 @@ export const DESIGN_CHECKS = {
     const block = finalBlocks(trace, { until }).find(({ proposedAt }) => proposedAt > silentFrom)
     if (block === undefined) return unsolved(text.tooSmall(nodes, nodes - faulty, room.quorum))
     if (nodes > 3 * faulty + 1) return unsolved(text.tooLarge(nodes))
-    return solved(text.largeEnough(nodes, faulty), text.largeEnoughWhy(nodes, room.quorum, faulty), block.finalAt)
+    // The diagram leaves a block as soon as the next one is proposed, so show one that is final before that.
+    const shown = finalBlocks(trace, { since: block.finalAt - 1 }).find(({ waitMs }) => waitMs < LATE_MS) ?? block
+    return solved(text.largeEnough(nodes, faulty), text.largeEnoughWhy(nodes, room.quorum, faulty), shown.finalAt)
   },
 
   twoFinals({ trace, script }) {

@@ -101,7 +101,7 @@ export const REPAIR_CHECKS = {
     const next = finalBlocks(trace).find(({ finalAt }) => finalAt > repairedAt)
     if (next === undefined) return unsolved(verdictText.nothingFinal)
     // When the delayed block becomes final, the diagram is already counting the votes for a later one.
-    const shown = finalBlocks(trace).find(({ proposedAt }) => proposedAt > repairedAt) ?? next
+    const shown = finalBlocks(trace).find(({ proposedAt }) => proposedAt > next.finalAt) ?? next
     return solved(text.resumed(next.height, next.finalAt), text.resumedWhy(quorum, trace.nodes), shown.finalAt)
   }
 } satisfies Record<string, LevelCheck>
