@@ -25,24 +25,19 @@ export function valueOf<T>(result: ApiResult<T>): T {
 }
 
 /**
- * Runs five nodes under the default family, with the given changes. The lessons' stories depend on
- * who proposes each block, and another rules version would draw other proposers.
+ * The stories depend on who proposes each block, which changes with the rules version. With this seed,
+ * Otter and Wren rank first for block 1, and Quartz for block 3, whose single leader is Moth.
  */
+const SEED = 749
+
+/** Runs five nodes under the default family, with the given changes. */
 export async function simulate(
   api: SimApi,
   name: string,
   changes: Partial<LabScript>,
   until = RUN_MS
 ): Promise<NamedRun> {
-  const script: LabScript = {
-    family: 'midnight',
-    mode: 'lowestHash',
-    rulesVersion: 5,
-    seed: 7,
-    nodes: 5,
-    acts: [],
-    ...changes
-  }
+  const script: LabScript = { family: 'midnight', mode: 'lowestHash', seed: SEED, nodes: 5, acts: [], ...changes }
   const trace = await simulateUntil(api, script, until)
   if (typeof trace === 'string') throw new Error(trace)
   return { name, script, trace }

@@ -73,5 +73,5 @@ export function damagedVoteStory(round: Round, arrivedAt: number): Story {
     drawnStep(text.discarded(valid.length), arrivedAt, () => damagedVote('discarded', valid)),
     drawnStep(text.replaced(settledAt - arrivedAt), settledAt, () => damagedVote('replaced', [...valid, FERN]))
   ]
-  return { steps, href: momentHref(round, arrivedAt + round.trace.room.wayMs) }
+  return { steps, href: momentHref(round, arrivedAt + 2 * round.trace.room.wayMs) }
 }

@@ -28,7 +28,7 @@ const SHARE_RUN_MS = 122_000
  * Otter's extra delay, within the timeout and beyond it. With each of these seeds, Otter has the best ticket
  * for block 1 and the lottery's winners differ only by chance: by less than three standard deviations.
  */
-export const SLOWNESS = { slow: { delayMs: 400, seed: 142 }, tooSlow: { delayMs: 1500, seed: 9 } }
+export const SLOWNESS = { slow: { delayMs: 400, seed: 1 }, tooSlow: { delayMs: 1500, seed: 42 } }
 
 export const runWithSlowOtter = (
   api: SimApi,

@@ -222,7 +222,8 @@ const fromFern = run => arrived(run, { from: FERN, to: MOTH }).filter(({ sentAt 
 /** The link opens the run in which Fern is slow. This adds the one in which it crashes. */
 async function slowAndDead(story) {
   const factsAt = await votingRun(story)
-  const { trace: dead } = await simulate(api, '', { acts: [crash(FERN)] })
+  const { seed } = factsAt(story.steps[0]).script
+  const { trace: dead } = await simulate(api, '', { seed, acts: [crash(FERN)] })
   return step => ({ ...factsAt(step), dead })
 }
 

@@ -125,7 +125,7 @@ export const quorumSizeScene = repairing(quorumSizeRuns, ['written', 'sound'], '
 export function attack(api: SimApi, nodes: 4 | 7, byzantine: number): Promise<NamedRun> {
   const liars = firstNodes(nodes).slice(-byzantine)
   const acts = [...liars.map(node => equivocate(node)), partition(firstNodes(nodes === 4 ? 1 : 2))]
-  return simulate(api, runNames.byzantine(byzantine, nodes), { seed: nodes === 4 ? 4 : 48, nodes, acts }, 13_500)
+  return simulate(api, runNames.byzantine(byzantine, nodes), { seed: nodes === 4 ? 6 : 55, nodes, acts }, 13_500)
 }
 
 export function overlapStory(run: NamedRun): Story {

@@ -20,6 +20,8 @@ const text = livenessScenes['slow-or-dead']
 
 /** The comparison starts just before Fern's last timely messages. */
 const START_MS = 4000
+/** With this seed, Fern ranks first for block 4, but not for block 3. */
+const SEED = 2281
 /** Above the ring. */
 const RULE_AT: Point = [MIDDLE, 29]
 
@@ -62,8 +64,8 @@ function goingOn(run: NamedRun): StoryStep[] {
 
 export const slowOrDeadScene = defineScene(text, { opening: { marks: twoFerns } }, async (api, option) => {
   const delayMs = settingsFor(option, { six: 6000, nine: 9000 })
-  const dead = await simulate(api, '', { acts: [crash(FERN)] })
-  const alive = await simulate(api, '', { acts: [slow(FERN, delayMs)] })
+  const dead = await simulate(api, '', { seed: SEED, acts: [crash(FERN)] })
+  const alive = await simulate(api, '', { seed: SEED, acts: [slow(FERN, delayMs)] })
   const late = receivedByMoth(alive).filter(({ from, sentAt }) => from === FERN && sentAt > FAULT_MS)
   const end = Math.min(...late.map(({ arriveAt }) => arriveAt))
 
