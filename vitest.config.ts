@@ -25,14 +25,14 @@ const PURE_TESTS = testsIn(
   'scripts',
   ...['core', 'agent', 'node', 'classHost', 'sim', 'shared', 'app', 'workbench'].map(folder => `src/${folder}`)
 )
-/** These install the server's polyfills or a fake IndexedDB. */
+/** These use sockets, files or a fake IndexedDB. */
 const IO_TESTS = testsIn('server', 'workers', 'src')
 /** These send words at the built-in prototypes, so a failure could disturb any other test in the process. */
 const APPLICATION_TESTS = testsIn('src/library/app')
 /** Each of these needs a process of its own. `vi.mock` has no effect on a module that an earlier file has loaded. */
 const ISOLATED_TESTS = [
   'server/library/library.test.ts',
-  'src/platform/server/{diskSpace,levelDatabase,lockedFiles,polyfills,watermarkFiles}.test.ts'
+  'src/platform/server/{diskSpace,levelDatabase,lockedFiles,watermarkFiles}.test.ts'
 ]
 
 /**

@@ -1,5 +1,4 @@
 /** Fills a real disk under each file that is not a database, and frees it again. */
-import '#platform/server/polyfills'
 import {
   chmodSync,
   closeSync,

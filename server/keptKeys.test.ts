@@ -2,7 +2,6 @@
  * Damages each file that a server, a miner and a library node store, and commits their folders to git.
  * @module-tag slow
  */
-import '#platform/server/polyfills'
 import { execFileSync } from 'node:child_process'
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'

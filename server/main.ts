@@ -2,7 +2,6 @@
  * Entry point of the server, which `npm start` runs after installing and building. It serves the
  * page, relay, bootstrap data, archive node and HTTP API on one port.
  */
-import '#platform/server/polyfills'
 import { run } from './cli/run'
 
 // Load libp2p and the node only after the port is bound, so that a wrong PORT is reported

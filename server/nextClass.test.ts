@@ -1,5 +1,4 @@
 /** Runs *Next class* and `--reopen` while renames fail, as they do when a virus scanner holds a file. */
-import '#platform/server/polyfills'
 import { promises as fs } from 'node:fs'
 import { syncBuiltinESMExports } from 'node:module'
 import { join } from 'node:path'

@@ -2,7 +2,6 @@
  * Checks that the server and the miner can open the data of the releases since 9675733, and
  * still provide their HTTP interfaces.
  */
-import '#platform/server/polyfills'
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'

@@ -3,7 +3,6 @@
  * with an application on show, and outboxes with pending work.
  * @module-tag slow
  */
-import '#platform/server/polyfills'
 import { createHash } from 'node:crypto'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'

@@ -3,7 +3,6 @@
  * recovery on a third of the weight, which no authority signs any more.
  * @module-tag slow
  */
-import '#platform/server/polyfills'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeAll, expect, it, onTestFinished } from 'vitest'

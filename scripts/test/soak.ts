@@ -7,7 +7,6 @@
  * The exit code is 1 if a block that the server called final is missing at the end, if its memory keeps
  * growing, or if the time limit ends the run early.
  */
-import '#platform/server/polyfills'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { serverStatus } from '#e2e/support/node'

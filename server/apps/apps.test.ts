@@ -1,5 +1,4 @@
 /** Offers, accepts and hosts applications through the HTTP API of a real server. */
-import '#platform/server/polyfills'
 import { mkdirSync, readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it, onTestFinished, vi } from 'vitest'

@@ -3,7 +3,6 @@
  * Entry point of the installed `quorumble` command. Without a subcommand it runs the server and
  * accepts the same options as `npm start`.
  */
-import '#platform/server/polyfills'
 import { surviveClosedPipe } from '#platform/server/output'
 import { suggestion, withoutPassword } from '#sim/cli/argumentErrors'
 import { reportConsumedFlag } from './options/flags'

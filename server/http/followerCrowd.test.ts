@@ -1,6 +1,5 @@
 /** @module-tag slow */
 /** A few hundred followers reach one server from one address, over real WebSockets and the public port. */
-import '#platform/server/polyfills'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'
 import type { NetworkHandlers } from '#node/ports'

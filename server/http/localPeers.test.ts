@@ -1,4 +1,3 @@
-import '#platform/server/polyfills'
 import { networkInterfaces } from 'node:os'
 import { join } from 'node:path'
 import { readFileSync } from 'node:fs'

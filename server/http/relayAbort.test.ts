@@ -1,5 +1,4 @@
 /** An aborted connection must give back its place at the relay, whichever end aborts it. */
-import '#platform/server/polyfills'
 import { webSockets } from '@libp2p/websockets'
 import { multiaddr } from '@multiformats/multiaddr'
 import { expect, it, onTestFinished, vi } from 'vitest'

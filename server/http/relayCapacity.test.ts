@@ -1,6 +1,5 @@
 /** @module-tag slow */
 /** Fills a relay to its stated limit with real WebSockets, through the public port. */
-import '#platform/server/polyfills'
 import { circuitRelayTransport } from '@libp2p/circuit-relay-v2'
 import { identify } from '@libp2p/identify'
 import { noise } from '@libp2p/noise'

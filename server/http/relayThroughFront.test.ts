@@ -2,7 +2,6 @@
  * Tests the real relay behind the real front server, as a tab uses it with the address from
  * /api/bootstrap.
  */
-import '#platform/server/polyfills'
 import { once } from 'node:events'
 import { connect } from 'node:net'
 import { afterEach, expect, it, vi } from 'vitest'

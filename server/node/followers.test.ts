@@ -1,6 +1,5 @@
 /** @module-tag slow */
 /** Tests a room with more full nodes than seats, over real libp2p. */
-import '#platform/server/polyfills'
 import { join } from 'node:path'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'

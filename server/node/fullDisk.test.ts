@@ -2,7 +2,6 @@
  * Runs a real server on a real file system that fills up.
  * @module-tag slow
  */
-import '#platform/server/polyfills'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'

@@ -1,6 +1,5 @@
 /** @module-tag slow */
 /** Tests that light nodes, connected through libp2p, never halt a server's default room. */
-import '#platform/server/polyfills'
 import { execFileSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'

@@ -1,5 +1,4 @@
 /** Runs a standalone light node that joins a server's room. It needs no thread of its own. */
-import '#platform/server/polyfills'
 import type { Checkpoint as NamedCheckpoint } from '#shared/views/light'
 import type { Checkpoint } from '#core/light/stateHeader'
 import type { JoinOptions } from '#library/joinOptions'

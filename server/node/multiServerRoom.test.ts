@@ -2,7 +2,6 @@
  * Tests a real room with one server, further servers that join it, and library scripts as peers.
  * @module-tag slow
  */
-import '#platform/server/polyfills'
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'

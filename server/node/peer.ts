@@ -2,7 +2,6 @@
  * Runs a standalone full node, without a browser or an HTTP server, that joins a server's room as a tab
  * does.
  */
-import '#platform/server/polyfills'
 import type { AgentProgram } from '#agent/config/config'
 import type { ScriptListener } from '#agent/script/message'
 import { parseConfig } from '#agent/config/toml'

@@ -1,5 +1,4 @@
 /** The steps that standalone full and light nodes share: their key, their store and their network. */
-import '#platform/server/polyfills'
 import { getRandomValues } from 'node:crypto'
 import { join } from 'node:path'
 import { passwordHeaders } from '#shared/proxyPassword'

@@ -1,6 +1,5 @@
 /** @module-tag slow */
 /** Checks that a real single-validator server continues from a backup taken at any moment. */
-import '#platform/server/polyfills'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'

@@ -2,7 +2,6 @@
  * Tests that the author of a script sees its faults, with the real sandbox and a real room.
  * @module-tag slow
  */
-import '#platform/server/polyfills'
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'

@@ -1,6 +1,5 @@
 /** @module-tag slow */
 /** Stops a server of a room whose voters are spread over two servers and have no direct links. */
-import '#platform/server/polyfills'
 import { join } from 'node:path'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import * as output from '#platform/server/output'

@@ -1,6 +1,5 @@
 /** @module-tag slow */
 /** Stops and continues a real server process, as a laptop's sleep does. */
-import '#platform/server/polyfills'
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { fileURLToPath } from 'node:url'

@@ -2,7 +2,6 @@
  * Tests a real server whose node is mocked to report a pause. restore.test.ts and src/sim cover
  * real pauses.
  */
-import '#platform/server/polyfills'
 import { mkdirSync, readdirSync, rmdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'

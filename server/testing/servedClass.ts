@@ -1,5 +1,4 @@
 /** Runs a server in this process, and acts as its teacher and students through `/api/class`. */
-import '#platform/server/polyfills'
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { onTestFinished } from 'vitest'

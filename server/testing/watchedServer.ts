@@ -1,5 +1,4 @@
 /** Runs a real server in the test's process, and collects what it tells its operator. */
-import '#platform/server/polyfills'
 import { join } from 'node:path'
 import { expect, onTestFinished, vi } from 'vitest'
 import type { NodeStore } from '#node/ports'

@@ -1,5 +1,4 @@
 /** Runs `--plot` on a real server, and on plots that are too large to create in a test. */
-import '#platform/server/polyfills'
 import { readdirSync, rmSync, statSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'

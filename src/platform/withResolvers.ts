@@ -1,5 +1,5 @@
 /**
- * Polyfills `Promise.withResolvers` for Node 20 and for phone browsers from 2023. libp2p needs it,
+ * Polyfills `Promise.withResolvers` for phone browsers from 2023. libp2p needs it,
  * so import this file before any libp2p module.
  */
 

@@ -2,7 +2,6 @@
  * One simulated student: a full node with its own key, database and libp2p peer. It reports to the
  * class and obeys the teacher's commands as a student's page does, but answers no questions.
  */
-import '#platform/server/polyfills'
 import { once } from 'node:events'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'

@@ -1,5 +1,4 @@
 /** Backs up and restores a real server whose chain is longer than a snapshot's interval. */
-import '#platform/server/polyfills'
 import { execFileSync } from 'node:child_process'
 import {
   cpSync,

@@ -2,7 +2,6 @@
  * Tests the miner end to end, from its settings file to its blocks, in a real room with two
  * servers.
  */
-import '#platform/server/polyfills'
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'

@@ -1,6 +1,5 @@
 /** @module-tag slow */
 /** Restores, moves and restarts the data folder of a real server. */
-import '#platform/server/polyfills'
 import { cpSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'

@@ -6,7 +6,6 @@ import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'
-import '../server/polyfills'
 import type { Network } from '#node/ports'
 import { createTabNetwork } from './tabNode'
 

@@ -1,4 +1,3 @@
-import '../server/polyfills'
 import { Resolver } from 'node:dns/promises'
 import { webSockets } from '@libp2p/websockets'
 import { multiaddr } from '@multiformats/multiaddr'

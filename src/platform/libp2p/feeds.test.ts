@@ -2,7 +2,6 @@
 import { webSockets } from '@libp2p/websockets'
 import { multiaddr } from '@multiformats/multiaddr'
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest'
-import '../server/polyfills'
 import type { Feed, Network, PeerLink, Verdict } from '#node/ports'
 import { createRelayNetwork } from '../server/relayNode'
 import { createNode } from './createNode'

@@ -2,7 +2,6 @@
 /** Tests which links carry gossip, with real sockets. */
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { WebSocket as ServerWebSocket } from 'ws'
-import '../server/polyfills'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'
 import { createRelayNetwork } from '../server/relayNode'
 import { createTabNetwork } from './tabNode'
@@ -59,8 +58,8 @@ async function copiesSent(author, receivers, topic = 'vote') {
   // Random bytes keep their size on a compressed stream.
   const [id, message] = [++lastId, crypto.getRandomValues(new Uint8Array(MESSAGE_BYTES))]
   new DataView(message.buffer).setUint32(0, id)
-  // From Node 22 on, tabs use the built-in class, while the server always uses `ws`.
-  const spies = [...new Set([WebSocket.prototype, ServerWebSocket.prototype])].map(each => vi.spyOn(each, 'send'))
+  // Tabs use the built-in class, while the server always uses `ws`.
+  const spies = [WebSocket.prototype, ServerWebSocket.prototype].map(each => vi.spyOn(each, 'send'))
   try {
     await author.network.publish(topic, message)
     await vi.waitFor(() => expect(receivers.every(({ received }) => received.has(id))).toBe(true), scaledTimeout(1000))

@@ -1,5 +1,4 @@
 /** @module-tag slow */
-import '../server/polyfills'
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'
 import type { NetworkHandlers } from '#node/ports'

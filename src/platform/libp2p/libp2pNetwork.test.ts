@@ -1,5 +1,4 @@
 import { afterEach, describe, expect, it, vi } from 'vitest'
-import '../server/polyfills'
 import type { Network, NetworkHandlers } from '#node/ports'
 import { networkContract } from '../contract/networkContract'
 import { createRelayNetwork } from '../server/relayNode'

@@ -1,4 +1,3 @@
-import '../server/polyfills'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'
 import type { NetworkHandlers } from '#node/ports'

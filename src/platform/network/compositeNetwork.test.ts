@@ -1,5 +1,4 @@
 import { describe, expect, it, vi } from 'vitest'
-import '../server/polyfills'
 import { generateKeyPairFromSeed } from '@libp2p/crypto/keys'
 import type { Delivery, LinkTransport, Network, NetworkHandlers, Verdict } from '#node/ports'
 import { RequestError } from '#node/ports'

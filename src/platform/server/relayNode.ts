@@ -1,5 +1,4 @@
 import { setMaxListeners } from 'node:events'
-import './polyfills'
 import { circuitRelayServer } from '@libp2p/circuit-relay-v2'
 import type { CircuitRelayService } from '@libp2p/circuit-relay-v2'
 import type { Connection, Libp2p, PeerId } from '@libp2p/interface'

@@ -1,5 +1,4 @@
 /** Connects two libp2p nodes over a WebSocket, for tests of the layers below gossip. */
-import '../../server/polyfills'
 import type { Connection, MessageStream, Stream } from '@libp2p/interface'
 import { webSockets } from '@libp2p/websockets'
 import { onTestFinished } from 'vitest'

@@ -3,7 +3,6 @@
 import { randomBytes } from 'node:crypto'
 import { webSockets } from '@libp2p/websockets'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import '../../server/polyfills'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'
 import { createNode } from '../createNode'
 import { COMPRESSED_GOSSIP_PROTOCOL, topicName } from '../protocols'
