@@ -176,8 +176,7 @@ describe('Libp2pNetwork', () => {
       await tab.publish('tx', Uint8Array.of(2))
       await vi.waitFor(() => expect(received).toBeGreaterThan(before), { ...eventually, interval: 1 })
     }
-    // Select the tab's socket, which is the only one with a URL. The relay's socket also sends
-    // data, because it answers each message with a yamux window update.
+    // Select the tab's socket, which is the only one with a URL.
     const sentByTab = sent.mock.contexts.filter(socket => socket.url).length
     expect(sentByTab).toBeGreaterThanOrEqual(count)
     // The upper bound leaves room for gossip heartbeats and a ping.

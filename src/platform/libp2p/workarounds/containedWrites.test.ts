@@ -2,7 +2,9 @@
 import { once } from 'node:events'
 import { expect, it } from 'vitest'
 import { connectStream, STREAM_PROTOCOL } from '../../contract/harness/connectedStream'
-import { MIN_WINDOW_UPDATE_BYTES } from './windowUpdates'
+
+/** Yamux returns credit once half of the window is used, and its smallest window has 256 KiB. */
+const MIN_WINDOW_UPDATE_BYTES = 128 * 1024
 
 it('rejects a new stream on a connection that has just closed', async () => {
   const { connection, secured } = await connectStream()

@@ -2,7 +2,6 @@ import type { StreamMuxerFactory } from '@libp2p/interface'
 import { yamux } from '@libp2p/yamux'
 import { coalesceWrites } from './coalescedWrites'
 import { containWrites } from './containedWrites'
-import { mergeWindowUpdates } from './windowUpdates'
 
 /**
  * Yamux pings only to learn the round-trip time, from which it sizes its windows. At its default of
@@ -19,7 +18,6 @@ export function createMuxerFactory(): StreamMuxerFactory {
       // Each wraps `connection.send`, so a frame passes them from last to first.
       containWrites(connection, error => muxer.abort(error))
       coalesceWrites(connection)
-      mergeWindowUpdates(connection, () => muxer.streams)
       const muxer = factory.createStreamMuxer(connection)
       return muxer
     }

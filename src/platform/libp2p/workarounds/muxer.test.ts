@@ -4,8 +4,9 @@ import { expect, it, vi } from 'vitest'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'
 import { connectStream } from '../../contract/harness/connectedStream'
 import { readFrames, writeFrame } from '../frames'
-import { MIN_WINDOW_UPDATE_BYTES } from './windowUpdates'
 
+/** Yamux returns credit once half of the window is used, and its smallest window has 256 KiB. */
+const MIN_WINDOW_UPDATE_BYTES = 128 * 1024
 /** The largest window that yamux grants. */
 const MAX_WINDOW_BYTES = 16 * 1024 * 1024
 const eventually = () => ({ timeout: scaledTimeout(10_000), interval: 10 })
@@ -17,7 +18,7 @@ it('receives small messages without answering each', async () => {
     remote.send(new Uint8Array(100))
     await once(stream, 'message')
   }
-  // The window doubles up to six times, and identify may still be running.
+  // Identify may still be running.
   expect(writes.mock.calls.length).toBeLessThan(25)
 })
 
