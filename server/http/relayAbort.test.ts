@@ -4,7 +4,8 @@ import { multiaddr } from '@multiformats/multiaddr'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'
 import { createNode } from '#platform/libp2p/createNode'
-import { closingOnAbort } from '#platform/libp2p/workarounds/webSocketAbort'
+import { withCustomSocket } from '#platform/libp2p/workarounds/customSocket'
+import { openSocket } from '#platform/server/openSocket'
 import { SharedPort } from '#platform/server/sharedPort'
 import { FrontServer } from './frontServer'
 import { RelayGate } from './relayGate'
@@ -28,7 +29,8 @@ async function startNode(transport, listen: string[] = []) {
 }
 
 it.each([
-  ['a tab', () => closingOnAbort(webSockets()), 'dialler'],
+  ['a tab', () => webSockets(), 'dialler'],
+  ['a node with its own socket', () => withCustomSocket(webSockets(), openSocket), 'dialler'],
   ['a joining server', () => new SharedPort().transport, 'dialler'],
   ['the relay', () => webSockets(), 'listener']
 ] as const)('closes the socket of a connection that %s aborts', async (_, createTransport, side) => {

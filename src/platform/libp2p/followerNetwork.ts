@@ -17,7 +17,6 @@ import { RelayManager } from './relayManager'
 import type { Reservations } from './relayManager'
 import { RequestProtocol } from './requests'
 import { timeHandshakes } from './roundTrip'
-import { closingOnAbort } from './workarounds/webSocketAbort'
 
 export interface FollowerInit {
   /** The 32-byte Ed25519 secret key of the peer id. Servers do not require it to be the agent's. */
@@ -39,7 +38,7 @@ export async function createFollowerNetwork(init: FollowerInit): Promise<Network
     secretKey: init.secretKey,
     listen: [],
     announce: [],
-    transports: [withHttpPaths(closingOnAbort(webSockets()))],
+    transports: [withHttpPaths(webSockets())],
     // By default, libp2p in a browser refuses to dial private or unencrypted addresses.
     gater: { denyDialMultiaddr: () => false },
     connectionManager: { maxParallelDials: MAX_RELAYS }

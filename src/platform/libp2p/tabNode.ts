@@ -3,8 +3,8 @@ import { createNode } from './createNode'
 import type { NodeInit } from './createNode'
 import { withHttpPaths } from './workarounds/httpPath'
 import { createRelayClient } from './workarounds/relayClient'
-import { closingOnAbort } from './workarounds/webSocketAbort'
-import type { OpenSocket } from './workarounds/webSocketAbort'
+import { withCustomSocket } from './workarounds/customSocket'
+import type { OpenSocket } from './workarounds/customSocket'
 import { Libp2pNetwork } from './libp2pNetwork'
 import type { Libp2pNetworkInit } from './libp2pNetwork'
 import { DIAL_TIMEOUT_MS, MAX_CONCURRENT_DIALS, MAX_LINKS, MAX_RELAYS, MAX_TAB_CONNECTIONS } from './limits'
@@ -35,7 +35,7 @@ export async function createTabNetwork(init: TabNodeInit): Promise<Libp2pNetwork
     listen: init.webrtc ? ['/webrtc'] : [],
     announce: [],
     transports: [
-      withHttpPaths(closingOnAbort(webSockets(), init.openSocket)),
+      withHttpPaths(init.openSocket ? withCustomSocket(webSockets(), init.openSocket) : webSockets()),
       transport,
       ...(init.webrtc ? [init.webrtc] : [])
     ],

@@ -9,8 +9,6 @@ import type { Connection, Listener } from '@libp2p/interface'
 import { webSockets } from '@libp2p/websockets'
 import { multiaddr } from '@multiformats/multiaddr'
 import type { Multiaddr } from '@multiformats/multiaddr'
-import type { WebSocket } from 'ws'
-import { ABNORMAL_CLOSURE, closingOnAbort } from '../libp2p/workarounds/webSocketAbort'
 
 export interface WebSocketUpgrade {
   request: IncomingMessage
@@ -21,10 +19,9 @@ export interface WebSocketUpgrade {
   isLocal: boolean
 }
 
-/** The class of the WebSocket listener has these public methods, which `Listener` omits. */
+/** The class of the WebSocket listener has this public method, which `Listener` omits. */
 type WebSocketListener = Listener & {
   onUpgrade(request: IncomingMessage, socket: Duplex, head: Buffer): void
-  onWsServerConnection(webSocket: WebSocket, request: IncomingMessage): void
 }
 
 const endpointOf = (address: Multiaddr): string =>
@@ -41,7 +38,7 @@ export class SharedPort {
 
   /** The WebSocket transport whose listener receives the upgrades. */
   readonly transport: ReturnType<typeof webSockets> = components => {
-    const transport = closingOnAbort(webSockets())(components)
+    const transport = webSockets()(components)
     const createListener = transport.createListener.bind(transport)
     transport.createListener = options => this.#adopt(createListener(options) as WebSocketListener)
     return transport
@@ -68,17 +65,7 @@ export class SharedPort {
   }
 
   #adopt(listener: WebSocketListener): Listener {
-    // The listener handles no WebSocket errors, so one malformed frame would end the process.
-    const onConnection = listener.onWsServerConnection.bind(listener)
-    listener.onWsServerConnection = (webSocket, request) => {
-      webSocket.on('error', () => webSocket.terminate())
-      // It aborts a connection with a close code that `ws` refuses, which would leave the socket open.
-      const closeGracefully = webSocket.close.bind(webSocket)
-      webSocket.close = (code, reason) =>
-        code === ABNORMAL_CLOSURE ? webSocket.terminate() : closeGracefully(code, reason)
-      onConnection(webSocket, request)
-    }
-    // It waits for all its WebSockets when it closes, but ends only those from its own port.
+    // The listener waits for all its WebSockets when it closes, but ends only those from its own port.
     const close = listener.close.bind(listener)
     listener.close = () => {
       this.#listener = null
