@@ -107,30 +107,6 @@ describe('the WebRTC facade', () => {
     )
   })
 
-  it('lets only the dialling peer close libp2p\'s "init" data channel', async () => {
-    const connection = new RTCPeerConnection()
-    const incoming = new Promise<RTCDataChannel>(
-      resolve => (connection.ondatachannel = ({ channel }) => resolve(channel))
-    )
-    await vi.waitFor(() => expect(receivedOf('create')).toHaveLength(1))
-    const description = {
-      channel: 'page-0',
-      label: 'init',
-      id: 1,
-      protocol: '',
-      readyState: 'open',
-      real: null
-    } as const
-    postToWorker({ op: 'incoming', connection: receivedOf('create')[0]!.connection, description })
-    const channel = await incoming
-    channel.close()
-    expect(channel.readyState).toBe('open')
-    const closed = new Promise(resolve => (channel.onclose = resolve))
-    postToWorker({ op: 'channelState', channel: 'page-0', readyState: 'closed', id: 1 })
-    await closed
-    expect(receivedOf('closeChannel')).toEqual([])
-  })
-
   it('throws a typed error at the connection limit and does not count closed connections', () => {
     for (let made = 0; made < 5 * MAX_PEER_CONNECTIONS; made++) new RTCPeerConnection().close()
     const open = Array.from({ length: MAX_PEER_CONNECTIONS }, () => new RTCPeerConnection())

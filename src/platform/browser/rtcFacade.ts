@@ -296,7 +296,7 @@ class FacadeConnection extends FacadeTarget implements ConnectionStates {
    */
   createDataChannel(label: string, options: RTCDataChannelInit = {}): FacadeChannel {
     if (this.connectionState === 'closed') throw new DOMException('the connection is closed', 'InvalidStateError')
-    const channel = this.#adopt(new FacadeChannel(this.#client, this.#client.nextChannelName(), label, false))
+    const channel = this.#adopt(new FacadeChannel(this.#client, this.#client.nextChannelName(), label))
     this.#client.post({ op: 'channel', connection: this.#name, channel: channel.name, label, options })
     return channel
   }
@@ -322,7 +322,7 @@ class FacadeConnection extends FacadeTarget implements ConnectionStates {
   }
 
   onIncoming(description: ChannelDescription): void {
-    const channel = this.#adopt(new FacadeChannel(this.#client, description.channel, description.label, true))
+    const channel = this.#adopt(new FacadeChannel(this.#client, description.channel, description.label))
     channel.attach(description)
     this.emit(Object.assign(new Event('datachannel'), { channel }))
   }
@@ -359,25 +359,17 @@ class FacadeChannel extends FacadeTarget {
   #real: RTCDataChannel | null = null
   #binaryType: BinaryType = 'arraybuffer'
   #lowThreshold = 0
-  /**
-   * Whether `close` is ignored, which leaves closing the channel to the dialling peer. libp2p's
-   * dialler opens a channel named 'init', waits for 'open', closes it and waits for 'close'.
-   * libp2p's listener closes the same channel as soon as it arrives. If the listener is faster, the
-   * dialler waits for 'open' until the dial times out.
-   */
-  readonly #closedByDialler: boolean
   /** Forwarded bytes that have not left the page yet. */
   #unsentBytes = 0
   /** Data passed to `send` that has not been flushed yet. */
   #outbox: Uint8Array<ArrayBuffer>[] = []
   #outboxBytes = 0
 
-  constructor(client: RtcClient, name: ChannelName, label: string, incoming: boolean) {
+  constructor(client: RtcClient, name: ChannelName, label: string) {
     super()
     this.#client = client
     this.name = name
     this.label = label
-    this.#closedByDialler = incoming && label === 'init'
     client.channels.set(name, this)
   }
 
@@ -438,7 +430,7 @@ class FacadeChannel extends FacadeTarget {
   }
 
   close(): void {
-    if (this.readyState === 'closing' || this.readyState === 'closed' || this.#closedByDialler) return
+    if (this.readyState === 'closing' || this.readyState === 'closed') return
     this.#flush()
     this.readyState = 'closing'
     if (this.#real) this.#real.close()
