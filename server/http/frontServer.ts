@@ -11,7 +11,6 @@ import { listensEverywhere } from '../address/hostAddresses'
 import { answerPreflight } from './cors'
 import { POST_PATHS } from './endpoints'
 import { frameRedirect } from './framing'
-import { ONLY_WEBSOCKET_UPGRADES, replayWithoutUpgrade, wantsWebSocket } from './ignoredUpgrade'
 import { ownPath, withClosingSlash } from './mountPath'
 import { StartError } from '../cli/startError'
 import type { RelayGate } from './relayGate'
@@ -90,7 +89,9 @@ export class FrontServer {
       requestTimeout: REQUEST_TIMEOUT_MS,
       keepAliveTimeout: KEEP_ALIVE_MS,
       connectionsCheckingInterval: TIMEOUT_CHECK_MS,
-      ...ONLY_WEBSOCKET_UPGRADES
+      // Any other offer is served as an ordinary request, as RFC 9110 allows. `curl --http2` and Java's HTTP
+      // client offer `h2c` with every request.
+      shouldUpgradeCallback: ({ headers }) => headers.upgrade?.toLowerCase() === 'websocket'
     })
     // The relay gate sets a separate timeout on relayed sockets.
     this.server.timeout = init.idleTimeoutMs ?? IDLE_TIMEOUT_MS
@@ -98,7 +99,6 @@ export class FrontServer {
     this.server.on('request', (request, response) => this.answerInTurn(request, response))
     this.server.on('upgrade', (request, socket, head) => {
       this.idleSockets.delete(socket)
-      if (!wantsWebSocket(request)) return replayWithoutUpgrade(this.server, request, socket, head)
       this.httpSockets.delete(socket)
       init.gate.upgrade(request, socket, head)
     })
