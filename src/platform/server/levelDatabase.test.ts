@@ -66,7 +66,7 @@ it.each([
   const error = new Error('IO error: Es steht nicht genug Speicherplatz auf dem Datenträger zur Verfügung.')
   const batch = vi.spyOn(ClassicLevel.prototype, 'batch')
   batch.mockRejectedValueOnce(Object.assign(error, { code: 'LEVEL_IO_ERROR' }))
-  vi.mocked(statfsSync).mockReturnValueOnce({ bavail, bsize: 4096 })
+  vi.mocked(statfsSync).mockReturnValueOnce({ bavail, frsize: 4096 })
   await expect(store.init(Uint8Array.of(7))).rejects.toMatchObject({ code })
   batch.mockRestore()
   await store.close()
