@@ -15,13 +15,13 @@ export const MICROMAMBA_REMEDY =
 /**
  * Installs a package unless an earlier call has done so. Progress goes to stderr.
  * @param {string} name
- * @param {string} version such as `22` or `22.13`, for the newest release that starts with it
- * @param {'win-64'} [platform] conda's name for a system other than this one
+ * @param {string} version such as `26` or `26.1`, for the newest release that starts with it
+ * @param {'win-64'} platform conda's name for the system that will run it
  * @returns {string | null} the installation's folder, or null if it needs micromamba, which is missing
  * @throws Error if the installation fails
  */
 export function installFromConda(name, version, platform) {
-  const folder = join(root, '.cache', 'conda', platform ?? 'native', `${name}-${version}`)
+  const folder = join(root, '.cache', 'conda', platform, `${name}-${version}`)
   const marker = join(folder, COMPLETE_MARKER)
   if (existsSync(marker)) return folder
 
@@ -31,8 +31,17 @@ export function installFromConda(name, version, platform) {
   console.error(`Installing ${name} ${version} from conda-forge into ${folder} …`)
   rmSync(folder, { recursive: true, force: true })
   const channel = ['--override-channels', '--channel', 'conda-forge']
-  const target = platform === undefined ? [] : ['--platform', platform]
-  const args = ['create', '--yes', '--quiet', '--prefix', folder, ...channel, ...target, `${name}=${version}`]
+  const args = [
+    'create',
+    '--yes',
+    '--quiet',
+    '--prefix',
+    folder,
+    ...channel,
+    '--platform',
+    platform,
+    `${name}=${version}`
+  ]
   const { status } = spawnSync(micromamba, args, { stdio: ['ignore', process.stderr, process.stderr] })
   if (status !== 0)
     throw new Error(

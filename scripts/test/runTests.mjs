@@ -25,7 +25,6 @@ import {
   QUICK_PLAN,
   shardPlan,
   SIMULATOR_GC_FLAGS,
-  SYSTEM_PLAN,
   THOROUGH_PLAN,
   UNIT_FILTERS
 } from './testPlan.mjs'
@@ -46,7 +45,6 @@ const { values: flags } = parseFlags({
   options: {
     all: { type: 'boolean' },
     thorough: { type: 'boolean' },
-    system: { type: 'boolean' },
     shard: { type: 'string' },
     record: { type: 'boolean', default: false }
   }
@@ -56,7 +54,6 @@ function readPlan() {
   try {
     if (flags.shard !== undefined) return shardPlan(parseShard(flags.shard))
     if (flags.thorough) return THOROUGH_PLAN
-    if (flags.system) return SYSTEM_PLAN
     return flags.all ? FULL_PLAN : QUICK_PLAN
   } catch (error) {
     console.error(error instanceof Error ? error.message : error)

@@ -174,18 +174,6 @@ export const QUICK_PLAN = {
   simulations: []
 }
 
-/**
- * The quick tests whose results can depend on the version of Node or on the operating system.
- * @type {Plan}
- */
-export const SYSTEM_PLAN = {
-  ...THOROUGH_PLAN,
-  checks: [],
-  unit: [...THOROUGH_PLAN.unit, 'server/', 'src/platform/server/', 'src/platform/crypto/', 'scripts/build/'],
-  e2e: null,
-  simulations: []
-}
-
 /** @type {Plan} */
 export const FULL_PLAN = {
   tier: 'all',

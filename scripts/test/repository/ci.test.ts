@@ -1,4 +1,4 @@
-/** Tests .ci/run with stubs for npm and micromamba. */
+/** Tests .ci/run with a stub for npm. */
 import { spawnSync } from 'node:child_process'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -10,9 +10,8 @@ import { SHARD_COUNT } from '../testPlan.mjs'
 /** @param browsers the shell commands that the stub runs for `npm run test:browsers` */
 function runCi({ browsers = 'echo "3 passed, 0 failed"' }) {
   const folder = mkdtempSync(join(tmpdir(), 'quorumble-ci-'))
-  const npm = `case "$*" in --version) echo 10;; 'run test:browsers') ${browsers};; *) echo "ran $*"; echo '10 passed, 0 failed';; esac`
-  for (const [name, script] of Object.entries({ npm, micromamba: 'true' }))
-    writeFileSync(join(folder, name), `#!/bin/sh\n${script}\n`, { mode: 0o755 })
+  const npm = `case "$*" in --version) echo 11;; 'run test:browsers') ${browsers};; *) echo "ran $*"; echo '10 passed, 0 failed';; esac`
+  writeFileSync(join(folder, 'npm'), `#!/bin/sh\n${npm}\n`, { mode: 0o755 })
   const { status, stdout } = spawnSync('bash', [join(root, '.ci/run')], {
     encoding: 'utf8',
     env: { PATH: [folder, process.env.PATH].join(delimiter) }
@@ -28,11 +27,10 @@ it('the workflow runs every shard', () => {
 })
 
 describe.skipIf(process.platform === 'win32')('with bash', () => {
-  it('the CI script adds up the test counts of its four steps', () => {
+  it('the CI script adds up the test counts of its three steps', () => {
     const { status, stdout, lastLine } = runCi({})
-    expect([status, lastLine]).toEqual([0, '33 passed, 0 failed'])
+    expect([status, lastLine]).toEqual([0, '23 passed, 0 failed'])
     expect(stdout).toContain('ran run test:changed -- --latest --only slow')
-    expect(stdout).toContain('ran run with-node -- 26 npm test -- --system')
   })
 
   it('the CI script’s summary includes the command that reruns a failed step', () => {
@@ -41,10 +39,10 @@ describe.skipIf(process.platform === 'win32')('with bash', () => {
   })
 
   it.each([
-    ['reports failures', 'echo "1 passed, 2 failed"; exit 1', '31 passed, 2 failed'],
-    ['crashes', 'exit 1', '30 passed, 1 failed'],
-    ['prints no summary', 'true', '30 passed, 1 failed'],
-    ['exits with an error after a clean summary', 'echo "3 passed, 0 failed"; exit 1', '33 passed, 1 failed']
+    ['reports failures', 'echo "1 passed, 2 failed"; exit 1', '21 passed, 2 failed'],
+    ['crashes', 'exit 1', '20 passed, 1 failed'],
+    ['prints no summary', 'true', '20 passed, 1 failed'],
+    ['exits with an error after a clean summary', 'echo "3 passed, 0 failed"; exit 1', '23 passed, 1 failed']
   ])('the CI script fails but still runs the later steps when an earlier step %s', (_, browsers, lastLine) => {
     expect(runCi({ browsers })).toMatchObject({ status: 1, lastLine })
   })
