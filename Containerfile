@@ -1,13 +1,13 @@
 # Builds and runs the Quorumble server (see docs/HOSTING.md):
 # podman build --format docker -t quorumble .
 # podman run -p 8080:8080 -v quorumble:/data quorumble
-FROM node:24-slim AS build
+FROM node:26-slim AS build
 WORKDIR /source
 COPY . .
 RUN npm pack --pack-destination /tmp
 RUN npm install --global --prefix /opt/quorumble /tmp/quorumble-*.tgz
 
-FROM node:24-slim
+FROM node:26-slim
 COPY --from=build /opt/quorumble /opt/quorumble
 RUN mkdir /data && chown node:node /data
 ENV HOST=0.0.0.0 PORT=8080 QUORUMBLE_DATA=/data

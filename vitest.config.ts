@@ -36,12 +36,10 @@ const ISOLATED_TESTS = [
 ]
 
 /**
- * From version 25, Node has a `localStorage` that warns when it is read, and a `sessionStorage` that
- * would carry values from one test to the next. Node 20 does not know the flag.
+ * Node has a `localStorage` that warns when it is read, and a `sessionStorage` that
+ * would carry values from one test to the next.
  */
-const WITHOUT_WEB_STORAGE = ['--no-experimental-webstorage'].filter(flag =>
-  process.allowedNodeEnvironmentFlags.has(flag)
-)
+const WITHOUT_WEB_STORAGE = '--no-experimental-webstorage'
 
 /** `npm run test:windows` sets the variable. */
 const WINE_SETUP = process.env.QUORUMBLE_WINE ? ['scripts/platforms/skipUnderWine.ts'] : []
@@ -73,7 +71,7 @@ export default defineConfig({
     pool: 'forks',
     // A simulation allocates mostly short-lived objects, so a large young generation means fewer
     // collections.
-    execArgv: ['--min-semi-space-size=32', '--max-semi-space-size=64', ...WITHOUT_WEB_STORAGE],
+    execArgv: ['--min-semi-space-size=32', '--max-semi-space-size=64', WITHOUT_WEB_STORAGE],
     maxWorkers: WORKERS.unit,
     hookTimeout: scaledTimeout(TEST_TIMEOUT_MS),
     setupFiles: ['scripts/test/fixedSeed.mjs', ...WINE_SETUP],

@@ -16,12 +16,12 @@ concurrency:
 
 jobs:
   test:
-    name: ${{ matrix.run }} (Node ${{ matrix.node }})
+    name: ${{ matrix.run }}
     runs-on: ubuntu-latest
     # Debian packages all three browser engines, and the tests install them. Ubuntu has no
     # firefox-esr, and its runners do not let Chromium create its sandbox.
     container:
-      image: node:${{ matrix.node }}-bookworm
+      image: node:26-bookworm
       # --init reaps the browsers that tests kill; browsers need more than 64 MB of shared memory.
       # Network namespaces need --privileged.
       options: --init --shm-size=2g ${{ matrix.privileged && '--privileged' || '' }}
@@ -29,7 +29,6 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        node: ['24']
         run:
           - npm test -- --thorough
           - npm run test:browsers
@@ -42,10 +41,7 @@ jobs:
           - npm run test:all -- --shard 7/8
           - npm run test:all -- --shard 8/8
         include:
-          - { node: '20.19', run: npm test }
-          - { node: '22', run: npm test }
-          - { node: '26', run: npm test }
-          - { node: '24', run: 'npm run test:networks', privileged: true }
+          - { run: 'npm run test:networks', privileged: true }
     env:
       # A test that lacks one of these fails instead of skipping.
       QUORUMBLE_REQUIRE: ${{ matrix.privileged && 'all' || 'coturn,promtool' }}
@@ -61,14 +57,13 @@ jobs:
           if-no-files-found: ignore
 
   package:
-    name: installed package (${{ matrix.os }}, Node ${{ matrix.node }})
+    name: installed package (${{ matrix.os }})
     runs-on: ${{ matrix.os }}
     timeout-minutes: 30
     strategy:
       fail-fast: false
       matrix:
         os: [windows-latest, macos-latest, ubuntu-latest]
-        node: ['20.19', '22', '24', '26']
     defaults:
       run:
         shell: bash
@@ -79,7 +74,7 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v6
         with:
-          node-version: ${{ matrix.node }}
+          node-version-file: .nvmrc
           cache: npm
       - name: Pack
         run: |

@@ -13,18 +13,14 @@ concurrency:
 
 jobs:
   all:
-    name: all tests (Node ${{ matrix.node }})
+    name: all tests
     runs-on: ubuntu-latest
     # ci.yml explains the container and its options.
     container:
-      image: node:${{ matrix.node }}-bookworm
+      image: node:26-bookworm
       options: --init --shm-size=2g --privileged
     # Twice the time that CONTRIBUTING gives, which is also the most that GitHub allows.
     timeout-minutes: 360
-    strategy:
-      fail-fast: false
-      matrix:
-        node: ['20.19', '22', '24', '26']
     env:
       QUORUMBLE_REQUIRE: all
     steps:
@@ -34,7 +30,7 @@ jobs:
       - if: failure()
         uses: actions/upload-artifact@v6
         with:
-          name: test-results-node-${{ matrix.node }}
+          name: test-results
           path: test-results/
           if-no-files-found: ignore
 
@@ -59,7 +55,7 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v6
         with:
-          node-version: '24'
+          node-version-file: .nvmrc
           cache: npm
       - run: npm ci --ignore-scripts
       - run: ${{ matrix.run }}

@@ -22,7 +22,7 @@ export async function bundleForNode(folder, input, { plugins, external, chunks, 
     ssr: { noExternal: true, external },
     build: {
       ssr: true,
-      target: 'node20',
+      target: 'node26',
       outDir: folder,
       emptyOutDir: true,
       // Polyfills must run before the libraries that need them.
@@ -50,7 +50,7 @@ export async function bundleInBothFormats(folder, name, source) {
     logLevel: 'warn',
     build: {
       ssr: true,
-      target: 'node20',
+      target: 'node26',
       outDir: folder,
       emptyOutDir: false,
       rolldownOptions: {

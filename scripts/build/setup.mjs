@@ -10,15 +10,8 @@ import { fileURLToPath } from 'node:url'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
 
-/**
- * The minimum minor version for each supported major version of Node up to 22, matching `engines`
- * in package.json. The build tools load modules in a way that Node 21 and early releases of 22 do
- * not support.
- */
-const MIN_NODE_MINOR = new Map([
-  [20, 19],
-  [22, 12]
-])
+/** Matches `engines` in package.json. */
+const MIN_NODE_MAJOR = 26
 
 /**
  * @typedef {{version?: string, resolved?: string, optional?: boolean, devOptional?: boolean, peer?: boolean, link?: boolean}}
@@ -31,11 +24,8 @@ const MIN_NODE_MINOR = new Map([
  * @returns {string | null} an error message, or null if the version is supported
  */
 export function nodeVersionError(version) {
-  const [major = 0, minor = 0] = version.split('.').map(Number)
-  if (major > 22) return null
-  if (minor >= (MIN_NODE_MINOR.get(major) ?? Infinity)) return null
-  const supported = [...MIN_NODE_MINOR].map(each => each.join('.')).join(', ')
-  return `Quorumble needs Node ${supported}, 24 or newer, but this is Node ${version}. Install the current version from nodejs.org and run the command again.`
+  if (Number.parseInt(version) >= MIN_NODE_MAJOR) return null
+  return `Quorumble needs Node ${MIN_NODE_MAJOR} or newer, but this is Node ${version}. Install the current version from nodejs.org and run the command again.`
 }
 
 /**
@@ -103,7 +93,7 @@ export async function ensureInstalled() {
   )
   if (result.error)
     exitWithError(
-      `Could not run npm (${result.error.message}). Install npm 10 or newer, which comes with Node, and run the command again.`
+      `Could not run npm (${result.error.message}). Install npm 11 or newer, which comes with Node, and run the command again.`
     )
   if (result.status !== 0)
     exitWithError(

@@ -24,7 +24,7 @@ import { onDriveZ, Wine } from './wine.mjs'
  */
 
 const COMMAND = 'npm run test:windows --'
-const NODE_VERSION = '22'
+const NODE_VERSION = '26'
 /** The folders whose code uses files, sockets or processes. The others only compute. */
 const SYSTEM_FOLDERS = ['server/', 'scripts/', 'src/platform/']
 /** The timeout of each part, which is several times what it needs. */

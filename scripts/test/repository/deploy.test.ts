@@ -70,7 +70,7 @@ describe('Containerfile', () => {
     expect(JSON.parse(instruction('ENTRYPOINT'))).toEqual([`${prefix}/bin/${command}`])
     const images = stages.map(stage => /^FROM node:(\d+)-slim/.exec(stage)![1])
     expect(new Set(images).size).toBe(1)
-    expect(Number(images[0])).toBeGreaterThan(Number(/\d+/.exec(engines.node)![0]))
+    expect(Number(images[0])).toBeGreaterThanOrEqual(Number(/\d+/.exec(engines.node)![0]))
   })
 
   it.each([
