@@ -1,6 +1,6 @@
 /** Checks that the message catalogue matches the schemas, is complete, and has valid examples. */
 import { readFileSync } from 'node:fs'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { concat, fromUtf8, toHex, u32le, u64le } from '#core/encoding/bytes'
 import { decode, encode } from '#core/encoding/codec'
@@ -136,9 +136,9 @@ const valueAtPath = (value: unknown, path: string): unknown =>
 describe('the byte ranges of a catalogue example', () => {
   it.each(exportedSchemas)(
     'cover every byte of the encoded %s example, and each range holds the value of the field that it names',
-    (_, schema) => {
+    async (_, schema) => {
       const codec = schema as unknown as Schema<unknown>
-      fc.assert(
+      await fc.assert(
         fc.property(drawArbitrary, draw => {
           const value = sampleOf(schema, draw)
           const bytes = encode(codec, value)

@@ -1,5 +1,5 @@
 import { gunzipSync } from 'node:zlib'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import type { ClassBoard, ClassUpdate } from '#shared/classroom/classroom'
 import { updateParts } from '../classroom/updateParts'
@@ -9,9 +9,9 @@ import type { BodyPart } from './compression'
 
 const gunzip = (parts: BodyPart[]): string => gunzipSync(Buffer.concat(gzipOf(parts))).toString()
 
-it('joins parts of any size into one gzip stream', () => {
+it('joins parts of any size into one gzip stream', async () => {
   const text = fc.tuple(fc.string({ unit: 'grapheme' }), fc.constantFrom(1, 50, 400)).map(([unit, n]) => unit.repeat(n))
-  fc.assert(fc.property(fc.array(text), texts => gunzip(texts.map(bodyPart)) === texts.join('')))
+  await fc.assert(fc.property(fc.array(text), texts => gunzip(texts.map(bodyPart)) === texts.join('')))
   expect(gunzip([bodyPart('é'.repeat(300_000))])).toHaveLength(300_000)
 })
 

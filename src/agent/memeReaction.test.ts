@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { PERSONALITIES, PERSONALITY_TYPES, personalityOf } from '#core/social/personalities'
 import { memeAppeal, reactionTo, reasonFor, MEME_PREFERENCES } from './memeReaction'
@@ -47,8 +47,8 @@ describe('meme reactions', () => {
     expect(tagged(MEME_PREFERENCES[type].peeveTag)).toBe('dislike')
   })
 
-  it('has a reason for every reaction that the rule gives, and none for any other', () => {
-    fc.assert(
+  it('has a reason for every reaction that the rule gives, and none for any other', async () => {
+    await fc.assert(
       fc.property(facts, fc.constantFrom(...PERSONALITIES), (meme, personality) => {
         expect(reasonFor(personality, meme, reactionTo(personality, meme))).not.toBeNull()
       })
@@ -56,8 +56,8 @@ describe('meme reactions', () => {
     expect(reasonFor(personalityOf('rational'), UNTAGGED, 'love')).toBeNull()
   })
 
-  it('never lowers a meme’s integer appeal when its quality or the trust in its creator increases', () => {
-    fc.assert(
+  it('never lowers a meme’s integer appeal when its quality or the trust in its creator increases', async () => {
+    await fc.assert(
       fc.property(facts, fc.constantFrom(...PERSONALITIES), (meme, personality) => {
         const appeal = memeAppeal(personality, meme)
         expect(Number.isInteger(appeal)).toBe(true)

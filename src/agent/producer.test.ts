@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { personalityOf } from '#core/social/personalities'
 import { DEFAULT_CONFIG } from './config/config'
@@ -63,9 +63,9 @@ describe('orderTransactions', () => {
     ).toBe(expected)
   )
 
-  it('neither drops nor duplicates a transaction when ordering the pending transactions', () => {
+  it('neither drops nor duplicates a transaction when ordering the pending transactions', async () => {
     const items = fc.array(fc.record({ id: fc.nat(), bytes: fc.nat(), own: fc.boolean() }))
-    fc.assert(
+    await fc.assert(
       fc.property(items, fc.constantFrom(...ORDERINGS), (list, ordering) => {
         expect(new Set(orderTransactions(ordering, list, [...list].reverse()))).toEqual(new Set(list))
         expect(orderTransactions(ordering, list, [...list].reverse())).toHaveLength(list.length)

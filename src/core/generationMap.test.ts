@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { GenerationMap } from './generationMap'
 
@@ -6,9 +6,9 @@ describe('GenerationMap', () => {
   it(
     'behaves as a bounded cache that returns current values and keeps at least the most recently used half of its capacity (S10)',
     { tags: 'slow' },
-    () => {
+    async () => {
       const operations = fc.array(fc.tuple(fc.boolean(), fc.nat(14)), { minLength: 100, maxLength: 200 })
-      fc.assert(
+      await fc.assert(
         fc.property(fc.integer({ min: 2, max: 12 }), operations, (limit, list) => {
           const map = new GenerationMap<number, string>(limit)
           const written = new Map<number, string>()

@@ -1,10 +1,10 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { IndexedHeap } from './indexedHeap'
 
-it('always has the smallest value on top, whichever keys are set or deleted', () => {
+it('always has the smallest value on top, whichever keys are set or deleted', async () => {
   const step = fc.tuple(fc.nat({ max: 30 }), fc.option(fc.nat({ max: 50 }), { freq: 3 }))
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 150, size: 'max' }), steps => {
       const heap = new IndexedHeap<number, number>((a, b) => a - b)
       const model = new Map<number, number>()

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { defaultName, nameAt } from '#agent/names'
 import { utf8 } from './encoding/bytes'
@@ -52,8 +52,8 @@ describe('name validation and encoding', () => {
     expect(checkName(text)).toEqual({ ok: true, value: name })
   })
 
-  it('either rejects a name or decodes it unchanged from its encoding', () => {
-    fc.assert(
+  it('either rejects a name or decodes it unchanged from its encoding', async () => {
+    await fc.assert(
       fc.property(
         fc.oneof(fc.string({ unit: 'grapheme', maxLength: 20 }), fc.string({ unit: 'binary', maxLength: 20 })),
         expectRejectedOrRoundTrips
@@ -62,8 +62,8 @@ describe('name validation and encoding', () => {
     )
   })
 
-  it('decodes 32 bytes to a name only if they are its canonical encoding', () => {
-    fc.assert(
+  it('decodes 32 bytes to a name only if they are its canonical encoding', async () => {
+    await fc.assert(
       fc.property(
         fc.oneof(
           fc.uint8Array({ minLength: 32, maxLength: 32 }),
@@ -87,8 +87,8 @@ describe('name validation and encoding', () => {
 
   it.each(Object.entries(TYPED_TEXT))(
     'accepts only valid names when given random user input of the kind "%s"',
-    (_, { verdict, make }) => {
-      fc.assert(
+    async (_, { verdict, make }) => {
+      await fc.assert(
         fc.property(fc.gen(), g => {
           const text = make(below => g(fc.nat, { max: below - 1 }))
           expectRejectedOrRoundTrips(text)

@@ -1,17 +1,17 @@
 import { createHash } from 'node:crypto'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { StateMachine } from './app/stateMachine'
 import { sha256 } from './sha256'
 
 const reference = data => createHash('sha256').update(data).digest('hex')
 
-it('agrees with OpenSSL on texts and on views of bytes', () => {
+it('agrees with OpenSSL on texts and on views of bytes', async () => {
   const data = fc.oneof(
     fc.string({ unit: 'grapheme' }),
     fc.uint8Array({ size: 'medium' }).map(bytes => bytes.subarray(1))
   )
-  fc.assert(fc.property(data, each => sha256(each) === reference(each)))
+  await fc.assert(fc.property(data, each => sha256(each) === reference(each)))
   expect(() => sha256(5)).toThrow("'data' must be a string or a Uint8Array (got 5).")
 })
 

@@ -1,13 +1,13 @@
 import { generateKeyPairFromSeed } from '@libp2p/crypto/keys'
 import { peerIdFromPrivateKey } from '@libp2p/peer-id'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { isKeyOf, peerIdOfPublicKey, publicKeyOfPeerId } from './peerIds'
 
 describe('peer id conversion', () => {
   it('produces the same peer id as libp2p and recovers the key from it', async () => {
     await fc.assert(
-      fc.asyncProperty(fc.uint8Array({ minLength: 32, maxLength: 32 }), async seed => {
+      fc.property(fc.uint8Array({ minLength: 32, maxLength: 32 }), async seed => {
         const key = await generateKeyPairFromSeed('Ed25519', seed)
         const peerId = peerIdFromPrivateKey(key).toString()
         expect(peerIdOfPublicKey(key.publicKey.raw)).toBe(peerId)

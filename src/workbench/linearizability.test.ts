@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { Operation, Violation } from '#shared/workbench/workbench'
 import { Random } from '#sim/engine/random'
@@ -62,7 +62,7 @@ function randomEvents(seed: number): string[] {
 }
 
 describe('the linearizability checker', () => {
-  it('stops at the first reply that no order explains, and lists the reads that prove it', () => {
+  it('stops at the first reply that no order explains, and lists the reads that prove it', async () => {
     const verdicts = new Set<boolean>()
     const property = fc.property(fc.nat(), seed => {
       const events = randomEvents(seed)
@@ -74,7 +74,7 @@ describe('the linearizability checker', () => {
       const listed = operations.filter(({ op }, index) => op !== 'get' || violation.operations!.includes(index))
       expect(isLinearizable(listed), `${events.join()}: ${violation.summary}`).toBe(false)
     })
-    fc.assert(property, { numRuns: 1000 })
+    await fc.assert(property, { numRuns: 1000 })
     expect(verdicts.size).toBe(2)
   })
 

@@ -1,5 +1,5 @@
 /** Runs in the browser before each test file. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { inject } from 'vitest'
 import { smallBuffer } from '#core/encoding/bufferShim'
 

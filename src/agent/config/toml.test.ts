@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { PERSONALITIES, PERSONALITY_TYPES, personalityOf } from '#core/social/personalities'
 import { findKeyLine } from './tomlLines'
@@ -261,16 +261,16 @@ const configs = fc.record({
 })
 
 describe('formatConfig and parseConfig properties', () => {
-  it('round-trips every configuration without losing precision', () => {
-    fc.assert(
+  it('round-trips every configuration without losing precision', async () => {
+    await fc.assert(
       fc.property(configs, config => {
         expect(configOf(formatConfig(config))).toEqual(config)
       })
     )
   })
 
-  it('returns a configuration or an error for any text, without throwing', () => {
-    fc.assert(
+  it('returns a configuration or an error for any text, without throwing', async () => {
+    await fc.assert(
       fc.property(
         fc.oneof(
           fc.string(),
@@ -327,8 +327,8 @@ describe('changeValue', () => {
     expect(changeValue(text, configOf(text), keyOf('name'), null)).toBe('max_transactions = 9\n')
   })
 
-  it('can change any key, and the resulting file parses to the updated configuration', () => {
-    fc.assert(
+  it('can change any key, and the resulting file parses to the updated configuration', async () => {
+    await fc.assert(
       fc.property(configs, configs, fc.constantFrom(...CONFIG_KEYS), (before, after, key) => {
         const text = changeValue(formatConfig(before), before, key, key.get(after))
         expect(configOf(text)).toEqual(key.set(before, key.get(after) as never))

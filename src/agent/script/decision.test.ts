@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { personalityOf } from '#core/social/personalities'
 import {
@@ -141,8 +141,8 @@ describe('validateDecision', () => {
     expect(validate(answer)).toMatchObject({ ok: false, code: 'bad-decision' })
   )
 
-  it('turns arbitrary script output into either a decision within the limits or a rejection', () => {
-    fc.assert(
+  it('turns arbitrary script output into either a decision within the limits or a rejection', async () => {
+    await fc.assert(
       fc.property(
         fc.oneof(
           fc.string(),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { bodyRoot } from './bodyRoot'
 import { MAX_BLOCK_TRANSACTIONS } from '../limits'
@@ -21,8 +21,8 @@ const transaction = fc.record({
 })
 
 describe('bodyRoot', () => {
-  it('computes the same body root as the SSZ library for arbitrary transactions and payloads', () => {
-    fc.assert(
+  it('computes the same body root as the SSZ library for arbitrary transactions and payloads', async () => {
+    await fc.assert(
       fc.property(fc.array(transaction, { maxLength: 40 }), transactions => {
         expect(bodyRoot(transactions)).toEqual(TransactionList.hashTreeRoot(transactions))
       }),
@@ -30,16 +30,16 @@ describe('bodyRoot', () => {
     )
   })
 
-  it('computes the right root for a body that shares transactions with an earlier one', () => {
-    const all = fc.sample(transaction, { numRuns: 21, seed: 1 })
+  it('computes the right root for a body that shares transactions with an earlier one', async () => {
+    const all = await fc.sample(transaction, { numRuns: 21, seed: 1 })
     for (const body of [all.slice(0, 12), all.slice(6, 20).reverse(), all, all.toReversed()])
       expect(bodyRoot(body)).toEqual(TransactionList.hashTreeRoot(body))
   })
 
   it.each([0, 1, 7, 8, 9, 63, 64, 65, MAX_BLOCK_TRANSACTIONS - 1, MAX_BLOCK_TRANSACTIONS])(
     'computes the same body root as the SSZ library for %i transactions',
-    count => {
-      const transactions = fc.sample(transaction, { numRuns: Math.max(1, count), seed: count }).slice(0, count)
+    async count => {
+      const transactions = (await fc.sample(transaction, { numRuns: Math.max(1, count), seed: count })).slice(0, count)
       expect(bodyRoot(transactions)).toEqual(TransactionList.hashTreeRoot(transactions))
     }
   )

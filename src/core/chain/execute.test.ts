@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it, vi } from 'vitest'
 import { encode } from '../encoding/codec'
 import { BLOCK_HEADROOM_BYTES, MAX_BLOCK_BYTES } from '../limits'
@@ -52,9 +52,9 @@ describe('buildBlock transaction selection', () => {
   /** A transfer without a valid signature, which building does not check. */
   const unsigned = (from: number, nonce: number): Transaction => ({ ...small[from]!, nonce })
 
-  it('selects what repeated passes over the candidates would select', () => {
+  it('selects what repeated passes over the candidates would select', async () => {
     const candidate = fc.tuple(fc.nat(3), fc.nat(5)).map(([from, nonce]) => unsigned(from, nonce))
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(candidate, { maxLength: 40, size: 'max' }), fc.nat(20), (candidates, maxTransactions) => {
         const chosen: Transaction[] = []
         const nextNonce = ({ sender }: Transaction) => chosen.filter(other => other.sender === sender).length
@@ -87,9 +87,9 @@ describe('buildBlock transaction selection', () => {
     expect(built.transactions).toEqual([small[0], shorter])
   })
 
-  it('reports the block body’s encoded size and respects the byte and count limits, whichever transactions are pending', () => {
+  it('reports the block body’s encoded size and respects the byte and count limits, whichever transactions are pending', async () => {
     const pool = [...small, shorter, compose.transfer(networkId, signers[0]!, 1, signers[1]!.publicKey, 1n)]
-    fc.assert(
+    await fc.assert(
       fc.property(fc.shuffledSubarray(pool), fc.nat(1000), fc.nat(7), (candidates, maxBytes, maxTransactions) => {
         const { transactions, bytes, skipped } = build(candidates, { maxBytes, maxTransactions })
         expect(bytes).toBe(bodyOf(transactions))

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { toHex } from '../encoding/bytes'
 import { encode } from '../encoding/codec'
@@ -96,10 +96,10 @@ describe('genesis validation', () => {
     expect(decodeGenesis(encode(Genesis, large)).ok).toBe(true)
   })
 
-  it('returns a genesis or a typed failure for random or bit-flipped bytes, and never throws', () => {
+  it('returns a genesis or a typed failure for random or bit-flipped bytes, and never throws', async () => {
     const bytes = encode(Genesis, genesis)
     const codes = /^(too-large|malformed|not-canonical|bad-genesis|newer-rules)$/
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat({ max: bytes.length * 8 - 1 }), fc.uint8Array({ maxLength: 400 }), (bit, noise) => {
         const flipped = bytes.slice()
         flipped[bit >> 3] = flipped[bit >> 3]! ^ (1 << (bit & 7))

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { equalBytes, toHex, u32le } from '../encoding/bytes'
 import { taggedHash } from '../crypto/hash'
@@ -37,8 +37,8 @@ const distinct = fc.uniqueArray(
 )
 
 describe('Mempool ordering', () => {
-  it('produces the same order regardless of the order of arrival', () => {
-    fc.assert(
+  it('produces the same order regardless of the order of arrival', async () => {
+    await fc.assert(
       fc.property(distinct, fc.nat(), (drawn, turn) => {
         const transactions = drawn.map(({ from, nonce, fee, size }) => make(from, nonce, fee, size))
         const rotated = transactions.map((_, i) => transactions[(i + turn) % transactions.length]!)
@@ -54,8 +54,8 @@ describe('Mempool ordering', () => {
     )
   })
 
-  it('sorts by descending fee per byte, then by id', () => {
-    fc.assert(
+  it('sorts by descending fee per byte, then by id', async () => {
+    await fc.assert(
       fc.property(distinct, drawn => {
         const ordered = filled(drawn.map(({ from, nonce, fee, size }) => make(from, nonce, fee, size))).ordered()
         expect(ordered).toEqual(ordered.toSorted(byPriority))
@@ -170,7 +170,7 @@ class ModelPool {
 }
 
 describe('Mempool eviction', () => {
-  it('admits and evicts the same transactions as a sorted list, while the members change', () => {
+  it('admits and evicts the same transactions as a sorted list, while the members change', async () => {
     const from = fc.nat({ max: 11 })
     const step = fc.oneof(
       { weight: 12, arbitrary: fc.record({ from, nonce: fc.nat({ max: 5 }), fee: fc.bigInt({ min: 0n, max: 4n }) }) },
@@ -178,7 +178,7 @@ describe('Mempool eviction', () => {
       { weight: 1, arbitrary: fc.record({ members: fc.array(from, { maxLength: 12 }) }) }
     )
     const steps = fc.array(step, { maxLength: 120, size: 'max' })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 16 }), steps, (capacity, drawn) => {
         const model = new ModelPool(capacity, 3)
         const pool = new Mempool({ transactions: capacity, perSender: 3 }, () => model.members)
@@ -244,7 +244,7 @@ describe('Mempool eviction', () => {
 })
 
 describe('Mempool indexes', () => {
-  it('keeps its indexes consistent under any sequence of additions, removals and pruning', () => {
+  it('keeps its indexes consistent under any sequence of additions, removals and pruning', async () => {
     const steps = fc.array(
       fc.record({
         act: fc.constantFrom('add', 'add', 'add', 'remove', 'prune'),
@@ -254,7 +254,7 @@ describe('Mempool indexes', () => {
       }),
       { maxLength: 60 }
     )
-    fc.assert(
+    await fc.assert(
       fc.property(steps, drawn => {
         const pool = new Mempool()
         for (const { act, from, nonce, fee } of drawn) {

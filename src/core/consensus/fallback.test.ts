@@ -3,7 +3,7 @@
  * and less than a third of the validators. Signatures are left out: the adversary only ever claims
  * steps of its own validators, and builds certificates from prepares that were really sent.
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { fromHex, toHex } from '../encoding/bytes'
 import type { FallbackCertificate, FallbackStatus } from '../schema'
@@ -126,10 +126,10 @@ const move = fc.tuple(
 )
 
 describe('the fallback (R18)', () => {
-  it('decides one block, and decides it everywhere once the network is good', () => {
+  it('decides one block, and decides it everywhere once the network is good', async () => {
     const schedule = fc.array(move, { minLength: 40, maxLength: 300, size: 'max' })
     const lies = fc.array(fc.tuple(number, number, number), { maxLength: 5 })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(4, 5, 7), number, schedule, lies, (size, firstByzantine, moves, laterLies) => {
         const { honest, decisions, moves: perform, tick } = room(size, firstByzantine)
         for (const [kind, a, b, c] of moves) perform[kind](a, b, c)

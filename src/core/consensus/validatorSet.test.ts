@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { toHex } from '../encoding/bytes'
 import { MAX_VALIDATORS } from '../limits'
@@ -41,8 +41,8 @@ describe('epochs', () => {
     ])
   })
 
-  it('advances the epoch by one exactly after the last height of an epoch', () => {
-    fc.assert(
+  it('advances the epoch by one exactly after the last height of an epoch', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: 1_000_000 }), fc.integer({ min: 1, max: 500 }), (height, length) => {
         expect(epochOf(height + 1, length) - epochOf(height, length)).toBe(isLastOfEpoch(height, length) ? 1 : 0)
       })
@@ -75,8 +75,8 @@ describe('selectCommittee', () => {
     expect(members([1, 2, 3, 4], [2])).toEqual([1, 2, 3, 4])
   })
 
-  it('selects the same members in the same order regardless of registry order', () => {
-    fc.assert(
+  it('selects the same members in the same order regardless of registry order', async () => {
+    await fc.assert(
       fc.property(
         fc.uniqueArray(fc.integer({ min: 1, max: 250 }), { minLength: 1, maxLength: 12 }),
         fc.array(fc.nat({ max: 5 }), { minLength: 12, maxLength: 12 }),

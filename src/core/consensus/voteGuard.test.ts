@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { encodeAbstention } from './abstentionRow'
 import { admitVote } from './voteGuard'
@@ -97,8 +97,8 @@ describe('admitVote over arbitrary sequences of vote records (S5)', () => {
     parent: fc.constantFrom('P', 'Q')
   })
 
-  it('never admits two conflicting votes at one height, or two proposals on one parent', () => {
-    fc.assert(
+  it('never admits two conflicting votes at one height, or two proposals on one parent', async () => {
+    await fc.assert(
       fc.property(fc.array(rows, { maxLength: 40 }), asked => {
         const stored: VoteRow[] = []
         for (const next of asked) {

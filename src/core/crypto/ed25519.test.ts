@@ -1,6 +1,6 @@
 import { Point } from '@noble/ed25519'
 import { createHash, createPublicKey, verify } from 'node:crypto'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { concat, fromHex, toHex, utf8 } from '../encoding/bytes'
 import {
@@ -69,8 +69,8 @@ describe('RFC 8032 §7.1 test vectors', () => {
 })
 
 describe('signing', () => {
-  it('accepts a valid signature and rejects it after a bit flip in the key, message or signature', () => {
-    fc.assert(
+  it('accepts a valid signature and rejects it after a bit flip in the key, message or signature', async () => {
+    await fc.assert(
       fc.property(secrets, messages, fc.nat(), (secret, message, seed) => {
         const signer = createSigner(secret)
         const check = { publicKey: signer.publicKey, message, signature: signer.sign(message) }
@@ -117,7 +117,7 @@ describe('isWellFormed', () => {
     return { publicKey: new Uint8Array(KEY_BYTES), message: new Uint8Array(), signature }
   }
 
-  it('treats a signature as well-formed exactly when its scalar S is below the group order L', () => {
+  it('treats a signature as well-formed exactly when its scalar S is below the group order L', async () => {
     expect(isWellFormed(withScalar(0n))).toBe(true)
     expect(isWellFormed(withScalar(L - 1n))).toBe(true)
     expect(isWellFormed(withScalar(L))).toBe(false)
@@ -129,7 +129,7 @@ describe('isWellFormed', () => {
         .tuple(fc.nat(253), fc.boolean())
         .map(([bit, up]) => (up ? L + (1n << BigInt(bit)) : L - (1n << BigInt(bit % 252))))
     )
-    fc.assert(
+    await fc.assert(
       fc.property(scalar, value => {
         expect(isWellFormed(withScalar(value))).toBe(value < L)
       }),
@@ -137,11 +137,11 @@ describe('isWellFormed', () => {
     )
   })
 
-  it('rejects a key or signature of the wrong length without throwing', () => {
+  it('rejects a key or signature of the wrong length without throwing', async () => {
     const signer = createSigner(new Uint8Array(KEY_BYTES).fill(1))
     const good = { publicKey: signer.publicKey, message: utf8('m'), signature: signer.sign(utf8('m')) }
     const lengths = fc.nat(130).map(length => new Uint8Array(length))
-    fc.assert(
+    await fc.assert(
       fc.property(lengths, lengths, (publicKey, signature) => {
         fc.pre(publicKey.length !== KEY_BYTES && signature.length !== SIGNATURE_BYTES)
         for (const check of [
@@ -165,8 +165,8 @@ describe('isAcceptableKey', () => {
   }
   const P = 2n ** 255n - 19n
 
-  it('accepts every key derived from a secret key', () => {
-    fc.assert(
+  it('accepts every key derived from a secret key', async () => {
+    await fc.assert(
       fc.property(secrets, secret => {
         expect(isAcceptableKey(publicKeyOf(secret))).toBe(true)
       }),
@@ -219,9 +219,9 @@ describe('a signature with noise', () => {
   const message = utf8('Pay Ben 1.5')
   const commitmentOf = (signature: Uint8Array): string => toHex(signature.subarray(0, KEY_BYTES))
 
-  it('is accepted by our verifier and by OpenSSL', () => {
+  it('is accepted by our verifier and by OpenSSL', async () => {
     const bytes32 = fc.uint8Array({ minLength: 32, maxLength: 32 })
-    fc.assert(
+    await fc.assert(
       fc.property(bytes32, bytes32, fc.uint8Array(), (secret, noise, text) => {
         const each = createSigner(secret)
         const signature = each.sign(text, noise)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { add, copy, invert, multiply, pack, reserve, sqrtRatio, square, subtract, unpack, ZERO } from './field'
 import { bigIntToBytes, bytesToBigInt } from './scalars'
@@ -40,16 +40,16 @@ function expectMatchesBigInt(first, j, second, k) {
   expect(results).toEqual([x * y, x * x, x + y, x - y].map(mod))
 }
 
-it('gives the same field arithmetic results as BigInt for operands up to the largest allowed size', () => {
+it('gives the same field arithmetic results as BigInt for operands up to the largest allowed size', async () => {
   for (const x of EDGES)
     for (const y of EDGES) for (const j of [-4, -1, 1, 4]) expectMatchesBigInt(x, j, y, Math.abs(j))
   const times = fc.integer({ min: -4, max: 4 })
-  fc.assert(fc.property(numbers, times, numbers, times, expectMatchesBigInt), { seed: 1, numRuns: 2000 })
+  await fc.assert(fc.property(numbers, times, numbers, times, expectMatchesBigInt), { seed: 1, numRuns: 2000 })
 })
 
-it('inverts field elements, and finds a square root for exactly one of u/v and 2u/v for field elements u and v', () => {
+it('inverts field elements, and finds a square root for exactly one of u/v and 2u/v for field elements u and v', async () => {
   const units = numbers.filter(number => mod(number) !== 0n)
-  fc.assert(
+  await fc.assert(
     fc.property(units, units, (u, v) => {
       loadMultiple(b, v, 1)
       invert(out, b)

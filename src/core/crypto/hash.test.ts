@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it, vi } from 'vitest'
 import { concat, toHex, utf8 } from '../encoding/bytes'
 import { HASH_BYTES, sha256, taggedHash } from './hash'
@@ -47,9 +47,9 @@ describe('taggedHash', () => {
     )
   })
 
-  it('gives a different hash when the same bytes are split differently between the tag and the data', () => {
+  it('gives a different hash when the same bytes are split differently between the tag and the data', async () => {
     const tag = fc.constantFrom('a', 'ab', 'abc', 'b', '')
-    fc.assert(
+    await fc.assert(
       fc.property(tag, tag, fc.string({ maxLength: 3 }), fc.string({ maxLength: 3 }), (tagA, tagB, partA, partB) => {
         const same = tagA === tagB && partA === partB
         expect(toHex(taggedHash(tagA, utf8(partA))) === toHex(taggedHash(tagB, utf8(partB)))).toBe(same)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { utf8 } from '../encoding/bytes'
 import { createSigner } from './ed25519'
@@ -23,7 +23,7 @@ function checkOf({ key, text, by, over }: { key: number; text: number; by: numbe
 describe('VerificationCache', () => {
   it('gives correct results for single and batched signature checks, with and without the platform’s fast verifier', async () => {
     await fc.assert(
-      fc.asyncProperty(picks, fc.boolean(), async (list, withFast) => {
+      fc.property(picks, fc.boolean(), async (list, withFast) => {
         const cases = list.map(checkOf)
         const fast: SyncFastVerifier | null = withFast
           ? {
@@ -74,7 +74,7 @@ describe('VerificationCache', () => {
     expect(cache.stats()).toEqual({ hits: 4, misses: 2, entries: 2 })
   })
 
-  it('gives two signature checks the same cache key only if their public key, signature and message are equal', () => {
+  it('gives two signature checks the same cache key only if their public key, signature and message are equal', async () => {
     const cache = new VerificationCache()
     const fixed = (length: number) => fc.uint8Array({ minLength: length, maxLength: length, max: 1 })
     const check = fc.record({
@@ -84,7 +84,7 @@ describe('VerificationCache', () => {
     })
     const flat = (c: { publicKey: Uint8Array; signature: Uint8Array; message: Uint8Array }) =>
       [c.publicKey, c.signature, c.message].join('|')
-    fc.assert(
+    await fc.assert(
       fc.property(check, check, (a, b) => {
         expect(cache.keyOf(a) === cache.keyOf(b)).toBe(flat(a) === flat(b))
         expect(cache.keyOf(a)).toBe(cache.keyOf({ ...a }))

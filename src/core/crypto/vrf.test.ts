@@ -1,6 +1,6 @@
 import { Point, utils } from '@noble/ed25519'
 import { createHash } from 'node:crypto'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { concat, fromHex, toHex, utf8 } from '../encoding/bytes'
 import { isAcceptableKey, KEY_BYTES, publicKeyOf } from './ed25519'
@@ -192,8 +192,8 @@ describe('ECVRF test vectors from RFC 9381 Appendix B.3', () => {
 })
 
 describe('VRF proving and verification', () => {
-  it('creates VRF proofs that the verifier and an independent implementation both accept, and that verify to the prover’s output', () => {
-    fc.assert(
+  it('creates VRF proofs that the verifier and an independent implementation both accept, and that verify to the prover’s output', async () => {
+    await fc.assert(
       fc.property(secrets, inputs, (secret, alpha) => {
         const publicKey = publicKeyOf(secret)
         const proof = proveVrf(secret, alpha)
@@ -248,8 +248,8 @@ describe('VRF verification of corrupted data', () => {
     expect(bits(ALPHA).filter(bit => verifyVrf(KEY, flipBit(ALPHA, bit), PROOF) !== null)).toEqual([])
   })
 
-  it('rejects a bit flip in the proof, key or input for random keys and inputs', () => {
-    fc.assert(
+  it('rejects a bit flip in the proof, key or input for random keys and inputs', async () => {
+    await fc.assert(
       fc.property(secrets, fc.uint8Array({ minLength: 1, maxLength: 50 }), fc.nat(), (secret, alpha, at) => {
         const [key, proof] = [publicKeyOf(secret), proveVrf(secret, alpha)]
         const flip = (bytes: Uint8Array) => flipBit(bytes, at % (8 * bytes.length))
@@ -263,7 +263,7 @@ describe('VRF verification of corrupted data', () => {
     )
   })
 
-  it('rejects arbitrary bytes without throwing', () => {
+  it('rejects arbitrary bytes without throwing', async () => {
     const anything = fc.uint8Array({ maxLength: 130 })
     const key = fc.oneof(anything, secrets, fc.constant(KEY))
     const proof = fc.oneof(
@@ -275,7 +275,7 @@ describe('VRF verification of corrupted data', () => {
       fc.nat(VRF_PROOF_BYTES - 1).map(length => PROOF.subarray(0, length)),
       anything.filter(part => part.length > 0).map(part => concat(PROOF, part))
     )
-    fc.assert(
+    await fc.assert(
       fc.property(key, anything, proof, (publicKey, alpha, bytes) => {
         expect(verifyVrf(publicKey, alpha, bytes)).toBeNull()
         const output = vrfOutput(bytes)
@@ -287,8 +287,8 @@ describe('VRF verification of corrupted data', () => {
 })
 
 describe('VRF output uniqueness', () => {
-  it('gives the same VRF output when the proof for the same key and input uses a different nonce', () => {
-    fc.assert(
+  it('gives the same VRF output when the proof for the same key and input uses a different nonce', async () => {
+    await fc.assert(
       fc.property(fc.bigInt(1n, L - 1n), nonce => {
         const proof = craftProof(ALPHA, { ...OWNER, nonce })
         expect(proof).not.toEqual(PROOF)

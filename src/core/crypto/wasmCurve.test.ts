@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { add, BASE, encode, encodings, L, multiply, SMALL_ORDER } from '../testing/edwards'
 import { curve } from './curve'
@@ -11,8 +11,8 @@ import { MAX_KEY_TABLES } from './wasmCurve'
 
 const seeds = fc.uint8Array({ minLength: 32, maxLength: 32 })
 
-it('round-trips scalars through little-endian bytes', () => {
-  fc.assert(
+it('round-trips scalars through little-endian bytes', async () => {
+  await fc.assert(
     fc.property(fc.bigInt({ min: 0n, max: 2n ** 256n - 1n }), number => bytesToBigInt(bigIntToBytes(number)) === number)
   )
   expect([...bigIntToBytes(0x0102n)].slice(0, 3)).toEqual([2, 1, 0])
@@ -32,19 +32,22 @@ describe('the WebAssembly curve', () => {
     expect(swapped.filter(verifyCofactorless)).toEqual([])
   })
 
-  it('gives the same results as the reference library for valid, small-order, mixed-order and malformed curve points', () => {
+  it('gives the same results as the reference library for valid, small-order, mixed-order and malformed curve points', async () => {
     expect(curve).not.toBe(NOBLE_CURVE)
     const mixed = SMALL_ORDER.map((torsion, i) => encode(add(multiply(BASE, BigInt(i + 1)), torsion)))
     const points = [
       ...SMALL_ORDER.flatMap(encodings),
       ...mixed,
-      ...fc.sample(seeds, { seed: 1, numRuns: 30 }),
+      ...(await fc.sample(seeds, { seed: 1, numRuns: 30 })),
       new Uint8Array(31),
       new Uint8Array(33)
     ]
-    const scalars = [0n, 1n, L - 1n, ...fc.sample(fc.bigInt({ min: 0n, max: L - 1n }), { seed: 2, numRuns: 8 })].map(
-      bigIntToBytes
-    )
+    const scalars = [
+      0n,
+      1n,
+      L - 1n,
+      ...(await fc.sample(fc.bigInt({ min: 0n, max: L - 1n }), { seed: 2, numRuns: 8 }))
+    ].map(bigIntToBytes)
     points.forEach((p, i) => {
       const [s, c, q] = [scalars[i % scalars.length], scalars[(3 * i + 1) % scalars.length], mixed[i % mixed.length]]
       const results = each => [
@@ -58,8 +61,8 @@ describe('the WebAssembly curve', () => {
     })
   })
 
-  it('the simulator’s fast signer produces the same keys, signatures and VRF proofs as a real node’s signer', () => {
-    fc.assert(
+  it('the simulator’s fast signer produces the same keys, signatures and VRF proofs as a real node’s signer', async () => {
+    await fc.assert(
       fc.property(
         seeds,
         fc.array(fc.uint8Array({ maxLength: 200 }), { minLength: 1, maxLength: 3 }),

@@ -1,18 +1,18 @@
 import { Buffer } from 'node:buffer'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { smallBuffer } from './bufferShim'
 
 describe('Buffer shim', () => {
-  it('writes the same bytes as Node’s Buffer', () => {
-    fc.assert(
+  it('writes the same bytes as Node’s Buffer', async () => {
+    await fc.assert(
       fc.property(fc.nat({ max: 2 ** 48 - 1 }), fc.nat({ max: 26 }), (value, offset) => {
         const [ours, theirs] = [smallBuffer.alloc(32), Buffer.alloc(32)]
         expect(ours.writeUIntLE(value, offset, 6)).toBe(theirs.writeUIntLE(value, offset, 6))
         expect([...ours]).toEqual([...theirs])
       })
     )
-    fc.assert(
+    await fc.assert(
       fc.property(fc.string({ unit: 'grapheme', maxLength: 20 }), text => {
         const [ours, theirs] = [smallBuffer.allocUnsafe(400).fill(0), Buffer.alloc(400)]
         expect(smallBuffer.byteLength(text)).toBe(Buffer.byteLength(text))

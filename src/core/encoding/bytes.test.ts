@@ -1,12 +1,12 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { compareBytes, concat, equalBytes, fromHex, fromUtf8, toHex, u32le, u64le, utf8 } from './bytes'
 
 const bytes = (maxLength = 64) => fc.uint8Array({ maxLength })
 
 describe('hex encoding', () => {
-  it('encodes in lower case and decodes either case back to the same bytes', () => {
-    fc.assert(
+  it('encodes in lower case and decodes either case back to the same bytes', async () => {
+    await fc.assert(
       fc.property(bytes(), value => {
         const text = toHex(value)
         expect(text).toBe(Buffer.from(value).toString('hex'))
@@ -25,9 +25,9 @@ describe('hex encoding', () => {
 })
 
 describe('byte comparison and concatenation', () => {
-  it('orders byte arrays like their hex strings and returns zero only for equal arrays', () => {
+  it('orders byte arrays like their hex strings and returns zero only for equal arrays', async () => {
     const near = fc.tuple(fc.uint8Array({ maxLength: 4, max: 3 }), fc.uint8Array({ maxLength: 4, max: 3 }))
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(near, fc.tuple(bytes(), bytes())), ([a, b]) => {
         const [x, y] = [toHex(a), toHex(b)]
         expect(Math.sign(compareBytes(a, b))).toBe(x < y ? -1 : x > y ? 1 : 0)
@@ -53,15 +53,15 @@ describe('byte comparison and concatenation', () => {
 describe('UTF-8 encoding', () => {
   const wellFormed = fc.string({ unit: 'binary', maxLength: 40 })
 
-  it('round-trips any well-formed text, including percent signs and byte order marks', () => {
-    fc.assert(
+  it('round-trips any well-formed text, including percent signs and byte order marks', async () => {
+    await fc.assert(
       fc.property(fc.oneof(wellFormed, fc.constantFrom('%', '%41', '%zz', '\ufeffa', '\0', '🃏', '')), text => {
         expect(fromUtf8(utf8(text))).toBe(text)
       })
     )
   })
 
-  it('accepts and rejects the same bytes as a TextDecoder in strict (fatal) mode', () => {
+  it('accepts and rejects the same bytes as a TextDecoder in strict (fatal) mode', async () => {
     const reference = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true })
     const decode = (value: Uint8Array) => {
       try {
@@ -76,7 +76,7 @@ describe('UTF-8 encoding', () => {
       fc.constantFrom(0x25, 0x41, 0x80, 0xbf, 0xc0, 0xc2, 0xe0, 0xed, 0xa0, 0xef, 0xbb, 0xf0, 0x90, 0xf4, 0xf5, 0xff),
       { maxLength: 6 }
     )
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.oneof(
           bytes(12),
@@ -108,8 +108,8 @@ describe('UTF-8 encoding', () => {
 })
 
 describe('little-endian integer encoding', () => {
-  it('writes bytes that Node’s Buffer reads back as the same number', () => {
-    fc.assert(
+  it('writes bytes that Node’s Buffer reads back as the same number', async () => {
+    await fc.assert(
       fc.property(fc.nat(0xffff_ffff), fc.bigInt(0n, 2n ** 64n - 1n), fc.maxSafeNat(), (small, wide, safe) => {
         expect(Buffer.from(u32le(small)).readUInt32LE()).toBe(small)
         expect(Buffer.from(u64le(wide)).readBigUInt64LE()).toBe(wide)

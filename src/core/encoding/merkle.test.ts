@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { toHex, utf8 } from './bytes'
 import { taggedHash } from '../crypto/hash'
@@ -38,8 +38,8 @@ describe('Merkle trees', () => {
     }
   )
 
-  it('accepts a Merkle path only for the value and index that the path was made for', () => {
-    fc.assert(
+  it('accepts a Merkle path only for the value and index that the path was made for', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: 8 }), fc.nat(), fc.nat(), (height, a, b) => {
         const values = valuesOf(2 ** height)
         const tree = treeOf(values)

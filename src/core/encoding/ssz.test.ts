@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { toHex } from './bytes'
 import { encode } from './codec'
@@ -20,10 +20,10 @@ describe('RecordType', () => {
 
   it.each(records)(
     'gives the $name record the same root, bytes and child nodes as a plain SSZ container',
-    ({ schema }) => {
+    async ({ schema }) => {
       const plain = new ContainerType(schema.fields)
-      fc.assert(
-        fc.property(fc.infiniteStream(fc.nat(2 ** 31)), numbers => {
+      await fc.assert(
+        fc.property(fc.iterator(fc.nat(2 ** 31)), numbers => {
           const value = sampleOf(schema, below => (numbers.next().value as number) % below) as ReturnType<
             typeof plain.defaultValue
           >

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { toHex } from './bytes'
 import { decode, encode } from './codec'
@@ -28,8 +28,8 @@ const schemaOf = (name: MessageName) => MESSAGES[name].schema as unknown as Sche
 const encodeAny = (name: MessageName, value: unknown) => encodeMessage(name, value as never)
 
 describe('canonical message encoding', () => {
-  it.each(NAMES)('round-trips a message of kind %s to the same value and the same bytes', name => {
-    fc.assert(
+  it.each(NAMES)('round-trips a message of kind %s to the same value and the same bytes', async name => {
+    await fc.assert(
       fc.property(drawn, draw => {
         const value = sampleOf(schemaOf(name), draw)
         const bytes = encodeAny(name, value)
@@ -46,8 +46,8 @@ describe('canonical message encoding', () => {
 
   it.each(NAMES)(
     'rejects a truncated or extended message of kind %s, unless the bytes happen to encode another valid message',
-    name => {
-      fc.assert(
+    async name => {
+      await fc.assert(
         fc.property(drawn, fc.nat(), fc.nat({ max: 255 }), (draw, at, extra) => {
           const bytes = encodeAny(name, sampleOf(schemaOf(name), draw))
           const changed = [bytes.slice(0, at % bytes.length), Uint8Array.of(...bytes, extra)]
@@ -64,8 +64,8 @@ describe('canonical message encoding', () => {
 
   it.each(Object.entries(SCHEMAS))(
     'never throws when it decodes arbitrary bytes with the %s schema, and returns either a failure or a value that re-encodes to those bytes',
-    (_, schema) => {
-      fc.assert(
+    async (_, schema) => {
+      await fc.assert(
         fc.property(fc.uint8Array({ maxLength: 600 }), bytes => {
           const decoded = decode(schema as unknown as Schema<unknown>, bytes)
           if (decoded.ok) expect(toHex(encode(schema as unknown as Schema<unknown>, decoded.value))).toBe(toHex(bytes))
@@ -79,8 +79,8 @@ describe('canonical message encoding', () => {
   it(
     'decodes a message with one flipped bit either to a failure or to a value that re-encodes to the same bytes',
     { tags: 'slow' },
-    () => {
-      fc.assert(
+    async () => {
+      await fc.assert(
         fc.property(fc.constantFrom(...NAMES), drawn, fc.nat(), (name, draw, seed) => {
           const bytes = encodeAny(name, sampleOf(schemaOf(name), draw))
           const bit = seed % (bytes.length * 8)
@@ -222,8 +222,8 @@ describe('integer encoding', () => {
     }
   })
 
-  it('rejects a timestamp that a JavaScript number cannot hold exactly, instead of rounding it', () => {
-    fc.assert(
+  it('rejects a timestamp that a JavaScript number cannot hold exactly, instead of rounding it', async () => {
+    await fc.assert(
       fc.property(fc.bigInt({ min: 2n ** 53n + 1n, max: 2n ** 64n - 1n }), time => {
         const decoded = decode(Presence, withTime(time))
         if (decoded.ok) expect(BigInt(decoded.value.time)).toBe(time)

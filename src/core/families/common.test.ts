@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { createNetwork, signerAt } from '../testing/network'
 import { firstOpenRank, createRankLookup, lowestTicketFirst, MAX_RANK, slotStart } from './common'
@@ -16,14 +16,14 @@ describe('proposer time slots counted from the parent block’s timestamp', () =
   // This property must also hold after the slot length has grown, when every round looks late by
   // the old slot length. If two validators disagreed on when a proposer rank is due, each would
   // vote for the first block that it sees.
-  it('two validators’ vote times for a proposer rank differ by at most one slot or the gap between their round starts, whichever is longer (R2, R3)', () => {
+  it('two validators’ vote times for a proposer rank differ by at most one slot or the gap between their round starts, whichever is longer (R2, R3)', async () => {
     const cases = fc.record({
       slotMs: fc.integer({ min: 20, max: 70_000 }),
       late: fc.nat(10_000_000),
       apart: fc.nat(5000),
       rank: fc.nat(10_000)
     })
-    fc.assert(
+    await fc.assert(
       fc.property(cases, ({ slotMs, late, apart, rank }) => {
         const first: RoundClock = { dueAt: DUE_AT, start: DUE_AT + late, slotMs }
         const second = { ...first, start: first.start + apart }
@@ -38,8 +38,8 @@ describe('createRankLookup (R1)', () => {
   const keys = Array.from({ length: 12 }, (_, i) => signerAt(i).publicKey)
   const state = createNetwork(keys.length).tree.final.state!
 
-  it('assigns each proposer rank to at most one agent, and finds an agent’s first rank at or above a given minimum', () => {
-    fc.assert(
+  it('assigns each proposer rank to at most one agent, and finds an agent’s first rank at or above a given minimum', async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: 1, max: keys.length }),
         fc.nat(50),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { Header } from '../schema'
 import { featuresOf, FIRST_VERSION } from '../state/version'
@@ -61,8 +61,8 @@ describe('firstGridTimestamp (R10)', () => {
     version: fc.constantFrom(...networks.keys())
   })
 
-  it('returns the earliest valid block timestamp, and a proposer that is on time uses that timestamp', () => {
-    fc.assert(
+  it('returns the earliest valid block timestamp, and a proposer that is on time uses that timestamp', async () => {
+    await fc.assert(
       fc.property(moment, fc.nat(3 * DAY_MS), ({ intervalMs, decided: scheduledMs, parentAt, version }, lateMs) => {
         const parent = stateAt(parentAt, version, scheduledMs)
         const accepts = (timestamp: number) =>
@@ -83,8 +83,8 @@ describe('firstGridTimestamp (R10)', () => {
     )
   })
 
-  it('returns the parent’s timestamp plus one block interval when the interval has not changed, under every rules version', () => {
-    fc.assert(
+  it('returns the parent’s timestamp plus one block interval when the interval has not changed, under every rules version', async () => {
+    await fc.assert(
       fc.property(moment, fc.nat(1000), ({ intervalMs, version }, periods) => {
         const parentAt = TEST_TIME + periods * intervalMs
         expect(firstGridTimestamp(TEST_TIME, intervalMs, stateAt(parentAt, version))).toBe(parentAt + intervalMs)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { toHex } from '../encoding/bytes'
 import { AGENT_ACTIVE, AGENT_INACTIVE, AGENT_LEFT, AGENT_MAINTENANCE, AGENT_PENALISED } from '../schema'
@@ -86,9 +86,9 @@ const history = fc.record({
 describe('proposer turns of unpenalised agents (R1)', () => {
   it.each(RULES)(
     'gives every unpenalised agent its own valid turn to propose, whatever the chain’s history (consensus family %s, mode %s)',
-    (name, _, mode) => {
+    async (name, _, mode) => {
       const networks = [createRoom(name, mode), createRoom(name, mode, [0, 1, 2])]
-      fc.assert(
+      await fc.assert(
         fc.property(history, fc.constantFrom(...networks), ({ height, lateMs, agents }, network) => {
           const state = editGenesisState(network, edit => {
             edit.chain.height = height

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { concat, toHex, u32le } from '../encoding/bytes'
 import { encode } from '../encoding/codec'
@@ -41,10 +41,10 @@ describe('plot pages', () => {
 describe('a plot made of pages', () => {
   const plot = createPlot(owner, seed, 256, PAGE_FUNCTION)
 
-  it('returns the best-scoring leaf among those that the challenge selects, with a valid Merkle path for its page', () => {
+  it('returns the best-scoring leaf among those that the challenge selects, with a valid Merkle path for its page', async () => {
     expect(plotRoot(owner, seed, 256, PAGE_FUNCTION)).toEqual(plot.root)
     const columns = new Set()
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(), number => {
         const challenge = challengeOf(seed, number, 0)
         const column = columnOf(challenge, plot.root)

@@ -2,7 +2,7 @@
  * Tests proofs of old blocks. The state no longer holds their records, only one Merkle root for
  * each era of 256 blocks.
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { toHex } from '../encoding/bytes'
 import { decode, encode } from '../encoding/codec'
@@ -199,10 +199,10 @@ describe('forged era proofs', () => {
     }
   })
 
-  it('rejects 4,000 randomly mutated proofs without throwing', { tags: 'slow' }, () => {
+  it('rejects 4,000 randomly mutated proofs without throwing', { tags: 'slow' }, async () => {
     const files = [chain.fileOf(old), chain.fileOf(record(4))]
     const known = files.map(file => jsonLeaves(file as unknown as Json).filter(({ value }) => isHex(value)))
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.nat(1),
         fc.nat(),

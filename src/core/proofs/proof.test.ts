@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { toHex } from '../encoding/bytes'
 import { decode, encode } from '../encoding/codec'
@@ -349,10 +349,10 @@ describe('locating tampered bytes', () => {
     })
   })
 
-  it('rejects 10,000 random mutations of valid proofs without throwing', { tags: 'slow' }, () => {
+  it('rejects 10,000 random mutations of valid proofs without throwing', { tags: 'slow' }, async () => {
     const files = [chain.fileOf(agent), chain.fileOf(transaction), chain.fileOf(sets), chain.fileOf(treasury)]
     const known = files.map(file => jsonLeaves(file as unknown as Json).filter(({ value }) => isHex(value)))
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.nat(files.length - 1),
         fc.nat(),
@@ -408,8 +408,8 @@ describe('parseProofFile', () => {
     expect(parseProofFile(text)).toMatchObject({ ok: false, code })
   )
 
-  it('returns a result for any input without throwing', () => {
-    fc.assert(fc.property(fc.json(), text => typeof parseProofFile(text).ok === 'boolean'))
-    fc.assert(fc.property(fc.string(), text => !parseProofFile(text).ok))
+  it('returns a result for any input without throwing', async () => {
+    await fc.assert(fc.property(fc.json(), text => typeof parseProofFile(text).ok === 'boolean'))
+    await fc.assert(fc.property(fc.string(), text => !parseProofFile(text).ok))
   })
 })

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { createHash } from 'node:crypto'
 import { describe, expect, it } from 'vitest'
 import {
@@ -114,8 +114,8 @@ describe('personality table', () => {
 })
 
 describe('evaluateBlock delays a vote by 0 to 7 slots (R8)', () => {
-  it('gives a deterministic, bounded integer score for any input, and a verdict and vote delay that match the score', () => {
-    fc.assert(
+  it('gives a deterministic, bounded integer score for any input, and a verdict and vote delay that match the score', async () => {
+    await fc.assert(
       fc.property(anyPersonality, someFacts, anyKey, anyKey, (personality, facts, key, block) => {
         const evaluation = evaluateBlock(personality, facts, { judge: key, block })
         const { score, verdict, tasteSlots, reasons } = evaluation
@@ -159,9 +159,9 @@ describe('evaluateBlock delays a vote by 0 to 7 slots (R8)', () => {
     expect(MAX_TASTE_SLOTS).toBe(7)
   })
 
-  it('returns reasons whose points add up to the score, apart from rounding', () => {
+  it('returns reasons whose points add up to the score, apart from rounding', async () => {
     const othersBlocks = someFacts.map(facts => ({ ...facts, own: false }))
-    fc.assert(
+    await fc.assert(
       fc.property(customPersonality, othersBlocks, (personality, facts) => {
         // With the noise turned off there are at most four reasons, so none is dropped from the
         // list.
@@ -334,8 +334,8 @@ describe('personality-specific rules', () => {
     expect(scoreOf('emotional', { standing: 'rival' })).toBe(scoreOf('emotional'))
   })
 
-  it('makes every agent approve its own block', () => {
-    fc.assert(
+  it('makes every agent approve its own block', async () => {
+    await fc.assert(
       fc.property(anyPersonality, someFacts, (personality, facts) => {
         expect(evaluateBlock(personality, { ...facts, own: true }, whim)).toMatchObject({
           verdict: 'approve',

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { utf8 } from '../encoding/bytes'
 import { MAX_LAYER_BYTES, MAX_LAYERS, MAX_RECIPE_BYTES } from '../limits'
@@ -101,8 +101,8 @@ const codeOf = (content: MemeContent) => {
 }
 
 describe('meme recipes', () => {
-  it('round-trips every valid recipe through encoding and decoding', () => {
-    fc.assert(
+  it('round-trips every valid recipe through encoding and decoding', async () => {
+    await fc.assert(
       fc.property(recipes, recipe => {
         const bytes = encodeContent(drawn(recipe))
         if (!bytes.ok) return expect(bytes.code).toBe('recipe-too-large')
@@ -183,8 +183,8 @@ describe('text and ASCII memes', () => {
 })
 
 describe('decodeContent fuzzing', () => {
-  it('returns content that re-encodes to the same bytes, or a failure code, for any input', () => {
-    fc.assert(
+  it('returns content that re-encodes to the same bytes, or a failure code, for any input', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: 6 }), fc.uint8Array({ maxLength: 400 }), (format, bytes) => {
         const content = decodeContent(format, bytes)
         if (content.ok) expect(encodeContent(content.value)).toEqual({ ok: true, value: bytes })
@@ -210,8 +210,8 @@ describe('decodeContent fuzzing', () => {
 describe('user-typed text', () => {
   it.each(Object.entries(TYPED_TEXT))(
     'either rejects or exactly preserves typed text of the kind "%s", and sanitises it to valid or blank text',
-    (_, { verdict, make }) => {
-      fc.assert(
+    async (_, { verdict, make }) => {
+      await fc.assert(
         fc.property(fc.gen(), g => {
           const text = make(below => g(fc.nat, { max: below - 1 }))
           const bytes = encodeContent({ format: FORMAT_TEXT, text })

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { concat, toHex, utf8 } from '../encoding/bytes'
 import { encode } from '../encoding/codec'
@@ -22,8 +22,8 @@ const evaluationOf = (seed: number, facts = {}) =>
   )
 
 describe('opinion messages', () => {
-  it('preserves the score, verdict and reasons through encoding, but does not transmit the vote delay', () => {
-    fc.assert(
+  it('preserves the score, verdict and reasons through encoding, but does not transmit the vote delay', async () => {
+    await fc.assert(
       fc.property(fc.nat(255), fc.integer({ min: 0, max: 1000 }), (seed, technical) => {
         const { tasteSlots: _delay, ...expected } = evaluationOf(seed, { technical })
         const opinion = createOpinion(networkId, block, evaluationOf(seed, { technical }), signer)

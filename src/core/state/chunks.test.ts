@@ -2,7 +2,7 @@
  * Tests that a state survives being split and reassembled in any order, and that foreign or corrupt
  * data is rejected.
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { u32le } from '../encoding/bytes'
 import { taggedHash } from '../crypto/hash'
@@ -58,8 +58,8 @@ describe('state chunks', () => {
   it(
     'reassembles a state from its chunks byte for byte, and finds the agents in the reassembled state',
     { tags: 'slow' },
-    () => {
-      fc.assert(
+    async () => {
+      await fc.assert(
         fc.property(
           fc.integer({ min: 0, max: 300 }),
           fc.integer({ min: 0, max: 200 }),
@@ -89,8 +89,8 @@ describe('state chunks', () => {
       expect(join(split(stateOf(agents, 0)), stateOf(agents, 0).root)).toBeInstanceOf(WorldState)
   })
 
-  it('accepts chunks in any order and reports progress', () => {
-    fc.assert(
+  it('accepts chunks in any order and reports progress', async () => {
+    await fc.assert(
       fc.property(fc.shuffledSubarray([...parts.chunks], { minLength: parts.chunks.size }), order => {
         const assembly = new StateAssembly(parts.manifest)
         for (const [i, [root, bytes]] of order.entries()) {
@@ -145,10 +145,10 @@ describe('verification of manifests and chunks', () => {
     })
   })
 
-  it('rejects 10,000 mutated manifests and chunks', { tags: 'slow' }, () => {
+  it('rejects 10,000 mutated manifests and chunks', { tags: 'slow' }, async () => {
     const encodings = [parts.manifest.bytes, ...refs.map(({ root }) => parts.chunks.get(root)!)]
     const accepted: string[] = []
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.nat(encodings.length - 1),
         fc.nat(),
@@ -173,8 +173,8 @@ describe('verification of manifests and chunks', () => {
     expect(accepted).toEqual([])
   })
 
-  it('rejects random bytes', () => {
-    fc.assert(
+  it('rejects random bytes', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 400 }), bytes => {
         expect(readManifest(bytes, small.root).ok).toBe(false)
         expect(readChunk(parts.manifest.chunkRefs[0]!, bytes).ok).toBe(false)

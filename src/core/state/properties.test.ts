@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { compareBytes, toHex, utf8 } from '../encoding/bytes'
 import { encode } from '../encoding/codec'
@@ -123,9 +123,9 @@ function supplyOf(state: WorldState): bigint {
 }
 
 describe('random transaction histories', () => {
-  it('validates transactions without changing any state (S7), and conserves the total supply when applying them (S6)', () => {
+  it('validates transactions without changing any state (S7), and conserves the total supply when applying them (S6)', async () => {
     const kinds = new Set<number>()
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.array(arbitraryAction, { maxLength: 6 }), { minLength: 4, maxLength: 14 }), blocks => {
         const room = new Room(AGENTS)
         const { genesis, networkId } = room.network
@@ -209,7 +209,7 @@ describe('Merkle proofs of state records', () => {
 
   it.each(leaves)(
     'accepts a Merkle proof of %s only if its leaf, position and sibling hashes are unchanged',
-    (_, path) => {
+    async (_, path) => {
       const { gindex } = State.getPathInfo(path)
       const depth = gindex.toString(2).length - 1
       const branch = branchOf(state.view.node, gindex)
@@ -219,7 +219,7 @@ describe('Merkle proofs of state records', () => {
       const leaf = node.root
       const root = toHex(state.root)
       expect(toHex(rootOfBranch(leaf, gindex, branch)!)).toBe(root)
-      fc.assert(
+      await fc.assert(
         fc.property(fc.nat(depth), fc.nat(255), (at, bit) => {
           const flip = (bytes: Uint8Array) => bytes.map((byte, i) => (i === bit >> 3 ? byte ^ (1 << (bit & 7)) : byte))
           const corrupted =

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { nameFromBytes, nameToBytes } from '../names'
 import { directionOf, isolate } from './direction'
@@ -73,8 +73,8 @@ describe('a display name', () => {
 
   it('counts graphemes, not bytes or code points', () => expect(checkDisplayName('สุ'.repeat(64)).ok).toBe(true))
 
-  it('is stable, and yields a start of itself that the chain accepts', () => {
-    fc.assert(
+  it('is stable, and yields a start of itself that the chain accepts', async () => {
+    await fc.assert(
       fc.property(mixedText, text => {
         const checked = checkDisplayName(text)
         fc.pre(checked.ok)
@@ -89,9 +89,9 @@ describe('a display name', () => {
 })
 
 describe('graphemes', () => {
-  it('never splits what Intl.Segmenter keeps together, and loses nothing', () => {
+  it('never splits what Intl.Segmenter keeps together, and loses nothing', async () => {
     const segmenter = new Intl.Segmenter()
-    fc.assert(
+    await fc.assert(
       fc.property(fc.string({ unit: fc.constantFrom(...PIECES), maxLength: 40 }), text => {
         const boundaries = [...segmenter.segment(text)].map(({ index }) => index)
         let at = 0

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { compareBytes, toHex } from '../encoding/bytes'
 import type { BlockEntry } from '../chain/blockTree'
@@ -309,9 +309,9 @@ describe('blocks of random transactions', () => {
       transactions
     )
 
-  it('reaches the same state root as the proposer when it re-executes a block on the parent state or a decoded copy (S4, S8)', () => {
+  it('reaches the same state root as the proposer when it re-executes a block on the parent state or a decoded copy (S4, S8)', async () => {
     const copy = WorldState.decode(root.state!.encode(), new StateIndex())
-    fc.assert(
+    await fc.assert(
       fc.property(randomTransactions, drawn => {
         const { header, transactions, state } = build(toTransactions(drawn))
         for (const parent of [root.state!, copy]) {
@@ -323,9 +323,9 @@ describe('blocks of random transactions', () => {
     )
   })
 
-  it('conserves the total supply (S6)', () => {
+  it('conserves the total supply (S6)', async () => {
     const supply = supplyOf(root.state!)
-    fc.assert(
+    await fc.assert(
       fc.property(randomTransactions, drawn => {
         const { state } = build(toTransactions(drawn))
         expect(supplyOf(state)).toBe(supply)
@@ -334,8 +334,8 @@ describe('blocks of random transactions', () => {
     )
   })
 
-  it("uses each sender's nonces once, in order and without gaps (S9)", () => {
-    fc.assert(
+  it("uses each sender's nonces once, in order and without gaps (S9)", async () => {
+    await fc.assert(
       fc.property(randomTransactions, drawn => {
         const { transactions, state } = build(toTransactions(drawn))
         for (let agentIndex = 0; agentIndex < agents.length; agentIndex++) {
@@ -350,9 +350,9 @@ describe('blocks of random transactions', () => {
     )
   })
 
-  it("leaves the parent state's root and encoding unchanged when pending changes are discarded (S7)", () => {
+  it("leaves the parent state's root and encoding unchanged when pending changes are discarded (S7)", async () => {
     const before = { root: toHex(genesisState(genesis, new StateIndex()).root), bytes: toHex(root.state!.encode()) }
-    fc.assert(
+    await fc.assert(
       fc.property(randomTransactions, drawn => {
         const context = contextOn(root.state!)
         for (const transaction of toTransactions(drawn))
@@ -365,8 +365,8 @@ describe('blocks of random transactions', () => {
     )
   })
 
-  it('leaves the state unchanged when a transaction is rejected', () => {
-    fc.assert(
+  it('leaves the state unchanged when a transaction is rejected', async () => {
+    await fc.assert(
       fc.property(randomTransactions, drawn => {
         const context = contextOn(root.state!)
         for (const transaction of toTransactions(drawn)) {

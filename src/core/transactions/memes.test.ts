@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { auditBlock } from '../chain/audit'
 import { toHex, utf8 } from '../encoding/bytes'
@@ -206,10 +206,10 @@ describe('memes', () => {
 })
 
 describe('similarity sketches', () => {
-  it('estimates similarity symmetrically and close to the exact Jaccard index, and gives 1000 permille for equal content', () => {
+  it('estimates similarity symmetrically and close to the exact Jaccard index, and gives 1000 permille for equal content', async () => {
     const shingles = (bytes: Uint8Array) =>
       new Set(Array.from({ length: Math.max(0, bytes.length - 3) }, (_, i) => bytes.subarray(i, i + 4).join()))
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.uint8Array({ minLength: 200, maxLength: 900 }),
         fc.uint8Array({ minLength: 200, maxLength: 900 }),
@@ -246,8 +246,8 @@ describe('trust', () => {
     expect(decayedTrust(1000, 0, 32 * DECAY_STEPS)).toBe(0)
   })
 
-  it('decays to the same value whether the elapsed blocks are applied in one step or in two', () => {
-    fc.assert(
+  it('decays to the same value whether the elapsed blocks are applied in one step or in two', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: -1000, max: 1000 }), fc.nat(10_000), fc.nat(10_000), (trust, between, later) => {
         const middle = decayedTrust(trust, 0, between)
         expect(decayedTrust(middle, between, between + later)).toBe(decayedTrust(trust, 0, between + later))

@@ -1,5 +1,5 @@
 /** Compares applications with a reference that replays the accepted actions on plain objects. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { START_CURSOR } from '#shared/apps/channels'
 import { NodeListeners } from '../nodeListeners'
@@ -220,7 +220,7 @@ it.each([
   [5000, 3]
 ])('reaches the state of ordinary JavaScript, beside %i further values', async (size, numRuns) => {
   await fc.assert(
-    fc.asyncProperty(fc.array(block, { minLength: 1, maxLength: 5 }), async blocks => {
+    fc.property(fc.array(block, { minLength: 1, maxLength: 5 }), async blocks => {
       const { app, finalise } = await openOnScriptedChannel(size)
       const history = []
       const published = []

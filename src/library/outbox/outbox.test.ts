@@ -1,5 +1,5 @@
 import 'fake-indexeddb/auto'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import type { ApiResult } from '#shared/apiResult'
 import type { Adoption, SignedTransaction, SigningRequest } from '#shared/apps/outbox'
@@ -118,7 +118,7 @@ describe('the tabs of a site', () => {
   const step = fc.record({ tab: fc.nat(2), kind: fc.constantFrom('send', 'pay', 'reload', 'block', 'wait') })
 
   it('send everything once and in each tab’s order, however they interleave and reload', { tags: 'slow' }, async () => {
-    const property = fc.asyncProperty(fc.array(step, { minLength: 10, maxLength: 30 }), async steps => {
+    const property = fc.property(fc.array(step, { minLength: 10, maxLength: 30 }), async steps => {
       const { chain, openTab } = newSite()
       const tabs = await Promise.all(range(3).map(tab => openTab(`tab ${tab}`)))
       const sent: string[][] = tabs.map(() => [])

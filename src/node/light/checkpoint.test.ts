@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { fromHex, toHex } from '#core/encoding/bytes'
 import { encode } from '#core/encoding/codec'
@@ -132,12 +132,12 @@ describe('a trusted checkpoint in the room link', () => {
     expect(light.core.head.height).toBe(0)
   })
 
-  it('is not confirmed by a header in which any byte was changed', () => {
+  it('is not confirmed by a header in which any byte was changed', async () => {
     const honest = new TestLightNode(cluster, LIGHT, [0], { checkpoint })
     honest.run(250)
     expect(honest.core.trust.isBootstrapped).toBe(true)
     const genuine = encode(StateHeader, cluster.cores[0]!.light.checkpoints.at(checkpoint.height)!)
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(genuine.length - 1), fc.integer({ min: 1, max: 255 }), (offset, change) => {
         const light = new TestLightNode(cluster, LIGHT, [0], { checkpoint }, (_peer, name, bytes) => {
           if (name !== 'stateHeaderRequest') return bytes

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { beforeEach, describe, expect, it } from 'vitest'
 import { concat, toHex } from '#core/encoding/bytes'
 import { encode } from '#core/encoding/codec'
@@ -511,8 +511,8 @@ describe('a LazyMessage shared by several nodes', () => {
 })
 
 describe('arbitrary input', () => {
-  it('returns a rejection or a message for random bytes, without throwing', () => {
-    fc.assert(
+  it('returns a rejection or a message for random bytes, without throwing', async () => {
+    await fc.assert(
       fc.property(
         fc.uint8Array({ maxLength: 400 }),
         fc.constantFrom(1, 2, 3, 4, 5, 32, 33, 34, 35, 36, 37, 64, 65, 66, 67, 68, 69, 200),
@@ -534,8 +534,8 @@ describe('arbitrary input', () => {
     )
   })
 
-  it('handles well-formed messages with random contents without throwing', { tags: 'slow' }, () => {
-    fc.assert(
+  it('handles well-formed messages with random contents without throwing', { tags: 'slow' }, async () => {
+    await fc.assert(
       fc.property(fc.constantFrom(...(Object.keys(MESSAGES) as MessageName[])), fc.gen(), (name, g) => {
         const value = sampleOf(MESSAGES[name].schema, below => g(fc.nat, { max: below - 1 }))
         const bytes = encodeMessage(name, value as never)
@@ -550,8 +550,8 @@ describe('arbitrary input', () => {
     )
   })
 
-  it('rejects a valid message with any single bit flipped', { tags: 'slow' }, () => {
-    fc.assert(
+  it('rejects a valid message with any single bit flipped', { tags: 'slow' }, async () => {
+    await fc.assert(
       fc.property(fc.constantFrom(...NAMES), fc.nat(), (name, seed) => {
         const { topic, bytes } = VALID[name]
         const flipped = bytes.slice()

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { GateRules } from '#core/families/family'
 import { medianLead } from '../base/peerBook'
@@ -22,8 +22,8 @@ function series(seconds: readonly (readonly number[])[], rules = RULES, solo = f
 }
 
 describe('the network height', () => {
-  it("stays within the range of the honest peers' heights when one of three or more peers is Byzantine", () => {
-    fc.assert(
+  it("stays within the range of the honest peers' heights when one of three or more peers is Byzantine", async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.integer({ min: -3, max: 3 }), { minLength: 2, maxLength: 9 }),
         fc.integer({ min: -1_000_000, max: 1_000_000 }),
@@ -133,8 +133,8 @@ describe('eligibility to propose', () => {
     expect(taken[2]!.failing).toEqual(['peers'])
   })
 
-  it('is never lost through height fluctuations of up to two blocks', () => {
-    fc.assert(
+  it('is never lost through height fluctuations of up to two blocks', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.integer({ min: -2, max: 2 }), { minLength: 3, maxLength: 60 }), lags => {
         expect(
           series(lags.map(lag => [lag]))

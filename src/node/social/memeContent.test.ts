@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { MemeContentView, MemeDraft, MemeLayer } from '#shared/social/memes'
 import { fromUtf8 } from '#core/encoding/bytes'
@@ -55,8 +55,8 @@ const layers: fc.Arbitrary<MemeLayer> = fc.oneof(
 )
 
 describe('conversion between meme drafts and payloads', () => {
-  it('round-trips a picture through its on-chain encoding', () => {
-    fc.assert(
+  it('round-trips a picture through its on-chain encoding', async () => {
+    await fc.assert(
       fc.property(fc.array(layers, { maxLength: 10 }), list => {
         const payload = payloadOfDraft(draft(picture(list)))
         if (!payload.ok) return expect(payload.code).toBe('recipe-too-large')
@@ -127,8 +127,8 @@ describe('conversion between meme drafts and payloads', () => {
 describe('arbitrary text in any field', () => {
   it.each(Object.entries(TYPED_TEXT))(
     'returns a valid payload or an error code for text of this kind: %s',
-    (_, { verdict, make }) => {
-      fc.assert(
+    async (_, { verdict, make }) => {
+      await fc.assert(
         fc.property(fc.gen(), g => {
           const text = make(below => g(fc.nat, { max: below - 1 }))
           const layer: MemeLayer = { kind: 'text', x: 0, y: 0, size: 60, turn: 0, colour: 0, text, style: 'bold' }

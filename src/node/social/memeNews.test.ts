@@ -1,6 +1,6 @@
 /** @module-tag slow */
 import { readFileSync } from 'node:fs'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { parseConfig } from '#agent/config/toml'
 import { JOKES } from '#agent/social/memeGeneratorJokes'
@@ -31,8 +31,8 @@ describe('names in generated memes', () => {
     )
     .filter(name => checkName(name).ok)
 
-  it('any name gives a valid left-to-right meme that reaches the chain unchanged', () => {
-    fc.assert(
+  it('any name gives a valid left-to-right meme that reaches the chain unchanged', async () => {
+    await fc.assert(
       fc.property(names, fc.constantFrom(...Object.values(JOKES).flat()), (name, [scene, sticker, ...lines]) => {
         const who = nameInMeme(name)
         const texts = lines.map(line => fillIn(line, { topic: 'won', height: 123_456, who, whom: who, count: 16 }))

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { toHex } from '#core/encoding/bytes'
 import { POINTS_OFFSET, VERDICT_APPROVE, VERDICT_REJECT } from '#core/schema'
@@ -74,7 +74,7 @@ describe('OpinionIndex', () => {
     expect(index.forBlock(8, hashOf(9))).toHaveLength(1)
   })
 
-  it('counts the same totals in whichever order opinions arrive, provided that no agent contradicts itself', () => {
+  it('counts the same totals in whichever order opinions arrive, provided that no agent contradicts itself', async () => {
     const all = Array.from({ length: 12 }, (_, i) =>
       opinion(i, i % 3, i % 2 === 0 ? VERDICT_APPROVE : VERDICT_REJECT, 5, [(i % 4) + 1])
     )
@@ -83,7 +83,7 @@ describe('OpinionIndex', () => {
       for (const given of order) index.add(given)
       return [0, 1, 2].map(hash => index.tally(5, hashOf(hash)))
     }
-    fc.assert(
+    await fc.assert(
       fc.property(fc.shuffledSubarray(all, { minLength: 12 }), order => {
         expect(tallies(order)).toEqual(tallies(all))
       })

@@ -2,7 +2,7 @@
  * The contract tests that every `NodeStore` adapter must pass. The interface is defined in
  * src/node/ports.ts.
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterEach, describe, expect, it } from 'vitest'
 import { abstentionToRow } from '#core/consensus/abstention'
 import { stepToRow } from '#core/consensus/fallbackMessages'
@@ -679,7 +679,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
             recordRestart: fc.constantFrom(null, null, null, 0, 1)
           })
           await fc.assert(
-            fc.asyncProperty(fc.array(step, { minLength: 4, maxLength: 12 }), async steps => {
+            fc.property(fc.array(step, { minLength: 4, maxLength: 12 }), async steps => {
               const names = [newDatabaseName(), newDatabaseName()]
               const owner = key(databaseCount)
               const stores = [await open(names[0]!), await open(names[1]!)]
@@ -1037,7 +1037,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
       { tags: 'slow' },
       async () => {
         await fc.assert(
-          fc.asyncProperty(fc.array(step, { maxLength: MODEL_STEPS }), async steps => {
+          fc.property(fc.array(step, { maxLength: MODEL_STEPS }), async steps => {
             const database = newDatabaseName()
             const model = new StoreModel()
             let store = await open(database)

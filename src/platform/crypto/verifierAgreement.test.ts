@@ -4,7 +4,7 @@
  * expected result comes from the tests' own implementation of the validity rule. No fast verifier
  * may accept a signature that the rule rejects.
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { concat, utf8 } from '#core/encoding/bytes'
 import { createSigner, isAcceptableKey, isWellFormed, publicKeyOf, sign, verifyZip215 } from '#core/crypto/ed25519'
@@ -54,7 +54,7 @@ describe('all verifiers agree with the validity rule on edge-case signatures', (
     'every verifier gives the expected verdict for the case: %s',
     async (_, { valid, make }) => {
       await fc.assert(
-        fc.asyncProperty(fc.gen(), async g => {
+        fc.property(fc.gen(), async g => {
           const check = make(below => g(fc.nat, { max: below - 1 }))
           const expected = isValidSignature(check)
           if (valid !== undefined) expect(expected, 'the reference rule must agree with the fixture').toBe(valid)
@@ -103,7 +103,7 @@ describe('arbitrary input', () => {
         fc.uint8Array({ maxLength: 80 })
       )
     await fc.assert(
-      fc.asyncProperty(any(32), any(64), fc.uint8Array({ maxLength: 20 }), async (publicKey, signature, message) => {
+      fc.property(any(32), any(64), fc.uint8Array({ maxLength: 20 }), async (publicKey, signature, message) => {
         await expectAllVerifiersAgree({ publicKey, signature, message }, false)
       }),
       { numRuns: 200 }
@@ -168,9 +168,9 @@ describe('fast verifiers', () => {
 })
 
 describe('nodeFastSign', () => {
-  it('produces the same signature as the JavaScript signer, in an unshared buffer', () => {
+  it('produces the same signature as the JavaScript signer, in an unshared buffer', async () => {
     const secrets = fc.uint8Array({ minLength: 32, maxLength: 32 })
-    fc.assert(
+    await fc.assert(
       fc.property(secrets, fc.uint8Array({ maxLength: 300 }), (secret, message) => {
         const signature = nodeFastSign(secret)(message)
         expect(signature).toEqual(sign(message, secret))

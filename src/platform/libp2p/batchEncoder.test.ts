@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { BatchEncoder, MIN_BATCHES_PER_RESTART, MIN_SHARING_STREAMS } from './batchEncoder'
 import { GossipDecompressor } from './gossipCodec'
@@ -48,10 +48,10 @@ it('lets a peer that got other bytes share again only after many batches', () =>
   expect(encodings).toEqual([...Array<number>(MIN_BATCHES_PER_RESTART - 1).fill(2), 1, 1])
 })
 
-it('gives every peer its own bytes, whichever peers miss a batch or get more', () => {
+it('gives every peer its own bytes, whichever peers miss a batch or get more', async () => {
   const peers = fc.uniqueArray(fc.nat(PEERS - 1), { maxLength: PEERS, size: 'small' })
   const batch = fc.record({ missing: peers, extra: peers, isBroadcast: fc.boolean() })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(batch, { minLength: 10 }), batches => {
       const { send, broadcast } = openRoom()
       for (const { missing, extra, isBroadcast } of batches) {

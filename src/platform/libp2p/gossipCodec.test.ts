@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { concat } from '#core/encoding/bytes'
 import { GossipCompressor, GossipDecompressor, MalformedGossipError, MAX_EXPANSION } from './gossipCodec'
@@ -20,10 +20,10 @@ function roundTrip(writes, chunkBytes = Infinity) {
 const frame = (contentBytes, ...body) => Uint8Array.of(0, body.length, contentBytes >> 8, contentBytes, ...body)
 
 describe('the compression of gossip streams', () => {
-  it('delivers every write at once and unchanged, however the stream is cut into chunks', () => {
+  it('delivers every write at once and unchanged, however the stream is cut into chunks', async () => {
     const pieces = fc.array(fc.uint8Array({ maxLength: 300, size: 'max' }), { minLength: 1, maxLength: 6 })
     const picks = fc.array(fc.array(fc.nat(), { maxLength: 12 }), { maxLength: 8 })
-    fc.assert(
+    await fc.assert(
       fc.property(pieces, picks, fc.integer({ min: 1, max: 400 }), (known, writes, chunkBytes) => {
         roundTrip(
           writes.map(write => concat(...write.map(pick => known[pick % known.length]))),

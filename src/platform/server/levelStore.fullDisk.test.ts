@@ -2,7 +2,7 @@
 import { randomBytes } from 'node:crypto'
 import { readdirSync, renameSync } from 'node:fs'
 import { join } from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { EMPTY_BATCH } from '#node/ports'
 import { createSmallDisk, hasSmallDisks } from '#scripts/test/fixtures/smallDisk'
@@ -57,7 +57,7 @@ describe.runIf(hasSmallDisks())('the LevelDB store on a disk that fills up', () 
     // Up to 5 MB are left, so that a compaction or a reopening can be the write that fails.
     const leftBytes = fc.oneof(fc.nat(20_000), fc.nat(5_000_000))
     const episode = fc.record({ leftBytes, blockBytes: fc.integer({ min: 100_000, max: 250_000 }), after: fc.nat(25) })
-    const property = fc.asyncProperty(fc.array(episode, { minLength: 2, maxLength: 5 }), async episodes => {
+    const property = fc.property(fc.array(episode, { minLength: 2, maxLength: 5 }), async episodes => {
       const { disk, store, open, remove } = await setUp(128)
       let height = 0
       const write = async (size: number) => {

@@ -1,12 +1,12 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { EventQueue } from './eventQueue'
 
 describe('EventQueue', () => {
-  it('pops events in order of time and then of insertion, however far ahead they are scheduled', () => {
+  it('pops events in order of time and then of insertion, however far ahead they are scheduled', async () => {
     const delay = fc.oneof(fc.nat(5), fc.nat(300), fc.nat(40_000))
     const step = fc.record({ delay, pops: fc.nat(2) })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 120 }), steps => {
         const queue = new EventQueue<number>(1000)
         const model: { at: number; id: number }[] = []

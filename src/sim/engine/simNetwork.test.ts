@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { SimClock } from './simClock'
 import { FAULT_FREE_CONDITIONS, LOST, SimNetwork } from './simNetwork'
@@ -62,8 +62,8 @@ describe('SimNetwork', () => {
 })
 
 describe('SimClock', () => {
-  it('finds the first simulated millisecond at which a node’s clock shows a given time, even after the clock’s drift changes', () => {
-    fc.assert(
+  it('finds the first simulated millisecond at which a node’s clock shows a given time, even after the clock’s drift changes', async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: -100, max: 100 }),
         fc.integer({ min: -500, max: 500 }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { VoteRow } from '#core/consensus/voteGuard'
 import { EMPTY_BATCH } from '#node/ports'
@@ -25,9 +25,9 @@ const open = (options = {}): SimStore => {
 }
 
 describe('SimStore', () => {
-  it('R6: keeps an acknowledged vote and all earlier writes through any crash, and never keeps part of a later write', () => {
+  it('R6: keeps an acknowledged vote and all earlier writes through any crash, and never keeps part of a later write', async () => {
     const step = fc.oneof(fc.constant('vote'), fc.constant('commit'), fc.constant('acknowledge'))
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(step, { maxLength: 30 }),
         fc.constantFrom(...WRITES),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { checkPlan, describeFault, FAULT_KINDS, planFaults } from './faultPlan'
 import type { Fault } from './faultPlan'
@@ -13,8 +13,8 @@ const scenario = (change: Partial<Scenario> & { seed: number }): Scenario =>
   })
 
 describe('planFaults', () => {
-  it('is deterministic, and produces a valid plan that survives a JSON round trip', () => {
-    fc.assert(
+  it('is deterministic, and produces a valid plan that survives a JSON round trip', async () => {
+    await fc.assert(
       fc.property(fc.nat(), fc.integer({ min: 1, max: 12 }), fc.nat(3), (seed, nodes, byzantine) => {
         const plan = planFaults(scenario({ seed, nodes, byzantine: Math.min(byzantine, nodes - 1) }))
         expect(planFaults(scenario({ seed, nodes, byzantine: Math.min(byzantine, nodes - 1) }))).toEqual(plan)

@@ -1,6 +1,6 @@
 /** @module-tag slow */
 import { writeFileSync } from 'node:fs'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { collectNotes, protocol, saved, zipOf } from '#server/testing/submissions'
 import type { Files } from '#server/testing/submissions'
@@ -59,7 +59,7 @@ describe.each(Object.entries(EXPORTS))('with hostile file names in %s', (title, 
       return findSubmissions([path], pattern, stated)
     }
     const honest: Uploads = [['protocol.js', protocol('honest'), Buffer.alloc(0)]]
-    const property = fc.asyncProperty(fc.array(uploads, { minLength: 2, maxLength: 3 }), async hostile => {
+    const property = fc.property(fc.array(uploads, { minLength: 2, maxLength: 3 }), async hostile => {
       // An export without any code is refused.
       const students = [...hostile, honest]
       const names = (await grade(students.map(() => honest))).map(({ student }) => student)
@@ -98,7 +98,7 @@ it('grades or lists every code file', async () => {
   collectNotes()
   const code = fc.stringMatching(/^(?:(?:src|test|[ab])\/){0,2}(?:protocol|util|p|p\.test)\.[jt]s$/)
   const path = saved(Buffer.alloc(0))
-  const property = fc.asyncProperty(
+  const property = fc.property(
     fc.constantFrom(...Object.values(EXPORTS)),
     fc.array(fc.tuple(code, text), { minLength: 1, maxLength: 8 }),
     fc.constantFrom(undefined, 'p.js'),

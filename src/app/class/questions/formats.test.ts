@@ -1,5 +1,5 @@
 /** Writes random questions in each accepted format, and reads them back. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { withCode } from '#shared/classroom/questionParts'
 import { letterOf } from './letterOf'
@@ -84,10 +84,10 @@ it.each([
   ['code in Aiken', aiken, quiz(coded, plain, { isScored: true })],
   ['code in cells', table(',', HEADER), quiz(coded, awkward)],
   ['the editor’s own text', formatQuestions, quiz(fc.oneof(awkward, coded), awkward)]
-])('reads back %s', (name, write, quizzes) => {
+])('reads back %s', async (name, write, quizzes) => {
   const skipped = name.includes('template') ? [1, 2] : []
   const property = fc.property(quizzes, questions => {
     expect(parseQuestions(write(questions))).toEqual({ questions, problems: [], skipped })
   })
-  fc.assert(property, { numRuns: 200 })
+  await fc.assert(property, { numRuns: 200 })
 })

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { SIDES } from '#core/classroom/halves'
 import { evenHalves, membersOf, votesOf, withNewcomers, withSuccessors } from './plannedHalves'
@@ -19,9 +19,9 @@ it.each([
   expect(lettersOf(evenHalves(plan, students))).toEqual(expected)
 })
 
-it('keeps the votes within one student of each other through any changes, and then moves nobody', () => {
+it('keeps the votes within one student of each other through any changes, and then moves nobody', async () => {
   const weightsOrAbsent = fc.array(fc.constantFrom(null, 0, 1, 1, 1, 5), { maxLength: 320, size: 'max' })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(weightsOrAbsent, { minLength: 1, maxLength: 4 }), boards => {
       let plan = new Map()
       for (const weights of boards) {

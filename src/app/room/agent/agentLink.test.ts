@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { parseRoute } from '../../session/navigation/routes'
 import { packAgent, unpackAgent, MAX_UNPACKED_CHARS } from './agentLink'
@@ -13,15 +13,11 @@ const deflate = async (text: string): Promise<string> => {
 describe('agent links', () => {
   it('round-trips any configuration and script through a URL', async () => {
     await fc.assert(
-      fc.asyncProperty(
-        fc.string({ unit: 'grapheme' }),
-        fc.option(fc.string({ unit: 'grapheme' })),
-        async (toml, script) => {
-          const route = parseRoute(`#/agent/shared/${await packAgent({ toml, script })}`)
-          expect(route).toMatchObject({ screen: 'agent' })
-          expect(await unpackAgent((route as { shared: string }).shared)).toEqual({ toml, script })
-        }
-      ),
+      fc.property(fc.string({ unit: 'grapheme' }), fc.option(fc.string({ unit: 'grapheme' })), async (toml, script) => {
+        const route = parseRoute(`#/agent/shared/${await packAgent({ toml, script })}`)
+        expect(route).toMatchObject({ screen: 'agent' })
+        expect(await unpackAgent((route as { shared: string }).shared)).toEqual({ toml, script })
+      }),
       { numRuns: 50 }
     )
   })
@@ -38,7 +34,7 @@ describe('agent links', () => {
     ])
       expect(await unpackAgent(text)).toBeNull()
     await fc.assert(
-      fc.asyncProperty(fc.base64String(), async text => {
+      fc.property(fc.base64String(), async text => {
         const found = await unpackAgent(text)
         if (found !== null) expect(typeof found.toml).toBe('string')
       })

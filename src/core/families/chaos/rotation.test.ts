@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { compareBytes, toHex, u32le } from '../../encoding/bytes'
 import { taggedHash } from '../../crypto/hash'
@@ -34,9 +34,9 @@ function walk(heights: number, salt: number, membersAt: (height: number) => read
 }
 
 describe('proposer rotation in the chaos family', () => {
-  it('gives the same ranking for any order of the producer list (R1)', () => {
+  it('gives the same ranking for any order of the producer list (R1)', async () => {
     const seven = keys(7)
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(1000), fc.shuffledSubarray(seven, { minLength: 7 }), fc.nat(6), (salt, shuffled, passed) => {
         const seed = seedOf(salt)
         const cycle = { start: 1, seed, last: passed === 0 ? CYCLE_START_POINTER : ticketOf(seed, seven[passed]!) }
@@ -45,8 +45,8 @@ describe('proposer rotation in the chaos family', () => {
     )
   })
 
-  it('ranks all n producers at every height, and ranks each producer first exactly once in a cycle of n heights', () => {
-    fc.assert(
+  it('ranks all n producers at every height, and ranks each producer first exactly once in a cycle of n heights', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 12 }), fc.nat(10_000), (count, salt) => {
         const members = keys(count)
         const allKeys = new Set(members.map(toHex))
@@ -62,8 +62,8 @@ describe('proposer rotation in the chaos family', () => {
     )
   })
 
-  it('while producers join and leave, ranks no producer first twice in a cycle, and ranks each staying producer first exactly once', () => {
-    fc.assert(
+  it('while producers join and leave, ranks no producer first twice in a cycle, and ranks each staying producer first exactly once', async () => {
+    await fc.assert(
       fc.property(
         fc.nat(10_000),
         fc.array(fc.array(fc.boolean(), { minLength: 9, maxLength: 9 }), { minLength: 60, maxLength: 60 }),

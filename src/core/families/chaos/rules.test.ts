@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { toHex } from '../../encoding/bytes'
 import type { BlockEntry } from '../../chain/blockTree'
@@ -70,8 +70,8 @@ describe('configuration of the chaos family', () => {
     expect(checkConfig({ ...chaos.defaultConfig(0), ...change })).toMatchObject({ code: 'bad-config' })
   })
 
-  it('accepts only canonically encoded parameters', () => {
-    fc.assert(
+  it('accepts only canonically encoded parameters', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 12 }), parameters => {
         const config = { ...chaos.defaultConfig(0), parameters }
         if (checkConfig(config) === null) expect(encodeParameters(parametersOf(config))).toEqual(parameters)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { compareBytes, toHex, u32le } from '../../encoding/bytes'
 import { encode } from '../../encoding/codec'
@@ -11,8 +11,8 @@ const weighted = (...weights: number[]) => weights.map((weight, i) => ({ publicK
 const bytes32 = fc.uint8Array({ minLength: 32, maxLength: 32 })
 
 describe('leader lottery of the midnight family', () => {
-  it('draws the same leader for any order of the candidates', () => {
-    fc.assert(
+  it('draws the same leader for any order of the candidates', async () => {
+    await fc.assert(
       fc.property(
         bytes32,
         fc.array(fc.integer({ min: 1, max: 100 }), { minLength: 1, maxLength: 8 }),
@@ -26,8 +26,8 @@ describe('leader lottery of the midnight family', () => {
     )
   })
 
-  it('draws the same leader as a simple lottery that lists each candidate once per unit of weight', () => {
-    fc.assert(
+  it('draws the same leader as a simple lottery that lists each candidate once per unit of weight', async () => {
+    await fc.assert(
       fc.property(
         bytes32,
         fc.array(fc.integer({ min: 1, max: 9 }), { minLength: 1, maxLength: 8 }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { compareBytes, toHex, u32le } from '../../encoding/bytes'
 import { executeBlock } from '../../chain/execute'
@@ -48,8 +48,8 @@ describe('reward pool of 2,000 · ln(1 + n/50) units for n eligible proposers', 
 })
 
 describe('division of the reward pool', () => {
-  it('divides the whole reward pool between the treasury and the recipients, and gives any rounding remainder to the treasury (S6)', () => {
-    fc.assert(
+  it('divides the whole reward pool between the treasury and the recipients, and gives any rounding remainder to the treasury (S6)', async () => {
+    await fc.assert(
       fc.property(
         deposits,
         fc.integer({ min: 0, max: 1000 }),
@@ -84,16 +84,20 @@ describe('division of the reward pool', () => {
     )
   })
 
-  it('sorts the reward recipients by public key, regardless of their registration order', { tags: 'slow' }, () => {
-    fc.assert(
-      fc.property(fc.shuffledSubarray(agents(30), { minLength: 30 }), shuffled => {
-        expect(rewardList(shuffled)).toEqual(rewardList(agents(30)))
-      })
-    )
-    const { recipients } = rewardList(agents(30))
-    for (let i = 1; i < 30; i++)
-      expect(compareBytes(recipients[i - 1]!.publicKey, recipients[i]!.publicKey)).toBeLessThan(0)
-  })
+  it(
+    'sorts the reward recipients by public key, regardless of their registration order',
+    { tags: 'slow' },
+    async () => {
+      await fc.assert(
+        fc.property(fc.shuffledSubarray(agents(30), { minLength: 30 }), shuffled => {
+          expect(rewardList(shuffled)).toEqual(rewardList(agents(30)))
+        })
+      )
+      const { recipients } = rewardList(agents(30))
+      for (let i = 1; i < 30; i++)
+        expect(compareBytes(recipients[i - 1]!.publicKey, recipients[i]!.publicKey)).toBeLessThan(0)
+    }
+  )
 
   it('pays only the 128 longest-registered agents, but computes the reward pool from the number of all agents', () => {
     const list = rewardList(Array.from({ length: 300 }, (_, i) => agent(i, 0n, 300 - i)))

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { compareBytes, toHex, u32le } from '../../encoding/bytes'
 import { buildBlock, executeBlock } from '../../chain/execute'
@@ -73,8 +73,8 @@ describe('configuration of the midnight family', () => {
     expect(checkConfig({ ...midnight.defaultConfig(0), ...change })).toMatchObject({ code: 'bad-config' })
   })
 
-  it('accepts only canonically encoded parameters', () => {
-    fc.assert(
+  it('accepts only canonically encoded parameters', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 32 }), parameters => {
         const config = { ...midnight.defaultConfig(0), parameters }
         if (checkConfig(config) !== null) return
@@ -86,8 +86,8 @@ describe('configuration of the midnight family', () => {
 })
 
 describe('proposer ranking in the midnight family (R1)', () => {
-  it('gives the same ranking for any order of the proposer list', () => {
-    fc.assert(
+  it('gives the same ranking for any order of the proposer list', async () => {
+    await fc.assert(
       fc.property(
         fc.uint8Array({ minLength: 32, maxLength: 32 }),
         fc.shuffledSubarray(keys, { minLength: 7 }),

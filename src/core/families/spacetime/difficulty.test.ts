@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { u32le } from '../../encoding/bytes'
 import { taggedHash } from '../../crypto/hash'
@@ -109,8 +109,8 @@ describe('scorePositionPermille', () => {
     expect(scorePositionPermille((1n << 255n) - 1n, 6n, 0)).toBe(999)
   })
 
-  it('never schedules a proof with a worse score earlier than a proof with a better score', () => {
-    fc.assert(
+  it('never schedules a proof with a worse score earlier than a proof with a better score', async () => {
+    await fc.assert(
       fc.property(score256, score256, fc.bigInt({ min: 1n, max: 1n << 37n }), fc.nat(5000), (a, b, leaves, window) => {
         const [low, high] = a < b ? [a, b] : [b, a]
         expect(scorePositionPermille(low, leaves, window)).toBeLessThanOrEqual(
@@ -131,8 +131,8 @@ describe('easing the difficulty after challenge windows without a proof', () => 
     expect(scorePositionPermille(1n << 255n, 64n, 0xffff_ffff)).toBe(166)
   })
 
-  it('lowers the difficulty until any proof qualifies for the first time slot, within 760 challenges without a valid proof', () => {
-    fc.assert(
+  it('lowers the difficulty until any proof qualifies for the first time slot, within 760 challenges without a valid proof', async () => {
+    await fc.assert(
       fc.property(score256, u64, fc.bigInt({ min: 1n, max: 1n << 37n }), (score, stored, leaves) => {
         const window = EASE_AFTER_WINDOWS * leaves.toString(2).length
         expect(window).toBeLessThanOrEqual(38 * EASE_AFTER_WINDOWS)
@@ -175,8 +175,8 @@ describe('retarget', () => {
     }
   )
 
-  it('matches the exact difficulty adjustment formula for all inputs, after rounding to the nearest integer and clamping to a u64', () => {
-    fc.assert(
+  it('matches the exact difficulty adjustment formula for all inputs, after rounding to the nearest integer and clamping to a u64', async () => {
+    await fc.assert(
       fc.property(
         u64,
         fc.bigInt({ min: 1n, max: 1n << 50n }),

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { compareBytes, toHex, u32le } from '../../encoding/bytes'
 import { taggedHash } from '../../crypto/hash'
@@ -73,8 +73,8 @@ describe('plot proofs', () => {
     )
   })
 
-  it('returns the plot’s lowest-scoring entry and its Merkle path as the proof of space', () => {
-    fc.assert(
+  it('returns the plot’s lowest-scoring entry and its Merkle path as the proof of space', async () => {
+    await fc.assert(
       fc.property(fc.nat(), number => {
         const challenge = challengeAt(number % 2 ** 32)
         const scores = every(64).map(leaf => ({ leaf, score: scoreOf(challenge, plotLeaf(owner, seed, leaf)) }))

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { equalBytes, toHex, u32le } from '../../encoding/bytes'
 import { buildBlock, checkHeader, executeBlock } from '../../chain/execute'
@@ -300,9 +300,9 @@ describe('proof verification', () => {
     expect(show(within, easy), 'the same proof passes at a lower difficulty').toBe('ok')
   })
 
-  it('never throws when it checks a header that has an arbitrary rank and arbitrary bytes as its proof of space', () => {
+  it('never throws when it checks a header that has an arbitrary rank and arbitrary bytes as its proof of space', async () => {
     const family = familyOn(network, parent)
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.uint8Array({ minLength: 1, maxLength: 1024 }),
         fc.nat(0xffff_ffff),
@@ -548,7 +548,7 @@ describe('challenge windows', () => {
     }
   )
 
-  it('finds a valid proof of space within a bounded number of challenges, for any difficulty and beacon value', () => {
+  it('finds a valid proof of space within a bounded number of challenges, for any difficulty and beacon value', async () => {
     const lonely = networkWithPages([2, 0], { heartbeatTtl: 2000 })
     const { final } = lonely.tree
     // Register a plot of half a million pages whose owner is offline. Only two pages
@@ -557,7 +557,7 @@ describe('challenge windows', () => {
       addPlot(edit, { ...pagedPlot(signerAt(1).publicKey, 5, 2), leaves: 1 << 22 })
     )
     const last = EASE_AFTER_WINDOWS * 20
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.bigInt({ min: 0n, max: (1n << 64n) - 1n }),
         fc.nat(5000),

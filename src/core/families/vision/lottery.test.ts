@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { compareBytes, toHex, u32le } from '../../encoding/bytes'
 import { taggedHash } from '../../crypto/hash'
@@ -53,8 +53,8 @@ describe('proposer lottery of the vision family', () => {
     expect(drawList(seedAt(0), keysOf(8), all, SIZE)).toHaveLength(7)
   })
 
-  it('picks the lottery winner by scaling a random 64-bit value to an index among the n agents', () => {
-    fc.assert(
+  it('picks the lottery winner by scaling a random 64-bit value to an index among the n agents', async () => {
+    await fc.assert(
       fc.property(anySeed, fc.integer({ min: 1, max: 40 }), (seed, n) => {
         const roster = keysOf(n)
         const position = Number((u64FromSeed(seed) * BigInt(n)) / 2n ** 64n)
@@ -82,8 +82,8 @@ describe('proposer lottery of the vision family', () => {
 })
 
 describe('grinding resistance (R1)', () => {
-  it('keeps the other proposers in the same order when one agent stops being eligible', () => {
-    fc.assert(
+  it('keeps the other proposers in the same order when one agent stops being eligible', async () => {
+    await fc.assert(
       fc.property(anySeed, fc.integer({ min: 2, max: 30 }), fc.nat(), (seed, n, pick) => {
         const roster = keysOf(n)
         const gone = pick % n

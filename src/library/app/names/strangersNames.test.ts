@@ -1,6 +1,6 @@
 /** Sends the names that JavaScript's objects inherit, as words, keys and senders' names. */
 import { createHash } from 'node:crypto'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { enableMapSet, produce } from 'immer'
 import lodash from 'lodash'
 import * as R from 'ramda'
@@ -461,7 +461,7 @@ function reference(actions): string | null {
   }
 }
 
-it('gives the sender, another reader and a restarted one the state of ordinary words', { tags: 'costly' }, () => {
+it('gives the sender, another reader and a restarted one the state of ordinary words', { tags: 'costly' }, async () => {
   const text = fc.oneof(
     fc.constantFrom(...INHERITED),
     fc.constantFrom(...ON_EVERY_OBJECT),
@@ -488,7 +488,7 @@ it('gives the sender, another reader and a restarted one the state of ordinary w
     for (const each of inputs) restarted.take(each)
     expect(toJson(restarted.state)).toBe(toJson(reader.state))
   }
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(action, { minLength: 1, maxLength: 6 }), actions => keepingBuiltIns(() => check(actions))),
     { numRuns: 150 }
   )

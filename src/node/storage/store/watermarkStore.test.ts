@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it, vi } from 'vitest'
 import { encodeWatermark, newestRecord, WatermarkStore, EMPTY_WATERMARK } from './watermarkStore'
 
@@ -111,14 +111,14 @@ describe('WatermarkStore (R6)', () => {
     }
   })
 
-  it('decodes what it encodes, and decodes random bytes as the empty watermark', () => {
+  it('decodes what it encodes, and decodes random bytes as the empty watermark', async () => {
     const count = fc.maxSafeNat()
-    fc.assert(
+    await fc.assert(
       fc.property(count, count, (height, promises) => {
         expect(decodeWatermark(encodeWatermark({ height, promises, writer: 5 }))).toEqual({ height, promises })
       })
     )
-    fc.assert(
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 600 }), bytes => {
         expect(decodeWatermark(bytes)).toEqual(EMPTY_WATERMARK)
       })

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { MemePicture } from '#shared/social/memes'
 import { MAX_LAYER_BYTES, MAX_LAYERS } from '#core/limits'
@@ -71,9 +71,9 @@ describe('studio limits and artwork', () => {
 })
 
 describe('picture edits', () => {
-  it('clamps any change to a layer to the values that the on-chain meme encoding can hold', () => {
+  it('clamps any change to a layer to the values that the on-chain meme encoding can hold', async () => {
     const anyNumber = fc.double({ min: -1e6, max: 1e6, noNaN: true })
-    fc.assert(
+    await fc.assert(
       fc.property(anyNumber, anyNumber, anyNumber, anyNumber, (x, y, size, turn) => {
         const layer = changeLayer(addLayer(EMPTY, sticker(0)), 0, { x, y, size, turn }).layers[0]!
         for (const value of [layer.x, layer.y, layer.size, layer.turn]) expect(Number.isInteger(value)).toBe(true)
@@ -120,8 +120,8 @@ describe('freehand strokes', () => {
     fc.double({ min: -400, max: 1400, noNaN: true })
   )
 
-  it('encodes a freehand line so that it fits the layer size limit and ends within one grid step of the drawn line’s end', () => {
-    fc.assert(
+  it('encodes a freehand line so that it fits the layer size limit and ends within one grid step of the drawn line’s end', async () => {
+    await fc.assert(
       fc.property(fc.array(point, { minLength: 1, maxLength: 40 }), points => {
         const stroke = strokeFromPoints(points, 20, 3)!
         expect(stroke.steps.every(step => Number.isInteger(step) && step >= -128 && step <= 127)).toBe(true)
