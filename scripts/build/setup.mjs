@@ -11,7 +11,7 @@ import { fileURLToPath } from 'node:url'
 const root = fileURLToPath(new URL('../..', import.meta.url))
 
 /** Matches `engines` in package.json. */
-const MIN_NODE_MAJOR = 26
+const MIN_NODE = { major: 26, minor: 1 }
 
 /**
  * @typedef {{version?: string, resolved?: string, optional?: boolean, devOptional?: boolean, peer?: boolean, link?: boolean}}
@@ -24,8 +24,9 @@ const MIN_NODE_MAJOR = 26
  * @returns {string | null} an error message, or null if the version is supported
  */
 export function nodeVersionError(version) {
-  if (Number.parseInt(version) >= MIN_NODE_MAJOR) return null
-  return `Quorumble needs Node ${MIN_NODE_MAJOR} or newer, but this is Node ${version}. Install the current version from nodejs.org and run the command again.`
+  const [major = 0, minor = 0] = version.split('.').map(Number)
+  if (major > MIN_NODE.major || (major === MIN_NODE.major && minor >= MIN_NODE.minor)) return null
+  return `Quorumble needs Node ${MIN_NODE.major}.${MIN_NODE.minor} or newer, but this is Node ${version}. Install the current version from nodejs.org and run the command again.`
 }
 
 /**

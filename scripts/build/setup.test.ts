@@ -6,12 +6,15 @@ import { isStale } from './freshness.mjs'
 import { isInstalled, nodeVersionError } from './setup.mjs'
 
 describe('nodeVersionError', () => {
-  it.each(['26.0.0', '26.15.1', '27.0.0'])('accepts Node version %s', version =>
+  it.each(['26.1.0', '26.15.1', '27.0.0'])('accepts Node version %s', version =>
     expect(nodeVersionError(version)).toBeNull()
   )
-  it.each(['4.0.0', '20.19.0', '24.1.0', '25.9.0'])('rejects Node version %s with upgrade instructions', version => {
-    expect(nodeVersionError(version)).toMatch(/Node 26 or newer.*nodejs\.org/)
-  })
+  it.each(['4.0.0', '20.19.0', '24.1.0', '25.9.0', '26.0.0'])(
+    'rejects Node version %s with upgrade instructions',
+    version => {
+      expect(nodeVersionError(version)).toMatch(/Node 26\.1 or newer.*nodejs\.org/)
+    }
+  )
 })
 
 describe('isInstalled', () => {

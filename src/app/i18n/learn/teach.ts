@@ -32,7 +32,7 @@ export const teachText = {
   command: (step: number) => `Command for step ${step}`,
   requirements: {
     checkout:
-      'You need Node.js 26 or newer, which includes npm, and a copy of Quorumble’s source code (its repository). Open a terminal in that folder. In PowerShell, write npm.cmd for npm.',
+      'You need Node.js 26.1 or newer, which includes npm, and a copy of Quorumble’s source code (its repository). Open a terminal in that folder. In PowerShell, write npm.cmd for npm.',
     installed:
       'You need Node.js and Quorumble’s npm package. Open a terminal in the folder where you installed the package. In PowerShell, write npx.cmd for npx.'
   },
