@@ -25,7 +25,7 @@ export async function bundleForNode(folder, input, { plugins, external, chunks, 
       target: 'node26',
       outDir: folder,
       emptyOutDir: true,
-      // Polyfills must run before the libraries that need them.
+      // Shims must run before the libraries that need them.
       rolldownOptions: {
         input,
         transform: { inject },

@@ -83,7 +83,7 @@ const CHECKS = {
 export const CHECK_NAMES = Object.keys(CHECKS)
 
 /**
- * Starts a tool once more if it gives no verdict. Node 20 can deadlock while it exits
+ * Starts a tool once more if it gives no verdict. Node can deadlock while it exits
  * (nodejs/node#54918), which says nothing about the code. A tool that fails is never started again.
  * @param {typeof runCommand} run
  * @param {string[]} command

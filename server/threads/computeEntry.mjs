@@ -6,5 +6,5 @@
 import { register } from 'tsx/esm/api'
 
 register()
-// No top-level await, because Node 20 can abort if a thread is terminated as such a module starts.
+// No top-level await, because Node can abort if a thread is terminated as such a module starts.
 void import(new URL('./computeService.ts', import.meta.url).href)

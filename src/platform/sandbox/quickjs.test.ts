@@ -41,9 +41,7 @@ const VIEW: ScriptView = {
   memory: null
 }
 
-/**
- * Node 20 cannot start a worker thread from a TypeScript file, but a running thread can load one.
- */
+/** Node's own TypeScript support resolves no import without an extension, so the thread registers a loader. */
 const THREAD_BOOTSTRAP = `import('tsx/esm/api').then(tsx => { tsx.register(); return import(${JSON.stringify(new URL('./testing/thread.ts', import.meta.url).href)}) })`
 
 function spawnThread(): SandboxWorker {
