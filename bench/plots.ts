@@ -7,7 +7,6 @@ import { availableParallelism, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { MessageChannel, Worker } from 'node:worker_threads'
 import { wrap } from 'comlink'
-import type { Endpoint } from 'comlink'
 import sodium from 'libsodium-wrappers-sumo'
 import { plotPages } from '#core/plots/pages'
 import { MemoryFolder } from '#node/runtime/plots/memoryFolder'
@@ -49,7 +48,7 @@ function startPlotThread(folder: string): { thread: PlotThread; end: () => void 
     workerData: { folder, port: port2 },
     transferList: [port2]
   })
-  return { thread: wrap<PlotThread>(port1 as unknown as Endpoint), end: () => (port1.close(), void worker.terminate()) }
+  return { thread: wrap<PlotThread>(port1), end: () => (port1.close(), void worker.terminate()) }
 }
 
 /** @returns the time per page with `count` threads, in ms */

@@ -42,7 +42,7 @@ function onFiles(command, files) {
 }
 
 export function componentCheckCommand() {
-  const options = ['--tsconfig', './tsconfig.app.json', '--fail-on-warnings', '--output', 'human']
+  const options = ['--tsconfig', './tsconfig.components.json', '--fail-on-warnings', '--output', 'human']
   return [...toolCommand('svelte-check'), ...options, '--tsgo', '--incremental']
 }
 

@@ -12,7 +12,7 @@ export function copyIntoSandbox(value: unknown, owner?: object): unknown {
   if (typeof value !== 'object' || value === null || value instanceof Object || ArrayBuffer.isView(value)) return value
   if (types.isPromise(value)) return Promise.resolve(value).then(copyIntoSandbox, throwCopy)
   if (Array.isArray(value)) return Array.from(value, item => copyIntoSandbox(item))
-  return types.isNativeError(value) ? copyError(value) : copyObject(value)
+  return Error.isError(value) ? copyError(value) : copyObject(value)
 }
 
 function copyError(error: Error): Error {

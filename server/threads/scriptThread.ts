@@ -11,7 +11,7 @@ function spawn(): SandboxWorker {
   return {
     post: job => worker.postMessage(job),
     onNote: handler => void worker.on('message', (note: SandboxMessage) => handler(note)),
-    onError: handler => void worker.once('error', error => handler(error.message)),
+    onError: handler => void worker.once('error', (error: Error) => handler(error.message)),
     terminate: () => void worker.terminate()
   }
 }

@@ -21,6 +21,6 @@ export function startStudentThread(room: StudentRoom, events: StudentThreadEvent
   const worker = new Worker(new URL('./studentEntry.mjs', import.meta.url), { workerData: room, execArgv: [] })
   worker.on('message', (message: FromThread) => events.onMessage(message))
   // The databases stay locked until the thread has exited.
-  worker.once('error', error => worker.once('exit', () => events.onCrash(error.message)))
+  worker.once('error', (error: Error) => worker.once('exit', () => events.onCrash(error.message)))
   return { post: message => worker.postMessage(message), end: () => worker.terminate() }
 }

@@ -11,7 +11,7 @@ export async function withWorkbench<T>(work: (client: WorkbenchClient) => Promis
     return {
       post: job => worker.postMessage(job),
       onNote: handler => void worker.on('message', handler),
-      onError: handler => void worker.on('error', error => handler(error.message)),
+      onError: handler => void worker.on('error', (error: Error) => handler(error.message)),
       terminate: () => void worker.terminate()
     }
   }

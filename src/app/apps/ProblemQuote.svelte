@@ -11,7 +11,7 @@
   <strong>{appText.frame.line(line)}</strong>
   <code>{source.trim().slice(0, MAX_QUOTED_LENGTH)}</code>
 {:else}
-  {@const at = column - 1}
+  {const at = $derived(column - 1)}
   <strong>{appText.frame.place(line, column)}</strong>
   <code>
     …{source.slice(Math.max(0, at - CONTEXT_LENGTH), at)}<mark>{source.slice(at, at + CONTEXT_LENGTH)}</mark>…

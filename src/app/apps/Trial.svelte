@@ -54,7 +54,7 @@
       {:else}{net.isSplit ? text.apart : text.connected(players.length)}{/if}
     </p>
   {:else}
-    {@const total = run.log.actions.length}
+    {const total = $derived(run.log.actions.length)}
     <div class="past flow" {@attach reveal}>
       <p role="status">{text.past(run.log.actions[rewoundTo - 1]?.message.index, total - rewoundTo)}</p>
       {@render button(text.earlier, () => (game.rewoundTo = Math.max(0, rewoundTo - 1)))}

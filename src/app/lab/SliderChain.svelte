@@ -65,8 +65,8 @@
     </span>
   {/each}
   {#each chips as { height, proposedAt, finalAt, proposer, left, size, next } (height)}
-    {@const isFinal = finalAt !== null && finalAt <= playback.at}
-    {@const shown = size + Math.min(0, left)}
+    {const isFinal = $derived(finalAt !== null && finalAt <= playback.at)}
+    {const shown = $derived(size + Math.min(0, left))}
     {#if next < Infinity}<span class="link" style:left="{left}px" style:width="{next}px"></span>{/if}
     {#if shown > 2 * CHIP_GAP_PX}
       <span class={['chip', isFinal && 'final']} style:left="{Math.max(0, left)}px" style:width="{shown}px">

@@ -56,7 +56,7 @@
   <div class="frame">
     {#if width > 0}
       {#each partitions.filter(({ at: from }) => from < until) as partition, i (i)}
-        {@const span = x(Math.min(partition.until ?? Infinity, until)) - x(partition.at)}
+        {const span = $derived(x(Math.min(partition.until ?? Infinity, until)) - x(partition.at))}
         <div class="partition" aria-hidden="true" style:left="{x(partition.at)}px" style:width="{span}px">
           {#if span >= MIN_LABELLED_PX}{labText.faultFlags.split}{/if}
         </div>

@@ -162,7 +162,7 @@
       {describeCondition(condition)}
       {#if hasAnswer}<WhyButton about={{ about: 'room' }} />{/if}
       {#if condition.kind === 'no-server-link'}
-        {@const { cause, remedy } = linkProblemText[condition.problem]}
+        {const { cause, remedy } = $derived(linkProblemText[condition.problem])}
         <span class="remedy below">{condition.isAnchorAwaited ? cause : `${remedy} ${serverLinkText.retries}`}</span>
       {/if}
     </p>
@@ -172,7 +172,7 @@
     {#if remedies.length > 0}
       <span class="actions">
         {#each remedies as remedy, i (remedy)}
-          {@const action = REMEDY_ACTIONS[remedy]}
+          {const action = $derived(REMEDY_ACTIONS[remedy])}
           {#if typeof action === 'string'}
             <a
               class="button"

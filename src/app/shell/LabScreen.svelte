@@ -85,7 +85,7 @@
       {:else if page.show === 'rule'}
         {@render lazy(import('../lab/flawedRules/FlawedRuleWorkspace.svelte'), { id: page.id, seed: page.seed })}
       {:else}
-        {@const level = page.show === 'level' ? page.level : null}
+        {const level = $derived(page.show === 'level' ? page.level : null)}
         <Workspace {query} {level} opensEditor={page.show === 'proposer-rule'} />
       {/if}
     {/key}

@@ -17,7 +17,7 @@
 
 <div class="section" class:crowded={section !== null && section.tabs.length > MAX_TABS_BESIDE_NAME}>
   {#if section}
-    {@const name = t.nav.sections[section.name]}
+    {const name = $derived(t.nav.sections[section.name])}
     <p>{name}</p>
     {#if section.tabs.length > 1}
       <TabLinks

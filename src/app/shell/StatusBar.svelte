@@ -33,16 +33,16 @@
   {:else if tab.isUnresponsive || tab.divergence === 'rules'}
     <ul><li class="place">{tab.isUnresponsive ? text.unresponsive : text.outdated}</li></ul>
   {:else if status}
-    {@const idle = status.reasonCode === 'penalised' ? 'excluded' : isReturning(status) ? 'returning' : 'votesNot'}
-    {@const part = openClass.isRemoved
+    {const idle = $derived(status.reasonCode === 'penalised' ? 'excluded' : isReturning(status) ? 'returning' : 'votesNot')}
+    {const part = $derived(openClass.isRemoved
       ? 'removed'
       : status.role === 'light'
         ? 'checks'
         : isVoting(status)
           ? 'votes'
-          : idle}
-    {@const turn = part === 'votesNot' && !INACTIVE_REASONS.has(status.reasonCode) ? describeTurn(status) : null}
-    {@const { name, scheduled } = status.room}
+          : idle)}
+    {const turn = $derived(part === 'votesNot' && !INACTIVE_REASONS.has(status.reasonCode) ? describeTurn(status) : null)}
+    {const { name, scheduled } = $derived(status.room)}
     <ul class={{ brief: !scheduled }}>
       <li class={['place', peers > 0 && isFinalising(status) && 'up']}>
         {#if place === 'testnet'}<a href="#/testnet">{text.testnet(settings.isInChaosRoom)}</a>
@@ -70,7 +70,7 @@
       {#if router.route.screen !== 'now'}<li><a href="#/">{text.backTo[place]}</a></li>{/if}
     </ul>
   {:else}
-    {@const starting = tab.isRestarting && place === 'room' ? text.restarting : text.joining[place]}
+    {const starting = $derived(tab.isRestarting && place === 'room' ? text.restarting : text.joining[place])}
     <ul><li class="place">{tab.phase === 'failed' ? text.failed : starting}</li></ul>
   {/if}
 </section>

@@ -16,7 +16,7 @@
 <figure class="card" aria-label={text.name}>
   <ul>
     {#each chains as { side, nodes, finalHeight, tentative } (side)}
-      {@const drawn = Math.min(tentative, MAX_DRAWN.tentative)}
+      {const drawn = $derived(Math.min(tentative, MAX_DRAWN.tentative))}
       <li>
         <p>
           <strong>{text.final(finalHeight)}</strong>

@@ -43,8 +43,8 @@
 
 <h1 class="visually-hidden" tabindex="-1" bind:this={heading}>{t.nav.tabs.testnet}</h1>
 {#if testnet !== null}
-  {@const net = testnet}
-  {@const stored = net.plans.filter(plan => plan !== net.plan)}
+  {const net = $derived(testnet)}
+  {const stored = $derived(net.plans.filter(plan => plan !== net.plan))}
   {#if endsFirstHour}
     <SplitGuide
       plan={net.plan}

@@ -35,11 +35,11 @@
   </thead>
   <tbody>
     {#each testnet.rows as row (row.key)}
-      {@const { member, status, worker, phase } = row}
-      {@const name = member?.name ?? text.newNode}
-      {@const isDown = phase === 'stopped' || phase === 'failed'}
-      {@const isBot = worker !== null && testnet.plan?.hasBots === true}
-      {@const balance = session.node.agentOf(member?.publicKey ?? '')?.balance}
+      {const { member, status, worker, phase } = $derived(row)}
+      {const name = $derived(member?.name ?? text.newNode)}
+      {const isDown = $derived(phase === 'stopped' || phase === 'failed')}
+      {const isBot = $derived(worker !== null && testnet.plan?.hasBots === true)}
+      {const balance = $derived(session.node.agentOf(member?.publicKey ?? '')?.balance)}
       <tr class={{ down: isDown, b: row.side === 'b' }} data-phase={phase}>
         <th scope="row">
           <div class="who">

@@ -36,7 +36,7 @@
   <fieldset>
     <legend class="visually-hidden">{t.picker.family}</legend>
     {#each families as { name: family } (family)}
-      {@const { summary, name } = familyText({ family, mode: '' })}
+      {const { summary, name } = $derived(familyText({ family, mode: '' }))}
       <label class="family">
         <input
           type="radio"

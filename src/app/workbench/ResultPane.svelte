@@ -59,7 +59,7 @@
       </p>
     </div>
     {#if progress === null && outcome?.error?.line}
-      {@const line = outcome.error.line}
+      {const line = $derived(outcome.error.line)}
       <button class="button" type="button" onclick={() => ongoto(line)}>{text.goToLine(line)}</button>
     {/if}
   </div>

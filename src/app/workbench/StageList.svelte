@@ -38,7 +38,7 @@
 <div class="stack">
   <ol aria-label={text.stages}>
     {#each stages as { name, points, attacks }, index (index)}
-      {@const failure = scored?.stages[index]?.failure}
+      {const failure = $derived(scored?.stages[index]?.failure)}
       <li class={{ reached: failure === null }}>
         <p><b><bdi>{name}</bdi></b> · {text.points(points)}</p>
         <p class="muted small">

@@ -133,7 +133,7 @@
     </ul>
   {/if}
   {#if opened?.file}
-    {@const { app, file } = opened}
+    {const { app, file } = $derived(opened)}
     {@render panelHeading(text.trying(text.credit(app.title, app.author)))}
     {#await import('../../apps/Trial.svelte') then { default: Trial }}
       {#key trialId}<Trial {file} owner={trialId} />{/key}

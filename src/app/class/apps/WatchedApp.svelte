@@ -26,7 +26,7 @@
   {#snippet children(html)}
     {#await opening then source}
       {#if source}
-        {@const frame = { title: app.title, html, launch: app.launch, source, place, nameMask }}
+        {const frame = $derived({ title: app.title, html, launch: app.launch, source, place, nameMask })}
         {#if place === 'projector'}
           <ProjectorScale><AppFrame {...frame} /></ProjectorScale>
         {:else}

@@ -26,7 +26,7 @@
   {#if lanes.length > 0}
     <div class="lanes">
       {#each lanes as { isFinal, label, note, votes } (label)}
-        {@const isShort = votes < MIN_LABELLED_SHARE * fullWidthVotes}
+        {const isShort = $derived(votes < MIN_LABELLED_SHARE * fullWidthVotes)}
         <div class={{ right: isFinal }}>
           <p class="label">
             <strong>{label}</strong>{#if note}&ensp;<span class="note">{note}</span>{/if}
@@ -62,7 +62,7 @@
           <FailedPart />
         {/await}
       {:else}
-        {@const lanes = voteLanes(outcome)}
+        {const lanes = $derived(voteLanes(outcome))}
         {#await import('./ResultPicture.svelte') then { default: ResultPicture }}
           <ResultPicture {outcome} namesHidden={board.namesHidden}>{@render voteBars(outcome, lanes)}</ResultPicture>
         {:catch}

@@ -23,7 +23,7 @@
     <h2 id="already-here">{s.alreadyHere}</h2>
     <ul>
       {#each nodes as { publicKey, name, place, face } (publicKey)}
-        {@const isServer = publicKey === board.server.publicKey}
+        {const isServer = $derived(publicKey === board.server.publicKey)}
         <li>
           <Avatar known={avatarAt(face ?? place)} size="44px" eyes="open" />
           {#if isServer}

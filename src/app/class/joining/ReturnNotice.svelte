@@ -30,7 +30,7 @@
     <button class="button" type="button" onclick={() => client.send({ isReturning: false })}>{text.close}</button>
   </p>
 {:else if otherDevice}
-  {@const who = otherDevice.publicKey}
+  {const who = $derived(otherDevice.publicKey)}
   {@render question(text.otherDevice(otherDevice.device), text.handOver, text.notMine, isOwn =>
     client.send({ vouch: { who, isOwn } })
   )}

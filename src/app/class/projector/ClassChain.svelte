@@ -37,7 +37,7 @@
       <strong>{c.lastShared(shared.height)}</strong>
     </li>{/if}
   {#each shown as block (block.height)}
-    {@const proposer = findProposer(block.maker)}
+    {const proposer = $derived(findProposer(block.maker))}
     <li class={{ final: block.final }}>
       <span class="number">
         {#if proposer}<Avatar known={avatarAt(proposer.face ?? proposer.place)} size="1.6em" eyes="open" />{/if}

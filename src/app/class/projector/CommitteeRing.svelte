@@ -66,10 +66,10 @@
     </div>
     <ol>
       {#each holders as key, i (i)}
-        {@const { x, y, label } = layout.seats[i]!}
-        {@const student = byKey.get(key)}
-        {@const isTarget = student !== undefined && (student.part !== null || student.isExcluded === true)}
-        {@const isMissing = showsVotes && student?.voted === false}
+        {const { x, y, label } = $derived(layout.seats[i]!)}
+        {const student = $derived(byKey.get(key))}
+        {const isTarget = $derived(student !== undefined && (student.part !== null || student.isExcluded === true))}
+        {const isMissing = $derived(showsVotes && student?.voted === false)}
         <li
           class={{ target: isTarget, new: student !== undefined && student === newcomer }}
           aria-hidden={student === undefined}

@@ -33,12 +33,12 @@
 
 <div class={['halves', { narrow: isNarrow, 'with-apps': app !== undefined }]}>
   {#each halves as half, i (i)}
-    {@const students = board.pupils.filter(({ part }) => part === (i === 0 ? 'left' : 'right'))}
-    {@const missing = half.finals > 0 ? 0 : Math.max(0, board.needed - half.voters)}
-    {@const waitingCount = waiting?.[i === 0 ? 'left' : 'right']}
-    {@const actions = app?.halves?.[i] ?? []}
-    {@const notShown = app ? (waitingCount ?? 0) - actions.filter(({ final }) => final === undefined).length : 0}
-    {@const hindrance = quorumHindrance(board, i)}
+    {const students = $derived(board.pupils.filter(({ part }) => part === (i === 0 ? 'left' : 'right')))}
+    {const missing = $derived(half.finals > 0 ? 0 : Math.max(0, board.needed - half.voters))}
+    {const waitingCount = $derived(waiting?.[i === 0 ? 'left' : 'right'])}
+    {const actions = $derived(app?.halves?.[i] ?? [])}
+    {const notShown = $derived(app ? (waitingCount ?? 0) - actions.filter(({ final }) => final === undefined).length : 0)}
+    {const hindrance = $derived(quorumHindrance(board, i))}
     <section>
       <h2>{c.halves[i]} <span>{c.ofVotes(half.voters, board.voters)}</span></h2>
       {#if app}

@@ -58,10 +58,10 @@
       {#if typeof student === 'number'}
         <li aria-hidden="true"><span class="seat"></span></li>
       {:else}
-        {@const state = stateText(student, board)}
-        {@const label = student.isSimulated && state === c.states.votes ? rosterText.simulated : state}
-        {@const isTarget = !isHalf && student.part !== null}
-        {@const isMissing = board.experiment !== null && student.voted === false}
+        {const state = $derived(stateText(student, board))}
+        {const label = $derived(student.isSimulated && state === c.states.votes ? rosterText.simulated : state)}
+        {const isTarget = $derived(!isHalf && student.part !== null)}
+        {const isMissing = $derived(board.experiment !== null && student.voted === false)}
         <li class={{ faded: student.state === 'gone' || isMissing || (isHalf && !student.votes) }}>
           <Avatar known={avatarAt(student.face ?? student.place)} size="var(--face)" eyes={eyesOf(student)} />
           <span class="label">

@@ -27,7 +27,7 @@
     }}
   >
     {#each options as option, i (i)}
-      {@const isRight = counts !== null && i === correct}
+      {const isRight = $derived(counts !== null && i === correct)}
       <li class={{ right: isRight }}>
         <p>
           <span class="letter">{letterOf(i)}</span>

@@ -54,7 +54,7 @@
     </p>
     <ol>
       {#each questions as question, i (i)}
-        {@const { correct, isAsked, options, text } = question}
+        {const { correct, isAsked, options, text } = $derived(question)}
         <li class={{ isAsked }}>
           <div>
             <p>

@@ -47,7 +47,7 @@
           </p>
         </li>
       {:else}
-        {@const { correct, options, text } = entry}
+        {const { correct, options, text } = $derived(entry)}
         <li class={['question', { 'with-code': partsOf(text).code !== null }]}>
           <label>
             {#if ticked !== null}

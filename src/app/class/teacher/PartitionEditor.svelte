@@ -114,8 +114,8 @@
       <h3>{c.halves[i]} <span class="small muted">{c.ofVotes(votesOf(students), voters)}</span></h3>
       <ul>
         {#each students as student (student.publicKey)}
-          {@const moved = drag?.key === student.publicKey && drag.over >= 0}
-          {@const hasNoVote = votesOf([student]) === 0}
+          {const moved = $derived(drag?.key === student.publicKey && drag.over >= 0)}
+          {const hasNoVote = $derived(votesOf([student]) === 0)}
           <li>
             <button
               class={['button', moved && 'moved', hasNoVote && 'no-vote']}

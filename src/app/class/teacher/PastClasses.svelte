@@ -28,7 +28,7 @@
 {#if classes.length === 0}<p class="small muted">{text.none}</p>{/if}
 <ul>
   {#each classes as past (past.id)}
-    {@const date = dates.format(past.startedAt)}
+    {const date = $derived(dates.format(past.startedAt))}
     <li class="flow apart">
       <span>
         <strong>{date}</strong>

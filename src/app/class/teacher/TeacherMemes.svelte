@@ -36,7 +36,7 @@
   {#if memes.length === 0}<p class="muted">{c.noMemes}</p>{/if}
   <ul class="stack">
     {#each memes as meme (meme.id)}
-      {@const isHidden = board.hidden.includes(meme.id)}
+      {const isHidden = $derived(board.hidden.includes(meme.id))}
       <li class="flow apart">
         <span>{c.by(meme.creatorName, meme.caption)}</span>
         <button

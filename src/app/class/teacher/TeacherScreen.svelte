@@ -262,7 +262,7 @@
       <h2>{c.experimentsTitle}</h2>
       <ul class="tiles">
         {#each offered as name (name)}
-          {@const { name: title, about: what, options } = c.experiments[name]}
+          {const { name: title, about: what, options } = $derived(c.experiments[name])}
           <li
             class={[
               'card',
@@ -281,9 +281,9 @@
               <strong>{title}</strong><span class="small muted">{what}</span>
             </button>
             {#if picked === name && !isBusy}
-              {@const isAsked = step === 1 && about === name}
-              {@const hasPrediction = options.length > 0}
-              {@const warning = isAsked ? null : readinessFor(name)}
+              {const isAsked = $derived(step === 1 && about === name)}
+              {const hasPrediction = $derived(options.length > 0)}
+              {const warning = $derived(isAsked ? null : readinessFor(name))}
               {#if name === 'split'}<PartitionEditor {board} bind:left={chosen} />{/if}
               {#if warning}<ReadinessNotice {board} {sendCommand} unready={warning} />{/if}
               <!-- After the first step, the lesson card has the highlighted button. -->

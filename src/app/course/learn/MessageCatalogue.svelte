@@ -36,7 +36,7 @@
   </label>
   {#if found.length === 0}<p role="status">{text.none}</p>{/if}
   {#each CATALOGUE_GROUPS as group (group)}
-    {@const members = found.filter(each => each.group === group)}
+    {const members = $derived(found.filter(each => each.group === group))}
     {#if members.length > 0}
       <section class="card stack" aria-label={text.groups[group]}>
         <h2>{text.groups[group]}</h2>

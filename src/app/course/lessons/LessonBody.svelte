@@ -107,7 +107,7 @@
     {#if entry.isInFirstHour && next === undefined}
       <a class="button primary" href={FIRST_HOUR_END.href}>{FIRST_HOUR_END.title}</a>
     {:else if next === undefined}
-      {@const { href, title } = EXERCISE_PART.exercises[0]!}
+      {const { href, title } = $derived(EXERCISE_PART.exercises[0]!)}
       <a class="button primary" {href}>{text.exercise.next(title)}</a>
       <a class="button" href={PROTOCOLS_HREF}>{text.protocols}</a>
     {:else}<a class="button primary" href={next.href}>{text.next(next.title)}</a>{/if}

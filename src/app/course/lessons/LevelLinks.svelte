@@ -9,7 +9,7 @@
 </script>
 
 {#each levels as level (level.name)}
-  {@const isSolved = solved.has(level.name)}
+  {const isSolved = $derived(solved.has(level.name))}
   <a class={['level small', isSolved && 'done']} href={levelHref(level)}>
     <span class="mark" aria-hidden="true">{isSolved ? '✓' : ''}</span>
     {levelText.name(level)}

@@ -75,8 +75,8 @@
   <form class="stack wide">
     <fieldset aria-labelledby="{id}-question" disabled={hasRun || isRunning}>
       {#each Object.entries(answers) as [key, answer] (key)}
-        {@const isChosen = attempt.guess === key}
-        {@const isTrue = outcome?.answer === key}
+        {const isChosen = $derived(attempt.guess === key)}
+        {const isTrue = $derived(outcome?.answer === key)}
         <label class={{ chosen: isChosen, true: isTrue, false: outcome !== null && isChosen && !isTrue }}>
           <input type="radio" name="{id}-answer" value={key} bind:group={attempt.guess} />
           <span>{answer}</span>

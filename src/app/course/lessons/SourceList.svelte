@@ -7,7 +7,7 @@
 
 <ul class="stack">
   {#each ids as id (id)}
-    {@const { authors, title, year, url } = SOURCES[id]}
+    {const { authors, title, year, url } = $derived(SOURCES[id])}
     <li>
       {authors}, <a href={url} target="_blank" rel="noreferrer"><cite>{title}</cite></a> ({year})<span
         class="url small"

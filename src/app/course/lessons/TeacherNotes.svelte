@@ -22,7 +22,7 @@
   <dt>{text.activity}</dt>
   <dd>{teacher.activity}</dd>
   {#each STEPS as step (step)}
-    {@const { setup, question, answers, expected, reason } = lessonText[step]}
+    {const { setup, question, answers, expected, reason } = $derived(lessonText[step])}
     <dt>{courseText.steps[step]}</dt>
     <dd><span class="setup">{setup}</span> {question} <b>{answers[expected]}.</b> {reason}</dd>
   {/each}

@@ -72,7 +72,7 @@
     />
   {/snippet}
   {#if lab.sample !== null}
-    {@const { attack, number, run } = lab.sample}
+    {const { attack, number, run } = $derived(lab.sample)}
     <SampleRun
       heading={text.sample(number)}
       {run}

@@ -32,7 +32,7 @@
   {#if lab.results === null}
     {#if lab.isMeasuring}<p class="muted">{text.simulating}</p>{/if}
   {:else}
-    {@const [sentence, ...remarks] = finding(lab.results)}
+    {const [sentence, ...remarks] = $derived(finding(lab.results))}
     <div class="results">
       <div class="stack wide">
         <div role="status" aria-busy={lab.isMeasuring}>

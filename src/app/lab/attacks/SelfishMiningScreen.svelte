@@ -61,7 +61,7 @@
     />
   {/snippet}
   {#if lab.sample !== null}
-    {@const { number, run } = lab.sample}
+    {const { number, run } = $derived(lab.sample)}
     <SampleRun heading={text.sample(number)} {run} steps={selfishMiningSteps(run)} bind:step={settings.step}>
       <button class="button" type="button" onclick={() => advance('run')}>{text.another}</button>
     </SampleRun>

@@ -54,7 +54,7 @@
 </script>
 
 {#snippet flag(label: string, left: number, right: number, isBad: boolean)}
-  {@const isReversed = width - left < FLAG_PX}
+  {const isReversed = $derived(width - left < FLAG_PX)}
   <span
     class={['flag', isBad && 'bad', isReversed && 'reversed']}
     style:left={percent(isReversed ? Math.max(0, left - 2 * FLAG_PX) : left)}
@@ -90,8 +90,8 @@
     </span>
   {/each}
   {#each row.chips as chip (chip.firstHeight)}
-    {@const count = chip.lastHeight - chip.firstHeight + 1}
-    {@const isThin = chipPx < AVATAR_CHIP_PX || chip.width < AVATAR_CHIP_PX / 2}
+    {const count = $derived(chip.lastHeight - chip.firstHeight + 1)}
+    {const isThin = $derived(chipPx < AVATAR_CHIP_PX || chip.width < AVATAR_CHIP_PX / 2)}
     <span
       class={[
         'chip',

@@ -33,7 +33,7 @@
   <div class="lanes" aria-hidden="true" style:--size="{size}px">
     {#each layout.order as node, i (node)}
       {#if layout.isTall && layout.laneGap >= (names.length < CROWDED_NODE_COUNT ? NAMED_GAP_PX : EVEN_NAMED_GAP_PX)}
-        {@const { left, width, before } = spanOf(i)}
+        {const { left, width, before } = $derived(spanOf(i))}
         <span class="name" style:left="{left}px" style:width="{width}px">
           <i style:flex="0 {width / before} {before}px"></i><b dir="auto">{names[node]}</b><i
             style:flex="0 {width / (width - before)}

@@ -198,9 +198,9 @@
     <PartitionSides {layout} script={playback.script} at={moment.at} quorum={trace.room.quorum} />
   {/if}
   {#if centre !== null && moment.partition === null}
-    {@const block = trace.blocks[centre.block]!}
-    {@const isFinal = centre.status === 'final'}
-    {@const isNotarised = centre.status === 'notarised'}
+    {const block = $derived(trace.blocks[centre.block]!)}
+    {const isFinal = $derived(centre.status === 'final')}
+    {const isNotarised = $derived(centre.status === 'notarised')}
     <div
       class={['next', layout.radius < ROOMY_RADIUS_PX && 'tight', isFinal ? 'final' : isNotarised && 'proved']}
       style:left="{layout.centre.x}px"
@@ -212,7 +212,7 @@
     </div>
   {/if}
   {#each layout.nodes as place, node (node)}
-    {@const isAbove = (isCrowded || !layout.isTall) && place.y < layout.centre.y - 4}
+    {const isAbove = $derived((isCrowded || !layout.isTall) && place.y < layout.centre.y - 4)}
     <button
       type="button"
       class={['node', chosenNode === node && 'chosen', isCompact && 'many']}

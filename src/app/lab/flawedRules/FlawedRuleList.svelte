@@ -64,7 +64,7 @@
 </header>
 
 {#each groups as { property, rules } (property)}
-  {@const { name, meaning } = flawText.properties[property]}
+  {const { name, meaning } = $derived(flawText.properties[property])}
   <section aria-labelledby="breaks-{property}">
     <header>
       <svg viewBox="0 0 92 52" aria-hidden="true">

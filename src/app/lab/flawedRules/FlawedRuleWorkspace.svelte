@@ -68,7 +68,7 @@
 
 {#if failure !== null}<p class="card" role="alert">{failure}</p>{/if}
 {#if playback !== null}
-  {@const { report } = playback}
+  {const { report } = $derived(playback)}
   <TrialView {playback}>
     <div class="flow">
       {#if activeSearch === null}

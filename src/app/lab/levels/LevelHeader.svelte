@@ -46,7 +46,7 @@
   <div class="notes" role="status" aria-busy={isChecking}>
     {#if run.success !== null}<p class="visually-hidden">{levelText.solvedAloud(run.success.text)}</p>{/if}
     {#if failure !== null}
-      {@const { text, at } = failure}
+      {const { text, at } = $derived(failure)}
       <p class="note verdict failure">
         <b>{levelText.notYet}</b>
         {text}

@@ -34,7 +34,7 @@
   {:else}
     <ul aria-live={lab.isPlaying ? 'off' : 'polite'}>
       {#each levels as level (level)}
-        {@const nodes = [...counts.keys()].filter(node => counts[node] === level)}
+        {const nodes = $derived([...counts.keys()].filter(node => counts[node] === level))}
         <li>
           <b class={{ none: level === 0 }}>{text.confirmations(level)}</b>
           <span role="img" aria-label={text.countedBy(nodes.map(node => trace.names[node]!))}>

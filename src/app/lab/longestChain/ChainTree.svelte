@@ -172,7 +172,7 @@
       <b>#0</b><small>{text.genesis}</small>
     </div>
     {#each shown.slice(1) as { id, height, miner } (id)}
-      {@const look = { class: ['block', status[id], id === selected && 'selected'] }}
+      {const look = $derived({ class: ['block', status[id], id === selected && 'selected'] })}
       {#snippet face()}
         <b><Avatar publicKey={String(miner)} size="1.1em" /><span>#{height}</span></b>
         <small>{labels[id] ?? (status[id] === 'stale' ? text.status.stale : names[miner])}</small>

@@ -126,9 +126,9 @@
   </p>{/if}
 
 {#if lab.trace !== null && lab.moment !== null}
-  {@const { trace, chosen } = lab}
-  {@const node = chosen !== null && 'node' in chosen ? chosen.node : null}
-  {@const block = chosen !== null && 'block' in chosen ? chosen.block : null}
+  {const { trace, chosen } = $derived(lab)}
+  {const node = $derived(chosen !== null && 'node' in chosen ? chosen.node : null)}
+  {const block = $derived(chosen !== null && 'block' in chosen ? chosen.block : null)}
   <div class={['bench', withBft && 'both']}>
     {#if both === null}
       <div class="picture">

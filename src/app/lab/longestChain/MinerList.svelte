@@ -23,7 +23,7 @@
 
 <ul aria-label={text.list}>
   {#each trace.names as name, node (node)}
-    {@const fault = faultOf(node)}
+    {const fault = $derived(faultOf(node))}
     <li>
       <button
         type="button"

@@ -46,9 +46,9 @@
     {text.record(mined.length, mined.filter(({ id }) => status[id] === 'main').length)}
   </p>
   {#if incoming !== undefined}
-    {@const { from, nth, block, arriveAt } = incoming}
-    {@const { height } = trace.blocks[block]!}
-    {@const faults = messageFaults({ kind: 'block', height, from, to: node, nth })}
+    {const { from, nth, block, arriveAt } = $derived(incoming)}
+    {const { height } = $derived(trace.blocks[block]!)}
+    {const faults = $derived(messageFaults({ kind: 'block', height, from, to: node, nth }))}
     <p class="small">
       {text.incoming(height, trace.names[from]!, arriveAt - lab.at)}
       <button class="link" type="button" onclick={() => addFault(faults.d)}>{labText.message.lose}</button> ·

@@ -117,7 +117,7 @@
         onpartition={simulatePartition}
       />
       {#if playback.chosen !== null}
-        {@const node = 'node' in playback.chosen ? playback.chosen.node : playback.chosen.message.from}
+        {const node = $derived('node' in playback.chosen ? playback.chosen.node : playback.chosen.message.from)}
         <RecordedNodeSheet
           {playback}
           {node}

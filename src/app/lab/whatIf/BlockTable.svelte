@@ -16,7 +16,7 @@
       <tr>
         <th scope="row">#{row.height}</th>
         {#each SIDES as side (side)}
-          {@const { finalAt, proposer } = row[side]}
+          {const { finalAt, proposer } = $derived(row[side])}
           <td>{finalAt === null ? text.open : text.final(effect.runs.now.trace.room.names[proposer!]!, finalAt)}</td>
         {/each}
         <td>{text.shift(row.before.finalAt, row.now.finalAt)}</td>

@@ -19,7 +19,7 @@
 </script>
 
 {#if run !== null}
-  {@const wait = waitForOwnBlock(session.node.status)}
+  {const wait = $derived(waitForOwnBlock(session.node.status))}
   <section class="card stack wide" aria-label={text.heading}>
     <h2>{text.heading}</h2>
     <AgentComparison />
@@ -28,7 +28,7 @@
     {#each run.social?.restraints ?? [] as restraint (restraint.kind)}
       <div class="caution small">
         {#if restraint.draft}
-          {@const { content } = restraint.draft}
+          {const { content } = $derived(restraint.draft)}
           <div class="draft"><MemeImage id={JSON.stringify(content)} {content} caption={text.discarded} /></div>
         {/if}
         <p>

@@ -28,8 +28,8 @@
 
 <ul>
   {#each running === 'own' ? [...READY, running] : READY as name (name)}
-    {@const [title, text] = name === 'own' || name === 'default' ? agentText[name] : agentText.preset[name]}
-    {@const isRunning = name === running}
+    {const [title, text] = $derived(name === 'own' || name === 'default' ? agentText[name] : agentText.preset[name])}
+    {const isRunning = $derived(name === running)}
     <li aria-current={isRunning}>
       <svg viewBox="0 0 24 24" aria-hidden="true"><path d={ICONS[name]} /></svg>
       <p><strong>{title}</strong> <span class="below muted small">{text}</span></p>

@@ -34,7 +34,7 @@
   summary={latest ? text.summary(latest.height, outcomeText(latest)) : text.none}
 >
   {#if run !== null}
-    {@const { metrics } = run}
+    {const { metrics } = $derived(run)}
     <dl>
       <Field
         name={agentText.now.fill}
@@ -66,7 +66,7 @@
         ]}
       >
         {#each shown as attempt (`${attempt.height}/${attempt.tip}`)}
-          {@const unused = attempt.outcome === 'waiting' || attempt.outcome === 'passed'}
+          {const unused = $derived(attempt.outcome === 'waiting' || attempt.outcome === 'passed')}
           <tr>
             <td><a href={blockHref(attempt.hash ?? attempt.height)}>#{attempt.height}</a></td>
             <td>

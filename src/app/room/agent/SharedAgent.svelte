@@ -27,7 +27,7 @@
       <p role="alert">{text.damaged}</p>
       <div class="actions"><button class="button" type="button" onclick={ondiscard}>{text.discard}</button></div>
     {:else}
-      {@const { config, problems } = parseConfig(program.toml)}
+      {const { config, problems } = $derived(parseConfig(program.toml))}
       <p>{text.note}</p>
       {#if program.script !== null && config !== null && config.script.spendLimit > 0}<p class="caution">
           {text.spends(String(config.script.spendLimit / 1000))}

@@ -44,7 +44,7 @@
     <ProofLink subject={`alliance/${alliance.id}`} what={text.proofOf} />
   </p>
   {#if record !== undefined}
-    {@const { end, since } = record}
+    {const { end, since } = $derived(record)}
     {#if end !== null}
       {@render list(
         (alliance.brokenBy === me?.publicKey ? text.cost : text.ended)(end.height),

@@ -21,9 +21,9 @@
   {#if standings === null}
     <p class="muted">{text.light} <a href="#/node">{text.toNode}</a></p>
   {:else}
-    {@const { rows, heights, startsAt } = standings}
-    {@const isPartial = (session.node.status?.committee?.members ?? 0) > rows.length}
-    {@const own = rows.find(({ publicKey }) => publicKey === me)}
+    {const { rows, heights, startsAt } = $derived(standings)}
+    {const isPartial = $derived((session.node.status?.committee?.members ?? 0) > rows.length)}
+    {const own = $derived(rows.find(({ publicKey }) => publicKey === me))}
     <table>
       <caption class="small muted">{text.period(startsAt, heights[0]! + 1, heights.at(-1)! - heights[0]!)}</caption>
       <thead>

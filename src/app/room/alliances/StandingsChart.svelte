@@ -146,7 +146,7 @@
   <details bind:open={isTableOpen}>
     <summary class="small muted">{text.table}</summary>
     {#if isTableOpen}
-      {@const indexes = spacedIndexes(heights.length, TABLE_COLUMNS)}
+      {const indexes = $derived(spacedIndexes(heights.length, TABLE_COLUMNS))}
       <Table
         label={standingsText.measures[measure]}
         columns={[
@@ -159,7 +159,7 @@
           <tr>
             <td><AgentLabel {publicKey} name={nameOf(publicKey)} mine={publicKey === me} /></td>
             {#each indexes as i (i)}
-              {@const value = history[measure][i] ?? null}
+              {const value = $derived(history[measure][i] ?? null)}
               <td>{value === null ? text.absent : format(value)}</td>
             {/each}
             {#if measure === 'influence'}

@@ -90,7 +90,7 @@
     <div class="ring" bind:clientWidth={size}>
       {#if size > 0}<canvas {@attach paint} aria-hidden="true"></canvas>{/if}
       {#each onRing as key (key)}
-        {@const position = positions.get(key)!}
+        {const position = $derived(positions.get(key)!)}
         <span class="node" class:mine={key === me} style:left="{position.x * 100}%" style:top="{position.y * 100}%">
           <Avatar publicKey={key} size="22px" /><span>{nameOf(key)}</span>
         </span>

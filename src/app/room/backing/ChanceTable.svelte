@@ -25,7 +25,7 @@
   {#if backing === undefined}
     <p class="muted">{text.light}</p>
   {:else}
-    {@const { proposers, lenders } = backing}
+    {const { proposers, lenders } = $derived(backing)}
     <table>
       <thead>
         <tr>
@@ -36,7 +36,7 @@
       </thead>
       <tbody>
         {#each rows as row (row.publicKey)}
-          {@const mine = row.publicKey === status?.publicKey}
+          {const mine = $derived(row.publicKey === status?.publicKey)}
           <tr class={{ mine }}>
             <td class="agent">
               <AgentLabel publicKey={row.publicKey} name={names.get(row.publicKey) ?? '?'} {mine} />

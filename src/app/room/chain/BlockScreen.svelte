@@ -204,7 +204,7 @@
           {/each}
         </ul>
         {#if block.transactionList.length > FIRST_TRANSACTIONS}
-          {@const isExpanded = expanded === block.hash}
+          {const isExpanded = $derived(expanded === block.hash)}
           <p>
             <button class="button" type="button" onclick={() => (expanded = isExpanded ? null : block.hash)}>
               {isExpanded ? transactionText.list.fewer : transactionText.list.all(block.transactionList.length)}

@@ -39,7 +39,7 @@
 
 <ol class="tree">
   {#each rows as row (row.height)}
-    {@const main = row.cells.find(cell => cell.main)}
+    {const main = $derived(row.cells.find(cell => cell.main))}
     <li style:height="{ROW_PX}px">
       <span class="height">#{row.height}</span>
       <div class="lanes" style:width="{lanes * LANE_PX}px">
@@ -51,7 +51,7 @@
           {/each}
         </svg>
         {#each row.cells as cell (cell.block.hash)}
-          {@const status = displayStatus(cell.block, lines.get(row.height)?.candidates)}
+          {const status = $derived(displayStatus(cell.block, lines.get(row.height)?.candidates))}
           <a
             class="block-frame"
             href={blockHref(cell.block.hash)}

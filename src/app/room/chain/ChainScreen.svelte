@@ -186,7 +186,7 @@
     {:else}
       <Table label={chainText.table} columns={Object.values(chainText.column)}>
         {#each listed as block (block.hash)}
-          {@const status = displayStatus(block, view.rankings.get(block.height)?.candidates)}
+          {const status = $derived(displayStatus(block, view.rankings.get(block.height)?.candidates))}
           <tr>
             <td><a class="row-link" href={hrefOf(block)}>#{block.height}</a></td>
             <td class="status" data-status={status}>

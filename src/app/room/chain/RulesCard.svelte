@@ -42,12 +42,10 @@
   isPrinted
 >
   {#if status && room}
-    {@const recovery =
-      status.anchor === 'handed-over' ? roomText.card.handedOver : roomText.card.recoveries[room.recovery]}
-    {@const [mode, behaviour, tolerance] =
-      room.leakAfter === null ? recovery : roomText.card.leak(room.leakAfter, room.blockIntervalMs)}
-    {@const isAnchorSeated = room.recovery === 'anchored' && status.anchor !== 'handed-over'}
-    {@const [membership, weighting] = roomText.card.memberships[room.membership]}
+    {const recovery = $derived(status.anchor === 'handed-over' ? roomText.card.handedOver : roomText.card.recoveries[room.recovery])}
+    {const [mode, behaviour, tolerance] = $derived(room.leakAfter === null ? recovery : roomText.card.leak(room.leakAfter, room.blockIntervalMs))}
+    {const isAnchorSeated = $derived(room.recovery === 'anchored' && status.anchor !== 'handed-over')}
+    {const [membership, weighting] = $derived(roomText.card.memberships[room.membership])}
     {#if room.scheduled}
       <p class="scheduled" role="status">
         {roomText.card.scheduled(
@@ -92,7 +90,7 @@
         isAnchorSeated ? `${weighting} ${roomText.card.anchoredAttacker}` : weighting
       )}
       {#if status.committee}
-        {@const { seats, members, rotationBlocks } = status.committee}
+        {const { seats, members, rotationBlocks } = $derived(status.committee)}
         {@render rule(
           roomText.card.committee,
           roomText.card.seats(seats, members),

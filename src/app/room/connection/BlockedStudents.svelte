@@ -8,7 +8,7 @@
 </script>
 
 {#each BLOCKS as block (block)}
-  {@const count = students.filter(({ blocked }) => blocked === block).length}
+  {const count = $derived(students.filter(({ blocked }) => blocked === block).length)}
   {#if count > 0}
     <p class="caution small" role="status">
       <strong>{text.count(count)}</strong>

@@ -44,7 +44,7 @@
   </section>
   <ol class="card">
     {#each ROW_NAMES as name (name)}
-      {@const row = rows[name]}
+      {const row = $derived(rows[name])}
       <li data-row={name} data-verdict={row?.verdict}>
         <span class="mark" role="img" aria-label={row ? text.verdicts[row.verdict] : text.running}>
           {row ? SIGNS[row.verdict] : '…'}

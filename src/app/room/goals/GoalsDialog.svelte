@@ -28,8 +28,7 @@
 <Dialog title={text.heading} {onclose}>
   <ol class="stack wide">
     {#each rows as { goal, isDone, title, how, action }, i (goal)}
-      {@const isRepeat =
-        action && action.kind !== 'link' && rows.findIndex(row => row.action?.kind === action.kind) < i}
+      {const isRepeat = $derived(action && action.kind !== 'link' && rows.findIndex(row => row.action?.kind === action.kind) < i)}
       <li class={{ done: isDone }} data-goal={goal}>
         <span class="mark" aria-hidden="true">{isDone ? '✓' : i + 1}</span>
         <div class="flow">

@@ -37,8 +37,8 @@
 {:else if action.kind === 'copyKey'}
   <CopyButton text={session.node.status?.publicKey ?? ''} what={t.publicKey} label={goalText.copyKey} />
 {:else}
-  {@const label = 'label' in action ? action.label : roleText.takePartNow}
-  {@const makesFull = action.kind === 'addBots' || action.kind === 'becomeFull'}
+  {const label = $derived('label' in action ? action.label : roleText.takePartNow)}
+  {const makesFull = $derived(action.kind === 'addBots' || action.kind === 'becomeFull')}
   <button class={['button', { primary }]} type="button" onclick={act}>
     {largeRoomText.withDownload(label, makesFull ? session.tab.role.votingDownload : null)}
   </button>

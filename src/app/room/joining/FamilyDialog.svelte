@@ -98,7 +98,7 @@
         <NumberInput id="pace" rule={INTERVAL_RULE} value={paceMs} onvalue={typed => (paceMs = typed)} />
       </div>
       {#if slowdown && paceMs !== null}
-        {@const text = roomText.family.slower[slowdown.isPrompt ? 'prompt' : 'late']}
+        {const text = $derived(roomText.family.slower[slowdown.isPrompt ? 'prompt' : 'late'])}
         <p>
           {slowdown.firstAt === null
             ? text.any(paceMs)

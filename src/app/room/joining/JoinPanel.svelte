@@ -84,7 +84,7 @@
     {/if}
   </div>
 {:else if session.tab.phase === 'starting'}
-  {@const heading = session.tab.isRestarting ? t.start.restarting : t.start.heading}
+  {const heading = $derived(session.tab.isRestarting ? t.start.restarting : t.start.heading)}
   <section class="card steps" aria-label={heading}>
     <h2>{heading}</h2>
     <ol class="stack wide">
@@ -115,12 +115,12 @@
     <UnlockPanel agent={session.tab.key.locked} />
   {/await}
 {:else if session.tab.phase === 'failed' && session.tab.failure?.code === 'key-lost'}
-  {@const { message } = session.tab.failure}
+  {const { message } = $derived(session.tab.failure)}
   {#await import('./LostKeyPanel.svelte') then { default: LostKeyPanel }}
     <LostKeyPanel {message} />
   {/await}
 {:else if session.tab.phase === 'failed' && session.tab.failure}
-  {@const heading = session.tab.hasCrashed ? t.start.crashed : t.start.failed}
+  {const heading = $derived(session.tab.hasCrashed ? t.start.crashed : t.start.failed)}
   <section class="card failed stack wide" aria-label={heading}>
     <h2>{heading}</h2>
     <p>{overlay.loadFailures > 0 ? t.screenFailed : session.tab.failure.message}</p>

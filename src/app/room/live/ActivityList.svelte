@@ -76,8 +76,8 @@
         {#if 'poll' in row}
           <Poll poll={row.poll} />
         {:else}
-          {@const { proposer, members } = row.offer}
-          {@const name = members.find(({ publicKey }) => publicKey === proposer)?.name ?? ''}
+          {const { proposer, members } = $derived(row.offer)}
+          {const name = $derived(members.find(({ publicKey }) => publicKey === proposer)?.name ?? '')}
           {#if row.endedAt === null}
             <p class="offer">
               <strong>{text.offer(name)}</strong>

@@ -73,7 +73,7 @@
 <section class="strip" aria-label={t.now.strip} tabindex="0" bind:this={strip}>
   <ol {@attach slide(decided[0]?.height ?? 0)}>
     {#each decided as block, i (block.height)}
-      {@const status = displayStatus(block, view.rankings.get(block.height)?.candidates)}
+      {const status = $derived(displayStatus(block, view.rankings.get(block.height)?.candidates))}
       <li class={{ gap: decided[i + 1] && decided[i + 1]!.height !== block.height - 1 }}>
         <a
           class="block block-frame"

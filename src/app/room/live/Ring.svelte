@@ -300,9 +300,9 @@
       </div>
       <ul class={{ dense: isCrowd, committee: isCommittee, tight: isTight }} style:--face={avatarSize} inert={isTight}>
         {#each onRing as node, i (node.publicKey)}
-          {@const bubble = bubbles?.get(node.publicKey)}
-          {@const role = roleOf(node)}
-          {@const subtitle = subtitleOf(node)}
+          {const bubble = $derived(bubbles?.get(node.publicKey))}
+          {const role = $derived(roleOf(node))}
+          {const subtitle = $derived(subtitleOf(node))}
           <li
             class={{ own: isOwn(node) }}
             style:--label-shift={placement?.labelShift(positions[i]!, radius)}
@@ -330,7 +330,7 @@
           </li>
         {/each}
         {#if onjoin && nodes.length > 0}
-          {@const position = positions.at(-1)!}
+          {const position = $derived(positions.at(-1)!)}
           <li
             class="seat"
             style:left="{size / 2 + position.x * radius}px"

@@ -26,8 +26,8 @@
 {:else if stance}
   <span class="corner"><StanceIcon liked={stance.objection === null} /></span>
   {#if !isCrowd && stance.objection !== null}
-    {@const isAlly = stance.objection === 'lowTrust' && stance.swayedBy.includes('ally')}
-    {@const why = isAlly ? text.allyWaits : text.objection(stance.objection)}
+    {const isAlly = $derived(stance.objection === 'lowTrust' && stance.swayedBy.includes('ally'))}
+    {const why = $derived(isAlly ? text.allyWaits : text.objection(stance.objection))}
     <span class="stance"><b class="below">{text.waits(stance.delayMs)}</b>{why}</span>
   {:else if !isCrowd && sway}
     <span class="stance swayed">{text.wonOver}<b class="below">{text.sway(sway)}</b></span>

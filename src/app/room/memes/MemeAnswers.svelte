@@ -24,7 +24,7 @@
 <section class="stack" aria-label={text.answers}>
   <ul aria-live="polite">
     {#each answers as { publicKey, name, reaction, remark } (publicKey)}
-      {@const mine = publicKey === session.node.me?.publicKey}
+      {const mine = $derived(publicKey === session.node.me?.publicKey)}
       <AudienceRow {publicKey} {name} {mine} {reaction} {remark} verdict={text.reacted[reaction]} />
     {/each}
     {#each awaited as { publicKey, name } (publicKey)}<AudienceRow {publicKey} {name} verdict={text.awaited} />{/each}

@@ -99,7 +99,7 @@
         </select>
       </label>
       {#if view.cores > 1}
-        {@const { cores, threads } = view}
+        {const { cores, threads } = $derived(view)}
         <label>
           {s.threads}<select bind:value={() => threads, count => void sendCommand({ kind: 'threads', count })}>
             {#each { length: cores }, i}<option value={i + 1}>{s.ofCores(i + 1, cores)}</option>{/each}

@@ -54,7 +54,7 @@
   {#if storage}
     <p>{s.kinds[storage.kind]} <span class="muted">{s.blocks(storage.blocks, storage.lowestBlock)}</span></p>
     {#if storage.usedBytes !== null && storage.budgetBytes !== null}
-      {@const share = storage.usedBytes / storage.budgetBytes}
+      {const share = $derived(storage.usedBytes / storage.budgetBytes)}
       <Bar
         {share}
         tone={share > 1 ? 'warn' : 'accent'}

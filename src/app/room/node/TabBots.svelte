@@ -55,7 +55,7 @@
   {#if nodes.length > 0}
     <ul class="stack">
       {#each nodes as node (node.id)}
-        {@const status = node.view.status}
+        {const status = $derived(node.view.status)}
         <li data-phase={node.phase}>
           {#if status}<Avatar publicKey={status.publicKey} />{/if}
           <span class="who">

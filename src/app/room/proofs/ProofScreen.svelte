@@ -304,8 +304,8 @@
     <div>
       <h2>{report.ok ? proofText.holds : proofText.broken}</h2>
       {#if report.statement}
-        {@const { sentence, parties } = report.statement}
-        {@const origin = proofOrigin(report, { own, server: serverNetwork, isInTestnet: session.settings.isInTestnet })}
+        {const { sentence, parties } = $derived(report.statement)}
+        {const origin = $derived(proofOrigin(report, { own, server: serverNetwork, isInTestnet: session.settings.isInTestnet }))}
         <p class="claim">{sentence}</p>
         <p class={origin === 'own' || origin === 'server' ? 'small' : 'caution'}><b>{proofText.origin[origin]}</b></p>
         {#if report.proved?.message}

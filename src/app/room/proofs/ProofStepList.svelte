@@ -43,7 +43,7 @@
 
 <ol class="ladder">
   {#each groups as group, i (`${group.section}/${group.kind}`)}
-    {@const [title, text] = proofText.group[group.kind]}
+    {const [title, text] = $derived(proofText.group[group.kind])}
     <li class={['chapter', group.ok ? 'ok' : 'bad', i === openGroup && 'open']}>
       <button type="button" class="head" aria-expanded={i === openGroup} onclick={() => onstep(group.from)}>
         <span class="mark" aria-hidden="true">{group.ok ? '✓' : '✗'}</span>
@@ -64,7 +64,7 @@
         <p class="muted small about">{text}</p>
         <ol class="steps">
           {#each report.steps.slice(group.from, group.from + group.count) as step, k (k)}
-            {@const number = group.from + k}
+            {const number = $derived(group.from + k)}
             <li class={[step.ok ? 'ok' : 'bad', number === current && 'here']} data-step={number}>
               <button
                 type="button"
@@ -74,7 +74,7 @@
                 <span class="dot" aria-hidden="true">{step.ok ? '' : '!'}</span>
                 <span>
                   {#if step.kind === 'pair'}
-                    {@const sibling = step.inputs[0]?.label === 'sibling'}<code class="rung">
+                    {const sibling = $derived(step.inputs[0]?.label === 'sibling')}<code class="rung">
                       h{hashNumber(number)}
                     </code>
                     = {proofText.pair(hashNumber(number) === 1 ? 'leaf' : `h${hashNumber(number) - 1}`, sibling)}

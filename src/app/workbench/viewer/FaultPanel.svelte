@@ -14,7 +14,7 @@
   {#each scenario.twins as id, i (id)}<p>{text.twins(run.nameOf(id), run.nameOf(settings.nodes + i))}</p>{/each}
   <ol>
     {#each faultDescriptions as description, fault (fault)}
-      {@const isChosen = playback.chosen.fault === fault}
+      {const isChosen = $derived(playback.chosen.fault === fault)}
       <li>
         <button
           type="button"

@@ -78,8 +78,8 @@
     {#if run.wrongOperations.length > 0}
       <ul class="flow small" aria-label={text.operations}>
         {#each run.wrongOperations as operation (operation)}
-          {@const { client, startStep, endStep } = operation}
-          {@const end = endStep === null ? null : timeOfStep(endStep)}
+          {const { client, startStep, endStep } = $derived(operation)}
+          {const end = $derived(endStep === null ? null : timeOfStep(endStep))}
           <li>
             <button
               class="link"
@@ -106,10 +106,10 @@
         onseek={time => playback.seek(time)}
       >
         {#snippet children(x)}
-          {@const [from, to] = [playback.left, playback.left + playback.span].map(end => x(run.axis.time(end))) as [
+          {const [from, to] = $derived([playback.left, playback.left + playback.span].map(end => x(run.axis.time(end))) as [
             number,
             number
-          ]}
+          ])}
           <svg aria-hidden="true" width="100%" height="26">
             <rect class="window" x={from} y="2" width={to - from} height="22" rx="5" />
             {#each trace.scenario.faults as { at, until }, i (i)}<path d="M{x(at)} 7H{x(until ?? Infinity)}" />{/each}

@@ -71,7 +71,7 @@
 <figure class="card">
   <div class="names" aria-hidden="true" style:padding-top="{geometry.top}px">
     {#each run.lanes as instance (instance)}
-      {@const { id, name, isByzantine, isClient } = instances[instance]!}
+      {const { id, name, isByzantine, isClient } = $derived(instances[instance]!)}
       <div
         class={{ byzantine: isByzantine, twin: isByzantine && instance >= settings.nodes, muted: isClient }}
         style:height="{geometry.laneHeight}px"

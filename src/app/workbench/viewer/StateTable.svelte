@@ -40,11 +40,11 @@
         </thead>
         <tbody>
           {#each run.fields as field (field)}
-            {@const dot = field.indexOf('.') + 1}
+            {const dot = $derived(field.indexOf('.') + 1)}
             <tr>
               <th scope="row"><span class="muted">{field.slice(0, dot)}</span><wbr />{field.slice(dot)}</th>
               {#each run.nodeLanes as instance (instance)}
-                {@const value = states[instance]!.fields.get(field) ?? ''}
+                {const value = $derived(states[instance]!.fields.get(field) ?? '')}
                 <td class={{ changed: instance === step.instance && field in step.changes }}>
                   <div class="mono" tabindex={value.length > FITTING_LENGTH ? 0 : undefined}>{value}</div>
                 </td>

@@ -31,7 +31,7 @@
   {/if}
   <dl>
     {#if event.kind === 'receive'}
-      {@const { message } = event}
+      {const { message } = $derived(event)}
       <dt><button class="link" type="button" onclick={() => onmessage(message)}>{text.received}</button></dt>
       <dd><MessageText message={messages[message]!} /></dd>
     {/if}
@@ -43,7 +43,7 @@
       <dt>{text.changed}</dt>
       <dd>
         {#each changed as [field, value] (field)}
-          {@const part = changedPart(before.get(field) ?? '', value ?? text.gone)}
+          {const part = $derived(changedPart(before.get(field) ?? '', value ?? text.gone))}
           <code class="below">
             {field}: {part.before}{#if part.removed}<del>{part.removed}</del>{/if}{part.removed && part.added
               ? ' → '

@@ -54,7 +54,7 @@
       <div class="aspect">
         <h3>{ASPECTS[aspect]}</h3>
         {#each pair as id (id)}
-          {@const [brief, detail] = PROTOCOLS[id].aspects[aspect]}
+          {const [brief, detail] = $derived(PROTOCOLS[id].aspects[aspect])}
           <p class={{ own: id === 'quorumble' }}>
             <span class="below small muted">{PROTOCOLS[id].name}</span>
             <strong>{brief}.</strong>
@@ -89,7 +89,7 @@
         <tr>
           <th scope="row">{CONCEPTS[concept]}</th>
           {#each ids as id (id)}
-            {@const word = PROTOCOLS[id].words[concept]}
+            {const word = $derived(PROTOCOLS[id].words[concept])}
             <td class={{ other: !pair.includes(id), ours: id === 'quorumble', muted: word === null }}>
               {word ?? text.noWord}
             </td>
@@ -110,7 +110,7 @@
 </section>
 
 {#each ['paxos', 'streamlet'] as const as id (id)}
-  {@const { heading, text: summary, source } = text[id]}
+  {const { heading, text: summary, source } = $derived(text[id])}
   <section class="card stack wide" aria-labelledby="protocols-{id}">
     <h2 id="protocols-{id}">{heading}</h2>
     <p class="lead">{summary}</p>

@@ -11,7 +11,7 @@
 </script>
 
 {#if reference}
-  {@const { name, bugs } = referenceText[id]!}
+  {const { name, bugs } = $derived(referenceText[id]!)}
   <div class="stack">
     <h3>{text.heading(name)}</h3>
     <p><a href={referenceHref(id)}>{text.run(name)}</a></p>

@@ -28,7 +28,7 @@
     </thead>
     <tbody>
       {#each SYLLABUS as { topic, lessons, exercises = [], experiments = [] } (topic)}
-        {@const levels = LEVELS.filter(({ lesson }) => lessons.includes(lesson))}
+        {const levels = $derived(LEVELS.filter(({ lesson }) => lessons.includes(lesson)))}
         <tr>
           <th scope="row">{text.topics[topic]}</th>
           <td>

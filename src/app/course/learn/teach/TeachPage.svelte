@@ -29,7 +29,7 @@
           <div class="stack">
             <p><b>{title}</b> {more}</p>
             {#if flags !== undefined}
-              {@const command = `${COMMANDS[source]} ${flags}`}
+              {const command = $derived(`${COMMANDS[source]} ${flags}`)}
               <p class="command">
                 <code><NoBreakText text={command} /></code><CopyButton text={command} what={text.command(index + 1)} />
               </p>

@@ -38,7 +38,7 @@
   {#if frame.chain}<p class="notes" style:top={units(chainTop)}>{frame.chain.caption}</p>{/if}
   {#if frame.marks}<div class="marks"><Drawing marks={frame.marks} {height} /></div>{/if}
   {#each frame.creatures as { name, role, isDown, chips }, node (node)}
-    {@const { x, y } = placeOf(node, order)}
+    {const { x, y } = $derived(placeOf(node, order))}
     <div class={['creature', { above: y < CENTRE.y - 1, isDown }]} style:left={units(x)} style:top={units(y)}>
       <Avatar
         known={simulatedAvatarAt(node)}
@@ -55,7 +55,7 @@
             {#if block}<b class="look" style:background={block.colour}>{block.name}</b>{/if}
             {words}
             {#each { length: seats?.needed ?? 0 }, seat}
-              {@const voter = seats!.voters[seat]}
+              {const voter = $derived(seats!.voters[seat])}
               {#if voter === undefined}
                 <span class="seat"></span>
               {:else}

@@ -92,7 +92,7 @@
       onmove={move => (position = move.play())}
     />
     {#if position?.slider}
-      {@const { label, valueText, min, max, value, slide } = position.slider}
+      {const { label, valueText, min, max, value, slide } = $derived(position.slider)}
       <label class="slider">
         <input
           type="range"

@@ -119,7 +119,7 @@
   {#if !isValid && !isRunning}<p class="muted small">{text.invalid}</p>{/if}
 
   {#if isRunning}
-    {@const share = contestProgress(run.results, run.settings.seeds)}
+    {const share = $derived(contestProgress(run.results, run.settings.seeds))}
     <Bar {share} role="progressbar" aria-label={text.progress} aria-valuenow={Math.round(100 * share)} />
     <p class="muted small">{text.running(playedSeeds, run.settings.seeds)} {text.continues}</p>
   {:else if run.failure !== null}
@@ -133,7 +133,7 @@
   {#if own && !isSameProgram(own.program, draft)}<p class="muted small">{text.outdated}</p>{/if}
 
   {#each problems as { entrant, problem, isRanked } (`${entrant.kind}/${entrant.name}`)}
-    {@const { part, line } = problem}
+    {const { part, line } = $derived(problem)}
     <p class="caution small problem">
       <strong><bdi>{text.nameOf(entrant)}</bdi> {isRanked ? text.hadError : text.notRanked}</strong>
       {#if entrant.kind === 'own' && part !== null}

@@ -31,7 +31,7 @@
 
 {#if !editor.isValid}<p class="notice" role="status">{agentText.editor.broken}</p>{/if}
 {#each tables as table (table)}
-  {@const groupEffect = mostCommonEffect(keysOf(table))}
+  {const groupEffect = $derived(mostCommonEffect(keysOf(table)))}
   <fieldset disabled={!editor.isValid}>
     <legend>{agentText.group[table]} <span class="muted small">{agentText.effect[groupEffect]}</span></legend>
     {#each keysOf(table) as key (configKeyPath(key))}<FormField {editor} {key} {groupEffect} />{/each}

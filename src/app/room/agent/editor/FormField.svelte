@@ -100,7 +100,7 @@
   {:else if kind.type === 'choices'}
     <div class="actions" role="group" aria-labelledby="{id}-label" aria-describedby={describedBy}>
       {#each kind.options as option (option)}
-        {@const on = (value as string[]).includes(option)}
+        {const on = $derived((value as string[]).includes(option))}
         <label class={{ chip: true, on }}>
           <input
             class="visually-hidden"

@@ -30,7 +30,7 @@
 </script>
 
 {#each places as [publicKey, { x, y, halfWidth }] (publicKey)}
-  {@const marks = picture.drawing.badges.get(publicKey)}
+  {const marks = $derived(picture.drawing.badges.get(publicKey))}
   {#if marks}
     <div
       data-testid="badge"

@@ -62,7 +62,7 @@
 {#if !session.live}
   <NodeNeeded needsNode={text.needsNode} />
 {:else if result?.ok}
-  {@const meme = result.value}
+  {const meme = $derived(result.value)}
   <article class="card">
     <div class="picture stack">
       {#if meme.content}

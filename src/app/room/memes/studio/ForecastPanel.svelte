@@ -35,7 +35,7 @@
     <p class="muted">{text.noForecast}</p>
     {#if isBacked}<p class="small muted">{backingText.forecast.memeRule}</p>{/if}
   {:else}
-    {@const { tip, audience, unlisted, delaysVotes, chance } = forecast}
+    {const { tip, audience, unlisted, delaysVotes, chance } = $derived(forecast)}
     {#if chance !== undefined}
       <p data-testid="meme-chance">
         <strong>{backingText.forecast.meme(chance)}</strong>
@@ -54,7 +54,7 @@
     {#if !isBacked}<p class="small muted">{memeText.earnings.risk}</p>{/if}
     <ul>
       {#each audience as { publicKey, name, reaction, remark, taste, vote } (publicKey)}
-        {@const noVerdict = session.node.servers.has(publicKey) ? text.server : text.person}
+        {const noVerdict = $derived(session.node.servers.has(publicKey) ? text.server : text.person)}
         <AudienceRow {publicKey} {name} {reaction} {remark} verdict={reaction ? text.expected[reaction] : noVerdict}>
           {#if taste !== null}<p class="small muted">{text.taste(taste)}</p>{/if}
           {#if vote !== null}

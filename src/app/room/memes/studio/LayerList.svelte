@@ -73,7 +73,7 @@
           >
             <span class="icon" aria-hidden="true">
               {#if layer.kind === 'sticker'}
-                {@const sticker = stickerOf(layer.sticker)}{#if sticker}
+                {const sticker = $derived(stickerOf(layer.sticker))}{#if sticker}
                   <ArtPreview shapes={sticker.shapes} units={100} tint={layer.colour} />
                 {/if}
               {:else}

@@ -263,7 +263,7 @@
         <ToolPanel {studio} {photo} />
         <LayerList {studio} />
       {:else}
-        {@const kind = studio.draft.kind}
+        {const kind = $derived(studio.draft.kind)}
         <label for="{id}-plain">{text.plainLabel[kind]}</label>
         <textarea
           id="{id}-plain"
