@@ -64,3 +64,13 @@ export async function preload<T>(load: () => Promise<T>, paths: readonly string[
     throw error
   }
 }
+
+/** The build calls this for `import(…).then(callback)`. There, `load` resolves to a function that runs the callback. */
+export async function preloadThen<T>(
+  load: () => Promise<() => T>,
+  paths?: readonly string[],
+  importer?: string
+): Promise<T> {
+  const runCallback = await preload(load, paths, importer)
+  return runCallback()
+}
