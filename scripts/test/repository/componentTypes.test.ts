@@ -11,7 +11,14 @@ it('finds a wrong prop, whichever way the component is imported', () => {
   mkdirSync(join(root, '.cache'), { recursive: true })
   const project = mkdtempSync(join(root, '.cache', 'components-'))
   onTestFinished(() => rmSync(project, { recursive: true }))
-  for (const path of ['package.json', 'tsconfig.app.json', 'tsconfig.components.json', 'config', 'svelte.config.js', 'src/app/ui/Bar.svelte'])
+  for (const path of [
+    'package.json',
+    'tsconfig.app.json',
+    'tsconfig.components.json',
+    'config',
+    'svelte.config.js',
+    'src/app/ui/Bar.svelte'
+  ])
     cpSync(join(root, path), join(project, path), { recursive: true })
   const imports = { ByName: '#app/ui/Bar.svelte', ByPath: './ui/Bar.svelte' }
   for (const [name, from] of Object.entries(imports))

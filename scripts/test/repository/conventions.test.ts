@@ -67,7 +67,7 @@ describe('the per-runtime tsconfig files', () => {
 
   it('are all referenced by tsconfig.json', () => {
     const present = [...readdirSync(root), ...readdirSync(join(root, 'config'))].filter(
-      name => /^tsconfig\.\w+\.json$/.test(name) && name !== 'tsconfig.base.json'
+      name => /^tsconfig\.\w+\.json$/.test(name) && !['tsconfig.base.json', 'tsconfig.components.json'].includes(name)
     )
     expect(solution.references.map(({ path }) => path.split('/').at(-1)).sort()).toEqual(present.sort())
   })

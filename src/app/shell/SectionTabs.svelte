@@ -15,7 +15,7 @@
   const current = $derived(tabOf(router.route))
 </script>
 
-<div class="section" class:crowded={section !== null && section.tabs.length > MAX_TABS_BESIDE_NAME}>
+<div class={['section', { crowded: section !== null && section.tabs.length > MAX_TABS_BESIDE_NAME }]}>
   {#if section}
     {const name = $derived(t.nav.sections[section.name])}
     <p>{name}</p>

@@ -41,7 +41,7 @@
 
 <dialog
   {@attach modal}
-  class:aside
+  class={{ aside }}
   aria-labelledby="{id}-title"
   closedby={closable ? 'closerequest' : 'none'}
   {onclose}

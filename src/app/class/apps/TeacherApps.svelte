@@ -133,7 +133,8 @@
     </ul>
   {/if}
   {#if opened?.file}
-    {const { app, file } = $derived(opened)}
+    {const app = $derived(opened.app)}
+    {const file = $derived(opened.file)}
     {@render panelHeading(text.trying(text.credit(app.title, app.author)))}
     {#await import('../../apps/Trial.svelte') then { default: Trial }}
       {#key trialId}<Trial {file} owner={trialId} />{/key}

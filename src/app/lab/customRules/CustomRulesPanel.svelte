@@ -91,6 +91,7 @@
   }
 </script>
 
+<!-- svelte-ignore a11y_no_noninteractive_element_interactions (the keys come from the controls inside) -->
 <section class="sheet own" aria-label={text.heading} tabindex="-1" onkeydowncapture={onkeydown} {@attach reveal}>
   <header>
     <h2>{text.heading}</h2>

@@ -126,7 +126,8 @@
   </p>{/if}
 
 {#if lab.trace !== null && lab.moment !== null}
-  {const { trace, chosen } = $derived(lab)}
+  {const trace = $derived(lab.trace)}
+  {const chosen = $derived(lab.chosen)}
   {const node = $derived(chosen !== null && 'node' in chosen ? chosen.node : null)}
   {const block = $derived(chosen !== null && 'block' in chosen ? chosen.block : null)}
   <div class={['bench', withBft && 'both']}>

@@ -97,6 +97,11 @@
       }
     })
   }
+
+  function setMember(publicKey: string, isMember: boolean): void {
+    const others = members.filter(key => key !== publicKey)
+    members = isMember ? [...others, publicKey] : others
+  }
 </script>
 
 <Dialog title={text.title} {onclose}>
@@ -111,7 +116,7 @@
                 <input
                   type="checkbox"
                   value={agent.publicKey}
-                  bind:group={members}
+                  bind:checked={() => members.includes(agent.publicKey), isMember => setMember(agent.publicKey, isMember)}
                   disabled={members.length >= MAX_OTHER_MEMBERS && !members.includes(agent.publicKey)}
                 />
                 <AgentLabel publicKey={agent.publicKey} name={agent.name} />

@@ -91,7 +91,7 @@
       {#if size > 0}<canvas {@attach paint} aria-hidden="true"></canvas>{/if}
       {#each onRing as key (key)}
         {const position = $derived(positions.get(key)!)}
-        <span class="node" class:mine={key === me} style:left="{position.x * 100}%" style:top="{position.y * 100}%">
+        <span class={['node', { mine: key === me }]} style:left="{position.x * 100}%" style:top="{position.y * 100}%">
           <Avatar publicKey={key} size="22px" /><span>{nameOf(key)}</span>
         </span>
       {/each}

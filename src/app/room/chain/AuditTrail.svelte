@@ -72,7 +72,7 @@
             <tbody>
               {#each groupByRecord(step.changes) as group (group.key)}
                 {#each group.changes as change, row (change.path)}
-                  <tr class:first={row === 0}>
+                  <tr class={{ first: row === 0 }}>
                     {#if row === 0}
                       <th scope="rowgroup" rowspan={group.changes.length}>
                         <span class="kind">{text.subject[change.subject.kind]}</span>

@@ -82,6 +82,7 @@
         </p>
       </header>
       <!-- Safari does not focus a button when it is clicked. -->
+      <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions -->
       <div class="votes stack wide" onclickcapture={hold}><BlockVotes {block} /><CertificateCheck {block} /></div>
     {:else}
       <p class="muted" role="status">{response?.ok === false ? response.message : blockText.loading}</p>

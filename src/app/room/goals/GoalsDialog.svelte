@@ -38,7 +38,7 @@
               {#if isDone}<span class="visually-hidden">{text.isReached}</span>{/if}
             </h3>
             <p class={['small', isDone && 'muted']}>
-              {isRepeat && action.kind === 'openChaos' ? text.goals[goal].how : how}
+              {isRepeat && action?.kind === 'openChaos' ? text.goals[goal].how : how}
             </p>
           </div>
           {#if goal === 'join'}<JoinPanel />

@@ -35,7 +35,7 @@
     {#if participants.length > 0}
       <ul>
         {#each participants.slice(0, MAX_AVATARS) as participant (participant.publicKey)}
-          <li class:yes={participant.done}>
+          <li class={{ yes: participant.done }}>
             <Avatar publicKey={participant.publicKey} size="34px" eyes={participant.here ? 'open' : 'closed'} />
             {#if session.live && participant.publicKey === session.view.status?.publicKey}
               <span class="name">{t.you}</span>

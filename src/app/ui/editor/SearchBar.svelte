@@ -76,7 +76,7 @@
       query.caseSensitive
     )}
   </div>
-  <div class:alone={current.readOnly}>
+  <div class={{ alone: current.readOnly }}>
     {#if !current.readOnly}
       <input
         aria-label={text.replacement}

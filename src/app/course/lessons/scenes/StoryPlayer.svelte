@@ -82,7 +82,7 @@
 </script>
 
 <div class="player" bind:this={player}>
-  <div class="picture" class:sliding={position?.slider !== undefined}>
+  <div class={['picture', { sliding: position?.slider !== undefined }]}>
     <ScenePicture
       picture={position ?? step.frameAt(time)}
       flights={step.flights}

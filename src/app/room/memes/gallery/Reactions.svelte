@@ -47,7 +47,7 @@
   {/each}
 </div>
 {#each forecasts as forecast (forecast)}<p class="forecast small muted">{forecast}</p>{/each}
-<div class="small" class:idle={submission.id === null && submission.refusal === ''}>
+<div class={['small', { idle: submission.id === null && submission.refusal === '' }]}>
   <SubmissionStatus {submission} />
 </div>
 

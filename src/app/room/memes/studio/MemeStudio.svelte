@@ -217,7 +217,7 @@
 
 <div class="studio stack far">
   <div class="editor">
-    <div class="stage stack wide" class:answered={sent !== null}>
+    <div class={['stage stack wide', { answered: sent !== null }]}>
       <div class="bar flow">
         <SegmentedControl
           label={text.kind.label}
