@@ -415,7 +415,7 @@ class FacadeChannel extends FacadeTarget {
 
   #flush(): void {
     if (this.#outbox.length === 0) return
-    const bytes = concat(...this.#outbox) as Uint8Array<ArrayBuffer>
+    const bytes = concat(...this.#outbox)
     this.#outbox = []
     this.#outboxBytes = 0
     if (!this.#real) {
