@@ -11,5 +11,5 @@ const FOLDER = join(root, '.cache', 'modules')
 export function moduleCacheOptions() {
   // Vitest keeps each compiled module by its content, with its imports already resolved.
   prepareCache(FOLDER, root, { resolved: projectFiles(root) })
-  return ['--experimental.fsModuleCache', `--experimental.fsModuleCachePath=${join(FOLDER, 'vitest')}`]
+  return ['--fsModuleCache', `--fsModuleCachePath=${join(FOLDER, 'vitest')}`]
 }
