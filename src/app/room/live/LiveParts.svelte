@@ -15,7 +15,6 @@
   import StanceMark from './StanceMark.svelte'
   import WaitingCrowd from './WaitingCrowd.svelte'
 
-  /* eslint-disable no-import-assign -- The rule takes an export in a component for an assignment. */
   export { ActivityList, AllianceLines, NextStep, NodeTable, SignerLines, StanceMark, WaitingCrowd }
   export { backedHeadline, LoanArrows, OwnChance, RingPlacement }
 </script>

@@ -86,9 +86,8 @@
                 </span>
                 {#if step.kind === 'pair'}
                   <span class="turn" aria-hidden="true">
-                    <i class={step.inputs[0]?.label === 'sibling' ? 'sibling' : ''}></i><i
-                      class={step.inputs[1]?.label === 'sibling' ? 'sibling' : ''}
-                    ></i>
+                    <i class={step.inputs[0]?.label === 'sibling' ? 'sibling' : ''}></i>
+                    <i class={step.inputs[1]?.label === 'sibling' ? 'sibling' : ''}></i>
                   </span>
                 {/if}
                 <code class="muted">

@@ -110,7 +110,8 @@
           <canvas
             aria-hidden="true"
             {@attach drawing(20, 20, (context, palette) => mark(context, { x: 10, y: 10 }, palette, 5.5))}
-          ></canvas>{name}
+          ></canvas>
+          {name}
         </li>
       {/each}
       {#if run.types.length > MAX_LEGEND_TYPES}<li>{text.moreTypes(run.types.length - MAX_LEGEND_TYPES)}</li>{/if}

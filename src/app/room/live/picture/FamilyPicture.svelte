@@ -8,6 +8,5 @@
   import RingBadges from './RingBadges.svelte'
   import RuleLegend from './RuleLegend.svelte'
 
-  /* eslint-disable no-import-assign -- The rule takes an export in a component for an assignment. */
   export { DialFace, LivePicture, RingBadges, RuleLegend }
 </script>
