@@ -23,7 +23,7 @@ describe('RecordType', () => {
     async ({ schema }) => {
       const plain = new ContainerType(schema.fields)
       await fc.assert(
-        fc.property(fc.iterator(fc.nat(2 ** 31)), numbers => {
+        fc.property(fc.iterator(fc.nat(2 ** 31), { minLength: Infinity }), numbers => {
           const value = sampleOf(schema, below => (numbers.next().value as number) % below) as ReturnType<
             typeof plain.defaultValue
           >
