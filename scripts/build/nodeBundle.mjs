@@ -22,10 +22,10 @@ export async function bundleForNode(folder, input, { plugins, external, chunks, 
     ssr: { noExternal: true, external },
     build: {
       ssr: true,
-      target: 'node20',
+      target: 'node26',
       outDir: folder,
       emptyOutDir: true,
-      // Polyfills must run before the libraries that need them.
+      // Shims must run before the libraries that need them.
       rolldownOptions: {
         input,
         transform: { inject },
@@ -50,7 +50,7 @@ export async function bundleInBothFormats(folder, name, source) {
     logLevel: 'warn',
     build: {
       ssr: true,
-      target: 'node20',
+      target: 'node26',
       outDir: folder,
       emptyOutDir: false,
       rolldownOptions: {

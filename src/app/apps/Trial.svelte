@@ -49,12 +49,16 @@
   </div>
   {#if rewoundTo === null}
     <p class={net.failure ? 'error' : 'muted'} role="status">
-      {#if net.failure}{text.failed(net.failure)}
-      {:else if !isReady}{text.starting(players.length)}
-      {:else}{net.isSplit ? text.apart : text.connected(players.length)}{/if}
+      {#if net.failure}
+        {text.failed(net.failure)}
+      {:else if !isReady}
+        {text.starting(players.length)}
+      {:else}
+        {net.isSplit ? text.apart : text.connected(players.length)}
+      {/if}
     </p>
   {:else}
-    {@const total = run.log.actions.length}
+    {const total = $derived(run.log.actions.length)}
     <div class="past flow" {@attach reveal}>
       <p role="status">{text.past(run.log.actions[rewoundTo - 1]?.message.index, total - rewoundTo)}</p>
       {@render button(text.earlier, () => (game.rewoundTo = Math.max(0, rewoundTo - 1)))}

@@ -15,9 +15,9 @@
   const current = $derived(tabOf(router.route))
 </script>
 
-<div class="section" class:crowded={section !== null && section.tabs.length > MAX_TABS_BESIDE_NAME}>
+<div class={['section', { crowded: section !== null && section.tabs.length > MAX_TABS_BESIDE_NAME }]}>
   {#if section}
-    {@const name = t.nav.sections[section.name]}
+    {const name = $derived(t.nav.sections[section.name])}
     <p>{name}</p>
     {#if section.tabs.length > 1}
       <TabLinks

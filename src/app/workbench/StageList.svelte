@@ -38,9 +38,11 @@
 <div class="stack">
   <ol aria-label={text.stages}>
     {#each stages as { name, points, attacks }, index (index)}
-      {@const failure = scored?.stages[index]?.failure}
+      {const failure = $derived(scored?.stages[index]?.failure)}
       <li class={{ reached: failure === null }}>
-        <p><b><bdi>{name}</bdi></b> · {text.points(points)}</p>
+        <p>
+          <b><bdi>{name}</bdi></b> · {text.points(points)}
+        </p>
         <p class="muted small">
           {text.stageAttacks(attacks?.map(attack => workbenchText.attacks[attack].noun))}
           {#if failure !== undefined}<b class="state">{failure === null ? text.reached : text.notReached}</b>{/if}

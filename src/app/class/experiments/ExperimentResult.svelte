@@ -26,7 +26,7 @@
   {#if lanes.length > 0}
     <div class="lanes">
       {#each lanes as { isFinal, label, note, votes } (label)}
-        {@const isShort = votes < MIN_LABELLED_SHARE * fullWidthVotes}
+        {const isShort = $derived(votes < MIN_LABELLED_SHARE * fullWidthVotes)}
         <div class={{ right: isFinal }}>
           <p class="label">
             <strong>{label}</strong>{#if note}&ensp;<span class="note">{note}</span>{/if}
@@ -46,7 +46,9 @@
     <section class="answers">
       <div>
         <h2>{question.about === null ? c.answersTitle : c.predictions}</h2>
-        {#if outcome}<p class="small"><bdi>{withoutFences(question.text)}</bdi></p>{/if}
+        {#if outcome}
+          <p class="small"><bdi>{withoutFences(question.text)}</bdi></p>
+        {/if}
       </div>
       <AnswerBars {question} correct={correctIndex} />
       {#if question.counts && isUndecided}<p class="small">{c.results.noAnswer}</p>{/if}
@@ -62,16 +64,18 @@
           <FailedPart />
         {/await}
       {:else}
-        {@const lanes = voteLanes(outcome)}
+        {const lanes = $derived(voteLanes(outcome))}
         {#await import('./ResultPicture.svelte') then { default: ResultPicture }}
           <ResultPicture {outcome} namesHidden={board.namesHidden}>{@render voteBars(outcome, lanes)}</ResultPicture>
         {:catch}
           {@render voteBars(outcome, lanes)}
         {/await}
       {/if}
-      {#if facts.length > 0}<div>
+      {#if facts.length > 0}
+        <div>
           {#each facts as fact (fact)}<p class="fact">{fact}</p>{/each}
-        </div>{/if}
+        </div>
+      {/if}
     </section>
   {/if}
 </div>

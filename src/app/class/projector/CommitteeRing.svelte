@@ -43,18 +43,23 @@
   <section aria-label={committee ? hallText.committee : hallText.validators} style:--face="{layout.faceEm}em">
     <div class="centre">
       <h2>{committee ? hallText.committee : hallText.validators}</h2>
-      {#if committee}<p class="muted">
+      {#if committee}
+        <p class="muted">
           {hallText.seats(holders.filter(key => key !== null).length, committee.seats)}
-        </p>{/if}
+        </p>
+      {/if}
       {#if newcomer}
         {#key newcomer.publicKey}
           <div class="change">
             <Avatar known={faceOf(newcomer)} size="4.2em" eyes="open" />
-            {#if board.namesHidden}<p>{hallText.seatChanged}</p>
+            {#if board.namesHidden}
+              <p>{hallText.seatChanged}</p>
             {:else}
               <span class="newcomer"><FittedName name={newcomer.name} /></span>
               <p>{predecessor ? hallText.takesSeatOf : hallText.takesSeat}</p>
-              {#if predecessor}<span class="predecessor"><FittedName name={predecessor.name} /></span>{/if}
+              {#if predecessor}
+                <span class="predecessor"><FittedName name={predecessor.name} /></span>
+              {/if}
             {/if}
           </div>
         {/key}
@@ -66,10 +71,10 @@
     </div>
     <ol>
       {#each holders as key, i (i)}
-        {@const { x, y, label } = layout.seats[i]!}
-        {@const student = byKey.get(key)}
-        {@const isTarget = student !== undefined && (student.part !== null || student.isExcluded === true)}
-        {@const isMissing = showsVotes && student?.voted === false}
+        {const { x, y, label } = $derived(layout.seats[i]!)}
+        {const student = $derived(byKey.get(key))}
+        {const isTarget = $derived(student !== undefined && (student.part !== null || student.isExcluded === true))}
+        {const isMissing = $derived(showsVotes && student?.voted === false)}
         <li
           class={{ target: isTarget, new: student !== undefined && student === newcomer }}
           aria-hidden={student === undefined}

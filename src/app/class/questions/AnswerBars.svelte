@@ -27,15 +27,13 @@
     }}
   >
     {#each options as option, i (i)}
-      {@const isRight = counts !== null && i === correct}
+      {const isRight = $derived(counts !== null && i === correct)}
       <li class={{ right: isRight }}>
         <p>
           <span class="letter">{letterOf(i)}</span>
           <span>
             <strong dir="auto">{option}</strong>{#if isRight}
-              <span class="good">
-                &nbsp;✓&nbsp;{c.right}
-              </span>
+              <span class="good">&nbsp;✓&nbsp;{c.right}</span>
             {/if}
           </span>
         </p>

@@ -107,13 +107,17 @@
     {#if entry.isInFirstHour && next === undefined}
       <a class="button primary" href={FIRST_HOUR_END.href}>{FIRST_HOUR_END.title}</a>
     {:else if next === undefined}
-      {@const { href, title } = EXERCISE_PART.exercises[0]!}
+      {const { href, title } = $derived(EXERCISE_PART.exercises[0]!)}
       <a class="button primary" {href}>{text.exercise.next(title)}</a>
       <a class="button" href={PROTOCOLS_HREF}>{text.protocols}</a>
-    {:else}<a class="button primary" href={next.href}>{text.next(next.title)}</a>{/if}
-    {#if prediction.outcome !== null && !attempts.isResuming}<button class="button" type="button" onclick={restart}>
+    {:else}
+      <a class="button primary" href={next.href}>{text.next(next.title)}</a>
+    {/if}
+    {#if prediction.outcome !== null && !attempts.isResuming}
+      <button class="button" type="button" onclick={restart}>
         {text.restart}
-      </button>{/if}
+      </button>
+    {/if}
   </div>
 {/if}
 {#if levels.length > 0}

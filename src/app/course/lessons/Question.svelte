@@ -75,13 +75,16 @@
   <form class="stack wide">
     <fieldset aria-labelledby="{id}-question" disabled={hasRun || isRunning}>
       {#each Object.entries(answers) as [key, answer] (key)}
-        {@const isChosen = attempt.guess === key}
-        {@const isTrue = outcome?.answer === key}
+        {const isChosen = $derived(attempt.guess === key)}
+        {const isTrue = $derived(outcome?.answer === key)}
         <label class={{ chosen: isChosen, true: isTrue, false: outcome !== null && isChosen && !isTrue }}>
           <input type="radio" name="{id}-answer" value={key} bind:group={attempt.guess} />
           <span>{answer}</span>
-          {#if isTrue}<span class="tag small">✓ {text.marks.correct}</span>
-          {:else if outcome !== null && isChosen}<span class="tag small">✕ {text.marks.yours}</span>{/if}
+          {#if isTrue}
+            <span class="tag small">✓ {text.marks.correct}</span>
+          {:else if outcome !== null && isChosen}
+            <span class="tag small">✕ {text.marks.yours}</span>
+          {/if}
         </label>
       {/each}
     </fieldset>

@@ -30,11 +30,12 @@
 </script>
 
 <Panel title={text.title(height, trace.names[miner]!)} node={miner} onclose={() => (lab.chosen = null)}>
-  {#if minedAt > lab.at}<p class="muted">{text.unmined(minedAt - lab.at)}</p>
+  {#if minedAt > lab.at}
+    <p class="muted">{text.unmined(minedAt - lab.at)}</p>
   {:else}
     <ul aria-live={lab.isPlaying ? 'off' : 'polite'}>
       {#each levels as level (level)}
-        {@const nodes = [...counts.keys()].filter(node => counts[node] === level)}
+        {const nodes = $derived([...counts.keys()].filter(node => counts[node] === level))}
         <li>
           <b class={{ none: level === 0 }}>{text.confirmations(level)}</b>
           <span role="img" aria-label={text.countedBy(nodes.map(node => trace.names[node]!))}>

@@ -34,13 +34,15 @@
   summary={latest ? text.summary(latest.height, outcomeText(latest)) : text.none}
 >
   {#if run !== null}
-    {@const { metrics } = run}
+    {const { metrics } = $derived(run)}
     <dl>
       <Field
         name={agentText.now.fill}
-        value={metrics.fillTransactionsMilli === null || metrics.fillBytesMilli === null
-          ? agentText.now.none
-          : agentText.now.fillValue(percent(metrics.fillTransactionsMilli), percent(metrics.fillBytesMilli))}
+        value={
+          metrics.fillTransactionsMilli === null || metrics.fillBytesMilli === null
+            ? agentText.now.none
+            : agentText.now.fillValue(percent(metrics.fillTransactionsMilli), percent(metrics.fillBytesMilli))
+        }
       />
       <Field name={agentText.now.missed} value={agentText.now.missedValue(metrics.passed, metrics.missed)} />
       <Field
@@ -66,7 +68,7 @@
         ]}
       >
         {#each shown as attempt (`${attempt.height}/${attempt.tip}`)}
-          {@const unused = attempt.outcome === 'waiting' || attempt.outcome === 'passed'}
+          {const unused = $derived(attempt.outcome === 'waiting' || attempt.outcome === 'passed')}
           <tr>
             <td><a href={blockHref(attempt.hash ?? attempt.height)}>#{attempt.height}</a></td>
             <td>

@@ -74,24 +74,28 @@
   title={text.heading}
   summary={text.summary(trust.filter(link => link.trust > 0).length, trust.filter(link => link.trust < 0).length)}
 >
-  {#if trust.length > 0}<div class="flow">
+  {#if trust.length > 0}
+    <div class="flow">
       <SegmentedControl
         label={text.view}
-        options={[
-          ['ring', text.ring],
-          ['table', text.table]
-        ] as const}
+        options={
+          [
+            ['ring', text.ring],
+            ['table', text.table]
+          ] as const
+        }
         bind:value={shape}
       />
-    </div>{/if}
+    </div>
+  {/if}
   {#if trust.length === 0}
     <p class="muted">{text.empty}</p>
   {:else if shape === 'ring'}
     <div class="ring" bind:clientWidth={size}>
       {#if size > 0}<canvas {@attach paint} aria-hidden="true"></canvas>{/if}
       {#each onRing as key (key)}
-        {@const position = positions.get(key)!}
-        <span class="node" class:mine={key === me} style:left="{position.x * 100}%" style:top="{position.y * 100}%">
+        {const position = $derived(positions.get(key)!)}
+        <span class={['node', { mine: key === me }]} style:left="{position.x * 100}%" style:top="{position.y * 100}%">
           <Avatar publicKey={key} size="22px" /><span>{nameOf(key)}</span>
         </span>
       {/each}

@@ -75,13 +75,16 @@
       <header>
         <h2>{headline}</h2>
         <p class="muted">
-          {#if session.live}{text.age(
+          {#if session.live}
+            {text.age(
               duration(Math.max(1000, clock.seconds + (session.view.status?.roomAheadMs ?? 0) - block.timestamp))
-            )}{/if}
+            )}
+          {/if}
           {voteSummary(block)}
         </p>
       </header>
       <!-- Safari does not focus a button when it is clicked. -->
+      <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions -->
       <div class="votes stack wide" onclickcapture={hold}><BlockVotes {block} /><CertificateCheck {block} /></div>
     {:else}
       <p class="muted" role="status">{response?.ok === false ? response.message : blockText.loading}</p>

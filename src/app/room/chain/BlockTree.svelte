@@ -39,7 +39,7 @@
 
 <ol class="tree">
   {#each rows as row (row.height)}
-    {@const main = row.cells.find(cell => cell.main)}
+    {const main = $derived(row.cells.find(cell => cell.main))}
     <li style:height="{ROW_PX}px">
       <span class="height">#{row.height}</span>
       <div class="lanes" style:width="{lanes * LANE_PX}px">
@@ -51,7 +51,7 @@
           {/each}
         </svg>
         {#each row.cells as cell (cell.block.hash)}
-          {@const status = displayStatus(cell.block, lines.get(row.height)?.candidates)}
+          {const status = $derived(displayStatus(cell.block, lines.get(row.height)?.candidates))}
           <a
             class="block-frame"
             href={blockHref(cell.block.hash)}
@@ -76,7 +76,8 @@
           <strong translate="no" dir="auto">{main.block.proposerName}</strong>
           <span class="muted">
             {statusText(main.block, main.block.status)}{#if row.hidden > 0}
-              , <span aria-hidden="true">
+              ,
+              <span aria-hidden="true">
                 {chainText.hidden(row.hidden)}
               </span><span class="visually-hidden">{chainText.hiddenLabel(row.hidden, row.height)}</span>
             {/if}

@@ -76,8 +76,8 @@
         {#if 'poll' in row}
           <Poll poll={row.poll} />
         {:else}
-          {@const { proposer, members } = row.offer}
-          {@const name = members.find(({ publicKey }) => publicKey === proposer)?.name ?? ''}
+          {const { proposer, members } = $derived(row.offer)}
+          {const name = $derived(members.find(({ publicKey }) => publicKey === proposer)?.name ?? '')}
           {#if row.endedAt === null}
             <p class="offer">
               <strong>{text.offer(name)}</strong>
@@ -85,7 +85,9 @@
                 {text.answer}
               </button>
             </p>
-          {:else}<p class="muted">{text.offerEnded(name)}</p>{/if}
+          {:else}
+            <p class="muted">{text.offerEnded(name)}</p>
+          {/if}
         {/if}
       </div>
     {/each}
@@ -102,15 +104,20 @@
             <Poll poll={row.poll} />
           {:else if 'receipt' in row}
             <p>
-              {#if row.receipt.payer}<strong>{row.receipt.line}</strong> {@render block(row.height)}
-              {:else}{row.receipt.line}{/if}
+              {#if row.receipt.payer}
+                <strong>{row.receipt.line}</strong> {@render block(row.height)}
+              {:else}
+                {row.receipt.line}
+              {/if}
             </p>
           {:else}
             <p role="status" data-transaction={row.key}>
               {#if row.payment.status === 'final'}
                 <strong>{text.reached(formatAmount(row.amount), view.names.get(row.to))}</strong>
                 {@render block(row.height)}
-              {:else}<TransactionFate id={row.key} isDescribed isSilent />{/if}
+              {:else}
+                <TransactionFate id={row.key} isDescribed isSilent />
+              {/if}
             </p>
           {/if}
         </li>

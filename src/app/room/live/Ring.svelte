@@ -272,7 +272,9 @@
           <p class="label when">{isHalted ? t.now.noCountdown : text.clock[remainingMs > 0 ? 0 : 1]}</p>
           <p class="time" translate="no">{isHalted ? '–:––' : countdown(remainingMs)}</p>
           {#if round}
-            {#if face}<div class="face">{@render face()}</div>{:else}
+            {#if face}
+              <div class="face">{@render face()}</div>
+            {:else}
               <p class="label height">{t.now.forBlock(round.height)}</p>
               <p class="proposers" aria-hidden="true">
                 {#each proposals.slice(0, MAX_PROPOSERS_SHOWN) as { proposer, votes } (proposer)}
@@ -280,7 +282,8 @@
                     <Avatar publicKey={proposer} size="16px" />
                   </span>
                 {/each}
-              </p>{/if}
+              </p>
+            {/if}
             {#if isBetweenRounds && loneDecider !== null && head?.height === finalHeight}
               <p class="label votes">{loneDecider}</p>
               <p class="label votes">{t.now.madeFinal(finalHeight)}</p>
@@ -292,17 +295,20 @@
               <p class="label votes">{t.now.needed(round.neededWeight)}</p>
             {/if}
           {:else if finalisedBy}
-            {#if loneDecider !== null}<p class="label votes">{loneDecider}</p>
-            {:else}<p class="label signed">{t.now.signers(finalisedBy.signers, finalisedBy.validators)}</p>{/if}
+            {#if loneDecider !== null}
+              <p class="label votes">{loneDecider}</p>
+            {:else}
+              <p class="label signed">{t.now.signers(finalisedBy.signers, finalisedBy.validators)}</p>
+            {/if}
             <p class="label votes">{t.now.madeFinal(finalHeight)}</p>
           {/if}
         {/if}
       </div>
       <ul class={{ dense: isCrowd, committee: isCommittee, tight: isTight }} style:--face={avatarSize} inert={isTight}>
         {#each onRing as node, i (node.publicKey)}
-          {@const bubble = bubbles?.get(node.publicKey)}
-          {@const role = roleOf(node)}
-          {@const subtitle = subtitleOf(node)}
+          {const bubble = $derived(bubbles?.get(node.publicKey))}
+          {const role = $derived(roleOf(node))}
+          {const subtitle = $derived(subtitleOf(node))}
           <li
             class={{ own: isOwn(node) }}
             style:--label-shift={placement?.labelShift(positions[i]!, radius)}
@@ -325,12 +331,14 @@
               <Avatar publicKey={node.publicKey} size="var(--face)" eyes={eyesOf(node)} gaze={gazeOf(positions[i]!)} />
             </button>
             <span class="name" aria-hidden="true" translate="no" dir="auto">{node.name}</span>
-            {#key subtitle}{#if subtitle}<span class="kind" aria-hidden="true">{subtitle}</span>{/if}{/key}
+            {#key subtitle}
+              {#if subtitle}<span class="kind" aria-hidden="true">{subtitle}</span>{/if}
+            {/key}
             {@render mark?.(node, isCrowd)}
           </li>
         {/each}
         {#if onjoin && nodes.length > 0}
-          {@const position = positions.at(-1)!}
+          {const position = $derived(positions.at(-1)!)}
           <li
             class="seat"
             style:left="{size / 2 + position.x * radius}px"

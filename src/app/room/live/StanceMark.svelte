@@ -20,14 +20,16 @@
 
 {#if block?.proposer === publicKey}
   <span class={['corner', 'block', block.outcome]} aria-hidden="true">#{block.height}</span>
-  {#if block.outcome === 'heldBack' && !isCrowd}<span class="stance lost" aria-hidden="true">
+  {#if block.outcome === 'heldBack' && !isCrowd}
+    <span class="stance lost" aria-hidden="true">
       {isFinal ? text.lostTurn : text.overtaken}
-    </span>{/if}
+    </span>
+  {/if}
 {:else if stance}
   <span class="corner"><StanceIcon liked={stance.objection === null} /></span>
   {#if !isCrowd && stance.objection !== null}
-    {@const isAlly = stance.objection === 'lowTrust' && stance.swayedBy.includes('ally')}
-    {@const why = isAlly ? text.allyWaits : text.objection(stance.objection)}
+    {const isAlly = $derived(stance.objection === 'lowTrust' && stance.swayedBy.includes('ally'))}
+    {const why = $derived(isAlly ? text.allyWaits : text.objection(stance.objection))}
     <span class="stance"><b class="below">{text.waits(stance.delayMs)}</b>{why}</span>
   {:else if !isCrowd && sway}
     <span class="stance swayed">{text.wonOver}<b class="below">{text.sway(sway)}</b></span>

@@ -47,14 +47,14 @@
 <Disclosure
   id="storage"
   title={nodeText.sections.storage}
-  summary={storage
-    ? nodeText.summaries[session.full ? 'storage' : 'lightStorage'](storage.blocks, storage.usedBytes)
-    : ''}
+  summary={
+    storage ? nodeText.summaries[session.full ? 'storage' : 'lightStorage'](storage.blocks, storage.usedBytes) : ''
+  }
 >
   {#if storage}
     <p>{s.kinds[storage.kind]} <span class="muted">{s.blocks(storage.blocks, storage.lowestBlock)}</span></p>
     {#if storage.usedBytes !== null && storage.budgetBytes !== null}
-      {@const share = storage.usedBytes / storage.budgetBytes}
+      {const share = $derived(storage.usedBytes / storage.budgetBytes)}
       <Bar
         {share}
         tone={share > 1 ? 'warn' : 'accent'}

@@ -14,7 +14,7 @@
   {#each scenario.twins as id, i (id)}<p>{text.twins(run.nameOf(id), run.nameOf(settings.nodes + i))}</p>{/each}
   <ol>
     {#each faultDescriptions as description, fault (fault)}
-      {@const isChosen = playback.chosen.fault === fault}
+      {const isChosen = $derived(playback.chosen.fault === fault)}
       <li>
         <button
           type="button"
@@ -27,8 +27,11 @@
       </li>
     {/each}
   </ol>
-  {#if scenario.faults.length + scenario.twins.length === 0}<p class="muted">{text.noFaults}</p>
-  {:else if stableAt > 0 && stableAt <= endedAt}<p class="muted">{text.stableFrom(text.time(stableAt))}</p>{/if}
+  {#if scenario.faults.length + scenario.twins.length === 0}
+    <p class="muted">{text.noFaults}</p>
+  {:else if stableAt > 0 && stableAt <= endedAt}
+    <p class="muted">{text.stableFrom(text.time(stableAt))}</p>
+  {/if}
 </Panel>
 
 <style>

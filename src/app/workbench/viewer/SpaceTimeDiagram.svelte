@@ -71,7 +71,7 @@
 <figure class="card">
   <div class="names" aria-hidden="true" style:padding-top="{geometry.top}px">
     {#each run.lanes as instance (instance)}
-      {@const { id, name, isByzantine, isClient } = instances[instance]!}
+      {const { id, name, isByzantine, isClient } = $derived(instances[instance]!)}
       <div
         class={{ byzantine: isByzantine, twin: isByzantine && instance >= settings.nodes, muted: isClient }}
         style:height="{geometry.laneHeight}px"
@@ -110,7 +110,8 @@
           <canvas
             aria-hidden="true"
             {@attach drawing(20, 20, (context, palette) => mark(context, { x: 10, y: 10 }, palette, 5.5))}
-          ></canvas>{name}
+          ></canvas>
+          {name}
         </li>
       {/each}
       {#if run.types.length > MAX_LEGEND_TYPES}<li>{text.moreTypes(run.types.length - MAX_LEGEND_TYPES)}</li>{/if}

@@ -25,13 +25,14 @@
   {#each decisions as { value, slot, isWrong }, i (i)}
     <p class={isWrong ? 'error' : 'decision'}>{text.decides(value, slot)}</p>
   {/each}
-  {#if error?.step === current}<p class="error">{viewerText.error(error.message, error.line)}</p>
+  {#if error?.step === current}
+    <p class="error">{viewerText.error(error.message, error.line)}</p>
   {:else if event.kind !== 'crash' && changed.length + sent.length + timers.length + decisions.length === 0}
     <p>{text.ignored}</p>
   {/if}
   <dl>
     {#if event.kind === 'receive'}
-      {@const { message } = event}
+      {const { message } = $derived(event)}
       <dt><button class="link" type="button" onclick={() => onmessage(message)}>{text.received}</button></dt>
       <dd><MessageText message={messages[message]!} /></dd>
     {/if}
@@ -43,7 +44,7 @@
       <dt>{text.changed}</dt>
       <dd>
         {#each changed as [field, value] (field)}
-          {@const part = changedPart(before.get(field) ?? '', value ?? text.gone)}
+          {const part = $derived(changedPart(before.get(field) ?? '', value ?? text.gone))}
           <code class="below">
             {field}: {part.before}{#if part.removed}<del>{part.removed}</del>{/if}{part.removed && part.added
               ? ' → '

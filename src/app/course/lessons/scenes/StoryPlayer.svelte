@@ -82,7 +82,7 @@
 </script>
 
 <div class="player" bind:this={player}>
-  <div class="picture" class:sliding={position?.slider !== undefined}>
+  <div class={['picture', { sliding: position?.slider !== undefined }]}>
     <ScenePicture
       picture={position ?? step.frameAt(time)}
       flights={step.flights}
@@ -92,7 +92,7 @@
       onmove={move => (position = move.play())}
     />
     {#if position?.slider}
-      {@const { label, valueText, min, max, value, slide } = position.slider}
+      {const { label, valueText, min, max, value, slide } = $derived(position.slider)}
       <label class="slider">
         <input
           type="range"
