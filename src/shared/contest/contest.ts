@@ -41,8 +41,8 @@ export interface EntryProblem {
 }
 
 export interface Entrant {
-  /** `own` is the draft on the Agent screen, and `idle` the agent that only proposes and votes. */
-  readonly kind: 'own' | 'file' | 'preset' | 'idle'
+  /** `own` is the draft on the Agent screen, `hand` a person, and `idle` the agent that only proposes and votes. */
+  readonly kind: 'own' | 'hand' | 'file' | 'preset' | 'house' | 'idle'
   /** Unique among the entrants of one kind. */
   readonly name: string
   readonly program: AgentProgram

@@ -1,0 +1,17 @@
+/** The map of tastes on which a match is played. docs/MATCH.md has the rules. */
+
+/** The number of squares along each side. */
+export const MAP_SIZE = 32
+
+/** Whole numbers from 0 to `MAP_SIZE` − 1. `x` runs from wholesome to savage, and `y` from brainy to silly. */
+export type Square = readonly [x: number, y: number]
+
+/** Scripts are asked once in this many blocks, all at the same time. A room asks at every block. */
+export const TURN_BLOCKS = 8
+export const DEFAULT_TURNS = 25
+
+/** Returns the square that is nearest to a point, which may lie outside the map. */
+export function nearestSquare(x: number, y: number): Square {
+  const onMap = (value: number): number => Math.max(0, Math.min(MAP_SIZE - 1, Math.round(value)))
+  return [onMap(x), onMap(y)]
+}
