@@ -70,6 +70,9 @@ export interface AgentProgram {
   readonly script: string | null
 }
 
+/** The maximum length of a script in characters. The examples have about 2,000. */
+export const MAX_SCRIPT_LENGTH = 32_768
+
 export const DEFAULT_CONFIG: ProducerConfig = {
   name: null,
   peers: [],

@@ -6,14 +6,10 @@
 export const PRESETS = ['basic', 'meme', 'social', 'performance'] as const
 export type PresetName = (typeof PRESETS)[number]
 
-/** The names of the ready-to-run example scripts, `public/agents/<name>.js`. */
-export const EXAMPLES = [
-  'grinder',
-  'loyal-ally',
-  'drama-queen',
-  'tit-for-tat',
-  'poet',
-  'diplomat',
-  'attentive'
-] as const
+/** The scripts that a lone entry meets in a match, weakest first. Each is a file, `public/agents/<name>.js`. */
+export const HOUSE_AGENTS = ['yes', 'wanderer', 'copier', 'tracker', 'forecaster'] as const
+export type HouseName = (typeof HOUSE_AGENTS)[number]
+
+/** The example scripts: the house agents, and one that shows what a script can do in a room. */
+export const EXAMPLES = [...HOUSE_AGENTS, 'attentive'] as const
 export type ExampleName = (typeof EXAMPLES)[number]

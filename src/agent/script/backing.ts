@@ -47,5 +47,5 @@ export function shareLent({ lenders }: SeenBacking, from: string, to: string): n
 }
 
 /** @returns null if the member is not a proposer, so that a ticket is of no use to it */
-export const chanceOf = ({ proposers }: SeenBacking, member: string): number | null =>
+export const chanceOf = ({ proposers }: Pick<SeenBacking, 'proposers'>, member: string): number | null =>
   proposers.find(({ key }) => key === member)?.chance ?? null

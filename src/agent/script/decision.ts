@@ -9,6 +9,10 @@ import { MAX_MEME_REFERENCES, MAX_MEME_TAGS, MAX_MEME_TARGETS } from '#core/limi
 import { fail, ok } from '#core/result'
 import type { Result } from '#core/result'
 import type { Personality } from '#core/social/personalities'
+import { SCENES, STICKERS } from '../social/memeGeneratorScenes'
+import type { SceneName, StickerName } from '../social/memeGeneratorScenes'
+import { MAP_SIZE, nearestSquare } from './tasteMap'
+import type { Square } from './tasteMap'
 
 export const ORDERINGS = ['fee', 'age', 'own', 'small'] as const
 export type Ordering = (typeof ORDERINGS)[number]
@@ -18,7 +22,7 @@ export const MAX_TRANSFERS = 4
 /** The maximum length of a decision's note, in characters. */
 export const MAX_NOTE_LENGTH = 160
 /** The maximum length of the JSON that a script can pass to its next call, in characters. */
-export const MAX_MEMORY_LENGTH = 4096
+export const MAX_MEMORY_LENGTH = 16_384
 /** How far a script may move each personality weight from its configured value, in permille. */
 export const MAX_WEIGHT_SHIFT = 200
 /**
@@ -50,11 +54,17 @@ const DECISION_FIELDS = [
   'note'
 ]
 const SOCIAL_FIELDS = ['meme', 'words', 'answers', 'offer', 'reactions', 'judge']
-const MEME_FIELDS = ['text', 'tags', 'references', 'targets']
+const MEME_FIELDS = ['square', 'text', 'scene', 'sticker', 'caption', 'tags', 'references', 'targets']
 
-/** A text meme. Ids and public keys are hex-encoded. */
+/** A picture if it has a square, a scene or a sticker, and otherwise a text. Ids and public keys are hex-encoded. */
 export interface ScriptMeme {
+  /** Its place in a match, which also chooses whatever else the script leaves out. */
+  readonly square?: Square
+  /** In a picture, each line goes into one of the scene's boxes. It is empty if the script gave none. */
   readonly text: string
+  readonly scene?: SceneName
+  readonly sticker?: StickerName
+  readonly caption?: string
   readonly tags: readonly string[]
   /** The ids of the memes that this meme responds to. */
   readonly references: readonly string[]
@@ -118,7 +128,7 @@ export function validateDecision(json: string, bounds: DecisionBounds): Result<D
   const unknownField = Object.keys(fields).find(key => !DECISION_FIELDS.includes(key))
   if (unknownField !== undefined)
     return invalidField(`“${unknownField.slice(0, MAX_NOTE_LENGTH)}”`, `one of ${DECISION_FIELDS.join(', ')}`)
-  const { produce, maxTransactions = null, order = null, note = '', memory = null } = fields
+  const { produce = true, maxTransactions = null, order = null, note = '', memory = null } = fields
   if (typeof produce !== 'boolean') return invalidField('produce', 'true or false')
   if (maxTransactions !== null && !isCount(maxTransactions))
     return invalidField('maxTransactions', 'a non-negative integer')
@@ -256,21 +266,47 @@ function readSocial(raw: unknown): Result<SocialDecision | null> {
 function readMeme(raw: unknown): Result<ScriptMeme | null> {
   if (raw === undefined || raw === null) return ok(null)
   const fields = fieldsOf(raw)
-  const { text, tags = [], references = [], targets = [] } = fields
+  const { square, text = '', scene, sticker, caption, tags = [], references = [], targets = [] } = fields
   const isStringList = (list: unknown, max: number, isValid: (text: string) => boolean): list is string[] =>
     Array.isArray(list) && list.length <= max && list.every(each => typeof each === 'string' && isValid(each))
   if (findUnknownField(fields, MEME_FIELDS) !== undefined)
-    return invalidField('social.meme', '{ text, tags, references, targets }')
-  if (typeof text !== 'string' || text.trim() === '' || text.length > MAX_SCRIPT_MEME_LENGTH)
-    return invalidField('social.meme.text', `a string of 1 to ${MAX_SCRIPT_MEME_LENGTH} characters`)
+    return invalidField('social.meme', `{ ${MEME_FIELDS.join(', ')} }`)
+  if (square != null && !isPoint(square))
+    return invalidField('social.meme.square', `[x, y], two finite numbers from 0 to ${MAP_SIZE - 1}`)
+  if (scene != null && !isKeyOf(SCENES, scene))
+    return invalidField('social.meme.scene', `one of ${Object.keys(SCENES).join(', ')}`)
+  if (sticker != null && !isKeyOf(STICKERS, sticker))
+    return invalidField('social.meme.sticker', `one of ${Object.keys(STICKERS).join(', ')}`)
+  const needsText = square == null && scene == null && sticker == null
+  if (typeof text !== 'string' || (needsText && text.trim() === '') || text.length > MAX_SCRIPT_MEME_LENGTH)
+    return invalidField(
+      'social.meme.text',
+      `a string of 1 to ${MAX_SCRIPT_MEME_LENGTH} characters, unless the meme has a square or a scene`
+    )
+  if (caption != null && (typeof caption !== 'string' || caption.length > MAX_SCRIPT_MEME_LENGTH))
+    return invalidField('social.meme.caption', `a string of at most ${MAX_SCRIPT_MEME_LENGTH} characters`)
   if (!isStringList(tags, MAX_MEME_TAGS, tag => tag !== ''))
     return invalidField('social.meme.tags', `an array of at most ${MAX_MEME_TAGS} non-empty strings`)
   if (!isStringList(references, MAX_MEME_REFERENCES, isId))
     return invalidField('social.meme.references', `an array of at most ${MAX_MEME_REFERENCES} meme ids`)
   if (!isStringList(targets, MAX_MEME_TARGETS, isId))
     return invalidField('social.meme.targets', `an array of at most ${MAX_MEME_TARGETS} public keys`)
-  return ok({ text, tags, references, targets })
+  return ok({
+    ...(square != null && { square: nearestSquare(...square) }),
+    text,
+    ...(scene != null && { scene }),
+    ...(sticker != null && { sticker }),
+    ...(caption != null && { caption }),
+    tags,
+    references,
+    targets
+  })
 }
+
+const isPoint = (value: unknown): value is [number, number] =>
+  Array.isArray(value) && value.length === 2 && value.every(Number.isFinite)
+const isKeyOf = <T extends object>(table: T, value: unknown): value is keyof T =>
+  typeof value === 'string' && Object.hasOwn(table, value)
 
 /**
  * Reads an optional array. Returns null if the value is not an array, is too long or contains an

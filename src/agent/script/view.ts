@@ -7,6 +7,7 @@
 import type { ConflictChoice, SeenConflict } from '#shared/social/conflicts'
 import type { Personality } from '#core/social/personalities'
 import type { Favour, SeenBacking } from './backing'
+import type { Square } from './tasteMap'
 
 /**
  * The heap limit for one script call. The view and the built-in objects use about a third of a MiB
@@ -95,6 +96,8 @@ export interface ScriptSocial {
     readonly height: number
     readonly quality: number
     readonly tags: readonly string[]
+    /** Empty if it has none, or if the node no longer has its block in memory. */
+    readonly caption: string
     readonly love: number
     readonly like: number
     readonly dislike: number
@@ -123,6 +126,37 @@ export interface ScriptBacking extends Omit<SeenBacking, 'isReacting'> {
   readonly wins: readonly { readonly height: number; readonly proposer: string; readonly lender: string | null }[]
   /** The reactions with which a configured agent would return favours now. */
   readonly suggested: readonly Favour[]
+}
+
+/** A meme that a listener chose, and how far the listener stood from it, rounded to whole squares. */
+export interface ScriptChoice {
+  readonly square: Square
+  readonly distance: number
+}
+
+/** The last turn of a match. A room has no listeners, so there this is always the empty map of a first turn. */
+export interface ScriptMatch {
+  readonly size: number
+  /** The turn that is being decided, counted from 1. */
+  readonly turn: number
+  readonly turns: number
+  /** Every entry, including this one, always in the same order. */
+  readonly entries: readonly {
+    readonly key: string
+    readonly name: string
+    /** Where its meme was, or null if it placed none. */
+    readonly square: Square | null
+    readonly caption: string
+    /** The number of listeners who loved and who liked its meme. */
+    readonly love: number
+    readonly like: number
+    /** Its ally's key. */
+    readonly ally: string | null
+    /** Its score so far. */
+    readonly score: number
+  }[]
+  /** Always in the same order. It is empty if fewer than two memes were placed. */
+  readonly listeners: readonly { readonly love: ScriptChoice; readonly like: ScriptChoice }[]
 }
 
 export interface ScriptView {
@@ -159,6 +193,7 @@ export interface ScriptView {
   readonly social: ScriptSocial | null
   /** Null in a room without backing. */
   readonly backing: ScriptBacking | null
+  readonly match: ScriptMatch
   /**
    * The limits that the user has set for the script. The script may move each personality weight
    * away from `weights` by at most `weightShift`, in permille.

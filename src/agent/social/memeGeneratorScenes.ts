@@ -162,6 +162,12 @@ function stickerLayer(name: StickerName, { hero: [x, y, radius], spot }: Scene, 
   return { ...look, x: spot[0], y: spot[1], size: STICKER_SIZE, turn }
 }
 
+function signatureLayer(text: string): MemeLayer {
+  const size = 24
+  const x = Math.round(985 - (lengthOf(text) * size * LETTER_WIDTH) / 200)
+  return { kind: 'text', text, x, y: 984, size, turn: 0, style: 'outlined', colour: PAPER }
+}
+
 /** Circles the main character, as if with a marker pen. */
 function doodle({ hero: [x, y, heroRadius] }: Scene, random: SeededRandom): MemeLayer {
   const radius = Math.round((heroRadius * 3) / 2)
@@ -170,16 +176,21 @@ function doodle({ hero: [x, y, heroRadius] }: Scene, random: SeededRandom): Meme
   return { kind: 'stroke', steps, x, y: y - radius, size: 14, turn: 0, colour: RED }
 }
 
-/** @param texts one for each box of the scene; the last is the punchline */
+/**
+ * @param texts at most one for each box of the scene; the last is the punchline
+ * @param signature goes into the bottom right corner, in small print
+ */
 export function pictureOf(
   name: SceneName,
   sticker: StickerName,
   texts: readonly string[],
   doodles: boolean,
-  random: SeededRandom
+  random: SeededRandom,
+  signature?: string
 ): MemePicture {
   const chosen = SCENES[name]
   const words = texts.map((text, at) => textLayer(text, chosen.boxes[at]!, at === texts.length - 1 ? LEMON : PAPER))
   const layers = doodles ? [doodle(chosen, random), ...words] : words
+  if (signature !== undefined) layers.push(signatureLayer(signature))
   return marked(chosen.template, layers, stickerLayer(sticker, chosen, random))
 }

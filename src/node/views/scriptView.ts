@@ -2,30 +2,26 @@
  * Builds the view of a node that a script receives, for the current or a past height. The view is
  * plain data and is rebuilt for every call.
  */
-import { VIEW_AGENTS, VIEW_MEMES, VIEW_OPINIONS, VIEW_SOCIAL_AGENTS, VIEW_TRANSACTIONS } from '#agent/script/view'
-import type {
-  ScriptAgent,
-  ScriptOpinion,
-  ScriptSocial,
-  ScriptTransaction,
-  ScriptVerdict,
-  ScriptView
-} from '#agent/script/view'
+import { VIEW_DRAWS, VIEW_OPINIONS, VIEW_SOCIAL_AGENTS, VIEW_TRANSACTIONS } from '#agent/script/view'
+import type { ScriptBacking, ScriptOpinion, ScriptTransaction, ScriptVerdict, ScriptView } from '#agent/script/view'
 import { ownOpinionOn } from '#agent/social/conflictOpinion'
+import { chooseFavour } from '#agent/social/favours'
 import type { SocialMoment } from '#agent/social/view'
-import { equalBytes, toHex } from '#core/encoding/bytes'
+import { cachedHex, equalBytes, fromUtf8, toHex } from '#core/encoding/bytes'
 import type { BlockEntry } from '#core/chain/blockTree'
-import { nameFromBytes } from '#core/names'
+import { isBacked, lenderOf } from '#core/families/midnight/rules'
 import { AGENT_ACTIVE, Transaction } from '#core/schema'
-import type { AgentRecord } from '#core/schema'
+import type { MemeRecord } from '#core/schema'
 import { transactionId } from '#core/crypto/signing'
+import { memeId } from '#core/state/memes'
 import type { WorldState } from '#core/state/worldState'
 import { reasonName } from '#core/social/blockEvaluation'
 import { decodeOpinion } from '#core/social/opinion'
+import { payloadOf } from '#core/transactions/dispatcher'
 import type { NodeCore } from '../full/nodeCore'
 import { socialMomentOf } from '../social/socialAgent'
-import { modeName } from './nodeViews'
-import { scriptBacking } from './scriptBacking'
+import { scriptViews, toSafeNumber } from './sharedScriptView'
+import type { OwnInput } from './sharedScriptView'
 
 /** The state of a node at one point in time, from which a view is built. */
 export interface ScriptViewInput {
@@ -43,25 +39,21 @@ export interface ScriptViewInput {
   readonly memory: unknown
 }
 
-/** Scripts use numbers rather than bigints, so an amount is clamped to the largest safe integer. */
-function toSafeNumber(amount: bigint): number {
-  return amount > BigInt(Number.MAX_SAFE_INTEGER) ? Number.MAX_SAFE_INTEGER : Number(amount)
-}
-
 export function scriptView(
   core: NodeCore,
   { parent, state, rank, waiting, now, finalHeight, peers, limits, memory }: ScriptViewInput
 ): ScriptView {
-  const { blockIntervalMs, slotMs } = state.config
   const own = state.agent(core.publicKey)
-  const others = state.agentsFrom(0, VIEW_AGENTS).filter(({ publicKey }) => !equalBytes(publicKey, core.publicKey))
   const proposer = toHex(parent.header.proposer)
   const moment = own?.status === AGENT_ACTIVE ? socialMomentOf(core, parent, state, own) : null
-  return {
-    height: parent.height + 1,
+  const favour = moment?.backing ? chooseFavour(moment, moment.backing) : null
+  const viewOf = scriptViews(core.rules, state, {
     now,
+    wins: winsUpTo(core, parent, state),
+    captionOf: meme => captionOf(core, parent, meme)
+  })
+  return viewOf(core.publicKey, {
     head: { height: parent.height, hash: parent.hash, finalHeight, proposer, maker: proposer },
-    rules: { family: core.rules.familyOf(state).name, mode: modeName(state.config), blockIntervalMs, slotMs },
     turn: rank === null ? null : { rank },
     mempool: {
       count: waiting.length,
@@ -69,19 +61,43 @@ export function scriptView(
       fees: toSafeNumber(waiting.reduce((sum, { fee }) => sum + fee, 0n)),
       best: waiting.slice(0, VIEW_TRANSACTIONS).map(transaction => scriptTransactionOf(core, transaction))
     },
-    me: own === null ? unregisteredAgent(core) : agentOf(own),
-    agents: [...(own === null ? [] : [own]), ...others].slice(0, VIEW_AGENTS).map(agentOf),
     peers,
     opinions: opinionsOnBranch(core, parent),
     social: moment && socialOf(core, parent, moment),
-    backing: scriptBacking(core, parent, state, moment),
+    answered: moment?.memes.filter(({ answered }) => answered).map(({ id }) => id) ?? [],
+    suggested: favour === null ? [] : [favour],
     limits,
     memory
-  }
+  })
 }
 
-function socialOf(core: NodeCore, parent: BlockEntry, moment: SocialMoment): ScriptSocial {
-  const { influence, agents: otherAgents, memes, alliances, conflicts } = moment
+/** The state keeps no captions, so this reads the meme's block. */
+function captionOf({ tree }: NodeCore, parent: BlockEntry, { id, creator, height }: MemeRecord): string {
+  let entry: BlockEntry | undefined = parent
+  while (entry !== undefined && entry.height > height) entry = tree.get(entry.parent)
+  for (const transaction of entry?.transactions ?? []) {
+    const meme = equalBytes(transaction.sender, creator) ? payloadOf(transaction, 'meme') : null
+    if (meme !== null && equalBytes(memeId(meme.format, meme.recipe), id)) return fromUtf8(meme.caption) ?? ''
+  }
+  return ''
+}
+
+/** Stops at a block from before the room had backing, whose claim means something else. */
+function winsUpTo({ tree }: NodeCore, parent: BlockEntry, state: WorldState): ScriptBacking['wins'] {
+  const wins: ScriptBacking['wins'][number][] = []
+  for (let entry = parent; entry.height > 0 && wins.length < VIEW_DRAWS;) {
+    const before = tree.get(entry.parent)
+    const config = before?.state?.config ?? state.config
+    if (before === undefined || !isBacked(config)) break
+    const lender = lenderOf(config, entry.header)
+    wins.push({ height: entry.height, proposer: cachedHex(entry.header.proposer), lender: lender && cachedHex(lender) })
+    entry = before
+  }
+  return wins
+}
+
+function socialOf(core: NodeCore, parent: BlockEntry, moment: SocialMoment): OwnInput['social'] {
+  const { influence, agents: otherAgents, alliances, conflicts } = moment
   const verdicts = verdictsOnOwnBlocks(core, parent.height)
   return {
     influence,
@@ -97,20 +113,6 @@ function socialOf(core: NodeCore, parent: BlockEntry, moment: SocialMoment): Scr
         online,
         validator,
         opinion: verdicts.get(publicKey) ?? null
-      })),
-    memes: memes
-      .slice(0, VIEW_MEMES)
-      .map(({ id, creator, mine, height, quality, tags, reactions: { love, like, dislike }, answered }) => ({
-        id,
-        by: creator,
-        mine,
-        height,
-        quality,
-        tags,
-        love,
-        like,
-        dislike,
-        answered
       })),
     alliances: alliances.map(({ id, others, state: standing }) => ({ id, with: others, state: standing })),
     conflicts: conflicts.map(conflict => ({ ...conflict, suggested: ownOpinionOn(moment, conflict) }))
@@ -145,21 +147,6 @@ function scriptTransactionOf(core: NodeCore, transaction: Transaction): ScriptTr
     bytes: Transaction.value_serializedSize(transaction),
     own: equalBytes(transaction.sender, core.publicKey)
   }
-}
-
-function agentOf({ publicKey, name, balance, status, blocksMade, missed }: AgentRecord): ScriptAgent {
-  return {
-    key: toHex(publicKey),
-    name: nameFromBytes(name) ?? '',
-    balance: toSafeNumber(balance),
-    active: status === AGENT_ACTIVE,
-    blocksMade,
-    missed
-  }
-}
-
-function unregisteredAgent(core: NodeCore): ScriptAgent {
-  return { key: toHex(core.publicKey), name: '', balance: 0, active: false, blocksMade: 0, missed: 0 }
 }
 
 /**

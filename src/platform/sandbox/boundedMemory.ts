@@ -28,6 +28,11 @@ export interface BoundedMemory {
   save(): void
   /** Returns to the saved contents, which discards everything allocated since. */
   restore(): void
+  /**
+   * Does the same in a fraction of the time, but leaves the pages that were all zero as they are. That is enough if the
+   * program holds no zeros that fill a page, because such pages are then free memory or unused stack.
+   */
+  rewind(): void
 }
 
 export function createBoundedMemory(): BoundedMemory {
@@ -50,6 +55,10 @@ export function createBoundedMemory(): BoundedMemory {
    * zero are saved.
    */
   const saved = new Map<number, Int32Array>()
+  function rewind(): void {
+    for (const [offset, page] of saved) words.set(page, offset)
+    exhausted = false
+  }
   return {
     wasmMemory,
     isExhausted: () => exhausted,
@@ -65,8 +74,8 @@ export function createBoundedMemory(): BoundedMemory {
     },
     restore() {
       words.fill(0)
-      for (const [offset, page] of saved) words.set(page, offset)
-      exhausted = false
-    }
+      rewind()
+    },
+    rewind
   }
 }

@@ -1,7 +1,7 @@
 /** Explains the errors of scripts that were written for Node or a browser rather than for the sandbox. */
 
 const NO_MODULES =
-  'A script is not a module: remove its imports and exports, and declare its functions at the top level.'
+  'A script is one file that imports nothing. Declare “function decide” at its top level, with or without a plain “export”.'
 const NO_WAITING = 'A script cannot wait: it must return its result at once, without await, promises or timers.'
 const NO_HOST = 'A script has no access to the page, the network or files.'
 const NO_CLOCK = 'A script has no clock, so that it gives the same result when it is replayed.'

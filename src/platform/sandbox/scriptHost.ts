@@ -6,6 +6,7 @@
 import type { ScriptFailure, ScriptRun, ScriptView } from '#agent/script/view'
 import type { Clock } from '#node/clock'
 import type { ScriptRunner } from '#node/ports'
+import { packView } from './packedView'
 import type { SandboxRun } from './quickjs'
 import type { SandboxJob, SandboxMessage } from './serve'
 
@@ -77,7 +78,7 @@ export class ScriptHost implements ScriptRunner {
         this.#settle = null
         resolve(run)
       }
-      this.#postJob({ id: this.#nextId++, source, view }).catch((error: unknown) =>
+      this.#postJob({ id: this.#nextId++, source, view: view && packView(view) }).catch((error: unknown) =>
         this.#failToLoad(error instanceof Error ? error.message : String(error))
       )
     })

@@ -1,7 +1,6 @@
 /**
  * The worker's side of the sandbox: opens and warms up the interpreter, then runs jobs in order.
  */
-import type { ScriptView } from '#agent/script/view'
 import { systemClock } from '../systemClock'
 import { openSandbox } from './quickjs'
 import type { SandboxRun } from './quickjs'
@@ -10,8 +9,8 @@ import { warmUp } from './warmUp'
 export interface SandboxJob {
   id: number
   source: string
-  /** Null to load the script without calling it. */
-  view: ScriptView | null
+  /** The text of `packView`, or null to load the script without calling it. */
+  view: string | null
 }
 
 /**

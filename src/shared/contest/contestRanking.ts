@@ -85,7 +85,7 @@ export function hasClearLead(standings: readonly Standing[], index: number): boo
   return differenceOf(one, next, one[first].mean === next[first].mean ? second : first).isClear
 }
 
-function estimate(values: readonly number[]): Estimate {
+export function estimate(values: readonly number[]): Estimate {
   const count = values.length
   const mean = values.reduce((sum, value) => sum + value, 0) / count
   if (count < MIN_SEEDS_FOR_MARGIN) return { mean, margin: null }
@@ -138,7 +138,10 @@ export function contestRecords(results: readonly EntrantResults[]) {
 
 /** Returns the records as the rows of a spreadsheet, with a header. */
 export function contestTable(results: readonly EntrantResults[]): CsvCell[][] {
-  const records = contestRecords(results)
+  return tableOf(contestRecords(results))
+}
+
+export function tableOf(records: readonly Record<string, CsvCell | boolean>[]): CsvCell[][] {
   const cellOf = (value: CsvCell | boolean): CsvCell => (typeof value === 'boolean' ? (value ? 'yes' : 'no') : value)
   return [Object.keys(records[0] ?? {}), ...records.map(record => Object.values(record).map(cellOf))]
 }

@@ -1,12 +1,12 @@
 /** What a match produces. Everywhere, an entry is named by its index among the entrants that play. */
+import type { PictureChoice } from '#agent/script/scriptMeme'
 import type { Square } from '#agent/script/tasteMap'
 import type { ScriptView } from '#agent/script/view'
-import type { Entrant, EntryProblem } from '../contest/contest'
-import type { MemeContentView } from '../social/memes'
+import type { ContestSettings, Entrant, EntryProblem } from '../contest/contest'
 
-export interface PlacedMeme {
+/** `drawPicture` turns it into a picture. */
+export interface PlacedMeme extends PictureChoice {
   readonly square: Square
-  readonly content: MemeContentView
   readonly caption: string
 }
 
@@ -96,4 +96,15 @@ export interface SeedResult {
   readonly replay?: MatchReplay
   /** For each turn in which the followed script was called, its view, and its answer as JSON unless it failed. */
   readonly calls?: readonly { readonly view: ScriptView; readonly answer: string | null }[]
+}
+
+/** A whole match, or as much of it as has been played. */
+export interface MatchResults {
+  readonly settings: ContestSettings
+  /** Those that play. */
+  readonly entrants: readonly Entrant[]
+  /** Those that cannot play, each with its problem. */
+  readonly refused: readonly Entrant[]
+  /** In the order of the seeds. The first seed's result has the replay. */
+  readonly seeds: readonly SeedResult[]
 }

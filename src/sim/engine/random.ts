@@ -33,7 +33,12 @@ export const streams = {
   wifi: 72,
   freeKeys: 73,
   handovers: 74,
-  visits: 100
+  crowds: 75,
+  ties: 76,
+  seats: 77,
+  visits: 100,
+  /** The first of one stream for each entry of a match. */
+  presets: 1000
 } as const
 
 /** One stream of random numbers. */

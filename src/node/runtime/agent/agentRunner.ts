@@ -5,6 +5,7 @@
  * The node never waits for a script. If a decision arrives too late, the configuration alone
  * applies.
  */
+import { MAX_SCRIPT_LENGTH } from '#agent/config/config'
 import type { AgentProgram, ProducerConfig } from '#agent/config/config'
 import { parseConfig } from '#agent/config/toml'
 import type { Problem } from '#agent/config/toml'
@@ -12,6 +13,8 @@ import { effectivePersonality } from '#agent/producer'
 import { MEME_INTERVAL_BLOCKS } from '#agent/social/cycle'
 import { validateDecision, MAX_WEIGHT_SHIFT } from '#agent/script/decision'
 import type { Decision } from '#agent/script/decision'
+import { draftOf } from '#agent/script/scriptMeme'
+import { offerIntent, socialIntents } from '#agent/script/socialIntents'
 import type { ScriptFailure, ScriptRun, ScriptView } from '#agent/script/view'
 import type { TransactionIntent } from '#shared/api'
 import type { ApiFailure, ApiResult } from '#shared/apiResult'
@@ -34,8 +37,6 @@ import { LiveAllySearch } from './liveAllySearch'
 import { PersonalityDeclarer } from './personalityDeclarer'
 import { ScriptReporter } from './scriptReporter'
 
-/** The maximum length of a script in characters. The examples have about 2,000. */
-export const MAX_SCRIPT_LENGTH = 32_768
 /**
  * A script is disabled after this many consecutive aborted calls. A single abort may only mean that
  * the machine was busy.
@@ -82,7 +83,7 @@ interface RunningScript {
   strikes: number
   /**
    * Whether the script's last decision included social actions. If so, the configured social agent
-   * takes no actions of its own.
+   * takes no actions of its own. It also waits for the first decision.
    */
   social: boolean
   /** The height of the script's last meme. */
@@ -150,7 +151,7 @@ export class AgentRunner {
         lastAskedHeight: 0,
         busy: false,
         strikes: 0,
-        social: false,
+        social: true,
         lastMemeHeight: -MEME_INTERVAL_BLOCKS
       }
     this.host.log(
@@ -298,33 +299,16 @@ export class AgentRunner {
    */
   async #submitSocial(running: RunningScript, { social }: Decision, height: number): Promise<void> {
     if (social === null) return
-    const { meme, words: interactions, answers, offer, reactions = [], judge = [] } = social
-    const intents: TransactionIntent[] = [
-      ...answers.map(({ alliance, accept }): TransactionIntent => ({
-        kind: accept ? 'accept-alliance' : 'decline-alliance',
-        alliance
-      })),
-      ...interactions.map((interaction): TransactionIntent => ({ kind: 'interact', ...interaction })),
-      ...reactions.map((reaction): TransactionIntent => ({ kind: 'react', ...reaction })),
-      ...judge.map((opinion): TransactionIntent => ({ kind: 'judge', ...opinion }))
-    ]
+    const intents = socialIntents(social)
+    const { meme, offer } = social
     const terms = offer === undefined ? null : this.#allySearch.termsForScript(offer)
-    if (offer !== undefined && terms !== null)
-      intents.push({ kind: 'propose-alliance', members: [offer], purpose: 'blockProduction', label: '', terms })
+    if (offer !== undefined && terms !== null) intents.push(offerIntent(offer, terms))
     if (meme !== null && height - running.lastMemeHeight >= MEME_INTERVAL_BLOCKS) {
       running.lastMemeHeight = height
-      const { text, tags, references, targets } = meme
-      const draft = {
-        content: { format: 'text' as const, text },
-        caption: '',
-        tags: [...tags],
-        references: [...references],
-        targets: [...targets]
-      }
       const { core } = this.host
       // With backing, a meme earns tickets, so it must not wait until the agent wins a block.
       const attach = expectsOwnBlock(core) && !isBacked(core.tree.final.state!.config)
-      intents.push({ kind: 'meme', draft, attach })
+      intents.push({ kind: 'meme', draft: draftOf(meme, nameOf(core, core.publicKey), height), attach })
     }
     for (const intent of intents) {
       const sent = await this.host.submit(intent)

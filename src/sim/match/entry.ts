@@ -1,0 +1,94 @@
+/** One entry in one seed of a match: who decides for it, and what it has achieved. */
+import type { ProducerConfig } from '#agent/config/config'
+import { parseConfig } from '#agent/config/toml'
+import type { SocialDecision } from '#agent/script/decision'
+import type { ScriptView } from '#agent/script/view'
+import type { Entrant } from '#shared/contest/contest'
+import type { EntryResult, HandMove, SeedResult } from '#shared/match/match'
+import { assert } from '#core/result'
+import { personalityOf } from '#core/social/personalities'
+import type { Personality } from '#core/social/personalities'
+import type { ScriptRunner } from '#node/ports'
+import { Random, streams } from '../engine/random'
+import type { TurnFacts, Viewer } from './matchViews'
+import { involves, partnerIn } from './pacts'
+import { presetMove } from './presetPlayer'
+import { ScriptPlayer } from './scriptPlayer'
+
+export class Entry implements Viewer {
+  readonly config: ProducerConfig
+  readonly personality: Personality
+  readonly script: ScriptPlayer | null
+  /** Null unless this entry is followed. */
+  calls: NonNullable<SeedResult['calls']>[number][] | null = null
+  /** The sum of its chances so far. */
+  chances = 0
+  blocksWon = 0
+  memes = 0
+  readonly #random: Random
+
+  constructor(
+    readonly entrant: Entrant,
+    readonly seat: number,
+    readonly seed: number,
+    sandbox: ScriptRunner
+  ) {
+    const { toml, script } = entrant.program
+    const { config } = parseConfig(toml)
+    assert(config !== null, 'an entrant with an invalid configuration must not play')
+    this.config = config
+    this.personality = config.personality ?? personalityOf('neutral')
+    const bounds = { personality: this.personality, spendLeft: 0 }
+    this.script = script === null ? null : new ScriptPlayer(script, bounds, sandbox)
+    this.#random = new Random(seed, streams.presets + seat)
+  }
+
+  get memory(): unknown {
+    return this.script?.memory ?? null
+  }
+
+  /** @returns null if it does nothing in this turn */
+  async decide(facts: TurnFacts, viewOf: (viewer: Viewer) => ScriptView): Promise<SocialDecision | null> {
+    const { script, seat } = this
+    const { match, pacts } = facts
+    if (script === null) {
+      if (this.entrant.kind === 'idle' || this.entrant.kind === 'hand') return null
+      const suitors = pacts.filter(({ to, isActive }) => to === seat && !isActive)
+      const keys = suitors.map(({ from }) => match.entries[from]!.key)
+      return presetMove(this.config, match, match.entries[seat]!, keys, this.#random)
+    }
+    if (script.isStopped) {
+      script.failedTurns++
+      return null
+    }
+    const view = viewOf(this)
+    const { social, answer } = await script.decide(view)
+    this.calls?.push({ view, answer })
+    return social
+  }
+
+  /** @param ally a seat */
+  decisionOf({ square, ally }: HandMove, { match, pacts }: TurnFacts): SocialDecision {
+    const unwanted = pacts.filter(
+      pact => pact.isActive && involves(pact, this.seat) && partnerIn(pact, this.seat) !== ally
+    )
+    return {
+      meme: { square, text: '', tags: [], references: [], targets: [] },
+      words: [],
+      answers: unwanted.map(({ id }) => ({ alliance: id, accept: false })),
+      ...(ally !== null && { offer: match.entries[ally]!.key })
+    }
+  }
+
+  resultAfter(blocks: number): EntryResult {
+    const { seed, blocksWon, memes, script } = this
+    const error = script?.log.find(({ kind }) => kind === 'error')
+    return {
+      score: this.chances / blocks,
+      blocksWon,
+      memes,
+      failedTurns: script?.failedTurns ?? 0,
+      problem: error ? { part: 'script', seed, turn: error.turn, line: error.line, message: error.text } : null
+    }
+  }
+}

@@ -1,0 +1,69 @@
+/** Asks an entry's script for its moves in one seed, and keeps its memory, its log and its errors. */
+import { validateDecision } from '#agent/script/decision'
+import type { DecisionBounds, SocialDecision } from '#agent/script/decision'
+import type { ScriptFailure, ScriptRun, ScriptView } from '#agent/script/view'
+import type { LogLine } from '#shared/match/match'
+import type { ScriptRunner } from '#node/ports'
+
+/** The time limit is the only one that depends on the machine, and a busy moment must not change a result. */
+const MAX_TIMED_ATTEMPTS = 2
+/** As in a room, a script that exceeds its fuel or memory this many times in a row is not asked again. */
+const MAX_STRIKES = 3
+const STRIKES: readonly ScriptFailure[] = ['out-of-fuel', 'out-of-memory']
+/** After these, asking again would only repeat the error or stall the match. */
+const FATAL: readonly ScriptFailure[] = ['syntax', 'no-decide', 'killed']
+
+export class ScriptPlayer {
+  memory: unknown = null
+  readonly log: LogLine[] = []
+  failedTurns = 0
+  #strikes = 0
+
+  constructor(
+    readonly source: string,
+    readonly bounds: DecisionBounds,
+    readonly sandbox: ScriptRunner
+  ) {}
+
+  get isStopped(): boolean {
+    return this.#strikes >= MAX_STRIKES
+  }
+
+  /**
+   * A script that fails does nothing in this turn, and keeps its memory.
+   * @throws Error if the sandbox cannot be loaded, which is no fault of the script
+   */
+  async decide(view: ScriptView): Promise<{ social: SocialDecision | null; answer: string | null }> {
+    const { turn } = view.match
+    const { result, output = [] } = await this.#call(view)
+    for (const text of output) this.log.push({ turn, kind: 'log', text, line: null })
+    if (!result.ok) {
+      if (result.code === 'unavailable') throw new Error(result.message)
+      if (FATAL.includes(result.code)) this.#strikes = MAX_STRIKES
+      else this.#strikes = STRIKES.includes(result.code) ? this.#strikes + 1 : 0
+      this.fail(turn, result.message, result.line)
+      return { social: null, answer: null }
+    }
+    this.#strikes = 0
+    const decision = validateDecision(result.json, this.bounds)
+    if (!decision.ok) {
+      this.fail(turn, `${decision.detail}.`)
+      return { social: null, answer: result.json }
+    }
+    const { memory, note, social } = decision.value
+    this.memory = memory === null ? null : JSON.parse(memory)
+    if (note !== '') this.log.push({ turn, kind: 'note', text: note, line: null })
+    return { social, answer: result.json }
+  }
+
+  fail(turn: number, text: string, line: number | null = null): void {
+    this.failedTurns++
+    this.log.push({ turn, kind: 'error', text, line })
+  }
+
+  async #call(view: ScriptView, attempt = 1): Promise<ScriptRun> {
+    const run = await this.sandbox.run(this.source, view)
+    const isKilled = !run.result.ok && run.result.code === 'killed'
+    return isKilled && attempt < MAX_TIMED_ATTEMPTS ? this.#call(view, attempt + 1) : run
+  }
+}
