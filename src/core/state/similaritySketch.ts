@@ -39,9 +39,10 @@ export function sketchOf(content: Uint8Array): Uint8Array {
   return sketch
 }
 
-function hashesOf(sketch: Uint8Array): number[] {
-  const view = new DataView(sketch.buffer, sketch.byteOffset, sketch.byteLength)
-  return Array.from({ length: sketch.length / 4 }, (_, i) => view.getUint32(4 * i, true))
+/** Returns the hash at a byte offset, or infinity after the last one. */
+function hashAt(sketch: Uint8Array, at: number): number {
+  if (at >= sketch.length) return Infinity
+  return (sketch[at]! | (sketch[at + 1]! << 8) | (sketch[at + 2]! << 16) | (sketch[at + 3]! << 24)) >>> 0
 }
 
 /**
@@ -49,18 +50,16 @@ function hashesOf(sketch: Uint8Array): number[] {
  * no hash.
  */
 export function overlap(one: Uint8Array, other: Uint8Array): number {
-  const a = hashesOf(one)
-  const b = hashesOf(other)
   let i = 0
   let j = 0
   let seen = 0
   let common = 0
-  while (seen < SKETCH_SIZE && (i < a.length || j < b.length)) {
-    const left = a[i] ?? Infinity
-    const right = b[j] ?? Infinity
+  while (seen < SKETCH_SIZE && (i < one.length || j < other.length)) {
+    const left = hashAt(one, i)
+    const right = hashAt(other, j)
     if (left === right) common++
-    if (left <= right) i++
-    if (right <= left) j++
+    if (left <= right) i += 4
+    if (right <= left) j += 4
     seen++
   }
   return seen === 0 ? 0 : Math.floor((1000 * common) / seen)

@@ -3,7 +3,6 @@
  * state once in each turn, and then adds little for each entry.
  */
 import { chanceOf } from '#agent/script/backing'
-import type { SeenLender } from '#agent/script/backing'
 import { DEFAULT_TURNS, MAP_SIZE } from '#agent/script/tasteMap'
 import { VIEW_AGENTS, VIEW_MEMES } from '#agent/script/view'
 import type { ScriptAgent, ScriptBacking, ScriptMatch, ScriptSocial, ScriptView } from '#agent/script/view'
@@ -44,18 +43,15 @@ export function toSafeNumber(amount: bigint): number {
   return amount > BigInt(Number.MAX_SAFE_INTEGER) ? Number.MAX_SAFE_INTEGER : Number(amount)
 }
 
-/**
- * @param maxAgents how many agents of the registry the views list
- * @returns the function that builds one agent's view
- */
+/** @returns the function that builds one agent's view */
 export function scriptViews(
   rules: ChainRules,
   state: WorldState,
-  { now, wins, captionOf, match = EMPTY_MAP }: SharedInput,
-  maxAgents = VIEW_AGENTS
+  { now, wins, captionOf, match }: SharedInput
 ): (publicKey: Uint8Array, own: OwnInput) => ScriptView {
   const { blockIntervalMs, slotMs } = state.config
-  const agents = state.agentsFrom(0, Math.min(maxAgents, VIEW_AGENTS)).map(agentOf)
+  // The listeners of a match are registered after its entries, and cannot be addressed.
+  const agents = state.agentsFrom(0, Math.min(match?.entries.length ?? Infinity, VIEW_AGENTS)).map(agentOf)
   const memes = memesOf(state, captionOf)
   const draw = seenDraw(rules.genesis, state)
   const proposers = draw?.proposers.toSorted((a, b) => b.chance - a.chance).slice(0, VIEW_AGENTS) ?? []
@@ -65,8 +61,11 @@ export function scriptViews(
     const position = state.positionOf(publicKey)
     const me = position === null ? unregisteredAgent(key) : agentOf(state.agentAt(position))
     const others = agents.filter(agent => agent.key !== key)
-    const isOwn = (member: { key: string }): boolean => member.key === key
-    const relevanceOf = (lender: SeenLender): number => (isOwn(lender) ? 2 : Number(lender.backs.some(isOwn)))
+    const lenders = draw?.lenders ?? []
+    const ownLenders = [
+      ...lenders.filter(lender => lender.key === key),
+      ...lenders.filter(({ backs }) => backs.some(proposer => proposer.key === key))
+    ]
     return {
       height: state.height + 1,
       now,
@@ -86,12 +85,12 @@ export function scriptViews(
         tickets: draw.tickets,
         chance: chanceOf(draw, key) ?? 0,
         proposers,
-        lenders: draw.lenders.toSorted((a, b) => relevanceOf(b) - relevanceOf(a)).slice(0, VIEW_AGENTS),
+        lenders: [...new Set(match ? ownLenders : [...ownLenders, ...lenders])].slice(0, VIEW_AGENTS),
         endorsed: endorsedBy(state, position),
         wins,
         suggested
       },
-      match,
+      match: match ?? EMPTY_MAP,
       memory
     }
   }

@@ -7,11 +7,14 @@ export const MAX_ANSWER_LENGTH = 32_768
 export const MAX_OUTPUT_LINES = 10
 /** A line that a script logs is truncated to this many characters. */
 export const MAX_OUTPUT_LINE_LENGTH = 500
+/** The host does not check whether its allocations succeed, so the guest first makes sure that there is this much room. */
+const BYTES_PER_FETCHED_CHARACTER = 8
 
 /**
  * Runs before any script and captures the built-ins that the host needs, so that a script cannot tamper with them.
  *
- * - `open` takes the text of `packView`, and seeds `Math.random` from it. A dry run therefore gives the same result as
+ * - `open` takes the header of a `PackedView` and a function that fetches its lists. It seeds `Math.random`.
+ *   A dry run therefore gives the same result as
  *   the real run, and each agent has its own numbers.
  * - `call` returns false for a promise or a generator, whose JSON would be an empty object. It throws if the next call
  *   would not get the memory as the script has left it.
@@ -19,7 +22,7 @@ export const MAX_OUTPUT_LINE_LENGTH = 500
  */
 export const PRELUDE = `(() => {
   const { parse, stringify } = JSON, { defineProperty, getPrototypeOf, keys, prototype } = Object, { isArray } = Array
-  const { isFinite } = Number, { toStringTag } = Symbol, Refusal = TypeError
+  const { isFinite } = Number, { toStringTag } = Symbol, Refusal = TypeError, Bytes = ArrayBuffer
   const refuse = (path, what) => {
     throw new Refusal(path + ' is ' + what + ', which JSON cannot keep. Use plain objects, arrays, strings, finite numbers, booleans and null.')
   }
@@ -54,20 +57,23 @@ export const PRELUDE = `(() => {
   let view, header, hadMemory
   const tools = {
     output: '',
-    open(text) {
-      const offset = text.indexOf('\\n') + 1
-      header = text.slice(0, offset)
-      const [seed, emptied, places] = parse(header)
+    open(text, fetchList) {
+      const [seed, emptied, places] = parse(text)
       for (let i = 0; i < seed.length; i++) state = (state ^ seed.charCodeAt(i)) * 0x01000193 >>> 0
       view = emptied
+      header = text
       hadMemory = view.memory !== null
-      for (const [section, key, start, end] of places) {
+      places.forEach(([section, key, length], index) => {
         let list
         defineProperty(section === null ? view : view[section], key, {
-          get: () => (list === undefined ? (list = parse(text.slice(offset + start, offset + end))) : list),
-          set: value => { list = value }
+          get() {
+            if (list !== undefined) return list
+            new Bytes(${BYTES_PER_FETCHED_CHARACTER} * length)
+            return (list = parse(fetchList(index)))
+          },
+          set(value) { list = value }
         })
-      }
+      })
     },
     call(decide) {
       const result = decide(view), kind = result?.[toStringTag]

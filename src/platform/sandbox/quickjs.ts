@@ -16,6 +16,7 @@ import { createBoundedMemory } from './boundedMemory'
 import type { BoundedMemory } from './boundedMemory'
 import { loopLineOf } from './loopLine'
 import { packView } from './packedView'
+import type { PackedView } from './packedView'
 import { MAX_ANSWER_LENGTH, MAX_OUTPUT_LINE_LENGTH, MAX_OUTPUT_LINES, PRELUDE } from './prelude'
 import { hintFor } from './scriptHints'
 import { plainScriptOf } from './scriptSource'
@@ -35,10 +36,10 @@ export type SandboxRun = Omit<ScriptRun, 'wallMs'>
 
 export interface Sandbox {
   /**
-   * @param view a view or the text of `packView`, or null to load the script without calling `decide`
+   * @param view null to load the script without calling `decide`
    * @throws any error from the interpreter's host code, after which this sandbox is unusable
    */
-  run(source: string, view: ScriptView | string | null): SandboxRun
+  run(source: string, view: ScriptView | PackedView | null): SandboxRun
 }
 
 export async function openSandbox(): Promise<Sandbox> {
@@ -61,13 +62,15 @@ export async function openSandbox(): Promise<Sandbox> {
     tools,
     open: context.getProp(tools, 'open'),
     call: context.getProp(tools, 'call'),
+    lists: [],
+    fetchList: context.newFunction('', index => context.newString(guest.lists[context.getNumber(index)] ?? '')),
     outputKey: context.newString('output'),
     heapBytes: () => context.getNumber(context.getProp(runtime.computeMemoryUsage(), 'memory_used_size'))
   }
   runtime.getSystemContext()
   memory.save()
   return {
-    run: (source, view) => runOnce(guest, source, view === null || typeof view === 'string' ? view : packView(view))
+    run: (source, view) => runOnce(guest, source, view === null || 'header' in view ? view : packView(view))
   }
 }
 
@@ -133,16 +136,22 @@ interface Guest {
   readonly open: QuickJSHandle
   readonly call: QuickJSHandle
   readonly outputKey: QuickJSHandle
+  /** The lists of the current call's view. Only the prelude holds the function that fetches them. */
+  lists: PackedView['lists']
+  readonly fetchList: QuickJSHandle
   heapBytes(): number
 }
 
-function runOnce(guest: Guest, source: string, view: string | null): SandboxRun {
+function runOnce(guest: Guest, source: string, view: PackedView | null): SandboxRun {
   const { context, meter, memory } = guest
   const fuelPermille = (): number => Math.min(1000, Math.floor((1000 * meter.used) / FUEL))
   meter.used = 0
   try {
-    if (view !== null)
-      context.unwrapResult(context.callFunction(guest.open, context.undefined, context.newString(view)))
+    if (view !== null) {
+      guest.lists = view.lists
+      const header = context.newString(view.header)
+      context.unwrapResult(context.callFunction(guest.open, context.undefined, header, guest.fetchList))
+    }
     const result = evaluate(guest, source, view !== null)
     if (!memory.isExhausted()) {
       const output = outputLines(context.getString(context.getProp(guest.tools, guest.outputKey)))

@@ -2,6 +2,7 @@
  * The worker's side of the sandbox: opens and warms up the interpreter, then runs jobs in order.
  */
 import { systemClock } from '../systemClock'
+import type { PackedView } from './packedView'
 import { openSandbox } from './quickjs'
 import type { SandboxRun } from './quickjs'
 import { warmUp } from './warmUp'
@@ -9,8 +10,8 @@ import { warmUp } from './warmUp'
 export interface SandboxJob {
   id: number
   source: string
-  /** The text of `packView`, or null to load the script without calling it. */
-  view: string | null
+  /** Null to load the script without calling it. */
+  view: PackedView | null
 }
 
 /**

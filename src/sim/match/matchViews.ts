@@ -6,7 +6,7 @@ import type { ScriptMatch, ScriptView } from '#agent/script/view'
 import { taggedHash } from '#core/crypto/hash'
 import { cachedHex, toHex, u32le } from '#core/encoding/bytes'
 import type { Personality } from '#core/social/personalities'
-import { incomingTrust, influenceOf } from '#core/state/trust'
+import { cachedRelationsOf, influenceOf, trustAsOf } from '#core/state/trust'
 import { personalityOfRecord } from '#node/queries/personality'
 import { scriptViews } from '#node/views/sharedScriptView'
 import type { MatchChain } from './matchChain'
@@ -42,7 +42,7 @@ export function matchViews(
   const { proposer } = wins[0]!
   const now = height * state.config.blockIntervalMs
   const captionOf = ({ id }: { id: Uint8Array }): string => captions.get(toHex(id)) ?? ''
-  const viewOf = scriptViews(rules, state, { now, wins, captionOf, match }, entries.length)
+  const viewOf = scriptViews(rules, state, { now, wins, captionOf, match })
   const ranking = rules
     .familyOf(state)
     .ranking(state)
@@ -50,7 +50,7 @@ export function matchViews(
   const influences = entries.map((_, seat) => influenceOf(state, seat, height))
   const personalities = state.agentsFrom(0, entries.length).map(record => personalityOfRecord(record).type)
   const trustIn = entries.map(
-    (_, seat) => new Map(incomingTrust(state, seat, height).map(({ from, trust }) => [from, trust]))
+    (_, seat) => new Map(trustAsOf(cachedRelationsOf(state, seat), height).map(({ from, trust }) => [from, trust]))
   )
 
   return ({ seat, config, personality, memory }) => {
