@@ -1,13 +1,12 @@
 /**
- * `npm run presets [-- --write]` plays the contest of `quorumble try` with the presets, the attentive
+ * `npm run presets [-- --write]` plays the contest of `quorumble try --family chaos` with the presets, the attentive
  * example and an agent that does nothing. The results are deterministic. `--write` saves them to
- * docs/reference/PRESETS.md, `--only chaos` or `--only backing` measures one of its sections, and
- * `--seeds` shortens the first.
+ * docs/reference/PRESETS.md, and `--seeds` shortens the contest.
  */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { setImmediate } from 'node:timers/promises'
 import { PRESETS } from '#agent/config/presets'
-import { DEFAULT_CONTEST, IDLE_ENTRANT, presetEntrant, replayCommand, runContest } from '#shared/contest/contest'
+import { CHAOS_FLAGS, DEFAULT_CONTEST, IDLE_ENTRANT, presetEntrant, replayCommand, runContest } from '#shared/contest/contest'
 import type { Entrant } from '#shared/contest/contest'
 import { describeProblem } from '#shared/contest/contestEntrants'
 import { differenceOf, formatEstimate, rankEntrants } from '#shared/contest/contestRanking'
@@ -16,23 +15,15 @@ import { createNodeFastVerifier } from '#platform/crypto/nodeFast'
 import { openScriptsInProcess } from '#platform/sandbox/testing/inProcess'
 import { playContestRoom } from '#sim/workloads/contestRoom'
 import { parseFlags } from '#scripts/build/parseFlags.mjs'
-import { BACKING_HEADING, backingSection } from './presetsBacking'
 
 const { values } = parseFlags({
   options: {
     write: { type: 'boolean', default: false },
-    seeds: { type: 'string', default: '50' },
-    only: { type: 'string' },
-    tabs: { type: 'boolean', default: false }
+    seeds: { type: 'string', default: '50' }
   }
 })
-if (values.tabs) console.error('--tabs has no effect: the presets are compared in the simulator.')
 if (!/^[1-9]\d*$/.test(values.seeds)) {
   console.error(`--seeds is "${values.seeds}". Give a whole number, such as 8.`)
-  process.exit(2)
-}
-if (values.only !== undefined && values.only !== 'chaos' && values.only !== 'backing') {
-  console.error(`--only is "${values.only}". Give chaos or backing.`)
   process.exit(2)
 }
 
@@ -45,7 +36,7 @@ const platform = {
   nextTask: () => setImmediate()
 }
 
-async function chaosSection(): Promise<string> {
+async function presetsPage(): Promise<string> {
   console.error(`Playing ${settings.seeds} rooms with each of ${PRESETS.length + 2} agents.`)
   const results = await runContest(
     [attentive, ...PRESETS.map(name => presetEntrant(name, readAgent(`${name}.toml`))), IDLE_ENTRANT],
@@ -80,7 +71,7 @@ This page shows how much an [agent's](../USING.md#agents) behaviour matters. It 
 not edit it.
 
 The four presets, the [attentive example](../../public/agents/attentive.js) and an idle agent, which only proposes and
-votes, each played the same ${settings.seeds} [simulated chaos rooms](../USING.md#try-an-agent) against the three bots. A room runs for
+votes, each played the same ${settings.seeds} [simulated chaos rooms](../MATCH.md#the-chaos-familys-contest) against the three bots. A room runs for
 ${settings.blocks} blocks, so an equal share is ${settings.blocks / 4}. An agent loses a turn if all three bots prefer the next proposer's block.
 It takes another's turn only if it is second in line, the other two bots prefer its block, and it holds back its own vote,
 which no preset does.
@@ -92,15 +83,11 @@ ${rows.map(cells => `| ${cells.join(' | ')} |`).join('\n')}
 The figures are means per room, with their 95 % confidence intervals. A lead is measured seed by seed, and is marked as
 noise if its interval includes zero. Influence, from 0 to 1000, is read after the last block.
 
-\`${replayCommand(['public/agents/attentive.js'], settings)}\` gives the same ranking.
+\`${replayCommand(['public/agents/attentive.js'], settings, CHAOS_FLAGS)}\` gives the same ranking.
 `
 }
 
 const PAGE = new URL('../docs/reference/PRESETS.md', import.meta.url)
-const [savedChaos, savedBacking] = readFileSync(PAGE, 'utf8').split(`\n${BACKING_HEADING}`)
-const text = [
-  values.only === 'backing' ? savedChaos : await chaosSection(),
-  values.only === 'chaos' ? BACKING_HEADING + savedBacking! : await backingSection(readAgent, platform)
-].join('\n')
+const text = await presetsPage()
 console.log(text)
 if (values.write) writeFileSync(PAGE, text)

@@ -20,6 +20,7 @@ const ENTRIES = {
   libraryMain: 'server/library/library.ts',
   agentEntry: 'server/threads/agentService.ts',
   computeEntry: 'server/threads/computeService.ts',
+  matchEntry: 'server/threads/matchService.ts',
   plotEntry: 'server/threads/plotService.ts',
   studentEntry: 'server/threads/studentService.ts',
   workbenchEntry: 'server/threads/workbenchService.ts'

@@ -287,7 +287,7 @@ describe('a user who copies commands from the documentation', { tags: 'slow' }, 
     // In the documentation, my.toml and my.js are placeholders for the user's own files.
     for (const [name, source] of Object.entries({
       'my.toml': 'public/agents/meme.toml',
-      'my.js': 'public/agents/poet.js',
+      'my.js': 'public/agents/starter.js',
       'partition.test.mjs': 'docs/examples/partition.test.mjs',
       'sign.mjs': 'docs/examples/sign.mjs'
     }))

@@ -130,7 +130,7 @@ const SECTIONS: readonly Section[] = [
       'src/agent/script/view.ts SCRIPT_MEMORY_BYTES',
       'src/platform/sandbox/boundedMemory.ts INTERPRETER_BYTES',
       'src/agent/config/schema.ts MAX_SPEND_THOUSANDTHS',
-      'src/shared/contest/contest.ts MAX_ENTRANTS MAX_TOURNAMENT_ENTRANTS MAX_AGENT_FILE_BYTES MAX_SEEDS MAX_CONTEST_BLOCKS'
+      'src/shared/contest/contest.ts MAX_ENTRANTS MAX_AGENT_FILE_BYTES MAX_SEEDS MAX_CONTEST_BLOCKS'
     ]
   },
   {

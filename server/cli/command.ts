@@ -19,7 +19,7 @@ const COMMANDS_HELP = `Quorumble: consensus you can poke.
   quorumble [options]           run the server (options below)
   quorumble testnet [options]   run local validators with funded accounts; see quorumble testnet --help
   quorumble agent [files]       run an agent without a browser; see quorumble agent --help
-  quorumble try [files]         rank agents against the presets in the simulator; see quorumble try --help
+  quorumble try [files]         play a match of agents, and rank them; see quorumble try --help
   quorumble check <files>       search for faults that break a consensus protocol; see quorumble check --help
   quorumble verify <file>       check a proof file, such as that of a payment; see quorumble verify --help
   quorumble mine <settings>     run a miner with plots on disk; see quorumble mine --help
@@ -44,10 +44,11 @@ async function agent(): Promise<void> {
 }
 
 async function tryAgents(): Promise<void> {
-  const { TRY_HELP, readTryOptions, runTry } = await import('./agent/tryCommand')
-  const options = await readTryOptions(commandArgs)
+  const { TRY_HELP, readTryOptions } = await import('./agent/tryOptions')
+  const options = readTryOptions(commandArgs)
   if (options === null) return console.log(TRY_HELP)
   endWithParent()
+  const { runTry } = await import('./agent/tryCommand')
   if (!(await runTry(options))) process.exitCode = 1
 }
 

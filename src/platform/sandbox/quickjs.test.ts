@@ -32,6 +32,7 @@ const VIEW: ScriptView = {
   opinions: [],
   social: null,
   backing: null,
+  match: { size: 32, turn: 1, turns: 25, entries: [], listeners: [] },
   limits: {
     maxTransactions: 10,
     spendLeft: 0,

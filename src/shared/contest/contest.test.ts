@@ -4,8 +4,7 @@ import {
   DEFAULT_CONTEST,
   MAX_AGENT_FILE_BYTES,
   replayCommand,
-  runContest,
-  runTournament
+  runContest
 } from './contest'
 import type { Entrant, EntrantResults, RoomScore } from './contest'
 import { describeProblem, readEntrants } from './contestEntrants'
@@ -128,40 +127,5 @@ describe('a contest', () => {
     expect(replayCommand(['in/a.js', 'agent (1).js', "$x's.js", '-b.js'], DEFAULT_CONTEST)).toBe(
       `quorumble try in/a.js "agent (1).js" '$x'\\''s.js' ./-b.js --seeds 8 --seed-start 1 --blocks 40`
     )
-  })
-})
-
-describe('a contest with backing', () => {
-  it('ranks by expected blocks, and exports them', () => {
-    const withLuck = (name: string, blocksWon: number, expectedBlocks: number): EntrantResults => ({
-      ...resultsOf(name, []),
-      scores: [{ ...score(1, blocksWon), expectedBlocks }]
-    })
-    const results = [withLuck('lucky', 15, 9), withLuck('good', 11, 14)]
-    expect(rankEntrants(results).map(({ entrant: { name } }) => name)).toEqual(['good', 'lucky'])
-    expect(contestTable(results)[0]).toContain('expectedBlocks')
-    expect(contestTable([resultsOf('plain', [10])])[0]).not.toContain('expectedBlocks')
-  })
-
-  it('starts a tournament again without an entrant that fails', async () => {
-    const problem = { part: 'script', line: 1, message: 'Broken.' } as const
-    const rooms: string[] = []
-    const results = await runTournament(
-      ['a', 'b', 'c'].map(entrant),
-      { firstSeed: 5, seeds: 2, blocks: 9 },
-      async (programs, seed) => {
-        const names = programs.map(({ script }) => script)
-        rooms.push(`${names.join('')} ${seed}`)
-        return seed === 6 && names.includes('b')
-          ? { ok: false, problems: [null, problem, null] }
-          : { ok: true, scores: names.map((_, seat) => score(seed, seat)) }
-      }
-    )
-    expect(rooms).toEqual(['abc 5', 'abc 6', 'ac 5', 'ac 6'])
-    expect(results.map(each => each.problem ?? each.scores.map(({ blocksWon }) => blocksWon))).toEqual([
-      [0, 0],
-      problem,
-      [1, 1]
-    ])
   })
 })

@@ -1,8 +1,8 @@
 /**
  * A contest compares agents. Each entrant plays the same seeded rooms on its own, against the bots,
  * so its result depends neither on the other entrants nor on their order. The page and
- * `quorumble try` share this schedule, and the simulator plays the rooms. In a tournament, all
- * entrants instead share each room.
+ * `quorumble try` share this schedule, and the simulator plays the rooms. A match (../match) has the same
+ * entrants and settings, but all entrants play each other.
  */
 import type { AgentProgram } from '#agent/config/config'
 
@@ -15,18 +15,11 @@ export const MAX_SEEDS = 1000
 /** The most blocks in one room of a contest, about half an hour of a real room. */
 export const MAX_CONTEST_BLOCKS = 1000
 
-/** The most agents from files in a tournament, because a room's cost grows with the square of its size. */
-export const MAX_TOURNAMENT_ENTRANTS = 40
-
 export interface ContestSettings {
   readonly firstSeed: number
   readonly seeds: number
   /** The number of final blocks for which each room runs. */
   readonly blocks: number
-  /** Whether the rooms have backing (R22). Otherwise they are of the chaos family. */
-  readonly backing?: true
-  /** Whether this is a tournament, which always has backing. */
-  readonly together?: true
 }
 
 /** Forty blocks give each of a room's four agents ten turns, enough to win the others over. */
@@ -65,11 +58,6 @@ export interface RoomScore {
   readonly seed: number
   /** The number of final blocks that it proposed. */
   readonly blocksWon: number
-  /**
-   * Only with backing: `blocksWon` without the luck of the draw. The sum of its chances replaces the
-   * number of draws that it won.
-   */
-  readonly expectedBlocks?: number
   /** The number of heights at which it ranked first, but another agent's block became final. */
   readonly turnsLost: number
   /** Its influence after the last block, from 0 to 1000. */
@@ -80,11 +68,6 @@ export interface RoomScore {
 }
 
 export type RoomResult = { ok: true; score: RoomScore } | { ok: false; problem: EntryProblem }
-
-/** One score per entrant, or else what is wrong with each one. At least one problem is not null. */
-export type SharedRoomResult =
-  | { ok: true; scores: readonly RoomScore[] }
-  | { ok: false; problems: readonly (EntryProblem | null)[] }
 
 export interface EntrantResults {
   readonly entrant: Entrant
@@ -120,47 +103,26 @@ export async function runContest(
   return results
 }
 
-/**
- * Plays seed after seed with all entrants in one room. An entrant that fails leaves, and the others
- * start again from the first seed, so that every result comes from the same field.
- */
-export async function runTournament(
-  entrants: readonly Entrant[],
-  { firstSeed, seeds, blocks }: ContestSettings,
-  play: (programs: readonly AgentProgram[], seed: number, blocks: number) => Promise<SharedRoomResult>,
-  onProgress?: (results: readonly EntrantResults[]) => void
-): Promise<readonly EntrantResults[]> {
-  let results = entrants.map((entrant): EntrantResults => ({ entrant, scores: [], problem: entrant.problem ?? null }))
-  for (;;) {
-    onProgress?.(results)
-    const field = results.filter(({ problem }) => problem === null)
-    const played = field[0]?.scores.length ?? seeds
-    if (played === seeds) return results
-    const programs = field.map(({ entrant }) => entrant.program)
-    const room = await play(programs, firstSeed + played, blocks)
-    results = results.map(before => {
-      const seat = field.indexOf(before)
-      if (seat < 0) return before
-      return room.ok
-        ? { ...before, scores: [...before.scores, room.scores[seat]!] }
-        : { ...before, scores: [], problem: room.problems[seat] ?? null }
-    })
-  }
-}
-
 /** Returns the fraction of the contest's rooms that have been played, from 0 to 1. */
 export function contestProgress(results: readonly EntrantResults[], seeds: number): number {
   const playing = results.filter(({ problem }) => problem === null)
   return playing.reduce((sum, { scores }) => sum + scores.length, 0) / Math.max(1, playing.length * seeds)
 }
 
-/** Returns the command that plays the same contest again. */
-export function replayCommand(paths: readonly string[], settings: ContestSettings): string {
-  const { firstSeed, seeds, blocks, backing, together } = settings
-  const rules = together ? ['--together'] : backing ? ['--backing'] : []
+/**
+ * Returns the command that plays the same contest or match again.
+ * @param flags those that choose the game and the field
+ */
+export function replayCommand(
+  paths: readonly string[],
+  { firstSeed, seeds, blocks }: ContestSettings,
+  flags: readonly string[]
+): string {
   const options = `--seeds ${seeds} --seed-start ${firstSeed} --blocks ${blocks}`
-  return ['quorumble try', ...paths.map(shellArgument), ...rules, options].join(' ')
+  return ['quorumble try', ...paths.map(shellArgument), ...flags, options].join(' ')
 }
+
+export const CHAOS_FLAGS = ['--family chaos']
 
 /** Double quotes work in every shell, including those of Windows, but do not stop expansions. */
 export function shellArgument(path: string): string {

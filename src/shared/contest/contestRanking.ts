@@ -6,7 +6,7 @@ import type { CsvCell } from '../text/csv'
 /** With fewer seeds, the spread is too uncertain to call any difference clear. */
 export const MIN_SEEDS_FOR_MARGIN = 5
 
-export type Measure = 'blocksWon' | 'expectedBlocks' | 'influence'
+export type Measure = 'blocksWon' | 'influence'
 
 export interface Estimate {
   readonly mean: number
@@ -27,15 +27,8 @@ export interface Standing extends Record<Measure | 'turnsLost' | 'memes', Estima
   readonly warning: EntryProblem | null
 }
 
-/** Returns the measure that ranks such scores, and the one that breaks a tie. With backing, luck would hide a lead. */
-export const measuresOf = (scores: readonly RoomScore[] = []): readonly [Measure, Measure] =>
-  scores[0]?.expectedBlocks === undefined ? ['blocksWon', 'influence'] : ['expectedBlocks', 'blocksWon']
-
-/** A room without backing takes turns, so its blocks involve no luck of a draw. */
-export const valueOf = (score: RoomScore, measure: Measure): number => score[measure] ?? score.blocksWon
-
 /**
- * Ranks by the measures of `measuresOf`. Only the seeds that every entrant has played count,
+ * Ranks by blocks won, and then by influence. Only the seeds that every entrant has played count,
  * except during the first seed. Entrants that have failed are left out.
  */
 export function rankEntrants(results: readonly EntrantResults[]): Standing[] {
@@ -49,16 +42,14 @@ export function rankEntrants(results: readonly EntrantResults[]): Standing[] {
         entrant,
         scores,
         blocksWon: estimate(scores.map(({ blocksWon }) => blocksWon)),
-        expectedBlocks: estimate(scores.map(score => valueOf(score, 'expectedBlocks'))),
         influence: estimate(scores.map(({ influence }) => influence)),
         turnsLost: estimate(scores.map(({ turnsLost }) => turnsLost)),
         memes: estimate(scores.map(({ memes }) => memes)),
         warning: scores.find(({ warning }) => warning !== null)?.warning ?? null
       }
     })
-  const [first, second] = measuresOf(rows[0]?.scores)
   const byResult = (a: (typeof rows)[number], b: (typeof rows)[number]): number =>
-    b[first].mean - a[first].mean || b[second].mean - a[second].mean
+    b.blocksWon.mean - a.blocksWon.mean || b.influence.mean - a.influence.mean
   rows.sort(
     (a, b) =>
       byResult(a, b) || compareText(a.entrant.name, b.entrant.name) || compareText(a.entrant.kind, b.entrant.kind)
@@ -68,7 +59,7 @@ export function rankEntrants(results: readonly EntrantResults[]): Standing[] {
 
 /** Compares two entrants seed by seed, which cancels the luck that a seed brings to both. */
 export function differenceOf(one: Standing, other: Standing, measure: Measure): Difference {
-  const leads = one.scores.map((score, i) => valueOf(score, measure) - valueOf(other.scores[i]!, measure))
+  const leads = one.scores.map((score, i) => score[measure] - other.scores[i]![measure])
   const { mean, margin } = estimate(leads)
   return { mean, margin, isClear: margin !== null && Math.abs(mean) > margin }
 }
@@ -81,8 +72,7 @@ export function hasClearLead(standings: readonly Standing[], index: number): boo
   const one = standings[index]!
   const next = standings[index + 1]
   if (next === undefined) return null
-  const [first, second] = measuresOf(one.scores)
-  return differenceOf(one, next, one[first].mean === next[first].mean ? second : first).isClear
+  return differenceOf(one, next, one.blocksWon.mean === next.blocksWon.mean ? 'influence' : 'blocksWon').isClear
 }
 
 export function estimate(values: readonly number[]): Estimate {
@@ -108,7 +98,6 @@ const rounded = (value: number | null | undefined): number | null =>
 /** Returns one flat record per entrant for export: the ranking, followed by those that failed. */
 export function contestRecords(results: readonly EntrantResults[]) {
   const standings = rankEntrants(results)
-  const hasBacking = measuresOf(standings[0]?.scores).includes('expectedBlocks')
   const recordOf = (entrant: Entrant, problem: EntryProblem | null, index: number | null) => {
     const standing = index === null ? undefined : standings[index]
     return {
@@ -116,10 +105,6 @@ export function contestRecords(results: readonly EntrantResults[]) {
       name: entrant.name,
       kind: entrant.kind,
       seeds: standing?.scores.length ?? 0,
-      ...(hasBacking && {
-        expectedBlocks: rounded(standing?.expectedBlocks.mean),
-        expectedBlocksMargin: rounded(standing?.expectedBlocks.margin)
-      }),
       blocksWon: rounded(standing?.blocksWon.mean),
       blocksWonMargin: rounded(standing?.blocksWon.margin),
       influence: rounded(standing?.influence.mean),

@@ -11,7 +11,9 @@ import type { MatchResults } from './match'
 const FORMAT = 'quorumble match'
 const VERSION = 1
 /** The largest saved match that is read. It holds a hundred of the longest scripts, and their logs. */
-export const MAX_MATCH_FILE_BYTES = 100_000_000
+export const MAX_MATCH_FILE_BYTES = 100 * 1024 * 1024
+/** How every saved match begins. */
+export const MATCH_FILE_START = `{"format":"${FORMAT}"`
 
 const between = (min: number, max: number) => v.pipe(v.number(), v.integer(), v.minValue(min), v.maxValue(max))
 const count = between(0, Number.MAX_SAFE_INTEGER)

@@ -1,6 +1,6 @@
 /** Plays the seeds of a match on several lanes at once. The page and `quorumble try` share this schedule. */
 import { MAX_SCRIPT_LENGTH } from '#agent/config/config'
-import { parseConfig } from '#agent/config/toml'
+import { configProblemOf } from '../contest/configProblem'
 import type { ContestSettings, Entrant, EntryProblem } from '../contest/contest'
 import type { MatchResults, SeedJob, SeedResult } from './match'
 
@@ -14,11 +14,10 @@ export const houseEntrant = (name: string, script: string): Entrant => ({
 })
 
 /** Returns why an entrant cannot play, or null. A script that fails does play, and loses its turns. */
-export function obstacleOf({ problem, program: { toml, script } }: Entrant): EntryProblem | null {
+export function obstacleOf({ problem, program }: Entrant): EntryProblem | null {
+  const { script } = program
   if (problem !== undefined) return problem
-  const error = parseConfig(toml).problems.find(({ severity }) => severity === 'error')
-  if (error !== undefined) return { part: 'toml', line: error.line, message: error.message }
-  if (script === null || script.length <= MAX_SCRIPT_LENGTH) return null
+  if (script === null || script.length <= MAX_SCRIPT_LENGTH) return configProblemOf(program)
   const message = `The script has ${script.length} characters, and the limit is ${MAX_SCRIPT_LENGTH}. Shorten it.`
   return { part: 'script', line: null, message }
 }

@@ -3,12 +3,15 @@ import { readFileSync } from 'node:fs'
 import { setImmediate } from 'node:timers/promises'
 import { beforeAll, describe, expect, it } from 'vitest'
 import type { AgentProgram } from '#agent/config/config'
+import { HOUSE_AGENTS } from '#agent/config/presets'
 import type { ScriptView } from '#agent/script/view'
 import { DEFAULT_CONTEST, IDLE_ENTRANT, presetEntrant, runContest } from '#shared/contest/contest'
 import { differenceOf, rankEntrants } from '#shared/contest/contestRanking'
+import { DEFAULT_SLOT_MS } from '#core/families/midnight/parameters'
+import { MODE_BACKED } from '#core/families/midnight/rules'
 import type { ScriptRunner } from '#node/ports'
 import { openScriptsInProcess } from '#platform/sandbox/testing/inProcess'
-import { playContestRoom, playSharedRoom } from './contestRoom'
+import { playContestRoom, scenarioOf } from './contestRoom'
 
 const readAgent = (file: string) => readFileSync(new URL(`../../../public/agents/${file}`, import.meta.url), 'utf8')
 const scripted = (script: string): AgentProgram => ({ toml: '', script })
@@ -70,14 +73,18 @@ describe('a room of a contest', () => {
 })
 
 describe('a room with backing', () => {
-  const platformWith = (scripts: ScriptRunner) => ({ fastVerify: null, scripts, nextTask: () => setImmediate() })
-  function spyOn(views: ScriptView[]): ScriptRunner {
-    return { run: (source, view) => (views.push(view), sandbox.run(source, view)), stop: () => undefined }
+  async function viewsOf(program: AgentProgram, blocks: number) {
+    const views: ScriptView[] = []
+    const scripts: ScriptRunner = { run: (source, view) => (views.push(view), sandbox.run(source, view)), stop() {} }
+    const rules = { family: 'midnight', mode: MODE_BACKED, slotMs: DEFAULT_SLOT_MS, taste: false }
+    const platform = { fastVerify: null, scripts, nextTask: () => setImmediate() }
+    const result = await playContestRoom(program, 1, blocks, platform, { ...scenarioOf(1, blocks), ...rules })
+    expect(result).toMatchObject({ ok: true, score: { warning: null } })
+    return views
   }
 
   it('shows a script the tickets, and whose ticket won each block', async () => {
-    const views: ScriptView[] = []
-    await playContestRoom(attentive, 1, 24, platformWith(spyOn(views)), true)
+    const views = await viewsOf(attentive, 24)
     const { backing, me, head } = views.at(-1)!
     const { tickets, chance, proposers, lenders, wins } = backing!
     const borrowed = lenders
@@ -96,28 +103,31 @@ describe('a room with backing', () => {
     }
   })
 
-  it('lets the attentive example and a preset earn twice an idle agent’s blocks from the bots', async () => {
-    const expectedBlocks = async (program: AgentProgram) => {
-      const result = await playContestRoom(program, 1, 40, platformWith(sandbox), true)
-      expect(result).toMatchObject({ ok: true, score: { warning: null } })
-      return result.ok ? result.score.expectedBlocks! : NaN
+  it('lets the attentive example and a preset earn twice an idle agent’s chance from the bots', async () => {
+    const chanceOf = async (program: AgentProgram) => {
+      const views = await viewsOf(program, 40)
+      return views.reduce((sum, { backing }) => sum + backing.chance, 0) / views.length
     }
-    const idle = await expectedBlocks(IDLE_ENTRANT.program)
-    expect(await expectedBlocks(attentive)).toBeGreaterThan(2 * idle)
-    expect(await expectedBlocks({ toml: readAgent('meme.toml'), script: null })).toBeGreaterThan(2 * idle)
+    const configured = (toml: string) => ({ toml: readAgent(toml), script: 'const decide = () => ({})' })
+    const idle = await chanceOf(configured('performance.toml'))
+    expect(await chanceOf(attentive)).toBeGreaterThan(2 * idle)
+    expect(await chanceOf(configured('meme.toml'))).toBeGreaterThan(2 * idle)
   })
 
-  it('divides its blocks among the entrants of a tournament, and blames only a broken one', async () => {
-    const skipper = scripted('const decide = () => ({ produce: false })')
-    const field = [attentive, attentive, IDLE_ENTRANT.program, skipper]
-    const result = await playSharedRoom(field, 1, 12, platformWith(sandbox))
-    const scores = result.ok ? result.scores : []
-    expect(scores.map(({ warning }) => warning)).toEqual([null, null, null, null])
-    expect(scores.reduce((sum, { blocksWon }) => sum + blocksWon, 0)).toBe(12)
-    expect(scores[3]!.blocksWon).toBe(0)
-    expect(await playSharedRoom([...field, scripted('{{')], 1, 12, platformWith(sandbox))).toMatchObject({
-      problems: [null, null, null, null, { part: 'script', line: 1 }]
-    })
+  it.each([...HOUSE_AGENTS, 'starter'])('runs the match’s script %s unchanged', async name => {
+    const views = await viewsOf(scripted(readAgent(`${name}.js`)), 12)
+    const own = views.at(-1).social.memes.filter(({ mine }) => mine)
+    expect(own).toHaveLength(name === 'yes' ? 0 : 2)
+  })
+
+  it('lets no preset act before a script’s first decision, and shows the script the captions', async () => {
+    const script = `const decide = ({ height }) => ({
+      social: { meme: height === 4 ? { scene: 'podium', text: 'First\\nagain', caption: 'Mine' } : null }
+    })`
+    const { social } = (await viewsOf({ toml: readAgent('social.toml'), script }, 12)).at(-1)
+    expect(social.memes.filter(({ mine }) => mine)).toMatchObject([{ caption: 'Mine' }])
+    expect(social.memes.filter(({ mine, caption }) => !mine && caption !== '').length).toBeGreaterThan(0)
+    expect(social.alliances.filter(({ state }) => state !== 'offered-to-me')).toEqual([])
   })
 })
 

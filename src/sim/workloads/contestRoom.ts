@@ -1,14 +1,12 @@
 /**
  * Plays one room of a contest (shared/contest/contest.ts): an entrant and the bots, as a visitor who is
- * alone meets them, or all entrants of a tournament. They run on the agent code and the script sandbox
+ * alone meets them. They run on the agent code and the script sandbox
  * of a real node. Virtual time is paused while a script runs, so the seed determines the whole room.
  */
 import type { AgentProgram } from '#agent/config/config'
-import { parseConfig } from '#agent/config/toml'
-import type { EntryProblem, RoomResult, SharedRoomResult } from '#shared/contest/contest'
+import type { RoomResult } from '#shared/contest/contest'
+import { configProblemOf } from '#shared/contest/configProblem'
 import { CAST, CHAOS_ROOM } from '#shared/social/bots'
-import { DEFAULT_SLOT_MS } from '#core/families/midnight/parameters'
-import { MODE_BACKED } from '#core/families/midnight/rules'
 import { defaultPersonality } from '#core/social/personalities'
 import type { ScriptRunner } from '#node/ports'
 import { OwnAgent } from '#node/runtime/agent/ownAgent'
@@ -36,21 +34,17 @@ export interface ContestPlatform extends Pick<SimPlatform, 'fastVerify'> {
   nextTask(): Promise<void>
 }
 
-const QUIET_NETWORK = { latencyMs: [10, 50], socialPerMinute: 0, transfersPerMinute: 0 } as const
-
-/** In this family, `taste` would make the simulator delay votes, which real nodes do not. */
-const BACKED_RULES = { family: 'midnight', mode: MODE_BACKED, slotMs: DEFAULT_SLOT_MS, taste: false } as const
-
-/** The bots and one entrant, in the chaos family or with backing. */
-export function scenarioOf(seed: number, blocks: number, hasBacking = false): Scenario {
+/** The bots and one entrant, in the chaos family. */
+export function scenarioOf(seed: number, blocks: number): Scenario {
   return createScenario('fault-free', {
     seed,
     nodes: CAST.length + 1,
     family: 'chaos',
     ...CHAOS_ROOM,
     taste: true,
-    ...(hasBacking && BACKED_RULES),
-    ...QUIET_NETWORK,
+    latencyMs: [10, 50],
+    socialPerMinute: 0,
+    transfersPerMinute: 0,
     virtualMs: blocks * MAX_MS_PER_BLOCK,
     personalityOf: (index, publicKey) => CAST[index]?.personality ?? defaultPersonality(publicKey),
     genesis: signers => ({
@@ -65,78 +59,33 @@ export async function playContestRoom(
   seed: number,
   blocks: number,
   platform: ContestPlatform,
-  hasBacking = false
+  scenario = scenarioOf(seed, blocks)
 ): Promise<RoomResult> {
-  const result = await playChecked([program], scenarioOf(seed, blocks, hasBacking), blocks, platform)
-  return result.ok ? { ok: true, score: result.scores[0]! } : { ok: false, problem: result.problems[0]! }
-}
-
-/** Plays one room of a tournament, which has backing and no bots. */
-export function playSharedRoom(
-  programs: readonly AgentProgram[],
-  seed: number,
-  blocks: number,
-  platform: ContestPlatform
-): Promise<SharedRoomResult> {
-  const scenario = createScenario('fault-free', {
-    seed,
-    nodes: programs.length,
-    ...BACKED_RULES,
-    ...QUIET_NETWORK,
-    virtualMs: blocks * MAX_MS_PER_BLOCK
-  })
-  return playChecked(programs, scenario, blocks, { ...platform, scripts: queued(platform) })
-}
-
-/** The sandbox takes one call at a time. Each agent acts on its answer before the next is asked. */
-function queued(platform: ContestPlatform): ScriptRunner {
-  let free: Promise<unknown> = Promise.resolve()
-  return {
-    run(source, view) {
-      const call = free.then(() => platform.scripts.run(source, view))
-      free = call.then(() => platform.nextTask())
-      return call
-    },
-    stop: () => undefined
-  }
-}
-
-async function playChecked(
-  programs: readonly AgentProgram[],
-  scenario: Scenario,
-  blocks: number,
-  platform: ContestPlatform
-): Promise<SharedRoomResult> {
-  const problems = programs.map(configProblemOf)
-  if (problems.some(Boolean)) return { ok: false, problems }
-  const failAll = (cause: string): SharedRoomResult => ({
+  const problem = configProblemOf(program)
+  if (problem !== null) return { ok: false, problem }
+  const failure = (cause: string): RoomResult => ({
     ok: false,
-    problems: programs.map(() => ({ part: null, line: null, message: `The room with seed ${scenario.seed} ${cause}.` }))
+    problem: { part: null, line: null, message: `The room with seed ${seed} ${cause}.` }
   })
   try {
-    return (await play(programs, scenario, blocks, platform)) ?? failAll(`stalled before block ${blocks}`)
+    return (await play(program, scenario, blocks, platform)) ?? failure(`stalled before block ${blocks}`)
   } catch (thrown) {
     if (!(thrown instanceof Violation)) throw thrown
-    return failAll(`failed: ${thrown.message}`)
+    return failure(`failed: ${thrown.message}`)
   }
-}
-
-function configProblemOf({ toml }: AgentProgram): EntryProblem | null {
-  const error = parseConfig(toml).problems.find(({ severity }) => severity === 'error')
-  return error === undefined ? null : { part: 'toml', line: error.line, message: error.message }
 }
 
 /**
- * The entrants take the scenario's last nodes, and bots the others.
+ * The entrant takes the scenario's last node, and bots the others.
  * @returns null if the room stalls
  */
 async function play(
-  programs: readonly AgentProgram[],
+  program: AgentProgram,
   scenario: Scenario,
   blocks: number,
   platform: ContestPlatform
-): Promise<SharedRoomResult | null> {
-  const botCount = scenario.nodes - programs.length
+): Promise<RoomResult | null> {
+  const botCount = scenario.nodes - 1
   const tally = new ContestTally(blocks)
   const simulation: Simulation = new Simulation(
     scenario,
@@ -152,37 +101,26 @@ async function play(
   const bots = simulation.nodes
     .slice(0, botCount)
     .map(node => new OwnAgent(simAgentHost(simulation, node, null, unsettle), true))
-  const entrants = simulation.nodes.slice(botCount).map(node => {
-    const script = new ContestScript(platform.scripts, unsettle)
-    return { script, agent: new OwnAgent(simAgentHost(simulation, node, script, unsettle)) }
-  })
-  for (const [seat, { agent, script }] of entrants.entries()) {
-    const started = await agent.run(programs[seat]!, script.listener)
-    if (!started.ok) script.failure = { part: 'script', line: null, message: started.message }
-  }
+  const script = new ContestScript(platform.scripts, unsettle)
+  const agent = new OwnAgent(simAgentHost(simulation, simulation.nodes[botCount]!, script, unsettle))
+  const started = await agent.run(program, script.listener)
+  if (!started.ok) script.failure = { part: 'script', line: null, message: started.message }
 
   for (let ms = 0; ms <= scenario.virtualMs; ms += AGENT_STEP_MS) {
     while (!room.isSettled) {
       room.isSettled = true
-      for (const { script } of entrants) await script.answered
+      await script.answered
       await platform.nextTask()
     }
-    const problems = entrants.map(({ agent, script }) => {
-      const hasNeverDecided = tally.isComplete && agent.view().script?.decisions === 0
-      return script.failure ?? (hasNeverDecided ? script.warning : null)
-    })
-    if (problems.some(Boolean)) return { ok: false, problems }
+    const hasNeverDecided = tally.isComplete && agent.view().script?.decisions === 0
+    const problem = script.failure ?? (hasNeverDecided ? script.warning : null)
+    if (problem !== null) return { ok: false, problem }
     if (tally.isComplete) {
-      const scores = entrants.map(({ agent, script }) => ({
-        seed: scenario.seed,
-        ...tally.scoreOf(agent.host.core.publicKey),
-        warning: script.warning
-      }))
-      return { ok: true, scores }
+      const score = { seed: scenario.seed, ...tally.scoreOf(agent.host.core.publicKey), warning: script.warning }
+      return { ok: true, score }
     }
     simulation.runUntil(SIM_EPOCH_MS + ms)
-    for (const bot of bots) bot.follow()
-    for (const { agent } of entrants) agent.follow()
+    for (const each of [...bots, agent]) each.follow()
   }
   return null
 }

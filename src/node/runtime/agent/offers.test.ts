@@ -212,8 +212,8 @@ describe('an agent', () => {
   it.each([
     ['social.toml', null],
     ['meme.toml', null],
-    ['basic.toml', 'diplomat.js'],
-    ['basic.toml', 'loyal-ally.js']
+    ['basic.toml', 'attentive.js'],
+    ['basic.toml', 'starter.js']
   ])('allies with its only peer within five blocks, running %s and the script %s', async (toml, script) => {
     await open(UNATTENDED, {})
     // No preset prefers this personality.
