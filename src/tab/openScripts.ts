@@ -30,4 +30,5 @@ function spawn(): SandboxWorker {
   }
 }
 
-export const openScripts = (): ScriptRunner => new ScriptHost(spawn, systemClock)
+/** @param minTimeLimitMs the time limit of a call on a fast device, if it is not that of a room */
+export const openScripts = (minTimeLimitMs?: number): ScriptRunner => new ScriptHost(spawn, systemClock, minTimeLimitMs)

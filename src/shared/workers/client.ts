@@ -141,7 +141,8 @@ function connect<Api extends Subscribable<TUpdate>, TUpdate extends Update>(
   }
 }
 
-function connection<Api>(worker: RetryingWorker, watch = COMPUTATION_WATCH): Connection<Api> {
+/** Wraps a worker whose calls take no subscription. */
+export function connection<Api>(worker: RetryingWorker, watch = COMPUTATION_WATCH): Connection<Api> {
   const failureHandlers: ((message: string) => void)[] = []
   const fail = (message: string): void => failureHandlers.splice(0).forEach(handler => handler(message))
   let onSilence = (isSilent: boolean): void => {

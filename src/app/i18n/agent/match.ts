@@ -1,0 +1,48 @@
+/** Text for watching a match. */
+import { isolate } from '#core/text/direction'
+import { plural } from '../en'
+
+/** What an entry has earned in one turn. */
+interface Earnings {
+  readonly hasMeme: boolean
+  readonly love: number
+  readonly like: number
+  readonly ally: string | null
+}
+
+export const matchText = {
+  label: 'Match',
+  tastes: { left: 'Wholesome', right: 'Savage', top: 'Brainy', bottom: 'Silly' },
+  map: (entries: number, listeners: number) =>
+    `A map of tastes with ${plural(entries, 'entry', 'entries')} and ${plural(listeners, 'listener')}`,
+  tickets: (tickets: number) => `+${Number(tickets.toFixed(1))}`,
+  legend: {
+    label: 'How to read the map',
+    listener: 'Listeners love the nearest meme',
+    ticket: 'and lend it tickets to make blocks.',
+    ally: 'Allies lend each other one.'
+  },
+  turn: (turn: number, turns: number) => `Turn ${turn} of ${turns}`,
+  slider: 'Turn',
+  play: 'Play',
+  pause: 'Pause',
+  back: 'Previous turn',
+  forward: 'Next turn',
+  standings: 'Standings',
+  scoreUnit: 'Chance of a block. 1.00 is an equal share.',
+  alliedWith: (name: string) => `allied with ${isolate(name)}`,
+  follow: 'Follow an entry',
+  followNobody: 'Follow an entry…',
+  leads: (name: string, love: number, average: number) =>
+    `${isolate(name)} leads. Its memes were nearest to ${love.toFixed(1)} listeners a turn, and the average entry’s to ${average.toFixed(1)}.`,
+  earned: (name: string, { hasMeme, love, like, ally }: Earnings) =>
+    `${isolate(name)}: ${hasMeme ? `loved by ${plural(love, 'listener')}, liked by ${like}` : 'no meme in this turn'}${ally === null ? '' : `, allied with ${isolate(ally)}`}.`,
+  caption: (caption: string) => `“${isolate(caption)}”`,
+  log: (name: string) => `Log of ${isolate(name)}`,
+  logTurn: (turn: number) => `Turn ${turn}`,
+  logLine: (line: number) => `Line ${line}`,
+  logError: 'Error:',
+  emptyLog: 'Nothing has been logged up to this turn.',
+  workerFailed: (cause: string) =>
+    `The match stopped because its worker failed (${cause}). Try again, and reload the page if it fails again.`
+}

@@ -1,0 +1,35 @@
+/** Plays the seeds of a match for the page, whole or turn by turn. */
+import type { HandMove, SeedJob, SeedResult } from '#shared/match/match'
+import type { MatchApi } from '#shared/match/matchApi'
+import { assert } from '#core/result'
+import type { ScriptRunner } from '#node/ports'
+import { Match, playSeed } from '../match/match'
+
+export class MatchService implements MatchApi {
+  readonly #sandbox: ScriptRunner
+  /** The sandbox starts at once, so that the first turn need not wait for it. */
+  readonly #sandboxStart: Promise<unknown>
+  #byHand: Match | null = null
+
+  constructor(sandbox: ScriptRunner) {
+    this.#sandbox = sandbox
+    this.#sandboxStart = sandbox.run('function decide() {}', null)
+  }
+
+  async playSeed(job: SeedJob, onTurn: () => void): Promise<SeedResult> {
+    await this.#sandboxStart
+    return playSeed(job, this.#sandbox, () => onTurn())
+  }
+
+  async beginByHand(job: SeedJob): Promise<void> {
+    await this.#sandboxStart
+    this.#byHand = new Match(job, this.#sandbox)
+  }
+
+  async playTurn(move: HandMove): ReturnType<MatchApi['playTurn']> {
+    const match = this.#byHand
+    assert(match !== null && !match.isOver, 'a turn needs a match that has begun and is not over')
+    const turn = await match.playTurn(move)
+    return { turn, result: match.isOver ? match.result() : null }
+  }
+}

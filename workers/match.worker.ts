@@ -1,0 +1,11 @@
+/** A worker that plays seeds of a match. Its scripts run in a sandbox worker of its own. */
+import { expose } from 'comlink'
+import { MATCH_TIME_LIMIT_MS } from '#shared/match/rules'
+import { LISTENING } from '#shared/workers/retryingWorker'
+import { answerPings } from '#shared/workers/workerWatch'
+import { MatchService } from '#sim/service/matchService'
+import { openScripts } from '#tab/openScripts'
+
+answerPings(self)
+expose(new MatchService(openScripts(MATCH_TIME_LIMIT_MS)))
+self.postMessage(LISTENING)
