@@ -6,7 +6,14 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { setImmediate } from 'node:timers/promises'
 import { PRESETS } from '#agent/config/presets'
-import { CHAOS_FLAGS, DEFAULT_CONTEST, IDLE_ENTRANT, presetEntrant, replayCommand, runContest } from '#shared/contest/contest'
+import {
+  CHAOS_FLAGS,
+  DEFAULT_CONTEST,
+  IDLE_ENTRANT,
+  presetEntrant,
+  replayCommand,
+  runContest
+} from '#shared/contest/contest'
 import type { Entrant } from '#shared/contest/contest'
 import { describeProblem } from '#shared/contest/contestEntrants'
 import { differenceOf, formatEstimate, rankEntrants } from '#shared/contest/contestRanking'

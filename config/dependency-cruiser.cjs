@@ -81,7 +81,8 @@ const INSECURE_SIGNER = '^src/core/crypto/insecureSigner[.]ts$'
 /**
  * The entry points that start the simulator: its worker, `quorumble try` and the dispatcher of commands.
  */
-const SIM_STARTERS = '^(workers/sim[.]worker|server/cli/(command|agent/tryChaos)|server/threads/match(Service|Threads))[.]ts$'
+const SIM_STARTERS =
+  '^(workers/sim[.]worker|server/cli/(command|agent/tryChaos)|server/threads/match(Service|Threads))[.]ts$'
 /** Adapters that depend on Node.js. */
 const SERVER_ADAPTERS = '^src/platform/(server/|crypto/nodeFast[.]ts$)'
 /** The only file in the page that connects the WebRTC bridge. */

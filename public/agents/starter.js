@@ -25,7 +25,11 @@ export function decide({ match, me, social }) {
   const offer = people[Math.floor(Math.random() * people.length)]?.key
 
   return {
-    social: { meme: { square, caption: `By ${me.name}` }, answers, offer }
+    social: {
+      meme: { square, caption: `By ${me.name}` },
+      answers,
+      offer
+    }
   }
 }
 

@@ -12,7 +12,7 @@ import {
 } from '#shared/contest/contestRanking'
 import { toCsv } from '#shared/text/csv'
 import { printLine } from '#platform/server/output'
-import { printableJson } from '../check/checkOutput'
+import { printableJson } from '#shared/text/printableJson'
 import type { HandIns } from './handIns'
 import type { TryOptions } from './tryOptions'
 import { labelOf, layoutFlags, noiseNote, notePrinter, passedOverLines, refusalLine, tableLines } from './tryOutput'

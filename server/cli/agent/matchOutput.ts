@@ -8,7 +8,7 @@ import type { MatchStanding } from '#shared/match/matchRanking'
 import { turnsIn } from '#shared/match/rules'
 import { toCsv } from '#shared/text/csv'
 import { printLine } from '#platform/server/output'
-import { printableJson } from '../check/checkOutput'
+import { printableJson } from '#shared/text/printableJson'
 import type { HandIns } from './handIns'
 import type { OutputFormat } from './tryOptions'
 import { labelOf, noiseNote, notePrinter, passedOverLines, refusalLine, tableLines } from './tryOutput'
@@ -62,7 +62,11 @@ function changeOf({ entrant, results }: MatchStanding, earlier: readonly MatchSt
 
 const signed = (change: number): string => `${change <= -0.005 ? '−' : '+'}${formatScore(Math.abs(change))}`
 
-function rankingLines({ settings }: MatchResults, standings: readonly MatchStanding[], before?: MatchResults): string[] {
+function rankingLines(
+  { settings }: MatchResults,
+  standings: readonly MatchStanding[],
+  before?: MatchResults
+): string[] {
   const { seeds, blocks } = settings
   const turns = turnsIn(blocks)
   const earlier = before && rankMatch(before)
@@ -90,7 +94,9 @@ function remarksOn(standing: MatchStanding): string[] {
   if (failure !== null) return [`${labelOf(entrant)} failed. ${failure}`]
   if (entrant.kind !== 'file' || results.some(({ memes }) => memes > 0)) return []
   const remedy =
-    entrant.program.script === null ? 'Its configuration disables memes.' : 'Return social: { meme: { square: [x, y] } }.'
+    entrant.program.script === null
+      ? 'Its configuration disables memes.'
+      : 'Return social: { meme: { square: [x, y] } }.'
   return [`${entrant.name} never placed a meme on the map. ${remedy}`]
 }
 
@@ -103,12 +109,19 @@ function verdictLines(standings: readonly MatchStanding[], before?: MatchResults
   const isNoise = change?.margin != null && change.mean !== 0 && Math.abs(change.mean) <= change.margin
   const since = change ? ` (${signed(change.mean)}${isNoise ? ', within the noise' : ''})` : ''
   const next = house.findLast(({ rank }) => rank <= own.rank)
-  const goal = next ? `Next to beat: ${next.entrant.name}, with ${formatScore(next.score.mean)}.` : 'It leads the house.'
+  const goal = next
+    ? `Next to beat: ${next.entrant.name}, with ${formatScore(next.score.mean)}.`
+    : 'It leads the house.'
   return [`${own.entrant.name} scores ${formatScore(own.score.mean)}${since}. ${goal}`]
 }
 
 /** Prints an entry's log in the first seed or, for one turn, its view, log and decision. */
-export function printCalls(results: MatchResults, entrant: Entrant, turn: number | undefined, format: OutputFormat): void {
+export function printCalls(
+  results: MatchResults,
+  entrant: Entrant,
+  turn: number | undefined,
+  format: OutputFormat
+): void {
   const print = notePrinter(format)
   const { seed, replay, calls = [] } = results.seeds[0]!
   const index = results.entrants.indexOf(entrant)

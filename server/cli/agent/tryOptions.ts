@@ -1,5 +1,11 @@
 /** The command line of `quorumble try`. */
-import { DEFAULT_CONTEST, MAX_AGENT_FILE_BYTES, MAX_CONTEST_BLOCKS, MAX_ENTRANTS, MAX_SEEDS } from '#shared/contest/contest'
+import {
+  DEFAULT_CONTEST,
+  MAX_AGENT_FILE_BYTES,
+  MAX_CONTEST_BLOCKS,
+  MAX_ENTRANTS,
+  MAX_SEEDS
+} from '#shared/contest/contest'
 import { DEFAULT_MATCH, turnsIn } from '#shared/match/rules'
 import { expandHome } from '#platform/server/homePath'
 import { formatFlags, HELP_FLAG, readFlags } from '../options/flags'

@@ -16,7 +16,8 @@ export function showProgress(fraction: number): void {
 
 const KIND_LABELS: Partial<Record<Entrant['kind'], string>> = { preset: 'preset', house: 'house', idle: 'does nothing' }
 
-export const labelOf = ({ kind, name }: Entrant): string => (KIND_LABELS[kind] ? `${name} (${KIND_LABELS[kind]})` : name)
+export const labelOf = ({ kind, name }: Entrant): string =>
+  KIND_LABELS[kind] ? `${name} (${KIND_LABELS[kind]})` : name
 
 /** Notes stay out of the standard output if a program reads that. */
 export const notePrinter = (format: OutputFormat): typeof printLine => (format === 'text' ? printLine : printError)

@@ -12,17 +12,8 @@ import { OUTPUT_DISK_FULL, printError, printLine } from '#platform/server/output
 import type { Search } from '../../library/protocolOptions'
 import { withWorkbench } from '../../threads/workbenchThread'
 import { StartError } from '../startError'
-import {
-  describeScore,
-  describeTotals,
-  EXIT,
-  exitCodeOf,
-  gradeRecord,
-  isSure,
-  listed,
-  showStatus,
-  TO_REVIEW
-} from './checkOutput'
+import { describeScore, describeTotals, EXIT, exitCodeOf, gradeRecord, isSure, listed, TO_REVIEW } from './checkOutput'
+import { showStatus } from '../statusLine'
 import { createFeedbackFolder, feedbackOn, writeFeedback } from './feedback'
 import { copyOf, fillGradebook, verifyClass } from './gradebook/fillGradebook'
 import { readGradebook } from './gradebook/gradebookFile'

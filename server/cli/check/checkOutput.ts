@@ -28,13 +28,6 @@ export const cannotWrite =
     throw new StartError(describeWriteFailure(path, error, 'Check its folder, and close it in other programs.'))
   }
 
-/** Replaces the last line on a terminal. An empty text clears it. */
-export function showStatus(text: string): void {
-  const { isTTY, columns } = process.stderr
-  // A line that wraps cannot be replaced.
-  if (isTTY) process.stderr.write(`\r${asOneLine(text).slice(0, (columns || Infinity) - 1)}\u001b[K`)
-}
-
 export const describeProgress = (progress: CheckProgress): string =>
   progress.phase === 'search'
     ? `Searching: ${progress.runs} of ${progress.of} runs`

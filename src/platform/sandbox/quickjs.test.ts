@@ -173,9 +173,8 @@ describe('a script call', () => {
     ['function* decide() { yield { produce: false } }', 'or a generator'],
     ['function decide() {\n  return await choose()\n}', 'cannot wait'],
     ['function decide() { setTimeout(decide, 1) }', 'cannot wait'],
-    ['export function decide() {}', 'not a module'],
-    ['// Mine\r\nimport { choose } from "./choose.js"', 'not a module'],
-    ['function decide() {}\nmodule.exports = { decide }', 'not a module'],
+    ['// Mine\r\nimport { choose } from "./choose.js"', 'imports nothing'],
+    ['function decide() {}\nmodule.exports = { decide }', 'imports nothing'],
     ['const decide = () => fetch("/api/status")', 'no access to the page, the network or files'],
     ['const decide = () => Date.now()', 'no clock']
   ])('names the real cause of the failure of %j', async (source, cause) => {
@@ -363,5 +362,51 @@ describe('console', () => {
   it('can be shadowed by a script that defines its own', async () => {
     const source = 'const console = { log() {} }; function decide() { console.log(1); return {} }'
     expect((await openSandbox()).run(source, VIEW)).toMatchObject({ result: { ok: true }, output: [] })
+  })
+})
+
+describe('a script that is written as a module', () => {
+  it.each([
+    'export function decide() { return 1 }',
+    'export const decide = () => 1',
+    'const think = () => 1\nexport { think as decide }',
+    'const word = "export"\nfunction decide() { return 1 }'
+  ])('runs: %s', async source => expect(resultOf((await openSandbox()).run(source, VIEW))).toBe(1))
+
+  it.each([
+    ['export function decide() {\n  return 1 +\n}', 3, /^SyntaxError/],
+    ['\nexport default function decide() {}', 2, /plain “export”/],
+    ['import fs from "node:fs"\nexport function decide() {}', 1, /imports nothing/]
+  ])('is told the line at fault: %s', async (source, line, message) => {
+    expect(resultOf((await openSandbox()).run(source, VIEW))).toMatchObject({
+      line,
+      message: expect.stringMatching(message)
+    })
+  })
+})
+
+describe('the sandbox between calls', () => {
+  it('keeps nothing of another script, whatever that did', async () => {
+    const probe = `function decide(view) {
+      const zeros = new Uint8Array(1 << 20).every(byte => byte === 0)
+      return [zeros, Object.keys(globalThis), Math.random(), view.agents, [1].map(String), typeof secret]
+    }`
+    const sandbox = await openSandbox()
+    const first = sandbox.run(probe, VIEW)
+    for (const earlier of [
+      'var secret = 1; function decide() { return {} }',
+      'function decide(view) { view.agents.pop(); Array.prototype.map = null; Math.random(); return {} }',
+      'function decide() { globalThis.kept = new Uint8Array(6 << 20).fill(255); throw 1 }',
+      'function decide(view) { const all = []; try { for (;;) all.push(new Uint8Array(999).fill(7)) } catch {} return view.agents }',
+      'function decide() { return decide() }'
+    ]) {
+      sandbox.run(earlier, VIEW)
+      expect(sandbox.run(probe, VIEW)).toEqual(first)
+    }
+  })
+
+  it('lets a script replace, spread and log the lists of its view', async () => {
+    const source = 'function decide(view) { const copy = { ...view }; view.agents = [7]; return [copy, view.agents] }'
+    expect(resultOf((await openSandbox()).run(source, VIEW))).toEqual([VIEW, [7]])
   })
 })

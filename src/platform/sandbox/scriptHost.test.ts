@@ -30,7 +30,7 @@ describe('the time limit of a script', () => {
     ['a device that stalled during the warm-up', 9000, 3000]
   ])('depends on how long the interpreter took to warm up (device: %s)', async (_device, warmUpMs, limitMs) => {
     const { host, workers } = hostWith()
-    const run = host.run('', {})
+    const run = host.run('', null)
     await vi.advanceTimersByTimeAsync(warmUpMs)
     workers[0].note({ type: 'ready', warmUpMs })
     await vi.advanceTimersByTimeAsync(limitMs - 1)
@@ -45,7 +45,7 @@ describe('the time limit of a script', () => {
     const timers = new Set()
     const after = (_ms, fire) => (timers.add(fire), () => timers.delete(fire))
     const { host, workers } = hostWith({ now: () => now, after })
-    const run = host.run('', {})
+    const run = host.run('', null)
     workers[0].note({ type: 'ready', warmUpMs: 20 })
     await vi.advanceTimersByTimeAsync(0)
     now += 60_000
@@ -59,13 +59,13 @@ describe('the time limit of a script', () => {
 describe('sandbox failures', () => {
   it('reports why the interpreter did not load, and tries again on the next call', async () => {
     const { host, workers } = hostWith()
-    const first = host.run('', {})
+    const first = host.run('', null)
     workers[0].note({ type: 'failed', message: 'Out of memory' })
     expect((await first).result).toMatchObject({
       code: 'unavailable',
       message: 'The sandbox could not be loaded: Out of memory.'
     })
-    const second = host.run('', {})
+    const second = host.run('', null)
     workers[0].error('a late error of the first worker')
     workers[1].note({ type: 'ready', warmUpMs: 20 })
     await vi.advanceTimersByTimeAsync(0)
@@ -74,7 +74,7 @@ describe('sandbox failures', () => {
   })
 
   it('gives up on a worker that never becomes ready', async () => {
-    const run = hostWith().host.run('', {})
+    const run = hostWith().host.run('', null)
     await vi.runAllTimersAsync()
     expect((await run).result).toMatchObject({
       code: 'unavailable',
@@ -86,7 +86,7 @@ describe('sandbox failures', () => {
     const host = new ScriptHost(() => {
       throw new Error('Worker is not defined')
     }, systemClock)
-    expect((await host.run('', {})).result).toMatchObject({
+    expect((await host.run('', null)).result).toMatchObject({
       code: 'unavailable',
       message: expect.stringContaining('Worker is not defined')
     })
@@ -94,7 +94,7 @@ describe('sandbox failures', () => {
 
   it('replaces a worker whose interpreter crashed', async () => {
     const { host, workers } = hostWith()
-    const run = host.run('', {})
+    const run = host.run('', null)
     workers[0].note({ type: 'ready', warmUpMs: 20 })
     await vi.advanceTimersByTimeAsync(0)
     workers[0].note({ type: 'failed', message: 'Maximum call stack size exceeded' })

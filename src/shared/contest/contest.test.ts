@@ -1,11 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import {
-  contestProgress,
-  DEFAULT_CONTEST,
-  MAX_AGENT_FILE_BYTES,
-  replayCommand,
-  runContest
-} from './contest'
+import { contestProgress, DEFAULT_CONTEST, MAX_AGENT_FILE_BYTES, replayCommand, runContest } from './contest'
 import type { Entrant, EntrantResults, RoomScore } from './contest'
 import { describeProblem, readEntrants } from './contestEntrants'
 import type { AgentFile } from './contestEntrants'
@@ -124,7 +118,7 @@ describe('a contest', () => {
   })
 
   it('quotes the paths in its replay command', () => {
-    expect(replayCommand(['in/a.js', 'agent (1).js', "$x's.js", '-b.js'], DEFAULT_CONTEST)).toBe(
+    expect(replayCommand(['in/a.js', 'agent (1).js', "$x's.js", '-b.js'], DEFAULT_CONTEST, [])).toBe(
       `quorumble try in/a.js "agent (1).js" '$x'\\''s.js' ./-b.js --seeds 8 --seed-start 1 --blocks 40`
     )
   })
