@@ -172,11 +172,11 @@ const SECTIONS: readonly Section[] = [
       'src/shared/workbench/assignment.ts MAX_STAGES MAX_POINTS',
       'server/library/protocolOptions.ts STEPS_PER_RUN MIN_STEP_LIMIT',
       'server/library/protocolSearch.ts RUN_CPU_SECONDS',
-      'server/cli/check/submissions/submittedFiles.ts MAX_FILE_BYTES MAX_ARCHIVE_BYTES MAX_FOLDER_DEPTH',
-      'server/cli/check/submissions/zipArchive.ts MAX_ENTRIES',
+      'server/cli/submissions/submittedFiles.ts MAX_FILE_BYTES MAX_ARCHIVE_BYTES MAX_FOLDER_DEPTH',
+      'server/cli/submissions/zipArchive.ts MAX_ENTRIES',
       'server/cli/check/submissions/candidates.ts MAX_STUDENT_FILES',
       'server/cli/check/gradebook/gradebookFile.ts MAX_GRADEBOOK_BYTES',
-      'server/cli/check/submissions/attempts.ts MAX_STUDENT_ARCHIVE_BYTES MAX_STUDENT_ARCHIVES'
+      'server/cli/submissions/attempts.ts MAX_STUDENT_ARCHIVE_BYTES MAX_STUDENT_ARCHIVES'
     ]
   }
 ]

@@ -122,7 +122,7 @@ export const FEATURES = {
   },
   package: { sources: ['scripts/build/', 'server/cli/'], specs: ['installed', 'installedTestnet'] },
   grading: {
-    sources: ['server/cli/check/', 'deploy/gradescope/'],
+    sources: ['server/cli/check/', 'server/cli/submissions/', 'deploy/gradescope/'],
     specs: ['installed'],
     slowTests: ['server/cli/check/gradescope.']
   },

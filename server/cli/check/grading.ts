@@ -9,7 +9,7 @@ import { searchSubmission } from '../../library/protocolSearch'
 import type { searchProtocol } from '../../library/protocolSearch'
 import { describeProgress } from './checkOutput'
 import type { Submission } from './submissions/submissions'
-import { beginsProtocol, isTypeScript } from './submissions/submittedFiles'
+import { beginsProtocol, isTypeScript } from '../submissions/submittedFiles'
 
 const TYPESCRIPT =
   'The file is TypeScript, and a protocol must be JavaScript. Remove the types, or compile it to a .js file.'

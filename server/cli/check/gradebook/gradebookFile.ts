@@ -4,7 +4,7 @@ import { readTable, separatorOf } from '#shared/text/csvReader'
 import type { Cell, Separator, TableRow } from '#shared/text/csvReader'
 import { documentFormatOf } from '#shared/text/fileText'
 import { StartError } from '../../startError'
-import { onDisk } from '../submissions/submittedFiles'
+import { onDisk } from '../../submissions/submittedFiles'
 import { readClassList } from './platforms'
 import type { ClassList } from './platforms'
 

@@ -1,12 +1,12 @@
 /** Chooses which of one student's files to grade: first the latest attempt, and then the protocol within it. */
 import { sharedFolder } from '#shared/contest/contestEntrants'
-import { attemptToGrade, mayHoldCode } from './attempts'
-import type { Attempt, OwnFile } from './attempts'
+import { attemptToGrade, mayHoldCode } from '../../submissions/attempts'
+import type { Attempt, OwnFile } from '../../submissions/attempts'
 import { RANK, readCandidates, USUAL_NAME } from './candidates'
 import type { Candidate } from './candidates'
 import { matcherOf } from './filePattern'
-import type { Student } from './studentOfEntry'
-import { beginsProtocol, CODE, isHelper, isSupport, PROJECT_FOLDER } from './submittedFiles'
+import type { Student } from '../../submissions/studentOfEntry'
+import { beginsProtocol, CODE, isHelper, isSupport, PROJECT_FOLDER } from '../../submissions/submittedFiles'
 
 /** A message about a missing protocol names this many of the files that are there. */
 const MAX_NAMED_FILES = 3

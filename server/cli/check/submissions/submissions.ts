@@ -5,12 +5,12 @@ import { compareText, sharedFolder } from '#shared/contest/contestEntrants'
 import type { ProtocolFile } from '#shared/workbench/protocolFile'
 import { printError } from '#platform/server/output'
 import { chooseFiles } from './gradedFiles'
-import { isPlatform, LAYOUT_NAMES } from './layouts'
-import type { Layout } from './layouts'
-import type { PlacedFile } from './entries'
+import { isPlatform, LAYOUT_NAMES } from '../../submissions/layouts'
+import type { Layout } from '../../submissions/layouts'
+import type { PlacedFile } from '../../submissions/entries'
 import { StartError } from '../../startError'
-import { findStudents } from './students'
-import type { Student } from './studentOfEntry'
+import { findStudents } from '../../submissions/students'
+import type { Student } from '../../submissions/studentOfEntry'
 import {
   filesInFolder,
   filesInZip,
@@ -20,8 +20,8 @@ import {
   MAX_ARCHIVE_BYTES,
   onDisk,
   unreadable
-} from './submittedFiles'
-import type { SubmittedFile } from './submittedFiles'
+} from '../../submissions/submittedFiles'
+import type { SubmittedFile } from '../../submissions/submittedFiles'
 
 /** Hidden names that are certainly no student's. */
 const TOOL_NAME = /^\.(?:git|vscode|idea|DS_Store|_|~lock)/i

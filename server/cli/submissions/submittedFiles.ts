@@ -6,7 +6,7 @@ import { decodeTextFile, documentFormatOf } from '#shared/text/fileText'
 import { parseProtocolFile } from '#shared/workbench/protocolFile'
 import type { ProtocolFile } from '#shared/workbench/protocolFile'
 import { isSystemFile } from '#platform/server/systemFiles'
-import { StartError } from '../../startError'
+import { StartError } from '../startError'
 import { listZip } from './zipArchive'
 import type { ZipEntry } from './zipArchive'
 
