@@ -15,7 +15,8 @@ import { planSearch } from '../../library/protocolOptions'
 import type { ProtocolOptions } from '../../library/protocolOptions'
 import { runCheckCommand } from './checkCommand'
 import { findSubmissions } from './submissions/submissions'
-import { onDisk, readProtocol } from '../submissions/submittedFiles'
+import { onDisk } from '../submissions/submittedFiles'
+import { readProtocol } from './submissions/protocols'
 
 const manual = await readFile(new URL('../../../docs/WORKBENCH.md', import.meta.url), 'utf8')
 /** The manual's example. It survives restarts, and its forgetful version does not. */

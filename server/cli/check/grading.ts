@@ -9,7 +9,8 @@ import { searchSubmission } from '../../library/protocolSearch'
 import type { searchProtocol } from '../../library/protocolSearch'
 import { describeProgress } from './checkOutput'
 import type { Submission } from './submissions/submissions'
-import { beginsProtocol, isTypeScript } from '../submissions/submittedFiles'
+import { beginsProtocol } from './submissions/protocols'
+import { isTypeScript } from '../submissions/submittedFiles'
 
 const TYPESCRIPT =
   'The file is TypeScript, and a protocol must be JavaScript. Remove the types, or compile it to a .js file.'

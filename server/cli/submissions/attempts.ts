@@ -2,7 +2,8 @@
 import { compareText } from '#shared/contest/contestEntrants'
 import { UNDATED } from './layouts'
 import type { Student } from './studentOfEntry'
-import { filesInZip, isCodeOrZip, isSupport, isZip, unreadable } from './submittedFiles'
+import { filesInZip, isZip, unreadable } from './submittedFiles'
+import type { Work } from './work'
 
 /** The size of a student's own zip archive, inside an export or a folder. */
 const MAX_STUDENT_ARCHIVE_BYTES = 256 * 1024 * 1024
@@ -25,10 +26,11 @@ const withName = (file: Student['files'][number]): OwnFile => ({ ...file, name: 
 const dateOf = ({ attempt = '' }: OwnFile): string => attempt
 
 /** A folder or archive that could not be opened may hold anything. */
-export const mayHoldCode = ({ name, problem }: OwnFile): boolean => isCodeOrZip(name) || problem !== undefined
+export const mayHoldCode = ({ name, problem }: OwnFile, work: Work): boolean =>
+  work.isSource(name) || isZip(name) || problem !== undefined
 
-/** Returns the latest attempt with code. One that only adds a report or tests does not replace the protocol. */
-export async function attemptToGrade(student: Student): Promise<Attempt> {
+/** Returns the latest attempt with code. One that only adds a report or tests does not replace the work. */
+export async function attemptToGrade(student: Student, work: Work): Promise<Attempt> {
   const all = student.files.map(withName)
   const newestFirst = [...new Set(all.map(dateOf))].sort((a, b) => compareText(b, a))
   let files: OwnFile[] = []
@@ -36,11 +38,11 @@ export async function attemptToGrade(student: Student): Promise<Attempt> {
   for (const date of newestFirst) {
     chosenDate = date
     files = await withArchivesOpened(all.filter(file => dateOf(file) === date))
-    if (files.some(file => mayHoldCode(file) && !isSupport(file.name))) break
+    if (files.some(file => mayHoldCode(file, work) && !work.isSupport(file.name))) break
   }
   return {
     files,
-    otherCode: all.filter(file => dateOf(file) !== chosenDate && mayHoldCode(file)),
+    otherCode: all.filter(file => dateOf(file) !== chosenDate && mayHoldCode(file, work)),
     isLatest: chosenDate === newestFirst[0],
     isOrderKnown: newestFirst.length < 2 || !newestFirst.some(date => date.startsWith(UNDATED))
   }

@@ -2,12 +2,13 @@
  * The guesses about a folder whose names come from no learning platform. The teacher can overrule each with
  * `--layout`.
  */
-import { entriesOf, fileIn, onlyFolderOf, stemOf } from './entries'
+import { entriesOf, fileIn, onlyFolderOf } from './entries'
 import type { Entry } from './entries'
 import { readName, recognisePlatform } from './layouts'
 import type { Layout } from './layouts'
 import { GRADESCOPE_ROSTER } from './studentOfEntry'
-import { beginsProtocol, isCodeOrZip, isSupport, isZip, PROJECT_FOLDER, readProtocol } from './submittedFiles'
+import { isZip, PROJECT_FOLDER } from './submittedFiles'
+import type { Work } from './work'
 
 /** What platforms and teachers call a folder that holds a whole class. */
 const EXPORT_NAME = /submissions|export|download|gradebook|moodle|canvas|blackboard|brightspace|gradescope/i
@@ -17,35 +18,20 @@ const MAX_LATE_FOLDERS = 5
 const STUDENTS_PER_LATE_FOLDER = 3
 
 /** @param isWrapped whether the folder is an archive or the only entry of another, and so may be one student's */
-export async function guessPlainLayout(folder: Entry, entries: Entry[], isWrapped: boolean): Promise<Layout> {
+export async function guessPlainLayout(
+  folder: Entry,
+  entries: Entry[],
+  isWrapped: boolean,
+  work: Work
+): Promise<Layout> {
   if (holdsRepositories(folder, entries)) return 'repositories'
 
   const subfolders = entries.filter(({ isFolder }) => isFolder).map(({ name }) => name)
   const hasStudentFolders = subfolders.some(name => !PROJECT_FOLDER.test(name))
   if (hasStudentFolders) return 'students'
 
-  const code = entries.filter(({ name, isFolder }) => !isFolder && isCodeOrZip(name))
-  // A class may lie beside the teacher's starter project, so this comes before the signs of a project.
-  if (await areStudentFiles(code)) return 'students'
-  if (subfolders.includes('src')) return 'single'
-
-  const hasPackage = fileIn(folder, 'package.json') !== undefined
-  const hasProtocol = code.some(({ name }) => stemOf(name) === 'protocol')
-  if (hasPackage && hasProtocol) return 'single'
-
   const mayBeOneUpload = isWrapped && !EXPORT_NAME.test(folder.name)
-  const resemblesProject = hasPackage || hasProtocol || entries.length <= 1
-  return mayBeOneUpload && resemblesProject ? 'single' : 'students'
-}
-
-/** Whether several files have names of their own, such as `ada.js`, and one of those may hold a protocol. */
-async function areStudentFiles(code: Entry[]): Promise<boolean> {
-  const personal = code.filter(({ name }) => stemOf(name) !== 'protocol' && !isSupport(name))
-  if (personal.length < 2) return false
-  for (const file of personal.flatMap(({ files }) => files)) {
-    if (isZip(file.path) || beginsProtocol(await readProtocol(file))) return true
-  }
-  return false
+  return (await work.isOneProject(folder, entries, mayBeOneUpload)) ? 'single' : 'students'
 }
 
 /** Repositories are cloned into `lab-submissions/lab-ada`, where the prefix is `lab-`. */

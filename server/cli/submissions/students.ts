@@ -12,17 +12,18 @@ import type { Layout, Platform } from './layouts'
 import { inPlainFolder, inRepository, inSection, namedByRoster, onPlatform } from './studentOfEntry'
 import type { Student } from './studentOfEntry'
 import { isZip } from './submittedFiles'
+import type { Work } from './work'
 
 /**
  * @param name the name of the folder or archive that holds the files
  * @param stated the layout that the teacher gave with `--layout`
  */
-export async function findStudents(name: string, files: PlacedFile[], stated?: Layout): Promise<Student[]> {
+export async function findStudents(name: string, files: PlacedFile[], work: Work, stated?: Layout): Promise<Student[]> {
   const root = { name, isFolder: true, files }
   // The teacher may have named one student's folder inside an export.
   const platform = stated === undefined ? recognisePlatform([root]) : undefined
   if (platform === 'moodle' || platform === 'brightspace') return merged([await onPlatform(platform, root)])
-  return merged(await studentsIn(root, isZip(name), stated))
+  return merged(await studentsIn(root, isZip(name), work, stated))
 }
 
 /** An export has an entry for each file or attempt of a student. The first one supplies the name. */
@@ -41,9 +42,9 @@ function merged(found: Student[]): Student[] {
 }
 
 /** @param isWrapped whether the folder is an archive or the only entry of another, and so may be one student's */
-async function studentsIn(folder: Entry, isWrapped: boolean, stated?: Layout): Promise<Student[]> {
+async function studentsIn(folder: Entry, isWrapped: boolean, work: Work, stated?: Layout): Promise<Student[]> {
   const entries = entriesOf(folder)
-  const layout = stated ?? recognisePlatform(entries) ?? (await guessPlainLayout(folder, entries, isWrapped))
+  const layout = stated ?? recognisePlatform(entries) ?? (await guessPlainLayout(folder, entries, isWrapped, work))
   if (layout === 'single') return [{ ...inPlainFolder(folder), layout }]
   if (isPlatform(layout) && entries.some(({ name }) => readName(layout, name))) return inExport(layout, folder, entries)
 
@@ -51,11 +52,11 @@ async function studentsIn(folder: Entry, isWrapped: boolean, stated?: Layout): P
   // folder on disk, it is the only student or section instead.
   const inner = onlyFolderOf(entries)
   const mayBeWrapper = stated === undefined ? layout === 'students' : isPlatform(stated) || isZip(folder.name)
-  if (inner !== undefined && mayBeWrapper) return studentsIn(inner, true, stated)
+  if (inner !== undefined && mayBeWrapper) return studentsIn(inner, true, work, stated)
 
   if (layout === 'repositories') return entries.map(entry => inRepository(entry, repositoryPrefix(folder)))
   if (stated === 'students') return entries.map(inPlainFolder)
-  return inMixedFolder(entries, stated)
+  return inMixedFolder(entries, work, stated)
 }
 
 async function inExport(platform: Platform, folder: Entry, entries: Entry[]): Promise<Student[]> {
@@ -65,13 +66,13 @@ async function inExport(platform: Platform, folder: Entry, entries: Entry[]): Pr
 }
 
 /** Each entry is a whole export, a section or one student. */
-async function inMixedFolder(entries: Entry[], stated?: Layout): Promise<Student[]> {
+async function inMixedFolder(entries: Entry[], work: Work, stated?: Layout): Promise<Student[]> {
   const exports = new Set(stated === undefined ? exportsAmong(entries) : entries.filter(looksLikeExport))
   const platform = isPlatform(stated) ? stated : undefined
   const students: Student[][] = []
   for (const entry of entries) {
     const isSection = entry.isFolder && stated === 'sections'
-    if (exports.has(entry)) students.push(await studentsIn(entry, true, platform))
+    if (exports.has(entry)) students.push(await studentsIn(entry, true, work, platform))
     else if (isSection) students.push(entriesOf(entry).map(each => inSection(entry, each)))
     else students.push([inPlainFolder(entry)])
   }

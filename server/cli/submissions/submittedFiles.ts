@@ -1,23 +1,19 @@
-/** Lists and reads the files that `quorumble check` is given, on disk or in a zip archive. */
+/** Lists and reads the files that students hand in, on disk or in a zip archive. */
 import { isUtf8 } from 'node:buffer'
 import { readdir, readFile, stat } from 'node:fs/promises'
 import { join, sep } from 'node:path'
-import { decodeTextFile, documentFormatOf } from '#shared/text/fileText'
-import { parseProtocolFile } from '#shared/workbench/protocolFile'
-import type { ProtocolFile } from '#shared/workbench/protocolFile'
 import { isSystemFile } from '#platform/server/systemFiles'
 import { StartError } from '../startError'
+import type { Work } from './work'
 import { listZip } from './zipArchive'
 import type { ZipEntry } from './zipArchive'
 
-/** The size of a file that `quorumble check` reads. It holds the longest protocol and its scenario in UTF-16. */
-const MAX_FILE_BYTES = 1024 * 1024
 /** The size of a zip archive, which `quorumble check` holds in memory. */
 export const MAX_ARCHIVE_BYTES = 1024 * 1024 * 1024
 /** The levels of subfolders that `quorumble check` searches for submissions. */
 const MAX_FOLDER_DEPTH = 12
 /** RTF, PDF or HTML, which a word processor or a browser saves under any name. */
-const OTHER_FORMAT = /^\s*(?:\{\\rtf|%PDF|<!doctype|<html)/i
+export const OTHER_FORMAT = /^\s*(?:\{\\rtf|%PDF|<!doctype|<html)/i
 /** A regular expression for what a platform or a browser may add to the name of a second copy: `-1`, ` (1)` or a UUID. */
 export const COPY_SUFFIX = String.raw`(?:-[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}|-\d+| ?\(\d+\)){0,3}`
 /** Notepad appends `.txt`, and Windows hides it. */
@@ -56,16 +52,13 @@ export const hasWildcard = (path: string): boolean => /[*?]/.test(path)
 export const isZip = (path: string): boolean => /\.zip$/i.test(path)
 export const isCodeOrZip = (path: string): boolean => CODE.test(path) || isZip(path)
 export const isHelper = (path: string): boolean => HELPER.test(path)
-/** Whether the name rules out that a student meant the file as the protocol. */
+/** Whether the name rules out that a student meant the file as their work. */
 export const isSupport = (path: string): boolean => isHelper(path) || /(?:^|\/)(?:utils?|helpers?)\.\w+$/i.test(path)
-/** Recognises even an unfinished protocol. */
-export const beginsProtocol = (file: ProtocolFile | string): boolean =>
-  typeof file !== 'string' && /\bexport\s+(?:function|const)\s+(?:start|receive|model)\b/.test(file.source)
 export const isTypeScript = (path: string): boolean => /\.[cm]?ts(?:\.txt)?$/i.test(path)
 export const isFolder = async (path: string): Promise<boolean> =>
   (await stat(path).catch(() => null))?.isDirectory() ?? false
 
-const tooLarge = (maxBytes: number): string =>
+export const tooLarge = (maxBytes: number): string =>
   `The file is larger than ${maxBytes / 2 ** 20} MiB, which is too large to check.`
 const problemOf = (error: unknown): string =>
   error instanceof StartError
@@ -79,11 +72,15 @@ export const unreadable = (path: string, problem: string): SubmittedFile => ({
 })
 
 /** @param location the path's bytes, which differ from its text if a name is not UTF-8 */
-export function onDisk(path: string, location: Buffer = Buffer.from(path)): SubmittedFile {
+export function onDisk(
+  path: string,
+  location: Buffer = Buffer.from(path),
+  noun: Work['noun'] = 'protocol'
+): SubmittedFile {
   const read = async (maxBytes: number): Promise<Buffer | string> => {
     const stats = await stat(location)
     // Reading a pipe or a device might never end.
-    if (!stats.isFile()) return 'This is not a regular file. Save the protocol as a .js file.'
+    if (!stats.isFile()) return `This is not a regular file. Save the ${noun} as a .js file.`
     return stats.size > maxBytes ? tooLarge(maxBytes) : readFile(location)
   }
   const explain = (error: unknown): string => {
@@ -102,12 +99,13 @@ export function onDisk(path: string, location: Buffer = Buffer.from(path)): Subm
 
 export async function filesInFolder(
   folder: string,
+  noun: Work['noun'],
   location: Buffer = Buffer.from(folder),
   depth = MAX_FOLDER_DEPTH
 ): Promise<SubmittedFile[]> {
   const entries =
     depth === 0
-      ? `The folder is deeper than the limit of ${MAX_FOLDER_DEPTH} levels. Move the protocol up.`
+      ? `The folder is deeper than the limit of ${MAX_FOLDER_DEPTH} levels. Move the ${noun} up.`
       : await readdir(location, { withFileTypes: true, encoding: 'buffer' }).catch(problemOf)
   if (typeof entries === 'string') return [unreadable(onDisk(folder).path, entries)]
   const found = [[onDisk(`${folder}/`)]]
@@ -116,8 +114,8 @@ export async function filesInFolder(
     const path = join(folder, name)
     const bytes = Buffer.concat([location, Buffer.from(sep), entry.name])
     if (isClutter(name)) found.push([{ ...onDisk(`${folder}/`), skipped: name }])
-    else if (entry.isDirectory()) found.push(await filesInFolder(path, bytes, depth - 1))
-    else found.push([{ ...onDisk(path, bytes), isLink: entry.isSymbolicLink() }])
+    else if (entry.isDirectory()) found.push(await filesInFolder(path, noun, bytes, depth - 1))
+    else found.push([{ ...onDisk(path, bytes, noun), isLink: entry.isSymbolicLink() }])
   }
   return found.flat()
 }
@@ -150,17 +148,3 @@ const readerOf =
   ({ size, unpack }: ZipEntry): SubmittedFile['read'] =>
   maxBytes =>
     size > maxBytes ? Promise.resolve(tooLarge(maxBytes)) : unpack().catch(problemOf)
-
-/** @returns the file's contents, or a sentence that says why it is not a protocol */
-export async function readProtocol(file: SubmittedFile): Promise<ProtocolFile | string> {
-  const bytes = await file.read(MAX_FILE_BYTES)
-  if (typeof bytes === 'string') return bytes
-  const text = decodeTextFile(bytes)
-  if (text?.trim() === '') return 'The file is empty. Check that the protocol was saved.'
-  if (isZip(file.path))
-    return 'The archive is inside the student’s own archive. Hand in one archive, without others in it.'
-  if (documentFormatOf(bytes) !== null || OTHER_FORMAT.test(text ?? ''))
-    return 'The file is a document, a web page or an archive. Save the protocol as plain text, or use a .zip archive.'
-  if (text === null) return 'The file is saved in an old encoding (“ANSI”), or is not text. Save the protocol as UTF-8.'
-  return parseProtocolFile(text)
-}

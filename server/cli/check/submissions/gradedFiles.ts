@@ -5,8 +5,9 @@ import type { Attempt, OwnFile } from '../../submissions/attempts'
 import { RANK, readCandidates, USUAL_NAME } from './candidates'
 import type { Candidate } from './candidates'
 import { matcherOf } from './filePattern'
+import { beginsProtocol, PROTOCOLS } from './protocols'
 import type { Student } from '../../submissions/studentOfEntry'
-import { beginsProtocol, CODE, isHelper, isSupport, PROJECT_FOLDER } from '../../submissions/submittedFiles'
+import { CODE, isHelper, isSupport, PROJECT_FOLDER } from '../../submissions/submittedFiles'
 
 /** A message about a missing protocol names this many of the files that are there. */
 const MAX_NAMED_FILES = 3
@@ -33,11 +34,11 @@ interface ChosenFiles {
 }
 
 export async function chooseFiles(student: Student, options: Options): Promise<ChosenFiles> {
-  const attempt = await attemptToGrade(student)
+  const attempt = await attemptToGrade(student, PROTOCOLS)
   const { chosen, doubt, overLimit, candidates = [] } = await chooseInAttempt(attempt, options)
   const rows = typeof chosen === 'string' ? [{ path: student.path, file: chosen }] : chosen
   const graded = new Set(rows.map(({ path }) => path))
-  const allCode = [...attempt.files.filter(mayHoldCode), ...attempt.otherCode]
+  const allCode = [...attempt.files.filter(file => mayHoldCode(file, PROTOCOLS)), ...attempt.otherCode]
   const passedOver = allCode.filter(({ path }) => !graded.has(path))
 
   const notes: string[] = []
@@ -53,7 +54,7 @@ export async function chooseFiles(student: Student, options: Options): Promise<C
   }
   for (const candidate of candidates) {
     const { path, name, file, problem } = candidate
-    const mayBeProtocol = mayHoldCode(candidate) && !isSupport(name) && !graded.has(path)
+    const mayBeProtocol = mayHoldCode(candidate, PROTOCOLS) && !isSupport(name) && !graded.has(path)
     if (mayBeProtocol && typeof file === 'string' && problem === undefined) notes.push(`${name} was not read. ${file}`)
   }
   return { rows, passedOver: passedOver.map(({ path }) => path), notes }
