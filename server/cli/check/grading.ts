@@ -10,7 +10,7 @@ import type { searchProtocol } from '../../library/protocolSearch'
 import { describeProgress } from './checkOutput'
 import type { Submission } from './submissions/submissions'
 import { beginsProtocol } from './submissions/protocols'
-import { isTypeScript } from '../submissions/submittedFiles'
+import { isTypeScript } from '#shared/contest/contestEntrants'
 
 const TYPESCRIPT =
   'The file is TypeScript, and a protocol must be JavaScript. Remove the types, or compile it to a .js file.'

@@ -1,7 +1,8 @@
 /** Reads the files of one attempt, and ranks them by how likely each is to be the protocol. */
+import { isTypeScript } from '#shared/contest/contestEntrants'
 import type { ProtocolFile } from '#shared/workbench/protocolFile'
 import type { OwnFile } from '../../submissions/attempts'
-import { CODE, COPY_SUFFIX, isHelper, isTypeScript, isZip } from '../../submissions/submittedFiles'
+import { CODE, COPY_SUFFIX, isHelper, isZip } from '../../submissions/submittedFiles'
 import { readProtocol } from './protocols'
 
 /** The files of one student that `quorumble check` reads in search of the protocol. */
