@@ -42,7 +42,7 @@ export async function readClass(
   printError(describeLayouts(students))
   for (const warning of warningsAbout(students, files)) printError(warning)
 
-  for (const student of students) await refuseLinksToOthers(student, root)
+  await refuseLinksToOthers(students, root)
   return students.map(student => {
     const hasNamesake = students.some(other => other !== student && other.name === student.name)
     return hasNamesake && student.key !== student.name
@@ -85,13 +85,17 @@ function warningsAbout(students: Student[], files: SubmittedFile[]): Set<string>
 }
 
 /** A cloned repository can hold a symbolic link to a classmate's work. */
-async function refuseLinksToOthers(student: Student, root: string): Promise<void> {
-  for (const file of student.files.filter(({ isLink, isLoose }) => isLink && !isLoose)) {
-    const [target = '', own = '', all = ''] = await Promise.all(
-      [file.path, student.path, root].map(async path => (await realpath(path).catch(() => path)) + sep)
-    )
-    if (target.startsWith(all) && !target.startsWith(own))
-      Object.assign(file, unreadable(file.path, 'The file is a link to another submission. Hand in the file itself.'))
+async function refuseLinksToOthers(students: Student[], root: string): Promise<void> {
+  const realPathOf = async (path: string): Promise<string> => (await realpath(path).catch(() => path)) + sep
+  // A student's folder may itself be a link that leads out of the root.
+  const classPaths = await Promise.all([root, ...students.map(({ path }) => path)].map(realPathOf))
+  for (const student of students) {
+    const own = await realPathOf(student.path)
+    for (const file of student.files.filter(({ isLink, isLoose }) => isLink && !isLoose)) {
+      const target = await realPathOf(file.path)
+      if (classPaths.some(path => target.startsWith(path)) && !target.startsWith(own))
+        Object.assign(file, unreadable(file.path, 'The file is a link to another submission. Hand in the file itself.'))
+    }
   }
 }
 

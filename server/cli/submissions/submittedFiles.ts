@@ -1,6 +1,6 @@
 /** Lists and reads the files that students hand in, on disk or in a zip archive. */
 import { isUtf8 } from 'node:buffer'
-import { readdir, readFile, stat } from 'node:fs/promises'
+import { readdir, readFile, realpath, stat } from 'node:fs/promises'
 import { join, sep } from 'node:path'
 import { isSystemFile } from '#platform/server/systemFiles'
 import { StartError } from '../startError'
@@ -54,8 +54,7 @@ export const isCodeOrZip = (path: string): boolean => CODE.test(path) || isZip(p
 export const isHelper = (path: string): boolean => HELPER.test(path)
 /** Whether the name rules out that a student meant the file as their work. */
 export const isSupport = (path: string): boolean => isHelper(path) || /(?:^|\/)(?:utils?|helpers?)\.\w+$/i.test(path)
-export const isTypeScript = (path: string): boolean => /\.[cm]?ts(?:\.txt)?$/i.test(path)
-export const isFolder = async (path: string): Promise<boolean> =>
+export const isFolder = async (path: string | Buffer): Promise<boolean> =>
   (await stat(path).catch(() => null))?.isDirectory() ?? false
 
 export const tooLarge = (maxBytes: number): string =>
@@ -115,9 +114,21 @@ export async function filesInFolder(
     const bytes = Buffer.concat([location, Buffer.from(sep), entry.name])
     if (isClutter(name)) found.push([{ ...onDisk(`${folder}/`), skipped: name }])
     else if (entry.isDirectory()) found.push(await filesInFolder(path, noun, bytes, depth - 1))
-    else found.push([{ ...onDisk(path, bytes, noun), isLink: entry.isSymbolicLink() }])
+    else if (!entry.isSymbolicLink()) found.push([onDisk(path, bytes, noun)])
+    else if (!(await isFolder(bytes))) found.push([{ ...onDisk(path, bytes, noun), isLink: true }])
+    else if (depth === MAX_FOLDER_DEPTH && (await leadsElsewhere(bytes, location)))
+      found.push((await filesInFolder(path, noun, bytes, depth - 1)).map(file => ({ ...file, isLink: true })))
+    // A deeper link is a student's, and could lead to a classmate's work or to the whole disk.
+    else
+      found.push([unreadable(onDisk(path).path, 'The link to a folder was not followed. Hand in the folder itself.')])
   }
   return found.flat()
+}
+
+/** Whether the link's target is neither inside the folder nor around it. */
+async function leadsElsewhere(link: Buffer, folder: Buffer): Promise<boolean> {
+  const [target = '', own = ''] = await Promise.all([link, folder].map(async path => join(await realpath(path), sep)))
+  return !target.startsWith(own) && !own.startsWith(target)
 }
 
 /** @returns a sentence if the archive cannot be read */
