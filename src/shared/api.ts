@@ -660,7 +660,7 @@ export interface SimApi {
   block(heightOrHash: number | string): Promise<ApiResult<BlockDetail>>
   audit(heightOrHash: number | string): Promise<ApiResult<BlockAudit>>
   /** Plays one room of a contest. Wait for the result before the next call. */
-  playContestRoom(program: AgentProgram, seed: number, blocks: number, hasBacking?: boolean): Promise<RoomResult>
+  playContestRoom(program: AgentProgram, seed: number, blocks: number): Promise<RoomResult>
   stop(): Promise<void>
 }
 

@@ -88,8 +88,11 @@ export const en = {
   },
 
   now: {
-    heading: (nodes: number) =>
-      `These ${NUMBERS[nodes] ?? nodes} computers must agree on the next block, even if some fail.`,
+    heading: 'Your agent, your memes, your allies.',
+    lead: (nodes: number) =>
+      `They win you turns to make a block. These ${NUMBERS[nodes] ?? nodes} computers must agree on each one, even if some fail.`,
+    toMatch: 'Play a match',
+    toAgent: 'Write an agent',
     join: 'Take part',
     watch: 'Just watch',
     play: 'Play',

@@ -13,6 +13,7 @@ export const SCREEN_LOADERS = {
   apps: () => import('../apps/AppsScreen.svelte'),
   you: () => import('../room/account/AccountScreen.svelte'),
   agent: () => import('../room/agent/AgentScreen.svelte'),
+  match: () => import('../room/match/MatchScreen.svelte'),
   node: () => import('../room/node/NodeScreen.svelte'),
   proof: () => import('../room/proofs/ProofScreen.svelte'),
   learn: () => import('../course/learn/LearnScreen.svelte'),

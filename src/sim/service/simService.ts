@@ -168,9 +168,9 @@ export class SimService implements SimApi {
     return runScenario(options, await this.platform(), this.clock)
   }
 
-  async playContestRoom(program: AgentProgram, seed: number, blocks: number, hasBacking = false): Promise<RoomResult> {
+  async playContestRoom(program: AgentProgram, seed: number, blocks: number): Promise<RoomResult> {
     assert(this.contestPlatform !== undefined, 'a simulator that plays contests has a platform for them')
-    return playContestRoom(program, seed, blocks, this.contestPlatform, hasBacking)
+    return playContestRoom(program, seed, blocks, this.contestPlatform)
   }
 
   async asWritten(options: FlawedRuleRun): Promise<ApiResult<FlawedRuleReport>> {

@@ -50,8 +50,8 @@ const VERDICTS = { same: 'about as much as', more: 'clearly more than', fewer: '
 export type Verdict = 'tooFew' | 'same' | 'more' | 'fewer'
 
 export const agentText = {
-  lead: 'Your agent is a program that acts for you. Run one of these presets, or write your own below.',
-  presets: 'Choose what your agent does',
+  lead: 'A preset acts for you in the room without a script. Running one also makes it your draft.',
+  presets: 'Run a preset',
   default: ['Default', 'Only proposes blocks and votes. Memes and alliances are left to you.'],
   preset: {
     basic: ['Basic', 'Uses every turn, publishes plain memes and reacts to those of others. Forms no alliances.'],
@@ -74,12 +74,7 @@ export const agentText = {
   retry: 'Try again',
   editor: {
     heading: 'Settings and script',
-    summary: (preset: string | null, hasScript: boolean) =>
-      hasScript || preset === null
-        ? `Edit, import or share. Your draft is custom${hasScript ? ', with a script' : ''}.`
-        : `Write your own agent, starting from ${preset}, or import one.`,
-    startFrom: 'Start from',
-    draftNote: 'This is a draft. Nothing changes until you run it with the button at the end.',
+    startFrom: 'Presets',
     label: 'Edit as',
     form: 'Form',
     toml: 'TOML',
@@ -104,24 +99,36 @@ export const agentText = {
     shareName: 'link to this agent',
     scriptOn: 'Use a script, within the configured limits',
     scriptOnNote: 'Without a script, your agent follows only its configuration.',
-    examples: 'Example scripts (drafts until you run them)',
+    examples: 'Examples',
     syntax: (line: number) => `line ${line}: JavaScript syntax error.`,
     api: 'Script reference',
     apiSummary: 'What a script can read and return'
   },
   example: {
-    grinder: 'The grinder',
-    'loyal-ally': 'The loyal ally',
-    'drama-queen': 'The drama queen',
-    'tit-for-tat': 'Tit for tat',
-    poet: 'The poet',
-    diplomat: 'The diplomat',
-    attentive: 'The attentive agent'
-  } satisfies Record<ExampleName, string>,
+    starter: 'Starter',
+    yes: 'Yes',
+    wanderer: 'Wanderer',
+    copier: 'Copier',
+    tracker: 'Tracker',
+    forecaster: 'Forecaster',
+    attentive: 'Attentive'
+  } satisfies Record<ExampleName | 'starter', string>,
   api: [
     [
       'decide(view)',
-      'is called once per block height. It has no access to a clock or the network. Its variables are reset between calls, and the node does not wait for it to finish.'
+      'is called once per turn in a match, and once per block height in a room. It has no access to a clock or the network. Its variables are reset between calls, and the node does not wait for it to finish.'
+    ],
+    [
+      'view.match',
+      '{ size, turn, turns, entries, listeners }: the last turn of the match. In the first turn, and always in a room, nothing is on the map. A square is [x, y], each from 0 to 31: x runs from wholesome to savage, and y from brainy to silly'
+    ],
+    [
+      'view.match.entries',
+      '[{ key, name, square, caption, love, like, ally, score }], always in the same order: where each meme was, and how many listeners loved and liked it'
+    ],
+    [
+      'view.match.listeners',
+      '[{ love: { square, distance }, like: { square, distance } }], always in the same order: the two memes that were nearest to each listener, and its rounded distances from them'
     ],
     ['view.height, view.now, view.head, view.rules, view.peers', 'the current state of the chain and the network'],
     ['view.turn', '{ rank }, or null if you have no turn to propose a block at this height'],
@@ -133,7 +140,7 @@ export const agentText = {
     ['view.opinions', '[{ height, proposer, judge, approves, score }], newest first'],
     [
       'view.social',
-      '{ influence, people: [{ key, name, personality, influence, trustsMe, trusted, online, validator, opinion }], memes: [{ id, by, mine, height, quality, tags, love, like, dislike, answered }], alliances: [{ id, with, state }], conflicts }; null until your agent is registered on the chain'
+      '{ influence, people: [{ key, name, personality, influence, trustsMe, trusted, online, validator, opinion }], memes: [{ id, by, mine, height, quality, caption, tags, love, like, dislike, answered }], alliances: [{ id, with, state }], conflicts }; null until your agent is registered on the chain'
     ],
     [
       'view.social.people[].opinion',
@@ -145,7 +152,7 @@ export const agentText = {
     ],
     ['view.limits', '{ maxTransactions, spendLeft, weights, weightShift }'],
     ['view.memory', 'the value that the previous call returned as answer.memory'],
-    ['answer.produce', 'true to propose a block, false to skip the turn'],
+    ['answer.produce', 'false to skip your turn to propose a block. It is true if you leave it out'],
     [
       'answer.maxTransactions, answer.order',
       'a lower limit on the number of transactions in your block, and the order in which to pick them: fee, age, own or small'
@@ -158,10 +165,17 @@ export const agentText = {
     ['answer.transfers', '[{ to, amount }]: transfers to send, within the spend limit'],
     [
       'answer.social',
-      '{ meme: { text, tags, references, targets } or null, words: [{ to, what: "support" or "oppose" }], answers: [{ alliance, accept }], reactions: [{ meme, reaction: "love", "like", "neutral" or "dislike" }], judge: [{ conflict, choice: "keepFirst", "keepSecond" or "void" }], offer: the key of an agent to ask for an alliance }; if present, even empty, it replaces the configured social actions at this height'
+      '{ meme or null, words: [{ to, what: "support" or "oppose" }], answers: [{ alliance, accept }], reactions: [{ meme, reaction: "love", "like", "neutral" or "dislike" }], judge: [{ conflict, choice: "keepFirst", "keepSecond" or "void" }], offer: the key of an agent to ask for an alliance }; if present, even empty, it replaces the configured social actions at this height'
     ],
-    ['answer.memory, answer.note', 'data to pass to the next call, and a note that is shown to you'],
-    ['console.log(…)', 'writes a line to the log on the Node screen']
+    [
+      'answer.social.meme',
+      '{ square, scene, sticker, text, caption, tags, references, targets }. A match needs only the square, which also chooses the scene, the sticker and the text unless you do. A meme with only a text is not a picture. Everybody can read the caption'
+    ],
+    [
+      'answer.memory, answer.note',
+      'data to pass to the next call, at most 16,384 characters as JSON, and a note that is shown to you'
+    ],
+    ['console.log(…)', 'writes a line to the log below the map, or in a room to the log on the Node screen']
   ] as [string, string][],
   effect: {
     'next-block': 'applies to your next block',
@@ -201,21 +215,20 @@ export const agentText = {
   weightsSum: (sum: string) => `The four weights must add up to 1, but they add up to ${sum}.`,
   onePerLine: 'one address per line',
 
-  run: 'Run it',
-  runJoin: 'Join and run it',
+  run: 'Run in the room',
   running: 'Running',
+  runningInRoom: 'Running in the room',
   runPreset: 'Run',
   runJoinNote: (name: string | null) =>
-    `To run an agent, this tab joins the room${name === null ? '' : ` as ${isolate(name)}`}.`,
+    `To run an agent in the room, this tab joins it${name === null ? '' : ` as ${isolate(name)}`}.`,
   chooseName: 'Choose a name first',
   runLightNote: 'No agent is running, because this tab is a light node. Running one makes it a full node.',
   ran: (height: number) => `Your agent runs from block #${height}.`,
-  undoRun: 'Undo',
+  undoRun: 'Undo the run',
   dryRun: 'Dry run',
   dryRunning: 'Running the script on recent blocks.',
   dryRunNote:
     'This shows what your script would have decided for the last 20 blocks. The script sees each block’s transactions as if they were still pending. Nothing is proposed, sent or spent.',
-  dryRunLive: 'After you join, you can test your script on recent blocks with a dry run.',
   dryRunColumn: {
     height: 'Height',
     saw: 'Input',
@@ -252,9 +265,9 @@ export const agentText = {
       if (previous === 'tooFew') return `${first} The previous agent ran too briefly to compare.`
       return previous === null ? first : `${first} For that share, it wins ${VERDICTS[previous]} the previous agent.`
     },
-    tryInstead: '“Try my agent” below compares agents over many simulated rooms, which settles it sooner.',
+    tryInstead: '“Try my agent” compares agents over many simulated rooms, which settles it sooner.',
     noEffect: ({ family, mode }: FamilyRules) =>
-      `This room chooses proposers by ${family === 'spacetime' ? 'disk space' : mode === 'firstToQuorum' ? 'a race between connections' : family === 'chaos' ? 'taking turns' : 'lottery'}, so no agent can raise its chance of a block. Agents make a difference where bots judge each block: in “Try my agent” below, and in a chaos testnet.`
+      `This room chooses proposers by ${family === 'spacetime' ? 'disk space' : mode === 'firstToQuorum' ? 'a race between connections' : family === 'chaos' ? 'taking turns' : 'lottery'}, so no agent can raise its chance of a block. Agents make a difference in the match, in a room with backing and in a chaos testnet.`
   },
   now: {
     heading: 'What your agent did',
@@ -361,9 +374,9 @@ export const agentText = {
     config: 'configuration'
   },
   life: {
-    heading: 'Scores and log',
+    heading: 'Strategy and log',
     inactive: 'The Default preset keeps none',
-    none: 'The default agent creates no memes and forms no alliances. Run another preset to see its scores here.',
+    none: 'The default agent creates no memes and forms no alliances. Run another preset to see its strategy here.',
     waiting: 'Your agent’s social activity starts with the next block.',
     influence: 'Influence',
     influenceValue: (influence: number, threshold: number) =>
@@ -387,7 +400,7 @@ export const agentText = {
   },
   shared: {
     heading: 'An agent was shared with you',
-    note: 'This is only a preview. The shared agent does not run until you open it in the editor and press “Run it”. A script cannot spend more than the limit in its configuration.',
+    note: 'This is only a preview. The shared agent does not run until you open it in the editor and run it. A script cannot spend more than the limit in its configuration.',
     take: 'Open in the editor',
     discard: 'Discard',
     damaged: 'This link is damaged, so the agent in it cannot be read. Ask the sender for a new link.',

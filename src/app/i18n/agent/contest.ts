@@ -1,6 +1,6 @@
-/** Text for trying an agent against the presets, on the Agent screen. */
+/** Text for trying an agent against the presets in chaos rooms, on the Agent screen. */
 import type { Entrant } from '#shared/contest/contest'
-import type { Difference, Measure } from '#shared/contest/contestRanking'
+import type { Difference } from '#shared/contest/contestRanking'
 import { agentText } from './agent'
 import { plural } from '../en'
 
@@ -24,9 +24,7 @@ const influenceLead = ({ mean, isClear }: Difference): string =>
 export const contestText = {
   heading: 'Try it against the presets',
   lead: (blocks: number) =>
-    `Your agent from “Settings and script” and each preset compete with three critical bots in simulated rooms of ${blocks} blocks, where an equal share is ${blocks / 4}. Nothing reaches your room.`,
-  leadWithBacking: (blocks: number) =>
-    `Your agent from “Settings and script” and each preset try to earn the tickets of three bots, under your room’s rules. Each simulated room lasts ${blocks} blocks, so an equal share is ${blocks / 4}. Nothing reaches your room.`,
+    `Your draft and each preset compete with three critical bots in simulated rooms of ${blocks} blocks, where an equal share is ${blocks / 4}. Nothing reaches your room.`,
   start: 'Try my agent',
   stop: 'Stop',
   resume: 'Continue',
@@ -48,18 +46,15 @@ export const contestText = {
   goTo: (part: 'toml' | 'script', line: number | null) =>
     line === null ? `Open the ${part === 'toml' ? 'configuration' : 'script'}` : `Go to line ${line}`,
   place: (rank: number, all: number) => `Your agent is number ${rank} of ${all}`,
-  /**
-   * @param rival an entrant, or the agent that the user runs in the room or ran before it
-   * @param influence null with backing, where influence decides nothing
-   */
-  versus: (rival: Entrant | 'current' | 'previous', blocks: Difference, influence: Difference | null) =>
-    `Compared with ${typeof rival === 'string' ? `your ${rival} agent` : `the ${rival.kind === 'idle' ? 'idle agent, which only proposes and votes' : nameOf(rival)}`}, it ${blocksLead(blocks)}${influence === null ? ' on average' : ` and has ${influenceLead(influence)}`}.`,
+  /** @param rival an entrant, or the agent that the user runs in the room or ran before it */
+  versus: (rival: Entrant | 'current' | 'previous', blocks: Difference, influence: Difference) =>
+    `Compared with ${typeof rival === 'string' ? `your ${rival} agent` : `the ${rival.kind === 'idle' ? 'idle agent, which only proposes and votes' : nameOf(rival)}`}, it ${blocksLead(blocks)} and has ${influenceLead(influence)}.`,
   ranking: 'Ranking',
   agent: 'Agent',
-  measure: { blocksWon: 'Blocks won', expectedBlocks: 'Expected blocks', influence: 'Influence' },
+  measure: { blocksWon: 'Blocks won', influence: 'Influence' },
   close: 'close to the next',
-  legend: (first: Measure) =>
-    `Each dot is one room. The line is the mean, and the band its 95 % confidence interval. ${first === 'expectedBlocks' ? 'Expected blocks, which leave out the luck of the draw, decide the order.' : 'Blocks decide the order, then influence.'} “Close” means that the lead is within the noise.`,
+  legend:
+    'Each dot is one room. The line is the mean, and the band its 95 % confidence interval. Blocks decide the order, then influence. “Close” means that the lead is within the noise.',
   tooFew: (needed: number) => `With fewer than ${needed} rooms, any difference may be chance.`,
   replay: 'This command gives the same results:',
   replayDraft: 'After you export your agent, this command gives the same results:',

@@ -1,6 +1,8 @@
 /** Text for watching a match. */
+import type { Entrant } from '#shared/contest/contest'
 import { isolate } from '#core/text/direction'
 import { plural } from '../en'
+import { capitalise } from '../format'
 
 /** What an entry has earned in one turn. */
 interface Earnings {
@@ -12,6 +14,8 @@ interface Earnings {
 
 export const matchText = {
   label: 'Match',
+  nameOf: ({ kind, name }: Entrant): string =>
+    kind === 'own' || kind === 'hand' ? 'You' : kind === 'file' ? name : capitalise(name),
   tastes: { left: 'Wholesome', right: 'Savage', top: 'Brainy', bottom: 'Silly' },
   map: (entries: number, listeners: number) =>
     `A map of tastes with ${plural(entries, 'entry', 'entries')} and ${plural(listeners, 'listener')}`,
@@ -43,6 +47,9 @@ export const matchText = {
   logLine: (line: number) => `Line ${line}`,
   logError: 'Error:',
   emptyLog: 'Nothing has been logged up to this turn.',
+  save: 'Save the match',
+  open: 'Open a saved match',
+  houseFailed: 'The house agents could not be loaded. Check your connection, and try again.',
   workerFailed: (cause: string) =>
     `The match stopped because its worker failed (${cause}). Try again, and reload the page if it fails again.`
 }

@@ -139,7 +139,7 @@ export const goalText = {
     },
     agent: {
       title: 'Let your agent play',
-      how: 'Your agent is the program that acts for you. Run a preset or write a script, and “Try my agent” shows whether it is better.',
+      how: 'Your agent is the program that acts for you. Run a preset or write a script, and “Run the match” shows whether it is better.',
       lesson: 'A fuller block earns more fees, but a late one earns nothing. “Max transactions” sets the balance.'
     },
     critic: {

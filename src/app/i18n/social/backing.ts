@@ -99,6 +99,5 @@ export const backingText = {
       `The alliance that you propose lasts ${duration(ms)}. Bots and the server answer within a few blocks.`,
     broken: 'This alliance will no longer lend you a ticket, but a recent love or like still does.'
   },
-  agent:
-    'An agent raises your chance with allies, and with memes that others love or like. Tickets that you gained before it started count for it too.'
+  agent: 'An agent raises your chance with allies, and with memes that others love or like.'
 }

@@ -8,7 +8,7 @@
   import { agentResults } from './agentResults.svelte'
   import { compareTally } from './winTally'
 
-  /** Compares the running agent with the previous one and the fair share, and says whether an agent can matter here. */
+  /** Says whether an agent can matter here. In a chaos room, it compares the running one with the previous one. */
   const { session } = useApp()
   const text = agentText.results
   const { current, previous } = $derived(agentResults)
@@ -18,7 +18,7 @@
   ])
 </script>
 
-{#if current !== null}
+{#if current !== null && hasOpinions(session.node.status)}
   <table class="small">
     <thead>
       <tr>

@@ -2,36 +2,36 @@
   import { onMount, tick } from 'svelte'
   import { PRESETS, type ExampleName, type PresetName } from '#agent/config/presets'
   import type { AgentProgram } from '#agent/config/config'
-  import { MAX_AGENT_FILE_BYTES } from '#shared/contest/contest'
-  import { agentPartOf } from '#shared/contest/contestEntrants'
-  import { plainTextOf } from '#shared/text/fileText'
+  import { formatScore } from '#shared/match/matchRanking'
   import type { DryRunRow } from '#shared/views/agents'
   import { agentText } from '../../i18n/agent/agent'
   import { draftText } from '../../i18n/ui/drafts'
-  import { copyText } from '../../ui/clipboard'
+  import { agentMatchText } from '../../i18n/agent/agentMatch'
   import { largeRoomText } from '../../i18n/node/nodeRole'
   import { useApp } from '../../session/appContext'
-  import { pickedFiles } from '../../ui/pickedFiles'
-  import { packAgent } from './agentLink'
   import type { Route } from '../../session/navigation/routes'
-  import { saveFile } from '../../ui/saveFile'
   import type { RememberedProgram } from '../../session/node/agentPrograms'
   import { browserStorage } from '../../session/browserStorage'
   import type { EditorProblem } from '../../ui/editor/editorProblem'
   import { AgentEditor } from './agentEditor.svelte'
   import { t } from '../../i18n'
-  import Disclosure from '../../ui/Disclosure.svelte'
   import DisclosureList from '../../ui/DisclosureList.svelte'
   import EarlierVersions from '../../ui/EarlierVersions.svelte'
   import SegmentedControl from '../../ui/SegmentedControl.svelte'
   import { hasBacking } from '../backing/hasBacking'
   import OwnChance from '../backing/OwnChance.svelte'
   import { nameToJoinUnder } from '../joining/chosenName.svelte'
+  import { hasOpinions } from '../live/turnSummary'
   import SocialActivity from './SocialActivity.svelte'
   import AgentActivity from './AgentActivity.svelte'
   import ProposalAttempts from './ProposalAttempts.svelte'
   import CodeEditor from '../../ui/editor/CodeEditor.svelte'
   import ConfigForm from './editor/ConfigForm.svelte'
+  import DraftProblems from './editor/DraftProblems.svelte'
+  import DraftTools from './editor/DraftTools.svelte'
+  import { draftMatch } from './match/draftMatch.svelte'
+  import DraftMatchCard from './match/DraftMatchCard.svelte'
+  import { fetchAgentFile } from './presetProgram'
   import DryRunTable from './DryRunTable.svelte'
   import PresetCards, { type ReadyProgram } from './PresetCards.svelte'
   import ContestCard from './contest/ContestCard.svelte'
@@ -40,9 +40,8 @@
   import '../../ui/cards.css'
 
   /**
-   * The Agent screen lets the user run a preset without restarting the node, and shows what the agent
-   * did. The editor changes the draft as a form, as TOML or as a script. The draft can
-   * be tested on past blocks, and against the presets.
+   * The Agent screen: an editor for the draft, as a script, a form or TOML, beside the draft's match
+   * against the house agents. Below are the presets, and what the running agent did in the room.
    */
   let { route }: { route: Extract<Route, { screen: 'agent' }> } = $props()
   const { session, announcer, router } = useApp()
@@ -52,22 +51,31 @@
   $effect(editor.follow)
   let files = $state.raw<ReadonlyMap<PresetName, string>>(new Map())
   let hasLoadFailed = $state(false)
-  let view = $state<'form' | 'toml' | 'script'>('form')
-  let isEditorOpen = $state(false)
+  let view = $state<'form' | 'toml' | 'script'>(editor.resumed && !editor.draft.scripted ? 'form' : 'script')
+  let trialColumn = $state<HTMLElement>()
   let goTo = $state.raw<{ line: number } | null>(null)
   let syntaxProblems = $state.raw<readonly EditorProblem[]>([])
   let failure = $state('')
   let busy = $state(false)
   let dryRunRows = $state.raw<readonly DryRunRow[] | null>(null)
   /**
-   * The agent program that was running before the user last pressed "Run it", kept for undo. A null
+   * The agent program that was running before the user last pressed "Run in the room", kept for undo. A null
    * `program` means the default agent.
    */
   let replaced = $state.raw<{ program: RememberedProgram | null } | null>(null)
 
-  const preset = $derived(editor.matchingPreset(files))
+  const isChaos = $derived(session.live && hasOpinions(session.view.status))
+  /** How the draft is tried. A chaos room starts with the contest that has its own rules. */
+  let trial = $derived<'match' | 'contest'>(isChaos ? 'contest' : 'match')
   const scriptProblems = $derived(editor.draft.scripted ? syntaxProblems : [])
-  const problemCount = $derived(editor.problems.length + scriptProblems.length)
+  /** The error of the last match, for as long as the script is the one that played. */
+  const matchProblems = $derived.by((): EditorProblem[] => {
+    const own = draftMatch.verdict?.own
+    if (!own?.problem || own.entrant.program.script !== editor.program.script) return []
+    const { line, message } = own.problem
+    return [{ line, message, severity: 'error' }]
+  })
+  const markedProblems = $derived([...scriptProblems, ...matchProblems])
   const isValid = $derived(editor.isValid && scriptProblems.length === 0)
   const currentProgram = $derived(session.full ? session.tab.agent.program : null)
   const running = $derived.by(() => {
@@ -83,20 +91,20 @@
     !hasSpent && currentProgram?.toml === editor.draft.toml && currentProgram.script === editor.program.script
   )
   const joinName = $derived(session.settings.name ?? editor.config.name ?? nameToJoinUnder(session))
+  /** A new user's draft is blank until the starter has arrived. */
+  const isBlank = $derived(files.size === 0 && !hasLoadFailed && editor.draft.toml + editor.draft.script === '')
   const starting = $derived(session.tab.phase === 'starting')
-
-  const fetchText = async (file: string): Promise<string> => {
-    const response = await fetch(new URL(`agents/${file}`, document.baseURI))
-    if (!response.ok) throw new Error(t.fileFailed(file, response.status))
-    return response.text()
-  }
 
   async function loadPresets() {
     hasLoadFailed = false
     try {
-      files = new Map(await Promise.all(PRESETS.map(async name => [name, await fetchText(`${name}.toml`)] as const)))
-      // A new user's editor starts from the basic preset, whose comments explain every setting.
-      if (!editor.resumed && editor.draft.toml === '') editor.replace({ toml: files.get('basic')! }, 'preset')
+      const fetchPreset = async (name: PresetName) => [name, await fetchAgentFile(`${name}.toml`)] as const
+      const [script, ...presets] = await Promise.all([fetchAgentFile('starter.js'), ...PRESETS.map(fetchPreset)])
+      files = new Map(presets)
+      if (editor.resumed || editor.draft.toml !== '') return
+      // A new user starts from the starter script, and from the basic preset, whose comments explain every setting.
+      const toml = files.get('basic')!
+      editor.replace(editor.draft.script === '' ? { toml, script, scripted: true } : { toml }, 'preset')
     } catch {
       hasLoadFailed = true
     }
@@ -105,11 +113,12 @@
 
   function choosePreset(name: PresetName) {
     editor.replace({ toml: files.get(name) ?? editor.draft.toml, scripted: false }, `preset ${name}`)
+    if (view === 'script') view = 'form'
   }
 
-  async function loadExample(name: ExampleName) {
+  async function loadExample(name: ExampleName | 'starter') {
     try {
-      editor.replace({ script: await fetchText(`${name}.js`), scripted: true }, `example ${name}`)
+      editor.replace({ script: await fetchAgentFile(`${name}.js`), scripted: true }, `example ${name}`)
     } catch {
       hasLoadFailed = true
     }
@@ -147,7 +156,7 @@
   async function switchTo(program: RememberedProgram | null, options = { renewsSpendLimit: false }): Promise<boolean> {
     const result = await session.tab.agent.run(program, options)
     failure = result.ok ? '' : result.message
-    if (result.ok) announcer.announceNow(agentText.ran(result.value.fromHeight), { isOnScreen: !isEditorOpen })
+    if (result.ok) announcer.announceNow(agentText.ran(result.value.fromHeight), { isOnScreen: true })
     return result.ok
   }
 
@@ -170,13 +179,11 @@
   }
 
   function goToLine(where: 'toml' | 'script', line: number | null) {
-    isEditorOpen = true
     view = where
     if (line !== null) goTo = { line }
   }
 
   async function goToSetting(path: string) {
-    isEditorOpen = true
     view = 'form'
     await tick()
     const field = document.querySelector(`[data-setting="${path}"]`)
@@ -184,77 +191,105 @@
     field?.scrollIntoView({ block: 'center' })
   }
 
-  async function share() {
-    const link = packAgent(editor.program).then(
-      packed => `${location.origin}${location.pathname}#/agent/shared/${packed}`
-    )
-    announcer.announceNow((await copyText(link)) ? t.copied(text.shareName) : t.copyFailed)
+  async function runMatch() {
+    const [syntaxError] = scriptProblems
+    if (!editor.isValid) return goToLine('toml', editor.problems.find(({ severity }) => severity === 'error')!.line)
+    if (syntaxError && view === 'script') return goToLine('script', syntaxError.line)
+    trial = 'match'
+    // On a narrow screen, the match is below the editor.
+    if (!matchMedia('(min-width: 60em)').matches) trialColumn?.scrollIntoView({ block: 'start' })
+    if (!(await draftMatch.start(editor.program))) return
+    const score = formatScore(draftMatch.verdict!.own.score.mean)
+    announcer.announceNow(agentMatchText.finished(score), { isOnScreen: router.route.screen === 'agent' })
   }
 
-  // Each file has its own button, because iOS saves only one file for a tap.
-  const exportConfig = () => saveFile('agent.toml', editor.draft.toml, 'application/toml')
-  const exportScript = () => saveFile('agent.js', editor.draft.script, 'text/javascript')
-
-  async function importFiles(files: readonly File[]) {
-    failure = ''
-    for (const file of files) {
-      const part = agentPartOf(file.name)
-      const isScript = part === 'script'
-      const content =
-        part === null || file.size > MAX_AGENT_FILE_BYTES ? null : plainTextOf(file.name, await file.arrayBuffer())
-      if (part === null) failure = text.noFile(file.name)
-      else if (content === null) failure = text.tooLong(file.name)
-      else if (!content.ok) failure = content.message
-      else {
-        editor.replace(
-          isScript ? { script: content.value, scripted: true } : { toml: content.value },
-          `import ${file.name}`
-        )
-        view = isScript ? 'script' : 'toml'
-        announcer.announceNow(text.imported(file.name))
-      }
-    }
+  /** It runs before the code editor, in which the same key would insert a line. */
+  function runOnKey(event: KeyboardEvent) {
+    if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey) || route.shared !== null) return
+    if ((event.target as Element).closest('a, dialog')) return
+    event.preventDefault()
+    event.stopPropagation()
+    if (!event.repeat && !isBlank) void runMatch()
   }
 
   function openSharedAgent({ toml, script }: AgentProgram) {
     editor.replace(script === null ? { toml, scripted: false } : { toml, script, scripted: true }, 'shared')
     view = script === null ? 'form' : 'script'
-    router.go('#/agent?open=editor')
+    router.go('#/agent')
   }
 </script>
+
+<svelte:window onkeydowncapture={runOnKey} />
 
 <h1 class="visually-hidden" tabindex="-1">{t.nav.tabs.agent}</h1>
 {#if route.shared !== null}
   <SharedAgent packed={route.shared} ontake={openSharedAgent} ondiscard={() => router.go('#/agent')} />
 {:else}
-  {#if session.live && hasBacking(session.node.status)}<div class="card"><OwnChance /></div>{/if}
-  <div class="cards" style:--first="1.3fr">
+  <div class="cards" style:--second="1.45fr">
     <div class="column">
-      <section class="card stack wide" aria-label={agentText.presets}>
-        <h2>{agentText.presets}</h2>
-        <p class="muted">{agentText.lead}</p>
+      <section class="card stack editor" aria-label={text.heading} onfocusin={() => draftMatch.prepare()}>
+        <h2 class="visually-hidden">{text.heading}</h2>
+        <div class="flow runs">
+          <button
+            class="button primary"
+            type="button"
+            aria-keyshortcuts="Control+Enter Meta+Enter"
+            disabled={isBlank}
+            onclick={runMatch}
+          >
+            {agentMatchText.run}
+            <kbd aria-hidden="true">{agentMatchText.key(/Mac|iPad|iPhone/.test(navigator.userAgent))}</kbd>
+          </button>
+          <button
+            class="button"
+            type="button"
+            disabled={isBlank || !isValid || busy || starting || isAlreadyRunning}
+            onclick={() => run(editor.program)}
+          >
+            {isAlreadyRunning ? agentText.runningInRoom : agentText.run}
+          </button>
+          {#if replaced !== null && session.live}
+            <button class="button plain" type="button" onclick={undoRun}>{agentText.undoRun}</button>
+          {/if}
+        </div>
         {#if session.tab.role.votingDownload !== null}
-          <p role="status">{largeRoomText.agentDownload(session.tab.role.votingDownload)}</p>
+          <p class="small" role="status">{largeRoomText.agentDownload(session.tab.role.votingDownload)}</p>
         {/if}
-        <PresetCards {running} disabled={busy || starting} onrun={runPreset} />
-        {#if starting}<p class="muted small" role="status">{t.start.heading}: {t.start.steps[session.tab.step]}.</p>
-        {:else if !session.full}<p class="muted small">
-            {session.live ? agentText.runLightNote : agentText.runJoinNote(joinName)}
-            {#if !session.live && session.settings.name === null}<a href="#/you">{agentText.chooseName}</a>{/if}
+        {#if failure !== '' || session.tab.phase === 'failed'}<p class="error" role="alert">
+            {failure || session.tab.failure?.message}
           </p>{/if}
         {#if hasLoadFailed}<p role="alert">
             {agentText.presetFailed}
             <button class="button" type="button" onclick={loadPresets}>{agentText.retry}</button>
           </p>{/if}
-        {#if !isEditorOpen}{@render runFailure()}{/if}
-      </section>
-      <DisclosureList>
-        <Disclosure
-          id="editor"
-          title={text.heading}
-          summary={text.summary(preset && agentText.preset[preset][0], editor.draft.scripted)}
-          bind:open={isEditorOpen}
-        >
+        <div class="tabs">
+          <SegmentedControl
+            label={text.label}
+            options={[
+              ['script', text.script],
+              ['form', text.form],
+              ['toml', text.toml]
+            ]}
+            bind:value={view}
+          />
+          {#if starting}<p class="muted small" role="status">{t.start.heading}: {t.start.steps[session.tab.step]}.</p>
+          {:else if !session.full}<p class="muted small">
+              {session.live ? agentText.runLightNote : agentText.runJoinNote(joinName)}
+              {#if !session.live && session.settings.name === null}<a href="#/you">{agentText.chooseName}</a>{/if}
+            </p>{/if}
+        </div>
+
+        {#if view === 'script'}
+          <ScriptPane
+            {editor}
+            problems={markedProblems}
+            {goTo}
+            onexample={loadExample}
+            onsyntax={found => (syntaxProblems = found)}
+          >
+            {@render belowDraft()}
+          </ScriptPane>
+        {:else}
           <div class="flow" role="group" aria-label={text.startFrom}>
             <span class="muted small">{text.startFrom}</span>
             {#each files.keys() as name (name)}
@@ -263,125 +298,22 @@
               </button>
             {/each}
           </div>
-          <p class="muted small">{text.draftNote}</p>
-          <div class="flow apart">
-            <SegmentedControl
-              label={text.label}
-              options={[
-                ['form', text.form],
-                ['toml', text.toml],
-                ['script', text.script]
-              ]}
-              bind:value={view}
+          {#if view === 'form'}<ConfigForm {editor} />
+          {:else}
+            <CodeEditor
+              value={editor.draft.toml}
+              language="toml"
+              label={text.tomlLabel}
+              problems={editor.problems}
+              {goTo}
+              onchange={toml => editor.change({ toml }, 'toml')}
             />
-            <div class="tools">
-              <button
-                class="button plain"
-                type="button"
-                disabled={editor.undoStack.length === 0}
-                data-stepper
-                onclick={() => editor.undo()}
-              >
-                {text.undo}
-              </button>
-              <label class="button plain">
-                {text.import}<input
-                  class="visually-hidden"
-                  type="file"
-                  multiple
-                  onchange={event => importFiles(pickedFiles(event.currentTarget))}
-                />
-              </label>
-              <button class="button plain" type="button" onclick={exportConfig}>
-                {editor.draft.scripted ? text.exportConfig : text.export}
-              </button>
-              {#if editor.draft.scripted}
-                <button class="button plain" type="button" onclick={exportScript}>{text.exportScript}</button>
-              {/if}
-              <button class="button plain" type="button" onclick={share}>{text.share}</button>
-            </div>
-          </div>
-
-          <div class="stack wide">
-            {#if view === 'form'}
-              <ConfigForm {editor} />
-            {:else if view === 'toml'}
-              <CodeEditor
-                value={editor.draft.toml}
-                language="toml"
-                label={text.tomlLabel}
-                problems={editor.problems}
-                {goTo}
-                onchange={toml => editor.change({ toml }, 'toml')}
-              />
-            {:else}
-              <ScriptPane
-                {editor}
-                problems={scriptProblems}
-                {goTo}
-                onexample={loadExample}
-                onsyntax={found => (syntaxProblems = found)}
-              />
-            {/if}
-          </div>
-
-          <div class="problems" aria-live="polite">
-            <p class={{ small: true, muted: problemCount === 0, count: problemCount > 0 }}>
-              {text.problems(problemCount)}
-            </p>
-            <ul>
-              {#each editor.problems as problem, i (i)}
-                <li class={problem.severity}>
-                  <button class="link" type="button" onclick={() => goToLine('toml', problem.line)}>
-                    {[text.goTo(problem.line), problem.key].filter(part => part !== '').join(', ') || text.toml}
-                  </button>
-                  {problem.message}
-                </li>
-              {/each}
-              {#each scriptProblems as problem, i (i)}
-                <li class="error">
-                  <button class="link" type="button" onclick={() => goToLine('script', problem.line)}>
-                    {text.script}
-                  </button>
-                  {problem.message}
-                </li>
-              {/each}
-            </ul>
-          </div>
-
-          <footer class="flow">
-            <button
-              class="button primary"
-              type="button"
-              disabled={!isValid || busy || starting || isAlreadyRunning}
-              onclick={() => run(editor.program)}
-            >
-              {isAlreadyRunning ? agentText.running : session.live ? agentText.run : agentText.runJoin}
-            </button>
-            {#if editor.draft.scripted}
-              <button class="button" type="button" disabled={!isValid || busy || !session.live} onclick={dryRun}>
-                {agentText.dryRun}
-              </button>
-            {/if}
-            {#if replaced !== null && session.live}
-              <button class="button" type="button" onclick={undoRun}>
-                {agentText.undoRun}
-              </button>
-            {/if}
-            {#if editor.draft.scripted}<p class="muted small">
-                {!session.live ? agentText.dryRunLive : busy ? agentText.dryRunning : ''}
-              </p>{/if}
-          </footer>
-          {#if !editor.isPersisted}<p class="caution small" role="status">{text.notSaved}</p>{/if}
-          {#if isEditorOpen}{@render runFailure()}{/if}
-          {#if dryRunRows !== null}
-            <section class="stack" aria-label={agentText.dryRun}>
-              <h2>{agentText.dryRun}</h2>
-              <p class="muted small">{agentText.dryRunNote}</p>
-              <DryRunTable rows={dryRunRows} ongoto={line => goToLine('script', line)} />
-            </section>
           {/if}
-        </Disclosure>
+          {@render belowDraft()}
+        {/if}
+        <DraftTools {editor} onimport={part => (view = part)} />
+      </section>
+      <DisclosureList>
         <EarlierVersions
           versions={editor.earlier}
           describe={({ value }) => draftText.lines(`${value.toml.trim()}\n${value.script}`)}
@@ -389,50 +321,80 @@
         />
       </DisclosureList>
     </div>
+    <div class="column" bind:this={trialColumn}>
+      {#if isChaos}
+        {@const { label, match, contest } = agentMatchText.choice}
+        <div>
+          <SegmentedControl
+            {label}
+            options={[
+              ['contest', contest],
+              ['match', match]
+            ]}
+            bind:value={trial}
+          />
+        </div>
+      {/if}
+      {#if trial === 'match'}<DraftMatchCard draft={editor.program} online={line => goToLine('script', line)} />
+      {:else}<ContestCard draft={editor.program} {isValid} presets={files} ongoto={goToLine} />{/if}
+    </div>
+    {#if dryRunRows !== null}
+      <section
+        class="card stack wide"
+        aria-label={agentText.dryRun}
+        {@attach card => card.scrollIntoView({ block: 'nearest' })}
+      >
+        <h2>{agentText.dryRun}</h2>
+        <p class="muted small">{agentText.dryRunNote}</p>
+        <DryRunTable rows={dryRunRows} ongoto={line => goToLine('script', line)} />
+      </section>
+    {/if}
     <div class="column">
+      <section class="card stack wide" aria-label={agentText.presets}>
+        <h2>{agentText.presets}</h2>
+        <p class="muted small">{agentText.lead}</p>
+        <PresetCards {running} disabled={busy || starting} onrun={runPreset} />
+      </section>
+    </div>
+    <div class="column">
+      {#if session.live && hasBacking(session.node.status)}<div class="card"><OwnChance /></div>{/if}
       <AgentActivity onstop={stopScript} onsetting={goToSetting} />
-      <ContestCard draft={editor.program} {isValid} presets={files} ongoto={goToLine} />
     </div>
   </div>
   <DisclosureList><ProposalAttempts /><SocialActivity /></DisclosureList>
 {/if}
 
-{#snippet runFailure()}
-  {#if failure !== '' || session.tab.phase === 'failed'}<p class="error" role="alert">
-      {failure || session.tab.failure?.message}
-    </p>{/if}
+{#snippet belowDraft()}
+  <div class="flow apart">
+    <DraftProblems config={editor.problems} script={markedProblems} ongoto={goToLine} />
+    {#if editor.draft.scripted && session.live}
+      <button class="button" type="button" disabled={!isValid || busy} onclick={dryRun}>{agentText.dryRun}</button>
+      {#if busy}<p class="muted small">{agentText.dryRunning}</p>{/if}
+    {/if}
+  </div>
+  {#if !editor.isPersisted}<p class="caution small" role="status">{text.notSaved}</p>{/if}
 {/snippet}
 
 <style>
-  .tools {
-    display: flex;
-    flex-wrap: wrap;
+  .editor {
+    --editor-height: clamp(18rem, 100dvh - 18rem, 44rem);
+    --editor-font-size: 0.8125rem;
   }
-  .problems {
+  .tabs {
     display: grid;
-    gap: var(--gap-1);
+    grid-template-columns: auto minmax(0, 1fr);
+    align-items: center;
+    gap: var(--gap-3);
+    line-height: 1.25;
   }
-  .count {
-    color: var(--bad);
-    font-weight: 650;
+  kbd {
+    font: inherit;
+    font-size: var(--step-small);
+    font-weight: 400;
   }
-  .problems li {
-    overflow-wrap: anywhere;
-  }
-  .link {
-    color: var(--bad);
-    font-weight: 650;
-  }
-  .warning .link {
-    color: var(--warn);
-  }
-  @media (max-width: 719px) {
-    .tools {
-      width: 100%;
-      justify-content: space-between;
-    }
-    .tools .button {
-      padding-inline: var(--gap-2);
+  @media (hover: none), (max-width: 479px) {
+    kbd {
+      display: none;
     }
   }
 </style>

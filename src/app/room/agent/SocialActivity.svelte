@@ -4,6 +4,7 @@
   import { blockHref } from '../../session/navigation/routes'
   import Field from '../../ui/Field.svelte'
   import Disclosure from '../../ui/Disclosure.svelte'
+  import { hasOpinions } from '../live/turnSummary'
 
   /** Shows the agent's social activity (memes, alliances and influence) and how effective it is. */
   const { session } = useApp()
@@ -12,6 +13,8 @@
   const MAX_ACTIONS_SHOWN = 6
 
   const social = $derived(session.live ? (session.node.agent?.social ?? null) : null)
+  /** Influence and approval win blocks only in a chaos room. */
+  const isJudged = $derived(hasOpinions(session.view.status))
   const recentActions = $derived(social === null ? [] : social.told.slice(-MAX_ACTIONS_SHOWN).reverse())
 </script>
 
@@ -28,18 +31,21 @@
     <p class="muted">{text.waiting}</p>
   {:else}
     <dl>
-      <Field name={text.influence} value={text.influenceValue(social.influence, social.threshold)} />
-      <Field
-        name={text.effect}
-        value={text.effectValue(
-          social.effectiveness.meme,
-          social.effectiveness.social,
-          social.effectiveness.relationship
-        )}
+      {#if isJudged}<Field name={text.influence} value={text.influenceValue(social.influence, social.threshold)} />
+        <Field
+          name={text.effect}
+          value={text.effectValue(
+            social.effectiveness.meme,
+            social.effectiveness.social,
+            social.effectiveness.relationship
+          )}
+        />
+      {/if}<Field
+        name={text.now}
+        value={text.nowValue(social.memeStrategy, social.asksOfAllies, social.gesturePause)}
       />
-      <Field name={text.now} value={text.nowValue(social.memeStrategy, social.asksOfAllies, social.gesturePause)} />
     </dl>
-    <p class="muted small">{text.effectNote}</p>
+    {#if isJudged}<p class="muted small">{text.effectNote}</p>{/if}
     {#if recentActions.length > 0}
       <h3>{text.recent}</h3>
       <ol>

@@ -3,7 +3,6 @@
  * is the source of truth, and the form reads from it and writes to it, so the editors cannot
  * disagree. Changes can be undone, and the draft and its earlier versions survive a reload.
  */
-import type { PresetName } from '#agent/config/presets'
 import { configKeyPath } from '#agent/config/schema'
 import type { ProducerConfig } from '#agent/config/config'
 import type { ConfigKey } from '#agent/config/schema'
@@ -163,13 +162,6 @@ export class AgentEditor {
   get program(): RememberedProgram {
     const { toml, script, scripted } = this.draft
     return { toml, script: scripted ? script : null, peers: [...this.config.peers] }
-  }
-
-  /**
-   * Returns the preset whose text matches the draft exactly, or null if the draft is customised.
-   */
-  matchingPreset(files: ReadonlyMap<PresetName, string>): PresetName | null {
-    return this.draft.scripted ? null : ([...files].find(([, text]) => text === this.draft.toml)?.[0] ?? null)
   }
 }
 

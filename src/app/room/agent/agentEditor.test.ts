@@ -126,13 +126,4 @@ describe('agent drafts', () => {
     editor.undo()
     expect(editor.draft.toml).toBe('')
   })
-
-  it('matches a draft to a preset only if the two are identical', () => {
-    const files = new Map([['basic', TEXT]] as const)
-    const editor = createEditor()
-    editor.change({ toml: TEXT }, 'preset')
-    expect(editor.matchingPreset(files)).toBe('basic')
-    editor.change({ scripted: true }, 'scripted')
-    expect(editor.matchingPreset(files)).toBeNull()
-  })
 })

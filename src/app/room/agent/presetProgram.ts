@@ -1,11 +1,16 @@
-/** Loads the program of a preset agent from the page's host. */
+/** Loads the presets and the example scripts from the page's host. */
 import type { AgentProgram } from '#agent/config/config'
 import type { PresetName } from '#agent/config/presets'
 import { t } from '../../i18n'
 
 /** @throws if the file cannot be fetched */
+export async function fetchAgentFile(file: string): Promise<string> {
+  const response = await fetch(new URL(`agents/${file}`, document.baseURI))
+  if (!response.ok) throw new Error(t.fileFailed(file, response.status))
+  return response.text()
+}
+
+/** @throws if the file cannot be fetched */
 export async function fetchPresetProgram(name: PresetName): Promise<AgentProgram> {
-  const response = await fetch(new URL(`agents/${name}.toml`, document.baseURI))
-  if (!response.ok) throw new Error(t.fileFailed(`${name}.toml`, response.status))
-  return { toml: await response.text(), script: null }
+  return { toml: await fetchAgentFile(`${name}.toml`), script: null }
 }

@@ -4,6 +4,7 @@
   import { isHall, liveNodes, simulatedNodes } from './ringLayout'
   import { LAZY_PARTS } from './lazyParts'
   import { repairHash } from '../../session/navigation/repairHash'
+  import { HAND_PLAY_HREF } from '../../session/navigation/routes'
   import { TAB_HREFS } from '../../session/navigation/sections'
   import { wasServedToClass } from '../../session/declaredServer'
   import { DEFAULT_SIMULATION } from '../../session/simulation/simState.svelte'
@@ -85,7 +86,14 @@
   <header>
     {#if session.live}<Headline describe={Backed?.backedHeadline} />
     {:else}
-      <h1 class="first" tabindex="-1">{t.now.heading(session.sim.nodes.length || DEFAULT_SIMULATION.nodes)}</h1>
+      <div class="pitch">
+        <h1 class="first" tabindex="-1">{t.now.heading}</h1>
+        <p class="lead muted">{t.now.lead(session.sim.nodes.length || DEFAULT_SIMULATION.nodes)}</p>
+        <p class="starts">
+          <a class="button primary" href={HAND_PLAY_HREF}>{t.now.toMatch}</a>
+          <a class="button" href={TAB_HREFS.agent}>{t.now.toAgent}</a>
+        </p>
+      </div>
       {#if session.simulation.failure !== null}<p role="alert">{t.now.simFailed(session.simulation.failure)}</p>{/if}
     {/if}
   </header>
@@ -179,6 +187,32 @@
   header :global(h1) {
     font-size: inherit;
     letter-spacing: -0.02em;
+  }
+  .pitch {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) auto;
+    align-items: center;
+    gap: 0 var(--gap-3);
+  }
+  .lead {
+    grid-row: 2;
+    margin-top: var(--gap-1);
+    font-size: var(--step-0);
+    line-height: 1.25;
+  }
+  /* The ring's box reaches into the header. */
+  .starts {
+    grid-area: 1 / 2 / 3;
+    z-index: 1;
+    display: flex;
+    gap: var(--gap-2);
+    font-size: var(--step-0);
+  }
+  @media (max-width: 719px) {
+    .lead,
+    .starts > :last-child {
+      display: none;
+    }
   }
   header [role='alert'] {
     font-size: var(--step-0);

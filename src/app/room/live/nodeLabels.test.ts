@@ -49,7 +49,7 @@ it('uses neither "midnight" nor "ticket" on the first screen and on Live', () =>
     mode: 'lowestHash'
   })
   const stories = [first('Fern', false, 7), only('Fern', false), fallback('Fern', false, 'Moth')]
-  const texts = [t.now.heading(5), t.now.joinNote, ...stories, ...clock, emptyIn('0:01'), willPropose]
+  const texts = [t.now.heading, t.now.lead(5), t.now.joinNote, ...stories, ...clock, emptyIn('0:01'), willPropose]
   expect(texts.join(' ')).not.toMatch(/midnight|ticket/i)
 })
 

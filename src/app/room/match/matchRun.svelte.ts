@@ -4,6 +4,7 @@ import type { ContestSettings, Entrant } from '#shared/contest/contest'
 import type { MatchResults, SeedJob } from '#shared/match/match'
 import { turnsIn } from '#shared/match/rules'
 import { runMatch } from '#shared/match/runMatch'
+import { messageOf } from '#shared/text/errorMessage'
 import { openMatchWorker } from '#shared/workers/matchWorker'
 import { matchText } from '../../i18n/agent/match'
 import { MatchLane } from './matchLane'
@@ -74,7 +75,7 @@ export class MatchRun {
       if (!isCurrent()) return null
       this.stop()
       this.status = 'failed'
-      this.failure = matchText.workerFailed((error as Error).message)
+      this.failure = matchText.workerFailed(messageOf(error))
       return null
     }
   }

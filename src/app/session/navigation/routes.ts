@@ -38,6 +38,8 @@ export type Route =
    * `packAgent`).
    */
   | { screen: 'agent'; shared: string | null }
+  /** A match outside any room: played by hand, or opened from a file. */
+  | { screen: 'match'; view: 'hand' | 'saved' }
   /** The `messages` and `glossary` pages show all their entries, or only `entry` if it is set. */
   | {
       screen: 'learn'
@@ -90,6 +92,8 @@ export function parseRoute(hash: string): Route {
   if (parts[0] === 'agent' && parts.length === 1) return { screen: 'agent', shared: null }
   if (parts[0] === 'agent' && parts[1] === 'shared' && parts.length === 3)
     return SHARED_AGENT_PATTERN.test(parts[2]!) ? { screen: 'agent', shared: parts[2]! } : unknown('no-such-screen')
+  if (parts.join('/') === 'match') return { screen: 'match', view: 'hand' }
+  if (parts.join('/') === 'match/saved') return { screen: 'match', view: 'saved' }
   if (parts[0] === 'apps' && parts.length <= 2) return { screen: 'apps', id: parts[1] ?? null }
   if (parts[0] === 'learn') return learnRoute(parts.slice(1)) ?? unknown('no-such-screen')
   if (parts[0] === 'memes') return memesRoute(parts.slice(1)) ?? unknown('no-such-screen')
@@ -118,6 +122,8 @@ function memesRoute([view, id, ...more]: string[]): Route | null {
 
 export const TRIAL_ID = 'try'
 export const appHref = (id: string) => `#/apps/${id}`
+export const HAND_PLAY_HREF = '#/match'
+export const SAVED_MATCH_HREF = '#/match/saved'
 export const GALLERY_HREF = '#/memes/gallery'
 export const memeHref = (id: Hex) => `#/memes/meme/${id}`
 export const remixHref = (id: Hex) => `#/memes/remix/${id}`

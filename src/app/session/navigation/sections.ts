@@ -76,6 +76,8 @@ export function tabOf(route: Route): Tab | null {
     case 'lab':
       if (/^(lesson|level|exercise)s?(\/|$)/.test(route.path)) return 'course'
       return /^(workbench|assignment)(\/|$)/.test(route.path) ? 'workbench' : 'simulator'
+    case 'match':
+      return 'agent'
     case 'you':
       return 'account'
     case 'check':

@@ -20,13 +20,13 @@
   import CopyButton from '#app/ui/CopyButton.svelte'
   import { pickedFiles } from '#app/ui/pickedFiles'
   import { saveFile } from '#app/ui/saveFile'
-  import { hasBacking } from '../../backing/hasBacking'
   import { agentResults } from '../agentResults.svelte'
   import ContestChart from './ContestChart.svelte'
   import ContestVerdict from './ContestVerdict.svelte'
-  import { contestRun as run, isSameProgram } from './contestRun.svelte'
+  import { isSameProgram } from '../isSameProgram'
+  import { contestRun as run } from './contestRun.svelte'
 
-  /** Plays the draft, or a workshop's files, against the presets in the simulator, and shows the ranking. */
+  /** Plays the draft, or a workshop's files, against the presets in simulated chaos rooms, and shows the ranking. */
   let {
     draft,
     isValid,
@@ -45,7 +45,6 @@
   let seeds = $state(run.settings.seeds)
   let refusal = $state('')
 
-  const isBacked = $derived(hasBacking(session.view.status))
   const isRunning = $derived(run.status === 'running')
   const standings = $derived(rankEntrants(run.results))
   const entrants = $derived(run.results.map(({ entrant }) => entrant))
@@ -60,13 +59,14 @@
   const command = $derived(
     replayCommand(
       entrants.flatMap(({ files }) => Object.values(files ?? {})),
-      { ...run.settings, seeds: playedSeeds }
+      { ...run.settings, seeds: playedSeeds },
+      ['--family', 'chaos']
     )
   )
 
   async function start(all: readonly Entrant[]) {
     refusal = ''
-    await run.start(session.backend.openSim(), all, { ...DEFAULT_CONTEST, seeds, ...(isBacked && { backing: true }) })
+    await run.start(session.backend.openSim(), all, { ...DEFAULT_CONTEST, seeds })
     if (run.status === 'done') announcer.announceNow(text.finished)
   }
 
@@ -102,7 +102,7 @@
 
 <section class="card stack wide" aria-label={text.heading}>
   <h2>{text.heading}</h2>
-  <p class="muted small">{(isBacked ? text.leadWithBacking : text.lead)(DEFAULT_CONTEST.blocks)}</p>
+  <p class="muted small">{text.lead(DEFAULT_CONTEST.blocks)}</p>
   <div class="flow">
     <button
       class="button start"

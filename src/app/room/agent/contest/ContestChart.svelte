@@ -1,26 +1,19 @@
 <script lang="ts">
-  import {
-    formatEstimate,
-    hasClearLead,
-    measuresOf,
-    MIN_SEEDS_FOR_MARGIN,
-    valueOf
-  } from '#shared/contest/contestRanking'
+  import { formatEstimate, hasClearLead, MIN_SEEDS_FOR_MARGIN } from '#shared/contest/contestRanking'
   import type { Measure, Standing } from '#shared/contest/contestRanking'
   import { contestText as text } from '#app/i18n/agent/contest'
 
   /** The ranking as a table. Each cell plots every room as a dot, and the mean with its interval. */
   let { standings }: { standings: readonly Standing[] } = $props()
-  const measures = $derived(measuresOf(standings[0]?.scores))
+  const MEASURES: readonly Measure[] = ['blocksWon', 'influence']
   const hasMargins = $derived((standings[0]?.scores.length ?? 0) >= MIN_SEEDS_FOR_MARGIN)
 
   function rangeOf(measure: Measure) {
-    const values = standings.flatMap(({ scores }) => scores.map(score => valueOf(score, measure)))
+    const values = standings.flatMap(({ scores }) => scores.map(score => score[measure]))
     return { low: Math.floor(Math.min(...values)), high: Math.ceil(Math.max(...values)) }
   }
   const ranges = $derived({
     blocksWon: rangeOf('blocksWon'),
-    expectedBlocks: rangeOf('expectedBlocks'),
     influence: rangeOf('influence')
   })
 
@@ -35,7 +28,7 @@
   <thead>
     <tr>
       <th scope="col">{text.agent}</th>
-      {#each measures as measure (measure)}
+      {#each MEASURES as measure (measure)}
         <th scope="col">
           {text.measure[measure]}
           <span class="scale" aria-hidden="true">
@@ -52,7 +45,7 @@
           <span class="name"><span class="muted">{standing.rank}</span><bdi>{text.nameOf(standing.entrant)}</bdi></span>
           {#if hasMargins && hasClearLead(standings, index) === false}<span class="close muted">{text.close}</span>{/if}
         </th>
-        {#each measures as measure (measure)}
+        {#each MEASURES as measure (measure)}
           {@const { mean, margin } = standing[measure]}
           <td>
             {formatEstimate(standing[measure], measure)}
@@ -65,7 +58,7 @@
                 ></span>
               {/if}
               {#each standing.scores as score (score.seed)}
-                <span class="room" style:left="{position(measure, valueOf(score, measure))}%"></span>
+                <span class="room" style:left="{position(measure, score[measure])}%"></span>
               {/each}
               <span class="mean" style:left="{position(measure, mean)}%"></span>
             </span>
@@ -75,7 +68,7 @@
     {/each}
   </tbody>
 </table>
-<p class="muted small">{hasMargins ? text.legend(measures[0]) : text.tooFew(MIN_SEEDS_FOR_MARGIN)}</p>
+<p class="muted small">{hasMargins ? text.legend : text.tooFew(MIN_SEEDS_FOR_MARGIN)}</p>
 
 <style>
   table {

@@ -1,9 +1,9 @@
 <script lang="ts">
   import type { AgentProgram } from '#agent/config/config'
-  import { differenceOf, measuresOf, MIN_SEEDS_FOR_MARGIN, type Standing } from '#shared/contest/contestRanking'
+  import { differenceOf, MIN_SEEDS_FOR_MARGIN, type Standing } from '#shared/contest/contestRanking'
   import { contestText as text } from '#app/i18n/agent/contest'
   import { agentResults } from '../agentResults.svelte'
-  import { isSameProgram } from './contestRun.svelte'
+  import { isSameProgram } from '../isSameProgram'
 
   /** Says in words how the user's agent compares with their earlier one, with the best other preset and with doing nothing. */
   let { standings, earlier }: { standings: readonly Standing[]; earlier: AgentProgram | undefined } = $props()
@@ -12,7 +12,6 @@
   const before = $derived(
     standings.find(each => each !== own && earlier && isSameProgram(each.entrant.program, earlier))
   )
-  const [first, second] = $derived(measuresOf(own?.scores))
   const role = $derived(earlier === agentResults.current?.program ? 'current' : 'previous')
   const rivals = $derived([...new Set([before, ofKind('preset'), ofKind('idle')])].filter(rival => rival !== undefined))
 </script>
@@ -24,8 +23,8 @@
       <p class="small">
         {text.versus(
           rival === before ? role : rival.entrant,
-          differenceOf(own, rival, first),
-          second === 'influence' ? differenceOf(own, rival, second) : null
+          differenceOf(own, rival, 'blocksWon'),
+          differenceOf(own, rival, 'influence')
         )}
       </p>
     {/each}

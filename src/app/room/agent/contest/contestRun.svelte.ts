@@ -1,12 +1,10 @@
 /** Runs a contest in a simulator worker of its own, so that the page and its node stay responsive. */
-import type { AgentProgram } from '#agent/config/config'
 import type { SimApi } from '#shared/api'
 import type { Connection } from '#shared/workers/client'
 import { DEFAULT_CONTEST, runContest } from '#shared/contest/contest'
 import type { ContestSettings, Entrant, EntrantResults } from '#shared/contest/contest'
 import { messageOf } from '#shared/text/errorMessage'
-
-export const isSameProgram = (a: AgentProgram, b: AgentProgram): boolean => a.toml === b.toml && a.script === b.script
+import { isSameProgram } from '../isSameProgram'
 
 export class ContestRun {
   status = $state<'none' | 'running' | 'stopped' | 'done'>('none')
@@ -22,7 +20,7 @@ export class ContestRun {
    */
   async start(connection: Connection<SimApi>, entrants: readonly Entrant[], settings: ContestSettings): Promise<void> {
     this.stop()
-    const isSameRoom = this.settings.blocks === settings.blocks && this.settings.backing === settings.backing
+    const isSameRoom = this.settings.blocks === settings.blocks
     const known = isSameRoom ? this.results : []
     this.#connection = connection
     this.settings = settings
@@ -44,9 +42,7 @@ export class ContestRun {
             .filter(({ entrant }) => isSameProgram(entrant.program, program))
             .flatMap(({ scores }) => scores)
             .find(each => each.seed === seed)
-          return score === undefined
-            ? connection.api.playContestRoom(program, seed, blocks, settings.backing)
-            : { ok: true, score }
+          return score === undefined ? connection.api.playContestRoom(program, seed, blocks) : { ok: true, score }
         },
         results => {
           if (isCurrent()) this.results = results

@@ -11,10 +11,9 @@ const own = (script: string): Entrant => ({ kind: 'own', name: 'agent', program:
 /** A worker that answers a number of calls and then none. */
 function worker(answers = Infinity) {
   const played: string[] = []
-  const playContestRoom = ({ script }: AgentProgram, seed: number, _blocks: number, hasBacking = false) =>
+  const playContestRoom = ({ script }: AgentProgram, seed: number) =>
     new Promise(resolve => {
-      if (played.push(`${script ?? 'idle'} ${seed}${hasBacking ? ' backed' : ''}`) <= answers)
-        resolve({ ok: true, score: { seed } })
+      if (played.push(`${script ?? 'idle'} ${seed}`) <= answers) resolve({ ok: true, score: { seed } })
     })
   return { played, api: { playContestRoom } as SimApi, close: vi.fn(), onFailure: vi.fn() }
 }
@@ -32,12 +31,12 @@ it('keeps its results when stopped, and later plays only the rooms that are miss
   expect(third.played).toEqual(['b 1', 'b 2'])
 })
 
-it('plays every room again under other rules', async () => {
+it('plays every room again if the rooms are longer', async () => {
   const run = new ContestRun()
-  const backed = worker()
+  const longer = worker()
   await run.start(worker(), [IDLE_ENTRANT], SETTINGS)
-  await run.start(backed, [IDLE_ENTRANT], { ...SETTINGS, backing: true })
-  expect(backed.played).toEqual(['idle 1 backed', 'idle 2 backed'])
+  await run.start(longer, [IDLE_ENTRANT], { ...SETTINGS, blocks: 16 })
+  expect(longer.played).toEqual(['idle 1', 'idle 2'])
 })
 
 it('stops with the reason if its worker fails', () => {

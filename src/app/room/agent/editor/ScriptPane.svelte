@@ -1,4 +1,5 @@
 <script lang="ts">
+  import type { Snippet } from 'svelte'
   import { EXAMPLES, type ExampleName } from '#agent/config/presets'
   import { hasBacking } from '../../backing/hasBacking'
   import { agentText } from '#app/i18n/agent/agent'
@@ -18,20 +19,35 @@
     problems,
     goTo,
     onexample,
-    onsyntax
+    onsyntax,
+    children
   }: {
     editor: AgentEditor
     problems: readonly EditorProblem[]
     goTo: { line: number } | null
-    onexample: (name: ExampleName) => void
+    onexample: (name: ExampleName | 'starter') => void
     onsyntax: (problems: EditorProblem[]) => void
+    /** Goes directly below the code. */
+    children: Snippet
   } = $props()
   const text = agentText.editor
+  const SCRIPTS = ['starter', ...EXAMPLES] as const
   const { session } = useApp()
   const isBacked = $derived(hasBacking(session.view.status))
-  const api = $derived(isBacked ? agentText.api.toSpliced(1, 0, ...BACKING_API) : agentText.api)
+  const api = $derived(isBacked ? agentText.api.toSpliced(4, 0, ...BACKING_API) : agentText.api)
 </script>
 
+{#if !editor.draft.scripted}<p class="caution small">{text.scriptOnNote}</p>{/if}
+<CodeEditor
+  value={editor.draft.script}
+  language="javascript"
+  label={text.scriptLabel}
+  {problems}
+  {goTo}
+  {onsyntax}
+  onchange={script => editor.change({ script, scripted: editor.draft.scripted || script.trim() !== '' }, 'script')}
+/>
+{@render children()}
 <div class="top">
   <label class="check">
     <input
@@ -43,23 +59,13 @@
   </label>
   <div class="examples flow" role="group" aria-label={text.examples}>
     <span class="muted small">{text.examples}</span>
-    {#each EXAMPLES as name (name)}
+    {#each SCRIPTS as name (name)}
       <button class="button" type="button" onclick={() => onexample(name)}>
         {agentText.example[name]}
       </button>
     {/each}
   </div>
 </div>
-{#if !editor.draft.scripted}<p class="muted small">{text.scriptOnNote}</p>{/if}
-<CodeEditor
-  value={editor.draft.script}
-  language="javascript"
-  label={text.scriptLabel}
-  {problems}
-  {goTo}
-  {onsyntax}
-  onchange={script => editor.change({ script, scripted: editor.draft.scripted || script.trim() !== '' }, 'script')}
-/>
 <div class="reference">
   <Disclosure id="reference" title={text.api} summary={text.apiSummary}>
     <dl>
@@ -86,7 +92,7 @@
   }
   .examples .button {
     min-height: 36px;
-    padding-block: 0;
+    padding: 0 var(--gap-3);
     font-size: var(--step-small);
   }
   .reference {
@@ -99,14 +105,8 @@
   }
   dl div {
     display: grid;
-    grid-template-columns: minmax(0, 17rem) minmax(0, 1fr);
-    gap: 0 var(--gap-4);
+    grid-template-columns: minmax(0, 1fr);
     padding-block: var(--gap-1);
     border-bottom: 1px solid var(--line);
-  }
-  @media (max-width: 719px) {
-    dl div {
-      grid-template-columns: minmax(0, 1fr);
-    }
   }
 </style>

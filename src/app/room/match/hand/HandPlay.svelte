@@ -1,0 +1,166 @@
+<script lang="ts">
+  import { onMount } from 'svelte'
+  import { DEFAULT_TURNS } from '#agent/script/tasteMap'
+  import { formatScore } from '#shared/match/matchRanking'
+  import { handText as text } from '#app/i18n/agent/handPlay'
+  import { matchText } from '#app/i18n/agent/match'
+  import { SAVED_MATCH_HREF } from '#app/session/navigation/routes'
+  import { TAB_HREFS } from '#app/session/navigation/sections'
+  import MatchMap from '../map/MatchMap.svelte'
+  import MatchLegend from '../MatchLegend.svelte'
+  import MatchStandings from '../MatchStandings.svelte'
+  import { saveMatch } from '../saveMatch'
+  import { rankOf, scoresAfter } from '../turnFacts'
+  import { adviceFor } from './adviceFor'
+  import { HandPlay, PLAYER } from './handPlay.svelte'
+  import SquarePicker from './SquarePicker.svelte'
+
+  /** A match that the user plays by tapping the map. It teaches one rule in each of its first turns. */
+  let play = $state.raw(new HandPlay())
+  onMount(() => () => play.close())
+
+  const names = $derived(play.entrants.map(matchText.nameOf))
+  const turn = $derived(play.turns.at(-1))
+  const scores = $derived(turn ? scoresAfter(turn) : names.map(() => 1))
+  const score = $derived(formatScore(scores[PLAYER] ?? 1))
+  const isWaiting = $derived(play.pending !== null && !play.isReady)
+
+  function restart() {
+    play.close()
+    play = new HandPlay()
+    document.querySelector('h1')?.focus()
+  }
+</script>
+
+<div class="hand">
+  <div class="advice">
+    {#if play.failure !== null}
+      <p class="error" role="alert">{play.failure}</p>
+      <button class="button" type="button" onclick={restart}>{text.retry}</button>
+    {:else if play.results === null}
+      <p role="status">{isWaiting ? text.loading : adviceFor(play.turns, names, PLAYER, play.ally)}</p>
+    {:else}<p>{text.over}</p>{/if}
+  </div>
+  <div class="picture">
+    <MatchMap {names} {turn} previous={play.turns.at(-2)} follow={PLAYER} durationMs={1100}>
+      {#if play.results !== null}
+        {@const { results } = play}
+        <section class="card stack end" aria-label={text.result} tabindex="-1" {@attach card => card.focus()}>
+          <h2>{text.finished(rankOf(scores, PLAYER), names.length, score)}</h2>
+          <p class="small">{text.nextStep}</p>
+          <a class="button primary" href={TAB_HREFS.agent}>{text.toScript}</a>
+          <div class="flow">
+            <button class="button" type="button" onclick={restart}>{text.again}</button>
+            <button class="button plain" type="button" onclick={() => saveMatch(results)}>{matchText.save}</button>
+          </div>
+        </section>
+      {:else if play.failure === null}
+        <SquarePicker listeners={turn?.listeners ?? []} pending={play.pending} onpick={square => play.place(square)} />
+        {#if turn === undefined && play.pending === null}<p class="invitation">{text.invitation}</p>{/if}
+      {/if}
+    </MatchMap>
+  </div>
+  <div class="side stack">
+    <div class="state">
+      <p>
+        <span class="below muted small">
+          {matchText.turn(Math.min(DEFAULT_TURNS, play.turns.length + 1), DEFAULT_TURNS)}
+        </span>
+        <strong>{text.score(score)}</strong>
+      </p>
+      <select aria-label={text.ally} bind:value={play.ally} disabled={play.results !== null}>
+        <option value={null}>{text.noAlly}</option>
+        {#each names as name, entry (entry)}
+          {#if entry !== PLAYER}
+            <option value={entry}>{turn?.entries[PLAYER]!.ally === entry ? text.allied(name) : text.ask(name)}</option>
+          {/if}
+        {/each}
+      </select>
+    </div>
+    <MatchStandings {names} {scores} allies={turn?.entries.map(({ ally }) => ally) ?? []} follow={PLAYER} />
+    <p class="muted small">{matchText.scoreUnit}</p>
+    <MatchLegend />
+    <p class="flow small">
+      <a href={TAB_HREFS.agent}>{text.toAgent}</a>
+      <a href={SAVED_MATCH_HREF}>{matchText.open}</a>
+    </p>
+  </div>
+</div>
+
+<style>
+  .hand {
+    display: grid;
+    grid-template-columns: minmax(0, max(17rem, 100dvh - 16.5rem - var(--bottom-bar, 0px)));
+    justify-content: center;
+    gap: var(--gap-1) var(--gap-5);
+    margin-top: calc(-1 * var(--gap-2));
+  }
+  /* The height is reserved, so that the map stays under the finger as the sentence changes. */
+  .advice {
+    align-content: center;
+    min-height: 3lh;
+    font-size: 0.9375rem;
+    font-weight: 600;
+    line-height: 1.2;
+  }
+  .side {
+    align-content: start;
+  }
+  .state {
+    display: grid;
+    grid-template-columns: auto minmax(0, 11rem);
+    justify-content: space-between;
+    align-items: center;
+    gap: var(--gap-3);
+    font-variant-numeric: tabular-nums;
+    line-height: 1.2;
+  }
+  .state strong {
+    font-size: var(--step-1);
+  }
+  .invitation,
+  .end {
+    position: absolute;
+    top: 50%;
+    left: 50%;
+    font-size: var(--step-0);
+    translate: -50% -50%;
+  }
+  .invitation {
+    padding: var(--gap-2) var(--gap-4);
+    border-radius: 99px;
+    background: var(--accent);
+    color: var(--on-accent);
+    font-weight: 650;
+    white-space: nowrap;
+    pointer-events: none;
+  }
+  .end {
+    width: min(100%, 22rem);
+    border-color: var(--accent);
+    outline: none;
+  }
+  .flow a {
+    padding-block: var(--gap-1);
+    margin-inline-end: var(--gap-2);
+  }
+  @media (min-width: 720px) {
+    .hand {
+      grid-template: 'picture advice' auto 'picture side' 1fr / minmax(
+          0,
+          max(17rem, 100dvh - 8rem - var(--bottom-bar, 0px))
+        ) minmax(17rem, 23rem);
+    }
+    .advice {
+      grid-area: advice;
+      min-height: 4lh;
+      font-size: var(--step-1);
+    }
+    .picture {
+      grid-area: picture;
+    }
+    .side {
+      grid-area: side;
+    }
+  }
+</style>

@@ -1,0 +1,95 @@
+<script lang="ts">
+  import { MAP_SIZE, nearestSquare, type Square } from '#agent/script/tasteMap'
+  import type { ListenerTurn } from '#shared/match/match'
+  import { handText as text } from '#app/i18n/agent/handPlay'
+  import { pointOf, squareAt } from '../map/geometry'
+
+  /** Lies over the map, and lets the user choose a square by pointer or by keyboard. */
+  let {
+    listeners,
+    pending,
+    onpick
+  }: { listeners: readonly ListenerTurn[]; pending: Square | null; onpick: (square: Square) => void } = $props()
+
+  const STEPS: Partial<Record<string, Square>> = {
+    ArrowLeft: [-1, 0],
+    ArrowRight: [1, 0],
+    ArrowUp: [0, -1],
+    ArrowDown: [0, 1]
+  }
+  /** With Shift, the cursor moves as far as a crowd does in a turn. */
+  const LONG_STEP = 5
+
+  let cursor = $state.raw<Square>([MAP_SIZE / 2, MAP_SIZE / 2])
+  let spoken = $state('')
+  const [left, top] = $derived(pointOf(pending ?? cursor, 100))
+
+  function moveCursor(event: KeyboardEvent) {
+    const step = STEPS[event.key]
+    if (step === undefined || event.altKey || event.ctrlKey || event.metaKey) return
+    event.preventDefault()
+    const length = event.shiftKey ? LONG_STEP : 1
+    cursor = nearestSquare(cursor[0] + length * step[0], cursor[1] + length * step[1])
+    const offsets = listeners.map(({ square: [x, y] }): Square => [x - cursor[0], y - cursor[1]])
+    spoken = text.cursor(cursor, offsets.toSorted((a, b) => Math.hypot(...a) - Math.hypot(...b))[0])
+  }
+
+  function pick({ detail, clientX, clientY, currentTarget }: MouseEvent & { currentTarget: HTMLElement }) {
+    const box = currentTarget.getBoundingClientRect()
+    // A click from the keyboard has a count of 0.
+    if (detail > 0) cursor = squareAt([clientX - box.left, clientY - box.top], box.width)
+    onpick(cursor)
+  }
+</script>
+
+<!-- The role makes a screen reader pass the arrow keys on. -->
+<div role="application" aria-label={text.map}>
+  <button
+    type="button"
+    aria-label={text.place}
+    aria-description={text.keys}
+    data-stepper
+    onclick={pick}
+    onkeydown={moveCursor}
+  >
+    <span class={['cursor', { pending }]} style:left="{left}%" style:top="{top}%"></span>
+    <span class="keys small">{text.keys}</span>
+  </button>
+  <p class="visually-hidden" aria-live="polite">{spoken}</p>
+</div>
+
+<style>
+  button {
+    position: absolute;
+    inset: 0;
+    width: 100%;
+    padding: 0;
+    border: 0;
+    border-radius: var(--radius);
+    background: none;
+    cursor: crosshair;
+    touch-action: manipulation;
+    -webkit-tap-highlight-color: transparent;
+  }
+  span {
+    display: none;
+    position: absolute;
+  }
+  .pending,
+  button:focus-visible span {
+    display: block;
+  }
+  .cursor {
+    width: 7%;
+    aspect-ratio: 1;
+    border: 3px solid var(--accent);
+    border-radius: 50%;
+    background: radial-gradient(circle, var(--accent) 2px, transparent 3px);
+    outline: 2px solid var(--card);
+    translate: -50% -50%;
+  }
+  .keys {
+    inset: auto var(--gap-2) var(--gap-1);
+    color: var(--text);
+  }
+</style>
