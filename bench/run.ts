@@ -20,6 +20,7 @@ import { leaving } from './leaving'
 import { lecture } from './lecture'
 import { library } from './library'
 import { light } from './light'
+import { match } from './match'
 import { memes } from './memes'
 import { oldRoom } from './oldRoom'
 import { plots } from './plots'
@@ -43,7 +44,7 @@ const { values } = parseFlags({
     only: { type: 'string' },
     // The duration of the steady benchmark.
     minutes: { type: 'string' },
-    // The only reference protocol that the workbench benchmark measures, and the seed of its search.
+    // The only reference protocol that the workbench benchmark measures, and the seed of its search or of the match benchmark.
     protocol: { type: 'string' },
     seed: { type: 'string' },
     // The size of the class in the grading benchmark.
@@ -75,6 +76,7 @@ const BENCHMARKS: Record<string, () => Report | Promise<Report>> = {
   backing,
   tab,
   'tab-cost': tabCost,
+  match: () => match(values),
   memes: () => memes(values),
   class: classroom,
   traffic,

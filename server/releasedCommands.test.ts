@@ -6,7 +6,8 @@ import { copyFileSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it, vi } from 'vitest'
 import { runCheckCommand } from './cli/check/checkCommand'
-import { readTryOptions, runTry } from './cli/agent/tryCommand'
+import { runTry } from './cli/agent/tryCommand'
+import { readTryOptions } from './cli/agent/tryOptions'
 import { verifyProofFile } from './cli/verifyCommand'
 import { checkProtocol } from './library/library'
 import {
@@ -226,11 +227,11 @@ describe('quorumble verify, given the proofs of b312a0f4,', () => {
   })
 })
 
-describe('quorumble try', () => {
+describe('quorumble try --family chaos', () => {
   const rank = format =>
     capture(async () => {
       const files = ['toml', 'js'].map(extension => samples.path(`agents/listener.${extension}`))
-      return runTry(await readTryOptions([...files, '--seeds', '2', '--blocks', '20', format]))
+      return runTry(readTryOptions([...files, '--family', 'chaos', '--seeds', '2', '--blocks', '20', format]))
     })
 
   // The scores depend on the bots and presets, which may change.

@@ -22,11 +22,11 @@ export function decide({ match, memory }) {
   const worthOf = square =>
     next.reduce((sum, place, i) => {
       const ratio =
-        apart(square, place) / (listeners[i].like.distance + 2)
+        apart(square, place) / (listeners[i].love.distance + 2)
       return sum + 1 / (1 + ratio ** 4)
     }, 0)
   let best = { worth: -1 }
-  for (let tries = 64 / entries.length; tries > 0; tries--) {
+  for (let tries = 48 / entries.length; tries > 0; tries--) {
     const square = next[Math.floor(Math.random() * next.length)]
     const worth = worthOf(square)
     if (worth > best.worth) best = { worth, square }
@@ -41,8 +41,7 @@ export function decide({ match, memory }) {
 function locate({ love, like }, expected, { entries, size }) {
   const [x, y] = love.square
   const gap = apart(love.square, like.square)
-  if (gap === 0)
-    return love.distance < 2 ? love.square : (expected ?? love.square)
+  if (gap === 0) return towards(love, expected ?? love.square)
   const dx = (like.square[0] - x) / gap
   const dy = (like.square[1] - y) / gap
   const along =
@@ -69,6 +68,14 @@ function locate({ love, like }, expected, { entries, size }) {
   }
   const [left, right] = [placeAt(across), placeAt(-across)]
   return doubt(left) <= doubt(right) ? left : right
+}
+
+// Two memes on one square give only a circle. It takes the nearest point.
+function towards({ square, distance }, place) {
+  const scale = distance / (apart(square, place) || 1)
+  return square.map((value, axis) =>
+    Math.round(value + scale * (place[axis] - value))
+  )
 }
 
 // Listeners who stand together and have moved alike are one crowd.

@@ -16,13 +16,11 @@ export function decide({ match, me, social }) {
   const square = hit?.square ?? [match.size / 2, match.size / 2]
   console.log('going to', square)
 
-  // An ally lends you a ticket. Accept any offer, and ask somebody too.
+  // An ally lends you a ticket. Accept an offer, or make one.
   const answers = (social?.alliances ?? [])
     .filter(({ state }) => state === 'offered-to-me')
     .slice(0, 1)
     .map(({ id }) => ({ alliance: id, accept: true }))
-  const people = social?.people ?? []
-  const offer = people[Math.floor(Math.random() * people.length)]?.key
 
   return {
     social: {

@@ -1,9 +1,13 @@
-import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { execFile, spawn } from 'node:child_process'
+import { mkdir, mkdtemp, readFile, rename, rm, symlink, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
+import { promisify } from 'node:util'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { DEFAULT_CONTEST, MAX_ENTRANTS } from '#shared/contest/contest'
-import { readTryOptions, runTry } from './tryCommand'
+import { SCENES, STICKERS } from '#agent/social/memeGeneratorScenes'
+import { readShipped } from './shippedAgents'
+import { runTry } from './tryCommand'
+import { readTryOptions } from './tryOptions'
 
 async function folderWith(files: Record<string, string>): Promise<string> {
   const folder = await mkdtemp(join(tmpdir(), 'quorumble-try-'))
@@ -15,73 +19,185 @@ async function folderWith(files: Record<string, string>): Promise<string> {
   return folder
 }
 
-describe('quorumble try', () => {
-  it('has defaults, and reads its options', async () => {
-    expect(await readTryOptions([])).toEqual({ paths: [], entrants: [], settings: DEFAULT_CONTEST, format: 'text' })
-    expect(await readTryOptions(['--seeds', '3', '--seed-start', '9', '--blocks', '20', '--csv'])).toMatchObject({
+async function run(...args: string[]) {
+  const [log, error] = (['log', 'error'] as const).map(name => vi.spyOn(console, name).mockImplementation(() => {}))
+  try {
+    const isOk = await runTry(readTryOptions(args)!)
+    return { isOk, out: log.mock.calls.join('\n'), err: error.mock.calls.join('\n') }
+  } finally {
+    vi.restoreAllMocks()
+  }
+}
+
+const SHORT = ['--seeds', '1', '--blocks', '24']
+const at = (x: number, y: number) => `export const decide = () => ({ social: { meme: { square: [${x}, ${y}] } } })`
+
+describe('the options of quorumble try', () => {
+  it('are read', () => {
+    expect(readTryOptions(['a.js', '--seeds', '3', '--seed-start', '9', '--blocks', '20', '--csv'])).toMatchObject({
+      paths: ['a.js'],
       settings: { seeds: 3, firstSeed: 9, blocks: 20 },
       format: 'csv'
     })
-    expect(await readTryOptions(['--help'])).toBeNull()
+    expect(readTryOptions(['--help'])).toBeNull()
   })
 
   it.each([
     ['--seeds 0', '--seeds is "0". Give a whole number from 1 to 1000.'],
     ['--blocks 1e3', '--blocks is "1e3"'],
     ['--seed-start 1.5', '--seed-start is "1.5"'],
+    ['--turn 4 --blocks 24', '--turn is "4". Give a whole number from 1 to 3.'],
     ['--json --csv', 'either --json or --csv'],
+    ['--family vision', 'Give chaos, or leave it out'],
+    ['--family chaos --log', 'either --family or --log'],
+    ['--watch', '--watch needs a file'],
+    ['--log', 'Say whose log to show'],
+    ['--save my.js', 'ends in .json'],
     ['no-such-agent.js', 'no-such-agent.js cannot be read (ENOENT)']
-  ])('rejects %s', async (args, message) => {
-    await expect(readTryOptions(args.split(' '))).rejects.toThrow(message)
+  ])('reject %s', async (args, message) => {
+    await expect(run(...args.split(' '))).rejects.toThrow(message)
+  })
+})
+
+describe('quorumble try', () => {
+  it('writes a starter, which meets the house agents and shows its log and view', async () => {
+    const path = join(await folderWith({}), 'my.js')
+    await run('--new', path)
+    await expect(run('--new', path)).rejects.toThrow('exists already')
+    const { isOk, out } = await run(path, ...SHORT, '--turn', '2')
+    expect(isOk).toBe(true)
+    expect(out).toMatch(/^view\.match\.listeners\[0\] = \{"love":\{"square":\[\d+,\d+\],"distance":\d+\}/m)
+    expect(out).toMatch(/^turn 2: going to \[\d+,\d+\]\ndecision = \{"social"/m)
+    expect(out).toMatch(/\d\.\d\d +forecaster \(house\)$/m)
+    expect(out).toMatch(/^my scores \d\.\d\d\. /m)
   })
 
-  it('enters each agent of a folder and its subfolders once, and skips other files', async () => {
-    const folder = await folderWith({ 'a.toml': '', 'a.js': '', '._a.js': '', 'notes.txt': '', 'bo/agent.js': '' })
-    const options = await readTryOptions([folder, join(folder, 'a.js')])
-    expect(options!.entrants.map(({ name, problem }) => [name, problem])).toEqual([
-      ['a', undefined],
-      ['bo/agent', undefined]
-    ])
-  })
-
-  it('refuses a folder with no agents or too many', async () => {
-    await expect(readTryOptions([await folderWith({})])).rejects.toThrow('has no .toml or .js files')
-    const crowd = Object.fromEntries(Array.from({ length: MAX_ENTRANTS + 1 }, (_, i) => [`${i}.toml`, '']))
-    await expect(readTryOptions([await folderWith(crowd)])).rejects.toThrow('the limit is 100')
-    await expect(readTryOptions([await folderWith(crowd), '--together'])).rejects.toThrow('the limit is 40')
-  })
-
-  it('puts all entries into one room with --together, and leaves out a broken one', { tags: 'slow' }, async () => {
+  it('names every hand-in of a folder, and keeps the row of a script that fails', async () => {
     const folder = await folderWith({
-      'waits.js': 'async function decide() { return { produce: true } }',
-      'counts.js': 'function decide(view) { return { produce: view.backing.proposers.length > 0 } }',
-      'plain.js': 'const decide = () => ({ produce: true })'
+      'in/amara/agent.js': at(8, 8),
+      'in/bruno/agent.js':
+        'function decide({ match }) {\r\n  if (match.turn > 1) throw new Error("\\u001b[2J")\r\n  return {}\r\n}',
+      'in/chloe/src/agent.js': at(20, 20),
+      'in/dmitri/agent.ts': at(1, 1),
+      'in/elif.cjs': at(9, 20),
+      'in/farid.zip': 'not an archive',
+      'elsewhere/agent.js': 'function decide() { return { produce: true } }'
     })
-    const log = vi.spyOn(console, 'log').mockImplementation(() => undefined)
-    onTestFinished(() => log.mockRestore())
-    expect(await runTry((await readTryOptions([folder, '--together', '--seeds', '1', '--blocks', '6']))!)).toBe(false)
-    const output = log.mock.calls.join('\n')
-    const blocksWon = [...output.matchAll(/^ *\d+ +[\d.]+ +([\d.]+) /gm)].map(([, won]) => Number(won))
-    expect([blocksWon.length, blocksWon.reduce((sum, won) => sum + won, 0)]).toEqual([7, 6])
-    expect(output).toMatch(/Expected blocks +Blocks won/)
-    expect(output).toMatch(/waits is not ranked\. .*returned a promise/)
-    expect(output).not.toContain('had an error')
-    expect(output).toMatch(/Replay: quorumble try .* --together --seeds 1 /)
+    await symlink(join(folder, 'elsewhere'), join(folder, 'in', 'greta'), 'junction')
+    const { isOk, out } = await run(join(folder, 'in'), ...SHORT)
+    expect(isOk).toBe(false)
+    for (const name of ['amara', 'bruno', 'chloe', 'elif', 'greta'])
+      expect(out).toMatch(new RegExp(`\\d\\.\\d\\d +${name}\\n`))
+    expect(out).toMatch(
+      /bruno failed\. It lost 2 turns, first turn 2 of seed \d+\. .*agent\.js, line 2: Error: \\x1b\[2J/
+    )
+    expect(out).toMatch(/dmitri is not ranked\. .*TypeScript/)
+    expect(out).toMatch(/farid is not ranked\./)
+    expect(out).toMatch(/greta never placed a meme/)
+    expect(out).not.toContain('(house)')
   })
 
-  it('ranks the others when one entry never ends, and prints its text harmlessly', { tags: 'slow' }, async () => {
+  it('plays a folder on seeds that no single author knows', async () => {
+    const seedWith = async (rival: string) =>
+      JSON.parse((await run(await folderWith({ 'a.js': at(1, 1), 'b.js': rival }), '--json', ...SHORT)).out).firstSeed
+    const seed = await seedWith(at(2, 2))
+    expect(await seedWith(at(2, 2))).toBe(seed)
+    expect(await seedWith(at(2, 3))).not.toBe(seed)
+  })
+
+  it('saves a match, plays it again from the file alone, and replaces no other file', async () => {
+    const folder = await folderWith({ 'my.js': at(9, 9), 'package.json': '{}' })
+    const [script, saved] = [join(folder, 'my.js'), join(folder, 'match.json')]
+    await expect(run(script, '--save', join(folder, 'package.json'))).rejects.toThrow('is not a saved match')
+    const first = await run(script, ...SHORT, '--json', '--save', saved)
+    await rm(script)
+    const again = await run(saved, '--json', '--save', saved)
+    expect(again).toMatchObject({ isOk: true, err: expect.stringContaining('The scores equal those in the file.') })
+    expect(JSON.parse(again.out).ranking).toEqual(JSON.parse(first.out).ranking)
+
+    await writeFile(saved, (await readFile(saved, 'utf8')).replace('[9, 9]', '[22, 22]'))
+    expect(await run(saved)).toMatchObject({ isOk: false, err: expect.stringContaining('gives other scores') })
+  })
+
+  it('outlasts a script that hangs inside a built-in', { tags: 'slow' }, async () => {
+    const hangs = 'function decide() { let n = 3n ** 300000n; for (;;) n = BigInt(n.toString()) }'
+    const folder = await folderWith({ 'hangs.js': hangs, 'a.js': at(5, 5), 'b.js': at(25, 25) })
+    const { out } = await run(folder, '--seeds', '2', '--blocks', '24')
+    expect(out).toMatch(/hangs failed\. It lost 6 turns, first turn 1 .*no decision within/)
+    expect(out).toMatch(/3 +0\.\d\d +hangs\n/)
+  })
+
+  it(
+    'ranks a script that says yes to everything below every house agent that places a meme',
+    { tags: 'slow' },
+    async () => {
+      const yes = `function decide({ height, me, social }) {
+      const answers = social.alliances.filter(a => a.state === 'offered-to-me').slice(0, 4).map(a => ({ alliance: a.id, accept: true }))
+      const reactions = social.memes.filter(m => !m.mine).slice(0, 2).map(m => ({ meme: m.id, reaction: 'love' }))
+      const offer = social.people[(height >> 3) % social.people.length].key
+      return { produce: true, social: { answers, reactions, offer, meme: { text: 'Yes! ' + height } } }
+    }`
+      const { ranking } = JSON.parse((await run(join(await folderWith({ 'all.js': yes }), 'all.js'), '--json')).out)
+      expect(ranking.map(({ name, clearLead }) => [name, clearLead])).toEqual([
+        ...['forecaster', 'tracker', 'copier', 'wanderer'].map(name => [name, true]),
+        ['all', false],
+        ['yes', true],
+        ['idle', null]
+      ])
+    }
+  )
+
+  it('plays again on each save, also one that replaces the file', { tags: 'slow' }, async () => {
+    const folder = await folderWith({ 'my.js': at(0, 0) })
+    const path = join(folder, 'my.js')
+    const child = spawn(process.execPath, [
+      '--import',
+      'tsx',
+      'server/cli/command.ts',
+      'try',
+      path,
+      '--watch',
+      ...SHORT
+    ])
+    onTestFinished(() => void child.kill())
+    let output = ''
+    child.stdout.on('data', data => (output += data))
+    const shows = (text: RegExp) => vi.waitFor(() => expect(output).toMatch(text), { timeout: 25_000 })
+    await shows(/Watching for changes/)
+    await writeFile(path, 'function decide( {')
+    await shows(/my failed\. .*line 1: SyntaxError/)
+    await writeFile(`${path}~`, at(16, 16))
+    await rename(`${path}~`, path)
+    await shows(/my scores \d\.\d\d \(\+0\.(?!00)\d\d\)/)
+  })
+
+  it('keeps the chaos family’s contest, which goes on without an entry that never ends', { tags: 'slow' }, async () => {
     const folder = await folderWith({
       'endless.js': 'function decide() {\r\n  for (;;) Math.abs(1)\r\n}',
-      'loud.js': 'function decide() { throw "\\u001b[2J" }',
       'plain.js': 'const decide = () => ({ produce: true })'
     })
-    const log = vi.spyOn(console, 'log').mockImplementation(() => undefined)
-    onTestFinished(() => log.mockRestore())
-    expect(await runTry((await readTryOptions([folder, '--seeds', '1', '--blocks', '5']))!)).toBe(false)
-    const output = log.mock.calls.join('\n')
-    expect(output).toMatch(/\d +plain\n/)
-    expect(output).toMatch(/endless is not ranked\. .*endless\.js, line 2: The script ran out of fuel/)
-    expect(output).toContain('The script threw: \\x1b[2J')
-    expect(output).toMatch(/Replay: quorumble try .* --seeds 1 --seed-start 1 --blocks 5$/)
+    const { isOk, out } = await run(folder, '--family', 'chaos', '--seeds', '1', '--blocks', '5')
+    expect(isOk).toBe(false)
+    expect(out).toMatch(/\d +plain\n/)
+    expect(out).toMatch(/endless is not ranked\. .*endless\.js, line 2: The script ran out of fuel/)
+    expect(out).toMatch(/Replay: quorumble try .* --family chaos --seeds 1 --seed-start 1 --blocks 5$/)
+  })
+})
+
+describe('the starter’s types', () => {
+  const starter = readShipped('starter.js')
+
+  it('name every scene and sticker', () => {
+    for (const name of Object.keys({ ...SCENES, ...STICKERS })) expect(starter).toContain(`'${name}'`)
+  })
+
+  it('let an editor find a misspelt field, and nothing else', { tags: 'slow' }, async () => {
+    const folder = await folderWith({ 'good.js': starter, 'bad.js': starter.replace('b.love', 'b.loves') })
+    const flags = ['--ignoreConfig', '--noEmit', '--allowJs', '--strict', '--target', 'esnext']
+    const args = ['node_modules/typescript/bin/tsc', ...flags, join(folder, 'good.js'), join(folder, 'bad.js')]
+    const { stdout } = await promisify(execFile)(process.execPath, args).catch(error => error)
+    expect(stdout.trim().split('\n')).toEqual([
+      expect.stringMatching(/bad\.js.*'loves' does not exist on type 'Entry'/)
+    ])
   })
 })

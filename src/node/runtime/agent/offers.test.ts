@@ -212,14 +212,13 @@ describe('an agent', () => {
   it.each([
     ['social.toml', null],
     ['meme.toml', null],
-    ['basic.toml', 'attentive.js'],
-    ['basic.toml', 'starter.js']
+    ['basic.toml', 'const decide = ({ social }) => ({ social: { offer: social?.people[0]?.key } })']
   ])('allies with its only peer within five blocks, running %s and the script %s', async (toml, script) => {
     await open(UNATTENDED, {})
     // No preset prefers this personality.
     await room.nodes[0]!.submit({ kind: 'profile', personality: 'lawful' })
     await room.runBlocks(2)
-    await room.nodes[1]!.agent.run({ toml: example(toml), script: script === null ? null : example(script) })
+    await room.nodes[1]!.agent.run({ toml: example(toml), script })
     await room.runBlocks(5)
     expect(await statuses(1)).toEqual(['active'])
     const { offeredAt, formedAt } = (await room.offersBy(1))[0]!
