@@ -7,7 +7,7 @@ import { MAX_AGENT_FILE_BYTES, MAX_ENTRANTS } from '#shared/contest/contest'
 import { readHandIns } from './handIns'
 
 vi.mock('node:fs/promises', async original => {
-  const fs = await original<typeof import('node:fs/promises')>()
+  const fs = await original<{ readFile: typeof readFile }>()
   return { ...fs, readFile: vi.fn(fs.readFile) }
 })
 

@@ -68,8 +68,9 @@ async function sortPaths(paths: readonly string[]): Promise<{ files: string[]; f
   const files: string[] = []
   const folders: string[] = []
   for (const path of new Map(expanded.flat().map(each => [resolve(each), each])).values()) {
-    const stats = await stat(path).catch(({ code }: NodeJS.ErrnoException) => {
+    const stats = await stat(path).catch((error: unknown) => {
       if (hasWildcard(path)) throw new StartError(`No file matches ${path}. Check the path, or name the folder.`)
+      const { code } = error as NodeJS.ErrnoException
       throw new StartError(`${path} cannot be read (${code}). Check the path and its permissions.`)
     })
     if (stats.isDirectory() || isZip(path)) folders.push(path)
