@@ -313,13 +313,13 @@
         {/if}
         <DraftTools {editor} onimport={part => (view = part)} />
       </section>
-      <DisclosureList>
-        <EarlierVersions
-          versions={editor.earlier}
-          describe={({ value }) => draftText.lines(`${value.toml.trim()}\n${value.script}`)}
-          onrestore={({ value }) => editor.restore(value)}
-        />
-      </DisclosureList>
+      {#if editor.earlier.length > 0}<DisclosureList>
+          <EarlierVersions
+            versions={editor.earlier}
+            describe={({ value }) => draftText.lines(`${value.toml.trim()}\n${value.script}`)}
+            onrestore={({ value }) => editor.restore(value)}
+          />
+        </DisclosureList>{/if}
     </div>
     <div class="column" bind:this={trialColumn}>
       {#if isChaos}

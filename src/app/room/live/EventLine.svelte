@@ -19,7 +19,7 @@
     {:else}
       {event.text}
     {/if}
-    {#if event.topic === 'skipped'}<a href="#/agent?open=editor">{activityText.changeAgent}</a>{/if}
+    {#if event.topic === 'skipped'}<a href="#/agent">{activityText.changeAgent}</a>{/if}
   </span>
 </p>
 

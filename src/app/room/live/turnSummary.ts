@@ -72,7 +72,7 @@ export function stanceLines(stances: readonly StanceView[], nameOf: (key: Hex) =
 type Advice = Omit<Step, 'title'>
 
 const TO_STUDIO: StepAction = { kind: 'link', label: goalText.toStudio, href: '#/memes' }
-const TO_AGENT: StepAction = { kind: 'link', label: goalText.toAgent, href: '#/agent?open=editor' }
+const TO_AGENT: StepAction = { kind: 'link', label: goalText.toAgent, href: '#/agent' }
 
 /**
  * Addresses the validator that is easiest to win over: one that only misses a meme, or else the one

@@ -146,10 +146,9 @@
   }
   @media (min-width: 720px) {
     .hand {
-      grid-template: 'picture advice' auto 'picture side' 1fr / minmax(
-          0,
-          max(17rem, 100dvh - 8rem - var(--bottom-bar, 0px))
-        ) minmax(17rem, 23rem);
+      grid-template:
+        'picture advice' auto 'picture side' 1fr / minmax(0, max(17rem, 100dvh - 8rem - var(--bottom-bar, 0px)))
+        minmax(17rem, 23rem);
     }
     .advice {
       grid-area: advice;

@@ -20,6 +20,7 @@
   /** With Shift, the cursor moves as far as a crowd does in a turn. */
   const LONG_STEP = 5
 
+  const keysId = $props.id()
   let cursor = $state.raw<Square>([MAP_SIZE / 2, MAP_SIZE / 2])
   let spoken = $state('')
   const [left, top] = $derived(pointOf(pending ?? cursor, 100))
@@ -47,13 +48,13 @@
   <button
     type="button"
     aria-label={text.place}
-    aria-description={text.keys}
+    aria-describedby={keysId}
     data-stepper
     onclick={pick}
     onkeydown={moveCursor}
   >
     <span class={['cursor', { pending }]} style:left="{left}%" style:top="{top}%"></span>
-    <span class="keys small">{text.keys}</span>
+    <span id={keysId} class="keys small">{text.keys}</span>
   </button>
   <p class="visually-hidden" aria-live="polite">{spoken}</p>
 </div>
