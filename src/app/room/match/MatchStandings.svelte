@@ -26,7 +26,7 @@
 
   const shown = $derived.by(() => {
     const leaders = orderOf(scores).slice(0, rows)
-    return follow === null || leaders.includes(follow) ? leaders : leaders.with(-1, follow)
+    return follow !== null && rows < scores.length && !leaders.includes(follow) ? leaders.with(-1, follow) : leaders
   })
   const longestBar = $derived(Math.max(2, ...scores))
 </script>
