@@ -25,8 +25,7 @@ export function decide({ match, me, social }) {
   return {
     social: {
       meme: { square, caption: `By ${me.name}` },
-      answers,
-      offer
+      answers
     }
   }
 }

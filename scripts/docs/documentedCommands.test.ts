@@ -60,6 +60,7 @@ const LIBRARY_GUIDES = ['docs/LIBRARY.md', 'docs/APPS.md']
 const RUN_ELSEWHERE: Record<string, string> = {
   'npm start': 'e2e/leaving.spec.ts',
   'npm test': '.ci/run',
+  'quorumble try mine.js --watch': 'server/cli/agent/tryCommand.test.ts',
   'npm run test:browsers': '.ci/run',
   'npm run test:all': '.github/workflows/nightly.yml',
   'npm run build': 'scripts/test/runTests.mjs',
@@ -116,7 +117,15 @@ const WHILE_SERVER_RUNS: Record<string, Expectation> = {
     expectedOutput: /data in second/
   },
   'quorumble agent my.toml my.js --join http://192.168.0.7:8080': { longRunning: true, expectedOutput: /is in room/ },
-  'quorumble try my.toml my.js --seeds 20': { shortenedBy: '--seeds 1 --blocks 4', expectedOutput: /\d +my\n/ },
+  'quorumble try my.toml my.js --family chaos --seeds 20': {
+    shortenedBy: '--seeds 1 --blocks 4',
+    expectedOutput: /\d +my\n/
+  },
+  'quorumble try --new mine.js': { expectedOutput: /^Wrote mine\.js/ },
+  'quorumble try hand-ins --csv --save match.json': {
+    shortenedBy: '--seeds 2 --blocks 16',
+    expectedOutput: /^1,(ada|guide),file,2,[^]*Saved match\.json/m
+  },
   'npx quorumble testnet --nodes 4': { longRunning: true, expectedOutput: /The testnet is running at/ },
   // The output includes standard error, where the testnet names the server's variables that this test sets.
   'npx quorumble testnet --port 0 --json': {
@@ -210,6 +219,7 @@ describe('JavaScript examples in the documentation', () => {
         ({ page }) =>
           ![
             'docs/USING.md',
+            'docs/MATCH.md',
             'docs/TESTNET.md',
             'docs/WORKBENCH.md',
             ...LIBRARY_GUIDES,
@@ -294,6 +304,9 @@ describe('a user who copies commands from the documentation', { tags: 'slow' }, 
       copyFileSync(join(root, source), join(folder, name))
     const [protocol, grader, ...others] = scripts.filter(({ page }) => page === 'docs/WORKBENCH.md')
     expect(others).toEqual([])
+    mkdirSync(join(folder, 'hand-ins'))
+    copyFileSync(join(folder, 'my.js'), join(folder, 'hand-ins', 'ada.js'))
+    writeFileSync(join(folder, 'hand-ins', 'guide.js'), scripts.find(({ page }) => page === 'docs/MATCH.md')!.text)
     mkdirSync(join(folder, 'submissions'))
     for (const name of ['protocol.js', 'submissions/ada.js']) writeFileSync(join(folder, name), protocol!.text)
     writeFileSync(
