@@ -11,9 +11,14 @@
  * @returns {Decision}
  */
 export function decide({ match, me, social }) {
-  // Go where the most loved meme was. Where has its crowd gone since?
-  const [hit] = match.entries.toSorted((a, b) => b.love - a.love)
-  const square = hit?.square ?? [match.size / 2, match.size / 2]
+  // Stay if somebody loved the last meme, and otherwise try elsewhere.
+  // To do better, read match.listeners, and ask where they will be next.
+  const last = match.entries.find(({ key }) => key === me.key)
+  const anywhere = () => Math.floor(Math.random() * match.size)
+  const square =
+    last?.square && last.love > 0
+      ? last.square
+      : [anywhere(), anywhere()]
   console.log('going to', square)
 
   // An ally lends you a ticket. Accept an offer, or make one.

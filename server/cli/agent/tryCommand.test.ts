@@ -192,7 +192,7 @@ describe('the starter’s types', () => {
   })
 
   it('let an editor find a misspelt field, and nothing else', { tags: 'slow' }, async () => {
-    const folder = await folderWith({ 'good.js': starter, 'bad.js': starter.replace('b.love', 'b.loves') })
+    const folder = await folderWith({ 'good.js': starter, 'bad.js': starter.replace('last.love', 'last.loves') })
     const flags = ['--ignoreConfig', '--noEmit', '--allowJs', '--strict', '--target', 'esnext']
     const args = ['node_modules/typescript/bin/tsc', ...flags, join(folder, 'good.js'), join(folder, 'bad.js')]
     const { stdout } = await promisify(execFile)(process.execPath, args).catch(error => error)
