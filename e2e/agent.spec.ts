@@ -153,10 +153,10 @@ async function settledAgent(page: Page): Promise<AgentSlice> {
 }
 const waitForNode = (page: Page) => waitForStatus(page, 'a running node', each => each.agentId !== '', JOIN_MS)
 async function openEditorTab(page: Page, name: 'Form' | 'TOML' | 'Script'): Promise<void> {
-  const editor = await openDisclosure(page, 'Settings and script')
+  const editor = page.getByRole('region', { name: 'Settings and script' })
   await editor.getByRole('group', { name: 'Edit as' }).getByText(name).click()
 }
-const runButton = (page: Page) => page.getByRole('button', { name: 'Run it', exact: true })
+const runButton = (page: Page) => page.getByRole('button', { name: 'Run in the room', exact: true })
 
 /** Replaces the editor's content by pasting from the clipboard, as a user would. */
 async function pasteIntoEditor(page: Page, label: string, text: string): Promise<void> {
@@ -266,32 +266,31 @@ describe('an agent', () => {
       await pasteIntoEditor(page, 'Configuration as TOML', 'name = "x"\nmax_transaction = 3\n')
       await page.getByRole('button', { name: 'line 2, max_transaction' }).waitFor()
       expect(await runButton(page).isDisabled()).toBe(true)
-      await page.getByRole('button', { name: 'Undo' }).first().click()
+      await page.getByRole('button', { name: 'Undo', exact: true }).click()
       await page.getByText('No problems').waitFor()
     }))
 
   it('tries an example script on past blocks in a dry run, and then runs it live', () =>
     report('script', async () => {
       await openEditorTab(page, 'Script')
-      await page.getByRole('button', { name: 'The grinder' }).click()
+      await page.getByRole('button', { name: 'Starter' }).click()
       await page.getByRole('button', { name: 'Dry run' }).click()
       const rows = page.getByRole('region', { name: 'Dry run' }).locator('tbody tr')
       await rows.first().waitFor()
       expect(await rows.count()).toBeGreaterThan(3)
-      expect(await rows.first().innerText()).toMatch(/propose, ordered by (fee|age|own|small)/)
+      expect(await rows.first().innerText()).toMatch(/propose, a meme/)
       expect((await agentOf(page)).script).toBeNull()
       await runButton(page).click()
       const agent = await waitForAgent(page, 'an accepted block that the script decided on', each =>
         each.attempts.some(({ scripted, outcome }) => scripted && outcome === 'accepted')
       )
       expect(agent.script).toMatchObject({ state: 'running', problem: null, failures: 0 })
-      expect(agent.script!.note).toContain('first in line after')
       await page.getByRole('meter', { name: 'Fuel' }).waitFor()
     }))
 
   it('restores the previous program with Undo', () =>
     report('undo', async () => {
-      await page.locator('footer').getByRole('button', { name: 'Undo' }).click()
+      await page.getByRole('button', { name: 'Undo the run' }).click()
       await waitForAgent(page, 'the previous program, which has no script', ({ script }) => script === null)
     }))
 
@@ -327,7 +326,7 @@ describe('an agent', () => {
       await openEditorTab(page, 'Script')
       await runButton(page).click()
       await waitForAgent(page, 'the script to spend its renewed limit', hasNote('paid 2'))
-      await page.locator('footer').getByRole('button', { name: 'Undo' }).click()
+      await page.getByRole('button', { name: 'Undo the run' }).click()
       await waitForAgent(page, 'the script to find nothing left after Undo', hasNote('paid 0'))
     }))
 
@@ -383,11 +382,11 @@ describe('an agent', () => {
       const region = guest.getByRole('region', { name: 'An agent was shared with you' })
       await region.locator('.cm-content').getByText('note: "shared"').waitFor()
       expect(await guest.evaluate(() => window.quorumble!.status())).toBeNull()
-      expect(await guest.getByRole('button', { name: 'Join and run it' }).count()).toBe(0)
+      expect(await guest.getByRole('button', { name: 'Run in the room' }).count()).toBe(0)
       await region.getByRole('button', { name: 'Open in the editor' }).click()
       await guest.locator('.cm-content').getByText('note: "shared"').waitFor()
       expect(await guest.evaluate(() => window.quorumble!.status())).toBeNull()
-      await guest.getByRole('button', { name: 'Join and run it' }).click()
+      await guest.getByRole('button', { name: 'Run in the room' }).click()
       await waitForNode(guest)
       await waitForAgent(guest, 'the shared script to run', ({ script }) => script?.note === 'shared')
       await guest.close()

@@ -182,7 +182,7 @@ describe('as iOS requires', () => {
   })
 
   it('an agent with a script is exported as one file for each tap', async () => {
-    const page = await openOnPhone('#/agent?open=editor')
+    const page = await openOnPhone('#/agent')
     const script = { name: 'mine.js', mimeType: 'text/javascript', buffer: Buffer.from('function decide() {}') }
     await page.getByLabel('Import…').setInputFiles(script)
     const saved: string[] = []

@@ -55,7 +55,7 @@ const waitUntilInView = (what: string, element: Locator) =>
 it.each([
   ['#/alliances', () => button(/^Propose to/)],
   ['#/you', () => button(/^Send$/)],
-  ['#/agent', () => button('Run Meme')],
+  ['#/agent', () => button('Run the match')],
   ['#/node', () => button('Save key')],
   ['#/proof/head', () => page.getByText(/^Block #\d+ is final\.$/)]
 ])('shows the main task of %s without scrolling, and is accessible with every section open', (hash, mainTask) =>

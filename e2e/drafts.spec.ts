@@ -117,7 +117,7 @@ describe('a draft in the workbench', () => {
 
 describe('an agent’s draft', () => {
   async function showScript(page: Page): Promise<void> {
-    await showScreen(page, '#/agent?open=editor')
+    await showScreen(page, '#/agent')
     await page.locator('label', { has: page.getByRole('radio', { name: 'Script' }) }).click()
   }
 

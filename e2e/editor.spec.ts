@@ -60,8 +60,8 @@ it('finds text far below the visible lines, by keyboard', async () => {
 })
 
 it('replaces text in an agent’s script on a narrow phone, and undoes that', async () => {
-  const page = await visit('#/agent?open=editor', { viewport: { width: 320, height: 640 }, hasTouch: true })
-  await page.locator('label', { has: page.getByRole('radio', { name: 'Script' }) }).tap()
+  const page = await visit('#/agent', { viewport: { width: 320, height: 640 }, hasTouch: true })
+  await page.locator('.cm-content').getByText('Your agent. In each turn').waitFor()
   await write(page, '// term Term term term')
   await button(page, 'Find').tap()
   await page.keyboard.insertText('term')

@@ -59,8 +59,11 @@ it('leads a newcomer in the default room to a block that an ally’s ticket won'
     await card.getByRole('link', { name: 'Make a meme' }).waitFor()
 
     await showScreen(page, '#/agent')
-    await page.getByRole('button', { name: 'Try my agent' }).click()
-    await page.getByText(/^quorumble try .*--backing/).waitFor()
+    await page.getByRole('button', { name: 'Run the match' }).click()
+    await page
+      .getByRole('group', { name: 'Your score' })
+      .getByText(/^Next to beat/)
+      .waitFor()
   }))
 
 it('leads a newcomer in a room without backing to a block that their ally won, and then compares their agents', () =>

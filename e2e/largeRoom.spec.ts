@@ -89,7 +89,7 @@ it('names the download before it runs an agent, and remembers a dismissed notice
   const isPressed = new Promise<void>(resolve => (sendPresets = resolve))
   await context.route('**/agents/*.toml', route => isPressed.then(() => route.continue()))
   const page = await openPage(context, `${meter.url}/#/agent`)
-  await page.getByRole('button', { name: /^Run/ }).nth(1).click()
+  await page.getByRole('button', { name: 'Run Basic' }).click()
   sendPresets()
   await page.getByText(/running one starts a download of about [\d.]+ MB/).waitFor()
   await waitForMember(page, 'light')

@@ -7,7 +7,6 @@ import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
 import type { BrowserContext, Page } from 'playwright-core'
 import { audit } from './support/axe'
 import { sharedBrowser } from './support/chromium'
-import { openDisclosure } from './support/disclosure'
 import { freezeWorkers } from './support/tabFaults'
 import { join, status, waitForStatus } from './support/node'
 import { REMOVE_NEWER_APIS } from './support/oldBrowser'
@@ -67,7 +66,7 @@ describe('a tab that has not joined and has not loaded all of its code', () => {
   it('reports that a newer version of the page exists, and keeps the user’s drafts when it reloads', () =>
     report('another build', async () => {
       const page = await visit('#/agent')
-      await (await openDisclosure(page, 'Settings and script')).getByText('TOML', { exact: true }).click()
+      await page.getByRole('group', { name: 'Edit as' }).getByText('TOML', { exact: true }).click()
       const draft = page.locator('.cm-content').first()
       await draft.fill('name = "Kept"')
       await page.evaluate(() => document.fonts.ready)
@@ -80,7 +79,7 @@ describe('a tab that has not joined and has not loaded all of its code', () => {
       await reloadButton(page).click()
       await page.getByRole('button', { name: 'Take part' }).waitFor()
       await showScreen(page, '#/agent')
-      await (await openDisclosure(page, 'Settings and script')).getByText('TOML', { exact: true }).click()
+      await page.getByRole('group', { name: 'Edit as' }).getByText('TOML', { exact: true }).click()
       await page.locator('.cm-content').first().getByText('Kept').waitFor()
       await showScreen(page, '#/chain')
       await page.getByRole('heading', { name: 'Blocks', exact: true, level: 1 }).waitFor()

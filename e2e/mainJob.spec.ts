@@ -164,12 +164,14 @@ describe('a room of three tabs and a server', { tags: 'quick' }, () => {
         )
       await inForeground(tab, async () => {
         await showScreen(tab, '#/agent')
-        await openDisclosure(tab, 'Settings and script')
         await tab.getByRole('group', { name: 'Edit as' }).getByText('Script').click()
-        await button(tab, 'The grinder').click()
-        // This button appears once the example has loaded.
-        await button(tab, 'Dry run').waitFor()
-        await button(tab, /^Run it$/).click()
+        await button(tab, 'Attentive').click()
+        await tab
+          .locator('.cm-content')
+          .getByText(/attentive/i)
+          .first()
+          .waitFor()
+        await button(tab, 'Run in the room').click()
         const running = await waitFor(
           'a decision by the script',
           script,

@@ -1,9 +1,8 @@
-/** Tests “Try my agent” on the static page, with the real simulator worker and script sandbox. */
+/** Tests “Try my agent” in a chaos testnet on the static page, with the real simulator worker and script sandbox. */
 import { readFile } from 'node:fs/promises'
+import type { BrowserContext, Page } from 'playwright-core'
 import { expect, it } from 'vitest'
 import { audit } from './support/axe'
-import { openDisclosure } from './support/disclosure'
-import { joinTab } from './support/node'
 import { openPage, showScreen } from './support/page'
 import { scaleTimeout } from './support/wait'
 import { withoutServer } from './support/withoutServer'
@@ -14,10 +13,26 @@ const ROOMS_MS = 60_000
 const visit = withoutServer()
 const file = (name: string, text: string) => ({ name, mimeType: 'text/plain', buffer: Buffer.from(text) })
 
+/** Opens the Agent screen of a chaos testnet, with the attentive agent as the draft. */
+async function openInChaosRoom(context: BrowserContext, url: string, pages: Page[]): Promise<Page> {
+  const page = await openPage(context, `${url}#/testnet`)
+  pages.push(page)
+  await page.locator('input[type=radio][value=chaos]').check()
+  await page.getByRole('button', { name: 'Start 4 nodes' }).click()
+  await page.getByRole('heading', { level: 2, name: '(chaos)' }).waitFor({ timeout: scaleTimeout(ROOMS_MS) })
+  await showScreen(page, '#/agent')
+  await page.getByRole('button', { name: 'Attentive' }).click()
+  await page
+    .locator('.cm-content')
+    .getByText(/attentive/i)
+    .first()
+    .waitFor()
+  return page
+}
+
 it('ranks a scripted draft, continues behind another screen, keeps the results when stopped, and names the line of a broken file', () =>
   visit('try my agent', async ({ url, context, pages }) => {
-    const page = await openPage(context, `${url}#/agent`)
-    pages.push(page)
+    const page = await openInChaosRoom(context, url, pages)
     const card = page.getByRole('region', { name: 'Try it against the presets' })
     const rows = card.getByRole('table', { name: 'Ranking' }).getByRole('rowheader')
     const stopEarly = async (): Promise<void> => {
@@ -26,10 +41,6 @@ it('ranks a scripted draft, continues behind another screen, keeps the results w
       await card.getByText(/Stopped after \d of 8 rooms/).waitFor()
     }
 
-    const editor = await openDisclosure(page, 'Settings and script')
-    await editor.getByRole('group', { name: 'Edit as' }).getByText('Script').click()
-    await page.getByRole('button', { name: 'The attentive agent' }).click()
-    await editor.getByText('custom, with a script').waitFor()
     await card.getByRole('button', { name: 'Try my agent' }).click()
     await showScreen(page, '#/learn')
     await card.waitFor({ state: 'detached' })
@@ -39,7 +50,7 @@ it('ranks a scripted draft, continues behind another screen, keeps the results w
     const placeOf = (name: string) => names.findIndex(each => each.includes(name))
     expect(names).toHaveLength(6)
     expect(placeOf('Your agent')).toBeLessThan(placeOf('Idle agent'))
-    await card.getByText(/^quorumble try agent\.toml agent\.js --seeds \d/).waitFor()
+    await card.getByText(/^quorumble try agent\.toml agent\.js --family chaos --seeds \d/).waitFor()
     expect(await audit(page, 'the ranking')).toEqual([])
 
     await card
@@ -57,13 +68,8 @@ it('ranks a scripted draft, continues behind another screen, keeps the results w
 
 it('ranks an edit of the running script beside that script', () =>
   visit('try an edit', async ({ url, context, pages }) => {
-    const page = await joinTab(context, url)
-    pages.push(page)
-    await showScreen(page, '#/agent')
-    const editor = await openDisclosure(page, 'Settings and script')
-    await editor.getByRole('group', { name: 'Edit as' }).getByText('Script').click()
-    await page.getByRole('button', { name: 'The attentive agent' }).click()
-    await page.getByRole('button', { name: 'Run it' }).click()
+    const page = await openInChaosRoom(context, url, pages)
+    await page.getByRole('button', { name: 'Run in the room' }).click()
     await page.getByText('Script: running').waitFor()
     await page.getByRole('textbox', { name: 'Script' }).press('Control+End')
     await page.keyboard.type('\n// Another idea.')

@@ -150,7 +150,11 @@ export const FEATURES = {
   },
   agents: {
     sources: ['src/app/room/agent/', 'src/agent/', 'src/node/runtime/agent/', 'public/agents/', 'workers/agent.'],
-    specs: ['agent', 'bots', 'tryAgent', 'editor']
+    specs: ['agent', 'bots', 'tryAgent', 'editor', 'match']
+  },
+  match: {
+    sources: ['src/app/room/match/', 'src/shared/match/', 'src/sim/match/', 'workers/match.'],
+    specs: ['match']
   },
   plots: {
     sources: [

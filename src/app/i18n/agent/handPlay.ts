@@ -19,16 +19,17 @@ export const handText = {
   earned: ({ love, like }: { love: number; like: number }) =>
     love + like === 0
       ? 'Other memes were nearer to every listener. Aim ahead of a crowd, where no rival goes.'
-      : `${plural(love, 'listener')} loved your meme, and ${like} liked it as the second nearest.`,
+      : `Your meme was the nearest for ${plural(love, 'listener')}, and the second nearest for ${like}.`,
   loading: 'Loading the other players. Your meme lands in a moment.',
   invitation: 'Tap anywhere to start',
   map: 'Map of tastes',
-  place: 'Place your meme',
+  placeMeme: 'Place your meme',
   keys: 'Arrow keys aim, with Shift in long steps. Enter places.',
   /** @param nearest the offset from the cursor to the nearest listener */
   cursor: ([x, y]: Square, nearest: Square | undefined) =>
     `Square ${x}, ${y}.${nearest ? ` The nearest listener was ${along(nearest[0], 'left', 'right')} and ${along(nearest[1], 'up', 'down')}.` : ''}`,
   score: (score: string) => `Score ${score}`,
+  place: (rank: number, all: number) => `no. ${rank} of ${all}`,
   ally: 'Ally',
   noAlly: 'Choose an ally',
   ask: (name: string) => `Ask ${name}`,

@@ -22,9 +22,9 @@ export const matchText = {
   tickets: (tickets: number) => `+${Number(tickets.toFixed(1))}`,
   legend: {
     label: 'How to read the map',
-    listener: 'Listeners love the nearest meme',
-    ticket: 'and lend it tickets to make blocks.',
-    ally: 'Allies lend each other one.'
+    listener: 'Listeners love the nearest meme.',
+    ticket: 'They lend tickets, which win blocks.',
+    ally: 'Allies lend each other a ticket.'
   },
   turn: (turn: number, turns: number) => `Turn ${turn} of ${turns}`,
   slider: 'Turn',

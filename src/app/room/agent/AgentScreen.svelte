@@ -56,6 +56,8 @@
   let goTo = $state.raw<{ line: number } | null>(null)
   let syntaxProblems = $state.raw<readonly EditorProblem[]>([])
   let failure = $state('')
+  /** The card whose button last started an agent, and which therefore reports how that goes. */
+  let ranFrom = $state<'editor' | 'presets'>('editor')
   let busy = $state(false)
   let dryRunRows = $state.raw<readonly DryRunRow[] | null>(null)
   /**
@@ -125,6 +127,7 @@
   }
 
   async function runPreset(name: ReadyProgram) {
+    ranFrom = 'presets'
     if (name === 'default') return run(null)
     // On a slow link, the user can press the button before the presets have arrived.
     if (!files.has(name)) {
@@ -134,6 +137,11 @@
       if (hasLoadFailed) return
     }
     choosePreset(name)
+    return run(editor.program)
+  }
+
+  function runDraft() {
+    ranFrom = 'editor'
     return run(editor.program)
   }
 
@@ -167,6 +175,7 @@
   const stopScript = () => switchTo({ ...(currentProgram ?? editor.program), script: null })
 
   async function dryRun() {
+    ranFrom = 'editor'
     failure = ''
     busy = true
     try {
@@ -225,7 +234,7 @@
 {#if route.shared !== null}
   <SharedAgent packed={route.shared} ontake={openSharedAgent} ondiscard={() => router.go('#/agent')} />
 {:else}
-  <div class="cards" style:--second="1.45fr">
+  <div class="cards" style:--second="1.15fr">
     <div class="column">
       <section class="card stack editor" aria-label={text.heading} onfocusin={() => draftMatch.prepare()}>
         <h2 class="visually-hidden">{text.heading}</h2>
@@ -244,7 +253,7 @@
             class="button"
             type="button"
             disabled={isBlank || !isValid || busy || starting || isAlreadyRunning}
-            onclick={() => run(editor.program)}
+            onclick={runDraft}
           >
             {isAlreadyRunning ? agentText.runningInRoom : agentText.run}
           </button>
@@ -252,16 +261,7 @@
             <button class="button plain" type="button" onclick={undoRun}>{agentText.undoRun}</button>
           {/if}
         </div>
-        {#if session.tab.role.votingDownload !== null}
-          <p class="small" role="status">{largeRoomText.agentDownload(session.tab.role.votingDownload)}</p>
-        {/if}
-        {#if failure !== '' || session.tab.phase === 'failed'}<p class="error" role="alert">
-            {failure || session.tab.failure?.message}
-          </p>{/if}
-        {#if hasLoadFailed}<p role="alert">
-            {agentText.presetFailed}
-            <button class="button" type="button" onclick={loadPresets}>{agentText.retry}</button>
-          </p>{/if}
+        {#if ranFrom === 'editor'}{@render runStatus()}{/if}
         <div class="tabs">
           <SegmentedControl
             label={text.label}
@@ -272,8 +272,7 @@
             ]}
             bind:value={view}
           />
-          {#if starting}<p class="muted small" role="status">{t.start.heading}: {t.start.steps[session.tab.step]}.</p>
-          {:else if !session.full}<p class="muted small">
+          {#if !session.full && !starting}<p class="muted small">
               {session.live ? agentText.runLightNote : agentText.runJoinNote(joinName)}
               {#if !session.live && session.settings.name === null}<a href="#/you">{agentText.chooseName}</a>{/if}
             </p>{/if}
@@ -337,32 +336,44 @@
       {/if}
       {#if trial === 'match'}<DraftMatchCard draft={editor.program} online={line => goToLine('script', line)} />
       {:else}<ContestCard draft={editor.program} {isValid} presets={files} ongoto={goToLine} />{/if}
-    </div>
-    {#if dryRunRows !== null}
-      <section
-        class="card stack wide"
-        aria-label={agentText.dryRun}
-        {@attach card => card.scrollIntoView({ block: 'nearest' })}
-      >
-        <h2>{agentText.dryRun}</h2>
-        <p class="muted small">{agentText.dryRunNote}</p>
-        <DryRunTable rows={dryRunRows} ongoto={line => goToLine('script', line)} />
-      </section>
-    {/if}
-    <div class="column">
+      {#if dryRunRows !== null}
+        <section
+          class="card stack"
+          aria-label={agentText.dryRun}
+          {@attach card => card.scrollIntoView({ block: 'nearest' })}
+        >
+          <h2>{agentText.dryRun}</h2>
+          <p class="muted small">{agentText.dryRunNote}</p>
+          <DryRunTable rows={dryRunRows} ongoto={line => goToLine('script', line)} />
+        </section>
+      {/if}
+      {#if session.live && hasBacking(session.node.status)}<div class="card"><OwnChance /></div>{/if}
+      <AgentActivity onstop={stopScript} onsetting={goToSetting} />
       <section class="card stack wide" aria-label={agentText.presets}>
         <h2>{agentText.presets}</h2>
         <p class="muted small">{agentText.lead}</p>
         <PresetCards {running} disabled={busy || starting} onrun={runPreset} />
+        {#if ranFrom === 'presets'}{@render runStatus()}{/if}
       </section>
-    </div>
-    <div class="column">
-      {#if session.live && hasBacking(session.node.status)}<div class="card"><OwnChance /></div>{/if}
-      <AgentActivity onstop={stopScript} onsetting={goToSetting} />
     </div>
   </div>
   <DisclosureList><ProposalAttempts /><SocialActivity /></DisclosureList>
 {/if}
+
+{#snippet runStatus()}
+  {#if starting}<p class="muted small" role="status">{t.start.heading}: {t.start.steps[session.tab.step]}.</p>
+  {/if}
+  {#if session.tab.role.votingDownload !== null}
+    <p class="small" role="status">{largeRoomText.agentDownload(session.tab.role.votingDownload)}</p>
+  {/if}
+  {#if failure !== '' || session.tab.phase === 'failed'}<p class="error" role="alert">
+      {failure || session.tab.failure?.message}
+    </p>{/if}
+  {#if hasLoadFailed}<p role="alert">
+      {agentText.presetFailed}
+      <button class="button" type="button" onclick={loadPresets}>{agentText.retry}</button>
+    </p>{/if}
+{/snippet}
 
 {#snippet belowDraft()}
   <div class="flow apart">
@@ -378,7 +389,7 @@
 <style>
   .editor {
     --editor-height: clamp(18rem, 100dvh - 18rem, 44rem);
-    --editor-font-size: 0.8125rem;
+    --editor-font-size: 0.78rem;
   }
   .tabs {
     display: grid;

@@ -87,7 +87,7 @@
   }
 </script>
 
-<section class={['viewer', { projector }]} aria-label={matchText.label}>
+<section class={['viewer', { large: projector }]} aria-label={matchText.label}>
   <div class="layout">
     <div class="picture">
       <MatchMap {names} {turn} previous={turns[position - 2]} follow={followed} durationMs={MOTION_MS} />
@@ -133,7 +133,7 @@
     width: 100%;
     --side: var(--map-size, max(20rem, 100dvh - 13rem));
   }
-  .projector {
+  .large {
     --side: var(--map-size, calc(100dvh - 9rem));
     font-size: clamp(1rem, 2.8dvh, 3rem);
   }
@@ -161,7 +161,7 @@
     font-size: 0.8125em;
     line-height: 1.3;
   }
-  @container (min-width: 36rem) {
+  @container (min-width: 34rem) {
     .layout {
       grid-template-columns: minmax(0, var(--side)) clamp(13em, 32cqw, 24em);
     }
@@ -169,7 +169,7 @@
       padding-top: 1.1em;
     }
   }
-  @container (36rem <= width < 52rem) {
+  @container (34rem <= width < 52rem) {
     .side {
       font-size: 0.875em;
     }

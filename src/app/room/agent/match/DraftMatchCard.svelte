@@ -117,7 +117,7 @@
     line-height: 1.3;
     list-style: decimal;
   }
-  @container (min-width: 36rem) {
+  @container (min-width: 34rem) {
     .rules {
       grid-template-columns: minmax(0, var(--map-size)) minmax(13rem, 1fr);
     }

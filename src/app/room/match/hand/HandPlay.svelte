@@ -67,6 +67,7 @@
           {matchText.turn(Math.min(DEFAULT_TURNS, play.turns.length + 1), DEFAULT_TURNS)}
         </span>
         <strong>{text.score(score)}</strong>
+        {#if turn}<span class="small">{text.place(rankOf(scores, PLAYER), names.length)}</span>{/if}
       </p>
       <select aria-label={text.ally} bind:value={play.ally} disabled={play.results !== null}>
         <option value={null}>{text.noAlly}</option>
@@ -108,7 +109,7 @@
   }
   .state {
     display: grid;
-    grid-template-columns: auto minmax(0, 11rem);
+    grid-template-columns: auto minmax(0, 10.5rem);
     justify-content: space-between;
     align-items: center;
     gap: var(--gap-3);
@@ -129,6 +130,7 @@
   .invitation {
     padding: var(--gap-2) var(--gap-4);
     border-radius: 99px;
+    outline: 3px solid var(--card);
     background: var(--accent);
     color: var(--on-accent);
     font-weight: 650;

@@ -47,7 +47,7 @@
 <div role="application" aria-label={text.map}>
   <button
     type="button"
-    aria-label={text.place}
+    aria-label={text.placeMeme}
     aria-describedby={keysId}
     data-stepper
     onclick={pick}
@@ -91,6 +91,8 @@
   }
   .keys {
     inset: auto var(--gap-2) var(--gap-1);
+    border-radius: var(--radius-small);
+    background: var(--card);
     color: var(--text);
   }
 </style>

@@ -6,6 +6,7 @@
   import { isDarkTheme } from './darkTheme'
   import { paintScene } from './paintScene'
   import { SceneBuilder } from './scene'
+  import TasteSamples from './TasteSamples.svelte'
 
   /** The map of tastes after one turn. It animates the step from one turn to the next, and jumps otherwise. */
   let {
@@ -17,7 +18,7 @@
     children
   }: {
     names: readonly string[]
-    /** Undefined for an empty map. */
+    /** Undefined before the first turn, when the map shows what each region's memes look like. */
     turn: MatchTurn | undefined
     previous: MatchTurn | undefined
     follow?: number | null
@@ -58,6 +59,7 @@
     <div role="img" aria-label={matchText.map(names.length, turn?.listeners.length ?? 0)}>
       <canvas {@attach paint}></canvas>
     </div>
+    {#if turn === undefined}<TasteSamples />{/if}
     {@render children?.()}
   </div>
 </div>

@@ -9,12 +9,15 @@ import type { Sprite } from './sprites'
 type Context = CanvasRenderingContext2D
 
 /** When each part of a turn starts and ends, as fractions of the turn. */
-export const PHASES = { move: [0, 0.4], land: [0.3, 0.45], choose: [0.38, 0.55], lend: [0.5, 1] } as const
+const PHASES = { move: [0, 0.4], land: [0.3, 0.45], choose: [0.38, 0.55], lend: [0.5, 1] } as const
 
 const eased = (fraction: number): number => fraction * fraction * (3 - 2 * fraction)
 
 function stamp(context: Context, { image, width, height }: Sprite, [x, y]: Point, scale = 1): void {
-  context.drawImage(image, x - (scale * width) / 2, y - (scale * height) / 2, scale * width, scale * height)
+  // An image between two pixels would be blurred.
+  const corner = (middle: number, size: number): number =>
+    Math.round((middle - (scale * size) / 2) * devicePixelRatio) / devicePixelRatio
+  context.drawImage(image, corner(x, width), corner(y, height), scale * width, scale * height)
 }
 
 function strokeLine(context: Context, from: Point, to: Point): void {

@@ -6,7 +6,7 @@ import { GOLD } from '#app/ui/drawing/things'
 import { SANS } from '../../memes/font'
 import { paintMeme } from '../../memes/memePainter'
 
-export const INK = '#16181f'
+const INK = '#16181f'
 const PAPER = '#fffefb'
 /** Both shapes fill a box of 24 × 24. */
 export const LISTENER_PATH = 'M12 2a5 5 0 1 0 0 10 5 5 0 0 0 0-10ZM3.5 22c0-6 3.5-9 8.5-9s8.5 3 8.5 9Z'
@@ -119,13 +119,13 @@ export function cardSprite({ meme, name, tickets, fill }: CardContent, pictureSi
     // A name is narrowed a little before it is cut.
     const nameWidth = frameWidth - 4
     context.fillText(
-      shortened(context, name, 1.2 * nameWidth),
+      shortened(context, name, 1.3 * nameWidth),
       frameWidth / 2,
       frameHeight - 0.72 * fontSize,
       nameWidth
     )
 
-    const ticketWidth = context.measureText(tickets).width + fontSize
+    const ticketWidth = context.measureText(tickets).width + 1.3 * fontSize
     context.translate(frameWidth + overhang - ticketWidth, -overhang)
     context.save()
     context.scale(ticketWidth / 23, fontSize / 10)
