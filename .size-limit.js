@@ -67,6 +67,6 @@ export default [
   })),
   // Besides the light node, it holds the outbox and the undo log of applications.
   { name: 'browser library, including its worker', path: inDist(['quorumble.js']), limit: '301 kB', gzip: true },
-  { name: 'script sandbox, including wasm', path: inDist(sandbox), limit: '280 kB', gzip: true },
+  { name: 'script sandbox, including wasm and the parser', path: inDist(sandbox), limit: '292 kB', gzip: true },
   { name: 'workbench worker, including wasm and the parser', path: inDist(workbench), limit: '330 kB', gzip: true }
 ]

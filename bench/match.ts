@@ -11,7 +11,8 @@ import { estimate } from '#shared/contest/contestRanking'
 import { formatScore } from '#shared/match/matchRanking'
 import { DEFAULT_MATCH } from '#shared/match/rules'
 import { houseEntrant, runMatch } from '#shared/match/runMatch'
-import { openMatchThreads } from '#server/threads/matchThreads'
+import { openScriptsInProcess } from '#platform/sandbox/testing/inProcess'
+import { playSeed } from '#sim/match/match'
 import { formatRatio } from './report'
 import type { Report, Row } from './report'
 
@@ -53,12 +54,12 @@ const SCHEMES: Record<string, { lord: string; friend: string }> = {
 
 export async function match({ seed }: { seed?: string | undefined }): Promise<Report> {
   const firstSeed = seed === undefined ? randomInt(1000, 1e9) : Number(seed)
-  await using threads = openMatchThreads(Infinity, () => undefined)
+  const scripts = await openScriptsInProcess()
   const rows: Row[] = []
 
   /** Adds a row for each name, with the mean score of its copies. */
   async function measure(title: string, field: Entrant[], seeds: number, names: readonly string[], base: string) {
-    const results = await runMatch(field, { ...DEFAULT_MATCH, firstSeed, seeds }, threads.lanes)
+    const results = await runMatch(field, { ...DEFAULT_MATCH, firstSeed, seeds }, [job => playSeed(job, scripts)])
     const problem = results.seeds.flatMap(({ entries }) => entries).find(each => each.problem !== null)?.problem
     if (problem) throw new Error(`A script failed in seed ${problem.seed}: ${problem.message}`)
     const scoreOf = (name: string) =>

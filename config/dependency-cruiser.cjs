@@ -48,6 +48,10 @@ const SANDBOX_LIBRARIES = npm('quickjs-emscripten-core/', '@jitl/quickjs-wasmfil
 const WORKBENCH = ['^src/workbench/', '^src/shared/workbench/workbench(Faults|Scenario|Text)?[.]ts$']
 /** The reader of a teacher's assignment, which the page and the command share. */
 const ASSIGNMENT = '^src/shared/workbench/assignment[.]ts$'
+/** The rules, schedule and results of a match, which the page, the command and the simulator share. */
+const MATCH = '^src/shared/(match/|contest/configProblem[.]ts$)'
+/** The map of tastes, and the pictures that its memes are drawn with. */
+const TASTE_MAP = '^src/agent/(pictures/|script/(tasteMap|scriptMeme)[.]ts$)'
 /** The types that the page and the node share: display data, transaction requests and replies. */
 const SHARED_TYPES = [
   '^src/shared/(views/[a-z]+|api|apiResult|hex|space|contest/contest)[.]ts$',
@@ -82,7 +86,7 @@ const INSECURE_SIGNER = '^src/core/crypto/insecureSigner[.]ts$'
  * The entry points that start the simulator: its workers, `quorumble try` and the dispatcher of commands.
  */
 const SIM_STARTERS =
-  '^(workers/(sim|match)[.]worker|server/cli/(command|agent/tryChaos)|server/threads/match(Service|Threads))[.]ts$'
+  '^(workers/(sim|match)[.]worker|server/cli/(command|agent/try(Chaos|Command|Match))|server/threads/match(Service|Threads))[.]ts$'
 /** Adapters that depend on Node.js. */
 const SERVER_ADAPTERS = '^src/platform/(server/|crypto/nodeFast[.]ts$)'
 /** The only file in the page that connects the WebRTC bridge. */
@@ -139,7 +143,7 @@ const NODE_FOLDERS = [
   'testing'
 ]
 /** The folders of src/agent, in the same kind of order. */
-const AGENT_FOLDERS = ['config', 'script', '.', 'social', 'social/testing']
+const AGENT_FOLDERS = ['config', 'pictures', 'script', '.', 'social', 'social/testing']
 /** The folders of src/platform, in the same kind of order. */
 const PLATFORM_FOLDERS = [
   '.',
@@ -287,9 +291,12 @@ module.exports = {
     ),
     ...layer(
       'sim',
-      'The simulator may import only core, agent, node, the bots, the lab definitions, an edit distance and shared types.',
+      'The simulator may import only core, agent, node, the bots, the definitions of the lab and the match, an edit distance and shared types.',
       { path: '^src/sim/', pathNot: [SIM_DRIVERS] },
-      { to: ['^src/sim/', '^src/core/', '^src/agent/', '^src/node/', CAST, LAB, ...npm('leven/')], types: SHARED_TYPES }
+      {
+        to: ['^src/sim/', '^src/core/', '^src/agent/', '^src/node/', CAST, LAB, MATCH, ...npm('leven/')],
+        types: SHARED_TYPES
+      }
     ),
     ...layer(
       'sim-drivers',
@@ -381,7 +388,7 @@ module.exports = {
     ...layer(
       'shared',
       'Shared code may import only Comlink, Valibot, the reader of byte order marks and the types of core, agent and node.',
-      { path: '^src/shared/', pathNot: [ASSIGNMENT] },
+      { path: '^src/shared/', pathNot: [ASSIGNMENT, MATCH] },
       {
         to: ['^src/shared/', ...npm('@exodus/bytes/', 'comlink/', 'valibot/')],
         types: ['^src/core/', '^src/agent/', '^src/node/']
@@ -409,6 +416,15 @@ module.exports = {
       { to: ['^src/shared/', '^src/agent/config/', ...npm('leven/', 'smol-toml/', 'valibot/')] }
     ),
     ...layer(
+      'match',
+      'The shared code of a match may import only shared code, Valibot, the map of tastes and the parser of configurations.',
+      { path: MATCH },
+      {
+        to: ['^src/shared/', '^src/agent/config/', '^src/core/result[.]ts$', TASTE_MAP, ...npm('valibot/')],
+        types: ['^src/agent/']
+      }
+    ),
+    ...layer(
       'app',
       'The page may import only shared code, the host of applications, the agent configuration schema, core types and its UI libraries. A single file connects the WebRTC bridge.',
       { path: '^src/app/', pathNot: [RTC_WIRE, STORED_IDENTITIES, STORED_MESSAGES] },
@@ -419,6 +435,7 @@ module.exports = {
           '^src/library/host/',
           '^src/agent/config/',
           SCRIPT_VIEW,
+          TASTE_MAP,
           // The map of a match, and the picture for each of its squares.
           '^src/agent/script/(tasteMap|scriptMeme)[.]ts$',
           '^src/core/(classroom/(hall|halves|joinCode|readiness|uniqueName)|limits|text/[a-zA-Z]+|social/(memeText|personalities)|encoding/pastedText)[.]ts$',

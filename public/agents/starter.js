@@ -21,7 +21,7 @@ export function decide({ match, me, social }) {
       : [anywhere(), anywhere()]
   console.log('going to', square)
 
-  // An ally lends you a ticket. Accept an offer, or make one.
+  // An ally lends you a ticket. This accepts, and social.offer asks.
   const answers = (social?.alliances ?? [])
     .filter(({ state }) => state === 'offered-to-me')
     .slice(0, 1)

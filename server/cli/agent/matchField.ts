@@ -27,7 +27,10 @@ export interface MatchField {
 /** @throws StartError if the paths lead to no match */
 export async function readField(options: TryOptions): Promise<MatchField> {
   const { paths } = options
-  if (paths.length === 1 && /\.json$/i.test(paths[0]!)) return readSavedField(paths[0]!, options)
+  const saved = paths.find(path => /\.json$/i.test(path))
+  if (saved !== undefined && paths.length > 1)
+    throw new StartError(`${saved} is not an agent. To play a saved match again, name only that file.`)
+  if (saved !== undefined) return readSavedField(saved, options)
   const { entrants, passedOver, isClass } = await readHandIns(paths, options.layout)
   const playsItself = isClass && entrants.filter(({ problem }) => problem === undefined).length > 1
   const hasHouse = options.house ?? !playsItself

@@ -1,9 +1,15 @@
 /** Prints the results of a match for a person, a program or a spreadsheet. */
-import type { Entrant } from '#shared/contest/contest'
 import { tableOf } from '#shared/contest/contestRanking'
 import type { Estimate } from '#shared/contest/contestRanking'
 import type { MatchResults } from '#shared/match/match'
-import { describeFailure, formatScore, leadOf, matchRecords, rankMatch } from '#shared/match/matchRanking'
+import {
+  describeFailure,
+  formatScore,
+  hasNeverDecided,
+  leadOf,
+  matchRecords,
+  rankMatch
+} from '#shared/match/matchRanking'
 import type { MatchStanding } from '#shared/match/matchRanking'
 import { turnsIn } from '#shared/match/rules'
 import { toCsv } from '#shared/text/csv'
@@ -20,6 +26,8 @@ export interface MatchReport {
   readonly replay: string
   /** The match before the last save, while files are watched. */
   readonly before?: MatchResults | undefined
+  /** The turn whose whole view the JSON includes. */
+  readonly turn?: number | undefined
 }
 
 export function printMatch(report: MatchReport, format: OutputFormat): void {
@@ -32,13 +40,13 @@ export function printMatch(report: MatchReport, format: OutputFormat): void {
     ...standings.flatMap(remarksOn),
     ...results.refused.map(entrant => refusalLine(entrant)),
     ...passedOverLines(passedOver),
-    ...verdictLines(standings, before),
+    ...verdictLines(standings, results.settings.blocks, before),
     `Replay: ${replay}`
   ]
   for (const line of notes) notePrinter(format)(line)
 }
 
-function jsonReport({ results, passedOver, replay }: MatchReport, standings: readonly MatchStanding[]) {
+function jsonReport({ results, passedOver, replay, turn }: MatchReport, standings: readonly MatchStanding[]) {
   const { settings, entrants, seeds } = results
   const ranking = matchRecords(results).map((record, place) => ({
     ...record,
@@ -48,8 +56,9 @@ function jsonReport({ results, passedOver, replay }: MatchReport, standings: rea
       ...result
     }))
   }))
+  const view = seeds[0]?.calls?.find(call => call.view.match.turn === turn)?.view
   const fingerprints = seeds.map(({ fingerprint }) => fingerprint)
-  return { ...settings, replay, fingerprints, ranking, passedOver }
+  return { ...settings, replay, fingerprints, ranking, passedOver, view }
 }
 
 const withMargin = ({ mean, margin }: Estimate): string =>
@@ -101,49 +110,21 @@ function remarksOn(standing: MatchStanding): string[] {
 }
 
 /** Tells a lone author where they stand. */
-function verdictLines(standings: readonly MatchStanding[], before?: MatchResults): string[] {
+function verdictLines(standings: readonly MatchStanding[], blocks: number, before?: MatchResults): string[] {
   const [own, ...others] = standings.filter(({ entrant }) => entrant.kind === 'file')
   const house = standings.filter(({ entrant }) => entrant.kind === 'house')
-  if (own === undefined || others.length > 0 || house.length === 0) return []
+  if (own === undefined || others.length > 0 || house.length === 0 || hasNeverDecided(own, blocks)) return []
   const change = before && changeOf(own, rankMatch(before))
   const isNoise = change?.margin != null && change.mean !== 0 && Math.abs(change.mean) <= change.margin
   const since = change ? ` (${signed(change.mean)}${isNoise ? ', within the noise' : ''})` : ''
-  const next = house.findLast(({ rank }) => rank <= own.rank)
+  const isBeaten = (rival: MatchStanding): boolean => {
+    const { mean, margin } = leadOf(own.results, rival.results)
+    return mean > (margin ?? 0)
+  }
+  const next = house.findLast(rival => !isBeaten(rival))
+  const tie = next !== undefined && next.rank > own.rank ? ', a gap within the noise' : ''
   const goal = next
-    ? `Next to beat: ${next.entrant.name}, with ${formatScore(next.score.mean)}.`
-    : 'It leads the house.'
+    ? `Next to beat: ${next.entrant.name}, with ${formatScore(next.score.mean)}${tie}.`
+    : `It leads the house${own.score.margin === null ? ', but that may be chance' : ''}.`
   return [`${own.entrant.name} scores ${formatScore(own.score.mean)}${since}. ${goal}`]
-}
-
-/** Prints an entry's log in the first seed or, for one turn, its view, log and decision. */
-export function printCalls(
-  results: MatchResults,
-  entrant: Entrant,
-  turn: number | undefined,
-  format: OutputFormat
-): void {
-  const print = notePrinter(format)
-  const { seed, replay, calls = [] } = results.seeds[0]!
-  const index = results.entrants.indexOf(entrant)
-  const log = replay!.logs[index]!.filter(line => turn === undefined || line.turn === turn)
-  const call = calls.find(({ view }) => view.match.turn === turn)
-
-  print(`${entrant.name} in ${turn === undefined ? '' : `turn ${turn} of `}seed ${seed}:`)
-  if (call !== undefined) for (const line of outline('view', call.view)) print(line)
-  else if (turn !== undefined) print('The script was not called, because an earlier error had stopped it.')
-  for (const { turn: when, kind, line, text } of log)
-    print(`turn ${when}${kind === 'log' ? '' : `, ${kind}`}${line === null ? '' : ` in line ${line}`}: ${text}`)
-  if (log.length === 0) print('It logged nothing. Call console.log in decide.')
-  if (call?.answer != null) print(`decision = ${call.answer}`)
-  print('')
-}
-
-/** One line for each part of a value that fits one, under the name by which a script reads it. */
-function outline(path: string, value: unknown): string[] {
-  const json = JSON.stringify(value)
-  const isListed = path.endsWith(']') || path === 'view.memory'
-  if (json.length <= 100 || isListed || typeof value !== 'object' || value === null) return [`${path} = ${json}`]
-  return Object.entries(value).flatMap(([key, part]) =>
-    outline(Array.isArray(value) ? `${path}[${key}]` : `${path}.${key}`, part)
-  )
 }

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { promisify } from 'node:util'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { SCENES, STICKERS } from '#agent/social/memeGeneratorScenes'
+import { SCENES, STICKERS } from '#agent/pictures/scenes'
 import { readShipped } from './shippedAgents'
 import { runTry } from './tryCommand'
 import { readTryOptions } from './tryOptions'
@@ -52,6 +52,8 @@ describe('the options of quorumble try', () => {
     ['--family chaos --log', 'either --family or --log'],
     ['--watch', '--watch needs a file'],
     ['--log', 'Say whose log to show'],
+    ['--save no-such-folder/match.json', 'no-such-folder/match.json'],
+    ['match.json my.js', 'name only that file'],
     ['--save my.js', 'ends in .json'],
     ['no-such-agent.js', 'no-such-agent.js cannot be read (ENOENT)']
   ])('reject %s', async (args, message) => {
@@ -66,8 +68,9 @@ describe('quorumble try', () => {
     await expect(run('--new', path)).rejects.toThrow('exists already')
     const { isOk, out } = await run(path, ...SHORT, '--turn', '2')
     expect(isOk).toBe(true)
-    expect(out).toMatch(/^view\.match\.listeners\[0\] = \{"love":\{"square":\[\d+,\d+\],"distance":\d+\}/m)
+    expect(out).toMatch(/^match\.listeners\[0\] = \{"love":\{"square":\[\d+,\d+\],"distance":\d+\}/m)
     expect(out).toMatch(/^turn 2: going to \[\d+,\d+\]\ndecision = \{"social"/m)
+    expect(out).toMatch(/^Of 24 listeners, \d+ then loved its meme/m)
     expect(out).toMatch(/\d\.\d\d +forecaster \(house\)$/m)
     expect(out).toMatch(/^my scores \d\.\d\d\. /m)
   })
@@ -89,7 +92,7 @@ describe('quorumble try', () => {
     for (const name of ['amara', 'bruno', 'chloe', 'elif', 'greta'])
       expect(out).toMatch(new RegExp(`\\d\\.\\d\\d +${name}\\n`))
     expect(out).toMatch(
-      /bruno failed\. It lost 2 turns, first turn 2 of seed \d+\. .*agent\.js, line 2: Error: \\x1b\[2J/
+      /bruno failed\. It lost 2 turns, beginning with turn 2 of seed \d+\. .*agent\.js, line 2: Error: \\x1b\[2J/
     )
     expect(out).toMatch(/dmitri is not ranked\. .*TypeScript/)
     expect(out).toMatch(/farid is not ranked\./)
@@ -115,6 +118,7 @@ describe('quorumble try', () => {
     expect(again).toMatchObject({ isOk: true, err: expect.stringContaining('The scores equal those in the file.') })
     expect(JSON.parse(again.out).ranking).toEqual(JSON.parse(first.out).ranking)
 
+    expect((await run(saved, '--seeds', '2')).out).toContain('These are not the file’s seeds')
     await writeFile(saved, (await readFile(saved, 'utf8')).replace('[9, 9]', '[22, 22]'))
     expect(await run(saved)).toMatchObject({ isOk: false, err: expect.stringContaining('gives other scores') })
   })

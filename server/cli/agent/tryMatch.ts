@@ -1,19 +1,22 @@
 /** Plays the match of `quorumble try`, once or on each save. */
-import { open, rename, rm, writeFile } from 'node:fs/promises'
+import { access, constants, open, rename, rm, writeFile } from 'node:fs/promises'
+import { dirname } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import type { Entrant } from '#shared/contest/contest'
-import type { MatchResults } from '#shared/match/match'
+import type { MatchResults, SeedResult } from '#shared/match/match'
 import { formatMatchFile, MATCH_FILE_START } from '#shared/match/matchFile'
-import { rankMatch } from '#shared/match/matchRanking'
+import { hasNeverDecided, rankMatch } from '#shared/match/matchRanking'
 import { turnsIn } from '#shared/match/rules'
 import { obstacleOf, runMatch } from '#shared/match/runMatch'
 import { printError, printLine } from '#platform/server/output'
 import { openMatchThreads } from '../../threads/matchThreads'
+import { cannotWrite } from '../check/checkOutput'
 import { StartError } from '../startError'
 import { showStatus } from '../statusLine'
 import { readField } from './matchField'
 import type { MatchField } from './matchField'
-import { printCalls, printMatch } from './matchOutput'
+import { printMatch } from './matchOutput'
+import { printCalls } from './scriptCalls'
 import type { TryOptions } from './tryOptions'
 import { notePrinter, showProgress } from './tryOutput'
 import { savesOf } from './watchFiles'
@@ -35,7 +38,7 @@ export async function tryMatch(options: TryOptions): Promise<boolean> {
     const results = await runMatch(field.entrants, settings, threads.lanes, { follow })
     showStatus('')
     if (follow !== undefined) printCalls(results, follow, options.turn, options.format)
-    printMatch({ ...field, results, before }, options.format)
+    printMatch({ ...field, results, before, turn: options.turn }, options.format)
     if (options.save !== undefined) await save(options.save, results, options)
     return results
   }
@@ -45,7 +48,8 @@ export async function tryMatch(options: TryOptions): Promise<boolean> {
     return (field.saved === undefined || isSameAs(field.saved, results, options)) && hasEveryonePlayed(results)
   }
   const saves = savesOf(options.paths)
-  let last = await play()
+  // A change is measured from the last match in which every script ran.
+  let last = [await play()].find(hasEveryonePlayed)
   printLine('Watching for changes. Press Ctrl+C to stop.')
   for await (const _ of saves) {
     try {
@@ -54,7 +58,9 @@ export async function tryMatch(options: TryOptions): Promise<boolean> {
       if (isDeepStrictEqual(next.entrants, field.entrants)) continue
       field = next
       printLine('')
-      last = await play(last)
+      printLine('A file has changed. Playing again.')
+      const results = await play(last)
+      if (hasEveryonePlayed(results)) last = results
     } catch (error) {
       if (!(error instanceof StartError)) throw error
       printError(error.message)
@@ -75,26 +81,32 @@ function followedIn({ entrants }: MatchField, { log, turn, entry }: TryOptions):
   return obstacleOf(wanted[0]!) === null ? wanted[0] : undefined
 }
 
-function hasEveryonePlayed(results: MatchResults): boolean {
-  const turns = turnsIn(results.settings.blocks)
-  const neverDecided = rankMatch(results).some(standing => standing.results.every(each => each.failedTurns === turns))
-  return results.refused.length === 0 && !neverDecided
-}
+const hasEveryonePlayed = (results: MatchResults): boolean =>
+  results.refused.length === 0 && !rankMatch(results).some(each => hasNeverDecided(each, results.settings.blocks))
 
 function isSameAs(saved: MatchResults, { seeds }: MatchResults, { format }: TryOptions): boolean {
-  const pairs = seeds.flatMap(now => saved.seeds.filter(({ seed }) => seed === now.seed).map(then => ({ now, then })))
-  const differing = pairs.find(({ now, then }) => now.entries.some(({ score }, i) => score !== then.entries[i]?.score))
+  const scoresIn = (result?: SeedResult): number[] | undefined => result?.entries.map(({ score }) => score)
+  const savedScores = (seed: number) => scoresIn(saved.seeds.find(result => result.seed === seed))
+  const shared = seeds.filter(({ seed }) => savedScores(seed) !== undefined)
+  const differing = shared.find(result => !isDeepStrictEqual(scoresIn(result), savedScores(result.seed)))
+  const hasSameSeeds = shared.length === seeds.length && shared.length === saved.seeds.length
   if (differing !== undefined)
     printError(
-      `Seed ${differing.now.seed} gives other scores than the file records. The file was edited, or saved by another release.`
+      `Seed ${differing.seed} gives other scores than the file records. It was edited, or saved by another release.`
     )
-  else if (pairs.length > 0) notePrinter(format)('The scores equal those in the file.')
+  else
+    notePrinter(format)(
+      hasSameSeeds
+        ? 'The scores equal those in the file.'
+        : 'These are not the file’s seeds, so its ranking may differ.'
+    )
   return differing === undefined
 }
 
 /** An earlier match may be replaced, but no other file, which might be somebody's only copy. */
 async function refuseToReplace(path: string): Promise<void> {
   if (!/\.json$/i.test(path)) throw new StartError(`--save is "${path}". Give a name that ends in .json.`)
+  await access(dirname(path), constants.W_OK).catch(cannotWrite(path))
   await using file = await open(path).catch(() => null)
   const start = await file?.read({ length: MATCH_FILE_START.length }).catch(() => null)
   if (start?.bytesRead && start.buffer.toString('utf8', 0, start.bytesRead) !== MATCH_FILE_START)
@@ -108,8 +120,7 @@ async function save(path: string, results: MatchResults, { format }: TryOptions)
     await rename(partial, path)
   } catch (error) {
     await rm(partial, { force: true })
-    const { code } = error as NodeJS.ErrnoException
-    throw new StartError(`${path} cannot be written (${code}). Check the folder, its permissions and the free space.`)
+    cannotWrite(path)(error)
   }
   notePrinter(format)(`Saved ${path}. It holds every entry’s code.`)
 }

@@ -12,6 +12,7 @@ import { formatFlags, HELP_FLAG, readFlags } from '../options/flags'
 import type { FlagTable, FlagValues } from '../options/flags'
 import { repairWindowsQuoting } from '../options/windowsQuoting'
 import { StartError } from '../startError'
+import { LAYOUT_NAMES } from '../submissions/layouts'
 
 /** The simulator's generator uses 32 bits of a seed, so much larger seeds would repeat games. */
 export const MAX_FIRST_SEED = 1_000_000_000
@@ -24,7 +25,7 @@ const TRY_FLAGS = {
   entry: { value: '<name>', help: 'the entry that --log and --turn show, if there are several' },
   save: { value: '<file>', help: 'save the match, with its entries’ code, as a .json file' },
   house: { help: 'add the house agents to a folder’s entries; --no-house leaves them out for files' },
-  layout: { value: '<name>', help: 'how a folder is arranged, as for quorumble check' },
+  layout: { value: '<name>', help: `how a folder is arranged: ${LAYOUT_NAMES.join(', ')} (default: guessed)` },
   seeds: { value: '<n>', help: `number of games, at most ${MAX_SEEDS} (default: ${DEFAULT_MATCH.seeds})` },
   'seed-start': {
     value: '<n>',

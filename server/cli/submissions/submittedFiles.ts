@@ -4,7 +4,6 @@ import { readdir, readFile, realpath, stat } from 'node:fs/promises'
 import { join, sep } from 'node:path'
 import { isSystemFile } from '#platform/server/systemFiles'
 import { StartError } from '../startError'
-import type { Work } from './work'
 import { listZip } from './zipArchive'
 import type { ZipEntry } from './zipArchive'
 
@@ -25,6 +24,9 @@ const NAME_WITH_DOT = /^\.[\s,]|_assignsubmission_|_attempt_\d{4}-/
 const SIDECAR = /\.(?:sw[a-p]|icloud)$|[#~]$/
 /** The subfolders of one project, as opposed to those of a class. */
 export const PROJECT_FOLDER = /^(?:src|lib|dist|build|docs?|scripts|examples?|specs?|tests?|__tests__)$/i
+
+/** What messages call the work that students hand in. */
+export type WorkNoun = 'protocol' | 'agent'
 
 export interface SubmittedFile {
   /** Folders and archives are separated by `/`. A folder is listed too, with a `/` at its end. */
@@ -71,11 +73,7 @@ export const unreadable = (path: string, problem: string): SubmittedFile => ({
 })
 
 /** @param location the path's bytes, which differ from its text if a name is not UTF-8 */
-export function onDisk(
-  path: string,
-  location: Buffer = Buffer.from(path),
-  noun: Work['noun'] = 'protocol'
-): SubmittedFile {
+export function onDisk(path: string, location: Buffer = Buffer.from(path), noun: WorkNoun = 'protocol'): SubmittedFile {
   const read = async (maxBytes: number): Promise<Buffer | string> => {
     const stats = await stat(location)
     // Reading a pipe or a device might never end.
@@ -98,7 +96,7 @@ export function onDisk(
 
 export async function filesInFolder(
   folder: string,
-  noun: Work['noun'],
+  noun: WorkNoun,
   location: Buffer = Buffer.from(folder),
   depth = MAX_FOLDER_DEPTH
 ): Promise<SubmittedFile[]> {

@@ -1,9 +1,9 @@
 import type { Entry } from './entries'
+import type { WorkNoun } from './submittedFiles'
 
 /** What students hand in: a protocol for `quorumble check`, or an agent for `quorumble try`. */
 export interface Work {
-  /** What messages call it. */
-  noun: 'protocol' | 'agent'
+  noun: WorkNoun
   /** Completes the sentence "The folder has no …". */
   fileTypes: string
   /** Whether a file with this name may hold the work or support it. */

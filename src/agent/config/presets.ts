@@ -8,7 +8,6 @@ export type PresetName = (typeof PRESETS)[number]
 
 /** The scripts that a lone entry meets in a match, weakest first. Each is a file, `public/agents/<name>.js`. */
 export const HOUSE_AGENTS = ['yes', 'wanderer', 'copier', 'tracker', 'forecaster'] as const
-export type HouseName = (typeof HOUSE_AGENTS)[number]
 
 /** The example scripts: the house agents, and one that shows what a script can do in a room. */
 export const EXAMPLES = [...HOUSE_AGENTS, 'attentive'] as const

@@ -163,3 +163,12 @@ describe('validateDecision', () => {
     )
   })
 })
+
+it.each([
+  [{ meme: { square: [1, 1] } }, '“meme” is not a field of the decision. Put it directly in social'],
+  [{ social: { memory: 1 } }, '“memory” is not a field of social. Put it directly in the decision'],
+  [{ social: { meme: { sqare: [1, 1] } } }, '“sqare” is not a field of social.meme. Its fields are square, '],
+  [{ social: { meme: { square: [NaN, 3] } } }, 'not [NaN or undefined,3]']
+])('names the mistake in %j', (answer, detail) => {
+  expect(validate(answer)).toMatchObject({ detail: expect.stringContaining(detail) })
+})

@@ -9,9 +9,9 @@ import { MAX_MEME_REFERENCES, MAX_MEME_TAGS, MAX_MEME_TARGETS } from '#core/limi
 import { fail, ok } from '#core/result'
 import type { Result } from '#core/result'
 import type { Personality } from '#core/social/personalities'
-import { SCENES, STICKERS } from '../social/memeGeneratorScenes'
-import type { SceneName, StickerName } from '../social/memeGeneratorScenes'
-import { MAP_SIZE, nearestSquare } from './tasteMap'
+import { SCENES, STICKERS } from '../pictures/scenes'
+import type { SceneName, StickerName } from '../pictures/scenes'
+import { nearestSquare } from './tasteMap'
 import type { Square } from './tasteMap'
 
 export const ORDERINGS = ['fee', 'age', 'own', 'small'] as const
@@ -125,9 +125,8 @@ export function validateDecision(json: string, bounds: DecisionBounds): Result<D
   if (typeof raw !== 'object' || raw === null || Array.isArray(raw))
     return invalidField('the decision', 'an object such as { produce: true }')
   const fields = raw as Record<string, unknown>
-  const unknownField = Object.keys(fields).find(key => !DECISION_FIELDS.includes(key))
-  if (unknownField !== undefined)
-    return invalidField(`“${unknownField.slice(0, MAX_NOTE_LENGTH)}”`, `one of ${DECISION_FIELDS.join(', ')}`)
+  const stray = strayField(fields, 'the decision')
+  if (stray !== null) return stray
   const { produce = true, maxTransactions = null, order = null, note = '', memory = null } = fields
   if (typeof produce !== 'boolean') return invalidField('produce', 'true or false')
   if (maxTransactions !== null && !isCount(maxTransactions))
@@ -203,14 +202,24 @@ function readTransfers(raw: unknown, spendLeft: number): Result<Decision['transf
 const isId = (value: unknown): value is string => typeof value === 'string' && /^[0-9a-f]{64}$/.test(value)
 const fieldsOf = (value: unknown): Record<string, unknown> =>
   typeof value === 'object' && value !== null && !Array.isArray(value) ? { ...value } : {}
-const findUnknownField = (fields: Record<string, unknown>, known: readonly string[]): string | undefined =>
-  Object.keys(fields).find(key => !known.includes(key))
+
+const FIELDS_OF = { 'the decision': DECISION_FIELDS, social: SOCIAL_FIELDS, 'social.meme': MEME_FIELDS }
+
+/** Names a field that is misspelt, or says where a misplaced one belongs. */
+function strayField(fields: Record<string, unknown>, place: keyof typeof FIELDS_OF): Result<never> | null {
+  const stray = Object.keys(fields).find(key => !FIELDS_OF[place].includes(key))
+  if (stray === undefined) return null
+  const [home] = Object.entries(FIELDS_OF).find(([, known]) => known.includes(stray)) ?? []
+  const remedy = home === undefined ? `Its fields are ${FIELDS_OF[place].join(', ')}` : `Put it directly in ${home}`
+  return fail('bad-decision', `“${stray.slice(0, MAX_NOTE_LENGTH)}” is not a field of ${place}. ${remedy}`)
+}
 
 function readSocial(raw: unknown): Result<SocialDecision | null> {
   if (raw === undefined || raw === null) return ok(null)
   const fields = fieldsOf(raw)
-  if (typeof raw !== 'object' || Array.isArray(raw) || findUnknownField(fields, SOCIAL_FIELDS) !== undefined)
-    return invalidField('social', '{ meme, words, answers, offer, reactions, judge }')
+  if (typeof raw !== 'object' || Array.isArray(raw)) return invalidField('social', `{ ${SOCIAL_FIELDS.join(', ')} }`)
+  const stray = strayField(fields, 'social')
+  if (stray !== null) return stray
   const meme = readMeme(fields.meme)
   if (!meme.ok) return meme
   const gestures = readList<SocialDecision['words'][number]>(fields.words, MAX_GESTURES, ({ to, what }) =>
@@ -230,7 +239,8 @@ function readSocial(raw: unknown): Result<SocialDecision | null> {
       `an array of at most ${MAX_ANSWERS} entries of the form { alliance: id, accept: true or false }`
     )
   const { offer = null } = fields
-  if (offer !== null && !isId(offer)) return invalidField('social.offer', 'a public key or null')
+  if (offer !== null && !isId(offer))
+    return invalidField('social.offer', 'null or an agent’s key, such as view.social.people[0].key')
   const reactions = readList(fields.reactions, MAX_SCRIPT_REACTIONS, ({ meme: id, reaction: given }) => {
     const reaction = REACTION_NAMES.find(name => name === given)
     return isId(id) && reaction !== undefined ? { meme: id, reaction } : null
@@ -269,10 +279,12 @@ function readMeme(raw: unknown): Result<ScriptMeme | null> {
   const { square, text = '', scene, sticker, caption, tags = [], references = [], targets = [] } = fields
   const isStringList = (list: unknown, max: number, isValid: (text: string) => boolean): list is string[] =>
     Array.isArray(list) && list.length <= max && list.every(each => typeof each === 'string' && isValid(each))
-  if (findUnknownField(fields, MEME_FIELDS) !== undefined)
-    return invalidField('social.meme', `{ ${MEME_FIELDS.join(', ')} }`)
-  if (square != null && !isPoint(square))
-    return invalidField('social.meme.square', `[x, y], two finite numbers from 0 to ${MAP_SIZE - 1}`)
+  const stray = strayField(fields, 'social.meme')
+  if (stray !== null) return stray
+  if (square != null && !isPoint(square)) {
+    const given = JSON.stringify(square).slice(0, MAX_NOTE_LENGTH).replaceAll('null', 'NaN or undefined')
+    return invalidField('social.meme.square', `[x, y] with two finite numbers, not ${given}`)
+  }
   if (scene != null && !isKeyOf(SCENES, scene))
     return invalidField('social.meme.scene', `one of ${Object.keys(SCENES).join(', ')}`)
   if (sticker != null && !isKeyOf(STICKERS, sticker))

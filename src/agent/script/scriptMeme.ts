@@ -1,8 +1,8 @@
 /** Draws the meme that a script asks for. A picture looks like its place on the map of tastes. */
 import type { MemeDraft, MemePicture } from '#shared/social/memes'
-import { checksumOf } from '../social/memeGeneratorMark'
-import { pictureOf, SCENES } from '../social/memeGeneratorScenes'
-import type { SceneName, StickerName } from '../social/memeGeneratorScenes'
+import { checksumOf } from '../pictures/mark'
+import { pictureOf, SCENES } from '../pictures/scenes'
+import type { SceneName, StickerName } from '../pictures/scenes'
 import type { ScriptMeme } from './decision'
 import { MAP_SIZE } from './tasteMap'
 import type { Square } from './tasteMap'

@@ -10,7 +10,7 @@ import type { PersonalityType } from '#core/social/personalities'
 import type { MemeStrategy, ProducerConfig } from '../config/config'
 import { MEME_PREFERENCES } from '../memeReaction'
 import { chooseJoke } from './memeGeneratorChoice'
-import { pictureOf } from './memeGeneratorScenes'
+import { pictureOf } from '../pictures/scenes'
 import { fillIn, TOPICS } from './memeGeneratorTopics'
 import type { Happening, OtherAgent, RoomNews, SeededRandom, SocialMoment } from './view'
 

@@ -2,8 +2,8 @@
 import type { PersonalityType } from '#core/social/personalities'
 import { JOKES, VOICES } from './memeGeneratorJokes'
 import type { Joke } from './memeGeneratorJokes'
-import { checksumOf } from './memeGeneratorMark'
-import { SCENES } from './memeGeneratorScenes'
+import { checksumOf } from '../pictures/mark'
+import { SCENES } from '../pictures/scenes'
 import { fillIn, TOPICS } from './memeGeneratorTopics'
 import type { Happening, RoomNews, SeededRandom, SocialMoment } from './view'
 

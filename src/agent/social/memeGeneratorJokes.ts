@@ -4,7 +4,7 @@
  * topic has. A number never directly follows a name, because a right-to-left name would swap them.
  */
 import type { PersonalityType } from '#core/social/personalities'
-import type { SceneName, StickerName } from './memeGeneratorScenes'
+import type { SceneName, StickerName } from '../pictures/scenes'
 import type { Topic } from './view'
 
 /** A scene, a sticker, and a text for each of the scene's boxes. */

@@ -8,7 +8,7 @@ import { influenceAt, memeAt, memeId, memePosition, recentMemes, scoreMeme } fro
 import { payloadOf } from '#core/transactions/dispatcher'
 import { fameGain, trustIn } from '#core/state/trust'
 import type { WorldState } from '#core/state/worldState'
-import { isAutomatic } from '#agent/social/memeGeneratorMark'
+import { isAutomatic } from '#agent/pictures/mark'
 import { reactionTo } from '#agent/memeReaction'
 import type { NodeCore } from '../full/nodeCore'
 import { nameOf } from '../queries/agentName'

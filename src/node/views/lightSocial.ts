@@ -15,7 +15,7 @@ import { allianceId, hasEnded, newOffer, withMemberSignature, statusAfterDeadlin
 import { memeId } from '#core/state/memes'
 import { poll } from '#core/state/poll'
 import { payloadOf, TX_ALLIANCE_BREAK } from '#core/transactions/dispatcher'
-import { isAutomatic } from '#agent/social/memeGeneratorMark'
+import { isAutomatic } from '#agent/pictures/mark'
 import { allianceView } from '../social/allianceView'
 import { contentView, payloadOfDraft } from '../social/memeContent'
 import { nameOfReaction } from '../social/memeReactions'

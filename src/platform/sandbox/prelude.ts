@@ -18,7 +18,8 @@ const BYTES_PER_FETCHED_CHARACTER = 8
  *   the real run, and each agent has its own numbers.
  * - `call` returns false for a promise or a generator, whose JSON would be an empty object. It throws if the next call
  *   would not get the memory as the script has left it.
- * - `console` collects its lines in `output`, which the host reads after the call.
+ * - `console` collects its lines in `output`, which the host reads after the call. It shows NaN and undefined, which
+ *   JSON would turn into null.
  */
 export const PRELUDE = `(() => {
   const { parse, stringify } = JSON, { defineProperty, getPrototypeOf, keys, prototype } = Object, { isArray } = Array
@@ -38,8 +39,12 @@ export const PRELUDE = `(() => {
     if (![prototype, null].includes(getPrototypeOf(value))) refuse(path, 'an instance of ' + value.constructor?.name)
     for (const key of keys(value)) if (value[key] !== undefined) checkMemory(value[key], path + '.' + key)
   }
+  const markLost = (_, value) => (value === undefined || (typeof value === 'number' && !isFinite(value)) ? '\\0' + value : value)
   const show = value => {
-    try { if (typeof value === 'object' && !(value instanceof Error)) return stringify(value) } catch {}
+    try {
+      if (typeof value === 'object' && !(value instanceof Error))
+        return stringify(value, markLost).replace(/"\\\\u0000(-?\\w+)"/g, '$1')
+    } catch {}
     return String(value)
   }
   let lines = 0

@@ -410,3 +410,16 @@ describe('the sandbox between calls', () => {
     expect(resultOf((await openSandbox()).run(source, VIEW))).toEqual([VIEW, [7]])
   })
 })
+
+it('logs NaN and undefined as they are, also inside an object', async () => {
+  const source = 'function decide() { console.log({ a: [1, undefined, NaN, -1 / 0], b: "NaN" }); return {} }'
+  expect((await openSandbox()).run(source, VIEW).output).toEqual(['{"a":[1,undefined,NaN,-Infinity],"b":"NaN"}'])
+})
+
+it('points at the fence of a script that was copied as Markdown', async () => {
+  const source = '\n```js\nfunction decide() { return { note: `a b` } }\n```'
+  expect(resultOf((await openSandbox()).run(source, VIEW))).toMatchObject({
+    line: 2,
+    message: expect.stringContaining('Markdown')
+  })
+})

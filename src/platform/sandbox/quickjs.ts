@@ -12,6 +12,7 @@ import type { QuickJSContext, QuickJSHandle, QuickJSWASMModule } from 'quickjs-e
 import releaseSync from '@jitl/quickjs-wasmfile-release-sync'
 import { SCRIPT_MEMORY_BYTES } from '#agent/script/view'
 import type { ScriptFailure, ScriptRun, ScriptView } from '#agent/script/view'
+import { MARKDOWN } from '#workbench/module'
 import { createBoundedMemory } from './boundedMemory'
 import type { BoundedMemory } from './boundedMemory'
 import { loopLineOf } from './loopLine'
@@ -67,7 +68,8 @@ export async function openSandbox(): Promise<Sandbox> {
     outputKey: context.newString('output'),
     heapBytes: () => context.getNumber(context.getProp(runtime.computeMemoryUsage(), 'memory_used_size'))
   }
-  runtime.getSystemContext()
+  // The first measurement creates a context that the library keeps, so that must be part of the image.
+  guest.heapBytes()
   memory.save()
   return {
     run: (source, view) => runOnce(guest, source, view === null || 'header' in view ? view : packView(view))
@@ -188,6 +190,8 @@ function outputLines(output: string): string[] {
 function evaluate({ context, meter, call }: Guest, source: string, shouldCall: boolean): ScriptRun['result'] {
   const script = plainScriptOf(source)
   const loaded = context.evalCode(script.body, 'script.js', { type: 'global', strict: true })
+  const fenceLine = loaded.error ? source.split('\n').findIndex(line => line.startsWith('```')) + 1 : 0
+  if (fenceLine > 0) return { ok: false, code: 'syntax', message: MARKDOWN, line: fenceLine }
   if (loaded.error) return failureOf(context, meter, script.body, loaded.error, 'syntax')
   const found = context.evalCode(script.decide, 'host.js', { type: 'global' })
   if (found.error) return { ok: false, code: 'no-decide', message: 'The script has no function “decide”.', line: null }
@@ -209,7 +213,8 @@ function evaluate({ context, meter, call }: Guest, source: string, shouldCall: b
     return {
       ok: false,
       code: 'bad-result',
-      message: '“decide” must return a value that can be converted to JSON.',
+      message:
+        '“decide” returned nothing. End it with a decision, such as return { social: { meme: { square: [9, 9] } } }.',
       line: null
     }
   const json = context.getString(answer)

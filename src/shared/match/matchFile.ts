@@ -1,8 +1,8 @@
 /** A saved match: its entries with their code, its results, and the replay of its first seed. */
 import * as v from 'valibot'
 import { MAP_SIZE } from '#agent/script/tasteMap'
-import { SCENES, STICKERS } from '#agent/social/memeGeneratorScenes'
-import type { SceneName, StickerName } from '#agent/social/memeGeneratorScenes'
+import { SCENES, STICKERS } from '#agent/pictures/scenes'
+import type { SceneName, StickerName } from '#agent/pictures/scenes'
 import { fail, ok } from '#core/result'
 import type { Result } from '#core/result'
 import { MAX_CONTEST_BLOCKS, MAX_SEEDS } from '../contest/contest'

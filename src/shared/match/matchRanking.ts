@@ -4,6 +4,7 @@ import { compareText, describeProblem } from '../contest/contestEntrants'
 import { estimate } from '../contest/contestRanking'
 import type { Estimate } from '../contest/contestRanking'
 import type { EntryResult, MatchResults, ScriptProblem } from './match'
+import { turnsIn } from './rules'
 
 export interface MatchStanding {
   readonly entrant: Entrant
@@ -50,9 +51,12 @@ export function rankMatch({ entrants, seeds }: MatchResults): MatchStanding[] {
 export function describeFailure({ entrant, results, problem }: MatchStanding): string | null {
   if (problem === null) return null
   const lost = results.reduce((sum, { failedTurns }) => sum + failedTurns, 0)
-  const when = `It lost ${lost} ${lost === 1 ? 'turn' : 'turns'}, first turn ${problem.turn} of seed ${problem.seed}.`
+  const when = `It lost ${lost} ${lost === 1 ? 'turn' : 'turns'}, beginning with turn ${problem.turn} of seed ${problem.seed}.`
   return `${when} ${describeProblem(entrant, problem)}`
 }
+
+export const hasNeverDecided = ({ results }: MatchStanding, blocks: number): boolean =>
+  results.every(({ failedTurns }) => failedTurns === turnsIn(blocks))
 
 const rounded = (value: number | null): number | null => (value === null ? null : Math.round(1000 * value) / 1000)
 

@@ -3,8 +3,10 @@
  * artwork in src/app/room/memes/art, and lengths are in units of its 1000 × 1000 canvas.
  */
 import type { MemeLayer, MemePicture } from '#shared/social/memes'
-import { marked } from './memeGeneratorMark'
-import type { SeededRandom } from './view'
+import { marked } from './mark'
+
+/** Returns a number below a bound, and the same one for the same label. */
+type SeededRandom = (label: string, below: number) => number
 
 const [INK, PAPER, LEMON, RED] = [0, 1, 9, 12]
 
