@@ -127,7 +127,7 @@ describe('quorumble try', () => {
     const hangs = 'function decide() { let n = 3n ** 300000n; for (;;) n = BigInt(n.toString()) }'
     const folder = await folderWith({ 'hangs.js': hangs, 'a.js': at(5, 5), 'b.js': at(25, 25) })
     const { out } = await run(folder, '--seeds', '2', '--blocks', '24')
-    expect(out).toMatch(/hangs failed\. It lost 6 turns, first turn 1 .*no decision within/)
+    expect(out).toMatch(/hangs failed\. It lost 6 turns, beginning with turn 1 .*no decision within/)
     expect(out).toMatch(/3 +0\.\d\d +hangs\n/)
   })
 
