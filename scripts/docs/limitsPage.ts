@@ -124,13 +124,19 @@ const SECTIONS: readonly Section[] = [
       'src/node/social/offerRule.ts MAX_BINDING_ALLIANCES',
       'src/node/social/departures.ts DEPARTURE_BLOCKS LIGHT_VISIT_BLOCKS',
       'src/node/social/standings/standingsLedger.ts STANDINGS_BLOCKS',
-      'src/node/runtime/agent/agentRunner.ts MAX_SCRIPT_LENGTH MAX_STRIKES',
+      'src/agent/config/config.ts MAX_SCRIPT_LENGTH',
+      'src/agent/script/decision.ts MAX_MEMORY_LENGTH',
+      'src/node/runtime/agent/agentRunner.ts MAX_STRIKES',
       'src/platform/sandbox/scriptHost.ts MIN_TIME_LIMIT_MS MAX_TIME_LIMIT_MS',
-      'src/platform/sandbox/quickjs.ts FUEL STACK_BYTES MAX_OUTPUT_LINES MAX_OUTPUT_LINE_LENGTH',
+      'src/platform/sandbox/quickjs.ts FUEL STACK_BYTES',
+      'src/platform/sandbox/prelude.ts MAX_OUTPUT_LINES MAX_OUTPUT_LINE_LENGTH',
+      'src/shared/match/rules.ts MATCH_TIME_LIMIT_MS',
+      'src/shared/match/matchFile.ts MAX_MATCH_FILE_BYTES',
+      'server/cli/agent/studentAgents.ts MAX_STUDENT_SCRIPTS',
       'src/agent/script/view.ts SCRIPT_MEMORY_BYTES',
       'src/platform/sandbox/boundedMemory.ts INTERPRETER_BYTES',
       'src/agent/config/schema.ts MAX_SPEND_THOUSANDTHS',
-      'src/shared/contest/contest.ts MAX_ENTRANTS MAX_TOURNAMENT_ENTRANTS MAX_AGENT_FILE_BYTES MAX_SEEDS MAX_CONTEST_BLOCKS'
+      'src/shared/contest/contest.ts MAX_ENTRANTS MAX_AGENT_FILE_BYTES MAX_SEEDS MAX_CONTEST_BLOCKS'
     ]
   },
   {
@@ -172,11 +178,12 @@ const SECTIONS: readonly Section[] = [
       'src/shared/workbench/assignment.ts MAX_STAGES MAX_POINTS',
       'server/library/protocolOptions.ts STEPS_PER_RUN MIN_STEP_LIMIT',
       'server/library/protocolSearch.ts RUN_CPU_SECONDS',
-      'server/cli/check/submissions/submittedFiles.ts MAX_FILE_BYTES MAX_ARCHIVE_BYTES MAX_FOLDER_DEPTH',
-      'server/cli/check/submissions/zipArchive.ts MAX_ENTRIES',
+      'server/cli/check/submissions/protocols.ts MAX_FILE_BYTES',
+      'server/cli/submissions/submittedFiles.ts MAX_ARCHIVE_BYTES MAX_FOLDER_DEPTH',
+      'server/cli/submissions/zipArchive.ts MAX_ENTRIES',
       'server/cli/check/submissions/candidates.ts MAX_STUDENT_FILES',
       'server/cli/check/gradebook/gradebookFile.ts MAX_GRADEBOOK_BYTES',
-      'server/cli/check/submissions/attempts.ts MAX_STUDENT_ARCHIVE_BYTES MAX_STUDENT_ARCHIVES'
+      'server/cli/submissions/attempts.ts MAX_STUDENT_ARCHIVE_BYTES MAX_STUDENT_ARCHIVES'
     ]
   }
 ]

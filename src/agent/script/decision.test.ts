@@ -73,7 +73,9 @@ describe('validateDecision', () => {
     ['a number instead of an object', 3],
     ['an array instead of an object', []],
     ['null instead of an object', null],
-    ['a missing produce field', {}],
+    ['a square with one number', { social: { meme: { square: [1] } } }],
+    ['an unknown scene', { social: { meme: { scene: 'constructor' } } }],
+    ['a meme with only a caption', { social: { meme: { caption: 'Hello' } } }],
     ['a produce field that is a string', { produce: 'yes' }],
     ['an unknown field', { produce: true, stake: 1 }],
     ['a fractional transaction limit', { produce: true, maxTransactions: 1.5 }],
@@ -160,4 +162,13 @@ describe('validateDecision', () => {
       )
     )
   })
+})
+
+it.each([
+  [{ meme: { square: [1, 1] } }, '“meme” is not a field of the decision. Put it directly in social'],
+  [{ social: { memory: 1 } }, '“memory” is not a field of social. Put it directly in the decision'],
+  [{ social: { meme: { sqare: [1, 1] } } }, '“sqare” is not a field of social.meme. Its fields are square, '],
+  [{ social: { meme: { square: [NaN, 3] } } }, 'not [NaN or undefined,3]']
+])('names the mistake in %j', (answer, detail) => {
+  expect(validate(answer)).toMatchObject({ detail: expect.stringContaining(detail) })
 })

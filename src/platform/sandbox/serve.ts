@@ -1,8 +1,8 @@
 /**
  * The worker's side of the sandbox: opens and warms up the interpreter, then runs jobs in order.
  */
-import type { ScriptView } from '#agent/script/view'
 import { systemClock } from '../systemClock'
+import type { PackedView } from './packedView'
 import { openSandbox } from './quickjs'
 import type { SandboxRun } from './quickjs'
 import { warmUp } from './warmUp'
@@ -11,7 +11,7 @@ export interface SandboxJob {
   id: number
   source: string
   /** Null to load the script without calling it. */
-  view: ScriptView | null
+  view: PackedView | null
 }
 
 /**
