@@ -54,8 +54,8 @@
     onkeydown={moveCursor}
   >
     <span class={['cursor', { pending }]} style:left="{left}%" style:top="{top}%"></span>
-    <span id={keysId} class="keys small">{text.keys}</span>
   </button>
+  <span id={keysId} class="keys small">{text.keys}</span>
   <p class="visually-hidden" aria-live="polite">{spoken}</p>
 </div>
 
@@ -75,9 +75,11 @@
   span {
     display: none;
     position: absolute;
+    pointer-events: none;
   }
   .pending,
-  button:focus-visible span {
+  button:focus-visible span,
+  button:focus-visible + span {
     display: block;
   }
   .cursor {
