@@ -436,8 +436,6 @@ module.exports = {
           '^src/agent/config/',
           SCRIPT_VIEW,
           TASTE_MAP,
-          // The map of a match, and the picture for each of its squares.
-          '^src/agent/script/(tasteMap|scriptMeme)[.]ts$',
           '^src/core/(classroom/(hall|halves|joinCode|readiness|uniqueName)|limits|text/[a-zA-Z]+|social/(memeText|personalities)|encoding/pastedText)[.]ts$',
           ...npm('svelte/', 'comlink/', 'qr/', 'valibot/', 'virtua/', '@codemirror/', '@lezer/'),
           // The readers of users' files.

@@ -6,6 +6,10 @@ import { answerPings } from '#shared/workers/workerWatch'
 import { MatchService } from '#sim/service/matchService'
 import { openScripts } from '#tab/openScripts'
 
+const sandbox = openScripts(MATCH_TIME_LIMIT_MS)
+// It starts at once, so that the first turn need not wait for it.
+const sandboxStart = sandbox.run('function decide() {}', null)
+
 answerPings(self)
-expose(new MatchService(openScripts(MATCH_TIME_LIMIT_MS)))
+expose(new MatchService(sandbox, sandboxStart))
 self.postMessage(LISTENING)

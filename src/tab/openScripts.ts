@@ -3,7 +3,6 @@
  * depends on the page's main thread.
  */
 import { TrustedWorker as Worker } from '#shared/workers/trustedWorker'
-import type { ScriptRunner } from '#node/ports'
 import { ScriptHost } from '#platform/sandbox/scriptHost'
 import type { SandboxWorker } from '#platform/sandbox/scriptHost'
 import type { SandboxMessage } from '#platform/sandbox/serve'
@@ -31,4 +30,4 @@ function spawn(): SandboxWorker {
 }
 
 /** @param minTimeLimitMs the time limit of a call on a fast device, if it is not that of a room */
-export const openScripts = (minTimeLimitMs?: number): ScriptRunner => new ScriptHost(spawn, systemClock, minTimeLimitMs)
+export const openScripts = (minTimeLimitMs?: number): ScriptHost => new ScriptHost(spawn, systemClock, minTimeLimitMs)

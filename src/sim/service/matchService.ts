@@ -7,13 +7,13 @@ import { Match, playSeed } from '../match/match'
 
 export class MatchService implements MatchApi {
   readonly #sandbox: ScriptRunner
-  /** The sandbox starts at once, so that the first turn need not wait for it. */
   readonly #sandboxStart: Promise<unknown>
   #byHand: Match | null = null
 
-  constructor(sandbox: ScriptRunner) {
+  /** @param sandboxStart settles when the sandbox is free for the first call */
+  constructor(sandbox: ScriptRunner, sandboxStart: Promise<unknown>) {
     this.#sandbox = sandbox
-    this.#sandboxStart = sandbox.run('function decide() {}', null)
+    this.#sandboxStart = sandboxStart
   }
 
   async playSeed(job: SeedJob, onTurn: () => void): Promise<SeedResult> {
@@ -28,7 +28,7 @@ export class MatchService implements MatchApi {
 
   async playTurn(move: HandMove): ReturnType<MatchApi['playTurn']> {
     const match = this.#byHand
-    assert(match !== null && !match.isOver, 'a turn needs a match that has begun and is not over')
+    assert(match !== null, 'a turn needs a match that has begun')
     const turn = await match.playTurn(move)
     return { turn, result: match.isOver ? match.result() : null }
   }

@@ -17,6 +17,7 @@
   import { t } from '../../i18n'
   import DisclosureList from '../../ui/DisclosureList.svelte'
   import EarlierVersions from '../../ui/EarlierVersions.svelte'
+  import FailedPart from '../../ui/FailedPart.svelte'
   import SegmentedControl from '../../ui/SegmentedControl.svelte'
   import { hasBacking } from '../backing/hasBacking'
   import OwnChance from '../backing/OwnChance.svelte'
@@ -30,11 +31,9 @@
   import DraftProblems from './editor/DraftProblems.svelte'
   import DraftTools from './editor/DraftTools.svelte'
   import { draftMatch } from './match/draftMatch.svelte'
-  import DraftMatchCard from './match/DraftMatchCard.svelte'
   import { fetchAgentFile } from './presetProgram'
   import DryRunTable from './DryRunTable.svelte'
   import PresetCards, { type ReadyProgram } from './PresetCards.svelte'
-  import ContestCard from './contest/ContestCard.svelte'
   import ScriptPane from './editor/ScriptPane.svelte'
   import SharedAgent from './SharedAgent.svelte'
   import '../../ui/cards.css'
@@ -334,8 +333,15 @@
           />
         </div>
       {/if}
-      {#if trial === 'match'}<DraftMatchCard draft={editor.program} online={line => goToLine('script', line)} />
-      {:else}<ContestCard draft={editor.program} {isValid} presets={files} ongoto={goToLine} />{/if}
+      {#if trial === 'match'}
+{#await import('./match/DraftMatchCard.svelte')}{@render loading()}{:then { default: DraftMatchCard }}
+<DraftMatchCard draft={editor.program} online={line => goToLine('script', line)} />
+{:catch}<FailedPart />{/await}
+{:else}
+{#await import('./contest/ContestCard.svelte')}{@render loading()}{:then { default: ContestCard }}
+<ContestCard draft={editor.program} {isValid} presets={files} ongoto={goToLine} />
+{:catch}<FailedPart />{/await}
+{/if}
       {#if dryRunRows !== null}
         <section
           class="card stack"
@@ -359,6 +365,8 @@
   </div>
   <DisclosureList><ProposalAttempts /><SocialActivity /></DisclosureList>
 {/if}
+
+{#snippet loading()}<p class="card muted loading">{t.loadingScreen}</p>{/snippet}
 
 {#snippet runStatus()}
   {#if starting}<p class="muted small" role="status">{t.start.heading}: {t.start.steps[session.tab.step]}.</p>
@@ -390,6 +398,10 @@
   .editor {
     --editor-height: clamp(18rem, 100dvh - 18rem, 44rem);
     --editor-font-size: 0.78rem;
+  }
+  /* It is about as high as the card that replaces it, so that the presets stay where they are. */
+  .loading {
+    min-height: 33rem;
   }
   .tabs {
     display: grid;

@@ -33,6 +33,7 @@
 
 {#snippet row(entry: number)}
   {@const ally = allies[entry] ?? null}
+  {@const { deep, fill } = avatarOfEntry(entry)}
   <span class="rank">{rankOf(scores, entry)}</span>
   <Avatar known={avatarOfEntry(entry)} size="1.5em" eyes="open" />
   <span class="name">
@@ -45,7 +46,7 @@
   </span>
   <strong>{formatScore(scores[entry]!)}</strong>
   <span class="track" style:--equal="{100 / longestBar}%">
-    <span style:scale="{scores[entry]! / longestBar} 1" style:background={avatarOfEntry(entry).deep}></span>
+    <span style:scale="{scores[entry]! / longestBar} 1" style:background="light-dark({deep}, {fill})"></span>
   </span>
 {/snippet}
 
