@@ -24,6 +24,8 @@ const QUESTION_EDITOR = /PreparedQuestions\.svelte$/
 const CLASS_APP = /app\/class\/apps\//
 /** The class's page holds the projector view and the teacher's screen. No student downloads it. */
 const CLASS_PAGE = /ClassPage\.svelte$/
+/** The draft's match is measured together with the Agent screen, which loads before it. */
+const DRAFT_MATCH = /DraftMatchCard\.svelte$/
 /** The Memes screen holds both the studio and the gallery. */
 const MEMES = /MemesScreen\.svelte$/
 /** @param {string} name */
@@ -33,6 +35,7 @@ function budgetOf(name) {
   if (QUESTION_EDITOR.test(name)) return '125 kB'
   if (LESSON.test(name)) return '120 kB'
   if (LAB_VIEW.test(name)) return '110 kB'
+  if (DRAFT_MATCH.test(name)) return '102 kB'
   if (CLASS_APP.test(name)) return '95 kB'
   if (MEMES.test(name)) return '81 kB'
   return CLASS_PAGE.test(name) ? '83 kB' : '80 kB'

@@ -101,14 +101,6 @@ export const en = {
     toCourse: 'New to consensus? Learn it in an hour',
     name: 'Your name',
     nameIsFixed: '(stays with your account)',
-    ways: {
-      label: 'More to do',
-      learn: 'New to consensus?',
-      teach: { title: 'Teach a class', about: 'Your students’ phones vote, and you try to stop them.' },
-      write: { title: 'Write a protocol', about: 'Code Raft or your own, and watch it being attacked.' },
-      test: { title: 'Run a testnet', about: 'A private network in this browser, with your rules.' },
-      split: { title: 'Split a network', about: 'Crash nodes or cut links in a simulation, then rewind.' }
-    },
     invite: 'Invite',
     unnamedServer: 'The server',
     avatar: 'Avatar',
@@ -158,14 +150,6 @@ export const en = {
       `${name === null ? 'Your' : `${isolate(name)}’s`} block #${height} is waiting for votes.`,
     heldBack: (loser: string | null, winner: string | null, height: number) =>
       `Voters held back, so ${isolate(loser ?? 'you')} lost block #${height} to ${isolate(winner ?? 'you')}.`
-  },
-  picker: { family: 'Family', mode: 'Mode', onlyMode: 'This family has one mode' },
-  outcome: {
-    won: 'won',
-    waiting: 'not chosen',
-    missing: 'no block received',
-    unneeded: 'not needed',
-    disqualified: 'disqualified: signed twice'
   },
   blockStatus: {
     tentative: 'tentative',

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { FamilyRules } from '#shared/views/room'
-  import { t } from '../i18n'
+  import { familyChoiceText } from '../i18n/ui/familyChoice'
   import { familyText, modeName } from './familyText'
   import { capitalise } from '../i18n/format'
 
@@ -26,7 +26,7 @@
   function modeLabel(mode: string): string {
     const each = { family: rules.family, mode }
     const { summary } = familyText(each)
-    if (modes.length < 2) return t.picker.onlyMode
+    if (modes.length < 2) return familyChoiceText.onlyMode
     const isRepeated = summary === familyText({ ...each, mode: '' }).summary
     return isRepeated ? capitalise(modeName(each)) : `${summary} (${modeName(each)})`
   }
@@ -34,7 +34,7 @@
 
 <div class="choice">
   <fieldset>
-    <legend class="visually-hidden">{t.picker.family}</legend>
+    <legend class="visually-hidden">{familyChoiceText.family}</legend>
     {#each families as { name: family } (family)}
       {@const { summary, name } = familyText({ family, mode: '' })}
       <label class="family">
@@ -53,7 +53,7 @@
     {/each}
   </fieldset>
   <div class="mode">
-    <label class="small muted" for="{id}-mode">{t.picker.mode}</label>
+    <label class="small muted" for="{id}-mode">{familyChoiceText.mode}</label>
     <select
       id="{id}-mode"
       disabled={modes.length < 2}

@@ -334,14 +334,14 @@
         </div>
       {/if}
       {#if trial === 'match'}
-{#await import('./match/DraftMatchCard.svelte')}{@render loading()}{:then { default: DraftMatchCard }}
-<DraftMatchCard draft={editor.program} online={line => goToLine('script', line)} />
-{:catch}<FailedPart />{/await}
-{:else}
-{#await import('./contest/ContestCard.svelte')}{@render loading()}{:then { default: ContestCard }}
-<ContestCard draft={editor.program} {isValid} presets={files} ongoto={goToLine} />
-{:catch}<FailedPart />{/await}
-{/if}
+        {#await import('./match/DraftMatchCard.svelte')}{@render loading()}{:then { default: DraftMatchCard }}
+          <DraftMatchCard draft={editor.program} online={line => goToLine('script', line)} />
+        {:catch}<FailedPart />{/await}
+      {:else}
+        {#await import('./contest/ContestCard.svelte')}{@render loading()}{:then { default: ContestCard }}
+          <ContestCard draft={editor.program} {isValid} presets={files} ongoto={goToLine} />
+        {:catch}<FailedPart />{/await}
+      {/if}
       {#if dryRunRows !== null}
         <section
           class="card stack"

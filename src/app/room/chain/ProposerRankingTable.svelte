@@ -2,6 +2,7 @@
   import type { Candidate } from '#shared/views/chain'
   import type { FamilyRules } from '#shared/views/room'
   import { t } from '../../i18n'
+  import { outcomeText } from '../../i18n/chain/candidateOutcomes'
   import { familyText } from '../../ui/familyText'
   import { isKnownInAdvance } from '../../session/proposerRanking'
   import AgentLabel from '../../ui/AgentLabel.svelte'
@@ -25,12 +26,12 @@
   const winningRank = $derived(candidates.find(({ proposer }) => proposer === winner)?.rank ?? Infinity)
 
   function outcome(candidate: Candidate): string {
-    if (candidate.proposer === winner) return t.outcome.won
-    if (candidate.disqualified) return t.outcome.disqualified
-    if (candidate.hash !== null) return decided ? t.outcome.waiting : ''
+    if (candidate.proposer === winner) return outcomeText.won
+    if (candidate.disqualified) return outcomeText.disqualified
+    if (candidate.hash !== null) return decided ? outcomeText.waiting : ''
     // A proposer that ranks below the winner often has no reason to send its block.
-    if (candidate.rank > winningRank) return decided ? t.outcome.unneeded : ''
-    return decided ? t.outcome.missing : ''
+    if (candidate.rank > winningRank) return decided ? outcomeText.unneeded : ''
+    return decided ? outcomeText.missing : ''
   }
 </script>
 

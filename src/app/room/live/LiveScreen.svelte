@@ -13,7 +13,6 @@
   import JoinPanel from '../joining/JoinPanel.svelte'
   import BlockStrip from './BlockStrip.svelte'
   import Headline from './Headline.svelte'
-  import OtherWays from './OtherWays.svelte'
   import Ring from './Ring.svelte'
 
   /**
@@ -149,7 +148,10 @@
     {:else}<JoinPanel />{/if}
   </div>
   <div class="side">
-    {#if Live}<Live.ActivityList {onpick} onlist={() => (showsList = true)} />{:else if !session.live}<OtherWays />{/if}
+    {#if Live}<Live.ActivityList
+        {onpick}
+        onlist={() => (showsList = true)}
+      />{:else if !session.live}{#await LAZY_PARTS.otherWays() then { default: OtherWays }}<OtherWays />{/await}{/if}
   </div>
 </div>
 

@@ -1,11 +1,10 @@
 <script lang="ts">
-  import { t } from '../../i18n'
+  import { otherWaysText as text } from '../../i18n/room/otherWays'
   import { useOtherParts } from '../otherParts'
   import { TAB_HREFS } from '../../session/navigation/sections'
 
   /** The front page's ways into the rest of the page, for a visitor who has not come to play. A student's come first. */
   const { continueCourse, classCodeForm } = useOtherParts()
-  const text = t.now.ways
   const WAYS = [
     { ...text.teach, href: TAB_HREFS.teach },
     { ...text.write, href: TAB_HREFS.workbench },

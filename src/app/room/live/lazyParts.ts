@@ -4,5 +4,6 @@ export const LAZY_PARTS = {
   liveParts: () => import('./LiveParts.svelte'),
   familyPicture: () => import('./picture/FamilyPicture.svelte'),
   goalsDialog: () => import('../goals/GoalsDialog.svelte'),
+  otherWays: () => import('./OtherWays.svelte'),
   nodeDialog: () => import('./NodeDialog.svelte')
 }

@@ -65,8 +65,8 @@ export class MatchRun {
       // A reactive proxy cannot be sent to a worker.
       const results = await runMatch($state.snapshot(entrants), $state.snapshot(settings), lanes, {
         onSeed: soFar => {
- if (isCurrent()) this.results = soFar
- }
+          if (isCurrent()) this.results = soFar
+        }
       })
       if (!isCurrent()) return null
       this.status = 'done'
