@@ -62,7 +62,7 @@ const CAST = '^src/shared/social/(bots|faces)[.]ts$'
 const AGENT_LOOKUP = '^src/shared/views/agentLookup[.]ts$'
 /** The schemas of a class's messages, which the page and the host share, and their library. */
 const CLASS_SCHEMAS = [
-  '^src/shared/(parse|apps/apps|classroom/(class(Requests|Questions|Frames)|halfActions|questionParts|typedNames))[.]ts$',
+  '^src/shared/(parse|apps/apps|contest/contest|classroom/(class(Requests|Questions|Frames|Match)|halfActions|questionParts|typedNames))[.]ts$',
   ...npm('valibot/')
 ]
 /** The lab's requests, replies and link format, which the page and the simulator share. */

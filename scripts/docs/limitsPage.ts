@@ -28,6 +28,7 @@ const SECTIONS: readonly Section[] = [
       'src/core/text/displayName.ts MAX_DISPLAY_NAME_LENGTH',
       'src/node/recovery/coordinator.ts SILENCE_SLOTS',
       'src/classHost/roster.ts MAX_STUDENTS MAX_REMOVED MAX_KEYS_PER_PLACE',
+      'src/classHost/classMatch.ts MAX_ROUNDS',
       'src/classHost/runtime/classArchive.ts MAX_BREAK_MS',
       'src/shared/classroom/classQuestions.ts MAX_PREPARED_QUESTIONS MAX_QUESTION_LENGTH MAX_CODE_LENGTH MAX_CODE_LINES MAX_OPTIONS MAX_OPTION_LENGTH',
       'src/shared/classroom/questionLimits.ts MAX_QUESTIONS_TEXT_LENGTH MAX_LISTED_QUESTIONS MAX_QUESTIONS_FILE_BYTES MAX_WORKBOOK_XML_BYTES',

@@ -1,15 +1,25 @@
 /**
- * Keeps the latest class and the results of the earlier ones in the data folder.
+ * Keeps the latest class, its match and the results of the earlier ones in the data folder.
  */
 import { join } from 'node:path'
 import type { PastClass } from '#classHost/pastClass'
-import { parseClassRecord, parsePastClasses, createClassRecordWriter } from '#classHost/runtime/classRecord'
+import {
+  parseClassRecord,
+  parseMatchRecord,
+  parsePastClasses,
+  createClassRecordWriter,
+  withMatch
+} from '#classHost/runtime/classRecord'
 import type { ClassDocument, ClassRecord, ClassStorage } from '#classHost/runtime/classRecord'
 import { PRIVATE_MODE, writeAtomically } from '#platform/server/atomicFile'
 import { isNoSpace } from '#platform/server/diskSpace'
 import { readDataFile } from '../node/dataFile'
 
-const FILE_NAMES: Record<ClassDocument, string> = { class: 'class.json', results: 'results.json' }
+const FILE_NAMES: Record<ClassDocument, string> = {
+  class: 'class.json',
+  match: 'class-match.json',
+  results: 'results.json'
+}
 
 export class ClassFile implements ClassStorage {
   failure: string | undefined
@@ -35,7 +45,10 @@ export class ClassFile implements ClassStorage {
    * @throws StartError if the file cannot be used
    */
   read(): ClassRecord | null {
-    return readDataFile(this.#pathOf('class'), 'the class and its questions', parseClassRecord)
+    return withMatch(
+      readDataFile(this.#pathOf('class'), 'the class and its questions', parseClassRecord),
+      readDataFile(this.#pathOf('match'), 'the class’s match', parseMatchRecord)
+    )
   }
 
   /** @throws StartError if the file cannot be used */

@@ -31,6 +31,7 @@ import type { Result } from '#core/result'
 import { quorumWeight } from '#core/state/worldState'
 import { ReportedAppErrors } from './appErrors'
 import type { NamedMember } from './campaignLog'
+import { ClassMatch } from './classMatch'
 import { classBlockOf, FinalBlockLog } from './finalBlockLog'
 import { pronounceableCodeOf } from './pronounceableCode'
 import { DURATIONS_MS, ExperimentRun, stretchOf } from './experimentRun'
@@ -39,6 +40,7 @@ import { chooseTargets, leftAfterHandover, planHalves } from './experimentTarget
 import type { PlannedHalves } from './experimentTargets'
 import { Handover } from './handover'
 import { isLessonStep } from './handledRequests'
+import { MatchRequests } from './matchRequests'
 import { OverloadWatch } from './overloadWatch'
 import { checkQuestion, isSameQuestion } from './preparedQuestions'
 import { QuestionHistory } from './questionHistory'
@@ -48,6 +50,7 @@ import type { RoomSnapshot } from './roomSnapshot'
 import { ASLEEP_AFTER_MS, MAX_STUDENTS, Roster } from './roster'
 import type { Newcomer } from './roster'
 import type { SavedClass } from './savedClass'
+import type { SavedClassMatch } from './savedClassMatch'
 import { SeatingChart } from './seatingChart'
 import { countVotes } from './voteTally'
 import type { CountedVotes } from './voteTally'
@@ -90,6 +93,8 @@ interface Plan extends ExperimentPlan, Pick<ExperimentRequest, 'halves'> {
 export class ClassState {
   readonly roster: Roster
   readonly returns: ReturnRequests
+  readonly match: ClassMatch
+  readonly matchRequests: MatchRequests
   readonly waitingActions = new WaitingActions()
   readonly appErrors = new ReportedAppErrors()
   readonly overload = new OverloadWatch()
@@ -128,11 +133,14 @@ export class ClassState {
     public snapshot: RoomSnapshot,
     readonly randomInt: (below: number) => number,
     now: number,
-    saved: SavedClass | null = null
+    saved: SavedClass | null = null,
+    savedMatch?: SavedClassMatch | null
   ) {
     this.#boardSerial = this.#commandSerial = this.#lastQuestionId = now
     this.roster = new Roster(now, saved)
     this.returns = new ReturnRequests(this.roster)
+    this.match = new ClassMatch(this.roster, randomInt, now, savedMatch)
+    this.matchRequests = new MatchRequests(this.match)
     this.#history = new QuestionHistory(saved?.history)
     this.#finals.record(snapshot.finals)
     this.#seats.update(snapshot)
@@ -344,11 +352,27 @@ export class ClassState {
         this.#isOver = !command.back
         if (this.#isOver) this.#stopLesson(now)
         return ok(null)
+      case 'match':
+        return this.#stepMatch(command, now)
+      case 'withdraw':
+        return this.match.execute(command)
       case 'results':
         return ok(null)
       default:
         return fail('unknown-wish', 'this class command is not supported')
     }
+  }
+
+  /** A question or an experiment covers the match on every screen, so a step of the match clears them. */
+  #stepMatch(command: Extract<TeacherCommand, { kind: 'match' }>, now: number): Result<null> {
+    if (command.step === 'hide') return this.match.execute(command)
+    if (this.#isBusy) return fail('busy', 'an experiment is still running, so end it first')
+    if (this.#unclosedQuestion !== null && !this.#isOver)
+      return fail('busy', 'a question is still open, so show its results first')
+    const result = this.match.execute(command)
+    if (!result.ok) return result
+    this.#isOver = this.#showsJoinCode = false
+    return this.#apply({ kind: 'clear' }, now)
   }
 
   #openQuestion(command: Extract<TeacherCommand, { kind: 'ask' }>): Result<null> {
@@ -488,13 +512,16 @@ export class ClassState {
     hasOptedOut: key => this.roster.members.get(key)?.follows === false
   }
 
-  /** Returns every student's answers. Removed and simulated students are left out. */
+  /** Returns every student's answers and places in the match. Removed and simulated students are left out. */
   results(now: number): ClassResults {
     this.#recordQuestion()
     const students = this.board(now).pupils.flatMap(({ isSimulated, name, publicKey }) =>
       isSimulated ? [] : { publicKey, name: this.roster.typedNameOf(publicKey) ?? name }
     )
-    return { students, questions: this.#history.byStudent(key => this.roster.holderOf(key) ?? key) }
+    const questions = this.#history.byStudent(key => this.roster.holderOf(key) ?? key)
+    const listed = new Set(students.map(({ publicKey }) => publicKey))
+    const rounds = this.match.places.map(places => places.filter(({ publicKey }) => listed.has(publicKey)))
+    return { students, questions, ...(rounds.length > 0 && { rounds }) }
   }
 
   /** The questions that this class has been asked, oldest first. */
@@ -516,6 +543,7 @@ export class ClassState {
       follows: follows || this.#running === null,
       score: this.finalScoreOf(publicKey),
       ...(name === null && isNameLocked !== true && { lacksName: true }),
+      ownEntry: this.match.ownEntryOf(publicKey),
       ownReturn: this.returns.stateOf(publicKey),
       otherDevice: this.returns.askingFor(publicKey)
     }
@@ -653,6 +681,7 @@ export class ClassState {
       isRemoved ? [] : (option ?? [])
     )
     const open = this.#shownQuestion
+    const match = this.match.view
     const allStudents = this.#students(weights, counted, now)
     const isRemoved = ({ publicKey }: ClassStudent): boolean => this.roster.isRemoved(publicKey)
     const pupils = allStudents.filter(student => !isRemoved(student))
@@ -707,6 +736,7 @@ export class ClassState {
               answers: options.length,
               counts: open.isRevealed ? open.options.map((_, i) => options.filter(option => option === i).length) : null
             },
+      ...(match !== undefined && { match }),
       hidden: [...this.#hidden],
       ...this.#order,
       isOver: this.#isOver,

@@ -1,5 +1,6 @@
 /** The results of a class that is over. They are kept until the teacher deletes them. */
 import * as v from 'valibot'
+import { RankedName } from '#shared/classroom/classMatch'
 import { RESULT_QUESTION_FIELDS } from '#shared/classroom/classQuestions'
 import type { ClassResults, PastClassSummary } from '#shared/classroom/classroom'
 import { Finite, Integer } from '#shared/parse'
@@ -21,7 +22,8 @@ export const PastClass = v.pipe(
     id: v.string(),
     startedAt: Finite,
     students: v.array(v.object({ publicKey: v.string(), name: v.string() })),
-    questions: v.array(PastQuestion)
+    questions: v.array(PastQuestion),
+    rounds: v.optional(v.array(v.array(v.object({ ...RankedName.entries, publicKey: v.string() }))))
   }),
   v.check(
     ({ questions, students }) => questions.every(({ choices }) => choices.length === students.length),
@@ -30,28 +32,32 @@ export const PastClass = v.pipe(
 )
 export type PastClass = v.InferOutput<typeof PastClass>
 
-/** @returns null if no student has answered anything, so that no name is kept without need */
+/** @returns null if no student has answered anything or played in a match, so that no name is kept without need */
 export function pastClassOf(networkId: string, startedAt: number, results: ClassResults): PastClass | null {
-  const { students } = results
+  const { students, rounds } = results
   const questions = results.questions.map(({ answers, ...question }) => {
     const byStudent = new Map(answers)
     return { ...question, choices: students.map(({ publicKey }) => byStudent.get(publicKey) ?? null) }
   })
   const hasAnswers = questions.some(({ choices }) => choices.some(option => option !== null))
-  return hasAnswers ? { id: `${networkId.slice(0, 8)}-${startedAt}`, startedAt, students, questions } : null
+  const hasPlaces = rounds?.some(places => places.length > 0) === true
+  if (!hasAnswers && !hasPlaces) return null
+  return { id: `${networkId.slice(0, 8)}-${startedAt}`, startedAt, students, questions, ...(rounds && { rounds }) }
 }
 
-export const resultsOfPast = ({ questions, students }: PastClass): ClassResults => ({
+export const resultsOfPast = ({ questions, rounds, students }: PastClass): ClassResults => ({
   students,
+  ...(rounds && { rounds }),
   questions: questions.map(({ choices, ...question }) => ({
     ...question,
     answers: choices.flatMap((option, i) => (option === null ? [] : [[students[i]!.publicKey, option]]))
   }))
 })
 
-export const summaryOfPast = ({ id, questions, startedAt, students }: PastClass): PastClassSummary => ({
+export const summaryOfPast = ({ id, questions, rounds, startedAt, students }: PastClass): PastClassSummary => ({
   id,
   startedAt,
   students: students.length,
-  questions: questions.length
+  questions: questions.length,
+  ...(rounds && { rounds: rounds.length })
 })

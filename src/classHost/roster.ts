@@ -75,7 +75,7 @@ export interface Member {
   optionKey?: Hex | undefined
   /** What another key of this place had answered to the current question, which `separate` restores. */
   replacedAnswer?: [Hex, number] | undefined
-  /** Whether the student has answered any question, so that the results need this entry. */
+  /** Whether the student has answered any question or entered the match, so that the results need this entry. */
   hasAnswered: boolean
   /** Every key that has held this place, in order of first use. Unset if there was only one. */
   keys?: Hex[]
@@ -213,6 +213,12 @@ export class Roster {
     this.#connectedKeys = new Set(connected)
     for (const [key, member] of this.#members)
       member.hasNode ||= this.keysOf(key).some(each => this.#nodeKeys.has(each))
+  }
+
+  /** Keeps a full class from giving away the place of the student who holds or once held this key. */
+  keepForResults(publicKey: Hex): void {
+    const member = this.#members.get(this.holderOf(publicKey) ?? publicKey)
+    if (member !== undefined) member.hasAnswered = true
   }
 
   /** Records the block that a student's page reports, or that there is none. */

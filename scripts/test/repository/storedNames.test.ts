@@ -33,7 +33,7 @@ const BROWSER_KEYS = words(`
 const BROWSER_KEY_PREFIXES = words('quorumble.class. quorumble.questions. quorumble/library/')
 const DATABASES = ["DATABASE = 'quorumble'", "'quorumble-channels'", '`quorumble/${networkId.', '`quorumble-outbox/${']
 const OTHER_OBJECT_STORES = words('settings networks leases runs channels entries heads')
-const FILE_NAMES = words('apps.json class.json results.json testnet.json grading-seeds.csv')
+const FILE_NAMES = words('apps.json class.json class-match.json results.json testnet.json grading-seeds.csv')
 const PLAIN_FILE_NAMES = ["NAME = 'address'", "NAME = 'teacher'", "FILE = 'lengths'"]
 const FOLDERS = words('node promises chain')
 const FILE_PATTERNS = words('`mark-${ `outbox-${ `plots-${ `node-${ }.plot` }-until-`')

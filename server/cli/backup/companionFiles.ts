@@ -15,6 +15,7 @@ import { StartError } from '../startError'
 const CONTENTS = {
   'apps.json': 'the hosted applications',
   'class.json': 'the class and its questions',
+  'class-match.json': 'the class’s match',
   'results.json': 'the results of past classes'
 }
 type Name = keyof typeof CONTENTS

@@ -3,6 +3,7 @@
   import { namesOn, withTypedNames } from '#shared/classroom/typedNames'
   import { classText as c } from '../i18n/class/classroom'
   import { answerText } from '../i18n/class/answers'
+  import FailedPart from '../ui/FailedPart.svelte'
   import { keepScreenOn } from '../ui/wakeLock'
   import ProjectorView from './projector/ProjectorView.svelte'
   import { ClassClient } from './classClient.svelte'
@@ -55,6 +56,14 @@
     // Names that the teacher has hidden since then must not come back.
     return client.withCurrentAddress({ ...past, namesHidden: live.namesHidden })
   })
+  /** Every other step of the lesson covers the match. The history has no replays, so a rewind does too. */
+  const match = $derived.by(() => {
+    const board = rewoundTo === null ? client?.board : null
+    if (!board?.match?.isShown) return null
+    return board.question || board.experiment || board.outcome || board.isOver || board.showsJoinCode
+      ? null
+      : board.match
+  })
   const agoMs = $derived(view === 'past' ? lastFrameAt - (at ?? lastFrameAt) : rewoundTo === null ? 0 : now - rewoundTo)
   const remainingMs = $derived(
     shownBoard?.experiment && agoMs < 1500 ? Math.max(0, shownBoard.experiment.until - now) : null
@@ -65,6 +74,18 @@
 <svelte:head><title>{c.title}{shownBoard ? ` ${shownBoard.joinCode}` : ''} · {t.title}</title></svelte:head>
 {#if view === 'teacher' && client?.board}
   <TeacherScreen {client} {now} />
+{:else if client && shownBoard && match}
+  {#await import('./match/ProjectedMatch.svelte') then { default: ProjectedMatch }}
+    <ProjectedMatch
+      board={shownBoard}
+      {match}
+      advertised={client.advertised}
+      projectorKey={credential}
+      notice={client.error ? connectionLostText(shownBoard) : null}
+    />
+  {:catch}
+    <FailedPart />
+  {/await}
 {:else if shownBoard}
   <ProjectorView
     board={shownBoard}

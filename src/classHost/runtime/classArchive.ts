@@ -45,12 +45,14 @@ export class ClassArchive {
     const { isOver, members } = this.#latest.class
     const idleMs = now - this.#latest.taughtAt
     if (idleMs <= CLASS_IDLE_TIMEOUT_MS) return 'open'
-    return !isOver && members.length > 0 && idleMs <= MAX_BREAK_MS ? 'break' : 'over'
+    const hasContent = members.length > 0 || (this.#latest.match?.entries.length ?? 0) > 0
+    return !isOver && hasContent && idleMs <= MAX_BREAK_MS ? 'break' : 'over'
   }
 
   save(record: ClassRecord): void {
-    this.#latest = record
-    this.storage.write(record, this.#serial === this.#savedSerial ? undefined : this.#past)
+    const erasesMatch = record.match === undefined && this.#latest?.match !== undefined
+    this.#latest = erasesMatch ? { ...record, match: null } : record
+    this.storage.write(this.#latest, this.#serial === this.#savedSerial ? undefined : this.#past)
     this.#savedSerial = this.#serial
   }
 

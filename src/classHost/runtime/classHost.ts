@@ -5,6 +5,7 @@
  */
 import type { TransactionIntent } from '#shared/api'
 import type { ApiResult } from '#shared/apiResult'
+import { MatchMessage } from '#shared/classroom/classMatch'
 import { questionsBeyond } from '#shared/classroom/classQuestions'
 import { SignedGreeting, StudentMessage, TeacherMessage } from '#shared/classroom/classRequests'
 import type {
@@ -29,6 +30,7 @@ import { BoardExcerpts } from '../boardExcerpts'
 import { ClassState } from '../classState'
 import { FrameLog } from '../frameLog'
 import { HandledRequests, LessonSteps } from '../handledRequests'
+import type { MatchSender } from '../matchRequests'
 import { PreparedQuestions } from '../preparedQuestions'
 import { roomSnapshotOf } from '../roomSnapshot'
 import type { HostNode } from '../roomSnapshot'
@@ -214,6 +216,10 @@ export class ClassHost {
     }
     const state = this.#state
     if (state === null) return errorReply(409, 'no-class', 'No class is open in this room at the moment.')
+    if ('match' in body) {
+      const message = parse(MatchMessage, body)
+      return message.ok ? this.#handleMatch(state, message.value) : malformed(message.detail)
+    }
     if ('text' in body) {
       const greeting = parse(SignedGreeting, body)
       return greeting.ok ? this.#handleGreeting(state, greeting.value) : malformed(greeting.detail)
@@ -237,7 +243,7 @@ export class ClassHost {
     const now = this.init.now()
     const archive = this.#archive!
     const { latest } = archive
-    const stored = new ClassState(snapshot, this.init.draw, now, latest?.class)
+    const stored = new ClassState(snapshot, this.init.draw, now, latest?.class, latest?.match)
     const isOver = archive.phaseOf(node.networkId, now) === 'over'
     if (isOver && latest !== null) archive.add(latest, this.#prepared.numbered(stored.results(now)))
     this.#state = isOver ? new ClassState(snapshot, this.init.draw, now) : stored
@@ -346,6 +352,24 @@ export class ClassHost {
     return reply({ ...update, ...lists, prepared, ...problems, ...backing, ...noAnchor })
   }
 
+  #handleMatch(state: ClassState, { role, credential, match: piece }: MatchMessage): ClassReply {
+    let sender: MatchSender = null
+    let nameOf: NameOf = () => undefined
+    if (role === 'teacher') {
+      if (!this.init.isTeacher(credential)) return NOT_TEACHER
+      sender = 'teacher'
+      nameOf = this.typedNameOf
+    } else if (role === 'student') {
+      const key = this.#sessions.checkIn(state, credential, this.init.now())
+      if (key === null || state.roster.isRemoved(key)) return UNKNOWN_SESSION
+      sender = { key }
+      nameOf = this.#namesSeenBy(key)
+    } else if (this.init.isProjectorKey(credential) && this.#board?.namesHidden === false) nameOf = this.typedNameOf
+    const answer = state.matchRequests.answer(sender, piece, nameOf)
+    if (!answer.ok) return { status: 409, body: failureOf(answer) }
+    return reply({ ...this.#update(null, 0), matchReply: JSON.stringify(answer.value) })
+  }
+
   /** @param id names a past class */
   #resultsOf(state: ClassState, id: string | undefined): ClassUpdate['results'] {
     return id === undefined ? this.#prepared.numbered(state.results(this.init.now())) : this.#archive!.resultsOf(id)
@@ -396,9 +420,13 @@ export class ClassHost {
     return result.ok ? null : { code: result.code, message: result.message }
   }
 
-  #updateFor(student: Hex, { brief, since }: Pick<StudentMessage, 'brief' | 'since'>): ClassUpdate {
+  #namesSeenBy(student: Hex): NameOf {
     const seesAll = this.#board?.namesHidden === false && this.#state?.roster.isRemoved(student) === false
-    const nameOf: NameOf = key => (seesAll || key === student ? this.typedNameOf(key) : undefined)
+    return key => (seesAll || key === student ? this.typedNameOf(key) : undefined)
+  }
+
+  #updateFor(student: Hex, { brief, since }: Pick<StudentMessage, 'brief' | 'since'>): ClassUpdate {
+    const nameOf = this.#namesSeenBy(student)
     return this.#update(brief ? this.#excerpts.forStudent(student, since) : this.#board, since, nameOf)
   }
 
@@ -466,6 +494,7 @@ export class ClassHost {
       startedAt: this.#startedAt,
       taughtAt: SAVED_TIME_RESOLUTION_MS * Math.floor(this.#taughtAt / SAVED_TIME_RESOLUTION_MS),
       class: this.#state.saved,
+      match: this.#state.match.saved,
       ...(this.#prepared.all.length > 0 && { prepared: this.#prepared.all })
     })
   }

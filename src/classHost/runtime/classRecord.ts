@@ -1,14 +1,16 @@
-/** The formats of a host's two stored documents: its latest class, and the results of the earlier ones. */
+/** The formats of a host's stored documents: its latest class, that class's match, and the results of the earlier ones. */
 import * as v from 'valibot'
 import { OwnQuestion } from '#shared/classroom/classRequests'
 import { Finite, parseJson } from '#shared/parse'
 import type { Result } from '#core/result'
 import { PastClass } from '../pastClass'
 import { SavedClass } from '../savedClass'
+import { SavedClassMatch } from '../savedClassMatch'
 
 /** The versions that are written. CONTRIBUTING lists the earlier ones. */
 const CLASS_VERSION = 2
 const RESULTS_VERSION = 1
+const MATCH_VERSION = 1
 
 const ClassRecord = v.pipe(
   v.object({
@@ -21,7 +23,18 @@ const ClassRecord = v.pipe(
   v.transform(({ version: _, startedAt, ...record }) => ({ startedAt: startedAt ?? record.taughtAt, ...record }))
 )
 /** A saved class, with the time of the last request from a teacher or a projector view, and the prepared questions. */
-export type ClassRecord = v.InferOutput<typeof ClassRecord>
+export type ClassRecord = v.InferOutput<typeof ClassRecord> & {
+  /** It can take megabytes, so it has a document of its own. Null erases that of an earlier class. */
+  match?: SavedClassMatch | null | undefined
+}
+
+/** `startedAt` names the class, in case a crash has left the match of an earlier one. */
+const MatchRecord = v.object({
+  version: v.literal(MATCH_VERSION),
+  startedAt: Finite,
+  match: v.nullable(SavedClassMatch)
+})
+type MatchRecord = v.InferOutput<typeof MatchRecord>
 
 const PastClasses = v.pipe(
   v.object({ version: v.literal(RESULTS_VERSION), classes: v.array(PastClass) }),
@@ -29,7 +42,7 @@ const PastClasses = v.pipe(
 )
 
 /** The results come first, because a new class may replace the old one only once its results are stored. */
-const DOCUMENTS = ['results', 'class'] as const
+const DOCUMENTS = ['results', 'class', 'match'] as const
 export type ClassDocument = (typeof DOCUMENTS)[number]
 
 /** Where a host keeps its classes. */
@@ -51,8 +64,9 @@ export function createClassRecordWriter(
   write: (document: ClassDocument, text: string) => Promise<unknown>,
   onWritten: (error: Error | null) => void
 ): (...stored: Parameters<ClassStorage['write']>) => Promise<void> {
-  const newest = { results: '', class: '' }
+  const newest = { results: '', class: '', match: '' }
   const stored = { ...newest }
+  let newestMatch: ClassRecord['match']
   let hasFailed = false
   let writing = Promise.resolve()
   const writeNewest = async (): Promise<void> => {
@@ -71,9 +85,12 @@ export function createClassRecordWriter(
       onWritten(error as Error)
     }
   }
-  return (record, past) => {
+  return ({ match, ...record }, past) => {
     const text = JSON.stringify({ version: CLASS_VERSION, ...record })
-    if (text === newest.class && past === undefined && !hasFailed) return writing
+    const isNewMatch = match !== undefined && match !== newestMatch
+    if (text === newest.class && past === undefined && !isNewMatch && !hasFailed) return writing
+    newestMatch = match
+    if (isNewMatch) newest.match = JSON.stringify({ version: MATCH_VERSION, startedAt: record.startedAt, match })
     newest.class = text
     if (past !== undefined) newest.results = JSON.stringify({ version: RESULTS_VERSION, classes: past })
     return (writing = writing.then(writeNewest))
@@ -81,4 +98,12 @@ export function createClassRecordWriter(
 }
 
 export const parseClassRecord = (text: string): Result<ClassRecord> => parseJson(ClassRecord, text)
+export const parseMatchRecord = (text: string): Result<MatchRecord> => parseJson(MatchRecord, text)
+
+/** Gives a class its stored match. */
+export function withMatch(record: ClassRecord | null, stored: MatchRecord | null): ClassRecord | null {
+  if (record === null || stored === null) return record
+  return { ...record, match: stored.startedAt === record.startedAt ? stored.match : null }
+}
+
 export const parsePastClasses = (text: string): Result<PastClass[]> => parseJson(PastClasses, text)

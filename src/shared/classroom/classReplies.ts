@@ -217,6 +217,15 @@ const App = objectOf<Omit<ShownApp, 'replaces'>>({
   halves: v.optional(v.tuple([HalfActions, HalfActions]))
 })
 
+const Match = objectOf<Class.MatchView>({
+  phase: oneOf<Class.MatchView['phase']>({ open: true, playing: true, replay: true, podium: true }),
+  isShown: v.boolean(),
+  round: Finite,
+  entries: Finite,
+  percent: Finite,
+  serial: Finite
+})
+
 const Board = objectOf<Class.ClassBoard>({
   networkId: Text,
   serial: Finite,
@@ -262,6 +271,7 @@ const Board = objectOf<Class.ClassBoard>({
   ),
   simulated: v.optional(Simulation),
   app: v.optional(App),
+  match: v.optional(Match),
   experiment: v.nullable(Experiment),
   outcome: v.nullable(Outcome),
   question: v.nullable(Question),
@@ -302,12 +312,16 @@ export const ClassUpdateSchema = objectOf<Class.ClassUpdate>({
   signedCommand: v.nullable(objectOf<Class.SignedPayload>({ text: Text, publicKey: Text, signature: Text })),
   token: v.optional(Text),
   results: v.optional(
-    objectOf<Class.ClassResults>({ students: v.array(Named), questions: v.array(AnsweredQuestionSchema) })
+    objectOf<Class.ClassResults>({
+      students: v.array(Named),
+      questions: v.array(AnsweredQuestionSchema),
+      rounds: v.optional(v.array(v.array(v.object({ ...Named.entries, rank: Finite, score: Finite }))))
+    })
   ),
   past: v.optional(
     v.object({
       serial: Finite,
-      classes: v.array(v.object({ id: Text, startedAt: Finite, students: Finite, questions: Finite }))
+      classes: v.array(v.object({ id: Text, startedAt: Finite, students: Finite, questions: Finite, rounds: Count }))
     })
   ),
   returns: v.optional(v.array(v.object({ ...Named.entries, device: Text, places: Texts }))),
@@ -329,6 +343,8 @@ export const ClassUpdateSchema = objectOf<Class.ClassUpdate>({
   follows: Flag,
   lacksName: Flag,
   ownReturn: v.optional(v.picklist(['offered', 'waiting', 'refused'])),
+  ownEntry: v.optional(objectOf<Class.OwnEntry>({ label: Text, isTried: v.boolean(), problem: v.optional(Text) })),
+  matchReply: v.optional(Text),
   otherDevice: v.optional(v.object({ publicKey: Text, device: Text }))
 })
 

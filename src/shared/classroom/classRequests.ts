@@ -146,6 +146,10 @@ const TeacherCommand = v.variant('kind', [
   command('volunteer', {}),
   // Chooses one of the server's addresses for the class. Null leaves the choice to the server.
   command('address', { address: v.nullable(v.string()) }),
+  // `open` also starts a further round, or gives up one that is being played. `close` draws the seeds.
+  command('match', { step: v.picklist(['open', 'close', 'replay', 'podium', 'hide']) }),
+  // Takes an entry out of the match.
+  command('withdraw', { entry: Integer }),
   command('next', {}),
   // Forces a restart of a paused room.
   command('restart', {})
@@ -198,7 +202,7 @@ export type ClassCall =
   /** Asks for the board. It has typed names only for a projector view with the `key` from the teacher's screen. */
   | { ask: 'board'; since: number; isProjector: boolean; brief?: boolean; key?: string | undefined }
   | { ask: 'past'; after: number; packed?: boolean }
-  /** `text` is a `SignedGreeting`, a `StudentMessage` or a `TeacherMessage` in JSON. */
+  /** `text` is a `SignedGreeting`, a `StudentMessage`, a `TeacherMessage` or a `MatchMessage` in JSON. */
   | { ask: 'message'; text: string }
 
 /** A call as it travels between tabs, which may run different releases. It keeps the names `wall` and `words`. */

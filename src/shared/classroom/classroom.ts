@@ -291,10 +291,45 @@ export interface AnsweredQuestion extends Pick<ClassQuestion, 'id' | 'text' | 'o
   answers: [Hex, number][]
 }
 
+/** A student's result in one round of the class's match. */
+export interface MatchPlace {
+  publicKey: Hex
+  /** The name under which the entry played. */
+  name: string
+  rank: number
+  score: number
+}
+
+/** The state of the class's match. Its entries and results are requested separately. */
+export interface MatchView {
+  /** Entries are taken while it is `open`. After `playing`, the projector shows the `replay` or the `podium`. */
+  phase: 'open' | 'playing' | 'replay' | 'podium'
+  /** False once the teacher has taken the match off the screens. */
+  isShown: boolean
+  /** Counts from 1. */
+  round: number
+  entries: number
+  /** How much of the round the teacher's page has played. */
+  percent: number
+  /** Changes whenever the entries or the phase do. */
+  serial: number
+}
+
+/** What a student has handed in for the match. */
+export interface OwnEntry {
+  label: string
+  /** Whether the teacher's page has played a few turns with it. */
+  isTried: boolean
+  /** Why it failed in those turns. */
+  problem?: string
+}
+
 export interface ClassResults {
   students: Pick<ClassStudent, 'publicKey' | 'name'>[]
   /** Oldest first. */
   questions: AnsweredQuestion[]
+  /** The places in each round of the match, if the class has played one. */
+  rounds?: MatchPlace[][]
 }
 
 /** A class that is over, and whose results the host keeps. */
@@ -304,6 +339,8 @@ export interface PastClassSummary {
   startedAt: number
   students: number
   questions: number
+  /** The rounds of its match, if it has played one. */
+  rounds?: number
 }
 
 /** A page with a new key that asks for a student's place. */
@@ -424,6 +461,8 @@ export interface ClassBoard {
   simulated?: SimulationView
   /** Set while the teacher shows an application on the students' devices and the projector. */
   app?: ShownApp
+  /** Set once the teacher has opened a match. */
+  match?: MatchView
   experiment: Experiment | null
   outcome: Outcome | null
   question: ClassQuestion | null
@@ -508,6 +547,10 @@ export interface ClassUpdate {
   lacksName?: boolean
   /** Set if the student has typed another's name: whether they may ask for that place, have asked, or were refused. */
   ownReturn?: 'offered' | 'waiting' | 'refused'
+  /** The student's entry in the match. */
+  ownEntry?: OwnEntry
+  /** The reply to a request about the match, as JSON. */
+  matchReply?: string
   /** A page that asks for the student's place. */
   otherDevice?: Pick<ReturnRequest, 'publicKey' | 'device'>
 }

@@ -50,7 +50,10 @@
   const isSilenced = $derived(isCaught || (client.follows && (me?.part === 'out' || running?.name === 'pause')))
   /** The vote's sentence changes by itself, so it goes below the buttons that it would otherwise move. */
   const isVoteBelow = $derived(running !== null || question !== null || board?.outcome != null)
-  const isSlim = $derived(!isVoteBelow && !needsName && !mayHaveMoved && !board?.isOver && !isPenalised)
+  const match = $derived(board?.match?.isShown && !board.isOver && !needsName ? board.match : null)
+  /** A replay opens and closes, so the card cannot keep its height. */
+  const hasMatch = $derived(match !== null && !isVoteBelow)
+  const isSlim = $derived(!isVoteBelow && !match && !needsName && !mayHaveMoved && !board?.isOver && !isPenalised)
 
   /** What the card shows. Within one phase only its sentences change, and it keeps its height. */
   const phase = $derived(
@@ -69,7 +72,7 @@
   )
   let height = $state(0)
   $effect(() => {
-    if (height > 0 && !isOverApp) rememberClassCardHeight(height)
+    if (height > 0 && !isOverApp && !hasMatch) rememberClassCardHeight(height)
   })
   function takeReservedSpace(card: HTMLElement): void {
     untrack(() => {
@@ -86,7 +89,7 @@
       isExcluded={isPenalised}
       mayLock={student.mayLock}
       lost={student.lostTurn.current}
-      isBrief={running !== null || isQuestionOpen}
+      isBrief={running !== null || isQuestionOpen || hasMatch}
     />
   {/if}
 {/snippet}
@@ -127,7 +130,7 @@
     aria-label={c.title}
     bind:offsetHeight={height}
     {@attach takeReservedSpace}
-    {@attach holdHeight(() => phase)}
+    {@attach hasMatch ? undefined : holdHeight(() => phase)}
   >
     <header class={['flow', 'apart', isVoteBelow && 'fixed']}>
       <!-- A notice below a question is out of sight on a phone. Here it takes no extra space. -->
@@ -152,7 +155,7 @@
     {:else if client.lostSince !== null}<p class="caution" role="status">{connectionLostText(board)}</p>
     {:else if awaitsRestart}<p class="caution" role="status">{s.back.awaitsRestart}</p>
     {:else if !isQuestionOpen}{@render pauseNotice()}{/if}
-    {#if !isVoteBelow}{@render voteStatus()}{/if}
+    {#if !isVoteBelow && !hasMatch}{@render voteStatus()}{/if}
     {#if board.isOver}
       {#await import('../teacher/StudentSummary.svelte') then { default: StudentSummary }}
         <StudentSummary {board} score={client.score} blocks={student.blocksAtEnd} />
@@ -177,6 +180,13 @@
       <StudentExperiment {client} {board} {me} {running} {remainingMs} />
     {:else if question || board.outcome}
       <StudentQuestion {client} {board} {me} isOpen={isQuestionOpen} />
+    {:else if match}
+      {#await import('../match/StudentMatch.svelte') then { default: StudentMatch }}
+        <StudentMatch {board} {match} entry={client.ownEntry} />
+      {:catch}
+        <FailedPart />
+      {/await}
+      {@render backToApp()}
     {:else if leftApp}
       {@render backToApp()}
     {:else if !needsName && !board.isOver}
@@ -192,7 +202,7 @@
     {#if isQuestionOpen && !awaitsRestart}{@render pauseNotice()}{/if}
     {#if !needsName}<ReturnNotice {client} />{/if}
     {#if isQuestionOpen}{@render backToApp()}{/if}
-    {#if isVoteBelow}{@render voteStatus()}{/if}
+    {#if isVoteBelow || hasMatch}{@render voteStatus()}{/if}
   </section>
 {:else if board && client.isHost}
   {#await import('../HostPanel.svelte') then { default: HostPanel }}<HostPanel {board} />{/await}

@@ -131,6 +131,7 @@ export class StudentClient {
   answer = $state.raw<ClassUpdate['answer']>()
   ownReturn = $state<ClassUpdate['ownReturn']>()
   otherDevice = $state.raw<ClassUpdate['otherDevice']>()
+  ownEntry = $state.raw<ClassUpdate['ownEntry']>()
   aheadMs = $state(0)
   follows = $state(true)
   /** When the first of the requests was sent that have failed in a row, or null if none has. */
@@ -342,7 +343,7 @@ export class StudentClient {
     if (update.lacksName === true) this.#unsent = { name: this.#name, ...this.#unsent }
     if (score !== undefined) this.score = score
     // A reply with `follows` has the recorded answer, if any. One that a restart has lost is then sent again.
-    if (follows !== undefined) this.answer = answer
+    if (follows !== undefined) [this.answer, this.ownEntry] = [answer, update.ownEntry]
     this.aheadMs = now - Date.now()
     if (board !== null) {
       if (board.experiment?.since !== this.board?.experiment?.since) this.follows = true

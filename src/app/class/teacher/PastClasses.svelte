@@ -32,7 +32,7 @@
     <li class="flow apart">
       <span>
         <strong>{date}</strong>
-        <span class="small muted below">{text.size(past.students, past.questions)}</span>
+        <span class="small muted below">{text.size(past.students, past.questions, past.rounds)}</span>
       </span>
       <span class="actions">
         <button class="button" type="button" aria-label={text.downloadOf(date)} onclick={() => ondownload(past)}>

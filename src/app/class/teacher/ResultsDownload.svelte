@@ -16,7 +16,8 @@
 
   async function download(past?: PastClassSummary) {
     const results = await client.fetchResults(past?.id)
-    problem = results === null ? q.download.failed : results.questions.length === 0 ? q.download.empty : ''
+    problem =
+      results === null ? q.download.failed : results.questions.length === 0 && !results.rounds ? q.download.empty : ''
     if (results !== null && problem === '')
       saveFile(
         `quorumble-results-${past ? stampOf(past.startedAt) : client.board!.joinCode}.csv`,

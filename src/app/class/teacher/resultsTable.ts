@@ -1,12 +1,12 @@
 /** Lays out the results of a class as a table with one row per student. */
-import type { AnsweredQuestion, ClassResults } from '#shared/classroom/classroom'
+import type { AnsweredQuestion, ClassResults, MatchPlace } from '#shared/classroom/classroom'
 import { withoutFences } from '#shared/classroom/questionParts'
 import { questionText } from '#app/i18n/class/questions'
 import type { CsvCell } from '#shared/text/csv'
 
 const text = questionText.download
 
-export function resultsTable({ questions, students }: ClassResults): CsvCell[][] {
+export function resultsTable({ questions, rounds = [], students }: ClassResults): CsvCell[][] {
   const scored = questions.filter(({ correct }) => correct !== null).length
   const header = labelsOf(questions).flatMap((label, i) => [
     text.question(label, withoutFences(questions[i]!.text)),
@@ -21,11 +21,17 @@ export function resultsTable({ questions, students }: ClassResults): CsvCell[][]
       chosen.filter(option => option !== null).length,
       chosen.filter((option, i) => option !== null && option === questions[i]!.correct).length,
       scored,
-      ...questions.flatMap((question, i) => cellsOf(question, chosen[i]!))
+      ...questions.flatMap((question, i) => cellsOf(question, chosen[i]!)),
+      ...rounds.flatMap(places => placeCellsOf(places.findLast(place => place.publicKey === publicKey)))
     ]
   })
-  return [[text.student, text.answered, text.right, text.scored, ...header], ...rows]
+  const roundHeader = rounds.flatMap((_, i) => text.round(i + 1))
+  return [[text.student, text.answered, text.right, text.scored, ...header, ...roundHeader], ...rows]
 }
+
+/** The score has three decimals, as in the match's own CSV. */
+const placeCellsOf = (place: MatchPlace | undefined): CsvCell[] =>
+  place === undefined ? [null, null, null] : [place.name, place.rank, Math.round(1000 * place.score) / 1000]
 
 /** A prepared question has its number on the teacher's screen. The other kinds are counted apart. */
 function labelsOf(questions: readonly AnsweredQuestion[]): string[] {

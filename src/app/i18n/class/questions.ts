@@ -11,7 +11,7 @@ export const questionText = {
     title: 'Results',
     button: 'Download results (CSV)',
     more: 'One row per student, with each answer and whether it was correct. They are kept until you delete them.',
-    empty: 'There are no results yet. Ask the class a question first.',
+    empty: 'There are no results yet. Ask the class a question or play a match first.',
     failed: 'The results could not be loaded. Try again when the class is reachable.',
     student: 'Student',
     answered: 'Questions answered',
@@ -23,13 +23,15 @@ export const questionText = {
     unprepared: 'Extra',
     question: (label: string, text: string) => `${label}: ${text}`,
     expected: (label: string) => `${label} correct answer`,
+    round: (n: number) => [`Match ${n} name`, `Match ${n} rank`, `Match ${n} score`],
     mark: (label: string) => `${label} result`,
     marks: { right: 'correct', wrong: 'incorrect', unanswered: 'no answer', unscored: 'not scored' }
   },
   past: {
     title: 'Past classes',
     none: 'None yet. This class will be listed here when the next one opens.',
-    size: (students: number, questions: number) => `${plural(students, 'student')}, ${plural(questions, 'question')}`,
+    size: (students: number, questions: number, rounds = 0) =>
+      `${plural(students, 'student')}, ${plural(questions, 'question')}${rounds > 0 ? `, ${plural(rounds, 'round')} of a match` : ''}`,
     download: 'Download CSV',
     downloadOf: (date: string) => `Download CSV of ${date}`,
     delete: 'Delete…',

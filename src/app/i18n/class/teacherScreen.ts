@@ -1,5 +1,10 @@
 /** Text for the controls at the top of the teacher's screen. */
 export const teacherText = {
+  match: {
+    title: 'A match of agents',
+    more: 'Each student hands in a script or a preset. The projector plays the match, and ends on a podium.',
+    open: 'Open a match'
+  },
   enlarge: 'Enlarge the join code',
   shrink: 'Shrink the join code',
   stillSending: 'Your command is still on its way. The network is slow.',

@@ -1,0 +1,53 @@
+<script lang="ts">
+  import type { ClassBoard, MatchView, OwnEntry } from '#shared/classroom/classroom'
+  import { studentLink } from '#app/apps/studentLink'
+  import { classMatchText } from '#app/i18n/class/classMatch'
+  import FailedPart from '#app/ui/FailedPart.svelte'
+  import HandInForm from './HandInForm.svelte'
+  import { MatchLine } from './matchLine'
+  import { rankedRounds } from './rankedRounds'
+
+  /** The match in a student's class panel. The place waits for a press, so that it does not spoil the podium. */
+  let { board, match, entry }: { board: ClassBoard; match: MatchView; entry: OwnEntry | undefined } = $props()
+  const text = classMatchText.student
+  const line = new MatchLine('student', () => studentLink.token())
+  const ranked = $derived(rankedRounds(match))
+  let openedRound = $state<number | null>(null)
+  const isOpened = $derived(openedRound === ranked)
+</script>
+
+<h2>{classMatchText.round(match.round)}</h2>
+{#if match.phase === 'open'}<HandInForm {line} {entry} />
+{:else if match.phase === 'playing'}
+  <p role="status">{classMatchText.playing}</p>
+  <progress aria-label={classMatchText.progress} max="100" value={match.percent}></progress>
+{/if}
+{#if ranked > 0}
+  <p>
+    <button
+      class={['button', { primary: ranked === match.round && !isOpened }]}
+      type="button"
+      onclick={() => (openedRound = isOpened ? null : ranked)}
+    >
+      {isOpened ? text.hide : text.show(ranked)}
+    </button>
+  </p>
+{/if}
+{#if isOpened}
+  {#await import('./StudentReplay.svelte')}
+    <p class="muted" role="status">{classMatchText.loading}</p>
+  {:then { default: StudentReplay }}
+    <StudentReplay {line} {board} />
+  {:catch}
+    <FailedPart />
+  {/await}
+{/if}
+
+<style>
+  h2 {
+    font-size: var(--step-1);
+  }
+  progress {
+    width: 100%;
+  }
+</style>

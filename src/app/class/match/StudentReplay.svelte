@@ -1,0 +1,48 @@
+<script lang="ts">
+  import { untrack } from 'svelte'
+  import type { ClassBoard } from '#shared/classroom/classroom'
+  import { describeFailure, formatScore, rankMatch } from '#shared/match/matchRanking'
+  import { matchText } from '#app/i18n/agent/match'
+  import { classMatchText } from '#app/i18n/class/classMatch'
+  import MatchViewer from '#app/room/match/MatchViewer.svelte'
+  import { saveMatch } from '#app/room/match/saveMatch'
+  import { LatestRound } from './latestRound.svelte'
+  import type { MatchLine } from './matchLine'
+
+  /** A student's place in the latest round, and its first seed with the student's own log. */
+  let { line, board }: { line: MatchLine; board: ClassBoard } = $props()
+  const text = classMatchText.student
+  const latest = new LatestRound(
+    untrack(() => line),
+    () => String(board.namesHidden)
+  )
+</script>
+
+{#if latest.loaded && latest.named}
+  {@const { match, own } = latest.loaded}
+  {@const standing = rankMatch(match).find(({ entrant }) => entrant.name === own)}
+  {@const replay = match.seeds[0]?.replay}
+  <p role="status">
+    {#if standing}
+      <strong>{text.place(standing.rank, match.entrants.length, formatScore(standing.score.mean))}</strong>
+    {:else}{text.absent}{/if}
+  </p>
+  {#if standing?.problem}<p class="error">{describeFailure(standing)}</p>{/if}
+  {#if replay}
+    <p class="small muted">{classMatchText.projector.covers(match.seeds.length)}</p>
+    <MatchViewer
+      names={latest.named.entrants.map(matchText.nameOf)}
+      {replay}
+      follow={standing?.index ?? null}
+      autoplay
+    />
+  {/if}
+  <p><button class="button" type="button" onclick={() => saveMatch(match)}>{text.save}</button></p>
+{:else if latest.failure === ''}<p class="muted" role="status">{classMatchText.loading}</p>
+{:else}<p class="error" role="alert">{latest.failure}</p>{/if}
+
+<style>
+  p {
+    overflow-wrap: anywhere;
+  }
+</style>

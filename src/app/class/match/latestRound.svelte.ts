@@ -1,0 +1,61 @@
+/** Fetches the results of the class's latest round, as far as this page may see them. */
+import { ReadableRound } from '#shared/classroom/classMatch'
+import type { Entrant } from '#shared/contest/contest'
+import type { MatchResults } from '#shared/match/match'
+import type { SavedMatch } from '#shared/match/matchFile'
+import { LOST } from './matchLine'
+import type { MatchLine } from './matchLine'
+import { joinResults } from './roundResults'
+
+/** The pause before the results are requested again from a class that has not answered. */
+const RETRY_MS = 3000
+
+export class LatestRound {
+  /** `match` has the names under which the entries played, and `own` is the one that has a student's part. */
+  loaded = $state.raw<{ round: number; match: SavedMatch; own: string | undefined } | null>(null)
+  /** A sentence. */
+  failure = $state('')
+  #typedNames = $state.raw<ReadonlyMap<string, string>>(new Map())
+
+  /** The results under the names that this page shows. */
+  readonly named = $derived.by((): MatchResults | null => {
+    if (this.loaded === null) return null
+    const { match } = this.loaded
+    const rename = (entrant: Entrant) => ({ ...entrant, name: this.#typedNames.get(entrant.name) ?? entrant.name })
+    return { ...match, entrants: match.entrants.map(rename), refused: match.refused.map(rename) }
+  })
+
+  /**
+   * Call this while a component initialises.
+   * @param version changes whenever the round or the visible names do
+   */
+  constructor(line: MatchLine, version: () => string) {
+    const current = $derived(version())
+    let attempt = $state(0)
+    $effect(() => {
+      void [current, attempt]
+      let isCurrent = true
+      let timer: ReturnType<typeof setTimeout> | undefined
+      void line.ask({ kind: 'results' }, ReadableRound).then(reply => {
+        if (!isCurrent) return
+        if (reply.ok) return this.#take(reply.value)
+        this.failure = reply.detail
+        if (reply.code === LOST) timer = setTimeout(() => attempt++, RETRY_MS)
+      })
+      return () => {
+        isCurrent = false
+        clearTimeout(timer)
+      }
+    })
+  }
+
+  #take(readable: ReadableRound): void {
+    this.#typedNames = new Map(readable.typedNames)
+    this.failure = ''
+    // New names must not restart the replay.
+    if (readable.round === this.loaded?.round) return
+    const match = joinResults(readable)
+    if (match.ok) this.loaded = { round: readable.round, match: match.value, own: readable.parts[0]?.name }
+    else this.failure = match.detail
+  }
+}
