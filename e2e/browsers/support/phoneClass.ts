@@ -38,6 +38,8 @@ export class PhoneClass {
   server!: RunningServer
   teacher!: Tab
   projector!: Tab
+  /** Set after a restart, because it removes the data folder. */
+  #firstServer: RunningServer | undefined
   #proxy: Proxy | undefined
   readonly #browsers: Browser[] = []
 
@@ -92,6 +94,15 @@ export class PhoneClass {
     await Promise.allSettled(this.#browsers.map(browser => browser.close()))
     await this.#proxy?.stop()
     await this.server?.stop()
+    await this.#firstServer?.stop()
+  }
+
+  /** Kills the server, and starts another on its port and data folder. */
+  async restartServer(): Promise<void> {
+    const { port, dataDir } = this.server
+    await this.server.kill()
+    this.#firstServer ??= this.server
+    this.server = await startServer({ port, dataDir })
   }
 
   /** Lets every student act at the same time. */
