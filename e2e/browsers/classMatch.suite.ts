@@ -62,7 +62,7 @@ describe('a class that holds a match', () => {
     await phoneOf('Clara').click(/^Hand in my draft/)
     await handInFile('Chen', 'broken.js', BROKEN)
     await room.teacher.waitForText(/Chen\s+broken\.js\s+Fails: line 2/)
-    await phoneOf('Chen').waitForText(/It failed in a short trial: line 2/)
+    await phoneOf('Chen').waitForText(/It failed in a short trial.*: line 2/)
     await room.projector.waitForText(/3 entries so far/)
     await room.photograph('match-1-entries')
 

@@ -16,8 +16,14 @@
   import { labelOf, readAgentFiles, refusalOf } from './agentFiles'
   import type { MatchLine } from './matchLine'
 
+  interface Props {
+    line: MatchLine
+    entry: OwnEntry | undefined
+    /** Resolves when `entry` is current. */
+    onsent: () => Promise<unknown>
+  }
   /** Hands in a student's draft, file or preset. Above the editor and the map, it takes as little space as it can. */
-  let { line, entry }: { line: MatchLine; entry: OwnEntry | undefined } = $props()
+  let { line, entry, onsent }: Props = $props()
   const { router } = useApp()
   const text = classMatchText.student
   let isSending = $state(false)
@@ -50,7 +56,8 @@
     if (refusal !== null) failure = text.refused(refusal)
     else if (typeof choice !== 'string') {
       const sent = await line.send({ kind: 'hand-in', label: choice.label, program: choice.entrant.program })
-      if (!sent.ok) failure = sent.detail
+      if (sent.ok) await onsent()
+      else failure = sent.detail
     }
     isSending = false
   }

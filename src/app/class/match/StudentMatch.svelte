@@ -1,14 +1,15 @@
 <script lang="ts">
-  import type { ClassBoard, MatchView, OwnEntry } from '#shared/classroom/classroom'
+  import type { ClassBoard, MatchView } from '#shared/classroom/classroom'
   import { studentLink } from '#app/apps/studentLink'
   import { classMatchText } from '#app/i18n/class/classMatch'
   import FailedPart from '#app/ui/FailedPart.svelte'
+  import type { StudentClient } from '../student/studentClient.svelte'
   import HandInForm from './HandInForm.svelte'
   import { MatchLine } from './matchLine'
   import { rankedRounds } from './rankedRounds'
 
   /** The match in a student's class panel. The place waits for a press, so that it does not spoil the podium. */
-  let { board, match, entry }: { board: ClassBoard; match: MatchView; entry: OwnEntry | undefined } = $props()
+  let { board, match, client }: { board: ClassBoard; match: MatchView; client: StudentClient } = $props()
   const text = classMatchText.student
   const line = new MatchLine('student', () => studentLink.token())
   const ranked = $derived(rankedRounds(match))
@@ -17,7 +18,7 @@
 </script>
 
 <h2>{classMatchText.round(match.round)}</h2>
-{#if match.phase === 'open'}<HandInForm {line} {entry} />
+{#if match.phase === 'open'}<HandInForm {line} entry={client.ownEntry} onsent={() => client.send({})} />
 {:else if match.phase === 'playing'}
   <p role="status">{classMatchText.playing}</p>
   <progress aria-label={classMatchText.progress} max="100" value={match.percent}></progress>

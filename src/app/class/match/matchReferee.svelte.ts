@@ -24,6 +24,8 @@ export const MIN_FIELD = 6
 const TICK_MS = 500
 /** The step in which progress is reported, because every step sends a new board to every student. */
 const PERCENT_STEP = 5
+/** A worker can fail to load on a busy laptop or while the server restarts, and the whole class waits for it. */
+const MAX_ATTEMPTS = 3
 /** Three turns reach the code that reads the listeners and the script's memory. */
 const TRIAL: ContestSettings = { firstSeed: 1, seeds: 1, blocks: 3 * TURN_BLOCKS }
 
@@ -155,9 +157,11 @@ export class MatchReferee {
   }
 
   async #play(entrants: readonly Entrant[], settings: ContestSettings): Promise<MatchResults | null> {
-    if (this.#isStopped) return null
-    const results = await this.#run.start(entrants, settings)
+    for (let attempt = 1; attempt <= MAX_ATTEMPTS && !this.#isStopped; attempt++) {
+      const results = await this.#run.start(entrants, settings)
+      if (this.#run.failure === null) return results
+    }
     this.failure = this.#run.failure ?? ''
-    return results
+    return null
   }
 }

@@ -50,7 +50,7 @@
   const isSilenced = $derived(isCaught || (client.follows && (me?.part === 'out' || running?.name === 'pause')))
   /** The vote's sentence changes by itself, so it goes below the buttons that it would otherwise move. */
   const isVoteBelow = $derived(running !== null || question !== null || board?.outcome != null)
-  const match = $derived(board?.match?.isShown && !board.isOver && !needsName ? board.match : null)
+  const match = $derived(board?.match?.isShown && !board.isOver ? board.match : null)
   /** A replay opens and closes, so the card cannot keep its height. */
   const hasMatch = $derived(match !== null && !isVoteBelow)
   const isSlim = $derived(!isVoteBelow && !match && !needsName && !mayHaveMoved && !board?.isOver && !isPenalised)
@@ -182,7 +182,7 @@
       <StudentQuestion {client} {board} {me} isOpen={isQuestionOpen} />
     {:else if match}
       {#await import('../match/StudentMatch.svelte') then { default: StudentMatch }}
-        <StudentMatch {board} {match} entry={client.ownEntry} />
+        <StudentMatch {board} {match} {client} />
       {:catch}
         <FailedPart />
       {/await}

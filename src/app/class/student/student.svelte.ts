@@ -129,7 +129,7 @@ export class Student {
     if (experiment !== null && needsVolunteer(board) && this.canVolunteer) return `volunteer ${experiment.since}`
     if (this.isPenalised) return 'excluded'
     if (this.client.ownReturn === 'offered') return 'namesake'
-    if (board.match?.isShown === true && !this.needsName) return `match ${board.match.round}`
+    if (board.match?.isShown === true) return `match ${board.match.round}`
     // A student may ignore this for the whole lesson, so it must hide no other reason.
     return this.needsName ? 'name' : null
   }

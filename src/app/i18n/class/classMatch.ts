@@ -17,7 +17,7 @@ export const classMatchText = {
     invite: 'Hand in an agent. You can replace it until the teacher closes the entries.',
     entry: (label: string) => `You have handed in ${isolate(label)}.`,
     works: 'It ran without an error in a short trial.',
-    fails: (problem: string) => `It failed in a short trial: ${problem} Mend it, and hand it in again.`,
+    fails: (problem: string) => `It failed in a short trial, so mend it and hand it in again: ${problem}`,
     draft: 'Hand in my draft',
     draftLabel: 'a draft from the Agent screen',
     noDraft: 'You have no draft yet. Write one on the Agent screen, or hand in a preset.',
