@@ -47,15 +47,15 @@
 <div role="application" aria-label={text.map}>
   <button
     type="button"
-    aria-label={text.place}
+    aria-label={text.placeMeme}
     aria-describedby={keysId}
     data-stepper
     onclick={pick}
     onkeydown={moveCursor}
   >
     <span class={['cursor', { pending }]} style:left="{left}%" style:top="{top}%"></span>
-    <span id={keysId} class="keys small">{text.keys}</span>
   </button>
+  <span id={keysId} class="keys small">{text.keys}</span>
   <p class="visually-hidden" aria-live="polite">{spoken}</p>
 </div>
 
@@ -75,9 +75,11 @@
   span {
     display: none;
     position: absolute;
+    pointer-events: none;
   }
   .pending,
-  button:focus-visible span {
+  button:focus-visible span,
+  button:focus-visible + span {
     display: block;
   }
   .cursor {
@@ -91,6 +93,8 @@
   }
   .keys {
     inset: auto var(--gap-2) var(--gap-1);
+    border-radius: var(--radius-small);
+    background: var(--card);
     color: var(--text);
   }
 </style>
