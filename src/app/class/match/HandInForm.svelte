@@ -84,12 +84,17 @@
 </script>
 
 <p class="status" role="status">
-  {#if isSending}{text.sending}
-  {:else if entry === undefined}{text.invite}
+  {#if isSending}
+    {text.sending}
+  {:else if entry === undefined}
+    {text.invite}
   {:else}
     <strong>{text.entry(entry.label)}</strong>
-    {#if entry.problem !== undefined}<span class="error">{text.fails(entry.problem)}</span>
-    {:else if entry.isTried}{text.works}{/if}
+    {#if entry.problem !== undefined}
+      <span class="error">{text.fails(entry.problem)}</span>
+    {:else if entry.isTried}
+      {text.works}
+    {/if}
   {/if}
 </p>
 <div class="actions">

@@ -18,7 +18,8 @@
 </script>
 
 <h2>{classMatchText.round(match.round)}</h2>
-{#if match.phase === 'open'}<HandInForm {line} entry={client.ownEntry} onsent={() => client.send({})} />
+{#if match.phase === 'open'}
+  <HandInForm {line} entry={client.ownEntry} onsent={() => client.send({})} />
 {:else if match.phase === 'playing'}
   <p role="status">{classMatchText.playing}</p>
   <progress aria-label={classMatchText.progress} max="100" value={match.percent}></progress>

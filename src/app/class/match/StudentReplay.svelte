@@ -19,13 +19,15 @@
 </script>
 
 {#if latest.loaded && latest.named}
-  {@const { match, own } = latest.loaded}
-  {@const standing = rankMatch(match).find(({ entrant }) => entrant.name === own)}
-  {@const replay = match.seeds[0]?.replay}
+  {const { match, own } = $derived(latest.loaded)}
+  {const standing = $derived(rankMatch(match).find(({ entrant }) => entrant.name === own))}
+  {const replay = $derived(match.seeds[0]?.replay)}
   <p role="status">
     {#if standing}
       <strong>{text.place(standing.rank, match.entrants.length, formatScore(standing.score.mean))}</strong>
-    {:else}{text.absent}{/if}
+    {:else}
+      {text.absent}
+    {/if}
   </p>
   {#if standing?.problem}<p class="error">{describeFailure(standing)}</p>{/if}
   {#if replay}
@@ -38,8 +40,11 @@
     />
   {/if}
   <p><button class="button" type="button" onclick={() => saveMatch(match)}>{text.save}</button></p>
-{:else if latest.failure === ''}<p class="muted" role="status">{classMatchText.loading}</p>
-{:else}<p class="error" role="alert">{latest.failure}</p>{/if}
+{:else if latest.failure === ''}
+  <p class="muted" role="status">{classMatchText.loading}</p>
+{:else}
+  <p class="error" role="alert">{latest.failure}</p>
+{/if}
 
 <style>
   p {

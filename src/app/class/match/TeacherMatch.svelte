@@ -44,10 +44,15 @@
 
 <p role="status">
   <strong>{classMatchText.round(match.round)}.</strong>
-  {#if match.phase === 'playing'}{classMatchText.playing} {text.keepOpen}
-  {:else if !match.isShown}{text.hidden}
-  {:else if isOpen}{text.open(match.entries)}
-  {:else}{text.ranked}{/if}
+  {#if match.phase === 'playing'}
+    {classMatchText.playing} {text.keepOpen}
+  {:else if !match.isShown}
+    {text.hidden}
+  {:else if isOpen}
+    {text.open(match.entries)}
+  {:else}
+    {text.ranked}
+  {/if}
 </p>
 {#if match.phase === 'playing'}
   <progress aria-label={classMatchText.progress} max="100" value={match.percent}></progress>

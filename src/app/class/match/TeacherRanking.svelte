@@ -27,7 +27,7 @@
 </script>
 
 {#if latest.loaded && latest.named}
-  {@const { match } = latest.loaded}
+  {const { match } = $derived(latest.loaded)}
   <h3>{text.ranking(latest.loaded.round)}</h3>
   <div class="actions">
     <button class="button" type="button" onclick={downloadCsv}>{text.csv}</button>
@@ -38,7 +38,9 @@
   <div class="ranking" role="group" aria-label={text.ranking(latest.loaded.round)} tabindex="0">
     <MatchRanking results={latest.named} />
   </div>
-{:else if latest.failure === ''}<p class="muted" role="status">{classMatchText.loading}</p>{/if}
+{:else if latest.failure === ''}
+  <p class="muted" role="status">{classMatchText.loading}</p>
+{/if}
 {#if latest.failure !== ''}<p class="error" role="alert">{latest.failure}</p>{/if}
 
 <style>

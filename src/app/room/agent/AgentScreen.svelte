@@ -271,10 +271,12 @@
             ]}
             bind:value={view}
           />
-          {#if !session.full && !starting}<p class="muted small">
+          {#if !session.full && !starting}
+            <p class="muted small">
               {session.live ? agentText.runLightNote : agentText.runJoinNote(joinName)}
               {#if !session.live && session.settings.name === null}<a href="#/you">{agentText.chooseName}</a>{/if}
-            </p>{/if}
+            </p>
+          {/if}
         </div>
 
         {#if view === 'script'}
@@ -296,7 +298,8 @@
               </button>
             {/each}
           </div>
-          {#if view === 'form'}<ConfigForm {editor} />
+          {#if view === 'form'}
+            <ConfigForm {editor} />
           {:else}
             <CodeEditor
               value={editor.draft.toml}
@@ -311,17 +314,19 @@
         {/if}
         <DraftTools {editor} onimport={part => (view = part)} />
       </section>
-      {#if editor.earlier.length > 0}<DisclosureList>
+      {#if editor.earlier.length > 0}
+        <DisclosureList>
           <EarlierVersions
             versions={editor.earlier}
             describe={({ value }) => draftText.lines(`${value.toml.trim()}\n${value.script}`)}
             onrestore={({ value }) => editor.restore(value)}
           />
-        </DisclosureList>{/if}
+        </DisclosureList>
+      {/if}
     </div>
     <div class="column" bind:this={trialColumn}>
       {#if isChaos}
-        {@const { label, match, contest } = agentMatchText.choice}
+        {const { label, match, contest } = $derived(agentMatchText.choice)}
         <div>
           <SegmentedControl
             {label}
@@ -334,13 +339,21 @@
         </div>
       {/if}
       {#if trial === 'match'}
-        {#await import('./match/DraftMatchCard.svelte')}{@render loading()}{:then { default: DraftMatchCard }}
+        {#await import('./match/DraftMatchCard.svelte')}
+          {@render loading()}
+        {:then { default: DraftMatchCard }}
           <DraftMatchCard draft={editor.program} online={line => goToLine('script', line)} />
-        {:catch}<FailedPart />{/await}
+        {:catch}
+          <FailedPart />
+        {/await}
       {:else}
-        {#await import('./contest/ContestCard.svelte')}{@render loading()}{:then { default: ContestCard }}
+        {#await import('./contest/ContestCard.svelte')}
+          {@render loading()}
+        {:then { default: ContestCard }}
           <ContestCard draft={editor.program} {isValid} presets={files} ongoto={goToLine} />
-        {:catch}<FailedPart />{/await}
+        {:catch}
+          <FailedPart />
+        {/await}
       {/if}
       {#if dryRunRows !== null}
         <section
@@ -353,7 +366,9 @@
           <DryRunTable rows={dryRunRows} ongoto={line => goToLine('script', line)} />
         </section>
       {/if}
-      {#if session.live && hasBacking(session.node.status)}<div class="card"><OwnChance /></div>{/if}
+      {#if session.live && hasBacking(session.node.status)}
+        <div class="card"><OwnChance /></div>
+      {/if}
       <AgentActivity onstop={stopScript} onsetting={goToSetting} />
       <section class="card stack wide" aria-label={agentText.presets}>
         <h2>{agentText.presets}</h2>
@@ -369,18 +384,23 @@
 {#snippet loading()}<p class="card muted loading">{t.loadingScreen}</p>{/snippet}
 
 {#snippet runStatus()}
-  {#if starting}<p class="muted small" role="status">{t.start.heading}: {t.start.steps[session.tab.step]}.</p>
+  {#if starting}
+    <p class="muted small" role="status">{t.start.heading}: {t.start.steps[session.tab.step]}.</p>
   {/if}
   {#if session.tab.role.votingDownload !== null}
     <p class="small" role="status">{largeRoomText.agentDownload(session.tab.role.votingDownload)}</p>
   {/if}
-  {#if failure !== '' || session.tab.phase === 'failed'}<p class="error" role="alert">
+  {#if failure !== '' || session.tab.phase === 'failed'}
+    <p class="error" role="alert">
       {failure || session.tab.failure?.message}
-    </p>{/if}
-  {#if hasLoadFailed}<p role="alert">
+    </p>
+  {/if}
+  {#if hasLoadFailed}
+    <p role="alert">
       {agentText.presetFailed}
       <button class="button" type="button" onclick={loadPresets}>{agentText.retry}</button>
-    </p>{/if}
+    </p>
+  {/if}
 {/snippet}
 
 {#snippet belowDraft()}

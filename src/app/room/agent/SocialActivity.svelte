@@ -33,7 +33,8 @@
     <p class="muted">{text.waiting}</p>
   {:else}
     <dl>
-      {#if isJudged}<Field name={text.influence} value={text.influenceValue(social.influence, social.threshold)} />
+      {#if isJudged}
+        <Field name={text.influence} value={text.influenceValue(social.influence, social.threshold)} />
         <Field
           name={text.effect}
           value={text.effectValue(

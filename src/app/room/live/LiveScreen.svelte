@@ -160,10 +160,11 @@
     {/if}
   </div>
   <div class="side">
-    {#if Live}<Live.ActivityList
-        {onpick}
-        onlist={() => (showsList = true)}
-      />{:else if !session.live}{#await LAZY_PARTS.otherWays() then { default: OtherWays }}<OtherWays />{/await}{/if}
+    {#if Live}
+      <Live.ActivityList {onpick} onlist={() => (showsList = true)} />
+    {:else if !session.live}
+      {#await LAZY_PARTS.otherWays() then { default: OtherWays }}<OtherWays />{/await}
+    {/if}
   </div>
 </div>
 

@@ -8,9 +8,15 @@
 </script>
 
 <ul aria-label={text.label}>
-  <li><svg viewBox="0 0 24 24" aria-hidden="true"><path d={LISTENER_PATH} fill={GREY} /></svg>{text.listener}</li>
-  <li><svg viewBox="0 0 24 24" aria-hidden="true"><path d={TICKET_PATH} fill={GOLD} /></svg>{text.ticket}</li>
-  <li><svg viewBox="0 0 24 24" aria-hidden="true"><path class="link" d="M0 16Q12 6 24 16" /></svg>{text.ally}</li>
+  <li>
+    <svg viewBox="0 0 24 24" aria-hidden="true"><path d={LISTENER_PATH} fill={GREY} /></svg>{text.listener}
+  </li>
+  <li>
+    <svg viewBox="0 0 24 24" aria-hidden="true"><path d={TICKET_PATH} fill={GOLD} /></svg>{text.ticket}
+  </li>
+  <li>
+    <svg viewBox="0 0 24 24" aria-hidden="true"><path class="link" d="M0 16Q12 6 24 16" /></svg>{text.ally}
+  </li>
 </ul>
 
 <style>

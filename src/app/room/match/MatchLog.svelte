@@ -30,7 +30,7 @@
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <section class="mono" aria-label={matchText.log(name)} tabindex="0" {@attach showNewest}>
   {#each lines as entry (entry)}
-    {@const { line } = entry}
+    {const { line } = $derived(entry)}
     <p class={{ muted: entry.turn < turn, error: entry.kind === 'error' }}>
       <button class="link" type="button" tabindex="-1" onclick={() => onturn(entry.turn)}>
         {matchText.logTurn(entry.turn)}
@@ -38,10 +38,14 @@
       {#if entry.kind === 'error'}{matchText.logError}{/if}
       {#if line !== null && online}
         <button class="link" type="button" onclick={() => online(line)}>{matchText.logLine(line)}</button>
-      {:else if line !== null}{matchText.logLine(line)}{/if}
+      {:else if line !== null}
+        {matchText.logLine(line)}
+      {/if}
       <bdi>{entry.text}</bdi>
     </p>
-  {:else}<p class="muted">{matchText.emptyLog}</p>{/each}
+  {:else}
+    <p class="muted">{matchText.emptyLog}</p>
+  {/each}
 </section>
 
 <style>

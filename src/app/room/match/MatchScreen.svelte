@@ -8,7 +8,8 @@
   let { route }: { route: Extract<Route, { screen: 'match' }> } = $props()
 </script>
 
-{#if route.view === 'saved'}<SavedMatch />
+{#if route.view === 'saved'}
+  <SavedMatch />
 {:else}
   <h1 class="visually-hidden" tabindex="-1">{handText.heading}</h1>
   <HandPlay />

@@ -32,8 +32,8 @@
 </script>
 
 {#snippet row(entry: number)}
-  {@const ally = allies[entry] ?? null}
-  {@const { deep, fill } = avatarOfEntry(entry)}
+  {const ally = $derived(allies[entry] ?? null)}
+  {const { deep, fill } = $derived(avatarOfEntry(entry))}
   <span class="rank">{rankOf(scores, entry)}</span>
   <Avatar known={avatarOfEntry(entry)} size="1.5em" eyes="open" />
   <span class="name">
@@ -62,7 +62,9 @@
         >
           {@render row(entry)}
         </button>
-      {:else}<div class="row">{@render row(entry)}</div>{/if}
+      {:else}
+        <div class="row">{@render row(entry)}</div>
+      {/if}
     </li>
   {/each}
 </ol>

@@ -46,7 +46,7 @@
           {#if hasMargins && hasClearLead(standings, index) === false}<span class="close muted">{text.close}</span>{/if}
         </th>
         {#each MEASURES as measure (measure)}
-          {@const { mean, margin } = standing[measure]}
+          {const { mean, margin } = $derived(standing[measure])}
           <td>
             {formatEstimate(standing[measure], measure)}
             <span class="plot" aria-hidden="true">

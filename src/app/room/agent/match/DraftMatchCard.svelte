@@ -28,9 +28,12 @@
 
 <section class="card stack" aria-label={text.heading}>
   <header>
-    {#if verdict}<h2 class="visually-hidden">{text.heading}</h2>
+    {#if verdict}
+      <h2 class="visually-hidden">{text.heading}</h2>
       <DraftScore {verdict} />
-    {:else}<h2>{text.heading}</h2>{/if}
+    {:else}
+      <h2>{text.heading}</h2>
+    {/if}
     <div class="status small">
       <p class="muted">
         {status}
@@ -48,7 +51,7 @@
   </header>
   {#if match.failure !== null}<p class="error" role="alert">{match.failure}</p>{/if}
   {#if verdict?.own.problem}
-    {@const { turn, seed, message, line } = verdict.own.problem}
+    {const { turn, seed, message, line } = $derived(verdict.own.problem)}
     <p class="caution small" role="alert">
       <strong>{text.failed(verdict.own.results.reduce((sum, { failedTurns }) => sum + failedTurns, 0))}</strong>
       {text.failedIn(turn, seed, message)}

@@ -14,8 +14,10 @@
 <div role="group" aria-label={text.score}>
   <strong>{formatScore(own.score.mean)}</strong>
   <p class="next">{next ? text.next(matchText.nameOf(next.entrant), formatScore(next.score.mean)) : text.leads}</p>
-  {#if change === null}<p class="muted">{text.firstRun}</p>
-  {:else if Number(size) === 0}<p class="muted">{text.unchanged}</p>
+  {#if change === null}
+    <p class="muted">{text.firstRun}</p>
+  {:else if Number(size) === 0}
+    <p class="muted">{text.unchanged}</p>
   {:else}
     <p class={isNoise ? 'muted' : change.mean > 0 ? 'better' : 'error'}>
       {text.change(`${change.mean > 0 ? '+' : '−'}${size}`, isNoise)}

@@ -39,12 +39,14 @@
       <button class="button" type="button" onclick={restart}>{text.retry}</button>
     {:else if play.results === null}
       <p role="status">{isWaiting ? text.loading : adviceFor(play.turns, names, PLAYER, play.ally)}</p>
-    {:else}<p>{text.over}</p>{/if}
+    {:else}
+      <p>{text.over}</p>
+    {/if}
   </div>
   <div class="picture">
     <MatchMap {names} {turn} previous={play.turns.at(-2)} follow={PLAYER} durationMs={1100}>
       {#if play.results !== null}
-        {@const { results } = play}
+        {const { results } = $derived(play)}
         <section class="card stack end" aria-label={text.result} tabindex="-1" {@attach card => card.focus()}>
           <h2>{text.finished(rankOf(scores, PLAYER), names.length, score)}</h2>
           <p class="small">{text.nextStep}</p>

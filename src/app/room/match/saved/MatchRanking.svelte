@@ -19,7 +19,7 @@
   </thead>
   <tbody>
     {#each rankMatch(results) as standing (standing.index)}
-      {@const { mean, margin } = standing.score}
+      {const { mean, margin } = $derived(standing.score)}
       <tr>
         <td>{standing.rank}</td>
         <th scope="row">

@@ -55,11 +55,12 @@
   </header>
   {#if isReading}<p class="muted" role="status">{text.reading}</p>{/if}
   {#if failure !== ''}<p class="error" role="alert">{failure}</p>{/if}
-  {#if opened === null}<p class="muted">{text.lead}</p>
+  {#if opened === null}
+    <p class="muted">{text.lead}</p>
   {:else}
-    {@const { match } = opened}
-    {@const replay = match.seeds[0]?.replay}
-    {@const own = match.entrants.findIndex(({ kind }) => kind === 'own' || kind === 'hand')}
+    {const { match } = $derived(opened)}
+    {const replay = $derived(match.seeds[0]?.replay)}
+    {const own = $derived(match.entrants.findIndex(({ kind }) => kind === 'own' || kind === 'hand'))}
     {#if replay && match.entrants.length > 0}
       {#key match}
         <MatchViewer names={match.entrants.map(matchText.nameOf)} {replay} follow={own < 0 ? null : own} autoplay />
