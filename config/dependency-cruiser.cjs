@@ -39,7 +39,7 @@ const SCHEMA = '^src/core/schema[.]ts$'
 /**
  * The core definitions (limits, names and personalities) that validate an agent's configuration.
  */
-const AGENT_CONFIG_RULES = '^src/core/(limits|result|text/displayName|encoding/bytes|social/personalities)[.]ts$'
+const AGENT_CONFIG_RULES = '^src/core/(limits|result|text/displayName|encoding/bytes|opinions/personalities)[.]ts$'
 /** The data that an agent script receives, and the script's memory limit. */
 const SCRIPT_VIEW = '^src/agent/script/view[.]ts$'
 /** The interpreter that runs user scripts. */
@@ -291,10 +291,10 @@ module.exports = {
     ),
     ...layer(
       'sim',
-      'The simulator may import only core, agent, node, the bots, the definitions of the lab and the match, an edit distance and shared types.',
+      'The simulator may import only core, agent, node, the bots, the definitions of the lab and the match, and shared types.',
       { path: '^src/sim/', pathNot: [SIM_DRIVERS] },
       {
-        to: ['^src/sim/', '^src/core/', '^src/agent/', '^src/node/', CAST, LAB, MATCH, ...npm('leven/')],
+        to: ['^src/sim/', '^src/core/', '^src/agent/', '^src/node/', CAST, LAB, MATCH],
         types: SHARED_TYPES
       }
     ),
@@ -311,7 +311,7 @@ module.exports = {
           CAST,
           LAB,
           '^src/platform/crypto/nodeFast[.]ts$',
-          '^src/platform/server/(fileLines|homePath|output)[.]ts$',
+          '^src/platform/server/(argumentErrors|consumedFlags|fileLines|homePath|output)[.]ts$',
           '^src/platform/sandbox/quickjs[.]ts$'
         ],
         node: true
@@ -375,6 +375,7 @@ module.exports = {
             '@exodus/bytes/',
             'classic-level/',
             'crc-32/',
+            'leven/',
             'libsodium-wrappers-sumo/',
             'prom-client/',
             'snappyjs/',
@@ -436,7 +437,7 @@ module.exports = {
           '^src/agent/config/',
           SCRIPT_VIEW,
           TASTE_MAP,
-          '^src/core/(classroom/(hall|halves|joinCode|readiness|uniqueName)|limits|text/[a-zA-Z]+|social/(memeText|personalities)|encoding/pastedText)[.]ts$',
+          '^src/core/(classroom/(hall|halves|joinCode|readiness|uniqueName)|limits|text/[a-zA-Z]+|memeFormat/memeText|opinions/personalities|encoding/pastedText)[.]ts$',
           ...npm('svelte/', 'comlink/', 'qr/', 'valibot/', 'virtua/', '@codemirror/', '@lezer/'),
           // The readers of users' files.
           ...npm('@zip.js/zip.js/', 'entities/', 'image-size/', 'numfmt/', 'saxen/'),

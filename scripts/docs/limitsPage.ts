@@ -34,7 +34,7 @@ const SECTIONS: readonly Section[] = [
       'src/shared/classroom/questionLimits.ts MAX_QUESTIONS_TEXT_LENGTH MAX_LISTED_QUESTIONS MAX_QUESTIONS_FILE_BYTES MAX_WORKBOOK_XML_BYTES',
       'src/classHost/runtime/simulatedClass.ts MAX_SIMULATED_STUDENTS',
       'server/cli/options/optionValues.ts BLOCK_INTERVAL_MS.min BLOCK_INTERVAL_MS.max',
-      'src/core/social/blockEvaluation.ts MAX_TASTE_SLOTS'
+      'src/core/opinions/blockEvaluation.ts MAX_TASTE_SLOTS'
     ]
   },
   {
@@ -70,7 +70,7 @@ const SECTIONS: readonly Section[] = [
     heading: 'Memes, alliances and conflicts',
     limits: [
       'src/core/limits.ts MAX_RECIPE_BYTES MAX_LAYERS',
-      'src/core/social/memeText.ts TEXT_RULE.maxLength CAPTION_RULE.maxLength TAG_RULE.maxLength',
+      'src/core/memeFormat/memeText.ts TEXT_RULE.maxLength CAPTION_RULE.maxLength TAG_RULE.maxLength',
       'src/core/limits.ts ENDORSEMENT_BLOCKS MAX_ENDORSEMENTS_PER_LENDER MAX_ENDORSEMENTS',
       'src/core/limits.ts MAX_MEMES MAX_REACTIONS MAX_ALLIANCES MAX_ALLIANCES_PER_AGENT MAX_RELATIONS_PER_AGENT MAX_DRAMA_EVENTS MAX_CONFLICTS MAX_BALLOTS'
     ]

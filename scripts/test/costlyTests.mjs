@@ -55,7 +55,7 @@ export const COSTLY_TESTS = [
   'src/core/families/vision/lottery.test.ts',
   'src/core/names.test.ts',
   'src/core/proofs/eras.test.ts',
-  'src/core/social/memeRecipe.test.ts',
+  'src/core/memeFormat/memeRecipe.test.ts',
   'src/core/state/attendance.test.ts',
   'src/core/state/chunks.test.ts',
   'src/core/state/packedWitness.test.ts',

@@ -143,7 +143,8 @@ export const FEATURES = {
       'src/app/room/memes/',
       'src/app/room/alliances/',
       'src/app/room/backing/',
-      'src/core/social/',
+      'src/core/memeFormat/',
+      'src/core/opinions/',
       'src/node/social/'
     ],
     specs: ['memes', 'alone', 'conflicts', 'backing', 'studioOnPhone', 'whoIsHere']

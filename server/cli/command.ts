@@ -4,7 +4,7 @@
  * accepts the same options as `npm start`.
  */
 import { surviveClosedPipe } from '#platform/server/output'
-import { suggestion, withoutPassword } from '#sim/cli/argumentErrors'
+import { suggestion, withoutPassword } from '#platform/server/argumentErrors'
 import { reportConsumedFlag } from './options/flags'
 import { StartError } from './startError'
 import { exitOnStartError, run } from './run'

@@ -3,7 +3,7 @@
  * programs pass rows of test tables, spread receipts and share one options object between calls.
  */
 import { asOneLine } from '#platform/server/output'
-import { suggestion } from '#sim/cli/argumentErrors'
+import { suggestion } from '#platform/server/argumentErrors'
 
 /** The most names that a process warns about. It bounds the output for objects with generated keys. */
 const MAX_WARNED_NAMES = 200

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { evaluateBlock, NEUTRAL_FACTS } from '#core/social/blockEvaluation'
-import type { EvaluationFacts } from '#core/social/blockEvaluation'
+import { evaluateBlock, NEUTRAL_FACTS } from '#core/opinions/blockEvaluation'
+import type { EvaluationFacts } from '#core/opinions/blockEvaluation'
 import { UNATTENDED_SERVER } from './unattended'
 
 const seed = { judge: new Uint8Array(32).fill(1), block: new Uint8Array(32).fill(2) }

@@ -1,5 +1,5 @@
 /** How a server's node behaves towards other agents. */
-import { personalityOf } from '#core/social/personalities'
+import { personalityOf } from '#core/opinions/personalities'
 import type { RuntimeOptions } from '#node/runtime/nodeRuntime'
 
 /**

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { PERSONALITIES, personalityOf } from '#core/social/personalities'
-import type { PersonalityType } from '#core/social/personalities'
+import { PERSONALITIES, personalityOf } from '#core/opinions/personalities'
+import type { PersonalityType } from '#core/opinions/personalities'
 import { compatibility, MIN_ALLY_INFLUENCE, suggestAllies, MAX_SUGGESTIONS, termsFor } from './allies'
 import type { Candidate } from './allies'
 

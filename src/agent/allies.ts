@@ -2,7 +2,7 @@
  * Suggests allies for an agent, and the terms to offer them, from on-chain data. The functions are
  * pure: the user or the agent's configuration decides whether to act on a suggestion.
  */
-import type { Personality } from '#core/social/personalities'
+import type { Personality } from '#core/opinions/personalities'
 
 /**
  * How well each personality type suits an agent with the chaotic personality, in permille. Such an

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { PERSONALITIES, PERSONALITY_TYPES, personalityOf } from '#core/social/personalities'
+import { PERSONALITIES, PERSONALITY_TYPES, personalityOf } from '#core/opinions/personalities'
 import { memeAppeal, reactionTo, reasonFor, MEME_PREFERENCES } from './memeReaction'
 import type { MemeFacts } from './memeReaction'
 

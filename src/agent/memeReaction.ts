@@ -4,7 +4,7 @@
  * send the reaction.
  */
 import type { MemeFormatName, MemeTaste, ReactionName } from '#shared/social/memes'
-import type { Personality, PersonalityType } from '#core/social/personalities'
+import type { Personality, PersonalityType } from '#core/opinions/personalities'
 
 /** What an agent can read about a meme in the state. Scores are in permille. */
 export interface MemeFacts {

@@ -3,7 +3,7 @@
  * agent's configuration and its script's decision for this height. Who may propose and which blocks
  * are valid is decided elsewhere, by the consensus rules.
  */
-import type { Personality } from '#core/social/personalities'
+import type { Personality } from '#core/opinions/personalities'
 import type { ProducerConfig } from './config/config'
 import type { Decision, Ordering } from './script/decision'
 

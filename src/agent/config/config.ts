@@ -3,7 +3,7 @@
  * permille, amounts in thousandths of a unit and times in milliseconds.
  */
 import { MAX_BLOCK_BYTES } from '#core/limits'
-import type { Personality, PersonalityType } from '#core/social/personalities'
+import type { Personality, PersonalityType } from '#core/opinions/personalities'
 
 export const MEME_STRATEGIES = ['template', 'targeted', 'trending', 'remix', 'experimental', 'adaptive'] as const
 export type MemeStrategy = (typeof MEME_STRATEGIES)[number]

@@ -7,8 +7,8 @@
  * file they are decimals with at most three places.
  */
 import { MAX_BLOCK_BYTES, MAX_BLOCK_TRANSACTIONS } from '#core/limits'
-import type { Personality, PersonalityType } from '#core/social/personalities'
-import { PERSONALITY_TYPES } from '#core/social/personalities'
+import type { Personality, PersonalityType } from '#core/opinions/personalities'
+import { PERSONALITY_TYPES } from '#core/opinions/personalities'
 import { MEME_STRATEGIES, RELATIONSHIP_STRATEGIES } from './config'
 import type { MemeStrategy, ProducerConfig, RelationshipStrategy } from './config'
 

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { PERSONALITIES, PERSONALITY_TYPES, personalityOf } from '#core/social/personalities'
+import { PERSONALITIES, PERSONALITY_TYPES, personalityOf } from '#core/opinions/personalities'
 import { findKeyLine } from './tomlLines'
 import { PRESETS } from './presets'
 import { DEFAULT_CONFIG, MEME_STRATEGIES, RELATIONSHIP_STRATEGIES } from './config'

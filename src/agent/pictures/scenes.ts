@@ -120,7 +120,7 @@ const MAX_LEAN = 12
 const LOOP = [
   50, 13, 37, 37, 13, 50, -13, 50, -37, 37, -50, 13, -50, -13, -37, -37, -13, -50, 13, -50, 37, -42, 55, -20, 45, 10
 ]
-/** The length of one step of a stroke. Must match `STROKE_STEP` in core/social/memeRecipe.ts. */
+/** The length of one step of a stroke. Must match `STROKE_STEP` in core/memeFormat/memeRecipe.ts. */
 const STROKE_STEP = 4
 
 /** Counts letters, and those of East Asian scripts and emoji twice. */

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { personalityOf } from '#core/social/personalities'
+import { personalityOf } from '#core/opinions/personalities'
 import {
   validateDecision,
   MAX_HELD_BACK,

@@ -5,7 +5,7 @@
  */
 
 import type { ConflictChoice, SeenConflict } from '#shared/social/conflicts'
-import type { Personality } from '#core/social/personalities'
+import type { Personality } from '#core/opinions/personalities'
 import type { Favour, SeenBacking } from './backing'
 import type { Square } from './tasteMap'
 

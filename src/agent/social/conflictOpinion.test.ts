@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { SeenConflict } from '#shared/social/conflicts'
 import { CAST } from '#shared/social/bots'
-import { personalityOf } from '#core/social/personalities'
+import { personalityOf } from '#core/opinions/personalities'
 import { DEFAULT_CONFIG } from '../config/config'
 import { opinionIntents, opinionOn } from './conflictOpinion'
 import { SocialCycle } from './cycle'

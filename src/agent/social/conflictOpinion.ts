@@ -4,7 +4,7 @@
  */
 import type { TransactionIntent } from '#shared/api'
 import type { ConflictChoice, SeenConflict } from '#shared/social/conflicts'
-import type { Personality } from '#core/social/personalities'
+import type { Personality } from '#core/opinions/personalities'
 import { byKey } from './relations'
 import type { SocialMoment } from './view'
 

@@ -6,7 +6,7 @@
  */
 import type { MemeDraft } from '#shared/social/memes'
 import { MAX_MEME_TAGS, MAX_MEME_TARGETS } from '#core/limits'
-import type { PersonalityType } from '#core/social/personalities'
+import type { PersonalityType } from '#core/opinions/personalities'
 import type { MemeStrategy, ProducerConfig } from '../config/config'
 import { MEME_PREFERENCES } from '../memeReaction'
 import { chooseJoke } from './memeGeneratorChoice'

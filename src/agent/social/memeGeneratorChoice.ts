@@ -1,5 +1,5 @@
 /** Chooses what to joke about and which joke to tell, avoiding what the room has seen lately. */
-import type { PersonalityType } from '#core/social/personalities'
+import type { PersonalityType } from '#core/opinions/personalities'
 import { JOKES, VOICES } from './memeGeneratorJokes'
 import type { Joke } from './memeGeneratorJokes'
 import { checksumOf } from '../pictures/mark'

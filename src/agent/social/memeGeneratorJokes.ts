@@ -3,7 +3,7 @@
  * events and the teller, never a person's looks or ability. `TOPICS` shows which placeholders each
  * topic has. A number never directly follows a name, because a right-to-left name would swap them.
  */
-import type { PersonalityType } from '#core/social/personalities'
+import type { PersonalityType } from '#core/opinions/personalities'
 import type { SceneName, StickerName } from '../pictures/scenes'
 import type { Topic } from './view'
 

@@ -3,7 +3,7 @@
  * contains no text written by the agent's user.
  */
 import type { SeenConflict } from '#shared/social/conflicts'
-import type { Personality } from '#core/social/personalities'
+import type { Personality } from '#core/opinions/personalities'
 import type { MemeFacts } from '../memeReaction'
 import type { SeenBacking } from '../script/backing'
 

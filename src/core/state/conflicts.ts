@@ -23,7 +23,7 @@ import {
   STRATEGY_SOCIAL
 } from '../schema'
 import { claimBytes, transactionBytes, transactionId } from '../crypto/signing'
-import { PERSONALITIES } from '../social/personalities'
+import { PERSONALITIES } from '../opinions/personalities'
 import { DUE_CONFLICT, schedule } from './agenda'
 import { breakAlliance } from './alliances'
 import { recordDrama } from './drama'

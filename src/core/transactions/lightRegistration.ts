@@ -9,7 +9,7 @@ import { signTransaction } from '../crypto/signing'
 import { decode, encode } from '../encoding/codec'
 import { RegisterPayload } from '../schema'
 import type { Transaction } from '../schema'
-import { PERSONALITY_CUSTOM } from '../social/personalities'
+import { PERSONALITY_CUSTOM } from '../opinions/personalities'
 import { TX_LEAVE, TX_REGISTER } from './dispatcher'
 import { hasLightMark, LIGHT_TRAITS_HASH } from './lightMark'
 

@@ -22,7 +22,7 @@ import {
 } from '../schema'
 import { registryCapacity } from '../state/registryCapacity'
 import type { AgentRecord, Genesis } from '../schema'
-import { PERSONALITY_CUSTOM } from '../social/personalities'
+import { PERSONALITY_CUSTOM } from '../opinions/personalities'
 import { newAgent } from '../state/agentRecord'
 import { hasLightMark } from './lightMark'
 import { isAncestor, isAuthority, mayRegister, reject } from './rule'

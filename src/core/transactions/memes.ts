@@ -1,7 +1,7 @@
 /** Transaction rules for publishing a meme and reacting to one. */
 import { equalBytes } from '../encoding/bytes'
 import { MAX_REACTIONS } from '../limits'
-import { decodeContent } from '../social/memeRecipe'
+import { decodeContent } from '../memeFormat/memeRecipe'
 import { assert } from '../result'
 import { MemePayload, ReactPayload } from '../schema'
 import { isValidText } from '../encoding/text'

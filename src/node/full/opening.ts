@@ -1,6 +1,6 @@
 /** The first entry of a recording, from which a replay opens the same core. */
 import type { RecoveryMode } from '#core/consensus/recoveryMode'
-import type { Personality } from '#core/social/personalities'
+import type { Personality } from '#core/opinions/personalities'
 import type { Stored } from '../ports'
 
 /** The inputs with which a core was opened, so that a recording can reproduce the start. */

@@ -1,7 +1,7 @@
 import { expect, it, vi } from 'vitest'
 import { VerificationCache } from '#core/crypto/verificationCache'
 import { createSyncVerifier } from '#core/crypto/verifier'
-import { defaultPersonality } from '#core/social/personalities'
+import { defaultPersonality } from '#core/opinions/personalities'
 import { signerAt } from '#core/testing/network'
 import { createNodeFastVerifier } from '#platform/crypto/nodeFast'
 import { shouldStartNewRoom } from '../recovery/newRoomPolicy'

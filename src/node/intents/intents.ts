@@ -58,7 +58,7 @@ import {
   TX_WITHDRAW
 } from '#core/transactions/dispatcher'
 import type { WorldState } from '#core/state/worldState'
-import { PERSONALITY_CUSTOM, PERSONALITY_TYPES } from '#core/social/personalities'
+import { PERSONALITY_CUSTOM, PERSONALITY_TYPES } from '#core/opinions/personalities'
 import { stateAt } from '../queries/findBlock'
 import type { Intent } from '../base/messages'
 import type { NodeCore } from '../full/nodeCore'

@@ -13,7 +13,7 @@ import { cachedHex, equalBytes } from '#core/encoding/bytes'
 import type { BuiltBlock } from '#core/chain/execute'
 import type { Mempool } from '#core/chain/mempool'
 import { Transaction } from '#core/schema'
-import type { Personality } from '#core/social/personalities'
+import type { Personality } from '#core/opinions/personalities'
 import type { ClaimReceipt } from '../base/turnReports'
 
 /**

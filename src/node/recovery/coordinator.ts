@@ -23,7 +23,7 @@ import { ABSTENTION_BEGIN, ABSTENTION_CALL, ABSTENTION_RELEASE, ABSTENTION_RELEA
 import type { AbstentionMessage as RestMessage } from '#core/schema'
 import { isQuorum } from '#core/state/worldState'
 import type { ValidatorSet } from '#core/state/worldState'
-import { MAX_TASTE_SLOTS } from '#core/social/blockEvaluation'
+import { MAX_TASTE_SLOTS } from '#core/opinions/blockEvaluation'
 import type { RecoveryCheckpoints } from '../chain/recoveryCheckpoints'
 import type { NodeContext } from '../base/nodeContext'
 import { PRESENCE_SLOTS } from '../network/peerContact'

@@ -2,9 +2,9 @@ import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { MemeContentView, MemeDraft, MemeLayer } from '#shared/social/memes'
 import { fromUtf8 } from '#core/encoding/bytes'
-import { decodeContent, FORMAT_DRAWN, FORMAT_REMIX, FORMAT_TEMPLATE, FORMAT_TEXT } from '#core/social/memeRecipe'
+import { decodeContent, FORMAT_DRAWN, FORMAT_REMIX, FORMAT_TEMPLATE, FORMAT_TEXT } from '#core/memeFormat/memeRecipe'
 import { TYPED_TEXT } from '#core/testing/typedText'
-import { CAPTION_RULE, sanitiseMemeText, TAG_RULE } from '#core/social/memeText'
+import { CAPTION_RULE, sanitiseMemeText, TAG_RULE } from '#core/memeFormat/memeText'
 import { contentView, payloadOfDraft } from './memeContent'
 
 const draft = (content: MemeContentView, change: Partial<MemeDraft> = {}): MemeDraft => ({

@@ -15,8 +15,8 @@ import {
   LAYER_STROKE,
   LAYER_TEXT,
   ORIGIN
-} from '#core/social/memeRecipe'
-import type { Layer, MemeContent, Recipe } from '#core/social/memeRecipe'
+} from '#core/memeFormat/memeRecipe'
+import type { Layer, MemeContent, Recipe } from '#core/memeFormat/memeRecipe'
 import {
   CAPTION_RULE,
   checkMemeText,
@@ -24,8 +24,8 @@ import {
   sanitiseMemeText,
   TAG_RULE,
   TEXT_RULE
-} from '#core/social/memeText'
-import type { TextRule } from '#core/social/memeText'
+} from '#core/memeFormat/memeText'
+import type { TextRule } from '#core/memeFormat/memeText'
 import { MAX_MEME_REFERENCES, MAX_MEME_TAGS, MAX_MEME_TARGETS } from '#core/limits'
 import { fail, ok } from '#core/result'
 import type { Failure, Result } from '#core/result'

@@ -6,8 +6,8 @@ import { toHex } from '#core/encoding/bytes'
 import { Block } from '#core/schema'
 import type { Certificate, Genesis, Transaction } from '#core/schema'
 import { blockHash, transactionId } from '#core/crypto/signing'
-import { reasonName } from '#core/social/blockEvaluation'
-import { decodeOpinion } from '#core/social/opinion'
+import { reasonName } from '#core/opinions/blockEvaluation'
+import { decodeOpinion } from '#core/opinions/opinion'
 import type {
   BlockDetail,
   BlockView,

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { checkPersonality } from '#core/social/personalities'
+import { checkPersonality } from '#core/opinions/personalities'
 import { CAST, castMemberOf, botName } from './bots'
 
 it('gives each bot a valid personality of its own type', () => {

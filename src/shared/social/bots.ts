@@ -2,7 +2,7 @@
  * The bots that keep a visitor company in a small room, and make up the numbers there. The HTTP API
  * calls them practice nodes. This file alone says who they are and which names are theirs.
  */
-import type { Personality, PersonalityType } from '#core/social/personalities'
+import type { Personality, PersonalityType } from '#core/opinions/personalities'
 
 /** The response of `POST /api/practice-nodes`. */
 export interface PracticeNodesView {

@@ -2,7 +2,7 @@
  * The meme types exchanged between the page and the node. They are plain, cloneable data. The
  * binary encoding of a meme never leaves the worker.
  */
-import type { ReasonName } from '#core/social/blockEvaluation'
+import type { ReasonName } from '#core/opinions/blockEvaluation'
 import type { Hex } from '../hex'
 import type { MemeChanceForecast } from '../views/backing'
 

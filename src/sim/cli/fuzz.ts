@@ -19,7 +19,7 @@ import { sampleOf } from '#core/testing/sample'
 import { decodeMessage, encodeMessage, MESSAGES } from '#core/encoding/wire'
 import type { MessageName } from '#core/encoding/wire'
 import { Random } from '../engine/random'
-import { argumentErrorMessage } from './argumentErrors'
+import { argumentErrorMessage } from '#platform/server/argumentErrors'
 
 /** Time limit for decoding one input. A peer could use a slower input to block the page. */
 const SLOW_MS = 10

@@ -20,7 +20,7 @@ import { influenceAt, memePosition, REACTIONS, recentMemes } from '#core/state/m
 import { TX_ALLIANCE, TX_REACT, TX_SOCIAL } from '#core/transactions/dispatcher'
 import { influenceOf, trustIn } from '#core/state/trust'
 import type { WorldState } from '#core/state/worldState'
-import type { Personality } from '#core/social/personalities'
+import type { Personality } from '#core/opinions/personalities'
 import type { Intent } from '#node/base/messages'
 import { memeFactsOf } from '#node/social/memeReactions'
 import { composeIntent } from '#node/transactions/payloads'

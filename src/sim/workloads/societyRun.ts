@@ -4,7 +4,7 @@
  * society.test.ts.
  */
 import { toHex } from '#core/encoding/bytes'
-import { MAX_TASTE_SLOTS } from '#core/social/blockEvaluation'
+import { MAX_TASTE_SLOTS } from '#core/opinions/blockEvaluation'
 import { dramaName, recentDrama } from '#core/state/drama'
 import { influenceOf } from '#core/state/trust'
 import type { WorldState } from '#core/state/worldState'

@@ -1,6 +1,6 @@
 /** Fixtures for tests of an agent's social behaviour. */
-import { personalityOf } from '#core/social/personalities'
-import type { PersonalityType } from '#core/social/personalities'
+import { personalityOf } from '#core/opinions/personalities'
+import type { PersonalityType } from '#core/opinions/personalities'
 import type { SeenBacking } from '../../script/backing'
 import type { SeededRandom, OtherAgent, SeenAlliance, SeenMeme, SocialMoment } from '../view'
 

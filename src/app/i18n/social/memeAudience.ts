@@ -1,6 +1,6 @@
 /** Text for how the room takes a meme: the reactions to it, and the studio's forecast. */
 import type { MemeChange, MemeFormatName, MemeTaste, MemeTip, ReactionName, VoteForecast } from '#shared/social/memes'
-import type { ReasonName } from '#core/social/blockEvaluation'
+import type { ReasonName } from '#core/opinions/blockEvaluation'
 import { isolate } from '#core/text/direction'
 import { interval } from '../format'
 import { listed, plural } from '../en'

@@ -16,12 +16,12 @@ export type Context = CanvasRenderingContext2D | OffscreenCanvasRenderingContext
 
 /**
  * The side length of the canvas in the units that encoded memes use. Must match `CANVAS` in
- * core/social/memeRecipe.ts.
+ * core/memeFormat/memeRecipe.ts.
  */
 export const CANVAS_UNITS = 1000
 /**
  * The spacing of the grid on which strokes are drawn. Must match `STROKE_STEP` in
- * core/social/memeRecipe.ts.
+ * core/memeFormat/memeRecipe.ts.
  */
 export const GRID_STEP_UNITS = 4
 /** The side length of the square in which stickers are defined. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { LAYER_TEXT_RULE, TEXT_RULE } from '#core/social/memeText'
+import { LAYER_TEXT_RULE, TEXT_RULE } from '#core/memeFormat/memeText'
 import { graphemes } from '#core/text/graphemes'
 import { LINE_HEIGHT, fitText } from './textLayout'
 

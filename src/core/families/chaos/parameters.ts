@@ -6,7 +6,7 @@ import type { Failure } from '../../result'
 import type { ChainConfig } from '../../schema'
 import { ContainerType, UintNumberType } from '../../encoding/ssz'
 import type { ValueOf } from '../../encoding/ssz'
-import { MAX_TASTE_SLOTS } from '../../social/blockEvaluation'
+import { MAX_TASTE_SLOTS } from '../../opinions/blockEvaluation'
 
 const U8 = new UintNumberType(1)
 const U32 = new UintNumberType(4)

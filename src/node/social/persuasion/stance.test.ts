@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { CAST } from '#shared/social/bots'
-import { evaluateBlock, MAX_TASTE_SLOTS, NEUTRAL_FACTS } from '#core/social/blockEvaluation'
-import { PERSONALITIES, personalityOf } from '#core/social/personalities'
-import type { Personality } from '#core/social/personalities'
+import { evaluateBlock, MAX_TASTE_SLOTS, NEUTRAL_FACTS } from '#core/opinions/blockEvaluation'
+import { PERSONALITIES, personalityOf } from '#core/opinions/personalities'
+import type { Personality } from '#core/opinions/personalities'
 import { delaySlots, objectionOf, swayOf } from './stance'
 
 const SEED = { judge: new Uint8Array(32), block: new Uint8Array(32).fill(7) }

@@ -8,10 +8,10 @@
  * is therefore reported only if the declared weights reproduce the signed points exactly.
  */
 import type { Objection, Sway } from '#shared/social/persuasion'
-import { evaluateBlock, NEUTRAL_FACTS, REASON_CODES, reasonName } from '#core/social/blockEvaluation'
-import type { EvaluationFacts, Reason } from '#core/social/blockEvaluation'
-import type { DecodedOpinion } from '#core/social/opinion'
-import type { Personality } from '#core/social/personalities'
+import { evaluateBlock, NEUTRAL_FACTS, REASON_CODES, reasonName } from '#core/opinions/blockEvaluation'
+import type { EvaluationFacts, Reason } from '#core/opinions/blockEvaluation'
+import type { DecodedOpinion } from '#core/opinions/opinion'
+import type { Personality } from '#core/opinions/personalities'
 
 /** The step of the vote delay in `evaluateBlock`. A test checks that the two agree. */
 const POINTS_PER_SLOT = 100

@@ -1,8 +1,8 @@
 /** Collects what the other validators thought of the blocks that this node's agent proposed. */
 import type { DecisiveWin, Sway } from '#shared/social/persuasion'
 import { equalBytes } from '#core/encoding/bytes'
-import { decodeOpinion } from '#core/social/opinion'
-import type { DecodedOpinion } from '#core/social/opinion'
+import { decodeOpinion } from '#core/opinions/opinion'
+import type { DecodedOpinion } from '#core/opinions/opinion'
 import type { BlockEntry } from '#core/chain/blockTree'
 import type { WorldState } from '#core/state/worldState'
 import type { NodeCore } from '../../full/nodeCore'

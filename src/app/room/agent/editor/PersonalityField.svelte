@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { ConfigKey } from '#agent/config/schema'
   import { capitalise } from '#agent/config/toml'
-  import { PERSONALITY_TYPES, personalityOf, type Personality } from '#core/social/personalities'
+  import { PERSONALITY_TYPES, personalityOf, type Personality } from '#core/opinions/personalities'
   import { agentText } from '#app/i18n/agent/agent'
   import NumberInput from '#app/ui/NumberInput.svelte'
   import { SHARE } from '#app/ui/parseNumber'

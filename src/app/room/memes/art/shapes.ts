@@ -19,7 +19,7 @@ export interface Shape {
 /**
  * The meme colours, each with a name for the colour picker and for descriptions. They are the same
  * in both themes, so that a meme looks the same to all users. The length must match `PALETTE_SIZE`
- * in core/social/memeRecipe.ts.
+ * in core/memeFormat/memeRecipe.ts.
  */
 export const PALETTE = [
   ['ink', '#16181f'],

@@ -43,7 +43,7 @@ export interface Slot {
   readonly y: number
   readonly size: number
   readonly colour: number
-  /** One of `TEXT_STYLES` in core/social/memeRecipe.ts. */
+  /** One of `TEXT_STYLES` in core/memeFormat/memeRecipe.ts. */
   readonly style: 'bold' | 'outlined' | 'mono' | 'plate'
   readonly hint: string
 }

@@ -5,7 +5,7 @@
   import { LAYER_SIZE_RANGES } from './pictureEdits'
   import type { StudioState } from './studioState.svelte'
   import PalettePicker from './PalettePicker.svelte'
-  import { LAYER_TEXT_RULE } from '#core/social/memeText'
+  import { LAYER_TEXT_RULE } from '#core/memeFormat/memeText'
   import TextLimitNote from './TextLimitNote.svelte'
 
   /** Controls for the selected layer's text, style, size, rotation, position and colour. */

@@ -29,7 +29,7 @@
   import MemeCanvas from './MemeCanvas.svelte'
   import PublishPanel from './PublishPanel.svelte'
   import ToolPanel from './ToolPanel.svelte'
-  import { TEXT_RULE } from '#core/social/memeText'
+  import { TEXT_RULE } from '#core/memeFormat/memeText'
   import TextLimitNote from './TextLimitNote.svelte'
   import { VERBATIM } from '#app/ui/verbatim'
 

@@ -15,7 +15,7 @@
   import { openClass } from '#app/session/openClass.svelte.js'
   import { TAGS_MAX, type StudioState } from './studioState.svelte'
   import QualityBars from '../QualityBars.svelte'
-  import { CAPTION_RULE, TAG_RULE } from '#core/social/memeText'
+  import { CAPTION_RULE, TAG_RULE } from '#core/memeFormat/memeText'
   import TextLimitNote from './TextLimitNote.svelte'
 
   /**

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { sanitiseMemeText, type TextRule } from '#core/social/memeText'
+  import { sanitiseMemeText, type TextRule } from '#core/memeFormat/memeText'
   import { memeInputText as t } from '#app/i18n/ui/textInput'
 
   /** Says, while the user types, that a field is full or too long, or that some of its text will be left out. */

@@ -11,8 +11,8 @@ import {
   ORIGIN,
   PALETTE_SIZE,
   STROKE_STEP
-} from '#core/social/memeRecipe'
-import { checkMemeText, LAYER_TEXT_RULE } from '#core/social/memeText'
+} from '#core/memeFormat/memeRecipe'
+import { checkMemeText, LAYER_TEXT_RULE } from '#core/memeFormat/memeText'
 import { PALETTE } from '../art/shapes'
 import { STICKERS } from '../art/stickers'
 import { TEMPLATES, templateOf } from '../art/templates'

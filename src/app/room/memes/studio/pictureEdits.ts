@@ -12,7 +12,7 @@ export const LAYERS_MAX = 24
 const MAX_OVERHANG_UNITS = 500
 /**
  * The minimum and maximum size of each kind of layer. Must match `LAYER_SIZES` in
- * core/social/memeRecipe.ts.
+ * core/memeFormat/memeRecipe.ts.
  */
 export const LAYER_SIZE_RANGES = { text: [24, 400], sticker: [40, 1000], stroke: [4, 120] } as const satisfies Record<
   MemeLayer['kind'],
