@@ -2,7 +2,7 @@
   import type { ClassAddress } from '#shared/classroom/classAddress'
   import type { ClassBoard, MatchView } from '#shared/classroom/classroom'
   import { classMatchText } from '#app/i18n/class/classMatch'
-  import JoinInstructions from '../address/JoinInstructions.svelte'
+  import JoinInstructions from '../projector/JoinInstructions.svelte'
   import ProjectedRound from './ProjectedRound.svelte'
 
   interface Props {

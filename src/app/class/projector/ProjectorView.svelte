@@ -17,7 +17,7 @@
   import { voterCountText } from '../classStatus'
   import { pauseDetail } from '../pauseDetail'
   import ExperimentResult from '../experiments/ExperimentResult.svelte'
-  import JoinInstructions from '../address/JoinInstructions.svelte'
+  import JoinInstructions from './JoinInstructions.svelte'
   import QuestionDetails from '../questions/QuestionDetails.svelte'
   import ProjectedQuestion from './ProjectedQuestion.svelte'
 

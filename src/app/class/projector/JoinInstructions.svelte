@@ -4,9 +4,9 @@
   import QrCode from '#app/ui/QrCode.svelte'
   import { addressText } from '#app/i18n/class/classAddress'
   import { classText as c } from '#app/i18n/class/classroom'
-  import { addressWarning } from './addressWarning'
-  import { urlOfAddress } from './classAddress'
-  import LocalLink from './LocalLink.svelte'
+  import { addressWarning } from '../address/addressWarning'
+  import { urlOfAddress } from '../address/classAddress'
+  import LocalLink from '../address/LocalLink.svelte'
 
   /**
    * Shows how to join the room: the address to type, a QR code for phones, and the six-letter code
