@@ -38,13 +38,13 @@ export async function runInTab(browser: Browser, port: number, files: readonly s
       testTimeout: scaleTimeout(TEST_MS),
       hookTimeout: scaleTimeout(TEST_MS),
       allowOnly: false,
+      api: { host: '127.0.0.1', port, strictPort: true },
       browser: {
         enabled: true,
         headless: true,
         ui: false,
         screenshotFailures: false,
         connectTimeout: scaleTimeout(TEST_MS),
-        api: { host: '127.0.0.1', port, strictPort: true },
         commands: { liftQuota: () => browser.liftQuota() },
         provider: providerOf(tab),
         instances: [{ browser: tab.engine }]
@@ -52,7 +52,6 @@ export async function runInTab(browser: Browser, port: number, files: readonly s
     }
   }
   const vitest = await createVitest(
-    'test',
     { config: false, root, watch: false, reporters: [{}] },
     { test: { projects: [project] } }
   )
@@ -67,13 +66,17 @@ function providerOf(tab: Tab) {
   const name = 'quorumble'
   return defineBrowserProvider({
     name,
-    providerFactory: () => ({
-      name,
-      supportsParallelism: false,
-      getCommandsContext: () => ({}),
-      openPage: (_session, url) => tab.open(Object.assign(new URL(url), { hostname: INSECURE_HOST }).href),
-      close: () => undefined
-    })
+    providerFactory: project => {
+      // Vitest sets the viewport before each file. These tests draw nothing.
+      project.browser?.registerCommand('__vitest_viewport', () => undefined)
+      return {
+        name,
+        supportsParallelism: false,
+        getCommandsContext: () => ({}),
+        openPage: (_session, url) => tab.open(Object.assign(new URL(url), { hostname: INSECURE_HOST }).href),
+        close: () => undefined
+      }
+    }
   })
 }
 
@@ -97,5 +100,6 @@ function failuresIn(file: TestModule): string[] {
 
 function describe(error: unknown): string {
   const { name, message, diff, stack } = error as Partial<Record<'name' | 'message' | 'diff' | 'stack', string>>
-  return [`${name}: ${message}`, diff ?? stack].filter(Boolean).join('\n')
+  const { cause } = error as Error
+  return [`${name}: ${message}`, diff ?? stack, cause ? `Caused by ${describe(cause)}` : ''].filter(Boolean).join('\n')
 }
