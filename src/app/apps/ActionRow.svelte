@@ -44,7 +44,9 @@
 
 <li class={{ different: isDifferent || isFirstChange, shown: isShown }} {@attach isShown && bringIntoView}>
   <p class="flow apart">
-    <span><span class="muted">{message.index}</span> <strong translate="no"><bdi>{name}</bdi></strong></span>
+    <span>
+      <span class="muted">{message.index}</span> <strong translate="no"><bdi>{name}</bdi></strong>
+    </span>
     <span class="small muted">{text.place(channel, message.height)}</span>
   </p>
   <code>{withNames(message.text)}</code>

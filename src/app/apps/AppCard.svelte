@@ -35,7 +35,12 @@
         {appText.open}
       </a>
     {/if}
-    {#each [[appText.tryIt, ontry], [appText.download, download]] as const as [label, use] (label)}
+    {#each
+      [
+        [appText.tryIt, ontry],
+        [appText.download, download]
+      ] as const as [label, use] (label)
+    }
       <button class="button" type="button" aria-label={appText.about(label, app.title)} onclick={() => withFile(use)}>
         {label}
       </button>

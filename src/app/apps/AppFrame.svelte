@@ -118,7 +118,9 @@
   {/if}
   {#if alertText !== null || problem !== null}
     <div class="notice caution">
-      {#if alertText !== null}<p role="alert"><strong>{text.says}</strong> {alertText}</p>{/if}
+      {#if alertText !== null}
+        <p role="alert"><strong>{text.says}</strong> {alertText}</p>
+      {/if}
       {#if problem !== null}<p role="alert">{problem}</p>{/if}
       <button class="link" type="button" onclick={() => (alertText = problem = null)}>{text.dismiss}</button>
     </div>

@@ -90,9 +90,13 @@
   {@render heading(triedTitle)}
   <Trial file={tried}>
     <FileButton label={text.own.again} onfile={openFile} />
-    {#if canOffer}{#key tried}<OfferButton file={tried} />{/key}{/if}
+    {#if canOffer}
+      {#key tried}<OfferButton file={tried} />{/key}
+    {/if}
   </Trial>
-  {#if !canOffer}<p class="muted">{text.share.alone} <code>{text.share.option(tried.fileName)}</code>.</p>{/if}
+  {#if !canOffer}
+    <p class="muted">{text.share.alone} <code>{text.share.option(tried.fileName)}</code>.</p>
+  {/if}
 {:else if running && source}
   {#key running.launch}<RunningApp app={running} {source} />{/key}
 {:else if running}

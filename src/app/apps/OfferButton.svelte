@@ -19,7 +19,11 @@
 
 <button class={['button', { primary: result === null }]} type="button" onclick={offer}>{text.offer}</button>
 <span role="status">
-  {#if result === 'sending'}{text.offering}
-  {:else if result?.ok}{text.offered}
-  {:else if result}<span class="error">{result.message}</span>{/if}
+  {#if result === 'sending'}
+    {text.offering}
+  {:else if result?.ok}
+    {text.offered}
+  {:else if result}
+    <span class="error">{result.message}</span>
+  {/if}
 </span>

@@ -49,9 +49,13 @@
   </div>
   {#if rewoundTo === null}
     <p class={net.failure ? 'error' : 'muted'} role="status">
-      {#if net.failure}{text.failed(net.failure)}
-      {:else if !isReady}{text.starting(players.length)}
-      {:else}{net.isSplit ? text.apart : text.connected(players.length)}{/if}
+      {#if net.failure}
+        {text.failed(net.failure)}
+      {:else if !isReady}
+        {text.starting(players.length)}
+      {:else}
+        {net.isSplit ? text.apart : text.connected(players.length)}
+      {/if}
     </p>
   {:else}
     {const total = $derived(run.log.actions.length)}

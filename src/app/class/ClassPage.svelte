@@ -62,7 +62,9 @@
 </script>
 
 <svelte:window onhashchange={() => location.reload()} />
-<svelte:head><title>{c.title}{shownBoard ? ` ${shownBoard.joinCode}` : ''} · {t.title}</title></svelte:head>
+<svelte:head>
+  <title>{c.title}{shownBoard ? ` ${shownBoard.joinCode}` : ''} · {t.title}</title>
+</svelte:head>
 {#if view === 'teacher' && client?.board}
   <TeacherScreen {client} {now} />
 {:else if shownBoard}
@@ -79,12 +81,19 @@
   <main class="message stack far">
     <h1 tabindex="-1">{view === 'past' ? answerText.watching : c.title}</h1>
     <p role="status">
-      {#if view === 'past'}{c.noPast}
-      {:else if client?.error === 'teacher'}{c.notTeacher}
-      {:else if client?.error === 'refused'}{client.refusal}
-      {:else if client?.error === 'lost'}{c.lost}
-      {:else if client?.isOnBreak}{c.onBreak}
-      {:else}{client?.error ? c.noServer : c.loading}{/if}
+      {#if view === 'past'}
+        {c.noPast}
+      {:else if client?.error === 'teacher'}
+        {c.notTeacher}
+      {:else if client?.error === 'refused'}
+        {client.refusal}
+      {:else if client?.error === 'lost'}
+        {c.lost}
+      {:else if client?.isOnBreak}
+        {c.onBreak}
+      {:else}
+        {client?.error ? c.noServer : c.loading}
+      {/if}
     </p>
     <div class="actions">
       <a class="button" href="#/">{c.mainPage}</a>
@@ -93,9 +102,11 @@
     </div>
   </main>
 {/if}
-{#if view === 'past'}<div class="wind card">
+{#if view === 'past'}
+  <div class="wind card">
     <RewindSlider {classHistory} {at} {now} openable onseek={to => (at = to)} />
-  </div>{/if}
+  </div>
+{/if}
 
 <style>
   .message {

@@ -25,7 +25,9 @@
         <a class="button primary" href="#/class/teacher={LOCAL_TEACHER_SECRET}" target="_blank">{text.open}</a>
       {:else if tab.phase === 'simulation'}
         <button class="button primary" type="button" onclick={() => tab.join()}>{text.start}</button>
-      {:else}<JoinPanel />{/if}
+      {:else}
+        <JoinPanel />
+      {/if}
     </section>
   {/if}
 {/await}

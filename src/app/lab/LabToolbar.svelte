@@ -60,8 +60,11 @@
     {#if protocol === 'bft' && session.full}<a class="button" href="#/lab/room">{labText.recorded.link}</a>{/if}
     {#if hash !== null}<ShareButtons {hash} />{/if}
   </div>
-  {#if hash === null}<p class="muted small">{lab.script.own === undefined ? labText.tooLong : labText.own.tooLong}</p>
-  {:else if lab.cast !== null}<p class="muted small">{labText.namesInLink}</p>{/if}
+  {#if hash === null}
+    <p class="muted small">{lab.script.own === undefined ? labText.tooLong : labText.own.tooLong}</p>
+  {:else if lab.cast !== null}
+    <p class="muted small">{labText.namesInLink}</p>
+  {/if}
 </div>
 
 <style>

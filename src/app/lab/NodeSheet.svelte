@@ -111,7 +111,8 @@
   {/if}
   {#if (trace.convicted.get(node) ?? Infinity) <= lab.at}<p class="bad small">{labText.node.convicted}</p>{/if}
   <div class="deeds">
-    {#if nodeState.isDown}{@render deed('o', labText.node.back, 'wide')}
+    {#if nodeState.isDown}
+      {@render deed('o', labText.node.back, 'wide')}
     {:else}
       {@render deed('o', labText.node.off)}
       {@render deed('s', slowdownAt(lab.script, node, lab.at) === null ? labText.node.slow : labText.node.fast)}

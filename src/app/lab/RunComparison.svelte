@@ -77,15 +77,14 @@
           {#if onopen === null}
             {name}
           {:else}
-            <button type="button" onclick={() => onopen(script)} title={text.open(name)}>
-              {name} ›
-            </button>
+            <button type="button" onclick={() => onopen(script)} title={text.open(name)}>{name} ›</button>
           {/if}
         </h2>
         {#if note !== ''}<p class="muted small">{note}</p>{/if}
       </div>
       <div class="track">
-        {#if trace === null}<p class="muted small">{text.simulating}</p>
+        {#if trace === null}
+          <p class="muted small">{text.simulating}</p>
         {:else}
           {#if width > 0}
             <RunTrack

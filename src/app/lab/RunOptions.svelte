@@ -45,9 +45,7 @@
     <button class="button" type="button" onclick={onwriterules}>{labText.own.write}</button>
   </div>
   <FaultSearchPanel {lab} {search} isOpen />
-  <p class="muted small">
-    {labText.digest}: <b>{(void lab.version, trace.fingerprint)}</b>. {labText.digestNote}
-  </p>
+  <p class="muted small">{labText.digest}: <b>{(void lab.version, trace.fingerprint)}</b>. {labText.digestNote}</p>
 </section>
 
 <style>

@@ -209,9 +209,11 @@
 {/if}
 
 {#if isBadLink}<p class="card" role="status">{isCutShort(query) ? labText.cutLink : labText.notARun}</p>{/if}
-{#if lab.failure !== null}<p class="card" role="alert">
+{#if lab.failure !== null}
+  <p class="card" role="alert">
     {lab.trace === null ? labText.failed(lab.failure) : labText.instead(lab.failure)}
-  </p>{/if}
+  </p>
+{/if}
 
 {#if view === 'run' && lab.trace !== null && lab.moment !== null && narration !== null}
   {#if !showsOptions}<FaultSearchPanel {lab} {search} isOpen={false} />{/if}
@@ -229,8 +231,12 @@
       <FaultChips {lab} hidden={givenFaults} {sentAt} nameOf={node => lab.trace!.room.names[node]!} />
       {#if lab.previous !== null}<ChangeSummary {lab} oncompare={() => compare('both')} />{/if}
     </div>
-  {:else if goal === null}<p class="hint">{isPhone.current ? labText.shortHint : labText.hint}</p>{/if}
-  {#if goal !== null && runHash !== null && isPhone.current}<div class="flow"><ShareButtons hash={runHash} /></div>{/if}
+  {:else if goal === null}
+    <p class="hint">{isPhone.current ? labText.shortHint : labText.hint}</p>
+  {/if}
+  {#if goal !== null && runHash !== null && isPhone.current}
+    <div class="flow"><ShareButtons hash={runHash} /></div>
+  {/if}
 {/if}
 
 <style>

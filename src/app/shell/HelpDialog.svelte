@@ -24,7 +24,8 @@
       {#each helpText.rows as [keys, what] (keys)}
         <tr>
           <th scope="row">
-            {#each keys.split(' ') as key (key)}<kbd>{key}</kbd>
+            {#each keys.split(' ') as key (key)}
+              <kbd>{key}</kbd>
             {/each}
           </th>
           <td>{what}</td>

@@ -26,37 +26,48 @@
   {#if showsSimulation(router.route) || tab.phase === 'simulation'}
     <ul>
       <li class="place simulation">{text.simulation}</li>
-      {#if tab.phase !== 'simulation'}<li><a href="#/">{text.backTo[place]}</a></li>
-      {:else if router.route.screen === 'now'}<li class="wide">{text.notJoined}</li>
-      {:else}<li><a href="#/">{text.join}</a></li>{/if}
+      {#if tab.phase !== 'simulation'}
+        <li><a href="#/">{text.backTo[place]}</a></li>
+      {:else if router.route.screen === 'now'}
+        <li class="wide">{text.notJoined}</li>
+      {:else}
+        <li><a href="#/">{text.join}</a></li>
+      {/if}
     </ul>
   {:else if tab.isUnresponsive || tab.divergence === 'rules'}
-    <ul><li class="place">{tab.isUnresponsive ? text.unresponsive : text.outdated}</li></ul>
+    <ul>
+      <li class="place">{tab.isUnresponsive ? text.unresponsive : text.outdated}</li>
+    </ul>
   {:else if status}
-    {const idle = $derived(status.reasonCode === 'penalised' ? 'excluded' : isReturning(status) ? 'returning' : 'votesNot')}
-    {const part = $derived(openClass.isRemoved
-      ? 'removed'
-      : status.role === 'light'
-        ? 'checks'
-        : isVoting(status)
-          ? 'votes'
-          : idle)}
-    {const turn = $derived(part === 'votesNot' && !INACTIVE_REASONS.has(status.reasonCode) ? describeTurn(status) : null)}
+    {const idle = $derived(
+      status.reasonCode === 'penalised' ? 'excluded' : isReturning(status) ? 'returning' : 'votesNot'
+    )}
+    {const part = $derived(
+      openClass.isRemoved ? 'removed' : status.role === 'light' ? 'checks' : isVoting(status) ? 'votes' : idle
+    )}
+    {const turn = $derived(
+      part === 'votesNot' && !INACTIVE_REASONS.has(status.reasonCode) ? describeTurn(status) : null
+    )}
     {const { name, scheduled } = $derived(status.room)}
     <ul class={{ brief: !scheduled }}>
       <li class={['place', peers > 0 && isFinalising(status) && 'up']}>
-        {#if place === 'testnet'}<a href="#/testnet">{text.testnet(settings.isInChaosRoom)}</a>
-        {:else}<a href="#/chain?open=room">{text.room(name)}</a>{/if}
+        {#if place === 'testnet'}
+          <a href="#/testnet">{text.testnet(settings.isInChaosRoom)}</a>
+        {:else}
+          <a href="#/chain?open=room">{text.room(name)}</a>
+        {/if}
       </li>
       <li class="wide">{text.peers(peers)}</li>
       <li>
-        <span class="visually-hidden">{text.heightLabel} </span><span translate="no">{text.height(status.height)}</span>
+        <span class="visually-hidden">{text.heightLabel}</span><span translate="no">{text.height(status.height)}</span>
       </li>
       <!-- A healthy chain is final up to its newest block or the one before. -->
       {#if status.height > status.finalHeight + 1}<li translate="no">{text.final(status.finalHeight)}</li>{/if}
-      {#if scheduled}<li>
+      {#if scheduled}
+        <li>
           <a href="#/chain?open=room">{scheduledChangeText(status.family, scheduled)}</a>
-        </li>{/if}
+        </li>
+      {/if}
     </ul>
     <p>
       <span class={part === 'votes' ? 'good' : part === 'excluded' || part === 'removed' ? 'warn' : undefined}>
@@ -67,11 +78,15 @@
   {:else if tab.phase === 'failed' && tab.hasCrashed}
     <ul>
       <li class="place">{t.start.crashed}</li>
-      {#if router.route.screen !== 'now'}<li><a href="#/">{text.backTo[place]}</a></li>{/if}
+      {#if router.route.screen !== 'now'}
+        <li><a href="#/">{text.backTo[place]}</a></li>
+      {/if}
     </ul>
   {:else}
     {const starting = $derived(tab.isRestarting && place === 'room' ? text.restarting : text.joining[place])}
-    <ul><li class="place">{tab.phase === 'failed' ? text.failed : starting}</li></ul>
+    <ul>
+      <li class="place">{tab.phase === 'failed' ? text.failed : starting}</li>
+    </ul>
   {/if}
 </section>
 

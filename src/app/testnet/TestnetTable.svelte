@@ -75,7 +75,9 @@
               <option value="">{isBot ? text.botAgent : text.defaultAgent}</option>
               {#each PRESETS as preset (preset)}<option value={preset}>{text.preset(preset)}</option>{/each}
             </select>
-          {:else if row.place === 'thisTab'}<a href="#/agent">{text.ownAgent}</a>{/if}
+          {:else if row.place === 'thisTab'}
+            <a href="#/agent">{text.ownAgent}</a>
+          {/if}
         </td>
         <td class="controls">
           <div>

@@ -16,8 +16,11 @@
   <Avatar {publicKey} />
   <span class="name" translate="no" dir="auto">{shown}</span>
   {#if tag}<span class="muted" translate="no">({tag})</span>{/if}
-  {#if mine}<span class="tag you">{t.you}</span>
-  {:else if session.view.isBot(publicKey)}<span class="tag">{t.now.kind.practice}</span>{/if}
+  {#if mine}
+    <span class="tag you">{t.you}</span>
+  {:else if session.view.isBot(publicKey)}
+    <span class="tag">{t.now.kind.practice}</span>
+  {/if}
 </span>
 
 <style>

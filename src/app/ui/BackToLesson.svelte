@@ -16,7 +16,9 @@
   leaveLesson(null)
 </script>
 
-{#if entry !== null}<a href={entry.href}><span aria-hidden="true">‹</span> {backToLesson(entry.label)}</a>{/if}
+{#if entry !== null}
+  <a href={entry.href}><span aria-hidden="true">‹</span> {backToLesson(entry.label)}</a>
+{/if}
 
 <style>
   a {

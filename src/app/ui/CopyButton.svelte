@@ -38,9 +38,8 @@
     stroke-width="1.8"
     aria-hidden="true"
   >
-    <rect x="8.5" y="8.5" width="12" height="12" rx="2.5" /><path
-      d="M15.5 5.5a2 2 0 0 0-2-2h-8a2 2 0 0 0-2 2v8a2 2 0 0 0 2 2"
-    />
+    <rect x="8.5" y="8.5" width="12" height="12" rx="2.5" />
+    <path d="M15.5 5.5a2 2 0 0 0-2-2h-8a2 2 0 0 0-2 2v8a2 2 0 0 0 2 2" />
   </svg>
   {#if label !== null}{label}{/if}
 </button>

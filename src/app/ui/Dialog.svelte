@@ -52,7 +52,8 @@
   <div class="body stack far">
     <header>
       <h2 id="{id}-title">
-        {#if publicKey !== null}<Avatar {publicKey} />
+        {#if publicKey !== null}
+          <Avatar {publicKey} />
         {/if}<NoBreakText text={title} />
       </h2>
       <button class="button plain icon" type="button" onclick={onclose} disabled={!closable} aria-label={t.close}>

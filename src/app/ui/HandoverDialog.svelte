@@ -28,7 +28,9 @@
   <div class="stack wide">
     <h2 {id}>{fileName === null ? copy.heading : download.heading}</h2>
     <p>
-      {#if fileName === null}{copy.advice}{:else}
+      {#if fileName === null}
+        {copy.advice}
+      {:else}
         {download.advice(fileName)}
         {content === null ? download.other : 'text' in content ? download.text : download.picture}
       {/if}
@@ -40,7 +42,8 @@
         rows="5"
         aria-label={handoverText.field}
         value={content.text}
-        onfocus={event => event.currentTarget.select()}></textarea>
+        onfocus={event => event.currentTarget.select()}
+      ></textarea>
     {:else if content !== null}
       <img src={content.pictureUrl} alt={fileName} />
     {/if}

@@ -10,7 +10,9 @@
   const parts = $derived(isolate(text) === text ? text.split(/(\S+-\S+)/) : [text])
 </script>
 
-{#each parts as part, i (i)}{#if i % 2 === 1}<span>{part}</span>{:else}{part}{/if}{/each}
+{#each parts as part, i (i)}
+  {#if i % 2 === 1}<span>{part}</span>{:else}{part}{/if}
+{/each}
 
 <style>
   /* An inline block wraps internally only if it is wider than the line. */

@@ -13,6 +13,8 @@
         {#each columns as column (column)}<th scope="col">{column}</th>{/each}
       </tr>
     </thead>
-    <tbody>{@render children()}</tbody>
+    <tbody>
+      {@render children()}
+    </tbody>
   </table>
 </HorizontalScroll>

@@ -10,7 +10,9 @@
 </script>
 
 <ul class="small">
-  {#each named as { id, term } (id)}<li><a href={glossaryHref(id)}>{term}</a></li>{/each}
+  {#each named as { id, term } (id)}
+    <li><a href={glossaryHref(id)}>{term}</a></li>
+  {/each}
 </ul>
 
 <style>

@@ -32,14 +32,18 @@
   <div class="actions small">
     {#if address.length <= MAX_PACKED_LENGTH}
       <CopyButton text={link} what={text.theLink} label={text.copyLink} />
-    {:else}<p class="muted">{text.linkTooLong}</p>{/if}
+    {:else}
+      <p class="muted">{text.linkTooLong}</p>
+    {/if}
     <button class="button" type="button" onclick={download}>{text.download}</button>
   </div>
 </header>
 
 <section class="card stack wide" aria-label={exercise.task}>
   <div class="task">
-    {#each task.split(/\n\s*\n/) as paragraph, index (index)}<p dir="auto"><CodeText text={paragraph} /></p>{/each}
+    {#each task.split(/\n\s*\n/) as paragraph, index (index)}
+      <p dir="auto"><CodeText text={paragraph} /></p>
+    {/each}
   </div>
   <p class="muted small">
     {text.rules(

@@ -39,7 +39,9 @@
   <h1 tabindex="-1">{text.heading}</h1>
   <p>{text.lead}</p>
   <ol class="stack">
-    {#each text.steps as step (step)}<li><CodeText text={step} /></li>{/each}
+    {#each text.steps as step (step)}
+      <li><CodeText text={step} /></li>
+    {/each}
   </ol>
   <div class="actions">{@render openButton()}</div>
   {#if notice !== null}<p class="caution" role="alert">{notice}</p>{/if}

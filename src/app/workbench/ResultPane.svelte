@@ -47,8 +47,11 @@
       {#if progress !== null}
         <label class="small">
           {progressText}
-          {#if progress.phase === 'search'}<progress value={progress.runs} max={progress.of}></progress>
-          {:else}<progress></progress>{/if}
+          {#if progress.phase === 'search'}
+            <progress value={progress.runs} max={progress.of}></progress>
+          {:else}
+            <progress></progress>
+          {/if}
         </label>
       {/if}
       <p role="status">
@@ -66,7 +69,9 @@
   {@render children()}
   <div class={['stack', (isStale || progress !== null) && 'outdated']}>
     {#if outcome?.error && !outcome.trace?.error}<p class="problem" role="alert">{outcome.error.message}</p>{/if}
-    {#if outcome?.trace}{#key outcome.trace}<RunViewer trace={outcome.trace} />{/key}{/if}
+    {#if outcome?.trace}
+      {#key outcome.trace}<RunViewer trace={outcome.trace} />{/key}
+    {/if}
   </div>
 </section>
 

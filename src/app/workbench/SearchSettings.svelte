@@ -52,9 +52,9 @@
 <Disclosure
   id="search"
   title={text.settings}
-  summary={runs === null || seed === null
-    ? text.invalidSettings
-    : text.settingsSummary(runs, seed, offCount, beyond.length)}
+  summary={
+    runs === null || seed === null ? text.invalidSettings : text.settingsSummary(runs, seed, offCount, beyond.length)
+  }
   needsAttention={runs === null || seed === null}
   bind:open
 >

@@ -40,7 +40,9 @@
     {#each stages as { name, points, attacks }, index (index)}
       {const failure = $derived(scored?.stages[index]?.failure)}
       <li class={{ reached: failure === null }}>
-        <p><b><bdi>{name}</bdi></b> · {text.points(points)}</p>
+        <p>
+          <b><bdi>{name}</bdi></b> · {text.points(points)}
+        </p>
         <p class="muted small">
           {text.stageAttacks(attacks?.map(attack => workbenchText.attacks[attack].noun))}
           {#if failure !== undefined}<b class="state">{failure === null ? text.reached : text.notReached}</b>{/if}

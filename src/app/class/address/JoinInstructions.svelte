@@ -28,18 +28,26 @@
 <section class={size} aria-label={c.howToJoin}>
   {#if advertised && (isLost || advertised.offline)}
     <p class="withheld" role="status">
-      {#if !isLost}{addressWarning(advertised)}
-      {:else if advertised.localUrl}<LocalLink localUrl={advertised.localUrl} />
-      {:else}{addressText.withheld}{/if}
+      {#if !isLost}
+        {addressWarning(advertised)}
+      {:else if advertised.localUrl}
+        <LocalLink localUrl={advertised.localUrl} />
+      {:else}
+        {addressText.withheld}
+      {/if}
     </p>
   {:else}
     <div translate="no">
-      {#if advertised}<p class={['address', { long: advertised.address.length > MAX_LARGE_ADDRESS_LENGTH }]} dir="ltr">
+      {#if advertised}
+        <p class={['address', { long: advertised.address.length > MAX_LARGE_ADDRESS_LENGTH }]} dir="ltr">
           {advertised.address}
-        </p>{/if}
+        </p>
+      {/if}
       <p class="join-code">{board.joinCode}</p>
     </div>
-    {#if advertised}<div class="qr"><QrCode text={urlOfAddress(advertised.address)} label={c.qr} plain /></div>{/if}
+    {#if advertised}
+      <div class="qr"><QrCode text={urlOfAddress(advertised.address)} label={c.qr} plain /></div>
+    {/if}
   {/if}
 </section>
 

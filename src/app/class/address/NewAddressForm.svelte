@@ -37,5 +37,7 @@
     <p>{text.more}</p>
   </div>
   <ClassAddressForm label={text.label} action={text.go} {progress} bind:problem onaddress={follow} />
-  {#if unanswered}<p><a href={returnUrl(unanswered, name)}>{text.openAnyway(unanswered.host)}</a></p>{/if}
+  {#if unanswered}
+    <p><a href={returnUrl(unanswered, name)}>{text.openAnyway(unanswered.host)}</a></p>
+  {/if}
 </div>

@@ -46,7 +46,9 @@
     <section class="answers">
       <div>
         <h2>{question.about === null ? c.answersTitle : c.predictions}</h2>
-        {#if outcome}<p class="small"><bdi>{withoutFences(question.text)}</bdi></p>{/if}
+        {#if outcome}
+          <p class="small"><bdi>{withoutFences(question.text)}</bdi></p>
+        {/if}
       </div>
       <AnswerBars {question} correct={correctIndex} />
       {#if question.counts && isUndecided}<p class="small">{c.results.noAnswer}</p>{/if}
@@ -69,9 +71,11 @@
           {@render voteBars(outcome, lanes)}
         {/await}
       {/if}
-      {#if facts.length > 0}<div>
+      {#if facts.length > 0}
+        <div>
           {#each facts as fact (fact)}<p class="fact">{fact}</p>{/each}
-        </div>{/if}
+        </div>
+      {/if}
     </section>
   {/if}
 </div>

@@ -16,7 +16,9 @@
 
 {#if reason !== ''}
   <div class="stack">
-    {#if feedback}<p class={{ right: feedback.isRight }} role="status"><strong>{feedback.text}</strong></p>{/if}
+    {#if feedback}
+      <p class={{ right: feedback.isRight }} role="status"><strong>{feedback.text}</strong></p>
+    {/if}
     <p>{reason}</p>
     {#if terms.length > 0}<TermLinks {terms} />{/if}
   </div>

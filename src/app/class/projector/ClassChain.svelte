@@ -33,9 +33,11 @@
 <!-- A scrollable region must be reachable by keyboard. -->
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <ol aria-label={c.chain} tabindex="0" style:--slots={slots}>
-  {#if shared !== null}<li class={['final', 'all', { skips: isAfterGap }]}>
+  {#if shared !== null}
+    <li class={['final', 'all', { skips: isAfterGap }]}>
       <strong>{c.lastShared(shared.height)}</strong>
-    </li>{/if}
+    </li>
+  {/if}
   {#each shown as block (block.height)}
     {const proposer = $derived(findProposer(block.maker))}
     <li class={{ final: block.final }}>
@@ -43,7 +45,9 @@
         {#if proposer}<Avatar known={avatarAt(proposer.face ?? proposer.place)} size="1.6em" eyes="open" />{/if}
         {c.block(block.height)}
       </span>
-      {#if proposer && !board.namesHidden}<span class="proposer"><FittedName name={proposer.name} /></span>{/if}
+      {#if proposer && !board.namesHidden}
+        <span class="proposer"><FittedName name={proposer.name} /></span>
+      {/if}
       <span class="visually-hidden">{block.final ? c.final : c.notFinal}</span>
     </li>
   {/each}

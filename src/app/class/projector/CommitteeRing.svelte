@@ -43,18 +43,23 @@
   <section aria-label={committee ? hallText.committee : hallText.validators} style:--face="{layout.faceEm}em">
     <div class="centre">
       <h2>{committee ? hallText.committee : hallText.validators}</h2>
-      {#if committee}<p class="muted">
+      {#if committee}
+        <p class="muted">
           {hallText.seats(holders.filter(key => key !== null).length, committee.seats)}
-        </p>{/if}
+        </p>
+      {/if}
       {#if newcomer}
         {#key newcomer.publicKey}
           <div class="change">
             <Avatar known={faceOf(newcomer)} size="4.2em" eyes="open" />
-            {#if board.namesHidden}<p>{hallText.seatChanged}</p>
+            {#if board.namesHidden}
+              <p>{hallText.seatChanged}</p>
             {:else}
               <span class="newcomer"><FittedName name={newcomer.name} /></span>
               <p>{predecessor ? hallText.takesSeatOf : hallText.takesSeat}</p>
-              {#if predecessor}<span class="predecessor"><FittedName name={predecessor.name} /></span>{/if}
+              {#if predecessor}
+                <span class="predecessor"><FittedName name={predecessor.name} /></span>
+              {/if}
             {/if}
           </div>
         {/key}

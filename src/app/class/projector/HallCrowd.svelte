@@ -36,8 +36,11 @@
     {#each board.pupils as student, i (student.publicKey)}
       {const isPale = $derived(marksAnswers ? !student.answered : student.state !== 'here')}
       <span class={{ offset: Math.floor(i / columns) % 2 === 1, pale: isPale }}>
-        {#if marksSeated && student.votes}<span class="away"></span>
-        {:else}<Avatar known={avatarAt(student.face ?? student.place)} size="86%" eyes={eyesOf(student)} />{/if}
+        {#if marksSeated && student.votes}
+          <span class="away"></span>
+        {:else}
+          <Avatar known={avatarAt(student.face ?? student.place)} size="86%" eyes={eyesOf(student)} />
+        {/if}
       </span>
     {/each}
   </div>

@@ -37,11 +37,15 @@
             <li>
               <Avatar known={avatarAt(student.face ?? student.place)} size="2.7em" eyes={eyesOf(student)} />
               <div>
-                {#if !board.namesHidden}<span class="who"><FittedName name={student.name} /></span>{/if}
+                {#if !board.namesHidden}
+                  <span class="who"><FittedName name={student.name} /></span>
+                {/if}
                 <p>{hallText.turnIn(msUntil(student.seatFrom!, board))}</p>
               </div>
             </li>
-          {:else}<li class="none"><p>{hallText.nobodyNext}</p></li>{/each}
+          {:else}
+            <li class="none"><p>{hallText.nobodyNext}</p></li>
+          {/each}
         </ol>
       </section>
     {/if}
@@ -54,8 +58,11 @@
           </span>
         {/if}
       </h2>
-      {#if isCrowd}<HallCrowd {board} marksSeated={!isAsking} marksAnswers={isAsking} />
-      {:else}<StudentGrid {board} students={board.pupils.filter(({ votes }) => !votes)} />{/if}
+      {#if isCrowd}
+        <HallCrowd {board} marksSeated={!isAsking} marksAnswers={isAsking} />
+      {:else}
+        <StudentGrid {board} students={board.pupils.filter(({ votes }) => !votes)} />
+      {/if}
     </section>
   </div>
 </div>

@@ -37,7 +37,9 @@
     {const missing = $derived(half.finals > 0 ? 0 : Math.max(0, board.needed - half.voters))}
     {const waitingCount = $derived(waiting?.[i === 0 ? 'left' : 'right'])}
     {const actions = $derived(app?.halves?.[i] ?? [])}
-    {const notShown = $derived(app ? (waitingCount ?? 0) - actions.filter(({ final }) => final === undefined).length : 0)}
+    {const notShown = $derived(
+      app ? (waitingCount ?? 0) - actions.filter(({ final }) => final === undefined).length : 0
+    )}
     {const hindrance = $derived(quorumHindrance(board, i))}
     <section>
       <h2>{c.halves[i]} <span>{c.ofVotes(half.voters, board.voters)}</span></h2>

@@ -19,11 +19,13 @@
 <div
   class={{ compact: isCompact, long: length > MAX_LARGE_OPTIONS_LENGTH, longest: length > MAX_MEDIUM_OPTIONS_LENGTH }}
 >
-  {#if isCompact}<p><bdi>{withoutFences(question.text)}</bdi></p>{/if}
+  {#if isCompact}
+    <p><bdi>{withoutFences(question.text)}</bdi></p>
+  {/if}
   <ol class="options">
-    {#each question.options as option, i (i)}<li>
-        <span>{letterOf(i)}</span> <bdi>{option}</bdi>
-      </li>{/each}
+    {#each question.options as option, i (i)}
+      <li><span>{letterOf(i)}</span> <bdi>{option}</bdi></li>
+    {/each}
   </ol>
   {#if !isCompact}<p>{answeredText(board)}</p>{/if}
 </div>

@@ -114,9 +114,13 @@
   <header>
     <div>
       <h1 tabindex="-1" class={{ long: title.heading.length > MAX_LARGE_HEADING_LENGTH }}>{title.heading}</h1>
-      {#if notice}<p class="notice" role="status">
+      {#if notice}
+        <p class="notice" role="status">
           {notice}
-        </p>{:else if title.more && !(hasNoAddress && title.more === c.open)}<p>{title.more}</p>{/if}
+        </p>
+      {:else if title.more && !(hasNoAddress && title.more === c.open)}
+        <p>{title.more}</p>
+      {/if}
       {#if !isEmpty}
         <p class="counts">
           {countsText}{#if isIdle && !showsApp}
@@ -139,13 +143,17 @@
     </aside>
   {/if}
   <main class={{ 'with-details': hasDetails }}>
-    {#if board.paused}<p class="warning" role="status">
+    {#if board.paused}
+      <p class="warning" role="status">
         <strong>{pauseText.heading}</strong>
         {pauseDetail(board.paused, board, board.namesHidden)}
-      </p>{:else if experiment?.obstacle}<p class="warning" role="status">
+      </p>
+    {:else if experiment?.obstacle}
+      <p class="warning" role="status">
         <strong>{c.readiness.running}</strong>
         {c.readiness.obstacles[experiment.obstacle]}
-      </p>{/if}
+      </p>
+    {/if}
     {#if question && hasDetails}<QuestionDetails text={question.text} />{/if}
     {#if question && !showsResult && !isInviting && !showsApp}
       <ProjectedQuestion {board} {question} isCompact={experiment !== null} />
@@ -154,8 +162,11 @@
       {#if isInviting && !isEmpty}
         <div class="inviting">
           <JoinInstructions {board} {advertised} {isLost} size="hall" />
-          {#if question && !showsResult}<ProjectedQuestion {board} {question} isCompact={experiment !== null} />
-          {:else}<HallCrowd {board} />{/if}
+          {#if question && !showsResult}
+            <ProjectedQuestion {board} {question} isCompact={experiment !== null} />
+          {:else}
+            <HallCrowd {board} />
+          {/if}
         </div>
       {:else if experiment?.halves}
         <PartitionView {board} halves={experiment.halves} isNarrow={isAppBeside} app={splitsApp ? app : undefined} />
@@ -180,9 +191,11 @@
         <StudentGrid {board} students={board.pupils} showsServer={experiment !== null && board.tally !== undefined} />
       {/if}
     </div>
-    {#if board.app?.waiting?.neither}<p class="outside">
+    {#if board.app?.waiting?.neither}
+      <p class="outside">
         {classAppText.waitingOutside(board.app.waiting.neither)}
-      </p>{/if}
+      </p>
+    {/if}
     {#if !experiment?.halves && !showsResult && !isEmpty && !isInviting && !fillsScreen && board.blocks.length > 0}
       <LiveChain {board} isNarrow={showsApp} />
     {/if}

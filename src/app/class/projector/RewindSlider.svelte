@@ -60,7 +60,8 @@
         step={STEP_MS}
         value={at ?? end}
         oninput={event =>
-          onseek(event.currentTarget.valueAsNumber >= last - STEP_MS ? null : event.currentTarget.valueAsNumber)}
+          onseek(event.currentTarget.valueAsNumber >= last - STEP_MS ? null : event.currentTarget.valueAsNumber)
+        }
       />
       <div class="marks" aria-hidden="true">
         {#each experiments as { from, to }, i (from)}

@@ -33,9 +33,7 @@
           <span class="letter">{letterOf(i)}</span>
           <span>
             <strong dir="auto">{option}</strong>{#if isRight}
-              <span class="good">
-                &nbsp;✓&nbsp;{c.right}
-              </span>
+              <span class="good">&nbsp;✓&nbsp;{c.right}</span>
             {/if}
           </span>
         </p>

@@ -27,7 +27,9 @@
         {#if example && isProblem(example)}
           <p class="error">{editorText.problem(example)}</p>
         {:else if example}
-          <p><strong><bdi>{partsOf(example.text).heading}</bdi></strong></p>
+          <p>
+            <strong><bdi>{partsOf(example.text).heading}</bdi></strong>
+          </p>
           <QuestionDetails text={example.text} />
           <MarkedAnswers question={example} />
         {/if}

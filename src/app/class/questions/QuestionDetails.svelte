@@ -14,7 +14,9 @@
 
 {#if statements.length > 0 || code !== null}
   <div class="question-details">
-    {#each statements as statement, i (i)}<div><bdi>{statement}</bdi></div>{/each}
+    {#each statements as statement, i (i)}
+      <div><bdi>{statement}</bdi></div>
+    {/each}
     {#if code !== null}
       <pre dir="ltr" style:--columns={columns}>{@render codeLines()}</pre>
     {/if}

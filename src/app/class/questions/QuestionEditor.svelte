@@ -160,7 +160,8 @@
     aria-invalid={problems.length > 0}
     bind:this={field}
     bind:value={text}
-    oninput={() => (failure = '')}></textarea>
+    oninput={() => (failure = '')}
+  ></textarea>
   <div class="stack" role="status">
     {#if !isEmpty && showsPreview}
       <p>
@@ -172,7 +173,9 @@
       </p>
     {/if}
   </div>
-  {#if table}{#key table}<ColumnPicker {table} onpick={picked => (text = picked)} />{/key}{/if}
+  {#if table}
+    {#key table}<ColumnPicker {table} onpick={picked => (text = picked)} />{/key}
+  {/if}
   {#if keyChoices}<KeyPicker choices={keyChoices} {entries} onpick={picked => (text = picked)} />{/if}
   {#if showsPreview}
     <QuestionPreview
@@ -189,11 +192,15 @@
   {#if failure}<p class="error" role="alert">{failure}</p>{/if}
   <div class="actions">
     <button class="button primary" type="submit">
-      {#if isSaving}{p.saving}{:else}{isEmpty && replaces
+      {#if isSaving}
+        {p.saving}
+      {:else}
+        {isEmpty && replaces
           ? p.removeAll
           : isAllChosen || questions.length === 0
             ? p.save(questions.length)
-            : p.saveSome(chosen.length, entries.length)}{/if}
+            : p.saveSome(chosen.length, entries.length)}
+      {/if}
     </button>
     {#if isPartlySaved && !isEmpty}<button class="button" type="button" onclick={close}>{p.clear}</button>{/if}
     {#if offersAsking}<button class="button" type="button" onclick={askNow}>{p.askNow}</button>{/if}

@@ -32,14 +32,17 @@
   {:else if running.halves && isHall(board)}
     <h2>{headline(board).heading}</h2>
     <p>{hallText.outsideSplit}</p>
-  {:else if me.part === 'out'}<h2>{s.out}</h2>
+  {:else if me.part === 'out'}
+    <h2>{s.out}</h2>
     <p>{s.outMore}</p>
-  {:else if me.part === 'slow'}<h2>{s.slow}</h2>
+  {:else if me.part === 'slow'}
+    <h2>{s.slow}</h2>
     <p>{s.slowMore}</p>
   {:else if running.name === 'pause'}
     <h2>{c.experiments.pause.now}</h2>
     <p>{c.experiments.pause.nowMore}</p>
-  {:else}<h2>{s.others(headline(board).heading)}</h2>
+  {:else}
+    <h2>{s.others(headline(board).heading)}</h2>
     {#if running.hadCheckpoint}<p>{recoveryText(running)}</p>{/if}
   {/if}
 </div>

@@ -92,10 +92,12 @@
 {/snippet}
 
 {#snippet pauseNotice()}
-  {#if board && pause}<p class="caution" role="status">
+  {#if board && pause}
+    <p class="caution" role="status">
       <strong>{pauseText.heading}</strong>
       {pauseDetail(pause, board)}
-    </p>{/if}
+    </p>
+  {/if}
 {/snippet}
 
 {#snippet rejoin()}
@@ -147,11 +149,18 @@
         <strong translate="no" dir="auto">{me.name}</strong>
       </span>
     </header>
-    {#if awaitsServer}<p role="status"><strong>{s.awaitsServer}</strong></p>{/if}
-    {#if mayHaveMoved}<NewAddressForm name={me.name} />
-    {:else if client.lostSince !== null}<p class="caution" role="status">{connectionLostText(board)}</p>
-    {:else if awaitsRestart}<p class="caution" role="status">{s.back.awaitsRestart}</p>
-    {:else if !isQuestionOpen}{@render pauseNotice()}{/if}
+    {#if awaitsServer}
+      <p role="status"><strong>{s.awaitsServer}</strong></p>
+    {/if}
+    {#if mayHaveMoved}
+      <NewAddressForm name={me.name} />
+    {:else if client.lostSince !== null}
+      <p class="caution" role="status">{connectionLostText(board)}</p>
+    {:else if awaitsRestart}
+      <p class="caution" role="status">{s.back.awaitsRestart}</p>
+    {:else if !isQuestionOpen}
+      {@render pauseNotice()}
+    {/if}
     {#if !isVoteBelow}{@render voteStatus()}{/if}
     {#if board.isOver}
       {#await import('../teacher/StudentSummary.svelte') then { default: StudentSummary }}

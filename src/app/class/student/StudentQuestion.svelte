@@ -53,7 +53,9 @@
   <p class="small muted">{answeredText(board)}. {a.answersOpen(question.about !== null)}</p>
 {:else}
   <h2 class={{ isLong: isLong && !board.outcome }}><bdi>{headline(board).heading}</bdi></h2>
-  {#if feedback}<p class={{ good: feedback.isRight }} role="status"><strong>{feedback.text}</strong></p>{/if}
+  {#if feedback}
+    <p class={{ good: feedback.isRight }} role="status"><strong>{feedback.text}</strong></p>
+  {/if}
   {#if question}<QuestionDetails text={question.text} />{/if}
   {#if board.outcome}
     {#await import('../experiments/ResultExplanation.svelte') then { default: ResultExplanation }}

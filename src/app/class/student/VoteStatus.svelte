@@ -35,7 +35,8 @@
         {/if}
       </span>
     {/if}
-    {#if vote.isTurnNear && vote.advice}<span class="near below" role="status">{vote.advice}</span>
+    {#if vote.isTurnNear && vote.advice}
+      <span class="near below" role="status">{vote.advice}</span>
     {:else if mayLock && (vote.state === 'votes' || vote.state === 'soon')}
       <span class="small below">{s.keepScreenOn}</span>
     {/if}

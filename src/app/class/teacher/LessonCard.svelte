@@ -83,24 +83,27 @@
   aria-label={c.lesson}
   {@attach holdHeight(() => phase)}
 >
-  {#if !ownQuestion}<ol class="steps">
-      {#each c.steps as name, i (name)}<li
-          class={{ now: step === i + 1 }}
-          aria-current={step === i + 1 ? 'step' : undefined}
-        >
+  {#if !ownQuestion}
+    <ol class="steps">
+      {#each c.steps as name, i (name)}
+        <li class={{ now: step === i + 1 }} aria-current={step === i + 1 ? 'step' : undefined}>
           <span class="mark">{i + 1}</span>
           {name}
-        </li>{/each}
-    </ol>{/if}
+        </li>
+      {/each}
+    </ol>
+  {/if}
   <div class="do flow apart">
     <div role="status">
       {#if running}
         <h2>{headline(board).heading}</h2>
         <p class="muted">
           {c.left(Math.max(0, running.until - now))}.
-          {#if running.obstacle}{c.readiness.running}{:else if running.name !== 'pause'}{running.hasResult
-              ? c.hasResult
-              : c.noResultYet}{/if}
+          {#if running.obstacle}
+            {c.readiness.running}
+          {:else if running.name !== 'pause'}
+            {running.hasResult ? c.hasResult : c.noResultYet}
+          {/if}
         </p>
       {:else if waiting}
         <h2>{waiting}</h2>
@@ -114,9 +117,9 @@
         <QuestionDetails text={board.question.text} />
         <p class="muted">
           {answeredText(board)}.
-          {#if board.question.counts === null && unanswered.length > 0 && unanswered.length < 5}{c.stillThinking(
-              unanswered
-            )}{/if}
+          {#if board.question.counts === null && unanswered.length > 0 && unanswered.length < 5}
+            {c.stillThinking(unanswered)}
+          {/if}
         </p>
       {:else if board.isOver}
         <h2>{c.over}</h2>
@@ -138,9 +141,11 @@
     {/if}
   </div>
   {#if board.handover === 'failed'}<p class="caution" role="alert">{c.handover.failed}</p>{/if}
-  {#if ownQuestion?.counts}<div class="bars">
+  {#if ownQuestion?.counts}
+    <div class="bars">
       <AnswerBars question={ownQuestion} correct={ownQuestion.correct ?? null} />
-    </div>{/if}
+    </div>
+  {/if}
   {#if offersVolunteer}
     <p>
       <button class="button" type="button" onclick={() => sendCommand({ kind: 'volunteer' })}>
@@ -153,7 +158,9 @@
     <div class="do next flow apart">
       <div>
         <p class="small muted">{q.prepared.next}</p>
-        <p><strong><bdi>{partsOf(nextQuestion.text).heading}</bdi></strong></p>
+        <p>
+          <strong><bdi>{partsOf(nextQuestion.text).heading}</bdi></strong>
+        </p>
       </div>
       <button class={['button', 'big', { primary: isQuestionNext }]} type="button" onclick={() => onask(nextQuestion)}>
         {q.prepared.askNumber(nextPosition + 1)}

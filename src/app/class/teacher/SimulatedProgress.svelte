@@ -8,8 +8,10 @@
   const { count, voting, fraction, lacksVoters } = $derived(simulatedProgress(board))
 </script>
 
-{#if voting === count}<p class="small">{text.voting(count)}</p>
-{:else if lacksVoters}<p class="small">{text.waiting}</p>
+{#if voting === count}
+  <p class="small">{text.voting(count)}</p>
+{:else if lacksVoters}
+  <p class="small">{text.waiting}</p>
 {:else}
   <p class="small">{text.joining(voting, count)} {text.joiningMore}</p>
   <progress value={fraction} aria-label={text.title}></progress>

@@ -61,7 +61,8 @@
       </label>
     {/if}
     <div role="status">
-      {#if isLocked}<p class="small muted">{board.isOver ? text.over : text.busy}</p>
+      {#if isLocked}
+        <p class="small muted">{board.isOver ? text.over : text.busy}</p>
       {:else}
         {#if count > 0}<SimulatedProgress {board} />{/if}
         {#if isFull}<p class="small muted">{text.full(max)}</p>{/if}

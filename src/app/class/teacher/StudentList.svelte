@@ -155,7 +155,8 @@
             isChosen={isSelecting ? chosen.includes(publicKey) : null}
             isOpen={open === publicKey}
             onchoose={isChosen =>
-              (chosen = isChosen ? [...chosen, publicKey] : chosen.filter(key => key !== publicKey))}
+              (chosen = isChosen ? [...chosen, publicKey] : chosen.filter(key => key !== publicKey))
+            }
             ontoggle={() => (open = open === publicKey ? null : publicKey)}
             onremove={() => setRemoved(publicKey, true)}
           />
@@ -168,9 +169,11 @@
         {/if}
       </li>
     {:else}
-      {#if all.length > 0}<li class="none muted">
+      {#if all.length > 0}
+        <li class="none muted">
           {typed.trim() === '' ? hallText.noneInGroup : hallText.noMatch}
-        </li>{/if}
+        </li>
+      {/if}
     {/each}
   </ul>
   {#if isSearchable}{@render admission()}{/if}

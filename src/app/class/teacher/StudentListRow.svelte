@@ -56,8 +56,11 @@
     {#if student.isSimulated}<span class="small muted">{rosterText.simulated}</span>{/if}
     {#if student.otherKeys && !student.isSameDevice}<span class="small muted">{rosterText.newDevice}</span>{/if}
   </span>
-  {#if student.blocked}<span class="small error">{blockedStudentsText.state}</span>
-  {:else}<span class={['small', isSeated ? 'seated' : 'muted']}>{listedStateText(student, board)}</span>{/if}
+  {#if student.blocked}
+    <span class="small error">{blockedStudentsText.state}</span>
+  {:else}
+    <span class={['small', isSeated ? 'seated' : 'muted']}>{listedStateText(student, board)}</span>
+  {/if}
   <button
     class="button plain icon"
     type="button"

@@ -74,9 +74,13 @@
   </ul>
   {#if memes.length > 0}
     <ul class="memes">
-      {#each memes
-        .filter(({ content, id }) => content && !board.hidden.includes(id))
-        .slice(0, MAX_MEMES_SHOWN) as { id, content, caption } (id)}
+      {#each
+        memes.filter(({ content, id }) => content && !board.hidden.includes(id)).slice(0, MAX_MEMES_SHOWN) as {
+          id,
+          content,
+          caption
+        } (id)
+      }
         <li><MemeImage {id} content={content!} {caption} /></li>
       {/each}
     </ul>

@@ -167,9 +167,9 @@
         {#if board.pupils.length > 0}<strong>{voterCountText(board)}</strong>{/if}
         {rulesText(board)}
       </p>
-      {#if board.address === ''}<p class="small muted">
-          {c.tabsOnly} <a href="#/" target="_blank">{c.openTab}</a>
-        </p>{/if}
+      {#if board.address === ''}
+        <p class="small muted">{c.tabsOnly} <a href="#/" target="_blank">{c.openTab}</a></p>
+      {/if}
       {#if client.advertised}<AddressPicker {client} advertised={client.advertised} />{/if}
     </div>
     <div class="actions">
@@ -229,10 +229,12 @@
   <main class="stack far">
     {#if client.saveFailure}<p class="caution" role="alert">{client.saveFailure}</p>{/if}
     {#if lacksCommittee}<p class="caution">{hallText.noCommittee}</p>{/if}
-    {#if client.noAnchor}<p class="small muted">
+    {#if client.noAnchor}
+      <p class="small muted">
         {teacherText.noAnchor}
         {#if client.noAnchor.isNextAnchored}{teacherText.nextIsAnchored}{/if}
-      </p>{/if}
+      </p>
+    {/if}
     {#if board.paused}
       <PausedRoom
         {board}
@@ -253,8 +255,11 @@
       onask={askOwn}
     >
       <!-- More students would make an overloaded room worse, so that advice must give way. -->
-      {#if board.isOverloaded && !running}<OverloadNotice {board} {sendCommand} />
-      {:else if unready}<ReadinessNotice {board} {sendCommand} {unready} isGeneral={step === 0} />{/if}
+      {#if board.isOverloaded && !running}
+        <OverloadNotice {board} {sendCommand} />
+      {:else if unready}
+        <ReadinessNotice {board} {sendCommand} {unready} isGeneral={step === 0} />
+      {/if}
       {#if client.error}<p class="caution">{connectionLostText(board)}</p>{/if}
     </LessonCard>
 
@@ -391,16 +396,20 @@
         {rosterText.requests.see(client.returns.length)}
       </button>
     {/if}
-    {#if board.rewoundTo !== null}<div class="card replay flow apart">
+    {#if board.rewoundTo !== null}
+      <div class="card replay flow apart">
         <p role="status">{teacherText.replay.notice(c.ago(Math.max(MIN_REPLAY_AGE_MS, now - board.rewoundTo)))}</p>
         <button class="button" type="button" onclick={() => sendCommand({ kind: 'wind', to: null })}>
           {teacherText.replay.end}
         </button>
-      </div>{/if}
-    {#if rejection}<div class="card rejection flow apart">
+      </div>
+    {/if}
+    {#if rejection}
+      <div class="card rejection flow apart">
         <p class="error" role="alert">{rejection}</p>
         <button class="button" type="button" onclick={() => (rejection = '')}>{teacherText.dismiss}</button>
-      </div>{/if}
+      </div>
+    {/if}
   </div>
 </div>
 

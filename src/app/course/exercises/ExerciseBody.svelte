@@ -66,8 +66,11 @@
 {#if done.has(entry.storedName)}
   <section class="card verdict flow apart" bind:this={verdict}>
     <p role="status"><b>✓ {hasJustPassed ? text.passed : text.passedEarlier}</b> {closing}</p>
-    {#if next === undefined}<a class="button primary" href="#/lab/workbench">{text.workbench}</a>
-    {:else}<a class="button primary" href={next.href}>{text.next(next.title)}</a>{/if}
+    {#if next === undefined}
+      <a class="button primary" href="#/lab/workbench">{text.workbench}</a>
+    {:else}
+      <a class="button primary" href={next.href}>{text.next(next.title)}</a>
+    {/if}
   </section>
 {/if}
 

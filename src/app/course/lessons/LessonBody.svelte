@@ -110,10 +110,14 @@
       {const { href, title } = $derived(EXERCISE_PART.exercises[0]!)}
       <a class="button primary" {href}>{text.exercise.next(title)}</a>
       <a class="button" href={PROTOCOLS_HREF}>{text.protocols}</a>
-    {:else}<a class="button primary" href={next.href}>{text.next(next.title)}</a>{/if}
-    {#if prediction.outcome !== null && !attempts.isResuming}<button class="button" type="button" onclick={restart}>
+    {:else}
+      <a class="button primary" href={next.href}>{text.next(next.title)}</a>
+    {/if}
+    {#if prediction.outcome !== null && !attempts.isResuming}
+      <button class="button" type="button" onclick={restart}>
         {text.restart}
-      </button>{/if}
+      </button>
+    {/if}
   </div>
 {/if}
 {#if levels.length > 0}

@@ -80,8 +80,11 @@
         <label class={{ chosen: isChosen, true: isTrue, false: outcome !== null && isChosen && !isTrue }}>
           <input type="radio" name="{id}-answer" value={key} bind:group={attempt.guess} />
           <span>{answer}</span>
-          {#if isTrue}<span class="tag small">✓ {text.marks.correct}</span>
-          {:else if outcome !== null && isChosen}<span class="tag small">✕ {text.marks.yours}</span>{/if}
+          {#if isTrue}
+            <span class="tag small">✓ {text.marks.correct}</span>
+          {:else if outcome !== null && isChosen}
+            <span class="tag small">✕ {text.marks.yours}</span>
+          {/if}
         </label>
       {/each}
     </fieldset>

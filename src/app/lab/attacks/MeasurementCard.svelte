@@ -44,9 +44,11 @@
       <div class="stack">
         <h3>{text.method}</h3>
         {#each method(lab.results) as paragraph (paragraph)}<p class="small">{paragraph}</p>{/each}
-        {#if lab.sample !== null}<p class="small">
+        {#if lab.sample !== null}
+          <p class="small">
             {text.latency(lab.sample.run.trace.latencyMs, ATTACK_INTERVAL_MS)}
-          </p>{/if}
+          </p>
+        {/if}
       </div>
     </div>
   {/if}

@@ -64,8 +64,11 @@
 {#snippet marker(shape: Measured['shape'], at: number, middle: number, top: number, bottom: number)}
   <g class={shape}>
     <path d="M{at - 6} {top}h12m-6 0V{bottom}m-6 0h12" />
-    {#if shape === 'circle'}<circle cx={at} cy={middle} r="3.5" />
-    {:else}<rect x={at - 3.5} y={middle - 3.5} width="7" height="7" />{/if}
+    {#if shape === 'circle'}
+      <circle cx={at} cy={middle} r="3.5" />
+    {:else}
+      <rect x={at - 3.5} y={middle - 3.5} width="7" height="7" />
+    {/if}
   </g>
 {/snippet}
 
@@ -76,7 +79,9 @@
       <li><svg width="26" height="18" aria-hidden="true">{@render marker(shape, 13, 9, 1, 17)}</svg>{label}</li>
     {/each}
     {#each curves as { label, stroke } (label)}
-      <li><svg width="26" height="18" aria-hidden="true"><path class={stroke} d="M0 9h26" /></svg>{label}</li>
+      <li>
+        <svg width="26" height="18" aria-hidden="true"><path class={stroke} d="M0 9h26" /></svg>{label}
+      </li>
     {/each}
   </ul>
   <div bind:clientWidth={measuredWidth}>

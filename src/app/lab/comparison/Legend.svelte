@@ -10,7 +10,9 @@
 </script>
 
 <ul class="muted" aria-label={comparisonText.legendLabel}>
-  {#each keys as key (key)}<li><i class={key}></i>{comparisonText.legend[key]}</li>{/each}
+  {#each keys as key (key)}
+    <li><i class={key}></i>{comparisonText.legend[key]}</li>
+  {/each}
   {#if note !== ''}<li>{note}</li>{/if}
 </ul>
 

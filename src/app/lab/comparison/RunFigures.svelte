@@ -19,8 +19,10 @@
 {/snippet}
 
 <dl>
-  {#if fork !== null}{@render figure(text.forkSince(fork.at), text.unsafe, true)}
-  {:else if halt !== null}{@render figure(text.haltSince(halt.since), text.hasHalted, true)}
+  {#if fork !== null}
+    {@render figure(text.forkSince(fork.at), text.unsafe, true)}
+  {:else if halt !== null}
+    {@render figure(text.haltSince(halt.since), text.hasHalted, true)}
   {:else if stats !== null}
     {@render figure(text.timeToFinality, text.seconds(stats.finalityMs))}
     {@render figure(text.perBlock, Math.round(stats.messages))}

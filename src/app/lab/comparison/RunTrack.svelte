@@ -85,8 +85,11 @@
 <div class="blocks" aria-hidden="true">
   {#each row.waits as wait (wait.left)}
     <span class={['wait', wait.isHalt && 'halt']} style:left={percent(wait.left)} style:width={percent(wait.width)}>
-      {#if wait.width >= LONG_LABEL_PX}{(wait.isHalt ? text.haltedFor : text.waitsFor)(wait.ms)}
-      {:else if wait.width >= SHORT_LABEL_PX}{wait.isHalt ? text.halted : text.waits}{/if}
+      {#if wait.width >= LONG_LABEL_PX}
+        {(wait.isHalt ? text.haltedFor : text.waitsFor)(wait.ms)}
+      {:else if wait.width >= SHORT_LABEL_PX}
+        {wait.isHalt ? text.halted : text.waits}
+      {/if}
     </span>
   {/each}
   {#each row.chips as chip (chip.firstHeight)}
@@ -103,9 +106,8 @@
       style:width={percent(chip.width)}
       style:--fill={count === 1 ? avatarOf(String(chip.proposer)).fill : 'var(--card)'}
     >
-      {#if count > 1 && chip.width >= AVATAR_CHIP_PX}{chip.width >= FULL_CHIP_PX
-          ? `${chip.firstHeight}–${chip.lastHeight}`
-          : `×${count}`}
+      {#if count > 1 && chip.width >= AVATAR_CHIP_PX}
+        {chip.width >= FULL_CHIP_PX ? `${chip.firstHeight}–${chip.lastHeight}` : `×${count}`}
       {:else if count === 1 && !isThin}
         <Avatar publicKey={String(chip.proposer)} size="{Math.min(18, chip.width - 4)}px" />
         {#if chip.width >= FULL_CHIP_PX - 6 && chipPx >= FULL_CHIP_PX - 6}{chip.firstHeight}{/if}

@@ -32,7 +32,9 @@
 <div>
   {#each columns as { left, waits }, column (left)}
     <ul style:margin-left="{left}px" style:width="{COLUMN_PX}px">
-      {#each waits as { name, ms } (name)}<li><b>{name}</b> {text.waited(ms, isOpen(name, column))}</li>{/each}
+      {#each waits as { name, ms } (name)}
+        <li><b>{name}</b> {text.waited(ms, isOpen(name, column))}</li>
+      {/each}
     </ul>
   {:else}
     <p class="muted">{text.noWaits(LATE_MS)}</p>

@@ -11,15 +11,21 @@
   <li>
     <svg viewBox="0 0 16 16" aria-hidden="true"><rect x="2" y="2" width="12" height="12" rx="3" /></svg>{text.block}
   </li>
-  <li><svg viewBox="0 0 16 16" aria-hidden="true"><circle cx="8" cy="8" r="5.5" /></svg>{text.vote}</li>
+  <li>
+    <svg viewBox="0 0 16 16" aria-hidden="true"><circle cx="8" cy="8" r="5.5" /></svg>{text.vote}
+  </li>
   <li>
     <svg viewBox="0 0 16 16" aria-hidden="true">
       <circle cx="8" cy="8" r="5.5" />
       <circle cx="8" cy="8" r="1" />
     </svg>{text.commit}
   </li>
-  <li><svg class="lost" viewBox="0 0 16 16" aria-hidden="true"><path d="M4 4l8 8M12 4l-8 8" /></svg>{text.lost}</li>
-  <li><svg class="notarised" viewBox="0 0 16 16" aria-hidden="true"><path d="M8 2v12" /></svg>{text.notarised}</li>
+  <li>
+    <svg class="lost" viewBox="0 0 16 16" aria-hidden="true"><path d="M4 4l8 8M12 4l-8 8" /></svg>{text.lost}
+  </li>
+  <li>
+    <svg class="notarised" viewBox="0 0 16 16" aria-hidden="true"><path d="M8 2v12" /></svg>{text.notarised}
+  </li>
   <li>
     <svg class="final" viewBox="0 0 16 16" aria-hidden="true">
       <circle cx="8" cy="8" r="7" />

@@ -226,13 +226,15 @@
       <Avatar
         publicKey={String(node)}
         size="{layout.avatarSize}px"
-        eyes={layout.avatarSize < 28
-          ? 'none'
-          : moment.nodeStates[node]!.isDown
-            ? observer === null
-              ? 'crossed'
-              : 'closed'
-            : 'open'}
+        eyes={
+          layout.avatarSize < 28
+            ? 'none'
+            : moment.nodeStates[node]!.isDown
+              ? observer === null
+                ? 'crossed'
+                : 'closed'
+              : 'open'
+        }
         gaze={gazeFrom(place)}
       />
       {#if !isCompact && (layout.isTall || !isCrowded)}

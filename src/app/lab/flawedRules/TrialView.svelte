@@ -57,7 +57,11 @@
   <p>{report.seen}</p>
   <Table label={text.metric} columns={[text.metric, text.written, text.sound]}>
     {#each report.figures as { label, written, sound } (label)}
-      <tr><th scope="row">{label}</th><td>{written}</td><td>{sound}</td></tr>
+      <tr>
+        <th scope="row">{label}</th>
+        <td>{written}</td>
+        <td>{sound}</td>
+      </tr>
     {/each}
   </Table>
 </section>

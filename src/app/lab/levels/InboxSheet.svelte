@@ -22,8 +22,10 @@
     <h2><Avatar publicKey={String(node)} size="30px" />{text.title(names[node]!)}</h2>
     <button class="button plain icon" type="button" onclick={() => (lab.chosen = null)} aria-label={t.close}>✕</button>
   </header>
-  {#if nodeStates[node]!.isDown}<p class="muted">{text.crashed}</p>
-  {:else if timeline === null || proposals.length === 0}<p class="muted">{text.empty}</p>
+  {#if nodeStates[node]!.isDown}
+    <p class="muted">{text.crashed}</p>
+  {:else if timeline === null || proposals.length === 0}
+    <p class="muted">{text.empty}</p>
   {:else}
     <p class="muted small">{text.caption(timeline.height)}</p>
     <ul>

@@ -30,7 +30,8 @@
 </script>
 
 <Panel title={text.title(height, trace.names[miner]!)} node={miner} onclose={() => (lab.chosen = null)}>
-  {#if minedAt > lab.at}<p class="muted">{text.unmined(minedAt - lab.at)}</p>
+  {#if minedAt > lab.at}
+    <p class="muted">{text.unmined(minedAt - lab.at)}</p>
   {:else}
     <ul aria-live={lab.isPlaying ? 'off' : 'polite'}>
       {#each levels as level (level)}

@@ -74,7 +74,9 @@
     {/snippet}
   </TimeTrack>
   <ul class="block-legend" aria-label={chainText.legend.label}>
-    {#each Object.entries(text.legend) as [look, meaning] (look)}<li><i class={look}></i>{meaning}</li>{/each}
+    {#each Object.entries(text.legend) as [look, meaning] (look)}
+      <li><i class={look}></i>{meaning}</li>
+    {/each}
   </ul>
 </figure>
 

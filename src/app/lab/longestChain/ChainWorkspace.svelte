@@ -121,9 +121,11 @@
 </header>
 
 {#if linkProblem !== null}<p class="caution" role="alert">{linkProblem}</p>{/if}
-{#if lab.failure !== null}<p class="caution" role="alert">
+{#if lab.failure !== null}
+  <p class="caution" role="alert">
     {lab.trace === null ? labText.failed(lab.failure) : labText.instead(lab.failure)}
-  </p>{/if}
+  </p>
+{/if}
 
 {#if lab.trace !== null && lab.moment !== null}
   {const trace = $derived(lab.trace)}
@@ -142,24 +144,32 @@
       </div>
       <div class="legend"><TreeLegend /></div>
       <div class="slider"><ChainSlider {trace} at={lab.at} valueText={narration.headline} onseek={seek} /></div>
-    {:else}<div class="picture">
+    {:else}
+      <div class="picture">
         <BothFigure runs={both} bind:at={() => lab.at, seek} />
         <p class="progress" role="status">{lab.isSimulating ? chainText.simulating : ''}</p>
-      </div>{/if}
+      </div>
+    {/if}
     <div class="deck">
       <PlaybackControls playback={lab} bind:stepBy><FaultButtons {lab} /></PlaybackControls>
     </div>
     <div class="nodes"><MinerList {lab} /></div>
     <div class="panel" tabindex="-1" bind:this={panel}>
-      {#if node !== null}<MinerPanel {lab} {node} />
-      {:else if block !== null}<BlockPanel {lab} {block} />
-      {:else if both === null}<StatsPanel {lab} />{/if}
+      {#if node !== null}
+        <MinerPanel {lab} {node} />
+      {:else if block !== null}
+        <BlockPanel {lab} {block} />
+      {:else if both === null}
+        <StatsPanel {lab} />
+      {/if}
     </div>
   </div>
   {#if lab.script.acts.length > 0}<FaultChips {lab} {nameOf} sentAt={message => sentAt(trace, message)} />{/if}
-  {#if ignored.length > 0}<p class="caution small">
+  {#if ignored.length > 0}
+    <p class="caution small">
       {chainText.ignored(ignored.map(act => labText.act(act, nameOf)))}
-    </p>{/if}
+    </p>
+  {/if}
   {#if lab.script.own !== undefined}<p class="caution small">{chainText.ignoredRules}</p>{/if}
   <p class="muted small">
     {#if withBft}{chainText.both.sameNetwork}{/if}

@@ -117,7 +117,9 @@
               class="cross"
               d="M{-size / 4} {-size / 4}l{size / 2} {size / 2}m0 {-size / 2}l{-size / 2} {size / 2}"
             />
-          {:else if size >= BLOCK_PX.labelled}<text>{height}</text>{/if}
+          {:else if size >= BLOCK_PX.labelled}
+            <text>{height}</text>
+          {/if}
         </g>
       {/each}
     </svg>

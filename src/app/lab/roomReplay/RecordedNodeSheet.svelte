@@ -39,13 +39,16 @@
       ✕
     </button>
   </header>
-  {#if silence !== null}<p>{text.silentSince(clockTime(room.beganAt + silence.at))}</p>
-  {:else if messages.length === 0 && timeline !== null}<p>{text.nothingReceived(timeline.height)}</p>{/if}
+  {#if silence !== null}
+    <p>{text.silentSince(clockTime(room.beganAt + silence.at))}</p>
+  {:else if messages.length === 0 && timeline !== null}
+    <p>{text.nothingReceived(timeline.height)}</p>
+  {/if}
   {#if messages.length > 0}<p class="muted small">{text.about(timeline!.height)}</p>{/if}
   <ul>
-    {#each messages as { kind, offsetMs }, i (i)}<li>
-        {text.received[kind as 'block' | 'vote' | 'final']} <b>{text.later(offsetMs)}</b>
-      </li>{/each}
+    {#each messages as { kind, offsetMs }, i (i)}
+      <li>{text.received[kind as 'block' | 'vote' | 'final']} <b>{text.later(offsetMs)}</b></li>
+    {/each}
   </ul>
   {#if crashHref !== null}<a class="button" href={crashHref}>{text.goOnWithout(member.name)}</a>{/if}
 </section>

@@ -68,7 +68,9 @@
         {#if turn}<p class="muted small">{committeeText.onlySeatsPropose} {turn.sentence} {turn.advice}</p>{/if}
         <p class="muted small">{text.keyNote} <a href="#/node">{text.saveKey}</a></p>
       </div>
-      {#if status.room.membership === 'stake'}<DisclosureList><DepositCard /></DisclosureList>{/if}
+      {#if status.room.membership === 'stake'}
+        <DisclosureList><DepositCard /></DisclosureList>
+      {/if}
     </div>
     <div class="column">
       <section class="card" aria-label={transactionText.list.title}>

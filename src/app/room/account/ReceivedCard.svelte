@@ -22,7 +22,9 @@
           <time class="small muted" datetime={new Date(payer.timestamp).toISOString()}>
             {dateAndTime(payer.timestamp)}
           </time>
-        {:else}<p>{line}</p>{/if}
+        {:else}
+          <p>{line}</p>
+        {/if}
       </li>
     {:else}
       <li class="muted">{text.empty}</li>

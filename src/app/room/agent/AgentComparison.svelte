@@ -29,15 +29,21 @@
     <tbody>
       {#each rows as { name, tally } (name)}
         {#if tally !== null}
-          <tr><th scope="row">{name}</th><td>{text.won(tally)}</td><td>{text.fair(tally)}</td></tr>
+          <tr>
+            <th scope="row">{name}</th>
+            <td>{text.won(tally)}</td>
+            <td>{text.fair(tally)}</td>
+          </tr>
         {/if}
       {/each}
     </tbody>
   </table>
   <p>{text.verdict(compareTally(current), previous && compareTally(current, previous))}</p>
 {/if}
-{#if hasBacking(session.node.status)}<p class="small muted">{backingText.agent}</p>
-{:else if hasOpinions(session.node.status)}<p class="small muted">{text.tryInstead}</p>
+{#if hasBacking(session.node.status)}
+  <p class="small muted">{backingText.agent}</p>
+{:else if hasOpinions(session.node.status)}
+  <p class="small muted">{text.tryInstead}</p>
 {:else}
   <p class="small">{text.noEffect(session.node.rules)}</p>
   <p class="flow"><CompanyChaosButton stays isExplained /></p>

@@ -227,7 +227,9 @@
 {#if route.shared !== null}
   <SharedAgent packed={route.shared} ontake={openSharedAgent} ondiscard={() => router.go('#/agent')} />
 {:else}
-  {#if session.live && hasBacking(session.node.status)}<div class="card"><OwnChance /></div>{/if}
+  {#if session.live && hasBacking(session.node.status)}
+    <div class="card"><OwnChance /></div>
+  {/if}
   <div class="cards" style:--first="1.3fr">
     <div class="column">
       <section class="card stack wide" aria-label={agentText.presets}>
@@ -237,15 +239,20 @@
           <p role="status">{largeRoomText.agentDownload(session.tab.role.votingDownload)}</p>
         {/if}
         <PresetCards {running} disabled={busy || starting} onrun={runPreset} />
-        {#if starting}<p class="muted small" role="status">{t.start.heading}: {t.start.steps[session.tab.step]}.</p>
-        {:else if !session.full}<p class="muted small">
+        {#if starting}
+          <p class="muted small" role="status">{t.start.heading}: {t.start.steps[session.tab.step]}.</p>
+        {:else if !session.full}
+          <p class="muted small">
             {session.live ? agentText.runLightNote : agentText.runJoinNote(joinName)}
             {#if !session.live && session.settings.name === null}<a href="#/you">{agentText.chooseName}</a>{/if}
-          </p>{/if}
-        {#if hasLoadFailed}<p role="alert">
+          </p>
+        {/if}
+        {#if hasLoadFailed}
+          <p role="alert">
             {agentText.presetFailed}
             <button class="button" type="button" onclick={loadPresets}>{agentText.retry}</button>
-          </p>{/if}
+          </p>
+        {/if}
         {#if !isEditorOpen}{@render runFailure()}{/if}
       </section>
       <DisclosureList>
@@ -368,9 +375,11 @@
                 {agentText.undoRun}
               </button>
             {/if}
-            {#if editor.draft.scripted}<p class="muted small">
+            {#if editor.draft.scripted}
+              <p class="muted small">
                 {!session.live ? agentText.dryRunLive : busy ? agentText.dryRunning : ''}
-              </p>{/if}
+              </p>
+            {/if}
           </footer>
           {#if !editor.isPersisted}<p class="caution small" role="status">{text.notSaved}</p>{/if}
           {#if isEditorOpen}{@render runFailure()}{/if}
@@ -398,9 +407,11 @@
 {/if}
 
 {#snippet runFailure()}
-  {#if failure !== '' || session.tab.phase === 'failed'}<p class="error" role="alert">
+  {#if failure !== '' || session.tab.phase === 'failed'}
+    <p class="error" role="alert">
       {failure || session.tab.failure?.message}
-    </p>{/if}
+    </p>
+  {/if}
 {/snippet}
 
 <style>

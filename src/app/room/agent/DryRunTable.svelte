@@ -32,7 +32,8 @@
             {#if row.problem !== null}
               <span class="problem">{row.problem}</span>
               {#if row.line !== null}
-                {const line = $derived(row.line)}<button class="link" type="button" onclick={() => ongoto(line)}>
+                {const line = $derived(row.line)}
+                <button class="link" type="button" onclick={() => ongoto(line)}>
                   {agentText.line(line)}
                 </button>
               {/if}

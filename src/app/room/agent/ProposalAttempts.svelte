@@ -38,9 +38,11 @@
     <dl>
       <Field
         name={agentText.now.fill}
-        value={metrics.fillTransactionsMilli === null || metrics.fillBytesMilli === null
-          ? agentText.now.none
-          : agentText.now.fillValue(percent(metrics.fillTransactionsMilli), percent(metrics.fillBytesMilli))}
+        value={
+          metrics.fillTransactionsMilli === null || metrics.fillBytesMilli === null
+            ? agentText.now.none
+            : agentText.now.fillValue(percent(metrics.fillTransactionsMilli), percent(metrics.fillBytesMilli))
+        }
       />
       <Field name={agentText.now.missed} value={agentText.now.missedValue(metrics.passed, metrics.missed)} />
       <Field

@@ -17,9 +17,7 @@
       <h3>{text.script}: {script.state === 'running' ? text.scriptRunning : text.scriptStopped}</h3>
       <p class="muted small">
         {text.calls(script.decisions, script.failures)}{#if script.lastHeight !== null}
-          , <a href={blockHref(script.lastHeight)}>
-            #{script.lastHeight}
-          </a>
+          , <a href={blockHref(script.lastHeight)}>#{script.lastHeight}</a>
           {text.elapsed(script.wallMs)}
         {/if}
       </p>

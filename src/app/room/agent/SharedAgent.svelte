@@ -29,9 +29,11 @@
     {:else}
       {const { config, problems } = $derived(parseConfig(program.toml))}
       <p>{text.note}</p>
-      {#if program.script !== null && config !== null && config.script.spendLimit > 0}<p class="caution">
+      {#if program.script !== null && config !== null && config.script.spendLimit > 0}
+        <p class="caution">
           {text.spends(String(config.script.spendLimit / 1000))}
-        </p>{/if}
+        </p>
+      {/if}
       <h3>{text.toml}</h3>
       <CodeEditor value={program.toml} language="toml" label={text.toml} {problems} readonly />
       {#if program.script !== null}

@@ -18,9 +18,11 @@
 <Disclosure
   id="social"
   title={text.heading}
-  summary={social === null
-    ? text.inactive
-    : text.countsValue(social.counts.memes, social.counts.gestures, social.counts.adjustments)}
+  summary={
+    social === null
+      ? text.inactive
+      : text.countsValue(social.counts.memes, social.counts.gestures, social.counts.adjustments)
+  }
 >
   {#if social === null}
     <p class="muted">{text.none}</p>
@@ -43,10 +45,12 @@
     {#if recentActions.length > 0}
       <h3>{text.recent}</h3>
       <ol>
-        {#each recentActions as { height, text: line }, i (`${height}/${line}/${i}`)}<li>
+        {#each recentActions as { height, text: line }, i (`${height}/${line}/${i}`)}
+          <li>
             <a href={blockHref(height)}>#{height}</a>
             {line}
-          </li>{/each}
+          </li>
+        {/each}
       </ol>
     {/if}
     <h3>{text.preferences}</h3>
@@ -65,7 +69,11 @@
         </thead>
         <tbody>
           {#each social.preferences as { publicKey, name, personality, approvals, rejections } (publicKey)}
-            <tr><td><bdi>{name}</bdi></td><td>{personality}</td><td>{text.opinions(approvals, rejections)}</td></tr>
+            <tr>
+              <td><bdi>{name}</bdi></td>
+              <td>{personality}</td>
+              <td>{text.opinions(approvals, rejections)}</td>
+            </tr>
           {/each}
         </tbody>
       </table>

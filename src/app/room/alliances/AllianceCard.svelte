@@ -84,9 +84,11 @@
     {#if disabled || hasFailed}<SubmissionStatus {submission} />{/if}
     {#if !disabled}
       {#if alliance !== null}<strong>{text.status[alliance.status]}</strong> {statusSentence(alliance, view)}{/if}
-      {#if isAway}{text.away}
-      {:else if alliance?.status !== 'broken'}{likes ??
-          (alliance === null ? text.match(candidate?.compatibility) : '')}{/if}
+      {#if isAway}
+        {text.away}
+      {:else if alliance?.status !== 'broken'}
+        {likes ?? (alliance === null ? text.match(candidate?.compatibility) : '')}
+      {/if}
       {#if alliance !== null}
         <button class="link" type="button" aria-expanded={showsDetails} onclick={() => (showsDetails = !showsDetails)}>
           {text.details}

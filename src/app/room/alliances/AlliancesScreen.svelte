@@ -72,7 +72,9 @@
 {:else if social === null}
   <p class="muted">{text.loading}</p>
 {:else}
-  {#if isBacked}<div class="card chance"><OwnChance /></div>{/if}
+  {#if isBacked}
+    <div class="card chance"><OwnChance /></div>
+  {/if}
   <div class="cards">
     <section class="card stack" aria-labelledby="allies">
       <h2 id="allies" tabindex="-1" {@attach revealWhenLinked(router, 'suggestions', 'reasons', 'answers')}>
@@ -90,9 +92,13 @@
         </p>
       {/if}
       {#each heldBack as publicKey (publicKey)}<HoldBackVote {publicKey} isExplained={false} />{/each}
-      {#if session.full && me === null}<p class="muted">{text.unregistered}</p>
-      {:else if isAnyoneLeft}<p class="small muted">{(isBacked ? backingText.allies : text).aboutOffers(offerMs)}</p>
-      {:else}<FindCompanyCard reason={online.length === 0 ? text.company.alone : text.company.noneLeft} />{/if}
+      {#if session.full && me === null}
+        <p class="muted">{text.unregistered}</p>
+      {:else if isAnyoneLeft}
+        <p class="small muted">{(isBacked ? backingText.allies : text).aboutOffers(offerMs)}</p>
+      {:else}
+        <FindCompanyCard reason={online.length === 0 ? text.company.alone : text.company.noneLeft} />
+      {/if}
     </section>
     <div class="standings">
       {#if isBacked}<ChanceTable />{:else}<StandingsCard standings={social.standings} />{/if}

@@ -104,10 +104,9 @@
           <td><AgentLabel publicKey={opinion.publicKey} name={opinion.name} mine={opinion.publicKey === me} /></td>
           <td>{text.choices[conflict.kind][opinion.choice]}</td>
           <td>
-            {text.weight(
-              opinion.weight,
-              opinion.uncapped
-            )}{#if opinion.weight !== null && conflict.strategy !== 'majority'}
+            {text.weight(opinion.weight, opinion.uncapped)}{#if
+              opinion.weight !== null && conflict.strategy !== 'majority'
+            }
               <ProofLink subject={`agent/${opinion.publicKey}`} what={text.proofOfAgent(opinion.name)} />
             {/if}
           </td>

@@ -40,10 +40,12 @@
     <h3>{text.disputable} <span class="muted">{disputable.length}</span></h3>
     <p class="small muted">{text.disputableNote}</p>
     <ul class="stack">
-      {#each disputable as fact (keyOf(fact))}<li class="fact flow apart">
+      {#each disputable as fact (keyOf(fact))}
+        <li class="fact flow apart">
           <span>{describeFact(fact)}</span>
           <DisputeButton {fact} />
-        </li>{/each}
+        </li>
+      {/each}
     </ul>
   {/if}
   {#if open.length > 0}

@@ -32,10 +32,12 @@
   <form class="stack wide" onsubmit={send}>
     <SegmentedControl
       label={text.otherKind}
-      options={[
-        ['divergent', text.otherKinds.divergent],
-        ['claim', text.otherKinds.claim]
-      ] as const}
+      options={
+        [
+          ['divergent', text.otherKinds.divergent],
+          ['claim', text.otherKinds.claim]
+        ] as const
+      }
       bind:value={kind}
     />
     {#if kind === 'divergent'}

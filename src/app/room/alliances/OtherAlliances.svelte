@@ -18,8 +18,10 @@
 </script>
 
 <Disclosure id="alliances" title={text.heading} summary={text.summary(active, ownEnded.length)}>
-  {#if ownEnded.length > 0}<h3>{text.ownEnded}</h3>
-    <AllianceList alliances={ownEnded} />{/if}
+  {#if ownEnded.length > 0}
+    <h3>{text.ownEnded}</h3>
+    <AllianceList alliances={ownEnded} />
+  {/if}
   <h3>{text.ofOthers}</h3>
   {#if ofOthers.length > 0}<AllianceList alliances={ofOthers} />{:else}<p class="muted">{text.none}</p>{/if}
   {#if incidents.length > 0}

@@ -116,7 +116,9 @@
                 <input
                   type="checkbox"
                   value={agent.publicKey}
-                  bind:checked={() => members.includes(agent.publicKey), isMember => setMember(agent.publicKey, isMember)}
+                  bind:checked={
+                    () => members.includes(agent.publicKey), isMember => setMember(agent.publicKey, isMember)
+                  }
                   disabled={members.length >= MAX_OTHER_MEMBERS && !members.includes(agent.publicKey)}
                 />
                 <AgentLabel publicKey={agent.publicKey} name={agent.name} />

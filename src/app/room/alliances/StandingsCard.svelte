@@ -25,7 +25,9 @@
     {const isPartial = $derived((session.node.status?.committee?.members ?? 0) > rows.length)}
     {const own = $derived(rows.find(({ publicKey }) => publicKey === me))}
     <table>
-      <caption class="small muted">{text.period(startsAt, heights[0]! + 1, heights.at(-1)! - heights[0]!)}</caption>
+      <caption class="small muted">
+        {text.period(startsAt, heights[0]! + 1, heights.at(-1)! - heights[0]!)}
+      </caption>
       <thead>
         <tr>
           <th scope="col"><span class="visually-hidden">{text.column.rank}</span></th>

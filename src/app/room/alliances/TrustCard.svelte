@@ -74,16 +74,20 @@
   title={text.heading}
   summary={text.summary(trust.filter(link => link.trust > 0).length, trust.filter(link => link.trust < 0).length)}
 >
-  {#if trust.length > 0}<div class="flow">
+  {#if trust.length > 0}
+    <div class="flow">
       <SegmentedControl
         label={text.view}
-        options={[
-          ['ring', text.ring],
-          ['table', text.table]
-        ] as const}
+        options={
+          [
+            ['ring', text.ring],
+            ['table', text.table]
+          ] as const
+        }
         bind:value={shape}
       />
-    </div>{/if}
+    </div>
+  {/if}
   {#if trust.length === 0}
     <p class="muted">{text.empty}</p>
   {:else if shape === 'ring'}

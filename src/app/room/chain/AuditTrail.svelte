@@ -55,9 +55,15 @@
       <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
       <div class="scroll-x" role="group" aria-label={titleOf(step)} tabindex="0">
         <table>
-          <caption>{titleOf(step)}</caption>
+          <caption>
+            {titleOf(step)}
+          </caption>
           {#if step.changes.length === 0}
-            <tbody><tr><td class="muted">{text.nothing}</td></tr></tbody>
+            <tbody>
+              <tr>
+                <td class="muted">{text.nothing}</td>
+              </tr>
+            </tbody>
           {:else}
             <thead>
               <tr>

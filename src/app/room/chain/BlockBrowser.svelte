@@ -75,9 +75,11 @@
       <header>
         <h2>{headline}</h2>
         <p class="muted">
-          {#if session.live}{text.age(
+          {#if session.live}
+            {text.age(
               duration(Math.max(1000, clock.seconds + (session.view.status?.roomAheadMs ?? 0) - block.timestamp))
-            )}{/if}
+            )}
+          {/if}
           {voteSummary(block)}
         </p>
       </header>

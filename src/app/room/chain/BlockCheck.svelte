@@ -32,13 +32,16 @@
 <Disclosure id="witness" title={text.heading} summary={text.summary} bind:open>
   <p class="muted small">{isLight ? text.note : text.own}</p>
   <div role="status">
-    {#if running}<p class="muted">{text.running}</p>
+    {#if running}
+      <p class="muted">{text.running}</p>
     {:else if report}
       <p class={['verdict', report.finding === null ? 'good' : 'bad']}>
         <span aria-hidden="true">{report.finding === null ? '✓' : '✗'}</span>
         {report.finding === null ? text.holds : text.broken(report.finding.code, report.finding.detail)}
       </p>
-    {:else if result && !result.ok}<p>{result.message}</p>{/if}
+    {:else if result && !result.ok}
+      <p>{result.message}</p>
+    {/if}
   </div>
   {#if report}
     <dl>

@@ -16,7 +16,9 @@
 </script>
 
 {#snippet relative(name: string, hash: string)}
-  <Field {name}><a href={blockHref(hash)}><code>{hash}</code></a><CopyButton text={hash} what={name} /></Field>
+  <Field {name}>
+    <a href={blockHref(hash)}><code>{hash}</code></a><CopyButton text={hash} what={name} />
+  </Field>
 {/snippet}
 
 <Disclosure id="header" title={text.header} summary={text.headerSummary} isPrinted>

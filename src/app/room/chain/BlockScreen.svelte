@@ -126,21 +126,29 @@
       <p class="neighbours actions">
         {#if older}<a class="button" href={older} title="{blockText.older} (J)">‹ {blockText.older}</a>{/if}
         {#if newer !== null}
-          <a class="button" href={blockHref(newer)} title="{blockText.newer} (K)">
-            {blockText.newer} ›
-          </a>
+          <a class="button" href={blockHref(newer)} title="{blockText.newer} (K)">{blockText.newer} ›</a>
         {/if}
       </p>
-      {#if block.height === 0}<p class="story">{blockText.genesis}</p>{:else if light}<p class="story">
-          {blockText.proved} <a href="#/node?open=membership">{chainText.toFull}</a>
-        </p>{:else}<p class="story">
-          {#if status === 'final'}{winnerText(block.candidates, block, rules, session.live, {
+      {#if block.height === 0}
+        <p class="story">{blockText.genesis}</p>
+      {:else if light}
+        <p class="story">{blockText.proved} <a href="#/node?open=membership">{chainText.toFull}</a></p>
+      {:else}
+        <p class="story">
+          {#if status === 'final'}
+            {winnerText(block.candidates, block, rules, session.live, {
               me: session.view.status?.publicKey,
               social: session.view.social
-            })}{:else if status === 'notarised'}{blockText.onlyNotarised}{:else if isTimedOut(block, status)}{blockText.timedOut}{/if}
+            })}
+          {:else if status === 'notarised'}
+            {blockText.onlyNotarised}
+          {:else if isTimedOut(block, status)}
+            {blockText.timedOut}
+          {/if}
           {decisiveText(session.view, block)}
           <WhyButton about={{ about: 'block', hash: block.hash }} />
-        </p>{/if}
+        </p>
+      {/if}
     {:else if response && !response.ok}
       <p class="story">{response.message}</p>
     {/if}
@@ -179,14 +187,19 @@
       <section class="card" aria-label={blockText.transactions}>
         <h2>{blockText.transactions}</h2>
         <ul class="stack">
-          {#each expanded === block.hash ? block.transactionList : block.transactionList.slice(0, FIRST_TRANSACTIONS) as tx, index (tx.id)}
+          {#each
+            expanded === block.hash
+              ? block.transactionList
+              : block.transactionList.slice(0, FIRST_TRANSACTIONS) as tx, index (tx.id)
+          }
             <li>
               <p class="what">
                 <Avatar publicKey={tx.sender} />
-                {#if tx.meme !== null}<a href={memeHref(tx.meme)}>{tx.text}</a>{:else}{transactionLine(
-                    tx,
-                    session.node.social?.alliances
-                  )}{/if}
+                {#if tx.meme !== null}
+                  <a href={memeHref(tx.meme)}>{tx.text}</a>
+                {:else}
+                  {transactionLine(tx, session.node.social?.alliances)}
+                {/if}
               </p>
               {#if tx.kind === 'post'}<MessageText text={tx.fields.text} />{/if}
               <div class="flow muted small">
@@ -230,9 +243,9 @@
         <BlockCertificates {block} />
         <AuditTrail hash={block.hash} />
       {/if}
-      {#if block.height > 0 && session.live && status === 'final'}<BlockCheck
-          id={light ? block.height : block.hash}
-        />{/if}
+      {#if block.height > 0 && session.live && status === 'final'}
+        <BlockCheck id={light ? block.height : block.hash} />
+      {/if}
       <BlockHeaderFields {block} />
     </DisclosureList>
   {:else if light && response && !response.ok}

@@ -76,7 +76,8 @@
           <strong translate="no" dir="auto">{main.block.proposerName}</strong>
           <span class="muted">
             {statusText(main.block, main.block.status)}{#if row.hidden > 0}
-              , <span aria-hidden="true">
+              ,
+              <span aria-hidden="true">
                 {chainText.hidden(row.hidden)}
               </span><span class="visually-hidden">{chainText.hiddenLabel(row.hidden, row.height)}</span>
             {/if}

@@ -24,7 +24,9 @@
     <BlockCard {block} {me} />
   </div>
   <ul class="legend small muted" aria-hidden="true">
-    {#each kinds as kind (kind)}<li><span class="vote-mark" data-vote={kind}></span>{text.vote[kind]}</li>{/each}
+    {#each kinds as kind (kind)}
+      <li><span class="vote-mark" data-vote={kind}></span>{text.vote[kind]}</li>
+    {/each}
   </ul>
   <p class="small muted">{text.phases}</p>
 </div>

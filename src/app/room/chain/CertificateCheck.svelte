@@ -67,9 +67,11 @@
     {/if}
     {#if result && !result.ok}<p class="caution" role="alert">{result.message}</p>{/if}
   {/if}
-  {#if hasProof && (findings || obstacle)}<p class="small">
+  {#if hasProof && (findings || obstacle)}
+    <p class="small">
       <a href={proofHref(`block/${block.height}`)}>{text.proof}</a>
-    </p>{/if}
+    </p>
+  {/if}
 </div>
 
 <style>

@@ -135,16 +135,23 @@
   {#if noResult !== ''}<p role="alert">{noResult}</p>{/if}
   {#if isSearching}<p class="muted" role="status">{chainText.searching}</p>{/if}
 
-  {#if !session.live}<p class="muted">{chainText.simulation}</p>
+  {#if !session.live}
+    <p class="muted">{chainText.simulation}</p>
   {:else if isLight}
     {#if finalisedBy}<p>{finalisedBy}</p>{/if}
     <p class="muted">{chainText.light} <a href="#/node?open=membership">{chainText.toFull}</a></p>
-  {:else if isSyncing}<p class="caution">{chainText.syncing}</p>{/if}
+  {:else if isSyncing}
+    <p class="caution">{chainText.syncing}</p>
+  {/if}
 
   {#if view.chain && view.chain.headHeight > 0}
     {#if asked === '' && !isLight}<BlockBrowser chain={view.chain} />{/if}
-  {:else if !isSyncing}<p class="card">{chainText.empty}</p>{/if}
-  {#if session.live && asked === ''}<DisclosureList><RulesCard /><TurnsCard /></DisclosureList>{/if}
+  {:else if !isSyncing}
+    <p class="card">{chainText.empty}</p>
+  {/if}
+  {#if session.live && asked === ''}
+    <DisclosureList><RulesCard /><TurnsCard /></DisclosureList>
+  {/if}
 
   <section class="card stack far" aria-label={chainText.recent} bind:clientWidth={width}>
     <div class="flow apart">
@@ -166,10 +173,12 @@
           {#if session.full}<a class="button" href="#/lab/room">{chainText.minutes}</a>{/if}
           <SegmentedControl
             label={chainText.viewLabel}
-            options={[
-              ['tree', chainText.tree],
-              ['table', chainText.table]
-            ] as const}
+            options={
+              [
+                ['tree', chainText.tree],
+                ['table', chainText.table]
+              ] as const
+            }
             bind:value={shape}
           />
         {/if}

@@ -56,12 +56,16 @@
         <tr class={{ won: candidate.proposer === winner }}>
           <td>{index + 1}</td>
           <td><AgentLabel publicKey={candidate.proposer} name={candidate.name} /></td>
-          {#if showsTickets}<td><code>{candidate.ticket}</code></td>{/if}
+          {#if showsTickets}
+            <td><code>{candidate.ticket}</code></td>
+          {/if}
           <td>{candidate.votes}</td>
           <td class="small">{outcome(candidate)}</td>
         </tr>
       {:else}
-        <tr><td class="muted" colspan="5">{text.emptyLine}</td></tr>
+        <tr>
+          <td class="muted" colspan="5">{text.emptyLine}</td>
+        </tr>
       {/each}
     </tbody>
   </table>

@@ -50,8 +50,10 @@
   {#if isSetKnown}
     <h3>{title}: {blockText.weight(weight, totalWeight)}</h3>
     <div class="quorum"><Bar {share} tone="good" /></div>
-  {:else}<h3>{title}</h3>
-    <p class="muted small">{blockText.unknownSet}</p>{/if}
+  {:else}
+    <h3>{title}</h3>
+    <p class="muted small">{blockText.unknownSet}</p>
+  {/if}
   {#if note}<p class="small">{note}</p>{/if}
   <details>
     <summary>{blockText.signatures(signatures.length)}</summary>

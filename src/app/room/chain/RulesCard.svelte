@@ -31,7 +31,9 @@
 </script>
 
 {#snippet rule(name: string, value: string, note: string)}
-  <Field {name}><span class="told">{value} <span class="below muted small">{note}</span></span></Field>
+  <Field {name}>
+    <span class="told">{value} <span class="below muted small">{note}</span></span>
+  </Field>
 {/snippet}
 
 <Disclosure
@@ -42,8 +44,12 @@
   isPrinted
 >
   {#if status && room}
-    {const recovery = $derived(status.anchor === 'handed-over' ? roomText.card.handedOver : roomText.card.recoveries[room.recovery])}
-    {const [mode, behaviour, tolerance] = $derived(room.leakAfter === null ? recovery : roomText.card.leak(room.leakAfter, room.blockIntervalMs))}
+    {const recovery = $derived(
+      status.anchor === 'handed-over' ? roomText.card.handedOver : roomText.card.recoveries[room.recovery]
+    )}
+    {const [mode, behaviour, tolerance] = $derived(
+      room.leakAfter === null ? recovery : roomText.card.leak(room.leakAfter, room.blockIntervalMs)
+    )}
     {const isAnchorSeated = $derived(room.recovery === 'anchored' && status.anchor !== 'handed-over')}
     {const [membership, weighting] = $derived(roomText.card.memberships[room.membership])}
     {#if room.scheduled}

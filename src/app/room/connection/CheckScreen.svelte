@@ -52,8 +52,12 @@
         <div>
           <h2>{text.rows[name]}: <span class="result">{row?.result ?? text.measuring}</span></h2>
           {#if row}<p class="muted">{row.cause}</p>{/if}
-          {#if row?.remedy}<p><strong>{text.remedy}</strong> {row.remedy}</p>{/if}
-          {#if row?.forTeacher}<p><strong>{text.forTeacher}</strong> {row.forTeacher}</p>{/if}
+          {#if row?.remedy}
+            <p><strong>{text.remedy}</strong> {row.remedy}</p>
+          {/if}
+          {#if row?.forTeacher}
+            <p><strong>{text.forTeacher}</strong> {row.forTeacher}</p>
+          {/if}
         </div>
       </li>
     {/each}

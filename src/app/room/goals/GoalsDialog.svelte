@@ -28,7 +28,9 @@
 <Dialog title={text.heading} {onclose}>
   <ol class="stack wide">
     {#each rows as { goal, isDone, title, how, action }, i (goal)}
-      {const isRepeat = $derived(action && action.kind !== 'link' && rows.findIndex(row => row.action?.kind === action.kind) < i)}
+      {const isRepeat = $derived(
+        action && action.kind !== 'link' && rows.findIndex(row => row.action?.kind === action.kind) < i
+      )}
       <li class={{ done: isDone }} data-goal={goal}>
         <span class="mark" aria-hidden="true">{isDone ? '✓' : i + 1}</span>
         <div class="flow">
@@ -41,7 +43,8 @@
               {isRepeat && action?.kind === 'openChaos' ? text.goals[goal].how : how}
             </p>
           </div>
-          {#if goal === 'join'}<JoinPanel />
+          {#if goal === 'join'}
+            <JoinPanel />
           {:else if action && !isRepeat}
             <StepButton {action} {onpick} onact={onclose} />
           {/if}

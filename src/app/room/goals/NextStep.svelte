@@ -39,8 +39,10 @@
 
 <section class={['card', botStage, { won: isWin }]} aria-label={text.next} tabindex="-1" bind:this={card}>
   <p role="status">
-    {#if step}<strong>{step.action && !isReport ? text.nextIs(step.title) : step.title}</strong>
-      <span class="muted below">{step.how}</span>{/if}
+    {#if step}
+      <strong>{step.action && !isReport ? text.nextIs(step.title) : step.title}</strong>
+      <span class="muted below">{step.how}</span>
+    {/if}
   </p>
   <div class="flow apart">
     {#if step?.action}
@@ -48,16 +50,21 @@
       <StepButton action={step.action} primary {onpick} onact={() => card.focus({ preventScroll: true })} />
       {#if step.action.kind === 'dismiss'}<a href={blockHref(step.action.win.height)}>{text.toBlock}</a>{/if}
     {:else if BOT_STAGES.includes(botStage)}
-      <progress value={BOT_STAGES.indexOf(botStage)} max={BOT_STAGES.length - 1} aria-label={text.towardsVoting}
+      <progress
+        value={BOT_STAGES.indexOf(botStage)}
+        max={BOT_STAGES.length - 1}
+        aria-label={text.towardsVoting}
       ></progress>
     {/if}
     <button class="link" type="button" aria-haspopup="dialog" onclick={onlist}>
       {text.count(goals.filter(goal => reachedGoals.all.includes(goal)).length, goals.length)}
     </button>
   </div>
-  {#if botStage === 'offer' && botsRequest.failure !== null}<p class="error" role="alert">
+  {#if botStage === 'offer' && botsRequest.failure !== null}
+    <p class="error" role="alert">
       {botsRequest.failure}
-    </p>{/if}
+    </p>
+  {/if}
 </section>
 
 <style>

@@ -83,14 +83,18 @@
       <p><strong>{inviteText.local}</strong></p>
       <p>{inviteText.localHow}</p>
     </div>
-  {:else if shown === 'room'}<p>{inviteText.intro}</p>{/if}
+  {:else if shown === 'room'}
+    <p>{inviteText.intro}</p>
+  {/if}
   {#if shown !== 'room'}
     <ExampleLink example={shown} {server} />
   {:else}
-    {#if !isBrowserOnly}<div class="qr"><QrCode text={link} label={inviteText.qr} /></div>{/if}
-    {#if shortAddress !== null}<p class="typed">
-        {inviteText.typed} <strong translate="no">{shortAddress}</strong>
-      </p>{/if}
+    {#if !isBrowserOnly}
+      <div class="qr"><QrCode text={link} label={inviteText.qr} /></div>
+    {/if}
+    {#if shortAddress !== null}
+      <p class="typed">{inviteText.typed} <strong translate="no">{shortAddress}</strong></p>
+    {/if}
     <p class="link"><code>{link}</code></p>
     <CopyButton text={link} what={inviteText.copyName} label={t.copy} primary />
     <label class="check">
@@ -108,11 +112,15 @@
         <p class="told">{checkpointText.shared(checkpoint.height, checkpoint.hash)}</p>
         <p>{checkpointText.meaning}</p>
         <p>{checkpointText.until(checkpoint.keptBlocks, checkpoint.keptBlocks * intervalMs)}</p>
-      {:else if checkpointError !== ''}<p class="error" role="alert">
+      {:else if checkpointError !== ''}
+        <p class="error" role="alert">
           {checkpointError}
-        </p>{:else if includesCheckpoint}<p>
+        </p>
+      {:else if includesCheckpoint}
+        <p>
           {checkpointText.looking}
-        </p>{/if}
+        </p>
+      {/if}
     </div>
   {/if}
 </Dialog>

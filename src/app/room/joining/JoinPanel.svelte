@@ -76,7 +76,9 @@
           </NameInput>
         {:else}
           <p class="flow">
-            <span>{t.now.name}: <strong><bdi>{session.settings.name}</bdi></strong></span>
+            <span>
+              {t.now.name}: <strong><bdi>{session.settings.name}</bdi></strong>
+            </span>
             {@render buttons()}
           </p>
         {/if}

@@ -81,7 +81,9 @@
         </button>
       </form>
       <p class="muted small">{joinText.note}</p>
-      {#if checkpoint}<p class="small"><a href={hrefWithoutCheckpoint}>{checkpointText.without}</a></p>{/if}
+      {#if checkpoint}
+        <p class="small"><a href={hrefWithoutCheckpoint}>{checkpointText.without}</a></p>
+      {/if}
     {/if}
     <details>
       <summary>{joinText.details}</summary>

@@ -85,7 +85,9 @@
                 {text.answer}
               </button>
             </p>
-          {:else}<p class="muted">{text.offerEnded(name)}</p>{/if}
+          {:else}
+            <p class="muted">{text.offerEnded(name)}</p>
+          {/if}
         {/if}
       </div>
     {/each}
@@ -102,15 +104,20 @@
             <Poll poll={row.poll} />
           {:else if 'receipt' in row}
             <p>
-              {#if row.receipt.payer}<strong>{row.receipt.line}</strong> {@render block(row.height)}
-              {:else}{row.receipt.line}{/if}
+              {#if row.receipt.payer}
+                <strong>{row.receipt.line}</strong> {@render block(row.height)}
+              {:else}
+                {row.receipt.line}
+              {/if}
             </p>
           {:else}
             <p role="status" data-transaction={row.key}>
               {#if row.payment.status === 'final'}
                 <strong>{text.reached(formatAmount(row.amount), view.names.get(row.to))}</strong>
                 {@render block(row.height)}
-              {:else}<TransactionFate id={row.key} isDescribed isSilent />{/if}
+              {:else}
+                <TransactionFate id={row.key} isDescribed isSilent />
+              {/if}
             </p>
           {/if}
         </li>

@@ -39,7 +39,9 @@
             {#if remark !== null}<span class="muted">{text.remark(remark)}</span>{/if}
           </p>
         </li>
-      {:else}<li class="none muted">{text.noReactions}</li>{/each}
+      {:else}
+        <li class="none muted">{text.noReactions}</li>
+      {/each}
       {#if more > 0}<li class="none muted">{text.moreReactions(more)}</li>{/if}
     </ul>
   </div>

@@ -7,7 +7,9 @@
   const meme = $derived(blockMemes.byHeight.get(height))
 </script>
 
-{#if meme?.content}<span><LazyMemeImage id={meme.id} content={meme.content} caption={meme.caption} /></span>{/if}
+{#if meme?.content}
+  <span><LazyMemeImage id={meme.id} content={meme.content} caption={meme.caption} /></span>
+{/if}
 
 <style>
   span {

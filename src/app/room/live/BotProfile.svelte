@@ -40,14 +40,16 @@
     <dt>{text.feeling}</dt>
     <dd>
       <strong>{text.feelings[FEELINGS.find(([least]) => trust >= least)![1]]}</strong>
-      {#if own && objection !== undefined}{objection === null
+      {#if own && objection !== undefined}
+        {objection === null
           ? text.liked(own.height)
           : text.heldBack(
               own.height,
               objection === 'lowTrust' || objection === 'distrust'
                 ? text.tooLittleTrust
                 : persuasionText.objection(objection)
-            )}{/if}
+            )}
+      {/if}
     </dd>
   {/if}
 </dl>

@@ -13,6 +13,8 @@
 {#if facts?.company && facts.company.step.kind !== 'voting'}
   {const { title, how, action } = $derived(goalStep('vote', facts))}
   <p class="small" role="status">{action || facts.company.step.kind === 'invite' ? how : title}</p>
-  {#if action}<p><StepButton {action} /></p>{/if}
+  {#if action}
+    <p><StepButton {action} /></p>
+  {/if}
   {#if botsRequest.failure !== null}<p class="error" role="alert">{botsRequest.failure}</p>{/if}
 {/if}

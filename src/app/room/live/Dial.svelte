@@ -38,9 +38,11 @@
   {#each QUARTERS as from (from)}
     <path
       class="hand"
-      d={share > from
-        ? `M${pointAt(from, rail)}A${rail} ${rail} 0 0 1 ${pointAt(Math.min(share, from + 0.25), rail)}`
-        : ''}
+      d={
+        share > from
+          ? `M${pointAt(from, rail)}A${rail} ${rail} 0 0 1 ${pointAt(Math.min(share, from + 0.25), rail)}`
+          : ''
+      }
     />
   {/each}
 </RingLayer>

@@ -27,8 +27,11 @@
 </script>
 
 <section aria-label={t.headline.label}>
-  {#if session.live}<h1 class="live" tabindex="-1"><NoBreakText {text} /></h1>
-  {:else if head}<strong><NoBreakText {text} /></strong>{/if}
+  {#if session.live}
+    <h1 class="live" tabindex="-1"><NoBreakText {text} /></h1>
+  {:else if head}
+    <strong><NoBreakText {text} /></strong>
+  {/if}
   {#if head}<WhyButton about={{ about: 'block', hash: head.hash }} />{/if}
 </section>
 

@@ -79,11 +79,14 @@
   })
 </script>
 
-{#snippet face()}{#if Family && picture}<Family.DialFace {picture} />{/if}{/snippet}
+{#snippet face()}
+  {#if Family && picture}<Family.DialFace {picture} />{/if}
+{/snippet}
 
 <div class={['live-screen', { backed: session.live && isBacked, explained: !isStudent && !isBacked }]}>
   <header>
-    {#if session.live}<Headline describe={Backed?.backedHeadline} />
+    {#if session.live}
+      <Headline describe={Backed?.backedHeadline} />
     {:else}
       <h1 class="first" tabindex="-1">{t.now.heading(session.sim.nodes.length || DEFAULT_SIMULATION.nodes)}</h1>
       {#if session.simulation.failure !== null}<p role="alert">{t.now.simFailed(session.simulation.failure)}</p>{/if}
@@ -95,7 +98,9 @@
   <div class="chain"><BlockStrip {view} outlineMine={session.live} /></div>
   <div class="beside">
     {#if session.live}
-      {#if Backed}<div class="chance"><Backed.OwnChance isCompact /></div>{/if}
+      {#if Backed}
+        <div class="chance"><Backed.OwnChance isCompact /></div>
+      {/if}
       <button class="button" type="button" aria-haspopup="dialog" onclick={() => (overlay.open = 'invite')}>
         {t.now.invite}
       </button>
@@ -123,22 +128,29 @@
           {/if}
           {#if Family && picture}<Family.RingBadges {picture} {geometry} nodes={onRing} />{/if}
         {/snippet}
-        {#snippet mark({ publicKey }, isCrowd)}{#if Live}<Live.StanceMark {publicKey} {isCrowd} />{/if}{/snippet}
+        {#snippet mark({ publicKey }, isCrowd)}
+          {#if Live}<Live.StanceMark {publicKey} {isCrowd} />{/if}
+        {/snippet}
       </Ring>
     </div>
   </div>
-  {#if Live && hasCommittee}<div class="crowd">
+  {#if Live && hasCommittee}
+    <div class="crowd">
       <Live.WaitingCrowd {onpick} onlist={() => (showsList = true)} />
-    </div>{/if}
+    </div>
+  {/if}
   <div class="step">
-    {#if Live}<Live.NextStep {onpick} onlist={() => (showsGoals = true)} />
+    {#if Live}
+      <Live.NextStep {onpick} onlist={() => (showsGoals = true)} />
     {:else if session.tab.phase === 'simulation'}
       <section class="card play" aria-label={t.now.play}>
         <p><strong>{t.now.play}</strong> {t.now.joinNote} <span class="detail">{t.now.joinDetail}</span></p>
         <JoinPanel />
         <a class="course" href={TAB_HREFS.course}>{t.now.toCourse}</a>
       </section>
-    {:else}<JoinPanel />{/if}
+    {:else}
+      <JoinPanel />
+    {/if}
   </div>
   <div class="side">
     {#if Live}<Live.ActivityList {onpick} onlist={() => (showsList = true)} />{:else if !session.live}<OtherWays />{/if}

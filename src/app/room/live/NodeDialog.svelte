@@ -48,8 +48,11 @@
 >
   {#if node.kind}<p class="muted">{liveText.about[node.kind]}</p>{/if}
   {#if bot}<BotProfile publicKey={node.publicKey} {bot} />{/if}
-  {#if session.live && node.mine}<p>{liveText.ownName} <a href="#/you">{liveText.toAccount}</a></p>
-  {:else if session.live}<PeerActions {node} />{/if}
+  {#if session.live && node.mine}
+    <p>{liveText.ownName} <a href="#/you">{liveText.toAccount}</a></p>
+  {:else if session.live}
+    <PeerActions {node} />
+  {/if}
   <dl class="stack">
     <div>
       <dt>{t.now.avatar}</dt>
@@ -59,18 +62,24 @@
       <dt>{t.now.column.state}</dt>
       <dd>{stateText(node)}</dd>
     </div>
-    {#if node.headHeight !== null}<div>
+    {#if node.headHeight !== null}
+      <div>
         <dt>{t.now.column.head}</dt>
         <dd>#{node.headHeight}</dd>
-      </div>{/if}
-    {#if node.finalHeight !== null}<div>
+      </div>
+    {/if}
+    {#if node.finalHeight !== null}
+      <div>
         <dt>{t.now.column.final}</dt>
         <dd>#{node.finalHeight}</dd>
-      </div>{/if}
-    {#if node.transport}<div>
+      </div>
+    {/if}
+    {#if node.transport}
+      <div>
         <dt>{t.now.column.link}</dt>
         <dd>{transportText[node.transport][0]}: {transportText[node.transport][1]}</dd>
-      </div>{/if}
+      </div>
+    {/if}
     <div>
       <dt>{t.publicKey}</dt>
       <dd><code>{shortHash(node.publicKey, 12)}</code> <CopyButton text={node.publicKey} what={t.publicKey} /></dd>

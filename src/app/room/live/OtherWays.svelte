@@ -21,9 +21,7 @@
     {#await classCodeForm() then { default: ClassCodeForm }}<ClassCodeForm />{/await}
   </div>
   {#each WAYS as { title, about, href } (href)}
-    <a {href}>
-      <strong>{title}</strong> <span class="muted">{about}</span>
-    </a>
+    <a {href}><strong>{title}</strong> <span class="muted">{about}</span></a>
   {/each}
 </section>
 

@@ -28,7 +28,9 @@
           </li>
         {/each}
       </ul>
-    {:else}<p class="muted">{session.full ? (waitForOwnBlock(view.status) ?? text.noOwn) : text.light}</p>{/if}
+    {:else}
+      <p class="muted">{session.full ? (waitForOwnBlock(view.status) ?? text.noOwn) : text.light}</p>
+    {/if}
   </section>
 {/if}
 

@@ -272,7 +272,9 @@
           <p class="label when">{isHalted ? t.now.noCountdown : text.clock[remainingMs > 0 ? 0 : 1]}</p>
           <p class="time" translate="no">{isHalted ? '–:––' : countdown(remainingMs)}</p>
           {#if round}
-            {#if face}<div class="face">{@render face()}</div>{:else}
+            {#if face}
+              <div class="face">{@render face()}</div>
+            {:else}
               <p class="label height">{t.now.forBlock(round.height)}</p>
               <p class="proposers" aria-hidden="true">
                 {#each proposals.slice(0, MAX_PROPOSERS_SHOWN) as { proposer, votes } (proposer)}
@@ -280,7 +282,8 @@
                     <Avatar publicKey={proposer} size="16px" />
                   </span>
                 {/each}
-              </p>{/if}
+              </p>
+            {/if}
             {#if isBetweenRounds && loneDecider !== null && head?.height === finalHeight}
               <p class="label votes">{loneDecider}</p>
               <p class="label votes">{t.now.madeFinal(finalHeight)}</p>
@@ -292,8 +295,11 @@
               <p class="label votes">{t.now.needed(round.neededWeight)}</p>
             {/if}
           {:else if finalisedBy}
-            {#if loneDecider !== null}<p class="label votes">{loneDecider}</p>
-            {:else}<p class="label signed">{t.now.signers(finalisedBy.signers, finalisedBy.validators)}</p>{/if}
+            {#if loneDecider !== null}
+              <p class="label votes">{loneDecider}</p>
+            {:else}
+              <p class="label signed">{t.now.signers(finalisedBy.signers, finalisedBy.validators)}</p>
+            {/if}
             <p class="label votes">{t.now.madeFinal(finalHeight)}</p>
           {/if}
         {/if}
@@ -325,7 +331,9 @@
               <Avatar publicKey={node.publicKey} size="var(--face)" eyes={eyesOf(node)} gaze={gazeOf(positions[i]!)} />
             </button>
             <span class="name" aria-hidden="true" translate="no" dir="auto">{node.name}</span>
-            {#key subtitle}{#if subtitle}<span class="kind" aria-hidden="true">{subtitle}</span>{/if}{/key}
+            {#key subtitle}
+              {#if subtitle}<span class="kind" aria-hidden="true">{subtitle}</span>{/if}
+            {/key}
             {@render mark?.(node, isCrowd)}
           </li>
         {/each}

@@ -12,7 +12,8 @@
 </script>
 
 <svg class={{ liked }} viewBox="0 0 16 16" aria-hidden="true">
-  <circle cx="8" cy="8" r="8" /><path d={liked ? PATHS.liked : PATHS.held} transform="translate(1.6 1.6) scale(.8)" />
+  <circle cx="8" cy="8" r="8" />
+  <path d={liked ? PATHS.liked : PATHS.held} transform="translate(1.6 1.6) scale(.8)" />
 </svg>
 
 <style>

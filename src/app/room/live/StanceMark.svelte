@@ -20,9 +20,11 @@
 
 {#if block?.proposer === publicKey}
   <span class={['corner', 'block', block.outcome]} aria-hidden="true">#{block.height}</span>
-  {#if block.outcome === 'heldBack' && !isCrowd}<span class="stance lost" aria-hidden="true">
+  {#if block.outcome === 'heldBack' && !isCrowd}
+    <span class="stance lost" aria-hidden="true">
       {isFinal ? text.lostTurn : text.overtaken}
-    </span>{/if}
+    </span>
+  {/if}
 {:else if stance}
   <span class="corner"><StanceIcon liked={stance.objection === null} /></span>
   {#if !isCrowd && stance.objection !== null}

@@ -25,7 +25,9 @@
       {#if reaction !== null}<ReactionIcon {reaction} />{/if}{verdict}
     </span>
   </div>
-  {#if remark !== null}<p><q>{remark}</q></p>{/if}
+  {#if remark !== null}
+    <p><q>{remark}</q></p>
+  {/if}
   {@render children?.()}
 </li>
 

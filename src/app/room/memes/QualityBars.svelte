@@ -24,8 +24,10 @@
     {/each}
   </summary>
   <dl>
-    {#each parts as part (part)}<dt>{text.parts[part]}</dt>
-      <dd class="muted">{text.partWhy[part]}</dd>{/each}
+    {#each parts as part (part)}
+      <dt>{text.parts[part]}</dt>
+      <dd class="muted">{text.partWhy[part]}</dd>
+    {/each}
   </dl>
   <p class="muted small">{text.same}</p>
 </details>

@@ -41,8 +41,9 @@
     {/each}
   </Table>
   <p class="muted small">
-    {#if odds !== null}{text.odds(odds.pool, odds.everyMs)}
-      {text.dry(odds.blocksSinceWin, odds.waitProbabilityPercent)}{/if}
+    {#if odds !== null}
+      {text.odds(odds.pool, odds.everyMs)} {text.dry(odds.blocksSinceWin, odds.waitProbabilityPercent)}
+    {/if}
     {#if winsSinceStart > 0}{text.ranks(mining.winning_slots[0] ?? 0, winsSinceStart)}{/if}
   </p>
 {/if}

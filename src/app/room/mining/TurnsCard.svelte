@@ -49,10 +49,15 @@
       </ol>
     {/if}
     <p class="countdown">
-      {#if wait !== null}{wait}
-      {:else if mining.failing_checks.length > 0}{text.mayNot} <a href="#/node">{text.toNode}</a>
-      {:else if mining.my_turn_at === null}{text.noTurn}
-      {:else}{text.turn(mining.my_turn_at - now, isCertain)}{/if}
+      {#if wait !== null}
+        {wait}
+      {:else if mining.failing_checks.length > 0}
+        {text.mayNot} <a href="#/node">{text.toNode}</a>
+      {:else if mining.my_turn_at === null}
+        {text.noTurn}
+      {:else}
+        {text.turn(mining.my_turn_at - now, isCertain)}
+      {/if}
     </p>
     <RecentProposers {mining} />
     <p><a href="#/agent?open=attempts">{text.toAttempts}</a></p>

@@ -63,9 +63,13 @@
     </ul>
     <h3>{nodeText.addresses}</h3>
     <ul>
-      {#each info.addresses as address (address)}<li><code>{address}</code></li>{:else}<li class="muted">
+      {#each info.addresses as address (address)}
+        <li><code>{address}</code></li>
+      {:else}
+        <li class="muted">
           {nodeText.noAddresses}
-        </li>{/each}
+        </li>
+      {/each}
     </ul>
   {/if}
 </Disclosure>

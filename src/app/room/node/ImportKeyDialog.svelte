@@ -79,7 +79,8 @@
         bind:value={text}
         required
         {...VERBATIM}
-        aria-describedby="key-error"></textarea>
+        aria-describedby="key-error"
+      ></textarea>
       <label for="key-file">{nodeText.importFile}</label>
       <input id="key-file" type="file" onchange={readFile} />
       <label for="key-passphrase">{storageText.importPassphrase}</label>

@@ -81,7 +81,13 @@
       </button>
     </p>
     <p class="muted small">{nodeText.leaveNote}</p>
-  {:else if !isBack && availability === undefined && me?.status !== 'penalised' && status && (me || status.room.membership !== 'invited')}
+  {:else if
+    !isBack &&
+    availability === undefined &&
+    me?.status !== 'penalised' &&
+    status &&
+    (me || status.room.membership !== 'invited')
+  }
     <p>
       <button
         class="button"

@@ -42,11 +42,13 @@
 <div class="flow apart">
   <SegmentedControl
     label={nodeText.logLevel}
-    options={[
-      ['all', nodeText.levels.all],
-      ['warn', nodeText.levels.warn],
-      ['error', nodeText.levels.error]
-    ] as const}
+    options={
+      [
+        ['all', nodeText.levels.all],
+        ['warn', nodeText.levels.warn],
+        ['error', nodeText.levels.error]
+      ] as const
+    }
     bind:value={level}
   />
   <CopyButton text={() => buildDiagnosticReport(session, clock)} what={t.start.reportName} label={t.start.report} />
@@ -57,8 +59,7 @@
   <ol class="mono" translate="no">
     {#each shown as line, i (`${line.at}/${i}`)}
       <li class={line.level}>
-        <span class="muted">{clockTime(line.at)}</span> <strong>{line.level}</strong>
-        {line.scope}: {line.text}
+        <span class="muted">{clockTime(line.at)}</span> <strong>{line.level}</strong> {line.scope}: {line.text}
       </li>
     {:else}
       <li class="muted">{nodeText.logEmpty}</li>

@@ -44,9 +44,9 @@
             <AgentLabel publicKey={peer.publicKey} name={peer.name ?? shortHash(peer.publicKey)} />
           {:else}
             {peer.name ?? nodeText.unknownPeer}
-          {/if}<br /><code class="muted small" title={peer.peerId}>
-            …{peer.peerId.slice(-8)}
-          </code>{#if peer.publicKey !== null && peer.name !== null}
+          {/if}<br /><code class="muted small" title={peer.peerId}>…{peer.peerId.slice(-8)}</code>{#if
+            peer.publicKey !== null && peer.name !== null
+          }
             <ProofLink subject={`agent/${peer.publicKey}`} what={proofLinkText.agent(peer.name)} />
           {/if}
         </td>
@@ -67,10 +67,12 @@
     {/each}
   </Table>
   <dl class="small">
-    {#each usedTransports as transport (transport)}<div>
+    {#each usedTransports as transport (transport)}
+      <div>
         <dt>{transportText[transport][0]}</dt>
         <dd class="muted">{transportText[transport][1]}</dd>
-      </div>{/each}
+      </div>
+    {/each}
   </dl>
   <div class="actions">
     {#if cut.length < peers.length}

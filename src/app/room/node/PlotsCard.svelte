@@ -55,9 +55,11 @@
           <li>
             <p><strong>{s.name(plot)}</strong> <span class="muted state">{s.state(plot, next)}</span></p>
             {#if plot.state === 'making' || plot.state === 'waiting'}<Bar share={plot.made / plot.parts} />{/if}
-            {#if plot.answerMs !== null && plot.computeMs !== null}<p class="muted small">
+            {#if plot.answerMs !== null && plot.computeMs !== null}
+              <p class="muted small">
                 {s.worth(plot.answerMs, plot.computeMs)}
-              </p>{/if}
+              </p>
+            {/if}
             {#if plot.record !== null}<p class="muted small">{plot.record}</p>{/if}
             {#if plot.repairedParts > 0}<p class="muted small">{s.repaired(plot.repairedParts)}</p>{/if}
             <div class="actions">
@@ -86,10 +88,12 @@
           </li>
         {/each}
       </ul>
-      {#if view.challenges > 0}<p class="muted small">
+      {#if view.challenges > 0}
+        <p class="muted small">
           {s.counts(view)}
           {view.best.length > 0 ? s.best(view.best) : ''}
-        </p>{/if}
+        </p>
+      {/if}
       {#if view.cardTimes !== null}<p class="muted small">{s.card(view.cardTimes)}</p>{/if}
     {/if}
     <div class="choices">

@@ -47,9 +47,9 @@
 <Disclosure
   id="storage"
   title={nodeText.sections.storage}
-  summary={storage
-    ? nodeText.summaries[session.full ? 'storage' : 'lightStorage'](storage.blocks, storage.usedBytes)
-    : ''}
+  summary={
+    storage ? nodeText.summaries[session.full ? 'storage' : 'lightStorage'](storage.blocks, storage.usedBytes) : ''
+  }
 >
   {#if storage}
     <p>{s.kinds[storage.kind]} <span class="muted">{s.blocks(storage.blocks, storage.lowestBlock)}</span></p>

@@ -277,7 +277,12 @@
         }}
       >
         <label for="proof-text">{proofText.paste}</label>
-        <textarea id="proof-text" rows="4" {...VERBATIM} bind:value={pasted} placeholder={proofText.pasteHint}
+        <textarea
+          id="proof-text"
+          rows="4"
+          {...VERBATIM}
+          bind:value={pasted}
+          placeholder={proofText.pasteHint}
         ></textarea>
         <div class="buttons flow">
           <button class="button primary" type="submit" disabled={pasted.trim() === '' || busy === 'checking'}>
@@ -305,7 +310,9 @@
       <h2>{report.ok ? proofText.holds : proofText.broken}</h2>
       {#if report.statement}
         {const { sentence, parties } = $derived(report.statement)}
-        {const origin = $derived(proofOrigin(report, { own, server: serverNetwork, isInTestnet: session.settings.isInTestnet }))}
+        {const origin = $derived(
+          proofOrigin(report, { own, server: serverNetwork, isInTestnet: session.settings.isInTestnet })
+        )}
         <p class="claim">{sentence}</p>
         <p class={origin === 'own' || origin === 'server' ? 'small' : 'caution'}><b>{proofText.origin[origin]}</b></p>
         {#if report.proved?.message}

@@ -74,15 +74,12 @@
                 <span class="dot" aria-hidden="true">{step.ok ? '' : '!'}</span>
                 <span>
                   {#if step.kind === 'pair'}
-                    {const sibling = $derived(step.inputs[0]?.label === 'sibling')}<code class="rung">
-                      h{hashNumber(number)}
-                    </code>
-                    = {proofText.pair(hashNumber(number) === 1 ? 'leaf' : `h${hashNumber(number) - 1}`, sibling)}
+                    {const sibling = $derived(step.inputs[0]?.label === 'sibling')}
+                    <code class="rung">h{hashNumber(number)}</code> =
+                    {proofText.pair(hashNumber(number) === 1 ? 'leaf' : `h${hashNumber(number) - 1}`, sibling)}
                   {:else}
                     {proofText.step[step.kind]}
-                  {/if}<span class="visually-hidden">
-                    , {step.ok ? proofText.holdsShort : proofText.failsShort}
-                  </span>
+                  {/if}<span class="visually-hidden">, {step.ok ? proofText.holdsShort : proofText.failsShort}</span>
                 </span>
                 {#if step.kind === 'pair'}
                   <span class="turn" aria-hidden="true">

@@ -30,9 +30,11 @@
       {/each}
     </div>
   {/if}
-  {#if detail !== ''}<p class={[!step.ok && 'why']}>
+  {#if detail !== ''}
+    <p class={[!step.ok && 'why']}>
       {detail}{#if step.code}&nbsp;<code>{step.code}</code>{/if}
-    </p>{/if}
+    </p>
+  {/if}
   <div class="inputs">
     {#each inputs as input (input.pointer)}
       <HexBytes

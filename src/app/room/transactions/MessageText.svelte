@@ -6,8 +6,11 @@
   let { text }: { text: string } = $props()
 </script>
 
-{#if text === ''}<p class="muted small">{transactionText.emptyMessage}</p>
-{:else}<blockquote dir="auto" translate="no">{printable(text)}</blockquote>{/if}
+{#if text === ''}
+  <p class="muted small">{transactionText.emptyMessage}</p>
+{:else}
+  <blockquote dir="auto" translate="no">{printable(text)}</blockquote>
+{/if}
 
 <style>
   blockquote {

@@ -37,8 +37,11 @@
 {/snippet}
 
 <div class="stack">
-  {#if byUser.length === 0}<p class="muted">{text.empty}</p>
-  {:else}{@render rows(showsAll ? byUser : firstRows)}{/if}
+  {#if byUser.length === 0}
+    <p class="muted">{text.empty}</p>
+  {:else}
+    {@render rows(showsAll ? byUser : firstRows)}
+  {/if}
   {#if firstRows.length < byUser.length}
     <p>
       <button class="button" type="button" onclick={() => (showsAll = !showsAll)}>

@@ -100,16 +100,22 @@
 {#if answer !== null}
   <Dialog title={answer.question} aside={answer.steps.length > 0} onclose={close}>
     <p class="sentence" bind:this={sentence}><LinkedText pieces={linked.sentence} /></p>
-    {#if answer.steps.length > 0}<ol>
+    {#if answer.steps.length > 0}
+      <ol>
         {#each linked.steps as step, i (i)}<WhyStep {...step} {detail} />{/each}
-      </ol>{/if}
+      </ol>
+    {/if}
     {#if answer.help !== null}
       <p class="help"><strong>{whyText.help}</strong> <LinkedText pieces={linked.help} /></p>
     {/if}
-    {#if action}<p class="flow"><StepButton {action} primary onact={showProgress} /></p>{/if}
-    {#if hash !== null && detail !== null}<p>
+    {#if action}
+      <p class="flow"><StepButton {action} primary onact={showProgress} /></p>
+    {/if}
+    {#if hash !== null && detail !== null}
+      <p>
         <a class="button" href={blockHref(hash)} onclick={() => showDetails(blockHref(hash))}>{whyText.details}</a>
-      </p>{/if}
+      </p>
+    {/if}
   </Dialog>
 {:else if hasFetched || hash === null}
   <Dialog title={whyText.gone} onclose={close}><p>{whyText.goneNote}</p></Dialog>

@@ -31,7 +31,9 @@
   <span class="mark" aria-hidden="true">{STATE_ICONS[step.state]}</span>
   <div class="stack">
     <h3><LinkedText pieces={title} /> <span class="visually-hidden">({whyText.state[step.state]})</span></h3>
-    {#if step.text}<p class="muted"><LinkedText pieces={text} /></p>{/if}
+    {#if step.text}
+      <p class="muted"><LinkedText pieces={text} /></p>
+    {/if}
     {#if participants.length > 0}
       <ul>
         {#each participants.slice(0, MAX_AVATARS) as participant (participant.publicKey)}
@@ -39,15 +41,19 @@
             <Avatar publicKey={participant.publicKey} size="34px" eyes={participant.here ? 'open' : 'closed'} />
             {#if session.live && participant.publicKey === session.view.status?.publicKey}
               <span class="name">{t.you}</span>
-            {:else}<span class="name" translate="no" dir="auto">{participant.name}</span>{/if}
+            {:else}
+              <span class="name" translate="no" dir="auto">{participant.name}</span>
+            {/if}
             {#if session.view.servers.has(participant.publicKey)}<span class="muted">{t.now.kind.server}</span>{/if}
             {#if participant.note}<span class="note">{participant.done ? '✓ ' : ''}{participant.note}</span>{/if}
           </li>
         {/each}
       </ul>
-      {#if participants.length > MAX_AVATARS}<p class="muted small">
+      {#if participants.length > MAX_AVATARS}
+        <p class="muted small">
           {t.now.others(participants.length - MAX_AVATARS)}
-        </p>{/if}
+        </p>
+      {/if}
     {/if}
     {#if step.numbers && detail}
       <details>

@@ -43,7 +43,7 @@
         <path
           class="line"
           d="M{x - radius * 0.7} {y - radius * 0.7}l{radius * 1.4} {radius * 1.4}m0 {-radius * 1.4}l{-radius *
-            1.4} {radius * 1.4}"
+          1.4} {radius * 1.4}"
         />
       {/if}
     {/each}

@@ -53,7 +53,8 @@
     {value}
     {readonly}
     {...VERBATIM}
-    oninput={event => onchange(event.currentTarget.value)}></textarea>
+    oninput={event => onchange(event.currentTarget.value)}
+  ></textarea>
   <p id="{id}-note" class="muted small note">{note}</p>
 {/snippet}
 

@@ -27,8 +27,11 @@
       </li>
     {/each}
   </ol>
-  {#if scenario.faults.length + scenario.twins.length === 0}<p class="muted">{text.noFaults}</p>
-  {:else if stableAt > 0 && stableAt <= endedAt}<p class="muted">{text.stableFrom(text.time(stableAt))}</p>{/if}
+  {#if scenario.faults.length + scenario.twins.length === 0}
+    <p class="muted">{text.noFaults}</p>
+  {:else if stableAt > 0 && stableAt <= endedAt}
+    <p class="muted">{text.stableFrom(text.time(stableAt))}</p>
+  {/if}
 </Panel>
 
 <style>

@@ -106,10 +106,9 @@
         onseek={time => playback.seek(time)}
       >
         {#snippet children(x)}
-          {const [from, to] = $derived([playback.left, playback.left + playback.span].map(end => x(run.axis.time(end))) as [
-            number,
-            number
-          ])}
+          {const [from, to] = $derived(
+            [playback.left, playback.left + playback.span].map(end => x(run.axis.time(end))) as [number, number]
+          )}
           <svg aria-hidden="true" width="100%" height="26">
             <rect class="window" x={from} y="2" width={to - from} height="22" rx="5" />
             {#each trace.scenario.faults as { at, until }, i (i)}<path d="M{x(at)} 7H{x(until ?? Infinity)}" />{/each}

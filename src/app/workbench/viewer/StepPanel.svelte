@@ -25,7 +25,8 @@
   {#each decisions as { value, slot, isWrong }, i (i)}
     <p class={isWrong ? 'error' : 'decision'}>{text.decides(value, slot)}</p>
   {/each}
-  {#if error?.step === current}<p class="error">{viewerText.error(error.message, error.line)}</p>
+  {#if error?.step === current}
+    <p class="error">{viewerText.error(error.message, error.line)}</p>
   {:else if event.kind !== 'crash' && changed.length + sent.length + timers.length + decisions.length === 0}
     <p>{text.ignored}</p>
   {/if}

@@ -37,9 +37,13 @@
     <TermLinks terms={siblings.filter(({ id }) => id !== entry)} />
   </section>
 {:else}
-  {#if entry === null}<p class="lead">{text.intro}</p>{:else}<p class="caution" role="alert">
+  {#if entry === null}
+    <p class="lead">{text.intro}</p>
+  {:else}
+    <p class="caution" role="alert">
       {text.unknown(entry.slice(0, MAX_QUERY_LENGTH))}
-    </p>{/if}
+    </p>
+  {/if}
   <div class="stack find">
     <label class="stack">
       <strong>{text.find}</strong>

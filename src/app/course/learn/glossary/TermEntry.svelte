@@ -12,7 +12,11 @@
 
 <article class={{ alone: isAlone }}>
   <div class="stack">
-    {#if isAlone}<h2>{term}</h2>{:else}<h3><a href={glossaryHref(entry.id)}>{term}</a></h3>{/if}
+    {#if isAlone}
+      <h2>{term}</h2>
+    {:else}
+      <h3><a href={glossaryHref(entry.id)}>{term}</a></h3>
+    {/if}
     <p class="definition">{definition}</p>
     {#if synonyms}<p class="small muted">{text.synonyms} {synonyms}</p>{/if}
   </div>

@@ -15,7 +15,9 @@
   <div class="columns">
     {#each costs.networks as { nodes, protocols } (nodes)}
       <table class="small">
-        <caption>{text.nodes(nodes)}</caption>
+        <caption>
+          {text.nodes(nodes)}
+        </caption>
         <thead>
           <tr>
             <th scope="col">{protocolsText.protocol}</th>

@@ -21,7 +21,9 @@
   <div class="stack">
     <h3>{text.lessons}</h3>
     <ul class="stack">
-      {#each PREPARATION[id] as slug (slug)}<li><LessonLink {slug} /></li>{/each}
+      {#each PREPARATION[id] as slug (slug)}
+        <li><LessonLink {slug} /></li>
+      {/each}
     </ul>
   </div>
 </div>

@@ -33,7 +33,9 @@
           <th scope="row">{text.topics[topic]}</th>
           <td>
             <ul>
-              {#each lessons as slug (slug)}<li><LessonLink {slug} /></li>{/each}
+              {#each lessons as slug (slug)}
+                <li><LessonLink {slug} /></li>
+              {/each}
             </ul>
           </td>
           <td data-label={columns.minutes}>{minutesOf(lessons.map(lessonEntry))}</td>
@@ -42,7 +44,9 @@
               {#each levels as level (level.name)}
                 <li><a href={levelHref(level)}>{levelText.name(level)}</a></li>
               {/each}
-              {#each EXERCISE_PART.exercises.filter( ({ id }) => exercises.includes(id) ) as { href, label, title } (href)}
+              {#each
+                EXERCISE_PART.exercises.filter(({ id }) => exercises.includes(id)) as { href, label, title } (href)
+              }
                 <li><a {href}>{text.exercise(label, title)}</a></li>
               {/each}
             </ul>

@@ -36,7 +36,9 @@
     {#each kinds as kind (kind)}<span class="key {kind}">{text.legend[kind]}</span>{/each}
   </p>
   {#if frame.chain}<p class="notes" style:top={units(chainTop)}>{frame.chain.caption}</p>{/if}
-  {#if frame.marks}<div class="marks"><Drawing marks={frame.marks} {height} /></div>{/if}
+  {#if frame.marks}
+    <div class="marks"><Drawing marks={frame.marks} {height} /></div>
+  {/if}
   {#each frame.creatures as { name, role, isDown, chips }, node (node)}
     {const { x, y } = $derived(placeOf(node, order))}
     <div class={['creature', { above: y < CENTRE.y - 1, isDown }]} style:left={units(x)} style:top={units(y)}>

@@ -139,7 +139,9 @@
       {#if entrant.kind === 'own' && part !== null}
         {problem.message}
         <button class="link" type="button" onclick={() => ongoto(part, line)}>{text.goTo(part, line)}</button>
-      {:else}{describeProblem(entrant, problem)}{/if}
+      {:else}
+        {describeProblem(entrant, problem)}
+      {/if}
     </p>
   {/each}
 

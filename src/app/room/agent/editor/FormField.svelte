@@ -127,7 +127,9 @@
             .map(line => line.trim())
             .filter(line => line !== ''),
           text
-        )}></textarea>
+        )
+      }
+    ></textarea>
   {:else if kind.type === 'personality'}
     <PersonalityField {editor} {key} id="{id}-input" {describedBy} onset={set} onerror={message => (error = message)} />
   {/if}

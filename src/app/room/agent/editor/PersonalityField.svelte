@@ -80,9 +80,9 @@
       <label>
         <span class="small muted">{agentText.weights[field]}</span><NumberInput
           rule={SHARE}
-          value={field === 'threshold' || field === 'chaos'
-            ? customPersonality[field]
-            : customPersonality.weights[field]}
+          value={
+            field === 'threshold' || field === 'chaos' ? customPersonality[field] : customPersonality.weights[field]
+          }
           onvalue={permille => change(field, permille)}
         />
       </label>

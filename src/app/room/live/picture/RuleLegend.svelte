@@ -21,7 +21,9 @@
     </p>
     <ul aria-hidden="true">
       {#each picture.drawing.key as [marks, meaning] (meaning)}
-        <li><span><Emblem {marks} size={[BADGE_SIZE, BADGE_SIZE]} /></span>{meaning}</li>
+        <li>
+          <span><Emblem {marks} size={[BADGE_SIZE, BADGE_SIZE]} /></span>{meaning}
+        </li>
       {/each}
     </ul>
   </section>

@@ -28,9 +28,11 @@
   <summary>{text.heading}</summary>
   <div class="card stack">
     <p class="small muted">{text.lead}</p>
-    {#if hidden.memes.length + hidden.creators.length > 0}<p>
+    {#if hidden.memes.length + hidden.creators.length > 0}
+      <p>
         <CopyButton text={hidden.list} what={text.what} label={text.copy} />
-      </p>{/if}
+      </p>
+    {/if}
     <form
       class="stack"
       onsubmit={event => {

@@ -53,7 +53,9 @@
   {#if ids.length > 0}
     <p>
       {label}
-      {#each ids as other (other)}<a class="id" href={memeHref(other)}><code>{shortHash(other)}</code></a>{/each}
+      {#each ids as other (other)}
+        <a class="id" href={memeHref(other)}><code>{shortHash(other)}</code></a>
+      {/each}
     </p>
   {/if}
 {/snippet}
@@ -87,10 +89,14 @@
           <ProofLink subject={`meme/${meme.id}`} what={text.proofOf} />
         {/if}
       </p>
-      {#if !meme.mine}{#key meme.id}<Reactions {meme} />{/key}{/if}
-      {#if meme.suggestion && meme.myReaction === null}<p class="small muted">
+      {#if !meme.mine}
+        {#key meme.id}<Reactions {meme} />{/key}
+      {/if}
+      {#if meme.suggestion && meme.myReaction === null}
+        <p class="small muted">
           {text.suggestion(meme.suggestion.personality, text.reactions[meme.suggestion.reaction])}
-        </p>{/if}
+        </p>
+      {/if}
       <MemeEarnings {meme} isExplained />
       <MemeAnswers {meme} />
       {#if meme.quality}<QualityBars quality={meme.quality} />{/if}

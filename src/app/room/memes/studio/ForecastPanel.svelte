@@ -74,7 +74,9 @@
       <CompanyOffer />
     {/if}
     <p class="small muted">{isBacked ? backingText.forecast.memeRule : delaysVotes ? text.inChaos : text.elsewhere}</p>
-    {#if !isBacked && !delaysVotes && hasBots}<p class="flow"><CompanyChaosButton isExplained /></p>{/if}
+    {#if !isBacked && !delaysVotes && hasBots}
+      <p class="flow"><CompanyChaosButton isExplained /></p>
+    {/if}
   {/if}
 </section>
 

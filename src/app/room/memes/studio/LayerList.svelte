@@ -73,7 +73,8 @@
           >
             <span class="icon" aria-hidden="true">
               {#if layer.kind === 'sticker'}
-                {const sticker = $derived(stickerOf(layer.sticker))}{#if sticker}
+                {const sticker = $derived(stickerOf(layer.sticker))}
+                {#if sticker}
                   <ArtPreview shapes={sticker.shapes} units={100} tint={layer.colour} />
                 {/if}
               {:else}
@@ -95,9 +96,7 @@
             disabled={index === rows.length - 1}
             title={text.raise}
           >
-            <span aria-hidden="true">↑</span><span class="visually-hidden">
-              {text.raise}: {layerName(layer)}
-            </span>
+            <span aria-hidden="true">↑</span><span class="visually-hidden">{text.raise}: {layerName(layer)}</span>
           </button>
           <button
             class="button plain icon"
@@ -106,14 +105,10 @@
             disabled={index === 0}
             title={text.lower}
           >
-            <span aria-hidden="true">↓</span><span class="visually-hidden">
-              {text.lower}: {layerName(layer)}
-            </span>
+            <span aria-hidden="true">↓</span><span class="visually-hidden">{text.lower}: {layerName(layer)}</span>
           </button>
           <button class="button plain icon" type="button" onclick={() => remove(index)} title={text.remove}>
-            <span aria-hidden="true">✕</span><span class="visually-hidden">
-              {text.remove}: {layerName(layer)}
-            </span>
+            <span aria-hidden="true">✕</span><span class="visually-hidden">{text.remove}: {layerName(layer)}</span>
           </button>
         </li>
       {/each}

@@ -35,7 +35,8 @@
         dir="auto"
         maxlength={LAYER_TEXT_RULE.maxLength}
         value={layer.text}
-        oninput={event => change({ text: event.currentTarget.value }, 'type')}></textarea>
+        oninput={event => change({ text: event.currentTarget.value }, 'type')}
+      ></textarea>
       <TextLimitNote text={layer.text} {...LAYER_TEXT_RULE} />
     </div>
     <SegmentedControl

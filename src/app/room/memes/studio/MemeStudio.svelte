@@ -189,7 +189,8 @@
     <button class="button plain" type="button" onclick={() => studio.startOver()}>{text.startOver}</button>
   </div>
   {#if sent}
-    {#key sent}<div class="outcome stack" {@attach reveal}>
+    {#key sent}
+      <div class="outcome stack" {@attach reveal}>
         <p class="progress actions" data-testid="progress">
           <TransactionFate id={sent.transactionId} />
           {#if sentView}<a href={memeHref(sent.id)}>{memeText.publish.seeIt}</a>{/if}
@@ -199,7 +200,8 @@
           <p class="muted small">{memeText.publish.qualityInWords(sentView.quality, true)}</p>
         {/if}
         {#if !hasFailed}<MemeAnswers meme={sentView} />{/if}
-      </div>{/key}
+      </div>
+    {/key}
   {:else}
     <p class="muted small">
       {#if session.full && hasBacking(session.node.status)}<strong>{backingText.forecast.memeInBrief}</strong>{/if}
@@ -221,11 +223,13 @@
       <div class="bar flow">
         <SegmentedControl
           label={text.kind.label}
-          options={[
-            ['picture', text.kind.picture],
-            ['text', text.kind.text],
-            ['ascii', text.kind.ascii]
-          ] as const}
+          options={
+            [
+              ['picture', text.kind.picture],
+              ['text', text.kind.text],
+              ['ascii', text.kind.ascii]
+            ] as const
+          }
           bind:value={() => studio.draft.kind, kind => studio.setKind(kind)}
         />
         <span class="grow"></span>
@@ -274,7 +278,8 @@
           wrap={kind === 'ascii' ? 'off' : 'soft'}
           {...kind === 'ascii' ? VERBATIM : {}}
           value={studio.draft[kind]}
-          oninput={event => studio.change({ [kind]: event.currentTarget.value }, kind)}></textarea>
+          oninput={event => studio.change({ [kind]: event.currentTarget.value }, kind)}
+        ></textarea>
         {#if kind === 'text'}<TextLimitNote text={studio.draft.text} {...TEXT_RULE} />{/if}
       {/if}
     </div>

@@ -93,9 +93,13 @@
       </div>
     </dl>
     {#if inspected}
-      {#if inspected.published}<p>{text.published} <a href={memeHref(inspected.id)}>{text.seeIt}</a></p>
-      {:else if inspected.quality}<QualityBars quality={inspected.quality} />
-      {:else}<p class="muted">{text.ratedLater}</p>{/if}
+      {#if inspected.published}
+        <p>{text.published} <a href={memeHref(inspected.id)}>{text.seeIt}</a></p>
+      {:else if inspected.quality}
+        <QualityBars quality={inspected.quality} />
+      {:else}
+        <p class="muted">{text.ratedLater}</p>
+      {/if}
     {/if}
   {/if}
   {#if inspection && !inspection.ok && session.live}<p role="alert" class="error">{inspection.message}</p>{/if}
