@@ -22,6 +22,8 @@ const LESSON = /LessonScreen\.svelte$/
 const QUESTION_EDITOR = /PreparedQuestions\.svelte$/
 /** The projector's application is measured together with the class's page, which loads before it. */
 const CLASS_APP = /app\/class\/apps\//
+/** The projector's match is measured together with the class's page, and holds the map and its pictures. */
+const CLASS_MATCH = /ProjectedMatch\.svelte$/
 /** The class's page holds the projector view and the teacher's screen. No student downloads it. */
 const CLASS_PAGE = /ClassPage\.svelte$/
 /** The draft's match is measured together with the Agent screen, which loads before it. */
@@ -32,7 +34,7 @@ const MEMES = /MemesScreen\.svelte$/
 function budgetOf(name) {
   if (EDITOR.test(name)) return '170 kB'
   if (WORKBENCH.test(name)) return '142 kB'
-  if (QUESTION_EDITOR.test(name)) return '125 kB'
+  if (QUESTION_EDITOR.test(name) || CLASS_MATCH.test(name)) return '125 kB'
   if (LESSON.test(name)) return '120 kB'
   if (LAB_VIEW.test(name)) return '110 kB'
   if (DRAFT_MATCH.test(name)) return '102 kB'
@@ -52,7 +54,7 @@ const inDist = files => files.map(file => `dist/${file}`)
  * classroom and libp2p).
  * The worker is one file, so that a running node never needs the server again.
  */
-const FIRST_PEER_BUDGET = '687 kB'
+const FIRST_PEER_BUDGET = '689 kB'
 
 export default [
   { name: 'JavaScript for the first screen', path: inDist(firstScreen), limit: '91 kB', gzip: true },

@@ -46,7 +46,7 @@ async function download(tab: Tab, label: RegExp): Promise<string> {
 }
 
 describe('a class that holds a match', () => {
-  const room = new PhoneClass({ Wendy: 'WebKit', Chen: 'Chromium', Clara: 'Chromium' }, () => ({}))
+  const room = new PhoneClass({ Wendy: 'WebKit', Chen: 'Chromium', Clara: 'Chromium' }, () => ({}), 'Chromium')
   const phoneOf = (student: string): Tab => room.students.find(({ name }) => name === student)!.phone
   const handInFile = (student: string, name: string, text: string) =>
     phoneOf(student).until('the field for a file', chooseFile, 'section.class', name, text)
@@ -101,7 +101,7 @@ describe('a class that holds a match', () => {
     expect(saved).not.toMatch(/Wendy|Clara/)
     const path = join(room.server.dataDir, 'saved.json')
     await writeFile(path, saved)
-    const command = [await programFile('server'), 'try', path, '--csv']
+    const command = [await programFile('command'), 'try', path, '--csv']
     expect((await promisify(execFile)(process.execPath, command)).stdout).toBe(csv)
     expect(await download(room.teacher, /^Download results \(CSV\)/)).toMatch(/"Wendy",0,0,0,"[^"]+",\d,\d\.\d+/)
 

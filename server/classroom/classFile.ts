@@ -3,14 +3,9 @@
  */
 import { join } from 'node:path'
 import type { PastClass } from '#classHost/pastClass'
-import {
-  parseClassRecord,
-  parseMatchRecord,
-  parsePastClasses,
-  createClassRecordWriter,
-  withMatch
-} from '#classHost/runtime/classRecord'
+import { parseClassRecord, parsePastClasses, createClassRecordWriter } from '#classHost/runtime/classRecord'
 import type { ClassDocument, ClassRecord, ClassStorage } from '#classHost/runtime/classRecord'
+import { parseMatchRecord, withMatch } from '#classHost/runtime/matchRecord'
 import { PRIVATE_MODE, writeAtomically } from '#platform/server/atomicFile'
 import { isNoSpace } from '#platform/server/diskSpace'
 import { readDataFile } from '../node/dataFile'

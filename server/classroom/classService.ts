@@ -15,6 +15,7 @@ import { pronounceableCodeOf } from '#classHost/pronounceableCode'
 import { ClassHost, MAX_MESSAGE_LENGTH, BODY_TOO_LARGE } from '#classHost/runtime/classHost'
 import type { ClassInit } from '#classHost/runtime/classHost'
 import { errorReply, INTERNAL_ERROR, parseJsonObject } from '#classHost/runtime/classMessages'
+import { MATCH_HOSTING } from '#classHost/runtime/matchHosting'
 import type { AdvertisedAddress } from '../address/advertisedAddress'
 import { BodyPart } from '../http/compression'
 import { CLASS_PATH } from '../http/endpoints'
@@ -56,6 +57,7 @@ export class ClassService {
       address: () => init.address.seenFrom('').address,
       isTeacher: given => isTeacher(init.secret(), given),
       isProjectorKey: given => isTeacher(this.#projectorKey, given),
+      matches: MATCH_HOSTING,
       onError: logClassError,
       draw: below => randomInt(below),
       token: () => randomBytes(TOKEN_BYTES).toString('base64url'),

@@ -18,7 +18,7 @@ import type { SavedClassMatch, SavedEntry } from './savedClassMatch'
 /** The highest first seed that is drawn. The round's other seeds then stay within those of `quorumble try`. */
 const MAX_FIRST_SEED = 999_999_000
 /** The most rounds of a match in one class. Each adds two columns to the class's results. */
-export const MAX_ROUNDS = 30
+const MAX_ROUNDS = 30
 
 const NO_MATCH: SavedClassMatch = {
   phase: 'open',

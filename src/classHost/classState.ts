@@ -31,7 +31,7 @@ import type { Result } from '#core/result'
 import { quorumWeight } from '#core/state/worldState'
 import { ReportedAppErrors } from './appErrors'
 import type { NamedMember } from './campaignLog'
-import { ClassMatch } from './classMatch'
+import type { ClassMatch } from './classMatch'
 import { classBlockOf, FinalBlockLog } from './finalBlockLog'
 import { pronounceableCodeOf } from './pronounceableCode'
 import { DURATIONS_MS, ExperimentRun, stretchOf } from './experimentRun'
@@ -40,7 +40,6 @@ import { chooseTargets, leftAfterHandover, planHalves } from './experimentTarget
 import type { PlannedHalves } from './experimentTargets'
 import { Handover } from './handover'
 import { isLessonStep } from './handledRequests'
-import { MatchRequests } from './matchRequests'
 import { OverloadWatch } from './overloadWatch'
 import { checkQuestion, isSameQuestion } from './preparedQuestions'
 import { QuestionHistory } from './questionHistory'
@@ -50,7 +49,6 @@ import type { RoomSnapshot } from './roomSnapshot'
 import { ASLEEP_AFTER_MS, MAX_STUDENTS, Roster } from './roster'
 import type { Newcomer } from './roster'
 import type { SavedClass } from './savedClass'
-import type { SavedClassMatch } from './savedClassMatch'
 import { SeatingChart } from './seatingChart'
 import { countVotes } from './voteTally'
 import type { CountedVotes } from './voteTally'
@@ -78,6 +76,8 @@ const NO_BACKING = fail(
   'a campaign needs a room with backing, and this room’s rules have none, so choose another experiment'
 )
 
+export const NO_MATCHES = fail('no-matches', 'a match needs a class on a server')
+
 type AskedQuestion = NonNullable<SavedClass['question']>
 
 interface ExperimentRequest {
@@ -93,8 +93,8 @@ interface Plan extends ExperimentPlan, Pick<ExperimentRequest, 'halves'> {
 export class ClassState {
   readonly roster: Roster
   readonly returns: ReturnRequests
-  readonly match: ClassMatch
-  readonly matchRequests: MatchRequests
+  /** Undefined if the host holds no matches. */
+  readonly match: ClassMatch | undefined
   readonly waitingActions = new WaitingActions()
   readonly appErrors = new ReportedAppErrors()
   readonly overload = new OverloadWatch()
@@ -134,13 +134,12 @@ export class ClassState {
     readonly randomInt: (below: number) => number,
     now: number,
     saved: SavedClass | null = null,
-    savedMatch?: SavedClassMatch | null
+    openMatch?: (roster: Roster) => ClassMatch | undefined
   ) {
     this.#boardSerial = this.#commandSerial = this.#lastQuestionId = now
     this.roster = new Roster(now, saved)
     this.returns = new ReturnRequests(this.roster)
-    this.match = new ClassMatch(this.roster, randomInt, now, savedMatch)
-    this.matchRequests = new MatchRequests(this.match)
+    this.match = openMatch?.(this.roster)
     this.#history = new QuestionHistory(saved?.history)
     this.#finals.record(snapshot.finals)
     this.#seats.update(snapshot)
@@ -355,7 +354,7 @@ export class ClassState {
       case 'match':
         return this.#stepMatch(command, now)
       case 'withdraw':
-        return this.match.execute(command)
+        return this.match?.execute(command) ?? NO_MATCHES
       case 'results':
         return ok(null)
       default:
@@ -365,6 +364,7 @@ export class ClassState {
 
   /** A question or an experiment covers the match on every screen, so a step of the match clears them. */
   #stepMatch(command: Extract<TeacherCommand, { kind: 'match' }>, now: number): Result<null> {
+    if (this.match === undefined) return NO_MATCHES
     if (command.step === 'hide') return this.match.execute(command)
     if (this.#isBusy) return fail('busy', 'an experiment is still running, so end it first')
     if (this.#unclosedQuestion !== null && !this.#isOver)
@@ -520,7 +520,7 @@ export class ClassState {
     )
     const questions = this.#history.byStudent(key => this.roster.holderOf(key) ?? key)
     const listed = new Set(students.map(({ publicKey }) => publicKey))
-    const rounds = this.match.places.map(places => places.filter(({ publicKey }) => listed.has(publicKey)))
+    const rounds = (this.match?.places ?? []).map(places => places.filter(({ publicKey }) => listed.has(publicKey)))
     return { students, questions, ...(rounds.length > 0 && { rounds }) }
   }
 
@@ -543,7 +543,7 @@ export class ClassState {
       follows: follows || this.#running === null,
       score: this.finalScoreOf(publicKey),
       ...(name === null && isNameLocked !== true && { lacksName: true }),
-      ownEntry: this.match.ownEntryOf(publicKey),
+      ownEntry: this.match?.ownEntryOf(publicKey),
       ownReturn: this.returns.stateOf(publicKey),
       otherDevice: this.returns.askingFor(publicKey)
     }
@@ -681,7 +681,7 @@ export class ClassState {
       isRemoved ? [] : (option ?? [])
     )
     const open = this.#shownQuestion
-    const match = this.match.view
+    const match = this.match?.view
     const allStudents = this.#students(weights, counted, now)
     const isRemoved = ({ publicKey }: ClassStudent): boolean => this.roster.isRemoved(publicKey)
     const pupils = allStudents.filter(student => !isRemoved(student))

@@ -1,6 +1,5 @@
 /** The results of a class that is over. They are kept until the teacher deletes them. */
 import * as v from 'valibot'
-import { RankedName } from '#shared/classroom/classMatch'
 import { RESULT_QUESTION_FIELDS } from '#shared/classroom/classQuestions'
 import type { ClassResults, PastClassSummary } from '#shared/classroom/classroom'
 import { Finite, Integer } from '#shared/parse'
@@ -23,7 +22,9 @@ export const PastClass = v.pipe(
     startedAt: Finite,
     students: v.array(v.object({ publicKey: v.string(), name: v.string() })),
     questions: v.array(PastQuestion),
-    rounds: v.optional(v.array(v.array(v.object({ ...RankedName.entries, publicKey: v.string() }))))
+    rounds: v.optional(
+      v.array(v.array(v.object({ publicKey: v.string(), name: v.string(), rank: Integer, score: Finite })))
+    )
   }),
   v.check(
     ({ questions, students }) => questions.every(({ choices }) => choices.length === students.length),

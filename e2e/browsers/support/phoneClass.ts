@@ -1,6 +1,6 @@
 /**
  * Sets up the class that `npm start` serves, on plain http and with default settings. Each student has a phone with a
- * browser of its own, and the teacher's screen and the projector run in WebKit.
+ * browser of its own, and the teacher's screen and the projector run in WebKit by default.
  */
 import { join } from 'node:path'
 import { afterAll, afterEach, beforeAll } from 'vitest'
@@ -47,8 +47,13 @@ export class PhoneClass {
    * Registers the test hooks that start and stop the class. Each phone then shows the join page.
    * @param engines the engine of each student's phone, by the student's name
    * @param serverOptions is called after the earlier hooks have run
+   * @param teacherEngine the engine of the teacher's screen
    */
-  constructor(engines: Record<string, Engine>, serverOptions = (): ServerOptions => ({ by: 'npm start' })) {
+  constructor(
+    engines: Record<string, Engine>,
+    serverOptions = (): ServerOptions => ({ by: 'npm start' }),
+    private readonly teacherEngine: Engine = 'WebKit'
+  ) {
     beforeAll(() => this.#start(engines, serverOptions()))
     afterEach(({ task }) => reportFailure(task, this.server, this.#screens))
     afterAll(() => this.#stop())
@@ -68,7 +73,7 @@ export class PhoneClass {
     this.#proxy = await startProxy(this.server.port)
     const url = `http://${INSECURE_HOST}:${this.server.port}/`
     const { hash } = new URL(await teacherUrlOf(this.server))
-    this.teacher = (await this.#visit('WebKit', 'laptop', url + hash)).tab
+    this.teacher = (await this.#visit(this.teacherEngine, 'laptop', url + hash)).tab
     await this.teacher.waitForText(/Class [A-Z]{6}/)
     // Only the teacher's link opens a projector view with the typed names.
     const projectorHash = await this.teacher.run(

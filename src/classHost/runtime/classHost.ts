@@ -5,7 +5,6 @@
  */
 import type { TransactionIntent } from '#shared/api'
 import type { ApiResult } from '#shared/apiResult'
-import { MatchMessage } from '#shared/classroom/classMatch'
 import { questionsBeyond } from '#shared/classroom/classQuestions'
 import { SignedGreeting, StudentMessage, TeacherMessage } from '#shared/classroom/classRequests'
 import type {
@@ -27,16 +26,16 @@ import type { Signer } from '#core/crypto/ed25519'
 import type { Result } from '#core/result'
 import { AwakeClock } from '#node/awakeClock'
 import { BoardExcerpts } from '../boardExcerpts'
-import { ClassState } from '../classState'
+import { ClassState, NO_MATCHES } from '../classState'
 import { FrameLog } from '../frameLog'
 import { HandledRequests, LessonSteps } from '../handledRequests'
-import type { MatchSender } from '../matchRequests'
 import { PreparedQuestions } from '../preparedQuestions'
 import { roomSnapshotOf } from '../roomSnapshot'
 import type { HostNode } from '../roomSnapshot'
 import { CLASS_IDLE_TIMEOUT_MS, ClassArchive } from './classArchive'
 import { errorReply, malformed, parseJsonObject, reply } from './classMessages'
-import type { ClassStorage } from './classRecord'
+import type { ClassRecord, ClassStorage } from './classRecord'
+import type { Identify, MATCH_HOSTING } from './matchHosting'
 import { readStudentReport } from '../studentReport'
 import { rulesChangeIntent } from './rulesChange'
 import { SimulatedClass } from './simulatedClass'
@@ -123,6 +122,8 @@ export interface ClassInit {
   simulated?: () => SimulatedNodes | null
   /** Returns the application that the teacher shows in this room. A host that keeps none omits it. */
   shownApp?: (networkId: Hex) => ClassBoard['app']
+  /** A host that holds no matches omits it. */
+  matches?: typeof MATCH_HOSTING
 }
 
 export class ClassHost {
@@ -216,10 +217,7 @@ export class ClassHost {
     }
     const state = this.#state
     if (state === null) return errorReply(409, 'no-class', 'No class is open in this room at the moment.')
-    if ('match' in body) {
-      const message = parse(MatchMessage, body)
-      return message.ok ? this.#handleMatch(state, message.value) : malformed(message.detail)
-    }
+    if ('match' in body) return this.#handleMatch(state, body)
     if ('text' in body) {
       const greeting = parse(SignedGreeting, body)
       return greeting.ok ? this.#handleGreeting(state, greeting.value) : malformed(greeting.detail)
@@ -243,10 +241,13 @@ export class ClassHost {
     const now = this.init.now()
     const archive = this.#archive!
     const { latest } = archive
-    const stored = new ClassState(snapshot, this.init.draw, now, latest?.class, latest?.match)
+    const { draw, matches } = this.init
+    const stateOf = (record: ClassRecord | null): ClassState =>
+      new ClassState(snapshot, draw, now, record?.class, roster => matches?.open(roster, draw, now, record?.match))
+    const stored = stateOf(latest)
     const isOver = archive.phaseOf(node.networkId, now) === 'over'
     if (isOver && latest !== null) archive.add(latest, this.#prepared.numbered(stored.results(now)))
-    this.#state = isOver ? new ClassState(snapshot, this.init.draw, now) : stored
+    this.#state = isOver ? stateOf(null) : stored
     this.#startedAt = isOver ? now : latest!.startedAt
     this.#cachedCommand = null
     recordNodes(this.#state, slices)
@@ -352,20 +353,20 @@ export class ClassHost {
     return reply({ ...update, ...lists, prepared, ...problems, ...backing, ...noAnchor })
   }
 
-  #handleMatch(state: ClassState, { role, credential, match: piece }: MatchMessage): ClassReply {
-    let sender: MatchSender = null
-    let nameOf: NameOf = () => undefined
-    if (role === 'teacher') {
-      if (!this.init.isTeacher(credential)) return NOT_TEACHER
-      sender = 'teacher'
-      nameOf = this.typedNameOf
-    } else if (role === 'student') {
+  #handleMatch(state: ClassState, body: unknown): ClassReply {
+    const identify: Identify = (role, credential) => {
+      if (role === 'teacher')
+        return this.init.isTeacher(credential) ? { sender: 'teacher', nameOf: this.typedNameOf } : NOT_TEACHER
+      if (role === 'projector') {
+        const seesNames = this.init.isProjectorKey(credential) && this.#board?.namesHidden === false
+        return { sender: null, nameOf: seesNames ? this.typedNameOf : () => undefined }
+      }
       const key = this.#sessions.checkIn(state, credential, this.init.now())
       if (key === null || state.roster.isRemoved(key)) return UNKNOWN_SESSION
-      sender = { key }
-      nameOf = this.#namesSeenBy(key)
-    } else if (this.init.isProjectorKey(credential) && this.#board?.namesHidden === false) nameOf = this.typedNameOf
-    const answer = state.matchRequests.answer(sender, piece, nameOf)
+      return { sender: { key }, nameOf: this.#namesSeenBy(key) }
+    }
+    const answer = (state.match && this.init.matches?.answer(state.match, body, identify)) ?? NO_MATCHES
+    if ('status' in answer) return answer
     if (!answer.ok) return { status: 409, body: failureOf(answer) }
     return reply({ ...this.#update(null, 0), matchReply: JSON.stringify(answer.value) })
   }
@@ -494,7 +495,7 @@ export class ClassHost {
       startedAt: this.#startedAt,
       taughtAt: SAVED_TIME_RESOLUTION_MS * Math.floor(this.#taughtAt / SAVED_TIME_RESOLUTION_MS),
       class: this.#state.saved,
-      match: this.#state.match.saved,
+      match: this.#state.match?.saved,
       ...(this.#prepared.all.length > 0 && { prepared: this.#prepared.all })
     })
   }

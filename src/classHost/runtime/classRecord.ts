@@ -5,12 +5,12 @@ import { Finite, parseJson } from '#shared/parse'
 import type { Result } from '#core/result'
 import { PastClass } from '../pastClass'
 import { SavedClass } from '../savedClass'
-import { SavedClassMatch } from '../savedClassMatch'
+import type { SavedClassMatch } from '../savedClassMatch'
 
 /** The versions that are written. CONTRIBUTING lists the earlier ones. */
 const CLASS_VERSION = 2
 const RESULTS_VERSION = 1
-const MATCH_VERSION = 1
+export const MATCH_VERSION = 1
 
 const ClassRecord = v.pipe(
   v.object({
@@ -27,14 +27,6 @@ export type ClassRecord = v.InferOutput<typeof ClassRecord> & {
   /** It can take megabytes, so it has a document of its own. Null erases that of an earlier class. */
   match?: SavedClassMatch | null | undefined
 }
-
-/** `startedAt` names the class, in case a crash has left the match of an earlier one. */
-const MatchRecord = v.object({
-  version: v.literal(MATCH_VERSION),
-  startedAt: Finite,
-  match: v.nullable(SavedClassMatch)
-})
-type MatchRecord = v.InferOutput<typeof MatchRecord>
 
 const PastClasses = v.pipe(
   v.object({ version: v.literal(RESULTS_VERSION), classes: v.array(PastClass) }),
@@ -98,12 +90,4 @@ export function createClassRecordWriter(
 }
 
 export const parseClassRecord = (text: string): Result<ClassRecord> => parseJson(ClassRecord, text)
-export const parseMatchRecord = (text: string): Result<MatchRecord> => parseJson(MatchRecord, text)
-
-/** Gives a class its stored match. */
-export function withMatch(record: ClassRecord | null, stored: MatchRecord | null): ClassRecord | null {
-  if (record === null || stored === null) return record
-  return { ...record, match: stored.startedAt === record.startedAt ? stored.match : null }
-}
-
 export const parsePastClasses = (text: string): Result<PastClass[]> => parseJson(PastClasses, text)

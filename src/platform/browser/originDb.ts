@@ -41,7 +41,7 @@ interface Lease {
 
 interface Schema extends DBSchema {
   settings: {
-    key: 'originGenesis' | 'originFounder' | 'lastNetwork' | 'class' | 'match' | 'results' | `library/${string}`
+    key: 'originGenesis' | 'originFounder' | 'lastNetwork' | 'class' | 'results' | `library/${string}`
     value: unknown
   }
   networks: { key: string; value: KnownNetwork; indexes: { usedAt: number } }

@@ -3,13 +3,7 @@
  * founder may return in a different tab.
  */
 import { ok } from '#core/result'
-import {
-  createClassRecordWriter,
-  parseClassRecord,
-  parseMatchRecord,
-  parsePastClasses,
-  withMatch
-} from '#classHost/runtime/classRecord'
+import { createClassRecordWriter, parseClassRecord, parsePastClasses } from '#classHost/runtime/classRecord'
 import type { ClassStorage } from '#classHost/runtime/classRecord'
 import { withOriginDatabase } from '#platform/browser/originDb'
 
@@ -17,14 +11,13 @@ const RISK = 'closing the tab that hosts it would lose the latest names and answ
 
 export async function openClassStorage(): Promise<ClassStorage> {
   const texts = await withOriginDatabase(db =>
-    Promise.all([db.get('settings', 'class'), db.get('settings', 'results'), db.get('settings', 'match')])
+    Promise.all([db.get('settings', 'class'), db.get('settings', 'results')])
   ).catch(() => null)
-  const [latestText, pastText, matchText] = (texts ?? []) as (string | undefined)[]
+  const [latestText, pastText] = (texts ?? []) as (string | undefined)[]
   const latest = latestText === undefined ? ok(null) : parseClassRecord(latestText)
   const past = pastText === undefined ? ok([]) : parsePastClasses(pastText)
-  const match = matchText === undefined ? ok(null) : parseMatchRecord(matchText)
   // What cannot be read now may be readable later, so nothing may replace it.
-  const isReadable = texts !== null && latest.ok && past.ok && match.ok
+  const isReadable = texts !== null && latest.ok && past.ok
   let failure = isReadable
     ? undefined
     : `This browser’s stored classes cannot be read, and are left as they are. This class is not saved, so ${RISK}. Download the results, then reload that tab.`
@@ -38,7 +31,7 @@ export async function openClassStorage(): Promise<ClassStorage> {
     }
   )
   return {
-    read: () => (latest.ok ? withMatch(latest.value, match.ok ? match.value : null) : null),
+    read: () => (latest.ok ? latest.value : null),
     readPast: () => (past.ok ? past.value : []),
     write: (record, classes) => void (isReadable && write(record, classes)),
     get failure() {

@@ -30,20 +30,19 @@ export class LatestRound {
    * @param version changes whenever the round or the visible names do
    */
   constructor(line: MatchLine, version: () => string) {
-    const current = $derived(version())
     let attempt = $state(0)
+    const wanted = $derived(`${version()} ${attempt}`)
     $effect(() => {
-      void [current, attempt]
-      let isCurrent = true
+      let awaited: string | null = wanted
       let timer: ReturnType<typeof setTimeout> | undefined
       void line.ask({ kind: 'results' }, ReadableRound).then(reply => {
-        if (!isCurrent) return
+        if (awaited === null) return
         if (reply.ok) return this.#take(reply.value)
         this.failure = reply.detail
         if (reply.code === LOST) timer = setTimeout(() => attempt++, RETRY_MS)
       })
       return () => {
-        isCurrent = false
+        awaited = null
         clearTimeout(timer)
       }
     })

@@ -3,7 +3,6 @@ import * as v from 'valibot'
 import type { MatchMessage, MatchRequest } from '#shared/classroom/classMatch'
 import type { ClassUpdate } from '#shared/classroom/classroom'
 import { parseJson } from '#shared/parse'
-import { fail, ok } from '#core/result'
 import type { Result } from '#core/result'
 import { classMatchText } from '#app/i18n/class/classMatch'
 import { newRequestId, repeatWhileLost } from '#app/session/repeatRequest'
@@ -49,7 +48,7 @@ export class MatchLine {
   }
 
   async #attempt<Reply>(pieces: readonly string[], schema: v.GenericSchema<unknown, Reply>): Promise<Result<Reply>> {
-    const lost = fail(LOST, classMatchText.unreachable)
+    const lost = { ok: false, code: LOST, detail: classMatchText.unreachable } as const
     const upload = newRequestId()
     let answer = ''
     for (const [index, text] of pieces.entries()) {
@@ -60,11 +59,13 @@ export class MatchLine {
       if (reply === null || reply.status === 404) return lost
       if (reply.status >= 300) {
         const refusal = reply.body as { code: string; message: string }
-        return PASSING_REFUSALS.includes(refusal.code) ? lost : fail(refusal.code, refusal.message)
+        return PASSING_REFUSALS.includes(refusal.code)
+          ? lost
+          : { ok: false, code: refusal.code, detail: refusal.message }
       }
       answer = (reply.body as ClassUpdate).matchReply ?? ''
     }
     const parsed = parseJson(schema, answer)
-    return parsed.ok ? ok(parsed.value) : lost
+    return parsed.ok ? parsed : lost
   }
 }

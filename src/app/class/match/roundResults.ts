@@ -4,7 +4,6 @@ import type { Entrant } from '#shared/contest/contest'
 import type { LogLine, MatchResults, ScriptProblem } from '#shared/match/match'
 import { formatMatchFile, parseMatchFile } from '#shared/match/matchFile'
 import type { SavedMatch } from '#shared/match/matchFile'
-import { ok } from '#core/result'
 import type { Result } from '#core/result'
 import { classMatchText } from '#app/i18n/class/classMatch'
 
@@ -66,5 +65,5 @@ export function joinResults({ shared, parts }: RoundResults): Result<SavedMatch>
   const known = new Map(parts.map(({ name, text }) => [name, JSON.parse(text) as Part]))
   const match = withParts(parsed.value, entrant => known.get(entrant.name) ?? blankPartOf(entrant))
   const isWhole = [...match.entrants, ...match.refused].every(({ name }) => known.has(name))
-  return ok(isWhole ? match : { ...match, isRedacted: true })
+  return { ok: true, value: isWhole ? match : { ...match, isRedacted: true } }
 }

@@ -314,23 +314,25 @@
       <FailedPart />
     {/await}
 
-    <section class="card match" aria-label={teacherText.match.title}>
-      <h2>{teacherText.match.title}</h2>
-      {#if board.match}
-        {#await import('../match/TeacherMatch.svelte') then { default: TeacherMatch }}
-          <TeacherMatch {client} match={board.match} {sendCommand} />
-        {:catch}
-          <FailedPart />
-        {/await}
-      {:else}
-        <p class="small muted">{teacherText.match.more}</p>
-        <p>
-          <button class="button" type="button" onclick={() => sendCommand({ kind: 'match', step: 'open' })}>
-            {teacherText.match.open}
-          </button>
-        </p>
-      {/if}
-    </section>
+    {#if client.advertised}
+      <section class="card match" aria-label={teacherText.match.title}>
+        <h2>{teacherText.match.title}</h2>
+        {#if board.match}
+          {#await import('../match/TeacherMatch.svelte') then { default: TeacherMatch }}
+            <TeacherMatch {client} match={board.match} {sendCommand} />
+          {:catch}
+            <FailedPart />
+          {/await}
+        {:else}
+          <p class="small muted">{teacherText.match.more}</p>
+          <p>
+            <button class="button" type="button" onclick={() => sendCommand({ kind: 'match', step: 'open' })}>
+              {teacherText.match.open}
+            </button>
+          </p>
+        {/if}
+      </section>
+    {/if}
 
     {#if client.advertised && client.secret}
       <TeacherApps
