@@ -8,11 +8,13 @@
     entries: EntryList['entries']
     onwithdraw: (entry: number) => unknown
   }
-  /** Shows the teacher who has handed in, whose script fails, and who has no entry. */
+  /** Shows the teacher whose script fails, who else has handed in, and who has no entry. */
   let { board, entries, onwithdraw }: Props = $props()
   const text = classMatchText.teacher
 
-  const sorted = $derived(entries.toSorted((a, b) => a.name.localeCompare(b.name)))
+  const sorted = $derived(
+    entries.toSorted((a, b) => Number(!a.problem) - Number(!b.problem) || a.name.localeCompare(b.name))
+  )
   const missing = $derived.by(() => {
     const entered = new Set(entries.map(({ student }) => student))
     return board.pupils.filter(({ publicKey, isSimulated }) => !isSimulated && !entered.has(publicKey))

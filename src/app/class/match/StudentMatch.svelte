@@ -2,6 +2,7 @@
   import type { ClassBoard, MatchView } from '#shared/classroom/classroom'
   import { studentLink } from '#app/apps/studentLink'
   import { classMatchText } from '#app/i18n/class/classMatch'
+  import { useApp } from '#app/session/appContext'
   import FailedPart from '#app/ui/FailedPart.svelte'
   import type { StudentClient } from '../student/studentClient.svelte'
   import HandInForm from './HandInForm.svelte'
@@ -10,11 +11,14 @@
 
   /** The match in a student's class panel. The place waits for a press, so that it does not spoil the podium. */
   let { board, match, client }: { board: ClassBoard; match: MatchView; client: StudentClient } = $props()
+  const { router } = useApp()
   const text = classMatchText.student
   const line = new MatchLine('student', () => studentLink.token())
   const ranked = $derived(rankedRounds(match))
-  let openedRound = $state<number | null>(null)
-  const isOpened = $derived(openedRound === ranked)
+  /** A replay is large, so it stays with the round and the screen on which it was opened. */
+  const place = $derived(`${ranked} ${router.route.screen}`)
+  let openedAt = $state<string | null>(null)
+  const isOpened = $derived(openedAt === place)
 </script>
 
 <h2>{classMatchText.round(match.round)}</h2>
@@ -28,7 +32,7 @@
     <button
       class={['button', { primary: ranked === match.round && !isOpened }]}
       type="button"
-      onclick={() => (openedRound = isOpened ? null : ranked)}
+      onclick={() => (openedAt = isOpened ? null : place)}
     >
       {isOpened ? text.hide : text.show(ranked)}
     </button>
