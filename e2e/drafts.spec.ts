@@ -139,7 +139,9 @@ describe('an agent’s draft', () => {
 
   it('outlives its screen in a full storage, with a warning and a question before leaving', async () => {
     const page = await visit('#/agent')
-    await showScript(page)
+    await shows(page, 'decide')
+    // A draft that is shorter than the starter would fit in its place.
+    await write(page, '// m')
     await fillStorage(page)
     await write(page, '// mine')
     await page.getByText('This browser cannot save drafts').waitFor()
