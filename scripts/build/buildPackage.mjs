@@ -34,6 +34,19 @@ const TIME_GLOBALS = [
 const REAL_TIME = join(root, 'server/library/realTime.ts')
 const REAL_BUFFERS = join(root, 'server/library/realBuffers.ts')
 
+const realTimerPromisesPlugin = {
+  name: 'real-timer-promises',
+  enforce: /** @type {const} */ ('pre'),
+  /** @type {(id: string, importer?: string) => string | null} */
+  resolveId: (id, importer) =>
+    id === 'node:timers/promises' && !importer?.endsWith('/realTime.ts') ? '\0timers' : null,
+  /** @type {(id: string) => string | null} */
+  load: id =>
+    id === '\0timers'
+      ? `export { nextTurn as setImmediate, sleep as setTimeout } from ${JSON.stringify(REAL_TIME)}`
+      : null
+}
+
 /** The script interpreter loads its WebAssembly from a file in the same folder. */
 const INTERPRETER_WASM = 'emscripten-module.wasm'
 
@@ -72,7 +85,7 @@ async function buildPackage() {
   // path.
   const chunks = '[name]-[hash].mjs'
   await bundleForNode(folder, ENTRIES, {
-    plugins: [installedCommandsPlugin, emitInterpreterPlugin, licenceNoticePlugins().write],
+    plugins: [installedCommandsPlugin, emitInterpreterPlugin, realTimerPromisesPlugin, licenceNoticePlugins().write],
     external: ['classic-level'],
     chunks,
     inject: {
