@@ -22,7 +22,8 @@ export async function openClassStorage(): Promise<ClassStorage> {
     ? undefined
     : `This browser’s stored classes cannot be read, and are left as they are. This class is not saved, so ${RISK}. Download the results, then reload that tab.`
   const write = createClassRecordWriter(
-    (document, text) => withOriginDatabase(db => db.put('settings', text, document)),
+    // A tab's class holds no match, so it never writes that document.
+    (document, text) => withOriginDatabase(db => db.put('settings', text, document as 'class' | 'results')),
     error => {
       failure =
         error === null
