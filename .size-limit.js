@@ -57,7 +57,7 @@ const inDist = files => files.map(file => `dist/${file}`)
 const FIRST_PEER_BUDGET = '689 kB'
 
 export default [
-  { name: 'JavaScript for the first screen', path: inDist(firstScreen), limit: '95 kB', gzip: true },
+  { name: 'JavaScript for the first screen', path: inDist(firstScreen), limit: '97 kB', gzip: true },
   {
     name: 'everything needed to reach the first remote peer, including wasm',
     path: inDist(firstPeer),

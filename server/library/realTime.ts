@@ -11,7 +11,7 @@ import { runInNewContext } from 'node:vm'
 
 // These are copies, because some fake timers also replace the exports of Node's modules.
 export let { performance } = perfHooks
-export let { nextTick } = nodeProcess
+export let nextTick = nodeProcess.nextTick.bind(nodeProcess)
 export let { clearImmediate, clearInterval, clearTimeout, setImmediate, setInterval, setTimeout } = timers
 export let { setImmediate: nextTurn, setTimeout: sleep } = timerPromises
 export let { queueMicrotask } = globalThis
@@ -23,7 +23,7 @@ export function reloadTimers(): void {
   // Deno has no named export of this function, so such an import would keep it from loading the package.
   Module.syncBuiltinESMExports()
   ;({ performance } = perfHooks)
-  ;({ nextTick } = nodeProcess)
+  nextTick = nodeProcess.nextTick.bind(nodeProcess)
   ;({ clearImmediate, clearInterval, clearTimeout, setImmediate, setInterval, setTimeout } = timers)
   ;({ setImmediate: nextTurn, setTimeout: sleep } = timerPromises)
   ;({ queueMicrotask } = globalThis)

@@ -199,7 +199,7 @@ describe('the starter’s types', () => {
     const folder = await folderWith({ 'good.js': starter, 'bad.js': starter.replace('last.love', 'last.loves') })
     const flags = ['--ignoreConfig', '--noEmit', '--allowJs', '--strict', '--target', 'esnext']
     const args = ['node_modules/typescript/bin/tsc', ...flags, join(folder, 'good.js'), join(folder, 'bad.js')]
-    const { stdout } = await promisify(execFile)(process.execPath, args).catch(error => error)
+    const { stdout } = await promisify(execFile)(process.execPath, args).catch((error: unknown) => error)
     expect(stdout.trim().split('\n')).toEqual([
       expect.stringMatching(/bad\.js.*'loves' does not exist on type 'Entry'/)
     ])

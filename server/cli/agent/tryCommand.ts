@@ -15,7 +15,8 @@ export async function runTry(options: TryOptions): Promise<boolean> {
 
 async function writeStarter(name: string): Promise<true> {
   const path = /\.[cm]?js$/i.test(name) ? name : `${name}.js`
-  await writeFile(path, readShipped('starter.js'), { flag: 'wx' }).catch(({ code }: NodeJS.ErrnoException) => {
+  await writeFile(path, readShipped('starter.js'), { flag: 'wx' }).catch((error: unknown) => {
+    const { code } = error as NodeJS.ErrnoException
     throw new StartError(
       code === 'EEXIST'
         ? `${path} exists already. Give --new another name.`

@@ -15,8 +15,10 @@ interface Crowd {
 const FAR_EDGE = MAP_SIZE - 1 - CROWD_MARGIN
 const pairOf = (draw: () => number): Point => [draw(), draw()]
 
-export const squaredDistance = (a: Square, b: Square): number =>
-  (a[0] - b[0]) * (a[0] - b[0]) + (a[1] - b[1]) * (a[1] - b[1])
+const squaredDistance = (a: Square, b: Square): number => (a[0] - b[0]) * (a[0] - b[0]) + (a[1] - b[1]) * (a[1] - b[1])
+
+// eslint-disable-next-line no-restricted-properties -- every engine rounds a square root exactly, as IEEE 754 requires
+export const distanceOf = (a: Square, b: Square): number => Math.sqrt(squaredDistance(a, b))
 
 /** It uses only exactly rounded arithmetic, so that every JavaScript engine plays the same match. */
 export class Audience {
@@ -30,7 +32,7 @@ export class Audience {
     const bell = (): number => 2 * (fraction() + fraction() + fraction() - 1.5)
     this.#crowds = Array.from({ length: crowdsFor(entries) }, () => {
       const [dx, dy] = pairOf(bell)
-      const scale = CROWD_SPEED / (Math.sqrt(dx * dx + dy * dy) || 1)
+      const scale = CROWD_SPEED / (distanceOf([0, 0], [dx, dy]) || 1)
       const middle = pairOf(() => CROWD_MARGIN + fraction() * (FAR_EDGE - CROWD_MARGIN))
       return { middle, step: [dx * scale, dy * scale] }
     })

@@ -21,7 +21,7 @@ import { payloadOf } from '#core/transactions/dispatcher'
 import type { ScriptRunner } from '#node/ports'
 import { acceptableTerms } from '#node/social/offerRule'
 import { Random, streams } from '../engine/random'
-import { Audience, squaredDistance } from './audience'
+import { Audience, distanceOf } from './audience'
 import { Entry } from './entry'
 import { MatchChain } from './matchChain'
 import { matchViews } from './matchViews'
@@ -130,7 +130,7 @@ export class Match {
     const keyAt = (seat: number): string => cachedHex(this.#chain.keyAt(seat))
     const choiceOf = (seat: number, listener: Square): ScriptChoice => {
       const { square } = this.#memes[seat]!.placed
-      return { square, distance: Math.round(Math.sqrt(squaredDistance(square, listener))) }
+      return { square, distance: Math.round(distanceOf(square, listener)) }
     }
     const match: ScriptMatch = {
       size: MAP_SIZE,

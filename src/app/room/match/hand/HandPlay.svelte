@@ -53,7 +53,9 @@
           <a class="button primary" href={TAB_HREFS.agent}>{text.toScript}</a>
           <div class="flow">
             <button class="button" type="button" onclick={restart}>{text.again}</button>
-            <button class="button plain" type="button" onclick={() => saveMatch(results)}>{matchText.save}</button>
+            <button class="button plain" type="button" onclick={() => results && saveMatch(results)}>
+              {matchText.save}
+            </button>
           </div>
         </section>
       {:else if play.failure === null}
