@@ -31,6 +31,7 @@ const IO_TESTS = testsIn('server', 'workers', 'src')
 const APPLICATION_TESTS = testsIn('src/library/app')
 /** Each of these needs a process of its own. `vi.mock` has no effect on a module that an earlier file has loaded. */
 const ISOLATED_TESTS = [
+  'server/cli/agent/handIns.test.ts',
   'server/library/library.test.ts',
   'src/platform/server/{diskSpace,levelDatabase,lockedFiles,watermarkFiles}.test.ts'
 ]

@@ -121,6 +121,7 @@ const WHILE_SERVER_RUNS: Record<string, Expectation> = {
     shortenedBy: '--seeds 1 --blocks 4',
     expectedOutput: /\d +my\n/
   },
+  'quorumble try my.toml my.js': { shortenedBy: '--seeds 1 --blocks 16', expectedOutput: /^my scores \d/m },
   'quorumble try --new mine.js': { expectedOutput: /^Wrote mine\.js/ },
   'quorumble try hand-ins --csv --save match.json': {
     shortenedBy: '--seeds 2 --blocks 16',

@@ -7,6 +7,7 @@ import { showStatus } from '../statusLine'
 import type { HandIns } from './handIns'
 import type { OutputFormat, TryOptions } from './tryOptions'
 
+/** The characters of the progress bar, which fits a narrow terminal. */
 const BAR_WIDTH = 30
 
 export function showProgress(fraction: number): void {

@@ -7,7 +7,7 @@ import { readMineOptions } from '../mine/mineCommand'
 import { readOptions } from './options'
 import { readAllowedHosts, readFamily, readInvited } from './optionValues'
 import { readPageOptions } from '../pageCommand'
-import { readTryOptions } from '../agent/tryCommand'
+import { readTryOptions } from '../agent/tryOptions'
 
 const START = { npm_lifecycle_event: 'start', npm_package_name: 'quorumble' }
 

@@ -9,6 +9,7 @@ import { MAX_CONTEST_BLOCKS, MAX_SEEDS } from '../contest/contest'
 import type { MatchResults } from './match'
 
 const FORMAT = 'quorumble match'
+/** The version of the file's format. CONTRIBUTING says how to add one. */
 const VERSION = 1
 /** The largest saved match that is read. It holds a hundred of the longest scripts, and their logs. */
 export const MAX_MATCH_FILE_BYTES = 100 * 1024 * 1024

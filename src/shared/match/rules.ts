@@ -2,6 +2,7 @@
 import { DEFAULT_TURNS, TURN_BLOCKS } from '#agent/script/tasteMap'
 import type { ContestSettings } from '../contest/contest'
 
+/** Ten seeds are enough to tell the house agents apart, and take about five seconds. */
 export const DEFAULT_MATCH: ContestSettings = { firstSeed: 1, seeds: 10, blocks: DEFAULT_TURNS * TURN_BLOCKS }
 
 export const turnsIn = (blocks: number): number => Math.ceil(blocks / TURN_BLOCKS)

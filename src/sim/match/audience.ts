@@ -12,6 +12,7 @@ interface Crowd {
   readonly step: Point
 }
 
+/** The highest coordinate that the middle of a crowd reaches. */
 const FAR_EDGE = MAP_SIZE - 1 - CROWD_MARGIN
 const pairOf = (draw: () => number): Point => [draw(), draw()]
 

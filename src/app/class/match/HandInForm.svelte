@@ -28,17 +28,14 @@
   const text = classMatchText.student
   let isSending = $state(false)
   let failure = $state('')
-  let hasDraft = $state(false)
   const screen = $derived(router.route.screen)
 
   function readDraft(): AgentProgram | null {
     const { resumed, program } = new AgentEditor(browserStorage())
     return resumed ? { toml: program.toml, script: program.script } : null
   }
-  $effect(() => {
-    // The Agent screen gives a new user a draft.
-    hasDraft = screen === 'agent' || untrack(readDraft) !== null
-  })
+  // The Agent screen gives a new user a draft.
+  const hasDraft = $derived(screen === 'agent' || untrack(readDraft) !== null)
 
   type Choice = { label: string; entrant: Entrant } | string
   const choiceOf = (label: string, program: AgentProgram): Choice => ({

@@ -46,7 +46,7 @@
   </span>
   <strong>{formatScore(scores[entry]!)}</strong>
   <span class="track" style:--equal="{100 / longestBar}%">
-    <span style:scale="{scores[entry]! / longestBar} 1" style:background="light-dark({deep}, {fill})"></span>
+    <span style:scale="{scores[entry]! / longestBar} 1" style:--deep={deep} style:--fill={fill}></span>
   </span>
 {/snippet}
 
@@ -130,6 +130,7 @@
   .track span {
     display: block;
     height: 100%;
+    background: light-dark(var(--deep), var(--fill));
     transform-origin: left;
     transition: scale 400ms;
   }

@@ -12,11 +12,11 @@
   import { saveMatch } from '../saveMatch'
   import { rankOf, scoresAfter } from '../turnFacts'
   import { adviceFor } from './adviceFor'
-  import { HandPlay, PLAYER } from './handPlay.svelte'
+  import { HandMatch, PLAYER } from './handMatch.svelte'
   import SquarePicker from './SquarePicker.svelte'
 
   /** A match that the user plays by tapping the map. It teaches one rule in each of its first turns. */
-  let play = $state.raw(new HandPlay())
+  let play = $state.raw(new HandMatch())
   onMount(() => () => play.close())
 
   const names = $derived(play.entrants.map(matchText.nameOf))
@@ -27,7 +27,7 @@
 
   function restart() {
     play.close()
-    play = new HandPlay()
+    play = new HandMatch()
     document.querySelector('h1')?.focus()
   }
 </script>

@@ -7,6 +7,7 @@ export interface CardRequest {
   readonly height: number
 }
 
+/** The number of places around a meme that are tried for its card, at each distance. */
 const DIRECTIONS = 12
 /** From the marker to the card's centre, in heights of the card. */
 const DISTANCES = [0.85, 1.2, 1.6, 2.1, 2.7]

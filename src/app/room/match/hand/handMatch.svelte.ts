@@ -14,7 +14,7 @@ export const PLAYER = 0
 const PLAYER_ENTRANT: Entrant = { kind: 'hand', name: 'player', program: { toml: '', script: null } }
 const SEED_COUNT = 1_000_000
 
-export class HandPlay {
+export class HandMatch {
   /** Empty until the house agents have arrived. */
   entrants = $state.raw<readonly Entrant[]>([])
   turns = $state.raw<readonly MatchTurn[]>([])
