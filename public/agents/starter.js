@@ -1,18 +1,13 @@
 // @ts-check
-/*
- * Your agent. In each turn it places one meme on a 32 × 32 map of tastes.
- * Every hidden listener loves the nearest meme and likes the next, and
- * that lends their authors its ticket. The listeners stand in crowds,
- * which travel five squares a turn and bounce near the edges.
- */
 
 /**
+ * Your agent. In each turn, it places one meme.
  * @param {View} view
  * @returns {Decision}
  */
 export function decide({ match, me, social }) {
-  // Stay if somebody loved the last meme, and otherwise try elsewhere.
-  // To do better, read match.listeners, and ask where they will be next.
+  // Stay if the last meme was loved, or else move.
+  // To do better, read match.listeners.
   const last = match.entries.find(({ key }) => key === me.key)
   const anywhere = () => Math.floor(Math.random() * match.size)
   const square =
@@ -21,7 +16,8 @@ export function decide({ match, me, social }) {
       : [anywhere(), anywhere()]
   console.log('going to', square)
 
-  // An ally lends you a ticket. This accepts, and social.offer asks.
+  // An ally lends you a ticket. This accepts one,
+  // and social.offer would ask for one.
   const answers = (social?.alliances ?? [])
     .filter(({ state }) => state === 'offered-to-me')
     .slice(0, 1)
@@ -29,7 +25,7 @@ export function decide({ match, me, social }) {
 
   return {
     social: {
-      meme: { square, caption: `By ${me.name}` },
+      meme: { square, caption: 'Fresh off the press' },
       answers
     }
   }

@@ -26,6 +26,8 @@
   let { line, entry, onsent }: Props = $props()
   const { router } = useApp()
   const text = classMatchText.student
+  /** The performance preset makes no memes. */
+  const PLAYING_PRESETS = PRESETS.filter(name => name !== 'performance')
   let isSending = $state(false)
   let failure = $state('')
   const screen = $derived(router.route.screen)
@@ -112,7 +114,7 @@
 {#if screen !== 'agent' && screen !== 'match'}
   <div class="actions" role="group" aria-label={text.presets}>
     <span class="lead small muted">{text.presets}:</span>
-    {#each PRESETS as name (name)}
+    {#each PLAYING_PRESETS as name (name)}
       <button class="button" type="button" onclick={() => handIn(() => choosePreset(name))}>{capitalise(name)}</button>
     {/each}
   </div>

@@ -1,18 +1,21 @@
 <script lang="ts">
+  import type { Entrant } from '#shared/contest/contest'
   import type { MatchResults } from '#shared/match/match'
   import { formatScore, rankMatch } from '#shared/match/matchRanking'
   import { matchText } from '#app/i18n/agent/match'
   import { classMatchText } from '#app/i18n/class/classMatch'
-  import { avatarOfEntry } from '#app/room/match/turnFacts'
+  import type { Avatar as Look } from '#app/session/avatars/avatars'
   import Avatar from '#app/ui/avatars/Avatar.svelte'
   import FittedName from '../projector/FittedName.svelte'
 
   /** The first three of a round on their steps, beside the next few. Equal ranks have steps of equal height. */
-  let { results, round }: { results: MatchResults; round: number } = $props()
+  let { results, avatars, round }: { results: MatchResults; avatars: readonly Look[]; round: number } = $props()
   const text = classMatchText.projector
   /** The number of entries on the steps, and of all that are named. */
   const STEPS = 3
   const NAMED = 10
+  const nameOf = (entrant: Entrant): string =>
+    entrant.kind === 'house' ? text.house(matchText.nameOf(entrant)) : matchText.nameOf(entrant)
   const standings = $derived(rankMatch(results))
 </script>
 
@@ -27,8 +30,8 @@
   <ol class="steps">
     {#each standings.slice(0, STEPS) as { entrant, index, rank, score } (index)}
       <li class={{ winner: rank === 1 }} style:--rank={rank}>
-        <Avatar known={avatarOfEntry(index)} size="6em" eyes="open" />
-        <div class="name"><FittedName name={matchText.nameOf(entrant)} /></div>
+        <Avatar known={avatars[index]!} size="6em" eyes="open" />
+        <div class="name"><FittedName name={nameOf(entrant)} /></div>
         <div class="step"><strong>{rank}</strong> <span>{formatScore(score.mean)}</span></div>
       </li>
     {/each}
@@ -37,8 +40,8 @@
     {#each standings.slice(STEPS, NAMED) as { entrant, index, rank, score } (index)}
       <li>
         <span class="muted">{rank}</span>
-        <Avatar known={avatarOfEntry(index)} size="1.4em" eyes="open" />
-        <bdi>{matchText.nameOf(entrant)}</bdi>
+        <Avatar known={avatars[index]!} size="1.4em" eyes="open" />
+        <bdi>{nameOf(entrant)}</bdi>
         <strong>{formatScore(score.mean)}</strong>
       </li>
     {/each}

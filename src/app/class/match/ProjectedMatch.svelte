@@ -100,6 +100,7 @@
   progress {
     width: 100%;
     height: 2em;
+    accent-color: var(--accent);
   }
   .notice {
     position: fixed;

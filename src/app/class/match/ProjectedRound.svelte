@@ -23,7 +23,7 @@
   <h1 tabindex="-1">{classMatchText.round(match.round)}</h1>
   <p role="status">{latest.failure || classMatchText.loading}</p>
 {:else if showsPodium || replay === undefined}
-  <MatchPodium results={latest.named} round={match.round} />
+  <MatchPodium results={latest.named} avatars={latest.avatars} round={match.round} />
 {:else}
   <header>
     <h1 tabindex="-1">{classMatchText.round(match.round)}</h1>
@@ -31,6 +31,7 @@
   </header>
   <MatchViewer
     names={latest.named.entrants.map(matchText.nameOf)}
+    avatars={latest.avatars}
     {replay}
     autoplay
     projector

@@ -24,7 +24,9 @@
   {const replay = $derived(match.seeds[0]?.replay)}
   <p role="status">
     {#if standing}
-      <strong>{text.place(standing.rank, match.entrants.length, formatScore(standing.score.mean))}</strong>
+      <strong>
+        {text.place(standing.rank, match.entrants.length, formatScore(standing.score.mean), latest.loaded.round)}
+      </strong>
     {:else}
       {text.absent}
     {/if}
@@ -34,6 +36,7 @@
     <p class="small muted">{classMatchText.projector.covers(match.seeds.length)}</p>
     <MatchViewer
       names={latest.named.entrants.map(matchText.nameOf)}
+      avatars={latest.avatars}
       {replay}
       follow={standing?.index ?? null}
       autoplay

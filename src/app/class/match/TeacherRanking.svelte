@@ -36,7 +36,7 @@
   <p class="small muted">{text.names}</p>
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <div class="ranking" role="group" aria-label={text.ranking(latest.loaded.round)} tabindex="0">
-    <MatchRanking results={latest.named} />
+    <MatchRanking results={latest.named} avatars={latest.avatars} />
   </div>
 {:else if latest.failure === ''}
   <p class="muted" role="status">{classMatchText.loading}</p>

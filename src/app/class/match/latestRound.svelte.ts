@@ -3,6 +3,7 @@ import { ReadableRound } from '#shared/classroom/classMatch'
 import type { Entrant } from '#shared/contest/contest'
 import type { MatchResults } from '#shared/match/match'
 import type { SavedMatch } from '#shared/match/matchFile'
+import { avatarsOf } from '#app/room/match/entryAvatars'
 import { LOST } from './matchLine'
 import type { MatchLine } from './matchLine'
 import { joinResults } from './roundResults'
@@ -16,6 +17,9 @@ export class LatestRound {
   /** A sentence. */
   failure = $state('')
   #typedNames = $state.raw<ReadonlyMap<string, string>>(new Map())
+
+  /** They follow from the names under which the entries played. */
+  readonly avatars = $derived(avatarsOf(this.loaded?.match.entrants ?? []))
 
   /** The results under the names that this page shows. */
   readonly named = $derived.by((): MatchResults | null => {

@@ -124,7 +124,7 @@ export const agentText = {
     ],
     [
       'view.match.entries',
-      '[{ key, name, square, caption, love, like, ally, score }], always in the same order: where each meme was, and how many listeners loved and liked it'
+      '[{ key, name, square, caption, love, like, ally, score }], always in the same order: where each meme was, and how many listeners loved and liked it. The house agents’ names are in lower case, such as “yes”'
     ],
     [
       'view.match.listeners',

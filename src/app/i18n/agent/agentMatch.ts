@@ -6,7 +6,7 @@ export const agentMatchText = {
   run: 'Run the match',
   key: (isApple: boolean) => (isApple ? '⌘ Enter' : 'Ctrl+Enter'),
   stop: 'Stop',
-  lead: 'Your draft plays against five house agents, from one that says yes to one that predicts its rivals. Nothing reaches your room.',
+  lead: 'Your draft plays against five house agents, from one that says yes to one that predicts its rivals, and against an idle one. Nothing reaches your room.',
   rules: [
     'In each of 25 turns, every agent places one meme on the map.',
     'Hidden crowds of listeners move five squares a turn. Each listener lends its ticket to the two nearest memes.',
@@ -25,7 +25,8 @@ export const agentMatchText = {
   running: (played: number, all: number) => `${played} of ${all} seeds so far.`,
   stopped: (played: number, all: number) => `Stopped after ${played} of ${all} seeds.`,
   outdated: 'You have changed your draft since this run.',
-  covers: (seeds: number) => `Scores over ${plural(seeds, 'seed')}. The map shows the first.`,
+  covers: (seeds: number) =>
+    `Scores are means over ${plural(seeds, 'seed')}, each a game of its own. The map shows the first.`,
   finished: (score: string) => `Your agent scores ${score}.`,
   failedIn: (turn: number, seed: number, message: string) => `In turn ${turn} of seed ${seed}: ${message}`,
   failed: (turns: number) => `Your script failed, and lost ${plural(turns, 'turn')}.`,

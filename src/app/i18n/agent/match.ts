@@ -22,8 +22,8 @@ export const matchText = {
   tickets: (tickets: number) => `+${Number(tickets.toFixed(1))}`,
   legend: {
     label: 'How to read the map',
-    listener: 'Listeners love the nearest meme.',
-    ticket: 'They lend tickets, which win blocks.',
+    listener: 'Listeners love the nearest meme, and like the next.',
+    ticket: 'Love lends ⅔ of a ticket, and a like ⅓. Tickets win blocks.',
     ally: 'Allies lend each other a ticket.'
   },
   turn: (turn: number, turns: number) => `Turn ${turn} of ${turns}`,
@@ -33,12 +33,12 @@ export const matchText = {
   back: 'Previous turn',
   forward: 'Next turn',
   standings: 'Standings',
-  scoreUnit: 'Chance of a block. 1.00 is an equal share.',
+  scoreUnit: 'Share of the blocks: 1.00 is equal, and 0.50 comes without any meme.',
   alliedWith: (name: string) => `allied with ${isolate(name)}`,
   follow: 'Follow an entry',
   followNobody: 'Follow an entry…',
   leads: (name: string, love: number, average: number) =>
-    `${isolate(name)} leads. Its memes were nearest to ${love.toFixed(1)} listeners a turn, and the average entry’s to ${average.toFixed(1)}.`,
+    `In the lead: ${isolate(name)}, loved by ${love.toFixed(1)} listeners a turn. The average is ${average.toFixed(1)}.`,
   earned: (name: string, { hasMeme, love, like, ally }: Earnings) =>
     `${isolate(name)}: ${hasMeme ? `loved by ${plural(love, 'listener')}, liked by ${like}` : 'no meme in this turn'}${ally === null ? '' : `, allied with ${isolate(ally)}`}.`,
   caption: (caption: string) => `“${isolate(caption)}”`,

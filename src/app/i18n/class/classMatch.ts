@@ -33,7 +33,8 @@ export const classMatchText = {
     sending: 'Handing it in.',
     show: (round: number) => `Show my place in round ${round}`,
     hide: 'Hide the replay',
-    place: (rank: number, of: number, score: string) => `You are in place ${rank} of ${of}, with a score of ${score}.`,
+    place: (rank: number, of: number, score: string, round: number) =>
+      `You are in place ${rank} of ${of} in round ${round}, with a score of ${score}.`,
     absent: 'You had no entry in this round.',
     save: 'Save my replay'
   },
@@ -82,6 +83,7 @@ export const classMatchText = {
     podium: (round: number) => `The podium of round ${round}`,
     mean: (count: number, seeds: number) =>
       `${entries(count)}, ${plural(seeds, 'seed')}. A score of 1.00 is an equal share of the blocks.`,
+    house: (name: string) => `${name} (house)`,
     close: 'The first two are so close that chance could explain the lead.',
     lesson: 'Popularity moves turns, never votes.'
   }

@@ -2,7 +2,7 @@
   import type { LogLine } from '#shared/match/match'
   import { matchText } from '../../i18n/agent/match'
 
-  /** What a script has logged up to a turn, newest last. */
+  /** What a script has logged up to a turn, newest turn first, so that it is in sight even if the list is not. */
   let {
     name,
     log,
@@ -20,10 +20,15 @@
 
   /** Earlier lines are reached by going back to their turn. */
   const MAX_LINES = 60
-  const lines = $derived(log.filter(line => line.turn <= turn).slice(-MAX_LINES))
+  const lines = $derived(
+    log
+      .filter(line => line.turn <= turn)
+      .slice(-MAX_LINES)
+      .sort((a, b) => b.turn - a.turn)
+  )
 
   function showNewest(list: HTMLElement) {
-    if (lines.length > 0) list.scrollTop = list.scrollHeight
+    if (lines.length > 0) list.scrollTop = 0
   }
 </script>
 

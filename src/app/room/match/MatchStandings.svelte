@@ -2,13 +2,15 @@
   import { flip } from 'svelte/animate'
   import { prefersReducedMotion } from 'svelte/motion'
   import { formatScore } from '#shared/match/matchRanking'
+  import type { Avatar as Look } from '#app/session/avatars/avatars'
   import { matchText } from '../../i18n/agent/match'
   import Avatar from '../../ui/avatars/Avatar.svelte'
-  import { avatarOfEntry, orderOf, rankOf } from './turnFacts'
+  import { orderOf, rankOf } from './turnFacts'
 
   /** The leaders of a match and the followed entry, each with its score. */
   let {
     names,
+    avatars,
     scores,
     allies = [],
     follow = null,
@@ -16,6 +18,7 @@
     onfollow
   }: {
     names: readonly string[]
+    avatars: readonly Look[]
     scores: readonly number[]
     allies?: readonly (number | null)[]
     follow?: number | null
@@ -33,14 +36,14 @@
 
 {#snippet row(entry: number)}
   {const ally = $derived(allies[entry] ?? null)}
-  {const { deep, fill } = $derived(avatarOfEntry(entry))}
+  {const { deep, fill } = $derived(avatars[entry]!)}
   <span class="rank">{rankOf(scores, entry)}</span>
-  <Avatar known={avatarOfEntry(entry)} size="1.5em" eyes="open" />
+  <Avatar known={avatars[entry]!} size="1.5em" eyes="open" />
   <span class="name">
     <bdi>{names[entry]}</bdi>
     {#if ally !== null}
       <span class="ally" role="img" aria-label={matchText.alliedWith(names[ally]!)}>
-        <Avatar known={avatarOfEntry(ally)} size="0.9em" />
+        <Avatar known={avatars[ally]!} size="0.9em" />
       </span>
     {/if}
   </span>

@@ -2,6 +2,7 @@
   import { untrack } from 'svelte'
   import { prefersReducedMotion } from 'svelte/motion'
   import type { MatchReplay } from '#shared/match/match'
+  import type { Avatar } from '#app/session/avatars/avatars'
   import { matchText } from '../../i18n/agent/match'
   import MatchMap from './map/MatchMap.svelte'
   import MatchLegend from './MatchLegend.svelte'
@@ -16,6 +17,7 @@
    */
   let {
     names,
+    avatars,
     replay,
     follow = null,
     autoplay = false,
@@ -25,6 +27,7 @@
     online
   }: {
     names: readonly string[]
+    avatars: readonly Avatar[]
     replay: MatchReplay
     /** The entry that is followed until the user chooses another. */
     follow?: number | null
@@ -54,12 +57,13 @@
 
   const turn = $derived(turns[position - 1]!)
   const log = $derived(replay.logs[followed ?? -1] ?? [])
+  const lead = $derived.by(() => {
+    const leader = orderOf(ranking?.scores ?? scoresAfter(turn))[0]!
+    const love = meanLoveOf(turns.slice(0, position), leader)
+    return matchText.leads(names[leader]!, love, turn.listeners.length / names.length)
+  })
   const story = $derived.by(() => {
-    if (followed === null) {
-      const leader = orderOf(scoresAfter(turn))[0]!
-      const love = meanLoveOf(turns.slice(0, position), leader)
-      return matchText.leads(names[leader]!, love, turn.listeners.length / names.length)
-    }
+    if (followed === null) return lead
     const { meme, ally } = turn.entries[followed]!
     const earnings = { ...supportOf(turn, followed), hasMeme: meme !== null, ally: names[ally ?? -1] ?? null }
     return `${matchText.earned(names[followed]!, earnings)} ${meme?.caption ? matchText.caption(meme.caption) : ''}`
@@ -90,20 +94,21 @@
 <section class={['viewer', { large: projector }]} aria-label={matchText.label}>
   <div class="layout">
     <div class="picture">
-      <MatchMap {names} {turn} previous={turns[position - 2]} follow={followed} durationMs={MOTION_MS} />
+      <MatchMap {names} {avatars} {turn} previous={turns[position - 2]} follow={followed} durationMs={MOTION_MS} />
       <PlaybackControls turn={position} turns={turns.length} {isPlaying} ontoggle={toggle} onturn={goTo} />
     </div>
     <div class="side">
       <p class="story" aria-live={isPlaying ? 'off' : 'polite'}>{story}</p>
       <MatchStandings
         {names}
+        {avatars}
         scores={ranking?.scores ?? scoresAfter(turn)}
         allies={turn.entries.map(({ ally }) => ally)}
         follow={followed}
         rows={ROWS}
         onfollow={entry => (followed = entry)}
       />
-      <p class="unit muted">{ranking?.note ?? matchText.scoreUnit}</p>
+      <p class="unit muted">{followed === null ? '' : lead} {ranking?.note ?? matchText.scoreUnit}</p>
       {#if names.length > ROWS && !projector}
         <select aria-label={matchText.follow} bind:value={followed}>
           <option value={null}>{matchText.followNobody}</option>

@@ -1,9 +1,5 @@
 /** What a spectator is told about the turns of a match. */
 import type { MatchTurn } from '#shared/match/match'
-import { simulatedAvatarAt } from '../../session/avatars/avatars'
-
-/** The first eight entries differ in shape and in colour, and the first 32 in shape. */
-export const avatarOfEntry = simulatedAvatarAt
 
 export interface Support {
   readonly love: number

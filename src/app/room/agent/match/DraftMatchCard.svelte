@@ -5,6 +5,7 @@
   import { matchText } from '#app/i18n/agent/match'
   import { HAND_PLAY_HREF, SAVED_MATCH_HREF } from '#app/session/navigation/routes'
   import Bar from '#app/ui/Bar.svelte'
+  import { avatarsOf } from '../../match/entryAvatars'
   import MatchMap from '../../match/map/MatchMap.svelte'
   import MatchViewer from '../../match/MatchViewer.svelte'
   import { saveMatch } from '../../match/saveMatch'
@@ -18,6 +19,7 @@
   const { results, verdict } = $derived(match)
   const entrants = $derived(results?.entrants ?? [])
   const names = $derived(entrants.map(matchText.nameOf))
+  const avatars = $derived(avatarsOf(entrants))
   const status = $derived.by(() => {
     if (match.isRunning)
       return match.playedSeeds === 0 ? text.starting : text.running(match.playedSeeds, DEFAULT_MATCH.seeds)
@@ -50,7 +52,7 @@
     </div>
   </header>
   {#if match.failure !== null}<p class="error" role="alert">{match.failure}</p>{/if}
-  {#if verdict?.own.problem}
+  {#if verdict?.own.problem && isSameProgram(verdict.own.entrant.program, draft)}
     {const { turn, seed, message, line } = $derived(verdict.own.problem)}
     <p class="caution small" role="alert">
       <strong>{text.failed(verdict.own.results.reduce((sum, { failedTurns }) => sum + failedTurns, 0))}</strong>
@@ -62,6 +64,7 @@
   {#if results && verdict}
     <MatchViewer
       {names}
+      {avatars}
       replay={results.seeds[0]!.replay!}
       follow={OWN}
       autoplay
@@ -70,7 +73,7 @@
     />
   {:else}
     <div class="rules">
-      <MatchMap {names} turn={undefined} previous={undefined} />
+      <MatchMap {names} {avatars} turn={undefined} previous={undefined} />
       <div class="stack wide">
         <ol class="stack">
           {#each text.rules as rule (rule)}<li>{rule}</li>{/each}

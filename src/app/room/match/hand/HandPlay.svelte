@@ -6,6 +6,7 @@
   import { matchText } from '#app/i18n/agent/match'
   import { SAVED_MATCH_HREF } from '#app/session/navigation/routes'
   import { TAB_HREFS } from '#app/session/navigation/sections'
+  import { avatarsOf } from '../entryAvatars'
   import MatchMap from '../map/MatchMap.svelte'
   import MatchLegend from '../MatchLegend.svelte'
   import MatchStandings from '../MatchStandings.svelte'
@@ -20,10 +21,18 @@
   onMount(() => () => play.close())
 
   const names = $derived(play.entrants.map(matchText.nameOf))
+  const avatars = $derived(avatarsOf(play.entrants))
   const turn = $derived(play.turns.at(-1))
+  const ally = $derived(turn?.entries[PLAYER]!.ally ?? null)
   const scores = $derived(turn ? scoresAfter(turn) : names.map(() => 1))
   const score = $derived(formatScore(scores[PLAYER] ?? 1))
   const isWaiting = $derived(play.pending !== null && !play.isReady)
+
+  /** A class's panel can push the map off a phone's screen. The router scrolls to the top first. */
+  function bringIntoSight(map: HTMLElement) {
+    const frame = requestAnimationFrame(() => map.scrollIntoView({ block: 'nearest' }))
+    return () => cancelAnimationFrame(frame)
+  }
 
   function restart() {
     play.close()
@@ -43,8 +52,8 @@
       <p>{text.over}</p>
     {/if}
   </div>
-  <div class="picture">
-    <MatchMap {names} {turn} previous={play.turns.at(-2)} follow={PLAYER} durationMs={1100}>
+  <div class="picture" {@attach bringIntoSight}>
+    <MatchMap {names} {avatars} {turn} previous={play.turns.at(-2)} follow={PLAYER} durationMs={1100}>
       {#if play.results !== null}
         {const { results } = $derived(play)}
         <section class="card stack end" aria-label={text.result} tabindex="-1" {@attach card => card.focus()}>
@@ -74,15 +83,17 @@
         {#if turn}<span class="small">{text.place(rankOf(scores, PLAYER), names.length)}</span>{/if}
       </p>
       <select aria-label={text.ally} bind:value={play.ally} disabled={play.results !== null}>
-        <option value={null}>{text.noAlly}</option>
+        <option value={null}>{play.ally === null ? text.noAlly : text.leave}</option>
         {#each names as name, entry (entry)}
           {#if entry !== PLAYER}
-            <option value={entry}>{turn?.entries[PLAYER]!.ally === entry ? text.allied(name) : text.ask(name)}</option>
+            <option value={entry}>
+              {ally === entry ? text.allied(name) : ally === null ? text.ask(name) : text.swap(name)}
+            </option>
           {/if}
         {/each}
       </select>
     </div>
-    <MatchStandings {names} {scores} allies={turn?.entries.map(({ ally }) => ally) ?? []} follow={PLAYER} />
+    <MatchStandings {names} {avatars} {scores} allies={turn?.entries.map(({ ally }) => ally) ?? []} follow={PLAYER} />
     <p class="muted small">{matchText.scoreUnit}</p>
     <MatchLegend />
     <p class="flow small">

@@ -10,12 +10,13 @@ export function adviceFor(
   player: number,
   wanted: number | null
 ): string {
-  const [last, before] = turns.toReversed().map(({ entries }) => entries[player]!)
+  const [last, before, earlier] = turns.toReversed().map(({ entries }) => entries[player]!)
   if (last === undefined) return handText.rules[0]!
   if (last.ally !== null && last.ally !== before?.ally) return handText.accepted(names[last.ally]!)
-  // An offer is answered in the turn after it is made.
+  if (last.ally === null && before?.ally != null) return handText.left(names[before.ally]!)
+  // An offer is answered in the turn after it is made. The refusal is told once.
   const isRefused = wanted !== null && before?.offer === wanted && last.ally !== wanted
-  if (isRefused) return handText.refused(names[wanted]!)
+  if (isRefused && earlier?.offer !== wanted) return handText.refused(names[wanted]!)
   const rule = handText.rules[turns.length]
   if (rule !== undefined) return rule
   if (wanted === null && turns.length < handText.rules.length + 2) return handText.findAlly

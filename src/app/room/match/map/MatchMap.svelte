@@ -2,6 +2,7 @@
   import type { Snippet } from 'svelte'
   import { prefersReducedMotion } from 'svelte/motion'
   import type { MatchTurn } from '#shared/match/match'
+  import type { Avatar } from '#app/session/avatars/avatars'
   import { matchText } from '#app/i18n/agent/match'
   import { isDarkTheme } from './darkTheme'
   import { paintScene } from './paintScene'
@@ -11,6 +12,7 @@
   /** The map of tastes after one turn. It animates the step from one turn to the next, and jumps otherwise. */
   let {
     names,
+    avatars,
     turn,
     previous,
     follow = null,
@@ -18,6 +20,7 @@
     children
   }: {
     names: readonly string[]
+    avatars: readonly Avatar[]
     /** Undefined before the first turn, when the map shows what each region's memes look like. */
     turn: MatchTurn | undefined
     previous: MatchTurn | undefined
@@ -28,7 +31,7 @@
   } = $props()
 
   let side = $state(0)
-  const builder = $derived(side > 0 ? new SceneBuilder(names, side) : null)
+  const builder = $derived(side > 0 ? new SceneBuilder(names, avatars, side) : null)
   const scene = $derived(turn && builder?.sceneOf(turn, previous, follow))
   let painted: { turn: MatchTurn | undefined; since: number } = { turn: undefined, since: -Infinity }
 

@@ -1,6 +1,5 @@
 /** Paints one moment of a turn: all move, the memes land, the listeners choose, and their tickets flow. */
 import { between, fractionOf } from '#app/ui/drawing/marks'
-import { avatarOfEntry } from '../turnFacts'
 import { squareWidth } from './geometry'
 import type { Point } from '#app/ui/drawing/marks'
 import type { Marker, Mover, Scene } from './scene'
@@ -33,7 +32,7 @@ export function paintScene(context: Context, scene: Scene, time: number, isDark:
   const phase = (name: keyof typeof PHASES): number => eased(fractionOf(time, PHASES[name][0], PHASES[name][1]))
   const [moved, landed, chosen, lent] = [phase('move'), phase('land'), phase('choose'), phase('lend')]
   const placeOf = ({ from, to }: Mover): Point => between(from, to, moved)
-  const colourOf = ({ entry }: Marker): string => avatarOfEntry(entry)[isDark ? 'fill' : 'deep']
+  const colourOf = ({ avatar }: Marker): string => avatar[isDark ? 'fill' : 'deep']
   const text = isDark ? '#eceef6' : '#16181f'
 
   /** A wake behind each listener shows where its crowd is heading. */

@@ -1,8 +1,9 @@
 /** Lays out one turn of a match in pixels: where everything comes from, and where it ends. */
 import type { MatchTurn } from '#shared/match/match'
 import { matchText } from '#app/i18n/agent/match'
+import type { Avatar } from '#app/session/avatars/avatars'
 import { GREY } from '#app/ui/drawing/things'
-import { avatarOfEntry, orderOf, scoresAfter, supportOf } from '../turnFacts'
+import { orderOf, scoresAfter, supportOf } from '../turnFacts'
 import { nudged, pointOf, squareWidth } from './geometry'
 import type { Point } from '#app/ui/drawing/marks'
 import { placeCards } from './placeCards'
@@ -17,6 +18,7 @@ export interface Mover {
 
 export interface Marker extends Mover {
   readonly entry: number
+  readonly avatar: Avatar
   /** Whether it has a card. The others are drawn smaller, and their lines fainter. */
   readonly isFeatured: boolean
   readonly isFollowed: boolean
@@ -52,6 +54,7 @@ export class SceneBuilder {
 
   constructor(
     readonly names: readonly string[],
+    readonly avatars: readonly Avatar[],
     readonly side: number
   ) {
     this.#isCrowded = names.length > SMALL_FIELD
@@ -65,7 +68,15 @@ export class SceneBuilder {
       if (to === null) return null
       const from = (previous && this.#markerPoint(previous, entry)) ?? to
       const isFeatured = featured.includes(entry)
-      return { entry, from, to, isFeatured, isFollowed: entry === follow, sprite: this.#marker(entry, isFeatured) }
+      return {
+        entry,
+        avatar: this.avatars[entry]!,
+        from,
+        to,
+        isFeatured,
+        isFollowed: entry === follow,
+        sprite: this.#marker(entry, isFeatured)
+      }
     })
     const listeners = turn.listeners.map(({ square, love, like }, index): Listener => {
       const pointAt = (place: Point): Point => pointOf(nudged(place, index, 0.4), side)
@@ -74,7 +85,7 @@ export class SceneBuilder {
         to: pointAt(square),
         love: markers[love ?? -1] ?? null,
         like: like === follow ? (markers[like ?? -1] ?? null) : null,
-        sprite: this.#listener(love === null ? GREY : avatarOfEntry(love).fill)
+        sprite: this.#listener(love === null ? GREY : this.avatars[love]!.fill)
       }
     })
     const alliances = turn.entries.flatMap(({ ally }, entry) => {
@@ -115,7 +126,7 @@ export class SceneBuilder {
       const { meme } = turn.entries[entry]!
       if (meme === null) return []
       const tickets = matchText.tickets(supportOf(turn, entry).tickets)
-      const content = { meme, tickets, name: this.names[entry]!, fill: avatarOfEntry(entry).fill }
+      const content = { meme, tickets, name: this.names[entry]!, fill: this.avatars[entry]!.fill }
       const pictureSide = Math.max(38, this.side / 9.5) * (isFollowed ? 1.25 : 1)
       return [{ marker, sprite: cardSprite(content, Math.round(pictureSide)) }]
     })
@@ -127,7 +138,7 @@ export class SceneBuilder {
   #marker(entry: number, isFeatured: boolean): Sprite {
     const squares = isFeatured ? 2 : this.names.length > 50 ? 1.1 : 1.4
     const size = Math.max(isFeatured ? 24 : 13, squares * squareWidth(this.side))
-    return this.#cached(`${entry} ${isFeatured}`, () => markerSprite(avatarOfEntry(entry), size))
+    return this.#cached(`${entry} ${isFeatured}`, () => markerSprite(this.avatars[entry]!, size))
   }
 
   #listener(fill: string): Sprite {

@@ -5,10 +5,13 @@
   import { matchText } from '#app/i18n/agent/match'
   import { savedMatchText as text } from '#app/i18n/agent/savedMatch'
   import Avatar from '#app/ui/avatars/Avatar.svelte'
-  import { avatarOfEntry } from '../turnFacts'
+  import { avatarsOf } from '../entryAvatars'
 
   /** Every entry of a match, with its score or with the reason why it has none. */
-  let { results }: { results: MatchResults } = $props()
+  let {
+    results,
+    avatars = avatarsOf(results.entrants)
+  }: { results: MatchResults; avatars?: ReturnType<typeof avatarsOf> } = $props()
 </script>
 
 <table aria-label={text.ranking}>
@@ -23,7 +26,7 @@
       <tr>
         <td>{standing.rank}</td>
         <th scope="row">
-          <Avatar known={avatarOfEntry(standing.index)} />
+          <Avatar known={avatars[standing.index]!} />
           <bdi>{matchText.nameOf(standing.entrant)}</bdi>
           {#if standing.problem}<span class="below small problem">{describeFailure(standing)}</span>{/if}
         </th>

@@ -8,6 +8,7 @@
   import { savedMatchText as text } from '#app/i18n/agent/savedMatch'
   import { pickedFiles } from '#app/ui/pickedFiles'
   import { saveFile } from '#app/ui/saveFile'
+  import { avatarsOf } from '../entryAvatars'
   import MatchViewer from '../MatchViewer.svelte'
   import MatchRanking from './MatchRanking.svelte'
 
@@ -63,7 +64,13 @@
     {const own = $derived(match.entrants.findIndex(({ kind }) => kind === 'own' || kind === 'hand'))}
     {#if replay && match.entrants.length > 0}
       {#key match}
-        <MatchViewer names={match.entrants.map(matchText.nameOf)} {replay} follow={own < 0 ? null : own} autoplay />
+        <MatchViewer
+          names={match.entrants.map(matchText.nameOf)}
+          avatars={avatarsOf(match.entrants)}
+          {replay}
+          follow={own < 0 ? null : own}
+          autoplay
+        />
       {/key}
     {/if}
     <section class="card stack" aria-label={text.ranking}>
