@@ -31,9 +31,10 @@ export class LevelRun {
   /** Null before the first attempt, and while a change is being simulated. */
   readonly verdict: Verdict | null = $derived.by(() => {
     const { lab } = this
+    // The lab has no script until its first run has opened.
+    if (lab.version === 0 || lab.script !== lab.shownScript || this.question !== undefined) return null
     const baseline = lab.script.rulesVersion === undefined ? this.#baseline : this.#olderBaseline
-    if (baseline === null || lab.version === 0 || lab.script !== lab.shownScript || this.question !== undefined)
-      return null
+    if (baseline === null) return null
     return this.#verdictOf!(this.level, { script: lab.script, trace: lab.trace!, baseline, answer: this.#answer })
   })
   readonly success: Success | null = $derived(this.verdict?.isSolved === true ? this.verdict : null)
