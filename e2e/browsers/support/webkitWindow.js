@@ -78,9 +78,17 @@ function navigate(view, awaitsCommit, start) {
 
 Gio._promisify(WebKit.WebView.prototype, 'call_async_javascript_function')
 
-async function evaluate(view, expression) {
-  const result = await view.call_async_javascript_function(`return ${expression}`, -1, null, null, null, null)
-  return result.to_string()
+/** Rejects if another document arrives first. WebKit never answers a call to a page that it has put into its cache. */
+function evaluate(view, expression) {
+  return new Promise((resolve, reject) => {
+    const handler = view.connect('load-changed', (_view, event) => {
+      if (event === WebKit.LoadEvent.COMMITTED) reject(new Error('The page was left before it answered.'))
+    })
+    view
+      .call_async_javascript_function(`return ${expression}`, -1, null, null, null, null)
+      .then(result => resolve(result.to_string()), reject)
+      .finally(() => view.disconnect(handler))
+  })
 }
 
 const METHODS = {
