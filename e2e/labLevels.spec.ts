@@ -154,7 +154,7 @@ const PLAYS: readonly Play[] = [
     wrong: [({ page }) => page.getByRole('combobox').selectOption('vrf')],
     reason: 'needs 60 messages per block',
     right: [press(/Spacetime/, 'radio')],
-    result: /44 messages instead of 60/
+    result: /45 messages instead of 60/
   },
   {
     prepare: async controls => {
