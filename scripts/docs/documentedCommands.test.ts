@@ -125,7 +125,7 @@ const WHILE_SERVER_RUNS: Record<string, Expectation> = {
   'quorumble try --new mine.js': { expectedOutput: /^Wrote mine\.js/ },
   'quorumble try hand-ins --csv --save match.json': {
     shortenedBy: '--seeds 2 --blocks 16',
-    expectedOutput: /^1,(ada|guide),file,2,[^]*Saved match\.json/m
+    expectedOutput: /^1,"(ada|guide)","file",2,[^]*Saved match\.json/m
   },
   'npx quorumble testnet --nodes 4': { longRunning: true, expectedOutput: /The testnet is running at/ },
   // The output includes standard error, where the testnet names the server's variables that this test sets.
