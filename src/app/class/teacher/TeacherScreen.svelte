@@ -313,8 +313,14 @@
     </section>
 
     <!-- The projector shares this screen's code, and needs none of the readers of questions. -->
-    {#await import('../questions/PreparedQuestions.svelte') then { default: PreparedQuestions }}
-      {#if client.prepared}<PreparedQuestions {client} questions={client.prepared.questions} onask={askOwn} />{/if}
+    {#await import('../questions/PreparedQuestions.svelte')}
+      {@render questionsPlace()}
+    {:then { default: PreparedQuestions }}
+      {#if client.prepared}
+        <PreparedQuestions {client} questions={client.prepared.questions} onask={askOwn} />
+      {:else}
+        {@render questionsPlace()}
+      {/if}
     {:catch}
       <FailedPart />
     {/await}
@@ -432,6 +438,13 @@
     {/if}
   </div>
 </div>
+
+<!-- Holds the place of the questions while they load, so that no control below them moves under the pointer. -->
+{#snippet questionsPlace()}
+  <details class="card" style:visibility="hidden">
+    <summary><strong>…</strong></summary>
+  </details>
+{/snippet}
 
 <style>
   .teacher {
