@@ -175,7 +175,7 @@ describe('quorumble try', () => {
     await shows(/my scores \d\.\d\d \(\+0\.(?!00)\d\d\)/)
   })
 
-  it('keeps the chaos family’s contest, which goes on without an entry that never ends', { tags: 'slow' }, async () => {
+  it('keeps the chaos family’s contest, which continues without a script that loops forever', { tags: 'slow' }, async () => {
     const folder = await folderWith({
       'endless.js': 'function decide() {\r\n  for (;;) Math.abs(1)\r\n}',
       'plain.js': 'const decide = () => ({ produce: true })'

@@ -103,7 +103,7 @@ function isSameAs(saved: MatchResults, { seeds }: MatchResults, { format }: TryO
   return differing === undefined
 }
 
-/** An earlier match may be replaced, but no other file, which might be somebody's only copy. */
+/** An earlier match may be replaced, but no other file, which might be the user's only copy. */
 async function refuseToReplace(path: string): Promise<void> {
   if (!/\.json$/i.test(path)) throw new StartError(`--save is "${path}". Give a name that ends in .json.`)
   await access(dirname(path), constants.W_OK).catch(cannotWrite(path))

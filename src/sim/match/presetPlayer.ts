@@ -24,7 +24,7 @@ const AIMS: Record<MemeStrategy, (match: ScriptMatch, own: Entry, random: Random
     return [square, distance]
   },
   trending: match => [mostLoved(match).square, 1],
-  /** Takes after a meme that somebody liked. */
+  /** Takes after a meme that a listener liked. */
   remix: ({ listeners }, _, random) => (listeners.length === 0 ? null : [random.pick(listeners).like.square, 3]),
   experimental: () => null,
   /** Stays near a square that won an equal share of the love, and otherwise joins the leader. */

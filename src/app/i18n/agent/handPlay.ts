@@ -16,7 +16,7 @@ export const handText = {
   findAlly: 'An ally lends you a ticket in every turn. Choose whom to ask, and place your next meme.',
   accepted: (name: string) => `${name} is now your ally. You lend each other a ticket in every turn.`,
   left: (name: string) => `You have left ${name}, so you have no ally now.`,
-  refused: (name: string) => `${name} has not accepted your offer. Ask somebody more agreeable.`,
+  refused: (name: string) => `${name} has not accepted your offer. Ask another agent.`,
   earned: ({ love, like }: { love: number; like: number }) =>
     love + like === 0
       ? 'Other memes were nearer to every listener. Aim ahead of a crowd, where no rival goes.'

@@ -5,7 +5,7 @@ import { byteSize } from '../format'
 
 export const savedMatchText = {
   heading: 'Saved match',
-  lead: 'Watch a match that somebody has saved on a Quorumble page or with “quorumble try”. The file stays on this device, and none of its scripts run.',
+  lead: 'Watch a match that was saved on a Quorumble page or with “quorumble try”. The file stays on this device, and none of its scripts run.',
   choose: 'Choose a file…',
   reading: 'Reading the file.',
   tooLarge: (name: string, limit: number) =>
