@@ -175,17 +175,21 @@ describe('quorumble try', () => {
     await shows(/my scores \d\.\d\d \(\+0\.(?!00)\d\d\)/)
   })
 
-  it('keeps the chaos family’s contest, which continues without a script that loops forever', { tags: 'slow' }, async () => {
-    const folder = await folderWith({
-      'endless.js': 'function decide() {\r\n  for (;;) Math.abs(1)\r\n}',
-      'plain.js': 'const decide = () => ({ produce: true })'
-    })
-    const { isOk, out } = await run(folder, '--family', 'chaos', '--seeds', '1', '--blocks', '5')
-    expect(isOk).toBe(false)
-    expect(out).toMatch(/\d +plain\n/)
-    expect(out).toMatch(/endless is not ranked\. .*endless\.js, line 2: The script ran out of fuel/)
-    expect(out).toMatch(/Replay: quorumble try .* --family chaos --seeds 1 --seed-start 1 --blocks 5$/)
-  })
+  it(
+    'keeps the chaos family’s contest, which continues without a script that loops forever',
+    { tags: 'slow' },
+    async () => {
+      const folder = await folderWith({
+        'endless.js': 'function decide() {\r\n  for (;;) Math.abs(1)\r\n}',
+        'plain.js': 'const decide = () => ({ produce: true })'
+      })
+      const { isOk, out } = await run(folder, '--family', 'chaos', '--seeds', '1', '--blocks', '5')
+      expect(isOk).toBe(false)
+      expect(out).toMatch(/\d +plain\n/)
+      expect(out).toMatch(/endless is not ranked\. .*endless\.js, line 2: The script ran out of fuel/)
+      expect(out).toMatch(/Replay: quorumble try .* --family chaos --seeds 1 --seed-start 1 --blocks 5$/)
+    }
+  )
 })
 
 describe('the starter’s types', () => {
