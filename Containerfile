@@ -1,4 +1,4 @@
-# Builds and runs the Quorumble server (see docs/HOSTING.md):
+# Builds and runs the Quorumble server (see docs/guides/hosting.md):
 # podman build --format docker -t quorumble .
 # podman run -p 8080:8080 -v quorumble:/data quorumble
 FROM node:26-slim AS build

@@ -1,6 +1,6 @@
 /**
  * `npm run compare [-- --write]` compares the consensus families (the rules that rank proposers) on
- * one seed, workload and fault plan. `--write` saves the result to docs/reference/COMPARISON.md.
+ * one seed, workload and fault plan. `--write` saves the result to docs/reference/comparison.md.
  * All rows of a table use the same nodes, keys, network and transfers; only the family and its
  * variant (mode) differ.
  */
@@ -15,7 +15,7 @@ import type { Scenario } from '#sim/engine/scenario'
 import { SIM_EPOCH_MS, Simulation } from '#sim/engine/simulation'
 import { parseFlags } from '#scripts/build/parseFlags.mjs'
 
-const FILE = new URL('../docs/reference/COMPARISON.md', import.meta.url)
+const FILE = new URL('../docs/reference/comparison.md', import.meta.url)
 const NODES = 7
 const SEED = 7
 const MINUTES = 10

@@ -1,5 +1,5 @@
 /**
- * Enforces the import rules in docs/ARCHITECTURE.md. Each layer lists everything that it may
+ * Enforces the import rules in docs/internals/architecture.md. Each layer lists everything that it may
  * import, and any other import is an error. Type-only imports disappear in the build, so a layer
  * can be restricted to another layer's types with `dependencyTypesNot`.
  */

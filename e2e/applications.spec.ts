@@ -1,4 +1,4 @@
-/** Runs the first application of docs/APPS.md and the examples as pages of their own. */
+/** Runs the first application of docs/guides/apps.md and the examples as pages of their own. */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'

@@ -5,7 +5,7 @@ import { launchBrowser } from './support/chromium'
 import { Classroom } from './support/classroom'
 import { startServer } from './support/server'
 
-/** The number of places in a class, as docs/TEACHING.md states it. */
+/** The number of places in a class, as docs/guides/teaching.md states it. */
 const MAX_STUDENTS = 320
 
 async function openClass(): Promise<Classroom> {

@@ -1,5 +1,5 @@
 /**
- * Plays the 45-minute lesson of docs/TEACHING.md in order, and compares the projector with a phone
+ * Plays the 45-minute lesson of docs/guides/teaching.md in order, and compares the projector with a phone
  * after every step. The teacher presses the highlighted button wherever the plan has one.
  */
 import { readFile } from 'node:fs/promises'
@@ -21,7 +21,7 @@ const CORRECT = /✓ correct/
 
 /** Returns the minute and the teacher's task of each row of the documented plan. */
 async function documentedPlan(): Promise<{ minute: number; task: string }[]> {
-  const guide = await readFile(new URL('../docs/TEACHING.md', import.meta.url), 'utf8')
+  const guide = await readFile(new URL('../docs/guides/teaching.md', import.meta.url), 'utf8')
   const section = guide.split('\n### ').find(each => each.startsWith('A 45-minute lesson'))!
   return [...section.matchAll(/^\| (\d+) \| (.+?) \|/gm)].map(row => ({ minute: Number(row[1]), task: row[2]! }))
 }

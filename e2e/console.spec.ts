@@ -1,4 +1,4 @@
-/** Runs the console examples of docs/USING.md verbatim. */
+/** Runs the console examples of docs/guides/using.md verbatim. */
 import { readFileSync } from 'node:fs'
 import type { Page } from 'playwright-core'
 import { expect, it } from 'vitest'
@@ -6,7 +6,7 @@ import { openPage } from './support/page'
 import { waitForStatus } from './support/node'
 import { withoutServer } from './support/withoutServer'
 
-const markdown = readFileSync(new URL('../docs/USING.md', import.meta.url), 'utf8')
+const markdown = readFileSync(new URL('../docs/guides/using.md', import.meta.url), 'utf8')
 const examples = [...markdown.matchAll(/^```js\n([\s\S]*?)^```$/gm)]
   .map(match => match[1]!)
   .filter(code => code.includes('quorumble.'))
@@ -36,7 +36,7 @@ function failuresOf(tab: Page, example: string): Promise<unknown[]> {
   }, example)
 }
 
-it('runs every console example in docs/USING.md on a first and a second visit', () =>
+it('runs every console example in docs/guides/using.md on a first and a second visit', () =>
   visit('console', async ({ url, context, pages }) => {
     const tab = await openPage(context, url)
     pages.push(tab)

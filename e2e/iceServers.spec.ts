@@ -21,7 +21,7 @@ const RELAY_ONLY_SCRIPT = `window.RTCPeerConnection = class extends RTCPeerConne
 
 /** Starts coturn on loopback, with the configuration that the manual gives. */
 async function startCoturn(): Promise<{ port: number; secret: string }> {
-  const manual = await readFile(new URL('../docs/HOSTING.md', import.meta.url), 'utf8')
+  const manual = await readFile(new URL('../docs/guides/hosting.md', import.meta.url), 'utf8')
   const settings = /```ini\n(realm=[^`]+)```/.exec(manual)![1]!
   const folder = await mkdtemp(joinPath(tmpdir(), 'quorumble-coturn-'))
   await writeFile(joinPath(folder, 'turnserver.conf'), settings)

@@ -1,7 +1,7 @@
 /*
  * A model of voting and of recovery from a lost quorum. Each step is a guard (MAY_...) and an
  * inline with its effect. search.pml takes the steps in every order; conformance.pml replays a
- * recorded trace. Ids such as R6 refer to docs/PROTOCOL.md.
+ * recorded trace. Ids such as R6 refer to docs/internals/protocol.md.
  *
  * Validators vote in two phases: they notarise a block and then finalise it. To recover, the
  * authority (node 0) collects abstentions, which are commitments to stop voting. It then signs a

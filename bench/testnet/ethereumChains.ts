@@ -15,7 +15,7 @@ import { requestJson } from './httpClient'
 
 /** The package in which anvil's makers publish its executable for this platform. */
 const ANVIL = `@foundry-rs/anvil-${process.platform}-${process.arch === 'x64' ? 'amd64' : process.arch}`
-/** The versions that docs/PERFORMANCE.md reports. The last package signs the transfers. */
+/** The versions that docs/reference/performance.md reports. The last package signs the transfers. */
 const PACKAGES = [`${ANVIL}@1.7.1`, 'hardhat@2.29.1', 'micro-eth-signer@0.14.0']
 
 /** The block interval of the timed runs, which is Quorumble's shortest. */

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Gradescope runs this once, while it builds the autograder. Zip it with run_autograder, your assignment as task.toml,
-# and the package quorumble-<version>.tgz. docs/WORKBENCH.md has the steps.
+# and the package quorumble-<version>.tgz. docs/guides/workbench.md has the steps.
 set -euo pipefail
 cd "${AUTOGRADER:-/autograder}"
 

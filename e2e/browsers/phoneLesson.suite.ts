@@ -1,5 +1,5 @@
 /**
- * Runs the lesson of docs/TEACHING.md with a phone of each engine, and checks every revealed answer against
+ * Runs the lesson of docs/guides/teaching.md with a phone of each engine, and checks every revealed answer against
  * the theory. Three phones and the server are four validators, so a quorum is three votes and the
  * room tolerates one fault. Each test continues from the previous one.
  */

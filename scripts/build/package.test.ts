@@ -22,7 +22,7 @@ it('the npm package includes every file that the README links to or shows as an 
   const targets = [...read('README.md').matchAll(/(?:\]\(|\b(?:src|href)=")(?!\w+:)([^)"#\s]+)/g)].map(([, path]) =>
     posix.normalize(path)
   )
-  expect(targets).toContain('docs/HOSTING.md')
+  expect(targets).toContain('docs/guides/hosting.md')
   expect(targets.filter(path => !isPacked(path))).toEqual([])
 })
 

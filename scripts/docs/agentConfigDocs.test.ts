@@ -1,5 +1,5 @@
 /**
- * Checks that the table in docs/reference/AGENTS.md lists every configuration key with the range,
+ * Checks that the table in docs/reference/agents.md lists every configuration key with the range,
  * default and effect that the schema defines.
  */
 import { readFileSync } from 'node:fs'
@@ -42,12 +42,12 @@ function defaultValueText(key: ConfigKey): string {
   return key.kind.type === 'milli' ? String(Number(value) / 1000) : String(value)
 }
 
-it('docs/reference/AGENTS.md lists every configuration key with its range, default and effect', () => {
+it('docs/reference/agents.md lists every configuration key with its range, default and effect', () => {
   const rows = CONFIG_KEYS.map(
     key =>
       `| \`${configKeyPath(key)}\` | ${allowedValuesText(key)} | ${defaultValueText(key)} | ${EFFECT_TEXT[key.effect]} |`
   )
-  const text = readFileSync(new URL('../../docs/reference/AGENTS.md', import.meta.url), 'utf8')
+  const text = readFileSync(new URL('../../docs/reference/agents.md', import.meta.url), 'utf8')
   const [firstSection = ''] = text.split('\n## ')
   const found = firstSection.split('\n').filter(line => line.startsWith('| `'))
   expect(found).toEqual(rows)

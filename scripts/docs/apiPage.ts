@@ -1,5 +1,5 @@
 /**
- * Generates docs/reference/API.md, which describes each HTTP endpoint and shows a response from a
+ * Generates docs/reference/api.md, which describes each HTTP endpoint and shows a response from a
  * real server.
  */
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
@@ -202,7 +202,7 @@ export async function renderApiPage(examples: readonly ApiExample[], previous = 
   }
   return `# HTTP API
 
-The server provides this API on the same port as the web page (see [Hosting](../HOSTING.md)). Every endpoint under \`/api\` returns JSON, or a stream of it. [\`openapi.json\`](../openapi.json) describes the parameters, responses and error codes in OpenAPI 3.1.
+The server provides this API on the same port as the web page (see [Hosting](../guides/hosting.md)). Every endpoint under \`/api\` returns JSON, or a stream of it. [\`openapi.json\`](../openapi.json) describes the parameters, responses and error codes in OpenAPI 3.1.
 
 - **Cross-origin requests** are allowed (CORS, including preflights), because the API exposes only data that is already public in the room. The exceptions are \`/api/class\` and \`/api/class/past\`, which send no CORS headers.
 - **Errors** are \`{"code","message"}\` with an appropriate HTTP status. The code is stable, and the message explains what went wrong and what to do. After a 503, try again.

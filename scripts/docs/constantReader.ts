@@ -1,5 +1,5 @@
 /**
- * Reads named numeric constants and their comments for docs/reference/LIMITS.md. It uses the syntax
+ * Reads named numeric constants and their comments for docs/reference/limits.md. It uses the syntax
  * tree and never runs the source.
  */
 import { existsSync, readFileSync } from 'node:fs'

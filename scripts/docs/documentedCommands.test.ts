@@ -30,7 +30,7 @@ const pages = [
   'README.md',
   'CHANGELOG.md',
   'CONTRIBUTING.md',
-  ...['docs', 'docs/reference'].flatMap(folder =>
+  ...['docs', 'docs/guides', 'docs/reference', 'docs/internals'].flatMap(folder =>
     readdirSync(join(root, folder)).flatMap(name => (name.endsWith('.md') ? [`${folder}/${name}`] : []))
   )
 ]
@@ -54,7 +54,7 @@ const commands = blocks.flatMap(({ language, text }) =>
     : []
 )
 const scripts = blocks.filter(({ language }) => language === 'js')
-const LIBRARY_GUIDES = ['docs/LIBRARY.md', 'docs/APPS.md']
+const LIBRARY_GUIDES = ['docs/guides/library.md', 'docs/guides/apps.md']
 
 /** Maps each command that this file does not run to the test or CI step that does. */
 const RUN_ELSEWHERE: Record<string, string> = {
@@ -201,7 +201,7 @@ it('the server accepts every command-line option that the documentation’s pros
 
 describe('JavaScript examples in the documentation', () => {
   it('return the expected decision when run as an agent script', async () => {
-    const shown = scripts.filter(({ page, text }) => page === 'docs/USING.md' && !text.includes('quorumble.'))
+    const shown = scripts.filter(({ page, text }) => page === 'docs/guides/using.md' && !text.includes('quorumble.'))
     const { run } = await openSandbox()
     const view = { head: { hash: 'ab' }, mempool: { count: 2 } } as ScriptView
     expect(shown.map(({ text }) => run(text, view).result)).toEqual([
@@ -210,7 +210,7 @@ describe('JavaScript examples in the documentation', () => {
   })
 
   it('show exactly the partition test that is run below', () => {
-    const shown = scripts.filter(({ page }) => page === 'docs/TESTNET.md')
+    const shown = scripts.filter(({ page }) => page === 'docs/guides/testnet.md')
     expect(shown.map(({ text }) => text)).toEqual([read('docs/examples/partition.test.mjs')])
   })
 
@@ -219,10 +219,10 @@ describe('JavaScript examples in the documentation', () => {
       scripts.filter(
         ({ page }) =>
           ![
-            'docs/USING.md',
-            'docs/MATCH.md',
-            'docs/TESTNET.md',
-            'docs/WORKBENCH.md',
+            'docs/guides/using.md',
+            'docs/guides/match.md',
+            'docs/guides/testnet.md',
+            'docs/guides/workbench.md',
             ...LIBRARY_GUIDES,
             'README.md',
             'CONTRIBUTING.md'
@@ -303,11 +303,14 @@ describe('a user who copies commands from the documentation', { tags: 'slow' }, 
       'sign.mjs': 'docs/examples/sign.mjs'
     }))
       copyFileSync(join(root, source), join(folder, name))
-    const [protocol, grader, ...others] = scripts.filter(({ page }) => page === 'docs/WORKBENCH.md')
+    const [protocol, grader, ...others] = scripts.filter(({ page }) => page === 'docs/guides/workbench.md')
     expect(others).toEqual([])
     mkdirSync(join(folder, 'hand-ins'))
     copyFileSync(join(folder, 'my.js'), join(folder, 'hand-ins', 'ada.js'))
-    writeFileSync(join(folder, 'hand-ins', 'guide.js'), scripts.find(({ page }) => page === 'docs/MATCH.md')!.text)
+    writeFileSync(
+      join(folder, 'hand-ins', 'guide.js'),
+      scripts.find(({ page }) => page === 'docs/guides/match.md')!.text
+    )
     mkdirSync(join(folder, 'submissions'))
     for (const name of ['protocol.js', 'submissions/ada.js']) writeFileSync(join(folder, name), protocol!.text)
     writeFileSync(
@@ -316,7 +319,7 @@ describe('a user who copies commands from the documentation', { tags: 'slow' }, 
     )
     writeFileSync(join(folder, 'grade.mjs'), grader!.text)
     // The guide's first script is Vite's configuration, which e2e/appFromVite.spec.ts uses.
-    const [, appTest, ...untested] = scripts.filter(({ page }) => page === 'docs/APPS.md')
+    const [, appTest, ...untested] = scripts.filter(({ page }) => page === 'docs/guides/apps.md')
     expect(untested).toEqual([])
     writeFileSync(join(folder, 'auction.test.mjs'), appTest!.text)
     const library = join(folder, 'node_modules', 'quorumble')

@@ -1,5 +1,5 @@
 /**
- * Repeats every example request in docs/reference/API.md against a real server, and checks that the
+ * Repeats every example request in docs/reference/api.md against a real server, and checks that the
  * response has the documented fields and conforms to docs/openapi.json.
  */
 import { readFileSync } from 'node:fs'
@@ -11,7 +11,7 @@ import { buildOpenApi, templateOf } from './openApi'
 import type { OpenApi } from './openApi'
 import { schemaViolations } from './schemaViolations'
 
-const page = readFileSync(new URL('../../docs/reference/API.md', import.meta.url), 'utf8')
+const page = readFileSync(new URL('../../docs/reference/api.md', import.meta.url), 'utf8')
 
 /** Returns the field names of a response body and of the first item in its list, if it has one. */
 function fieldNames(body: unknown): string[] {
@@ -87,7 +87,7 @@ describe('docs/openapi.json', () => {
   })
 })
 
-describe('docs/reference/API.md', () => {
+describe('docs/reference/api.md', () => {
   it.each(ENDPOINTS.map(endpoint => [`${endpoint.method} ${endpoint.path}`, endpoint] as const))(
     'shows the same fields as a real server returns for %s',
     (_, endpoint) => {

@@ -60,8 +60,8 @@ const drawArbitrary = fc.gen().map(
 describe('message catalogue', () => {
   it('matches the committed files that `npm run catalogue -- --write` generates', () => {
     expect(
-      read('docs/reference/MESSAGES.md') === renderMessagesPage(catalogue),
-      'docs/reference/MESSAGES.md is out of date: run "npm run catalogue -- --write"'
+      read('docs/reference/messages.md') === renderMessagesPage(catalogue),
+      'docs/reference/messages.md is out of date: run "npm run catalogue -- --write"'
     ).toBe(true)
     expect(
       read('src/app/course/learn/catalogue.json') === renderCatalogueJson(catalogue),
@@ -86,8 +86,8 @@ describe('message catalogue', () => {
       ).toBe(name)
   })
 
-  it('describes each entry and its sender, and cites only rules that docs/PROTOCOL.md defines', () => {
-    const protocol = readFileSync(new URL('../../docs/PROTOCOL.md', import.meta.url), 'utf8')
+  it('describes each entry and its sender, and cites only rules that docs/internals/protocol.md defines', () => {
+    const protocol = readFileSync(new URL('../../docs/internals/protocol.md', import.meta.url), 'utf8')
     for (const { name, what, who, rules } of catalogue.entries) {
       expect(what, name).toMatch(/\w.*\.$/)
       expect(who, name).toMatch(/\w.*\.$/)

@@ -2,7 +2,7 @@
  * `npm run catalogue [-- --write]` lists the fields and sizes of every message, transaction, block
  * and state record, as defined by the schemas.
  *
- * With `--write` it updates docs/reference/MESSAGES.md, docs/reference/LIMITS.md, docs/GLOSSARY.md
+ * With `--write` it updates docs/reference/messages.md, docs/reference/limits.md, docs/reference/glossary.md
  * and the JSON file that the app displays, which also contains a real example of each entry. Run it
  * after changing a schema, a limit or a term; a test fails until you do.
  */
@@ -19,8 +19,8 @@ const root = fileURLToPath(new URL('../..', import.meta.url))
 const { values } = parseFlags({ options: { write: { type: 'boolean', default: false } } })
 const catalogue = buildCatalogue(buildExamples())
 if (values.write) {
-  writeFileSync(`${root}docs/reference/MESSAGES.md`, renderMessagesPage(catalogue))
+  writeFileSync(`${root}docs/reference/messages.md`, renderMessagesPage(catalogue))
   writeFileSync(`${root}src/app/course/learn/catalogue.json`, renderCatalogueJson(catalogue))
-  writeFileSync(`${root}docs/reference/LIMITS.md`, renderLimitsPage(root))
-  writeFileSync(`${root}docs/GLOSSARY.md`, renderGlossaryPage())
+  writeFileSync(`${root}docs/reference/limits.md`, renderLimitsPage(root))
+  writeFileSync(`${root}docs/reference/glossary.md`, renderGlossaryPage())
 } else console.log(renderMessagesPage(catalogue))

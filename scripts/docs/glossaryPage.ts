@@ -1,4 +1,4 @@
-/** Generates docs/GLOSSARY.md from the terms that the page shows. */
+/** Generates docs/reference/glossary.md from the terms that the page shows. */
 import { GLOSSARY_SECTIONS, type GlossaryEntry } from '#app/course/learn/glossary/sections'
 import { glossaryText } from '#app/i18n/learn/glossaryPage'
 
@@ -15,10 +15,10 @@ export function renderGlossaryPage(): string {
 
 The terms of the field come first, in the order of the course. Quorumble's own begin at
 [Rooms and participants](#rooms-and-participants). The page has the same glossary, with a search, at \`#/learn/glossary\`.
-[Legacy names](reference/FORMATS.md#legacy-names) translates the older words that remain in files, flags and fields.
+[Legacy names](formats.md#legacy-names) translates the older words that remain in files, flags and fields.
 
-To change a term, edit [\`glossary.ts\`](../src/app/i18n/learn/glossary.ts) or
-[\`ownTerms.ts\`](../src/app/i18n/learn/ownTerms.ts), and run \`npm run catalogue -- --write\`.
+To change a term, edit [\`glossary.ts\`](../../src/app/i18n/learn/glossary.ts) or
+[\`ownTerms.ts\`](../../src/app/i18n/learn/ownTerms.ts), and run \`npm run catalogue -- --write\`.
 
 ${sections.join('\n')}`
 }

@@ -1,5 +1,5 @@
 /**
- * Checks that every named numeric constant has a comment, and that docs/reference/LIMITS.md is up
+ * Checks that every named numeric constant has a comment, and that docs/reference/limits.md is up
  * to date.
  */
 import { readdirSync, readFileSync } from 'node:fs'
@@ -32,6 +32,6 @@ it('every named numeric constant has an explanatory comment above it or its grou
   expect(numbers.length).toBeGreaterThan(1000)
 })
 
-it('docs/reference/LIMITS.md matches the output of `npm run catalogue -- --write`', () => {
-  expect(readFileSync(join(root, 'docs/reference/LIMITS.md'), 'utf8')).toBe(renderLimitsPage(root))
+it('docs/reference/limits.md matches the output of `npm run catalogue -- --write`', () => {
+  expect(readFileSync(join(root, 'docs/reference/limits.md'), 'utf8')).toBe(renderLimitsPage(root))
 })

@@ -1,5 +1,5 @@
 /**
- * Generates docs/reference/LIMITS.md, which lists the limits that users and peers can reach. The
+ * Generates docs/reference/limits.md, which lists the limits that users and peers can reach. The
  * values and descriptions come from the source.
  */
 import { ConstantReader } from './constantReader'
@@ -88,7 +88,7 @@ const SECTIONS: readonly Section[] = [
   },
   {
     heading: 'What a peer may send',
-    text: 'Each message type also has its own size limit, which is checked before decoding. See [MESSAGES](MESSAGES.md).',
+    text: 'Each message type also has its own size limit, which is checked before decoding. See [MESSAGES](messages.md).',
     limits: [
       'src/node/network/ingress.ts MAX_GOSSIP_BYTES PEER_BYTES_PER_SECOND PEER_BURST_BYTES CONSENSUS_RESERVE_BYTES MESSAGE_COST_BYTES',
       'src/node/runtime/driver/transactionQueue.ts MAX_QUEUED_TRANSACTIONS',
@@ -248,7 +248,7 @@ Each description is the constant's comment in the source. To change one, edit th
 ${sections.join('\n')}
 ## Data without a fixed limit
 
-- **Final blocks on an archive node.** A server stores every block until [its disk is full](../HOSTING.md#disk-space), and deletes none even then. A tab prunes as soon as its site exceeds
+- **Final blocks on an archive node.** A server stores every block until [its disk is full](../guides/hosting.md#disk-space), and deletes none even then. A tab prunes as soon as its site exceeds
   the storage budget. A node that has no space abstains and retries its latest vote records until a write succeeds. Blocks that become final in the meantime are held in memory.
 - **Signing watermarks.** The device stores one small file for each key that has ever voted in a network. These files are never deleted, because without them a node could sign a vote that conflicts with an earlier one.
 `

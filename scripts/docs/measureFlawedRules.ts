@@ -3,7 +3,7 @@
  *
  * Usage: `node --import tsx scripts/docs/measureFlawedRules.ts [options]`
  * - `--only ID` runs a single rule.
- * - `--write` writes the results to docs/reference/FLAWED-RULES.md, below the introduction.
+ * - `--write` writes the results to docs/reference/flawed-rules.md, below the introduction.
  * - `--find` searches for the first seed that reproduces each failure. Use it when a simulator
  *   change has invalidated a stored seed. `--family` selects the family to search with.
  */
@@ -29,7 +29,7 @@ const { values } = parseFlags({
 const MAX_SEARCH_SEED = 1000
 
 const platform = { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign }
-const pagePath = fileURLToPath(new URL('../../docs/reference/FLAWED-RULES.md', import.meta.url))
+const pagePath = fileURLToPath(new URL('../../docs/reference/flawed-rules.md', import.meta.url))
 /**
  * The generated part of the page starts at this table header. The text before it is handwritten.
  */

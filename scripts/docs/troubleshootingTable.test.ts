@@ -1,5 +1,5 @@
 /**
- * Checks that the troubleshooting table in docs/TEACHING.md quotes only text that the product
+ * Checks that the troubleshooting table in docs/guides/teaching.md quotes only text that the product
  * shows.
  */
 import { readdirSync, readFileSync } from 'node:fs'
@@ -37,7 +37,7 @@ function isShown(quotation: string): boolean {
   return productText.some(line => pattern.test(line))
 }
 
-const section = read('docs/TEACHING.md').split('\n## Troubleshooting\n')[1]!.split('\n## ')[0]!
+const section = read('docs/guides/teaching.md').split('\n## Troubleshooting\n')[1]!.split('\n## ')[0]!
 const quotations = quotationsIn(section)
 
 describe('the troubleshooting table', () => {

@@ -30,7 +30,7 @@ describe('the slow tests of a change', () => {
   })
 
   it('follow a text to the feature that shows it, and a guide to the spec that runs it', () => {
-    const { features, tests, unknown } = selectSlowTests([['src/app/i18n/node/keyLock.ts', 'docs/USING.md']])
+    const { features, tests, unknown } = selectSlowTests([['src/app/i18n/node/keyLock.ts', 'docs/guides/using.md']])
     expect(features).toContain('keys')
     expect(tests).toEqual(expect.arrayContaining(['keyLock', 'console'].map(specFile)))
     expect(unknown).toEqual([])

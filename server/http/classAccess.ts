@@ -1,6 +1,6 @@
 /**
  * Keeps the pages of other web sites away from `/api/class`. These checks only restrain browsers: a
- * program can send any header. See docs/SECURITY.md.
+ * program can send any header. See docs/reference/security.md.
  */
 import type { IncomingHttpHeaders, IncomingMessage } from 'node:http'
 import { isIP } from 'node:net'

@@ -1,5 +1,5 @@
 /**
- * The route table. The server routes requests by it, and docs/reference/API.md and
+ * The route table. The server routes requests by it, and docs/reference/api.md and
  * docs/openapi.json are generated from it. A test sends each example to a real server.
  */
 import { CREDENTIAL_HEADER } from '#shared/apps/apps'
@@ -119,7 +119,7 @@ export const ENDPOINTS: readonly Endpoint[] = [
     path: '/api/disputes',
     summary: 'List the disputes',
     description:
-      'Lists all disputes that the state holds at the latest final block, which are the open and the latest decided ones, newest first. To give an opinion, submit a [`judge` intent](CONSOLE.md#what-can-be-submitted) with the `id`.',
+      'Lists all disputes that the state holds at the latest final block, which are the open and the latest decided ones, newest first. To give an opinion, submit a [`judge` intent](console.md#what-can-be-submitted) with the `id`.',
     example: '/api/disputes'
   },
   {
@@ -130,7 +130,7 @@ export const ENDPOINTS: readonly Endpoint[] = [
     parameters: [{ name: 'name', in: 'path', description: 'The name of the kind, such as `poll` or `lease`.' }],
     errors: { 404: ['unknown-custom-kind'] },
     description:
-      'Returns what a custom transaction kind stores at the latest final block. To change it, sign and submit a [`custom` intent](CONSOLE.md#what-can-be-submitted).',
+      'Returns what a custom transaction kind stores at the latest final block. To change it, sign and submit a [`custom` intent](console.md#what-can-be-submitted).',
     example: '/api/custom/lease'
   },
   {
@@ -148,7 +148,7 @@ export const ENDPOINTS: readonly Endpoint[] = [
       }
     ],
     errors: { 400: ['bad-channel', 'bad-index'], 409: ['no-channels'], 410: ['channel-pruned'] },
-    description: `Returns a page of a [channel’s](../PROTOCOL.md#channels) final messages, in order. Request \`?from=<next>\` until \`next\` equals \`length\`, and again later for new messages. A channel that nobody has posted to is empty. The status is 409 if the room’s rules are older than version 9, and 410 if this server does not store the first requested message.
+    description: `Returns a page of a [channel’s](../internals/protocol.md#channels) final messages, in order. Request \`?from=<next>\` until \`next\` equals \`length\`, and again later for new messages. A channel that nobody has posted to is empty. The status is 409 if the room’s rules are older than version 9, and 410 if this server does not store the first requested message.
 
 To post, sign the intent \`{ kind: 'post', channel, text }\` and [submit it](#post-apitransactions). An application’s action is JSON in \`text\`, and is listed even if the application refuses it. \`/api/proof/transaction/<height>/<position>\` returns the proof file of a message.`,
     example: '/api/channels/auction-1'
@@ -159,7 +159,7 @@ To post, sign the intent \`{ kind: 'post', channel, text }\` and [submit it](#po
     path: '/api/apps',
     summary: 'List the applications',
     description:
-      'Lists the [applications that run in the room](../APPS.md#share-it): those that the teacher or the operator has accepted, and the examples. The channel `votes` of an application is `<launch>.votes` on the chain.',
+      'Lists the [applications that run in the room](../guides/apps.md#share-it): those that the teacher or the operator has accepted, and the examples. The channel `votes` of an application is `<launch>.votes` on the chain.',
     example: '/api/apps'
   },
   {
@@ -222,7 +222,7 @@ To post, sign the intent \`{ kind: 'post', channel, text }\` and [submit it](#po
       429: ['mempool-full', 'mempool-sender-full', 'rate-limited']
     },
     description:
-      'Submits a transaction that was signed elsewhere. The body is the hex-encoded transaction, as returned by `signTransaction` in the [library](../LIBRARY.md). [`sign.mjs`](../examples/sign.mjs) creates a key and signs a registration. Status 202 means that the transaction is in the mempool, not that it is final. Status 429 means that the node has no room for it now: send the same bytes again after the seconds in `Retry-After`. Do so too if an answer is lost, because signing again makes another transaction with another id.',
+      'Submits a transaction that was signed elsewhere. The body is the hex-encoded transaction, as returned by `signTransaction` in the [library](../guides/library.md). [`sign.mjs`](../examples/sign.mjs) creates a key and signs a registration. Status 202 means that the transaction is in the mempool, not that it is final. Status 429 means that the node has no room for it now: send the same bytes again after the seconds in `Retry-After`. Do so too if an answer is lost, because signing again makes another transaction with another id.',
     example: '/api/transactions'
   },
   {
@@ -349,7 +349,7 @@ If the node stops, the room changes or a block is no longer stored, the stream c
     summary: 'Get what a node needs to join',
     errors: { 400: ['bad-host'] },
     description:
-      'Returns what a page or another node needs to join: the network id, the genesis, and the relay address at the host that the client used. `iceServers` is present if the operator names [STUN or TURN servers](../HOSTING.md#stun-and-turn), and `practiceNodes` if the server can run [practice nodes](../HOSTING.md#practice-nodes).',
+      'Returns what a page or another node needs to join: the network id, the genesis, and the relay address at the host that the client used. `iceServers` is present if the operator names [STUN or TURN servers](../guides/hosting.md#stun-and-turn), and `practiceNodes` if the server can run [practice nodes](../guides/hosting.md#practice-nodes).',
     example: '/api/bootstrap'
   },
   {
@@ -359,7 +359,7 @@ If the node stops, the room changes or a block is no longer stored, the stream c
     summary: 'Start the practice nodes',
     errors: { 409: ['practice-disabled', 'class-running', 'unsuitable-room', 'room-paused'] },
     description:
-      'Starts the server’s two [practice nodes](../HOSTING.md#practice-nodes), so that a visitor in a small room can vote. The request has no body. It starts none if no other node is connected or the room has enough validators. Unless a browser is connected, they leave a minute after the last request.',
+      'Starts the server’s two [practice nodes](../guides/hosting.md#practice-nodes), so that a visitor in a small room can vote. The request has no body. It starts none if no other node is connected or the room has enough validators. Unless a browser is connected, they leave a minute after the last request.',
     example: PRACTICE_PATH
   },
   {
@@ -380,7 +380,7 @@ If the node stops, the room changes or a block is no longer stored, the stream c
     ],
     errors: { 403: CLASS_REFUSALS },
     description:
-      'Returns the board of the [class](../TEACHING.md#host-a-class), which the projector view shows: who is present, the current question, and the current experiment and its outcome. The board is null while no class is running, and `?wall` starts one. Students have their names on the chain, unless `?wall` comes with the projector’s key. `?since=<serial>` omits a board that has not changed. Pages of [other sites](../SECURITY.md#other-web-sites) are refused.',
+      'Returns the board of the [class](../guides/teaching.md#host-a-class), which the projector view shows: who is present, the current question, and the current experiment and its outcome. The board is null while no class is running, and `?wall` starts one. Students have their names on the chain, unless `?wall` comes with the projector’s key. `?since=<serial>` omits a board that has not changed. Pages of [other sites](security.md#other-web-sites) are refused.',
     example: '/api/class?wall'
   },
   {
@@ -451,7 +451,7 @@ If the node stops, the room changes or a block is no longer stored, the stream c
     summary: 'Check that the node works',
     errors: { 503: ['starting', 'stalled'] },
     description:
-      'Liveness check: 200 while the node works, otherwise 503 with the reason. A [paused room](../HOSTING.md#when-the-room-pauses) answers 200 with `paused: true`, because restarting the server would not resume it. So does a server whose [disk is full](../HOSTING.md#disk-space), with `storage: "full"`.',
+      'Liveness check: 200 while the node works, otherwise 503 with the reason. A [paused room](../guides/hosting.md#when-the-room-pauses) answers 200 with `paused: true`, because restarting the server would not resume it. So does a server whose [disk is full](../guides/hosting.md#disk-space), with `storage: "full"`.',
     example: '/healthz'
   },
   {

@@ -131,7 +131,7 @@ export interface AttachOptions extends WaitOptions {
   plotBytes?: number
 }
 
-/** The error with which a testnet's calls fail. docs/reference/FAILURES.md explains the codes. */
+/** The error with which a testnet's calls fail. docs/reference/failures.md explains the codes. */
 export interface TestnetFailure extends Error {
   readonly code: FailureCode
 }

@@ -1,5 +1,5 @@
 /**
- * The size and count limits of the core, each with its reason. docs/reference/LIMITS.md lists the
+ * The size and count limits of the core, each with its reason. docs/reference/limits.md lists the
  * limits that users can run into and is generated from these comments, so keep their form "what:
  * why".
  */

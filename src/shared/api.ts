@@ -283,7 +283,7 @@ export interface NodeApi extends ApplicationCalls {
   /** Lists the payments to a public key in a run of final blocks, which a light node fetches and verifies. */
   paymentsFrom(to: Hex, height: number): Promise<ApiResult<PaymentPage>>
   /**
-   * Builds a proof of a value and returns it as the text of a proof file (docs/PROTOCOL.md). The
+   * Builds a proof of a value and returns it as the text of a proof file (docs/internals/protocol.md). The
    * proof refers to the latest state that has its own certificate.
    * @param subject `head`, `agent/<public key>`, `alliance/<id>`, `meme/<id>`, `transaction/<height or
    *   hash>/<index>`, `block/<height>` or `state/<path>`. A light node that has seen a fork also
@@ -536,7 +536,7 @@ export interface SimRunReport {
  * network.
  */
 export interface FlawedRuleRun {
-  /** The id of the flawed rule. docs/reference/FLAWED-RULES.md lists them all. */
+  /** The id of the flawed rule. docs/reference/flawed-rules.md lists them all. */
   asWritten: string
   /**
    * The consensus family to apply the flawed rule to. The family's other rules stay in force.

@@ -1,4 +1,4 @@
-/** The codes with which the library's calls fail. docs/reference/FAILURES.md gives the cause and the remedy of each. */
+/** The codes with which the library's calls fail. docs/reference/failures.md gives the cause and the remedy of each. */
 
 /** A node could not start. */
 type StartCode =

@@ -63,7 +63,7 @@ export async function startNginx(host: Host, site: string): Promise<void> {
  * @returns the shared secret
  */
 export function startTurnServer(host: Host): string {
-  const [settings = ''] = /^realm=[^`]+/m.exec(readFileSync('docs/HOSTING.md', 'utf8')) ?? []
+  const [settings = ''] = /^realm=[^`]+/m.exec(readFileSync('docs/guides/hosting.md', 'utf8')) ?? []
   const file = join(host.folder, 'turnserver.conf')
   writeFileSync(file, settings)
   host.start('turnserver', '-c', file, '--log-file=stdout', `--pidfile=${file}.pid`, `--db=${file}.db`)

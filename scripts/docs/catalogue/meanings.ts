@@ -1,6 +1,6 @@
 /**
  * The handwritten part of the catalogue: what each entry means, who sends it and when, and which
- * rules of docs/PROTOCOL.md it relates to. The compiler checks that the message table is complete,
+ * rules of docs/internals/protocol.md it relates to. The compiler checks that the message table is complete,
  * and scripts/docs/generateCatalogue.test.ts checks the records. Transactions are described in
  * transactions.ts.
  */

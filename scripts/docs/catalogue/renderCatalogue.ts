@@ -1,5 +1,5 @@
 /**
- * Renders the catalogue as docs/reference/MESSAGES.md and as the JSON file that the app displays.
+ * Renders the catalogue as docs/reference/messages.md and as the JSON file that the app displays.
  */
 import { CATALOGUE_GROUPS } from '#shared/chain/catalogue'
 import type { Catalogue, CatalogueEntry, CatalogueField, CatalogueGroup } from '#shared/chain/catalogue'
@@ -87,7 +87,7 @@ The app shows the same entries at \`#/learn/messages\`, each with a real example
 
 ## Wire format
 
-A message consists of one byte that identifies its kind, followed by one value encoded in [SSZ](../PROTOCOL.md#wire). A message that exceeds its maximum size is rejected before it is decoded.
+A message consists of one byte that identifies its kind, followed by one value encoded in [SSZ](../internals/protocol.md#wire). A message that exceeds its maximum size is rejected before it is decoded.
 
 ${wireTable(entries)}
 

@@ -28,7 +28,13 @@ import { parseFlags } from '../../build/parseFlags.mjs'
 
 const root = fileURLToPath(new URL('../../..', import.meta.url))
 const docsFolder = join(root, 'docs', 'screenshots')
-const ILLUSTRATED_PAGES = ['README.md', 'docs/USING.md', 'docs/TEACHING.md', 'docs/APPS.md', 'docs/WORKBENCH.md']
+const ILLUSTRATED_PAGES = [
+  'README.md',
+  'docs/guides/using.md',
+  'docs/guides/teaching.md',
+  'docs/guides/apps.md',
+  'docs/guides/workbench.md'
+]
 
 /** Four tabs and the server make five validators, which tolerates one failure. */
 const TABS = 4

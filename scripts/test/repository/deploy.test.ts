@@ -13,7 +13,7 @@ import { STOP_TIMEOUT_MS } from '#server/cli/process/shutdown'
 const read = (path: string) => readFileSync(new URL(`../../../${path}`, import.meta.url), 'utf8')
 const { bin, engines } = JSON.parse(read('package.json')) as { bin: Record<string, string>; engines: { node: string } }
 const [command] = Object.keys(bin)
-const page = read('docs/HOSTING.md')
+const page = read('docs/guides/hosting.md')
 
 /** Parses environment settings in the form `A=1 B=2`, which both files use. */
 const parseSettings = (text: string): Record<string, string> =>
@@ -35,7 +35,7 @@ function readServerOptions(env: Record<string, string>) {
 }
 
 it('the server reads every environment variable that the manual mentions', () => {
-  const named = [...(page + read('docs/reference/OPTIONS.md')).matchAll(/`(QUORUMBLE_[A-Z_]+)/g)].map(
+  const named = [...(page + read('docs/reference/options.md')).matchAll(/`(QUORUMBLE_[A-Z_]+)/g)].map(
     match => match[1]!
   )
   expect(readServerOptions({}).known).toEqual(expect.arrayContaining(named))
@@ -95,7 +95,7 @@ describe('quorumble.service', () => {
   const unit = read('deploy/quorumble.service')
   const entry = (name: string) => new RegExp(`^${name}=(.*)$`, 'm').exec(unit)?.[1] ?? ''
 
-  it('starts the command from the install path given in docs/HOSTING.md', () => {
+  it('starts the command from the install path given in docs/guides/hosting.md', () => {
     const prefix = /npm install --global --prefix (\S+)/.exec(page)![1]!
     expect(entry('ExecStart')).toBe(`${prefix}/bin/${command}`)
   })

@@ -7,7 +7,7 @@ import { projectFiles } from '../projectFiles.mjs'
 const root = fileURLToPath(new URL('../../..', import.meta.url))
 const read = file => readFileSync(join(root, file), 'utf8')
 
-const documented = read('docs/reference/FAILURES.md')
+const documented = read('docs/reference/failures.md')
   .match(/^\| `[^|]+/gm)
   .flatMap(cell => cell.match(/[a-z-]+/g))
 

@@ -52,7 +52,7 @@ export const TRY_HELP = `Plays a match: agents place memes on a map of tastes, a
   quorumble try match.json       play a saved match again
 
 An agent is a .toml file, a .js file, or one of each with the same name. The limits are ${MAX_ENTRANTS} agents and ${MAX_AGENT_FILE_BYTES / 1000} kB per file.
-The exit code is 1 if an agent could not play, or if its script failed in every turn. docs/MATCH.md has the rules.
+The exit code is 1 if an agent could not play, or if its script failed in every turn. docs/guides/match.md has the rules.
 
 ${formatFlags(TRY_FLAGS)}`
 

@@ -18,7 +18,7 @@ import { findSubmissions } from './submissions/submissions'
 import { onDisk } from '../submissions/submittedFiles'
 import { readProtocol } from './submissions/protocols'
 
-const manual = await readFile(new URL('../../../docs/WORKBENCH.md', import.meta.url), 'utf8')
+const manual = await readFile(new URL('../../../docs/guides/workbench.md', import.meta.url), 'utf8')
 /** The manual's example. It survives restarts, and its forgetful version does not. */
 const SOUND = /^```js\n([^]*?)^```$/m.exec(manual)![1]!
 const FORGETFUL = SOUND.replaceAll('node.disk', 'node.state')

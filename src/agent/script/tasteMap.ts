@@ -1,4 +1,4 @@
-/** The map of tastes on which a match is played. docs/MATCH.md has the rules. */
+/** The map of tastes on which a match is played. docs/guides/match.md has the rules. */
 
 /** The number of squares along each side. */
 export const MAP_SIZE = 32

@@ -1,6 +1,6 @@
 /**
  * Implements `window.quorumble`, which exposes the commands behind the screens to the browser
- * console, scripts and end-to-end tests. It is documented in docs/reference/CONSOLE.md and by
+ * console, scripts and end-to-end tests. It is documented in docs/reference/console.md and by
  * `quorumble.help()`.
  */
 import type {

@@ -4,8 +4,8 @@ import { INTENT_SPECS } from '#node/intents/intents'
 import { createConsoleApi } from './consoleApi'
 import type { Session } from './session.svelte'
 
-describe('docs/reference/CONSOLE.md', () => {
-  const page = readFileSync(new URL('../../../docs/reference/CONSOLE.md', import.meta.url), 'utf8')
+describe('docs/reference/console.md', () => {
+  const page = readFileSync(new URL('../../../docs/reference/console.md', import.meta.url), 'utf8')
   const section = (heading: string): string => page.split(`## ${heading}\n`)[1]!.split('\n## ')[0]!
   /** Returns the cells of each table row, excluding the header. */
   const rows = (text: string): string[][] =>

@@ -1,6 +1,6 @@
 /**
  * Hosts a classroom lesson in a room, independently of the transport. It is used by a server's
- * `/api/class` endpoint, and by the tab that founded a room without a server. See docs/TEACHING.md
+ * `/api/class` endpoint, and by the tab that founded a room without a server. See docs/guides/teaching.md
  * for the user guide.
  */
 import type { TransactionIntent } from '#shared/api'

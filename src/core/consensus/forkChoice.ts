@@ -1,6 +1,6 @@
 /**
  * Chooses the block that a node builds on and shows as its head (see "Fork choice" in
- * docs/PROTOCOL.md). This file orders the blocks of one height. While there is no quorum, it also
+ * docs/internals/protocol.md). This file orders the blocks of one height. While there is no quorum, it also
  * finds the tip of the provisional (tentative) chain. The consensus rounds, not this file,
  * determine which blocks are notarised.
  */

@@ -11,7 +11,7 @@
  * notarisations for the other share an honest member, which would never sign both.
  *
  * `KnownRounds` holds the votes and certificates. This class derives actions for the node from
- * them. The rules of docs/PROTOCOL.md map to these methods:
+ * them. The rules of docs/internals/protocol.md map to these methods:
  *
  * - R1: `compare`
  * - R2: `#propose`

@@ -1,5 +1,5 @@
 /**
- * Decides which state headers a light client trusts. The security argument is in docs/PROTOCOL.md.
+ * Decides which state headers a light client trusts. The security argument is in docs/internals/protocol.md.
  *
  * Verification has two independent steps. First, the header must be self-consistent: its
  * certificate must be signed by a quorum of the set that its own state names for the certified

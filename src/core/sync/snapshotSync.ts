@@ -1,6 +1,6 @@
 /**
  * A pure state machine that downloads a state instead of replaying its blocks (see "Catching up" in
- * docs/PROTOCOL.md). It emits requests and consumes responses, like smoldot's
+ * docs/internals/protocol.md). It emits requests and consumes responses, like smoldot's
  * `lib/src/sync/all.rs`. The caller owns the network, the clock and storage.
  *
  * The phases are:

@@ -89,7 +89,7 @@ export const upgrade: Rule<PayloadOf<typeof UpgradePayload>> = {
 }
 
 /**
- * A recovery checkpoint (see "Recovery" in docs/PROTOCOL.md). The authority declares a block final
+ * A recovery checkpoint (see "Recovery" in docs/internals/protocol.md). The authority declares a block final
  * and names the validators from the next height on. A node accepts this only because it trusts the
  * authority's key (weak subjectivity).
  * A descendant of that block carries the transaction. It must be at most `MAX_RANGE_BLOCKS` higher,

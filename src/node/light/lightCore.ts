@@ -1,7 +1,7 @@
 /**
  * The light node's state machine. Like a full node, it turns `handle(input, now)` into effects, but
  * it stores no blocks and no state. It follows the newest final block through state headers
- * (docs/PROTOCOL.md), which a server pushes to it or which it polls for. It reads state values,
+ * (docs/internals/protocol.md), which a server pushes to it or which it polls for. It reads state values,
  * including its own nonce, through Merkle proofs. It registers as a non-voter, so no node waits for its
  * votes. `TrustTracker` owns the header chain. `LookupQueue` owns the proof requests to peers.
  * `Account` owns the node's own agent and transactions. All parts share a `LightContext`.

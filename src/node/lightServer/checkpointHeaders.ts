@@ -1,6 +1,6 @@
 /**
  * Retains the state headers of the blocks that a room link may name as its trusted checkpoint (see
- * "Trusted checkpoints" in docs/PROTOCOL.md).
+ * "Trusted checkpoints" in docs/internals/protocol.md).
  * A checkpoint is a block hash, and only that block's own state header proves its validator sets.
  * All full nodes therefore retain headers at the same heights, for as long as a link should work.
  * The headers are held in memory only. Any node that was online at the time can serve them, and

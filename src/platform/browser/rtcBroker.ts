@@ -28,7 +28,7 @@ const STATE_EVENTS: Record<string, keyof ConnectionStates> = {
 }
 
 /**
- * Runs the page's half of the WebRTC bridge (see docs/ARCHITECTURE.md), which executes the calls of
+ * Runs the page's half of the WebRTC bridge (see docs/internals/architecture.md), which executes the calls of
  * the worker's facade on real peer connections.
  *
  * Each data channel is transferred to the worker in the task that creates it, because browsers do

@@ -42,6 +42,6 @@ export function checkSelfContained({ fileName, html }: AppFile): ApiFailure | nu
   const [first] = sources
   if (first === undefined || sources.some(source => source === undefined || source.startsWith('data:'))) return null
   return badFile(
-    `${fileName} loads its code from ${first.slice(0, 80)}, but an application is one file. With Vite, add vite-plugin-singlefile, mark quorumble/browser as external, build again and open dist/index.html. docs/APPS.md has the settings.`
+    `${fileName} loads its code from ${first.slice(0, 80)}, but an application is one file. With Vite, add vite-plugin-singlefile, mark quorumble/browser as external, build again and open dist/index.html. docs/guides/apps.md has the settings.`
   )
 }

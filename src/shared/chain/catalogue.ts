@@ -63,7 +63,7 @@ export interface CatalogueEntry {
   what: string
   /** Who sends this kind of data, and when. */
   who: string
-  /** The rules in docs/PROTOCOL.md that relate to this kind of data. */
+  /** The rules in docs/internals/protocol.md that relate to this kind of data. */
   rules: readonly string[]
   /**
    * The minimum and maximum encoded size in bytes that the schema allows, without the kind byte.

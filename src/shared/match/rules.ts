@@ -1,4 +1,4 @@
-/** The settings of a match. None of them changes the chain's rules, and docs/MATCH.md explains them. */
+/** The settings of a match. None of them changes the chain's rules, and docs/guides/match.md explains them. */
 import { DEFAULT_TURNS, TURN_BLOCKS } from '#agent/script/tasteMap'
 import type { ContestSettings } from '../contest/contest'
 

@@ -8,7 +8,7 @@ import type { FamilyRules } from './room'
 
 /**
  * A block's consensus status. `stale` means that a competing block became final. `tentative` means
- * that the block was built while there was no quorum (see "Tentative blocks" in docs/PROTOCOL.md).
+ * that the block was built while there was no quorum (see "Tentative blocks" in docs/internals/protocol.md).
  */
 export type BlockStatus = 'tentative' | 'proposed' | 'notarised' | 'final' | 'stale'
 

@@ -18,7 +18,7 @@ export interface LightSyncView {
   newestHeadMs: number | null
   /**
    * The block that the light node trusts as its starting point, or null if it starts from genesis
-   * (see docs/PROTOCOL.md).
+   * (see docs/internals/protocol.md).
    */
   checkpoint: CheckpointTrustView | null
 }

@@ -76,7 +76,7 @@ function roundMs({ slotMs, blockIntervalMs, byzantineCount, taste, turnSlots }: 
 /**
  * Returns the longest interval between two final blocks that still counts as live (L1). Delayed
  * votes can waste several rounds, and each Byzantine node can waste one more. The next round must
- * finalise a block. The result accounts for slots getting longer during a stall (docs/PROTOCOL.md).
+ * finalise a block. The result accounts for slots getting longer during a stall (docs/internals/protocol.md).
  */
 export function maxStallMs(pace: Pace): number {
   return (

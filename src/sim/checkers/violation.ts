@@ -1,5 +1,5 @@
 /**
- * The ids of the invariants in docs/PROTOCOL.md. S stands for safety and L for liveness. R1, R10,
+ * The ids of the invariants in docs/internals/protocol.md. S stands for safety and L for liveness. R1, R10,
  * R20 to R22 are protocol rules that can be checked from outside a node. F1 to F3 concern heartbeats, proofs
  * of space and the proposer ranking. T1 to T3 concern the outcomes of users' transactions.
  * `throw` means that a node threw an exception, which must not

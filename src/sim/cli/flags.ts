@@ -123,7 +123,7 @@ export const FLAGS = {
   shrink: toggle('minimise each failing run and save it to a file'),
   export: valued('FILE', anyText, 'write the event log of a single run (JSON lines)'),
   replay: valued('FILE', anyText, 'replay a saved run, and compare its event log if it has one'),
-  flawed: valued('ID', flawedRule, 'compare a flawed rule with the sound one (docs/reference/FLAWED-RULES.md)'),
+  flawed: valued('ID', flawedRule, 'compare a flawed rule with the sound one (docs/reference/flawed-rules.md)'),
   explore: valued('N', integer(0), 'model-check two heights of four nodes, with up to N schedule deviations'),
   lab: valued('LINK', anyText, 'replay a lab link block by block, and print the digest of its history'),
   society: toggle('simulate agents with mixed personalities, and report on the health of the chain'),

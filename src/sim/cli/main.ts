@@ -2,7 +2,7 @@
  * The simulator's command line, for example `npm run sim -- --family midnight --nodes 4 --byzantine
  * 1 --seeds 200 --seed-start 1`. It runs a range of seeds and reports how many violated an
  * invariant. Each failing run prints a command that replays it, and `--shrink` also minimises it.
- * See docs/SIMULATOR.md, and docs/reference/FORMATS.md for its files.
+ * See docs/internals/simulator.md, and docs/reference/formats.md for its files.
  */
 import { closeSync, mkdirSync, openSync, writeFileSync } from 'node:fs'
 import { dirname } from 'node:path'

@@ -8,7 +8,7 @@ import type { Input } from '#node/base/messages'
 
 /**
  * One line of an exported log. `t` is the virtual time in milliseconds since the start, `n` is the
- * node, and `k` is the kind of input, event or fault. docs/reference/FORMATS.md describes the other
+ * node, and `k` is the kind of input, event or fault. docs/reference/formats.md describes the other
  * fields.
  */
 export type LogLine = { t: number; n: number; k: string } & Record<string, string | number | boolean | null>

@@ -1,7 +1,7 @@
 /**
  * Serialises a run, meaning a scenario and its fault plan, as one line of JSON. The line is either
  * a file of its own (`--replay`) or the first line of an exported event log, whose other lines come
- * from eventLog.ts. See docs/reference/FORMATS.md.
+ * from eventLog.ts. See docs/reference/formats.md.
  */
 import { RECOVERY_MODES } from '#core/consensus/recoveryMode'
 import { familyModule } from '#core/families/registry'

@@ -1,4 +1,4 @@
-/** All flawed rules, in the order of the table in docs/reference/FLAWED-RULES.md. */
+/** All flawed rules, in the order of the table in docs/reference/flawed-rules.md. */
 import type { FlawedRule } from './flawedRule'
 import { approvesInvalid, unlimitedVeto } from './chaos'
 import {

@@ -1,4 +1,4 @@
-/** Formats the results of flawed rules for the terminal and for docs/reference/FLAWED-RULES.md. */
+/** Formats the results of flawed rules for the terminal and for docs/reference/flawed-rules.md. */
 import type { FlawedRule, Measure, Outcome } from './flawedRule'
 
 /**
@@ -76,7 +76,7 @@ Over ${trials.seeds} seeds the failure occurred in ${trials.flawedFailed} runs w
 }
 
 /**
- * Renders the generated part of docs/reference/FLAWED-RULES.md: a summary table and one section per
+ * Renders the generated part of docs/reference/flawed-rules.md: a summary table and one section per
  * rule. The generator script finds this part by the table's first heading.
  */
 export function renderMarkdown(measured: readonly RuleResults[]): string {

@@ -1,5 +1,5 @@
 /**
- * Plays one seed of a match, turn by turn (docs/MATCH.md). The first block of a turn holds the entries' memes and
+ * Plays one seed of a match, turn by turn (docs/guides/match.md). The first block of a turn holds the entries' memes and
  * alliances, and the second the listeners' reactions. The seed and the entrants determine everything.
  *
  * Inside, an entry is known by its seat, which the seed draws. Results use the order of the entrants.

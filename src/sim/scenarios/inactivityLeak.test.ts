@@ -1,6 +1,6 @@
 /** @module-tag slow */
 /**
- * Tests the inactivity leak (R12 in docs/PROTOCOL.md) and the limits of its safety. The leak lets a
+ * Tests the inactivity leak (R12 in docs/internals/protocol.md) and the limits of its safety. The leak lets a
  * room without an authority recover after it permanently loses more than a third of its validators.
  */
 import { describe, expect, it } from 'vitest'

@@ -1,7 +1,7 @@
 /** @module-tag slow */
 /**
  * Tests how the authority recovers a room that has permanently lost more than a third of its
- * validators (see "Recovery" in docs/PROTOCOL.md).
+ * validators (see "Recovery" in docs/internals/protocol.md).
  */
 import { describe, expect, it } from 'vitest'
 import { toHex } from '#core/encoding/bytes'

@@ -1,5 +1,5 @@
 /**
- * Experiments that run a flawed rule (docs/reference/FLAWED-RULES.md) beside its sound replacement.
+ * Experiments that run a flawed rule (docs/reference/flawed-rules.md) beside its sound replacement.
  */
 import type { FlawedRuleReport, SimApi } from '#shared/api'
 import type { LabScript } from '#shared/lab/lab'

@@ -1,7 +1,7 @@
 /**
  * The standard terms of the field, as the lessons and the glossary define them. This file has no
  * imports, so that any screen can show a definition without loading the rest of Learn. After a
- * change, `npm run catalogue -- --write` updates docs/GLOSSARY.md.
+ * change, `npm run catalogue -- --write` updates docs/reference/glossary.md.
  */
 export const GLOSSARY = {
   consensus: {

@@ -27,7 +27,7 @@ function payoutText(payout: Status['room']['payout']): string {
 
 /**
  * Returns the largest Byzantine weight that is tolerated, which is just under a third of the total.
- * Any two quorums then share an honest validator (see PROTOCOL.md).
+ * Any two quorums then share an honest validator (see docs/internals/protocol.md).
  */
 export const tolerated = (weight: number): number => Math.max(0, Math.ceil(weight / 3) - 1)
 

@@ -54,7 +54,7 @@ export const roomText = {
     recovery: 'Recovery',
     /**
      * For each recovery mode: its name, what it does, and the faults that it tolerates. The
-     * tolerances must agree with the table of guarantees in docs/PROTOCOL.md.
+     * tolerances must agree with the table of guarantees in docs/internals/protocol.md.
      */
     recoveries: {
       none: ['none', 'Without a quorum the room pauses until enough validators return.', BELOW_A_THIRD],

@@ -5,7 +5,7 @@
  * A rotation (rotation.ts) determines who may propose each block. Personalities do not affect
  * validity or ranks. A personality may only delay its validator's own vote by a few slots and give
  * its reasons in a signed opinion, which is counted and displayed (R8).
- * docs/reference/FLAWED-RULES.md shows what fails if personalities may approve invalid blocks or
+ * docs/reference/flawed-rules.md shows what fails if personalities may approve invalid blocks or
  * reject valid ones indefinitely.
  */
 import { decodeTrusted, encode } from '../../encoding/codec'

@@ -1,4 +1,4 @@
-/** Pins the draw with backing (R22), and recomputes it from the vectors as PROTOCOL.md describes it. */
+/** Pins the draw with backing (R22), and recomputes it from the vectors as docs/internals/protocol.md describes it. */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { referenceTaggedHash, u32 } from '#scripts/test/referenceHash'

@@ -85,7 +85,7 @@ describe('golden vectors of the midnight family', () => {
       expect(blocks.map(({ height }) => height)).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12])
   })
 
-  it('derives the network id and agent ids with the tagged hashes in PROTOCOL.md', () => {
+  it('derives the network id and agent ids with the tagged hashes in docs/internals/protocol.md', () => {
     for (const { genesis, networkId, genesisSeed } of vectors.chains) {
       expect(referenceTaggedHash('genesis', genesis)).toBe(networkId)
       expect(referenceTaggedHash('seed', networkId)).toBe(genesisSeed)

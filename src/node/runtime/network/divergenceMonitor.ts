@@ -4,7 +4,7 @@
  *
  * The monitor compares this node's final chain with those of the room's authority and other peers.
  * A node that was partitioned, or that starts from an old database, may have finalised blocks that
- * conflict with the authority's recovery checkpoint (see "When people leave" in docs/PROTOCOL.md).
+ * conflict with the authority's recovery checkpoint (see "When people leave" in docs/internals/protocol.md).
  * The monitor also detects that the room has adopted rules that this version does not support.
  */
 import { toHex } from '#core/encoding/bytes'

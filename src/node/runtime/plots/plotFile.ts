@@ -1,5 +1,5 @@
 /**
- * Reads and writes a plot file (docs/reference/PLOTS.md). The file holds a header, the roots of the
+ * Reads and writes a plot file (docs/reference/plots.md). The file holds a header, the roots of the
  * plot's parts, and the leaves in eight columns, so that answering a challenge reads only one
  * column.
  *

@@ -1,4 +1,4 @@
-/** The whole glossary, as the page and docs/GLOSSARY.md show it: the course's terms, and then Quorumble's own. */
+/** The whole glossary, as the page and docs/reference/glossary.md show it: the course's terms, and then Quorumble's own. */
 import { GLOSSARY } from '#app/i18n/learn/glossary'
 import { SYNONYMS } from '#app/i18n/learn/glossaryPage'
 import { OWN_TERMS } from '#app/i18n/learn/ownTerms'
