@@ -258,6 +258,8 @@ const ALLOWED_IN_PAGE = [
   'src/node/ports.ts',
   ...['config', 'tomlLines', 'syntaxHints', 'presets', 'schema', 'toml'].map(name => `src/agent/config/${name}.ts`),
   'src/agent/script/view.ts',
+  // The page draws the match's map, and the pictures that a script can publish.
+  ...['pictures/mark', 'pictures/scenes', 'script/scriptMeme', 'script/tasteMap'].map(name => `src/agent/${name}.ts`),
   ...[
     'encoding/bytes',
     'encoding/pastedText',
