@@ -4,6 +4,7 @@ import type { Page } from 'playwright-core'
 import { expect, it } from 'vitest'
 import { audit } from './support/axe'
 import { fingerprintsOf, matchInNode } from './support/matchCommand'
+import { tap } from './support/pace'
 import { openPage, showScreen } from './support/page'
 import { scaleTimeout } from './support/wait'
 import { withoutServer } from './support/withoutServer'
@@ -58,8 +59,8 @@ it('is one tap from the front page, and is played by touch and by keyboard to a 
           await page.getByText('Yes is now your ally').waitFor()
           expect(await audit(page, 'a match by hand')).toEqual([])
         }
-        // These taps are quick enough to count as double taps.
-        await map.tap()
+        // These taps are quick enough to count as double taps. The result's link appears under the last one.
+        await (turn < 25 ? map.tap() : tap(map))
       }
 
       const result = page.getByRole('region', { name: 'Your result' })
@@ -76,7 +77,7 @@ it('is one tap from the front page, and is played by touch and by keyboard to a 
       ])
       expect([moves.at(-1)!.ally, seed!.entries[0]!.score.toFixed(2)]).toEqual([1, score])
       expect(await page.evaluate(() => window.quorumble!.status())).toBeNull()
-      await result.getByRole('link', { name: 'Let a script do this' }).tap()
+      await tap(result.getByRole('link', { name: 'Let a script do this' }))
       await page.locator('.cm-content').getByText('Your agent. In each turn').waitFor()
     },
     PHONE
