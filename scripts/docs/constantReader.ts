@@ -1,6 +1,6 @@
 /**
- * Reads named numeric constants and their comments for docs/reference/limits.md. It uses the syntax
- * tree and never runs the source.
+ * Reads named numeric constants, for docs/reference/limits.md, and their comments, which a test requires. It uses the
+ * syntax tree and never runs the source.
  */
 import { existsSync, readFileSync } from 'node:fs'
 import { join, posix } from 'node:path'

@@ -1,193 +1,15 @@
 /**
- * Generates docs/reference/limits.md, which lists the limits that users and peers can reach. The
- * values and descriptions come from the source.
+ * Generates docs/reference/limits.md, which lists the limits that a user, an operator or a programmer can meet. The
+ * text is written here, and each value is read from the source.
  */
 import { ConstantReader } from './constantReader'
 
-/**
- * Each entry of `limits` has the form `file NAME NAME …`. A name can also refer to a member, as in
- * `NAME.member`.
- */
-interface Section {
-  readonly heading: string
-  readonly text?: string
-  readonly limits: readonly string[]
-}
-
-const SECTIONS: readonly Section[] = [
-  {
-    heading: 'Rooms and participants',
-    limits: [
-      'src/platform/libp2p/limits.ts MAX_FOLLOWERS MAX_TABS_PER_RELAY',
-      'server/http/relayGate.ts RELAY_LIMITS.maxSocketsPerAddress',
-      'src/platform/browser/tabNetwork.ts MAX_TABS',
-      'src/platform/browser/identitySlots.ts MAX_SLOTS',
-      'src/library/discovery/pinnedRoom.ts MAX_JOIN_SERVERS',
-      'src/platform/libp2p/limits.ts TARGET_LINKS MAX_LINKS',
-      'src/core/limits.ts MAX_VALIDATORS MAX_AGENTS MAX_NAME_BYTES MAX_TENTATIVE_HEIGHTS',
-      'src/core/text/displayName.ts MAX_DISPLAY_NAME_LENGTH',
-      'src/node/recovery/coordinator.ts SILENCE_SLOTS',
-      'src/classHost/roster.ts MAX_STUDENTS MAX_REMOVED MAX_KEYS_PER_PLACE',
-      'src/classHost/classMatch.ts MAX_ROUNDS',
-      'src/classHost/runtime/classArchive.ts MAX_BREAK_MS',
-      'src/shared/classroom/classQuestions.ts MAX_PREPARED_QUESTIONS MAX_QUESTION_LENGTH MAX_CODE_LENGTH MAX_CODE_LINES MAX_OPTIONS MAX_OPTION_LENGTH',
-      'src/shared/classroom/questionLimits.ts MAX_QUESTIONS_TEXT_LENGTH MAX_LISTED_QUESTIONS MAX_QUESTIONS_FILE_BYTES MAX_WORKBOOK_XML_BYTES',
-      'src/classHost/runtime/simulatedClass.ts MAX_SIMULATED_STUDENTS',
-      'server/cli/options/optionValues.ts BLOCK_INTERVAL_MS.min BLOCK_INTERVAL_MS.max',
-      'src/core/opinions/blockEvaluation.ts MAX_TASTE_SLOTS'
-    ]
-  },
-  {
-    heading: 'Blocks and transactions',
-    limits: [
-      'src/core/limits.ts MAX_BLOCK_BYTES MAX_BLOCK_TRANSACTIONS MAX_PAYLOAD_BYTES MAX_MEMPOOL_TRANSACTIONS MAX_MEMPOOL_PER_SENDER EVIDENCE_WINDOW',
-      'src/node/transactions/mempoolKeeper.ts NONCE_GAP_BLOCKS',
-      'src/node/transactions/displacedTransactions.ts RETURN_BLOCKS',
-      'src/node/transactions/journal.ts MAX_FINISHED_TRANSACTIONS MAX_REMEMBERED_OUTCOMES MAX_SEARCHED_BLOCKS',
-      'src/app/room/account/inbox.ts MAX_RECEIPTS',
-      'src/app/room/account/findPayments.ts MAX_PAYMENT_REQUESTS',
-      'src/core/limits.ts MAX_PLOTS MAX_PLOTS_PER_OWNER'
-    ]
-  },
-  {
-    heading: 'Channels and applications',
-    limits: [
-      'src/core/limits.ts MAX_POST_BYTES MAX_CHANNEL_NAME_BYTES MAX_BLOCK_POSTS MAX_BLOCK_POSTS_PER_SENDER MAX_CHANNEL_LENGTH MAX_CHANNELS MAX_CHANNELS_PER_AGENT CHANNEL_IDLE_MS',
-      'src/library/app/actionSender.ts MAX_PENDING_ACTIONS',
-      'src/shared/apps/apps.ts MAX_APP_BYTES MAX_HOSTED_APPS MAX_APP_CHANNELS MAX_APP_PENDING_ACTIONS MAX_APP_STORE_LENGTH',
-      'src/app/apps/keptGames.ts MAX_KEPT_GAMES',
-      'src/shared/classroom/halfActions.ts MAX_REPORTED_ACTIONS MAX_REPORTED_ACTIONS_LENGTH MAX_HALF_ACTIONS MAX_HALF_ACTIONS_LENGTH',
-      'server/apps/classApps.ts MAX_OFFERED_BYTES',
-      'src/library/app/state/plainData.ts MAX_ARRAY_LENGTH',
-      'src/library/outbox/signer.ts MAX_SIGNED_ACTIONS',
-      'src/library/outbox/submissions.ts MAX_WAITING_SUBMISSIONS',
-      'src/library/outbox/replica.ts KEPT_RECEIPTS',
-      'src/library/browser/idbOutboxStore.ts MAX_RECEIPTS',
-      'src/platform/browser/channelStore.ts MAX_CACHED_CHANNELS'
-    ]
-  },
-  {
-    heading: 'Memes, alliances and conflicts',
-    limits: [
-      'src/core/limits.ts MAX_RECIPE_BYTES MAX_LAYERS',
-      'src/core/memeFormat/memeText.ts TEXT_RULE.maxLength CAPTION_RULE.maxLength TAG_RULE.maxLength',
-      'src/core/limits.ts ENDORSEMENT_BLOCKS MAX_ENDORSEMENTS_PER_LENDER MAX_ENDORSEMENTS',
-      'src/core/limits.ts MAX_MEMES MAX_REACTIONS MAX_ALLIANCES MAX_ALLIANCES_PER_AGENT MAX_RELATIONS_PER_AGENT MAX_DRAMA_EVENTS MAX_CONFLICTS MAX_BALLOTS'
-    ]
-  },
-  {
-    heading: 'A local testnet',
-    limits: [
-      'server/testnet/settings.ts MAX_TESTNET_NODES MAX_TESTNET_ACCOUNTS',
-      'server/testnet/attachedNodes.ts MAX_ATTACHED_NODES',
-      'server/testnet/waiters.ts MAX_TESTNET_CALLS',
-      'server/testnet/accountSender.ts MAX_SENT_TRANSACTIONS',
-      'server/testnet/runningTestnet.ts MAX_LATENCY_MS',
-      'server/testnet/validator.ts TESTNET_MEMORY_BLOCKS'
-    ]
-  },
-  {
-    heading: 'What a peer may send',
-    text: 'Each message type also has its own size limit, which is checked before decoding. See [MESSAGES](messages.md).',
-    limits: [
-      'src/node/network/ingress.ts MAX_GOSSIP_BYTES PEER_BYTES_PER_SECOND PEER_BURST_BYTES CONSENSUS_RESERVE_BYTES MESSAGE_COST_BYTES',
-      'src/node/runtime/driver/transactionQueue.ts MAX_QUEUED_TRANSACTIONS',
-      'src/platform/libp2p/limits.ts MAX_REQUEST_BYTES MAX_RESPONSE_BYTES MAX_INBOUND_REQUESTS_PER_PEER MAX_INBOUND_REQUESTS MAX_FOLLOWER_REQUESTS MAX_QUEUED_FOLLOWER_REQUESTS INBOUND_REQUEST_TIMEOUT_MS',
-      'src/node/runtime/driver/peerRequests.ts MIN_TIMEOUT_MS',
-      'src/core/limits.ts HEIGHT_WINDOW MAX_ORPHANS MAX_EQUIVOCATING_BLOCKS MAX_PROPOSALS_PER_PROPOSER MAX_KNOWN_PEERS',
-      'src/node/base/peerBook.ts DISTRUST_AFTER',
-      'src/platform/libp2p/gossip.ts PENALTY_SCORE',
-      'src/platform/libp2p/limits.ts PENALTY_HALF_LIFE_MS MAX_GOSSIP_BACKLOG_BYTES PING_TIMEOUT_MS'
-    ]
-  },
-  {
-    heading: 'Storage and memory',
-    limits: [
-      'src/node/storage/storeWriter.ts BUDGET_BYTES BUDGET_SHARE',
-      'src/platform/memoryStore.ts MEMORY_STORE_BYTES',
-      'src/node/storage/snapshotManager.ts SNAPSHOT_EVERY',
-      'src/node/ports.ts RETAINED_SNAPSHOTS',
-      'src/node/sync/stateSync.ts STATE_SYNC_FROM',
-      'src/node/storage/storeWriter.ts MAX_WAITING_VOTES',
-      'src/node/runtime/storage/nodeFile.ts MAX_NODE_FILE_BYTES',
-      'src/core/proofs/proofFile.ts MAX_FILE_CHARS',
-      'src/platform/browser/originDb.ts MAX_KNOWN_NETWORKS',
-      'src/core/crypto/seal.ts MIN_PASSPHRASE_LENGTH'
-    ]
-  },
-  {
-    heading: 'Agents and their scripts',
-    limits: [
-      'src/agent/config/toml.ts MAX_TOML_LENGTH',
-      'src/agent/social/cycle.ts MAX_INTENTS_PER_HEIGHT',
-      'src/node/runtime/agent/liveAllySearch.ts OFFER_PATIENCE_BLOCKS MAX_OPEN_OFFERS',
-      'src/node/runtime/agent/offerResponder.ts MAX_PENDING_ANSWERS',
-      'src/node/social/offerRule.ts MAX_BINDING_ALLIANCES',
-      'src/node/social/departures.ts DEPARTURE_BLOCKS LIGHT_VISIT_BLOCKS',
-      'src/node/social/standings/standingsLedger.ts STANDINGS_BLOCKS',
-      'src/agent/config/config.ts MAX_SCRIPT_LENGTH',
-      'src/agent/script/decision.ts MAX_MEMORY_LENGTH',
-      'src/node/runtime/agent/agentRunner.ts MAX_STRIKES',
-      'src/platform/sandbox/scriptHost.ts MIN_TIME_LIMIT_MS MAX_TIME_LIMIT_MS',
-      'src/platform/sandbox/quickjs.ts FUEL STACK_BYTES',
-      'src/platform/sandbox/prelude.ts MAX_OUTPUT_LINES MAX_OUTPUT_LINE_LENGTH',
-      'src/shared/match/rules.ts MATCH_TIME_LIMIT_MS',
-      'src/shared/match/matchFile.ts MAX_MATCH_FILE_BYTES',
-      'server/cli/agent/studentAgents.ts MAX_STUDENT_SCRIPTS',
-      'src/agent/script/view.ts SCRIPT_MEMORY_BYTES',
-      'src/platform/sandbox/boundedMemory.ts INTERPRETER_BYTES',
-      'src/agent/config/schema.ts MAX_SPEND_THOUSANDTHS',
-      'src/shared/contest/contest.ts MAX_ENTRANTS MAX_AGENT_FILE_BYTES MAX_SEEDS MAX_CONTEST_BLOCKS'
-    ]
-  },
-  {
-    heading: 'Server',
-    limits: [
-      'server/http/frontServer.ts MAX_CONNECTIONS MAX_URL_LENGTH HEADERS_TIMEOUT_MS',
-      'server/http/relayGate.ts RELAY_LIMITS.maxSockets RELAY_LIMITS.bytesPerSecond RELAY_LIMITS.burstBytes RELAY_LIMITS.idleTimeoutMs',
-      'server/http/httpApi.ts MAX_TICK_AGE_MS',
-      'server/node/bots.ts MAX_SERVER_BOTS BOT_LINGER_MS',
-      'server/http/eventStreams.ts MAX_BLOCK_STREAMS MAX_STATUS_STREAMS',
-      'src/node/runtime/lookups/finalIndex.ts MAX_INDEXED_BLOCKS MAX_INDEXED_TRANSACTIONS',
-      'src/node/runtime/lookups/transactionTracker.ts MAX_REMEMBERED_DROPS',
-      'src/platform/server/lockedFiles.ts LOCK_WAIT_MS',
-      'server/cli/process/shutdown.ts STOP_TIMEOUT_MS'
-    ]
-  },
-  {
-    heading: 'Library',
-    limits: [
-      'src/library/readQueue.ts MAX_RUNNING_READS MAX_WAITING_READS',
-      'src/library/waits.ts CURRENT_TIMEOUT_MS',
-      'src/library/sharedMethods.ts CATCH_UP_TIMEOUT_MS',
-      'src/node/runtime/light/finalHeadLog.ts MAX_UNREAD_HEADS'
-    ]
-  },
-  {
-    heading: 'In-browser simulator',
-    limits: [
-      'src/sim/service/labScenario.ts MAX_LAB_NODES MAX_LAB_SECONDS',
-      'src/app/lab/customRules/rulesDraft.svelte.ts MAX_DRAFTS',
-      'src/shared/lab/longestChain.ts MIN_CHAIN_PACE_MS MAX_HASH_POWER MAX_CHAIN_INTERVALS'
-    ]
-  },
-  {
-    heading: 'Protocol workbench',
-    limits: [
-      'src/shared/workbench/workbench.ts WORKBENCH_LIMITS.sourceLength WORKBENCH_LIMITS.nodes WORKBENCH_LIMITS.runs WORKBENCH_LIMITS.terminationMs',
-      'src/shared/workbench/workbench.ts WORKBENCH_LIMITS.steps WORKBENCH_LIMITS.actionsPerStep WORKBENCH_LIMITS.messageLength',
-      'src/shared/workbench/assignment.ts MAX_STAGES MAX_POINTS',
-      'server/library/protocolOptions.ts STEPS_PER_RUN MIN_STEP_LIMIT',
-      'server/library/protocolSearch.ts RUN_CPU_SECONDS',
-      'server/cli/check/submissions/protocols.ts MAX_FILE_BYTES',
-      'server/cli/submissions/submittedFiles.ts MAX_ARCHIVE_BYTES MAX_FOLDER_DEPTH',
-      'server/cli/submissions/zipArchive.ts MAX_ENTRIES',
-      'server/cli/check/submissions/candidates.ts MAX_STUDENT_FILES',
-      'server/cli/check/gradebook/gradebookFile.ts MAX_GRADEBOOK_BYTES',
-      'server/cli/submissions/attempts.ts MAX_STUDENT_ARCHIVE_BYTES MAX_STUDENT_ARCHIVES'
-    ]
-  }
-]
+const CORE = 'src/core/limits.ts'
+const QUESTIONS = 'src/shared/classroom/classQuestions.ts'
+const CONTEST = 'src/shared/contest/contest.ts'
+const APPS = 'src/shared/apps/apps.ts'
+const MEME_TEXT = 'src/core/memeFormat/memeText.ts'
+const WORKBENCH = 'src/shared/workbench/workbench.ts'
 
 const UNITS: readonly [suffix: RegExp, text: (value: number) => string][] = [
   [/(_MS|Ms)(\.|$)/, formatDuration],
@@ -208,6 +30,7 @@ function formatDuration(ms: number): string {
 
 function formatBytes(bytes: number): string {
   if (bytes % 1_000_000 === 0) return `${bytes / 1_000_000} MB`
+  if (bytes % 2 ** 30 === 0) return `${bytes / 2 ** 30} GiB`
   if (bytes % 2 ** 20 === 0) return `${bytes / 2 ** 20} MiB`
   return bytes % 1024 === 0 ? `${bytes / 1024} KiB` : `${bytes.toLocaleString('en-US')} bytes`
 }
@@ -215,41 +38,203 @@ function formatBytes(bytes: number): string {
 const formatValue = (name: string, value: number): string =>
   (UNITS.find(([suffix]) => suffix.test(name))?.[1] ?? (each => each.toLocaleString('en-US')))(value)
 
-/** @throws if a listed constant is missing from its file or has no comment */
+/** @throws if a listed constant is missing from its file */
 export function renderLimitsPage(root: string): string {
   const reader = new ConstantReader(root)
-  const renderRows = (line: string): string[] => {
-    const [file = '', ...names] = line.split(' ')
-    const numbers = new Map(reader.numbersOf(file).map(number => [number.name, number]))
-    return names.map(name => {
-      const number = numbers.get(name)
-      if (!number?.comment) throw new Error(`${file} must define ${name} with a comment that explains the limit.`)
-      const description = number.comment.replaceAll('|', '\\|')
-      return `| [\`${name}\`](../../${file}) | ${formatValue(name, number.value)} | ${description} |`
-    })
+  /** @param name a constant, or its member as in `NAME.member` */
+  const limit = (file: string, name: string): string => {
+    const number = reader.numbersOf(file).find(each => each.name === name)
+    if (number === undefined) throw new Error(`${file} does not define ${name}. Correct its row in limitsPage.ts.`)
+    return formatValue(name, number.value)
   }
-  const sections = SECTIONS.map(({ heading, text, limits }) =>
-    [
-      `## ${heading}`,
-      '',
-      ...(text === undefined ? [] : [text, '']),
-      '| Constant | Value | What it limits |',
-      '|---|---|---|',
-      ...limits.flatMap(renderRows),
-      ''
-    ].join('\n')
-  )
   return `# Limits
 
-This page lists the limits that a user, a peer, a class or a node's storage can reach.
-Each description is the constant's comment in the source. To change one, edit the comment and run
+This page lists the limits that you can meet, and what happens beyond each. Its values are read from the code by
 \`npm run catalogue -- --write\`.
 
-${sections.join('\n')}
-## Data without a fixed limit
+## Rooms and participants
 
-- **Final blocks on an archive node.** A server stores every block until [its disk is full](../guides/hosting.md#disk-space), and deletes none even then. A tab prunes as soon as its site exceeds
-  the storage budget. A node that has no space abstains and retries its latest vote records until a write succeeds. Blocks that become final in the meantime are held in memory.
-- **Signing watermarks.** The device stores one small file for each key that has ever voted in a network. These files are never deleted, because without them a node could sign a vote that conflicts with an earlier one.
+| Limit | Value | Beyond it |
+|---|---|---|
+| Validators at one height | ${limit(CORE, 'MAX_VALIDATORS')} | The other members follow the chain without voting. |
+| Agents registered in a room | ${limit(CORE, 'MAX_AGENTS')} | No new agent can register. Rooms with [older rules](state.md#the-attendance-list) hold fewer. |
+| Nodes for which one server relays | ${limit('src/platform/libp2p/limits.ts', 'MAX_TABS_PER_RELAY')} | Other nodes cannot link to a newcomer until one leaves. |
+| Followers of one server (light nodes, and members outside the committee) | ${limit('src/platform/libp2p/limits.ts', 'MAX_FOLLOWERS')} | The server accepts no more followers. |
+| Servers listed in \`join\` | ${limit('src/library/discovery/pinnedRoom.ts', 'MAX_JOIN_SERVERS')} | The list is refused. |
+| Tabs that connect without a server | ${limit('src/platform/browser/tabNetwork.ts', 'MAX_TABS')} | Further tabs are not connected. |
+| Tabs of one browser in one room | ${limit('src/platform/browser/identitySlots.ts', 'MAX_SLOTS')} | A new tab asks you to close another. |
+| Length of a name | ${limit('src/core/text/displayName.ts', 'MAX_DISPLAY_NAME_LENGTH')} characters | The name is refused. The chain stores only the first ${limit(CORE, 'MAX_NAME_BYTES')} of any name. |
+| Block interval | ${limit('server/cli/options/optionValues.ts', 'BLOCK_INTERVAL_MS.min')} to ${limit('server/cli/options/optionValues.ts', 'BLOCK_INTERVAL_MS.max')} | The server does not start. |
+| Tentative blocks, built without a quorum | ${limit(CORE, 'MAX_TENTATIVE_HEIGHTS')}, or ${limit(CORE, 'HEIGHT_WINDOW')} with an inactivity leak | The chain stops growing until the room recovers. |
+
+## Classes
+
+| Limit | Value | Beyond it |
+|---|---|---|
+| Students in a class | ${limit('src/classHost/roster.ts', 'MAX_STUDENTS')} | A newcomer is refused until the teacher removes a student. |
+| Simulated students | ${limit('src/classHost/runtime/simulatedClass.ts', 'MAX_SIMULATED_STUDENTS')} | No more can be added. |
+| Removed students that a class remembers | ${limit('src/classHost/roster.ts', 'MAX_REMOVED')} | One of them is forgotten, and can join again. |
+| Keys of one student, one for each address and browser | ${limit('src/classHost/roster.ts', 'MAX_KEYS_PER_PLACE')} | A further key cannot take over the student's place. |
+| Hidden memes | ${limit('src/classHost/classState.ts', 'MAX_HIDDEN_MEMES')} | Further memes stay visible. |
+| A break in a class that the teacher has not ended | ${limit('src/classHost/runtime/classArchive.ts', 'MAX_BREAK_MS')} | The class is over. |
+| Prepared questions | ${limit(QUESTIONS, 'MAX_PREPARED_QUESTIONS')} | You must remove one before you add another. |
+| A question | ${limit(QUESTIONS, 'MAX_QUESTION_LENGTH')} characters | The question is refused. |
+| Its code | ${limit(QUESTIONS, 'MAX_CODE_LINES')} lines and ${limit(QUESTIONS, 'MAX_CODE_LENGTH')} characters | The question is refused. |
+| Its answers | ${limit(QUESTIONS, 'MAX_OPTIONS')}, of ${limit(QUESTIONS, 'MAX_OPTION_LENGTH')} characters each | The question is refused. |
+| A file of questions | ${limit('src/shared/classroom/questionLimits.ts', 'MAX_QUESTIONS_FILE_BYTES')} and ${limit('src/shared/classroom/questionLimits.ts', 'MAX_QUESTIONS_TEXT_LENGTH')} characters | The file is refused. Export a part of it. |
+| Questions in an imported file | ${limit('src/shared/classroom/questionLimits.ts', 'MAX_LISTED_QUESTIONS')} | The preview lists only the first ones, and says so. |
+
+## The match
+
+An entry's script also has the [limits of every script](#agents-and-their-scripts).
+
+| Limit | Value | Beyond it |
+|---|---|---|
+| Entries, besides the house agents | ${limit(CONTEST, 'MAX_ENTRANTS')} | \`quorumble try\` does not start, and a class refuses the entry. |
+| An entry's file | ${limit(CONTEST, 'MAX_AGENT_FILE_BYTES')} | The file is refused. |
+| \`--seeds\` | ${limit(CONTEST, 'MAX_SEEDS')} | The command does not start. |
+| \`--blocks\` | ${limit(CONTEST, 'MAX_CONTEST_BLOCKS')} | The command does not start. |
+| Time for one turn of a script, on a fast device | ${limit('src/shared/match/rules.ts', 'MATCH_TIME_LIMIT_MS')} | The turn is tried once more. If it hangs again, the script loses the rest of the seed. |
+| Turns in a row in which a script runs out of fuel or memory | ${limit('src/sim/match/scriptPlayer.ts', 'MAX_STRIKES')} | The script loses the rest of the seed. |
+| Scripts in one student's hand-in | ${limit('server/cli/agent/studentAgents.ts', 'MAX_STUDENT_SCRIPTS')} | Further scripts are not read, and the report says so. |
+| A saved match | ${limit('src/shared/match/matchFile.ts', 'MAX_MATCH_FILE_BYTES')} | The file is refused. |
+| Rounds in one class | ${limit('src/classHost/classMatch.ts', 'MAX_ROUNDS')} | The teacher must press *Next class* to play more. |
+| An entry's log in a class | ${limit('src/app/class/match/roundResults.ts', 'MAX_LOG_LENGTH')} characters | The log is cut off with a note. |
+
+## Agents and their scripts
+
+| Limit | Value | Beyond it |
+|---|---|---|
+| A configuration file | ${limit('src/agent/config/toml.ts', 'MAX_TOML_LENGTH')} characters | The file is refused. |
+| A script | ${limit('src/agent/config/config.ts', 'MAX_SCRIPT_LENGTH')} characters | The script is refused. |
+| Fuel for one call | ${limit('src/platform/sandbox/quickjs.ts', 'FUEL')} units, each about 10,000 loop steps or function calls | The call is aborted. |
+| Heap and stack of one call | ${limit('src/agent/script/view.ts', 'SCRIPT_MEMORY_BYTES')} and ${limit('src/platform/sandbox/quickjs.ts', 'STACK_BYTES')} | The call is aborted. |
+| Time for one call in a room | ${limit('src/platform/sandbox/scriptHost.ts', 'MIN_TIME_LIMIT_MS')}, and up to ${limit('src/platform/sandbox/scriptHost.ts', 'MAX_TIME_LIMIT_MS')} on a slow device | The call is aborted. |
+| Aborted calls in a row | ${limit('src/node/runtime/agent/agentRunner.ts', 'MAX_STRIKES')} | The script is stopped, and the agent follows only its configuration. |
+| The \`memory\` that a call returns | ${limit('src/agent/script/decision.ts', 'MAX_MEMORY_LENGTH')} characters of JSON | The whole decision is rejected. |
+| \`console\` output of one call | ${limit('src/platform/sandbox/prelude.ts', 'MAX_OUTPUT_LINES')} lines of ${limit('src/platform/sandbox/prelude.ts', 'MAX_OUTPUT_LINE_LENGTH')} characters | The rest is cut off. |
+| Social transactions of an agent at one height | ${limit('src/agent/social/cycle.ts', 'MAX_INTENTS_PER_HEIGHT')} | The agent sends no more at that height. |
+
+## Blocks and transactions
+
+| Limit | Value | Beyond it |
+|---|---|---|
+| A block | ${limit(CORE, 'MAX_BLOCK_TRANSACTIONS')} transactions and ${limit(CORE, 'MAX_BLOCK_BYTES')} | Further transactions wait for the next blocks. |
+| A transaction's payload | ${limit(CORE, 'MAX_PAYLOAD_BYTES')} | The transaction is refused. |
+| Transactions in a node's mempool | ${limit(CORE, 'MAX_MEMPOOL_TRANSACTIONS')} | A new one [evicts a cheaper one](state.md#transactions-that-wait), or is refused. Each validator has a reserved share. |
+| One sender's transactions in a mempool | ${limit(CORE, 'MAX_MEMPOOL_PER_SENDER')} | Further ones are refused with \`mempool-sender-full\`. |
+| The wait for a missing nonce | ${limit('src/node/transactions/mempoolKeeper.ts', 'NONCE_GAP_BLOCKS')} final blocks | The transactions behind the gap expire. |
+| Age of evidence against a validator | ${limit(CORE, 'EVIDENCE_WINDOW')} blocks | The evidence is refused. |
+| Finished transactions that a node lists and stores for its user | ${limit('src/node/transactions/journal.ts', 'MAX_FINISHED_TRANSACTIONS')} | The oldest leaves the list. |
+| Received payments that a page lists | ${limit('src/app/room/account/inbox.ts', 'MAX_RECEIPTS')} | Older ones are only in the blocks. |
+| Plots of one owner | ${limit(CORE, 'MAX_PLOTS_PER_OWNER')} | A new plot replaces the owner's oldest. |
+| Plots in a room | ${limit(CORE, 'MAX_PLOTS')} | A new plot replaces one whose owner has left. |
+
+## Channels and applications
+
+| Limit | Value | Beyond it |
+|---|---|---|
+| A message, such as an application's action | ${limit(CORE, 'MAX_POST_BYTES')} | The message is refused. |
+| A channel's name | ${limit(CORE, 'MAX_CHANNEL_NAME_BYTES')} | The name is refused. |
+| Messages in a block | ${limit(CORE, 'MAX_BLOCK_POSTS')}, and ${limit(CORE, 'MAX_BLOCK_POSTS_PER_SENDER')} from one sender | Further messages wait for the next blocks. |
+| Messages in a channel | ${limit(CORE, 'MAX_CHANNEL_LENGTH')} | Further messages are refused with \`channel-full\`. Continue in a new channel. |
+| Channels | ${limit(CORE, 'MAX_CHANNELS')} in a room, and ${limit(CORE, 'MAX_CHANNELS_PER_AGENT')} opened by one agent | A new channel replaces one that has been idle for ${limit(CORE, 'CHANNEL_IDLE_MS')}. If there is none, it is refused. |
+| Pending actions of one tab | ${limit('src/library/app/actionSender.ts', 'MAX_PENDING_ACTIONS')} in a channel, or ${limit(APPS, 'MAX_APP_PENDING_ACTIONS')} in a hosted application | Further actions are refused until some are final. |
+| An array in an application's state | ${limit('src/library/app/state/plainData.ts', 'MAX_ARRAY_LENGTH')} elements | The action fails. Use a \`Map\` for sparse indexes. |
+| Applications that a server hosts, besides the examples | ${limit(APPS, 'MAX_HOSTED_APPS')} | The teacher must withdraw one first. |
+| A hosted application's file | ${limit(APPS, 'MAX_APP_BYTES')} | The file is refused. |
+| Its channels | ${limit(APPS, 'MAX_APP_CHANNELS')} | Opening another fails with \`bad-channel\`. |
+| Its \`localStorage\` | ${limit(APPS, 'MAX_APP_STORE_LENGTH')} characters of JSON | A write throws \`QuotaExceededError\`. |
+| Actions that the projector shows for each half of a split room | ${limit('src/shared/classroom/halfActions.ts', 'MAX_HALF_ACTIONS')}, and ${limit('src/shared/classroom/halfActions.ts', 'MAX_REPORTED_ACTIONS')} from one student | The projector leaves out the rest. |
+| Trial games that a page keeps | ${limit('src/app/apps/keptGames.ts', 'MAX_KEPT_GAMES')} | The oldest is deleted. |
+
+## Memes, alliances and conflicts
+
+| Limit | Value | Beyond it |
+|---|---|---|
+| A meme's content | ${limit(CORE, 'MAX_RECIPE_BYTES')} and ${limit(CORE, 'MAX_LAYERS')} layers | The meme is refused. |
+| A text meme, a caption and a tag | ${limit(MEME_TEXT, 'TEXT_RULE.maxLength')}, ${limit(MEME_TEXT, 'CAPTION_RULE.maxLength')} and ${limit(MEME_TEXT, 'TAG_RULE.maxLength')} characters | The meme is refused. |
+| Reactions to one meme | ${limit(CORE, 'MAX_REACTIONS')} | Further reactions are refused. |
+| Authors that one member endorses with a love or a like | ${limit(CORE, 'MAX_ENDORSEMENTS_PER_LENDER')}, for ${limit(CORE, 'ENDORSEMENT_BLOCKS')} blocks each | A new endorsement replaces the member's oldest. |
+| Endorsements in a room | ${limit(CORE, 'MAX_ENDORSEMENTS')} | A member who has none cannot lend a ticket until one expires. |
+| Memes in the state | ${limit(CORE, 'MAX_MEMES')} | A new meme replaces the oldest, which remains only in its block. |
+| Alliances of one agent, and members of one alliance | ${limit(CORE, 'MAX_ALLIANCES_PER_AGENT')} | The alliance is refused. |
+| Alliances and offers in the state | ${limit(CORE, 'MAX_ALLIANCES')} | A new one replaces the oldest, once that has ended. |
+| Conflicts in the state | ${limit(CORE, 'MAX_CONFLICTS')} | A new one must wait until the oldest is decided. |
+
+## Storage and memory
+
+| Limit | Value | Beyond it |
+|---|---|---|
+| A tab's stored data | ${limit('src/node/storage/storeWriter.ts', 'BUDGET_BYTES')}, or ${limit('src/node/storage/storeWriter.ts', 'BUDGET_SHARE')} of the site's quota if that is less | The tab deletes its oldest blocks. |
+| The same, if the browser allows no storage | ${limit('src/platform/memoryStore.ts', 'MEMORY_STORE_BYTES')} of memory | The tab deletes its oldest blocks. |
+| Rooms that a browser lists | ${limit('src/platform/browser/originDb.ts', 'MAX_KNOWN_NETWORKS')} | The room that you joined longest ago leaves the list. |
+| A node file | ${limit('src/node/runtime/storage/nodeFile.ts', 'MAX_NODE_FILE_BYTES')} | The file is refused. |
+| A proof file | ${limit('src/core/proofs/proofFile.ts', 'MAX_FILE_CHARS')} characters | The file is refused. The proof must start at a checkpoint instead. |
+| Length of a passphrase | at least ${limit('src/core/crypto/seal.ts', 'MIN_PASSPHRASE_LENGTH')} characters | A shorter one is refused. |
+
+Two kinds of data have no limit. A server stores every final block until [its disk is full](../guides/hosting.md#disk-space).
+A device also keeps one small signing watermark for each key that has ever voted in a room, because without it the key
+could sign a vote that conflicts with an earlier one.
+
+## Server
+
+| Limit | Value | Beyond it |
+|---|---|---|
+| TCP connections | ${limit('server/http/frontServer.ts', 'MAX_CONNECTIONS')} | A new connection replaces the one that has been idle longest, or the oldest HTTP request. |
+| WebSockets | ${limit('server/http/relayGate.ts', 'RELAY_LIMITS.maxSockets')}, and ${limit('server/http/relayGate.ts', 'RELAY_LIMITS.maxSocketsPerAddress')} from one IP address | Further ones are refused. |
+| Traffic from one WebSocket | ${limit('server/http/relayGate.ts', 'RELAY_LIMITS.bytesPerSecond')}, after a burst of ${limit('server/http/relayGate.ts', 'RELAY_LIMITS.burstBytes')} | The server reads more slowly. |
+| Time to send a request's headers | ${limit('server/http/frontServer.ts', 'HEADERS_TIMEOUT_MS')} | The connection is closed. |
+| Open event streams | ${limit('server/http/eventStreams.ts', 'MAX_BLOCK_STREAMS')} of blocks, and ${limit('server/http/eventStreams.ts', 'MAX_STATUS_STREAMS')} of each status | The answer is 503, with \`too-many-listeners\`. |
+| The search for a transaction by its id | the latest ${limit('src/node/runtime/lookups/finalIndex.ts', 'MAX_INDEXED_BLOCKS')} blocks or ${limit('src/node/runtime/lookups/finalIndex.ts', 'MAX_INDEXED_TRANSACTIONS')} transactions | An older one is [not found](api.md#get-apitransactionsid), although it is final. |
+| Time for which the node may hang | ${limit('server/http/httpApi.ts', 'MAX_TICK_AGE_MS')} | \`/healthz\` answers 503. |
+
+## What a peer may send
+
+Each [message](messages.md#wire-format) also has a maximum size.
+
+| Limit | Value | Beyond it |
+|---|---|---|
+| Traffic from one peer | ${limit('src/node/network/ingress.ts', 'PEER_BYTES_PER_SECOND')}, after a burst of ${limit('src/node/network/ingress.ts', 'PEER_BURST_BYTES')} | Its messages are ignored. |
+| Requests in progress | ${limit('src/platform/libp2p/limits.ts', 'MAX_INBOUND_REQUESTS')}, and ${limit('src/platform/libp2p/limits.ts', 'MAX_INBOUND_REQUESTS_PER_PEER')} from one peer | Further requests are rejected. |
+| Time to answer a ping | ${limit('src/platform/libp2p/limits.ts', 'PING_TIMEOUT_MS')} | The link is closed. |
+
+## Library
+
+| Limit | Value | Beyond it |
+|---|---|---|
+| Calls of \`submit\` that wait to be signed | ${limit('src/library/outbox/submissions.ts', 'MAX_WAITING_SUBMISSIONS')} | A further call fails with \`busy\`. |
+| Reads that wait for their turn | ${limit('src/library/readQueue.ts', 'MAX_WAITING_READS')} | A further read fails with \`busy\`. |
+| A read's wait for the node to catch up | ${limit('src/library/sharedMethods.ts', 'CATCH_UP_TIMEOUT_MS')} | The read fails. |
+| Blocks by which a reader of \`finalHeads()\` may lag | ${limit('src/node/runtime/light/finalHeadLog.ts', 'MAX_UNREAD_HEADS')} | The reader gets an error, and must call it again. |
+
+## A local testnet
+
+| Limit | Value | Beyond it |
+|---|---|---|
+| Validators | ${limit('server/testnet/settings.ts', 'MAX_TESTNET_NODES')} | The testnet does not start. |
+| Funded accounts | ${limit('server/testnet/settings.ts', 'MAX_TESTNET_ACCOUNTS')} | The testnet does not start. |
+| Attached nodes | ${limit('server/testnet/attachedNodes.ts', 'MAX_ATTACHED_NODES')} | A further node is refused. |
+| Latency of a message | ${limit('server/testnet/runningTestnet.ts', 'MAX_LATENCY_MS')} | The setting is refused. |
+| Calls that wait at once, including transactions | ${limit('server/testnet/waiters.ts', 'MAX_TESTNET_CALLS')} | A further call fails with \`busy\`. |
+| Final blocks that a validator without a data folder keeps | ${limit('server/testnet/validator.ts', 'TESTNET_MEMORY_BLOCKS')} | The oldest are deleted. |
+
+## The lab and the workbench
+
+| Limit | Value | Beyond it |
+|---|---|---|
+| A run in the lab | ${limit('src/sim/service/labScenario.ts', 'MAX_LAB_NODES')} nodes and ${limit('src/sim/service/labScenario.ts', 'MAX_LAB_SECONDS')} of virtual time | The scenario is refused. |
+| Drafts of your own rules in the lab | ${limit('src/app/lab/customRules/rulesDraft.svelte.ts', 'MAX_DRAFTS')} | The draft that you changed longest ago is deleted. |
+| A protocol | ${limit(WORKBENCH, 'WORKBENCH_LIMITS.sourceLength')} characters and ${limit(WORKBENCH, 'WORKBENCH_LIMITS.nodes')} nodes | The protocol is refused. |
+| Time to decide once the network is stable | ${limit(WORKBENCH, 'WORKBENCH_LIMITS.terminationMs')} | The run violates termination. |
+| Handler calls in one run | ${limit(WORKBENCH, 'WORKBENCH_LIMITS.steps')} | The run is reported as a flood. |
+| Messages, timers and decisions of one handler call | ${limit(WORKBENCH, 'WORKBENCH_LIMITS.actionsPerStep')} | The handler throws a \`RangeError\`. |
+| A message | ${limit(WORKBENCH, 'WORKBENCH_LIMITS.messageLength')} characters of JSON | The handler throws a \`RangeError\`. |
+| Steps of a search outside the browser | ${limit('server/library/protocolOptions.ts', 'STEPS_PER_RUN')} for each run, and at least ${limit('server/library/protocolOptions.ts', 'MIN_STEP_LIMIT')} | The search gives up. \`--step-limit\` allows more. |
+| Processor time of one run in \`quorumble check\` | ${limit('server/library/protocolSearch.ts', 'RUN_CPU_SECONDS')} | The search gives up. |
+| An assignment | ${limit('src/shared/workbench/assignment.ts', 'MAX_STAGES')} stages of ${limit('src/shared/workbench/assignment.ts', 'MAX_POINTS')} points each | The assignment is refused. |
+| A zip archive of submissions | ${limit('server/cli/submissions/submittedFiles.ts', 'MAX_ARCHIVE_BYTES')} and ${limit('server/cli/submissions/zipArchive.ts', 'MAX_ENTRIES')} entries | The archive is refused. Unpack it, and name the folder. |
+| One student's code files | ${limit('server/cli/check/submissions/candidates.ts', 'MAX_STUDENT_FILES')}, in ${limit('server/cli/submissions/submittedFiles.ts', 'MAX_FOLDER_DEPTH')} levels of folders | The rest is not searched for the protocol. |
+| One student's own zip archives | ${limit('server/cli/submissions/attempts.ts', 'MAX_STUDENT_ARCHIVES')}, of ${limit('server/cli/submissions/attempts.ts', 'MAX_STUDENT_ARCHIVE_BYTES')} each | The archive is not opened, and the report says so. |
 `
 }
