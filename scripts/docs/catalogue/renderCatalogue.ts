@@ -11,22 +11,20 @@ const GROUPS: Record<CatalogueGroup, [heading: string, text: string]> = {
     'A node sends a request to one peer, which responds with the reply of the same name unless stated otherwise.'
   ],
   replies: ['Replies', 'Each reply answers the request of the same name. A server sends `headerUpdate` unasked.'],
-  transactions: [
-    'Transactions',
-    'Each entry describes the `payload` field of a [transaction](#transaction) and gives the matching value of `kind`.'
-  ],
+  transactions: ['Transactions', 'Each entry gives the `kind` and `payload` of a [transaction](#transaction).'],
   blocks: ['Blocks and network settings', 'These records appear inside messages and in storage.'],
   proofs: ['Proofs', 'A light node verifies these records instead of downloading every block.'],
   evidence: [
     'Records inside payloads',
     'These records hold the evidence for conflicts and the actions of custom transaction types.'
   ],
-  state: ['State records', 'These records are the leaves of the state tree, whose root hash is in every block header.']
+  state: ['State records', 'These records are the leaves of the state tree.']
 }
 
+/** Peers exchange only the packed forms of these records. */
+const NOT_SENT = ['BlockWitness', 'StateWitness']
+
 const formatCount = (n: number) => n.toLocaleString('en-US')
-const sizeText = (min: number, max: number) =>
-  min === max ? formatCount(min) : `${formatCount(min)} … ${formatCount(max)}`
 const anchorOf = (name: string) => name.toLowerCase()
 
 /** Headings must be unique regardless of case, or links would point to the wrong entry. */
@@ -49,50 +47,40 @@ function fieldsText(fields: readonly CatalogueField[]): string {
   return texts.join(', ')
 }
 
+/** Renders what a peer needs to encode an entry. Its sender, its range of sizes and its rules are left to the app. */
 function entryText(entry: CatalogueEntry): string {
-  const { number, group, what, who, rules, min, max, fields } = entry
-  const facts = [
-    ...(group === 'transactions' ? [`Kind ${number}`] : []),
-    min === max && max === 0 ? 'Empty payload' : `${sizeText(min, max)} bytes`,
-    ...(rules.length === 0 ? [] : [`see ${rules.join(', ')}`])
+  const { number, group, cap, topic, what, who, fields } = entry
+  const limit = cap === null || group === 'transactions' ? '' : `, limit ${formatCount(cap)} bytes`
+  const sentences = [
+    ...(number === null ? [] : [`Kind ${number}${limit}.`]),
+    what,
+    ...(topic === null ? [] : [`Its topic is \`${topic}\`.`]),
+    // No field links to these records, so only this sentence says which payload holds them.
+    ...(group === 'evidence' ? [who] : [])
   ]
-  const label = number === null ? 'Where' : 'Sent by'
-  const body = fields.length === 0 ? [] : ['', `${fieldsText(fields)}.`]
-  return [`### ${headingOf(entry)}`, '', `${what} *${label}:* ${who} ${facts.join('; ')}.`, ...body, ''].join('\n')
-}
-
-/** Renders the table of messages by their kind byte. */
-function wireTable(entries: readonly CatalogueEntry[]): string {
-  const rows = entries
-    .filter(({ cap, group }) => cap !== null && group !== 'transactions')
-    .map(
-      ({ name, number, topic, cap }) =>
-        `| ${number} | [\`${name}\`](#${anchorOf(name)}) | ${formatCount(cap!)} | ${topic === null ? '' : `\`${topic}\``} |`
-    )
-  return ['| Kind | Message | Maximum bytes | Gossip topic |', '|---|---|---|---|', ...rows].join('\n')
+  const layout = fields.length === 0 ? 'The payload is empty' : fieldsText(fields)
+  return `### ${headingOf(entry)}\n\n${sentences.join(' ')}\n\n${layout}.\n`
 }
 
 export function renderMessagesPage({ protocol, entries }: Catalogue): string {
   const sections = CATALOGUE_GROUPS.map(group => {
     const [heading, text] = GROUPS[group]
     return `## ${heading}\n\n${text}\n\n${entries
-      .filter(entry => entry.group === group)
+      .filter(entry => entry.group === group && !NOT_SENT.includes(entry.name))
       .map(entryText)
       .join('\n')}`
   })
   return `# Message and data formats
 
-This page lists the fields of every message, transaction, block and state record in protocol version ${protocol}. It is generated from the codec's schemas by \`npm run catalogue -- --write\`; do not edit it.
-The app shows the same entries at \`#/learn/messages\`, each with a real example explained byte by byte.
+This page lists the fields of every message, transaction, block and state record in protocol version ${protocol}. \`npm run catalogue -- --write\` generates it.
+The app shows them at \`#/learn/messages\`, with who sends each, its size, and a real example explained byte by byte.
 
 ## Wire format
 
-A message consists of one byte that identifies its kind, followed by one value encoded in [SSZ](../internals/protocol.md#wire). A message that exceeds its maximum size is rejected before it is decoded.
-
-${wireTable(entries)}
+A message consists of one byte that identifies its kind, followed by one value encoded in [SSZ](../internals/protocol.md#wire). A message that exceeds its limit is rejected before it is decoded.
 
 Fields are encoded in the order shown, and integers are little-endian. A variable-length field is represented by a four-byte offset, and its data follows the fixed-length fields.
-\`List[T, n]\` holds at most n elements. The fields of a \`record\` are listed in parentheses after it. Sizes do not include the kind byte.
+\`List[T, n]\` holds at most n elements. The fields of a \`record\` are listed in parentheses after it.
 
 ${sections.join('\n')}`
 }
