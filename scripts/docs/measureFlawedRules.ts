@@ -3,17 +3,18 @@
  *
  * Usage: `node --import tsx scripts/docs/measureFlawedRules.ts [options]`
  * - `--only ID` runs a single rule.
- * - `--write` writes the results to docs/reference/flawed-rules.md, below the introduction.
+ * - `--write` writes the results to docs/reference/flawed-rules.md.
  * - `--find` searches for the first seed that reproduces each failure. Use it when a simulator
  *   change has invalidated a stored seed. `--family` selects the family to search with.
  */
-import { readFileSync, writeFileSync } from 'node:fs'
+import { writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
 import type { FlawedRule } from '#sim/flawedRules/flawedRule'
 import { FLAWED_RULES } from '#sim/flawedRules/index'
-import { renderMarkdown, formatOutcome } from '#sim/flawedRules/report'
-import type { RuleResults } from '#sim/flawedRules/report'
+import { formatOutcome } from '#sim/flawedRules/report'
+import { renderFlawedRulesPage } from './flawedRulesPage'
+import type { RuleResults } from './flawedRulesPage'
 import { parseFlags } from '../build/parseFlags.mjs'
 
 const { values } = parseFlags({
@@ -30,11 +31,6 @@ const MAX_SEARCH_SEED = 1000
 
 const platform = { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign }
 const pagePath = fileURLToPath(new URL('../../docs/reference/flawed-rules.md', import.meta.url))
-/**
- * The generated part of the page starts at this table header. The text before it is handwritten.
- */
-const TABLE_HEADER = '| switch |'
-const [introduction = ''] = readFileSync(pagePath, 'utf8').split(TABLE_HEADER, 1)
 
 function measure(entry: FlawedRule, seeds: number): RuleResults {
   const failures = (sound: boolean): number =>
@@ -78,5 +74,5 @@ for (const entry of entries) {
   for (const line of formatOutcome(entry, each.sound)) console.log(`  sound: ${line}`)
 }
 if (values.write && values.only === undefined) {
-  writeFileSync(pagePath, introduction + renderMarkdown(measured))
+  writeFileSync(pagePath, renderFlawedRulesPage(measured))
 }

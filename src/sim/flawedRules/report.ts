@@ -1,17 +1,6 @@
 /** Formats the results of flawed rules for the terminal and for docs/reference/flawed-rules.md. */
 import type { FlawedRule, Measure, Outcome } from './flawedRule'
 
-/**
- * The outcomes of a flawed rule and its sound replacement on the stored seed, and how often each
- * failed over several seeds.
- */
-export interface RuleResults {
-  entry: FlawedRule
-  flawed: Outcome
-  sound: Outcome
-  trials: { seeds: number; flawedFailed: number; soundFailed: number }
-}
-
 function formatMeasurement(value: number | undefined, { unit }: Measure): string {
   if (value === undefined) return '?'
   return unit === '' ? String(value) : `${value} ${unit}`
@@ -51,42 +40,4 @@ export function formatOutcome(entry: FlawedRule, { measurements, failed, violati
     `the failure ${failed ? 'occurred' : 'did not occur'}`,
     ...(violation === null ? [] : [`first violation: ${violation}`])
   ]
-}
-
-function renderSection({ entry, flawed, sound, trials }: RuleResults): string {
-  const rows = Object.entries(entry.measures).map(
-    ([name, measure]) =>
-      `| ${measure.label} | ${measure.expected ?? ''} | ${formatMeasurement(flawed.measurements[name], measure)} | ${formatMeasurement(sound.measurements[name], measure)} |`
-  )
-  const violationNote = flawed.violation === null ? '' : `\nThe checkers report: \`${flawed.violation}\`.\n`
-  return `### ${entry.id}
-
-${entry.family === 'all' ? 'All families' : `Family ${entry.family}`}; simulator seed ${entry.storedSeed}.
-
-- **Flawed rule:** ${entry.flawedRule}
-- **Sound rule:** ${entry.soundRule}
-- **What goes wrong:** ${entry.symptom}
-
-| measurement | expected with the flawed rule | measured with the flawed rule | measured with the sound rule |
-|---|---|---|---|
-${rows.join('\n')}
-${violationNote}
-Over ${trials.seeds} seeds the failure occurred in ${trials.flawedFailed} runs with the flawed rule and in ${trials.soundFailed} with the sound rule.
-`
-}
-
-/**
- * Renders the generated part of docs/reference/flawed-rules.md: a summary table and one section per
- * rule. The generator script finds this part by the table's first heading.
- */
-export function renderMarkdown(measured: readonly RuleResults[]): string {
-  const rows = measured.map(
-    ({ entry, trials }) =>
-      `| [${entry.id}](#${entry.id}) | ${entry.flawedRule} | ${trials.flawedFailed} / ${trials.seeds} | ${trials.soundFailed} / ${trials.seeds} |`
-  )
-  return `| switch | flawed rule | failures with the flawed rule | failures with the sound rule |
-|---|---|---|---|
-${rows.join('\n')}
-
-${measured.map(renderSection).join('\n')}`
 }
