@@ -176,9 +176,21 @@ const renderResponse = async ({ body }: ApiExample): Promise<string> =>
         .join('\n')}\n…\n\`\`\``
     : `\`\`\`json\n${(await format('response.json', JSON.stringify(abbreviate(body)), { printWidth: PAGE_WIDTH })).code.trim()}\n\`\`\``
 
-/** Some responses are left out, because they are long or repeat another section's. */
-export const showsResponse = ({ id }: Endpoint): boolean =>
-  !['getOpenApi', 'streamBlocks', 'sendClassMessage'].includes(id)
+/** These responses are left to openapi.json, because they are long and few clients need them, or repeat another. */
+const OMITTED_RESPONSES: readonly Endpoint['id'][] = [
+  'listAlliances',
+  'streamBlocks',
+  'getSpace',
+  'getProof',
+  'getWitness',
+  'getClass',
+  'sendClassMessage',
+  'sendAppCommand',
+  'getClassHistory',
+  'getOpenApi'
+]
+
+export const showsResponse = ({ id }: Endpoint): boolean => !OMITTED_RESPONSES.includes(id)
 
 function renderRequest({ endpoint, command, type, body }: ApiExample): string {
   if (command !== null) return `\n\`\`\`sh\n${command}\n\`\`\`\n`
@@ -202,15 +214,15 @@ export async function renderApiPage(examples: readonly ApiExample[], previous = 
   }
   return `# HTTP API
 
-The server provides this API on the same port as the web page (see [Hosting](../guides/hosting.md)). Every endpoint under \`/api\` returns JSON, or a stream of it. [\`openapi.json\`](../openapi.json) describes the parameters, responses and error codes in OpenAPI 3.1.
+The server provides this API on the same port as the web page (see [Hosting](../guides/hosting.md)). Every endpoint under \`/api\` returns JSON, or a stream of it. The [OpenAPI description](../openapi.json) has every parameter, response and error code.
 
 - **Cross-origin requests** are allowed (CORS, including preflights), because the API exposes only data that is already public in the room. The exceptions are \`/api/class\` and \`/api/class/past\`, which send no CORS headers.
 - **Errors** are \`{"code","message"}\` with an appropriate HTTP status. The code is stable, and the message explains what went wrong and what to do. After a 503, try again.
 - **Lists** are \`{"items","total","next"}\`, with at most 100 items per page. If \`next\` is not null, request \`?after=<next>\` to get the next page.
 - **Amounts** are in thousandths of a unit.
-- **Transactions** have a \`kind\`, a sentence in \`text\`, and the \`fields\` of that kind, such as a transfer's \`to\` and \`amount\`. \`TransactionView\` in \`openapi.json\` lists the fields of every kind. A look-up has the same object in \`transaction\`, unless it was dropped or its block is no longer stored. To post one as JSON, send \`{"transaction":"<hex digits>"}\`.
+- **Transactions** have a \`kind\`, a sentence in \`text\`, and the \`fields\` of that kind, such as a transfer's \`to\` and \`amount\`. The schema \`TransactionView\` lists the fields of every kind.
 
-The examples come from a real server. Long values are shortened, and only the first item of each list is shown. Run \`npm run api -- --write\` to regenerate this page and \`openapi.json\`.
+The examples come from a real server. Long values are shortened, and only the first item of each list is shown. \`npm run api -- --write\` generates this page.
 
 ${sections.join('\n')}`
 }

@@ -148,7 +148,7 @@ export const ENDPOINTS: readonly Endpoint[] = [
       }
     ],
     errors: { 400: ['bad-channel', 'bad-index'], 409: ['no-channels'], 410: ['channel-pruned'] },
-    description: `Returns a page of a [channel’s](../internals/protocol.md#channels) final messages, in order. Request \`?from=<next>\` until \`next\` equals \`length\`, and again later for new messages. A channel that nobody has posted to is empty. The status is 409 if the room’s rules are older than version 9, and 410 if this server does not store the first requested message.
+    description: `Returns a page of a [channel’s](../internals/protocol.md#channels) final messages, in order. Request \`?from=<next>\` until \`next\` equals \`length\`, and again later for new messages. An unused channel is empty. The status is 409 if the room’s rules are older than version 9, and 410 if this server does not store the first requested message.
 
 To post, sign the intent \`{ kind: 'post', channel, text }\` and [submit it](#post-apitransactions). An application’s action is JSON in \`text\`, and is listed even if the application refuses it. \`/api/proof/transaction/<height>/<position>\` returns the proof file of a message.`,
     example: '/api/channels/auction-1'
@@ -222,7 +222,7 @@ To post, sign the intent \`{ kind: 'post', channel, text }\` and [submit it](#po
       429: ['mempool-full', 'mempool-sender-full', 'rate-limited']
     },
     description:
-      'Submits a transaction that was signed elsewhere. The body is the hex-encoded transaction, as returned by `signTransaction` in the [library](../guides/library.md). [`sign.mjs`](../examples/sign.mjs) creates a key and signs a registration. Status 202 means that the transaction is in the mempool, not that it is final. Status 429 means that the node has no room for it now: send the same bytes again after the seconds in `Retry-After`. Do so too if an answer is lost, because signing again makes another transaction with another id.',
+      'Submits a transaction that was signed elsewhere. The body is the hex-encoded transaction, as returned by `signTransaction` in the [library](../guides/library.md), alone or as `{"transaction":"<hex digits>"}`. The [example script](../examples/sign.mjs) creates a key and signs a registration. Status 202 means that the transaction is in the mempool, not that it is final. Status 429 means that the node has no room for it now: send the same bytes again after the seconds in `Retry-After`. Do so too if an answer is lost, because signing again makes another transaction with another id.',
     example: '/api/transactions'
   },
   {
@@ -239,7 +239,7 @@ To post, sign the intent \`{ kind: 'post', channel, text }\` and [submit it](#po
       }
     ],
     errors: { 400: ['bad-transaction-id'], 404: ['unknown-transaction'] },
-    description: `Returns what this node knows about a transaction.
+    description: `Returns what this node knows about a transaction. The field \`transaction\` is missing if it was dropped or its block has been pruned.
 
 | \`status\` | Meaning |
 |---|---|
@@ -249,7 +249,7 @@ To post, sign the intent \`{ kind: 'post', channel, text }\` and [submit it](#po
 
 A transaction that this node signed itself stays \`pending\`, with a \`message\` if it is delayed, until it is final or permanently dropped.
 
-The search covers the latest ${count(MAX_INDEXED_BLOCKS)} final blocks or ${count(MAX_INDEXED_TRANSACTIONS)} final transactions, whichever is less, as far as the node stores those blocks. That also holds after a restart. A 404 names the heights that were searched, and does not prove that the transaction is not in an older block. The node remembers the last ${count(MAX_REMEMBERED_DROPS)} dropped transactions until it restarts or skips blocks to catch up. It does not remember transactions that it rejected on submission.`,
+The search covers the latest ${count(MAX_INDEXED_BLOCKS)} final blocks or ${count(MAX_INDEXED_TRANSACTIONS)} final transactions, whichever is less, as far as the node stores those blocks. A 404 names the heights that were searched, and does not prove that the transaction is not in an older block. The node remembers the last ${count(MAX_REMEMBERED_DROPS)} dropped transactions until it restarts or skips blocks to catch up. It does not remember transactions that it rejected on submission.`,
     example: '/api/transactions/<id>'
   },
   {
@@ -277,7 +277,7 @@ The search covers the latest ${count(MAX_INDEXED_BLOCKS)} final blocks or ${coun
       409: ['other-room'],
       503: ['too-many-listeners']
     },
-    description: `Streams every final block once and in order, as server-sent events. The data of an event is a block, as \`/api/blocks/<height>\` returns it. The stream starts with the next final block, or at \`?from=<height>\`. An \`EventSource\` that reconnects continues where it stopped, because it sends \`Last-Event-ID\`; it gets 409 if the server has changed to another room. While the server starts, a request that accepts \`text/event-stream\` gets an empty stream instead of 503, so that an \`EventSource\` tries again.
+    description: `Streams every final block once and in order, as server-sent events. The data of an event is a block, as \`/api/blocks/<height>\` returns it. The stream starts with the next final block, or at \`?from=<height>\`. An \`EventSource\` that reconnects continues where it stopped, because it sends \`Last-Event-ID\`; it gets 409 if the server has changed to another room.
 
 If the node stops, the room changes or a block is no longer stored, the stream closes after an \`end\` event with \`{"code","message"}\`. The server sends blocks only as fast as the client reads them, and a comment every ${KEEP_ALIVE_MS / 1000} s. At most ${MAX_BLOCK_STREAMS} streams are open at once.`,
     example: '/api/blocks/stream?from=1'
@@ -311,7 +311,7 @@ If the node stops, the room changes or a block is no longer stored, the stream c
     produces: ['application/json', 'text/event-stream'],
     errors: { 404: [OTHER_CODES], 503: ['too-many-listeners'] },
     description:
-      'Returns the plots of this node: their progress, when each was registered, the cost of answering a challenge from the plot compared with recomputing it, activity since the start (summarised in `record`), and the node’s share of the room’s space. An `EventSource` client receives a new event whenever this changes, and an empty stream while the server starts.',
+      'Returns the plots of this node, their progress and activity, and the node’s share of the room’s space. An `EventSource` receives a new event whenever this changes.',
     example: '/api/space'
   },
   {
