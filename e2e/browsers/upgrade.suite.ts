@@ -77,11 +77,10 @@ interface Setting {
   listOn?: (phone: Tab) => View
 }
 
-/** Registers the tests. Each continues from the previous one, and only the last reloads the pages. */
-function checkUpgrade(room: { server: RunningServer }, setting: Setting): void {
+/** Returns the steps of an upgrade. */
+function upgradeOf(room: { server: RunningServer }, setting: Setting) {
   const { phonesOf, listOn = phone => phone.app } = setting
   const everyone = <T>(act: (phone: Tab) => Promise<T>) => Promise.all(phonesOf().map(act))
-  const versions = () => everyone(async phone => (await phone.status()).version)
 
   async function stopServerAndSend(): Promise<void> {
     const to = (await get(room.server, 'status')).publicKey
@@ -111,6 +110,15 @@ function checkUpgrade(room: { server: RunningServer }, setting: Setting): void {
       expect(payers.filter(payer => payer === publicKey).length, phone.engine).toBe(rounds)
     }
   }
+
+  return { everyone, stopServerAndSend, startCurrentServer, expectEverythingOnce }
+}
+
+/** Registers the tests. Each continues from the previous one, and only the last reloads the pages. */
+function checkUpgrade(room: { server: RunningServer }, setting: Setting): void {
+  const { phonesOf } = setting
+  const { everyone, stopServerAndSend, startCurrentServer, expectEverythingOnce } = upgradeOf(room, setting)
+  const versions = () => everyone(async phone => (await phone.status()).version)
 
   it('lets the open pages deliver their pending work to the new server', async () => {
     await stopServerAndSend()
@@ -142,7 +150,25 @@ describe.runIf(release)('an upgrade during a class, whose phones vote', () => {
     await room.everyone(({ phone }) => phone.app.waitForText(/0 final/))
   })
 
-  checkUpgrade(room, { phonesOf: () => room.phones })
+  it('tells every screen to reload, and then has each student’s place and pending work', async () => {
+    const { everyone, expectEverythingOnce, stopServerAndSend, startCurrentServer } = upgradeOf(room, {
+      phonesOf: () => room.phones
+    })
+    const placesOf = async () =>
+      (await get(room.server, 'class?since=0')).board.pupils.map(({ place, publicKey }) => [place, publicKey])
+    const places = await placesOf()
+    await stopServerAndSend()
+    await startCurrentServer()
+    for (const screen of [room.teacher, room.projector, ...room.phones])
+      await screen.waitForText(/The server has been updated\. (Please r|R)eload/, CLASS_MS)
+    await room.photograph('outdated')
+
+    await room.teacher.reload()
+    await everyone(phone => phone.reload())
+    await expectEverythingOnce(1)
+    for (const { name } of room.students) await room.teacher.waitForText(new RegExp(name), CLASS_MS)
+    expect(await placesOf()).toEqual(places)
+  })
 })
 
 describe.runIf(release)('an upgrade of a room, whose phones run light nodes', () => {

@@ -4,7 +4,7 @@
  * The request header in which a page names its own base URL. Behind a reverse proxy, the server has
  * no other way to learn the scheme and the path. The value affects only the reply to that request.
  */
-export const PAGE_URL_HEADER = 'quorumble-page'
+export const PAGE_URL_HEADER = 'quorumble-page-url'
 
 /**
  * Who can reach an address:
