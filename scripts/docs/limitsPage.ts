@@ -75,7 +75,7 @@ This page lists the limits that you can meet, and what happens beyond each. Its 
 | Simulated students | ${limit('src/classHost/runtime/simulatedClass.ts', 'MAX_SIMULATED_STUDENTS')} | No more can be added. |
 | Removed students that a class remembers | ${limit('src/classHost/roster.ts', 'MAX_REMOVED')} | One of them is forgotten, and can join again. |
 | Keys of one student, one for each address and browser | ${limit('src/classHost/roster.ts', 'MAX_KEYS_PER_PLACE')} | A further key cannot take over the student's place. |
-| Hidden memes | ${limit('src/classHost/classState.ts', 'MAX_HIDDEN_MEMES')} | Further memes stay visible. |
+| Hidden memes | ${limit('src/classHost/classState.ts', 'MAX_HIDDEN_MEMES')} | The teacher is told to show another one again first. |
 | A break in a class that the teacher has not ended | ${limit('src/classHost/runtime/classArchive.ts', 'MAX_BREAK_MS')} | The class is over. |
 | Prepared questions | ${limit(QUESTIONS, 'MAX_PREPARED_QUESTIONS')} | You must remove one before you add another. |
 | A question | ${limit(QUESTIONS, 'MAX_QUESTION_LENGTH')} characters | The question is refused. |

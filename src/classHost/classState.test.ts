@@ -72,6 +72,15 @@ describe('ClassState', () => {
     return classState.board(now).outcome.verdict
   }
 
+  it('tells the teacher when it can hide no further meme, instead of leaving it visible', () => {
+    const hide = (meme, back = false) => classState.execute({ kind: 'hide', meme: key(meme), back }, now)
+    for (let meme = 0; meme < 256; meme++) expect(hide(meme).ok).toBe(true)
+    expect([hide(255).ok, hide(256).code]).toEqual([true, 'too-many-hidden'])
+    hide(0, true)
+    expect(hide(256).ok).toBe(true)
+    expect(classState.board(now).hidden).toContain(key(256))
+  })
+
   describe('whose projector is rewound', () => {
     const isRewound = () => classState.board(now).rewoundTo !== null
     beforeEach(() => void classState.execute({ kind: 'wind', to: now - 5000 }, now))

@@ -71,6 +71,10 @@ const MAX_HIDDEN_MEMES = 256
 /** A large class is filling for this long after so many students have joined within that time. */
 const FILLING = { ms: 15_000, arrivals: 5 }
 
+const TOO_MANY_HIDDEN = fail(
+  'too-many-hidden',
+  `a class can hide at most ${MAX_HIDDEN_MEMES} memes, so show another one again first`
+)
 const NO_BACKING = fail(
   'no-backing',
   'a campaign needs a room with backing, and this room’s rules have none, so choose another experiment'
@@ -334,6 +338,7 @@ export class ClassState {
       case 'hide':
         if (command.back) this.#hidden.delete(command.meme)
         else if (this.#hidden.size < MAX_HIDDEN_MEMES) this.#hidden.add(command.meme)
+        else if (!this.#hidden.has(command.meme)) return TOO_MANY_HIDDEN
         return ok(null)
       case 'order':
         this.#order = {

@@ -1,7 +1,6 @@
 /**
  * The size and count limits of the core, each with its reason. docs/reference/limits.md lists the
- * limits that users can run into and is generated from these comments, so keep their form "what:
- * why".
+ * limits that users can run into.
  */
 
 /**
