@@ -29,7 +29,7 @@ const wordsOf = (text: string): string[] => text.toLowerCase().match(/\p{L}+/gu)
 
 /** A student may notice a pattern in a word that occurs in this many answers. */
 const FREQUENT = 8
-/** The estimate that docs/guides/teaching.md describes. */
+/** The estimate that docs/guides/course.md describes. */
 const [WORDS_PER_MINUTE, MINUTES_PER_QUESTION] = [150, 3]
 
 const after = (done, latest?) => nextEntry(new Set(done.map(each => each.storedName)), latest)

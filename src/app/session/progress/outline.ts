@@ -24,7 +24,7 @@ export type CourseStep = Pick<CourseEntry, 'href' | 'title'> & { label?: string 
 export interface LessonEntry extends CourseEntry {
   slug: LessonSlug
   part: PartName
-  /** The estimated time for a student who works alone. docs/guides/teaching.md gives the method. */
+  /** The estimated time for a student who works alone. docs/guides/course.md gives the method. */
   minutes: number
   /** Whether the lesson is taken as a step of the first hour, whose order differs from the whole course's. */
   isInFirstHour: boolean
