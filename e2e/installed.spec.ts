@@ -3,6 +3,7 @@ import { copyFile, readdir, writeFile } from 'node:fs/promises'
 import { join as path } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
+import { brokenLinks, manualPages } from '#scripts/docs/manual'
 import { sharedBrowser } from './support/chromium'
 import { install } from './support/installed'
 import type { Installed, Source } from './support/installed'
@@ -81,6 +82,23 @@ describe('the installed package', () => {
       commonjs: "const { checkProtocol } = require('quorumble')"
     }))
       expect(await packed.node(`--input-type=${type}`, '-e', `${load}; ${use}`)).toEqual({ code: 0, output })
+  })
+
+  it.each(['npm pack', 'git URL'] as const)('has a manual whose links all work, via %s', async source => {
+    const folder = path((await installOnce(source)).folder, 'node_modules', 'quorumble')
+    const pages = manualPages(folder)
+    expect(pages).toContain('docs/start.md')
+    expect(brokenLinks(folder, pages)).toEqual([])
+  })
+
+  it.each(['npm pack', 'git URL'] as const)('writes a starter and plays a match with it, via %s', async source => {
+    const installed = await installOnce(source)
+    const script = path(installed.home, 'mine.js')
+    expect(await installed.command('try', '--new', script)).toMatchObject({ code: 0 })
+    expect(await installed.command('try', script)).toMatchObject({
+      code: 0,
+      output: expect.stringMatching(/forecaster[^]*^mine scores \d\.\d\d/m)
+    })
   })
 
   it.each(['npm pack', 'git URL'] as const)('lets an alliance win a block in a default room, via %s', async source => {

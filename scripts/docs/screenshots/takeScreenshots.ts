@@ -24,17 +24,11 @@ import { Camera } from './camera'
 import { captureClass } from './classScreenshots'
 import { recordClassAnimation } from './classAnimation'
 import { captureLab } from './labScreenshots'
+import { manualPages } from '../manual'
 import { parseFlags } from '../../build/parseFlags.mjs'
 
 const root = fileURLToPath(new URL('../../..', import.meta.url))
 const docsFolder = join(root, 'docs', 'screenshots')
-const ILLUSTRATED_PAGES = [
-  'README.md',
-  'docs/guides/using.md',
-  'docs/guides/teaching.md',
-  'docs/guides/apps.md',
-  'docs/guides/workbench.md'
-]
 
 /** Four tabs and the server make five validators, which tolerates one failure. */
 const TABS = 4
@@ -336,7 +330,7 @@ async function captureAll(camera: Camera, browser: Browser, server: RunningServe
 
 /** Copies the screenshots that the manual shows into the repository. */
 async function updateDocumentedScreenshots(camera: Camera): Promise<void> {
-  const pages = await Promise.all(ILLUSTRATED_PAGES.map(page => readFile(join(root, page), 'utf8')))
+  const pages = await Promise.all(manualPages(root).map(page => readFile(join(root, page), 'utf8')))
   for (const [, name] of pages.join('\n').matchAll(/screenshots\/([\w-]+\.png)/g)) {
     if (!camera.taken.includes(name!)) continue
     const { size } = await stat(join(camera.folder, name!))

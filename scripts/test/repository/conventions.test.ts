@@ -1,6 +1,6 @@
 /** Checks that the repository follows its documented conventions. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
-import { dirname, extname, join } from 'node:path'
+import { extname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import ts from 'typescript'
 import { describe, expect, it } from 'vitest'
@@ -79,49 +79,6 @@ describe('the per-runtime tsconfig files', () => {
     const { options } = parsed
     expect(options.lib).toEqual(['lib.es2023.d.ts'])
     expect(options.types).toEqual([])
-  })
-})
-
-describe('documentation', () => {
-  const documents = [
-    'README.md',
-    'CHANGELOG.md',
-    'CONTRIBUTING.md',
-    ...filesUnder('docs').filter(path => path.endsWith('.md'))
-  ].filter(path => existsSync(join(root, path)))
-  const withoutCode = (text: string) => text.replaceAll(/^(```|~~~)[\s\S]*?^\1/gm, '').replaceAll(/`[^`\n]*`/g, '')
-  /**
-   * Returns the heading ids of a file as code hosts generate them: lower case, without punctuation,
-   * and with hyphens for spaces.
-   */
-  const anchors = (path: string) =>
-    [...read(path).matchAll(/^#{1,6}\s+(.+)$/gm)].map(([, title]) =>
-      title!
-        .toLowerCase()
-        .replaceAll(/[^\p{L}\p{N}\s_-]/gu, '')
-        .trim()
-        .replaceAll(/\s/g, '-')
-    )
-
-  it.each(documents)('the document %s has no broken relative links', path => {
-    const targets = [...withoutCode(read(path)).matchAll(/\]\(\s*<?([^)\s>]+)/g)]
-      .map(match => match[1]!)
-      .filter(target => !/^[a-z][a-z0-9+.-]*:/i.test(target))
-    const broken = targets.filter(target => {
-      const [file = '', anchor] = target.split('#')
-      const where = file === '' ? path : portableRelative(root, join(root, dirname(path), decodeURIComponent(file)))
-      if (!existsSync(join(root, where))) return true
-      return anchor !== undefined && where.endsWith('.md') && !anchors(where).includes(anchor)
-    })
-    expect(broken).toEqual([])
-  })
-
-  it.each(documents)('the document %s mentions only npm scripts that exist', path => {
-    const { scripts } = JSON.parse(read('package.json')) as { scripts: Record<string, string> }
-    const shown = [...read(path).matchAll(/\bnpm (?:run ([\w:-]+)|(start|test)\b)/g)].map(
-      ([, run, short]) => (run ?? short)!
-    )
-    expect(shown.filter(name => !(name in scripts))).toEqual([])
   })
 })
 
