@@ -48,3 +48,10 @@ it('numbers a prepared question as the screen does, and counts the other kinds a
     ['Prediction 1', 'Q3', 'Extra 1', 'Q1', 'Prediction 2', 'Q3 (round 2)'].map(label => `${label}: ?`)
   )
 })
+
+it('recognises a prediction that release 0.9.0 stored without a mark', () => {
+  const texts = ['One voting node is disconnected. Do blocks still become final?', 'Tea?']
+  const questions = texts.map((text, id) => ({ id, text, options: ['Yes', 'No'], correct: 0, answers: [] }))
+  const [header] = resultsTable({ students: [], questions })
+  expect(header.filter(cell => cell.endsWith('?'))).toEqual([`Prediction 1: ${texts[0]}`, 'Extra 1: Tea?'])
+})

@@ -1,6 +1,7 @@
 /** Lays out the results of a class as a table with one row per student. */
 import type { AnsweredQuestion, ClassResults, MatchPlace } from '#shared/classroom/classroom'
 import { withoutFences } from '#shared/classroom/questionParts'
+import { classText } from '#app/i18n/class/classroom'
 import { questionText } from '#app/i18n/class/questions'
 import type { CsvCell } from '#shared/text/csv'
 
@@ -33,11 +34,17 @@ export function resultsTable({ questions, rounds = [], students }: ClassResults)
 const placeCellsOf = (place: MatchPlace | undefined): CsvCell[] =>
   place === undefined ? [null, null, null] : [place.name, place.rank, Math.round(1000 * place.score) / 1000]
 
+/** A class stored by release 0.9.0 does not mark its predictions, so they are recognised by their wording. */
+const isPrediction = (question: AnsweredQuestion): boolean =>
+  question.isPrediction ?? Object.values(classText.experiments).some(({ ask }) => ask === question.text)
+
 /** A prepared question has its number on the teacher's screen. The other kinds are counted apart. */
 function labelsOf(questions: readonly AnsweredQuestion[]): string[] {
   const counts = new Map<string, number>()
-  return questions.map(({ isPrediction, number }) => {
-    const kind = number === undefined ? (isPrediction ? text.prediction : text.unprepared) : text.prepared(number)
+  return questions.map(question => {
+    const { number } = question
+    const otherKind = isPrediction(question) ? text.prediction : text.unprepared
+    const kind = number === undefined ? otherKind : text.prepared(number)
     const count = (counts.get(kind) ?? 0) + 1
     counts.set(kind, count)
     if (number === undefined) return `${kind} ${count}`
