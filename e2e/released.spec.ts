@@ -43,6 +43,20 @@ async function openRoomWithProfile(release: string, room: string, profileName: s
   return { server, context }
 }
 
+/** Starts a release's room that holds a class, and opens the teacher's screen. */
+async function resumeClass(release: string, name: string): Promise<Classroom> {
+  const folder = await unpackSample(`${release}/server/${name}.tar.gz`)
+  onTestFinished(() => remove(folder))
+  // A class that was taught long ago counts as over.
+  const file = join(folder, 'data', 'class.json')
+  await writeFile(file, (await readFile(file, 'utf8')).replace(/"taughtAt":\d+/, `"taughtAt":${Date.now()}`))
+  const server = await startServer({ dataDir: join(folder, 'data') })
+  onTestFinished(() => server.stop())
+  const room = await Classroom.open(server)
+  onTestFinished(() => room.close())
+  return room
+}
+
 let host: StaticServer
 let page: Page
 
@@ -382,19 +396,6 @@ describe('browser data from release 3deaa5f0', () => {
   const HOST = '127.0.0.1:8260'
   const text = (name: string) => readFile(sample(`3deaa5f0/${name}`), 'utf8')
 
-  /** Starts the class as if it had just been taught, because a server resumes only a recent one. */
-  async function resumeClass(): Promise<Classroom> {
-    const folder = await unpackSample('3deaa5f0/server/midnight-class-code.tar.gz')
-    onTestFinished(() => remove(folder))
-    const file = join(folder, 'data', 'class.json')
-    await writeFile(file, (await readFile(file, 'utf8')).replace(/"taughtAt":\d+/, `"taughtAt":${Date.now()}`))
-    const server = await startServer({ dataDir: join(folder, 'data') })
-    onTestFinished(() => server.stop())
-    const room = await Classroom.open(server)
-    onTestFinished(() => room.close())
-    return room
-  }
-
   it('restores the agent, the private stores of its applications and its place in the course', async () => {
     const { context } = await openRoomWithProfile('3deaa5f0', 'midnight-apps', 'profile-stores-8260', HOST)
     const tab = await openPage(context, `http://${HOST}/#/apps/536fdfd93961`)
@@ -420,7 +421,7 @@ describe('browser data from release 3deaa5f0', () => {
   })
 
   it('gives the teacher the same results, and the drafts in the tab’s session', async () => {
-    const { teacher } = await resumeClass()
+    const { teacher } = await resumeClass('3deaa5f0', 'midnight-class-code')
     await teacher.getByText('2 of 6 asked').waitFor()
     await showPreparedQuestions(teacher)
     await teacher.getByText('Which cell is <u>text</u>?').first().waitFor()
@@ -440,12 +441,62 @@ describe('browser data from release 3deaa5f0', () => {
   })
 
   it('opens the saved class', async () => {
-    const room = await resumeClass()
+    const room = await resumeClass('3deaa5f0', 'midnight-class-code')
     const tab = await room.visit(`${room.server.url}/#/class/past`)
     await tab.getByLabel('Open a saved class').setInputFiles(sample('3deaa5f0/class/quorumble-class.json'))
     await tab.getByText('Replay: the class as it was').waitFor()
     await tab.getByRole('slider').press('End')
     await tab.getByText('#125').first().waitFor()
+    await tab.getByText('Zoë').first().waitFor()
+  })
+})
+
+describe('browser data from release 6670d1e3', () => {
+  const HOST = '127.0.0.1:8290'
+  const text = (name: string) => readFile(sample(`6670d1e3/${name}`), 'utf8')
+  const openRoom = () => openRoomWithProfile('6670d1e3', 'backed-apps-outbox', 'profile-writers-8290', HOST)
+
+  it('restores both agents, one of which is locked, and the store that both wrote', async () => {
+    const { context } = await openRoom()
+    const first = await openPage(context, `http://${HOST}/#/apps/bb9aac628a61`)
+    await appIn(first).getByText('Kept: last of Lin=constructor Å🎲, last of Maple-38=coffee Å🎲').waitFor()
+    await appIn(first).getByText('Counts: constructor=2, tea=1, toString=1; 0 pending').waitFor()
+    const lin = await waitForStatus(
+      first,
+      'Lin, at a new final block',
+      each => each.name === 'Lin' && each.finalHeight > 17,
+      START_MS
+    )
+
+    const second = await openPage(context, `http://${HOST}/`)
+    await second.getByText(/Maple-38.* is locked/).waitFor()
+    await second.getByLabel('Passphrase', { exact: true }).fill('correct horse battery staple')
+    await second.getByRole('button', { name: 'Unlock and join' }).click()
+    const maple = await waitForStatus(second, 'a new final block', each => each.finalHeight > lin.finalHeight, START_MS)
+    expect(maple).toMatchObject({ name: 'Maple-38', agentId: 'acf52943fe5027bf6d29bd38cc290cd8eebf5bba' })
+  })
+
+  it('returns to the step of a lesson that the tab’s session holds', async () => {
+    const { context } = await openRoom()
+    const items = JSON.parse(await text('browser/lesson-session-storage.json')) as Record<string, string>
+    await context.addInitScript(all => void Object.assign(window === top ? sessionStorage : {}, all), items)
+    const tab = await openPage(context, `http://${HOST}/#/lab/lesson/partition`)
+    await tab.getByText('Step 3 of 10').waitFor()
+  })
+
+  it('gives the teacher the same results, and opens the saved class', async () => {
+    const room = await resumeClass('6670d1e3', 'backed-class')
+    await room.teacher.getByText('2 of 3 asked').waitFor()
+    // That release numbered a prediction like a prepared question.
+    expect(await downloadResults(room.teacher)).toBe(
+      (await text('class/results.csv')).replaceAll('"Q3', '"Prediction 1')
+    )
+
+    const tab = await room.visit(`${room.server.url}/#/class/past`)
+    await tab.getByLabel('Open a saved class').setInputFiles(sample('6670d1e3/class/quorumble-class.json'))
+    await tab.getByText('Replay: the class as it was').waitFor()
+    await tab.getByRole('slider').press('End')
+    await tab.getByText('Lent tickets added no votes.').first().waitFor()
     await tab.getByText('Zoë').first().waitFor()
   })
 })

@@ -19,7 +19,9 @@ import { startServer } from './server'
 import { startNode } from './library/library'
 import { signTransaction } from './library/signTransaction'
 import {
+  expectFields,
   fieldsOf,
+  PASSPHRASE,
   RELEASE_83BDF80B,
   RELEASE_9675733,
   RELEASE_A177DE3B,
@@ -29,7 +31,6 @@ import {
 } from './testing/released'
 import { exportOrImport } from './cli/backup/exportImport'
 
-const PASSPHRASE = 'correct horse battery staple'
 const POLL = { timeout: scaledTimeout(20_000), interval: 50 }
 const LONG = { timeout: scaledTimeout(120_000) }
 
@@ -244,16 +245,6 @@ function routeOf(name, response) {
   return `/${name.replace('.json', '').replaceAll('-', '/')}`
 }
 
-/** Waits until `read` has returned every field. Some lists are empty between blocks. */
-async function expectFields(read, fields, message) {
-  const missing = new Set(fields)
-  const stillMissing = async () => {
-    for (const field of fieldsOf(await read())) missing.delete(field)
-    return [...missing]
-  }
-  await expect.poll(stillMissing, { ...POLL, message }).toEqual([])
-}
-
 for (const expected of RELEASES)
   describe(`given the data of release ${expected.release}, the server`, { tags: expected.tags }, () => {
     const { samples, rooms, mainRoom = 'vision' } = expected
@@ -410,8 +401,6 @@ for (const expected of RELEASES)
               state: 'whole',
               bytes: 1081344,
               repairedParts: 0,
-              repairedParts: 0,
-              problem: null,
               problem: null,
               ...expected.serverPlot
             }
@@ -427,8 +416,6 @@ for (const expected of RELEASES)
           ...expected.miner.plot,
           state: 'whole',
           repairedParts: 0,
-          repairedParts: 0,
-          problem: null,
           problem: null
         }
         await expect.poll(async () => (await miner.node.space(null)).value.plots, POLL).toMatchObject([plot])

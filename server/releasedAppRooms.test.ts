@@ -1,10 +1,10 @@
 /**
  * Checks that the server and the library open what the releases since 7d81f30b wrote: hosted applications, classes
- * with an application on show, and outboxes with pending work.
+ * with their questions and answers, and outboxes with pending work.
  * @module-tag slow
  */
 import { createHash } from 'node:crypto'
-import { writeFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { CREDENTIAL_HEADER } from '#shared/apps/apps'
@@ -18,28 +18,34 @@ import { verifyProofFile } from './cli/verifyCommand'
 import { startNode } from './library/library'
 import { openNode } from './node/openNode'
 import { startServer } from './server'
-import { fieldsOf, RELEASE_3DEAA5F0, RELEASE_7D81F30B } from './testing/released'
+import { expectFields, fieldsOf, RELEASE_3DEAA5F0, RELEASE_6670D1E3, RELEASE_7D81F30B } from './testing/released'
 
 const POLL = { timeout: scaledTimeout(60_000), interval: 50 }
 const LONG = { timeout: scaledTimeout(120_000) }
 /** The last final block of each release's data folders. */
 const ROOMS = {
   '7d81f30b': {
-    apps: { height: 16, hash: 'd04ea740a8882a4b21bc0f0ee263e3f8c8467131b27db264827c277c43f436c2' },
-    'class-offer': { height: 51, hash: '3fadbe9f4d30910be37ff38a846a4a1a1242dee6a6c1b1dceac080fa887372b9' },
-    outbox: { height: 29, hash: 'e6d1808bd936932cc6c3ac859855a91059c65dc8147051f641e8e3451712e540' }
+    'midnight-apps': { height: 16, hash: 'd04ea740a8882a4b21bc0f0ee263e3f8c8467131b27db264827c277c43f436c2' },
+    'midnight-class-offer': { height: 51, hash: '3fadbe9f4d30910be37ff38a846a4a1a1242dee6a6c1b1dceac080fa887372b9' },
+    'midnight-outbox': { height: 29, hash: 'e6d1808bd936932cc6c3ac859855a91059c65dc8147051f641e8e3451712e540' }
   },
   '3deaa5f0': {
-    apps: { height: 107, hash: '20057dded94a850075130871d62f9fbbb90e270a1a280637291d216b6d23f98d' },
-    'class-code': { height: 128, hash: 'e417aee202c80e672f9d62c70ee0a2b449bef4e6628b286846422c09aaf66765' },
-    cancelled: { height: 43, hash: '184283a3d4147ca238591467365fb19e5a3a4513c66c73acd2a99d199b990802' }
+    'midnight-apps': { height: 107, hash: '20057dded94a850075130871d62f9fbbb90e270a1a280637291d216b6d23f98d' },
+    'midnight-class-code': { height: 128, hash: 'e417aee202c80e672f9d62c70ee0a2b449bef4e6628b286846422c09aaf66765' },
+    'midnight-cancelled': { height: 43, hash: '184283a3d4147ca238591467365fb19e5a3a4513c66c73acd2a99d199b990802' }
+  },
+  '6670d1e3': {
+    'backed-apps-outbox': { height: 16, hash: '27007ef8fb98d45516d59989a59bff7171b2ed1cd3e5c034d760b734871fdd87' },
+    'backed-class': { height: 35, hash: '529b011d97b0555a813030317e01e3148c469ccc77ec006bcdcdafe90690cf53' }
   }
 }
 const TALLY = { initial: 0, apply: (sum, { add }) => sum + Math.max(0, add) }
 
-async function resume(samples, room) {
+/** @param prepare may change the data folder before the server starts */
+async function resume(samples, room, prepare) {
   const final = ROOMS[samples.release][room]
-  const folder = samples.unpack(`server/midnight-${room}.tar.gz`)
+  const folder = samples.unpack(`server/${room}.tar.gz`)
+  prepare?.(join(folder, 'data'))
   const options = { ...readOptions(['--data', join(folder, 'data'), '--host', '127.0.0.1'], {}), port: 0 }
   const server = await startServer(options, openNode, join(folder, 'no page'))
   onTestFinished(() => server.stop())
@@ -85,7 +91,7 @@ describe('the data of release 7d81f30b', () => {
   beforeAll(() => samples.setClock())
 
   it('serves the same applications, launches and messages, and every field of the release', LONG, async () => {
-    const { url, get } = await resume(samples, 'apps')
+    const { url, get } = await resume(samples, 'midnight-apps')
     expect(await get('/api/apps')).toMatchObject(json('api-apps'))
     expect(await get('/api/apps/378d49f5718c')).toMatchObject(json('api-apps-id'))
     const { height: _height, ...launch } = json('api-channels-launch')
@@ -99,7 +105,7 @@ describe('the data of release 7d81f30b', () => {
   })
 
   it('resumes the class with the student’s application on show', LONG, async () => {
-    const { get } = await resume(samples, 'class-offer')
+    const { get } = await resume(samples, 'midnight-class-offer')
     expect((await get('/api/class')).board.app).toMatchObject({
       id: 'e0c2fd904c25',
       author: 'Zoë',
@@ -109,7 +115,7 @@ describe('the data of release 7d81f30b', () => {
   })
 
   it('sends each action of a program’s outbox once, and completes its payment', LONG, async () => {
-    const { folder, url } = await resume(samples, 'outbox')
+    const { folder, url } = await resume(samples, 'midnight-outbox')
     const zoe = await joinLight({ join: url, data: join(folder, 'zoe') })
     const tally = await zoe.app({ channel: 'tally', ...TALLY })
     await expect.poll(() => [tally.state, tally.length, tally.pending.length], POLL).toEqual([920, 41, 0])
@@ -148,7 +154,7 @@ describe('the data of release 3deaa5f0', () => {
   beforeAll(() => samples.setClock())
 
   it('serves the same applications and messages, and every field of the release', LONG, async () => {
-    const { url, get } = await resume(samples, 'apps')
+    const { url, get } = await resume(samples, 'midnight-apps')
     expect(await get('/api/apps')).toMatchObject(json('api-apps'))
     expect((await get('/api/apps/536fdfd93961')).html).toBe(samples.text('apps/notes.html'))
     const { html } = await get('/api/apps/0fde7f0a0c8c')
@@ -168,7 +174,7 @@ describe('the data of release 3deaa5f0', () => {
   })
 
   it('gives the teacher the same list of applications while a file is staged', LONG, async () => {
-    const { secret, get, post } = await resume(samples, 'apps')
+    const { secret, get, post } = await resume(samples, 'midnight-apps')
     const html = '<!doctype html><title>Game</title><script>// A third game</script>'
     const list = await post(
       '/api/class/apps',
@@ -182,7 +188,7 @@ describe('the data of release 3deaa5f0', () => {
   })
 
   it('resumes the class with its prepared questions and its application', LONG, async () => {
-    const { secret, get, post } = await resume(samples, 'class-code')
+    const { secret, get, post } = await resume(samples, 'midnight-class-code')
     const update = await post('/api/class', { teacher: secret })
     const released = json('api-class-teacher')
     const { revision, questions } = released.prepared
@@ -203,7 +209,7 @@ describe('the data of release 3deaa5f0', () => {
   })
 
   it('keeps a light node’s cancelled payment, drops the next one and completes the one behind it', LONG, async () => {
-    const { folder, url } = await resume(samples, 'cancelled')
+    const { folder, url } = await resume(samples, 'midnight-cancelled')
     const zoe = await joinLight({ join: url, data: join(folder, 'zoe') })
     const entryOf = id => zoe.transactions().find(each => each.id === id)
     const [unregistered, behind] = [
@@ -226,5 +232,81 @@ describe('the data of release 3deaa5f0', () => {
     expect(await replayRecording(readOptions(['--data', data], {}), file)).toContain(
       '271 steps replayed, and all of them match'
     )
+  })
+})
+
+describe('the data of release 6670d1e3', () => {
+  const samples = RELEASE_6670D1E3
+  const json = name => JSON.parse(samples.text(`http/${name}.json`))
+
+  it('serves the same application and its messages, and describes every route and field', LONG, async () => {
+    onTestFinished(samples.setClock())
+    const { get } = await resume(samples, 'backed-apps-outbox')
+    expect(await get('/api/status')).toMatchObject({
+      networkId: '8dbb43346a2ade9047776c0f25bab3764174e63ec4c1a06261dc294f83ec84b3',
+      room: { rules: 10 }
+    })
+    expect(await get('/api/apps')).toMatchObject(json('api-apps'))
+    expect((await get('/api/apps/bb9aac628a61')).html).toBe(samples.text('apps/words.html'))
+    const { messages } = await get('/api/channels/e77910ff591a.words')
+    const words = messages.map(({ text }) => JSON.parse(text).word)
+    expect(words).toEqual(['constructor', 'tea', 'coffee', 'toString', 'constructor'])
+    expect(lostFrom(json('openapi'), await get('/api/openapi.json'))).toEqual([])
+  })
+
+  it('sends each action of a light node’s outbox once and in order, and completes its payment', LONG, async () => {
+    onTestFinished(samples.setClock())
+    const { folder, url, get } = await resume(samples, 'backed-apps-outbox')
+    const zoe = await joinLight({ join: url, data: join(folder, 'zoe') })
+    const released = json('library-transactions')
+    expect(missingFields(released, zoe.transactions())).toEqual([])
+    const tally = await zoe.app({ channel: 'tally', ...TALLY })
+    await expect.poll(() => [tally.state, tally.length, tally.pending.length], POLL).toEqual([920, 41, 0])
+    const { messages } = await get('/api/channels/tally')
+    expect(messages.map(({ text }) => JSON.parse(text).add)).toEqual([
+      100,
+      ...Array.from({ length: 40 }, (_, i) => i + 1)
+    ])
+
+    const payment = '4168ad52114917016d89591fdb22884602fb7960ebb9d2d5f91cb83800aaf646'
+    await expect.poll(() => zoe.transaction(payment), POLL).toMatchObject({ value: { status: 'final' } })
+    expect(await zoe.account()).toMatchObject({ value: { balance: '98500' } })
+    await expect
+      .poll(() => released.map(({ id }) => zoe.transactions().find(each => each.id === id)), POLL)
+      .toMatchObject(released.map(({ submittedAt, transaction }) => ({ status: 'final', submittedAt, transaction })))
+  })
+
+  it('resumes the class with its prepared questions and its answers', LONG, async () => {
+    // Simulated students run in threads that read the real clock, so the class moves to the present instead.
+    const { secret, post } = await resume(samples, 'backed-class', data => {
+      const file = join(data, 'class.json')
+      writeFileSync(file, readFileSync(file, 'utf8').replace(/"taughtAt":\d+/, `"taughtAt":${Date.now()}`))
+    })
+    const teach = command => post('/api/class', { teacher: secret, do: command })
+    const released = json('api-class-teacher')
+    const { board, prepared } = await teach()
+    expect(board.networkId).toBe('a321feb981218c9c483116abc4ee8c9e9209513d53e15730781434fe14c2b6ea')
+    expect(prepared).toMatchObject({
+      revision: 'c76abd7b39eb26ba2b1eed4d5bdcb6fca410dd44c9028cdbbd71c937f44c81e8',
+      questions: released.prepared.questions
+    })
+
+    const { students, questions } = (await teach({ kind: 'results' })).results
+    const correctAnswersOf = key => questions.filter(({ answers, correct }) => new Map(answers).get(key) === correct)
+    expect(questions).toMatchObject([
+      { number: 1 },
+      { number: 2 },
+      { text: expect.stringMatching(/^Memes and allies/) }
+    ])
+    expect(students.map(({ name, publicKey }) => [name, correctAnswersOf(publicKey).length])).toEqual([
+      ['Zoë', 3],
+      ['=Ben <b>', 1]
+    ])
+
+    // The release gave its update while a question was open and students voted, which takes four members.
+    const { text, options, correct } = prepared.questions[1]
+    await teach({ kind: 'ask', text, options, correct })
+    await teach({ kind: 'simulate', count: 3 })
+    await expectFields(teach, fieldsOf(released), 'the teacher’s update')
   })
 })

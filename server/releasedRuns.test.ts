@@ -15,7 +15,13 @@ import { Simulation } from '#sim/engine/simulation'
 import { readOptions } from './cli/options/options'
 import { replayRecording } from './cli/replay'
 import { openStore } from './server'
-import { RELEASE_3DEAA5F0, RELEASE_9675733, RELEASE_DE6050D3, scratchFolder } from './testing/released'
+import {
+  RELEASE_3DEAA5F0,
+  RELEASE_6670D1E3,
+  RELEASE_9675733,
+  RELEASE_DE6050D3,
+  scratchFolder
+} from './testing/released'
 
 const linesOf = name => RELEASE_9675733.text(name).trimEnd().split('\n')
 const parseLines = text =>
@@ -148,7 +154,8 @@ it.each([
   ['9e61ab7', gunzipSync(firstRelease('run.jsonl.gz')).toString(), 3, '#17 b5a8d2f246718eba'],
   ['9675733', RELEASE_9675733.text('sim/run.jsonl.gz'), 7, '#30 368482518973f902'],
   ['de6050d3', RELEASE_DE6050D3.text('sim/run.jsonl.gz'), 7, '#74 977dbdf5e8fc5b53'],
-  ['3deaa5f0', RELEASE_3DEAA5F0.text('sim/wifi.jsonl.gz'), 9, '#83 89dad1c270401780']
+  ['3deaa5f0', RELEASE_3DEAA5F0.text('sim/wifi.jsonl.gz'), 9, '#83 89dad1c270401780'],
+  ['6670d1e3', RELEASE_6670D1E3.text('sim/backed-lender.jsonl.gz'), 10, '#59 205d7a904383a537']
 ])(
   'a simulator log from release %s replays under its own rules, and the report says how far it agrees',
   { tags: 'slow' },

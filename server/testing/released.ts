@@ -5,7 +5,11 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { gunzipSync } from 'node:zlib'
-import { onTestFinished, vi } from 'vitest'
+import { expect, onTestFinished, vi } from 'vitest'
+import { scaledTimeout } from '#scripts/test/timeouts.mjs'
+
+/** The passphrase of every encrypted key in the samples. */
+export const PASSPHRASE = 'correct horse battery staple'
 
 /** Creates an empty folder that is removed when the current test ends. */
 export function scratchFolder(): string {
@@ -41,7 +45,7 @@ class Samples {
 
   /**
    * Sets the clock to just after the files were written, so that a test does not depend on today's
-   * date. For example, the server closes a class after thirty idle minutes.
+   * date.
    * @returns a function that restores the clock
    */
   setClock(): () => void {
@@ -79,4 +83,14 @@ export function fieldsOf(value: unknown, path = ''): string[] {
       fieldsOf(field, Array.isArray(value) ? `${path}[]` : `${path}.${key}`)
     )
   ]
+}
+
+/** Waits until `read` has returned every field. Some lists are empty between blocks. */
+export async function expectFields(read: () => unknown, fields: string[], message: string): Promise<void> {
+  const missing = new Set(fields)
+  const stillMissing = async () => {
+    for (const field of fieldsOf(await read())) missing.delete(field)
+    return [...missing]
+  }
+  await expect.poll(stillMissing, { timeout: scaledTimeout(20_000), interval: 50, message }).toEqual([])
 }

@@ -4,13 +4,20 @@ import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'
 import { startTestnet } from '../library/library'
-import { fieldsOf, RELEASE_83BDF80B, RELEASE_A177DE3B, RELEASE_B312A0F4, RELEASE_DE6050D3 } from '../testing/released'
+import {
+  fieldsOf,
+  RELEASE_6670D1E3,
+  RELEASE_83BDF80B,
+  RELEASE_A177DE3B,
+  RELEASE_B312A0F4,
+  RELEASE_DE6050D3
+} from '../testing/released'
 import { advance, balances, TESTNET_TEST } from '../testing/testnet'
 import { summarise } from './commandOutput'
 
-async function resume(samples, name, final) {
+async function resume(samples, name, final, folder = 'data') {
   onTestFinished(samples.setClock())
-  const data = join(samples.unpack(`testnet/${name}.tar.gz`), 'data')
+  const data = join(samples.unpack(`testnet/${name}.tar.gz`), folder)
   const net = await startTestnet({ data, timeoutMs: scaledTimeout(60_000) })
   onTestFinished(() => net.stop())
   expect(net.resumed).toBe(true)
@@ -106,3 +113,16 @@ it('resumes a testnet of b312a0f4 with its receipt and its application', TESTNET
   expect(counter).toMatchObject({ state: 7, length: 2 })
   await net.checkAgreement()
 })
+
+it(
+  'resumes a testnet of 6670d1e3 with backing and its balances, and finalises further blocks',
+  TESTNET_TEST,
+  async () => {
+    const final = { height: 7, hash: '0f33ffdc9508d5b12050edbb921a3ae769705c3d6e42cd2c724ca1b4c3fbd080' }
+    const net = await resume(RELEASE_6670D1E3, 'backed', final, 'testnet')
+    expect(net.nodes[0].status()).toMatchObject({ mode: 'backed', room: { rules: 10, blockIntervalMs: 500 } })
+    expect((await balances(net))[1]).toBe('1000005000')
+    await advance(net, 3)
+    await net.checkAgreement()
+  }
+)

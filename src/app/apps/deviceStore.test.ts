@@ -43,6 +43,18 @@ it('opens the stores of release 0.8.0, and keeps their fields when it writes', (
   expect(JSON.parse(item)).toMatchObject([dice, { owner: notes.owner, entries: [...notes.entries, ['a', '1']] }])
 })
 
+it('opens a store of release 0.9.0, and keeps its writers when it writes', () => {
+  const sample = new URL('../../../vectors/released/6670d1e3/browser/local-storage.json', import.meta.url)
+  item = JSON.parse(readFileSync(sample, 'utf8'))[KEY]
+  const [{ owner, entries, writers }] = JSON.parse(item)
+  const [room, launch] = owner.split('/')
+  expect(afterReload(launch, room)).toEqual({ 'last of Lin': 'constructor Å🎲', 'last of Maple-38': 'coffee Å🎲' })
+  deviceStore(room, launch, page).write([['a', '1']], [])
+  expect(JSON.parse(item)).toMatchObject([
+    { owner, entries: [...entries, ['a', '1']], writers: expect.arrayContaining(writers) }
+  ])
+})
+
 it('keeps the stores of the latest launches apart, also between rooms', () => {
   for (let launch = 0; launch <= 16; launch++) deviceStore('room', `l${launch}`, page).write([['n', `${launch}`]], [])
   const stores = [afterReload('l0'), afterReload('l1'), afterReload('l16'), afterReload('l1', 'next')]

@@ -37,3 +37,11 @@ it.each([
     saved.slice(first, first + rightAnswers.length).map(({ isAsked: _isAsked, ...question }) => question)
   )
 })
+
+it.each([
+  ['questions.txt', ['int* p', '3', undefined]],
+  ['questions.csv', ['Three', 'No']]
+])('reads %s as release 6670d1e3 did', async (name, rightAnswers) => {
+  const { text } = await readQuestionFile(new Blob([readFileSync(`vectors/released/6670d1e3/class/${name}`)]))
+  expect(parseQuestions(text).questions.map(rightAnswerOf)).toEqual(rightAnswers)
+})
