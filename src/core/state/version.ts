@@ -65,7 +65,9 @@ export const FIRST_VERSION = {
   backing: 10,
 
   /** The genesis may make the authority the room's anchor, without whose vote nothing is final (R23). */
-  anchor: 11
+  anchor: 11,
+  /** An agent's second reaction to a meme is refused even within the block of its first. */
+  singleReactions: 11
 } as const
 
 /** Which features a version of the rules has. */
