@@ -26,7 +26,7 @@ async function decide() {
     return isChair ? { kind: 'custom', name: 'lease', values: { name: 'chair', blocks: 0 } } : null
   if (!isChair) return { kind: 'custom', name: 'lease', values: { name: 'chair', blocks: 200 } }
   if (question !== 'A break at ten?') return { kind: 'poll', question: 'A break at ten?', options: ['no', 'yes'] }
-  return { kind: 'answer', option: options.indexOf('yes') }
+  return { kind: 'answer', option: options.indexOf('yes'), poll: { question, options } }
 }
 
 for await (const { height } of node.finalBlocks()) {

@@ -1013,8 +1013,8 @@ export const PollMemory = new ContainerType({
 })
 export type PollMemory = ValueOf<typeof PollMemory>
 /**
- * Asks a poll question (`question`, `options`) or answers one (`option`). Unused fields are empty
- * or 0.
+ * Asks a poll question (`question`, `options`) or answers one (`option`). An answer names its poll
+ * by repeating `question` and `options`, or leaves both empty.
  */
 export const PollAction = new ContainerType({
   step: U8,

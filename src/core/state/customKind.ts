@@ -1,5 +1,6 @@
 /** The interface that a custom transaction kind implements (see customRegistry.ts). */
 import type { Schema } from '../encoding/codec'
+import type { Features } from './version'
 
 /**
  * The inputs of a custom transaction besides its action and the kind's stored state. `sender` is a
@@ -26,7 +27,7 @@ export interface CustomKind<M = unknown, A = unknown> {
   /** The kind's stored state (its memory) before the first action. */
   readonly initial: M
   /** @returns a human-readable reason to reject the action, or null if it is valid */
-  check(memory: M, action: A, context: CustomContext): string | null
+  check(memory: M, action: A, context: CustomContext, features: Features): string | null
   /**
    * Returns the kind's stored state after the action. The action is rejected if the result exceeds
    * the schema's limits or MAX_CUSTOM_BYTES.

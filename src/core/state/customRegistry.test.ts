@@ -10,7 +10,7 @@ import { writeCustomRecord } from './customRecords'
 import { checkCustom, CUSTOM_KINDS, customMemory } from './customRegistry'
 import { lease, MAX_LEASE_BLOCKS, MAX_LEASES, MAX_LEASES_PER_AGENT } from './lease'
 import { poll, POLL_ANSWER, POLL_ASK } from './poll'
-import { RULES_VERSION, STATE_VERSION } from './version'
+import { FIRST_VERSION, RULES_VERSION, STATE_VERSION } from './version'
 
 /** The newest rules of a release that knows only the poll. */
 const POLL_ONLY_RULES = 7
@@ -51,6 +51,24 @@ describe('the custom kinds', () => {
     const answer = encode(PollAction, { step: POLL_ANSWER, question: utf8(''), options: [], option: 0 })
     expect(checkCustom(edit, poll, answer, { sender: 0, height: 1 })).toBeNull()
     expect(checkCustom(edit, poll, answer, { sender: MAX_POLL_ANSWERS, height: 1 })).toBe(reason)
+  })
+})
+
+describe('an answer to a poll', () => {
+  it.each([
+    [RULES_VERSION, 'custom-refused'],
+    [FIRST_VERSION.namedPolls - 1, null]
+  ])('under rules %i is valid if it names the open poll or none, and otherwise gets: %s', (rules, code) => {
+    const room = roomWith(rules)
+    const act = (step: number, question: string, ...options: string[]) =>
+      room.custom(0, poll.number, PollAction, { step, question: utf8(question), options: options.map(utf8), option: 0 })
+    room.submit(act(POLL_ASK, 'Tea?', 'yes', 'no')).mine()
+    expect(room.rejectionCode(act(POLL_ANSWER, 'Tea?', 'yes', 'no'))).toBeNull()
+    expect(room.rejectionCode(act(POLL_ANSWER, ''))).toBeNull()
+    expect(room.rejectionCode(act(POLL_ANSWER, 'Coffee?', 'yes', 'no'))).toBe(code)
+    expect(room.rejectionCode(act(POLL_ANSWER, 'Tea?', 'no', 'yes'))).toBe(code)
+    expect(room.rejectionCode(act(POLL_ANSWER, 'Tea?', 'yes'))).toBe(code)
+    expect(room.rejectionCode(act(POLL_ANSWER, '', 'no', 'yes'))).toBe(code)
   })
 })
 

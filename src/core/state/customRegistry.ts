@@ -42,7 +42,7 @@ export function checkCustom(
   const action = decode(kind.action, bytes, MAX_CUSTOM_ACTION_BYTES)
   if (!action.ok) return action.code
   const memory = customMemory(state, kind)
-  const reason = kind.check(memory, action.value, context)
+  const reason = kind.check(memory, action.value, context, state.features)
   if (reason !== null) return reason
   const next = encode(kind.memory, kind.step(memory, action.value, context))
   if (!state.features.customListLimits) return next.length <= MAX_CUSTOM_BYTES ? null : STORAGE_FULL

@@ -3,6 +3,7 @@
  * answer. Only one poll is open at a time, and a new poll replaces a closed one.
  */
 import { PollAction, PollMemory } from '../schema'
+import { equalBytes } from '../encoding/bytes'
 import { isValidText } from '../encoding/text'
 import type { CustomKind } from './customKind'
 
@@ -19,6 +20,23 @@ function isOver({ askedAt, options }: PollMemory, height: number): boolean {
   return options.length === 0 || askedAt + POLL_BLOCKS < height
 }
 
+/** Returns the poll if the block after `height` can still take answers to it. */
+export const openPollAfter = (memory: PollMemory, height: number): PollMemory | null =>
+  isOver(memory, height + 1) ? null : memory
+
+/**
+ * A poll is named by its text and not by its height, because a question from an abandoned block may
+ * return in a later one. A sender that knows no poll, such as an offline signer, names none.
+ */
+function namesAnotherPoll({ question, options }: PollAction, open: PollMemory): boolean {
+  if (question.length === 0 && options.length === 0) return false
+  return (
+    !equalBytes(question, open.question) ||
+    options.length !== open.options.length ||
+    options.some((option, i) => !equalBytes(option, open.options[i]!))
+  )
+}
+
 export const poll: CustomKind<PollMemory, PollAction> = {
   number: 1,
   name: 'poll',
@@ -26,7 +44,7 @@ export const poll: CustomKind<PollMemory, PollAction> = {
   memory: PollMemory,
   action: PollAction,
   initial: { question: new Uint8Array(0), options: [], askedBy: 0, askedAt: 0, answers: [] },
-  check(memory, action, { height }) {
+  check(memory, action, { height }, features) {
     if (action.step === POLL_ASK) {
       if (!isOver(memory, height)) return 'another poll is still open'
       if (!isValidText(action.question, MAX_QUESTION_CHARS))
@@ -37,6 +55,8 @@ export const poll: CustomKind<PollMemory, PollAction> = {
     }
     if (action.step !== POLL_ANSWER) return 'the poll action must be a question or an answer'
     if (isOver(memory, height)) return 'no poll is open'
+    if (features.namedPolls && namesAnotherPoll(action, memory))
+      return 'the answer is for another poll than the open one'
     return action.option < memory.options.length ? null : 'the poll has no such answer'
   },
   step(memory, { step, question, options, option }, { sender, height }) {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { toHex } from '#core/encoding/bytes'
+import { toHex, utf8 } from '#core/encoding/bytes'
 import { decode, encode } from '#core/encoding/codec'
 import { ClashEvidence, ConflictPayload, RecordClaim, Transaction as TransactionSchema } from '#core/schema'
 import type { Transaction } from '#core/schema'
@@ -72,6 +72,16 @@ describe('transaction requests (intents) for profiles, interactions, polls and d
     )
   })
 
+  it('names the given poll in an answer, and otherwise the open one', () => {
+    const payloadFor = (question?: string) =>
+      parseIntent(
+        { kind: 'answer', option: 1, poll: question && { question, options: ['yes'] } },
+        { ...founderAt(0), openPoll: () => ({ ...poll.initial, question: utf8('Tea?'), options: [utf8('yes')] }) }
+      )
+    expect(payloadFor()).toEqual(payloadFor('Tea?'))
+    expect(payloadFor()).not.toEqual(payloadFor('Coffee?'))
+  })
+
   it('builds and describes an action of any custom kind, without mistaking it for a poll', () => {
     const values = { step: 2, question: '', options: [], option: 1 }
     expect(transactionOf({ kind: 'custom', name: 'poll', values })).toEqual(
@@ -131,7 +141,7 @@ const EXAMPLES: { [K in keyof typeof INTENT_SPECS]: Extract<TransactionIntent, {
   profile: { kind: 'profile', personality: 'lawful' },
   interact: { kind: 'interact', to: KEY, what: 'support' },
   poll: { kind: 'poll', question: 'Tea?', options: ['yes', 'no'] },
-  answer: { kind: 'answer', option: 1 },
+  answer: { kind: 'answer', option: 1, poll: { question: 'Tea?', options: ['yes', 'no'] } },
   custom: { kind: 'custom', name: 'lease', values: { name: 'printer', blocks: 100 } },
   dispute: { kind: 'dispute', member: KEY, first: ID, second: KEY },
   'dispute-divergent': { kind: 'dispute-divergent', first: SIGNED, second: SIGNED },

@@ -35,11 +35,12 @@ import {
   ReactPayload,
   SocialPayload
 } from '#core/schema'
-import type { AgentRecord } from '#core/schema'
+import type { AgentRecord, PollMemory } from '#core/schema'
 import { ALLIANCE_PURPOSES } from '#core/state/alliances'
 import { CHOICES } from '#core/state/conflicts'
+import { customMemory } from '#core/state/customRegistry'
 import { REACTIONS } from '#core/state/memes'
-import { poll, POLL_ANSWER, POLL_ASK } from '#core/state/poll'
+import { openPollAfter, poll, POLL_ANSWER, POLL_ASK } from '#core/state/poll'
 import { CHANNEL_NAME_RULE, isChannelName } from '#core/transactions/post'
 import { SOCIAL_KINDS } from '#core/transactions/social'
 import {
@@ -97,13 +98,19 @@ export interface Requester {
    * node, which has no state.
    */
   readonly stateAt: ((height: number) => WorldState | null) | null
+  /** Returns the open poll that the agent sees, which an answer names by default. */
+  readonly openPoll?: () => PollMemory | null
 }
+
+export const openPollIn = (state: WorldState | null): PollMemory | null =>
+  state && openPollAfter(customMemory(state, poll), state.height)
 
 /** Describes a full node's own agent as a `Requester`. */
 export const requesterOf = (core: NodeCore): Requester => ({
   publicKey: core.publicKey,
   record: core.agent(core.publicKey),
-  stateAt: height => stateAt(core, height)
+  stateAt: height => stateAt(core, height),
+  openPoll: () => openPollIn(core.head().state ?? core.tree.final.state)
 })
 
 type IntentOrFailure = Intent | ApiFailure
@@ -150,6 +157,9 @@ const statuses = new Map([
 const reactions = new Map(
   REACTIONS.filter(({ name }) => name !== 'reference').map(({ name, number }) => [name, number])
 )
+
+const pollQuestion = utf8Text(MAX_POLL_QUESTION_BYTES)
+const pollOptions = listOf(utf8Text(MAX_POLL_OPTION_BYTES), MAX_POLL_OPTIONS)
 
 const deposit = (transaction: number) =>
   defineIntent({ amount }, values => composeIntent(transaction, DepositPayload, values))
@@ -265,12 +275,12 @@ export const INTENT_SPECS = {
   poll: defineIntent(
     {
       question: field(
-        utf8Text(MAX_POLL_QUESTION_BYTES),
+        pollQuestion,
         BAD_INTENT,
         `The question must be a string of at most ${MAX_POLL_QUESTION_BYTES} bytes.`
       ),
       options: field(
-        listOf(utf8Text(MAX_POLL_OPTION_BYTES), MAX_POLL_OPTIONS),
+        pollOptions,
         BAD_INTENT,
         `The options must be a list of at most ${MAX_POLL_OPTIONS} strings of at most ${MAX_POLL_OPTION_BYTES} bytes each.`
       )
@@ -279,8 +289,18 @@ export const INTENT_SPECS = {
     true
   ),
   answer: defineIntent(
-    { option: field(unsignedInteger(1), BAD_INTENT, 'The option must be given by its index, starting at 0.') },
-    pollStep,
+    {
+      option: field(unsignedInteger(1), BAD_INTENT, 'The option must be given by its index, starting at 0.'),
+      poll: field(
+        optional(objectOf({ question: pollQuestion, options: pollOptions }), null),
+        BAD_INTENT,
+        'The poll must be given as { question, options }, with the strings that it was asked with.'
+      )
+    },
+    ({ option, poll: given }, { openPoll }) => {
+      const named = given ?? openPoll?.()
+      return pollStep(named ? { option, question: named.question, options: named.options } : { option })
+    },
     true
   ),
   custom: defineIntent(

@@ -7,13 +7,11 @@ import type { PollView, SocialView } from '#shared/social/alliances'
 import type { ApiResult } from '#shared/apiResult'
 import type { MemeDraft, MemeInspection, MemeView } from '#shared/social/memes'
 import { equalBytes, fromUtf8, cachedHex, toHex } from '#core/encoding/bytes'
-import { decode } from '#core/encoding/codec'
 import { MAX_RECIPE_BYTES } from '#core/limits'
-import { ALLIANCE_BROKEN, ALLIANCE_LAPSED, ALLIANCE_OFFERED, PollAction } from '#core/schema'
+import { ALLIANCE_BROKEN, ALLIANCE_LAPSED, ALLIANCE_OFFERED } from '#core/schema'
 import type { AllianceRecord, MemePayload } from '#core/schema'
 import { allianceId, hasEnded, newOffer, withMemberSignature, statusAfterDeadline } from '#core/state/alliances'
 import { memeId } from '#core/state/memes'
-import { poll } from '#core/state/poll'
 import { payloadOf, TX_ALLIANCE_BREAK } from '#core/transactions/dispatcher'
 import { isAutomatic } from '#agent/pictures/mark'
 import { allianceView } from '../social/allianceView'
@@ -21,6 +19,7 @@ import { contentView, payloadOfDraft } from '../social/memeContent'
 import { nameOfReaction } from '../social/memeReactions'
 import { pollView } from '../social/pollView'
 import type { LightCore } from '../light/lightCore'
+import { recentPoll } from '../light/recentPoll'
 import { lightNameOf } from './lightViews'
 
 export class LightSocial {
@@ -49,25 +48,8 @@ export class LightSocial {
     }
   }
 
-  /**
-   * Reconstructs the current poll from recent transactions. The poll rules identify agents by
-   * registry index, which a light node does not know. This method numbers the agents in order of
-   * appearance instead.
-   */
   #poll(): PollView | null {
-    const keys: Uint8Array[] = [this.core.publicKey]
-    let memory = poll.initial
-    for (const { height, transaction } of this.core.recent.activities) {
-      const payload = payloadOf(transaction, 'custom')
-      const action = payload?.kind === poll.number ? decode(PollAction, payload.action) : null
-      if (!action?.ok) continue
-      const known = keys.findIndex(key => equalBytes(key, transaction.sender))
-      const sender = known < 0 ? keys.push(transaction.sender) - 1 : known
-      // Skip invalid poll actions. An answer also counts as invalid if its question was asked
-      // before the oldest block that this node knows.
-      if (poll.check(memory, action.value, { sender, height }) === null)
-        memory = poll.step(memory, action.value, { sender, height })
-    }
+    const { memory, keys } = recentPoll(this.core)
     return pollView(memory, 0, index => lightNameOf(this.core, keys[index]!))
   }
 

@@ -78,10 +78,11 @@ export type TransactionIntent =
   | { kind: 'judge'; conflict: Hex; choice: 'keepFirst' | 'keepSecond' | 'void' }
   /**
    * `poll` asks the room a multiple-choice question, and `answer` replies to such a poll. Options
-   * are numbered from 0.
+   * are numbered from 0. An answer counts only for its `poll`, which defaults to the open poll that
+   * the node knows. If the node knows none, as a light node may not, it counts for any open poll.
    */
   | { kind: 'poll'; question: string; options: string[] }
-  | { kind: 'answer'; option: number }
+  | { kind: 'answer'; option: number; poll?: { question: string; options: string[] } }
   /**
    * Performs an action of the custom transaction kind with this name. `values` has every field of
    * the kind's action, such as `{ name: 'printer', blocks: 100 }` for a `lease`.
@@ -107,7 +108,7 @@ export const SUBMIT_HELP = `quorumble.submit({ kind: 'transfer', to: '<public ke
                               also { kind: 'register', name, personality }, { kind: 'leave' }, { kind: 'heartbeat' }, { kind: 'produce', on },
                               { kind: 'deposit', amount }, { kind: 'withdraw', amount }, { kind: 'profile', status, personality, traitsHash },
                               { kind: 'interact', to, what: 'support' | 'oppose' | 'offer', amount }, { kind: 'poll', question, options },
-                              { kind: 'answer', option }, { kind: 'custom', name, values }, { kind: 'post', channel, text },
+                              { kind: 'answer', option, poll }, { kind: 'custom', name, values }, { kind: 'post', channel, text },
                               { kind: 'dispute', member, first, second }, { kind: 'dispute-divergent', first, second },
                               { kind: 'dispute-claim', claim },
                               { kind: 'judge', conflict, choice: 'keepFirst' | 'keepSecond' | 'void' }; for the room's authority only:

@@ -14,6 +14,11 @@
   const remainingBlocks = $derived(Math.max(0, poll.until - (session.node.status?.height ?? 0)))
   const totalVotes = $derived(poll.options.reduce((sum, { votes }) => sum + votes, 0))
   const submission = new Submission(session, ({ kind, fields }) => kind === 'custom' && fields.action !== 'poll')
+
+  function answer(option: number): void {
+    const shown = { question: poll.question, options: poll.options.map(each => each.text) }
+    void submission.send({ kind: 'answer', option, poll: shown })
+  }
 </script>
 
 <section class="stack" aria-labelledby={id}>
@@ -28,7 +33,7 @@
           type="button"
           aria-pressed={option.mine}
           disabled={remainingBlocks === 0}
-          onclick={() => submission.send({ kind: 'answer', option: i })}
+          onclick={() => answer(i)}
         >
           <bdi>{option.text}</bdi>{#if option.mine}<span class="visually-hidden">, {text.yours}</span>{/if}
         </button>

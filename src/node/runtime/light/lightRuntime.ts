@@ -10,6 +10,7 @@ import { formatProofFile, buildProofFile } from '#core/proofs/proofFile'
 import { fail } from '#core/result'
 import type { Failure, Result } from '#core/result'
 import type { Block } from '#core/schema'
+import { openPollAfter } from '#core/state/poll'
 import type { BlockAudit } from '#shared/chain/audit'
 import type { ChannelCursor, ChannelStep } from '#shared/apps/channels'
 import type { CertificateCheck } from '#shared/chain/blockVotes'
@@ -55,6 +56,7 @@ import type { Requester } from '../../intents/intents'
 import { formatForkFile } from '../../light/forkFile'
 import { lightIngressContext } from '../../light/ingressContext'
 import { LightCore } from '../../light/lightCore'
+import { recentPoll } from '../../light/recentPoll'
 import {
   finalHeadOf,
   lightAccount,
@@ -472,7 +474,9 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
   }
 
   get #requester(): Requester {
-    return { publicKey: this.core.publicKey, record: this.core.own?.record ?? null, stateAt: null }
+    const { core } = this
+    const openPoll = () => openPollAfter(recentPoll(core).memory, core.head.height)
+    return { publicKey: core.publicKey, record: core.own?.record ?? null, stateAt: null, openPoll }
   }
 
   async submit(intent: TransactionIntent, by?: 'user' | 'agent'): Promise<ApiResult<Submission>> {
