@@ -74,7 +74,7 @@ const NOT_RUNNABLE: Record<string, string> = {
   'cp deploy/quorumble.service /etc/systemd/system/': 'needs root',
   'systemctl enable --now quorumble': 'needs root and systemd',
   'podman build --format docker -t quorumble .': 'needs a container engine',
-  'podman run -p 8080:8080 -v quorumble:/data quorumble': 'needs a container engine'
+  'podman run -p 8080:8080 -v quorumble:/data -v quorumble-state:/state quorumble': 'needs a container engine'
 }
 
 /** Simulator options for the shortest possible run: one node for two virtual minutes. */

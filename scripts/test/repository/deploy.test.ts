@@ -49,17 +49,25 @@ describe('Containerfile', () => {
   const instruction = (keyword: string, stageText = last) =>
     new RegExp(`^${keyword} (.+)$`, 'm').exec(stageText)?.[1] ?? ''
   const { options, known } = readServerOptions(parseSettings(instruction('ENV')))
+  const volumes = instruction('VOLUME').split(' ')
 
   it('sets only environment variables that the server reads, and points the server at the declared volume and port', () => {
     expect(known).toEqual(expect.arrayContaining(Object.keys(parseSettings(instruction('ENV')))))
     expect(options).toMatchObject({
       host: '0.0.0.0',
       port: Number(instruction('EXPOSE')),
-      dataDirectory: instruction('VOLUME')
+      dataDirectory: volumes[0]
     })
   })
 
-  it('runs as a non-root user that owns the volume', () => {
+  it('keeps the state folder in a second volume, which the documented command names', () => {
+    expect(options.stateDirectory).toBe(`${volumes[1]}/quorumble`)
+    const run = /^# (podman run .+)$/m.exec(text)![1]!
+    expect([...run.matchAll(/-v [\w-]+:(\S+)/g)].map(match => match[1])).toEqual(volumes)
+    expect(page).toContain(`\n${run}\n`)
+  })
+
+  it('runs as a non-root user that owns the volumes', () => {
     expect(instruction('USER')).toMatch(/^(?!root|0\b)\w+$/)
     expect(last).toContain(`chown ${instruction('USER')}:${instruction('USER')} ${instruction('VOLUME')}\n`)
   })
@@ -94,6 +102,9 @@ describe('Containerfile', () => {
 describe('quorumble.service', () => {
   const unit = read('deploy/quorumble.service')
   const entry = (name: string) => new RegExp(`^${name}=(.*)$`, 'm').exec(unit)?.[1] ?? ''
+  const [data, state] = entry('StateDirectory')
+    .split(' ')
+    .map(name => `/var/lib/${name}`)
 
   it('starts the command from the install path given in docs/guides/hosting.md', () => {
     const prefix = /npm install --global --prefix (\S+)/.exec(page)![1]!
@@ -104,7 +115,11 @@ describe('quorumble.service', () => {
     const { options, known } = readServerOptions(parseSettings(entry('Environment')))
     const examples = [...unit.matchAll(/\b((?:QUORUMBLE_)?[A-Z]{4,})=\S/g)].map(match => match[1]!)
     expect(known).toEqual(expect.arrayContaining([...Object.keys(parseSettings(entry('Environment'))), ...examples]))
-    expect(options).toMatchObject({ host: '127.0.0.1', dataDirectory: `/var/lib/${entry('StateDirectory')}` })
+    expect(options).toMatchObject({ host: '127.0.0.1', dataDirectory: data })
+  })
+
+  it('keeps the state folder in a second lasting directory, which a rollback of the data leaves alone', () => {
+    expect(readServerOptions(parseSettings(entry('Environment'))).options.stateDirectory).toBe(`${state}/quorumble`)
   })
 
   it('runs the server as an unprivileged user, and sets a stop timeout longer than the server’s own shutdown timeout', () => {
