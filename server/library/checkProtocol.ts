@@ -1,24 +1,31 @@
 /** Implements the library's `checkProtocol`. */
 import { parseProtocolFile } from '#shared/workbench/protocolFile'
+import type { ProtocolFile } from '#shared/workbench/protocolFile'
 import type { CheckProgress } from '#shared/workbench/workbench'
+import { reportedScores } from '../cli/check/checkOutput'
+import { reasonsToReview } from '../cli/check/grading'
+import { withSecretSeed } from '../cli/check/gradingSeed'
 import { StartError } from '../cli/startError'
 import { withWorkbench } from '../threads/workbenchThread'
 import { gradeOf } from './protocolGrade'
-import type { Grade } from './protocolGrade'
-import { planSearch } from './protocolOptions'
+import type { Grade, ReportedGrade } from './protocolGrade'
+import { hasTask, planSearch } from './protocolOptions'
 import type { ProtocolOptions } from './protocolOptions'
-import { searchProtocol, verifyChecks } from './protocolSearch'
+import { searchProtocol, searchSubmission, verifyChecks } from './protocolSearch'
 
-export async function checkProtocol(text: unknown, options: unknown): Promise<Grade> {
+export async function checkProtocol(text: unknown, options: unknown): Promise<ReportedGrade> {
   if (typeof text !== 'string')
     throw new StartError("The protocol must be a string of JavaScript. Read its file with readFile(path, 'utf8').")
   if (typeof options !== 'object' || options === null)
     throw new StartError('The options must be an object, such as { runs: 500 }.')
-  const search = await planSearch(options)
-  const { onProgress } = options as ProtocolOptions
+  const planned = await planSearch(options)
+  const { onProgress, seed } = options as ProtocolOptions
+  const isGrading = hasTask(planned)
+  const search = isGrading && seed === undefined ? withSecretSeed(planned) : planned
+  const run = isGrading ? searchSubmission : searchProtocol
   return withWorkbench(async client => {
     await verifyChecks(client, search)
-    return new Promise<Grade>((resolve, reject) => {
+    return new Promise<ReportedGrade>((resolve, reject) => {
       // An exception in the caller's function rejects the call instead of ending the process.
       const report = (progress: CheckProgress): void => {
         try {
@@ -28,9 +35,15 @@ export async function checkProtocol(text: unknown, options: unknown): Promise<Gr
         }
       }
       const file = parseProtocolFile(text)
-      searchProtocol(client, file, search, report)
+      run(client, file, search, report)
         .then(whole => gradeOf(client, file.source, search, whole, report))
+        .then(grade => (isGrading ? asInTable(file, grade) : grade))
         .then(resolve, reject)
     })
   })
+}
+
+function asInTable(file: ProtocolFile, grade: Grade): ReportedGrade {
+  const reviewed = { ...grade, review: reasonsToReview({ file, doubts: [] }, grade) }
+  return { ...reviewed, ...reportedScores(reviewed, true) }
 }

@@ -11,7 +11,7 @@ import { checkNodeOptions } from '#library/nodeOptions'
 import { expandHome } from '#platform/server/homePath'
 import { startErrorOf } from '../cli/startError'
 import type { PeerOptions } from '../node/peer'
-import type { Grade } from './protocolGrade'
+import type { ReportedGrade as Grade } from './protocolGrade'
 import type { ProtocolOptions } from './protocolOptions'
 import type { JoinOptions } from '#library/joinOptions'
 import type { RunningLightNode } from '#library/runningLightNode'
@@ -244,8 +244,9 @@ export async function newKey(newcomer: Newcomer): Promise<ApiResult<string>> {
 
 /**
  * Searches for faults that break a consensus protocol, as `quorumble check` does. A protocol has
- * passed only if both `violation` and `error` are null, and its score is sure only if `review` is
- * empty. Rejects if an option is unknown or invalid, or the assignment is broken.
+ * passed only if both `violation` and `error` are null. Against a task, the default seed is a new
+ * secret one, and a score in doubt is null. Rejects if an option is unknown or invalid, or the
+ * assignment is broken.
  * @param source the text of a protocol file, which runs in a sandbox
  */
 export async function checkProtocol(source: string, options: ProtocolOptions = {}): Promise<Grade> {

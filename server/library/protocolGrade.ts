@@ -12,6 +12,14 @@ export interface Grade extends CheckResult, Score {
   review: string[]
 }
 
+/** What `checkProtocol` resolves with. */
+export interface ReportedGrade extends Omit<Grade, 'score'> {
+  /** Null if the protocol was graded against a task, and `review` has a reason to doubt the score. */
+  score: number | null
+  /** The points that are in doubt, or null if there is a `score`. It is absent without a task. */
+  provisionalScore?: number | null
+}
+
 /** The results of searches with some of the attacks, by their names in order, joined with commas. */
 export type FinishedSearches = ReadonlyMap<string, CheckResult>
 

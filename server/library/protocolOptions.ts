@@ -55,6 +55,12 @@ export interface Search {
   findCopy: (source: string) => string | null
 }
 
+/** Whether the settings are prescribed, so that a protocol cannot pass by choosing easy ones. */
+export function hasTask({ options }: Search): boolean {
+  const { model, nodes, goal } = options.require ?? {}
+  return model !== undefined && nodes !== undefined && goal !== undefined
+}
+
 /** An assignment's file has several lines, and a link has one. */
 export const isLink = (text: string): boolean => /^\s*(?:https?:\/\/|\S*#\/)\S*\s*$/i.test(text)
 

@@ -12,7 +12,18 @@ import { OUTPUT_DISK_FULL, printError, printLine } from '#platform/server/output
 import type { Search } from '../../library/protocolOptions'
 import { withWorkbench } from '../../threads/workbenchThread'
 import { StartError } from '../startError'
-import { describeScore, describeTotals, EXIT, exitCodeOf, gradeRecord, isSure, listed, TO_REVIEW } from './checkOutput'
+import {
+  describeScore,
+  describeTotals,
+  EXIT,
+  exitCodeOf,
+  gradeRecord,
+  idOf,
+  isSure,
+  listed,
+  reportedScores,
+  TO_REVIEW
+} from './checkOutput'
 import { showStatus } from '../statusLine'
 import { createFeedbackFolder, feedbackOn, writeFeedback } from './feedback'
 import { copyOf, fillGradebook, verifyClass } from './gradebook/fillGradebook'
@@ -27,9 +38,6 @@ import { TableFile } from './tableFile'
 /** The most submissions that are checked at once. Each has a thread and an interpreter's memory. */
 const MAX_THREADS = 64
 
-const MOODLE_IDS =
-  'The ids from Moodle are participant or group numbers. Imported as user ids, they could grade the wrong people. Give --gradebook the assignment’s grading worksheet instead.'
-
 /** The flags of `quorumble check` that concern a class. */
 type TextFlag = 'out' | 'feedback' | 'file' | 'layout' | 'gradebook' | 'column' | 'graded' | 'seed'
 type Options = Partial<Record<TextFlag, string>> & { json?: boolean }
@@ -42,7 +50,6 @@ export async function checkClass(paths: readonly string[], search: Search, optio
   const gradebook = options.gradebook === undefined ? null : await readGradebook(options.gradebook, options.column)
   const submissions = await findSubmissions(paths, options.file, options.layout)
   if (gradebook !== null) verifyClass(gradebook, submissions)
-  else if (submissions.some(({ layout }) => layout === 'moodle')) printError(MOODLE_IDS)
   if (feedback !== undefined) await createFeedbackFolder(feedback)
   const file = out === undefined ? null : await TableFile.open(out)
   if (options.seed === undefined) await announceSeed(search.options.seed, paths, options)
@@ -159,14 +166,15 @@ class GradeTable {
   }
 
   async #write(row: Row): Promise<void> {
-    const { student, path, platformId: id, passedOver } = row.submission
+    const { student, path, passedOver } = row.submission
+    const id = idOf(row.submission)
     const record = gradeRecord(row.submission, row.grade, row.isBest)
     const header = this.rows.length === 0 ? toCsv([Object.keys(record)]) : ''
     const csv = header + toCsvLine(Object.values(record))
     this.rows.push(row)
     await this.file?.add(csv)
     showStatus('')
-    const scores = { score: record.score, provisionalScore: record.provisional_score }
+    const scores = reportedScores(row.grade, row.isBest)
     if (this.printsJson) console.log(printableJson({ student, file: path, ...row.grade, ...scores, id, passedOver }))
     else if (this.file === null) process.stdout.write(csv)
     else printLine(`${path}: ${record.result}`)

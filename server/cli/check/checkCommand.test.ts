@@ -351,7 +351,11 @@ describe('quorumble check', { tags: 'slow', timeout: scaledTimeout(120_000) }, (
       /an invariant is violated\. .*Node 0 chose[^]*node \d starts[^]*task\.toml"? --require nodes=3\n/
     )
     const linked = JSON.parse((await check(join(folder, 'p.js'), '--assignment', link, '--json')).out) as CheckResult
-    expect(await checkProtocol(SOUND, { assignment: text })).toEqual({ ...linked, violation: 'invariant' })
+    expect(await checkProtocol(SOUND, { assignment: text, seed: 1 })).toEqual({
+      ...linked,
+      violation: 'invariant',
+      provisionalScore: null
+    })
   })
 
   it.each(['export function invariant( {', 'export const input = () => missing', "'''\nrnus = '''"])(

@@ -9,7 +9,7 @@ import type { Scenario } from '#shared/workbench/workbench'
 import { listOf } from '#shared/workbench/workbenchText'
 import { expandHome } from '#platform/server/homePath'
 import { printError, printLine } from '#platform/server/output'
-import { isLink, MIN_STEP_LIMIT, planSearch, STEPS_PER_RUN } from '../../library/protocolOptions'
+import { hasTask, isLink, MIN_STEP_LIMIT, planSearch, STEPS_PER_RUN } from '../../library/protocolOptions'
 import type { Search } from '../../library/protocolOptions'
 import { searchProtocol, verifyChecks } from '../../library/protocolSearch'
 import { withWorkbench } from '../../threads/workbenchThread'
@@ -20,7 +20,7 @@ import { formatFlags, HELP_FLAG, readFlags } from '../options/flags'
 import type { FlagTable, FlagValues } from '../options/flags'
 import { checkForGradescope } from './gradescope'
 import { checkFile } from './grading'
-import { drawSeed } from './gradingSeed'
+import { withSecretSeed } from './gradingSeed'
 import { LAYOUT_NAMES } from '../submissions/layouts'
 import { splitList } from '../options/optionValues'
 import { StartError } from '../startError'
@@ -169,12 +169,11 @@ async function readSearch(flags: Flags): Promise<Search> {
 
 /** Students must neither choose the task nor know the faults. */
 function searchForGrading(search: Search, flags: Flags): Search {
-  const { model, nodes, goal } = search.options.require ?? {}
-  if (model === undefined || nodes === undefined || goal === undefined)
+  if (!hasTask(search))
     throw new StartError(
       'Grading needs a task, or a protocol could pass by choosing easy settings, such as one node. Give --exercise, --assignment, or all three settings as in --require model=crash,nodes=3,goal=value.'
     )
-  return flags.seed === undefined ? { ...search, options: { ...search.options, seed: drawSeed() } } : search
+  return flags.seed === undefined ? withSecretSeed(search) : search
 }
 
 async function checkOne(path: string, search: Search, flags: Flags): Promise<number> {

@@ -22,6 +22,12 @@ export function exitCodeOf({ violation, error }: CheckResult): number {
 /** Whether a score may go to a gradebook or to a student before the teacher has read the submission. */
 export const isSure = ({ review }: Pick<Grade, 'review'>): boolean => review.length === 0
 
+/** @param isBest false for a student's further protocols, which have neither score */
+export function reportedScores(grade: Grade, isBest: boolean) {
+  const score = isBest ? grade.score : null
+  return isSure(grade) ? { score, provisionalScore: null } : { score: null, provisionalScore: score }
+}
+
 export const cannotWrite =
   (path: string) =>
   (error: unknown): never => {
@@ -45,12 +51,20 @@ export function replayCommand(path: string, { seed, runs }: CheckResult, options
 }
 
 /**
+ * Moodle's number is that of a participant or a group in one assignment. Imported as a user id, it would grade another
+ * student. So would `Participant 12` in a worksheet, if the number is a group's.
+ */
+export const idOf = ({ layout, platformId }: Submission): string =>
+  layout === 'moodle' && platformId !== '' ? `Moodle ${platformId}` : platformId
+
+/**
  * One row of the teacher's table. The keys are the names of its columns.
  * Only a sure score comes with an id, so that an import ignores every other row.
  * @param isBest false for a student's further protocols
  */
-export function gradeRecord({ student, path, platformId, passedOver }: Submission, result: Grade, isBest: boolean) {
-  const counts = isBest && isSure(result)
+export function gradeRecord(submission: Submission, result: Grade, isBest: boolean) {
+  const { student, path, passedOver } = submission
+  const { score, provisionalScore } = reportedScores(result, isBest)
   const unlisted = passedOver.length - MAX_LISTED_FILES
   const files = [
     ...passedOver.slice(0, MAX_LISTED_FILES),
@@ -68,11 +82,11 @@ export function gradeRecord({ student, path, platformId, passedOver }: Submissio
     seed: result.seed,
     line: result.error?.line ?? null,
     summary: asOneLine(result.summary),
-    score: counts ? result.score : null,
-    id: counts ? asOneLine(platformId) : '',
+    score,
+    id: score === null ? '' : asOneLine(idOf(submission)),
     passed_over: asOneLine(files.join(' | ')),
     review: asOneLine(result.review.join(' ')),
-    provisional_score: isBest && !counts ? result.score : null
+    provisional_score: provisionalScore
   }
 }
 

@@ -58,6 +58,15 @@ describe('a grade', () => {
     })
   })
 
+  it.each([
+    ['moodle', '7', 'Moodle 7'],
+    ['moodle', '', ''],
+    ['canvas', '7', '7']
+  ])('writes a bare number only if it is a user id: %s, %j', (layout, platformId, id) => {
+    const submission = { student: 'A', path: 'a.js', layout, platformId, passedOver: [] }
+    expect(gradeRecord(submission, { ...PASS, review: [] }, true).id).toBe(id)
+  })
+
   it('names only as many files passed over as a cell can hold', () => {
     const submission = { student: 'A', path: 'a.js', platformId: '7', passedOver: Array(500).fill('b\n.js') }
     expect(gradeRecord(submission, { ...PASS, review: [] }, true).passed_over).toMatch(/^.{99,300}and 480 more/)
@@ -79,9 +88,28 @@ describe('a grade', () => {
 })
 
 describe('grading', { tags: 'slow', timeout: scaledTimeout(120_000) }, () => {
+  it('gives a program a secret seed for each grading, unless it names one', async () => {
+    const seedOf = async (options: object) => (await checkProtocol(FRAGILE, { runs: 1, ...options })).seed
+    const drawn = [await seedOf({ assignment: TASK }), await seedOf({ assignment: TASK })]
+    expect(new Set([1, ...drawn]).size).toBe(3)
+    expect([await seedOf({ assignment: TASK, seed: 7 }), await seedOf({})]).toEqual([7, 1])
+  })
+
+  it.each([
+    ['a copy', solution('majority'), 100],
+    ['another file', 'Dear teacher,', 0]
+  ])('gives a program only a provisional score for %s, as the table does', async (_, source, provisionalScore) => {
+    const at = folderWith({ 't.toml': TASK, 'class/ada.js': source })
+    const row = JSON.parse((await check(at('class'), '--assignment', at('t.toml'), '--json', ...SEED)).out)
+    const grade = await checkProtocol(source, { assignment: TASK, seed: 1 })
+    expect(grade).toMatchObject({ score: null, provisionalScore })
+    expect(row).toMatchObject(grade)
+  })
+
   it('gives all or nothing for an assignment without stages', async () => {
-    expect(await checkProtocol(FRAGILE, { assignment: TASK })).toMatchObject({ score: 0, maxScore: 100 })
-    expect(await checkProtocol(solution('majority'), { assignment: TASK })).toMatchObject({ score: 100 })
+    const task = { assignment: TASK, seed: 1 }
+    expect(await checkProtocol(FRAGILE, task)).toMatchObject({ score: 0, provisionalScore: null, maxScore: 100 })
+    expect(await checkProtocol(FRAGILE, { ...task, attacks: ['delay'] })).toMatchObject({ score: 100 })
   })
 
   it.each([
@@ -89,7 +117,7 @@ describe('grading', { tags: 'slow', timeout: scaledTimeout(120_000) }, () => {
     ['reliable-broadcast', 2]
   ])('gives the starter of %s only its first stage', async (name, score) => {
     const assignment = readFileSync(example(name), 'utf8')
-    const grade = await checkProtocol(parseAssignment(assignment).value.starter, { assignment, runs: 200 })
+    const grade = await checkProtocol(parseAssignment(assignment).value.starter, { assignment, runs: 200, seed: 1 })
     expect(grade).toMatchObject({ score, maxScore: 10, review: [] })
   })
 
@@ -104,13 +132,13 @@ describe('grading', { tags: 'slow', timeout: scaledTimeout(120_000) }, () => {
     const task = ['--assignment', at('t.toml')]
     const args = [at('class'), ...task, '--seed', '4711', '--out', at('g.csv'), '--feedback', at('back')]
     expect((await check(...args)).err).toMatch(
-      /participant or group numbers[^]*out of 7.5[^]*in doubt.*\n {2}Ada: provisionally 7.5 of 7.5.*\n {2}Cy: /
+      /out of 7.5[^]*in doubt.*\n {2}Ada: provisionally 7.5 of 7.5.*\n {2}Cy: /
     )
     const table = readFileSync(at('g.csv'), 'utf8')
     expect(table.trim().split('\r\n').slice(1)).toEqual([
       expect.stringMatching(/^"Ada",.*a\.js.*,,"","","",$/),
       expect.stringMatching(/^"Ada",.*b\.js.*,,"","",".*solution of “majority”.*has 2 protocols.*",7\.5$/),
-      expect.stringMatching(/^"Bo",.*,2\.5,"12","","",$/),
+      expect.stringMatching(/^"Bo",.*,2\.5,"Moodle 12","","",$/),
       expect.stringMatching(/^"Cy",.*,,"","",".*no \.js file.*",0$/)
     ])
     const files = readdirSync(at('back')).sort()
@@ -299,7 +327,7 @@ describe('grading', { tags: 'slow', timeout: scaledTimeout(120_000) }, () => {
       ],
       extra_data: { review: [expect.stringContaining('2 protocols')] }
     })
-    const replayed = await checkProtocol(`${FRAGILE}\n${output.split('\n').at(-1)}`, { assignment: TASK })
+    const replayed = await checkProtocol(`${FRAGILE}\n${output.split('\n').at(-1)}`)
     expect(replayed.replayed).toBe('failed')
     expect(await results('a/x.js')).toMatchObject({ score: 2.5 })
     expect(await results('missing.js')).toMatchObject({ score: 0 })

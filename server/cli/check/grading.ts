@@ -58,7 +58,7 @@ export async function checkFile(
 type GradedFile = Omit<Row, 'isBest'>
 
 /** A file that was never understood as a protocol scores 0, which says nothing about the student's work. */
-function reasonsToReview({ submission: { file, doubts }, grade }: GradedFile): string[] {
+export function reasonsToReview({ file, doubts }: Pick<Submission, 'file' | 'doubts'>, grade: Grade): string[] {
   const reasons = [...doubts, ...grade.review]
   if (typeof file === 'string') return [file, ...reasons]
   if (grade.error?.message === TYPESCRIPT) return [TYPESCRIPT, ...reasons]
@@ -73,7 +73,7 @@ function reasonsToReview({ submission: { file, doubts }, grade }: GradedFile): s
  */
 export function rowsOfStudent(files: GradedFile[]): { rows: Row[]; best: Row } {
   const top = files.reduce((top, file) => (file.grade.score > top.grade.score ? file : top))
-  const review = [...new Set([top, ...files].flatMap(reasonsToReview))]
+  const review = [...new Set([top, ...files].flatMap(({ submission, grade }) => reasonsToReview(submission, grade)))]
   if (files.length > 1) review.push(`The student has ${files.length} protocols. Name the one to grade with --file.`)
   const best = { submission: top.submission, grade: { ...top.grade, review }, isBest: true }
   return { rows: files.map(file => (file === top ? best : { ...file, isBest: false })), best }

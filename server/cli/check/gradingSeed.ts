@@ -7,6 +7,7 @@ import { toCsv, toCsvLine } from '#shared/text/csv'
 import { PRIVATE_MODE } from '#platform/server/atomicFile'
 import { retryWhileLocked } from '#platform/server/lockedFiles'
 import { MAX_SEED } from '../../library/protocolOptions'
+import type { Search } from '../../library/protocolOptions'
 import { cannotWrite } from './checkOutput'
 
 /** It ends in .csv, so it is not taken for a submission if it lies among them. */
@@ -15,7 +16,10 @@ const SEEDS_FILE = 'grading-seeds.csv'
 const MIN_SECRET_SEED = 1_000_000
 
 /** Each grading gets a new one, because the counterexamples in its feedback can reveal it. */
-export const drawSeed = (): number => randomInt(MIN_SECRET_SEED, MAX_SEED + 1)
+export const withSecretSeed = (search: Search): Search => ({
+  ...search,
+  options: { ...search.options, seed: randomInt(MIN_SECRET_SEED, MAX_SEED + 1) }
+})
 
 /**
  * Adds a row to the list of seeds beside the results. A later grading replaces the results, but only adds to the list.
