@@ -224,7 +224,8 @@ Each [message](messages.md#wire-format) also has a maximum size.
 | Limit | Value | Beyond it |
 |---|---|---|
 | A run in the lab | ${limit('src/sim/service/labScenario.ts', 'MAX_LAB_NODES')} nodes and ${limit('src/sim/service/labScenario.ts', 'MAX_LAB_SECONDS')} of virtual time | The scenario is refused. |
-| Drafts of your own rules in the lab | ${limit('src/app/lab/customRules/rulesDraft.svelte.ts', 'MAX_DRAFTS')} | The draft that you changed longest ago is deleted. |
+| Drafts of your own rules in the lab | ${limit('src/app/lab/customRules/rulesDraft.svelte.ts', 'MAX_DRAFTS')} | The draft that you changed longest ago moves to *Earlier versions*. |
+| Earlier versions that an editor lists | ${limit('src/app/session/drafts/draftHistory.svelte.ts', 'MAX_EARLIER_VERSIONS')} | The oldest is deleted. |
 | A protocol | ${limit(WORKBENCH, 'WORKBENCH_LIMITS.sourceLength')} characters and ${limit(WORKBENCH, 'WORKBENCH_LIMITS.nodes')} nodes | The protocol is refused. |
 | Time to decide once the network is stable | ${limit(WORKBENCH, 'WORKBENCH_LIMITS.terminationMs')} | The run violates termination. |
 | Handler calls in one run | ${limit(WORKBENCH, 'WORKBENCH_LIMITS.steps')} | The run is reported as a flood. |

@@ -8,7 +8,7 @@ import { DraftHistory, type Version } from '#app/session/drafts/draftHistory.sve
 import { isUnsaved, loadDraft, saveDraft } from '#app/session/drafts/draftStorage'
 
 const STORAGE_KEY = 'quorumble.labDrafts'
-/** How many drafts are kept. The least recently changed one is dropped first. */
+/** How many drafts are kept. The least recently changed one then moves to the earlier versions. */
 const MAX_DRAFTS = 10
 
 interface SavedDraft {
@@ -90,7 +90,8 @@ export class RulesDraft {
       if ((index === 0 || isReplaced(stored)) && stored.text !== this.#lastStored && stored.text !== this.#text)
         this.#history.keep(stored.text)
     this.#running = running
-    const next = [{ running, text: this.#text }, ...others].slice(0, MAX_DRAFTS)
+    const next = [{ running, text: this.#text }, ...others]
+    for (const { text } of next.splice(MAX_DRAFTS)) this.#history.keep(text)
     const isOwnWork = this.#history.isOwnWork(this.#text)
     this.isPersisted = saveDraft(this.#storage, STORAGE_KEY, next, isOwnWork, !this.#history.flush())
     if (this.isPersisted) this.#lastStored = this.#text

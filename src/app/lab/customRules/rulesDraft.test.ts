@@ -45,6 +45,16 @@ describe('the draft of custom rules', () => {
     expect(earlierIn(storage)).toContain('mine')
   })
 
+  it('keeps a script that has run when the user’s later scripts push it out', () => {
+    const storage = fakeStorage()
+    for (let number = 0; number < 12; number++) {
+      const draft = new RulesDraft(storage, '')
+      draft.text = `script ${number}`
+      draft.setRunning(draft.text)
+    }
+    expect(earlierIn(storage)).toEqual(expect.arrayContaining(['script 0', 'script 1']))
+  })
+
   it('keeps what another tab has written', () => {
     const storage = fakeStorage()
     const [one, other] = [new RulesDraft(storage, ''), new RulesDraft(storage, '')]
