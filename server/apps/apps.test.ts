@@ -1,14 +1,14 @@
 /** Offers, accepts and hosts applications through the HTTP API of a real server. */
-import { mkdirSync, readdirSync, writeFileSync } from 'node:fs'
+import { globSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { CREDENTIAL_HEADER, MAX_APP_BYTES, MAX_HOSTED_APPS } from '#shared/apps/apps'
 import { toHex } from '#core/encoding/bytes'
 import { signerAt } from '#core/testing/network'
 import { RELEASE_DE6050D3, scratchFolder } from '../testing/released'
-import { ClassAppCommands, MAX_OFFERED_BYTES } from './classApps'
+import { ClassAppCommands } from './classApps'
 import { serveClass } from '../testing/servedClass'
-import { HostedApps, newApp } from './hostedApps'
+import { HostedApps, MAX_OFFERED_BYTES, newApp } from './hostedApps'
 
 const fileOf = (title: string, fileName = 'vote.html') => ({
   fileName,
@@ -54,6 +54,51 @@ it('hosts a student’s file only once the teacher shows it, and keeps it over a
   expect((await second.shown()).launch).not.toBe(shown.launch)
   await second.teacher({ kind: 'withdraw', id })
   expect([await second.files(), await second.shown()]).toEqual([[], undefined])
+})
+
+it('keeps waiting offers over a restart, in order and without typed names, until they are answered', async () => {
+  const data = scratchFolder()
+  const storedOffers = () => globSync(join(data, 'offers', '*')).map(path => readFileSync(path, 'utf8'))
+  const first = await serve(data)
+  const [ada, bo] = [await first.student(5, 'Ada Typed'), await first.student(6, 'Bo Typed')]
+  await ada({ kind: 'offer', file: fileOf('Replaced') })
+  await bo({ kind: 'offer', file: fileOf('Declined') })
+  await first.teacher({ kind: 'stage', file: fileOf('Staged') })
+  await ada({ kind: 'offer', file: fileOf('Waiting') })
+  const [declined] = (await first.teacher({ kind: 'list' })).offers
+  await first.teacher({ kind: 'withdraw', id: declined.id })
+  await bo({ kind: 'offer', file: fileOf('Accepted') })
+  const { offers } = await first.teacher({ kind: 'list' })
+  await first.stop()
+
+  const second = await serve(data)
+  // The first request for the class restores it, with the typed names.
+  await second.call('class')
+  expect((await second.teacher({ kind: 'list' })).offers).toEqual(offers)
+  expect(offers.map(({ title }) => title)).toEqual(['Staged', 'Waiting', 'Accepted'])
+  expect(storedOffers().join()).not.toContain('Typed')
+  await second.teacher({ kind: 'accept', id: offers[2].id })
+  expect([await second.files(), storedOffers().length]).toMatchObject([[{ title: 'Accepted' }], 2])
+  await second.command({ kind: 'next' })
+  expect([(await second.teacher({ kind: 'list' })).offers, storedOffers()]).toEqual([[], []])
+})
+
+it('refuses an offer that it cannot store, and names a damaged one', async () => {
+  const errors = vi.spyOn(console, 'error').mockImplementation(() => undefined)
+  onTestFinished(() => errors.mockRestore())
+  const [blocked, damaged] = [scratchFolder(), scratchFolder()]
+  writeFileSync(join(blocked, 'offers'), '')
+  const hosted = new HostedApps(blocked)
+  const reply = await new ClassAppCommands(hosted).offer(
+    fileOf('Vote'),
+    { publicKey: '05', name: 'Ada' },
+    { networkId: '00' }
+  )
+  expect([reply, hosted.offers]).toMatchObject([{ code: 'not-saved' }, []])
+
+  mkdirSync(join(damaged, 'offers'))
+  writeFileSync(join(damaged, 'offers', '1.json'), '{"version":1')
+  expect(() => new HostedApps(damaged).load()).toThrow(/1\.json holds an offered application, but is damaged/)
 })
 
 it('lets students only offer, and strangers, removed students and other sites do nothing', async () => {
@@ -104,19 +149,24 @@ it('refuses to show anything in a stored room without channels', async () => {
   expect(await teacher({ kind: 'show', id: 'pixels' })).toMatchObject({ status: 409, code: 'no-channels' })
 })
 
-it('gives two students’ equal files different channels, and limits the files and the offers', async () => {
-  const hosted = new HostedApps(scratchFolder())
-  const studentAt = (number: number) => ({ publicKey: String(number), name: 'Ada' })
-  const add = (number: number) => hosted.add(newApp(fileOf('Vote'), studentAt(number)))
-  await Promise.all(Array.from({ length: MAX_HOSTED_APPS }, (_, number) => add(number)))
-  expect(new Set(hosted.list().map(({ launch }) => launch)).size).toBe(MAX_HOSTED_APPS + 3)
-  expect([await add(0), await add(-1)]).toMatchObject([null, { code: 'too-many-apps' }])
+it(
+  'gives two students’ equal files different channels, and limits the files and the offers',
+  { tags: 'slow' },
+  async () => {
+    const hosted = new HostedApps(scratchFolder())
+    const studentAt = (number: number) => ({ publicKey: String(number), name: 'Ada' })
+    const add = (number: number) => hosted.add(newApp(fileOf('Vote'), studentAt(number)))
+    await Promise.all(Array.from({ length: MAX_HOSTED_APPS }, (_, number) => add(number)))
+    expect(new Set(hosted.list().map(({ launch }) => launch)).size).toBe(MAX_HOSTED_APPS + 3)
+    expect([await add(0), await add(-1)]).toMatchObject([null, { code: 'too-many-apps' }])
 
-  const commands = new ClassAppCommands(hosted)
-  const offer = (number: number) => commands.offer(LARGEST, studentAt(number), { networkId: '00' })
-  for (let number = 0; number < MAX_OFFERED_BYTES / MAX_APP_BYTES; number++) expect(offer(number).ok).toBe(true)
-  expect(offer(-1)).toMatchObject({ code: 'too-many-offers' })
-})
+    const commands = new ClassAppCommands(hosted)
+    const offer = (number: number) => commands.offer(LARGEST, studentAt(number), { networkId: '00' })
+    for (let number = 0; number < MAX_OFFERED_BYTES / MAX_APP_BYTES; number++)
+      expect((await offer(number)).ok).toBe(true)
+    expect(await offer(-1)).toMatchObject({ code: 'too-many-offers' })
+  }
+)
 
 it('refuses a damaged file, and changes nothing that it cannot store', async () => {
   const errors = vi.spyOn(console, 'error').mockImplementation(() => undefined)

@@ -11,7 +11,11 @@ const FILE_NAME = 'apps.json'
 const VERSION = 1
 
 /** `authorKey` is null for a file from the teacher or the operator. */
-const HostedApp = v.object({ ...RoomAppSchema.entries, ...AppFileSchema.entries, authorKey: v.nullable(v.string()) })
+export const HostedApp = v.object({
+  ...RoomAppSchema.entries,
+  ...AppFileSchema.entries,
+  authorKey: v.nullable(v.string())
+})
 export type HostedApp = v.InferOutput<typeof HostedApp>
 
 const AppsRecord = v.object({

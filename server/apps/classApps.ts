@@ -8,18 +8,9 @@ import type { Status } from '#shared/views/status'
 import { featuresOf } from '#core/state/version'
 import { HandledRequests } from '#classHost/handledRequests'
 import type { HostedApp } from './appsFile'
-import { titleOf } from './appTitle'
 import { creditOf, newApp, UNKNOWN_APP } from './hostedApps'
 import type { Author, HostedApps } from './hostedApps'
 
-/** The most bytes in all waiting offers. It is enough for a full hall's files of the usual size. */
-export const MAX_OFFERED_BYTES = 64 * 1024 * 1024
-
-const TOO_MANY_OFFERS: ApiFailure = {
-  ok: false,
-  code: 'too-many-offers',
-  message: 'The server has no space for another offer. Ask the teacher to show or decline some, and try again.'
-}
 const NO_CHANNELS: ApiFailure = {
   ok: false,
   code: 'no-channels',
@@ -30,9 +21,6 @@ type Acceptance = Extract<AppCommand, { kind: 'accept' | 'show' }>
 type Room = Pick<Status, 'networkId' | 'room'>
 
 export class ClassAppCommands {
-  /** One for each student, and the teacher's own files, oldest first. They stay in memory, and only the teacher can read them. */
-  #offers: HostedApp[] = []
-  #networkId = ''
   readonly #handled = new HandledRequests<ApiFailure | null>()
 
   /** @param nameOf returns an author's typed name, which is not stored with a file */
@@ -41,35 +29,28 @@ export class ClassAppCommands {
     private readonly nameOf?: NameOf
   ) {}
 
-  offer(file: AppFile, student: Author, room: Room): ApiResult<ClassApps> {
-    this.#enter(room)
-    const others = this.#offers.filter(({ authorKey }) => authorKey !== student.publicKey)
-    return this.#addOffer(file, student, others) ?? { ok: true, value: { hosted: [], offers: [] } }
+  async offer(file: AppFile, student: Author, room: Room): Promise<ApiResult<ClassApps>> {
+    await this.#enter(room)
+    const isReplaced = ({ authorKey }: HostedApp): boolean => authorKey === student.publicKey
+    const failure =
+      checkAppFile(file) ?? (await this.hosted.addOffer(newApp(file, student), room.networkId, isReplaced))
+    return failure ?? { ok: true, value: { hosted: [], offers: [] } }
   }
 
   /** An edited file replaces its waiting version, so that the teacher cannot accept the old one by mistake. */
-  #stage(file: AppFile): ApiFailure | null {
-    const earlier = this.#stagedWithTitle(titleOf(file)).find(({ fileName }) => fileName === file.fileName)
-    const others = this.#offers.filter(offer => offer !== earlier)
-    return this.#addOffer(file, null, others)
+  #stage(file: AppFile, { networkId }: Room): Promise<ApiFailure | null> {
+    const app = newApp(file, null)
+    const isReplaced = ({ authorKey, title, fileName }: HostedApp): boolean =>
+      authorKey === null && title === app.title && fileName === app.fileName
+    return this.hosted.addOffer(app, networkId, isReplaced)
   }
 
   #stagedWithTitle(title: string): HostedApp[] {
-    return this.#offers.filter(offer => offer.authorKey === null && offer.title === title)
-  }
-
-  #addOffer(file: AppFile, author: Author | null, others: readonly HostedApp[]): ApiFailure | null {
-    const unusable = checkAppFile(file)
-    if (unusable !== null) return unusable
-    const offers = [...others, newApp(file, author)]
-    const bytes = offers.reduce((sum, { html }) => sum + Buffer.byteLength(html), 0)
-    if (bytes > MAX_OFFERED_BYTES) return TOO_MANY_OFFERS
-    this.#offers = offers
-    return null
+    return this.hosted.offers.filter(offer => offer.authorKey === null && offer.title === title)
   }
 
   async fromTeacher(command: AppCommand, room: Room): Promise<ApiResult<ClassApps>> {
-    this.#enter(room)
+    await this.#enter(room)
     if (command.kind !== 'read') {
       const failure = await this.#handled.once(command.requestId, () => this.#execute(command, room))
       return failure ?? { ok: true, value: this.#lists() }
@@ -79,13 +60,12 @@ export class ClassAppCommands {
   }
 
   /** The next class starts without this one's offers. */
-  #enter({ networkId }: Room): void {
-    if (networkId !== this.#networkId) this.#offers = []
-    this.#networkId = networkId
+  #enter({ networkId }: Room): Promise<void> {
+    return this.hosted.dropOffers(offer => offer.networkId !== networkId)
   }
 
   #lists(): ClassApps {
-    const offers = this.#offers.map(offer => {
+    const offers = this.hosted.offers.map(offer => {
       const { id } = offer
       const author = creditOf(offer, this.nameOf)
       const isAmbiguous = author === null && this.#stagedWithTitle(offer.title).length > 1
@@ -98,11 +78,11 @@ export class ClassAppCommands {
   }
 
   #findOffer(id: string): HostedApp | undefined {
-    return this.#offers.find(offer => offer.id === id)
+    return this.hosted.offers.find(offer => offer.id === id)
   }
 
-  #dropOffer(id: string): void {
-    this.#offers = this.#offers.filter(offer => offer.id !== id)
+  #dropOffer(id: string): Promise<void> {
+    return this.hosted.dropOffers(({ app }) => app.id === id)
   }
 
   #read(id: string): ApiResult<AppFile> {
@@ -117,7 +97,7 @@ export class ClassAppCommands {
       case 'offer':
         return checkAppFile(command.file) ?? this.hosted.add(newApp(command.file, null))
       case 'stage':
-        return this.#stage(command.file)
+        return checkAppFile(command.file) ?? this.#stage(command.file, room)
       case 'accept':
       case 'show':
         return this.#accept(command, room)
@@ -127,7 +107,7 @@ export class ClassAppCommands {
         return this.hosted.reset(command.id)
       case 'withdraw':
         if (this.#findOffer(command.id) === undefined) return this.hosted.withdraw(command.id)
-        this.#dropOffer(command.id)
+        await this.#dropOffer(command.id)
         return null
       case 'list':
       case 'read':
@@ -143,7 +123,7 @@ export class ClassAppCommands {
     const app = keepsEarlier === true ? this.hosted.withFreeName(offer) : { ...offer, fileName }
     const failure = await this.hosted.add(app)
     if (failure !== null) return failure
-    this.#dropOffer(id)
+    await this.#dropOffer(id)
     return kind === 'show' ? this.hosted.show(this.hosted.idOf(app), networkId) : null
   }
 }

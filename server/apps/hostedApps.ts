@@ -1,4 +1,4 @@
-/** The applications that the teacher or the operator has accepted, beside the examples. */
+/** The applications that the teacher or the operator has accepted, beside the examples, and the offers that wait. */
 import { randomBytes } from 'node:crypto'
 import type { ApiFailure, ApiResult } from '#shared/apiResult'
 import { EXAMPLE_APPS, isExampleApp, MAX_HOSTED_APPS } from '#shared/apps/apps'
@@ -9,16 +9,25 @@ import { printError } from '#platform/server/output'
 import { describeAppsFailure, NO_APPS, readAppsFile, writeAppsFile } from './appsFile'
 import type { AppsRecord, HostedApp } from './appsFile'
 import { titleOf } from './appTitle'
+import { describeOfferFailure, readOffers, removeOffer, writeOffer } from './offersFolder'
+import type { Offer } from './offersFolder'
 
 /** Enough random bytes that two ids or launches of one room never collide. */
 const ID_BYTES = 6
 /** It leaves space for a number and the extension within the longest file name. */
 const MAX_STEM_LENGTH = 240
+/** The most bytes in all waiting offers. It is enough for a full hall's files of the usual size. */
+export const MAX_OFFERED_BYTES = 64 * 1024 * 1024
 
 export const UNKNOWN_APP: ApiFailure = {
   ok: false,
   code: 'unknown-app',
   message: 'The server has no such application. It may have been withdrawn, or replaced by a newer version.'
+}
+const TOO_MANY_OFFERS: ApiFailure = {
+  ok: false,
+  code: 'too-many-offers',
+  message: 'The server has no space for another offer. Ask the teacher to show or decline some, and try again.'
 }
 const TOO_MANY_APPS: ApiFailure = {
   ok: false,
@@ -55,6 +64,7 @@ const byFileName = ({ fileName: a }: HostedApp, { fileName: b }: HostedApp): num
 
 export class HostedApps {
   #record = NO_APPS
+  #offers: Offer[] = []
   #reportedFailure: string | null = null
   /** Resolves when the latest change has ended. It never rejects. */
   settled: Promise<unknown> = Promise.resolve()
@@ -64,6 +74,40 @@ export class HostedApps {
   /** The caller must have locked the data folder. */
   load(): void {
     this.#record = readAppsFile(this.dataDirectory)
+    this.#offers = readOffers(this.dataDirectory)
+  }
+
+  /** One for each student, and the teacher's own files, oldest first. Only the teacher may read them. */
+  get offers(): HostedApp[] {
+    return this.#offers.map(({ app }) => app)
+  }
+
+  addOffer(app: HostedApp, networkId: string, isReplaced: (other: HostedApp) => boolean): Promise<ApiFailure | null> {
+    return this.#inTurn(async () => {
+      const waiting = [...this.offers.filter(other => !isReplaced(other)), app]
+      const bytes = waiting.reduce((sum, { html }) => sum + Buffer.byteLength(html), 0)
+      if (bytes > MAX_OFFERED_BYTES) return TOO_MANY_OFFERS
+      const offer = { networkId, number: (this.#offers.at(-1)?.number ?? 0) + 1, app }
+      try {
+        await writeOffer(this.dataDirectory, offer)
+      } catch (error) {
+        return this.#notSaved(error, describeOfferFailure(this.dataDirectory, error))
+      }
+      this.#reportedFailure = null
+      this.#offers.push(offer)
+      await this.#removeOffers(other => other !== offer && isReplaced(other.app))
+      return null
+    })
+  }
+
+  async dropOffers(isDropped: (offer: Offer) => boolean): Promise<void> {
+    if (this.#offers.some(isDropped)) await this.#inTurn(() => this.#removeOffers(isDropped))
+  }
+
+  async #removeOffers(isRemoved: (offer: Offer) => boolean): Promise<void> {
+    const removed = this.#offers.filter(isRemoved)
+    this.#offers = this.#offers.filter(offer => !isRemoved(offer))
+    for (const offer of removed) await removeOffer(this.dataDirectory, offer)
   }
 
   /** The newest file comes first, and the examples last. */
@@ -159,9 +203,16 @@ export class HostedApps {
     return this.#change(({ apps }) => (this.file(id).ok ? { apps: apps.filter(app => app.id !== id) } : UNKNOWN_APP))
   }
 
-  /** Changes take turns, and each takes effect only once it is stored. */
+  /** @param change must not reject */
+  #inTurn<T>(change: () => Promise<T>): Promise<T> {
+    const result = this.settled.then(change)
+    this.settled = result
+    return result
+  }
+
+  /** A change takes effect only once it is stored. */
   #change(edit: (record: AppsRecord) => Partial<AppsRecord> | ApiFailure): Promise<ApiFailure | null> {
-    const change = this.settled.then(async (): Promise<ApiFailure | null> => {
+    return this.#inTurn(async (): Promise<ApiFailure | null> => {
       const changed = edit(this.#record)
       if ('code' in changed) return changed
       // A server whose disk is full must still start with the files that it already hosts.
@@ -170,19 +221,16 @@ export class HostedApps {
       try {
         await writeAppsFile(this.dataDirectory, record)
       } catch (error) {
-        return this.#notSaved(error)
+        return this.#notSaved(error, describeAppsFailure(this.dataDirectory, error))
       }
       this.#reportedFailure = null
       this.#record = record
       return null
     })
-    this.settled = change
-    return change
   }
 
   /** The operator learns the path once, and the teacher gets the cause each time. */
-  #notSaved(error: unknown): ApiFailure {
-    const failure = describeAppsFailure(this.dataDirectory, error)
+  #notSaved(error: unknown, failure: string): ApiFailure {
     if (failure !== this.#reportedFailure) printError(failure)
     this.#reportedFailure = failure
     const message = isNoSpace(error)

@@ -35,7 +35,7 @@ const DATABASES = ["DATABASE = 'quorumble'", "'quorumble-channels'", '`quorumble
 const OTHER_OBJECT_STORES = words('settings networks leases runs channels entries heads')
 const FILE_NAMES = words('apps.json class.json class-match.json results.json testnet.json grading-seeds.csv')
 const PLAIN_FILE_NAMES = ["NAME = 'address'", "NAME = 'teacher'", "FILE = 'lengths'"]
-const FOLDERS = words('node promises chain')
+const FOLDERS = words('node promises chain offers')
 const FILE_PATTERNS = words('`mark-${ `outbox-${ `plots-${ `node-${ }.plot` }-until-`')
 
 it.each([
