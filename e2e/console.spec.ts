@@ -1,15 +1,11 @@
-/** Runs the console examples of docs/guides/using.md verbatim. */
-import { readFileSync } from 'node:fs'
+/** Runs the console examples of `docs/guides/using.md` verbatim. */
 import type { Page } from 'playwright-core'
 import { expect, it } from 'vitest'
+import { consoleExamples as examples } from './support/libraryGuide'
 import { openPage } from './support/page'
 import { waitForStatus } from './support/node'
 import { withoutServer } from './support/withoutServer'
 
-const markdown = readFileSync(new URL('../docs/guides/using.md', import.meta.url), 'utf8')
-const examples = [...markdown.matchAll(/^```js\n([\s\S]*?)^```$/gm)]
-  .map(match => match[1]!)
-  .filter(code => code.includes('quorumble.'))
 /** The timeout for a tab to create a network and finalise its first blocks. */
 const FIRST_BLOCKS_MS = 30_000
 
@@ -36,7 +32,7 @@ function failuresOf(tab: Page, example: string): Promise<unknown[]> {
   }, example)
 }
 
-it('runs every console example in docs/guides/using.md on a first and a second visit', () =>
+it('runs every console example of the manual on a first and a second visit', () =>
   visit('console', async ({ url, context, pages }) => {
     const tab = await openPage(context, url)
     pages.push(tab)
