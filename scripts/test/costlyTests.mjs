@@ -7,6 +7,7 @@
 export const COSTLY_TESTS = [
   'scripts/build/packageConsumers.test.ts',
   'scripts/docs/documentedCommands.test.ts',
+  'scripts/docs/quotedCommands.test.ts',
   'scripts/docs/generateApi.test.ts',
   'scripts/docs/generateCatalogue.test.ts',
   'scripts/docs/limitsPage.test.ts',
