@@ -30,6 +30,7 @@ import { simulator } from './simulator'
 import { sync } from './sync'
 import { tab } from './tab'
 import { tabCost } from './tabCost'
+import { tenfold } from './tenfold/tenfold'
 import { burst, steady } from './testnet/libraryLoad'
 import { testnet } from './testnet/testnet'
 import { traffic } from './traffic/traffic'
@@ -92,7 +93,8 @@ const BENCHMARKS: Record<string, () => Report | Promise<Report>> = {
   grading: () => grading(values),
   testnet: () => testnet(values),
   burst,
-  steady: () => steady(values)
+  steady: () => steady(values),
+  tenfold
 }
 
 /** Benchmarks for which the page is built first. */

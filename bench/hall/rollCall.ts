@@ -3,15 +3,10 @@
  * screen polls. The students call the class's API and run no node. `QUORUMBLE_RELEASE` names the folder of a
  * built release to compare.
  */
-import { randomBytes } from 'node:crypto'
-import { readFile } from 'node:fs/promises'
-import { join } from 'node:path'
 import { findRelease } from '#e2e/support/release'
 import { startServer } from '#e2e/support/server'
 import type { ClassUpdate } from '#shared/classroom/classroom'
-import { classMessageHash } from '#core/classroom/classSigning'
-import { createSigner } from '#core/crypto/ed25519'
-import { toHex } from '#core/encoding/bytes'
+import { classApiOf, greetingOf } from '../classApi'
 import { median } from '../measure'
 import { formatDuration, formatRatio } from '../report'
 import type { Report } from '../report'
@@ -33,21 +28,11 @@ type Times = Record<'join' | 'answer', number>
 
 async function measure(program?: string): Promise<Times> {
   const server = await startServer({ program })
-  const teacher = (await readFile(join(server.dataDir, 'teacher'), 'utf8')).trim()
-  const post = async (body: object): Promise<ClassUpdate> => {
-    const response = await fetch(`${server.url}/api/class`, { method: 'POST', body: JSON.stringify(body) })
-    if (!response.ok) throw new Error(await response.text())
-    return (await response.json()) as ClassUpdate
-  }
+  const { post, teacher } = await classApiOf(server)
   const poll = setInterval(() => void post({ teacher }).catch(() => undefined), TEACHER_POLL_MS)
   try {
     const { networkId } = (await post({ teacher })).board!
-    const greetings = Array.from({ length: STUDENTS }, (_, i) => {
-      const signer = createSigner(randomBytes(32))
-      const text = JSON.stringify({ at: Date.now(), name: `Zoë n${i % DISTINCT_NAMES}` })
-      const signature = toHex(signer.sign(classMessageHash(networkId, text)))
-      return { text, publicKey: toHex(signer.publicKey), signature, brief: true }
-    })
+    const greetings = Array.from({ length: STUDENTS }, (_, i) => greetingOf(networkId, `Zoë n${i % DISTINCT_NAMES}`))
     let joined: ClassUpdate[] = []
     const joinMs = await elapsedMs(async () => (joined = await Promise.all(greetings.map(post))))
     const answerMs: number[] = []
