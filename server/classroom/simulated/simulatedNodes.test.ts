@@ -57,6 +57,14 @@ describe('ServerSimulatedNodes', () => {
     expect(open().obstacle).toBe(obstacle)
   })
 
+  it('notices when new rules give a room its recovery', () => {
+    status.room = { ...ROOM, recovery: 'none' }
+    const pool = open()
+    expect(pool.obstacle).toBe('no-recovery')
+    status.room = ROOM
+    expect(pool.obstacle).toBeNull()
+  })
+
   it('runs a thread only while it has students', () => {
     const pool = open()
     expect(threads).toEqual([])

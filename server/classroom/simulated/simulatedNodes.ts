@@ -54,6 +54,7 @@ export class ServerSimulatedNodes implements SimulatedNodes {
   readonly #threads = new Set<StudentThread>()
   readonly #departed: DepartedStudents
   readonly #timer: NodeJS.Timeout
+  #obstacle: SimulationView['obstacle'] | undefined
   #failure: string | null = null
   #recalledAt = -Infinity
   #isSociable = false
@@ -75,8 +76,13 @@ export class ServerSimulatedNodes implements SimulatedNodes {
     return this.#failure
   }
 
+  /**
+   * A class reads this for each answer, and a node's status is slow to build. New rules can remove
+   * an obstacle but never add one, so a room without one is not asked again.
+   */
   get obstacle(): SimulationView['obstacle'] {
-    return obstacleOf(this.init.node.status())
+    if (this.#obstacle !== null) this.#obstacle = obstacleOf(this.init.node.status())
+    return this.#obstacle
   }
 
   get isSociable(): boolean {
