@@ -66,6 +66,8 @@ it.each([
 
 it('hands the room over on an interrupt, says so, and takes its seat back after a restart', LIMIT, async () => {
   const room = await startRoom()
+  // The server hands over only to validators that are in its final set and have voted lately.
+  await room.expectProgress()
   const restart = await room.stop('first', 'interrupt')
   expect(room.printed()).toContain('The room is handed over to 5 validators')
   await room.expectAll(({ anchor }) => anchor, 'handed-over')
