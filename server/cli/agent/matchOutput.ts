@@ -8,6 +8,7 @@ import {
   hasNeverDecided,
   leadOf,
   matchRecords,
+  nextToBeat,
   rankMatch
 } from '#shared/match/matchRanking'
 import type { MatchStanding } from '#shared/match/matchRanking'
@@ -117,14 +118,9 @@ function verdictLines(standings: readonly MatchStanding[], blocks: number, befor
   const change = before && changeOf(own, rankMatch(before))
   const isNoise = change?.margin != null && change.mean !== 0 && Math.abs(change.mean) <= change.margin
   const since = change ? ` (${signed(change.mean)}${isNoise ? ', within the noise' : ''})` : ''
-  const isBeaten = (rival: MatchStanding): boolean => {
-    const { mean, margin } = leadOf(own.results, rival.results)
-    return mean > (margin ?? 0)
-  }
-  const next = house.findLast(rival => !isBeaten(rival))
-  const tie = next !== undefined && next.rank > own.rank ? ', a gap within the noise' : ''
+  const next = nextToBeat(standings, own)
   const goal = next
-    ? `Next to beat: ${next.entrant.name}, with ${formatScore(next.score.mean)}${tie}.`
-    : `It leads the house${own.score.margin === null ? ', but that may be chance' : ''}.`
+    ? `Next to beat: ${next.entrant.name}, with ${formatScore(next.score.mean)}.`
+    : `It leads the house${own.clearLead === true ? '' : ', but that may be chance'}.`
   return [`${own.entrant.name} scores ${formatScore(own.score.mean)}${since}. ${goal}`]
 }

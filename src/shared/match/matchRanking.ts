@@ -47,6 +47,10 @@ export function rankMatch({ entrants, seeds }: MatchResults): MatchStanding[] {
   })
 }
 
+/** Returns the weakest house agent that an entry has not passed, or null if it leads them all. */
+export const nextToBeat = (standings: readonly MatchStanding[], own: MatchStanding): MatchStanding | null =>
+  standings.findLast(({ entrant, rank }) => entrant.kind === 'house' && rank <= own.rank) ?? null
+
 /** Says when a script failed, where, and why. */
 export function describeFailure({ entrant, results, problem }: MatchStanding): string | null {
   if (problem === null) return null

@@ -1,7 +1,7 @@
 /** Reduces a match against the house to what its author wants to know. */
 import type { Estimate } from '#shared/contest/contestRanking'
 import type { MatchResults } from '#shared/match/match'
-import { leadOf, rankMatch } from '#shared/match/matchRanking'
+import { leadOf, nextToBeat, rankMatch } from '#shared/match/matchRanking'
 import type { MatchStanding } from '#shared/match/matchRanking'
 
 /** The draft's index among the entrants. */
@@ -30,7 +30,7 @@ export function verdictOf(results: MatchResults, earlier: MatchResults | null): 
   return {
     own,
     change: before ? leadOf(own.results, before) : null,
-    next: standings.findLast(({ entrant, rank }) => entrant.kind === 'house' && rank <= own.rank) ?? null,
+    next: nextToBeat(standings, own),
     scores: byEntrant.map(({ score }) => score.mean)
   }
 }
