@@ -36,7 +36,7 @@ export const studentText = {
   watch: 'Only watch',
   keepScreenOn: 'Keep the screen on: a locked phone stops voting until you unlock it.',
   name: 'Your name, shown to the class',
-  whoSees: 'Only the teacher and the class see it. The public chain gets a made-up name.',
+  whoSees: 'Only the teacher and the class see it. It is not written to the public chain.',
   publicName: (name: string) => `On the chain, you are ${isolate(name)}.`,
   join: (name: string) => (name === '' ? 'Join' : `Join as ${isolate(abbreviate(name, 32))}`),
   keep: 'That’s me',
