@@ -3,6 +3,7 @@ import { tokenizer, tokTypes } from 'acorn'
 import type { TokenType } from 'acorn'
 import type { Exercise } from '#shared/workbench/exercises'
 import { readBundledProtocols } from '../bundledProtocols'
+import { inCallOrder } from './callOrder'
 
 /** The tokens in a phrase, which is about a line of code. Shorter phrases occur in every protocol. */
 const PHRASE_TOKENS = 8
@@ -61,9 +62,9 @@ const structureOf: Reading = source => {
   return new Set(runsOf(tokensOf(source), PHRASE_TOKENS).map(phrase => anonymous(phrase).join(' ')))
 }
 
-/** Survives a minifier, which rewrites the statements but must keep the properties and strings. */
+/** Survives a minifier, which rewrites and moves the statements but must keep the properties and strings. */
 const outlineOf: Reading = source => {
-  const kept = scan(source).flatMap(({ type, text }, i, tokens) => {
+  const kept = scan(inCallOrder(source)).flatMap(({ type, text }, i, tokens) => {
     if (type === tokTypes.string) return text.slice(1, -1)
     return type === tokTypes.template || isDot(tokens[i - 1]?.text) ? text : []
   })
