@@ -1,8 +1,8 @@
 <script module lang="ts">
   import type { Outcome } from './protocolRuns.svelte'
 
-  /** What the workbench showed when the user left it. */
-  let left: { draftKey: string; outcome: Outcome | null } | null = null
+  /** What the workbench showed when the user left it, and for which draft and task. */
+  let left: { key: string; outcome: Outcome | null } | null = null
 </script>
 
 <script lang="ts">
@@ -51,8 +51,9 @@
   } = $props()
 
   const { router } = useApp()
-  const ownKey = untrack(() => draftKey)
-  const draft = untrack(() => new ProtocolDraft(browserStorage(), ownKey, original))
+  /** A corrected assignment keeps its draft, but must judge it again. */
+  const outcomeKey = untrack(() => JSON.stringify([draftKey, options]))
+  const draft = untrack(() => new ProtocolDraft(browserStorage(), draftKey, original))
   const client = new WorkbenchClient(spawnWorker)
   const runs = untrack(() => new ProtocolRuns(client, draft, options?.checks))
   const address = untrack(() => `#/lab/${router.route.screen === 'lab' ? router.route.path : ''}`)
@@ -112,7 +113,7 @@
       draft.preview(opened.source, opened.scenario)
       notice = opened.isScenarioUnreadable ? 'scenario' : null
     }
-    const kept = left?.draftKey === ownKey ? left.outcome : null
+    const kept = left?.key === outcomeKey ? left.outcome : null
     left = null
     if (kept?.source === draft.source && !draft.isPreview) runs.outcome = kept
     else showFirstResult()
@@ -145,7 +146,7 @@
     isDestroyed = true
     // The outcome of an unfinished search says how far it got.
     if (runs.progress?.phase !== 'start') runs.stop()
-    left = { draftKey: ownKey, outcome: runs.outcome }
+    left = { key: outcomeKey, outcome: runs.outcome }
     client.stop()
   })
 </script>
