@@ -38,12 +38,15 @@ export const simulatedDirectory = (dataDirectory: string, networkId: string): st
 /**
  * Keeps other servers and commands out of the folder. The store's own lock is not enough, because it
  * is released whenever the store is replaced, and does not prevent a rename.
- * @throws StartError if the folder is in use
+ * @throws StartError if the folder is in use, or is a file
  */
-export const lockDataDirectory = (dataDirectory: string): Promise<Unlock> =>
-  lockFolder(dataDirectory).catch((error: unknown) => {
+export async function lockDataDirectory(dataDirectory: string): Promise<Unlock> {
+  if ((await stat(dataDirectory).catch(() => null))?.isFile() === true)
+    throw new StartError(`${dataDirectory} is not a directory. Choose another one with --data.`)
+  return lockFolder(dataDirectory).catch((error: unknown) => {
     throw new StartError((error as Error).message)
   })
+}
 
 /**
  * Archives the current room by renaming the store's folder.

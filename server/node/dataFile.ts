@@ -18,8 +18,7 @@ export function readDataFile<T>(path: string, contents: string, parse: (text: st
     text = readFileSync(path, 'utf8')
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException
-    // If the data folder is a file, the database reports that.
-    if (code === 'ENOENT' || code === 'ENOTDIR') return null
+    if (code === 'ENOENT') return null
     throw refusal(`cannot be read (${code})`)
   }
   const record = parse(text)
