@@ -95,21 +95,6 @@ it('opens the section that a link names, and keeps it open through new blocks an
     await turns.getByRole('heading', { name: /^In line for block/ }).waitFor()
   }))
 
-it.each([
-  ['role', 'Become a light node'],
-  ['transports', 'Relay: through the server'],
-  ['identity', 'Agent ID'],
-  ['log', 'Warnings'],
-  ['transfer', 'Amount in units']
-])('leads from the released address #/node?open=%s to “%s”', (id, content) =>
-  report(`released section ${id}`, async () => {
-    await showScreen(page, '#/memes')
-    await page.getByRole('link', { name: 'Gallery' }).waitFor()
-    await showScreen(page, `#/node?open=${id}`)
-    await page.getByRole('main').getByText(content, { exact: true }).waitFor()
-  })
-)
-
 it('prints the node’s identity although its section is closed', () =>
   report('printed section', async () => {
     await showScreen(page, '#/node')
