@@ -3,6 +3,7 @@ import type { BrowserContext, BrowserContextOptions, Page } from 'playwright-cor
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest'
 import { audit } from './support/axe'
 import { sharedBrowser } from './support/chromium'
+import { tap } from './support/pace'
 import { consoleOf, openPage } from './support/page'
 import { startStaticServer, type StaticServer } from './support/staticServer'
 import { scaleTimeout } from './support/wait'
@@ -63,17 +64,17 @@ it('replaces text in an agent’s script on a narrow phone, and undoes that', as
   const page = await visit('#/agent', { viewport: { width: 320, height: 640 }, hasTouch: true })
   await page.locator('.cm-content').getByText('Your agent. In each turn').waitFor()
   await write(page, '// term Term term term')
-  await button(page, 'Find').tap()
+  await tap(button(page, 'Find'))
   await page.keyboard.insertText('term')
-  await button(page, 'Match case').tap()
+  await tap(button(page, 'Match case'))
   await matches(page, '1 of 3')
   await page.getByLabel('Replace with').fill('view')
-  await button(page, 'Replace').tap()
+  await tap(button(page, 'Replace'))
   expect(await linesOf(page)).toEqual(['// view Term term term'])
-  await button(page, 'Replace all').tap()
+  await tap(button(page, 'Replace all'))
   expect(await linesOf(page)).toEqual(['// view Term view view'])
   expect(await page.getByRole('search').evaluate(bar => bar.scrollWidth <= bar.clientWidth)).toBe(true)
-  await button(page, 'Close the search').tap()
+  await tap(button(page, 'Close the search'))
   await page.keyboard.press('ControlOrMeta+z')
   expect(await linesOf(page)).toEqual(['// view Term term term'])
 })
