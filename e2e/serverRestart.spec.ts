@@ -1,6 +1,6 @@
 /** Checks what a browser sees of a server that restarts, or that cannot write to its data folder. */
 import { execFileSync } from 'node:child_process'
-import { mkdir, readFile, rm, writeFile } from 'node:fs/promises'
+import { mkdir, open, readFile, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { sharedBrowser } from './support/chromium'
@@ -47,7 +47,12 @@ it('an EventSource that reconnects while the server starts receives every block 
   onTestFinished(async () => (await starting).stop())
   await page.waitForResponse(/stream/, { timeout: scaleTimeout(WAIT_MS) })
   const { length: before } = await received.jsonValue()
+  // The server reads the file twice, so the real one must be back before the pipe lets it continue.
+  const pipe = await open(teacherFile, 'w')
+  await rm(teacherFile)
   await writeFile(teacherFile, secret)
+  await pipe.writeFile(secret)
+  await pipe.close()
   await starting
 
   const heights = await moreBlocksThan(before)
