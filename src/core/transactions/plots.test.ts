@@ -9,7 +9,7 @@ import { PAGE_FUNCTION } from '../plots/leafFunctions'
 import { AGENT_LEFT, PlotPayload } from '../schema'
 import type { Plot, Transaction } from '../schema'
 import { signTransaction } from '../crypto/signing'
-import { createNetwork } from '../testing/network'
+import { appendBlock, createNetwork } from '../testing/network'
 import { applyTransaction, checkTransaction, TX_PLOT } from './dispatcher'
 import { StateIndex, WorldState } from '../state/worldState'
 
@@ -50,8 +50,8 @@ function stateAfter(transactions: Transaction[], state: WorldState, height: numb
 }
 
 /** Returns a state in which one owner fills the whole plot registry. */
-function fullRegistryOf(owner: Signer): WorldState {
-  const edit = root.edit()
+function fullRegistryOf(owner: Signer, parent = root): WorldState {
+  const edit = parent.edit()
   for (let i = 0; i < MAX_PLOTS; i++) edit.setPlot(edit.plotCount, plotOf(owner, i))
   return edit.finish()
 }
@@ -89,10 +89,14 @@ describe('plot registry', () => {
   it('evicts the plot of an absent owner when the registry is full', { tags: 'slow' }, () => {
     const full = fullRegistryOf(bob)
     expect(codeOf(register(alice, 0), full, 10), 'the owner is still present').toBe('registry-full')
-    const silent = stateAfter([register(alice, 0)], full, 17)
+    expect(codeOf(register(alice, 0), full, 17), 'no block could hold its heartbeat (R17)').toBe('registry-full')
+    let head = network.tree.final
+    while (head.height < 16) head = appendBlock(network, head)
+    const expired = fullRegistryOf(carol, head.state!)
+    const silent = stateAfter([register(alice, 0)], expired, 17)
     expect(silent.plots()).toHaveLength(MAX_PLOTS)
     expect(silent.plotPositions(alice.publicKey)).toHaveLength(1)
-    expect(full.plotPositions(alice.publicKey), 'the parent state is untouched').toEqual([])
+    expect(expired.plotPositions(alice.publicKey), 'the parent state is untouched').toEqual([])
     const edit = full.edit()
     edit.update(bob.publicKey, { status: AGENT_LEFT })
     expect(codeOf(register(alice, 0), edit.finish(), 10)).toBe('ok')
