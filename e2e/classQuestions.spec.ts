@@ -128,6 +128,8 @@ describe('the teacher’s own questions', () => {
       await press(student, 'Quorums overlap')
       await room.waitForProjector('the answer', '1 of 1 have answered')
 
+      // The screen asks before it ends the class only once it knows of the answer.
+      await teacher.getByText('1 of 1 have answered').waitFor()
       await teacher.route('**/api/class', route => route.abort())
       await press(teacher, 'End the class')
       await press(teacher, 'End it now')
