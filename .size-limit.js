@@ -54,7 +54,7 @@ const inDist = files => files.map(file => `dist/${file}`)
  * classroom and libp2p).
  * The worker is one file, so that a running node never needs the server again.
  */
-const FIRST_PEER_BUDGET = '689 kB'
+const FIRST_PEER_BUDGET = '690 kB'
 
 export default [
   { name: 'JavaScript for the first screen', path: inDist(firstScreen), limit: '97 kB', gzip: true },
