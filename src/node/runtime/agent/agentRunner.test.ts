@@ -299,6 +299,23 @@ describe('a running script', () => {
     })
   })
 
+  it('is not blamed for a reaction that its agent had already sent', async () => {
+    let rejections = 0
+    runner = new AgentRunner({
+      ...hostOf(async () => sandbox()),
+      submit: async ({ kind }) => {
+        if (kind === 'react') rejections++
+        return { ok: false, code: 'already-reacted', message: 'You have already reacted to this meme.' }
+      }
+    })
+    answer = () =>
+      successfulRun({ produce: true, social: { reactions: [{ meme: 'aa'.repeat(32), reaction: 'love' }] } })
+    await runner.run({ toml: '', script: 'x' })
+    await advance(6000)
+    expect(rejections).toBeGreaterThan(0)
+    expect(runner.view().script).toMatchObject({ state: 'running', problem: null })
+  })
+
   it('has no effect if its result arrives after the user has replaced the script', async () => {
     let resolveLate: (run: ScriptRun) => void = () => undefined
     const slow: ScriptRunner = { run: () => new Promise(resolve => (resolveLate = resolve)), stop: () => undefined }

@@ -13,6 +13,7 @@ import { effectivePersonality } from '#agent/producer'
 import { MEME_INTERVAL_BLOCKS } from '#agent/social/cycle'
 import { validateDecision, MAX_WEIGHT_SHIFT } from '#agent/script/decision'
 import type { Decision } from '#agent/script/decision'
+import { wasOvertaken } from '#agent/script/overtaken'
 import { draftOf } from '#agent/script/scriptMeme'
 import { offerIntent, socialIntents } from '#agent/script/socialIntents'
 import type { ScriptFailure, ScriptRun, ScriptView } from '#agent/script/view'
@@ -215,7 +216,7 @@ export class AgentRunner {
     // The next view must show what these transfers leave of the limit.
     if (decision !== null) await this.#submitTransfers(running, decision, view.height)
     running.busy = false
-    if (decision !== null) await this.#submitSocial(running, decision, view.height)
+    if (decision !== null) await this.#submitSocial(running, decision, view)
     this.follow()
   }
 
@@ -297,8 +298,9 @@ export class AgentRunner {
    * Submits the script's social actions. Memes are limited to the same rate as for an agent without
    * a script, in addition to the chain's own limits.
    */
-  async #submitSocial(running: RunningScript, { social }: Decision, height: number): Promise<void> {
+  async #submitSocial(running: RunningScript, { social }: Decision, view: ScriptView): Promise<void> {
     if (social === null) return
+    const { height } = view
     const intents = socialIntents(social)
     const { meme, offer } = social
     const terms = offer === undefined ? null : this.#allySearch.termsForScript(offer)
@@ -312,7 +314,7 @@ export class AgentRunner {
     }
     for (const intent of intents) {
       const sent = await this.host.submit(intent)
-      if (!sent.ok)
+      if (!sent.ok && !wasOvertaken(intent, sent.code, view))
         reportRejection(
           running,
           height,
