@@ -42,7 +42,7 @@ export function auditBlock(
   step('start', null, edit.preview())
   const context = { state: edit, height: parent.height + 1, genesis: rules.genesis, networkId: rules.networkId }
   // The transactions are not checked again. A preview makes a block's own reactions visible to the
-  // check, which would then reject a repeated reaction that execution accepted.
+  // check, which would then reject a repeated reaction that execution accepted under rules 3 to 10.
   for (const transaction of transactions) {
     applyTransaction(context, transaction)
     step('transaction', transaction, edit.preview())

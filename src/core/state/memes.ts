@@ -107,9 +107,15 @@ export function memeAt(state: StateReader, position: number): MemeRecord {
   return state.view.memes.records.getReadonly(position).toValue()
 }
 
-/** Within a block, the result lacks that block's reactions. The rules of stored chains rely on this. */
+/** Within a block, the result lacks that block's reactions. Rules 3 to 10 rely on this. */
 export function influenceAt(state: StateReader, position: number): MemeInfluence {
   return state.view.social.memeInfluence.getReadonly(position).toValue()
+}
+
+/** @param agent a position in the registry */
+export function hasReacted(edit: StateEdit, position: number, agent: number | null): boolean {
+  const reactions = edit.features.singleReactions ? reactionsAt(edit, position) : influenceAt(edit, position).reactions
+  return reactions.some(reaction => reaction.agent === agent)
 }
 
 /** Whether a meme has the maximum number of reactions, including those of the current block. */
@@ -238,8 +244,7 @@ function recordReference(edit: StateEdit, creator: Uint8Array, reference: Uint8A
   const author = edit.positionOf(creator)
   assert(author !== null, 'the creator of a meme must be registered')
   if (position === null || equalBytes(memeAt(edit, position).creator, creator)) return
-  const { reactions } = influenceAt(edit, position)
-  if (!areReactionsClosed(edit, position) && !reactions.some(({ agent }) => agent === author))
+  if (!areReactionsClosed(edit, position) && !hasReacted(edit, position, author))
     react(edit, creator, position, REACTION_REFERENCE, height)
 }
 

@@ -66,6 +66,8 @@ export const FIRST_VERSION = {
 
   /** The genesis may make the authority the room's anchor, without whose vote nothing is final (R23). */
   anchor: 11,
+  /** An agent's second reaction to a meme is refused even within the block of its first. */
+  singleReactions: 11,
   /** An answer that names a poll counts for no other. */
   namedPolls: 11
 } as const

@@ -19,7 +19,10 @@ import {
   influenceOf,
   trustIn
 } from '../state/trust'
+import { RULES_VERSION } from '../state/version'
 
+/** The newest rules under which an agent can react to a meme several times within one block. */
+const REPEATED_REACTION_RULES = 10
 const LOVE = 1
 const LIKE = 2
 const DISLIKE = 3
@@ -194,8 +197,29 @@ describe('memes', () => {
     expect(memePosition(room.state, idOf('a reply'))).not.toBeNull()
   })
 
-  it('accepts and audits a block in which one agent reacts twice, as stored chains may contain one', () => {
+  it('refuses an agent’s second reaction to a meme within one block', () => {
     const room = new Room(4)
+    room.submit(room.meme(0, 'popular')).mine()
+    const first = room.react(1, idOf('popular'), LIKE)
+    const transactions = [first, room.submit(first).react(1, idOf('popular'), LOVE)]
+    expect(makeBlock(room.network, room.tip, { transactions }).transactions).toEqual([first])
+  })
+
+  it.each([
+    [RULES_VERSION, 1],
+    [REPEATED_REACTION_RULES, 3]
+  ])('under rules %i counts an agent’s reaction and two references in one block as %i', (schemaVersion, count) => {
+    const room = new Room(4, { schemaVersion })
+    room.submit(room.meme(0, 'popular')).mine()
+    room.submit(room.react(1, idOf('popular'), LIKE))
+    for (const reply of ['a reply', 'another reply'])
+      room.submit(room.meme(1, reply, { references: [idOf('popular')] }))
+    room.mine()
+    expect(influenceAt(room.state, positionOf(room, 'popular')).reactions).toHaveLength(count)
+  })
+
+  it('under older rules accepts and audits a block in which one agent reacts twice', () => {
+    const room = new Room(4, { schemaVersion: REPEATED_REACTION_RULES })
     room.submit(room.meme(0, 'popular')).mine()
     const { state, hashBytes } = room.tip
     room.submit(room.react(1, idOf('popular'), LIKE))

@@ -8,7 +8,7 @@ import { isValidText } from '../encoding/text'
 import {
   areReactionsClosed,
   FORMAT_REMIX,
-  influenceAt,
+  hasReacted,
   MEME_FORMATS,
   memeAt,
   memeId,
@@ -76,9 +76,7 @@ export const reaction: Rule<PayloadOf<typeof ReactPayload>> = {
     if (position === null) return reject('unknown-meme')
     if (equalBytes(memeAt(state, position).creator, transaction.sender))
       return reject('own-meme', 'an agent cannot react to its own meme')
-    const { reactions } = influenceAt(state, position)
-    const senderPosition = state.positionOf(transaction.sender)
-    if (reactions.some(({ agent }) => agent === senderPosition)) return reject('already-reacted')
+    if (hasReacted(state, position, state.positionOf(transaction.sender))) return reject('already-reacted')
     return areReactionsClosed(state, position)
       ? reject('reactions-closed', `this meme already has the maximum of ${MAX_REACTIONS} reactions`)
       : null

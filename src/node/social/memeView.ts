@@ -115,7 +115,7 @@ interface CountedReaction {
   height: number
 }
 
-/** Returns each agent's first reaction. One block can record several (see Known weaknesses in docs/internals/protocol.md). */
+/** Returns each agent's first reaction. Under rules 3 to 10, one block can record several. */
 export function countedReactions({ reactions }: MemeInfluence): CountedReaction[] {
   const byAgent = new Map<number, CountedReaction>()
   for (const { agent, kind, height } of reactions) {
