@@ -262,6 +262,7 @@
       {/if}
       {#if client.error}<p class="caution">{connectionLostText(board)}</p>{/if}
     </LessonCard>
+    {#if board.isOver}<ResultsDownload {client} {sendCommand} />{/if}
 
     <section aria-label={c.experimentsTitle}>
       <h2>{c.experimentsTitle}</h2>
@@ -367,7 +368,7 @@
       />
     </section>
 
-    <ResultsDownload {client} {sendCommand} />
+    {#if !board.isOver}<ResultsDownload {client} {sendCommand} />{/if}
 
     <details class="card">
       <summary><strong>{c.rules}</strong></summary>

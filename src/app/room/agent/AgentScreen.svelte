@@ -9,7 +9,7 @@
   import { agentMatchText } from '../../i18n/agent/agentMatch'
   import { largeRoomText } from '../../i18n/node/nodeRole'
   import { useApp } from '../../session/appContext'
-  import type { Route } from '../../session/navigation/routes'
+  import { HAND_PLAY_HREF, type Route } from '../../session/navigation/routes'
   import type { RememberedProgram } from '../../session/node/agentPrograms'
   import { browserStorage } from '../../session/browserStorage'
   import type { EditorProblem } from '../../ui/editor/editorProblem'
@@ -256,6 +256,7 @@
           >
             {isAlreadyRunning ? agentText.runningInRoom : agentText.run}
           </button>
+          <a class="button plain" href={HAND_PLAY_HREF}>{agentMatchText.byHand}</a>
           {#if replaced !== null && session.live}
             <button class="button plain" type="button" onclick={undoRun}>{agentText.undoRun}</button>
           {/if}

@@ -3,7 +3,7 @@
   import { DEFAULT_MATCH } from '#shared/match/rules'
   import { agentMatchText as text } from '#app/i18n/agent/agentMatch'
   import { matchText } from '#app/i18n/agent/match'
-  import { HAND_PLAY_HREF, SAVED_MATCH_HREF } from '#app/session/navigation/routes'
+  import { SAVED_MATCH_HREF } from '#app/session/navigation/routes'
   import Bar from '#app/ui/Bar.svelte'
   import { avatarsOf } from '../../match/entryAvatars'
   import MatchMap from '../../match/map/MatchMap.svelte'
@@ -83,7 +83,6 @@
     </div>
   {/if}
   <p class="flow">
-    <a class="button" href={HAND_PLAY_HREF}>{text.byHand}</a>
     {#if results && !match.isRunning}
       <button class="button plain" type="button" onclick={() => saveMatch(results)}>{matchText.save}</button>
     {/if}
