@@ -13,7 +13,10 @@ it('shows missing votes, keeps the question and the chain in view, explains a wr
   onTestFinished(() => room.close())
   const { projector, teacher } = room
   const phone = await room.enter('Ada', { phone: true })
-  await room.waitForProjector('that no student votes', '0 of 1 device votes on blocks. The server decides alone.')
+  await room.waitForProjector(
+    'that no student votes',
+    'The only device does not vote on blocks. The server decides alone.'
+  )
   await press(teacher, 'Add 2 simulated students')
   await teacher.getByRole('progressbar', { name: 'Simulated students' }).first().waitFor()
   await room.waitForProjector('the voters', '3 of 3 devices vote on blocks', VOTES_MS)

@@ -46,7 +46,7 @@ export function isLocked(error: unknown): boolean {
 export const inUseError = (directory: string): StoreError =>
   new StoreError(
     'denied',
-    `${directory} is in use by another process. Stop that process. If there is none, the directory may be on a network drive without locks, or you may lack permission: choose another with --data.`
+    `${directory} is in use by another process. If a server is running on this folder, stop it first. If none is, the directory may be on a network drive without locks, or you may lack permission: choose another with --data.`
   )
 
 /**

@@ -187,7 +187,9 @@ export const classText = {
     n === 0 ? 'No students have joined yet.' : n === 1 ? 'One student is here.' : `${n} students are here.`,
   joined: (n: number) => (n === 1 ? 'One student has joined.' : `${n} students have joined.`),
   voting: (n: number, of: number, withServer: boolean) =>
-    `${n} of ${plural(of, 'device')} ${n === 1 || of === 1 ? 'votes' : 'vote'} on blocks${withServer && n > 0 ? ', and so does the server' : ''}`,
+    n === 0 && of === 1
+      ? 'The only device does not vote on blocks'
+      : `${n} of ${plural(of, 'device')} ${n === 1 ? 'votes' : 'vote'} on blocks${withServer && n > 0 ? ', and so does the server' : ''}`,
   asleepCount: (n: number) => `${plural(n, 'device')} ${n === 1 ? 'is' : 'are'} asleep`,
   everyoneAnswers: 'Everyone can answer.',
   simulatedCount: (n: number) => `${n} ${n === 1 ? 'is' : 'are'} simulated`,

@@ -45,7 +45,7 @@ export const OWN_TERMS = [
       key: {
         term: 'Key',
         definition:
-          'The secret with which an agent signs. Whoever has it can act as that agent. The matching public key identifies the agent, and lets anyone check its signatures.'
+          'The secret with which an agent signs. Anyone who has it can act as that agent. The matching public key identifies the agent, and lets anyone check its signatures.'
       },
       bot: {
         term: 'Bot',
