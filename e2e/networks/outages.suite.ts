@@ -13,6 +13,7 @@ import {
   pay,
   reported,
   startClass,
+  statuses,
   waitForDirectLinks,
   waitForFinalBlocks
 } from './support/room'
@@ -20,27 +21,46 @@ import {
 const SHORT_OUTAGE_MS = 30_000
 const LONG_OUTAGE_MS = 180_000
 
-describe('a class with outages', () => {
-  let room
+let room
+
+function withClass(flags) {
   beforeAll(() =>
     reported('outages', async () => {
-      room = await startClass(['Anna', 'Ben', 'Cleo', 'Dev', 'Emi'])
+      room = await startClass(['Anna', 'Ben', 'Cleo', 'Dev', 'Emi'], { flags })
       await waitForDirectLinks(room.students)
     })
   )
   afterAll(removeAllHosts)
+}
 
-  async function expectRecovery(nodes = room.students) {
-    await expectHealthyRoom(room.server, nodes)
-    await waitForDirectLinks(nodes)
-  }
+async function expectRecovery(nodes = room.students) {
+  await expectHealthyRoom(room.server, nodes)
+  await waitForDirectLinks(nodes)
+}
 
-  /** Checks that the students finalise a transfer without the laptop, and waits out the outage. */
-  async function continueWithoutLaptop() {
-    const outage = sleep(LONG_OUTAGE_MS)
-    await waitForFinalBlocks(room.students, 4)
-    await expectPaymentWorks(room.students[0], room.students[1])
-    await outage
+async function addTeachersTab() {
+  const nodes = [...room.students, await joinClass(room.laptop, LAPTOP_URL, 'Teacher')]
+  await expectRecovery(nodes)
+  return nodes
+}
+
+describe('a class with outages', () => {
+  withClass([])
+
+  const finalHeight = async () => Math.max(...(await statuses(room.students)).map(own => own.finalHeight))
+
+  /**
+   * Waits out the outage, and checks that the students finalise nothing meanwhile.
+   * @returns a function that waits until a transfer that was sent during the outage is final
+   */
+  async function waitWithoutLaptop() {
+    // Messages that were already on their way may finalise another block or two.
+    await sleep(SHORT_OUTAGE_MS)
+    const before = await finalHeight()
+    const waitUntilFinal = await pay(room.students[0], room.students[1])
+    await sleep(LONG_OUTAGE_MS - SHORT_OUTAGE_MS)
+    expect(await finalHeight()).toBe(before)
+    return waitUntilFinal
   }
 
   it.each([SHORT_OUTAGE_MS, LONG_OUTAGE_MS])('takes back a phone that was offline for %i ms', outageMs =>
@@ -55,8 +75,39 @@ describe('a class with outages', () => {
     })
   )
 
-  it('takes back a server that was suspended', () =>
+  it('waits for a server that was suspended, and loses no payment', () =>
     reported('outages-lid', async () => {
+      room.server.signal('SIGSTOP')
+      const waitUntilFinal = await waitWithoutLaptop()
+      room.server.signal('SIGCONT')
+      await waitUntilFinal()
+      await expectRecovery()
+    }))
+
+  it('keeps one chain when the server is cut off together with a voting tab of the teacher', () =>
+    reported('outages-teacher', async () => {
+      const nodes = await addTeachersTab()
+      room.wifi.setInRange(room.laptop, false)
+      const waitUntilFinal = await waitWithoutLaptop()
+      room.wifi.setInRange(room.laptop, true)
+      await waitUntilFinal()
+      await expectRecovery(nodes)
+    }))
+})
+
+describe('a class without an anchor', () => {
+  withClass(['--recovery', 'proven'])
+
+  /** Checks that the students finalise a transfer without the laptop, and waits out the outage. */
+  async function continueWithoutLaptop() {
+    const outage = sleep(LONG_OUTAGE_MS)
+    await waitForFinalBlocks(room.students, 4)
+    await expectPaymentWorks(room.students[0], room.students[1])
+    await outage
+  }
+
+  it('takes back a server that was suspended', () =>
+    reported('outages-lid-proven', async () => {
       room.server.signal('SIGSTOP')
       await continueWithoutLaptop()
       room.server.signal('SIGCONT')
@@ -64,9 +115,8 @@ describe('a class with outages', () => {
     }))
 
   it('keeps one chain when the server is cut off together with a voting tab of the teacher', () =>
-    reported('outages-teacher', async () => {
-      const nodes = [...room.students, await joinClass(room.laptop, LAPTOP_URL, 'Teacher')]
-      await expectRecovery(nodes)
+    reported('outages-teacher-proven', async () => {
+      const nodes = await addTeachersTab()
       room.wifi.setInRange(room.laptop, false)
       // Messages that were already on their way may finalise another block or two.
       await waitForFinalBlocks(room.students, 2)

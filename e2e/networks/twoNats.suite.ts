@@ -45,7 +45,9 @@ async function startWorkshop(nat, flags) {
   return { server, students }
 }
 
-async function expectRoomOutlivesServer({ server, students }) {
+/** The room has no anchor, so that finality without the server shows that the links carry the votes. */
+async function expectRoomOutlivesServer(nat, iceServer) {
+  const { server, students } = await startWorkshop(nat, ['--ice-server', iceServer, '--recovery', 'proven'])
   await waitForDirectLinks(students)
   server.signal('SIGKILL')
   await waitForFinalBlocks(students, 3)
@@ -61,11 +63,7 @@ it('works through the server by default, without asking any STUN server', () =>
   }))
 
 it('links the homes directly with STUN', () =>
-  reported('nats-stun', async () =>
-    expectRoomOutlivesServer(await startWorkshop('cone', ['--ice-server', 'stun:203.0.113.10:3478']))
-  ))
+  reported('nats-stun', () => expectRoomOutlivesServer('cone', 'stun:203.0.113.10:3478')))
 
 it('links homes behind symmetric NATs with TURN', () =>
-  reported('nats-turn', async () =>
-    expectRoomOutlivesServer(await startWorkshop('symmetric', ['--ice-server', 'turn:203.0.113.10:3478']))
-  ))
+  reported('nats-turn', () => expectRoomOutlivesServer('symmetric', 'turn:203.0.113.10:3478')))

@@ -53,11 +53,14 @@ export async function joinClass(host: Host, url: string, name: string): Promise<
 }
 
 /** Builds a Wi-Fi with the teacher's laptop and a phone for each name, and waits until all vote. */
-export async function startClass(names: string[], { isolated = false, hasSlowRadios = false } = {}) {
+export async function startClass(
+  names: string[],
+  { isolated = false, hasSlowRadios = false, flags = [] as string[] } = {}
+) {
   const wifi = new Lan()
   const connect = async (number: number) => (hasSlowRadios ? wifi.addWithSlowRadio(number) : wifi.add(number))
   const laptop = await connect(7)
-  const server = await startServerOn(laptop, ['--host', '0.0.0.0'])
+  const server = await startServerOn(laptop, ['--host', '0.0.0.0', ...flags])
   await openClass(server)
   const phones = await Promise.all(names.map((_, index) => connect(20 + index)))
   if (isolated) for (const phone of phones) wifi.isolate(phone)
