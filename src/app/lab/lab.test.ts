@@ -3,7 +3,7 @@ import type { LabAction, LabScript } from '#shared/lab/lab'
 import { VerificationCache } from '#core/crypto/verificationCache'
 import { LabRunManager } from '#sim/lab/labRunManager'
 import { dividerOf, layoutOf } from './diagram/layout'
-import { inFlightAt, findMessageIndex, momentAt, messageNameOf } from './moment'
+import { inFlightAt, findMessageIndex, messageAfter, momentAt, messageNameOf } from './moment'
 import { isSampled } from './diagram/scene'
 import { narrateMoment } from './narration'
 import { TimeScale } from './timeScale'
@@ -46,6 +46,17 @@ describe('Trace', () => {
   it('marks only the equivocating node as caught with evidence', async () => {
     const { trace } = await traceOf([{ do: 'lie', node: 3, at: 1000, how: 'two' }])
     expect([...trace.convicted.keys()]).toEqual([3])
+  })
+
+  it('steps through every message in flight, also past one that was sent twice', async () => {
+    const plain = (await traceOf()).trace
+    const time = proposalTime(plain, 2) + 5
+    const names = inFlightAt(plain, time).map(index => messageNameOf(plain, index))
+    const { trace } = await traceOf([{ do: 'twice', message: names[1]! }])
+    const inFlight = inFlightAt(trace, time)
+    expect(inFlight.map(index => messageNameOf(trace, index))).toEqual(names.toSpliced(1, 0, names[1]!))
+    let name = null
+    for (const expected of [...names, names[0]]) expect((name = messageAfter(trace, inFlight, name))).toEqual(expected)
   })
 
   it('visits the same events whether the user steps forwards or backwards through a trace', async () => {

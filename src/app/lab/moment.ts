@@ -222,12 +222,31 @@ export function messageNameOf({ messages: m }: Trace, index: number): LabMessage
   }
 }
 
+function hasName({ messages: m }: Trace, index: number, { kind, height, from, to, nth }: LabMessageId): boolean {
+  return (
+    m.height[index] === height &&
+    m.from[index] === from &&
+    m.to[index] === to &&
+    m.nth[index] === nth &&
+    LAB_MESSAGE_KINDS[m.kind[index]!] === kind
+  )
+}
+
+/** The message that follows the named one and its duplicate, which has the same name. The list wraps around. */
+export function messageAfter(
+  trace: Trace,
+  inFlight: readonly number[],
+  name: LabMessageId | null
+): LabMessageId | null {
+  const position = name === null ? -1 : inFlight.findLastIndex(index => hasName(trace, index, name))
+  const next = inFlight[position + 1] ?? inFlight[0]
+  return next === undefined ? null : messageNameOf(trace, next)
+}
+
 /** Returns null if the run has no such message. */
-export function findMessageIndex(trace: Trace, { kind, height, from, to, nth }: LabMessageId): number | null {
-  const { messages: m, length } = trace
-  const number = LAB_MESSAGE_KINDS.indexOf(kind)
-  for (let i = trace.heights.get(height)?.firstMessage ?? length; i < length; i++)
-    if (m.kind[i] === number && m.height[i] === height && m.from[i] === from && m.to[i] === to && m.nth[i] === nth)
-      return i
+export function findMessageIndex(trace: Trace, name: LabMessageId): number | null {
+  const { length } = trace
+  for (let i = trace.heights.get(name.height)?.firstMessage ?? length; i < length; i++)
+    if (hasName(trace, i, name)) return i
   return null
 }

@@ -1,6 +1,6 @@
 /** The playback state of a run: its trace, the current time and the selected node or message. */
 import type { LabAction, LabScript, LabMessageId } from '#shared/lab/lab'
-import { findMessageIndex, momentAt, messageNameOf } from './moment'
+import { findMessageIndex, messageAfter, momentAt } from './moment'
 import type { Moment } from './moment'
 import { narrateMoment, sentences, type Narration } from './narration'
 import { Playhead } from './playhead.svelte'
@@ -72,11 +72,10 @@ export class Playback extends Playhead {
 
   /** Selects the next message in flight. */
   chooseNext(): void {
-    const { moment, trace, chosenMessage } = this
-    const inFlight = moment?.inFlight ?? []
-    const index = chosenMessage === null ? -1 : inFlight.indexOf(chosenMessage)
-    const next = inFlight[(index + 1) % Math.max(1, inFlight.length)]
-    if (next !== undefined) this.chosen = { message: messageNameOf(trace!, next) }
+    const { moment, trace, chosen } = this
+    const current = chosen !== null && 'message' in chosen ? chosen.message : null
+    const message = moment && messageAfter(trace!, moment.inFlight, current)
+    if (message !== null) this.chosen = { message }
   }
 
   protected get end(): number | null {
