@@ -276,6 +276,8 @@ export type Effect =
   | { type: 'serveProof'; id: number; subject: Uint8Array }
   /** Answer a peer's request for a channel's messages, reading old blocks from the store if necessary. */
   | { type: 'serveChannel'; id: number; asked: ChannelRequest }
+  /** Answer a peer's request for the linked light nodes, which only the runtime knows. */
+  | { type: 'serveLightList'; id: number; limit: number }
   /** Persist the vote record together with these blocks (R6), then deliver a `stored` input. */
   | { type: 'store'; row: VoteRow; blocks: StoredBlock[] }
   | { type: 'commit'; batch: CommitBatch }

@@ -2,8 +2,7 @@
  * Answers peers' requests from memory. A request that needs the store or much computation becomes
  * an effect, which the runtime answers.
  */
-import { equalBytes, fromHex, toHex } from '#core/encoding/bytes'
-import { MAX_LISTED_LIGHT_NODES } from '#core/limits'
+import { equalBytes, toHex } from '#core/encoding/bytes'
 import type { MessageOf } from '#core/encoding/wire'
 import { blocksForReply, chunksForReply, buildRoundsReply } from '../network/replies'
 import { PeerGaps } from '../network/roundDigest'
@@ -17,7 +16,6 @@ import type { ReplyName, RequestName } from '../base/messages'
 import type { SnapshotManager } from '../storage/snapshotManager'
 import { OverlookedTransactions } from '../transactions/overlookedTransactions'
 import type { GossipHandler } from './gossipHandler'
-import { linkedLightNodes } from '../base/lightPresence'
 
 interface Parts {
   context: NodeContext
@@ -90,7 +88,7 @@ export class RequestHandler {
       case 'valuesRequest':
         return reply('valuesReply', light.values(message.value.subjects))
       case 'lightListRequest':
-        return reply('lightListReply', lightListReply(context, message.value.limit))
+        return context.effect({ type: 'serveLightList', id, limit: message.value.limit })
       case 'manifestRequest': {
         const newest = snapshots.newest(message.value.above)
         const empty = { headers: [], blocks: [], manifest: new Uint8Array(0) }
@@ -113,10 +111,4 @@ export class RequestHandler {
         return context.effect({ type: 'serveWitness', id, asked: message.value })
     }
   }
-}
-
-function lightListReply({ peers, tree }: NodeContext, limit: number): MessageOf<'lightListReply'>['value'] {
-  const linked = linkedLightNodes(peers, tree.final.height)
-  const isListed = linked.length <= Math.min(limit, MAX_LISTED_LIGHT_NODES)
-  return { count: linked.length, keys: isListed ? linked.map(key => fromHex(key)!) : [] }
 }

@@ -38,6 +38,7 @@ import { BlockQueries } from './blocks/blockQueries'
 import type { CoreOptions } from './storage/openCore'
 import { ProofQueries } from './blocks/proofQueries'
 import { sharedCheckpoint } from '../views/sharedCheckpoint'
+import { lightListReply } from '../queries/lightListReply'
 import { witnessReply } from '../queries/witnessService'
 import { LiveNode } from './driver/liveNode'
 import type { LiveOptions, NodeKind, SharedInput } from './driver/liveNode'
@@ -122,6 +123,8 @@ export abstract class FullNodeQueries extends LiveNode<OwnInput, OwnEffect> {
         )
       case 'serveProof':
         return this.answers.answerWith(effect.id, this.#proofs.answer(effect.subject))
+      case 'serveLightList':
+        return this.answers.answer(effect.id, lightListReply(this.core, effect.limit))
       case 'serveChannel':
         return this.answers.answerWith(effect.id, this.#channels.answer(effect.asked))
     }

@@ -8,8 +8,10 @@ import { VerificationCache } from '#core/crypto/verificationCache'
 import { createAsyncVerifier, createSyncVerifier } from '#core/crypto/verifier'
 import { MEMBERSHIP_INVITED } from '#core/consensus/validatorSet'
 import { createGenesis } from '#core/chain/genesis'
+import { encodeMessage } from '#core/encoding/wire'
 import { Genesis } from '#core/schema'
 import type { Clock } from '#node/clock'
+import { peerIdOfPublicKey } from '#node/peerIds'
 import { NodeRuntime } from '#node/runtime/nodeRuntime'
 import { Hub, TestClock } from '#node/testing/inMemoryPorts'
 import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
@@ -35,7 +37,8 @@ async function openLive(
   hub: Hub,
   genesis: Uint8Array,
   index: number,
-  backend = new MemoryDatabase()
+  backend = new MemoryDatabase(),
+  isRelay = false
 ): Promise<LiveNode> {
   const secret = new Uint8Array(32).fill(index + 1)
   const lines: string[] = []
@@ -45,6 +48,7 @@ async function openLive(
     identity: { secretKey: secret, name: `Agent ${index}` },
     genesis,
     role: 'full',
+    isRelay,
     clock,
     verifier,
     fastSign: nodeFastSign,
@@ -111,6 +115,23 @@ describe('recording a live node', () => {
       expect(replay(nodes[1]!.secret, nodes[0]!.lines, 0).difference).not.toBeNull()
     }
   )
+
+  it('replays a server that has listed its light followers, which are not among its inputs', async () => {
+    const clock = new TestClock(settle, SIM_EPOCH_MS)
+    const hub = new Hub(clock)
+    const founders = [{ publicKey: createSigner(new Uint8Array(32).fill(1)).publicKey, name: 'Ada' }]
+    const genesis = createGenesis({ name: 'listed', time: SIM_EPOCH_MS, salt: new Uint8Array(32), founders })
+    const { secret, lines, runtime } = await openLive(clock, hub, encode(Genesis, genesis), 0, undefined, true)
+    await clock.runFor(1000)
+    const phone = createSigner(new Uint8Array(32).fill(9)).publicKey
+    const peerId = peerIdOfPublicKey(phone)
+    const server = hub.members.get('peer 0')
+    server.onLinks([{ peerId, transport: 'websocket', since: clock.now(), isFollower: true, feed: 'headers' }])
+    const reply = await server.onRequest(peerId, encodeMessage('lightListRequest', { limit: 8 }))
+    expect(reply).toEqual(encodeMessage('lightListReply', { count: 1, keys: [phone] }))
+    await runtime.stop()
+    expect(replay(secret, lines, 0).difference).toBeNull()
+  })
 
   it('produces the original transaction when it replays an invitation that was recorded in an older format', async () => {
     const clock = new TestClock(settle, SIM_EPOCH_MS)
