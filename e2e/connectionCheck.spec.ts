@@ -6,6 +6,7 @@ import { sharedBrowser } from './support/chromium'
 import { Classroom, PHONE, press, VOTES_MS } from './support/classroom'
 import { startFilterProxy } from './support/filterProxy'
 import { joinTab, status, waitForStatus } from './support/node'
+import { tap } from './support/pace'
 import { showTab } from './support/page'
 import { startServer, type RunningServer } from './support/server'
 import { waitFor } from './support/wait'
@@ -58,7 +59,7 @@ it('names each kind of block in the connection check, before the device has join
     ['portal', 'Page: blocked by a sign-in page']
   ] as const) {
     proxy.setMode(mode)
-    await press(page, 'Check again')
+    await tap(page.getByRole('button', { name: 'Check again', disabled: false }))
     await page.getByRole('region', { name: 'Summary' }).getByText(`${row}.`).waitFor()
     await waitForRow(page, row)
   }
