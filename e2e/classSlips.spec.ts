@@ -87,7 +87,8 @@ it('keeps a question and its answer through a pause, the end of the class and a 
   await phone.getByRole('heading', { name: 'Paused.', exact: true }).waitFor()
   await press(teacher, 'Back to normal')
   await press(phone, /Five/)
-  await waitForAnswers(1)
+  // The screen asks before it ends the class only once it knows of the answer.
+  await teacher.getByText('1 of 1 have answered').waitFor()
 
   await press(teacher, 'End the class')
   await press(teacher, 'Keep the question open')
