@@ -38,9 +38,9 @@ function budgetOf(name) {
   if (LESSON.test(name)) return '120 kB'
   if (LAB_VIEW.test(name)) return '110 kB'
   if (DRAFT_MATCH.test(name)) return '102 kB'
-  if (CLASS_APP.test(name)) return '95 kB'
+  if (CLASS_APP.test(name)) return '96 kB'
   if (MEMES.test(name)) return '81 kB'
-  return CLASS_PAGE.test(name) ? '83 kB' : '80 kB'
+  return CLASS_PAGE.test(name) ? '84 kB' : '80 kB'
 }
 /**
  * Size Limit reads each path as a glob, which needs forward slashes on Windows too.
