@@ -29,7 +29,7 @@ export function historyNote({ count, gaps, heights, lowestHeight }: HistoryWalk)
 }
 
 export const laterBlocksNote = (height: number): string =>
-  `The folder keeps its own later blocks, up to final block ${height}, because a final block is never undone. To see the room as the file has it, import it into an empty folder with --data.`
+  `The folder keeps its own later blocks, up to final block ${height}, which an import does not undo. To see the room as the file has it, import it into an empty folder with --data.`
 
 export const FORK_NOTE =
   'If the room has run on since the export, connect a full node that has the later blocks. Otherwise the server can fork the room, and nodes that saw those blocks can no longer follow it.'

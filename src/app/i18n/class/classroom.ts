@@ -397,7 +397,7 @@ export const classText = {
   openFile: 'Open a saved class',
   notAClass: 'This file is not a saved class. Choose a file that was saved with “Save the class as a file”.',
   endClass: 'End the class',
-  endMore: 'Each student sees a summary of what they did. The results are further down this page.',
+  endMore: 'Each student sees a summary of what they did.',
   goOn: 'Continue the class',
   can: 'You control the experiments, and students can see what you do. You cannot use their votes, keys or balances.',
 
