@@ -179,6 +179,8 @@ export type Input =
   | { type: 'announceAll'; isOn: boolean }
   /** Whether the device may suspend this node at any moment, as a phone does with a hidden page. */
   | { type: 'stepAside'; isAside: boolean }
+  /** Makes the authority begin no recovery, so that a class can watch a split, or ends that. A restart ends it too. */
+  | { type: 'holdRecovery'; isOn: boolean }
   /** The result of scanning this agent's on-disk plots for a proof-of-space challenge. */
   | { type: 'proved'; challenge: Uint8Array; answer: ExternalAnswer }
 

@@ -603,6 +603,8 @@ export class NodeCore {
         return
       case 'stepAside':
         return this.#stepAside(input.isAside)
+      case 'holdRecovery':
+        return this.#recovery?.hold(input.isOn, now)
       case 'proved':
         this.#proofs.add(input.challenge, input.answer)
         return this.rounds.noteSpaceProof()

@@ -106,7 +106,8 @@ export class RecoveryCoordinator {
   readonly #seat: AnchorSeat
   #returns = new ReturnWatch()
   #call: Call | null = null
-  /** When this node started, or was last interrupted. Validators' silence counts from this time. */
+  #isHeld = false
+  /** When this node started, or was last interrupted or held. Validators' silence counts from this time. */
   #awakeSince: number
   /** When a running node calls `tick` again at the latest. */
   #expectedAt = Infinity
@@ -176,6 +177,16 @@ export class RecoveryCoordinator {
   protected get forgottenUpTo(): number {
     const { closedUpTo, genesis } = this.context
     return Math.min(closedUpTo, highestStartUpTo(Math.max(closedUpTo, this.ledger.releasedUpTo), genesis))
+  }
+
+  /**
+   * Begins no recovery while the hold is on. A call that has begun continues, because its answers
+   * cannot be revoked. Afterwards, the validators get the usual time to reconnect.
+   */
+  hold(isOn: boolean, now: number): void {
+    if (this.#isHeld && !isOn) this.#awakeSince = now
+    this.#isHeld = isOn
+    this.#due.at = 0
   }
 
   /** Makes an anchor give up its seat as soon as it can, or take it back. Any other authority ignores this. */
@@ -289,8 +300,8 @@ export class RecoveryCoordinator {
     const { rounds, tree } = this.context
     const start = rounds.startOf(rounds.notarisedAt(rounds.round - 1)[0] ?? tree.final)
     const overdueAt = Math.max(start + OVERDUE_SLOTS * this.#slotMs, this.#awakeSince + SILENCE_SLOTS * this.#slotMs)
-    const isStuck =
-      now >= overdueAt && ((this.#isLongStalled(now) && !this.#isCongested(now, start)) || !this.#hasQuorum(now))
+    const isOverdue = this.#isHeld ? this.#call !== null : now >= overdueAt
+    const isStuck = isOverdue && ((this.#isLongStalled(now) && !this.#isCongested(now, start)) || !this.#hasQuorum(now))
     const mayRecover = !this.#isHealing(now) && isStuck
     const mayAnswer = (validator: string): boolean => this.#abstains(validator) || this.#isPresent(validator, now)
     const changesSeat = this.#call?.isSeatChange === true || (!isStuck && this.#isSeatChangeDue(now))

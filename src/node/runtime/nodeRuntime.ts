@@ -216,6 +216,11 @@ export class NodeRuntime extends FullNodeQueries {
     this.input({ type: 'stepAside', isAside })
   }
 
+  /** Makes the authority begin no recovery until this is called with false, or the node restarts. */
+  holdRecovery(isOn: boolean): void {
+    this.input({ type: 'holdRecovery', isOn })
+  }
+
   reserveNonce(isReserved: boolean): void {
     this.input({ type: 'reserveNonce', isReserved })
   }

@@ -51,6 +51,7 @@ export function idsOf(input: Input, word: number): Record<string, string | numbe
     case 'holdBack':
     case 'announceAll':
     case 'stepAside':
+    case 'holdRecovery':
     case 'finalBlock':
     case 'adopt':
     case 'reserveNonce':

@@ -76,7 +76,8 @@ const inputCodes: Record<Input['type'], number> = {
   stepAside: 16,
   adopt: 17,
   reserveNonce: 18,
-  scriptSpent: 19
+  scriptSpent: 19,
+  holdRecovery: 20
 }
 
 /** Callbacks for observing a run. The app's first screen uses them to draw the run. */
@@ -560,7 +561,10 @@ export class Simulation {
     input:
       | { type: 'configure'; config: ProducerConfig }
       | { type: 'submit'; intent: Intent; byAgent?: true }
-      | Extract<Input, { type: 'gossip' | 'request' | 'decide' | 'holdBack' | 'announceAll' | 'stepAside' }>
+      | Extract<
+          Input,
+          { type: 'gossip' | 'request' | 'decide' | 'holdBack' | 'announceAll' | 'stepAside' | 'holdRecovery' }
+        >
   ): Result<{ id: string }> | null {
     const node = this.nodes[index]!
     const effects = this.#input(node, input.type === 'submit' ? { ...input, id: SOCIAL_SUBMIT_ID } : input, node.index)
