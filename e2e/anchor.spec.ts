@@ -1,4 +1,4 @@
-/** Tests what the members of an anchored room see while its server is away, with and without a handover (R23). */
+/** Tests what the members of an anchored room see while its server is away (R23). */
 import { cp, mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -12,7 +12,7 @@ import { withReport } from './support/report'
 import { FAST_INTERVAL_MS, startServer } from './support/server'
 import { waitFor } from './support/wait'
 
-/** Enough to take a quorum without the server, and for the server to hand the room over. */
+/** Enough to take a quorum without the server, if it were not the anchor. */
 const VOTERS = 4
 /** Enough for a change of the validator set, or for every tab to find a restarted server. */
 const SETTLE_MS = 90_000
@@ -38,7 +38,7 @@ async function pay(page: Page, recipient: string) {
   return form
 }
 
-it('says that finality waits for a killed server, keeps the payments, and reports a later handover', async () => {
+it('says that finality waits for a server that is killed or interrupted, and keeps the payments', async () => {
   const first = await startServer({ intervalMs: FAST_INTERVAL_MS })
   const { url, port, dataDir } = first
   let server = first
@@ -110,9 +110,8 @@ it('says that finality waits for a killed server, keeps the payments, and report
       await hideTab(phone)
       await allVote()
       await server.kill('SIGINT')
-      await banner(laptop).getByText('The server has handed the room over').waitFor()
-      const { height } = await status(laptop)
-      await waitForStatus(laptop, 'final blocks without the server', each => each.finalHeight > height + 2, SETTLE_MS)
+      await banner(laptop).getByText(WAITS).waitFor()
+      await waitForStatus(laptop, 'the node to miss the anchor', each => each.anchor === 'awaited', SETTLE_MS)
     }
   )
 })

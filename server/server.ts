@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url'
 import type { Status } from '#shared/views/status'
 import { openLevelStore } from '#platform/server/levelStore'
 import type { Unlock } from '#platform/server/levelDatabase'
-import { printError } from '#platform/server/output'
+import { printError, printLine } from '#platform/server/output'
 import { watermarksInFolder } from '#platform/server/watermarkFiles'
 import type { HostControls } from '#classHost/runtime/classHost'
 import { watermarkFileName } from '#node/storage/watermarkFileName'
@@ -37,10 +37,10 @@ import { nextRoomOptions, resumedRoomOptions, retireRoom, sameRulesOptions } fro
 import { ServerBots } from './node/bots'
 import { localMultiaddr } from './node/publicMultiaddrs'
 import type { ServerNode } from './node/serverNode'
-import type { StopCause } from './cli/process/shutdown'
 import { StartError } from './cli/startError'
 import { explainNewerRules } from './node/newerRulesError'
 import type { ServerOptions } from './cli/options/options'
+import { stopNotice } from './notices/stopNotice'
 import { RelayGate } from './http/relayGate'
 import type { AcceptWebSocket } from './http/relayGate'
 import { loadStaticFiles } from './http/staticFiles'
@@ -62,8 +62,6 @@ export interface OpenedNode {
   acceptWebSocket: AcceptWebSocket
   /** Lets a class control the node. If omitted, the node cannot host a class. */
   controls?: HostControls
-  /** Lets the other validators finalise without this server, if it is their anchor and they are enough. */
-  handOver?(): Promise<void>
   /** Whether the node signs nothing until its operator has decided about a restore. */
   isRestored?: boolean
   /** Call it once the node has stopped. It never rejects. */
@@ -81,11 +79,8 @@ export interface RunningServer {
   pageIsBuilt: boolean
   /** The secret in the teacher's URL. */
   secret: string
-  /**
-   * Stops the node and then closes the port. After an interrupt, it first hands the room over. Any
-   * other stop may be a restart, after which only a server that has kept its seat can always resume.
-   */
-  stop(cause?: StopCause): Promise<void>
+  /** Stops the node and then closes the port. */
+  stop(): Promise<void>
 }
 
 /**
@@ -144,14 +139,13 @@ export async function startServer(
     if (options.practiceNodes)
       practice = new ServerBots({ node: room.node, pool: students, isClassRunning, hasBrowser })
   }
-  const closeRoom = async (cause?: StopCause): Promise<void> => {
+  const closeRoom = async (): Promise<void> => {
     const previous = opened
     const leaving = students
     practice?.close()
     opened = students = practice = null
     endSupervision?.()
     await leaving?.close()
-    if (cause === 'interrupt') await previous?.handOver?.()
     await previous?.node.stop()
     await previous?.afterStop?.()
   }
@@ -258,11 +252,13 @@ export async function startServer(
     networkId: started.node.networkId,
     pageIsBuilt: files.size > 0,
     secret,
-    stop: async cause => {
+    stop: async () => {
       await address.stop()
       classroom.end()
       await changing
-      await closeRoom(cause)
+      const notice = opened && stopNotice(opened.node.status())
+      await closeRoom()
+      if (notice !== null) printLine(notice)
       await front.close()
       await classFile.settled
       await apps.settled

@@ -39,13 +39,19 @@ describe('a class over plain http', () => {
       await expectHealthyRoom(room.server, room.students)
       await waitForDirectLinks(room.students)
     }))
+})
+
+describe('a class without an anchor', () => {
+  afterAll(removeAllHosts)
 
   it('continues over the direct links after the server stops', () =>
     reported('wifi-stop', async () => {
-      room.server.signal('SIGINT')
-      expect(await room.server.exited).toBe(0)
-      await waitForFinalBlocks(room.students, 5)
-      await expectPaymentWorks(room.students[1], room.students[0])
+      const { server, students } = await startClass(['Anna', 'Ben', 'Cleo', 'Dev'], { flags: ['--recovery', 'proven'] })
+      await waitForDirectLinks(students)
+      server.signal('SIGINT')
+      expect(await server.exited).toBe(0)
+      await waitForFinalBlocks(students, 5)
+      await expectPaymentWorks(students[1], students[0])
     }))
 })
 

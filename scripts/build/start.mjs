@@ -35,7 +35,7 @@ surviveClosedTerminal()
 // The process that reads the messages may have ended with npm.
 process.stderr.on('error', () => undefined)
 // This process must outlive the server, because Windows kills a child when its parent exits.
-for (const signal of STOP_SIGNALS) process.on(signal, () => askToStop(server, signal))
+for (const signal of STOP_SIGNALS) process.on(signal, () => askToStop(server))
 onParentExit(() => {
   if (server.connected) console.error(PARENT_EXIT_MESSAGE)
   askToStop(server)

@@ -9,6 +9,7 @@ import { fileURLToPath } from 'node:url'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'
 import { findFreePort } from '#platform/server/freePort'
+import { startNode } from '../library/library'
 import { askToStop } from './process/stopSignals.mjs'
 
 const COMMAND = [process.execPath, '--import', 'tsx', fileURLToPath(new URL('command.ts', import.meta.url))]
@@ -56,6 +57,51 @@ describe.skipIf(process.platform === 'win32')('quorumble', { timeout: scaledTime
       code: 1,
       err: expect.stringMatching(/^This user has no home directory.*QUORUMBLE_DATA\.\n$/)
     })
+  })
+
+  it('resumes the same room after Ctrl-C, although all its voters have left, and agrees with them when they return', async () => {
+    const settings = await serverSettings()
+    const startStudents = async () => {
+      const url = `http://127.0.0.1:${settings.PORT}`
+      const folders = ['ada', 'ben', 'cleo', 'dev'].map(name => join(settings.QUORUMBLE_DATA, 'students', name))
+      const students = await Promise.all(folders.map(data => startNode({ join: url, data })))
+      onTestFinished(async () => void (await Promise.all(students.map(student => student.stop()))))
+      return students
+    }
+    const serverStatus = async () => (await fetch(`http://127.0.0.1:${settings.PORT}/api/status`)).json()
+    const allVoteBeyond = (students, height: number) =>
+      vi.waitFor(() => {
+        for (const student of students) {
+          expect(student.status()).toMatchObject({ validator: true, anchor: 'seated', quorum: { present: 5 } })
+          expect(student.status().finalHeight).toBeGreaterThan(height + 4)
+        }
+      }, eventually)
+
+    const evening = start([...COMMAND, '--block-interval', '500'], settings)
+    await evening.prints('Quorumble is running')
+    const leaving = await startStudents()
+    await allVoteBeyond(leaving, 0)
+    await allVoteBeyond(leaving, (await serverStatus()).finalHeight)
+    evening.child.kill('SIGINT')
+    await evening.prints('Finality now waits for this server.')
+    expect(await evening.ended).toMatchObject({ code: 0 })
+    const { networkId, finalHeight, finalHash } = leaving[0].status()
+    await Promise.all(leaving.map(student => student.stop()))
+
+    const morning = start(COMMAND, settings)
+    await morning.prints('Quorumble is running')
+    await vi.waitFor(
+      async () => expect((await serverStatus()).finalHeight).toBeGreaterThan(finalHeight + 4),
+      eventually
+    )
+    expect(await serverStatus()).toMatchObject({ networkId, paused: null })
+
+    const returning = await startStudents()
+    await allVoteBeyond(returning, (await serverStatus()).finalHeight)
+    for (const student of returning) {
+      expect(student.status()).toMatchObject({ networkId, divergence: null, conflictingPeers: 0 })
+      expect((await student.block(finalHeight)).value.hash).toBe(finalHash)
+    }
   })
 
   it('survives the end of its output, and stops cleanly on a closed terminal or channel', async () => {

@@ -27,7 +27,6 @@ import { loadFastVrf } from './fastVrf'
 import { firstGenesis, isAnchoredBy } from './firstGenesis'
 import { reopenClosedHeights } from './forcedRestart'
 import { scheduleGovernance } from './governance'
-import { handOver } from './handover'
 import { openServerPlots } from '../threads/plotThread'
 import { ensurePlots } from '../threads/plotTotal'
 import { identityFactory, openServerKey } from './serverKey'
@@ -144,7 +143,6 @@ export async function openNode(
     node,
     acceptWebSocket: accept,
     controls,
-    handOver: () => handOver(node, printLine),
     isRestored: runtime.isRestored,
     afterStop: async () => guard?.close()
   }

@@ -2,7 +2,6 @@
 /** Stops a server of a room whose voters are spread over two servers and have no direct links. */
 import { join } from 'node:path'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import * as output from '#platform/server/output'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'
 import { readOptions } from '../cli/options/options'
 import { startNode } from '../library/library'
@@ -17,9 +16,7 @@ async function startRoom(...firstArgs) {
   const folder = scratchFolder()
   const running = new Map()
   const voters = []
-  const printed = vi.spyOn(output, 'printLine')
   onTestFinished(async () => {
-    printed.mockRestore()
     await Promise.all(voters.map(voter => voter.stop()))
     await Promise.all([...running.values()].map(({ server }) => server.stop()))
   })
@@ -38,16 +35,15 @@ async function startRoom(...firstArgs) {
   return {
     voters,
     expectAll,
-    printed: () => printed.mock.calls.join('\n'),
     expectProgress() {
       const height = Math.max(...each(({ finalHeight }) => finalHeight))
       return expectAll(({ finalHeight, validator }) => finalHeight >= height + 4 && validator, true)
     },
     /** @returns a function that starts the server again */
-    async stop(name, cause) {
+    async stop(name) {
       const { server, args } = running.get(name)
       running.delete(name)
-      await server.stop(cause)
+      await server.stop()
       return () => serve(name, args, server.port)
     }
   }
@@ -64,36 +60,14 @@ it.each([
   await room.expectProgress()
 })
 
-it('hands the room over on an interrupt, says so, and takes its seat back after a restart', LIMIT, async () => {
-  const room = await startRoom()
-  // The server hands over only to validators that are in its final set and have voted lately.
-  await room.expectProgress()
-  const restart = await room.stop('first', 'interrupt')
-  expect(room.printed()).toContain('The room is handed over to 5 validators')
-  await room.expectAll(({ anchor }) => anchor, 'handed-over')
-  await room.expectProgress()
-  await restart()
-  await room.expectAll(({ anchor, quorum }) => `${anchor} ${quorum.validators}`, 'seated 6')
-  await room.expectProgress()
-})
-
-it('keeps its seat on any other stop, and a payment waits for its return', LIMIT, async () => {
+it('keeps its seat when it stops, and a payment waits for its return', LIMIT, async () => {
   const room = await startRoom()
   const [, , payer, payee] = room.voters
-  const restart = await room.stop('first', 'request')
+  const restart = await room.stop('first')
   await room.expectAll(({ anchor }) => anchor, 'awaited')
   const { value } = await payer.submit({ kind: 'transfer', to: payee.status().publicKey, amount: '1000' })
   expect((await payer.transaction(value.id)).value.status).toBe('pending')
   await restart()
   await vi.waitFor(async () => expect((await payee.transaction(value.id)).value?.status).toBe('final'), eventually())
   await room.expectProgress()
-})
-
-it('says that it keeps its seat on an interrupt if too few others vote', LIMIT, async () => {
-  const room = await startRoom()
-  for (const voter of room.voters.splice(0, 2)) await voter.stop()
-  await room.expectAll(({ quorum }) => quorum.validators, 4)
-  await room.stop('first', 'interrupt')
-  expect(room.printed()).toContain('The room was not handed over, because fewer than 4 others vote.')
-  await room.expectAll(({ anchor }) => anchor, 'awaited')
 })

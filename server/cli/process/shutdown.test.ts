@@ -3,7 +3,7 @@ import { EventEmitter } from 'node:events'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { handleShutdown, STOP_TIMEOUT_MS } from './shutdown'
 import { StartError } from '../startError'
-import { askToStop, INTERRUPT_MESSAGE } from './stopSignals.mjs'
+import { askToStop } from './stopSignals.mjs'
 
 beforeEach(() => {
   vi.useFakeTimers()
@@ -40,18 +40,6 @@ it.each([
   expect(console.error).not.toHaveBeenCalled()
 })
 
-it.each([
-  ['Ctrl-C', [['SIGINT']], 'interrupt'],
-  ['Ctrl-C that the launching script passes on', [['message', INTERRUPT_MESSAGE], ['disconnect']], 'interrupt'],
-  ['a process manager', [['SIGTERM']], 'request'],
-  ['a process manager that stops the launching script', [['disconnect']], 'request'],
-  ['a closed terminal', [['SIGHUP']], 'request']
-])('tells the service whether the cause was an interrupt, on %s', (_, events, cause) => {
-  const { host, stop } = start(0)
-  for (const [event, ...details] of events) host.emit(event, ...details)
-  expect(stop.mock.calls).toEqual([[cause]])
-})
-
 it('stops once on a closed terminal or console, and says how to keep running', async () => {
   const { host, stop } = start(0)
   host.emit('SIGHUP')
@@ -65,10 +53,10 @@ it('stops once on a closed terminal or console, and says how to keep running', a
 it('offers to quit a slow shutdown with a second Ctrl-C, which exits with code 130', async () => {
   const { host } = start(10_000)
   host.emit('SIGINT')
-  await vi.advanceTimersByTimeAsync(3000)
-  expect(console.error, 'during a usual handover').not.toHaveBeenCalled()
+  await vi.advanceTimersByTimeAsync(2000)
+  expect(console.error, 'during a usual shutdown').not.toHaveBeenCalled()
   await vi.advanceTimersByTimeAsync(4000)
-  expect(console.error).toHaveBeenCalledWith(expect.stringContaining('Press Ctrl-C again'))
+  expect(console.error).toHaveBeenCalledWith(expect.stringContaining('Press Ctrl-C to quit'))
   host.emit('SIGTERM')
   expect(host.exit).not.toHaveBeenCalled()
   host.emit('SIGINT')
@@ -79,7 +67,7 @@ it('exits with code 1 if the shutdown hangs', async () => {
   const { host } = start(2 * STOP_TIMEOUT_MS)
   host.emit('SIGTERM')
   await vi.advanceTimersByTimeAsync(STOP_TIMEOUT_MS)
-  expect(vi.mocked(console.error).mock.calls).toEqual([[expect.stringContaining('did not finish within 8 s')]])
+  expect(console.error).toHaveBeenLastCalledWith(expect.stringContaining('did not finish within 8 s'))
   expect(host.exit.mock.calls).toEqual([[1]])
 })
 

@@ -2,9 +2,8 @@
 import type { EventEmitter } from 'node:events'
 import { queueOutput } from '#platform/server/redirectedOutput'
 import { hasParentExited, onParentExit, PARENT_EXIT_MESSAGE } from './parentExit.mjs'
-import { HANDOVER_TIMEOUT_MS } from '../../node/handover'
 import { StartError } from '../startError'
-import { exitCodeFor, INTERRUPT_MESSAGE, STOP_SIGNALS, surviveClosedTerminal } from './stopSignals.mjs'
+import { exitCodeFor, STOP_SIGNALS, surviveClosedTerminal } from './stopSignals.mjs'
 
 /**
  * Time allowed for the node to shut down and the store to close. After much longer, a process
@@ -16,16 +15,15 @@ export const STOP_TIMEOUT_MS = 8_000
  * and npm forwards it again, so one key press can arrive twice.
  */
 const REPEAT_GRACE_MS = 1000
-/** A shutdown with a handover is usually over by this time, so an earlier hint would only cut it short. */
-const SLOW_STOP_MS = 6000
+/** A shutdown is usually over by this time, so an earlier hint would only cut it short. */
+const SLOW_STOP_MS = 3000
 
-const SLOW_STOP_MESSAGE = 'Still shutting down. Press Ctrl-C again to quit at once.'
+const SLOW_STOP_MESSAGE = 'Still shutting down. Press Ctrl-C to quit at once.'
+const TIMEOUT_MESSAGE = `Shutdown did not finish within ${STOP_TIMEOUT_MS / 1000} s, so the process was terminated.`
 const HANG_UP_MESSAGE =
   'Quorumble is stopping, because its terminal was closed (SIGHUP). To keep it running, start it with setsid or as a service. Node ignores nohup.'
 
-/** An `interrupt` is Ctrl-C. Anything else is a `request`, such as a process manager's SIGTERM. */
-export type StopCause = 'interrupt' | 'request'
-type Stop = (cause: StopCause) => Promise<void>
+type Stop = () => Promise<void>
 
 /** The parts of `process` that a shutdown uses. */
 interface StoppableProcess extends Pick<EventEmitter, 'on'> {
@@ -45,7 +43,7 @@ export async function runUntilShutdown<Service extends { stop: Stop }>(
 ): Promise<Service> {
   let service: Service | null = null
   queueOutput()
-  onShutdown(async cause => service?.stop(cause))
+  onShutdown(async () => service?.stop())
   return (service = await start())
 }
 
@@ -77,7 +75,6 @@ export function endWithParent(): void {
  */
 export function handleShutdown(host: StoppableProcess, stop: Stop): (reason: string) => void {
   let stopping = false
-  let interrupted = false
   const fail = (reason: unknown): void => {
     console.error(reason instanceof StartError ? reason.message : reason)
     host.exit(1)
@@ -92,16 +89,10 @@ export function handleShutdown(host: StoppableProcess, stop: Stop): (reason: str
     // Timers run before pending signals, so after a busy second the repeat may still be waiting.
     // `setImmediate` lets it through first.
     setTimeout(() => setImmediate(allowForcedExit), REPEAT_GRACE_MS)
-    if (interrupted) setTimeout(() => console.error(SLOW_STOP_MESSAGE), SLOW_STOP_MS)
-    const timeoutMs = STOP_TIMEOUT_MS + (interrupted ? HANDOVER_TIMEOUT_MS : 0)
-    setTimeout(
-      () => fail(`Shutdown did not finish within ${timeoutMs / 1000} s, so the process was terminated.`),
-      timeoutMs
-    )
-    stop(interrupted ? 'interrupt' : 'request').then(() => host.exit(0), fail)
+    setTimeout(() => console.error(SLOW_STOP_MESSAGE), SLOW_STOP_MS)
+    setTimeout(() => fail(TIMEOUT_MESSAGE), STOP_TIMEOUT_MS)
+    stop().then(() => host.exit(0), fail)
   }
-  host.on('SIGINT', () => (interrupted = true))
-  host.on('message', message => (interrupted ||= message === INTERRUPT_MESSAGE))
   for (const signal of STOP_SIGNALS) host.on(signal, () => shutDown(signal === 'SIGHUP' ? HANG_UP_MESSAGE : undefined))
   host.on('disconnect', () => {
     // A script that is killed closes the channel a moment before this process gets another parent.

@@ -21,19 +21,13 @@ export function surviveClosedTerminal() {
   })
 }
 
-/** Tells a server that the stop which follows is a Ctrl-C. The signal itself may reach it later, or not at all. */
-export const INTERRUPT_MESSAGE = 'interrupt'
-
 /**
  * Asks a server that was spawned with an IPC channel to shut down, by closing the channel. A signal
  * would not do, because on Windows `kill` ends a process at once, whichever signal it names.
- * @param {Pick<import('node:child_process').ChildProcess, 'connected' | 'disconnect' | 'send'>} server
- * @param {NodeJS.Signals} [signal] the signal that this process has received
+ * @param {Pick<import('node:child_process').ChildProcess, 'connected' | 'disconnect'>} server
  */
-export function askToStop(server, signal) {
-  if (!server.connected) return
-  if (signal === 'SIGINT') server.send(INTERRUPT_MESSAGE, () => askToStop(server))
-  else server.disconnect()
+export function askToStop(server) {
+  if (server.connected) server.disconnect()
 }
 
 /**
