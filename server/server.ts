@@ -2,7 +2,6 @@
 import { hostname } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import type { Status } from '#shared/views/status'
 import { openLevelStore } from '#platform/server/levelStore'
 import type { Unlock } from '#platform/server/levelDatabase'
 import { printError, printLine } from '#platform/server/output'
@@ -33,7 +32,7 @@ import { issueIceServers } from './http/iceServers'
 import { createMetrics } from './http/metrics'
 import { classControls } from './node/forcedRestart'
 import { refuseLostDatabase } from './node/lostDatabase'
-import { nextRoomOptions, resumedRoomOptions, retireRoom, sameRulesOptions } from './node/newRoom'
+import { nextRoomOptions, resumedRoomOptions } from './node/newRoom'
 import { ServerBots } from './node/bots'
 import { localMultiaddr } from './node/publicMultiaddrs'
 import type { ServerNode } from './node/serverNode'
@@ -117,16 +116,11 @@ export async function startServer(
   const serve = (room: OpenedNode, roomOptions: ServerOptions): void => {
     opened = room
     servedOptions = roomOptions
-    const isClassRunning = (): boolean => classroom.isRunning(room.node)
     // The keys of the simulated students were restored too, and may be a quorum.
-    if (room.isRestored !== true) startStudents(room, isClassRunning)
-    endSupervision = supervise(room, roomOptions, {
-      isClassRunning,
-      isStallDeliberate: () => classroom.explainsStall,
-      replaceRoom
-    })
+    if (room.isRestored !== true) startStudents(room)
+    endSupervision = supervise(room, roomOptions, { isStallDeliberate: () => classroom.explainsStall })
   }
-  const startStudents = (room: OpenedNode, isClassRunning: () => boolean): void => {
+  const startStudents = (room: OpenedNode): void => {
     students = new ServerSimulatedNodes({
       node: room.node,
       folder: simulatedDirectory(options.dataDirectory, room.node.networkId),
@@ -135,6 +129,7 @@ export async function startServer(
       isSuspended: () => classroom.isSuspended,
       startThread: startStudentThread
     })
+    const isClassRunning = (): boolean => classroom.isRunning(room.node)
     const hasBrowser = (): boolean => gate.hasBrowser
     if (options.practiceNodes)
       practice = new ServerBots({ node: room.node, pool: students, isClassRunning, hasBrowser })
@@ -174,12 +169,6 @@ export async function startServer(
     })
     changing = change.catch(() => undefined)
     return change
-  }
-  const replaceRoom = (status: Status): void => {
-    changeRoom(sameRulesOptions(options, status), () => retireRoom(options, status)).catch((error: unknown) => {
-      // Without a node /healthz answers 503, so a supervisor can restart the server.
-      console.error(`No room could be opened: ${(error as Error).message} Fix the cause and restart the server.`)
-    })
   }
   const reopenByForce = (): Promise<string | null> =>
     changeRoom({ ...resumedRoomOptions(servedOptions, null), forcesRestart: true }, async () => null)

@@ -47,7 +47,7 @@ if (!(blocks >= PARTS && deadline > Date.now())) {
   process.exit(2)
 }
 
-const args = ['--block-interval', '100', '--no-auto-new-room']
+const args = ['--block-interval', '100']
 const disk = await createSmallDisk(DISK_MEGABYTES)
 let server = await startServer({ dataDir: join(disk.path, 'first'), args })
 const { port, url } = server

@@ -19,12 +19,6 @@ export const WATERMARKS_FOLDER = 'promises'
 
 const STORE_FOLDER = 'node'
 const ASIDE_PREFIX = `${STORE_FOLDER}-until-`
-const AUTOMATIC_SUFFIX = '-auto'
-/**
- * The most rooms that the server archives by itself, after which a paused room stays paused. A limit
- * is needed because visitors can trigger the archiving repeatedly.
- */
-export const MAX_AUTOMATIC_ROOMS = 20
 
 export const storeDirectory = (dataDirectory: string): string => join(dataDirectory, STORE_FOLDER)
 
@@ -53,14 +47,10 @@ export async function lockDataDirectory(dataDirectory: string): Promise<Unlock> 
  * @returns the new folder name, or null if there is no store
  * @throws StartError if the store is open or cannot be moved
  */
-export async function setRoomAside(
-  dataDirectory: string,
-  now: Date,
-  by: 'operator' | 'server' = 'operator'
-): Promise<string | null> {
+export async function setRoomAside(dataDirectory: string, now: Date): Promise<string | null> {
   const directory = storeDirectory(dataDirectory)
   if (!(await stat(directory).catch(() => null))) return null
-  const name = `${ASIDE_PREFIX}${now.toISOString().replace(/[:.]/g, '-')}${by === 'server' ? AUTOMATIC_SUFFIX : ''}`
+  const name = `${ASIDE_PREFIX}${now.toISOString().replace(/[:.]/g, '-')}`
   await move(directory, join(dataDirectory, name))
   return name
 }
@@ -87,11 +77,6 @@ export async function reopenRoom(dataDirectory: string, name: string, now: Date)
     if (previous !== null) await move(join(dataDirectory, previous), storeDirectory(dataDirectory))
     throw error
   }
-}
-
-/** Returns whether the server has archived fewer rooms by itself than it may. */
-export function hasSpaceForAutomaticRoom(dataDirectory: string): boolean {
-  return roomsSetAside(dataDirectory).filter(name => name.endsWith(AUTOMATIC_SUFFIX)).length < MAX_AUTOMATIC_ROOMS
 }
 
 /** Lists the folder names of the archived rooms, oldest first. */

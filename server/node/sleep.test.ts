@@ -18,7 +18,7 @@ process.on('SIGCONT', () => (slept = ${SLEEP_MS}))`
 const EVENTUALLY = { timeout: scaledTimeout(60_000), interval: 250 }
 
 it.skipIf(process.platform === 'win32')(
-  'a server that wakes does not count its sleep towards replacing a paused room',
+  'a server that wakes does not count its sleep as part of a pause',
   { timeout: scaledTimeout(150_000) },
   async () => {
     const port = await findFreePort()
@@ -59,10 +59,7 @@ it.skipIf(process.platform === 'win32')(
     server.kill('SIGCONT')
 
     const wokeAt = before.at + SLEEP_MS
-    const after = await until(
-      ({ at, paused, networkId }) => at > wokeAt && (paused !== null || networkId !== before.networkId)
-    )
-    expect(after.networkId).toBe(before.networkId)
+    const after = await until(({ at, paused }) => at > wokeAt && paused !== null)
     expect(after.paused!.since).toBeGreaterThanOrEqual(wokeAt)
   }
 )

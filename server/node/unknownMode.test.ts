@@ -80,7 +80,7 @@ async function expectRequestForUpgrade(node: Awaited<ReturnType<typeof joinAsBot
   await waitUntil(() => node.status().divergence === 'rules')
   const status = node.status()
   expect(status).toMatchObject({ isCurrent: false, paused: null, reason: DIVERGED.message })
-  expect(new PauseReporter(() => false).update(status)).toEqual([DIVERGED.message])
+  expect(new PauseReporter({ hasJoined: false }).update(status)).toEqual([DIVERGED.message])
   expect(await node.waitUntilCurrent()).toMatchObject(DIVERGED)
   expect(await node.account()).toMatchObject(DIVERGED)
   expect(await node.submit({ kind: 'transfer', to: status.publicKey, amount: '1' })).toMatchObject(DIVERGED)

@@ -39,7 +39,7 @@ it('grades nothing after npm has consumed --exercise', async () => {
 })
 
 it('names a consumed flag that turns a default off', () => {
-  expect(() => readOptions([], { ...START, npm_config_auto_new_room: '' })).toThrow('npm start -- --no-auto-new-room')
+  expect(() => readOptions([], { ...START, npm_config_practice_nodes: '' })).toThrow('npm start -- --no-practice-nodes')
 })
 
 it('ignores a setting of npm that is off, and a flag that the command has received too', () => {

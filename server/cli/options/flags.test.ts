@@ -10,7 +10,7 @@ it.each([
   [['--prot', '9000'], "Unknown option '--prot'. Did you mean --port?"],
   [['--ice-servers=turn:class:hunter2@turn.example'], "Unknown option '--ice-servers'. Did you mean --ice-server?"],
   [['--ice'], "Unknown option '--ice'. Did you mean --ice-server?"],
-  [['--no-auto-new-rom'], "Unknown option '--no-auto-new-rom'. Did you mean --no-auto-new-room?"],
+  [['--no-practice-ndes'], "Unknown option '--no-practice-ndes'. Did you mean --no-practice-nodes?"],
   [['--frobnicate'], "Unknown option '--frobnicate'."],
   [['-x'], "Unknown option '-x'."],
   [['--port', '1', 'new-network'], "Unexpected argument 'new-network'. Did you mean --new-network?"],

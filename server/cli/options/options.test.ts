@@ -19,7 +19,6 @@ describe('readOptions', () => {
       dataDirectory: './data',
       newNetwork: false,
       reopen: null,
-      autoNewRoom: true,
       practiceNodes: true,
       blockIntervalMs: null,
       family: null,
@@ -57,7 +56,7 @@ describe('readOptions', () => {
   it('lists each flag in the help with its environment variable', () => {
     expect(HELP).toMatch(/^ {2}--port <number> +PORT +TCP port/m)
     expect(HELP).toMatch(/^ {2}--new-network +QUORUMBLE_NEW_NETWORK=1 /m)
-    expect(HELP).toMatch(/^ {2}--no-auto-new-room +QUORUMBLE_AUTO_NEW_ROOM=0 /m)
+    expect(HELP).toMatch(/^ {2}--no-practice-nodes +QUORUMBLE_PRACTICE_NODES=0 /m)
   })
 
   it('parses the disk space given with --plot, and rejects invalid sizes', () => {
@@ -73,9 +72,9 @@ describe('readOptions', () => {
     for (const yes of ['1', 'true', 'TRUE', ' yes ', 'on'])
       expect(readOptions([], { QUORUMBLE_NEW_NETWORK: yes })).toMatchObject({ newNetwork: true })
     for (const no of ['0', 'false', 'no', 'Off', ''])
-      expect(readOptions([], { QUORUMBLE_NEW_NETWORK: no, QUORUMBLE_AUTO_NEW_ROOM: no })).toMatchObject({
+      expect(readOptions([], { QUORUMBLE_NEW_NETWORK: no, QUORUMBLE_PRACTICE_NODES: no })).toMatchObject({
         newNetwork: false,
-        autoNewRoom: no === ''
+        practiceNodes: no === ''
       })
     expect(readOptions(['--no-practice-nodes'], {})).toMatchObject({ practiceNodes: false })
     expect(() => readOptions([], { QUORUMBLE_NEW_NETWORK: 'please' })).toThrow(
@@ -119,7 +118,6 @@ describe('readOptions', () => {
       allowedHosts: [],
       iceServers: [],
       reopen: null,
-      autoNewRoom: true,
       practiceNodes: true,
       host: '0.0.0.0',
       port: 9000,

@@ -56,11 +56,6 @@ export interface ServerOptions {
   newNetwork: boolean
   /** The folder name of an archived room that should replace the current one. */
   reopen: string | null
-  /**
-   * Whether to start a new room automatically when this one has lost its quorum, no class is
-   * running and a newcomer is waiting.
-   */
-  autoNewRoom: boolean
   /** Whether a visitor in a small room may start the server's practice nodes. */
   practiceNodes: boolean
   /**
@@ -170,7 +165,6 @@ export function readOptions(
     stateDirectory: stateFolder(env),
     newNetwork: flags['new-network'] ?? false,
     reopen: flags.reopen ?? null,
-    autoNewRoom: flags['auto-new-room'] ?? true,
     practiceNodes: flags['practice-nodes'] ?? true,
     blockIntervalMs: interval ? readInterval(interval) : null,
     family: readFamily(flags.family),

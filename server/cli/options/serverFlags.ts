@@ -46,13 +46,6 @@ export const SERVER_FLAGS = {
   },
   'new-network': { env: 'QUORUMBLE_NEW_NETWORK', help: 'set the current room aside and create a new one' },
   reopen: { value: '<folder name>', help: 'set the current room aside and return to one that was set aside earlier' },
-  'auto-new-room': {
-    negated: true,
-    env: 'QUORUMBLE_AUTO_NEW_ROOM',
-    help:
-      'keep a paused room; by default the server starts a new one when the pause has lasted two minutes, ' +
-      'no class is running and a newcomer is waiting'
-  },
   'practice-nodes': {
     negated: true,
     env: 'QUORUMBLE_PRACTICE_NODES',

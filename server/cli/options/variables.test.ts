@@ -27,7 +27,6 @@ const VALUES: Record<string, string> = {
   QUORUMBLE_DATA: '~/my room',
   QUORUMBLE_APP: 'a.html,b.html',
   QUORUMBLE_NEW_NETWORK: '1',
-  QUORUMBLE_AUTO_NEW_ROOM: '0',
   QUORUMBLE_PRACTICE_NODES: 'no',
   QUORUMBLE_JOIN: 'http://127.0.0.1:9000',
   QUORUMBLE_BLOCK_INTERVAL: '500',

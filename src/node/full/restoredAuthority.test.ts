@@ -4,7 +4,6 @@ import { createSyncVerifier } from '#core/crypto/verifier'
 import { defaultPersonality } from '#core/opinions/personalities'
 import { signerAt } from '#core/testing/network'
 import { createNodeFastVerifier } from '#platform/crypto/nodeFast'
-import { shouldStartNewRoom } from '../recovery/newRoomPolicy'
 import { TestCluster } from '../testing/testCluster'
 import type { TestStore } from '../testing/testStore'
 import { transferOf } from '../transactions/payloads'
@@ -42,7 +41,6 @@ it('a restored authority follows the others and signs nothing, even when they st
     expect(cluster.submitted.at(-1)!.result).toMatchObject({ ok: false, code: 'restored' })
   }
   expect(pause()).toMatchObject({ cause: 'restored' })
-  expect(shouldStartNewRoom({ ...pause()!, newcomers: 1 }, Infinity)).toBe(false)
   expect(sign).not.toHaveBeenCalled()
 })
 

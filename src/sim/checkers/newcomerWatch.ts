@@ -3,13 +3,10 @@ import type { Simulation } from '../engine/simulation'
 
 export class NewcomerWatch {
   longestWaitMs = 0
-  /**
-   * The time at which each node began to wait for its registration. The wait continues if the
-   * server replaces the room with a new one.
-   */
+  /** The time at which each node began to wait for its registration. */
   readonly #since = new Map<number, number>()
 
-  /** @param elapsed The time since the start of the first room, in ms. */
+  /** @param elapsed The time since the start of the run, in ms. */
   sample({ nodes }: Simulation, elapsed: number): void {
     const state = nodes[0]!.core.tree.final.state!
     for (const { index, online, adversary, signer } of nodes) {

@@ -13,11 +13,10 @@ export function formatRoomReport({
   peopledMs,
   quietMs,
   longestMs,
-  newRooms,
   longestWaitMs
 }: RoomReport): string {
   const status = diedAtMs === null ? 'alive' : `dead since ${seconds(diedAtMs)}`
-  return `seed ${seed}: ${status}, final ${finalHeight}, longest pause ${seconds(longestMs)}, ${percent(quietMs, peopledMs)} of the time without a final block, checkpoints ${recoveryCheckpoints}, alarms ${alarms}, new rooms ${newRooms}, longest wait of a newcomer ${seconds(longestWaitMs)}`
+  return `seed ${seed}: ${status}, final ${finalHeight}, longest pause ${seconds(longestMs)}, ${percent(quietMs, peopledMs)} of the time without a final block, checkpoints ${recoveryCheckpoints}, alarms ${alarms}, longest wait of a newcomer ${seconds(longestWaitMs)}`
 }
 
 /** Summarises all runs. */
@@ -31,6 +30,6 @@ export function formatRoomSummary(reports: readonly RoomReport[]): string[] {
       sum(({ peopledMs }) => peopledMs)
     )} of the time without a final block`,
     `checkpoints ${sum(({ recoveryCheckpoints }) => recoveryCheckpoints)}, alarms ${sum(({ alarms }) => alarms)}`,
-    `new rooms ${sum(({ newRooms }) => newRooms)}, longest wait of a newcomer ${seconds(Math.max(0, ...reports.map(({ longestWaitMs }) => longestWaitMs)))}`
+    `longest wait of a newcomer ${seconds(Math.max(0, ...reports.map(({ longestWaitMs }) => longestWaitMs)))}`
   ]
 }

@@ -3,18 +3,15 @@
  * availability. Violations of the availability limits (L5–L8, see roomWatch.ts) are recorded and
  * the run continues, whereas any other violation ends it.
  */
-import { shouldStartNewRoom } from '#node/recovery/newRoomPolicy'
 import type { RoomStats } from '../checkers/roomWatch'
 import type { Run } from './runFile'
 import type { RunFailure } from '../cli/shrink'
-import { pauseOf } from './simNode'
 import { SIM_EPOCH_MS, Simulation } from './simulation'
 import type { SimObserver, SimPlatform } from './simulation'
 import { Violation } from '../checkers/violation'
 import type { Invariant } from '../checkers/violation'
 import { NewcomerWatch } from '../checkers/newcomerWatch'
 import { LightArrivals } from '../workloads/lightArrivals'
-import { nextRoom } from '../workloads/visitorRun'
 
 /** A room counts as dead after this long without a new final block. */
 const DEAD_AFTER_MS = 300_000
@@ -24,11 +21,8 @@ const NON_FATAL_INVARIANTS: readonly Invariant[] = ['L5', 'L6', 'L7', 'L8']
 
 export interface RoomReport extends RoomStats {
   seed: number
-  /** The sum of the final heights of the original room and all its replacements. */
   finalHeight: number
   virtualMs: number
-  /** The number of times that the server replaced a stalled room with a new one. */
-  newRooms: number
   /**
    * The longest time that a visitor waited after arriving. A wait ends when the visitor's
    * registration becomes final or when the visitor leaves.
@@ -47,26 +41,11 @@ export interface RoomReport extends RoomStats {
   failures: readonly RunFailure[]
 }
 
-/**
- * Runs the scenario. If it has visitors, a paused room is replaced with a new one, as on an
- * unattended server.
- * @returns the simulation of the last room and a report on all rooms
- */
 export function runRoom(run: Run, platform: SimPlatform): { simulation: Simulation; report: RoomReport } {
   const failures: RunFailure[] = []
-  const counts = {
-    recoveryCheckpoints: 0,
-    alarms: 0,
-    newRooms: 0,
-    finalHeight: 0,
-    peopledMs: 0,
-    quietMs: 0,
-    longestMs: 0
-  }
+  const counts = { recoveryCheckpoints: 0, alarms: 0 }
   const newcomers = new NewcomerWatch()
-  /** When the current room was opened, in milliseconds since the first room started. */
-  let openedAt = 0
-  const elapsed = (): number => openedAt + simulation.now - SIM_EPOCH_MS
+  const elapsed = (): number => simulation.now - SIM_EPOCH_MS
   const recordFailure = ({ invariant, message }: Violation): void => {
     if (!failures.some(failed => failed.invariant === invariant)) failures.push({ invariant, message, at: elapsed() })
   }
@@ -80,35 +59,19 @@ export function runRoom(run: Run, platform: SimPlatform): { simulation: Simulati
       if (kind === 'anchor-refused') counts.alarms++
     }
   }
-  let simulation = new Simulation(run.scenario, platform, observer, run.plan)
-  let lightNodes = new LightArrivals(simulation)
-  const accumulateStats = (): void => {
-    const { peopledMs, quietMs, longestMs } = simulation.room.stats
-    counts.finalHeight += simulation.result().finalHeight
-    counts.peopledMs += peopledMs
-    counts.quietMs += quietMs
-    counts.longestMs = Math.max(counts.longestMs, longestMs)
-  }
+  const simulation = new Simulation(run.scenario, platform, observer, run.plan)
+  const lightNodes = new LightArrivals(simulation)
   const isDead = (): boolean => simulation.room.pauseMs >= DEAD_AFTER_MS
   try {
     while (elapsed() < run.scenario.virtualMs && !isDead() && !simulation.isOutOfBound) {
       lightNodes.runUntil(simulation.now + Math.min(STEP_MS, run.scenario.virtualMs - elapsed()))
-      if (!run.scenario.visitors) continue
-      newcomers.sample(simulation, elapsed())
-      const server = simulation.nodes[0]!
-      if (!shouldStartNewRoom(pauseOf(server, simulation.now), server.clock.at(simulation.now))) continue
-      accumulateStats()
-      openedAt = elapsed()
-      const next = nextRoom(run, openedAt, ++counts.newRooms)
-      simulation = new Simulation(next.scenario, platform, observer, next.plan)
-      lightNodes = new LightArrivals(simulation)
+      if (run.scenario.visitors) newcomers.sample(simulation, elapsed())
     }
     if (!isDead() && !simulation.isOutOfBound) simulation.checkEndOfRun()
   } catch (error) {
     if (!(error instanceof Violation)) throw error
     recordFailure(error)
   }
-  accumulateStats()
   const diedAtMs = isDead() ? elapsed() - simulation.room.pauseMs : null
   return {
     simulation,
@@ -118,6 +81,8 @@ export function runRoom(run: Run, platform: SimPlatform): { simulation: Simulati
       diedAtMs,
       failures,
       longestWaitMs: newcomers.longestWaitMs,
+      finalHeight: simulation.result().finalHeight,
+      ...simulation.room.stats,
       ...counts
     }
   }

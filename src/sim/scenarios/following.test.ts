@@ -329,7 +329,7 @@ describe('a stuck committee', () => {
     expect(room.checkpoints).toHaveLength(1)
   })
 
-  it('leaves a newcomer following, but the server counts it for a new room', () => {
+  it('leaves a newcomer following, but the server counts it as waiting', () => {
     const room = watchedRoom(12, PROVEN)
     room.join(range(1, 10))
     room.pass(31)

@@ -2,7 +2,6 @@
 /** Tests that sleep and steps of the wall clock neither stop a room nor count as anyone's silence. */
 import { describe, expect, it } from 'vitest'
 import { VerificationCache } from '#core/crypto/verificationCache'
-import { NEW_ROOM_AFTER_MS, shouldStartNewRoom } from '#node/recovery/newRoomPolicy'
 import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
 import { MODEL_VRF } from '../engine/modelVrf'
 import { createScenario } from '../engine/scenario'
@@ -52,21 +51,25 @@ function openRoom(changes: Partial<Scenario>, plan: Fault[] = []) {
       for (let ms = 0; ms <= limitMs; ms += 1000, pass(1000)) if (isDone()) return ms
       return Infinity
     },
-    wantsNewRoom: () => shouldStartNewRoom(pauseOf(nodes[0]!, simulation.now), nodes[0]!.clock.at(simulation.now))
+    /** Returns how long the server says that the room has been paused, or 0 if it is not. */
+    pausedMs(): number {
+      const paused = pauseOf(nodes[0]!, simulation.now)
+      return paused === null ? 0 : nodes[0]!.clock.at(simulation.now) - paused.since
+    }
   }
 }
 
 describe('an unattended server', () => {
-  it('keeps a healthy room when it wakes and a newcomer connects before the members', () => {
+  it('does not report its sleep as a pause when a newcomer connects before the members', () => {
     const [at, until] = [MINUTE_MS, 4 * MINUTE_MS]
-    const { simulation, pass, msUntil, wantsNewRoom, blocksIn } = openRoom({ nodes: 6, visitors: true }, [
+    const { simulation, pass, msUntil, pausedMs, blocksIn } = openRoom({ nodes: 6, visitors: true }, [
       { kind: 'sleep', node: 0, at, until },
       { kind: 'partition', left: [0, 5], oneWay: false, closesLinks: true, at, until: until + 30_000 }
     ])
     for (const member of [1, 2, 3, 4]) simulation.restart(member)
     pass(until)
     simulation.restart(5)
-    expect(msUntil(wantsNewRoom, 50_000)).toBe(Infinity)
+    expect(msUntil(() => pausedMs() > MINUTE_MS, 50_000)).toBe(Infinity)
     expect(blocksIn(10_000)).toBeGreaterThan(2)
   })
 
@@ -74,7 +77,7 @@ describe('an unattended server', () => {
     ['sleeps for an hour', 0],
     ['has its clock set forward an hour', HOUR_MS],
     ['has its clock set back an hour', -HOUR_MS]
-  ])('gives the members of a paused room the full time to return after it %s', (_, stepMs) => {
+  ])('measures a pause afresh after it %s', (_, stepMs) => {
     const sleep: Fault = { kind: 'sleep', node: 0, at: 2 * MINUTE_MS, until: 2 * MINUTE_MS + HOUR_MS }
     const room = openRoom({ nodes: 6, visitors: true, recovery: 'proven' }, stepMs === 0 ? [sleep] : [])
     const { simulation, pass } = room
@@ -85,9 +88,9 @@ describe('an unattended server', () => {
     if (stepMs === 0) pass(HOUR_MS)
     else room.step([0], stepMs)
     simulation.restart(5)
-    const waitedMs = room.msUntil(room.wantsNewRoom, 2 * NEW_ROOM_AFTER_MS)
-    expect(waitedMs).toBeGreaterThanOrEqual(NEW_ROOM_AFTER_MS)
-    expect(waitedMs).toBeLessThan(NEW_ROOM_AFTER_MS + 30_000)
+    const waitedMs = room.msUntil(() => room.pausedMs() >= MINUTE_MS, 2 * MINUTE_MS)
+    expect(waitedMs).toBeGreaterThanOrEqual(MINUTE_MS)
+    expect(waitedMs).toBeLessThan(MINUTE_MS + 30_000)
   })
 })
 

@@ -1,5 +1,4 @@
 /** Builds the scenario and fault plan for a room that visitors join and leave. */
-import type { Fault } from '../faults/faultPlan'
 import type { Run } from '../engine/runFile'
 import { STANDARD, createScenario } from '../engine/scenario'
 import type { Scenario } from '../engine/scenario'
@@ -25,10 +24,6 @@ const CROWD_HABITS: readonly HabitName[] = ['groups', 'class', 'tabs']
  */
 const ADVERSARY_JOIN_MS = 10_000
 const ATTACK_START_MS = 60_000
-/** The assumed time, in ms, that an open page needs to notice the server's new room and join it. */
-const REJOIN_MS = 5000
-/** Added to the seed for each new room, so that each room has its own genesis. */
-const SEED_STEP = 1_000_003
 
 export type VisitOptions = Pick<
   Scenario,
@@ -56,24 +51,4 @@ export function createVisitorRun({ habits, ...options }: VisitOptions): Run {
     healAtMs: virtualMs
   })
   return { scenario, plan }
-}
-
-/**
- * Returns the remainder of a run in a new room with its own genesis. Visitors who are present join
- * the new room.
- * @param openedAt The time since the start of the run, in ms.
- * @param count The number of the new room, starting at 1.
- */
-export function nextRoom({ scenario, plan }: Run, openedAt: number, count: number): Run {
-  const virtualMs = scenario.virtualMs - openedAt
-  const remaining = plan.flatMap((fault): Fault[] => {
-    const at = fault.at - openedAt
-    if (!('until' in fault)) return at >= 0 || fault.kind === 'liar' ? [{ ...fault, at: Math.max(0, at) }] : []
-    const span = { at: at >= 0 ? at : fault.kind === 'visit' ? REJOIN_MS : 0, until: fault.until - openedAt }
-    return span.until > span.at ? [{ ...fault, ...span }] : []
-  })
-  return {
-    scenario: { ...scenario, seed: scenario.seed + count * SEED_STEP, virtualMs, healAtMs: virtualMs },
-    plan: remaining
-  }
 }

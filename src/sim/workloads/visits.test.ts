@@ -70,21 +70,18 @@ describe('visitor workload', () => {
     expect(report.peopledMs).toBeLessThanOrEqual(60_000 - first)
   })
 
-  it(
-    'the server opens a new room two minutes after the validators of a room without an anchor disappear',
-    { tags: 'slow' },
-    () => {
-      const group = [1, 2, 3, 4].map(node => ({ kind: 'visit', node, writes: 'torn', at: 1000, until: 30_000 }))
-      const plan = [...group, { kind: 'visit', node: 5, writes: 'kept', at: 40_000, until: 190_000 }]
-      const { report } = runRoom(
-        { scenario: { ...createRun(190_000).scenario, nodes: 6, recovery: 'proven', pauseLimitMs: 150_000 }, plan },
-        platform
-      )
-      expect(report).toMatchObject({ newRooms: 1, recoveryCheckpoints: 0, diedAtMs: null, failures: [] })
-      expect(report.longestWaitMs).toBeGreaterThan(110_000)
-      expect(report.longestWaitMs).toBeLessThan(140_000)
-    }
-  )
+  it('a room without an anchor keeps a newcomer waiting until its validators return', { tags: 'slow' }, () => {
+    const group = [1, 2, 3, 4].map(node => ({ kind: 'visit', node, writes: 'torn', at: 1000, until: 30_000 }))
+    const returning = group.map(visit => ({ ...visit, at: 170_000, until: 190_000 }))
+    const plan = [...group, ...returning, { kind: 'visit', node: 5, writes: 'kept', at: 40_000, until: 190_000 }]
+    const { report } = runRoom(
+      { scenario: { ...createRun(190_000).scenario, nodes: 6, recovery: 'proven', pauseLimitMs: 160_000 }, plan },
+      platform
+    )
+    expect(report).toMatchObject({ diedAtMs: null, failures: [] })
+    expect(report.longestWaitMs).toBeGreaterThan(130_000)
+    expect(report.longestWaitMs).toBeLessThan(145_000)
+  })
 
   it(
     'the availability report does not count time during which the room’s only visitor is Byzantine',
