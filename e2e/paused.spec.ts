@@ -3,6 +3,7 @@
  * screen reports the pause, and the teacher forces a restart.
  */
 import { expect, it } from 'vitest'
+import { auditView } from './support/axe'
 import { Classroom, FINAL_MS, press } from './support/classroom'
 import { serverStatus, status, waitForStatus } from './support/node'
 import { showTab } from './support/page'
@@ -36,6 +37,19 @@ it('every screen reports that a class has lost its quorum, and the page labels t
       await showTab(phone)
       await phone.getByText('The room is paused.').waitFor({ timeout: FINAL_MS })
       const { finalHeight } = await serverStatus(server.url)
+
+      const remedies = teacher.getByRole('region', { name: 'The room is paused.' })
+      expect(await remedies.innerText()).toMatch(
+        /To lose nothing.*same browser.*forced restart.*are lost.*new room.*stay/s
+      )
+      expect(await auditView(teacher, 'the remedies')).toEqual([])
+      expect(server.output()).toMatch(/To lose nothing.*same browser.*--re-anchor.*--new-network/s)
+
+      await teacher.setViewportSize({ width: 390, height: 664 })
+      await press(teacher, 'Start a new room…')
+      const question = teacher.getByRole('alert', { name: 'Next class' })
+      expect((await question.boundingBox())!.y, 'the question’s distance from the top').toBeGreaterThanOrEqual(0)
+      await question.getByRole('button').last().click()
 
       await press(teacher, 'Force a restart…')
       await teacher.getByText('Blocks finalised elsewhere in the meantime would be lost.').waitFor()

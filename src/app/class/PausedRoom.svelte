@@ -9,14 +9,18 @@
     onrestart: () => void
     onnewroom: () => void
   }
-  /** Tells the teacher that the room is paused, and offers a forced restart or a new room. */
+  /** Tells the teacher that the room is paused, and how to lose nothing. Only then does it offer the other remedies. */
   let { pause, board, onrestart, onnewroom }: Props = $props()
   const text = pauseText.restart
   let isConfirming = $state(false)
   const isRestored = $derived(pause.cause === 'restored')
   const effects = $derived(isRestored ? [text.effects[0], pauseText.restoredRisk] : text.effects)
-  /** An anchor recovers the room by itself, and no other server can restart it. */
-  const offersRestart = $derived(pause.cause === undefined || isRestored)
+  /** A room whose anchor has its seat resumes by itself, unless that anchor was restored. */
+  const needsRemedy = $derived(pause.cause === undefined || isRestored)
+  const lossless = $derived.by(() => {
+    if (isRestored) return pauseText.lossless.newestData
+    return pause.returned ? pauseText.lossless.oldPages : pauseText.lossless.students
+  })
   const focus = (element: HTMLElement) => element.focus()
 
   function restart() {
@@ -32,30 +36,32 @@
   </div>
   {#if pause.isDiskFull}
     <p>{pauseText.freeDisk}</p>
-  {:else if pause.returned}
-    <ul>
-      {#each pauseText.afterReturn.effects as sentence (sentence)}<li>{sentence}</li>{/each}
-    </ul>
-    <div class="actions">
-      <button class="button primary" type="button" onclick={restart}>{pauseText.afterReturn.confirm}</button>
-      <button class="button" type="button" onclick={onnewroom}>{pauseText.newRoom}</button>
-    </div>
-  {:else if isConfirming && offersRestart}
+  {:else if isConfirming && needsRemedy}
     <h3 tabindex="-1" {@attach focus}>{text.title}</h3>
     <ul>
       {#each effects as sentence (sentence)}<li>{sentence}</li>{/each}
     </ul>
-    {#if !isRestored}<p>{text.advice}</p>{/if}
     <div class="actions">
       <button class="button" type="button" onclick={() => (isConfirming = false)}>{text.wait}</button>
       <button class="button danger" type="button" onclick={restart}>{text.confirm}</button>
     </div>
-  {:else}
-    <div class="actions">
-      {#if offersRestart}
-        <button class="button" type="button" onclick={() => (isConfirming = true)}>{text.open}</button>
-      {/if}
-      <button class="button" type="button" onclick={onnewroom}>{pauseText.newRoom}</button>
+  {:else if needsRemedy}
+    <p>{lossless}</p>
+    <h3 class="otherwise">{pauseText.otherwise}</h3>
+    <div class="remedies">
+      <div class="remedy">
+        {#if pause.returned}
+          <p>{pauseText.afterReturn.loss}</p>
+          <button class="button" type="button" onclick={restart}>{pauseText.afterReturn.confirm}</button>
+        {:else}
+          <p>{isRestored ? pauseText.losses.restoredRestart : pauseText.losses.restart}</p>
+          <button class="button" type="button" onclick={() => (isConfirming = true)}>{text.open}</button>
+        {/if}
+      </div>
+      <div class="remedy">
+        <p>{pauseText.losses.newRoom}</p>
+        <button class="button" type="button" onclick={onnewroom}>{pauseText.newRoom}</button>
+      </div>
     </div>
   {/if}
 </section>
@@ -64,6 +70,24 @@
   section {
     border-color: var(--warn);
     background: var(--warn-soft);
+  }
+  .otherwise {
+    padding-top: var(--gap-3);
+    border-top: 1px solid var(--warn);
+  }
+  .remedies {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(min(16rem, 100%), 1fr));
+    gap: var(--gap-4);
+  }
+  .remedy {
+    display: grid;
+    align-content: space-between;
+    justify-items: start;
+    gap: var(--gap-2);
+  }
+  .remedy p {
+    font-size: var(--step-small);
   }
   ul {
     padding-inline-start: 1.25rem;

@@ -10,7 +10,7 @@
   import { hearsNoVotes } from '../room/joining/committeeTurn'
   import { absentAuthority, presentAndMissing } from '../room/joining/governance'
   import type { Condition } from '../room/nodeCondition'
-  import { remediesFor, type Remedy } from './remedies'
+  import { losslessAdvice, remediesFor, type Remedy } from './remedies'
   import { unfinishedRecoveryText } from '../room/why/explainRoom'
   import WhyButton from '../room/why/WhyButton.svelte'
 
@@ -50,6 +50,9 @@
           agents: session.node.agents,
           ownNetwork: session.tab.ownNetwork
         })
+  )
+  const advice = $derived(
+    session.node.status === null ? null : losslessAdvice(condition, session.node.status, session.tab.ownNetwork)
   )
   /** The link target or click handler of each remedy. */
   const REMEDY_ACTIONS: Record<Remedy, string | (() => unknown)> = {
@@ -102,9 +105,9 @@
     if (reasonCode === 'called') return `${pauseText.heading} ${recoveryText()}`
     if (isAnchorSeated) return `${whyText.room.nothingFinal(since)}. ${anchorText.replaces}`
     const start = `${pauseText.heading} ${whyText.room.nothingFinal(since)}.`
+    if (advice === null) return `${start} ${pauseText.resumesWhenVoting}`
     // While enough are online, the names change from moment to moment, and none of them is the cause.
-    if (names.length === 0 || quorum.present >= quorum.needed) return `${start} ${pauseText.resumesWhenVoting}`
-    return `${start} ${pauseText.missing(names)} ${room.leakAfter === null ? anchorText.needsTwoThirds : pauseText.resumes}`
+    return quorum.present < quorum.needed ? `${start} ${pauseText.missing(names)}` : start
   }
 
   function describeCondition(c: Condition): string {
@@ -118,7 +121,7 @@
       case 'connecting':
         return serverLinkText.connecting
       case 'no-server-link':
-        if (c.isAnchorAwaited) return `${anchorText.waitsUnlessHandedOver} ${anchorText.kept}`
+        if (c.isAnchorAwaited) return `${anchorText.waits} ${anchorText.kept}`
         return `${c.isIsolated ? serverLinkText.isolated : serverLinkText.directOnly} ${linkProblemText[c.problem].cause}`
       case 'asleep':
         return text.asleep(c.sleptMs, c.behind)
@@ -164,6 +167,8 @@
       {#if condition.kind === 'no-server-link'}
         {const { cause, remedy } = $derived(linkProblemText[condition.problem])}
         <span class="remedy below">{condition.isAnchorAwaited ? cause : `${remedy} ${serverLinkText.retries}`}</span>
+      {:else if advice !== null}
+        <span class="remedy below">{advice}</span>
       {/if}
     </p>
     {#if condition.kind === 'fetching' && condition.sync.total > 0}

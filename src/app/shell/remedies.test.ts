@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { FakeNetwork } from '../testing/fakeBackend'
-import { remediesFor } from './remedies'
+import { losslessAdvice, remediesFor } from './remedies'
 
 const { agents, status } = new FakeNetwork(5).slices()
 const away = agents.map((agent, i) => ({ ...agent, online: i !== 4 }))
@@ -29,6 +29,13 @@ describe('remediesFor', () => {
     expect(offered('paused', 4, missing)).toEqual([])
     expect(offered('no-quorum', ownIndex, missing)).toEqual([])
   })
+  it('offers no forced restart while the anchor has its seat, unless the node runs from a backup', () => {
+    const pausedBy = (cause, anchor) => offered('paused', ownIndex, { ...missing, anchor, paused: { cause } })
+    expect(pausedBy('quorum', 'seated')).toEqual([])
+    expect(pausedBy('anchor', 'awaited')).toEqual([])
+    expect(pausedBy('quorum', 'handed-over')).toEqual(['force-restart'])
+    expect(pausedBy('restored', 'seated')).toEqual(['force-restart'])
+  })
   it('offers to open another tab as the remedy when the room has no server', () => {
     expect(offered('paused', ownIndex, missing, true)).toEqual(['open-tab', 'force-restart', 'new-room'])
     expect(offered('paused', 4, missing, true)).toEqual(['open-tab', 'new-room'])
@@ -43,5 +50,23 @@ describe('remediesFor', () => {
     expect(offered('alone', ownIndex)).toEqual(['invite'])
     expect(offered('alone', ownIndex, {}, true)).toEqual(['open-tab'])
     expect(offered('alone', 4, { role: 'light' })).toEqual([])
+  })
+})
+
+describe('losslessAdvice', () => {
+  const advice = (change, cause = 'quorum', ownNetwork = false) =>
+    losslessAdvice({ kind: 'paused', cause }, { ...status, ...missing, ...change }, ownNetwork)
+  const quorate = { quorum: { ...missing.quorum, present: 5 } }
+
+  it('asks for the missing validators’ tabs if no anchor can replace them', () => {
+    for (const change of [{}, { anchor: 'handed-over' }, { ...quorate, isFollowing: true }])
+      expect(advice(change)).toMatch(/nothing lost.*same browser/)
+    expect(advice({}, 'quorum', true)).toMatch(/^To lose nothing.*Each new tab/)
+  })
+  it('asks for no tabs if the room waits for something else', () => {
+    expect(advice({ anchor: 'seated' })).toBeNull()
+    expect(advice({ anchor: 'awaited' }, 'anchor')).toBeNull()
+    expect(advice({}, 'restored')).toBeNull()
+    expect(advice(quorate)).toBeNull()
   })
 })

@@ -4,6 +4,7 @@
  */
 import type { AgentView } from '#shared/views/agents'
 import type { Status } from '#shared/views/status'
+import { pauseText } from '../i18n/class/pausedRoom'
 import type { Condition } from '../room/nodeCondition'
 import { hearsNoVotes } from '../room/joining/committeeTurn'
 import { absentAuthority } from '../room/joining/governance'
@@ -26,15 +27,29 @@ export interface RemedyContext {
   ownNetwork: boolean
 }
 
+/** An anchor that has its seat ends any pause, unless it runs from a backup. */
+const resumesByItself = ({ anchor, paused }: Status): boolean =>
+  (anchor === 'seated' || anchor === 'awaited') && paused?.cause !== 'restored'
+
+/** Says how a room that waits for missing validators can resume with nothing lost. Null for any other problem. */
+export function losslessAdvice(condition: Condition, status: Status, ownNetwork: boolean): string | null {
+  if (condition.kind !== 'paused' || condition.cause !== 'quorum' || resumesByItself(status)) return null
+  // A node that hears no votes cannot tell whether enough validators are present.
+  const areEnoughPresent = !hearsNoVotes(status) && status.quorum.present >= status.quorum.needed
+  if (areEnoughPresent) return null
+  return ownNetwork ? pauseText.lossless.ownTabs : pauseText.lossless.validators
+}
+
 /** @returns the remedies, best first */
 export function remediesFor({ kind }: Condition, { status, agents, ownNetwork }: RemedyContext): Remedy[] {
   const { authority } = status.room
+  const canRestart = authority?.mine === true && !resumesByItself(status)
   switch (kind) {
     case 'state-mismatch':
       return ['reload']
     // The authority of a paused room can restart it without the server.
     case 'no-server-link':
-      return authority?.mine === true && status.paused !== null ? ['check', 'force-restart'] : ['check']
+      return canRestart && status.paused !== null ? ['check', 'force-restart'] : ['check']
     case 'connecting':
     case 'clock':
       return ['check']
@@ -44,7 +59,7 @@ export function remediesFor({ kind }: Condition, { status, agents, ownNetwork }:
     case 'no-quorum':
       return ownNetwork ? ['open-tab'] : []
     case 'paused': {
-      const restart: Remedy[] = authority?.mine === true && status.role !== 'light' ? ['force-restart'] : []
+      const restart: Remedy[] = canRestart && status.role !== 'light' ? ['force-restart'] : []
       return ownNetwork ? ['open-tab', ...restart, 'new-room'] : restart
     }
     // In a browser-only room, the next tab takes over the identity of the missing authority.

@@ -218,7 +218,7 @@
     </section>
   {/if}
   {#if isConfirmingNewRoom}
-    <section class="card sure stack wide" role="alert" aria-label={c.next}>
+    <section class="card sure stack wide" role="alert" aria-label={c.next} tabindex="-1" {@attach card => card.focus()}>
       <p>{c.nextSure}</p>
       <div class="actions">
         <button class="button primary" type="button" onclick={openNextRoom}>{c.nextYes}</button>

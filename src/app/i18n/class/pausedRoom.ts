@@ -21,13 +21,29 @@ export const pauseText = {
   missingCount: (count: number) =>
     count === 0 ? '' : `${plural(count, 'validator')} ${count === 1 ? 'is' : 'are'} missing.`,
   resumes: 'The room resumes by itself when enough validators return.',
+  lossless: {
+    validators:
+      'The room resumes, with nothing lost, once enough validators return. A closed tab must be reopened in the same browser.',
+    ownTabs:
+      'To lose nothing, reopen the closed tabs. Each new tab in this browser runs one of the missing validators.',
+    students: 'To lose nothing, wait for them. Anyone who has closed the page must open it again in the same browser.',
+    oldPages: 'To lose nothing, ask the students to enter the class code in their old pages.',
+    newestData: 'To lose nothing, start the server with the room’s newest data folder, if you still have it.'
+  },
+  otherwise: 'If that is not possible',
+  losses: {
+    restart:
+      'A forced restart continues with those present. Any blocks that the others finalised without this server are lost.',
+    restoredRestart: 'A forced restart continues from this server’s data. Any final blocks that it lacks are lost.',
+    newRoom:
+      'A new room starts a new class on an empty chain. Balances and memes stay in the old room, and results under “Past classes”.'
+  },
   resumesWhenVoting: 'The room resumes by itself when enough validators vote.',
   diskFull: 'The server’s disk is full, so the server cannot vote. The room resumes by itself once there is space.',
   causes: {
     recovering: 'The server is replacing the missing validators, and the room then resumes by itself.',
     anchor: 'Finality waits for the server that founded the room, because no block is final without its vote.',
-    restored:
-      'The server’s data may be a backup, so it signs nothing until the teacher starts a new room or forces a restart.'
+    restored: 'The server’s data may be a backup, so it signs nothing until the teacher decides how to continue.'
   },
   restoredRisk:
     'The room may have finalised blocks after the backup was made. A restart can lose them, whereas a new room cannot contradict them.',
@@ -51,10 +67,7 @@ export const pauseText = {
     count: (count: number) => `${plural(count, 'student')} ${count === 1 ? 'is' : 'are'} back`,
     why: 'at a new address or on a new device, but the room still waits for the votes of the old pages.',
     teacherCan: 'The teacher can continue the room.',
-    effects: [
-      'Continuing forces a restart. Names, answers and this server’s blocks are kept, and the students vote again within seconds. Others can still return later.',
-      'If the old pages went on without this server, the blocks that they finalised are lost. To lose nothing, ask the students to enter the class code in their old pages instead.'
-    ],
+    loss: 'Continuing forces a restart, and keeps names, answers and this server’s blocks. Any blocks that the old pages finalised without this server are lost.',
     confirm: 'Continue with those present'
   },
   newRoom: 'Start a new room…',
@@ -69,7 +82,8 @@ export const pauseText = {
     ],
     ownKey:
       'Your key may have signed blocks that this tab does not have. After the restart, your node will vote at those blocks’ heights again. Close every other copy of this node first, or the chain can fork and the key can be penalised for signing twice.',
-    advice: 'If the missing validators may return soon, wait: the room then resumes by itself and loses nothing.',
+    advice: 'To lose nothing, wait for the missing validators to open their tabs again, in the same browser.',
+    instead: 'If you force a restart instead:',
     confirm: 'Force the restart',
     wait: 'Wait',
     done: 'Done. The room continues with those present.',

@@ -1,8 +1,6 @@
 /** Text about a room's anchor, the server without whose vote no block is final, and about a room that has none. */
 export const anchorText = {
   waits: 'Finality waits for the server.',
-  /** A device without peers would not have heard of a handover. */
-  waitsUnlessHandedOver: 'Finality waits for the server, unless it has handed the room over.',
   kept: 'Pending transactions are kept.',
   rule: 'No block is final without the server’s vote.',
   term: 'The server is this room’s anchor. That keeps anyone else from undoing a final block, however many keys they hold.',
@@ -15,11 +13,11 @@ export const anchorText = {
   handedOver: 'The server has handed the room over to the other validators.',
   handedOverNote:
     'Until it takes its seat back, a quorum of them is enough. They need about two thirds present, and fewer than a third may cheat.',
-  needsTwoThirds: 'This room needs about two thirds of its validators, and resumes by itself when they are back.',
   serverRestored: 'The server’s data may be a backup, so it signs nothing until its operator decides how to continue.',
   operatorChooses: 'The operator starts a new room, or forces a restart.',
   operatorChoosesNote: 'A forced restart can discard the blocks that became final after the backup.',
   restored: 'This node is the room’s authority and runs from a backup, so it signs nothing.',
   restoredNote: 'It may have signed blocks that the backup lacks, and could contradict them.',
-  restoredHelp: 'Start a new room, or force a restart, which can discard final blocks.'
+  restoredHelp:
+    'To lose nothing, use the node that has the newest data. Otherwise start a new room, or force a restart, which can discard final blocks.'
 }

@@ -38,11 +38,12 @@
   {:else}
     {#if missing.length > 0}<p class="strong">{pauseText.missing(names(missing))}</p>{/if}
     <p>{present.length === 0 ? text.alone : text.present(names(present))}</p>
+    <p>{text.advice}</p>
+    <p>{text.instead}</p>
     <ul class="stack">
       {#each text.effects as sentence (sentence)}<li>{sentence}</li>{/each}
       {#if status !== null && isSilentAuthority(status)}<li>{text.ownKey}</li>{/if}
     </ul>
-    <p>{text.advice}</p>
     <p class="error" role="alert">{error}</p>
     <div class="actions">
       <button class="button" type="button" onclick={onclose}>{text.wait}</button>
