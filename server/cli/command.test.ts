@@ -65,7 +65,7 @@ describe.skipIf(process.platform === 'win32')('quorumble', { timeout: scaledTime
       const url = `http://127.0.0.1:${settings.PORT}`
       const folders = ['ada', 'ben', 'cleo', 'dev'].map(name => join(settings.QUORUMBLE_DATA, 'students', name))
       const students = await Promise.all(folders.map(data => startNode({ join: url, data })))
-      onTestFinished(async () => void (await Promise.all(students.map(student => student.stop()))))
+      for (const student of students) onTestFinished(() => student.stop())
       return students
     }
     const serverStatus = async () => (await fetch(`http://127.0.0.1:${settings.PORT}/api/status`)).json()

@@ -73,7 +73,10 @@ function returnOf({ missing }: PauseView, { anchor, room }: Status): string[] {
   ]
 }
 
-function restartOf({ room: { authority } }: Status): string[] {
+function restartOf({ anchor, room: { authority } }: Status): string[] {
   if (authority === null) return []
-  return [authority.mine ? forcedRestart('Blocks that the others have finalised without this server') : NOT_AUTHORITY]
+  if (!authority.mine) return [NOT_AUTHORITY]
+  return anchor === 'handed-over'
+    ? [forcedRestart('The others have probably finalised blocks without this server. Those')]
+    : [forcedRestart('Any blocks that the others have finalised without this server')]
 }
