@@ -1,12 +1,15 @@
-/** Tests what a class says about the room's anchor (R23): around a split, while the server is away, and without one. */
+/** Tests what a class says about the room's anchor (R23): in a split, while the server is away, and without one. */
+import type { Page } from 'playwright-core'
 import { expect, it, onTestFinished } from 'vitest'
+import type { Status } from '#shared/views/status'
 import { audit } from './support/axe'
-import { Classroom, press, VOTES_MS, withFrozenBoard } from './support/classroom'
+import { Classroom, press, VOTES_MS } from './support/classroom'
 import { showTab } from './support/page'
 import { withReport } from './support/report'
 import { startServer } from './support/server'
 import type { RunningServer, ServerOptions } from './support/server'
-import { scaleTimeout } from './support/wait'
+import { waitForResult } from './support/teacher'
+import { scaleTimeout, waitFor } from './support/wait'
 
 const NO_ANCHOR = 'This room pauses if more than about a third of its voters vanish at once.'
 const ADVICE = '“Next class” opens an anchored room'
@@ -23,51 +26,80 @@ async function openClass(server: RunningServer): Promise<Classroom> {
   return room
 }
 
-it('hands the room over for a split, takes it back after the split’s end or a restart, and is awaited while away', async () => {
+async function statusOf({ url }: RunningServer): Promise<Status> {
+  return (await fetch(`${url}/api/status`)).json()
+}
+
+it('runs an even and an uneven split, and finalises again after Ctrl-C when everybody has left', async () => {
   let server = await serve()
   const room = await openClass(server)
   const { teacher } = room
-  const allVote = () => room.waitForProjector('the server’s vote', /is final with \d of 5 votes/, 2 * VOTES_MS)
+  const allVote = () => room.waitForProjector('every vote', /is final with \d of 5 votes/, 2 * VOTES_MS)
 
-  async function splitTwice(): Promise<void> {
+  async function splitEvenly(phone: Page): Promise<void> {
+    await press(teacher, /^Split the room/)
+    await teacher.getByRole('region', { name: 'Left half' }).getByText('Server').waitFor()
+    await teacher.getByRole('heading', { name: 'Left half 3 of 5 votes' }).waitFor()
+    expect(await audit(teacher, 'teacher, halves with the server')).toEqual([])
+    await press(teacher, 'Run it now')
+    const halves = /The server votes in the left half[^]*3 of 5 votes[^]*needs 1 more[^]*2 of 5 votes[^]*needs 2 more/
+    await room.waitForProjector('the even split', halves, VOTES_MS)
+    await teacher.getByText('The left half has 3 votes including the server’s, and the right half has 2').waitFor()
+    await phone.getByText(/short of a quorum, so it cannot finalise blocks/).waitFor()
+    // The split runs until its time is up, which is long enough for the server to think the room paused.
+    await room.waitForProjector('the result', 'A quorum was 4 of 5 votes, and each side', 3 * VOTES_MS)
+    await press(teacher, 'Done')
+  }
+
+  async function splitUnevenly(phone: Page): Promise<void> {
+    const ada = (await room.teach()).board.pupils.find(({ name }) => name === 'Ada')!
+    await room.teach({ kind: 'begin', name: 'split', who: [ada.publicKey] })
+    const halves = /The server votes in the right half[^]*1 of 5 votes[^]*Cannot[^]*4 of 5 votes[^]*Can finalise/
+    await room.waitForProjector('the uneven split', halves, VOTES_MS)
+    await phone.getByText('The server votes in the other half.').waitFor()
+    await waitForResult(teacher)
+    await press(teacher, 'Back to normal')
+    await room.waitForProjector('the result', 'Only the bigger half finalised blocks.')
+    await press(teacher, 'Done')
+  }
+
+  async function stopAndResume(phone: Page): Promise<void> {
+    const before = await statusOf(server)
+    await server.kill('SIGINT')
+    expect(server.output()).not.toMatch(/is paused|--re-anchor|--new-network/)
+    const panel = phone.getByRole('region', { name: 'Class', exact: true })
+    await panel.getByText('Finality waits for the server').waitFor({ timeout: scaleTimeout(VOTES_MS) })
+    for (const page of room.pages) await page.close()
+
+    server = await serve({ port: server.port, dataDir: server.dataDir })
+    const { finalHeight } = await statusOf(server)
+    const hasResumed = (status: Status) => status.finalHeight > finalHeight + 3 && status.paused === null
+    const after = await waitFor('new final blocks', () => statusOf(server), hasResumed, VOTES_MS)
+    expect(after).toMatchObject({ networkId: before.networkId, anchor: 'seated' })
+    expect(await (await fetch(`${server.url}/api/blocks/${before.finalHeight}`)).json()).toMatchObject({
+      hash: before.finalHash
+    })
+    expect(server.output()).not.toMatch(/--re-anchor|--new-network/)
+  }
+
+  async function holdClass(): Promise<void> {
     const phone = await room.enter('Ada', { phone: true })
     for (const name of ['Ben', 'Cleo', 'Dev']) await room.enter(name)
     await showTab(phone)
     await allVote()
     expect(await teacher.getByText(NO_ANCHOR).count()).toBe(0)
-
-    await press(teacher, /^Split the room/)
-    await teacher.getByText('The server gives up its vote for the split. A quorum is 3 votes.').waitFor()
-    await press(teacher, 'Run it now')
-    await teacher.getByRole('progressbar', { name: 'The server is handing the room over…' }).waitFor()
-    await withFrozenBoard(teacher, async () => {
-      await room.waitForProjector('the split', /The server has given up its vote[^]*Left half\s+2 of 4 votes/, VOTES_MS)
-      expect(await audit(teacher, 'teacher, handover')).toEqual([])
-    })
-    await phone.getByText(/which has 2 of 4 votes/).waitFor()
-    // The split runs until its time is up, which is long enough for the server to think the room paused.
-    await room.waitForProjector('the result', 'A quorum was 3 of 4 votes, and each side', 3 * VOTES_MS)
-    await press(teacher, 'Done')
+    await splitEvenly(phone)
     await allVote()
-    expect(server.output()).not.toMatch(/is paused|restart the server/)
-
-    await press(teacher, /^Split the room/)
-    await press(teacher, 'Run it now')
-    await room.waitForProjector('the second split', 'The server has given up its vote', VOTES_MS)
-    await server.kill()
-    server = await serve({ port: server.port, dataDir: server.dataDir })
+    await splitUnevenly(phone)
     await allVote()
-
-    await server.kill()
-    const panel = phone.getByRole('region', { name: 'Class', exact: true })
-    await panel.getByText('Finality waits for the server').waitFor({ timeout: scaleTimeout(VOTES_MS) })
+    await stopAndResume(phone)
   }
 
   await withReport(
     'classAnchor',
     () => room.pages,
     () => server.output(),
-    splitTwice
+    holdClass
   )
 })
 
@@ -78,10 +110,10 @@ it('offers “Next class” as the way to an anchored room only if it opens one'
   expect(await teacher.getByText(ADVICE).count()).toBe(0)
 
   await old.kill('SIGTERM')
-  const { url } = await serve({ port: old.port, dataDir: old.dataDir })
+  const server = await serve({ port: old.port, dataDir: old.dataDir })
   await teacher.getByText(ADVICE).waitFor()
   await press(teacher, 'Next class')
   await press(teacher, 'Open a new room')
   await teacher.getByText(NO_ANCHOR).waitFor({ state: 'detached' })
-  expect(await (await fetch(`${url}/api/status`)).json()).toMatchObject({ room: { recovery: 'anchored' } })
+  expect(await statusOf(server)).toMatchObject({ room: { recovery: 'anchored' } })
 })

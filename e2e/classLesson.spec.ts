@@ -71,7 +71,7 @@ describe('a classroom lesson', () => {
 
       await press(teacher, 'Run it now')
       const phone = students[FIRST_PHONE_INDEX]!
-      await at(phone, () => phone.getByText(/^You are in the (left|right) half, which has 3 of 6 votes/).waitFor())
+      await at(phone, () => phone.getByText(/^You are in the (left|right) half, which has [34] of 7 votes/).waitFor())
       await waitForProjector('the split room', 'Cannot finalise blocks', PARTITION_MS)
       await waitFor(
         'blocks in each half',

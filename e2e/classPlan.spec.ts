@@ -108,7 +108,7 @@ it('keeps the projector and a phone in agreement from the first minute of the pl
       await mirror.split()
       await waitForResult(teacher)
       await pressHighlighted('Back to normal')
-      await mirror.result(/Neither half finalised/, /Left half \d+ tentative blocks? reported, none final [23] votes/)
+      await mirror.result(/Neither half finalised/, /Left half \d+ tentative blocks? reported, none final 3 votes/)
       await compare(/Neither half finalised/)
     },
     Rewind: async () => {

@@ -29,8 +29,8 @@ it('shows missing votes, keeps the question and the chain in view, explains a wr
 
   await press(teacher, /^Split the room/)
   await press(teacher, 'Run it now')
-  await room.waitForProjector('the halves', 'this half needs 2 more')
-  expect(await projector.locator('.seat').count(), 'an empty seat for each missing vote').toBe(3)
+  await room.waitForProjector('the halves', 'this half needs 1 more')
+  expect(await projector.locator('.seat').count(), 'an empty seat for each missing vote').toBe(2)
   await waitForResult(teacher)
   await press(teacher, 'Back to normal')
   await room.waitForProjector('the result', 'A quorum was 3 of 4 votes, and each side of the partition had fewer.')

@@ -203,10 +203,6 @@ describe('a teacher', () => {
       // The URL of the teacher's screen works on any other device.
       room!.teacher = await room!.visit(address)
       await press(room!.teacher, 'Back to normal')
-      // The server has handed the room over, so it cannot replace half of the validators by itself.
-      await room!.waitForProjector('the pause', 'The room is paused.', VOTES_MS)
-      await press(room!.teacher, 'Force a restart…')
-      await press(room!.teacher, 'Force the restart')
       await room!.waitForProjector('the recovery', 'resumed by a recovery checkpoint', VOTES_MS)
       await press(room!.teacher, 'Done')
       await expectProgress()

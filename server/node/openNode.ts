@@ -14,6 +14,7 @@ import { networkIdOf } from '#core/crypto/signing'
 import { isAuthority } from '#core/transactions/rule'
 import { watermarkFileName } from '#node/storage/watermarkFileName'
 import { loadChain } from '#node/storage/storedChain'
+import { createSplitSwitch } from '#classHost/runtime/splitSwitch'
 import { createSuspendSwitch } from '#node/runtime/driver/suspendNode'
 import type { Identity, Network, NodeStore } from '#node/ports'
 import { NodeRuntime } from '#node/runtime/nodeRuntime'
@@ -134,7 +135,7 @@ export async function openNode(
   const controls = {
     signer: createSigner(identity.secretKey, nodeFastSign),
     setSuspended: createSuspendSwitch({ network, runtime: node }, systemClock),
-    setHandedOver: (on: boolean) => node.stepAside(on),
+    setSplit: createSplitSwitch({ network, runtime: node }),
     anchorsNextRoom: isAnchoredBy(options) && options.authority === null,
     submit: (intent: TransactionIntent) => node.submit(intent),
     forceRestart: () => node.forceRestart()

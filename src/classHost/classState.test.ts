@@ -240,6 +240,19 @@ describe('ClassState', () => {
     expect([classState.shouldSuspendHost, classState.networkCommand(now)]).toEqual([false, null])
   })
 
+  it('cuts an anchor off from the other half and from validators outside both, until they join its half', () => {
+    classState.snapshot = { ...classState.snapshot, isHostAnchor: true }
+    for (const n of [5, 6]) classState.roster.members.delete(key(n))
+    classState.execute({ kind: 'begin', name: 'split', who: [key(1), key(2)] }, now)
+    expect(classState.shouldSuspendHost).toBe(false)
+    expect(classState.networkCommand(now).groups[0]).toContain(classState.snapshot.self)
+    expect(classState.cutFromHost).toEqual([3, 4, 5, 6].map(key))
+    for (const n of [5, 6]) classState.checkIn(key(n), now)
+    expect(classState.cutFromHost).toEqual([3, 4, 5].map(key))
+    classState.execute({ kind: 'normal' }, now)
+    expect(classState.cutFromHost).toBeNull()
+  })
+
   it('never shows a block that only a student has reported as final', () => {
     const { blocks } = classState.board(now)
     classState.report(key(1), { finalHeight: 9, blocks: [{ height: 9, hash: key(9), maker: key(1), final: true }] })

@@ -36,9 +36,7 @@ import { classBlockOf, FinalBlockLog } from './finalBlockLog'
 import { pronounceableCodeOf } from './pronounceableCode'
 import { DURATIONS_MS, ExperimentRun, stretchOf } from './experimentRun'
 import type { Attendance, ExperimentPlan } from './experimentRun'
-import { chooseTargets, leftAfterHandover, planHalves } from './experimentTargets'
-import type { PlannedHalves } from './experimentTargets'
-import { Handover } from './handover'
+import { chooseTargets, weighSplit } from './experimentTargets'
 import { isLessonStep } from './handledRequests'
 import { OverloadWatch } from './overloadWatch'
 import { checkQuestion, isSameQuestion } from './preparedQuestions'
@@ -84,13 +82,7 @@ export const NO_MATCHES = fail('no-matches', 'a match needs a class on a server'
 
 type AskedQuestion = NonNullable<SavedClass['question']>
 
-interface ExperimentRequest {
-  name: ExperimentName
-  who?: readonly Hex[]
-  halves?: PlannedHalves
-}
-
-interface Plan extends ExperimentPlan, Pick<ExperimentRequest, 'halves'> {
+interface Plan extends ExperimentPlan {
   participants: ReadonlySet<Hex> | null
 }
 
@@ -104,7 +96,6 @@ export class ClassState {
   readonly overload = new OverloadWatch()
   readonly #finals = new FinalBlockLog()
   readonly #seats = new SeatingChart()
-  readonly #handover = new Handover<ExperimentRequest>()
   #experiment: ExperimentRun | null = null
   /** The students that the experiment can act on, or null if it can act on all, including late ones. */
   #participants: ReadonlySet<Hex> | null = null
@@ -206,22 +197,7 @@ export class ClassState {
     const isExtended = this.#running !== null && this.#running.until > until
     if (this.#experiment?.affected !== affected || isExtended) this.#commandSerial++
     if (this.#running !== null && now >= this.#running.until) this.#end(now)
-    this.#followHandover(now)
     this.#recordQuestion()
-  }
-
-  #followHandover(now: number): void {
-    const handover = this.#handover
-    const request = handover.update(this.snapshot, this.#finals.latest, now)
-    if (request !== null) {
-      const plan = this.#plan(request, now)
-      if (plan.ok) this.#start(plan.value, now)
-      else if (handover.isWanted) handover.fail()
-    }
-    // The halves first finalise a block on their own, or the server's checkpoint would seem to have ended the stall.
-    const isPaused = this.snapshot.missing !== null && now >= this.#reconnectedAt
-    const isReconnecting = this.#experiment?.hasResumed === false && !isPaused
-    if (handover.isWanted && !this.#isBusy && !isReconnecting) handover.cancel()
   }
 
   /**
@@ -298,7 +274,6 @@ export class ClassState {
         return this.#begin(command, now)
       case 'normal':
         if (this.#running !== null) this.#end(now)
-        else if (this.#handover.isWaiting) this.#handover.cancel()
         return ok(null)
       case 'ask':
         return this.#openQuestion(command)
@@ -308,7 +283,6 @@ export class ClassState {
       case 'clear':
         if (this.#shownQuestion !== null) this.#question = null
         if (this.#experiment?.isOver === true) this.#experiment = null
-        if (!this.#isBusy) this.#handover.cancel()
         return ok(null)
       case 'rename':
         this.returns.drop(command.who)
@@ -392,7 +366,6 @@ export class ClassState {
     this.#question = { id: isRepeated ? open.id : ++this.#lastQuestionId, about, ...question, isRevealed: false }
     this.#isOver = false
     this.#experiment = null
-    this.#handover.cancel()
     this.#showsJoinCode = false
     if (!isRepeated) this.roster.clearAnswers()
     this.#recordQuestion()
@@ -401,15 +374,14 @@ export class ClassState {
 
   #begin({ name, who }: Extract<TeacherCommand, { kind: 'begin' }>, now: number): Result<null> {
     if (this.#isBusy) return fail('busy', 'another experiment is still running, so end it first')
-    const plan = this.#plan({ name, who }, now)
+    const plan = this.#plan(name, who, now)
     if (!plan.ok) return plan
-    const { halves } = plan.value
     this.#isOver = false
-    if (!this.#handover.defer({ name, who, halves }, this.snapshot, now)) this.#start(plan.value, now)
+    this.#start(plan.value, now)
     return ok(null)
   }
 
-  #plan({ halves, name, who }: ExperimentRequest, now: number): Result<Plan> {
+  #plan(name: ExperimentName, who: readonly Hex[] | undefined, now: number): Result<Plan> {
     if (name === 'campaign' && this.snapshot.draw === undefined) return NO_BACKING
     const board = this.board(now)
     // In a hall, the others only follow the server, so a split leaves them where the server is.
@@ -419,7 +391,7 @@ export class ClassState {
       name,
       { ...board, pupils },
       {
-        who: halves === undefined ? who : leftAfterHandover(halves, pupils),
+        who,
         lastHeight: this.finalHeight + Math.ceil(DURATIONS_MS[name] / board.blockIntervalMs),
         randomInt: this.randomInt,
         canRecover: (present, total) => canRecover(this.snapshot, present, total)
@@ -434,7 +406,7 @@ export class ClassState {
       present: keys.filter(key => this.roster.isPresent(key, now)),
       obstacle,
       participants: isValidatorsOnly ? new Set(keys) : null,
-      halves: name === 'split' ? planHalves(targets.value, { ...board, pupils }) : undefined
+      serverSide: name === 'split' ? weighSplit(targets.value, board).serverSide : null
     })
   }
 
@@ -449,7 +421,7 @@ export class ClassState {
   }
 
   #end(now: number): void {
-    if (this.shouldSuspendHost) this.#reconnectedAt = now + RECONNECT_MS * stretchOf(this.snapshot)
+    if (this.isRoomInterrupted) this.#reconnectedAt = now + RECONNECT_MS * stretchOf(this.snapshot)
     this.#experiment!.end(now, [...this.roster.list(this.snapshot.agents, now), this.#server(null)])
     // A pause has no result that is worth keeping a question waiting for.
     if (this.#experiment!.name === 'pause' && this.#unclosedQuestion !== null) this.#experiment = null
@@ -460,7 +432,6 @@ export class ClassState {
   #stopLesson(now: number): void {
     if (this.#running !== null) this.#end(now)
     this.#recordQuestion()
-    this.#handover.cancel()
     this.#showsJoinCode = false
   }
 
@@ -500,7 +471,7 @@ export class ClassState {
   }
 
   get #isBusy(): boolean {
-    return this.#running !== null || this.#handover.isWaiting
+    return this.#running !== null
   }
 
   /** The running experiment, unless it leaves the network alone. */
@@ -554,23 +525,27 @@ export class ClassState {
     }
   }
 
+  /** Whether a split or a pause is running, so that the server's own node cannot see the whole room. */
+  get isRoomInterrupted(): boolean {
+    return this.#running?.name === 'split' || this.#running?.name === 'pause'
+  }
+
   /**
-   * Whether the server's own node must be suspended, which is the case during a partition or pause
-   * experiment. That node belongs to neither side of a partition. If it kept running, it would
-   * conclude that the other nodes have left.
+   * Whether the server's own node must be suspended: during a pause, and during a split in which it is in
+   * neither half. If it kept running, it would conclude that the other nodes have left.
    */
   get shouldSuspendHost(): boolean {
-    return this.#running?.name === 'split' || this.#running?.name === 'pause'
+    return this.isRoomInterrupted && this.cutFromHost === null
+  }
+
+  /** The nodes that the server must not hear while it votes in one half of a split, otherwise null. */
+  get cutFromHost(): Hex[] | null {
+    return this.#running?.partition?.cutFromServer ?? null
   }
 
   /** Whether an experiment has stopped the room on purpose, or has ended so recently that the nodes still reconnect. */
   explainsStall(now: number): boolean {
-    return this.shouldSuspendHost || now < this.#reconnectedAt
-  }
-
-  /** Whether the server must be without its seat in an anchored room, which is the case around a split. */
-  get shouldHandOver(): boolean {
-    return this.#handover.isWanted
+    return this.isRoomInterrupted || now < this.#reconnectedAt
   }
 
   /**
@@ -644,7 +619,7 @@ export class ClassState {
 
   /**
    * Returns the missing validators if the room is paused, otherwise null. Also returns null while
-   * the server's node is suspended for an experiment, because that node then cannot see the room.
+   * an experiment explains the stall.
    */
   #paused(students: readonly ClassStudent[], now: number): ClassPause | null {
     const { isDiskFull, missing, pauseCause, recovery, votesToResume } = this.snapshot
@@ -677,10 +652,10 @@ export class ClassState {
   }
 
   board(now: number): ClassBoard {
-    const { address, agents, anchor, blockIntervalMs, canHandOver, family, hasTurns, networkId, pending } =
+    const { address, agents, anchor, blockIntervalMs, family, hasTurns, isHostAnchor, networkId, pending } =
       this.snapshot
     const weights = this.#running?.partition?.weights ?? this.snapshot.weights
-    const counted = this.shouldSuspendHost ? null : countVotes(this.snapshot, this.#finals.latest, now)
+    const counted = this.isRoomInterrupted ? null : countVotes(this.snapshot, this.#finals.latest, now)
     const others = this.roster.index(agents).online.filter(({ publicKey }) => !this.roster.members.has(publicKey))
     const options = [...this.roster.members.values()].flatMap(({ isRemoved, option }) =>
       isRemoved ? [] : (option ?? [])
@@ -715,9 +690,7 @@ export class ClassState {
         weights,
         others.map(({ publicKey }) => publicKey)
       ),
-      anchor,
-      handoverVotes: canHandOver === true ? weights.get(server.publicKey) : undefined,
-      handover: this.#handover.view,
+      ...(isHostAnchor === true ? { serverVotes: weights.get(server.publicKey) } : { anchor }),
       hasTurns,
       blockIntervalMs,
       family,

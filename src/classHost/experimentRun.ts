@@ -14,6 +14,7 @@ import type {
 } from '#shared/classroom/classroom'
 import type { Hex } from '#shared/hex'
 import { SIDES } from '#core/classroom/halves'
+import type { Side } from '#core/classroom/halves'
 import type { Obstacle } from '#core/classroom/readiness'
 import { isQuorum, quorumWeight } from '#core/state/worldState'
 import type { AcceptedCheckpoint } from '#node/chain/checkpointState'
@@ -61,6 +62,8 @@ export interface ExperimentPlan {
   targets: readonly Hex[]
   /** The students who are present, and whom a partition divides. */
   present: readonly Hex[]
+  /** The half of a partition in which the server votes, or null if there is none. */
+  serverSide: Side | null
   /** Why the experiment cannot show its point, or null if it can. */
   obstacle: Obstacle | null
 }
@@ -116,7 +119,7 @@ export class ExperimentRun {
   #conclusion: Verdict | null = null
 
   constructor(
-    { name, targets, present, obstacle }: ExperimentPlan,
+    { name, targets, present, serverSide, obstacle }: ExperimentPlan,
     room: RoomSnapshot,
     chain: FinalBlockLog,
     readonly attendance: Attendance,
@@ -130,7 +133,8 @@ export class ExperimentRun {
     this.#settledAt = since + SETTLING_MS * this.#stretch
     this.#weights = room.weights
     this.#usualMs = chain.medianIntervalMs
-    const halves = { left: targets, right: present.filter(key => !targets.includes(key)) }
+    const halves = { left: [...targets], right: present.filter(key => !targets.includes(key)) }
+    if (serverSide !== null) halves[serverSide].push(room.self)
     this.partition = name === 'split' ? new PartitionLog(halves, room, chain, this.#settledAt) : null
     this.campaign =
       name === 'campaign' && room.draw !== undefined
@@ -182,9 +186,14 @@ export class ExperimentRun {
   }
 
   recordReport(publicKey: Hex, report: StudentReport): void {
-    if (this.partition === null || this.isOver) return
+    if (!this.isOver) this.#recordInPartition(partition => partition.recordReport(publicKey, report))
+  }
+
+  /** Notices if the record shows that the halves have finalised a block together. */
+  #recordInPartition(record: (partition: PartitionLog) => void): void {
+    if (this.partition === null) return
     const { bridgedAt } = this.partition
-    this.partition.recordReport(publicKey, report)
+    record(this.partition)
     if (this.partition.bridgedAt === bridgedAt) return
     this.#heldMs = 0
     this.#lapse ??= 'not-applied'
@@ -227,7 +236,8 @@ export class ExperimentRun {
     const isIntact = this.#checkpointDuring === null
     if (isIntact) this.#followValidatorSet()
     const lapse = this.#currentLapse
-    this.#wasRecovered ||= isRecovered && lapse === null
+    // A split holds back recoveries, but one that had begun still changes the votes of the halves.
+    this.#wasRecovered ||= this.partition === null ? isRecovered && lapse === null : newCheckpoint !== null
     if (isIntact && lapse === null) this.#hitVotes = totalWeight(this.weights) - this.#unaffectedWeight(this.weights)
     this.#lapse = lapse ?? this.#lapse
     if (lapse === null) this.#heldMs += Math.max(0, now - Math.max(this.#updatedAt, this.#settledAt))
@@ -245,6 +255,7 @@ export class ExperimentRun {
       this.#finals++
       this.#longestMs = Math.max(this.#longestMs, now - this.#lastFinalAt)
       this.#lastFinalAt = now
+      this.#recordInPartition(partition => partition.recordOwn(block))
       if (block.timestamp <= this.#settledAt) continue
       // A block shows nothing about nodes whose turn on the committee was over.
       if (this.#room.committee !== undefined && ![...this.affected].some(key => block.weights.has(key))) continue
@@ -333,7 +344,8 @@ export class ExperimentRun {
   get #currentLapse(): Evidence['lapse'] {
     const { attendance, partition } = this
     const hasOptOut = (keys: Iterable<Hex>): boolean => [...keys].some(key => attendance.hasOptedOut(key))
-    const awake = (keys: Iterable<Hex>): Hex[] => [...keys].filter(key => attendance.isAwake(key))
+    const awake = (keys: Iterable<Hex>): Hex[] =>
+      [...keys].filter(key => key === this.#room.self || attendance.isAwake(key))
     if (partition === null) {
       const lacksQuorum = !isQuorum(this.#unaffectedWeight(this.weights), totalWeight(this.weights))
       if (hasOptOut(this.affected) && !(this.name === 'third' && lacksQuorum)) return 'opted-out'
@@ -427,7 +439,6 @@ export class ExperimentRun {
       name: this.name,
       verdict: this.#verdict,
       halves: this.#halves,
-      anchor: this.partition?.room.anchor,
       hit: this.affected.size,
       hitVotes: this.name === 'lie' ? totalWeight(this.weights, this.affected) : this.#hitVotes,
       finals: this.#finals,

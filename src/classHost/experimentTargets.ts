@@ -2,9 +2,9 @@
 import type { ExperimentName } from '#shared/classroom/classroom'
 import type { Hex } from '#shared/hex'
 import { keepsSeat } from '#core/classroom/hall'
-import { SIDES, smallerHalf } from '#core/classroom/halves'
-import type { Side } from '#core/classroom/halves'
-import { MIN_VOTING_STUDENTS, readinessOf, roomToSplit, weightOf } from '#core/classroom/readiness'
+import { SIDES, weighHalves } from '#core/classroom/halves'
+import type { Side, WeighedHalves } from '#core/classroom/halves'
+import { MIN_VOTING_STUDENTS, readinessOf, weightOf } from '#core/classroom/readiness'
 import type { Electorate } from '#core/classroom/readiness'
 import { fail, ok } from '#core/result'
 import type { Result } from '#core/result'
@@ -16,12 +16,6 @@ type RecoveryTest = (present: number, total: number) => boolean
 
 const keysOf = (students: readonly Student[]): Hex[] => students.map(({ publicKey }) => publicKey)
 const votesOf = (students: readonly Student[]): number => students.reduce((sum, each) => sum + weightOf(each), 0)
-
-/** The halves of a split that waits for a handover. */
-export interface PlannedHalves extends Record<Side, readonly Hex[]> {
-  /** The half to which the teacher has given a quorum, if any. */
-  quorumSide: Side | undefined
-}
 
 export interface Choice {
   /** The teacher's choice, not yet validated. */
@@ -52,7 +46,7 @@ export function chooseTargets(
     // Dealing in order of weight gives the halves about equal votes, and then equal sizes.
     const dealt = keysOf(shuffled.sort((a, b) => weightOf(b) - weightOf(a)).filter((_, i) => i % 2 === 1))
     const left = chosen.length > 0 && chosen.length < present.length ? chosen : dealt
-    return ok(room.committee === undefined ? left : withSuccessors(planHalves(left, room), present))
+    return ok(room.committee === undefined ? left : withSuccessors(left, room))
   }
   if (chosen.length > 0) return ok(chosen)
   // Those who keep their seats to the end come first in random order, and the others by the time left.
@@ -64,36 +58,23 @@ export function chooseTargets(
   return ok([(tolerated ?? voters[0]!).publicKey])
 }
 
-/** @param room lists only the students that the split can act on */
-export function planHalves(left: readonly Hex[], room: Electorate): PlannedHalves {
-  const present = room.pupils.filter(({ state }) => state === 'here')
-  const membersOf = (side: Side): Student[] =>
-    present.filter(({ publicKey }) => left.includes(publicKey) === (side === 'left'))
-  const quorumSide = SIDES.find(side => votesOf(membersOf(side)) >= roomToSplit(room).needed)
-  return { left, right: keysOf(membersOf('right')), quorumSide }
-}
-
-/**
- * Returns the left half after a handover, in which students may have arrived or got a seat. They join
- * the half with a quorum, so that it stays one, or else the smaller half.
- */
-export function leftAfterHandover({ left, quorumSide, right }: PlannedHalves, students: readonly Student[]): Hex[] {
-  const present = students.filter(({ state }) => state === 'here')
-  const among = (keys: readonly Hex[]): Student[] => present.filter(({ publicKey }) => keys.includes(publicKey))
-  const halves = { left: among(left), right: among(right) }
-  const sizeOf = (side: Side) => ({ votes: votesOf(halves[side]), students: halves[side].length })
-  for (const student of present)
-    if (!SIDES.some(side => halves[side].includes(student)))
-      halves[quorumSide ?? smallerHalf(weightOf(student), sizeOf)].push(student)
-  return keysOf(halves.left)
+/** Returns the votes of each half, if the students who are here and not in `left` form the right one. */
+export function weighSplit(left: readonly Hex[], { pupils, serverVotes }: Electorate): WeighedHalves {
+  const present = pupils.filter(({ state }) => state === 'here')
+  const votesIn = (side: Side): number =>
+    votesOf(present.filter(({ publicKey }) => left.includes(publicKey) === (side === 'left')))
+  return weighHalves({ left: votesIn('left'), right: votesIn('right') }, serverVotes)
 }
 
 /**
  * Puts each elected student in the half of the one whose seat it takes, so that a change of seat that
  * is already decided does not move a vote across. A half with a quorum gets all of them, because
- * one may take the seat that the server has given up, which can raise the quorum.
+ * one may take an empty seat, which can raise the quorum.
  */
-function withSuccessors({ left, quorumSide }: PlannedHalves, students: readonly Student[]): Hex[] {
+function withSuccessors(left: readonly Hex[], room: Electorate): Hex[] {
+  const halves = weighSplit(left, room)
+  const quorumSide = SIDES.find(side => isQuorum(halves.votes[side], room.voters))
+  const students = room.pupils.filter(({ state }) => state === 'here')
   const voters = students.filter(({ votes }) => votes)
   const elected = students.filter(({ votes }) => !votes).sort((a, b) => (a.seatFrom ?? 0) - (b.seatFrom ?? 0))
   const retiring = voters.filter(({ seatUntil }) => seatUntil !== undefined).sort((a, b) => a.seatUntil! - b.seatUntil!)

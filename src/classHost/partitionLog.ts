@@ -1,8 +1,9 @@
 /**
- * Records what the two halves of a partition do while the host's node is suspended.
+ * Records what the two halves of a partition do. The host's node votes in one of them if it is the room's
+ * anchor, and is otherwise suspended.
  *
- * A block counts as final for a half only with verified finalisation votes from a quorum that is
- * wholly in that half. Tentative blocks are unverified. They are shown if most of a half's voters
+ * A block counts as final for a half only with verified finalisation votes from a quorum that needs
+ * nobody from the other half. Tentative blocks are unverified. They are shown if most of a half's voters
  * report them, and never affect the verdict.
  */
 import type { ClassBlock, PartitionSide, StudentReport } from '#shared/classroom/classroom'
@@ -30,6 +31,7 @@ const MAX_FINAL_BLOCKS = 64
 type CertifiedBlock = Pick<VerifiedBlock, 'height' | 'hash' | 'proposer' | 'timestamp'> & { signers: readonly Hex[] }
 
 export class PartitionLog {
+  /** The students in each half, and the server if it is in one. */
   readonly members: Record<Side, Set<Hex>>
   /** The timestamp of the latest block that both halves finalised together during the partition. */
   bridgedAt: number | null = null
@@ -70,6 +72,23 @@ export class PartitionLog {
     return SIDES.find(side => this.members[side].has(publicKey)) ?? null
   }
 
+  /** Null if the host's node is in neither half. */
+  get serverSide(): Side | null {
+    return this.sideOf(this.room.self)
+  }
+
+  /**
+   * The nodes that the server must not hear if it is in a half, otherwise null. They are the other half, and the
+   * validators outside both, whose votes would strengthen the server's half. A hall's other students keep following it.
+   */
+  get cutFromServer(): Hex[] | null {
+    const { members, room, serverSide } = this
+    if (serverSide === null) return null
+    const validators = room.decidedSets.flatMap(({ weights }) => [...weights.keys()])
+    const divided = new Set([...members.left, ...members.right, ...room.weights.keys(), ...validators])
+    return [...divided].filter(key => !members[serverSide].has(key))
+  }
+
   /**
    * Assigns a student who joins or wakes late to the smaller half.
    * @returns false if the student already has a half
@@ -89,7 +108,9 @@ export class PartitionLog {
     if (this.sideOf(publicKey) === null || !this.weights.has(publicKey)) return
     // A node that has not received the command yet, or has opted out, reports nothing.
     if (blocks.length > 0 || proof !== undefined) this.#reports.set(publicKey, blocks)
-    const block = proof === undefined || this.#forgers.has(publicKey) ? null : this.#verify(publicKey, proof)
+    // No block is final without an anchor that votes, so its own chain needs no proofs.
+    if (proof === undefined || this.serverSide !== null || this.#forgers.has(publicKey)) return
+    const block = this.#verify(publicKey, proof)
     if (block === null) return
     // Signatures beyond a quorum are ignored, so that adding one cannot spoil a half's certificate.
     const weights = this.#weightsAt(block.height)
@@ -101,8 +122,23 @@ export class PartitionLog {
         ),
         totalWeight(weights)
       )
-    const side = block.timestamp > this.settledAt ? SIDES.find(hasSigned) : undefined
-    if (side !== undefined) return this.#addFinal(side, block)
+    this.#recordCertified(block, SIDES.find(hasSigned))
+  }
+
+  /** Records a block that the host's node has finalised during the partition, in which it votes. */
+  recordOwn({ signers, weights, ...block }: VerifiedBlock): void {
+    const { serverSide } = this
+    if (signers === null || serverSide === null) return
+    const cutOff = new Set(this.cutFromServer)
+    // The half's set changes as it goes on, so its quorum can include students who have got a seat since.
+    const ownSigners = signers.filter(key => !cutOff.has(key))
+    const hasSignedAlone = isQuorum(totalWeight(weights, ownSigners), totalWeight(weights))
+    this.#recordCertified(block, hasSignedAlone ? serverSide : undefined)
+  }
+
+  /** @param side the half whose votes in the certificate are a quorum, if any */
+  #recordCertified(block: Omit<CertifiedBlock, 'signers'>, side: Side | undefined): void {
+    if (side !== undefined && block.timestamp > this.settledAt) return this.#addFinal(side, block)
     this.#baseHeight = block.height
     if (block.timestamp > this.settledAt) this.bridgedAt = block.timestamp
   }
@@ -182,6 +218,7 @@ export class PartitionLog {
     const tentative = this.#tentativeBlocks(side, top ?? this.#baseHeight)
     return {
       voters: totalWeight(this.weights, this.members[side]),
+      ...(side === this.serverSide && { hasServer: true }),
       sharedHeight: this.#baseHeight,
       blocks: [...finals, ...tentative],
       // A certificate also finalises the ancestors whose own certificates the host has missed.

@@ -19,14 +19,12 @@ export interface RoomSnapshot extends FinalityView {
   hasEqualVotes: boolean
   /** Whether the rules have no committee. */
   everyoneVotes: boolean
-  /** The condition for a recovery at present. It is `proven` while the anchor has handed the room over. */
+  /** The condition for a recovery at present. It is `proven` while the anchor of a stored room awaits its seat. */
   recovery: RecoveryMode
   /** Unset in a room without an anchor (R23). */
   anchor?: ClassBoard['anchor']
-  /** Whether the host's own node is that anchor. */
+  /** Whether the host's own node is that anchor, and has its seat. */
   isHostAnchor?: boolean
-  /** Whether the host is the anchor, and enough validators are present to take over. */
-  canHandOver?: boolean
   /** Whether an inactivity leak eventually removes absent validators (R12). */
   hasLeak: boolean
   /** All registered agents, in order of registration. */
@@ -44,7 +42,6 @@ export interface RoomSnapshot extends FinalityView {
 /** The host's own node, which observes the room and belongs to no student. */
 export interface HostNode {
   readonly networkId: string
-  readonly canHandOver?: boolean
   status(): Status
   slices(): Pick<NodeSlices, 'agents' | 'chain' | 'peers'>
   /** A light node counts no votes, so it lacks this method. */
@@ -84,8 +81,7 @@ export function roomSnapshotOf(
     everyoneVotes: room.terms.committeeSize === null,
     recovery,
     anchor: anchor === 'awaited' ? 'seated' : anchor,
-    isHostAnchor: anchor !== undefined && room.authority?.mine === true,
-    canHandOver: node.canHandOver,
+    isHostAnchor: recovery === 'anchored' && room.authority?.mine === true,
     hasLeak: room.leakAfter !== null,
     agents,
     self: publicKey,

@@ -105,6 +105,7 @@ function campaignVerdict({ favourite, pausedBy }: Evidence): Verdict {
 function splitVerdict(evidence: Evidence, noEffect: Verdict): Verdict {
   const { finalisingHalves, hasConflict, hasHeld, hasQuorumHalf } = evidence.partition!
   if (hasConflict) return found('both-halves')
+  if (evidence.wasRecovered) return inconclusive('others-missing')
   // Without a conflict, both halves were on one chain, so they must have been connected.
   if (finalisingHalves === 2) return inconclusive('not-applied')
   if (finalisingHalves === 1) return found('bigger-half')

@@ -100,7 +100,7 @@ async function run(
   isDone = (board: ClassBoard) => board.experiment?.hasResult
 ) {
   await send({ kind: 'begin', name, who })
-  await until(board => (board.experiment === null ? board.handover === undefined : isDone(board)))
+  await until(board => board.experiment === null || isDone(board))
   await send({ kind: 'normal' })
   return (await until(({ outcome }) => outcome!.verdict!.state !== 'checking')).outcome!
 }
@@ -132,7 +132,7 @@ describe('a teacher alone with simulated students', { timeout: 4 * STEP_MS }, ()
     expect((await run(name)).verdict).toMatchObject({ state: 'conclusive', finding })
   })
 
-  it('sees the bigger half finalise blocks without the server if it is a quorum', async () => {
+  it('sees the bigger half finalise blocks if it is a quorum with the server', async () => {
     const { pupils } = await untilVoting(STUDENTS)
     const { verdict } = await run(
       'split',
@@ -170,16 +170,23 @@ describe('a teacher alone with simulated students', { timeout: 4 * STEP_MS }, ()
     await send({ kind: 'end', back: true })
   })
 
-  it.each(['SIGKILL', 'SIGTERM'] as const)('gets a working room back after %s, without a double vote', async signal => {
-    await send({ kind: 'simulate', count: STUDENTS })
-    const before = await untilVoting(STUDENTS)
-    expect(await stopServer(signal)).toBe(signal === 'SIGTERM' ? 0 : null)
-    await startServer()
-    const after = await untilVoting(0)
-    expect(after).toMatchObject({ networkId: before.networkId, pupils: [], simulated: { count: 0, failure: null } })
-    const convicted = (await agents()).filter(({ status }) => status === 'penalised').map(({ publicKey }) => publicKey)
-    expect(before.pupils.filter(({ publicKey }) => convicted.includes(publicKey))).toEqual([])
-  })
+  it.each(['SIGKILL', 'SIGTERM'] as const)(
+    'gets a working room back after %s during a split, without a double vote',
+    async signal => {
+      await send({ kind: 'simulate', count: STUDENTS })
+      const before = await untilVoting(STUDENTS)
+      await send({ kind: 'begin', name: 'split' })
+      await until(({ experiment }) => experiment!.hasResult)
+      expect(await stopServer(signal)).toBe(signal === 'SIGTERM' ? 0 : null)
+      await startServer()
+      const after = await untilVoting(0)
+      expect(after).toMatchObject({ networkId: before.networkId, pupils: [], simulated: { count: 0, failure: null } })
+      const convicted = (await agents())
+        .filter(({ status }) => status === 'penalised')
+        .map(({ publicKey }) => publicKey)
+      expect(before.pupils.filter(({ publicKey }) => convicted.includes(publicKey))).toEqual([])
+    }
+  )
 
   it('starts the next class without them, and can add new ones', async () => {
     await send({ kind: 'simulate', count: 3 })

@@ -9,7 +9,7 @@ import type { OutboxEntry } from '#library/outbox/outboxStore'
 
 /** The most characters of a message with actions and blocks. The class refuses one above 16,384, and the sender adds a few. */
 const MAX_COMBINED_LENGTH = 16_000
-/** The host's node is suspended before the phones apply the split, so it can miss up to this many blocks that both halves share. */
+/** The host's node is cut off before the phones apply the split, so it can miss up to this many blocks that both halves share. */
 const UNSEEN_SHARED_BLOCKS = 4
 
 function reportOf({ action, signed, outcome }: OutboxEntry): ReportedAction[] {

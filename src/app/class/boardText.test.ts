@@ -125,6 +125,23 @@ it('notices a half whose quorum depends on sleeping devices', () => {
   expect(quorumHindrance({ ...board('here'), anchor: 'seated' }, 0)).toContain('needs the server’s vote')
 })
 
+it('counts the server’s vote in its own half, and lets no other half finalise', () => {
+  const halves = [{ voters: 3, hasServer: true }, { voters: 3 }]
+  const pupils = [
+    { part: 'left', state: 'here', votes: true, weight: 2 },
+    { part: 'right', state: 'here', votes: true, weight: 3 }
+  ]
+  const board = { needed: 3, serverVotes: 1, experiment: { name: 'split', halves }, pupils }
+  expect([0, 1].map(half => quorumHindrance(board, half))).toEqual([null, expect.stringContaining('server’s vote')])
+  expect(headline(board).more).toContain('The server votes in the left half.')
+  expect(headline({ ...board, committee: {} }).more).toContain('The server votes in the left half, and the hall')
+})
+
+it.each(['seated', 'handed-over'])('leaves the server out of a split that release 0.10.0 saved as %s', anchor => {
+  const board = { anchor, experiment: { name: 'split', halves: [{ voters: 2 }, { voters: 2 }] }, pupils: [] }
+  expect(headline(board).more).toContain('the server is in neither')
+})
+
 it('names the disconnected student unless names are hidden', () => {
   const board = { experiment: { name: 'out' }, pupils: [{ name: 'Ada', part: 'out' }] }
   expect(headline(board).heading).toBe('Ada is disconnected.')

@@ -5,7 +5,6 @@
 import type { ClassBoard, ClassStudent, Experiment, Outcome } from '#shared/classroom/classroom'
 import { partsOf } from '#shared/classroom/questionParts'
 import { headcountOf } from '#core/classroom/hall'
-import { roomToSplit } from '#core/classroom/readiness'
 import { classText as c } from '../i18n/class/classroom'
 import { hallText } from '../i18n/class/hall'
 import { rosterText } from '../i18n/class/roster'
@@ -39,17 +38,27 @@ export function resultText(outcome: Outcome): Headline {
 export const recoveryText = ({ hadCheckpoint, validatorsLeft }: Experiment): string | null =>
   hadCheckpoint !== true ? null : validatorsLeft === 1 ? c.live.recoveredAlone : c.live.recovered
 
+/** Returns the name of the half in which the server votes, or null if it is in neither. */
+export const serverHalfOf = ({ halves }: Pick<Experiment, 'halves'>): string | null =>
+  c.halves.find((_, i) => halves?.[i]?.hasServer === true) ?? null
+
+function splitText(experiment: Experiment, { committee }: ClassBoard): Headline {
+  const { now, nowMore } = c.experiments.split
+  const half = serverHalfOf(experiment)
+  if (committee === undefined) return { heading: now, more: half === null ? nowMore : c.serverInSplit.running(half) }
+  return { heading: hallText.split, more: half === null ? hallText.splitMore : hallText.splitWithServer(half) }
+}
+
 function experimentText(experiment: Experiment, board: ClassBoard): Headline {
   const { convicted, lostTurns, name } = experiment
   const { now, nowMore } = c.experiments[name]
   const { live } = c
-  if (name === 'split' && board.committee !== undefined) return { heading: hallText.split, more: hallText.splitMore }
-  if (name === 'split' && board.anchor !== undefined) return { heading: now, more: c.splitAnchor.running[board.anchor] }
+  if (name === 'split') return splitText(experiment, board)
   const targets = board.pupils.filter(({ part }) => part === 'out' || part === 'slow' || part === 'liar')
   const isCaught = (convicted ?? 0) > 0
   if (targets.length === 0 && isCaught) return { heading: c.results.findings.caught, more: live.caught }
   if (targets.length === 0)
-    return name === 'split' || name === 'pause' || name === 'lie' || name === 'campaign'
+    return name === 'pause' || name === 'lie' || name === 'campaign'
       ? { heading: now, more: nowMore }
       : { heading: live.optedOut, more: '' }
   const who = targets.length === 1 && !board.namesHidden ? isolate(targets[0]!.name) : live.students(targets.length)
@@ -64,15 +73,14 @@ function experimentText(experiment: Experiment, board: ClassBoard): Headline {
 
 /** Says why a half of the split room (0 is the left) cannot use its quorum. Returns null if it can, or has none. */
 export function quorumHindrance(board: ClassBoard, half: number): string | null {
-  const votes = board.experiment?.halves?.[half]?.voters ?? 0
-  if (votes < board.needed) return null
-  if (board.anchor === 'seated') return c.needsAnchor
-  return headcountOf(board).awakeVotes[half]! < board.needed ? c.quorumAsleep(board.needed) : null
+  const { anchor, experiment, needed, serverVotes } = board
+  const { hasServer = false, voters = 0 } = experiment?.halves?.[half] ?? {}
+  if (voters < needed) return null
+  const lacksAnchor = serverVotes === undefined ? anchor === 'seated' : !hasServer
+  if (lacksAnchor) return c.needsAnchor
+  const awakeVotes = headcountOf(board).awakeVotes[half]! + (serverVotes ?? 0)
+  return awakeVotes < needed ? c.quorumAsleep(needed) : null
 }
-
-/** Says what the teacher's experiment is waiting for, or returns null if none is waiting. */
-export const handoverText = ({ handover }: ClassBoard): string | null =>
-  handover === undefined || handover === 'failed' ? null : c.handover[handover]
 
 /** Returns the main heading and its subtitle, shared by all screens of a class. */
 export function headline(board: ClassBoard): Headline {
@@ -80,15 +88,12 @@ export function headline(board: ClassBoard): Headline {
   if (isOver) return { heading: c.over, more: c.overMore }
   if (experiment !== null) return experimentText(experiment, board)
   if (outcome !== null) return resultText(outcome)
-  const waiting = handoverText(board)
   if (question !== null) {
-    const willHandOver = question.about === 'split' && board.handoverVotes !== undefined
-    const { needed, voters } = roomToSplit(board)
-    const more = waiting ?? (willHandOver ? c.splitAnchor.quorum(needed, voters) : '')
+    const more = question.about === 'split' && board.serverVotes !== undefined ? c.serverInSplit.predicted : ''
     return { heading: partsOf(question.text).heading, more }
   }
   const invitation = board.address === '' ? c.anotherTab : c.open
-  return { heading: attendanceText(board), more: waiting ?? (needsUnlocking(board) ? c.unlock : invitation) }
+  return { heading: attendanceText(board), more: needsUnlocking(board) ? c.unlock : invitation }
 }
 
 export const rulesText = ({ blockIntervalMs, family }: ClassBoard): string =>
@@ -137,11 +142,11 @@ export function listedStateText(student: ClassStudent, board: ClassBoard): strin
 }
 
 /** Describes the server's node as a student, for the views that show it among them. */
-export const serverAsStudent = ({ server }: ClassBoard): ClassStudent => ({
+export const serverAsStudent = ({ server, serverVotes }: ClassBoard): ClassStudent => ({
   ...server,
   name: c.serverName(server.name),
   state: 'here',
-  votes: server.voted !== undefined,
+  votes: server.voted !== undefined || serverVotes !== undefined,
   answered: false,
   part: null
 })

@@ -29,7 +29,7 @@ export function needsUnlocking(board: ClassBoard): boolean {
  * because students who "vote" would seem to be answering a question.
  */
 export function voterCountText(board: ClassBoard): string {
-  const { committee, otherVotes = 0, pupils, server, voters } = board
+  const { committee, experiment, otherVotes = 0, pupils, server, voters } = board
   const present = presentStudents(board)
   const seated = pupils.filter(({ votes }) => votes).length
   const isServerAlone = voters === 1 && seated === 0
@@ -39,7 +39,8 @@ export function voterCountText(board: ClassBoard): string {
     sentences.push(hallText.counts(seated, committee.holders.includes(server.publicKey), waiting))
   } else if (present.length > 0) {
     const voting = present.filter(({ part, votes }) => votes && part !== 'out').length
-    const isServerSuspended = board.experiment?.name === 'split' || board.experiment?.name === 'pause'
+    const isOutsideSplit = experiment?.halves?.every(({ hasServer }) => !hasServer) === true
+    const isServerSuspended = isOutsideSplit || experiment?.name === 'pause'
     sentences.push(c.voting(voting, present.length, otherVotes > 0 && !isServerAlone && !isServerSuspended))
   }
   const simulated = present.filter(({ isSimulated }) => isSimulated).length

@@ -80,8 +80,11 @@ export interface HostControls {
   signer: Signer
   /** Suspends the node so that it neither sends nor receives messages, or resumes it. */
   setSuspended(on: boolean): void
-  /** Makes the room's anchor give up its seat, or take it back (R23). Only a server can be an anchor. */
-  setHandedOver?(on: boolean): void
+  /**
+   * Cuts the node off from these keys and holds back its recovery, or ends both if given null. Only the
+   * room's anchor votes in a split (R23), and only a server can be one.
+   */
+  setSplit?(cutOff: readonly Hex[] | null): void
   /** Whether the room that `ClassInit.next` opens has an anchor. Only a server sets it. */
   anchorsNextRoom?: boolean
   submit(intent: TransactionIntent): Promise<ApiResult<unknown>>
@@ -148,7 +151,8 @@ export class ClassHost {
   #wallOffset: number | null = null
   #stopPolling: (() => void) | null = null
   #isSuspended = false
-  #isHandedOver = false
+  /** The keys from which a split has cut off the host's node, or null while the node is in no half. */
+  #cutOff: readonly Hex[] | null = null
   #hasPollFailed = false
 
   constructor(readonly init: ClassInit) {
@@ -173,7 +177,7 @@ export class ClassHost {
   close(): void {
     this.#save()
     this.#setSuspended(false)
-    this.#setHandedOver(false)
+    this.#setSplit(null)
     this.#state = this.#board = this.#cachedCommand = null
     this.#sessions.clear()
     this.#simulated.dismissAll()
@@ -386,7 +390,7 @@ export class ClassHost {
     if (command.kind === 'restart') {
       // The teacher's screen may be out of date, and a forced restart of a working room can fork
       // it.
-      if (this.#isSuspended || node.status().paused === null)
+      if (state.isRoomInterrupted || node.status().paused === null)
         return { code: 'not-paused', message: 'The room is not paused, so it needs no restart.' }
       return this.#control(controls => controls.forceRestart())
     }
@@ -505,7 +509,7 @@ export class ClassHost {
     if (state === null) return
     const now = this.init.now()
     this.#setSuspended(state.shouldSuspendHost)
-    this.#setHandedOver(state.shouldHandOver)
+    this.#setSplit(state.cutFromHost)
     this.#simulated.forgetDeparted(state)
     const app = this.init.shownApp?.(state.snapshot.networkId)
     this.#board = state.refreshBoard(now, this.#board, this.#simulated.view(state), app)
@@ -520,10 +524,10 @@ export class ClassHost {
     this.init.controls()?.setSuspended(on)
   }
 
-  #setHandedOver(on: boolean): void {
-    if (this.#isHandedOver === on) return
-    this.#isHandedOver = on
-    this.init.controls()?.setHandedOver?.(on)
+  #setSplit(cutOff: readonly Hex[] | null): void {
+    if (this.#cutOff?.join() === cutOff?.join()) return
+    this.#cutOff = cutOff
+    this.init.controls()?.setSplit?.(cutOff)
   }
 
   /** All students get the same command, so it is built and signed once however many ask. */

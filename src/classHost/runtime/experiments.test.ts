@@ -8,7 +8,6 @@ import type { ClassBoard, ClassUpdate, StudentReport, TeacherCommand } from '#sh
 import { createGenesis } from '#core/chain/genesis'
 import type { NetworkOptions } from '#core/chain/genesis'
 import { classMessageHash } from '#core/classroom/classSigning'
-import { roomToSplit } from '#core/classroom/readiness'
 import { createSigner } from '#core/crypto/ed25519'
 import { VerificationCache } from '#core/crypto/verificationCache'
 import { createAsyncVerifier } from '#core/crypto/verifier'
@@ -29,6 +28,7 @@ import { NodeRuntime } from '#node/runtime/nodeRuntime'
 import { createSuspendSwitch } from '#node/runtime/driver/suspendNode'
 import { ClassHost } from './classHost'
 import { NetworkFaultInjector } from './networkFaultInjector'
+import { createSplitSwitch } from './splitSwitch'
 
 const fast = createNodeFastVerifier()
 const verifier = createAsyncVerifier({
@@ -40,8 +40,9 @@ const signerOf = (index: number) => createSigner(secretOf(index), nodeFastSign)
 const keyOf = (index: number): string => toHex(signerOf(index).publicKey)
 const peerOf = (index: number): PeerId => peerIdOfPublicKey(signerOf(index).publicKey)
 
-/** The host is node 0. With five students there are six votes and a quorum of five, or five and four after a handover. */
+/** The host is node 0. With five students there are six votes and a quorum of five. */
 const STUDENTS = [1, 2, 3, 4, 5]
+const EIGHT_STUDENTS = [...STUDENTS, 6, 7, 8]
 
 class LiveClass {
   readonly clock = new TestClock(() => new Promise(resolve => setImmediate(resolve)))
@@ -86,7 +87,7 @@ class LiveClass {
         version: 'test'
       })
       this.nodes.push(runtime)
-      if (i === 0) this.#openHost(runtime, createSuspendSwitch({ network, runtime }, clock))
+      if (i === 0) this.#openHost(runtime, network, clock)
       else
         this.#injectors.set(i, new NetworkFaultInjector({ network, runtime, clock, signer: async () => signerOf(i) }))
     }
@@ -99,14 +100,15 @@ class LiveClass {
     await this.run(10)
   }
 
-  #openHost(runtime: NodeRuntime, setSuspended: (on: boolean) => void): void {
+  #openHost(runtime: NodeRuntime, network: Network, clock: Clock): void {
+    const setSuspended = createSuspendSwitch({ network, runtime }, clock)
     let count = 0
     this.host = new ClassHost({
       node: () => runtime,
       controls: () => ({
         signer: signerOf(0),
         setSuspended,
-        setHandedOver: on => runtime.stepAside(on),
+        setSplit: createSplitSwitch({ network, runtime }),
         submit: intent => runtime.submit(intent),
         forceRestart: () => runtime.forceRestart()
       }),
@@ -126,16 +128,22 @@ class LiveClass {
     })
   }
 
-  /** Returns a network that drops all traffic between two peers if either has cut the other. */
+  #isCut(a: PeerId, b: PeerId): boolean {
+    return this.#cuts.get(a)?.includes(b) === true || this.#cuts.get(b)?.includes(a) === true
+  }
+
+  /** Returns a network that drops all traffic between two peers if either has cut the other. A third peer can forward gossip. */
   #network(self: PeerId): Network {
     const inner = this.hub.member(self)
-    const isCut = (peer: PeerId) => this.#cuts.get(self)?.includes(peer) || this.#cuts.get(peer)?.includes(self)
+    const isCut = (peer: PeerId) => this.#isCut(self, peer)
+    const hears = (peer: PeerId) =>
+      !isCut(peer) || inner.links().some(({ peerId: via }) => !isCut(via) && !this.#isCut(via, peer))
     return {
       ...inner,
       start: handlers =>
         inner.start({
           ...handlers,
-          onGossip: async (from, topic, bytes) => (isCut(from) ? 'ignore' : handlers.onGossip(from, topic, bytes))
+          onGossip: async (from, topic, bytes) => (hears(from) ? handlers.onGossip(from, topic, bytes) : 'ignore')
         }),
       request: (peer, ...rest) =>
         isCut(peer) ? Promise.reject(new RequestError('unreachable', peer)) : inner.request(peer, ...rest),
@@ -154,10 +162,8 @@ class LiveClass {
     return this.post({ teacher: 'secret', do: command })
   }
 
-  /** Starts an experiment, which may first wait for the host to give up its seat or take it back. */
   async begin(name: string, who: string[] = []): Promise<void> {
     await this.teach({ kind: 'begin', name, who } as TeacherCommand)
-    await this.run(60, board => board.experiment !== null || board.handover === 'failed')
   }
 
   async follow(student: number, follows: boolean): Promise<void> {
@@ -212,9 +218,9 @@ describe('splitting the room', () => {
     await begin('split')
     await room.run(20)
     const { halves } = room.board.experiment!
-    expect(halves!.map(({ voters, finals }) => [voters, finals])).toEqual([
-      [2, 0],
-      [3, 0]
+    expect(halves).toMatchObject([
+      { voters: 3, finals: 0, hasServer: true },
+      { voters: 3, finals: 0 }
     ])
     for (const { blocks } of halves!) expect(blocks.length).toBeGreaterThan(1)
     expect((await room.teach({ kind: 'normal' })).board!.outcome!.verdict).toEqual({ state: 'checking' })
@@ -224,42 +230,90 @@ describe('splitting the room', () => {
     expect(room.board.outcome!.afterVotes).toBe(room.board.outcome!.needed)
   })
 
-  it('hands the room over first, so that a half with a quorum finalises blocks (R23)', async () => {
-    room = new LiveClass()
-    await room.open({})
-    expect(roomToSplit(room.board)).toMatchObject({ voters: 5, needed: 4 })
-    await room.teach({ kind: 'begin', name: 'split', who: [1, 2, 3, 4].map(keyOf) })
-    expect(room.board).toMatchObject({ handover: 'leaving', experiment: null })
-    await room.run(60, board => (board.experiment?.halves![0].finals ?? 0) > 1)
-    expect(room.board).toMatchObject({ anchor: 'handed-over', voters: 5, needed: 4 })
-    expect(await room.finish()).toMatchObject({ finding: 'bigger-half' })
-    expect(room.board.outcome).toMatchObject({ anchor: 'handed-over', voters: 5, needed: 4 })
+  it('lets the half finalise blocks whose quorum includes the server’s vote, and only that half (R23)', async () => {
+    await begin('split', [5])
+    await room.run(60, board => board.experiment!.halves![1].finals > 1)
+    const cutOffAt = room.nodes[5]!.status().finalHeight
+    expect(room.board).toMatchObject({ serverVotes: 1, voters: 6, needed: 5 })
+    await room.run(60, board => board.outcome !== null)
+    const { halves } = room.board.outcome!
+    expect(halves).toMatchObject([
+      { voters: 1, finals: 0, sharedHeight: expect.toSatisfy(height => height >= cutOffAt) },
+      { voters: 5, finals: expect.toSatisfy(finals => finals > 10), hasServer: true }
+    ])
+    expect(room.board.outcome).toMatchObject({ verdict: { finding: 'bigger-half', answer: 0 }, hadCheckpoint: false })
+    await room.run(60, () => room.nodes[5]!.status().finalHeight > halves![1].blocks.at(-1)!.height + 10)
+    expect(room.board.pupils.map(({ votes }) => votes)).toEqual(STUDENTS.map(() => true))
+  })
+
+  it('replaces nobody while even halves wait, and refuses a forced restart', async () => {
+    await begin('split')
+    await room.run(40)
+    expect(room.board).toMatchObject({ paused: null, experiment: { hadCheckpoint: false } })
+    expect([room.nodes[0]!.status().paused?.cause, room.host.explainsStall]).toEqual(['quorum', true])
+    const text = JSON.stringify({ teacher: 'secret', do: { kind: 'restart' } })
+    expect((await room.host.handle({ ask: 'message', text }, room.nodes[0]!)).body).toMatchObject({
+      code: 'not-paused'
+    })
+    expect(await room.finish()).toMatchObject({ finding: 'neither-half' })
+    expect(room.board.outcome).toMatchObject({ resumedByCheckpoint: false, voters: 6 })
   })
 
   it.each([
     ['the teacher ends it', () => room.teach({ kind: 'normal' })],
-    ['its time is up', () => room.run(120, board => board.outcome !== null)],
+    ['the teacher has left, and its time runs out', () => room.clock.runFor(20_000)],
     ['the class ends', () => room.teach({ kind: 'end' })],
-    ['the class closes', async () => (room.tokens.clear(), room.host.close(), room.clock.runFor(60_000))]
-  ])('gives the server its seat back when %s', async (_, end) => {
-    await begin('split')
+    ['the class closes', async () => room.host.close()]
+  ])('resumes after four of eight tabs have closed during it, when %s', async (_, end) => {
+    room = new LiveClass()
+    await room.open({}, EIGHT_STUDENTS)
+    await room.begin('split', [1, 2, 3, 4].map(keyOf))
     await room.run(10)
-    expect(room.nodes[1]!.status().anchor).toBe('handed-over')
+    await room.crash([3, 4, 5, 6])
+    await room.run(20)
+    const { finalHeight } = room.nodes[0]!.status()
     await end()
-    await room.run(60, () => room.nodes.every(node => node.status().anchor === 'seated'))
-    expect(room.nodes.map(node => node.status().anchor)).toEqual(room.nodes.map(() => 'seated'))
-    expect(room.board.outcome?.resumedByCheckpoint).not.toBe(true)
+    await room.clock.runFor(60_000)
+    const remaining = [0, 1, 2, 7, 8].map(i => room.nodes[i]!.status())
+    expect(remaining.map(({ paused }) => paused)).toEqual(remaining.map(() => null))
+    for (const status of remaining) expect(status.finalHeight).toBeGreaterThan(finalHeight + 5)
   })
 
-  it('starts the next experiment only once the server has its seat again', async () => {
+  it('resumes alone after every tab has closed during it', async () => {
+    await begin('split')
+    await room.run(12)
+    await room.crash(STUDENTS)
+    await room.clock.runFor(60_000)
+    expect((await room.post({ teacher: 'secret' })).board).toMatchObject({
+      paused: null,
+      outcome: { resumedByCheckpoint: true, validatorsLeft: 1 }
+    })
+  })
+
+  it('is inconclusive if a recovery that had begun changes the validators', async () => {
+    room = new LiveClass()
+    await room.open({}, EIGHT_STUDENTS)
+    await room.crash([6, 7, 8])
+    const isCalled = () => room.nodes[1]!.core.rounds.abstention !== null
+    for (let ms = 0; ms < 20_000 && !isCalled(); ms += 20) await room.clock.runFor(20)
+    expect(isCalled()).toBe(true)
+    for (const token of room.tokens.values()) await room.post({ token })
+    await room.begin('split', [keyOf(1)])
+    await room.run(20)
+    expect(await room.finish()).toMatchObject({ state: 'inconclusive' })
+    expect(room.nodes[0]!.status().paused).toBeNull()
+  })
+
+  it.each([
+    ['out', [2], 'continued'],
+    ['third', [], 'recovered']
+  ])('can be followed at once by “%s”', async (name, who, finding) => {
     await begin('split')
     await room.run(10)
     await room.teach({ kind: 'normal' })
-    await room.teach({ kind: 'begin', name: 'out', who: [keyOf(2)] })
-    expect(room.board).toMatchObject({ handover: 'returning', experiment: null })
-    await room.run(60, board => board.experiment?.hasResult === true)
-    expect(room.board.anchor).toBe('seated')
-    expect(await room.finish()).toMatchObject({ finding: 'continued' })
+    await room.begin(name, who.map(keyOf))
+    await room.run(45, hasResult)
+    expect(await room.finish()).toMatchObject({ finding })
   })
 
   it('can be repeated at once', async () => {
@@ -271,42 +325,33 @@ describe('splitting the room', () => {
     expect(await room.finish()).toMatchObject({ finding: 'bigger-half' })
   })
 
-  it('is given up if the others do not take over in time', async () => {
+  it.each([
+    [[1, 2], 'neither-half'],
+    [[1, 2, 3, 4, 5, 6, 7], 'bigger-half']
+  ])('leaves the server in neither half of a room without an anchor (%j)', async (left, finding) => {
     room = new LiveClass()
-    await room.open({})
-    await room.crash([3, 4, 5])
-    await room.begin('split')
-    expect(room.board).toMatchObject({ handover: 'failed', experiment: null, anchor: 'seated', paused: null })
-    await room.teach({ kind: 'clear' })
-    expect(room.board.handover).toBeUndefined()
+    await room.open({ anchored: 0 }, EIGHT_STUDENTS)
+    await room.begin('split', left.map(keyOf))
+    await room.run(30, hasResult)
+    expect([room.host.isSuspended, room.board.serverVotes]).toEqual([true, undefined])
+    expect(await room.finish()).toMatchObject({ finding })
+    expect(room.board.outcome!.halves!.map(({ voters }) => voters)).toEqual([left.length, 8 - left.length])
   })
 
-  it('leaves the server its seat if the teacher cancels during the handover', async () => {
-    room = new LiveClass()
-    await room.open({})
-    await room.teach({ kind: 'begin', name: 'split' })
-    await room.run(30, board => board.anchor === 'handed-over')
-    await room.teach({ kind: 'normal' })
-    await room.run(30)
-    expect(room.board).toMatchObject({ handover: undefined, experiment: null, anchor: 'seated', voters: 6 })
-  })
-
-  it('needs no handover in a room without an anchor', async () => {
-    room = new LiveClass()
-    await room.open({ anchored: 0 })
-    await room.teach({ kind: 'begin', name: 'split' })
-    await room.run(12)
-    expect(await room.finish()).toMatchObject({ finding: 'neither-half' })
-    expect(room.board.outcome).toMatchObject({ anchor: undefined, voters: 6 })
-  })
-
-  it('runs with the server’s seat in a class of three, which cannot take over', async () => {
+  it('makes equal halves of a class of three and the server', async () => {
     room = new LiveClass()
     await room.open({}, [1, 2, 3])
-    await room.teach({ kind: 'begin', name: 'split' })
+    await room.begin('split')
     await room.run(12)
     expect(await room.finish()).toMatchObject({ finding: 'neither-half' })
-    expect(room.board.outcome).toMatchObject({ anchor: 'seated', voters: 4, needed: 3, resumedByCheckpoint: false })
+    expect(room.board.outcome).toMatchObject({ halves: [{ voters: 2 }, { voters: 2 }], resumedByCheckpoint: false })
+  })
+
+  it('keeps the server away from a student of the other half who leaves the experiment', async () => {
+    await begin('split', [1, 2, 3])
+    await room.follow(1, false)
+    await room.run(20)
+    expect(await room.finish()).toMatchObject({ finding: 'neither-half' })
   })
 
   it('reports the checkpoint if too few nodes reconnect for a quorum', async () => {
@@ -315,19 +360,6 @@ describe('splitting the room', () => {
     await room.crash([4, 5])
     expect(await room.finish()).toMatchObject({ finding: 'neither-half' })
     expect(room.board.outcome).toMatchObject({ resumedByCheckpoint: true, validatorsLeft: 4, afterVotes: undefined })
-  })
-
-  it('pauses if most vanish while the room is handed over, until the teacher forces a restart', async () => {
-    await begin('split', [1, 2])
-    await room.run(12)
-    await room.crash([3, 4, 5])
-    await room.teach({ kind: 'normal' })
-    await room.run(60, board => board.paused !== null)
-    expect(room.board.paused).toMatchObject({ cause: undefined, votesToResume: 3 })
-    const restarted = room.teach({ kind: 'restart' })
-    await room.run(30, board => board.paused === null && board.anchor === 'seated')
-    await restarted
-    expect(room.board).toMatchObject({ paused: null, anchor: 'seated' })
   })
 
   it('ignores final blocks that students make up', async () => {
@@ -385,11 +417,11 @@ describe('splitting the room', () => {
       await begin('split', [1, 2], weighted)
       await room.run(30, board => board.experiment!.halves![0].finals > 1)
       expect(room.board).toMatchObject({
-        voters: 104,
-        needed: 70,
+        voters: 105,
+        needed: 71,
         experiment: {
           halves: [
-            { voters: 101, finals: expect.toSatisfy(finals => finals >= 2) },
+            { voters: 102, finals: expect.toSatisfy(finals => finals >= 2) },
             { voters: 3, finals: 0 }
           ]
         }
@@ -397,17 +429,8 @@ describe('splitting the room', () => {
       expect(await room.finish()).toEqual({ state: 'conclusive', finding: 'bigger-half', answer: 0 })
     })
 
-    it('is inconclusive if that half lacks the vote of a server that cannot hand over', async () => {
-      room = new LiveClass()
-      await room.open({ ...weighted, founders: weighted.founders.slice(0, 4) }, [1, 2, 3])
-      await room.begin('split', [keyOf(1)])
-      await room.run(12)
-      expect(room.board.experiment!.halves![0].finals).toBe(0)
-      expect(await room.finish()).toEqual(inconclusive('needs-anchor'))
-    })
-
     it('finds that half’s certificates after the heal if the pages send none', async () => {
-      await begin('split', [1, 2], weighted)
+      await begin('split', [1, 2], { ...weighted, anchored: 0 })
       room.alterReport = (_, { blocks, finalHeight }) => ({ blocks, finalHeight })
       await room.run(20)
       expect(room.board.experiment!.halves![0].finals).toBe(0)
@@ -416,9 +439,9 @@ describe('splitting the room', () => {
   })
 })
 
-// A split would wait for a handover in an anchored room.
 describe.each([
   ['split', 0],
+  ['split', 1],
   ['pause', 1]
 ])('a short %s after students have crashed', (name, anchored) => {
   async function outcomeAfter(crashed: number[], seconds: number) {
@@ -589,7 +612,6 @@ describe('in a class with more students than seats', () => {
     await room.begin('split')
     await room.run(12)
     const { experiment, pupils } = room.board
-    // A student has taken the seat that the server gave up.
     expect(experiment!.halves!.map(({ voters }) => voters).toSorted((a, b) => a - b)).toEqual([3, 4])
     const outside = pupils.filter(({ part }) => part === null)
     expect(outside.length).toBeGreaterThan(2)
@@ -600,18 +622,19 @@ describe('in a class with more students than seats', () => {
   it.each([0, 1, 2, 3])(
     'lets a half with a bare quorum finalise blocks, %i blocks after a change of seat',
     async blocks => {
-      // The quorum rises from five to six when a student takes the server's seat.
       await openHall(8)
       const { finalHeight } = room.nodes[0]!.status()
       await room.run(30, board => board.blocks.at(-1)!.height >= finalHeight + blocks)
-      const half = seated().slice(0, roomToSplit(room.board).needed)
+      const half = seated().slice(0, room.board.needed - room.board.serverVotes!)
       await room.begin(
         'split',
         half.map(({ publicKey }) => publicKey)
       )
-      await room.run(30, hasResult)
+      await room.run(40)
+      const { finals } = room.board.experiment!.halves!.find(({ hasServer }) => hasServer)!
+      expect(finals, 'the half goes on while its seats change hands').toBeGreaterThan(10)
       expect(await room.finish()).toMatchObject({ finding: 'bigger-half' })
-      await room.run(60, board => board.anchor === 'seated' && board.voters === 8)
+      await room.run(60, board => board.voters === 8)
       expect(room.board.committee!.holders).toContain(keyOf(0))
     }
   )

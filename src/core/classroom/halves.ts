@@ -1,4 +1,4 @@
-/** The rule by which the teacher's screen and the host both add a student to a half of a split. */
+/** The rules by which the teacher's screen and the host both add a student or the server to a half of a split. */
 
 export type Side = 'left' | 'right'
 export const SIDES: readonly [Side, Side] = ['left', 'right']
@@ -18,4 +18,24 @@ export function smallerHalf(weight: number, sizeOf: (side: Side) => HalfSize): S
   const [measure, tieBreaker] = weight > 0 ? (['votes', 'students'] as const) : (['students', 'votes'] as const)
   const deciding = left[measure] === right[measure] ? tieBreaker : measure
   return left[deciding] <= right[deciding] ? 'left' : 'right'
+}
+
+export interface WeighedHalves {
+  /** Each half's votes, including the server's. */
+  votes: Record<Side, number>
+  /** Null if the server is in neither half. */
+  serverSide: Side | null
+}
+
+/**
+ * Adds the server to the bigger half, because no block is final without an anchor's vote (R23). If its votes
+ * make the halves equal, it joins the smaller one. Otherwise a class of three could never be split evenly.
+ * @param students the votes of each half's students
+ * @param serverVotes unset if the server takes no part in a split
+ */
+export function weighHalves(students: Record<Side, number>, serverVotes: number | undefined): WeighedHalves {
+  if (serverVotes === undefined) return { votes: students, serverSide: null }
+  const [bigger, smaller] = students.left >= students.right ? SIDES : (['right', 'left'] as const)
+  const serverSide = students[smaller] + serverVotes === students[bigger] ? smaller : bigger
+  return { votes: { ...students, [serverSide]: students[serverSide] + serverVotes }, serverSide }
 }

@@ -50,6 +50,14 @@ it.each([
   expect(readinessOf(name, classOf(6, {}), chosen)?.obstacle).toBe(obstacle)
 })
 
+it('counts the vote of a server that joins a half, and warns of an anchor that does not', () => {
+  const asleep = { votes: true, state: 'asleep' }
+  expect(readinessOf('split', classOf(4, asleep))).toMatchObject({ obstacle: 'too-few-voters' })
+  expect(readinessOf('split', { ...classOf(4, asleep), serverVotes: 1 })).toBeNull()
+  expect(readinessOf('split', { ...classOf(6), serverVotes: 1 }, ['s0'])).toBeNull()
+  expect(readinessOf('split', { ...classOf(6), anchor: 'seated' }, ['s0'])).toMatchObject({ obstacle: 'needs-anchor' })
+})
+
 it('counts votes by weight', () => {
   const room = classOf(3, { votes: true, weight: 10 })
   expect(readinessOf('out', room, ['s3'])).toMatchObject({ obstacle: 'quorum-lost' })

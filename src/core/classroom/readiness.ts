@@ -19,7 +19,7 @@ export type ExperimentName = 'split' | 'out' | 'third' | 'slow' | 'pause' | 'lie
  * - `no-turns`: the room's rules name no first proposer for the others to wait for.
  * - `no-vote`: a chosen student has no vote.
  * - `empty-half`: one half of a partition has no vote.
- * - `needs-anchor`: one half has a quorum, but the anchor cannot hand over, and is in neither half.
+ * - `needs-anchor`: one half has a quorum, but the room's anchor is in neither half, as another server is.
  * - `quorum-kept`: the fault should break the quorum, but the others are still one.
  * - `quorum-lost`: the room should tolerate the fault, but the others do not form a quorum.
  */
@@ -63,8 +63,8 @@ export interface Electorate {
   /** Set if only a committee votes. More students then add no votes. */
   committee?: object
   anchor?: 'seated' | 'handed-over'
-  /** The server's votes, while it is an anchor that could hand the room over. */
-  handoverVotes?: number
+  /** The server's votes, if it joins a half of a split. */
+  serverVotes?: number
 }
 
 /**
@@ -82,34 +82,19 @@ const sum = (weights: readonly number[]): number => weights.reduce((total, weigh
 /** Repeats the rule of `worldState.ts`, so that the page does not load the state's code. */
 const isQuorum = (weight: number, total: number): boolean => 3 * weight > 2 * total
 
-/** Returns the room as a split will find it, which is without the server's votes if it hands over first (R23). */
-export function roomToSplit(room: Electorate): Electorate & { needed: number } {
-  const { anchor, handoverVotes = 0, otherVotes } = room
-  const voters = room.voters - handoverVotes
-  return {
-    ...room,
-    anchor: handoverVotes > 0 ? 'handed-over' : anchor,
-    handoverVotes: undefined,
-    voters,
-    needed: Math.floor((2 * voters) / 3) + 1,
-    otherVotes: otherVotes && Math.max(0, otherVotes - handoverVotes)
-  }
-}
-
 /**
  * @param chosen the students that the teacher has selected, or the left half of a partition. If it
  *   is empty, the host chooses at random.
  * @returns null if the experiment is ready
  */
-export function readinessOf(name: ExperimentName, board: Electorate, chosen: readonly string[] = []): Unready | null {
-  const room = name === 'split' ? roomToSplit(board) : board
+export function readinessOf(name: ExperimentName, room: Electorate, chosen: readonly string[] = []): Unready | null {
   const blocked = (obstacle: Obstacle | null): Unready | null => obstacle && { obstacle, missingVoters: 0 }
   if (room.paused != null) return blocked('paused')
   if (name === 'pause') return null
   const present = room.pupils.filter(({ state }) => state === 'here')
   const weights = present.map(weightOf).filter(weight => weight > 0)
   const isEnoughWith = (extra: number, total: number): boolean =>
-    hasEnoughVoters(name, [...weights, ...new Array<number>(extra).fill(1)], room.otherVotes ?? 0, total + extra)
+    hasEnoughVoters(name, [...weights, ...new Array<number>(extra).fill(1)], room, total + extra)
   if (!isEnoughWith(0, room.voters)) {
     if (room.committee !== undefined) return blocked('seats-absent')
     const joining = present.filter(({ votesSoon }) => votesSoon === true).length
@@ -133,12 +118,12 @@ export function readinessOf(name: ExperimentName, board: Electorate, chosen: rea
 const lastingVotes = ({ otherVotes, pupils, voters }: Electorate): number =>
   otherVotes === undefined ? voters : Math.min(voters, otherVotes + sum(pupils.map(weightOf)))
 
-function hasEnoughVoters(name: ExperimentName, weights: number[], otherVotes: number, total: number): boolean {
+function hasEnoughVoters(name: ExperimentName, weights: number[], room: Electorate, total: number): boolean {
+  const { otherVotes = 0, serverVotes = 0 } = room
   if (weights.length < MIN_VOTING_STUDENTS) return false
   const students = sum(weights)
-  // The server is in neither half, so without it the students must still be a quorum. Otherwise
-  // the room would halt even if it were not split.
-  if (name === 'split') return isQuorum(students, total)
+  // The halves together must be a quorum. Otherwise the room would halt even if it were not split.
+  if (name === 'split') return isQuorum(students + serverVotes, total)
   if (name === 'third') return !isQuorum(total - students, total)
   if (name === 'campaign') return isQuorum(students + otherVotes, total)
   return isQuorum(students + otherVotes - Math.min(...weights), total)

@@ -34,7 +34,7 @@ function finalityOf({ finalisedBy, finalHeight }: Status): string {
 function obstacleOf(status: Status): string | null {
   const { anchor, connection, finalHeight, finalisedBy, publicKey, stalledSince } = status
   const isReconnecting = connection?.state === 'connecting' && finalisedBy !== null
-  // A class's server keeps silent while the teacher splits or pauses the room.
+  // A class's server keeps silent while the teacher pauses the room, and towards at least one half of a split.
   if (connection?.state === 'server-silent' || isReconnecting)
     return 'No new block reaches this device. The room may be split or paused, or out of reach.'
   if (connection !== null && connection.state !== 'connected') return connection.message

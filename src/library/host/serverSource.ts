@@ -32,19 +32,36 @@ async function get<T>(server: URL, path: string): Promise<ApiResult<T>> {
   }
 }
 
+/** Returns the page as it was when the block at `lastHeight` had become final. */
+function pageUpTo(page: ChannelPage, lastHeight: number): ChannelPage {
+  if (page.height <= lastHeight) return page
+  const messages = page.messages.filter(({ height }) => height <= lastHeight)
+  const firstLater = page.messages[messages.length]?.index
+  return {
+    ...page,
+    messages,
+    height: lastHeight,
+    openedAt: page.openedAt <= lastHeight ? page.openedAt : 0,
+    length: firstLater ?? page.length,
+    next: firstLater ?? page.next
+  }
+}
+
 export class ServerSource implements AppSource {
   readonly outbox = null
   readonly #listeners = new Set<() => void>()
 
   /**
    * Waits for the server, and follows it until the signal aborts.
+   * @param lastHeight returns the last block to follow for now. Later ones are held back until it rises.
    * @returns null if the signal aborts first
    */
-  static async open(server: URL, signal: AbortSignal): Promise<ServerSource | null> {
+  static async open(server: URL, signal: AbortSignal, lastHeight = () => Infinity): Promise<ServerSource | null> {
     while (!signal.aborted) {
       const status = await get<Status>(server, 'status')
       if (status.ok) {
-        const source = new ServerSource(server, { status: withConnection(status.value), members: [], head: null })
+        const facts = { status: withConnection(status.value), members: [], head: null }
+        const source = new ServerSource(server, facts, lastHeight)
         await source.#loadMembers()
         void source.#poll(signal)
         return source
@@ -56,7 +73,8 @@ export class ServerSource implements AppSource {
 
   private constructor(
     private readonly server: URL,
-    public facts: RoomFacts
+    public facts: RoomFacts,
+    private readonly lastHeight: () => number
   ) {}
 
   onFacts(listener: () => void): () => void {
@@ -71,9 +89,9 @@ export class ServerSource implements AppSource {
       const page = await get<ChannelPage>(this.server, `channels/${encodeURIComponent(channel)}?from=${from}`)
       if (!page.ok && FINAL_CODES.includes(page.code)) return page
       if (page.ok) {
-        const { height, length, openedAt, next } = page.value
-        messages.push(...page.value.messages)
-        this.#addMembers(page.value.messages.map(({ sender, name }) => ({ publicKey: sender, name })))
+        const { height, length, openedAt, next, messages: added } = pageUpTo(page.value, this.lastHeight())
+        messages.push(...added)
+        this.#addMembers(added.map(({ sender, name }) => ({ publicKey: sender, name })))
         from = next
         if (next < length) continue
         const cursor = { ...START_CURSOR, height, length, openedAt }
@@ -88,7 +106,7 @@ export class ServerSource implements AppSource {
   async #poll(signal: AbortSignal): Promise<void> {
     while (!signal.aborted) {
       const status = await get<Status>(this.server, 'status')
-      if (status.ok) {
+      if (status.ok && status.value.finalHeight <= this.lastHeight()) {
         if (status.value.registration.members !== this.facts.status.registration.members) await this.#loadMembers()
         const head = await this.#headAt(status.value)
         this.#update({ status: withConnection(status.value), head })

@@ -61,13 +61,13 @@ const Tally = objectOf<Class.ClassTally>({
 
 const Side = objectOf<Class.PartitionSide>({
   voters: Finite,
+  hasServer: Flag,
   sharedHeight: Count,
   blocks: Blocks,
   finals: Finite,
   dropped: v.nullable(Finite)
 })
 const Halves = v.nullable(v.tuple([Side, Side]))
-const Anchor = v.optional(oneOf<NonNullable<Class.ClassBoard['anchor']>>({ seated: true, 'handed-over': true }))
 
 const OBSTACLES: Record<Obstacle, true> = {
   paused: true,
@@ -155,7 +155,6 @@ const Outcome = objectOf<Class.Outcome>({
   name: ExperimentNameSchema,
   verdict: v.optional(Verdict),
   halves: Halves,
-  anchor: Anchor,
   hit: Finite,
   hitVotes: Count,
   finals: Finite,
@@ -247,11 +246,8 @@ const Board = objectOf<Class.ClassBoard>({
   voters: Finite,
   needed: Finite,
   otherVotes: Count,
-  anchor: Anchor,
-  handoverVotes: Count,
-  handover: v.optional(
-    oneOf<NonNullable<Class.ClassBoard['handover']>>({ leaving: true, returning: true, failed: true })
-  ),
+  serverVotes: Count,
+  anchor: v.optional(oneOf<NonNullable<Class.ClassBoard['anchor']>>({ seated: true, 'handed-over': true })),
   hasTurns: Flag,
   blockIntervalMs: Finite,
   family: Text,

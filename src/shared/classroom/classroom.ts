@@ -106,8 +106,10 @@ export interface ClassTally {
 
 /** One side of a network partition. */
 export interface PartitionSide {
-  /** The number of votes on this side. */
+  /** The number of votes on this side, including the server's. */
   voters: number
+  /** Set if the class's server votes on this side, which it does as the room's anchor. */
+  hasServer?: boolean
   /** The height of the last final block that both sides share. Classes saved by older versions lack it. */
   sharedHeight?: number
   /**
@@ -208,8 +210,6 @@ export interface Outcome {
   /** Classes saved by older versions do not have this field, and their outcomes are unverified. */
   verdict?: Verdict
   halves: [PartitionSide, PartitionSide] | null
-  /** The state of the room's anchor during a split. Unset for other experiments, and without an anchor. */
-  anchor?: ClassBoard['anchor']
   /** The number of nodes that were taken offline, slowed down or made Byzantine. */
   hit: number
   /** The number of votes that these nodes held, without those of students who opted out. */
@@ -433,15 +433,13 @@ export interface ClassBoard {
   needed: number
   /** The votes of the validators that are online but are not students, such as the server. */
   otherVotes?: number
-  /** Unset in a room without an anchor. While the anchor is `seated`, no block is final without its vote. */
-  anchor?: 'seated' | 'handed-over'
-  /** The server's votes, while it is an anchor that would give them up for a split. */
-  handoverVotes?: number
+  /** The server's votes, while it is the room's anchor. It then votes in one half of a split. */
+  serverVotes?: number
   /**
-   * Set while the teacher's experiment waits for the server, which is `leaving` its seat for a split
-   * or `returning` to it after one. It is `failed` if the split was given up, until the next step.
+   * The state of an anchor that a split leaves in neither half. While another server is `seated`, no block is final
+   * without its vote. A room that release 0.10.0 has `handed-over` needs none until its server has the seat again.
    */
-  handover?: 'leaving' | 'returning' | 'failed'
+  anchor?: 'seated' | 'handed-over'
   /** Whether the room's rules name a first proposer, whose block the validators wait for. */
   hasTurns?: boolean
   blockIntervalMs: number
@@ -450,7 +448,7 @@ export interface ClassBoard {
   blocks: ClassBlock[]
   /** The next blocks above them, while the room is waiting for a quorum. */
   tentative?: ClassBlock[]
-  /** Unset while the host's node is suspended. */
+  /** Unset during a split or a pause. */
   tally?: ClassTally
   /**
    * Set while the room is paused for lack of a quorum. Classes saved by older versions do not have

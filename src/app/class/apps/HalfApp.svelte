@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { RoomApp } from '#shared/apps/apps'
-  import type { ClassBoard } from '#shared/classroom/classroom'
+  import type { ClassBoard, PartitionSide } from '#shared/classroom/classroom'
   import type { HalfAction } from '#shared/classroom/halfActions'
   import { PreviewSource } from '#library/host/previewSource'
   import { ServerSource } from '#library/host/serverSource'
@@ -15,12 +15,15 @@
   let {
     app,
     board,
+    half,
     title,
     actions
-  }: { app: RoomApp; board: ClassBoard; title: string; actions: readonly HalfAction[] } = $props()
+  }: { app: RoomApp; board: ClassBoard; half: PartitionSide; title: string; actions: readonly HalfAction[] } = $props()
   const watching = new AbortController()
   let source = $state.raw<PreviewSource | null>(null)
-  void ServerSource.open(declaredServer().folder, watching.signal).then(server => {
+  /** The server may finalise blocks in its own half, which the other one does not get. */
+  const lastHeight = (): number => (half.hasServer ? Infinity : (half.sharedHeight ?? Infinity))
+  void ServerSource.open(declaredServer().folder, watching.signal, lastHeight).then(server => {
     if (server !== null) source = new PreviewSource(server)
   })
   onDestroy(() => watching.abort())

@@ -3,6 +3,7 @@ import type { Outcome } from '#shared/classroom/classroom'
 import type { Hex } from '#shared/hex'
 import { classText as c } from '#app/i18n/class/classroom'
 import { hallText } from '#app/i18n/class/hall'
+import { serverHalfOf } from '../boardText'
 
 export interface Lane {
   label: string
@@ -58,8 +59,10 @@ function resumptionFact({ afterMs, resumedByCheckpoint }: Outcome): string {
 function experimentFacts(outcome: Outcome): string[] {
   const { convicted, finals, halves, lastedMs, longestMs, lostTurns = 0, usualMs, verdict } = outcome
   if (outcome.name === 'pause') return [resumptionFact(outcome)]
+  const serverHalf = serverHalfOf(outcome)
   if (halves !== null)
     return [
+      ...(serverHalf === null ? [] : [c.serverInSplit.ended(serverHalf)]),
       ...halves.flatMap(({ blocks, dropped }, i) =>
         dropped ? [c.dropped(c.halves[i]!, dropped, blocks.filter(({ final }) => !final).length)] : []
       ),
@@ -81,11 +84,10 @@ function experimentFacts(outcome: Outcome): string[] {
  * @param hasCommittee whether students are waiting for the seats that a checkpoint has emptied
  */
 export function resultFacts(outcome: Outcome, votersNow: number, hasCommittee = false): string[] {
-  const { anchor, name, validatorsLeft, voters } = outcome
+  const { name, validatorsLeft, voters } = outcome
   if (name === 'campaign') return []
   const facts = experimentFacts(outcome)
   if (validatorsLeft !== undefined)
     return [...facts, (hasCommittee ? hallText.refilled : c.validatorsLeft)(validatorsLeft)]
-  if (anchor !== undefined) return [...facts, c.splitAnchor.ended[anchor]]
   return name === 'pause' || voters === votersNow ? facts : [...facts, c.votesNow(voters, votersNow)]
 }

@@ -47,7 +47,7 @@
         <div class="app">
           {#await import('../apps/HalfApp.svelte') then { default: HalfApp }}
             {#key app.launch}
-              <HalfApp {app} {board} {actions} title={splitAppText.frameTitle(app.title, c.halves[i]!)} />
+              <HalfApp {app} {board} {half} {actions} title={splitAppText.frameTitle(app.title, c.halves[i]!)} />
             {/key}
           {:catch}
             <FailedPart />
@@ -62,7 +62,13 @@
       />
       {#if !isNarrow && !app}
         <p class="note">{c.tentative}</p>
-        <StudentGrid {board} {students} emptySeats={hasEqualVotes && missing <= MAX_EMPTY_SEATS ? missing : 0} isHalf />
+        <StudentGrid
+          {board}
+          {students}
+          emptySeats={hasEqualVotes && missing <= MAX_EMPTY_SEATS ? missing : 0}
+          showsServer={half.hasServer}
+          isHalf
+        />
       {/if}
       {#if waitingCount !== undefined}
         <p class="waiting">

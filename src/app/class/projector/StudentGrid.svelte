@@ -37,6 +37,7 @@
   const cells = $derived<(ClassStudent | number)[]>(
     isHalf
       ? [
+          ...(showsServer ? [server] : []),
           ...students.filter(({ votes }) => votes),
           ...Array.from({ length: emptySeats }, (_, i) => i),
           ...students.filter(({ votes }) => !votes)

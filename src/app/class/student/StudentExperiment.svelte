@@ -4,7 +4,7 @@
   import { classText as c } from '#app/i18n/class/classroom'
   import { hallText } from '#app/i18n/class/hall'
   import { studentText as s } from '#app/i18n/class/student'
-  import { headline, quorumHindrance, recoveryText } from '../boardText'
+  import { headline, quorumHindrance, recoveryText, serverHalfOf } from '../boardText'
   import type { StudentClient } from './studentClient.svelte'
 
   interface Props {
@@ -17,6 +17,7 @@
   /** Says what the running experiment does to this student's node, and lets the student leave it. */
   let { client, board, me, running, remainingMs }: Props = $props()
   const half = $derived(running.halves && me.part ? (me.part === 'left' ? 0 : 1) : null)
+  const serverHalf = $derived(serverHalfOf(running))
   /** In a hall most students only watch an experiment, and have nothing to leave. */
   const isBystander = $derived(
     isHall(board) && me.part === null && !me.votes && running.name !== 'pause' && client.follows
@@ -28,10 +29,13 @@
     <h2>{s.stepped}</h2>
   {:else if half !== null && running.halves}
     <h2>{s.halves(c.halves[half]!, running.halves[half]!.voters, board.voters)}</h2>
-    <p>{quorumHindrance(board, half) ?? s.canMake(board.needed, running.halves[half]!.voters)}</p>
+    <p>
+      {#if serverHalf !== null}{serverHalf === c.halves[half] ? s.serverHalf.own : s.serverHalf.other}{/if}
+      {quorumHindrance(board, half) ?? s.canMake(board.needed, running.halves[half]!.voters)}
+    </p>
   {:else if running.halves && isHall(board)}
     <h2>{headline(board).heading}</h2>
-    <p>{hallText.outsideSplit}</p>
+    <p>{serverHalf === null ? hallText.outsideSplit : hallText.followsHalf(serverHalf)}</p>
   {:else if me.part === 'out'}
     <h2>{s.out}</h2>
     <p>{s.outMore}</p>

@@ -9,7 +9,7 @@
   import { simulatedText } from '#app/i18n/class/simulatedStudents'
   import { holdHeight } from '#app/ui/holdHeight'
   import QuestionDetails from '../questions/QuestionDetails.svelte'
-  import { answeredText, handoverText, headline, resultText } from '../boardText'
+  import { answeredText, headline, resultText } from '../boardText'
   import type { SendCommand } from '../classClient.svelte'
   import { presentStudents } from '../presentStudents'
   import AnswerBars from '../questions/AnswerBars.svelte'
@@ -42,7 +42,6 @@
   }
 
   const running = $derived(board.experiment)
-  const waiting = $derived(handoverText(board))
   const about = $derived(board.question?.about ?? null)
   const ownQuestion = $derived(step === 1 && about === null ? board.question : null)
   const unanswered = $derived(
@@ -57,7 +56,6 @@
   const nextStep = $derived.by(() => {
     const endLabel = running?.name === 'campaign' ? c.endCampaign : c.backToNormal
     if (running !== null) return { label: endLabel, run: () => sendCommand({ kind: 'normal' }) }
-    if (waiting !== null) return { label: c.handover.cancel, run: () => sendCommand({ kind: 'normal' }) }
     if (board.outcome?.verdict?.state === 'checking') return { label: c.checking, run: null }
     if (step === 1 && about !== null) return { label: c.doIt, run: () => onbegin(about) }
     if (board.question?.counts === null)
@@ -97,6 +95,9 @@
     <div role="status">
       {#if running}
         <h2>{headline(board).heading}</h2>
+        {#if running.halves}
+          <p>{c.halvesVotes(running.halves, board.voters, board.needed)}</p>
+        {/if}
         <p class="muted">
           {c.left(Math.max(0, running.until - now))}.
           {#if running.obstacle}
@@ -105,10 +106,6 @@
             {running.hasResult ? c.hasResult : c.noResultYet}
           {/if}
         </p>
-      {:else if waiting}
-        <h2>{waiting}</h2>
-        <p class="muted">{c.handover.more}</p>
-        <progress aria-label={waiting}></progress>
       {:else if board.outcome}
         <h2>{resultText(board.outcome).heading}</h2>
         <p class="muted">{resultText(board.outcome).more}</p>
@@ -131,7 +128,7 @@
     </div>
     {#if nextStep !== null}
       <button
-        class={['button', 'big', { primary: !isQuestionNext && waiting === null }]}
+        class={['button', 'big', { primary: !isQuestionNext }]}
         type="button"
         disabled={nextStep.run === null}
         onclick={nextStep.run}
@@ -140,7 +137,6 @@
       </button>
     {/if}
   </div>
-  {#if board.handover === 'failed'}<p class="caution" role="alert">{c.handover.failed}</p>{/if}
   {#if ownQuestion?.counts}
     <div class="bars">
       <AnswerBars question={ownQuestion} correct={ownQuestion.correct ?? null} />
@@ -206,10 +202,6 @@
     min-height: 56px;
     padding-inline: var(--gap-5);
     font-size: var(--step-1);
-  }
-  progress {
-    width: min(100%, 24rem);
-    accent-color: var(--accent);
   }
   .bars {
     max-width: 30rem;

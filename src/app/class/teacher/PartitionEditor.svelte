@@ -3,8 +3,7 @@
   import type { ClassBoard } from '#shared/classroom/classroom'
   import type { Hex } from '#shared/hex'
   import { isHall } from '#core/classroom/hall'
-  import { SIDES } from '#core/classroom/halves'
-  import { roomToSplit } from '#core/classroom/readiness'
+  import { SIDES, weighHalves } from '#core/classroom/halves'
   import Avatar from '#app/ui/avatars/Avatar.svelte'
   import { classText as c } from '#app/i18n/class/classroom'
   import { avatarAt } from '#app/session/avatars/avatars'
@@ -23,7 +22,6 @@
   /** Shorter movements count as a press, because a finger is never perfectly still. */
   const DRAG_THRESHOLD_PX = 8
 
-  const { needed, voters } = $derived(roomToSplit(board))
   const holders = $derived(board.committee?.holders ?? [])
   const candidates = $derived(
     board.pupils
@@ -41,7 +39,7 @@
   $effect.pre(() => {
     const before = untrack(() => plan)
     const inherited = withSuccessors(before, lastHolders, holders)
-    plan = isEdited ? withNewcomers(inherited, present, needed) : evenHalves(inherited, present)
+    plan = isEdited ? withNewcomers(inherited, present, board) : evenHalves(inherited, present)
     lastHolders = holders.map((key, seat) => key ?? lastHolders[seat] ?? null)
   })
   // Sleeping students get a half too, because they can wake while the command is on its way.
@@ -50,6 +48,9 @@
   })
   $effect(() => storeArrangedHalves(isEdited ? plan : null))
   const sides = $derived(SIDES.map(side => membersOf(side, plan, present)))
+  const { serverSide, votes } = $derived(
+    weighHalves({ left: votesOf(sides[0]!), right: votesOf(sides[1]!) }, board.serverVotes)
+  )
   const hasEmptyHalf = $derived(sides.some(({ length }) => length === 0))
 
   function randomPlan(): Plan {
@@ -111,7 +112,7 @@
 <div class={['sides', { rotating: board.committee !== undefined }]} bind:this={area}>
   {#each sides as students, i (i)}
     <section class={{ over: drag?.over === i }} aria-label={c.halves[i]}>
-      <h3>{c.halves[i]} <span class="small muted">{c.ofVotes(votesOf(students), voters)}</span></h3>
+      <h3>{c.halves[i]} <span class="small muted">{c.ofVotes(votes[SIDES[i]!], board.voters)}</span></h3>
       <ul>
         {#each students as student (student.publicKey)}
           {const moved = $derived(drag?.key === student.publicKey && drag.over >= 0)}
@@ -138,14 +139,20 @@
             </button>
           </li>
         {/each}
+        {#if serverSide === SIDES[i]}
+          <li class="server">
+            <Avatar known={avatarAt(board.server.face ?? board.server.place)} size="28px" />
+            {c.serverInSplit.name}
+          </li>
+        {/if}
       </ul>
     </section>
   {/each}
 </div>
 <p class="flow">
   <span class="small muted">
-    {#if board.handoverVotes !== undefined}{c.splitAnchor.planned}{/if}
-    {hasEmptyHalf ? c.randomHalves : c.sidesHow(needed)}
+    {hasEmptyHalf ? c.randomHalves : c.sidesHow(board.needed)}
+    {#if serverSide !== null}{c.serverInSplit.planned}{/if}
   </span>
   <button class="button plain" type="button" onclick={shuffle}>{c.deal}</button>
 </p>
@@ -199,6 +206,13 @@
     /* A vertical swipe scrolls the page instead of dragging. */
     touch-action: pan-y;
     user-select: none;
+  }
+  .server {
+    display: flex;
+    gap: var(--gap-2);
+    align-items: center;
+    min-height: var(--target);
+    padding-inline: var(--gap-2);
   }
   .no-vote {
     border-style: dashed;

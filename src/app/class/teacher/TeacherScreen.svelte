@@ -15,7 +15,7 @@
   import { teacherText } from '#app/i18n/class/teacherScreen'
   import type { ClassClient } from '../classClient.svelte'
   import { ClassHistory } from '../classHistory.svelte'
-  import { connectionLostText, handoverText, rulesText } from '../boardText'
+  import { connectionLostText, rulesText } from '../boardText'
   import { attendanceText, voterCountText } from '../classStatus'
   import { presentStudents } from '../presentStudents'
   import AddressPicker from '../address/AddressPicker.svelte'
@@ -83,13 +83,7 @@
 
   const offered = $derived<readonly ExperimentName[]>(client.hasBacking ? [...c.order, 'campaign'] : c.order)
   const running = $derived(board.experiment)
-  /** Whether an experiment runs, or waits for the server to give up its seat or take it back. */
-  const isBusy = $derived(running !== null || handoverText(board) !== null)
-  // The teacher's choice outlasts a handover, so that the same halves can be run again if it fails.
-  const runningName = $derived(running?.name)
-  $effect(() => {
-    if (runningName === untrack(() => picked)) unpick()
-  })
+  const isBusy = $derived(running !== null)
   const about = $derived(board.question?.about ?? null)
   /**
    * The lesson step: 0 is idle, 1 collects predictions, 2 runs the experiment, and 3 compares the
@@ -128,7 +122,7 @@
   }
   async function begin(name: ExperimentName) {
     if (await sendCommand({ kind: 'begin', name, who: picked === name ? chosen : [] })) {
-      if (handoverText(board) === null) unpick()
+      unpick()
       await lessonCard.show()
     }
   }

@@ -39,8 +39,10 @@ it('keeps the votes within one student of each other through any changes, and th
 })
 
 it('adds a newcomer to the smaller of the teacher’s halves, unless the other is a quorum', () => {
-  expect(lettersOf(withNewcomers(planOf('abcd', 'ef'), voters('abcdefg'), 5))).toEqual(['abcd', 'efg'])
-  expect(lettersOf(withNewcomers(planOf('abcde', 'f'), voters('abcdefg'), 5))).toEqual(['abcdeg', 'f'])
+  expect(lettersOf(withNewcomers(planOf('abcd', 'ef'), voters('abcdefg'), { needed: 5 }))).toEqual(['abcd', 'efg'])
+  expect(lettersOf(withNewcomers(planOf('abcde', 'f'), voters('abcdefg'), { needed: 5 }))).toEqual(['abcdeg', 'f'])
+  const anchored = { needed: 5, serverVotes: 1 }
+  expect(lettersOf(withNewcomers(planOf('abcd', 'ef'), voters('abcdefg'), anchored))).toEqual(['abcdg', 'ef'])
 })
 
 it('passes each half on with its seat', () => {

@@ -1,11 +1,12 @@
 /** Keeps the planned halves of a split up to date while students join, fall asleep and gain votes. */
-import type { ClassStudent } from '#shared/classroom/classroom'
+import type { ClassBoard, ClassStudent } from '#shared/classroom/classroom'
 import type { Hex } from '#shared/hex'
-import { SIDES, smallerHalf } from '#core/classroom/halves'
+import { SIDES, smallerHalf, weighHalves } from '#core/classroom/halves'
 import type { HalfSize, Side } from '#core/classroom/halves'
 import { weightOf } from '#core/classroom/readiness'
 
 type Student = Pick<ClassStudent, 'publicKey' | 'votes' | 'weight'>
+type Room = Pick<ClassBoard, 'needed' | 'serverVotes'>
 export type Plan = ReadonlyMap<Hex, Side>
 
 export const votesOf = (students: readonly Student[]): number =>
@@ -21,11 +22,12 @@ function sizeOf(side: Side, plan: Plan, students: readonly Student[]): HalfSize 
 
 /**
  * Gives a half to each student who has none, and moves nobody. Those with the most votes come first.
- * @param quorum if one half has this many votes, the newcomers join it, so that it stays a quorum
+ * @param room if one half is a quorum of it, the newcomers join it, so that it stays a quorum
  */
-export function withNewcomers(plan: Plan, students: readonly Student[], quorum = Infinity): Plan {
+export function withNewcomers(plan: Plan, students: readonly Student[], room?: Room): Plan {
   const sizes = { left: sizeOf('left', plan, students), right: sizeOf('right', plan, students) }
-  const quorumSide = SIDES.find(side => sizes[side].votes >= quorum)
+  const { votes } = weighHalves({ left: sizes.left.votes, right: sizes.right.votes }, room?.serverVotes)
+  const quorumSide = room && SIDES.find(side => votes[side] >= room.needed)
   const newcomers = students.filter(({ publicKey }) => !plan.has(publicKey)).sort((a, b) => weightOf(b) - weightOf(a))
   const extended = new Map(plan)
   for (const student of newcomers) {

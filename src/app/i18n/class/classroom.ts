@@ -1,11 +1,19 @@
 /** Text for a class: the projector view and the teacher's screen. */
-import type { ClassTally, ExperimentName, Finding, InconclusiveReason } from '#shared/classroom/classroom'
+import type {
+  ClassTally,
+  ExperimentName,
+  Finding,
+  InconclusiveReason,
+  PartitionSide
+} from '#shared/classroom/classroom'
 import type { Obstacle } from '#core/classroom/readiness'
 import { plural } from '../en'
 import { isolate } from '#core/text/direction'
 
 const seconds = (ms: number): string => plural(Math.max(1, Math.round(ms / 1000)), 'second')
 const ofVotes = (n: number, all: number): string => `${n} of ${plural(all, 'vote')}`
+const votesOfHalf = ({ hasServer, voters }: PartitionSide): string =>
+  `${plural(voters, 'vote')}${hasServer ? ' including the server’s' : ''}`
 
 /**
  * For each experiment: the teacher's button, the question that the class answers beforehand, and
@@ -85,7 +93,8 @@ const reasons: Readonly<Record<InconclusiveReason, string>> = {
   'no-turns': 'The room’s rules name no first proposer, so no node waits for another’s turn.',
   'no-vote': 'The chosen student had no vote, so the room did not depend on that node.',
   'empty-half': 'One half had no votes, so the validators were not split.',
-  'needs-anchor': 'One half held a quorum, but a block also needed the vote of the server, which was in neither half.',
+  'needs-anchor':
+    'One half held a quorum, but a block also needed the vote of the room’s anchor, a server that was in neither half.',
   'quorum-kept': 'Less than a third of the votes were disconnected, so the others still formed a quorum.',
   'quorum-lost': 'The other validators did not form a quorum, so this was more than one tolerable fault.',
   'opted-out': 'Students left the experiment, so the fault was not in force for long enough.',
@@ -158,7 +167,7 @@ const obstacles: Readonly<Record<Obstacle, string>> = {
   'no-vote': 'The selected student has no vote, so the room would not notice.',
   'empty-half': 'One half has no votes, so the validators would not be split.',
   'needs-anchor':
-    'One half has a quorum, but a block also needs the server’s vote. The server can give that up only when four others vote.',
+    'One half has a quorum, but a block also needs the vote of the server that founded the room, which is in neither half.',
   'quorum-kept': 'The selected students hold less than a third of the votes, so the others still form a quorum.',
   'quorum-lost': 'Without the selected students, the others do not form a quorum.'
 }
@@ -224,6 +233,8 @@ export const classText = {
   notFinal: 'not final',
   halves: ['Left half', 'Right half'] as const,
   ofVotes,
+  halvesVotes: ([left, right]: readonly [PartitionSide, PartitionSide], all: number, needed: number) =>
+    `The left half has ${votesOfHalf(left)}, and the right half has ${votesOfHalf(right)}. A quorum is ${needed} of ${all}.`,
   tally: ({ excluded, height, needed, status, total, votes }: ClassTally) =>
     status === 'checkpoint'
       ? `Block #${height} is final by a recovery checkpoint`
@@ -276,26 +287,12 @@ export const classText = {
       : `The checkpoint kept ${n} validators. The others vote again soon after they are back.`,
   withoutAuthority: 'The lesson “Two thirds of which votes?” has no authority, so there the others keep waiting.',
   votesNow: (then: number, now: number) => `The room had ${plural(then, 'vote')} then, and has ${now} now.`,
-  splitAnchor: {
-    planned: 'The server gives up its vote for the split.',
-    quorum: (needed: number, all: number) =>
-      `The server gives up its vote for this, so a quorum will be ${ofVotes(needed, all)}.`,
-    running: {
-      seated: 'No messages pass between the halves, and the server’s vote is in neither.',
-      'handed-over': 'No messages pass between the halves. The server has given up its vote.'
-    },
-    ended: {
-      seated: 'The server kept its vote, because it takes four other validators to run the room without it.',
-      'handed-over': 'The server gave up its vote for the split. At other times, no block is final without it.'
-    }
-  },
-  handover: {
-    leaving: 'The server is handing the room over…',
-    returning: 'The server is taking its vote back…',
-    more: 'The experiment starts by itself after the next few blocks.',
-    failed:
-      'The split has not started, because the other validators did not take the room over in time. Ask the class to unlock their phones, and run it again.',
-    cancel: 'Cancel'
+  serverInSplit: {
+    name: 'Server',
+    predicted: 'The server is one of the voters, and joins one half.',
+    planned: 'The server joins the bigger half, unless its vote makes the halves equal.',
+    running: (half: string) => `No messages pass between the halves. The server votes in the ${half.toLowerCase()}.`,
+    ended: (half: string) => `The votes of the ${half.toLowerCase()} include the server’s.`
   },
   finalSoon: 'Waiting for the next final block.',
   dropped: (half: string, n: number, reported: number) =>

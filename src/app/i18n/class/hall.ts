@@ -27,6 +27,8 @@ export const hallText = {
   crowdSummary: (here: number, absent: number) => `${plural(here, 'student')} here, ${absent} asleep`,
   split: 'The committee is split.',
   splitMore: 'No messages pass between the halves. Everyone else is in neither.',
+  splitWithServer: (half: string) =>
+    `No messages pass between the halves. The server votes in the ${half.toLowerCase()}, and the hall follows it.`,
   refilled: (kept: number) =>
     `The checkpoint kept ${plural(kept, 'validator')}. Students who are waiting get the empty seats.`,
   share: (count: number, all: number) => `${Math.round((100 * count) / all)}\u00A0%`,
@@ -58,6 +60,8 @@ export const hallText = {
   },
   outsideSplit:
     'Your device is in neither half. It follows the server, so it gets no new block until the halves reconnect.',
+  followsHalf: (half: string) =>
+    `Your device is in neither half. It follows the server, so it sees only the blocks of the ${half.toLowerCase()}.`,
   cannotVolunteer:
     'A volunteer needs a seat on the committee that is not about to end, because the node must propose a block.'
 }

@@ -46,6 +46,7 @@ export const studentText = {
   changeName: 'Change my name',
   halves: (half: string, n: number, all: number) =>
     `You are in the ${half.toLowerCase()}, which has ${n} of ${all} votes.`,
+  serverHalf: { own: 'One of its voters is the server.', other: 'The server votes in the other half.' },
   canMake: (needed: number, have: number) =>
     have >= needed
       ? 'Your half has a quorum, so it can finalise blocks.'
