@@ -3,6 +3,7 @@
  * traces that the model must reject.
  */
 import type { Scenario } from '#sim/engine/scenario'
+import { handOver } from '#sim/testing/anchoredRoom'
 import { defaultRoom, range } from '#sim/testing/defaultRoom'
 import { maskOf } from './parameters'
 import { AUTHORITY, Recorder } from './recorder'
@@ -105,45 +106,18 @@ export const TRACE_SCENARIOS: readonly TraceScenario[] = [
   {
     name: 'handover-and-return',
     nodes: 8,
-    play({ sim, pass }) {
-      for (const node of [5, 6, 7]) sim.crash(node, null, 'kept')
-      pass(16)
-      for (const isAside of [true, false]) {
-        sim.give(0, { type: 'stepAside', isAside })
-        pass(8)
-      }
+    play(room, recorder) {
+      for (const node of [5, 6, 7]) room.sim.crash(node, null, 'kept')
+      room.pass(16)
+      handOver(room)
+      room.pass(4)
+      recorder.restartAuthority(4000)
+      room.pass(16)
     },
-    expects: ['ABSTAIN', 'LEARN'],
+    expects: ['RESTART', 'ABSTAIN', 'LEARN'],
     checkpoints: ['recovery', 'handover', 'return'],
     // Only the return needs the abstentions.
     corruptions: [{ name: 'no-abstentions', apply: without('ABSTAIN'), rejectedAt: 'CHECKPOINT' }]
-  },
-  {
-    name: 'handover-and-restart',
-    nodes: 5,
-    play({ sim, pass }, recorder) {
-      sim.give(0, { type: 'stepAside', isAside: true })
-      pass(4)
-      recorder.restartAuthority(4000)
-      pass(16)
-    },
-    expects: ['RESTART', 'ABSTAIN'],
-    checkpoints: ['handover', 'return']
-  },
-  {
-    name: 'handover-between-rounds',
-    nodes: 5,
-    // At this pace, the anchor hands over at its final block and calls for no abstentions.
-    changes: { blockIntervalMs: 6000 },
-    play({ sim, pass }) {
-      pass(50)
-      for (const isAside of [true, false]) {
-        sim.give(0, { type: 'stepAside', isAside })
-        pass(24)
-      }
-    },
-    expects: ['LEARN'],
-    checkpoints: ['handover', 'return']
   }
 ]
 

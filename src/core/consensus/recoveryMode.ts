@@ -7,8 +7,8 @@ import { anchorOf } from './anchor'
 /**
  * - `none`: never by itself.
  * - `proven`: once so many validators abstain that the old set can finalise nothing more.
- * - `anchored`: at any time while it has a seat, because nothing is final without its vote (R23).
- *   After a handover, the same as `proven`.
+ * - `anchored`: at any time, because nothing is final without its vote (R23). In a stored room that
+ *   release 0.10.0 handed over, the same as `proven` until the anchor has its seat back.
  */
 export const RECOVERY_MODES = ['none', 'proven', 'anchored'] as const
 export type RecoveryMode = (typeof RECOVERY_MODES)[number]

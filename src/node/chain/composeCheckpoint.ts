@@ -28,8 +28,6 @@ export interface CheckpointRequest {
    * The public keys (hex) of agents to leave out of the new validator set even if they are online.
    */
   without: ReadonlySet<string>
-  /** Whether the anchor gives up its seat (R23). It keeps it if too few others are present. */
-  isHandover?: boolean
 }
 
 export function composeCheckpoint(context: NodeContext, request: CheckpointRequest, now: number): Result<Transaction> {
@@ -54,7 +52,7 @@ export function composeCheckpoint(context: NodeContext, request: CheckpointReque
 function chooseValidators(
   context: NodeContext,
   { height, state }: { height: number; state: WorldState },
-  { without, isHandover }: CheckpointRequest,
+  { without }: CheckpointRequest,
   now: number
 ): ValidatorEntry[] {
   const since = context.presentSince(now)
@@ -71,14 +69,9 @@ function chooseValidators(
   const { genesis } = context
   const { committeeSize, membership } = genesis
   const weighed = agentsWithWeight(present, spaceOf(state), height, membership)
-  const seat = (candidates: typeof weighed): ValidatorEntry[] => {
-    const voters = committeeSize === 0 ? candidates.slice(0, MAX_VALIDATORS) : survivors(candidates, state, genesis)
-    return voters.map(({ agent, weight }) => ({ publicKey: agent.publicKey, weight }))
-  }
-  const isSelf = ({ publicKey }: { publicKey: Uint8Array }): boolean => equalBytes(publicKey, context.publicKey)
-  const successors = isHandover ? seat(weighed.filter(({ agent }) => !isSelf(agent))) : null
-  if (successors !== null && successors.length >= genesis.minCommittee) return successors
-  const named = seat(weighed)
+  const voters = committeeSize === 0 ? weighed.slice(0, MAX_VALIDATORS) : survivors(weighed, state, genesis)
+  const named = voters.map(({ agent, weight }) => ({ publicKey: agent.publicKey, weight }))
+  const isSelf = ({ publicKey }: ValidatorEntry): boolean => equalBytes(publicKey, context.publicKey)
   const self = named.find(isSelf) ?? { publicKey: context.publicKey, weight: 1 }
   const set = anchorOf(genesis) === null ? named : [...withAnchorSeat(named, self, seatLimit(genesis))]
   // If fewer than `minCommittee` validators remain, the authority becomes the only one. A set of

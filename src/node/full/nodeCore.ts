@@ -61,7 +61,6 @@ import { ConsensusSigner } from '../voting/consensusSigner'
 import type { ProofOfSync, SyncFacts } from '../production/proofOfSync'
 import { DamagedStoreError, NewerRulesError, restoreTree } from '../storage/restoreTree'
 import { RecoveryCoordinator } from '../recovery/coordinator'
-import type { HandoverStage } from '../recovery/coordinator'
 import { OwnAbstention } from '../recovery/ownAbstention'
 import { SnapshotManager } from '../storage/snapshotManager'
 import { StateSync } from '../sync/stateSync'
@@ -437,15 +436,6 @@ export class NodeCore {
     return this.#context.isRestored || this.#context.isRestoredAnchor
   }
 
-  /** Whether this node is an anchor that could give up its seat to the validators that are present (R23). */
-  get canHandOver(): boolean {
-    return this.#recovery?.canHandOver(this.now) ?? false
-  }
-
-  get handover(): HandoverStage | null {
-    return this.#recovery?.handoverStage(this.now) ?? null
-  }
-
   /** The last recovery checkpoint that this node has accepted since it started. */
   get lastCheckpoint(): AcceptedCheckpoint | null {
     return this.#checkpoints.last
@@ -632,11 +622,10 @@ export class NodeCore {
     return this.#ownTransactions.submit(intent, now, byAgent)
   }
 
-  /** An anchor steps aside by handing the room over (R23). Any other authority stays, because only it can recover the room. */
+  /** The authority stays, because only it can recover the room. */
   #stepAside(isAside: boolean): void {
     const context = this.#context
-    if (this.#recovery !== null) return this.#recovery.handOver(isAside)
-    if (isAside === context.isAside) return
+    if (this.#recovery !== null || isAside === context.isAside) return
     context.isAside = isAside
     context.upkeepAt = 0
     if (isAside) this.#abstention.sayGoodbye()

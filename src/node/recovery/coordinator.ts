@@ -7,8 +7,8 @@
  * non-voters (R19), decide whether it is safe.
  *
  * An anchor with a seat needs no abstentions, because nothing is final without its vote (R23). It
- * still calls for them, to learn who can vote after the checkpoint. It also gives up and takes back
- * its seat through a checkpoint, at the moments that `AnchorSeat` chooses.
+ * still calls for them, to learn who can vote after the checkpoint. An anchor without a seat takes it
+ * back through a proven checkpoint, at a moment that `SeatReturn` chooses.
  */
 import { cachedHex, fromHex, toHex } from '#core/encoding/bytes'
 import type { BlockEntry } from '#core/chain/blockTree'
@@ -28,11 +28,11 @@ import type { RecoveryCheckpoints } from '../chain/recoveryCheckpoints'
 import type { NodeContext } from '../base/nodeContext'
 import { PRESENCE_SLOTS } from '../network/peerContact'
 import { AbstentionLedger } from './abstentionLedger'
-import { AnchorSeat } from './anchorSeat'
 import { ForcedRestartTimer } from './forcedRestartTimer'
 import { publishAbstentionMessage } from './ownAbstention'
 import type { OwnAbstention } from './ownAbstention'
 import { ReturnWatch } from './returnWatch'
+import { SeatReturn } from './seatReturn'
 import { weightOf } from './weightOf'
 
 /**
@@ -64,8 +64,8 @@ const MAX_CONGESTED_ROUND_SLOTS = 100
  * the call for several seconds, and a validator that answers late loses its seat.
  */
 const ANSWER_SLOTS_PER_PATIENCE = 5
-/** The validators get this many slots to answer a call that only changes the anchor's seat, so that none is dropped. */
-const SEAT_CHANGE_ANSWER_SLOTS = 3
+/** The validators get this many slots to answer a call that only returns the anchor's seat, so that none is dropped. */
+const SEAT_RETURN_ANSWER_SLOTS = 3
 /** How often an overdue round is examined. */
 const POLL_MS = 250
 
@@ -83,8 +83,6 @@ export interface RecoveryOptions {
   renewsRules?: boolean
 }
 
-export type HandoverStage = 'too-few' | 'pending' | 'done'
-
 /** The authority's current request that validators stop voting. */
 interface Call {
   round: number
@@ -96,14 +94,14 @@ interface Call {
    * when the call started. They are left out of the new validator set.
    */
   idle: readonly string[]
-  /** Whether the room was working, and the anchor only wants to give up its seat or take it back. */
-  isSeatChange: boolean
+  /** Whether the room was working, and the anchor only wants its seat back. */
+  isSeatReturn: boolean
 }
 
 export class RecoveryCoordinator {
   protected readonly ledger: AbstentionLedger
   readonly #forcedRestart: ForcedRestartTimer
-  readonly #seat: AnchorSeat
+  readonly #seatReturn: SeatReturn
   #returns = new ReturnWatch()
   #call: Call | null = null
   #isHeld = false
@@ -137,7 +135,7 @@ export class RecoveryCoordinator {
     this.#awakeSince = context.now
     this.#storedUpTo = Math.max(0, ...rows.filter(row => row.kind === 'rest').map(row => row.height))
     this.ledger = new AbstentionLedger(context.genesis, this.#storedUpTo)
-    this.#seat = new AnchorSeat(context, this.ledger)
+    this.#seatReturn = new SeatReturn(context, this.ledger)
     this.#forcedRestart = new ForcedRestartTimer(context, options.anchorAfterMs ?? Infinity)
   }
 
@@ -155,14 +153,8 @@ export class RecoveryCoordinator {
 
   /** The longest wait for the answers to a call. It ends as soon as every present validator has answered. */
   get #answerWaitMs(): number {
-    return (this.#answerSlots + ANSWER_SLOTS_PER_PATIENCE * (this.context.patience - 1)) * this.#slotMs
-  }
-
-  /** A handover that would fail without the late validators waits for them until they count as missing. */
-  get #answerSlots(): number {
-    if (this.#call?.isSeatChange !== true) return 1
-    const needsLate = this.#seat.isHandingOver && !this.#seat.hasSuccessors(validator => this.#abstains(validator))
-    return needsLate ? SILENCE_SLOTS : SEAT_CHANGE_ANSWER_SLOTS
+    const slots = this.#call?.isSeatReturn === true ? SEAT_RETURN_ANSWER_SLOTS : 1
+    return (slots + ANSWER_SLOTS_PER_PATIENCE * (this.context.patience - 1)) * this.#slotMs
   }
 
   /**
@@ -187,26 +179,6 @@ export class RecoveryCoordinator {
     if (this.#isHeld && !isOn) this.#awakeSince = now
     this.#isHeld = isOn
     this.#due.at = 0
-  }
-
-  /** Makes an anchor give up its seat as soon as it can, or take it back. Any other authority ignores this. */
-  handOver(isOn: boolean): void {
-    this.#seat.isHandingOver = isOn && this.mode === 'anchored'
-    this.#due.at = 0
-  }
-
-  canHandOver(now: number): boolean {
-    return this.#seat.hasSuccessors(validator => this.#isPresent(validator, now))
-  }
-
-  /** How far a handover has come, or would get if it were asked for now. Null unless this node is an anchor. */
-  handoverStage(now: number): HandoverStage | null {
-    const { genesis, rounds, tree } = this.context
-    if (this.mode !== 'anchored') return null
-    if (this.#call !== null || this.checkpoints.hasUnpublished) return 'pending'
-    if (!rounds.isAnchorSeated) return 'done'
-    const isLargeEnough = rounds.setAt(tree.final.height + 1)!.weights.size > genesis.minCommittee
-    return this.canHandOver(now) || (isLargeEnough && !this.#knowsWhoIsPresent(now)) ? 'pending' : 'too-few'
   }
 
   receive({ what, signer, height: from, until, number, about }: RestMessage): void {
@@ -252,11 +224,10 @@ export class RecoveryCoordinator {
     const { rounds, tree, features } = this.context
     this.#discountInterruption(now)
     if (this.checkpoints.hasUnpublished) return this.#persistCheckpoint(now)
-    this.#seat.updatePresence()
     if (this.own.isLeaving || tree.final.height === 0 || !(features.recovery || this.#forcedRestart.isEnabled))
       return Infinity
-    // A working round lasts only a few message delays, so a change of seat cannot wait for the next poll.
-    if (now >= this.#due.at || rounds.round !== this.#due.round || this.#call?.isSeatChange === true)
+    // A working round lasts only a few message delays, so the anchor's return cannot wait for the next poll.
+    if (now >= this.#due.at || rounds.round !== this.#due.round || this.#call?.isSeatReturn === true)
       this.#due = { round: rounds.round, at: this.#examineRound(now) }
     this.#expectedAt = Math.min(this.#due.at, now + PRESENCE_SLOTS * this.#slotMs)
     return this.#due.at
@@ -304,35 +275,21 @@ export class RecoveryCoordinator {
     const isStuck = isOverdue && ((this.#isLongStalled(now) && !this.#isCongested(now, start)) || !this.#hasQuorum(now))
     const mayRecover = !this.#isHealing(now) && isStuck
     const mayAnswer = (validator: string): boolean => this.#abstains(validator) || this.#isPresent(validator, now)
-    const changesSeat = this.#call?.isSeatChange === true || (!isStuck && this.#isSeatChangeDue(now))
-    if (!(mayRecover || changesSeat) || !this.#isEnough(mayAnswer, now)) this.#endCall()
-    else if (!mayRecover && this.#call === null && this.#seat.isQuietUntil(start, now)) this.#handOverBetweenRounds(now)
-    else this.#recover(now, !mayRecover)
+    const returnsSeat = this.#call?.isSeatReturn === true || (!isStuck && this.#isSeatReturnDue(now, start))
+    if ((mayRecover || returnsSeat) && this.#isEnough(mayAnswer, now)) this.#recover(now, !mayRecover)
+    else this.#endCall()
     if (this.#forcedRestart.hasExpired(now, isStuck, SILENCE_SLOTS * this.#slotMs))
       this.#checkpoint(now, this.#target(now) ?? this.context.head)
     if (this.checkpoints.hasUnpublished) return now
-    return Math.max(this.#seat.isChangeWanted ? 0 : start + OVERDUE_SLOTS * this.#slotMs, now + POLL_MS)
+    return Math.max(this.#seatReturn.isWanted ? 0 : start + OVERDUE_SLOTS * this.#slotMs, now + POLL_MS)
   }
 
-  /** A node that has just started or woken must listen for a while. A checkpoint would omit those that it has not heard. */
-  #knowsWhoIsPresent(now: number): boolean {
-    return now >= this.#awakeSince + AWAY_SLOTS * this.#slotMs
-  }
-
-  #isSeatChangeDue(now: number): boolean {
-    if (!this.#seat.isChangeWanted || this.context.blocksBehind > 0 || !this.#knowsWhoIsPresent(now)) return false
-    return this.#hasQuorum(now) && (!this.#seat.isHandingOver || this.canHandOver(now))
-  }
-
-  /**
-   * Hands a slow room over at its final block, where nobody has voted or proposed above it yet. A
-   * return needs abstentions, so it waits for the next round.
-   */
-  #handOverBetweenRounds(now: number): void {
-    const { rounds, tree } = this.context
-    const hasCheckpoint = this.checkpoints.last?.height === tree.final.height
-    const isSettled = rounds.lag === 0 && rounds.anchorLock?.isKeptBy(tree.final) === true
-    if (this.#seat.isHandingOver && isSettled && !hasCheckpoint) this.#checkpoint(now, tree.final)
+  #isSeatReturnDue(now: number, roundStart: number): boolean {
+    if (!this.#seatReturn.isWanted || this.#isHeld || this.context.blocksBehind > 0) return false
+    // A node that has just started or woken must listen for a while. A checkpoint would omit those that it has not heard.
+    const knowsWhoIsPresent = now >= this.#awakeSince + AWAY_SLOTS * this.#slotMs
+    const isEarly = this.#call === null && this.#seatReturn.isQuietUntil(roundStart, now)
+    return knowsWhoIsPresent && !isEarly && this.#hasQuorum(now)
   }
 
   /**
@@ -450,13 +407,13 @@ export class RecoveryCoordinator {
     return blocksQuorum(weightOf(set, withholds), set.total)
   }
 
-  #recover(now: number, isSeatChange: boolean): void {
+  #recover(now: number, isSeatReturn: boolean): void {
     const { context, own } = this
     const { round } = context.rounds
     const target = this.#target(now)
     // A validator cannot revoke its abstention, so call for abstentions only when a checkpoint can
     // follow immediately. In a working room, the next block is about to come.
-    if (target === null && !isSeatChange) return
+    if (target === null && !isSeatReturn) return
     const validators = [...(context.rounds.setAt(round)?.weights.keys() ?? [])]
     const idle = () => validators.filter(validator => !this.#hasVoted(validator) && !this.#abstains(validator))
     const call = (this.#call ??= {
@@ -465,7 +422,7 @@ export class RecoveryCoordinator {
       sentAt: -Infinity,
       isSent: false,
       idle: this.#isLongStalled(now) ? idle() : [],
-      isSeatChange
+      isSeatReturn
     })
     // The round has ended after all, and the answers so far do not cover the next one.
     if (call.round !== round) Object.assign(call, { round, startedAt: now, sentAt: -Infinity, isSent: false })
@@ -479,7 +436,7 @@ export class RecoveryCoordinator {
       if (isReady) publishAbstentionMessage(context, { what: ABSTENTION_CALL, height: round, until: round })
       else own.begin(round)
     }
-    if (!isReady || target === null || (isSeatChange && !this.#seat.isUnextended(target, now))) return
+    if (!isReady || target === null || (isSeatReturn && !this.#seatReturn.isUnextended(target, now))) return
     const silent = validators.filter(validator => !this.#abstains(validator))
     const isAnswerExpected =
       now < call.startedAt + this.#answerWaitMs && silent.some(validator => this.#isPresent(validator, now))
@@ -542,7 +499,6 @@ export class RecoveryCoordinator {
     const without = new Set(
       [...lastSeen.agentIndex.numbers.keys()].filter(agent => !isMember(agent) || !this.#isPresent(agent, now))
     )
-    const isHandover = this.#seat.isHandingOver
-    if (this.checkpoints.submit(now, { target, without, isHandover }).ok) this.#call = null
+    if (this.checkpoints.submit(now, { target, without }).ok) this.#call = null
   }
 }

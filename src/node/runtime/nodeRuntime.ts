@@ -201,17 +201,6 @@ export class NodeRuntime extends FullNodeQueries {
     return effects
   }
 
-  /** Whether this node is the room's anchor, and enough other validators are present to take over (R23). */
-  get canHandOver(): boolean {
-    return this.core.canHandOver
-  }
-
-  /** How far the handover has come. Null unless this node is the room's anchor. */
-  get handover(): NodeCore['handover'] {
-    return this.core.handover
-  }
-
-  /** An anchor steps aside by handing the room over, and returns by taking its seat back. */
   stepAside(isAside: boolean): void {
     this.input({ type: 'stepAside', isAside })
   }

@@ -5,6 +5,7 @@ import { toHex } from '#core/encoding/bytes'
 import { RULES_VERSION } from '#core/state/version'
 import { signerAt } from '#core/testing/network'
 import { findInTree } from '../queries/findBlock'
+import { handoverGossip } from '../testing/storedHandover'
 import { TestCluster } from '../testing/testCluster'
 import { TestLightNode } from '../testing/testLightNode'
 import { checkFinalisation } from './blockVotes'
@@ -38,6 +39,12 @@ function anchoredRoom(lightPeers = [1]) {
   }
   expect(watch(full, 15)).toEqual(['seated'])
   return { cluster, full, phone, watch }
+}
+
+function handOver(cluster) {
+  const gossip = handoverGossip(cluster.cores[0], signerAt(0))
+  cluster.give(0, { type: 'holdRecovery', isOn: true })
+  for (const node of cluster.cores.keys()) cluster.give(node, gossip)
 }
 
 const WAITS_FOR_ANCHOR = {
@@ -94,8 +101,8 @@ describe('the state of the anchor (R23)', () => {
     const checkNewest = () => checkFinalisation(core, findInTree(core, core.tree.final.height)!)
     expect(checkNewest()).toMatchObject({ value: { hasAnchorVote: true } })
 
-    cluster.give(0, { type: 'stepAside', isAside: true })
-    expect(watch(full, 30)).toEqual(['seated', 'handed-over'])
+    handOver(cluster)
+    expect(watch(full, 30)).toEqual(['handed-over'])
     cluster.kill(0)
     expect(watch(phone, 30)).toEqual(['handed-over'])
     expect(full().paused).toBeNull()
@@ -109,9 +116,9 @@ describe('the state of the anchor (R23)', () => {
 
   it('is seated again when the server takes its seat back, which the feed says', () => {
     const { cluster, full, watch } = anchoredRoom()
-    cluster.give(0, { type: 'stepAside', isAside: true })
+    handOver(cluster)
     watch(full, 20)
-    cluster.give(0, { type: 'stepAside', isAside: false })
+    cluster.give(0, { type: 'holdRecovery', isOn: false })
     expect(watch(full, 20)).toEqual(['handed-over', 'seated'])
     const event = cluster.events[1]!.findLast(({ kind }) => kind === 'anchored')!
     expect(new Narrator('owner').narrate(cluster.cores[1]!, event, 0)).toMatch(/^The server signs every final block/)

@@ -32,7 +32,7 @@ export const streams = {
   channels: 71,
   wifi: 72,
   freeKeys: 73,
-  handovers: 74,
+  serverStops: 74,
   crowds: 75,
   ties: 76,
   seats: 77,

@@ -1,12 +1,10 @@
-/** Plans what the room mix and the hall mix add for an anchored room (R23): free keys and handovers. */
+/** Plans what the room mix and the hall mix add for an anchored room (R23): free keys, stops of the server and splits. */
 import { Random, streams } from '../engine/random'
 import { isAnchored } from '../engine/scenario'
 import type { Scenario } from '../engine/scenario'
 import type { Fault } from './faultPlan'
 
-/** The time in which a server that is stopped with Ctrl-C has usually handed over. A shorter one interrupts that. */
-const HANDOVER_MS = 8000
-/** The time in which a server that has returned has usually taken its seat back. */
+/** A server that has returned listens to its validators for about this long before it may recover. */
 const RETURN_MS = 15_000
 
 /** One seed in five has no anchor, so that proven recovery is tested too. */
@@ -27,18 +25,18 @@ export function byzantineCountOf(options: Pick<Scenario, 'seed' | 'rules'>, node
 }
 
 /**
- * In half of all runs, the server hands the room over. It keeps running, as in a class's split, or
- * stops, and is sometimes stopped again soon after its return.
- * @param span the time in which the handovers begin and end
+ * In half of all runs, the server is stopped, and sometimes again soon after its return. It often holds
+ * back its recovery before that, as in a class's split.
+ * @param span the time in which the stops begin and end
  */
-export function planHandovers(scenario: Scenario, span: { at: number; until: number }): Fault[] {
-  const random = new Random(scenario.seed, streams.handovers)
+export function planServerStops(scenario: Scenario, span: { at: number; until: number }): Fault[] {
+  const random = new Random(scenario.seed, streams.serverStops)
   if (!isAnchored(scenario) || random.chance(500)) return []
   const faults: Fault[] = []
   for (let at = random.between(span.at, span.until); at < span.until;) {
-    const stopsAt = at + random.between(HANDOVER_MS >> 3, 2 * HANDOVER_MS)
-    const until = Math.min(span.until, stopsAt + random.between(500, 40_000))
-    faults.push({ kind: 'hide', node: 0, at, until })
+    const stopsAt = at + random.between(1000, 16_000)
+    const until = Math.min(span.until, stopsAt + random.between(500, 20_000))
+    if (random.chance(700)) faults.push({ kind: 'hold', at, until })
     if (stopsAt < until && random.chance(600))
       faults.push({ kind: 'crash', node: 0, writes: 'kept', at: stopsAt, until })
     at = until + random.between(1, random.chance(400) ? RETURN_MS : span.until)

@@ -30,6 +30,7 @@ export interface FaultTarget {
   step(node: number, ms: number): void
   /** Makes the authority force a recovery checkpoint if its node sees no quorum. */
   forceRestart(ifPaused: boolean): void
+  holdRecovery(isOn: boolean): void
   /** Closes the links between these nodes and the others. @returns a function that reopens them */
   closeLinks(left: readonly number[]): () => void
   /** Makes the node start its Byzantine behaviour. */
@@ -127,6 +128,10 @@ export class FaultInjector {
       case 'hide':
         target.setHidden(fault.node, true)
         this.#undo.set(index, () => target.setHidden(fault.node, false))
+        return
+      case 'hold':
+        target.holdRecovery(true)
+        this.#undo.set(index, () => target.holdRecovery(false))
         return
       case 'sleep':
         return this.#sleep(index, fault.node, target.timeOf(fault.until))

@@ -86,6 +86,8 @@ export type Fault =
   | ({ kind: 'sleep'; node: number } & Span)
   /** A phone's page is hidden, so its node steps aside. A `sleep` or `crash` may suspend it meanwhile. */
   | ({ kind: 'hide'; node: number } & Span)
+  /** The authority holds back its recovery, as it does for a class's split. */
+  | ({ kind: 'hold' } & Span)
   /** The node is honest until `at`, and Byzantine for the remainder of the run. */
   | { kind: 'liar'; node: number; lie: AdversaryKind; at: number }
 
@@ -115,6 +117,7 @@ const OTHER_KINDS = [
   'goodbye',
   'sleep',
   'hide',
+  'hold',
   'slow',
   'step',
   'interrupt'
@@ -386,6 +389,8 @@ function validateFault(value: unknown, nodes: number): string | null {
         WRITES.some(writes => writes === fault.writes)
         ? null
         : 'an "interrupt" event needs "on" (call or checkpoint), "afterMs", "downMs" and "writes"'
+    case 'hold':
+      return null
     case 'slow':
       return isNode(fault.node) && isNonNegativeInteger(fault.ms)
         ? null

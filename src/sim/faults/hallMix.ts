@@ -2,7 +2,7 @@
  * Plans a lecture hall: a room with more members than seats (R20). Most members arrive in a
  * burst. They reload, lock their phones and leave, alone and together, with and without a goodbye, and
  * partitions cut some of them off from the server. On most seeds the server is an anchor, which
- * also hands the room over, and is sometimes restored from a backup.
+ * is also stopped, and sometimes restored from a backup.
  */
 import { MEMBERSHIP_SPACE } from '#core/consensus/validatorSet'
 import { DEFAULT_COMMITTEE_SIZE } from '#core/limits'
@@ -10,7 +10,7 @@ import { Random, streams } from '../engine/random'
 import type { Run } from '../engine/runFile'
 import { STANDARD, createScenario } from '../engine/scenario'
 import { isFounder } from '../engine/simGenesis'
-import { byzantineCountOf, planHandovers, recoveryOf } from './anchorFaults'
+import { byzantineCountOf, planServerStops, recoveryOf } from './anchorFaults'
 import { planAdversaries, planOperatorRestarts, WRITES } from './faultPlan'
 import type { Fault } from './faultPlan'
 import { planAnyLock, planGlances } from './phoneLocks'
@@ -89,7 +89,7 @@ export function hallMixRun(options: HallMixOptions): Run {
   const adversaries = planAdversaries(scenario, random)
   const faults = [
     ...planner.plan(scenario.virtualMs),
-    ...planHandovers(scenario, { at: healAtMs >> 2, until: healAtMs })
+    ...planServerStops(scenario, { at: healAtMs >> 2, until: healAtMs })
   ]
   const restore = planner.planRestore()
   if (restore.length === 0) return { scenario, plan: [...adversaries, ...faults] }

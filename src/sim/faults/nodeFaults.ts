@@ -141,6 +141,11 @@ export class NodeFaults implements FaultTarget {
     }
   }
 
+  holdRecovery(isOn: boolean): void {
+    const server = this.#host.nodes[0]!
+    if (server.online) this.#input(server, { type: 'holdRecovery', isOn }, Number(isOn))
+  }
+
   /** Restarts a restored anchor as `--re-anchor` does. Nothing becomes final until it may sign again. */
   #reopenHeights(server: SimNode): void {
     if (pauseOf(server, this.#host.now) === null || !this.switchOff(0, 'kept')) return

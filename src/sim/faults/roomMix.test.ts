@@ -33,10 +33,10 @@ describe('the plan of randomised room faults', () => {
     expect(Math.max(...lengths)).toBeGreaterThan(1_800_000)
   })
 
-  it('mixes free keys, handovers and restores in anchored rooms, and also has rooms without an anchor', () => {
+  it('mixes free keys, held recoveries and restores in anchored rooms, and also has rooms without an anchor', () => {
     const onServer = (plan, kind) => plan.some(fault => fault.kind === kind && fault.node === 0)
     const captured = runs.filter(({ scenario }) => 2 * scenario.byzantine > scenario.nodes - scenario.clones)
-    expect(captured.some(({ plan }) => onServer(plan, 'hide') && onServer(plan, 'wipe'))).toBe(true)
+    expect(captured.some(({ plan }) => plan.some(({ kind }) => kind === 'hold') && onServer(plan, 'wipe'))).toBe(true)
     expect(captured.some(({ scenario }) => scenario.clones > 0)).toBe(true)
     expect(captured.every(({ scenario }) => scenario.recovery === 'anchored')).toBe(true)
     expect(runs.some(({ scenario }) => scenario.recovery === 'proven' && scenario.byzantine > 0)).toBe(true)

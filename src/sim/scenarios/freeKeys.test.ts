@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest'
 import { presenceBytes, signVote } from '#core/crypto/signing'
 import { VOTE_FINALISE, VOTE_NOTARISE } from '#core/schema'
 import { certificateFor, compose, makeBlock, signerAt } from '#core/testing/network'
-import { anchoredRoom } from '../testing/anchoredRoom'
+import { anchoredRoom, handOver } from '../testing/anchoredRoom'
 import { range } from '../testing/defaultRoom'
 
 const KEYS = range(2, 6)
@@ -200,19 +200,17 @@ describe('five keys of seven that have gone', () => {
   })
 })
 
-it('votes from before a handover finalise nothing on the branch that it cuts off', () => {
+it('votes from before a stored handover finalise nothing on the branch that it cuts off', () => {
   const room = anchoredRoom(7, { byzantine: KEYS.length, blockIntervalMs: 10_000 }, byzantine(KEYS))
   const { sim } = room
-  const height = room.height(0) + 1
-  room.secondsUntil(() => room.height(0) === height && room.height(1) === height, 20)
+  handOver(room)
+  const height = room.height(1)
   const { genesis, networkId, rules, tree } = room.core(1)
   const signers = KEYS.map(node => sim.nodes[node].signer)
   const network = { genesis, networkId, rules, signers, tree }
   const ranking = rules.familyOf(tree.final.state).ranking(tree.final.state)
   const rank = ranking.findLastIndex(({ publicKey }) => KEYS.includes(sim.indexOfKey(publicKey)))
   const cutOff = makeBlock(network, tree.final, { rank })
-  room.handOver()
-  room.secondsUntil(() => room.core(1).lastCheckpoint?.height === height, 2)
 
   const gossip = (kind, value) => sim.give(1, { type: 'gossip', from: '2', message: { kind, value } })
   gossip('announce', { header: cutOff.header, signature: cutOff.signature, parentCertificate: [], body: [[]] })

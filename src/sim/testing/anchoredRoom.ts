@@ -1,5 +1,6 @@
 /** A simulated room as `npm start` opens it, with backing and an anchor (R23). Node 0 is the server. */
 import { defaultRoomConfig } from '#core/chain/genesis'
+import { handoverGossip } from '#node/testing/storedHandover'
 import type { Scenario } from '../engine/scenario'
 import type { FaultPlan } from '../faults/faultPlan'
 import { defaultRoom, range } from './defaultRoom'
@@ -39,7 +40,22 @@ export function anchoredRoom(members: number, changes: Partial<Scenario> = {}, p
       // Blocks that were under way may still become final.
       const stoppedAt = room.height(node) + 1
       return secondsUntil(() => tree.final.height > stoppedAt && tree.final.checkpointHeight === undefined, limit)
-    },
-    handOver: (isOn = true): void => void room.sim.give(0, { type: 'stepAside', isAside: isOn })
+    }
   }
+}
+
+/** Hands a room over between two rounds, as release 0.10.0 did. The anchor waits until it is restarted. */
+export function handOver({ sim, core, height, pass }: ReturnType<typeof defaultRoom>): void {
+  const online = sim.nodes.filter(node => node.online).map(({ index }) => index)
+  const next = height(0) + 1
+  const isWaiting = (node: number): boolean =>
+    height(node) >= next && height(node) === height(0) && core(node).rounds.dueAt(core(node).tree.final) > sim.now
+  const deadline = sim.now + 1000 * SEATING_SECONDS
+  while (!online.every(isWaiting)) {
+    if (sim.now > deadline) throw new Error('The room has no time between its rounds. Give it faster links.')
+    pass(0.01)
+  }
+  const gossip = handoverGossip(core(0), sim.nodes[0]!.signer)
+  sim.give(0, { type: 'holdRecovery', isOn: true })
+  for (const node of online) sim.give(node, gossip)
 }
