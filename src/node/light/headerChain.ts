@@ -4,6 +4,7 @@
  * to it. A header is dropped as soon as its successor can be verified without it. The chain
  * therefore grows with validator set changes and not with time.
  */
+import { hasSeat } from '#core/consensus/anchor'
 import { finalisedByVotes } from '#core/light/finalisedBy'
 import type { FinalisedBy } from '#core/light/finalisedBy'
 import { inspectStateHeader, linkStateHeader, weightIn } from '#core/light/stateHeader'
@@ -144,6 +145,10 @@ export class HeaderChain {
 
   #take(next: InspectedHeader): Result<boolean> {
     const { state } = next
+    // An older header is linked to an older state, from which the keys of a stored handover can forge one (R23).
+    const lacksAnchor = hasSeat(next.absentAnchor, this.head.sets[0]!)
+    if (lacksAnchor && state.height <= this.head.height && this.compare(next) !== 'same')
+      return fail('not-linked', 'the block is not known to be on the trusted chain, and the anchor has not signed it')
     const known = this.#states.find(({ height }) => height === state.height)
     if (known !== undefined) {
       if (equalBytes(known.hash, state.hash)) return ok(false)

@@ -155,7 +155,9 @@ export class TrustTracker {
     const inspected = inspectStateHeader(this.context.network, header)
     if (!inspected.ok || inspected.value.state.height !== height || equalBytes(inspected.value.state.hash, hash))
       return false
-    return linkStateHeader(genesisTrust(this.context.genesis), inspected.value).ok
+    // The keys of a stored handover can link any block to the genesis (R23).
+    const lacksAnchor = inspected.value.absentAnchor !== null
+    return !lacksAnchor && linkStateHeader(genesisTrust(this.context.genesis), inspected.value).ok
   }
 
   /**
