@@ -283,21 +283,6 @@ export class RecoveryCheckpoints {
   }
 
   /**
-   * Forces a restart at this node's head with everyone who is present. The operator's request is
-   * answered once the checkpoint has taken effect.
-   */
-  force(requestId: number, now: number): void {
-    const { head, rounds } = this.context
-    const locked = rounds.anchorLock?.block ?? head
-    const result = this.submit(
-      now,
-      { target: locked.height > head.height ? locked : head, without: new Set() },
-      requestId
-    )
-    if (!result.ok) this.context.effect({ type: 'submitted', id: requestId, result })
-  }
-
-  /**
    * The active checkpoint, to resend to peers that missed it. Null if there is none or it is not
    * stored yet.
    */

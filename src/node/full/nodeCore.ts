@@ -567,7 +567,7 @@ export class NodeCore {
         return
       case 'submit':
         if (context.isRestored) return context.effect({ type: 'submitted', id: input.id, result: RESTORED })
-        if (input.intent.kind === 'reanchor') return this.#checkpoints.force(input.id, now)
+        if (input.intent.kind === 'reanchor') return this.#forceRestart(input.id, now)
         return context.effect({
           type: 'submitted',
           id: input.id,
@@ -622,6 +622,12 @@ export class NodeCore {
     return this.#ownTransactions.submit(intent, now, byAgent)
   }
 
+  #forceRestart(id: number, now: number): void {
+    if (this.#recovery !== null) return this.#recovery.force(id, now)
+    const result = fail('not-authority', 'only the authority of this network can sign a checkpoint')
+    this.#context.effect({ type: 'submitted', id, result })
+  }
+
   /** The authority stays, because only it can recover the room. */
   #stepAside(isAside: boolean): void {
     const context = this.#context
@@ -643,7 +649,7 @@ export class NodeCore {
    * nodes see it as absent. Nor does a follower, which cannot see whether another block exists.
    */
   #proposeFrom(parent: BlockEntry, { rank }: Turn, tentative: boolean, now: number): number {
-    if (!this.#context.canSign || this.isFollowing) return Infinity
+    if (!this.#context.canSign || this.isFollowing || this.#recovery?.isForcing === true) return Infinity
     if (tentative && this.#contact.isMerelySlow(now)) return now + parent.state!.config.slotMs
     const gated =
       !tentative && this.rules.familyOf(parent.state!).gate !== undefined && this.sync.latest?.eligible !== true

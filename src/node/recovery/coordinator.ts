@@ -18,7 +18,8 @@ import { GOODBYE, abstentionFromRows, highestStartUpTo, serialFromBytes } from '
 import { isCertainToWithhold } from '#core/consensus/nonVoters'
 import { lastVoteHeight } from '#core/consensus/validatorSet'
 import type { VoteOutcome, VoteRow } from '#core/consensus/voteGuard'
-import { assert } from '#core/result'
+import { assert, fail } from '#core/result'
+import type { Result } from '#core/result'
 import { ABSTENTION_BEGIN, ABSTENTION_CALL, ABSTENTION_RELEASE, ABSTENTION_RELEASE_REQUEST } from '#core/schema'
 import type { AbstentionMessage as RestMessage } from '#core/schema'
 import { isQuorum } from '#core/state/worldState'
@@ -31,6 +32,7 @@ import { AbstentionLedger } from './abstentionLedger'
 import { ForcedRestartTimer } from './forcedRestartTimer'
 import { publishAbstentionMessage } from './ownAbstention'
 import type { OwnAbstention } from './ownAbstention'
+import { restartBlock } from './restartBlock'
 import { ReturnWatch } from './returnWatch'
 import { SeatReturn } from './seatReturn'
 import { weightOf } from './weightOf'
@@ -69,6 +71,8 @@ const SEAT_RETURN_ANSWER_SLOTS = 3
 /** How often an overdue round is examined. */
 const POLL_MS = 250
 
+const CHECKPOINT_UNDER_WAY = fail('duplicate', 'the previous checkpoint is still being stored')
+
 export interface RecoveryOptions {
   /** `none` turns automatic recovery off, unless the room is anchored. Other values change nothing. */
   recovery?: RecoveryMode
@@ -98,12 +102,20 @@ interface Call {
   isSeatReturn: boolean
 }
 
+/** A forced restart that waits for its block. */
+interface ForcedRestart {
+  /** The operator's request, or null if `--anchor-after` has run out. */
+  requestId: number | null
+  askedAt: number
+}
+
 export class RecoveryCoordinator {
   protected readonly ledger: AbstentionLedger
-  readonly #forcedRestart: ForcedRestartTimer
+  readonly #restartTimer: ForcedRestartTimer
   readonly #seatReturn: SeatReturn
   #returns = new ReturnWatch()
   #call: Call | null = null
+  #forced: ForcedRestart | null = null
   #isHeld = false
   /** When this node started, or was last interrupted or held. Validators' silence counts from this time. */
   #awakeSince: number
@@ -136,7 +148,7 @@ export class RecoveryCoordinator {
     this.#storedUpTo = Math.max(0, ...rows.filter(row => row.kind === 'rest').map(row => row.height))
     this.ledger = new AbstentionLedger(context.genesis, this.#storedUpTo)
     this.#seatReturn = new SeatReturn(context, this.ledger)
-    this.#forcedRestart = new ForcedRestartTimer(context, options.anchorAfterMs ?? Infinity)
+    this.#restartTimer = new ForcedRestartTimer(context, options.anchorAfterMs ?? Infinity)
   }
 
   get mode(): RecoveryMode {
@@ -181,6 +193,18 @@ export class RecoveryCoordinator {
     this.#due.at = 0
   }
 
+  /** Forces a restart with everyone who is present. The request is answered once the checkpoint has taken effect. */
+  force(requestId: number, now: number): void {
+    if (this.isForcing || this.checkpoints.hasUnpublished)
+      this.context.effect({ type: 'submitted', id: requestId, result: CHECKPOINT_UNDER_WAY })
+    else this.#forced = { requestId, askedAt: now }
+  }
+
+  /** Whether a forced restart waits for a block. The authority must not propose on that block meanwhile. */
+  get isForcing(): boolean {
+    return this.#forced !== null
+  }
+
   receive({ what, signer, height: from, until, number, about }: RestMessage): void {
     const { context } = this
     const validator = cachedHex(signer)
@@ -223,8 +247,10 @@ export class RecoveryCoordinator {
   tick(now: number): number {
     const { rounds, tree, features } = this.context
     this.#discountInterruption(now)
+    if (this.#forced !== null) this.#forceRestart(this.#forced, now)
     if (this.checkpoints.hasUnpublished) return this.#persistCheckpoint(now)
-    if (this.own.isLeaving || tree.final.height === 0 || !(features.recovery || this.#forcedRestart.isEnabled))
+    if (this.#forced !== null) return now + POLL_MS
+    if (this.own.isLeaving || tree.final.height === 0 || !(features.recovery || this.#restartTimer.isEnabled))
       return Infinity
     // A working round lasts only a few message delays, so the anchor's return cannot wait for the next poll.
     if (now >= this.#due.at || rounds.round !== this.#due.round || this.#call?.isSeatReturn === true)
@@ -278,9 +304,9 @@ export class RecoveryCoordinator {
     const returnsSeat = this.#call?.isSeatReturn === true || (!isStuck && this.#isSeatReturnDue(now, start))
     if ((mayRecover || returnsSeat) && this.#isEnough(mayAnswer, now)) this.#recover(now, !mayRecover)
     else this.#endCall()
-    if (this.#forcedRestart.hasExpired(now, isStuck, SILENCE_SLOTS * this.#slotMs))
-      this.#checkpoint(now, this.#target(now) ?? this.context.head)
-    if (this.checkpoints.hasUnpublished) return now
+    const hasExpired = this.#restartTimer.hasExpired(now, isStuck, SILENCE_SLOTS * this.#slotMs)
+    if (hasExpired && !this.checkpoints.hasUnpublished) this.#forced = { requestId: null, askedAt: now }
+    if (this.checkpoints.hasUnpublished || this.isForcing) return now
     return Math.max(this.#seatReturn.isWanted ? 0 : start + OVERDUE_SLOTS * this.#slotMs, now + POLL_MS)
   }
 
@@ -452,6 +478,20 @@ export class RecoveryCoordinator {
     this.#checkpoint(now, target, [...silent, ...call.idle])
   }
 
+  #forceRestart({ requestId, askedAt }: ForcedRestart, now: number): void {
+    const { context } = this
+    const target = restartBlock(context, askedAt, now)
+    if (target === null) return
+    this.#forced = null
+    // The rules withheld this node's proposal while it waited.
+    context.rounds.markDirty()
+    // The stall may be too recent for its cause to count as missing.
+    const heardSince = now - context.patience * AWAY_SLOTS * this.#slotMs
+    const away = context.recentlySeen.filter(agent => !context.isPresent(agent, heardSince))
+    const result = this.#checkpoint(now, target, away, requestId)
+    if (!result.ok && requestId !== null) context.effect({ type: 'submitted', id: requestId, result })
+  }
+
   #endCall(): void {
     this.#call = null
     this.own.end()
@@ -489,7 +529,12 @@ export class RecoveryCoordinator {
    * Signs a checkpoint whose validator set is every agent that is present, has not said goodbye and
    * is not in `excluded`.
    */
-  #checkpoint(now: number, target: BlockEntry, excluded: readonly string[] = []): void {
+  #checkpoint(
+    now: number,
+    target: BlockEntry,
+    excluded: readonly string[],
+    requestId: number | null = null
+  ): Result<unknown> {
     const { lastSeen, features, publicKey } = this.context
     // In a room created before automatic recovery existed, the authority becomes the only validator
     // so that it can upgrade the rules (upgradeRules.ts).
@@ -499,6 +544,8 @@ export class RecoveryCoordinator {
     const without = new Set(
       [...lastSeen.agentIndex.numbers.keys()].filter(agent => !isMember(agent) || !this.#isPresent(agent, now))
     )
-    if (this.checkpoints.submit(now, { target, without }).ok) this.#call = null
+    const result = this.checkpoints.submit(now, { target, without }, requestId)
+    if (result.ok) this.#call = null
+    return result
   }
 }

@@ -12,8 +12,6 @@ import { SIM_EPOCH_MS, Simulation } from '../engine/simulation'
 
 const platform = { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true }
 const NODES = 5
-/** Seconds after the start of a round at which its blocks have been proposed and have arrived. */
-const MID_ROUND = 0.7
 
 function createRoom(seed: number): Simulation {
   const scenario = createScenario('fault-free', {
@@ -31,6 +29,14 @@ function createRoom(seed: number): Simulation {
 const at = (seconds: number): number => SIM_EPOCH_MS + seconds * 1000
 const finalHeights = (simulation: Simulation): number[] => simulation.nodes.map(({ core }) => core.tree.final.height)
 
+/** Runs until the authority is storing the checkpoint that it was asked for. */
+function untilSigned(simulation: Simulation): void {
+  const { rounds } = simulation.nodes[0]!.core
+  for (const end = simulation.now + 20_000; !rounds.isSuspended && simulation.now < end;)
+    simulation.runUntil(simulation.now + 1)
+  expect(rounds.isSuspended).toBe(true)
+}
+
 describe('recovery checkpoint', () => {
   it('lets the two remaining validators of five resume, and finalises the blocks that they built without a quorum', () => {
     const simulation = createRoom(3)
@@ -38,7 +44,7 @@ describe('recovery checkpoint', () => {
     for (const gone of [2, 3, 4]) simulation.crash(gone, null)
     simulation.runUntil(at(45))
     const [stalledHeight] = finalHeights(simulation)
-    simulation.runUntil(at(120 + MID_ROUND))
+    simulation.runUntil(at(120))
     expect(finalHeights(simulation)[0], 'nothing is finalised without a quorum').toBe(stalledHeight)
     const tentative = simulation.nodes[0]!.core.head()
     expect(tentative.height).toBeGreaterThan(stalledHeight! + 5)
@@ -55,9 +61,7 @@ describe('recovery checkpoint', () => {
     expect(simulation.nodes[1]!.core.stalled).toBe(false)
   })
 
-  // Known fault: every remaining validator proposes on the checkpoint's block before it has the
-  // checkpoint, and R16 then forbids each a second block. Only another checkpoint ends the stall.
-  it.fails('resumes if the restart is forced just as a round starts', () => {
+  it('resumes if the restart is forced just as a round starts', () => {
     const simulation = createRoom(1)
     simulation.runUntil(at(30))
     for (const gone of [2, 3, 4]) simulation.crash(gone, null)
@@ -113,7 +117,7 @@ describe('recovery checkpoint', () => {
       const simulation = createRoom(seed)
       simulation.runUntil(at(30))
       for (const gone of [2, 3, 4]) simulation.crash(gone, null)
-      simulation.runUntil(at(30 + stall + MID_ROUND))
+      simulation.runUntil(at(30 + stall))
       simulation.submit(0, { kind: 'reanchor' })
       simulation.runUntil(at(32 + stall))
       const [checkpointHeight] = finalHeights(simulation)
@@ -149,7 +153,8 @@ describe('recovery checkpoint', () => {
       simulation.nodes[0]!.core.head().height
     )
     simulation.submit(0, { kind: 'reanchor' })
-    simulation.runUntil(at(103) + 60)
+    untilSigned(simulation)
+    simulation.runUntil(simulation.now + 60)
     simulation.crash(0, 1000, 'lost')
     simulation.runUntil(at(150))
     expect(Math.min(...finalHeights(simulation).slice(0, 3))).toBeGreaterThan(stalledHeight! + 15)
@@ -163,7 +168,8 @@ describe('recovery checkpoint', () => {
     const stalledHeight = simulation.nodes[0]!.core.tree.final.height
     expect(simulation.nodes[0]!.core.head().height, 'precondition: there are no tentative blocks').toBe(stalledHeight)
     simulation.submit(0, { kind: 'reanchor' })
-    simulation.runUntil(at(37) + 300)
+    untilSigned(simulation)
+    simulation.runUntil(simulation.now + 300)
     for (const node of [0, 1]) simulation.crash(node, 1000, 'kept')
     simulation.runUntil(at(80))
     expect(Math.min(...finalHeights(simulation).slice(0, 2))).toBeGreaterThan(stalledHeight + 10)
@@ -223,6 +229,9 @@ describe('recovery checkpoint', () => {
     simulation.runUntil(at(90))
     const others = finalHeights(simulation)
     expect(others[1]).toBeGreaterThan(others[0]! + 10)
-    expect(() => simulation.submit(0, { kind: 'reanchor' })).toThrow('S1')
+    expect(() => {
+      simulation.submit(0, { kind: 'reanchor' })
+      untilSigned(simulation)
+    }).toThrow('S1')
   })
 })
