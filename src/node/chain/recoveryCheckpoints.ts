@@ -270,16 +270,20 @@ export class RecoveryCheckpoints {
   submit(now: number, request: CheckpointRequest, requestId: number | null = null): Result<{ id: string }> {
     if (this.hasUnpublished) return fail('duplicate', 'the previous checkpoint is still being stored')
     const transaction = composeCheckpoint(this.context, request, now)
-    if (!transaction.ok) return transaction
-    const verdict = classifyCheckpoint(transaction.value, this.#state, this.context)
+    return transaction.ok ? this.submitSigned(transaction.value, requestId) : transaction
+  }
+
+  /** Starts to store a checkpoint that this node has signed. No other may be waiting to be stored. */
+  submitSigned(transaction: Transaction, requestId: number | null): Result<{ id: string }> {
+    const verdict = classifyCheckpoint(transaction, this.#state, this.context)
     if (verdict.kind !== 'applicable') {
       const handled = this.#handleInapplicable(verdict)
       return handled.ok ? DUPLICATE_CHECKPOINT : handled
     }
     const { checkpoint } = verdict
     this.#change({ own: { stage: 'signed', checkpoint, requestId } })
-    this.context.rounds.storeCheckpoint(checkpoint.entry, transaction.value)
-    return ok({ id: toHex(transactionId(transaction.value)) })
+    this.context.rounds.storeCheckpoint(checkpoint.entry, transaction)
+    return ok({ id: toHex(transactionId(transaction)) })
   }
 
   /**

@@ -41,7 +41,7 @@ import { weightOf } from './weightOf'
  * A round is overdue this many slots after its start. The delay gives a reloading tab time to
  * return.
  */
-const OVERDUE_SLOTS = 2
+export const OVERDUE_SLOTS = 2
 /**
  * A validator counts as missing after this many silent slots, in which it would have sent three
  * presence messages.
@@ -69,7 +69,7 @@ const ANSWER_SLOTS_PER_PATIENCE = 5
 /** The validators get this many slots to answer a call that only returns the anchor's seat, so that none is dropped. */
 const SEAT_RETURN_ANSWER_SLOTS = 3
 /** How often an overdue round is examined. */
-const POLL_MS = 250
+export const POLL_MS = 250
 
 const CHECKPOINT_UNDER_WAY = fail('duplicate', 'the previous checkpoint is still being stored')
 
@@ -254,7 +254,7 @@ export class RecoveryCoordinator {
       return Infinity
     // A working round lasts only a few message delays, so the anchor's return cannot wait for the next poll.
     if (now >= this.#due.at || rounds.round !== this.#due.round || this.#call?.isSeatReturn === true)
-      this.#due = { round: rounds.round, at: this.#examineRound(now) }
+      this.#due = { round: rounds.round, at: this.examineRound(now) }
     this.#expectedAt = Math.min(this.#due.at, now + PRESENCE_SLOTS * this.#slotMs)
     return this.#due.at
   }
@@ -293,7 +293,11 @@ export class RecoveryCoordinator {
     return Infinity
   }
 
-  #examineRound(now: number): number {
+  /**
+   * Decides whether to call on the validators or to sign a checkpoint.
+   * @returns when to call again
+   */
+  protected examineRound(now: number): number {
     const { rounds, tree } = this.context
     const start = rounds.startOf(rounds.notarisedAt(rounds.round - 1)[0] ?? tree.final)
     const overdueAt = Math.max(start + OVERDUE_SLOTS * this.#slotMs, this.#awakeSince + SILENCE_SLOTS * this.#slotMs)
@@ -380,7 +384,7 @@ export class RecoveryCoordinator {
   }
 
   /** A validator that takes part in the fallback (R18) is withholding its vote by the rules. */
-  #hasVoted(validator: string): boolean {
+  protected hasVoted(validator: string): boolean {
     const { notarise, fallback } = this.context.rounds.record(this.context.rounds.round)
     return fallback?.hasHeardFrom(validator) === true || [...notarise.values()].some(votes => votes.has(validator))
   }
@@ -427,7 +431,7 @@ export class RecoveryCoordinator {
     if (set === null || parent === undefined) return false
     // A record only suggests a non-voter (R19), so a vote or any other sign of a full node overrides it.
     const isSilent = (validator: string): boolean =>
-      !this.#hasVoted(validator) && (abstains(validator) || !this.#isPresent(validator, now))
+      !this.hasVoted(validator) && (abstains(validator) || !this.#isPresent(validator, now))
     const withholds = (validator: string): boolean =>
       isSilent(validator) && isCertainToWithhold(tree, parent, fromHex(validator)!)
     return blocksQuorum(weightOf(set, withholds), set.total)
@@ -441,7 +445,7 @@ export class RecoveryCoordinator {
     // follow immediately. In a working room, the next block is about to come.
     if (target === null && !isSeatReturn) return
     const validators = [...(context.rounds.setAt(round)?.weights.keys() ?? [])]
-    const idle = () => validators.filter(validator => !this.#hasVoted(validator) && !this.#abstains(validator))
+    const idle = () => validators.filter(validator => !this.hasVoted(validator) && !this.#abstains(validator))
     const call = (this.#call ??= {
       round,
       startedAt: now,
