@@ -111,8 +111,7 @@ it('shows the strokes of a half with a quorum as final on that half’s wall onl
   await waitForAllVotes()
   const { annas, bens } = await split(SIMULATED)
   // A block from the split's first moment can still reach both halves.
-  const readFinals = async () => (await command()).board!.experiment!.halves![0].finals
-  await waitFor('a final block of Anna’s half alone', readFinals, finals => finals > 0, FINAL_MS)
+  await waitForResult(room.teacher)
   await paint(anna, 300)
   await paint(ben, 400)
   await expectWall(annas, { squares: [50, 100, 101, 200, 300], dots: [] })

@@ -50,11 +50,19 @@ it.each([
   ['one forged signature', () => proofBy(LEFT, { signerOf: n => (n === 4 ? 8 : n) })],
   ['notarisation votes', () => proofBy(LEFT, { kind: VOTE_NOTARISE })],
   ['the header of another block', () => ({ ...proofBy(LEFT), header: proofBy(LEFT, { timestamp: 5000 }).header })],
-  ['a block from before the partition', () => proofBy(LEFT, { timestamp: SETTLED_AT })],
   ['bytes that do not decode', () => ({ header: 'zz', certificate: '00' })]
 ])('ignores a proof with %s', (_, proof) => {
   send(1, proof())
   expect([finals(), log.bridgedAt]).toEqual([[0, 0], null])
+})
+
+it('calls a half’s early block shared only if the other half has it, and never takes it as evidence', () => {
+  const sharedHeight = () => log.view('right', false).sharedHeight
+  send(1, proofBy(LEFT, { timestamp: SETTLED_AT }))
+  log.recordReport(key(2), { finalHeight: 1, blocks: [] })
+  expect([finals(), sharedHeight(), log.finalsOf('left')]).toEqual([[1, 0], 0, []])
+  log.recordReport(key(8), { finalHeight: 5000, blocks: [] })
+  expect([finals(), sharedHeight(), log.bridgedAt]).toEqual([[0, 0], 1, null])
 })
 
 it('stops verifying the proofs of a student who has forged one', () => {

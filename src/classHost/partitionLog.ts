@@ -35,8 +35,10 @@ export class PartitionLog {
   readonly members: Record<Side, Set<Hex>>
   /** The timestamp of the latest block that both halves finalised together during the partition. */
   bridgedAt: number | null = null
-  /** The height of the last final block that the halves have in common. */
+  /** The height of the last final block that may have reached both halves. Only later ones affect the verdict. */
   #baseHeight: number
+  /** The last one that did reach both. It is lower if a half with a quorum went on while the partition took effect. */
+  #sharedHeight: number
   /** In ascending order of height. */
   readonly #finals: Record<Side, ClassBlock[]> = { left: [], right: [] }
   /** Each voter's latest report of its blocks that are not final. */
@@ -55,7 +57,7 @@ export class PartitionLog {
     readonly settledAt: number
   ) {
     this.members = { left: new Set(halves.left), right: new Set(halves.right) }
-    this.#baseHeight = chain.height
+    this.#baseHeight = this.#sharedHeight = chain.height
   }
 
   /** The validator set that has to finalise the first block after the halves' last common one. */
@@ -104,8 +106,11 @@ export class PartitionLog {
     return true
   }
 
-  recordReport(publicKey: Hex, { blocks, proof }: StudentReport): void {
-    if (this.sideOf(publicKey) === null || !this.weights.has(publicKey)) return
+  recordReport(publicKey: Hex, { blocks, finalHeight, proof }: StudentReport): void {
+    const ownSide = this.sideOf(publicKey)
+    if (ownSide === null || !this.weights.has(publicKey)) return
+    const receivedHeight = this.#finals[ownSide].length === 0 ? Math.min(finalHeight, this.#baseHeight) : 0
+    this.#sharedHeight = Math.max(this.#sharedHeight, receivedHeight)
     // A node that has not received the command yet, or has opted out, reports nothing.
     if (blocks.length > 0 || proof !== undefined) this.#reports.set(publicKey, blocks)
     // No block is final without an anchor that votes, so its own chain needs no proofs.
@@ -138,9 +143,11 @@ export class PartitionLog {
 
   /** @param side the half whose votes in the certificate are a quorum, if any */
   #recordCertified(block: Omit<CertifiedBlock, 'signers'>, side: Side | undefined): void {
-    if (side !== undefined && block.timestamp > this.settledAt) return this.#addFinal(side, block)
-    this.#baseHeight = block.height
-    if (block.timestamp > this.settledAt) this.bridgedAt = block.timestamp
+    const isSettled = block.timestamp > this.settledAt
+    if (side === undefined || !isSettled) this.#baseHeight = block.height
+    if (side !== undefined) return this.#addFinal(side, block)
+    this.#sharedHeight = block.height
+    if (isSettled) this.bridgedAt = block.timestamp
   }
 
   /**
@@ -213,13 +220,13 @@ export class PartitionLog {
 
   /** @param isHealed whether the host's node has caught up after the partition */
   view(side: Side, isHealed: boolean): PartitionSide {
-    const finals = this.finalsOf(side)
+    const finals = this.#finals[side].filter(({ height }) => height > this.#sharedHeight)
     const top = finals.at(-1)?.height
-    const tentative = this.#tentativeBlocks(side, top ?? this.#baseHeight)
+    const tentative = this.#tentativeBlocks(side, top ?? this.#sharedHeight)
     return {
       voters: totalWeight(this.weights, this.members[side]),
       ...(side === this.serverSide && { hasServer: true }),
-      sharedHeight: this.#baseHeight,
+      sharedHeight: this.#sharedHeight,
       blocks: [...finals, ...tentative],
       // A certificate also finalises the ancestors whose own certificates the host has missed.
       finals: top === undefined ? 0 : top - finals[0]!.height + 1,

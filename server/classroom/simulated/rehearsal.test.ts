@@ -137,7 +137,7 @@ describe('a teacher alone with simulated students', { timeout: 4 * STEP_MS }, ()
     const { verdict } = await run(
       'split',
       [pupils[0]!.publicKey],
-      ({ experiment }) => experiment!.halves![1].finals > 1
+      ({ experiment }) => experiment!.hasResult && experiment!.halves![1].finals > 1
     )
     expect(verdict).toMatchObject({ state: 'conclusive', finding: 'bigger-half' })
   })

@@ -238,7 +238,7 @@ describe('splitting the room', () => {
     await room.run(60, board => board.outcome !== null)
     const { halves } = room.board.outcome!
     expect(halves).toMatchObject([
-      { voters: 1, finals: 0, sharedHeight: expect.toSatisfy(height => height >= cutOffAt) },
+      { voters: 1, finals: 0, sharedHeight: cutOffAt },
       { voters: 5, finals: expect.toSatisfy(finals => finals > 10), hasServer: true }
     ])
     expect(room.board.outcome).toMatchObject({ verdict: { finding: 'bigger-half', answer: 0 }, hadCheckpoint: false })
@@ -415,7 +415,7 @@ describe('splitting the room', () => {
 
     it('shows the final blocks of the half with a quorum while the room is split', async () => {
       await begin('split', [1, 2], weighted)
-      await room.run(30, board => board.experiment!.halves![0].finals > 1)
+      await room.run(30, board => hasResult(board) && board.experiment!.halves![0].finals > 1)
       expect(room.board).toMatchObject({
         voters: 105,
         needed: 71,
