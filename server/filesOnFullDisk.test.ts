@@ -77,11 +77,11 @@ describe.skipIf(!hasSmallDisks())('on a disk that fills and is freed', () => {
     disk.fill()
     await save(2)
     await save(3)
-    expect(saved()).toEqual([['class.json'], 1])
+    expect(saved()).toEqual([['class.json', 'required', 'required/class.json'], 1])
     expect([file.failure, ...errors]).toEqual([expect.stringMatching(DISK_FULL), expect.stringContaining(disk.path)])
     disk.free()
     await save(3)
-    expect([file.failure, saved()]).toEqual([undefined, [['class.json'], 3]])
+    expect([file.failure, saved()]).toEqual([undefined, [['class.json', 'required', 'required/class.json'], 3]])
   })
 
   it('apps.json refuses a change, but accepts the operator’s unchanged file at a start', async () => {
@@ -94,7 +94,10 @@ describe.skipIf(!hasSmallDisks())('on a disk that fills and is freed', () => {
     hosted.load()
     expect(await hosted.add(appOf('Vote'))).toBeNull()
     for (const name of ['Quiz', 'Poll']) expect((await hosted.add(appOf(name)))?.message).toMatch(DISK_FULL)
-    expect([namesIn(disk.path), errors]).toEqual([['apps.json'], [expect.stringContaining(disk.path)]])
+    expect([namesIn(disk.path), errors]).toEqual([
+      ['apps.json', 'required', 'required/apps.json'],
+      [expect.stringContaining(disk.path)]
+    ])
     disk.free()
     expect(await hosted.add(appOf('Quiz'))).toBeNull()
     expect(JSON.parse(textOf(disk.path, 'apps.json')).apps).toMatchObject([{ title: 'Quiz' }, { title: 'Vote' }])

@@ -30,9 +30,11 @@ import { FrontServer } from './http/frontServer'
 import { createHttpApi } from './http/httpApi'
 import { issueIceServers } from './http/iceServers'
 import { createMetrics } from './http/metrics'
+import { requireDataFiles } from './node/dataFile'
 import { classControls } from './node/forcedRestart'
 import { refuseLostDatabase } from './node/lostDatabase'
 import { nextRoomOptions, resumedRoomOptions } from './node/newRoom'
+import { refuseDeniedFiles } from './node/permissions'
 import { ServerBots } from './node/bots'
 import { localMultiaddr } from './node/publicMultiaddrs'
 import type { ServerNode } from './node/serverNode'
@@ -63,6 +65,8 @@ export interface OpenedNode {
   controls?: HostControls
   /** Whether the node signs nothing until its operator has decided about a restore. */
   isRestored?: boolean
+  /** Resolves if another copy of the data takes the room over while this node runs. */
+  abandoned?: Promise<void> | undefined
   /** Call it once the node has stopped. It never rejects. */
   afterStop?(): Promise<void>
 }
@@ -119,6 +123,10 @@ export async function startServer(
     // The keys of the simulated students were restored too, and may be a quorum.
     if (room.isRestored !== true) startStudents(room)
     endSupervision = supervise(room, roomOptions, { isStallDeliberate: () => classroom.explainsStall })
+    // A room that is opened again finds the evidence, and signs nothing.
+    room.abandoned
+      ?.then(() => (opened === room ? changeRoom(resumedRoomOptions(roomOptions, null), async () => null) : null))
+      .catch((error: unknown) => printError((error as Error).message))
   }
   const startStudents = (room: OpenedNode): void => {
     students = new ServerSimulatedNodes({
@@ -212,8 +220,9 @@ export async function startServer(
   let started: OpenedNode
   let unlock: Unlock | undefined
   try {
+    refuseDeniedFiles(options.dataDirectory)
     unlock = await lockDataDirectory(options.dataDirectory)
-    // A damaged file must end the start before the node changes anything.
+    // A missing or damaged file must end the start before the node changes anything.
     apps.load()
     classFile.read()
     classFile.readPast()
@@ -226,6 +235,7 @@ export async function startServer(
       await started.afterStop?.()
       throw error
     })
+    await requireDataFiles(options.dataDirectory)
     // Start serving only after the teacher's secret has been read. Until then the API returns 503,
     // so no request is checked against a missing secret.
     serve(started, options)
@@ -271,6 +281,7 @@ async function openNodeOrCloseStore(store: NodeStore, options: ServerOptions, op
  * @throws StartError if the folder is in use or the store cannot be opened
  */
 export async function withStore<T>(options: ServerOptions, work: (store: NodeStore) => Promise<T>): Promise<T> {
+  refuseDeniedFiles(options.dataDirectory)
   const unlock = await lockDataDirectory(options.dataDirectory)
   let store: NodeStore | undefined
   try {

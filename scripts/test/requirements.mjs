@@ -4,6 +4,7 @@
  * lists those that a machine is meant to have, such as `coturn,promtool` or `all`, and a run then
  * fails without them. A missing browser or Spin always fails a run that needs it.
  */
+import { spawnSync } from 'node:child_process'
 import { findPromtool } from './promtool.mjs'
 import { failureOf, which } from './systemPackages.mjs'
 
@@ -15,9 +16,18 @@ export function namespaceProblem() {
   return `This system does not allow network namespaces (${refusal}). Allow unprivileged user namespaces, or in a container use --privileged.`
 }
 
+/** @returns {string | null} why the tests cannot run the server as another user, and what to do about it */
+export function rootProblem() {
+  if (process.getuid?.() !== 0) return 'Only root can start a server as another user. Run the tests as root.'
+  const nobody = 65534
+  const { status } = spawnSync(process.execPath, ['--check', import.meta.filename], { uid: nobody, gid: nobody })
+  return status === 0 ? null : 'Other users cannot read Node or this checkout. Move them out of root’s home.'
+}
+
 /** @type {Record<string, () => string | null>} */
 const PROBES = {
   namespaces: namespaceProblem,
+  root: rootProblem,
   coturn: () => (which(['turnserver']) ? null : 'turnserver is not on the PATH. Install coturn.'),
   promtool: () => (findPromtool() ? null : 'promtool is not on the PATH. Install Prometheus.')
 }
@@ -32,7 +42,7 @@ function requiredNames() {
   return names.includes('all') ? known : names
 }
 
-/** @param {'namespaces' | 'coturn' | 'promtool'} name */
+/** @param {'namespaces' | 'root' | 'coturn' | 'promtool'} name */
 export const isRequired = name => requiredNames().includes(name)
 
 /** @returns {{name: string, problem: string}[]} */

@@ -3,8 +3,8 @@ import { join } from 'node:path'
 import * as v from 'valibot'
 import { AppFileSchema, AppId, RoomAppSchema } from '#shared/apps/appSchemas'
 import { parseJson } from '#shared/parse'
-import { describeWriteFailure, PRIVATE_MODE, writeAtomically } from '#platform/server/atomicFile'
-import { readDataFile } from '../node/dataFile'
+import { describeWriteFailure } from '#platform/server/atomicFile'
+import { readDataFile, writeDataFile } from '../node/dataFile'
 
 const FILE_NAME = 'apps.json'
 /** Increment this when the file's contents change, and migrate the earlier ones. */
@@ -32,11 +32,10 @@ export const NO_APPS: AppsRecord = { version: VERSION, apps: [], exampleLaunches
 
 /** @throws StartError if the file cannot be used */
 export const readAppsFile = (dataDirectory: string): AppsRecord =>
-  readDataFile(join(dataDirectory, FILE_NAME), 'the hosted applications', text => parseJson(AppsRecord, text)) ??
-  NO_APPS
+  readDataFile(dataDirectory, FILE_NAME, text => parseJson(AppsRecord, text)) ?? NO_APPS
 
 export const writeAppsFile = (dataDirectory: string, record: AppsRecord): Promise<void> =>
-  writeAtomically(join(dataDirectory, FILE_NAME), JSON.stringify(record), PRIVATE_MODE)
+  writeDataFile(dataDirectory, FILE_NAME, JSON.stringify(record))
 
 /** Words an error of `writeAppsFile` for the operator. */
 export const describeAppsFailure = (dataDirectory: string, error: unknown): string =>

@@ -6,7 +6,7 @@ import * as v from 'valibot'
 import { parseJson } from '#shared/parse'
 import { describeWriteFailure, PRIVATE_MODE, writeAtomically } from '#platform/server/atomicFile'
 import { removeWithRetry } from '#platform/server/lockedFiles'
-import { readDataFile } from '../node/dataFile'
+import { readStoredFile } from '../node/dataFile'
 import { HostedApp } from './appsFile'
 
 const OFFERS_FOLDER = 'offers'
@@ -26,7 +26,7 @@ const pathOf = (dataDirectory: string, { app }: Offer): string => join(dataDirec
 export function readOffers(dataDirectory: string): Offer[] {
   const folder = join(dataDirectory, OFFERS_FOLDER)
   const read = (name: string) =>
-    readDataFile(join(folder, name), 'an offered application', text => parseJson(OfferFile, text))
+    readStoredFile(join(folder, name), 'an offered application', text => parseJson(OfferFile, text))
   return globSync('*.json', { cwd: folder })
     .flatMap(name => read(name) ?? [])
     .toSorted((a, b) => a.number - b.number)

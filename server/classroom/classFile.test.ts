@@ -31,7 +31,8 @@ describe('ClassFile', () => {
     expect(file.read()).toBeNull()
     for (const at of [1, 2, 3]) file.write(savedClass(at))
     await vi.waitFor(() => expect(new ClassFile(folder).read()).toEqual(savedClass(3)), scaledTimeout(5000))
-    expect(await readdir(folder)).toEqual(['class.json'])
+    await file.settled
+    expect(await readdir(folder)).toEqual(['class.json', 'required'])
   })
 
   it('reports a failed write once, and saves the class as soon as it can', async () => {
@@ -86,8 +87,9 @@ describe('ClassFile', () => {
       text => text.replace(`"${field}"`, '"other"')
     ])
   ])('refuses and keeps a file that %s', async (_, corrupt) => {
-    new ClassFile(folder).write(savedClass(1))
-    await vi.waitFor(async () => expect(await readFile(path(), 'utf8')).toContain('Anna'), scaledTimeout(5000))
+    const file = new ClassFile(folder)
+    file.write(savedClass(1))
+    await file.settled
     const damaged = corrupt(await readFile(path(), 'utf8'))
     await writeFile(path(), damaged)
     expect(() => new ClassFile(folder).read()).toThrow(`${path()} holds the class and its questions, but is damaged`)

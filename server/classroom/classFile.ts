@@ -6,11 +6,11 @@ import type { PastClass } from '#classHost/pastClass'
 import { parseClassRecord, parsePastClasses, createClassRecordWriter } from '#classHost/runtime/classRecord'
 import type { ClassDocument, ClassRecord, ClassStorage } from '#classHost/runtime/classRecord'
 import { parseMatchRecord, withMatch } from '#classHost/runtime/matchRecord'
-import { PRIVATE_MODE, writeAtomically } from '#platform/server/atomicFile'
 import { isNoSpace } from '#platform/server/diskSpace'
-import { readDataFile } from '../node/dataFile'
+import { readDataFile, writeDataFile } from '../node/dataFile'
+import type { DataFileName } from '../node/dataFile'
 
-const FILE_NAMES: Record<ClassDocument, string> = {
+const FILE_NAMES: Record<ClassDocument, DataFileName> = {
   class: 'class.json',
   match: 'class-match.json',
   results: 'results.json'
@@ -21,15 +21,11 @@ export class ClassFile implements ClassStorage {
   /** Resolves when the latest write has ended. */
   settled: Promise<void> = Promise.resolve()
   readonly #write = createClassRecordWriter(
-    (document, text) => writeAtomically(this.#pathOf(document), text, PRIVATE_MODE),
+    (document, text) => writeDataFile(this.dataDirectory, FILE_NAMES[document], text),
     error => this.#report(error)
   )
 
   constructor(private readonly dataDirectory: string) {}
-
-  #pathOf(document: ClassDocument): string {
-    return join(this.dataDirectory, FILE_NAMES[document])
-  }
 
   write(record: ClassRecord, past?: readonly PastClass[]): void {
     this.settled = this.#write(record, past)
@@ -41,14 +37,14 @@ export class ClassFile implements ClassStorage {
    */
   read(): ClassRecord | null {
     return withMatch(
-      readDataFile(this.#pathOf('class'), 'the class and its questions', parseClassRecord),
-      readDataFile(this.#pathOf('match'), 'the class’s match', parseMatchRecord)
+      readDataFile(this.dataDirectory, FILE_NAMES.class, parseClassRecord),
+      readDataFile(this.dataDirectory, FILE_NAMES.match, parseMatchRecord)
     )
   }
 
   /** @throws StartError if the file cannot be used */
   readPast(): PastClass[] {
-    return readDataFile(this.#pathOf('results'), 'the results of past classes', parsePastClasses) ?? []
+    return readDataFile(this.dataDirectory, FILE_NAMES.results, parsePastClasses) ?? []
   }
 
   /** Logs only changes, because the host repeats a failed write until it succeeds. */
@@ -56,7 +52,9 @@ export class ClassFile implements ClassStorage {
     const before = this.failure
     this.failure = error === null ? undefined : describeFailure(error)
     if (this.failure !== before)
-      console.error(`${this.#pathOf('class')}: ${this.failure ?? 'The class has been saved again.'}`)
+      console.error(
+        `${join(this.dataDirectory, FILE_NAMES.class)}: ${this.failure ?? 'The class has been saved again.'}`
+      )
   }
 }
 

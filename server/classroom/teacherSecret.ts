@@ -5,7 +5,7 @@
 import { createHmac, randomBytes, timingSafeEqual } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { describeWriteFailure, PRIVATE_MODE, writeNewFile } from '#platform/server/atomicFile'
+import { describeWriteFailure, writePrivateFile } from '#platform/server/atomicFile'
 import { createPrivateFolder, ignoreFileInGit } from '#platform/server/gitIgnore'
 import { StartError } from '../cli/startError'
 
@@ -36,7 +36,7 @@ export async function loadOrCreateTeacherSecret(dataDirectory: string): Promise<
   const secret = randomBytes(SECRET_BYTES).toString('base64url')
   try {
     await createPrivateFolder(dataDirectory)
-    await writeNewFile(path, `${secret}\n`, PRIVATE_MODE)
+    await writePrivateFile(path, `${secret}\n`)
   } catch (error) {
     throw new StartError(describeWriteFailure(path, error, "Check the folder's permissions."))
   }

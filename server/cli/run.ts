@@ -2,6 +2,7 @@
  * Runs the server as a process: parses the options, prints the banner, and handles signals and exit
  * codes.
  */
+import { actAsOwner } from './asOwner'
 import { warnOfIgnoredVariables } from './options/ignoredVariables'
 import { readOptions } from './options/options'
 import { DEFAULT_DATA_DIRECTORY, HELP, SERVER_FLAGS } from './options/serverFlags'
@@ -26,10 +27,11 @@ export async function run(openNode: OpenNode, dataDirectory: string | null = DEF
   await exitOnStartError(async () => {
     const args = process.argv.slice(2)
     if (args.includes('--version')) return console.log(version)
-    const options = readOptions(args, process.env, dataDirectory)
-    if (options === null) return console.log(HELP.replace(DEFAULT_DATA_DIRECTORY, dataDirectory ?? 'none'))
+    const given = readOptions(args, process.env, dataDirectory)
+    if (given === null) return console.log(HELP.replace(DEFAULT_DATA_DIRECTORY, dataDirectory ?? 'none'))
     warnOfIgnoredVariables({ name: null, flags: SERVER_FLAGS, args }, process.env)
-    if (options.printsTeacherUrl) return printTeacherUrl(options)
+    if (given.printsTeacherUrl) return printTeacherUrl(given)
+    const options = await actAsOwner(given, import.meta.dirname)
     if (options.replay !== null || options.transfer !== null)
       onShutdown(() => Promise.reject(new StartError('The command was stopped before it had finished.')))
     if (options.replay !== null)

@@ -145,6 +145,7 @@ export async function openNode(
     acceptWebSocket: accept,
     controls,
     isRestored: runtime.isRestored,
+    abandoned: guard?.abandoned,
     afterStop: async () => guard?.close()
   }
 }

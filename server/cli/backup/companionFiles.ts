@@ -8,25 +8,16 @@ import * as v from 'valibot'
 import { parseJson } from '#shared/parse'
 import { fromUtf8, utf8 } from '#core/encoding/bytes'
 import { ok } from '#core/result'
-import { PRIVATE_MODE, writeAtomically } from '#platform/server/atomicFile'
-import { readDataFile } from '../../node/dataFile'
+import { DATA_FILE_NAMES, DATA_FILES, readDataFile, writeDataFile } from '../../node/dataFile'
 import { StartError } from '../startError'
 
-const CONTENTS = {
-  'apps.json': 'the hosted applications',
-  'class.json': 'the class and its questions',
-  'class-match.json': 'the class’s match',
-  'results.json': 'the results of past classes'
-}
-type Name = keyof typeof CONTENTS
-
-const CompanionFiles = v.array(v.tuple([v.picklist(Object.keys(CONTENTS) as Name[]), v.string()]))
+const CompanionFiles = v.array(v.tuple([v.picklist(DATA_FILE_NAMES), v.string()]))
 /** The name and the text of each file. */
 export type CompanionFiles = v.InferOutput<typeof CompanionFiles>
 
 export function readCompanionFiles(dataDirectory: string): CompanionFiles {
-  return (Object.keys(CONTENTS) as Name[]).flatMap(name => {
-    const text = readDataFile(join(dataDirectory, name), CONTENTS[name], ok)
+  return DATA_FILE_NAMES.flatMap(name => {
+    const text = readDataFile(dataDirectory, name, ok)
     return text === null ? [] : [[name, text]]
   })
 }
@@ -42,7 +33,7 @@ export function decodeCompanionFiles(frame: Uint8Array): CompanionFiles {
 
 /** @returns sentences for the operator */
 export const describeCompanionFiles = (files: CompanionFiles): string =>
-  files.map(([name]) => ` It also holds ${CONTENTS[name]}.`).join('')
+  files.map(([name]) => ` It also holds ${DATA_FILES[name]}.`).join('')
 
 /**
  * A file that the folder already has stays, because it may be newer.
@@ -51,10 +42,9 @@ export const describeCompanionFiles = (files: CompanionFiles): string =>
 export async function restoreCompanionFiles(files: CompanionFiles, dataDirectory: string): Promise<string> {
   let notes = ''
   for (const [name, text] of files) {
-    const path = join(dataDirectory, name)
-    const isKept = existsSync(path)
-    if (!isKept) await writeAtomically(path, text, PRIVATE_MODE)
-    notes += isKept ? ` The folder keeps its own ${name}.` : ` It has restored ${CONTENTS[name]}.`
+    const isKept = existsSync(join(dataDirectory, name))
+    if (!isKept) await writeDataFile(dataDirectory, name, text)
+    notes += isKept ? ` The folder keeps its own ${name}.` : ` It has restored ${DATA_FILES[name]}.`
   }
   return notes
 }

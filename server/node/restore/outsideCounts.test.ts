@@ -4,21 +4,21 @@ import { expect, it } from 'vitest'
 import { scratchFolder } from '../../testing/released'
 import { MAX_OUTSIDE_COUNTS, OutsideCounts } from './outsideCounts'
 
-const COUNT = { votes: 7, isExact: true }
+const COUNT = { votes: 7, isExact: true, branch: 3 }
 
 it('takes a count that was itself restored only as a lower bound', async () => {
   const [home, restoredHome] = [scratchFolder(), scratchFolder()]
   await new OutsideCounts(home).write('key', COUNT)
   cpSync(home, restoredHome, { recursive: true, preserveTimestamps: true })
   expect(await new OutsideCounts(home).read('key')).toEqual(COUNT)
-  expect(await new OutsideCounts(restoredHome).read('key')).toEqual({ votes: 7, isExact: false })
+  expect(await new OutsideCounts(restoredHome).read('key')).toEqual({ ...COUNT, isExact: false })
 })
 
-it('has no count, and no error, where the folder cannot be made', async () => {
+it('has no count where the folder cannot be made', async () => {
   const file = join(scratchFolder(), 'file')
   writeFileSync(file, '')
   const counts = new OutsideCounts(file)
-  await counts.write('key', COUNT)
+  await expect(counts.write('key', COUNT)).rejects.toThrow('cannot be written')
   await counts.prune()
   expect(await counts.read('key')).toBeNull()
 })

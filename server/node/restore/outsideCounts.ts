@@ -1,10 +1,13 @@
 /**
  * Keeps the number of an authority's vote records in the user's state folder, which a restore of the data folder
- * leaves alone. A server works without it, so nothing here rejects.
+ * leaves alone. A server works without it.
  */
 import { mkdir, readdir, rm, stat } from 'node:fs/promises'
 import { join } from 'node:path'
+import { describeWriteFailure } from '#platform/server/atomicFile'
 import { readStamped, writeStamped } from '#platform/server/stampedFile'
+import { StartError } from '../../cli/startError'
+import { refuseUnreadable } from '../permissions'
 import type { OutsideCount } from './restoreEvidence'
 
 /** The most rooms whose counts are kept. Each class has a new room, and those that ran longest ago go first. */
@@ -17,19 +20,29 @@ export class OutsideCounts {
     this.#folder = join(stateDirectory, 'watermarks')
   }
 
-  /** @param name the name of the key's watermark file */
+  /**
+   * @param name the name of the key's watermark file
+   * @throws StartError if there is a count that cannot be read
+   */
   async read(name: string): Promise<OutsideCount | null> {
-    const file = await readStamped(join(this.#folder, name))
-    const votes = file?.fields['votes']
+    const file = await readStamped(join(this.#folder, name)).catch(refuseUnreadable)
+    const { votes, isExact, branch } = file?.fields ?? {}
     if (file === null || typeof votes !== 'number') return null
     // A restore of the whole home folder brings back an old count.
-    return { votes, isExact: file.isOriginal && file.fields['isExact'] === true }
+    return { votes, isExact: file.isOriginal && isExact === true, branch: typeof branch === 'number' ? branch : 0 }
   }
 
+  /** @throws StartError if the count cannot be written */
   async write(name: string, count: OutsideCount): Promise<void> {
-    await mkdir(this.#folder, { recursive: true, mode: 0o700 })
-      .then(() => writeStamped(join(this.#folder, name), { ...count }))
-      .catch(() => undefined)
+    const path = join(this.#folder, name)
+    try {
+      await mkdir(this.#folder, { recursive: true, mode: 0o700 })
+      await writeStamped(path, { ...count })
+    } catch (error) {
+      throw new StartError(describeWriteFailure(path, error, "Give the server's user access to its folder."), {
+        cause: error
+      })
+    }
   }
 
   async prune(): Promise<void> {

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
 import { restoreShownBy } from './restoreEvidence'
 
-const ORIGINAL = { restore: null, isOriginal: true }
-const COPY = { restore: null, isOriginal: false }
-const stoppedAt = (votes: number) => ({ votes, isExact: true })
-const killedAfter = (votes: number) => ({ votes, isExact: false })
+const ORIGINAL = { restore: null, isOriginal: true, branch: 0 }
+const COPY = { restore: null, isOriginal: false, branch: 0 }
+const stoppedAt = (votes: number, branch = 0) => ({ votes, isExact: true, branch })
+const killedAfter = (votes: number, branch = 0) => ({ votes, isExact: false, branch })
 
 it.each([
   ['a restart', ORIGINAL, stoppedAt(50), null],
@@ -18,7 +18,12 @@ it.each([
   ['a backup on another machine', COPY, null, 'copied'],
   ['a backup from just before a crash', COPY, killedAfter(50), 'copied'],
   ['a backup from a run that left no count here', COPY, stoppedAt(20), 'copied'],
-  ['a second start after an import', { restore: 'imported', isOriginal: false }, stoppedAt(50), 'imported']
+  ['a second start after an import', { ...COPY, restore: 'imported' }, stoppedAt(50), 'imported'],
+  ['a folder that is ahead of the one that replaced it', ORIGINAL, stoppedAt(20, 7), 'abandoned'],
+  ['a folder with the count of the one that replaced it', COPY, stoppedAt(50, 7), 'abandoned'],
+  ['a folder of release 0.9.0 that was replaced', null, stoppedAt(20, 7), 'abandoned'],
+  ['a forced restart with another state folder', { ...ORIGINAL, branch: 7 }, stoppedAt(90), null],
+  ['a copy of a branch that this machine has not seen', { ...COPY, branch: 7 }, stoppedAt(50), 'copied']
 ] as const)('judges %s', (_, mark, outside, restore) => {
   expect(restoreShownBy({ votes: 50, mark, outside })).toBe(restore)
 })

@@ -204,6 +204,75 @@ describe('a restored authority', () => {
   })
 })
 
+describe('a folder that was given up for another copy', () => {
+  const at = name => ['--data', path(name)]
+  const GIVEN_UP = /has been continued from another copy of its data.* give --data that folder/
+
+  async function expectSilent(name, ...args) {
+    const server = await serveRestored(...at(name), ...args)
+    expect(output).toMatch(GIVEN_UP)
+    expect(await server.node.submit({ kind: 'heartbeat' })).toMatchObject({ ok: false, code: 'restored' })
+    await server.stop()
+    expect(server.node.counters).not.toHaveProperty('votesCast')
+  }
+
+  it.each([
+    ['a copy', async () => undefined],
+    ['an import', () => (remove('backup'), exportOrImport(options(...at('backup'), '--import', path('file'))))]
+  ])('signs nothing after a forced restart of %s, which continues', async (_, restore) => {
+    await runPastBackup()
+    await run(20)
+    await restore()
+    await run(1, ...at('backup'), '--re-anchor')
+    await expectSilent('data')
+    await run(1, ...at('backup'))
+    machine = 'new container'
+    await expectSilent('data')
+  })
+
+  it('signs nothing beside the running copy, after an import of its own past, or when it is reopened', async () => {
+    await runPastBackup()
+    const chosen = await serve(options(...at('backup'), '--re-anchor'))
+    await exportOrImport(options('--import', path('file')))
+    await run(1, '--new-network')
+    const aside = readdirSync(path('data')).find(name => name.startsWith('node-until-'))
+    await expectSilent('data', '--reopen', aside)
+    await chosen.finalises(15)
+    await chosen.stop()
+    await expectSilent('data')
+    await run(1, ...at('backup'))
+  })
+
+  it('follows each later choice, also one that returns to the first folder', async () => {
+    await runPastBackup()
+    copy('backup', 'second backup')
+    await run(8, ...at('backup'), '--re-anchor')
+    await run(1, ...at('second backup'), '--re-anchor')
+    for (const name of ['data', 'backup']) await expectSilent(name)
+    await run(1, '--re-anchor')
+    await expectSilent('second backup')
+    await run(1)
+  })
+
+  it('stops signing if it is still running', async () => {
+    await runPastBackup()
+    const forgotten = await serve(options())
+    const chosen = await serve(options(...at('backup'), '--re-anchor'))
+    await expect.poll(async () => (await statusOf(forgotten)).paused, POLL).toMatchObject({ cause: 'restored' })
+    expect(output).toMatch(GIVEN_UP)
+    await chosen.stop()
+    await forgotten.stop()
+    await run(1, ...at('backup'))
+  })
+
+  it('signs nothing as soon as a move by copying has been started', async () => {
+    await run(2)
+    copy('data', 'new disk')
+    await serve(options(...at('new disk')))
+    await expectSilent('data')
+  })
+})
+
 it('continues after a new container, a rename, a move to another disk, --reopen and an import of its own past', async () => {
   await runPastBackup()
   machine = 'new container'

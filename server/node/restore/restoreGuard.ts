@@ -8,16 +8,18 @@ import { newestRecord } from '#node/storage/store/watermarkStore'
 import { printError } from '#platform/server/output'
 import type { ServerOptions } from '../../cli/options/options'
 import { WATERMARKS_FOLDER } from '../dataDirectory'
-import { markAsOriginal, markAsRestored } from './originMark'
+import { markAsRestored, writeOriginMark } from './originMark'
 import { OutsideCounts } from './outsideCounts'
-import { restoreShownBy } from './restoreEvidence'
-import type { OriginMark, RestoreKind } from './restoreEvidence'
+import { branchShownBy, restoreShownBy } from './restoreEvidence'
+import type { OriginMark, RestoreEvidence, RestoreKind } from './restoreEvidence'
 
 /** How often the count outside the data folder catches up. No vote waits for it. */
 const COUNT_INTERVAL_MS = 2000
 
 const FINDINGS: Record<RestoreKind, (folder: string) => string> = {
   imported: folder => `The room in ${folder} was imported from a backup.`,
+  abandoned: folder =>
+    `The room in ${folder} has been continued from another copy of its data. If that copy still exists, stop this server and give --data that folder.`,
   'rolled-back': folder => `The room in ${folder} is older than the one that last ran on this machine.`,
   copied: folder => `The room in ${folder} is a copy, such as a restored backup or a folder from another machine.`
 }
@@ -39,6 +41,11 @@ export class RestoreGuard {
   #timer: NodeJS.Timeout | undefined
   #writing: Promise<void> | null = null
   #writtenVotes = 0
+  #hasReportedDenial = false
+  #branch = 0
+  readonly #abandonment = Promise.withResolvers<void>()
+  /** Resolves if another copy of the data starts a later branch while the node runs. */
+  readonly abandoned = this.#abandonment.promise
 
   private constructor(
     private readonly options: GuardOptions,
@@ -50,6 +57,7 @@ export class RestoreGuard {
   /**
    * Examines the data folder and tells the operator of a restore. Call it once the store has read its watermark, and
    * before the node starts.
+   * @throws StartError if the evidence cannot be read, or a new branch cannot be recorded
    */
   static async open(options: GuardOptions, watermarkName: string, mark: OriginMark | null): Promise<RestoreGuard> {
     const guard = new RestoreGuard(options, watermarkName)
@@ -79,31 +87,67 @@ export class RestoreGuard {
   async #examine(mark: OriginMark | null): Promise<void> {
     const { dataDirectory, forcesRestart } = this.options
     const outside = (await this.#counts?.read(this.watermarkName)) ?? null
-    const restore = restoreShownBy({ votes: (await this.#readVotes()) ?? 0, mark, outside })
+    const evidence = { votes: (await this.#readVotes()) ?? 0, mark, outside }
+    const restore = restoreShownBy(evidence)
     if (restore !== null)
       printError(`${FINDINGS[restore](dataDirectory)} ${forcesRestart ? FORCED_NOTE : RESTORED_NOTE}`)
     this.#restore = forcesRestart ? null : restore
+    this.#branch = branchShownBy(evidence)
+    const hasMoved = restore === null && mark?.isOriginal === false
+    if (forcesRestart || hasMoved) await this.#startBranch(evidence, restore)
     await this.#leaveEvidence({ hasStopped: false })
     await this.#counts?.prune()
   }
 
+  /**
+   * Makes this folder the only copy that may continue. The write of the outside count decides, so a crash leaves
+   * the choice either made or not made, for this copy and for the others alike.
+   */
+  async #startBranch({ votes, outside }: RestoreEvidence, restore: RestoreKind | null): Promise<void> {
+    const { dataDirectory, stateDirectory } = this.options
+    const nextBranch = Math.max(Date.now(), this.#branch + 1, (outside?.branch ?? 0) + 1)
+    if (outside !== null) {
+      await writeOriginMark(dataDirectory, { restore, branch: this.#branch, nextBranch, stateDirectory })
+      await this.#counts?.write(this.watermarkName, { votes, isExact: false, branch: nextBranch })
+    }
+    await writeOriginMark(dataDirectory, { restore: null, branch: nextBranch, stateDirectory })
+    this.#branch = nextBranch
+  }
+
+  /** On a full disk, which the store reports, the earlier evidence still stands at the next start. */
   async #leaveEvidence({ hasStopped }: { hasStopped: boolean }): Promise<void> {
-    const { dataDirectory } = this.options
-    // On a full disk, the evidence that showed the restore still stands at the next start.
+    const { dataDirectory, stateDirectory } = this.options
+    await this.#noticeLaterBranch()
     if (this.#restore !== null) return markAsRestored(dataDirectory, this.#restore).catch(() => undefined)
-    await markAsOriginal(dataDirectory)
+    await writeOriginMark(dataDirectory, { restore: null, branch: this.#branch, stateDirectory }).catch(() => undefined)
     const votes = await this.#readVotes()
     await this.#writeCount(votes ?? this.#writtenVotes, hasStopped && votes !== null)
   }
 
   async #updateCount(): Promise<void> {
+    await this.#noticeLaterBranch()
+    if (this.isRestored) return
     const votes = await this.#readVotes()
     if (votes !== null && votes > this.#writtenVotes) await this.#writeCount(votes, false)
   }
 
+  async #noticeLaterBranch(): Promise<void> {
+    const outside = await this.#counts?.read(this.watermarkName).catch(() => null)
+    if (this.isRestored || (outside?.branch ?? 0) <= this.#branch) return
+    this.#restore = 'abandoned'
+    this.#abandonment.resolve()
+  }
+
   async #writeCount(votes: number, isExact: boolean): Promise<void> {
     this.#writtenVotes = votes
-    await this.#counts?.write(this.watermarkName, { votes, isExact })
+    try {
+      await this.#counts?.write(this.watermarkName, { votes, isExact, branch: this.#branch })
+    } catch (error) {
+      const { cause, message } = error as Error
+      if (this.#hasReportedDenial || (cause as NodeJS.ErrnoException).code !== 'EACCES') return
+      this.#hasReportedDenial = true
+      printError(`${message} Until then, the server may not notice that its data has been rolled back.`)
+    }
   }
 
   /**

@@ -7,12 +7,12 @@ import type { BigIntStats } from 'node:fs'
 import { open, readFile, stat } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import { PRIVATE_MODE, syncFolder } from './atomicFile'
-import { removeWithRetry, renameWithRetry } from './lockedFiles'
+import { removeWithRetry, renameWithRetry, retryWhileLocked } from './lockedFiles'
 
 type Fields = Readonly<Record<string, unknown>>
 
 export interface StampedFile {
-  /** Empty if the file is unreadable. */
+  /** Empty if the file is damaged. */
   fields: Fields
   /** Whether this is the very file that `writeStamped` created. */
   isOriginal: boolean
@@ -23,12 +23,16 @@ const inodeAndBirth = ({ ino, birthtimeNs }: BigIntStats): string => `${ino}@${b
 const inodeAlone = ({ ino }: BigIntStats): string => String(ino)
 const STAMPS = [inodeAndBirth, inodeAlone]
 
-/** @returns null if there is no such file */
+/**
+ * @returns null if there is no such file
+ * @throws the system's error if the file cannot be read, which says nothing about its origin
+ */
 export async function readStamped(path: string): Promise<StampedFile | null> {
   const stats = await stat(path, { bigint: true }).catch(() => null)
   if (stats === null) return null
+  const text = await retryWhileLocked(() => readFile(path, 'utf8'))
   try {
-    const { stamp, ...fields } = JSON.parse(await readFile(path, 'utf8')) as Fields
+    const { stamp, ...fields } = JSON.parse(text) as Fields
     return { fields, isOriginal: STAMPS.some(stampOf => stampOf(stats) === stamp) }
   } catch {
     return { fields: {}, isOriginal: false }
