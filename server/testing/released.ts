@@ -64,6 +64,7 @@ export const RELEASE_B312A0F4 = new Samples('b312a0f4', 1_798_733_000_000)
 export const RELEASE_7D81F30B = new Samples('7d81f30b', 1_798_817_100_000)
 export const RELEASE_3DEAA5F0 = new Samples('3deaa5f0', 1_799_040_700_000)
 export const RELEASE_6670D1E3 = new Samples('6670d1e3', 1_799_120_400_000)
+export const RELEASE_E5E29C06 = new Samples('e5e29c06', 1_799_488_900_000)
 
 /** The fields in the samples that an upgrade step has withdrawn. */
 const WITHDRAWN = /\.(canReturn|feesToMakerMilli|letters|mended|parted|seat|troubles?|wish|woundTo)$/
