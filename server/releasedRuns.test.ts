@@ -11,6 +11,7 @@ import { openSandbox } from '#platform/sandbox/quickjs'
 import { describeLinkedRun } from '#sim/lab/linkRun'
 import { LogComparison } from '#sim/engine/logComparison'
 import { MODEL_VRF } from '#sim/engine/modelVrf'
+import { RECOVERY_REVISION } from '#sim/engine/recoveryRevision'
 import { Simulation } from '#sim/engine/simulation'
 import { readOptions } from './cli/options/options'
 import { replayRecording } from './cli/replay'
@@ -20,6 +21,7 @@ import {
   RELEASE_6670D1E3,
   RELEASE_9675733,
   RELEASE_DE6050D3,
+  RELEASE_E5E29C06,
   scratchFolder
 } from './testing/released'
 
@@ -147,6 +149,58 @@ it('a server recording from release de6050d3 reaches the recorded final block', 
   expect(await replay(data, RELEASE_DE6050D3.text('recording/vision-life.jsonl.gz'))).toContain(
     'Final block #13, 01371a220d288f0b30cfb61cd2b007d98634000f61292a2f3c78a1523186f2b0'
   )
+})
+
+describe('a server recording with a decision that this release would not take', { tags: 'slow' }, () => {
+  it.each([
+    {
+      decision: 'a crash-safe recovery',
+      samples: RELEASE_6670D1E3,
+      recording: 'crash-safe',
+      folder: 'crash-safe',
+      final: '#35, 2afad459724c8e5f1dc2648c7a1b8724af72acd14ef98740c2e95537efb20640',
+      checkpoints: 1
+    },
+    {
+      decision: 'a handover at Ctrl-C',
+      samples: RELEASE_E5E29C06,
+      recording: 'handed-over',
+      folder: 'handed-over',
+      final: '#10, a9c442b0657a8673c265697c071336456e3c59263aa475bcba6464f1985a62ed',
+      checkpoints: 1
+    },
+    {
+      decision: 'a split with a handover and a return',
+      samples: RELEASE_E5E29C06,
+      recording: 'split-and-return',
+      folder: 'handed-over',
+      final: '#39, b8573632d915274e151a465316b2c1677e746b7db54f10c5ddf6dc43630790e9',
+      checkpoints: 5
+    }
+  ])(
+    'follows $decision to the final block, and says so',
+    async ({ samples, recording, folder, final, checkpoints }) => {
+      const data = join(samples.unpack(`server/${folder}.tar.gz`), 'data')
+      const summary = await replay(data, samples.text(`recording/${recording}.jsonl.gz`))
+      expect(summary).toContain(`Final block ${final}`)
+      expect(summary).toContain('followed from the recording, not reproduced')
+      expect(summary).toContain(`checkpoints: ${checkpoints})`)
+    }
+  )
+
+  it('fails if the recording claims to be of this release', async () => {
+    const data = join(RELEASE_E5E29C06.unpack('server/handed-over.tar.gz'), 'data')
+    const steps = parseLines(RELEASE_E5E29C06.text('recording/handed-over.jsonl.gz'))
+    steps[0].recoveryRevision = RECOVERY_REVISION
+    await expect(replay(data, jsonLines(steps))).rejects.toThrow(/Step \d+ of 182 differs from the recording/)
+  })
+
+  it('fails if the recording does not show the checkpoint', async () => {
+    const data = join(RELEASE_6670D1E3.unpack('server/crash-safe.tar.gz'), 'data')
+    const steps = parseLines(RELEASE_6670D1E3.text('recording/crash-safe.jsonl.gz'))
+    for (const step of steps) if (step.input?.row?.kind === 'rest') step.effects = []
+    await expect(replay(data, jsonLines(steps))).rejects.toThrow('The replay ends at final block #18')
+  })
 })
 
 // A log holds faults, not messages, so the chain is the same only until changed timers alter a block.

@@ -154,7 +154,10 @@ describe('the room of release 6670d1e3', LONG, () => {
     const file = join(scratchFolder(), 'recording.jsonl')
     writeFileSync(file, samples.text('recording/backed-recovered.jsonl.gz'))
     const summary = await replayRecording(readOptions(['--data', unpackRoom()], {}), file)
-    expect(summary).toContain(`806 steps replayed. Final block #${FINAL.height}, ${FINAL.hash}, as in the recording.`)
+    expect(summary).toContain(
+      `806 steps replayed, and all of them match the recording. Final block #${FINAL.height}, ${FINAL.hash}.`
+    )
+    expect(summary).toContain('(calls to abstain: 1, checkpoints: 1)')
   })
 
   it.each([

@@ -2,7 +2,7 @@
  * The `--replay` command, which replays a recording of this server on a fresh node with the same
  * key. A node is a pure function of its inputs, so every effect must match, including signatures
  * and blocks. A mismatch means that the code or the file has changed. A recording from an earlier
- * release only has to reach the same final block.
+ * release only has to reach the same final block, and its recoveries are followed.
  */
 import { existsSync } from 'node:fs'
 import { createSigner } from '#core/crypto/ed25519'
@@ -49,7 +49,7 @@ export async function replayRecording(options: ServerOptions, file: string): Pro
     const playback = withReadErrors(file, () =>
       playBack(lines, { signer: createSigner(secretKey, nodeFastSign), verifier })
     )
-    return describe(playback, options.dataDirectory) + note
+    return describe(playback, options.dataDirectory) + describeFollowed(playback) + note
   })
 }
 
@@ -95,6 +95,16 @@ function describe({ core, steps, difference, earlierRelease }: Playback, dataDir
       : 'did not finalise that block'
   throw new StartError(
     `The replay ends at final block ${final}, but the recorded node ${recorded}. ${differences} Replay it with that release, and check that ${dataDirectory} holds the recorded server’s key.`
+  )
+}
+
+function describeFollowed({ earlierRelease }: Playback): string {
+  if (earlierRelease === null) return ''
+  const { calls, checkpoints } = earlierRelease.followed
+  if (calls + checkpoints === 0) return ''
+  return (
+    ' The server’s recovery decisions were followed from the recording, not reproduced, because this release may ' +
+    `decide otherwise (calls to abstain: ${calls}, checkpoints: ${checkpoints}).`
   )
 }
 

@@ -1,12 +1,19 @@
 /**
  * Replays a recording from an earlier release. Its node set other timers and sent its requests at
- * other times, so the effects cannot all match. The replay must still reach the same final chain.
+ * other times, so the effects cannot all match. The replay must still reach the same final chain,
+ * so it follows the recorded recoveries (`RecordedRecovery`).
  */
 import { toHex } from '#core/encoding/bytes'
 import type { VoteRow } from '#core/consensus/voteGuard'
 import { replyTo } from '#node/base/messages'
 import type { Effect, Input } from '#node/base/messages'
 import type { NodeCore } from '#node/full/nodeCore'
+import type { NodeOptions } from '#node/full/nodeOptions'
+import { RecordedRecovery } from './recordedRecovery'
+import type { Followed } from './recordedRecovery'
+import { hashOf } from './recordedStep'
+import { RecoveryReadAhead } from './recoveryReadAhead'
+import type { AnnotatedStep } from './recoveryReadAhead'
 import { STORED_CHECKPOINT_REVISION } from './recoveryRevision'
 
 /** Maximum requests that await a recorded reply. A node has far fewer pending at one time. */
@@ -38,10 +45,11 @@ export interface EarlierReleaseReport {
   /** The types of the replayed effects that the same step of the recording lacks. */
   differingTypes: Effect['type'][]
   chain: ChainVerdict
+  followed: Followed
 }
 
 export class EarlierRecording {
-  readonly #hashOf: (effect: Effect) => string
+  readonly readAhead: RecoveryReadAhead
   readonly #openRequests = new Map<number, Extract<Effect, { type: 'request' }>>()
   readonly #unmatched = new Set<string>()
   readonly #differingTypes = new Set<Effect['type']>()
@@ -49,28 +57,34 @@ export class EarlierRecording {
   /** The hash of the replay's latest `final` event, until the recording shows the same event. */
   #unconfirmed: string | null = null
   #lastFinaliseVote: VoteRow | null = null
+  /** Null unless the recorded node is its room's authority. */
+  #recovery: RecordedRecovery | null = null
 
   /** @param revision the recording's `RECOVERY_REVISION`, or 0 if it has none */
-  constructor(
-    hashOf: (effect: Effect) => string,
-    readonly revision: number
-  ) {
-    this.#hashOf = effect => hashOf(asRecorded(effect))
+  constructor(revision: number) {
+    this.readAhead = new RecoveryReadAhead(revision < STORED_CHECKPOINT_REVISION)
   }
 
-  /**
-   * Gives a recorded input to the replayed node. If the recorded node applied its own checkpoint
-   * without waiting for the store, the write is confirmed in the same step, so that the replay
-   * builds the same block next.
-   */
-  handle(core: NodeCore, input: Input, now: number): Effect[] {
-    const effects = core.handle(this.#adapt(input), now)
-    if (!core.rounds.isSuspended || this.revision >= STORED_CHECKPOINT_REVISION) return effects
-    const confirmations = core
-      .handle({ type: 'tick' }, now)
-      .flatMap(effect => (effect.type === 'store' && effect.row.kind === 'rest' ? [effect.row] : []))
-      .flatMap(row => core.handle({ type: 'stored', row, outcome: { ok: true } }, now))
-    return [...effects, ...confirmations]
+  /** The options with which the replayed node must be opened. */
+  get nodeOptions(): Pick<NodeOptions, 'coordinator'> {
+    const { appliesAtOnce } = this.readAhead
+    const adopt = (recovery: RecordedRecovery): void => void (this.#recovery = recovery)
+    return {
+      coordinator: class extends RecordedRecovery {
+        protected readonly appliesAtOnce = appliesAtOnce
+
+        constructor(...parameters: ConstructorParameters<typeof RecordedRecovery>) {
+          super(...parameters)
+          adopt(this)
+        }
+      }
+    }
+  }
+
+  /** Gives a recorded input to the replayed node. */
+  handle(core: NodeCore, step: AnnotatedStep): Effect[] {
+    const input = this.#recovery?.beginStep(step) ?? step.input
+    return core.handle(this.#adapt(input), step.now)
   }
 
   /**
@@ -95,9 +109,9 @@ export class EarlierRecording {
    * @returns the index of the first effect that differs, or -1
    */
   compare(allEffects: readonly Effect[], recorded: readonly string[]): number {
-    const isNewJournal = (effect: Effect) => effect.type === 'keepJournal' && !recorded.includes(this.#hashOf(effect))
+    const isNewJournal = (effect: Effect) => effect.type === 'keepJournal' && !recorded.includes(recordedHashOf(effect))
     const effects = allEffects.filter(effect => effect.type !== 'wake' && !isNewJournal(effect))
-    const hashes = effects.map(this.#hashOf)
+    const hashes = effects.map(recordedHashOf)
     for (const hash of recorded) if (!hashes.includes(hash)) this.#unmatched.add(hash)
     effects.forEach((effect, i) => {
       const isRecorded = recorded.includes(hashes[i]!)
@@ -118,7 +132,8 @@ export class EarlierRecording {
     return {
       differingSteps: this.#differingSteps,
       differingTypes: [...this.#differingTypes],
-      chain: this.#chainVerdict(core)
+      chain: this.#chainVerdict(core),
+      followed: this.#recovery?.followed ?? { calls: 0, checkpoints: 0 }
     }
   }
 
@@ -132,7 +147,7 @@ export class EarlierRecording {
       const { rank, proposer } = header
       const transactions = entry.transactions?.length ?? 0
       const effect: Effect = { type: 'event', event: { kind: 'final', height, hash, rank, proposer, transactions } }
-      if (this.#unmatched.has(this.#hashOf(effect))) return { kind: 'behind', block: { height, hash } }
+      if (this.#unmatched.has(recordedHashOf(effect))) return { kind: 'behind', block: { height, hash } }
     }
     const vote = this.#lastFinaliseVote
     return vote !== null && vote.height > tree.final.height && tree.get(vote.hash) === undefined
@@ -140,6 +155,8 @@ export class EarlierRecording {
       : { kind: 'same' }
   }
 }
+
+const recordedHashOf = (effect: Effect): string => hashOf(asRecorded(effect))
 
 /** Adds the fields that these effects have in the recordings. */
 function asRecorded(effect: Effect): Effect {

@@ -176,7 +176,15 @@ describe('recording a live node', () => {
     const lines = brotliDecompressSync(readFileSync(file)).toString().split('\n')
     const { core, earlierRelease } = replay(new Uint8Array(32).fill(1), lines, 0)
     expect(core.tree.final.hash).toBe('0ec92bbb47c66806e06875f03b691fc7f95d78c0d4eee9714b0d6c92583a4379')
-    expect(earlierRelease?.chain).toEqual({ kind: 'same' })
+    expect(earlierRelease).toMatchObject({ chain: { kind: 'same' }, followed: { checkpoints: 2 } })
+  })
+
+  it('follows a forced restart that release 9675733 stored only at its next timer', () => {
+    const file = new URL('../../../vectors/released/9675733/recording/forced-restart.jsonl.br', import.meta.url)
+    const lines = brotliDecompressSync(readFileSync(file)).toString().split('\n')
+    const { core, earlierRelease } = replay(new Uint8Array(32).fill(1), lines, 0)
+    expect(core.tree.final.hash).toBe('8ed68f9e2de4a248dad0e2f196fc1318455f14d800fb283469dfbaddcec1a82f')
+    expect(earlierRelease).toMatchObject({ chain: { kind: 'same' }, followed: { checkpoints: 1 } })
   })
 
   it('rejects input that is not a recording', () => {

@@ -7,8 +7,7 @@
  * other line is `{n, t, input, effects}`: the node's number, its clock (ms since 1970), the input
  * (with messages as canonical bytes in hex), and one hash per effect.
  */
-import { fromHex, toHex, utf8 } from '#core/encoding/bytes'
-import { sha256 } from '#core/crypto/hash'
+import { fromHex, toHex } from '#core/encoding/bytes'
 import type { Signer } from '#core/crypto/ed25519'
 import type { SyncVerifier } from '#core/crypto/verifier'
 import { decodeGenesis } from '#core/chain/genesis'
@@ -28,16 +27,13 @@ import type { Opening } from '#node/full/opening'
 import { composeIntent } from '#node/transactions/payloads'
 import { EarlierRecording, firstDifference } from './earlierRecording'
 import type { EarlierReleaseReport } from './earlierRecording'
+import { fromPlain, hashOf, toPlain } from './recordedStep'
+import type { RecordedStep } from './recordedStep'
 import { RECOVERY_REVISION } from './recoveryRevision'
 import { wrongFileMessage } from './wrongFile'
 
 /** Version of the recording format. */
 const VERSION = 2
-/**
- * Effect hashes (SHA-256) are truncated to this length. They only have to reveal differences, not
- * resist forgery.
- */
-const EFFECT_HASH_BYTES = 8
 
 // --------------------------------------------------------------------------------------- recording
 
@@ -88,35 +84,6 @@ function encodeMessages(input: Input): unknown {
       result: { ok: true, value: { kind: input.result.value.kind, bytes: messageBytes(input.result.value) } }
     }
   return input
-}
-
-function hashOf(effect: Effect): string {
-  return toHex(sha256(utf8(JSON.stringify(toPlain(effect)))).subarray(0, EFFECT_HASH_BYTES))
-}
-
-/**
- * Converts a value for JSON. A type that JSON cannot represent becomes an object with a single `$`
- * key, which no message uses.
- */
-function toPlain(value: unknown): unknown {
-  if (value instanceof Uint8Array) return { $bytes: toHex(value) }
-  if (typeof value === 'bigint') return { $integer: value.toString() }
-  if (value === Infinity) return { $infinity: 1 }
-  if (value instanceof Map) return { $map: toPlain([...value]) }
-  if (Array.isArray(value)) return value.map(toPlain)
-  if (typeof value !== 'object' || value === null) return value
-  return Object.fromEntries(Object.entries(value).map(([key, field]) => [key, toPlain(field)]))
-}
-
-function fromPlain(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(fromPlain)
-  if (typeof value !== 'object' || value === null) return value
-  const fields = value as Record<string, unknown>
-  if (typeof fields.$bytes === 'string') return fromHex(fields.$bytes)
-  if (typeof fields.$integer === 'string') return BigInt(fields.$integer)
-  if (fields.$infinity === 1) return Infinity
-  if (Array.isArray(fields.$map)) return new Map(fromPlain(fields.$map) as [unknown, unknown][])
-  return Object.fromEntries(Object.entries(fields).map(([key, field]) => [key, fromPlain(field)]))
 }
 
 // ----------------------------------------------------------------------------------------- playing
@@ -179,20 +146,19 @@ export function playBack(lines: Iterable<string>, { node = 0, verifier, ...optio
     if (line.trim() === '') continue
     const step = readStep(line, lineNumber)
     if ((step.n ?? 0) !== node) continue
-    if (step.quorumble !== undefined)
-      playback = {
-        core: openRecordedNode(step, options),
-        steps: 0,
-        earlier:
-          step.recoveryRevision === RECOVERY_REVISION
-            ? null
-            : new EarlierRecording(hashOf, Number(step.recoveryRevision ?? 0)),
-        difference: null
-      }
-    else if (playback === null) throw new Error('The recording lacks its header line.')
-    else replayStep(playback, step, verifier)
+    if (step.quorumble !== undefined) {
+      const revision = Number(step.recoveryRevision ?? 0)
+      const earlier = revision === RECOVERY_REVISION ? null : new EarlierRecording(revision)
+      const core = openRecordedNode(step, { ...options, ...earlier?.nodeOptions })
+      playback = { core, steps: 0, earlier, difference: null }
+    } else if (playback === null) throw new Error('The recording lacks its header line.')
+    else {
+      const recorded = { now: Number(step.t), input: fromPlain(step.input) as Input, effects: step.effects as string[] }
+      for (const due of playback.earlier?.readAhead.add(recorded) ?? [recorded]) replayStep(playback, due, verifier)
+    }
   }
   if (playback === null) throw new Error(`The recording has no entries for node ${node}.`)
+  for (const step of playback.earlier?.readAhead.remaining ?? []) replayStep(playback, step, verifier)
   const { earlier, ...outcome } = playback
   return { ...outcome, earlierRelease: earlier?.report(outcome.core) ?? null }
 }
@@ -243,13 +209,12 @@ function openRecordedNode(
   return opened.value
 }
 
-function replayStep(playback: Progress, step: Record<string, unknown>, verifier: SyncVerifier): void {
+function replayStep(playback: Progress, step: RecordedStep, verifier: SyncVerifier): void {
   const { core, earlier } = playback
   playback.steps++
-  const input = inputOf(core, fromPlain(step.input) as Input, verifier)
-  const effects = earlier?.handle(core, input, Number(step.t)) ?? core.handle(input, Number(step.t))
-  const recorded = step.effects as string[]
-  const effect = earlier?.compare(effects, recorded) ?? firstDifference(effects.map(hashOf), recorded)
+  const input = inputOf(core, step.input, verifier)
+  const effects = earlier?.handle(core, { ...step, input }) ?? core.handle(input, step.now)
+  const effect = earlier?.compare(effects, step.effects) ?? firstDifference(effects.map(hashOf), step.effects)
   if (effect !== -1) playback.difference ??= { step: playback.steps, effect }
 }
 
