@@ -58,7 +58,7 @@ it('starts without a missing or damaged file after the step that its message giv
   const deleteAsTold = async () => {
     const { message } = await start().then(
       () => expect.unreachable(),
-      (error: Error) => error
+      (error: unknown) => error as Error
     )
     rmSync(/ delete (.+)\.$/.exec(message)![1]!)
     return message

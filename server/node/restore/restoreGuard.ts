@@ -43,7 +43,7 @@ export class RestoreGuard {
   #writtenVotes = 0
   #hasReportedDenial = false
   #branch = 0
-  readonly #abandonment = Promise.withResolvers<void>()
+  readonly #abandonment = Promise.withResolvers<undefined>()
   /** Resolves if another copy of the data starts a later branch while the node runs. */
   readonly abandoned = this.#abandonment.promise
 
@@ -135,7 +135,7 @@ export class RestoreGuard {
     const outside = await this.#counts?.read(this.watermarkName).catch(() => null)
     if (this.isRestored || (outside?.branch ?? 0) <= this.#branch) return
     this.#restore = 'abandoned'
-    this.#abandonment.resolve()
+    this.#abandonment.resolve(undefined)
   }
 
   async #writeCount(votes: number, isExact: boolean): Promise<void> {
