@@ -69,6 +69,8 @@ export class BlockTree {
   readonly #byProposer = new Map<number, Map<string, BlockEntry[]>>()
   /** The states of recently executed blocks, including blocks that have left the tree. */
   readonly states = new StateCache()
+  /** The headers whose turn has been checked. A full height would otherwise check all of them for each new block. */
+  readonly #inTurn = new WeakSet<Header>()
   #final: BlockEntry
 
   /** @param root The block to start from, with its state: genesis or the block of a snapshot. */
@@ -129,7 +131,7 @@ export class BlockTree {
   /**
    * Adds a block to the tree. The block's parent must be in the tree, and the block's signature
    * must already be verified.
-   * @param isWanted Returns whether a quorum or this node has voted for a block. Such a block is
+   * @param isWanted Returns whether finality may need a block. Such a block is
    *   exempt from the per-proposer and per-height limits and is never evicted. The children of such
    *   a block, or of the final block, do not compete for capacity with blocks on other parents.
    * @returns The new or already existing entry, or the failure `unknown-parent`, `below-final`,
@@ -242,7 +244,10 @@ export class BlockTree {
 
   #isOutOfTurn(parent: string, header: Header): boolean {
     const state = this.#blocks.get(parent)?.state ?? null
-    return state !== null && this.rules.familyOf(state).checkTurn(state, header) !== null
+    if (state === null || this.#inTurn.has(header)) return false
+    if (this.rules.familyOf(state).checkTurn(state, header) !== null) return true
+    this.#inTurn.add(header)
+    return false
   }
 
   #insert(entry: BlockEntry): void {

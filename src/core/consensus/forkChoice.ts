@@ -48,7 +48,7 @@ export class ForkChoice {
     const depths = this.#depthsOn(from, isTimeReached)
     let head = from
     for (;;) {
-      const next = this.#validChildren(head, isTimeReached).sort(
+      const next = this.validChildren(head, isTimeReached).sort(
         (a, b) => depths.get(b.hash)! - depths.get(a.hash)! || this.bestFirst(a, b)
       )[0]
       if (next === undefined) return head
@@ -62,7 +62,7 @@ export class ForkChoice {
     for (const queue = [from]; queue.length > 0;) {
       const entry = queue.pop()!
       newestFirst.push(entry)
-      queue.push(...this.#validChildren(entry, isTimeReached))
+      queue.push(...this.validChildren(entry, isTimeReached))
     }
     newestFirst.sort((a, b) => b.height - a.height)
     const depths = new Map<string, number>()
@@ -76,7 +76,7 @@ export class ForkChoice {
    * are left out. A chain that was built in advance therefore takes effect only one block at a time
    * (R10).
    */
-  #validChildren(parent: BlockEntry, isTimeReached: IsTimeReached): BlockEntry[] {
+  validChildren(parent: BlockEntry, isTimeReached: IsTimeReached): BlockEntry[] {
     return childrenOf(this.tree, parent)
       .filter(entry => isTimeReached(countsFrom(entry, parent)) && this.tree.stateOf(entry) !== null)
       .sort(this.bestFirst)

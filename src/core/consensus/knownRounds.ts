@@ -48,12 +48,14 @@ export class KnownRounds {
   readonly anchorLock: AnchorLock | null
   readonly #anchor: string | null
   readonly #selfHex: string
+  readonly #keepsBlocksOf: ReadonlySet<string>
 
   constructor(
     readonly tree: BlockTree,
     self: Uint8Array
   ) {
     this.#selfHex = toHex(self)
+    this.#keepsBlocksOf = new Set([this.#selfHex, toHex(tree.rules.genesis.authority)])
     this.#anchor = anchorOf(tree.rules.genesis)
     this.anchorLock = this.#anchor === this.#selfHex ? new AnchorLock(tree, this.#selfHex) : null
     this.sets = new DecidedSets(tree.rules.genesis.epochLength)
@@ -291,10 +293,13 @@ export class KnownRounds {
 
   /**
    * Returns whether the block tree must keep this block. It must if the block has a quorum
-   * certificate, this node has voted for the block, or the fallback or a checkpoint needs it.
+   * certificate, this node has proposed it or voted for it, or the fallback or a checkpoint needs it.
+   * The authority's blocks stay too, because a recovery may have no others (R14).
    */
   readonly isWanted = (height: number, hash: string): boolean => {
     if (this.checkpointBranch?.has(hash) === true) return true
+    const proposer = this.tree.get(hash)?.header.proposer
+    if (proposer !== undefined && this.#keepsBlocksOf.has(cachedHex(proposer))) return true
     const record = this.peek(height)
     if (record === undefined) return false
     return (

@@ -10,20 +10,18 @@ import type { RoundRecord } from './roundRecord'
 /**
  * @param records The records of the unfinalised rounds.
  * @param round The height being decided.
- * @returns The hashes of the needed blocks whose body is missing.
+ * @returns The hashes of the needed blocks whose body is missing, the certified ones first. A hash may repeat.
  */
 export function missingBodies(tree: BlockTree, records: Iterable<RoundRecord>, round: number): string[] {
-  const hashes: string[] = []
+  const certified: string[] = []
+  const proposed: string[] = []
   for (const record of records) {
     if (record.height <= tree.final.height) continue
-    const wanted = [
-      ...record.notarisations.keys(),
-      ...(record.finalisation === null ? [] : [toHex(record.finalisation.hash)])
-    ]
-    if (record.height <= round) wanted.push(...bodiesNeededToVote(tree, record), ...(record.fallback?.wanted ?? []))
-    for (const hash of wanted) if (tree.get(hash)?.transactions == null && !hashes.includes(hash)) hashes.push(hash)
+    certified.push(...record.notarisations.keys())
+    if (record.finalisation !== null) certified.push(toHex(record.finalisation.hash))
+    if (record.height <= round) proposed.push(...(record.fallback?.wanted ?? []), ...bodiesNeededToVote(tree, record))
   }
-  return hashes
+  return [...certified, ...proposed].filter(hash => tree.get(hash)?.transactions == null)
 }
 
 /**

@@ -9,6 +9,7 @@ import { fail } from '#core/result'
 import type { Failure } from '#core/result'
 import type { Announce, Block } from '#core/schema'
 import { blockHash, transactionRoot } from '#core/crypto/signing'
+import { isAuthority } from '#core/transactions/rule'
 import type { RecoveryCheckpoints } from './recoveryCheckpoints'
 import type { NodeContext } from '../base/nodeContext'
 import type { PeerId } from '../ports'
@@ -64,7 +65,10 @@ export class BlockIntake {
     const known = tree.get(cachedHex(hash))
     if (known !== undefined && (known.transactions !== null || body === undefined)) return fail('duplicate')
     if (body !== undefined && !equalBytes(transactionRoot(body), header.txRoot)) return fail('bad-transaction-root')
-    const added = tree.add(hash, header, announce.signature, body ?? null, now, isWanted)
+    const isAuthoritys = isAuthority(this.context.genesis, header.proposer)
+    const isNeeded: Wanted = (height, key) =>
+      isWanted(height, key) || (isAuthoritys && key === cachedHex(hash)) || this.#checkpointBranches().has(key)
+    const added = tree.add(hash, header, announce.signature, body ?? null, now, isNeeded)
     if (!added.ok) {
       if (added.code !== 'unknown-parent') return added
       return this.#keepOrphan({ announce, hash, parent: cachedHex(header.parent) })
@@ -111,8 +115,13 @@ export class BlockIntake {
   #keepOrphan(orphan: Orphan): Failure {
     const key = cachedHex(orphan.hash)
     if (this.#orphans.has(key)) return fail('duplicate')
-    if (!this.#mayWait(orphan) && !this.#leadsToCheckpoint(key)) return fail('too-many-orphans')
-    if (this.#orphans.size >= this.limits.blocks) this.#orphans.delete(this.#orphans.keys().next().value!)
+    const needed = this.#checkpointBranches()
+    if (!this.#mayWait(orphan) && !needed.has(key)) return fail('too-many-orphans')
+    if (this.#orphans.size >= this.limits.blocks) {
+      const oldest = this.#orphans.keys().find(other => !needed.has(other))
+      if (oldest === undefined) return fail('too-many-orphans')
+      this.#orphans.delete(oldest)
+    }
     this.#orphans.set(key, orphan)
     return fail('orphan')
   }
@@ -145,17 +154,22 @@ export class BlockIntake {
   }
 
   /**
-   * Whether this is the next missing block on the branch of a pending recovery checkpoint. No
-   * certificate proves that branch, so the node fetches it block by block. These blocks are exempt
-   * from the limit on missing parents per proposer.
+   * Returns the blocks that pending recovery checkpoints still need, down to the next missing one. No
+   * certificate proves those branches, so the node fetches them block by block, and no limit may drop one.
    */
-  #leadsToCheckpoint(key: string): boolean {
-    return this.checkpoints.missingBlocks().some(checkpointed => {
-      let hash = checkpointed
-      for (let orphan = this.#orphans.get(hash); orphan !== undefined; orphan = this.#orphans.get(hash))
-        hash = orphan.parent
-      return hash === key
-    })
+  #checkpointBranches(): Set<string> {
+    const hashes = new Set(this.checkpoints.missingBlocks())
+    // A set's iterator also visits what is added meanwhile.
+    for (const hash of hashes) {
+      const orphan = this.#orphans.get(hash)
+      if (orphan !== undefined) hashes.add(orphan.parent)
+    }
+    return hashes
+  }
+
+  /** Returns the hashes of the blocks that the node must fetch next for its pending checkpoints. */
+  missingForCheckpoints(): string[] {
+    return [...this.#checkpointBranches()].filter(hash => !this.#orphans.has(hash))
   }
 
   #noteBodiless(key: string, block: { height: number; from: PeerId }): void {

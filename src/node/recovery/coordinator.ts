@@ -15,6 +15,7 @@ import type { BlockEntry } from '#core/chain/blockTree'
 import { blocksQuorum, recoveryModeOf } from '#core/consensus/recoveryMode'
 import type { RecoveryMode } from '#core/consensus/recoveryMode'
 import { GOODBYE, abstentionFromRows, highestStartUpTo, serialFromBytes } from '#core/consensus/abstention'
+import { TENTATIVE_AFTER_SLOTS } from '#core/consensus/reserveProposers'
 import { isCertainToWithhold } from '#core/consensus/nonVoters'
 import { lastVoteHeight } from '#core/consensus/validatorSet'
 import type { VoteOutcome, VoteRow } from '#core/consensus/voteGuard'
@@ -68,6 +69,11 @@ const MAX_CONGESTED_ROUND_SLOTS = 100
 const ANSWER_SLOTS_PER_PATIENCE = 5
 /** The validators get this many slots to answer a call that only returns the anchor's seat, so that none is dropped. */
 const SEAT_RETURN_ANSWER_SLOTS = 3
+/**
+ * An anchor waits for the votes on a block up to this rank, which takes as long as a recovery from a long stall.
+ * A committee with a quorum present has fewer absent members.
+ */
+const MAX_AWAITED_RANK = TENTATIVE_AFTER_SLOTS + MAX_TASTE_SLOTS
 /** How often an overdue round is examined. */
 export const POLL_MS = 250
 
@@ -302,7 +308,8 @@ export class RecoveryCoordinator {
     const start = rounds.startOf(rounds.notarisedAt(rounds.round - 1)[0] ?? tree.final)
     const overdueAt = Math.max(start + OVERDUE_SLOTS * this.#slotMs, this.#awakeSince + SILENCE_SLOTS * this.#slotMs)
     const isOverdue = this.#isHeld ? this.#call !== null : now >= overdueAt
-    const isStuck = isOverdue && ((this.#isLongStalled(now) && !this.#isCongested(now, start)) || !this.#hasQuorum(now))
+    const isStalled = (): boolean => this.#isLongStalled(now) && !this.#isCongested(now, start)
+    const isStuck = isOverdue && (isStalled() || this.#isOutranked(now) || !this.#hasQuorum(now))
     const mayRecover = !this.#isHealing(now) && isStuck
     const mayAnswer = (validator: string): boolean => this.#abstains(validator) || this.#isPresent(validator, now)
     const returnsSeat = this.#call?.isSeatReturn === true || (!isStuck && this.#isSeatReturnDue(now, start))
@@ -355,6 +362,23 @@ export class RecoveryCoordinator {
       return Math.max(entry.seenAt, rounds.timeOf(entry, parent))
     })
     return voteTimes.length === 0 || Math.min(...voteTimes) <= cutoff
+  }
+
+  /**
+   * Whether a stalled round has only blocks of such high ranks that their votes are a long way off.
+   * Absent keys can take any number of ranks, and an anchor's checkpoint removes them (R23).
+   */
+  #isOutranked(now: number): boolean {
+    const { rounds } = this.context
+    if (!rounds.isAnchorSeated || rounds.stalledSince(now) === null) return false
+    const areFarOff = rounds
+      .notarisedAt(rounds.round - 1)
+      .flatMap(parent =>
+        rounds.forks
+          .validChildren(parent, time => time <= now)
+          .map(entry => entry.header.rank > MAX_AWAITED_RANK && rounds.timeOf(entry, parent) > now)
+      )
+    return areFarOff.length > 0 && areFarOff.every(Boolean)
   }
 
   /**
@@ -479,7 +503,9 @@ export class RecoveryCoordinator {
       target.height >= round && round > (this.checkpoints.last?.height ?? 0),
       'an automatic checkpoint must be at or above the blocked round, and above every earlier checkpoint'
     )
-    this.#checkpoint(now, target, [...silent, ...call.idle])
+    // Free keys can answer every call and never help to finalise, so a set that has finalised nothing is not asked again.
+    const hasFailedAgain = context.rounds.isAnchorSeated && this.checkpoints.active !== null
+    this.#checkpoint(now, target, hasFailedAgain ? context.recentlySeen : [...silent, ...call.idle])
   }
 
   #forceRestart({ requestId, askedAt }: ForcedRestart, now: number): void {

@@ -7,7 +7,7 @@ import { equalBytes, toHex } from '#core/encoding/bytes'
 import { alwaysWanted, hashBytesOf } from '#core/chain/blockTree'
 import { needsNewerRules } from '#core/chain/newerRules'
 import { epochOf } from '#core/consensus/validatorSet'
-import { HEIGHT_WINDOW, MAX_BODY_REQUEST, MAX_RANGE_BLOCKS } from '#core/limits'
+import { HEIGHT_WINDOW, MAX_BODY_REQUEST, MAX_RANGE_BLOCKS, MAX_REQUESTS } from '#core/limits'
 import { VOTE_FINALISE } from '#core/schema'
 import type { Genesis, RangeReply } from '#core/schema'
 import { blockHash } from '#core/crypto/signing'
@@ -34,6 +34,9 @@ export const maxRangeLength = ({ leakAfter }: Pick<Genesis, 'leakAfter'>): numbe
  * few blocks, so sequential requests could be slower than the chain and never catch up.
  */
 const MAX_PARALLEL_RANGES = 4
+
+/** The most requests for bodies in flight. The other half stays free for ranges and polls during a flood of headers. */
+const MAX_PARALLEL_BODY_REQUESTS = MAX_REQUESTS / 2
 
 /** In a large room, a body is requested this many times without delay before the requests back off. */
 const PROMPT_BODY_REQUESTS = 4
@@ -75,16 +78,18 @@ export class CatchUp {
   /** @returns when to call again */
   fetchBodies(now: number): number {
     const { context } = this
+    // Any key can name blocks that do not exist, so those that the authority or a quorum has signed for go first.
     const missing = [
+      ...this.intake.missingForCheckpoints(),
       ...context.rounds.missingBodies(),
-      ...this.checkpoints.missingBlocks(),
       ...this.intake.missingParents()
     ]
     if (missing.length + this.#bodyRequests.size === 0) return Infinity
     const wanted = new Set(missing)
     for (const hash of this.#bodyRequests.keys()) if (!wanted.has(hash)) this.#bodyRequests.delete(hash)
     if (wanted.size === 0) return Infinity
-    const asked = new Set([...context.pendingRequests()].flatMap(pending => pending.hashes))
+    const pending = [...context.pendingRequests()].filter(({ name }) => name === 'bodiesRequest')
+    const asked = new Set(pending.flatMap(({ hashes }) => hashes))
     let retryAt = Infinity
     const due: string[] = []
     // Stop as soon as there are enough hashes to fill one request. This loop runs after every
@@ -96,7 +101,7 @@ export class CatchUp {
       if (at <= now) due.push(hash)
       else if (context.rounds.savesTraffic) retryAt = Math.min(retryAt, at)
     }
-    for (const [peer, hashes] of this.#assignPeers(due)) {
+    for (const [peer, hashes] of [...this.#assignPeers(due)].slice(0, MAX_PARALLEL_BODY_REQUESTS - pending.length)) {
       if (context.request(peer, 'bodiesRequest', { hashes: hashes.map(hashBytesOf) }, { hashes }) === null) break
       for (const hash of hashes)
         this.#bodyRequests.set(hash, { times: (this.#bodyRequests.get(hash)?.times ?? 0) + 1, at: now })

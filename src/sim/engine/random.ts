@@ -36,6 +36,8 @@ export const streams = {
   crowds: 75,
   ties: 76,
   seats: 77,
+  keyCrowd: 78,
+  keyCrowdPlan: 79,
   visits: 100,
   /** The first of one stream for each entry of a match. */
   presets: 1000

@@ -2,6 +2,7 @@
 import type { VoteOutcome, VoteRow } from '#core/consensus/voteGuard'
 import type { Effect, Input, Intent } from '#node/base/messages'
 import type { Feed } from '#node/ports'
+import type { Crowd } from '../adversaries/crowd'
 import type { Interrupt } from '../faults/faultInjector'
 import type { Scenario } from './scenario'
 import type { SimLinks } from './simLinks'
@@ -26,6 +27,7 @@ export type SimEvent =
   | { kind: 'restart'; node: number; life: number }
   | { kind: 'thaw'; node: number }
   | { kind: 'interrupt'; fault: Interrupt }
+  | { kind: 'crowd'; crowd: Crowd; node: number; until: number }
   | { kind: 'begin' | 'end'; fault: number }
   | { kind: 'transfer' | 'social' | 'user' | 'look' }
 

@@ -55,6 +55,8 @@ export type { SimNode } from './simNode'
 
 /** Limit on events within one virtual millisecond. Exceeding it indicates a livelock. */
 const MAX_EVENTS_PER_MS = 100_000
+/** How often a crowd of free keys looks at the chain, which is several times in each round. */
+const CROWD_STEP_MS = 200
 /** The code of each input type in the event log's hash. */
 const inputCodes: Record<Input['type'], number> = {
   feed: 0,
@@ -343,6 +345,8 @@ export class Simulation {
       }
       case 'interrupt':
         return this.#nodeFaults.interrupt(event.fault)
+      case 'crowd':
+        return this.#runCrowd(event)
       case 'begin':
       case 'end':
         this.#log.sink?.({ t: this.now - SIM_EPOCH_MS, n: -1, k: event.kind, fault: event.fault })
@@ -409,6 +413,14 @@ export class Simulation {
     this.#transport.sendAdversarial(node, adversary.react())
     const intent = adversary.nextIntent()
     if (intent !== null) this.give(node.index, { type: 'submit', intent })
+  }
+
+  #runCrowd(event: Extract<SimEvent, { kind: 'crowd' }>): void {
+    if (this.now >= event.until) return
+    const to = [...this.nodes.keys()].filter(node => node !== event.node)
+    const messages = event.crowd.act(this.nodes[0]!.core, this.now).map(message => ({ ...message, to }))
+    this.#transport.sendAdversarial(this.nodes[event.node]!, messages)
+    this.#queue.push(this.now + CROWD_STEP_MS, event)
   }
 
   #handle(node: SimNode, input: Input): Effect[] {

@@ -1,4 +1,5 @@
 /** Plans what the room mix and the hall mix add for an anchored room (R23): free keys, stops of the server and splits. */
+import { CROWD_TACTICS } from '../adversaries/crowd'
 import { Random, streams } from '../engine/random'
 import { isAnchored } from '../engine/scenario'
 import type { Scenario } from '../engine/scenario'
@@ -6,6 +7,11 @@ import type { Fault } from './faultPlan'
 
 /** A server that has returned listens to its validators for about this long before it may recover. */
 const RETURN_MS = 15_000
+
+/** A crowd has more keys than a height has places, and few enough for all to return in one block. */
+const CROWD_KEYS = [300, 500] as const
+/** A crowd needs about ten seconds to register, and then strikes about every twenty. */
+const CROWD_MS = [15_000, 45_000] as const
 
 /** One seed in five has no anchor, so that proven recovery is tested too. */
 export function recoveryOf({ seed, rules }: Pick<Scenario, 'seed' | 'rules'>): 'anchored' | 'proven' {
@@ -42,4 +48,14 @@ export function planServerStops(scenario: Scenario, span: { at: number; until: n
     at = until + random.between(1, random.chance(400) ? RETURN_MS : span.until)
   }
   return faults
+}
+
+/** In one anchored run in six, a crowd of free keys attacks for a part of the span. */
+export function planCrowd(scenario: Scenario, span: { at: number; until: number }): Fault[] {
+  const random = new Random(scenario.seed, streams.keyCrowdPlan)
+  if (!isAnchored(scenario) || scenario.nodes < 2 || !random.chance(166)) return []
+  const at = random.between(span.at, Math.max(span.at, span.until - CROWD_MS[0]))
+  const until = Math.min(span.until, at + random.between(...CROWD_MS))
+  const node = random.between(1, scenario.nodes - 1)
+  return [{ kind: 'crowd', node, keys: random.between(...CROWD_KEYS), tactic: random.pick(CROWD_TACTICS), at, until }]
 }

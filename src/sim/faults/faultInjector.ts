@@ -6,6 +6,7 @@ import type { Fault, FaultPlan, Writes } from './faultPlan'
 import { FAULT_FREE_CONDITIONS } from '../engine/simNetwork'
 import type { SimNetwork, NetworkConditions } from '../engine/simNetwork'
 
+export type CrowdFault = Extract<Fault, { kind: 'crowd' }>
 export type Interrupt = Extract<Fault, { kind: 'interrupt' }>
 
 /**
@@ -31,6 +32,8 @@ export interface FaultTarget {
   /** Makes the authority force a recovery checkpoint if its node sees no quorum. */
   forceRestart(ifPaused: boolean): void
   holdRecovery(isOn: boolean): void
+  /** Lets a crowd of free keys act until its fault ends. */
+  startCrowd(fault: CrowdFault): void
   /** Closes the links between these nodes and the others. @returns a function that reopens them */
   closeLinks(left: readonly number[]): () => void
   /** Makes the node start its Byzantine behaviour. */
@@ -133,6 +136,8 @@ export class FaultInjector {
         target.holdRecovery(true)
         this.#undo.set(index, () => target.holdRecovery(false))
         return
+      case 'crowd':
+        return target.startCrowd(fault)
       case 'sleep':
         return this.#sleep(index, fault.node, target.timeOf(fault.until))
     }

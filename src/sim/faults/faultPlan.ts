@@ -3,6 +3,8 @@
  * run can therefore be shrunk by removing events, and the remaining ones can be read, saved to a
  * file and replayed.
  */
+import { CROWD_TACTICS } from '../adversaries/crowd'
+import type { CrowdTactic } from '../adversaries/crowd'
 import { Random, streams } from '../engine/random'
 import type { AdversaryKind, Scenario } from '../engine/scenario'
 import { ALL_ADVERSARY_KINDS } from '../engine/scenario'
@@ -88,6 +90,8 @@ export type Fault =
   | ({ kind: 'hide'; node: number } & Span)
   /** The authority holds back its recovery, as it does for a class's split. */
   | ({ kind: 'hold' } & Span)
+  /** A client sends the messages of `keys` free keys through a node's links (crowd.ts). */
+  | ({ kind: 'crowd'; node: number; keys: number; tactic: CrowdTactic } & Span)
   /** The node is honest until `at`, and Byzantine for the remainder of the run. */
   | { kind: 'liar'; node: number; lie: AdversaryKind; at: number }
 
@@ -118,6 +122,7 @@ const OTHER_KINDS = [
   'sleep',
   'hide',
   'hold',
+  'crowd',
   'slow',
   'step',
   'interrupt'
@@ -391,6 +396,10 @@ function validateFault(value: unknown, nodes: number): string | null {
         : 'an "interrupt" event needs "on" (call or checkpoint), "afterMs", "downMs" and "writes"'
     case 'hold':
       return null
+    case 'crowd':
+      return isNode(fault.node) && isNonNegativeInteger(fault.keys) && CROWD_TACTICS.some(each => each === fault.tactic)
+        ? null
+        : `a "crowd" event needs a valid "node", a number of "keys" and a "tactic" (one of ${CROWD_TACTICS.join(', ')})`
     case 'slow':
       return isNode(fault.node) && isNonNegativeInteger(fault.ms)
         ? null

@@ -10,7 +10,7 @@ import { Random, streams } from '../engine/random'
 import type { Run } from '../engine/runFile'
 import { STANDARD, createScenario } from '../engine/scenario'
 import { isFounder } from '../engine/simGenesis'
-import { byzantineCountOf, planServerStops, recoveryOf } from './anchorFaults'
+import { byzantineCountOf, planCrowd, planServerStops, recoveryOf } from './anchorFaults'
 import { planAdversaries, planOperatorRestarts, WRITES } from './faultPlan'
 import type { Fault } from './faultPlan'
 import { planAnyLock, planGlances } from './phoneLocks'
@@ -87,9 +87,11 @@ export function hallMixRun(options: HallMixOptions): Run {
   })
   const planner = new HallPlanner(random, nodes, nodes - byzantine, healAtMs, node => isFounder(scenario, node))
   const adversaries = planAdversaries(scenario, random)
+  const faultySpan = { at: healAtMs >> 2, until: healAtMs }
   const faults = [
     ...planner.plan(scenario.virtualMs),
-    ...planServerStops(scenario, { at: healAtMs >> 2, until: healAtMs })
+    ...planServerStops(scenario, faultySpan),
+    ...planCrowd(scenario, faultySpan)
   ]
   const restore = planner.planRestore()
   if (restore.length === 0) return { scenario, plan: [...adversaries, ...faults] }

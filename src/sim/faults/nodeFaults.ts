@@ -3,15 +3,17 @@
  * and closed links. `FaultInjector` decides when the planned ones happen.
  */
 import type { Feed } from '#node/ports'
+import { Crowd } from '../adversaries/crowd'
 import type { RunMonitor } from '../checkers/runMonitor'
 import { violationFromError } from '../checkers/violation'
 import type { EventQueue } from '../engine/eventQueue'
+import { Random, streams } from '../engine/random'
 import type { SimEvent, SimHost, PassInput } from '../engine/simEvent'
 import { SIM_EPOCH_MS } from '../engine/simGenesis'
 import type { SimNetwork } from '../engine/simNetwork'
 import { awake, createNode, needsReopenedHeights, pauseOf, reopen } from '../engine/simNode'
 import type { SimEnvironment, SimNode } from '../engine/simNode'
-import type { FaultTarget, Interrupt } from './faultInjector'
+import type { CrowdFault, FaultTarget, Interrupt } from './faultInjector'
 import type { Writes } from './faultPlan'
 
 /** Time until a node learns that a peer has connected or disconnected. */
@@ -144,6 +146,11 @@ export class NodeFaults implements FaultTarget {
   holdRecovery(isOn: boolean): void {
     const server = this.#host.nodes[0]!
     if (server.online) this.#input(server, { type: 'holdRecovery', isOn }, Number(isOn))
+  }
+
+  startCrowd({ node, keys, tactic, until }: CrowdFault): void {
+    const crowd = new Crowd(keys, tactic, new Random(this.#host.scenario.seed, streams.keyCrowd))
+    this.#queue.push(this.#host.now, { kind: 'crowd', crowd, node, until: this.timeOf(until) })
   }
 
   /** Restarts a restored anchor as `--re-anchor` does. Nothing becomes final until it may sign again. */

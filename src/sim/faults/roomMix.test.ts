@@ -56,6 +56,7 @@ describe('the plan of randomised room faults', () => {
       'a sleep of the authority that outlasts two minutes',
       ({ kind, node, at, until }) => kind === 'sleep' && node === 0 && until - at > 120_000
     ],
+    ['a crowd of keys that announce blocks without bodies', ({ tactic }) => tactic === 'bodiless'],
     ['a clock that is set forwards', ({ kind, ms }) => kind === 'step' && ms > 0],
     ['a clock that is set backwards', ({ kind, ms }) => kind === 'step' && ms < 0],
     ['a delay of every message', ({ kind, milli }) => kind === 'delay' && milli === 1000]

@@ -4,7 +4,7 @@
  * keep it safe against any number of Byzantine nodes. Without an anchor, a room with Byzantine nodes is
  * invitation-only, so that they start below a third.
  */
-import { byzantineCountOf, planServerStops, recoveryOf } from './anchorFaults'
+import { byzantineCountOf, planCrowd, planServerStops, recoveryOf } from './anchorFaults'
 import { planOperatorRestarts, planAdversaries, WRITES } from './faultPlan'
 import type { Fault } from './faultPlan'
 import { planAnyLock, planGlances } from './phoneLocks'
@@ -88,8 +88,9 @@ export function roomMixRun(options: RoomMixOptions): Run {
   // These faults have a stream of their own, so that a seed's other faults do not depend on them.
   const stressPlanner = new Planner(new Random(options.seed, streams.roomStress), members, clones, planner.endMs)
   const phonePlanner = new Planner(new Random(options.seed, streams.phones), members, clones, planner.endMs)
-  const stops = planServerStops(room, { at: FIRST_FAULT_MS, until: planner.endMs })
-  const faults = [...planner.plan(), ...stressPlanner.planStress(), ...phonePlanner.planPhones(), ...stops]
+  const faultySpan = { at: FIRST_FAULT_MS, until: planner.endMs }
+  const onAnchor = [...planServerStops(room, faultySpan), ...planCrowd(room, faultySpan)]
+  const faults = [...planner.plan(), ...stressPlanner.planStress(), ...phonePlanner.planPhones(), ...onAnchor]
   const lastFaultAt = Math.max(planner.endMs, ...faults.map(fault => ('until' in fault ? fault.until : fault.at)))
   const operator = planOperatorRestarts(faults, lastFaultAt)
   const healAtMs = lastFaultAt + (operator.length > 0 ? OPERATOR_MS : 0)
