@@ -47,6 +47,21 @@ it('opens every frame of a released class under the current names of its fields'
   )
 })
 
+it('opens a class that release 0.10.0 saved around a split, for which its server had given up its seat', async () => {
+  const half = { voters: 2, sharedHeight: 7, blocks: [], finals: 0, dropped: 0 }
+  const times = { hit: 0, finals: 0, lastedMs: 9000, usualMs: 2000, longestMs: 9000, afterMs: 1000, convicted: 0 }
+  const outcome = { ...times, name: 'split', halves: [half, half], anchor: 'handed-over', voters: 4, needed: 3 }
+  const changes = [
+    { anchor: 'seated', handoverVotes: 1, handover: 'leaving' },
+    { anchor: 'handed-over', outcome }
+  ]
+  const frames = changes.map((change, at) => ({ at, board: { ...frame(at, 'saved').board, ...change } }))
+  const file = new File([JSON.stringify({ format: 'quorumble-class', version: 2, packedFrames: frames })], 'class.json')
+  const history = new ClassHistory()
+  expect(await history.open(file)).toBe('opened')
+  expect(history.frames).toEqual(frames)
+})
+
 it('does not replace an opened file with the class that is running on the server', async () => {
   const history = new ClassHistory()
   const frames = [frame(5, 'saved')]
