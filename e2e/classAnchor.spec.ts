@@ -1,7 +1,6 @@
 /** Tests what a class says about the room's anchor (R23): in a split, while the server is away, and without one. */
 import type { Page } from 'playwright-core'
 import { expect, it, onTestFinished } from 'vitest'
-import type { Status } from '#shared/views/status'
 import { audit } from './support/axe'
 import { Classroom, press, VOTES_MS } from './support/classroom'
 import { showTab } from './support/page'
@@ -24,6 +23,13 @@ async function openClass(server: RunningServer): Promise<Classroom> {
   const room = await Classroom.open(server)
   onTestFinished(() => room.close())
   return room
+}
+
+interface Status {
+  networkId: string
+  finalHeight: number
+  finalHash: string
+  paused: object | null
 }
 
 async function statusOf({ url }: RunningServer): Promise<Status> {
