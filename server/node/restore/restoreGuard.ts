@@ -18,8 +18,7 @@ const COUNT_INTERVAL_MS = 2000
 
 const FINDINGS: Record<RestoreKind, (folder: string) => string> = {
   imported: folder => `The room in ${folder} was imported from a backup.`,
-  abandoned: folder =>
-    `The room in ${folder} has been continued from another copy of its data. If that copy still exists, stop this server and give --data that folder.`,
+  abandoned: folder => `The room in ${folder} has been continued from another copy of its data.`,
   'rolled-back': folder => `The room in ${folder} is older than the one that last ran on this machine.`,
   copied: folder => `The room in ${folder} is a copy, such as a restored backup or a folder from another machine.`
 }
@@ -27,7 +26,7 @@ const FINDINGS: Record<RestoreKind, (folder: string) => string> = {
 /** What a restored server does, and what its operator can do. */
 export const RESTORED_NOTE =
   'The room may have finalised later blocks, so the server signs nothing and only serves its chain. ' +
-  'Start it once with --new-network for a new room, or with --re-anchor to continue this one, which can fork the room.'
+  'To lose nothing, use the room’s newest data folder. If that is gone, start once with --new-network for a new room, or with --re-anchor to continue this one, which can fork the room.'
 
 const FORCED_NOTE =
   'The forced restart continues it all the same. If any node has later final blocks, those are lost and that node must rejoin.'

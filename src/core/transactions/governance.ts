@@ -110,7 +110,7 @@ export const checkpoint: Rule<CheckpointPayload> = {
       return reject('not-authority', 'only the authority of this network can issue a recovery checkpoint')
     if (payload.height >= height || payload.height + MAX_RANGE_BLOCKS < height || !isAncestor(state, payload))
       return reject('bad-anchor', 'the checkpoint block is not a recent ancestor')
-    // A proposer could otherwise unseat the anchor with a handover that a later checkpoint has replaced (R23).
+    // A proposer could otherwise unseat the anchor with a stored handover that a later checkpoint has replaced (R23).
     if (anchorOf(genesis) !== null && payload.height !== height - 1)
       return reject('bad-anchor', 'in an anchored room, only the child of the checkpoint block can carry it')
     if (genesis.committeeSize > 0 && payload.validators.length > genesis.committeeSize)

@@ -49,7 +49,7 @@ const REASONS = {
 
 /** The `below-watermark` reason of a restored authority, which does not return by itself. */
 export const RESTORED_REASON =
-  'This node’s data may be a backup that lacks the room’s newest blocks, so it does not propose or vote. The person who runs it must start a new room or force a restart.'
+  'This node’s data may be a backup that lacks the room’s newest blocks, so it does not propose or vote. The person who runs it must bring back the newest data, start a new room or force a restart.'
 
 type FactsOf<C extends ReasonCode> = (typeof REASONS)[C] extends (...facts: infer F) => string ? F : []
 

@@ -95,7 +95,7 @@ export interface Status {
    * - `seated`: the anchor votes.
    * - `awaited`: it has its seat, and finality waits for it. This node has not heard it for some
    *   seconds, or the next final block is later than any recovery explains.
-   * - `handed-over`: it has given up its seat, and the other validators finalise on their own.
+   * - `handed-over`: release 0.10.0 gave up its seat, and the other validators finalise on their own.
    */
   anchor?: 'seated' | 'awaited' | 'handed-over'
   /**

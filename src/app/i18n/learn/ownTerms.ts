@@ -181,17 +181,12 @@ export const OWN_TERMS = [
       anchor: {
         term: 'Anchor',
         definition:
-          'The server of an anchored room, which is also its authority. While it has its seat, a final block needs its vote as well as a quorum. Nobody else can then undo a final block, but nothing becomes final while the server is away, unless it has handed the room over.'
-      },
-      handover: {
-        term: 'Handover',
-        definition:
-          'The checkpoint by which an anchor gives up its seat, so that the other validators finalise on their own until it takes the seat back.'
+          'The server of an anchored room, which is also its authority. A final block needs its vote as well as a quorum. Nobody else can undo a final block, but nothing becomes final while the server is away.'
       },
       recovery: {
         term: 'Recovery',
         definition:
-          'Replacing validators that have gone missing, so that blocks become final again. An anchor that has its seat can replace any number of them.'
+          'Replacing validators that have gone missing, so that blocks become final again. An anchor can replace any number of them.'
       },
       'proven-recovery': {
         term: 'Proven recovery',

@@ -14,8 +14,9 @@ export const anchorText = {
   handedOverNote:
     'Until it takes its seat back, a quorum of them is enough. They need about two thirds present, and fewer than a third may cheat.',
   serverRestored: 'The server’s data may be a backup, so it signs nothing until its operator decides how to continue.',
-  operatorChooses: 'The operator starts a new room, or forces a restart.',
-  operatorChoosesNote: 'A forced restart can discard the blocks that became final after the backup.',
+  operatorChooses: 'The operator brings back the newest data, which loses nothing.',
+  operatorChoosesNote:
+    'If that is gone, a forced restart can discard the blocks that became final after the backup, and a new room leaves all of them behind.',
   restored: 'This node is the room’s authority and runs from a backup, so it signs nothing.',
   restoredNote: 'It may have signed blocks that the backup lacks, and could contradict them.',
   restoredHelp:

@@ -36,7 +36,7 @@ export const roomText = {
         'Votes are weighted by the disk space that each agent has proved in roughly the last hundred blocks. An attacker would need more than a quarter of the room’s space. (Up to version 5 of the rules, agents can claim space without proving it.)'
       ]
     } satisfies Record<RoomRules['membership'], [string, string]>,
-    anchoredAttacker: 'While the server has its seat, such an attacker can only delay or censor.',
+    anchoredAttacker: 'In this anchored room, such an attacker can only delay or censor.',
     committee: 'Committee',
     seats: (seats: number, members: number) => `${seats} seats for ${members} members`,
     rotation: (ms: number) =>
@@ -65,8 +65,8 @@ export const roomText = {
       ],
       anchored: [
         'anchored',
-        'The server is this room’s anchor: a final block needs a quorum and the server’s vote. It can replace any number of missing validators. While it is away, finality waits for it, unless it has handed the room over.',
-        'While the server has its seat, nobody else can undo a final block, however many keys they hold.'
+        'The server is this room’s anchor: a final block needs a quorum and the server’s vote. It can replace any number of missing validators. While it is away, finality waits for it.',
+        'Nobody but the server’s operator can undo a final block, however many keys they hold.'
       ]
     } satisfies Record<RoomRules['recovery'], [string, string, string]>,
     handedOver: [

@@ -120,7 +120,8 @@ export const whyText = {
       'Open another tab. The missing validators are tabs that you closed, and each new tab restarts one of them.',
     cut: 'You cut yourself off, so your node cannot send or receive votes.',
     reconnect: 'Press “Reconnect” at the top of the page. Your node then synchronises its chain with the others.',
-    waitOrRestart: 'Wait for the missing validators, or force a restart with those present.',
+    waitOrRestart:
+      'Ask the missing validators to open their tabs again, which loses nothing. A forced restart loses any blocks that they have finalised elsewhere.',
     nothingFinal,
     banner: (since: string | null, count: number, need: number, all: number) =>
       `${nothingFinal(since)}: ${missing(count).toLowerCase()}.${all === 1 ? '' : ` A quorum is ${need} of ${all}.`}`,
