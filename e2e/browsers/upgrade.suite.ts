@@ -150,7 +150,7 @@ describe.runIf(release)('an upgrade during a class, whose phones vote', () => {
     await room.everyone(({ phone }) => phone.app.waitForText(/0 final/))
   })
 
-  it('tells every screen to reload, and then has each student’s place and pending work', async () => {
+  it('has each student’s place and pending work after a reload', async () => {
     const { everyone, expectEverythingOnce, stopServerAndSend, startCurrentServer } = upgradeOf(room, {
       phonesOf: () => room.phones
     })
@@ -159,9 +159,6 @@ describe.runIf(release)('an upgrade during a class, whose phones vote', () => {
     const places = await placesOf()
     await stopServerAndSend()
     await startCurrentServer()
-    for (const screen of [room.teacher, room.projector, ...room.phones])
-      await screen.waitForText(/The server has been updated\. (Please r|R)eload/, CLASS_MS)
-    await room.photograph('outdated')
 
     await room.teacher.reload()
     await everyone(phone => phone.reload())

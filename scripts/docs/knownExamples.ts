@@ -4,9 +4,7 @@
  * Maps each example of the last release that fails today to a phrase of its step under Upgrading in the changelog.
  * After a release, empty this table, and delete the examples that only the release before it had.
  */
-export const BROKEN_SINCE_RELEASE: Record<string, string> = {
-  'quorumble try my.toml my.js --seeds 20': 'For the earlier ranking and its columns, add `--family chaos`'
-}
+export const BROKEN_SINCE_RELEASE: Record<string, string> = {}
 
 export const SERVER_COMMAND = 'npx quorumble'
 export const SERVER_URL = 'http://127.0.0.1:8080'
@@ -34,7 +32,6 @@ export const NOT_RUNNABLE: Record<string, string> = {
   'cp deploy/quorumble.service /etc/systemd/system/': 'needs root',
   'systemctl enable --now quorumble': 'needs root and systemd',
   'podman build --format docker -t quorumble .': 'needs a container engine',
-  'podman run -p 8080:8080 -v quorumble:/data quorumble': 'needs a container engine',
   'podman run -p 8080:8080 -v quorumble:/data -v quorumble-state:/state quorumble': 'needs a container engine'
 }
 
@@ -59,8 +56,6 @@ export const agentCommands = (file: string): string[] => [
 ]
 export const RANKED_WITHOUT_ERROR: Run = { expectedOutput: /^(?![^]*(?: failed\.|had an error))[^]*\nReplay: / }
 
-const CHAOS_RANKING: Run = { shortenedBy: '--seeds 1 --blocks 4', expectedOutput: /Blocks won[^]*\d +my\n/ }
-
 /** The order matters, because some commands use files that earlier ones create. */
 export const WHILE_SERVER_RUNS: Record<string, Run> = {
   'quorumble --join http://192.168.0.7:8080 --port 8081 --data second': {
@@ -68,8 +63,10 @@ export const WHILE_SERVER_RUNS: Record<string, Run> = {
     expectedOutput: /data in second/
   },
   'quorumble agent my.toml my.js --join http://192.168.0.7:8080': { longRunning: true, expectedOutput: /is in room/ },
-  'quorumble try my.toml my.js --family chaos --seeds 20': CHAOS_RANKING,
-  'quorumble try my.toml my.js --seeds 20': CHAOS_RANKING,
+  'quorumble try my.toml my.js --family chaos --seeds 20': {
+    shortenedBy: '--seeds 1 --blocks 4',
+    expectedOutput: /Blocks won[^]*\d +my\n/
+  },
   'quorumble try --new mine.js': { expectedOutput: /^Wrote mine\.js/ },
   'quorumble try hand-ins --csv --save match.json': {
     shortenedBy: '--seeds 2 --blocks 16',

@@ -77,20 +77,6 @@ describe('/api/class', () => {
     expect((await get(`?since=${board.serial}`)).board).toBeNull()
   })
 
-  it('tells a page of release 0.9.0 to reload while a class is open, and carries out none of its commands', async () => {
-    const fromOldPage = async (body?: object) => {
-      const init = body && { method: 'POST', body: JSON.stringify(body) }
-      return (await fetch(base, { ...init, headers: { 'quorumble-page': base } })).json()
-    }
-    expect(await fromOldPage()).toEqual({ now, board: null, wish: null })
-    await get('?wall')
-    expect((await fromOldPage()).board.question.text).toMatch(/reload/)
-    expect((await fromOldPage(signedGreeting(signerAt(5)))).message).toMatch(/Reload/)
-    expect((await fromOldPage({ teacher: SECRET })).saveFailure).toMatch(/Reload/)
-    expect((await fromOldPage({ teacher: SECRET, do: { kind: 'begin', name: 'pause' } })).message).toMatch(/Reload/)
-    expect((await get('?wall')).board).toMatchObject({ pupils: [], experiment: null })
-  })
-
   it('accepts teacher commands only with the teacher secret', async () => {
     const split = { kind: 'begin', name: 'pause' }
     for (const teacher of ['', 'a'.repeat(21), 'b'.repeat(22), null, 7, { length: 22 }])

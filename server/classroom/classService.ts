@@ -22,7 +22,6 @@ import { CLASS_PATH } from '../http/endpoints'
 import type { ServerNode } from '../node/serverNode'
 import { readRequestBody } from '../http/requestBody'
 import { sendJson, sendJsonArray, sendParts } from '../http/responses'
-import { isOutdatedPage, replyToOutdatedPage } from './outdatedPage'
 import { isTeacher, projectorKeyOf } from './teacherSecret'
 import { updateParts } from './updateParts'
 
@@ -123,10 +122,6 @@ export class ClassService {
 
   async answer(request: IncomingMessage, response: ServerResponse, path: string, node: ServerNode): Promise<void> {
     const call = await readClassCall(request, path)
-    if (call !== null && isOutdatedPage(request.headers)) {
-      const reply = replyToOutdatedPage(call, this.isRunning(node) ? node.networkId : null, this.init.now())
-      return sendJson(request, response, reply.status, reply.body)
-    }
     const pageUrl = String(request.headers[PAGE_URL_HEADER] ?? '')
     const { body, status } = call === null ? BODY_TOO_LARGE : await this.#answerPage(call, pageUrl, node)
     if (call?.ask === 'past') return sendJsonArray(request, response, (body as ClassFrame[]).map(encodedFrame))
