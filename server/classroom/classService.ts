@@ -16,6 +16,7 @@ import { ClassHost, MAX_MESSAGE_LENGTH, BODY_TOO_LARGE } from '#classHost/runtim
 import type { ClassInit } from '#classHost/runtime/classHost'
 import { errorReply, INTERNAL_ERROR, parseJsonObject } from '#classHost/runtime/classMessages'
 import { MATCH_HOSTING } from '#classHost/runtime/matchHosting'
+import { memo } from '#core/memo'
 import type { AdvertisedAddress } from '../address/advertisedAddress'
 import { BodyPart } from '../http/compression'
 import { CLASS_PATH } from '../http/endpoints'
@@ -159,14 +160,8 @@ export class ClassService {
   }
 }
 
-const encodedFrames = new WeakMap<ClassFrame, BodyPart>()
-
 /** Encodes each frame of the history once, so that all responses share its bytes. */
-function encodedFrame(frame: ClassFrame): BodyPart {
-  const part = encodedFrames.get(frame) ?? new BodyPart(JSON.stringify(frame))
-  encodedFrames.set(frame, part)
-  return part
-}
+const encodedFrame = memo((frame: ClassFrame) => new BodyPart(JSON.stringify(frame)))
 
 /**
  * Converts an HTTP request into a call to the class host.

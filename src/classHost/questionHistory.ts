@@ -1,15 +1,10 @@
 /** Keeps the questions of a class with each student's answer, for the teacher's results. */
+import { memo } from '#core/memo'
 import type { AnsweredQuestion, ClassScore } from '#shared/classroom/classroom'
 import type { Hex } from '#shared/hex'
 
-const positionsByQuestion = new WeakMap<AnsweredQuestion, Map<Hex, number>>()
-
 /** Returns the position of each key's answer. Every student's page asks for its score with each report. */
-function positionsOf(question: AnsweredQuestion): Map<Hex, number> {
-  const positions = positionsByQuestion.get(question) ?? new Map(question.answers.map(([key], i) => [key, i]))
-  positionsByQuestion.set(question, positions)
-  return positions
-}
+const positionsOf = memo(({ answers }: AnsweredQuestion) => new Map(answers.map(([key], i) => [key, i])))
 
 export class QuestionHistory {
   readonly #byId: Map<number, AnsweredQuestion>

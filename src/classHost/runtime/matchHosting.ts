@@ -2,6 +2,7 @@
  * What a host needs to hold matches. Only a server passes it to its `ClassHost`, because a tab's host is part of the
  * worker that every student downloads.
  */
+import { memo } from '#core/memo'
 import { MatchMessage } from '#shared/classroom/classMatch'
 import type { ClassReply } from '#shared/classroom/classroom'
 import type { NameOf } from '#shared/classroom/typedNames'
@@ -18,7 +19,7 @@ export type Identify = (
   credential: string
 ) => { sender: MatchSender; nameOf: NameOf } | ClassReply
 
-const requestsByMatch = new WeakMap<ClassMatch, MatchRequests>()
+const requestsOf = memo((match: ClassMatch) => new MatchRequests(match))
 
 export const MATCH_HOSTING = {
   open: (...init: ConstructorParameters<typeof ClassMatch>): ClassMatch => new ClassMatch(...init),
@@ -28,8 +29,6 @@ export const MATCH_HOSTING = {
     if (!message.ok) return malformed(message.detail)
     const identity = identify(message.value.role, message.value.credential)
     if ('status' in identity) return identity
-    const requests = requestsByMatch.get(match) ?? new MatchRequests(match)
-    requestsByMatch.set(match, requests)
-    return requests.answer(identity.sender, message.value.match, identity.nameOf)
+    return requestsOf(match).answer(identity.sender, message.value.match, identity.nameOf)
   }
 }

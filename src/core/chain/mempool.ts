@@ -11,6 +11,7 @@ import { fail } from '../result'
 import type { Failure } from '../result'
 import { Transaction } from '../schema'
 import { transactionId } from '../crypto/signing'
+import { memo } from '../memo'
 import type { Features } from '../state/version'
 
 interface MempoolEntry {
@@ -21,20 +22,14 @@ interface MempoolEntry {
   readonly feeRate: bigint
 }
 
-/** Caches the sort keys of each transaction object, shared by all mempools in the process. */
-const entryCache = new WeakMap<Transaction, MempoolEntry>()
-
 const feeRateOf = (transaction: Transaction): bigint =>
   (transaction.fee * 1000n) / BigInt(Transaction.value_serializedSize(transaction))
 
-function entryOf(transaction: Transaction): MempoolEntry {
-  let entry = entryCache.get(transaction)
-  if (entry !== undefined) return entry
+/** Caches the sort keys of each transaction object, shared by all mempools in the process. */
+const entryOf = memo((transaction: Transaction): MempoolEntry => {
   const id = cachedHex(transactionId(transaction))
-  entry = { id, transaction, sender: cachedHex(transaction.sender), feeRate: feeRateOf(transaction) }
-  entryCache.set(transaction, entry)
-  return entry
-}
+  return { id, transaction, sender: cachedHex(transaction.sender), feeRate: feeRateOf(transaction) }
+})
 
 function compareEntries(a: MempoolEntry, b: MempoolEntry): number {
   if (a.feeRate !== b.feeRate) return a.feeRate > b.feeRate ? -1 : 1

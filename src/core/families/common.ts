@@ -5,6 +5,7 @@
 import { compareBytes, equalBytes } from '../encoding/bytes'
 import { taggedHash } from '../crypto/hash'
 import { SETTLING_BLOCKS } from '../limits'
+import { memo } from '../memo'
 import { lastResortByFullScan } from '../oldRules/registryScans'
 import { fail } from '../result'
 import type { Failure } from '../result'
@@ -193,14 +194,8 @@ export function checkKnownRank(rank: number | null, header: Header): Failure | n
 }
 
 /** Wraps `compute` so that it runs once per parent state. */
-export function cachePerParent<T>(compute: (parent: WorldState) => T): (parent: WorldState) => T {
-  const cache = new WeakMap<WorldState, { value: T }>()
-  return parent => {
-    let found = cache.get(parent)
-    if (found === undefined) cache.set(parent, (found = { value: compute(parent) }))
-    return found.value
-  }
-}
+export const cachePerParent = <T extends NonNullable<unknown> | null>(compute: (parent: WorldState) => T) =>
+  memo(compute)
 
 /**
  * Returns the start time of a rank's slot when slots count from the start of the round (R2, R3).

@@ -4,6 +4,7 @@
  */
 import { toHex } from '../encoding/bytes'
 import { decodeTrusted, encode } from '../encoding/codec'
+import { memo } from '../memo'
 import { assert, fail, ok } from '../result'
 import type { Failure, Result } from '../result'
 import { ChainConfig } from '../schema'
@@ -107,12 +108,8 @@ export type FamilyOf = (parent: WorldState) => Family
  * @param modules the available families; override this to supply a different proof source
  */
 export function createFamilyResolver(genesis: Genesis, modules: readonly FamilyModule[] = FAMILIES): FamilyOf {
-  const byState = new WeakMap<WorldState, Family>()
   const byConfig = new Map<string, Family>()
-  return parent => {
-    const cached = byState.get(parent)
-    if (cached !== undefined) return cached
-    const { config } = parent
+  return memo(({ config }: WorldState) => {
     const key = toHex(encode(ChainConfig, config))
     let family = byConfig.get(key)
     if (family === undefined) {
@@ -120,7 +117,6 @@ export function createFamilyResolver(genesis: Genesis, modules: readonly FamilyM
       assert(module !== undefined, `unknown family ${config.family}`)
       byConfig.set(key, (family = module.create(config, genesis)))
     }
-    byState.set(parent, family)
     return family
-  }
+  })
 }

@@ -12,6 +12,7 @@ import type { Result } from '../result'
 import { AGENT_PENALISED } from '../schema'
 import type { Transaction } from '../schema'
 import { transactionBytes } from '../crypto/signing'
+import { memo } from '../memo'
 import { reject } from './rule'
 import type { Rejection, Rule, StateError, TransactionContext } from './rule'
 import { alliance, breakOrDeclineAlliance, signAlliance } from './alliances'
@@ -128,13 +129,7 @@ interface Parsed {
 type ParseResult = { readonly ok: true; readonly value: Parsed } | Rejection
 
 /** Transactions are immutable, so the parse result can be cached by object identity. */
-const parseCache = new WeakMap<Transaction, ParseResult>()
-
-function parse(transaction: Transaction): ParseResult {
-  let result = parseCache.get(transaction)
-  if (result === undefined) parseCache.set(transaction, (result = parseUncached(transaction)))
-  return result
-}
+const parse = memo(parseUncached)
 
 function parseUncached(transaction: Transaction): ParseResult {
   const rule = transactionKindOf(transaction.kind)?.rule

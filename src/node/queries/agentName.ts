@@ -9,17 +9,11 @@ import { Namesakes, taggedName } from '#core/text/namesakes'
 import type { NodeCore } from '../full/nodeCore'
 import { isBot } from './personality'
 
-const nameCache = new WeakMap<AgentRecord, string | null>()
-
 /**
  * Caches decoded names by record. Views request the same names repeatedly, and a state returns the
  * same record object until the record changes.
  */
-function cachedName(record: AgentRecord): string | null {
-  let name = nameCache.get(record)
-  if (name === undefined) nameCache.set(record, (name = nameFromBytes(record.name)))
-  return name
-}
+const cachedName = memo((record: AgentRecord) => nameFromBytes(record.name))
 
 export function nameOf(core: NodeCore, publicKey: Uint8Array): string {
   const record = core.agent(publicKey)

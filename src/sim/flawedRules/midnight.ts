@@ -14,6 +14,7 @@ import { fail } from '#core/result'
 import type { ChainConfig, Genesis, Header, Vote } from '#core/schema'
 import { VOTE_FINALISE } from '#core/schema'
 import { blockHash, networkIdOf } from '#core/crypto/signing'
+import { memo } from '#core/memo'
 import { isQuorum } from '#core/state/worldState'
 import { defineFlawedRule, positionOf } from './flawedRule'
 import { grindingRounds } from './grinding'
@@ -94,12 +95,7 @@ const VARIANTS = 1000
 function contestFamily(config: ChainConfig, genesis: Genesis, byBlockHash: boolean): Family {
   const plain = plainFamily(config, genesis)
   const networkId = networkIdOf(genesis)
-  const hashes = new WeakMap<Header, Uint8Array>()
-  const hashOf = (header: Header): Uint8Array => {
-    let hash = hashes.get(header)
-    if (hash === undefined) hashes.set(header, (hash = blockHash(networkId, header)))
-    return hash
-  }
+  const hashOf = memo((header: Header) => blockHash(networkId, header))
   return {
     ...plain,
     turnOf(parent, self) {

@@ -8,6 +8,7 @@ import { MAX_CLAIM_BYTES } from '../../limits'
 import type { Header } from '../../schema'
 import { ByteVectorType, ContainerType, ListCompositeType, UintNumberType } from '../../encoding/ssz'
 import type { ValueOf } from '../../encoding/ssz'
+import { memo } from '../../memo'
 
 const U32 = new UintNumberType(4)
 const Bytes32 = new ByteVectorType(HASH_BYTES)
@@ -33,21 +34,15 @@ export const SpaceClaim = new ContainerType({
 })
 export type SpaceClaim = ValueOf<typeof SpaceClaim>
 
-const claimCache = new WeakMap<Uint8Array, { claim: SpaceClaim | null }>()
-
 /**
  * Decodes the proof of space in a header's `claim` field. Results are cached by array identity,
  * because voting decodes the same bytes repeatedly.
  * @returns null if the bytes are not a canonically encoded proof
  */
-export function decodeSpaceClaim(bytes: Uint8Array): SpaceClaim | null {
-  let cached = claimCache.get(bytes)
-  if (cached === undefined) {
-    const result = decode(SpaceClaim, bytes, MAX_CLAIM_BYTES)
-    claimCache.set(bytes, (cached = { claim: result.ok ? result.value : null }))
-  }
-  return cached.claim
-}
+export const decodeSpaceClaim = memo((bytes: Uint8Array): SpaceClaim | null => {
+  const result = decode(SpaceClaim, bytes, MAX_CLAIM_BYTES)
+  return result.ok ? result.value : null
+})
 
 /** Returns the score stated in a header's proof of space, or null if the header has no proof. */
 export function claimedScore(header: Pick<Header, 'claim'>): Uint8Array | null {
