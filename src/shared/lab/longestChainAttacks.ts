@@ -44,8 +44,6 @@ export const MERCHANT = 1
 export const ATTACK_INTERVAL_MS = 600_000
 /** The honest participants in a Sybil attack. Each has one identity. */
 export const SYBIL_OTHERS = 4
-/** Every participant in a Sybil attack has the same hash power. */
-export const SYBIL_PERCENT = 100 / (SYBIL_OTHERS + 1)
 
 /** A double spender gives up when its chance of ever getting ahead is below this. */
 const HOPELESS_CHANCE = 0.001

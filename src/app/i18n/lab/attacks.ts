@@ -47,15 +47,3 @@ export const selfishMiningChartText = {
   honest: 'Share if it mined honestly',
   columns: ['Hash power', 'Measured', 'Formula', INTERVAL, 'Blocks']
 }
-
-export const sybilChartText = {
-  title: (others: number) => `One participant’s share of the blocks, against ${others} others`,
-  summary: (identities: number, byIdentity: number, byHashPower: number) =>
-    `Chart of the share of blocks by identities. With ${identities} identities it measures ${rate(byIdentity)} if every identity has the same chance, and ${rate(byHashPower)} if chances follow hash power.`,
-  axis: 'Identities of that participant',
-  byIdentity: 'Measured: one chance per identity',
-  byHashPower: 'Measured: chances follow hash power',
-  identityShare: 'Its share of the identities',
-  hashPowerShare: 'Its share of the hash power',
-  columns: ['Identities', `One chance per identity (${INTERVAL})`, 'Chances follow hash power']
-}

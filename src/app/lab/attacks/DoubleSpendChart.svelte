@@ -20,13 +20,10 @@
     { label: text.exact, stroke: 'solid', points: points.map(point => [point.confirmations, point.exact]) },
     { label: text.nakamoto, stroke: 'dashed', points: points.map(point => [point.confirmations, point.nakamoto]) }
   ]}
-  measured={[
-    {
-      label: attackText.measured,
-      shape: 'circle',
-      points: points.map(point => ({ x: point.confirmations, estimate: point.measured }))
-    }
-  ]}
+  measured={{
+    label: attackText.measured,
+    points: points.map(point => ({ x: point.confirmations, estimate: point.measured }))
+  }}
   columns={text.columns}
   rows={points.map(({ confirmations: depth, measured, exact, nakamoto }) => [
     String(depth),

@@ -9,7 +9,6 @@
 
   export interface Measured {
     label: string
-    shape: 'circle' | 'square'
     points: readonly { x: number; estimate: Estimate }[]
   }
 </script>
@@ -43,7 +42,7 @@
     formatX?: (x: number) => string
     chosenX?: number | null
     curves: readonly Curve[]
-    measured: readonly Measured[]
+    measured: Measured
     columns: readonly string[]
     rows: readonly (readonly string[])[]
   } = $props()
@@ -61,23 +60,17 @@
   const y = (rate: number) => MARGIN.top + (1 - rate) * (height - MARGIN.top - MARGIN.bottom)
 </script>
 
-{#snippet marker(shape: Measured['shape'], at: number, middle: number, top: number, bottom: number)}
-  <g class={shape}>
+{#snippet marker(at: number, middle: number, top: number, bottom: number)}
+  <g class="circle">
     <path d="M{at - 6} {top}h12m-6 0V{bottom}m-6 0h12" />
-    {#if shape === 'circle'}
-      <circle cx={at} cy={middle} r="3.5" />
-    {:else}
-      <rect x={at - 3.5} y={middle - 3.5} width="7" height="7" />
-    {/if}
+    <circle cx={at} cy={middle} r="3.5" />
   </g>
 {/snippet}
 
 <figure class="stack">
   <figcaption>{title}</figcaption>
   <ul class="small">
-    {#each measured as { label, shape } (label)}
-      <li><svg width="26" height="18" aria-hidden="true">{@render marker(shape, 13, 9, 1, 17)}</svg>{label}</li>
-    {/each}
+    <li><svg width="26" height="18" aria-hidden="true">{@render marker(13, 9, 1, 17)}</svg>{measured.label}</li>
     {#each curves as { label, stroke } (label)}
       <li>
         <svg width="26" height="18" aria-hidden="true"><path class={stroke} d="M0 9h26" /></svg>{label}
@@ -110,10 +103,8 @@
       {#each curves as { label, stroke, points } (label)}
         <polyline class={stroke} points={points.map(([at, rate]) => `${x(at)},${y(rate)}`).join(' ')} />
       {/each}
-      {#each measured as { label, shape, points } (label)}
-        {#each points as { x: at, estimate } (at)}
-          {@render marker(shape, x(at), y(estimate.rate), y(estimate.high), y(estimate.low))}
-        {/each}
+      {#each measured.points as { x: at, estimate } (at)}
+        {@render marker(x(at), y(estimate.rate), y(estimate.high), y(estimate.low))}
       {/each}
     </svg>
   </div>
@@ -176,14 +167,10 @@
     stroke: var(--warn);
     stroke-dasharray: 6 4;
   }
-  .circle,
-  .square {
+  .circle {
     fill: var(--text);
     stroke: var(--text);
     stroke-width: 1.25;
-  }
-  .square {
-    fill: var(--card);
   }
   td {
     font-size: var(--step-small);

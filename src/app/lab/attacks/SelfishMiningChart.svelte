@@ -24,13 +24,10 @@
     { label: text.theory, stroke: 'solid', points: PERCENTS.map(x => [x, selfishShare(x / 100, gammaPercent / 100)]) },
     { label: text.honest, stroke: 'dashed', points: PERCENTS.map(x => [x, x / 100]) }
   ]}
-  measured={[
-    {
-      label: attackText.measured,
-      shape: 'circle',
-      points: points.map(point => ({ x: point.percent, estimate: point.measured }))
-    }
-  ]}
+  measured={{
+    label: attackText.measured,
+    points: points.map(point => ({ x: point.percent, estimate: point.measured }))
+  }}
   columns={text.columns}
   rows={points.map(({ percent: power, measured, theory }) => [
     attackText.percent(power),

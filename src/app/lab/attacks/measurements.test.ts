@@ -7,7 +7,7 @@ import type { ApiResult } from '#shared/apiResult'
 import { giveUpDeficit, type Attack, type AttackBatch } from '#shared/lab/longestChainAttacks'
 import { runAttacks } from '#sim/longestChain/attacks/runAttack'
 import { proportionOf, shareOf, sumOf, type Estimate } from './estimates'
-import { measureDoubleSpend, measureSelfishMining, measureSybil } from './measurements'
+import { measureDoubleSpend, measureSelfishMining } from './measurements'
 import { exactSuccess, nakamotoSuccess, selfishShare } from './theory'
 
 const Z_999 = 3.29
@@ -116,14 +116,5 @@ describe('a measurement', () => {
     controller.abort()
     expect(await measuring).toMatchObject({ ok: false, code: 'cancelled' })
     expect(counting.runAttacks).toHaveBeenCalledOnce()
-  })
-
-  it('shows that more identities win more blocks only if each identity has a chance', { tags: 'slow' }, async () => {
-    const { points, others, percent } = valueOf(await measureSybil(api))
-    for (const { identities, byIdentity, byHashPower } of points) {
-      // Over 3,000 blocks, 0.03 is at least 3.29 standard errors.
-      expect(Math.abs(byIdentity.rate - identities / (identities + others))).toBeLessThan(0.03)
-      expect(Math.abs(byHashPower.rate - percent / 100)).toBeLessThan(0.03)
-    }
   })
 })

@@ -1,7 +1,7 @@
 /** Measures the attacks in the simulator's worker, and puts the theory beside each measurement. */
 import type { SimApi } from '#shared/api'
 import type { ApiFailure, ApiResult } from '#shared/apiResult'
-import { ATTACK_LIMITS, SYBIL_OTHERS, SYBIL_PERCENT, giveUpDeficit } from '#shared/lab/longestChainAttacks'
+import { ATTACK_LIMITS, giveUpDeficit } from '#shared/lab/longestChainAttacks'
 import type { Attack, Tally } from '#shared/lab/longestChainAttacks'
 import { attackText } from '#app/i18n/lab/attacks'
 import { proportionOf, shareOf, sumOf, type Estimate } from './estimates'
@@ -114,36 +114,6 @@ export function measureSelfishMining(
       percent,
       measured: shareOf(tallies[index]!),
       theory: selfishShare(percent / 100, gamma)
-    }))
-  }))
-}
-
-export interface SybilResults {
-  /** The number of other participants, each with one identity and the same hash power as the attacker. */
-  others: number
-  /** The attacker's share of the hash power, however many identities it has. */
-  percent: number
-  points: { identities: number; byIdentity: Estimate; byHashPower: Estimate }[]
-}
-
-const SYBIL_IDENTITIES = [1, 2, 4, 8, 12, 16]
-
-/**
- * Measures the share of the blocks that one participant gets with several identities: when every
- * identity has the same chance, and when chances follow hash power.
- */
-export function measureSybil(api: AttackApi, sampling: Sampling<SybilResults> = {}): Promise<ApiResult<SybilResults>> {
-  const attacks = SYBIL_IDENTITIES.flatMap((identities): Attack[] => [
-    { kind: 'sybil', identities, chances: 'identity' },
-    { kind: 'sybil', identities, chances: 'hashPower' }
-  ])
-  return measure(api, attacks, SHARE_RUNS, sampling, tallies => ({
-    others: SYBIL_OTHERS,
-    percent: SYBIL_PERCENT,
-    points: SYBIL_IDENTITIES.map((identities, index) => ({
-      identities,
-      byIdentity: shareOf(tallies[2 * index]!),
-      byHashPower: shareOf(tallies[2 * index + 1]!)
     }))
   }))
 }
