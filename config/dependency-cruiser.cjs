@@ -437,7 +437,7 @@ module.exports = {
           '^src/agent/config/',
           SCRIPT_VIEW,
           TASTE_MAP,
-          '^src/core/(classroom/(hall|halves|joinCode|readiness|uniqueName)|limits|text/[a-zA-Z]+|memeFormat/memeText|opinions/personalities|encoding/pastedText)[.]ts$',
+          '^src/core/(bisect|classroom/(hall|halves|joinCode|readiness|uniqueName)|limits|text/[a-zA-Z]+|memeFormat/memeText|opinions/personalities|encoding/pastedText)[.]ts$',
           ...npm('svelte/', 'comlink/', 'qr/', 'valibot/', 'virtua/', '@codemirror/', '@lezer/'),
           // The readers of users' files.
           ...npm('@zip.js/zip.js/', 'entities/', 'image-size/', 'numfmt/', 'saxen/'),

@@ -2,6 +2,7 @@
  * A non-linear time axis for the diagrams. It compresses the periods in which no messages are in
  * flight, which leaves more space for the activity.
  */
+import { bisect } from '#core/bisect'
 
 /**
  * An idle period of one block interval is compressed to this many milliseconds on the diagram's
@@ -59,14 +60,7 @@ export class TimeScale {
 
   /** Returns the index of the last entry that is not greater than `value`, or -1. */
   #find(values: readonly number[], value: number): number {
-    let low = 0
-    let high = values.length
-    while (low < high) {
-      const middle = (low + high) >> 1
-      if (values[middle]! <= value) low = middle + 1
-      else high = middle
-    }
-    return low - 1
+    return bisect(0, values.length, i => values[i]! > value) - 1
   }
 
   /** Returns the position on the scale for a time in ms since the start. */

@@ -2,6 +2,7 @@
  * The record of a run's messages, blocks and events in time order. It is append-only, so any
  * earlier moment can be read again.
  */
+import { bisect } from '#core/bisect'
 import { TRACE_EVENT_KINDS } from '#shared/lab/lab'
 import type {
   LabViolation,
@@ -168,14 +169,7 @@ export class Trace {
   /** Returns the number of messages sent up to and including this time. */
   sentBy(time: number): number {
     const { sentAt } = this.messages
-    let low = 0
-    let high = this.length
-    while (low < high) {
-      const middle = (low + high) >> 1
-      if (sentAt[middle]! <= time) low = middle + 1
-      else high = middle
-    }
-    return low
+    return bisect(0, this.length, i => sentAt[i]! > time)
   }
 
   /**

@@ -8,6 +8,7 @@
  * A `KeyIndex` caches the positions of keys for all branches of the chain. It is never trusted;
  * every lookup is checked against the records.
  */
+import { bisect } from '../bisect'
 import { compareBytes, equalBytes, flatHex, fromHex, cachedHex, toHex } from '../encoding/bytes'
 import { assert } from '../result'
 
@@ -92,14 +93,7 @@ export class KeyIndex {
 
 /** Returns the number of sorted strings that are less than `hex`. */
 function lowerBound(sorted: readonly string[], hex: string): number {
-  let low = 0
-  let high = sorted.length
-  while (low < high) {
-    const middle = (low + high) >>> 1
-    if (sorted[middle]! < hex) low = middle + 1
-    else high = middle
-  }
-  return low
+  return bisect(0, sorted.length, i => sorted[i]! >= hex)
 }
 
 function cachedPosition(list: OrderedList, index: KeyIndex, key: Uint8Array): number | null {

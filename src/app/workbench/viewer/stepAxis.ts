@@ -2,6 +2,7 @@
  * The time axis of a workbench run. Steps keep their order, and each takes only the room that it
  * needs to be told apart, so a burst of messages spreads out and an idle stretch shrinks.
  */
+import { bisect } from '#core/bisect'
 import type { RunTrace } from '#shared/workbench/workbench'
 
 /** The least distance from a message's sending to its receipt, in units of one step's width. */
@@ -17,13 +18,7 @@ const MARGIN_SHARE = 0.25
 
 /** Interpolates between the points (from[i], to[i]). Both lists ascend. */
 function interpolated(from: readonly number[], to: readonly number[], value: number): number {
-  let low = 0
-  let high = from.length - 1
-  while (low < high) {
-    const middle = (low + high + 1) >> 1
-    if (from[middle]! <= value) low = middle
-    else high = middle - 1
-  }
+  const low = bisect(1, from.length, i => from[i]! > value) - 1
   if (low === from.length - 1 || value <= from[low]!) return to[low]!
   return to[low]! + ((value - from[low]!) / (from[low + 1]! - from[low]!)) * (to[low + 1]! - to[low]!)
 }
