@@ -2,7 +2,7 @@
 import type { LogBuffer, LogLine } from '#node/views/logBuffer'
 import { printError, printLine } from '#platform/server/output'
 import type { Flag } from './options/flags'
-import { StartError } from './startError'
+import { readChoice } from './options/optionValues'
 
 /** Each level includes the lines of those before it. */
 export const LOG_LEVELS = ['off', 'error', 'warn', 'info'] as const
@@ -16,12 +16,8 @@ export const LOG_FLAG = {
 /** The length of the longest scope, `consensus`, so that the texts line up. */
 const SCOPE_WIDTH = 9
 
-export function readLogLevel(text: string | undefined): LogLevel | undefined {
-  const level = LOG_LEVELS.find(each => each === text)
-  if (text && level === undefined)
-    throw new StartError(`Unknown log level "${text}". Choose one of: ${LOG_LEVELS.join(', ')}.`)
-  return level
-}
+export const readLogLevel = (text: string | undefined): LogLevel | undefined =>
+  text ? readChoice(text, LOG_LEVELS, 'log level') : undefined
 
 const isPrinted = (line: LogLine, level: LogLevel): boolean =>
   LOG_LEVELS.indexOf(line.level) <= LOG_LEVELS.indexOf(level)

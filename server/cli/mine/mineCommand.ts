@@ -7,7 +7,7 @@ import type { FlagTable } from '../options/flags'
 import { warnOfIgnoredVariables } from '../options/ignoredVariables'
 import { LOG_FLAG, readLogLevel } from '../nodeLog'
 import type { LogLevel } from '../nodeLog'
-import { readPlot } from '../options/optionValues'
+import { readChoice, readPlot } from '../options/optionValues'
 import { StartError } from '../startError'
 
 const MINE_FLAGS = {
@@ -55,14 +55,7 @@ export function readMineOptions(args: readonly string[]): MineOptions | null {
   return {
     file: expandHome(file),
     plotBytes: readPlot(flags.plot),
-    scan: readScan(flags.scan ?? 'whole'),
+    scan: readChoice(flags.scan ?? 'whole', SCAN_MODES, '--scan mode'),
     log: readLogLevel(flags.log)
   }
-}
-
-function readScan(text: string): ScanName {
-  const scan = SCAN_MODES.find(name => name === text)
-  if (scan === undefined)
-    throw new StartError(`Unknown --scan mode "${text}". Choose one of: ${SCAN_MODES.join(', ')}.`)
-  return scan
 }

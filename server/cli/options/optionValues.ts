@@ -60,12 +60,15 @@ export function readRecovery(text: string | undefined): RecoveryMode | undefined
   return mode
 }
 
-export function readConflicts(text: string | undefined): ConflictRule | undefined {
-  const rule = CONFLICT_RULES.find(each => each === text)
-  if (text && rule === undefined)
-    throw new StartError(`Unknown --conflicts rule "${text}". Choose one of: ${CONFLICT_RULES.join(', ')}.`)
-  return rule
+/** @param what names the option in the error, such as "log level" */
+export function readChoice<T extends string>(text: string, choices: readonly T[], what: string): T {
+  const choice = choices.find(each => each === text)
+  if (choice === undefined) throw new StartError(`Unknown ${what} "${text}". Choose one of: ${choices.join(', ')}.`)
+  return choice
 }
+
+export const readConflicts = (text: string | undefined): ConflictRule | undefined =>
+  text ? readChoice(text, CONFLICT_RULES, '--conflicts rule') : undefined
 
 export function readForcedRestartDelay(text: string | undefined): number | null | undefined {
   if (!text) return undefined
@@ -89,11 +92,7 @@ export function readPlot(text: string | undefined): number | null {
   throw new StartError(`The plot size is "${text}". Give a whole number of MiB from 1 to 7680, for example --plot 64.`)
 }
 
-export function readRole(text: string | undefined): Role {
-  const role = ROLES.find(each => each === (text || 'archive'))
-  if (role === undefined) throw new StartError(`Unknown role "${text}". Choose one of: ${ROLES.join(', ')}.`)
-  return role
-}
+export const readRole = (text: string | undefined): Role => readChoice(text || 'archive', ROLES, 'role')
 
 export function readPort(text: string | undefined): number {
   if (!text) return 8080
@@ -190,12 +189,8 @@ export function readFamily(text: string | undefined): FamilyOption | null {
   )
 }
 
-export function readMembership(text: string | undefined): Membership | null {
-  if (!text) return null
-  const known = MEMBERSHIP_NAMES.find(name => name === text)
-  if (known !== undefined) return known
-  throw new StartError(`Unknown membership "${text}". Choose one of: ${MEMBERSHIP_NAMES.join(', ')}.`)
-}
+export const readMembership = (text: string | undefined): Membership | null =>
+  text ? readChoice(text, MEMBERSHIP_NAMES, 'membership') : null
 
 export function readTransfer(
   exported: string | undefined,
