@@ -57,28 +57,33 @@ function chooseValidators(
 ): ValidatorEntry[] {
   const since = context.presentSince(now)
   const eligible = context.recentlySeen.filter(key => context.isPresent(key, since) && !without.has(key))
-  const present = agentsWithKeys(
-    state,
-    eligible.map(key => fromHex(key)!)
-  )
-    .map(({ record }) => record)
-    .filter(({ status }) => status === AGENT_ACTIVE)
-  // Keep only the agents that have voting weight under the room's membership rule. In a room
-  // where weight comes from an invitation, stake or disk space, a new key must not gain weight
-  // just because other validators have left.
   const { genesis } = context
-  const { committeeSize, membership } = genesis
-  const weighed = agentsWithWeight(present, spaceOf(state), height, membership)
-  const voters = committeeSize === 0 ? weighed.slice(0, MAX_VALIDATORS) : survivors(weighed, state, genesis)
-  const named = voters.map(({ agent, weight }) => ({ publicKey: agent.publicKey, weight }))
-  const isSelf = ({ publicKey }: ValidatorEntry): boolean => equalBytes(publicKey, context.publicKey)
-  const self = named.find(isSelf) ?? { publicKey: context.publicKey, weight: 1 }
+  const { named, self } = weighValidators(context, { height, state }, eligible)
   const set = anchorOf(genesis) === null ? named : [...withAnchorSeat(named, self, seatLimit(genesis))]
   // If fewer than `minCommittee` validators remain, the authority becomes the only one. A set of
   // two or three would lose its quorum as soon as one more member left. Nor would it be safer,
   // because the authority can replace it with another checkpoint.
+  const isSelf = ({ publicKey }: ValidatorEntry): boolean => equalBytes(publicKey, self.publicKey)
   const isTooFew = state.features.recovery && set.length < genesis.minCommittee && set.some(isSelf)
   // The authority can always vote at the heights after its own checkpoint, even if its protection
   // against double signing has blocked its votes so far.
   return isTooFew || set.length === 0 ? [self] : set
+}
+
+/** Returns the entries of those agents (hex keys) that may vote, and the authority's own, whether or not it is among them. */
+export function weighValidators(
+  { genesis, publicKey }: NodeContext,
+  { height, state }: { height: number; state: WorldState },
+  agents: readonly string[]
+): { named: ValidatorEntry[]; self: ValidatorEntry } {
+  const keys = agents.map(key => fromHex(key)!)
+  const records = agentsWithKeys(state, keys).map(({ record }) => record)
+  const active = records.filter(({ status }) => status === AGENT_ACTIVE)
+  // Keep only the agents that have voting weight under the room's membership rule. In a room
+  // where weight comes from an invitation, stake or disk space, a new key must not gain weight
+  // just because other validators have left.
+  const weighed = agentsWithWeight(active, spaceOf(state), height, genesis.membership)
+  const voters = genesis.committeeSize === 0 ? weighed.slice(0, MAX_VALIDATORS) : survivors(weighed, state, genesis)
+  const named = voters.map(({ agent, weight }) => ({ publicKey: agent.publicKey, weight }))
+  return { named, self: named.find(each => equalBytes(each.publicKey, publicKey)) ?? { publicKey, weight: 1 } }
 }

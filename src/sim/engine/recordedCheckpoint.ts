@@ -2,20 +2,17 @@
  * Rebuilds a checkpoint that a recorded authority signed. The recording holds only the hash of the
  * effect that published it, so this signs the likely checkpoints until one has that hash.
  */
-import { cachedHex, fromHex } from '#core/encoding/bytes'
 import type { BlockEntry } from '#core/chain/blockTree'
 import { encode } from '#core/encoding/codec'
 import { withAnchorSeat } from '#core/consensus/anchor'
-import { seatLimit, survivors } from '#core/consensus/committee'
-import { agentsWithWeight } from '#core/consensus/validatorSet'
+import { seatLimit } from '#core/consensus/committee'
 import { signTransaction } from '#core/crypto/signing'
 import { MAX_VALIDATORS } from '#core/limits'
-import { AGENT_ACTIVE, CheckpointPayload } from '#core/schema'
+import { CheckpointPayload } from '#core/schema'
 import type { Transaction, ValidatorEntry } from '#core/schema'
-import { agentsWithKeys } from '#core/state/agentOrdering'
-import { spaceOf } from '#core/state/provedSpace'
 import { TX_CHECKPOINT } from '#core/transactions/dispatcher'
 import type { NodeContext } from '#node/base/nodeContext'
+import { weighValidators } from '#node/chain/composeCheckpoint'
 import { hasEffect } from './recordedStep'
 import type { RecordedEffects } from './recordedStep'
 
@@ -93,13 +90,6 @@ function omitting(agents: string[], [omits, ...others]: readonly Omission[]): st
 
 /** Returns the sets that these agents can form: by themselves, with a seat for the authority, and the authority alone. */
 function validatorSets(context: NodeContext, { height, state }: BlockEntry, agents: string[]): ValidatorEntry[][] {
-  const { genesis, publicKey } = context
-  const keys = agents.map(agent => fromHex(agent)!)
-  const records = agentsWithKeys(state!, keys).map(({ record }) => record)
-  const active = records.filter(({ status }) => status === AGENT_ACTIVE)
-  const weighed = agentsWithWeight(active, spaceOf(state!), height, genesis.membership)
-  const voters = genesis.committeeSize === 0 ? weighed.slice(0, MAX_VALIDATORS) : survivors(weighed, state!, genesis)
-  const named = voters.map(({ agent, weight }) => ({ publicKey: agent.publicKey, weight }))
-  const self = named.find(each => cachedHex(each.publicKey) === cachedHex(publicKey)) ?? { publicKey, weight: 1 }
-  return [named, [...withAnchorSeat(named, self, seatLimit(genesis))], [self]]
+  const { named, self } = weighValidators(context, { height, state: state! }, agents)
+  return [named, [...withAnchorSeat(named, self, seatLimit(context.genesis))], [self]]
 }
