@@ -3,7 +3,7 @@
  * signature verification, insertion into the block tree, execution with checks of the transaction
  * and state roots, and storage. The baseline only verifies the block's signatures.
  */
-import { mkdtemp, rm } from 'node:fs/promises'
+import { mkdtempDisposable } from 'node:fs/promises'
 import { availableParallelism, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { BlockTree, rootEntry } from '#core/chain/blockTree'
@@ -105,14 +105,13 @@ function createImporter(
 }
 
 async function withStore<T>(use: (store: NodeStore) => Promise<T>, genesis: Uint8Array): Promise<T> {
-  const directory = await mkdtemp(join(tmpdir(), 'quorumble-bench-'))
-  const store = await openLevelStore(directory, null)
+  await using directory = await mkdtempDisposable(join(tmpdir(), 'quorumble-bench-'))
+  const store = await openLevelStore(directory.path, null)
   try {
     await store.init(genesis)
     return await use(store)
   } finally {
     await store.close()
-    await rm(directory, { recursive: true, force: true })
   }
 }
 

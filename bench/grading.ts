@@ -1,9 +1,8 @@
 /** Grades a Moodle export of mixed submissions twice with `quorumble check`, and compares the tables. */
 import { spawnSync } from 'node:child_process'
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempDisposableSync, readFileSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { zipSync } from 'fflate'
 import { formatDuration } from './report'
 import type { Report } from './report'
@@ -31,25 +30,21 @@ export function grading({ submissions = '100' }: { submissions?: string }): Repo
     `Student ${String(i).padStart(3, '0')}_${i}_assignsubmission_file/protocol.js`,
     Buffer.from(sources[i % sources.length]!)
   ])
-  const folder = mkdtempSync(join(tmpdir(), 'quorumble-grading-'))
-  try {
-    const zip = join(folder, 'export.zip')
-    writeFileSync(zip, zipSync(Object.fromEntries(files)))
-    const command = fileURLToPath(new URL('../server/cli/command.ts', import.meta.url))
-    const passes = ['first pass', 'second pass'].map(what => {
-      const startedAt = performance.now()
-      const args = [...process.execArgv, command, 'check', zip, '--exercise', 'majority', '--seed', '1']
-      const { stdout, stderr } = spawnSync(process.execPath, args, { encoding: 'utf8' })
-      if (stdout === '') throw new Error(stderr)
-      return {
-        what,
-        stdout,
-        absolute: `${/^Checked .*/m.exec(stderr)?.[0]} ${formatDuration(performance.now() - startedAt)}`
-      }
-    })
-    const rows = passes.map(pass => ({ ...pass, ratio: pass.stdout === passes[0]!.stdout ? 'identical' : 'DIFFERENT' }))
-    return { title: `Grading ${files.length} submissions`, ratioOf: 'CSV', rows }
-  } finally {
-    rmSync(folder, { recursive: true })
-  }
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'quorumble-grading-'))
+  const zip = join(folder.path, 'export.zip')
+  writeFileSync(zip, zipSync(Object.fromEntries(files)))
+  const command = join(import.meta.dirname, '../server/cli/command.ts')
+  const passes = ['first pass', 'second pass'].map(what => {
+    const startedAt = performance.now()
+    const args = [...process.execArgv, command, 'check', zip, '--exercise', 'majority', '--seed', '1']
+    const { stdout, stderr } = spawnSync(process.execPath, args, { encoding: 'utf8' })
+    if (stdout === '') throw new Error(stderr)
+    return {
+      what,
+      stdout,
+      absolute: `${/^Checked .*/m.exec(stderr)?.[0]} ${formatDuration(performance.now() - startedAt)}`
+    }
+  })
+  const rows = passes.map(pass => ({ ...pass, ratio: pass.stdout === passes[0]!.stdout ? 'identical' : 'DIFFERENT' }))
+  return { title: `Grading ${files.length} submissions`, ratioOf: 'CSV', rows }
 }

@@ -9,7 +9,7 @@
 import { spawn } from 'node:child_process'
 import { randomBytes } from 'node:crypto'
 import { once } from 'node:events'
-import { mkdtemp, rm } from 'node:fs/promises'
+import { mkdtempDisposable } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
@@ -100,25 +100,21 @@ async function addFillerBlocks(data: string) {
 }
 
 export async function idleServer(): Promise<Report> {
-  const data = await mkdtemp(join(tmpdir(), 'quorumble-idle-'))
-  try {
-    const { until, stop } = await spawnServer(data, '--block-interval', '100')
-    await until(({ finalHeight }) => finalHeight >= REAL_BLOCKS)
-    await stop()
-    const few = await measureIdle(data)
-    await addFillerBlocks(data)
-    const many = await measureIdle(data)
-    const row = (what: string, { share, memory }: typeof few) => ({
-      what,
-      absolute: `${formatNumber(share * 100)} % of a core, ${formatNumber(memory)} MB`,
-      ratio: formatRatio(share / few.share)
-    })
-    return {
-      title: 'Idle server alone in its room, a block every 2 s',
-      ratioOf: 'relative CPU time',
-      rows: [row('about 200 blocks', few), row(`${FILLER_BLOCKS.toLocaleString('en')} more stored blocks`, many)]
-    }
-  } finally {
-    await rm(data, { recursive: true })
+  await using data = await mkdtempDisposable(join(tmpdir(), 'quorumble-idle-'))
+  const { until, stop } = await spawnServer(data.path, '--block-interval', '100')
+  await until(({ finalHeight }) => finalHeight >= REAL_BLOCKS)
+  await stop()
+  const few = await measureIdle(data.path)
+  await addFillerBlocks(data.path)
+  const many = await measureIdle(data.path)
+  const row = (what: string, { share, memory }: typeof few) => ({
+    what,
+    absolute: `${formatNumber(share * 100)} % of a core, ${formatNumber(memory)} MB`,
+    ratio: formatRatio(share / few.share)
+  })
+  return {
+    title: 'Idle server alone in its room, a block every 2 s',
+    ratioOf: 'relative CPU time',
+    rows: [row('about 200 blocks', few), row(`${FILLER_BLOCKS.toLocaleString('en')} more stored blocks`, many)]
   }
 }

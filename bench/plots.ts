@@ -2,7 +2,7 @@
  * Benchmarks proof of disk space: generating a plot (the precomputed data), scanning it for the
  * best proof, and recomputing its entries instead of storing them.
  */
-import { mkdtemp, rm } from 'node:fs/promises'
+import { mkdtempDisposable } from 'node:fs/promises'
 import { availableParallelism, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { MessageChannel, Worker } from 'node:worker_threads'
@@ -106,46 +106,42 @@ async function timeScans(
 
 export async function plots(): Promise<Report> {
   await sodium.ready
-  const folder = await mkdtemp(join(tmpdir(), 'quorumble-bench-'))
-  try {
-    const [own = NaN, library = NaN] = timeInterleaved(
-      [() => plotPages(owner, seed, 0, PAGES), scryptWithLibsodium],
-      BUDGET_MS
-    ).map(ms => ms / PAGES)
-    const [one, two] = [await timeGeneration(1, folder), await timeGeneration(2, folder)]
-    const { disk, memory, twoThreads, computed } = await timeScans(folder, own)
-    return {
-      title: `Plots of ${LEAVES / 32_768} MiB`,
-      ratioOf: 'comparison',
-      rows: [
-        {
-          what: 'generating a page of eight leaves',
-          absolute: formatDuration(own),
-          ratio: `${formatRatio(library / own)} as fast as libsodium`
-        },
-        {
-          what: `generating on two threads (${availableParallelism()} cores)`,
-          absolute: formatDuration(two),
-          ratio: `${formatRatio(one / two)} as fast as one`
-        },
-        {
-          what: 'scanning from disk',
-          absolute: formatDuration(disk),
-          ratio: `${formatRatio(memory / disk)} as fast as from memory`
-        },
-        {
-          what: 'scanning on two threads',
-          absolute: formatDuration(twoThreads),
-          ratio: `${formatRatio(disk / twoThreads)} as fast as one`
-        },
-        {
-          what: 'recomputing all leaves instead',
-          absolute: formatDuration(computed),
-          ratio: `${formatRatio(computed / disk)} the time of a scan`
-        }
-      ]
-    }
-  } finally {
-    await rm(folder, { recursive: true })
+  await using folder = await mkdtempDisposable(join(tmpdir(), 'quorumble-bench-'))
+  const [own = NaN, library = NaN] = timeInterleaved(
+    [() => plotPages(owner, seed, 0, PAGES), scryptWithLibsodium],
+    BUDGET_MS
+  ).map(ms => ms / PAGES)
+  const [one, two] = [await timeGeneration(1, folder.path), await timeGeneration(2, folder.path)]
+  const { disk, memory, twoThreads, computed } = await timeScans(folder.path, own)
+  return {
+    title: `Plots of ${LEAVES / 32_768} MiB`,
+    ratioOf: 'comparison',
+    rows: [
+      {
+        what: 'generating a page of eight leaves',
+        absolute: formatDuration(own),
+        ratio: `${formatRatio(library / own)} as fast as libsodium`
+      },
+      {
+        what: `generating on two threads (${availableParallelism()} cores)`,
+        absolute: formatDuration(two),
+        ratio: `${formatRatio(one / two)} as fast as one`
+      },
+      {
+        what: 'scanning from disk',
+        absolute: formatDuration(disk),
+        ratio: `${formatRatio(memory / disk)} as fast as from memory`
+      },
+      {
+        what: 'scanning on two threads',
+        absolute: formatDuration(twoThreads),
+        ratio: `${formatRatio(disk / twoThreads)} as fast as one`
+      },
+      {
+        what: 'recomputing all leaves instead',
+        absolute: formatDuration(computed),
+        ratio: `${formatRatio(computed / disk)} the time of a scan`
+      }
+    ]
   }
 }

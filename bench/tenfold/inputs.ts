@@ -3,7 +3,6 @@ import { randomBytes } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { HOUSE_AGENTS } from '#agent/config/presets'
 import type { PastClass } from '#classHost/pastClass'
 import { startServer } from '#e2e/support/server'
@@ -12,7 +11,7 @@ import { TEST_ENVIRONMENT } from '#scripts/test/testEnvironment.mjs'
 import { listOf, withFolder } from './job'
 
 /** The program as the package installs it. */
-export const PROGRAM = fileURLToPath(new URL('../../program/quorumble.mjs', import.meta.url))
+export const PROGRAM = join(import.meta.dirname, '../../program/quorumble.mjs')
 export const USUAL_CLASS = { students: 30, questions: 10 }
 export const OPTIONS = ['One', 'Two', 'Three', 'Four']
 const DAY_MS = 86_400_000

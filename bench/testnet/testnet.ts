@@ -2,7 +2,7 @@
  * Measures `quorumble testnet`, and optionally anvil and `hardhat node`, one after the other and
  * with the same clients.
  */
-import { mkdtemp, rm } from 'node:fs/promises'
+import { mkdtempDisposable } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { ensurePackageBuilt } from '#scripts/build/buildPackage.mjs'
@@ -44,30 +44,26 @@ const METRICS: [key: keyof Measurement, label: string, format: (value: number) =
 
 export async function testnet(options: TestnetBenchOptions): Promise<Report> {
   await ensurePackageBuilt()
-  const scratch = await mkdtemp(join(tmpdir(), 'quorumble-testnet-'))
-  try {
-    if (options['install-tools']) installTools(scratch)
-    const tools = options['install-tools'] ? scratch : options.tools
-    if (tools === undefined) console.log('To compare with anvil and hardhat, add --install-tools or --tools <folder>.')
-    const contenders = [
-      ...TESTNETS.map(flags => quorumbleChain(flags, options.profile)),
-      ...(tools === undefined ? [] : ethereumChains(resolve(tools), scratch))
-    ]
-    const rows: Row[] = []
-    let baseline: Measurement | undefined
-    for (const contender of contenders) {
-      console.log(`Measuring ${contender.name} …`)
-      const measured = await measureChain(contender)
-      baseline ??= measured
-      rows.push({ what: contender.name, absolute: '', ratio: '' })
-      for (const [key, label, format] of METRICS) {
-        const value = measured[key]
-        if (value !== undefined)
-          rows.push({ what: `  ${label}`, absolute: format(value), ratio: formatRatio(value / baseline[key]!) })
-      }
+  await using scratch = await mkdtempDisposable(join(tmpdir(), 'quorumble-testnet-'))
+  if (options['install-tools']) installTools(scratch.path)
+  const tools = options['install-tools'] ? scratch.path : options.tools
+  if (tools === undefined) console.log('To compare with anvil and hardhat, add --install-tools or --tools <folder>.')
+  const contenders = [
+    ...TESTNETS.map(flags => quorumbleChain(flags, options.profile)),
+    ...(tools === undefined ? [] : ethereumChains(resolve(tools), scratch.path))
+  ]
+  const rows: Row[] = []
+  let baseline: Measurement | undefined
+  for (const contender of contenders) {
+    console.log(`Measuring ${contender.name} …`)
+    const measured = await measureChain(contender)
+    baseline ??= measured
+    rows.push({ what: contender.name, absolute: '', ratio: '' })
+    for (const [key, label, format] of METRICS) {
+      const value = measured[key]
+      if (value !== undefined)
+        rows.push({ what: `  ${label}`, absolute: format(value), ratio: formatRatio(value / baseline[key]!) })
     }
-    return { title: `Local testnets, ${CLIENTS} HTTP clients`, ratioOf: 'relative to the first', rows }
-  } finally {
-    await rm(scratch, { recursive: true })
   }
+  return { title: `Local testnets, ${CLIENTS} HTTP clients`, ratioOf: 'relative to the first', rows }
 }

@@ -7,15 +7,14 @@
  * after changing a schema, a limit or a term; a test fails until you do.
  */
 import { writeFileSync } from 'node:fs'
-import { fileURLToPath } from 'node:url'
 import { buildCatalogue } from './catalogue/buildCatalogue'
 import { buildExamples } from './catalogue/examples'
 import { renderCatalogueJson, renderMessagesPage } from './catalogue/renderCatalogue'
 import { renderGlossaryPage } from './glossaryPage'
 import { renderLimitsPage } from './limitsPage'
 import { parseFlags } from '../build/parseFlags.mjs'
+import { root } from '../build/runCommand.mjs'
 
-const root = fileURLToPath(new URL('../..', import.meta.url))
 const { values } = parseFlags({ options: { write: { type: 'boolean', default: false } } })
 const catalogue = buildCatalogue(buildExamples())
 if (values.write) {

@@ -3,10 +3,9 @@
 import { spawnSync } from 'node:child_process'
 import { existsSync, mkdirSync, readdirSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { which } from './systemPackages.mjs'
 
-const FOLDER = fileURLToPath(new URL('../../.cache/promtool', import.meta.url))
+const FOLDER = join(import.meta.dirname, '../../.cache/promtool')
 const UNPACKED = join(FOLDER, 'usr/bin/promtool')
 /** Debian 13 has a package for promtool alone. In Debian 12 it is part of Prometheus. */
 const PACKAGES = ['promtool', 'prometheus']

@@ -12,7 +12,6 @@
  */
 import { copyFile, mkdir, readdir, readFile, stat } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import type { Browser, BrowserContext, BrowserContextOptions, Page } from 'playwright-core'
 import { launchBrowser } from '#e2e/support/chromium'
 import { joinTab, status, waitForStatus } from '#e2e/support/node'
@@ -26,8 +25,8 @@ import { recordClassAnimation } from './classAnimation'
 import { captureLab } from './labScreenshots'
 import { manualPages } from '../manual'
 import { parseFlags } from '../../build/parseFlags.mjs'
+import { root } from '../../build/runCommand.mjs'
 
-const root = fileURLToPath(new URL('../../..', import.meta.url))
 const docsFolder = join(root, 'docs', 'screenshots')
 
 /** Four tabs and the server make five validators, which tolerates one failure. */
