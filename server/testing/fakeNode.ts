@@ -189,7 +189,6 @@ export const fakeSlices: NodeSlices = {
       lost: 0,
       failed: 0,
       passed: 0,
-      acceptanceMilli: null,
       fillTransactionsMilli: null,
       fillBytesMilli: null,
       missed: 0

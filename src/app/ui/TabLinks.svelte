@@ -1,15 +1,12 @@
 <script lang="ts">
   /** A row of links to related screens, with the current one underlined. The page has no other tabs. */
-  let {
-    label,
-    places
-  }: { label: string; places: readonly { href: string; text: string; isHere?: boolean; onclick?: () => void }[] } =
+  let { label, places }: { label: string; places: readonly { href: string; text: string; isHere?: boolean }[] } =
     $props()
 </script>
 
 <nav aria-label={label}>
-  {#each places as { href, text, isHere, onclick } (href)}
-    <a {href} {onclick} aria-current={isHere ? 'page' : undefined}>
+  {#each places as { href, text, isHere } (href)}
+    <a {href} aria-current={isHere ? 'page' : undefined}>
       {text}
     </a>
   {/each}

@@ -2,13 +2,9 @@ import { comparisonKey } from '../text/displayName'
 
 /** Hands out names that look different from each other, so two Annas become "Anna" and "Anna 2". */
 export class UniqueNames {
-  readonly #taken: Set<string>
+  readonly #taken = new Set<string>()
   /** The first number that may be free for each name, so that many equal names need no long search. */
   readonly #nextNumber = new Map<string, number>()
-
-  constructor(taken: readonly string[] = []) {
-    this.#taken = new Set(taken.map(name => comparisonKey(name)))
-  }
 
   /** Returns the name, with a number appended if it is taken, and marks the result as taken. */
   claim(name: string): string {

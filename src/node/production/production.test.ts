@@ -165,7 +165,7 @@ describe('the trace of an attempt to produce a block', () => {
     const asked = effects.find(effect => effect.type === 'store')!
     core.handle({ type: 'stored', row: asked.row, outcome: null }, wakeAt)
     expect(core.production.attempts()[0]).toMatchObject({ outcome: 'failed', reason: 'store-failed' })
-    expect(core.production.metrics(0)).toMatchObject({ failed: 1, blocksMade: 0, acceptanceMilli: 0 })
+    expect(core.production.metrics(0)).toMatchObject({ failed: 1, blocksMade: 0 })
   })
 
   it('counts all attempts but retains only the most recent', () => {
@@ -173,10 +173,9 @@ describe('the trace of an attempt to produce a block', () => {
     cluster.run((MAX_RETAINED_ATTEMPTS + 10) * INTERVAL_MS)
     const { production } = cluster.cores[0]!
     expect(production.attempts()).toHaveLength(MAX_RETAINED_ATTEMPTS)
-    const { blocksMade, accepted, acceptanceMilli } = production.metrics(0)
+    const { blocksMade, accepted } = production.metrics(0)
     expect(blocksMade).toBeGreaterThan(MAX_RETAINED_ATTEMPTS)
     expect(accepted).toBeGreaterThanOrEqual(blocksMade - 1)
-    expect(acceptanceMilli).toBe(1000)
   })
 
   it('counts accepted and unsuccessful attempts consistently when four producers compete', () => {

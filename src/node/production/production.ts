@@ -232,14 +232,12 @@ export class Production {
   /** @param missed the number of missed turns recorded on the chain */
   metrics(missed: number): ProducerMetrics {
     const { made, accepted, lost, failed, passed, fillTransactions, fillBytes } = this.#totals
-    const decided = accepted + lost + failed
     return {
       blocksMade: made,
       accepted,
       lost,
       failed,
       passed,
-      acceptanceMilli: decided === 0 ? null : Math.floor((1000 * accepted) / decided),
       fillTransactionsMilli: made === 0 ? null : Math.floor(fillTransactions / made),
       fillBytesMilli: made === 0 ? null : Math.floor(fillBytes / made),
       missed

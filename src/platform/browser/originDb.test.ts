@@ -6,7 +6,6 @@ import {
   clearPendingFounder,
   MAX_KNOWN_NETWORKS,
   knownNetworks,
-  lastNetwork,
   originGenesis,
   rememberNetwork,
   pendingFounder
@@ -54,15 +53,14 @@ describe('originGenesis', () => {
 
 describe('the list of known networks', () => {
   it('is empty in a new browser', async () => {
-    expect(await lastNetwork()).toBeNull()
     expect(await knownNetworks()).toEqual([])
   })
 
-  it('remembers the last network and lists each network once', async () => {
+  it('lists each network once, the latest first', async () => {
     await rememberNetwork('aa', Uint8Array.of(1), 1)
     await rememberNetwork('bb', Uint8Array.of(2), 2)
     await rememberNetwork('aa', Uint8Array.of(1), 3)
-    expect(await lastNetwork()).toEqual({ networkId: 'aa', genesis: Uint8Array.of(1), usedAt: 3 })
+    expect((await knownNetworks())[0]).toEqual({ networkId: 'aa', genesis: Uint8Array.of(1), usedAt: 3 })
     expect((await knownNetworks()).map(network => network.networkId)).toEqual(['aa', 'bb'])
   })
 

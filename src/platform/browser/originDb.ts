@@ -41,7 +41,7 @@ interface Lease {
 
 interface Schema extends DBSchema {
   settings: {
-    key: 'originGenesis' | 'originFounder' | 'lastNetwork' | 'class' | 'results' | `library/${string}`
+    key: 'originGenesis' | 'originFounder' | 'class' | 'results' | `library/${string}`
     value: unknown
   }
   networks: { key: string; value: KnownNetwork; indexes: { usedAt: number } }
@@ -143,13 +143,12 @@ export function updateLibrarySetting<T>(name: string, change: (stored: T | undef
   })
 }
 
-/** Records that this browser is joining the network, which becomes `lastNetwork`. */
+/** Records that this browser is joining the network. */
 export function rememberNetwork(networkId: string, genesis: Uint8Array, now: number): Promise<void> {
   return withOriginDatabase(db =>
-    atomically(db.transaction(['settings', 'networks'], 'readwrite'), async tx => {
+    atomically(db.transaction(['networks'], 'readwrite'), async tx => {
       const networks = tx.objectStore('networks')
       await networks.put({ networkId, genesis, usedAt: now })
-      await tx.objectStore('settings').put(networkId, 'lastNetwork')
       let surplus = (await networks.count()) - MAX_KNOWN_NETWORKS
       for (
         let cursor = await networks.index('usedAt').openCursor();
@@ -164,14 +163,6 @@ export function rememberNetwork(networkId: string, genesis: Uint8Array, now: num
 /** Removes a network from the list of known networks. */
 export function forgetKnownNetwork(networkId: string): Promise<void> {
   return withOriginDatabase(db => db.delete('networks', networkId))
-}
-
-/** Returns the most recently joined network, or null if this browser has joined none. */
-export function lastNetwork(): Promise<KnownNetwork | null> {
-  return withOriginDatabase(async db => {
-    const networkId = await db.get('settings', 'lastNetwork')
-    return typeof networkId === 'string' ? ((await db.get('networks', networkId)) ?? null) : null
-  })
 }
 
 /** Returns up to `MAX_KNOWN_NETWORKS` networks, most recently joined first. */

@@ -122,8 +122,6 @@ export interface StandingsView {
   changes: InfluenceChangeView[]
   /** The own agent's turns in the period that the chain recorded as missed. */
   missedTurns: number
-  /** Whether validators judge blocks under the current rules, as they do in the chaos family. */
-  hasOpinions: boolean
   alliances: AllianceRecordView[]
   /** The own agent's recent offers that a member declined or withdrew. */
   declined: { id: Hex; by: Hex }[]

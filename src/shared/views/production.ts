@@ -63,11 +63,6 @@ export interface ProducerMetrics {
   failed: number
   passed: number
   /**
-   * The fraction of this node's decided proposals that were accepted, in parts per thousand. Null
-   * before the first is decided.
-   */
-  acceptanceMilli: number | null
-  /**
    * How full this node's blocks were on average, in parts per thousand of the transaction limit and
    * of the byte limit. Null before the node's first block.
    */

@@ -153,7 +153,6 @@ export const memeText = {
     }
   },
   gallery: {
-    heading: 'Gallery',
     fetching: 'Fetching the memes…',
     fetchingOne: 'Fetching the meme…',
     notFetched: (why: string) => `The newest memes could not be fetched. ${why}`,
@@ -163,7 +162,6 @@ export const memeText = {
     empty: 'No memes have been published in this room yet. Yours could be the first.',
     make: 'Make the first',
     needsNode: 'Memes are stored on a room’s chain. Join as a node to see them, or keep drawing in the studio.',
-    by: 'by',
     block: (height: number) => `block #${height}`,
     proofOf: 'this meme',
     notFinal: 'not final yet',
@@ -180,7 +178,6 @@ export const memeText = {
     hiddenByTeacher: (n: number) => `${n} hidden by the teacher`,
     showHidden: 'Show them again',
     mute: (name: string) => `Mute ${isolate(name)}`,
-    more: 'Details',
     close: 'Back to all',
     remixOf: 'Remix of',
     remixes: 'Remixed as',

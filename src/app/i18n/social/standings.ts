@@ -15,7 +15,6 @@ export const standingsText = {
   light:
     'Standings need the chain’s state, which a light node does not store. You can switch to a full node on the Node screen.',
   toNode: 'Open the Node screen',
-  rewards: (thousandths: number) => (thousandths / 1000).toFixed(1),
   period: (startsAt: StandingsView['startsAt'], first: number, blocks: number) =>
     `Influence grows with allies, trust and good memes, but never adds to a vote. The table counts the blocks won ${
       startsAt === 'limit' ? `among the last ${blocks}` : `since block #${first}`

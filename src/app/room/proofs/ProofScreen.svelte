@@ -93,12 +93,8 @@
   })
 
   let latestCheckId = 0
-  /**
-   * Verifies the last version in `next` and shows the result.
-   * @param showFailure Whether to jump to the first failing step, or to the first step if none
-   *   fails.
-   */
-  async function check(next: string[], showFailure: boolean) {
+  /** Verifies the last version in `next`, and shows its first failing step, or its first step if none fails. */
+  async function check(next: string[]) {
     const checkId = ++latestCheckId
     busy = 'checking'
     const result = await connection.api.check(next.at(-1)!)
@@ -111,8 +107,7 @@
     problem = ''
     versions = next
     report = result.value
-    if (showFailure) current = result.value.failed ?? 0
-    else current = Math.min(current, result.value.steps.length - 1)
+    current = result.value.failed ?? 0
   }
 
   async function requestProof(subject: string) {
@@ -131,19 +126,19 @@
     const named = keys && (await namedProof(prove, subject, keys))
     if (checkId !== latestCheckId) return
     busy = ''
-    if (result.ok) await check([named ?? result.value], true)
+    if (result.ok) await check([named ?? result.value])
     else problem = result.message
   }
 
   async function openExample() {
     const example = await import('./exampleProof.json?raw').catch(() => null)
     if (example === null) problem = proofText.noExample
-    else await check([example.default], true)
+    else await check([example.default])
   }
 
   async function flip(pointer: string, byte: number) {
     if (file === null || !isAlterable(file, pointer)) return
-    await check([...versions, flipByte(file, pointer, byte)], true)
+    await check([...versions, flipByte(file, pointer, byte)])
     announcer.announceNow(
       report?.ok === false ? proofText.verdictBad((report.failed ?? 0) + 1, report.steps.length) : proofText.holds
     )
@@ -159,7 +154,7 @@
     if (input) void flip(input.pointer, Math.floor(input.value.length / 4))
   }
 
-  const undo = () => void check(versions.slice(0, -1), true)
+  const undo = () => void check(versions.slice(0, -1))
 
   function cancel() {
     latestCheckId++
@@ -183,7 +178,7 @@
     const text = first.size > MAX_FILE_BYTES ? null : plainTextOf(first.name, await first.arrayBuffer())
     if (text === null) problem = proofText.tooLong
     else if (!text.ok) problem = text.message
-    else await check([extractPastedJson(text.value)], true)
+    else await check([extractPastedJson(text.value)])
   }
 
   function goToStep(step: number) {
@@ -273,7 +268,7 @@
         class={['card', 'drop', 'stack', 'wide', dropping && 'dropping']}
         onsubmit={event => {
           event.preventDefault()
-          void check([extractPastedJson(pasted)], true)
+          void check([extractPastedJson(pasted)])
         }}
       >
         <label for="proof-text">{proofText.paste}</label>

@@ -120,7 +120,7 @@ export class StandingsLedger {
   }
 
   #derive(): StandingsView {
-    const { tree, rules, publicKey } = this.core
+    const { tree, publicKey } = this.core
     const state = tree.final.state!
     const joinedAt = state.agent(publicKey)?.registeredAt ?? -1
     const entries = this.#entries.filter(({ height }) => height >= joinedAt)
@@ -132,7 +132,6 @@ export class StandingsLedger {
       rows: standingRows(entries, heights),
       changes: influenceChanges(period),
       missedTurns: period.filter(({ isMissedTurn }) => isMissedTurn).length,
-      hasOpinions: rules.familyOf(state).tasteSlots > 0,
       ...this.#alliances.view(state),
       goals: this.#goals.view()
     }
