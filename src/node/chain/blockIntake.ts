@@ -118,7 +118,7 @@ export class BlockIntake {
     const needed = this.#checkpointBranches()
     if (!this.#mayWait(orphan) && !needed.has(key)) return fail('too-many-orphans')
     if (this.#orphans.size >= this.limits.blocks) {
-      const oldest = this.#orphans.keys().find(other => !needed.has(other))
+      const oldest = [...this.#orphans.keys()].find(other => !needed.has(other))
       if (oldest === undefined) return fail('too-many-orphans')
       this.#orphans.delete(oldest)
     }
