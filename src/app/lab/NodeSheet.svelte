@@ -76,7 +76,7 @@
 
 {#snippet vote(from: number, text: string, tone: VoteRow['tone'])}
   <Avatar publicKey={String(from)} size="18px" />
-  <b dir="auto">{names[from]}</b>
+  <b class="truncate" dir="auto">{names[from]}</b>
   <span class={tone}>{text}</span>
 {/snippet}
 
@@ -158,9 +158,6 @@
   }
   li b {
     max-width: 100%;
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
   }
   .in {
     color: var(--good);

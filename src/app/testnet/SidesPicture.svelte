@@ -43,7 +43,6 @@
   figure {
     display: grid;
     gap: var(--gap-2);
-    margin: 0;
     padding-block: var(--gap-3);
     line-height: 1.3;
   }

@@ -14,7 +14,7 @@
 
 <span class="agent">
   <Avatar {publicKey} />
-  <span class="name" translate="no" dir="auto">{shown}</span>
+  <span class="name truncate" translate="no" dir="auto">{shown}</span>
   {#if tag}<span class="muted" translate="no">({tag})</span>{/if}
   {#if mine}
     <span class="tag you">{t.you}</span>
@@ -34,9 +34,6 @@
   .name {
     /* Gives the label the name's baseline, rather than the avatar's lower edge. */
     align-self: baseline;
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
   }
   .tag {
     padding: 0 0.5em;

@@ -60,9 +60,6 @@
     display: grid;
     grid-template-columns: repeat(auto-fit, minmax(14rem, 1fr));
     gap: var(--gap-2) var(--gap-4);
-    margin: 0;
-    padding: 0;
-    list-style: none;
   }
   li {
     padding-inline-start: var(--gap-3);

@@ -51,7 +51,6 @@
 
 <style>
   table {
-    width: 100%;
     table-layout: fixed;
     font-size: inherit;
     line-height: 1.2;

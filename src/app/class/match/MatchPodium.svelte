@@ -41,7 +41,7 @@
       <li>
         <span class="muted">{rank}</span>
         <Avatar known={avatars[index]!} size="1.4em" eyes="open" />
-        <bdi>{nameOf(entrant)}</bdi>
+        <bdi class="truncate">{nameOf(entrant)}</bdi>
         <strong>{formatScore(score.mean)}</strong>
       </li>
     {/each}
@@ -115,11 +115,6 @@
     padding-block: 0.3em;
     border-top: 1px solid var(--line);
     font-size: 1.6em;
-  }
-  bdi {
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
   }
   .lesson {
     grid-column: 1 / -1;

@@ -30,7 +30,7 @@
           {#each ROLES as role (role)}<option value={role}>{text.roles[role]}</option>{/each}
         </select>
         {#each rows.slice(0, SHOWN_ROWS) as row, i (i)}
-          <p class={['small', { heading: i === 0 && hasHeadings }]}><bdi>{row[column] || '–'}</bdi></p>
+          <p class={['small truncate', { heading: i === 0 && hasHeadings }]}><bdi>{row[column] || '–'}</bdi></p>
         {/each}
       </div>
     {/each}
@@ -51,8 +51,6 @@
 
 <style>
   fieldset {
-    min-width: 0;
-    margin: 0;
     padding: var(--gap-3);
     border: 1px solid var(--edge);
     border-radius: var(--radius);
@@ -61,14 +59,6 @@
     display: grid;
     grid-template-columns: repeat(auto-fill, minmax(9rem, 1fr));
     gap: var(--gap-3);
-  }
-  select {
-    width: 100%;
-  }
-  .columns p {
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
   }
   .heading {
     font-weight: 650;

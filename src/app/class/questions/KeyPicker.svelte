@@ -41,8 +41,6 @@
 
 <style>
   fieldset {
-    min-width: 0;
-    margin: 0;
     padding: var(--gap-3);
     border: 1px solid var(--edge);
     border-radius: var(--radius);

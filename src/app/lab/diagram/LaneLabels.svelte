@@ -35,7 +35,7 @@
       {#if layout.isTall && layout.laneGap >= (names.length < CROWDED_NODE_COUNT ? NAMED_GAP_PX : EVEN_NAMED_GAP_PX)}
         {const { left, width, before } = $derived(spanOf(i))}
         <span class="name" style:left="{left}px" style:width="{width}px">
-          <i style:flex="0 {width / before} {before}px"></i><b dir="auto">{names[node]}</b><i
+          <i style:flex="0 {width / before} {before}px"></i><b class="truncate" dir="auto">{names[node]}</b><i
             style:flex="0 {width / (width - before)}
             {width - before}px"
           ></i>
@@ -50,7 +50,7 @@
           style:left="{(i % layout.labelColumns) * columnWidth}px"
           style:width="{columnWidth - 4}px"
         >
-          <Avatar publicKey={String(node)} size="{size}px" /><b dir="auto">{names[node]}</b>
+          <Avatar publicKey={String(node)} size="{size}px" /><b class="truncate" dir="auto">{names[node]}</b>
         </span>
       {/if}
     {/each}
@@ -70,11 +70,6 @@
   }
   span > :global(svg) {
     flex: none;
-  }
-  b {
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
   }
   .head {
     top: 0;

@@ -31,7 +31,7 @@
         onclick={() => (lab.chosen = node === chosen ? null : { node })}
       >
         <Avatar publicKey={String(node)} size="28px" eyes={isDown[node] ? 'crossed' : 'open'} />
-        <b>{name}</b>
+        <b class="truncate">{name}</b>
         <small class={{ fault }}>{fault ?? text.power(shares[node]!)}</small>
       </button>
     </li>
@@ -77,10 +77,7 @@
   }
   b {
     max-width: 100%;
-    overflow: hidden;
     font-size: 0.875rem;
-    text-overflow: ellipsis;
-    white-space: nowrap;
   }
   small {
     color: var(--muted);

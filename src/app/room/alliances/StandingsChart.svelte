@@ -128,7 +128,9 @@
         style:top="{labelTops[i]}px"
         style:width="{MARGIN.right - 11}px"
       >
-        <Avatar {publicKey} /><bdi translate="no">{publicKey === me ? text.you : nameOf(publicKey)}</bdi>
+        <Avatar {publicKey} /><bdi class="truncate" translate="no">
+          {publicKey === me ? text.you : nameOf(publicKey)}
+        </bdi>
       </span>
     {/each}
   </div>
@@ -220,11 +222,6 @@
   }
   .label.mine {
     font-weight: 700;
-  }
-  bdi {
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
   }
   select {
     width: auto;

@@ -22,7 +22,7 @@
     <li data-vote={vote} style:--fill={avatarOf(publicKey).fill} title={name}>
       <span class="face"><Avatar {publicKey} size="100%" eyes={vote === 'none' ? 'none' : 'open'} /></span>
       <span class="name">
-        <b translate="no" dir="auto">{name}</b>
+        <b class="truncate" translate="no" dir="auto">{name}</b>
         {#if publicKey === me}<small class="you">{t.you}</small>{/if}
         {#if isWeighted}<small class="muted">{text.weight(weight)}</small>{/if}
       </span>
@@ -54,10 +54,7 @@
     line-height: 1.15;
   }
   b {
-    overflow: hidden;
     font-weight: 600;
-    text-overflow: ellipsis;
-    white-space: nowrap;
   }
   [data-vote='none'] b {
     color: var(--muted);

@@ -29,7 +29,7 @@
       <strong>{meme.mine ? text.ownMeme(isByAgent) : text.memeBy(meme.creatorName)}</strong>
       {#if !meme.mine && meme.myReaction === null}<a class="small" href={memeHref(meme.id)}>{text.react}</a>{/if}
     </p>
-    {#if meme.caption !== ''}<p class="caption muted small" dir="auto">{meme.caption}</p>{/if}
+    {#if meme.caption !== ''}<p class="muted small truncate" dir="auto">{meme.caption}</p>{/if}
     <ul class="small">
       {#each reactions as { publicKey, name, reaction, remark } (publicKey)}
         <li>
@@ -66,11 +66,6 @@
   .about a {
     min-height: 24px;
     align-content: center;
-  }
-  .caption {
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
   }
   li {
     display: grid;

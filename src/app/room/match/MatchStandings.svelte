@@ -40,7 +40,7 @@
   <span class="rank">{rankOf(scores, entry)}</span>
   <Avatar known={avatars[entry]!} size="1.5em" eyes="open" />
   <span class="name">
-    <bdi>{names[entry]}</bdi>
+    <bdi class="truncate">{names[entry]}</bdi>
     {#if ally !== null}
       <span class="ally" role="img" aria-label={matchText.alliedWith(names[ally]!)}>
         <Avatar known={avatars[ally]!} size="0.9em" />
@@ -108,11 +108,6 @@
     align-items: center;
     gap: 0.3em;
     font-weight: 550;
-  }
-  bdi {
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
   }
   .ally {
     display: flex;

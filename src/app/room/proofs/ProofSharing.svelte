@@ -18,7 +18,6 @@
 
 <style>
   code {
-    overflow-wrap: anywhere;
     user-select: all;
   }
 </style>

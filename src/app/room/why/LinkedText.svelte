@@ -15,7 +15,6 @@
   a {
     color: inherit;
     text-decoration-color: var(--accent);
-    text-underline-offset: 0.2em;
   }
   a:hover {
     color: var(--accent);

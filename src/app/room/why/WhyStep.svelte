@@ -40,9 +40,9 @@
           <li class={{ yes: participant.done }}>
             <Avatar publicKey={participant.publicKey} size="34px" eyes={participant.here ? 'open' : 'closed'} />
             {#if session.live && participant.publicKey === session.view.status?.publicKey}
-              <span class="name">{t.you}</span>
+              <span class="name truncate">{t.you}</span>
             {:else}
-              <span class="name" translate="no" dir="auto">{participant.name}</span>
+              <span class="name truncate" translate="no" dir="auto">{participant.name}</span>
             {/if}
             {#if session.view.servers.has(participant.publicKey)}<span class="muted">{t.now.kind.server}</span>{/if}
             {#if participant.note}<span class="note">{participant.done ? '✓ ' : ''}{participant.note}</span>{/if}
@@ -146,10 +146,7 @@
   }
   .name {
     max-width: 7em;
-    overflow: hidden;
     font-weight: 600;
-    text-overflow: ellipsis;
-    white-space: nowrap;
   }
   .note {
     color: var(--muted);

@@ -87,7 +87,7 @@
                 </span>
               {/if}
             </span>
-            <span class="copy">{layerName(layer)}</span>
+            <span class="truncate">{layerName(layer)}</span>
           </button>
           <button
             class="button plain icon"
@@ -148,11 +148,6 @@
     border-radius: var(--radius-small);
     background: none;
     text-align: start;
-  }
-  .copy {
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
   }
   .icon:disabled {
     border-color: transparent;
