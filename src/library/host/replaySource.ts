@@ -1,5 +1,4 @@
 /** Puts recorded actions in front of a source's channels, so that a trial keeps its game when its file changes. */
-import { memo } from '#core/memo'
 import type { ApiFailure, ApiResult } from '#shared/apiResult'
 import { START_CURSOR } from '#shared/apps/channels'
 import type { ChannelMessage, ChannelStep } from '#shared/apps/channels'
@@ -27,14 +26,16 @@ function recordedIn(actions: readonly RecordedAction[], chainName: string): Chan
  * @param heightOffset is added to the heights of `live`, which start again on a new testnet
  */
 export function continuing(live: AppSource, recorded: readonly RecordedAction[], heightOffset: number): AppSource {
-  const shift = memo(({ status, members, head }: RoomFacts): RoomFacts => ({
+  const shifted = new WeakMap<RoomFacts, RoomFacts>()
+  const shift = ({ status, members, head }: RoomFacts): RoomFacts => ({
     members,
     status: { ...status, finalHeight: status.finalHeight + heightOffset },
     head: head && { ...head, height: head.height + heightOffset }
-  }))
+  })
   return {
     get facts() {
-      return shift(live.facts)
+      if (!shifted.has(live.facts)) shifted.set(live.facts, shift(live.facts))
+      return shifted.get(live.facts)!
     },
     outbox: live.outbox,
     prefer: launch => live.prefer?.(launch),
