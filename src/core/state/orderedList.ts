@@ -80,14 +80,20 @@ export class KeyIndex {
     return own === undefined ? known : [...own, ...known]
   }
 
-  /** Yields the cached keys that are less than `key`, in descending order. */
-  *below(key: Uint8Array): Iterable<Uint8Array> {
+  /**
+   * Yields the cached keys that are less than `key`, in descending order.
+   * @param length skips the keys that lie beyond a list of this length, as a crowd on an abandoned branch does
+   */
+  *below(key: Uint8Array, length: number): Iterable<Uint8Array> {
     if (this.#parent !== null) {
-      yield* this.#parent.other.below(key)
+      yield* this.#parent.other.below(key, length)
       return
     }
     this.#sorted ??= [...this.#positions.keys()].sort()
-    for (let i = lowerBound(this.#sorted, toHex(key)) - 1; i >= 0; i--) yield fromHex(this.#sorted[i]!)!
+    for (let i = lowerBound(this.#sorted, toHex(key)) - 1; i >= 0; i--) {
+      const hex = this.#sorted[i]!
+      if (this.#positions.get(hex)!.some(position => position < length)) yield fromHex(hex)!
+    }
   }
 }
 
@@ -109,7 +115,7 @@ function cachedPosition(list: OrderedList, index: KeyIndex, key: Uint8Array): nu
  */
 function neighbourBelow(list: OrderedList, index: KeyIndex, key: Uint8Array): number {
   let below = 0
-  for (const candidate of index.below(key)) {
+  for (const candidate of index.below(key, list.length)) {
     const position = cachedPosition(list, index, candidate)
     if (position === null) continue
     below = position + 1

@@ -281,11 +281,16 @@ export class OwnTransactions {
 
   /** Whether a transaction that is invalid now will be valid once the displaced ones have returned. */
   #awaitsDisplaced(transaction: Transaction): boolean {
+    return this.#validAfterDisplaced([...this.#pendingBefore(transaction), transaction])(transaction)
+  }
+
+  /** Returns a test for which of this agent's transactions apply once the displaced ones have returned. */
+  #validAfterDisplaced(own: readonly Transaction[]): (transaction: Transaction) => boolean {
     const displaced = this.#displaced.all
-    if (displaced.length === 0) return false
+    if (displaced.length === 0) return () => false
     const rehearsal = new Rehearsal(this.context)
-    rehearsal.tryInAnyOrder([...displaced, ...this.#pendingBefore(transaction), transaction])
-    return rehearsal.hasApplied(transaction)
+    rehearsal.tryInAnyOrder([...displaced, ...own])
+    return transaction => rehearsal.hasApplied(transaction)
   }
 
   // --------------------------------------------------------------------------- Following the chain
@@ -339,6 +344,8 @@ export class OwnTransactions {
     // A node that is catching up would judge by an old state.
     const isCurrent = context.blocksBehind <= 1
     const rehearsal = new Rehearsal(context)
+    // A crowd can displace thousands of transactions, so they are tried once for all that wait.
+    let isValidLater: ((transaction: Transaction) => boolean) | null = null
     for (let nonce = first; nonce <= last; nonce++) {
       const entry = entries.get(nonce)
       const transaction = pooled.get(nonce) ?? (entry?.cancelled === null ? entry.transaction : undefined)
@@ -348,10 +355,13 @@ export class OwnTransactions {
         if (failure === null || !mayCancel || !isCurrent) continue
         mempool.remove(idOf(transaction))
         if (entry?.cancelled === null) {
-          if (idOf(entry.transaction) !== idOf(transaction) || this.#mayBecomeValid(entry)) continue
+          if (idOf(entry.transaction) !== idOf(transaction) || this.#isRestoredLately(entry)) continue
+          isValidLater ??= this.#validAfterDisplaced(this.#pending())
+          if (isValidLater(transaction)) continue
           journal.cancel(entry, failure)
         }
       }
+      isValidLater = null
       const record = rehearsal.agent(publicKey)
       if (!isCurrent || record === null) continue
       const filler = this.#sign(this.#filler(record), nonce)
@@ -359,10 +369,8 @@ export class OwnTransactions {
     }
   }
 
-  #mayBecomeValid(entry: JournalEntry): boolean {
-    return (
-      (this.#restored.entries.has(entry) && !this.#restored.wait.isOver) || this.#awaitsDisplaced(entry.transaction)
-    )
+  #isRestoredLately(entry: JournalEntry): boolean {
+    return this.#restored.entries.has(entry) && !this.#restored.wait.isOver
   }
 
   /** A heartbeat is harmless, unless it would bring back an agent that must stay out of the set. */

@@ -18,8 +18,8 @@ describe('the hall mix', () => {
     const captured = small.filter(({ scenario }) => 3 * scenario.byzantine >= scenario.committeeSize)
     expect(new Set(captured.map(({ scenario }) => scenario.recovery))).toEqual(new Set(['anchored']))
     expect(small.some(({ scenario }) => scenario.recovery === 'proven' && scenario.byzantine > 0)).toBe(true)
-    for (const kind of ['hide', 'wipe'])
-      expect(captured.some(({ plan }) => plan.some(fault => fault.kind === kind && fault.node === 0))).toBe(true)
+    for (const kind of ['hold', 'crowd', 'wipe'])
+      expect(captured.some(({ plan }) => plan.some(fault => fault.kind === kind))).toBe(true)
     expect(large.scenario).toMatchObject({ committeeSize: 32, byzantine: 30 })
   })
 
