@@ -9,7 +9,7 @@ import type { Decision } from '#agent/script/decision'
 import type { ChannelRequest } from '#core/channels/schema'
 import type { VoteOutcome, VoteRow } from '#core/consensus/voteGuard'
 import type { WitnessRequest } from '#core/proofs/blockWitnessSchema'
-import type { Failure, Result } from '#core/result'
+import type { Result } from '#core/result'
 import type { ChainConfig, SharesPayload, Transaction } from '#core/schema'
 import type { DecodedOpinion } from '#core/opinions/opinion'
 import type { MessageName, MessageOf } from '#core/encoding/wire'
@@ -220,7 +220,6 @@ export type CoreEvent =
     }
   | { kind: 'synced'; height: number }
   | { kind: 'abstained'; height: number; code: string }
-  | { kind: 'refused-block'; height: number; hash: string; proposer: Uint8Array; failure: Failure }
   /**
    * The node's assessment of whether it is in sync has changed. This event occurs only in consensus
    * families where a node must be in sync before it may propose. The `turn` and `claim` events

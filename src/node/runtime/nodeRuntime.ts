@@ -291,8 +291,7 @@ export class NodeRuntime extends FullNodeQueries {
     if (event.kind === 'anchor-refused') this.#divergenceMonitor.noteCheckpointRejected()
     const mining = miningLogLine(event)
     if (mining !== null) return this.writeLog('info', 'mining', mining)
-    const level =
-      event.kind === 'abstained' || event.kind === 'refused-block' || event.kind === 'evidence' ? 'warn' : 'info'
+    const level = event.kind === 'abstained' || event.kind === 'evidence' ? 'warn' : 'info'
     if (narration !== null) this.writeLog(level, 'consensus', narration)
   }
 

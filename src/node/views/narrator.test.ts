@@ -55,7 +55,6 @@ describe('toast notifications', () => {
     { kind: 'penalised', height: 9, agent },
     { kind: 'leaked', height: 9, validators: 2 },
     { kind: 'abstained', height: 9, code: 'conflict' },
-    { kind: 'refused-block', height: 9, hash: '', proposer: agent, failure: { code: 'bad-time', detail: '' } },
     { kind: 'anchored', height: 9, hash: '', validators: 2 },
     { kind: 'anchor-refused', height: 9 }
   ] as const

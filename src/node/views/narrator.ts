@@ -247,13 +247,6 @@ function describeEvent(core: NodeCore, event: CoreEvent, audience: Audience): Fe
       return event.code === 'below-watermark' && event.height <= core.tree.final.height
         ? null
         : describeAbstention(event)
-    case 'refused-block':
-      return {
-        kind: 'warning',
-        text: `Rejected a block from ${nameInSentence(core, event.proposer)} because it breaks the rules (${event.failure.code}).`,
-        height: event.height,
-        hash: event.hash
-      }
     case 'anchored':
       return describeCheckpoint(core, event)
     case 'anchor-refused':

@@ -13,7 +13,7 @@ import { ALLIANCE_STATUS } from '#node/social/allianceView'
 import { STANDARD, createScenario } from '../engine/scenario'
 import type { Scenario } from '../engine/scenario'
 import { SIM_EPOCH_MS, Simulation } from '../engine/simulation'
-import type { SimPlatform } from '../engine/simulation'
+import type { SimNode, SimPlatform } from '../engine/simulation'
 
 /**
  * The number of social transactions that all agents together request per minute. This gives about
@@ -106,8 +106,7 @@ export function runSociety(
   const scenario = societyScenario(options)
   const watch = new SocietyWatch()
   const simulation: Simulation = new Simulation(scenario, platform, {
-    event: (node, event, now) =>
-      watch.observe(event, now, height => simulation.nodes[node]!.core.rounds.setAt(height)?.weights ?? null)
+    event: (node, event, now) => watch.observe(event, now, simulation.nodes[node]!.core)
   })
   const end = SIM_EPOCH_MS + scenario.virtualMs
   const lowest = (): number => Math.min(...simulation.nodes.map(({ core }) => core.tree.final.height))
@@ -137,18 +136,16 @@ class SocietyWatch {
   readonly #opinions = { approve: 0, reject: 0 }
   readonly #sets = new Set<number>()
   #unequalSets = 0
-  #invalidBlocks = 0
+  readonly #invalidBlocks = new Set<string>()
 
-  observe(event: CoreEvent, now: number, weightsAt: (height: number) => ReadonlyMap<string, number> | null): void {
+  observe(event: CoreEvent, now: number, { rounds, tree }: SimNode['core']): void {
     switch (event.kind) {
       case 'notarised':
         return recordFirst(this.#notarised, event.height, now)
       case 'final':
         recordFirst(this.#final, event.height, now)
-        return this.#checkWeights(event.height, weightsAt(event.height))
-      case 'refused-block':
-        this.#invalidBlocks++
-        return
+        for (const { hash, invalid } of tree.at(event.height)) if (invalid !== null) this.#invalidBlocks.add(hash)
+        return this.#checkWeights(event.height, rounds.setAt(event.height)?.weights ?? null)
       case 'opinion':
         return this.#countOpinion(`${event.hash}/${toHex(event.judge)}`, event.opinion)
       default:
@@ -182,7 +179,7 @@ class SocietyWatch {
       worstFinalMs: longestGap(this.#final),
       opinions: this.#opinions,
       slots: this.#slots,
-      refused: this.#invalidBlocks,
+      refused: this.#invalidBlocks.size,
       unequalSets: this.#unequalSets,
       sets: this.#sets.size
     }
