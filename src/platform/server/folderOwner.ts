@@ -8,6 +8,7 @@ export interface Owner {
   gid: number
 }
 
+/** The user id of root on every POSIX system. */
 const ROOT = 0
 
 /** @returns undefined if the path cannot be reached */

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 /** Tests a class's split: the anchor keeps its seat, joins the larger side and holds back its recovery (R23). */
 import { describe, expect, it } from 'vitest'
 import { anchoredRoom } from '../testing/anchoredRoom'

@@ -38,7 +38,7 @@ it('an anchor that is told to step aside keeps its seat, and resumes alone the n
   ).toEqual([])
 })
 
-describe('the server of a room that was handed over', () => {
+describe('the server of a room that was handed over', { tags: 'slow' }, () => {
   it.each([
     ['the default pace', {}],
     ['slow blocks', { blockIntervalMs: 10_000 }],
