@@ -101,7 +101,7 @@ it('runs the halves that the teacher has dragged into place before a reload, and
     const arranged = await plannedHalves(6)
     expect(sizesOf(arranged)).toEqual([5, 1])
     await press(teacher, 'Ask the class')
-    await room.waitForProjector('the question', 'Neither half')
+    await room.waitForProjector('the question', 'We split the network into halves of 6 and 1 votes')
 
     await teacher.reload()
     expect(await plannedHalves(6)).toEqual(arranged)

@@ -5,8 +5,9 @@ import type { PauseView, Status } from '#shared/views/status'
 const MAX_NAMES = 12
 
 const RETURN =
-  'To lose nothing, ask them to open their tabs again, in the same browser and at the same address. Other nodes need their old data folders.'
-const NEWEST_FOLDER = 'To lose nothing, start the server with the room’s newest data folder, if you still have it.'
+  'To lose nothing, ask them to open their tabs again, in the same browser and at the same address. Other nodes need their old data folders. In a class, the teacher’s screen shows who they are.'
+const NEWEST_FOLDER =
+  'To lose nothing, start the server with the data folder in which the room last ran, if you still have it.'
 const NEW_ROOM =
   'Or restart with --new-network for a new room. Names, balances and memes stay in the old one, which --reopen brings back.'
 const NOT_AUTHORITY = 'Only the room’s authority, which is not this server, can force a restart.'

@@ -27,8 +27,8 @@ it('reports a pause once, and its end once', () => {
 it.each([
   ['a room without an anchor', pausedBy('quorum'), /same browser.*two thirds of the votes are present\./s],
   ['a room that was handed over', pausedBy('quorum', { anchor: 'handed-over' }), /same browser.*its seat back/s],
-  ['a restored anchor', pausedBy('restored', { anchor: 'seated' }), /newest data folder[^\n]*\n {2}Or/],
-  ['a restored authority', pausedBy('restored'), /newest data folder.*continue without this server/s]
+  ['a restored anchor', pausedBy('restored', { anchor: 'seated' }), /folder in which the room last ran[^\n]*\n {2}Or/],
+  ['a restored authority', pausedBy('restored'), /folder in which the room last ran.*continue without this server/s]
 ])('gives the lossless remedy first for %s, and says what the others lose', (_, status, lossless) => {
   const report = firstReport(status)
   expect(report).toMatch(/^.*\n {2}To lose nothing/)

@@ -87,7 +87,7 @@ export async function forceRestart(
     // Stop waiting if the room is not paused. Otherwise `--re-anchor` would stay active and force a
     // restart during some later partition.
     if (status.paused === null && (steps >= RUNNING_STEPS || isIdle))
-      return `The chain continues from this server’s blocks (final block ${status.finalHeight}), without a checkpoint.`
+      return `The room continues from this server’s blocks, with the same validators. Block ${status.finalHeight} is final.`
   }
   const result = await restart()
   if (!result.ok) return `The forced restart was rejected: ${result.message}`

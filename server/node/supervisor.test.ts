@@ -106,7 +106,7 @@ describe('operator messages', () => {
         submit,
         new AbortController().signal
       )
-    ).toContain('without a checkpoint')
+    ).toContain('with the same validators')
     expect(submit).not.toHaveBeenCalled()
   })
 })

@@ -2,8 +2,7 @@
 import type { ExperimentName } from '#shared/classroom/classroom'
 import type { Hex } from '#shared/hex'
 import { keepsSeat } from '#core/classroom/hall'
-import { SIDES, weighHalves } from '#core/classroom/halves'
-import type { Side, WeighedHalves } from '#core/classroom/halves'
+import { SIDES, weighSplit } from '#core/classroom/halves'
 import { MIN_VOTING_STUDENTS, readinessOf, weightOf } from '#core/classroom/readiness'
 import type { Electorate } from '#core/classroom/readiness'
 import { fail, ok } from '#core/result'
@@ -56,14 +55,6 @@ export function chooseTargets(
   if (name === 'third') return ok(keysOf(chooseThird(voters, room, canRecover)))
   const tolerated = voters.find(({ publicKey }) => readinessOf(name, room, [publicKey]) === null)
   return ok([(tolerated ?? voters[0]!).publicKey])
-}
-
-/** Returns the votes of each half, if the students who are here and not in `left` form the right one. */
-export function weighSplit(left: readonly Hex[], { pupils, serverVotes }: Electorate): WeighedHalves {
-  const present = pupils.filter(({ state }) => state === 'here')
-  const votesIn = (side: Side): number =>
-    votesOf(present.filter(({ publicKey }) => left.includes(publicKey) === (side === 'left')))
-  return weighHalves({ left: votesIn('left'), right: votesIn('right') }, serverVotes)
 }
 
 /**

@@ -206,7 +206,8 @@ describe('a restored authority', () => {
 
 describe('a folder that was given up for another copy', () => {
   const at = name => ['--data', path(name)]
-  const GIVEN_UP = /has been continued from another copy of its data.* use the room’s newest data folder/
+  const GIVEN_UP =
+    /has been continued from another copy of its data.* give --data the folder in which the room last ran/
 
   async function expectSilent(name, ...args) {
     const server = await serveRestored(...at(name), ...args)

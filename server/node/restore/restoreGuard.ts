@@ -26,7 +26,7 @@ const FINDINGS: Record<RestoreKind, (folder: string) => string> = {
 /** What a restored server does, and what its operator can do. */
 export const RESTORED_NOTE =
   'The room may have finalised later blocks, so the server signs nothing and only serves its chain. ' +
-  'To lose nothing, use the room’s newest data folder. If that is gone, start once with --new-network for a new room, or with --re-anchor to continue this one, which can fork the room.'
+  'To lose nothing, give --data the folder in which the room last ran. If that is gone, start once with --new-network for a new room, or with --re-anchor to continue this one, which can fork the room.'
 
 const FORCED_NOTE =
   'The forced restart continues it all the same. If any node has later final blocks, those are lost and that node must rejoin.'

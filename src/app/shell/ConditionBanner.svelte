@@ -71,8 +71,9 @@
   const waitingText = $derived.by(() => {
     const anchor = session.node.status?.room.authority?.publicKey
     const isAnchorMissing = missingAgents.some(({ publicKey }) => publicKey === anchor)
+    if (missing.length === 0) return ''
     if (isAnchorSeated && !isAnchorMissing) return anchorText.replaces
-    return missing.length === 0 ? '' : whyText.room.waitingFor(missing.slice(0, MAX_NAMES), missing.length - MAX_NAMES)
+    return whyText.room.waitingFor(missing.slice(0, MAX_NAMES), missing.length - MAX_NAMES)
   })
   const since = $derived.by(() => {
     const stalledSince = session.node.status?.stalledSince ?? null

@@ -1,4 +1,6 @@
 /** The rules by which the teacher's screen and the host both add a student or the server to a half of a split. */
+import { weightOf } from './readiness'
+import type { Electorate } from './readiness'
 
 export type Side = 'left' | 'right'
 export const SIDES: readonly [Side, Side] = ['left', 'right']
@@ -38,4 +40,12 @@ export function weighHalves(students: Record<Side, number>, serverVotes: number 
   const [bigger, smaller] = students.left >= students.right ? SIDES : (['right', 'left'] as const)
   const serverSide = students[smaller] + serverVotes === students[bigger] ? smaller : bigger
   return { votes: { ...students, [serverSide]: students[serverSide] + serverVotes }, serverSide }
+}
+
+/** Returns the votes of each half, if the students who are here and not in `left` form the right one. */
+export function weighSplit(left: readonly string[], { pupils, serverVotes }: Electorate): WeighedHalves {
+  const votes = { left: 0, right: 0 }
+  for (const student of pupils)
+    if (student.state === 'here') votes[left.includes(student.publicKey) ? 'left' : 'right'] += weightOf(student)
+  return weighHalves(votes, serverVotes)
 }

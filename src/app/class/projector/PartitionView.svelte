@@ -61,7 +61,7 @@
         shared={{ height: half.sharedHeight }}
       />
       {#if !isNarrow && !app}
-        <p class="note">{c.tentative}</p>
+        <p class="note" style:visibility={half.blocks.every(({ final }) => final) ? 'hidden' : null}>{c.tentative}</p>
         <StudentGrid
           {board}
           {students}

@@ -3,6 +3,7 @@
   import type { ExperimentName, OwnQuestion, TeacherCommand } from '#shared/classroom/classroom'
   import type { Hex } from '#shared/hex'
   import { isHall } from '#core/classroom/hall'
+  import { weighSplit } from '#core/classroom/halves'
   import { DEFAULT_COMMITTEE_SIZE } from '#core/limits'
   import { readinessOf } from '#core/classroom/readiness'
   import { classAppText } from '#app/i18n/class/classApps'
@@ -127,7 +128,10 @@
     }
   }
   async function ask(name: ExperimentName) {
-    const { ask: text, options } = c.experiments[name]
+    const { ask: usualText, options } = c.experiments[name]
+    // Halves that the teacher has arranged can have another right answer than even ones.
+    const isArranged = name === 'split' && picked === name && loadArrangedHalves() !== null
+    const text = isArranged ? c.askSplitOf(weighSplit(chosen, board).votes) : usualText
     picked = name
     if (await sendCommand({ kind: 'ask', about: name, text, options: [...options], keepsAnswers: true }))
       await lessonCard.show()

@@ -233,8 +233,10 @@ export const classText = {
   notFinal: 'not final',
   halves: ['Left half', 'Right half'] as const,
   ofVotes,
+  askSplitOf: ({ left, right }: { left: number; right: number }) =>
+    `We split the network into halves of ${left} and ${right} votes. Which half can still finalise blocks?`,
   halvesVotes: ([left, right]: readonly [PartitionSide, PartitionSide], all: number, needed: number) =>
-    `The left half has ${votesOfHalf(left)}, and the right half has ${votesOfHalf(right)}. A quorum is ${needed} of ${all}.`,
+    `The left half has ${votesOfHalf(left)}, and the right half has ${votesOfHalf(right)}.${left.voters + right.voters < all ? ' The other votes are in neither half.' : ''} A quorum is ${needed} of ${all}.`,
   tally: ({ excluded, height, needed, status, total, votes }: ClassTally) =>
     status === 'checkpoint'
       ? `Block #${height} is final by a recovery checkpoint`

@@ -28,7 +28,8 @@ export const pauseText = {
       'To lose nothing, reopen the closed tabs. Each new tab in this browser runs one of the missing validators.',
     students: 'To lose nothing, wait for them. Anyone who has closed the page must open it again in the same browser.',
     oldPages: 'To lose nothing, ask the students to enter the class code in their old pages.',
-    newestData: 'To lose nothing, start the server with the room’s newest data folder, if you still have it.'
+    newestData:
+      'To lose nothing, start the server with the data folder in which the room last ran, if you still have it.'
   },
   otherwise: 'If that is not possible',
   losses: {
