@@ -43,6 +43,9 @@ const MAX_TASTE_SLOTS = 7
  */
 const TASTE_DELAYED_ROUNDS = 3
 
+/** The authority may listen for 7 slots, wait 14 while validators reconnect, and take one for its call (R14). */
+const RECOVERY_SLOTS = 22
+
 /** The parameters of a run that determine how quickly it must finalise. */
 export interface Pace {
   slotMs: number
@@ -56,6 +59,8 @@ export interface Pace {
    * catch up.
    */
   leakMs: number
+  /** Whether keys that never return may hold seats or ranks when the faults end, so that one recovery is still due. */
+  needsRecovery?: boolean
   /**
    * The worst-case number of slots until the first proposer may propose. Delays that validators add
    * to their votes are not included.
@@ -81,6 +86,7 @@ function roundMs({ slotMs, blockIntervalMs, byzantineCount, taste, turnSlots }: 
 export function maxStallMs(pace: Pace): number {
   return (
     pace.leakMs +
+    (pace.needsRecovery === true ? RECOVERY_SLOTS * pace.slotMs : 0) +
     Array.from({ length: TASTE_DELAYED_ROUNDS + pace.byzantineCount + 1 }, (_, lag) => roundMs(pace, lag)).reduce(
       (sum, ms) => sum + ms,
       0

@@ -88,6 +88,7 @@ export class RunMonitor {
    */
   #maxClockLeadMs = 0
   #hasManualFaults = false
+  readonly #hasCrowd: boolean
   /**
    * Whether Byzantine nodes have held a third of an anchored set. Safety must still hold, and blocks must
    * still become final. But such nodes can censor, take honest members' seats and delay every block.
@@ -104,6 +105,7 @@ export class RunMonitor {
     const { scenario, rules } = host
     const { mutant } = scenario
     this.#host = host
+    this.#hasCrowd = plan.some(({ kind }) => kind === 'crowd')
     this.#stalls = new StallWatch(scenario.healAtMs)
     this.#turns = new TurnWatch(rules.genesis)
     this.room = new RoomWatch(scenario, this.#host.now)
@@ -381,6 +383,7 @@ export class RunMonitor {
         // Only the committee proposes, so a Byzantine node without a seat wastes no round.
         byzantineCount: scenario.hall ? this.#mostByzantineSeats : byzantineCount,
         leakMs: scenario.leakAfter * scenario.blockIntervalMs,
+        needsRecovery: this.#hasCrowd,
         turnSlots: graceSlots - tasteSlots
       },
       msSinceHeal: now - scenario.healAtMs,
