@@ -42,8 +42,9 @@ export class DiskEffects {
   }
 
   store(node: SimNode, { row, blocks }: Extract<Effect, { type: 'store' }>): void {
-    if (row.kind === 'propose') this.#monitor.checkProposal(node, row)
     const { outcome, number, doneAt } = node.store.castVote(row, blocks, this.#host.now, this.#diskLatencyMs())
+    // A restored node also tries heights at which it has proposed before, and its store refuses those.
+    if (row.kind === 'propose' && outcome.ok) this.#monitor.checkProposal(node, row)
     const answerAt = this.#host.scenario.mutant?.hastyStore === true ? this.#host.now : doneAt
     this.#queue.push(answerAt, { kind: 'stored', node: node.index, life: node.life, row, outcome, number, doneAt })
   }
