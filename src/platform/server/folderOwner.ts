@@ -20,7 +20,7 @@ export function ownerOf(path: string): Owner | undefined {
   }
 }
 
-/** @returns null unless this process is root and the folder is somebody else's, which never holds on Windows */
+/** @returns null unless this process is root and the folder belongs to another user, which never holds on Windows */
 export function otherOwnerOf(folder: string): Owner | null {
   const owner = process.geteuid?.() === ROOT ? ownerOf(folder) : undefined
   return owner === undefined || owner.uid === ROOT ? null : owner
