@@ -61,7 +61,7 @@ export class ClassHistory {
     // The request includes the newest known frame, to learn whether the host still has it.
     const knownAt = lastAt()
     const after = Math.max(0, knownAt - 1)
-    const reply = await askClass({ ask: 'past', after, packed: true }, REQUEST_TIMEOUT_MS).catch(() => null)
+    const reply = await askClass({ kind: 'history', after, packed: true }, REQUEST_TIMEOUT_MS).catch(() => null)
     if (reply?.status !== 200 || this.#isFromFile) return
     const fetched = reply.body as ClassFrame[]
     // Overlapping requests return the same frames.

@@ -4,8 +4,9 @@
  */
 import { CREDENTIAL_HEADER } from '#shared/apps/apps'
 import { PAGE_URL_HEADER } from '#shared/classroom/classAddress'
+import { ClassChannelMessage, isClassMessage, NOT_STORED_STATUS } from '#shared/classroom/classCall'
+import type { ClassQuery } from '#shared/classroom/classCall'
 import { ClassFrames, ClassRefusal, ClassUpdateSchema } from '#shared/classroom/classReplies'
-import { ClassChannelMessage, toWireCall } from '#shared/classroom/classRequests'
 import { CLASS_CHANNEL } from '#shared/classroom/classroom'
 import type { ClassCall, ClassReply } from '#shared/classroom/classroom'
 import { parse } from '#shared/parse'
@@ -47,7 +48,7 @@ export const serverAbsent = new Promise<void>(resolve => (resolveServerAbsent = 
 export async function askClass(call: ClassCall, timeoutMs: number): Promise<ClassReply> {
   const { body, status } = await requestFromHost(call, timeoutMs)
   if (status === 404) return NOT_FOUND
-  const schema = status >= 300 ? ClassRefusal : call.ask === 'past' ? ClassFrames : ClassUpdateSchema
+  const schema = status >= 300 ? ClassRefusal : call.kind === 'history' ? ClassFrames : ClassUpdateSchema
   const parsed = parse<unknown>(schema, body)
   if (!parsed.ok) throw new Error(`the reply of the class is malformed: ${parsed.detail}`)
   return { status, body: parsed.value }
@@ -70,27 +71,36 @@ async function requestFromHost(call: ClassCall, timeoutMs: number): Promise<Clas
   return reply
 }
 
-async function requestOverHttp(call: ClassCall, timeoutMs: number, isServed: boolean): Promise<ClassReply> {
-  const url = new URL('api/class', document.baseURI)
-  if (call.ask === 'past') {
-    url.pathname += '/past'
-    url.search = `${call.packed ? 'packed&' : ''}after=${call.after}`
+/** A secret travels in a header, which a proxy does not log. */
+function routeOf(query: ClassQuery): { path: string; credential?: string } {
+  switch (query.kind) {
+    case 'board':
+      return { path: `api/class?${query.brief ? 'brief&' : ''}since=${query.since}` }
+    case 'projector':
+      return { path: `api/class?wall&since=${query.since}`, credential: query.key }
+    case 'history':
+      return { path: `api/class/past?${query.packed ? 'packed&' : ''}after=${query.after}` }
+    case 'arrival':
+      return { path: 'api/class?arrival', credential: query.code }
+    case 'own-results':
+      return { path: 'api/class?own-results', credential: query.token }
   }
-  if (call.ask === 'board')
-    url.search = `${call.isProjector ? 'wall&' : ''}${call.brief ? 'brief&' : ''}since=${call.since}`
+}
+
+async function requestOverHttp(call: ClassCall, timeoutMs: number, isServed: boolean): Promise<ClassReply> {
   const { origin, pathname } = new URL('.', document.baseURI)
-  const headers: Record<string, string> = { [PAGE_URL_HEADER]: `${origin}${pathname}` }
-  if (call.ask === 'board' && call.key) headers[CREDENTIAL_HEADER] = call.key
-  const init =
-    call.ask === 'message'
-      ? { method: 'POST', body: call.text, headers: { ...headers, ...SAME_ORIGIN_PROOF } }
-      : { headers }
-  const response = await fetch(url, { ...init, signal: AbortSignal.timeout(timeoutMs) })
+  const { credential, path } = isClassMessage(call) ? { path: 'api/class', credential: '' } : routeOf(call)
+  const headers = { [PAGE_URL_HEADER]: `${origin}${pathname}`, ...(credential && { [CREDENTIAL_HEADER]: credential }) }
+  const init = isClassMessage(call)
+    ? { method: 'POST', body: JSON.stringify(call), headers: { ...headers, ...SAME_ORIGIN_PROOF } }
+    : { headers }
+  const response = await fetch(new URL(path, document.baseURI), { ...init, signal: AbortSignal.timeout(timeoutMs) })
   // A static host responds to an unknown path with a 404 or with a fallback page, and neither is
   // JSON.
   const isJson = response.headers.get('content-type')?.startsWith('application/json') === true
   // A server that is starting answers 503, and some proxies report their own errors as JSON.
-  if (isJson && response.status <= 500) return { status: response.status, body: await response.json() }
+  const isFromClass = response.status <= 500 || response.status === NOT_STORED_STATUS
+  if (isJson && isFromClass) return { status: response.status, body: await response.json() }
   // A reverse proxy sends its own error page when the server behind it is down. Some use 404.
   if (isServed || response.status >= 500 || isTemporaryStatus(response.status))
     throw new Error(`the class server responded with status ${response.status}`)
@@ -108,7 +118,7 @@ function requestOverChannel(call: ClassCall, timeoutMs: number): Promise<ClassRe
       clearTimeout(timer)
       resolve(message.value.reply)
     }
-    channel.postMessage({ say: 'ask', id, call: toWireCall(call) } satisfies ClassChannelMessage)
+    channel.postMessage({ say: 'ask', id, call } satisfies ClassChannelMessage)
   }).finally(() => channel.close())
 }
 

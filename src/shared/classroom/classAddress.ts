@@ -25,9 +25,8 @@ export interface AddressChoice {
 }
 
 export interface ClassAddress {
-  /** The same values as in the board, but current even while the board is rewound or unchanged. */
+  /** The same value as in the board, but current even while the board is rewound or unchanged. */
   address: string
-  joinCode: string
   kind: AddressKind
   /** `page` means that the page was opened through a proxy or under a name, which it then offers. */
   source: 'automatic' | 'teacher' | 'public-url' | 'page'

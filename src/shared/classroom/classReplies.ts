@@ -10,10 +10,12 @@ import type { Campaign, Candidate, Favourite } from './campaign'
 import type { AddressChoice, AddressKind, ClassAddress } from './classAddress'
 import { unpackFrames } from './classFrames'
 import { AnsweredQuestionSchema, AskedQuestion } from './classQuestions'
-import { ExperimentNameSchema, OwnQuestion, StudentMessage, WebSocketBlockSchema } from './classRequests'
+import { ExperimentNameSchema, OwnQuestion, WebSocketBlockSchema } from './classRequests'
 import type * as Class from './classroom'
+import type { ClassArrival, ClassInvitation, GroupView, OwnLesson, TermResults } from './group'
 import { HalfActions } from './halfActions'
 import { Finite, Integer, objectOf, oneOf } from '../parse'
+import { PastClass } from './pastClass'
 import type { SimulationView } from './simulatedStudents'
 
 const Text = v.string()
@@ -229,7 +231,6 @@ const Board = objectOf<Class.ClassBoard>({
   networkId: Text,
   serial: Finite,
   at: Finite,
-  joinCode: Text,
   address: Text,
   pupils: v.array(Student),
   namesSerial: Count,
@@ -294,12 +295,30 @@ const Kind = oneOf<AddressKind>({ network: true, 'link-local': true, vpn: true, 
 
 const Address = objectOf<ClassAddress>({
   address: Text,
-  joinCode: Text,
   kind: Kind,
   source: oneOf<ClassAddress['source']>({ automatic: true, teacher: true, 'public-url': true, page: true }),
   offline: v.optional(oneOf<NonNullable<ClassAddress['offline']>>({ 'no-network': true, 'ipv6-only': true })),
   localUrl: v.optional(Text),
   choices: v.optional(v.array(objectOf<AddressChoice>({ address: Text, adapter: Text, kind: Kind })))
+})
+
+const Group = objectOf<GroupView>({
+  serial: Text,
+  students: v.array(v.object({ ...Named.entries, isAbsent: v.boolean(), formerKeys: Finite })),
+  asked: v.array(v.object({ id: Finite, text: Text, isWithdrawn: v.boolean() }))
+})
+
+const Arrival = objectOf<ClassArrival>({
+  code: oneOf<ClassArrival['code']>({ accepted: true, missing: true, wrong: true, rationed: true }),
+  student: v.optional(v.object({ name: Text, isPresent: v.boolean() }))
+})
+
+const Lesson = objectOf<OwnLesson>({
+  startedAt: Finite,
+  questions: v.array(
+    v.object({ text: Text, options: Texts, chosen: v.nullable(Integer), correct: v.nullable(Integer) })
+  ),
+  rounds: v.array(v.object({ round: Finite, rank: Finite, score: Finite }))
 })
 
 export const ClassUpdateSchema = objectOf<Class.ClassUpdate>({
@@ -314,6 +333,11 @@ export const ClassUpdateSchema = objectOf<Class.ClassUpdate>({
       rounds: v.optional(v.array(v.array(v.object({ ...Named.entries, rank: Finite, score: Finite }))))
     })
   ),
+  term: v.optional(objectOf<TermResults>({ students: v.array(Named), lessons: v.array(PastClass) })),
+  group: v.optional(Group),
+  invitation: v.optional(objectOf<ClassInvitation>({ code: Text, secret: Text, isRationed: Flag })),
+  arrival: v.optional(Arrival),
+  ownResults: v.optional(v.array(Lesson)),
   past: v.optional(
     v.object({
       serial: Finite,
@@ -335,7 +359,7 @@ export const ClassUpdateSchema = objectOf<Class.ClassUpdate>({
   hasBacking: Flag,
   noAnchor: v.optional(v.object({ isNextAnchored: v.boolean() })),
   appErrors: v.optional(v.object({ devices: Finite, first: Text })),
-  answer: StudentMessage.entries.answer,
+  answer: v.optional(v.object({ question: Finite, option: Integer })),
   follows: Flag,
   lacksName: Flag,
   ownReturn: v.optional(v.picklist(['offered', 'waiting', 'refused'])),

@@ -41,7 +41,11 @@ export const Greeting = v.object({
   /** Asks for the place of the student with this name. */
   isReturning: v.optional(v.boolean()),
   /** The session token of the student's earlier page, with which the place passes on without approval. */
-  formerToken: v.optional(v.string())
+  formerToken: v.optional(v.string()),
+  /** Asks for the place of the student whom the browser's cookie identifies. */
+  usesCookie: v.optional(v.boolean()),
+  /** The class's code in either form, which a key needs until it has a place. */
+  code: v.optional(v.string())
 })
 
 /** The status that a student's page reports periodically. */
@@ -54,7 +58,25 @@ const StudentReport = v.object({
 })
 export type StudentReport = v.InferOutput<typeof StudentReport>
 
-/** A message from a student's page, authenticated by the token in the reply to its greeting. */
+const command = <const Kind extends string, Fields extends v.ObjectEntries>(kind: Kind, fields: Fields) =>
+  v.object({ kind: v.literal(kind), ...fields })
+
+const StudentCommand = v.variant('kind', [
+  command('answer', { question: Finite, option: Integer }),
+  command('name', { name: v.string() }),
+  // Whether the student's node takes part in the teacher's current fault experiment.
+  command('follow', { follows: v.boolean() }),
+  // Whether the student asks for the place of a namesake, or says that this is someone else.
+  command('claim', { isReturning: v.boolean() }),
+  // Whether the page that asks for the student's place is theirs.
+  command('vouch', { who: Id, isOwn: v.boolean() })
+])
+export type StudentCommand = v.InferOutput<typeof StudentCommand>
+
+/**
+ * A message from a student's page, authenticated by the token in the reply to its greeting. It reports the page's
+ * presence, and can carry one command.
+ */
 export const StudentMessage = v.object({
   token: v.string(),
   since: Since,
@@ -72,19 +94,9 @@ export const StudentMessage = v.object({
   isAway: v.optional(v.boolean()),
   /** Sent in every message while the student's node cannot connect to the room. */
   blocked: v.optional(WebSocketBlockSchema),
-  name: v.optional(v.string()),
-  /** Whether the student asks for the place of a namesake, or says that this is someone else. */
-  isReturning: v.optional(v.boolean()),
-  /** Whether the page that asks for the student's place is theirs. */
-  vouch: v.optional(v.object({ who: Id, isOwn: v.boolean() })),
-  answer: v.optional(v.object({ question: Finite, option: Integer })),
-  /** Whether the student's node takes part in the teacher's current fault experiment. */
-  follows: v.optional(v.boolean())
+  do: v.optional(StudentCommand)
 })
 export type StudentMessage = v.InferOutput<typeof StudentMessage>
-
-const command = <const Kind extends string, Fields extends v.ObjectEntries>(kind: Kind, fields: Fields) =>
-  v.object({ kind: v.literal(kind), ...fields })
 
 /** A question that the teacher has written. `correct` is the index of the correct option, if there is one. */
 export const OwnQuestion = v.object({ text: v.string(), options: v.array(v.string()), correct: v.nullable(Integer) })
@@ -113,13 +125,23 @@ const TeacherCommand = v.variant('kind', [
   }),
   command('reveal', {}),
   command('clear', {}),
-  // Requests every student's answers, which come in the reply's `results`. `id` names a past class.
+  // Withdraws a question of this lesson, which then counts for nobody.
+  command('retract', { question: Finite, back: Back }),
+  // Requests every student's answers, which come in the reply's `results`. `id` names a past lesson.
   command('results', { id: v.optional(v.string()) }),
-  // Deletes a past class.
+  // Requests the results of all lessons in a room, which come in `term`. `id` names one of them, if it is another room.
+  command('term', { id: v.optional(v.string()) }),
+  // Deletes a past lesson.
   command('delete', { id: v.string() }),
   command('rename', { who: Id, name: v.string() }),
-  // The host erases a removed student's name, so the teacher's page gives it back.
-  command('remove', { who: Id, back: Back, name: v.optional(v.string()) }),
+  // A removed student is cut off and in no results, but keeps their name and answers.
+  command('remove', { who: Id, back: Back }),
+  // Deletes all that the host keeps of a student, in every lesson.
+  command('erase', { who: Id }),
+  // Makes a student's devices from earlier lessons, other than the latest, need approval again.
+  command('forget-keys', { who: Id }),
+  // Draws a new code and a new link. Students who have a place keep it.
+  command('replace-code', {}),
   // Gives each page `who` that has asked for a place the place `into`.
   command('approve', { returns: v.array(v.object({ who: Id, into: Id })) }),
   command('refuse', { who: v.array(Id) }),
@@ -129,7 +151,7 @@ const TeacherCommand = v.variant('kind', [
   command('separate', { who: Id }),
   // Closes the class to new students.
   command('close', { back: Back }),
-  // Deletes the entries of all students who have no node.
+  // Removes all students who have no node.
   command('prune', {}),
   command('hide', { meme: Id, back: Back }),
   command('order', { studioLocked: v.optional(v.boolean()), namesHidden: v.optional(v.boolean()) }),
@@ -150,6 +172,9 @@ const TeacherCommand = v.variant('kind', [
   command('match', { step: v.picklist(['open', 'close', 'replay', 'podium', 'hide']) }),
   // Takes an entry out of the match.
   command('withdraw', { entry: Integer }),
+  // Starts the group's next lesson, once this one has ended.
+  command('lesson', {}),
+  // Opens a new room for a new group.
   command('next', {}),
   // Forces a restart of a paused room.
   command('restart', {})
@@ -164,6 +189,8 @@ export const TeacherMessage = v.object({
   preparedSince: v.optional(Finite),
   /** The `serial` of the past classes that the page already has. */
   pastSince: v.optional(Finite),
+  /** The `serial` of the group's lists that the page already has. */
+  groupSince: v.optional(v.string()),
   do: v.optional(TeacherCommand),
   /** A message that repeats this id gets the first one's verdict, and its command is not carried out again. */
   requestId: v.optional(RequestId),
@@ -196,48 +223,3 @@ export const NetworkCommand = v.object({
   pause: v.boolean()
 })
 export type NetworkCommand = v.InferOutput<typeof NetworkCommand>
-
-/** A request from a page to the host of the class. */
-export type ClassCall =
-  /** Asks for the board. It has typed names only for a projector view with the `key` from the teacher's screen. */
-  | { ask: 'board'; since: number; isProjector: boolean; brief?: boolean; key?: string | undefined }
-  | { ask: 'past'; after: number; packed?: boolean }
-  /** `text` is a `SignedGreeting`, a `StudentMessage`, a `TeacherMessage` or a `MatchMessage` in JSON. */
-  | { ask: 'message'; text: string }
-
-/** A call as it travels between tabs, which may run different releases. It keeps the names `wall` and `words`. */
-const WireCall = v.variant('ask', [
-  v.object({ ask: v.literal('board'), since: Finite, wall: v.boolean(), brief: Brief }),
-  v.object({ ask: v.literal('past'), after: Finite, packed: v.optional(v.boolean()) }),
-  v.object({ ask: v.literal('words'), text: v.string() })
-])
-export type WireCall = v.InferOutput<typeof WireCall>
-
-export function toWireCall(call: ClassCall): WireCall {
-  if (call.ask === 'past') return call
-  if (call.ask === 'message') return { ...call, ask: 'words' }
-  const { isProjector, ...rest } = call
-  return { ...rest, wall: isProjector }
-}
-
-export function fromWireCall(call: WireCall): ClassCall {
-  if (call.ask === 'past') return call
-  if (call.ask === 'words') return { ...call, ask: 'message' }
-  const { wall, ...rest } = call
-  return { ...rest, isProjector: wall }
-}
-
-/**
- * The reply to a class request, with an HTTP status. If the status is below 300, the body is a
- * `ClassUpdate` or a list of `ClassFrame`. Otherwise the body holds an error code and a message.
- */
-const ClassReply = v.object({ status: Integer, body: v.unknown() })
-export type ClassReply = v.InferOutput<typeof ClassReply>
-
-/** A message on CLASS_CHANNEL. `next` announces that a new room has replaced this one. */
-export const ClassChannelMessage = v.variant('say', [
-  v.object({ say: v.literal('ask'), id: v.string(), call: WireCall }),
-  v.object({ say: v.literal('answer'), id: v.string(), reply: ClassReply }),
-  v.object({ say: v.picklist(['open', 'next']) })
-])
-export type ClassChannelMessage = v.InferOutput<typeof ClassChannelMessage>

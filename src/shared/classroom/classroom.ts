@@ -1,6 +1,6 @@
 /**
  * The JSON protocol between a class and its server. This file defines the shared class state (the
- * board), and classRequests.ts the pages' messages. None of this is part of consensus.
+ * board), and classCall.ts the pages' requests. None of this is part of consensus.
  * When the teacher orders a network fault, each tab applies the fault in its own network layer.
  */
 import type { Headcount } from '#core/classroom/hall'
@@ -9,16 +9,17 @@ import type { AppErrors, ShownApp } from '../apps/apps'
 import type { Campaign } from './campaign'
 import type { ClassAddress } from './classAddress'
 import type { OwnQuestion } from './classRequests'
+import type { ClassArrival, ClassInvitation, GroupView, OwnLesson, TermResults } from './group'
 import type { Hex } from '../hex'
 import type { SimulationView } from './simulatedStudents'
 
 export type { Campaign, Candidate, Favourite } from './campaign'
 export type { ExperimentName } from '#core/classroom/readiness'
+export type { ClassCall, ClassReply } from './classCall'
 export type {
-  ClassCall,
-  ClassReply,
   NetworkCommand,
   OwnQuestion,
+  StudentCommand,
   StudentMessage,
   StudentReport,
   TeacherCommand
@@ -74,7 +75,7 @@ export interface ClassStudent {
    * although it has had time to. A script can create such entries in any number.
    */
   lacksNode?: boolean
-  /** The other keys that have held this place, if the student has returned with a new one. */
+  /** The other keys that have held this place since the lesson began, if the student has returned with a new one. */
   otherKeys?: Hex[]
   /** Set if the student's own page has replaced these keys, as the Byzantine volunteer's does. */
   isSameDevice?: boolean
@@ -325,14 +326,14 @@ export interface OwnEntry {
 }
 
 export interface ClassResults {
-  students: Pick<ClassStudent, 'publicKey' | 'name'>[]
+  students: { publicKey: Hex; name: string; isRemoved?: boolean }[]
   /** Oldest first. */
   questions: AnsweredQuestion[]
   /** The places in each round of the match, if the class has played one. */
   rounds?: MatchPlace[][]
 }
 
-/** A class that is over, and whose results the host keeps. */
+/** A lesson that is over, and whose results the host keeps. */
 export interface PastClassSummary {
   id: string
   /** Unix time in ms. */
@@ -391,14 +392,9 @@ export interface ClassBoard {
   serial: number
   /** The time of the last change, by the server's clock. */
   at: number
-  /**
-   * The code that students type to join the class. A code without vowels encodes the server's
-   * address, so it works wherever the page is hosted. A code with vowels contains no address and
-   * only identifies the room.
-   */
-  joinCode: string
   /** The address of the page, in the form that a user would type. */
   address: string
+  /** The students who have been in this lesson. */
   pupils: ClassStudent[]
   /** Changes whenever a typed name does. */
   namesSerial?: number
@@ -469,7 +465,7 @@ export interface ClassBoard {
   studioLocked: boolean
   namesHidden: boolean
   /**
-   * Whether the class has ended. After the end, each student sees a summary of their own activity.
+   * Whether the lesson has ended. After the end, each student sees a summary of their own activity.
    */
   isOver: boolean
   /**
@@ -517,7 +513,17 @@ export interface ClassUpdate {
   token?: string
   /** Sent only in reply to the teacher's `results` command. */
   results?: ClassResults
-  /** Sent only to the teacher, unless the page already has this list. The newest class comes first. */
+  /** Sent only in reply to the teacher's `term` command. */
+  term?: TermResults
+  /** Sent only to the teacher, unless the page already has these lists. */
+  group?: GroupView
+  /** Sent only by a server, to the teacher and the teacher's projector view. */
+  invitation?: ClassInvitation
+  /** Sent only to a page that asks whether it would be admitted. */
+  arrival?: ClassArrival
+  /** Sent only to a student who asks for them. The newest lesson comes first. */
+  ownResults?: OwnLesson[]
+  /** Sent only to the teacher, unless the page already has this list. The newest lesson comes first. */
   past?: { serial: number; classes: PastClassSummary[] }
   /** Sent only to the teacher, while any wait for approval. */
   returns?: ReturnRequest[]
@@ -537,11 +543,11 @@ export interface ClassUpdate {
   noAnchor?: { isNextAnchored: boolean }
   /** Sent only to the teacher, once the application on show has raised an error on a student's device. */
   appErrors?: AppErrors
-  /** The student's own answer to the current question, as the class has recorded it. */
+  /** The student's own answer to the current question, once the host has stored it. */
   answer?: { question: number; option: number }
   /** Whether the student takes part in the current experiment, as the class has recorded it. */
   follows?: boolean
-  /** Set if the class has no typed name for the student, as after a removal, so that the page sends it again. */
+  /** Set if the class has no typed name for the student, so that the page sends it again. */
   lacksName?: boolean
   /** Set if the student has typed another's name: whether they may ask for that place, have asked, or were refused. */
   ownReturn?: 'offered' | 'waiting' | 'refused'

@@ -54,8 +54,7 @@ export class MatchLine {
     for (const [index, text] of pieces.entries()) {
       const match = { upload, index, total: pieces.length, text }
       const message: MatchMessage = { role: this.role, credential: this.credential() ?? '', match }
-      const call = { ask: 'message', text: JSON.stringify(message) } as const
-      const reply = await askClass(call, REQUEST_TIMEOUT_MS).catch(() => null)
+      const reply = await askClass({ kind: 'match', ...message }, REQUEST_TIMEOUT_MS).catch(() => null)
       if (reply === null || reply.status === 404) return lost
       if (reply.status >= 300) {
         const refusal = reply.body as { code: string; message: string }

@@ -1,8 +1,8 @@
-/** The results of a class that is over. They are kept until the teacher deletes them. */
+/** The results of a lesson that is over. They are kept until the teacher deletes them. */
 import * as v from 'valibot'
-import { RESULT_QUESTION_FIELDS } from '#shared/classroom/classQuestions'
-import type { ClassResults, PastClassSummary } from '#shared/classroom/classroom'
-import { Finite, Integer } from '#shared/parse'
+import { RESULT_QUESTION_FIELDS } from './classQuestions'
+import type { ClassResults, PastClassSummary } from './classroom'
+import { Finite, Integer } from '../parse'
 
 const PastQuestion = v.pipe(
   v.object({
@@ -20,7 +20,8 @@ export const PastClass = v.pipe(
   v.object({
     id: v.string(),
     startedAt: Finite,
-    students: v.array(v.object({ publicKey: v.string(), name: v.string() })),
+    /** Those who attended. A removed student is in no download, but loses nothing if the teacher brings them back. */
+    students: v.array(v.object({ publicKey: v.string(), name: v.string(), isRemoved: v.optional(v.boolean()) })),
     questions: v.array(PastQuestion),
     rounds: v.optional(
       v.array(v.array(v.object({ publicKey: v.string(), name: v.string(), rank: Integer, score: Finite })))
@@ -33,6 +34,12 @@ export const PastClass = v.pipe(
 )
 export type PastClass = v.InferOutput<typeof PastClass>
 
+/** The hex digits of a room's network id with which the ids of its lessons begin. */
+const ROOM_DIGITS = 8
+
+/** @param id a room's network id, or the id of one of its lessons */
+export const roomOf = (id: string): string => id.slice(0, ROOM_DIGITS)
+
 /** @returns null if no student has answered anything or played in a match, so that no name is kept without need */
 export function pastClassOf(networkId: string, startedAt: number, results: ClassResults): PastClass | null {
   const { students, rounds } = results
@@ -43,7 +50,7 @@ export function pastClassOf(networkId: string, startedAt: number, results: Class
   const hasAnswers = questions.some(({ choices }) => choices.some(option => option !== null))
   const hasPlaces = rounds?.some(places => places.length > 0) === true
   if (!hasAnswers && !hasPlaces) return null
-  return { id: `${networkId.slice(0, 8)}-${startedAt}`, startedAt, students, questions, ...(rounds && { rounds }) }
+  return { id: `${roomOf(networkId)}-${startedAt}`, startedAt, students, questions, ...(rounds && { rounds }) }
 }
 
 export const resultsOfPast = ({ questions, rounds, students }: PastClass): ClassResults => ({
@@ -58,7 +65,7 @@ export const resultsOfPast = ({ questions, rounds, students }: PastClass): Class
 export const summaryOfPast = ({ id, questions, rounds, startedAt, students }: PastClass): PastClassSummary => ({
   id,
   startedAt,
-  students: students.length,
+  students: students.filter(({ isRemoved }) => isRemoved !== true).length,
   questions: questions.length,
   ...(rounds && { rounds: rounds.length })
 })
