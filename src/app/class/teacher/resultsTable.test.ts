@@ -55,3 +55,11 @@ it('recognises a prediction that release 0.9.0 stored without a mark', () => {
   const [header] = resultsTable({ students: [], questions })
   expect(header.filter(cell => cell.endsWith('?'))).toEqual([`Prediction 1: ${texts[0]}`, 'Extra 1: Tea?'])
 })
+
+it('leaves out a removed student', () => {
+  const students = [
+    { name: 'Ada', publicKey: 'a', isRemoved: true },
+    { name: 'Ben', publicKey: 'b' }
+  ]
+  expect(resultsTable({ students, questions: [] }).map(([name]) => name)).toEqual(['Student', 'Ben'])
+})

@@ -1,33 +1,55 @@
-/** Lays out the results of a class as a table with one row per student. */
+/** Lays out the results of a lesson as a table with one row per student. */
 import type { AnsweredQuestion, ClassResults, MatchPlace } from '#shared/classroom/classroom'
 import { withoutFences } from '#shared/classroom/questionParts'
 import { classText } from '#app/i18n/class/classroom'
 import { questionText } from '#app/i18n/class/questions'
+import type { Hex } from '#shared/hex'
 import type { CsvCell } from '#shared/text/csv'
 
 const text = questionText.download
 
-export function resultsTable({ questions, rounds = [], students }: ClassResults): CsvCell[][] {
+/** The columns of one lesson, without the student's name. */
+interface LessonColumns {
+  header: string[]
+  /** The number of questions that have a correct answer. */
+  scored: number
+  rowOf(publicKey: Hex): { answered: number; right: number; cells: CsvCell[] }
+}
+
+export function resultsTable(results: ClassResults): CsvCell[][] {
+  const columns = lessonColumns(results)
+  const rows = results.students
+    .filter(({ isRemoved }) => isRemoved !== true)
+    .map(({ name, publicKey }) => [name, ...columns.rowOf(publicKey).cells])
+  return [[text.student, ...columns.header], ...rows]
+}
+
+export function lessonColumns({ questions, rounds = [] }: ClassResults): LessonColumns {
   const scored = questions.filter(({ correct }) => correct !== null).length
-  const header = labelsOf(questions).flatMap((label, i) => [
+  const questionHeader = labelsOf(questions).flatMap((label, i) => [
     text.question(label, withoutFences(questions[i]!.text)),
     text.expected(label),
     text.mark(label)
   ])
-  const answers = questions.map(question => new Map(question.answers))
-  const rows = students.map(({ name, publicKey }) => {
-    const chosen = answers.map(byStudent => byStudent.get(publicKey) ?? null)
-    return [
-      name,
-      chosen.filter(option => option !== null).length,
-      chosen.filter((option, i) => option !== null && option === questions[i]!.correct).length,
-      scored,
-      ...questions.flatMap((question, i) => cellsOf(question, chosen[i]!)),
-      ...rounds.flatMap(places => placeCellsOf(places.findLast(place => place.publicKey === publicKey)))
-    ]
-  })
   const roundHeader = rounds.flatMap((_, i) => text.round(i + 1))
-  return [[text.student, text.answered, text.right, text.scored, ...header, ...roundHeader], ...rows]
+  const answers = questions.map(question => new Map(question.answers))
+  return {
+    header: [text.answered, text.right, text.scored, ...questionHeader, ...roundHeader],
+    scored,
+    rowOf(publicKey) {
+      const chosen = answers.map(byStudent => byStudent.get(publicKey) ?? null)
+      const answered = chosen.filter(option => option !== null).length
+      const right = chosen.filter((option, i) => option !== null && option === questions[i]!.correct).length
+      const cells = [
+        answered,
+        right,
+        scored,
+        ...questions.flatMap((question, i) => cellsOf(question, chosen[i]!)),
+        ...rounds.flatMap(places => placeCellsOf(places.findLast(place => place.publicKey === publicKey)))
+      ]
+      return { answered, right, cells }
+    }
+  }
 }
 
 /** The score has three decimals, as in the match's own CSV. */

@@ -27,6 +27,14 @@ export const questionText = {
     mark: (label: string) => `${label} result`,
     marks: { right: 'correct', wrong: 'incorrect', unanswered: 'no answer', unscored: 'not scored' }
   },
+  term: {
+    attended: 'Lessons attended',
+    attendance: 'Attendance',
+    present: 'present',
+    absent: 'absent',
+    laterLesson: (day: string, number: number) => `${day} (${number})`,
+    column: (lesson: string, heading: string) => `${lesson} ${heading}`
+  },
   past: {
     title: 'Past classes',
     none: 'None yet. This class will be listed here when the next one opens.',
