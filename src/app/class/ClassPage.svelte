@@ -27,7 +27,7 @@
   const client =
     view === 'past' ? null : view === 'teacher' ? new ClassClient(credential) : new ClassClient(null, credential)
   /** Only a class on a server has an address, and only there can a projector be someone else's. */
-  const lacksKey = $derived(view === 'projector' && credential === '' && client?.advertised != null)
+  const lacksKey = $derived(view === 'projector' && client?.advertised != null && client.invitation === null)
   const classHistory = new ClassHistory()
   /** How often the clock updates. Countdowns show whole seconds, so twice a second is enough. */
   const TICK_MS = 500
@@ -72,7 +72,7 @@
 
 <svelte:window onhashchange={() => location.reload()} />
 <svelte:head>
-  <title>{c.title}{shownBoard ? ` ${shownBoard.joinCode}` : ''} · {t.title}</title>
+  <title>{c.title} · {t.title}</title>
 </svelte:head>
 {#if view === 'teacher' && client?.board}
   <TeacherScreen {client} {now} />
@@ -82,6 +82,7 @@
       board={shownBoard}
       {match}
       advertised={client.advertised}
+      invitation={client.invitation}
       projectorKey={credential}
       notice={client.error ? connectionLostText(shownBoard) : null}
     />
@@ -94,6 +95,7 @@
     app={rewoundTo === null ? client?.board?.app : undefined}
     {remainingMs}
     advertised={client?.advertised ?? null}
+    invitation={client?.invitation ?? null}
     isLost={client?.error != null}
     notice={agoMs >= 1500 ? c.replayNotice(c.ago(agoMs)) : client?.error ? connectionLostText(shownBoard) : null}
   />
@@ -111,7 +113,7 @@
       {:else if client?.error === 'lost'}
         {c.lost}
       {:else if client?.isOnBreak}
-        {c.onBreak}
+        {c.noClassOpen}
       {:else}
         {client?.error ? c.noServer : c.loading}
       {/if}

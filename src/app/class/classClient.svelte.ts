@@ -5,6 +5,7 @@
 import type { ClassAddress } from '#shared/classroom/classAddress'
 import type {
   ClassBoard,
+  ClassCall,
   ClassResults,
   ClassUpdate,
   OwnQuestion,
@@ -13,6 +14,7 @@ import type {
   TeacherCommand
 } from '#shared/classroom/classroom'
 import type { TeacherMessage } from '#shared/classroom/classRequests'
+import type { ClassInvitation, GroupView, TermResults } from '#shared/classroom/group'
 import { declaredServer } from '../session/declaredServer'
 import { newRequestId, repeatWhileLost } from '../session/repeatRequest'
 import { askClass } from './classTransport'
@@ -36,10 +38,20 @@ const SHORT_QUESTION_BYTES = 3000
 /** Sends one of the teacher's commands, and resolves to whether the class accepted it. */
 export type SendCommand = (command: TeacherCommand) => Promise<boolean>
 
+/** The part of a teacher's message that a poll lacks. */
+type Order = Pick<TeacherMessage, 'do' | 'requestId' | 'sequence'>
+
+/** Keeps the object that the screens already have if its contents are the same, so that they are not drawn again. */
+const keepIfEqual = <T>(current: T, next: T): T => (JSON.stringify(next) === JSON.stringify(current) ? current : next)
+
 export class ClassClient {
   board = $state.raw<ClassBoard | null>(null)
   /** The address at which students join, or null if the class has no server. */
   advertised = $state.raw<ClassAddress | null>(null)
+  /** The class's code, or null if the class has no server or this page may not show it. */
+  invitation = $state.raw<ClassInvitation | null>(null)
+  /** The group's students and this lesson's questions. Only the teacher is told. */
+  group = $state.raw<GroupView | null>(null)
   /**
    * The current connection error:
    * - `server`: no class server responds.
@@ -66,6 +78,7 @@ export class ClassClient {
   #isStopped = false
   readonly #screen = newRequestId()
   #commands = 0
+  #commandReplies = 0
   /** The latest command, until the class responds to anything. The screen cannot show yet whether it has arrived. */
   #unconfirmed: { json: string; requestId: string } | null = null
 
@@ -85,10 +98,10 @@ export class ClassClient {
     this.#isStopped = true
   }
 
-  /** Replaces the address and the join code of a board that dates from before they changed. */
+  /** Replaces the address of a board that dates from before it changed. */
   withCurrentAddress(board: ClassBoard): ClassBoard {
-    const { address, joinCode } = this.advertised ?? board
-    return address === board.address ? board : { ...board, address, joinCode }
+    const { address } = this.advertised ?? board
+    return address === board.address ? board : { ...board, address }
   }
 
   async #poll(): Promise<void> {
@@ -133,7 +146,7 @@ export class ClassClient {
   }
 
   /**
-   * @param id names a past class
+   * @param id names a past lesson
    * @returns every student's answers, or null if the request failed
    */
   async fetchResults(id?: string): Promise<ClassResults | null> {
@@ -142,44 +155,43 @@ export class ClassClient {
     return results ?? null
   }
 
-  async #request(
-    order: Pick<TeacherMessage, 'do' | 'requestId' | 'sequence'> = {},
-    onupdate?: (update: ClassUpdate) => void
-  ): Promise<string | null> {
-    const { secret } = this
+  /**
+   * @param id names a past lesson, if the term is that of its group
+   * @returns the results of all lessons of a group, or null if the request failed
+   */
+  async fetchTerm(id?: string): Promise<TermResults | null> {
+    let term: TermResults | undefined
+    await this.send({ kind: 'term', id }, update => (term = update.term))
+    return term ?? null
+  }
+
+  #callOf(order: Order): ClassCall {
     const since = this.board?.serial ?? 0
-    const requestText = JSON.stringify({
-      teacher: secret,
+    if (this.secret === null) return { kind: 'projector', since, key: this.projectorKey }
+    return {
+      kind: 'teacher',
+      teacher: this.secret,
       since,
       preparedSince: this.prepared?.serial,
       pastSince: this.past?.serial,
+      groupSince: this.group?.serial,
       ...order
-    })
+    }
+  }
+
+  async #request(order: Order = {}, onupdate?: (update: ClassUpdate) => void): Promise<string | null> {
+    const repliesBefore = this.#commandReplies
     try {
-      const call =
-        secret === null
-          ? ({ ask: 'board', since, isProjector: true, key: this.projectorKey } as const)
-          : ({ ask: 'message', text: requestText } as const)
-      const { body, status } = await askClass(
-        call,
-        order.do?.kind === 'next' ? 6 * REQUEST_TIMEOUT_MS : REQUEST_TIMEOUT_MS
-      )
+      const timeoutMs = order.do?.kind === 'next' ? 6 * REQUEST_TIMEOUT_MS : REQUEST_TIMEOUT_MS
+      const { body, status } = await askClass(this.#callOf(order), timeoutMs)
       if (status === 403) this.#noteRefusal(body as { code: string; message: string })
       if (status >= 300) return status === 404 ? this.#fail('server') : (body as { message: string }).message
-      const { advertised = null, appErrors, board, hasBacking, now, prepared, saveFailure = '' } = body as ClassUpdate
       this.error = null
       this.#unconfirmed = null
-      this.saveFailure = saveFailure
-      this.hasBacking = hasBacking === true
-      this.noAnchor = (body as ClassUpdate).noAnchor
-      this.appErrors = appErrors
-      this.#takeLists(body as ClassUpdate)
-      if (prepared !== undefined) this.prepared = prepared
-      this.aheadMs = now - Date.now()
-      if (JSON.stringify(advertised) !== JSON.stringify(this.advertised)) this.advertised = advertised
-      const latest = board ?? this.board
-      this.isOnBreak = latest === null
-      if (latest !== null) this.board = this.withCurrentAddress(latest)
+      // A poll that a command has overtaken would put back what the command has changed.
+      if (order.do === undefined && this.#commandReplies !== repliesBefore) return null
+      if (order.do !== undefined) this.#commandReplies++
+      this.#take(body as ClassUpdate)
       onupdate?.(body as ClassUpdate)
       return null
     } catch {
@@ -187,10 +199,27 @@ export class ClassClient {
     }
   }
 
-  #takeLists({ past, projectorKey, returns = [] }: ClassUpdate): void {
+  #take(update: ClassUpdate): void {
+    this.aheadMs = update.now - Date.now()
+    this.saveFailure = update.saveFailure ?? ''
+    this.hasBacking = update.hasBacking === true
+    this.noAnchor = update.noAnchor
+    this.appErrors = update.appErrors
+    this.advertised = keepIfEqual(this.advertised, update.advertised ?? null)
+    this.invitation = keepIfEqual(this.invitation, update.invitation ?? null)
+    this.returns = keepIfEqual(this.returns, update.returns ?? [])
+    this.#takeChanged(update)
+  }
+
+  /** The host leaves these out of a reply if the page has them already. */
+  #takeChanged({ board, group, past, prepared, projectorKey }: ClassUpdate): void {
+    this.group = group ?? this.group
     this.past = past ?? this.past
+    this.prepared = prepared ?? this.prepared
     this.projectorKey = projectorKey ?? this.projectorKey
-    if (JSON.stringify(returns) !== JSON.stringify(this.returns)) this.returns = returns
+    const latest = board ?? this.board
+    this.isOnBreak = latest === null
+    if (latest !== null) this.board = this.withCurrentAddress(latest)
   }
 
   #noteRefusal({ code, message }: { code: string; message: string }): void {

@@ -14,10 +14,10 @@ import { askClass } from './classTransport'
 
 /** The format marker that distinguishes a saved class from other files. */
 const FORMAT = 'quorumble-class'
-/** Classes saved before release 0.4.0 call the join code `letters`, and `rewoundTo` `woundTo`. */
+/** Classes saved before release 0.4.0 call `rewoundTo` `woundTo`. */
 const SavedBoard = v.pipe(
   v.looseObject({}),
-  v.transform(({ letters, woundTo, ...board }) => ({ joinCode: letters, rewoundTo: woundTo, ...board }))
+  v.transform(({ woundTo, ...board }) => ({ rewoundTo: woundTo, ...board }))
 )
 const SavedFrames = v.pipe(
   v.array(v.looseObject({ board: SavedBoard })),

@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 
 const RELEASED = new URL('../../../vectors/released/9675733/class/quorumble-class.json', import.meta.url)
 const { board } = JSON.parse(readFileSync(RELEASED, 'utf8')).frames.findLast(each => each.board.pupils.length > 0)
-const withCurrentNames = ({ letters, woundTo, ...old }) => ({ ...old, joinCode: letters, rewoundTo: woundTo })
+const withCurrentNames = ({ woundTo, ...old }) => ({ ...old, rewoundTo: woundTo })
 const frame = (at, networkId) => ({ at, board: { ...withCurrentNames(board), networkId } })
 const LIVE = [frame(1000, 'live'), frame(2000, 'live')]
 

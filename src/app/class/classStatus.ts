@@ -26,7 +26,7 @@ export function needsUnlocking(board: ClassBoard): boolean {
 
 /**
  * Says who votes on blocks, including the server, so that the numbers agree with a block's votes. It speaks of devices,
- * because students who "vote" would seem to be answering a question.
+ * because students who "vote" would seem to be answering a question. The total is everyone who has joined the lesson.
  */
 export function voterCountText(board: ClassBoard): string {
   const { committee, experiment, otherVotes = 0, pupils, server, voters } = board
@@ -41,12 +41,15 @@ export function voterCountText(board: ClassBoard): string {
     const voting = present.filter(({ part, votes }) => votes && part !== 'out').length
     const isOutsideSplit = experiment?.halves?.every(({ hasServer }) => !hasServer) === true
     const isServerSuspended = isOutsideSplit || experiment?.name === 'pause'
-    sentences.push(c.voting(voting, present.length, otherVotes > 0 && !isServerAlone && !isServerSuspended))
+    sentences.push(c.voting(voting, pupils.length, otherVotes > 0 && !isServerAlone && !isServerSuspended))
   }
   const simulated = present.filter(({ isSimulated }) => isSimulated).length
   if (simulated > 0) sentences.push(c.simulatedCount(simulated))
   if (isServerAlone) sentences.push(c.serverAlone)
   const asleep = pupils.filter(isAsleep).length
-  if (asleep > 0) sentences.push(c.asleepCount(asleep))
+  // The sleepers of a hall have been counted already, on the committee or among those who wait.
+  if (asleep > 0) sentences.push(committee ? hallText.asleepAmong(asleep, pupils.length) : c.asleepCount(asleep))
+  const blocked = pupils.filter(student => student.state !== 'here' && student.blocked !== undefined).length
+  if (blocked > 0 && committee === undefined) sentences.push(c.blockedCount(blocked))
   return sentences.map(sentence => `${sentence}.`).join(' ')
 }

@@ -3,6 +3,7 @@
   import { addressText as t } from '#app/i18n/class/classAddress'
   import { addressWarning } from './addressWarning'
   import type { ClassClient } from '../classClient.svelte'
+  import { Mirror } from '../teacher/mirror.svelte'
   import LocalLink from './LocalLink.svelte'
 
   /** Shows the address that students open, and lets the teacher choose another of the server's. */
@@ -12,11 +13,10 @@
   const warning = $derived(addressWarning(advertised))
   let rejection = $state('')
 
-  async function choose(select: HTMLSelectElement) {
-    const failure = await client.send({ kind: 'address', address: select.value || null })
-    rejection = failure ?? ''
-    if (failure !== null) select.value = chosen
-  }
+  const selection = new Mirror(
+    () => chosen,
+    async value => (rejection = (await client.send({ kind: 'address', address: value || null })) ?? '')
+  )
 </script>
 
 {#if client.error}
@@ -27,7 +27,7 @@
   {#if choices.some(choice => choice.address !== address || advertised.offline)}
     <p class="picker">
       <label class="muted" for="class-address">{t.label}</label>
-      <select id="class-address" value={chosen} onchange={event => choose(event.currentTarget)}>
+      <select id="class-address" bind:value={selection.get, selection.choose}>
         <option value="">{chosen === '' ? t.automatic(address) : t.chooseAutomatically}</option>
         {#each choices as choice (choice.address)}<option value={choice.address}>{t.choice(choice)}</option>{/each}
       </select>

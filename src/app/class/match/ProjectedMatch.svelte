@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { ClassAddress } from '#shared/classroom/classAddress'
   import type { ClassBoard, MatchView } from '#shared/classroom/classroom'
+  import type { ClassInvitation } from '#shared/classroom/group'
   import { classMatchText } from '#app/i18n/class/classMatch'
   import JoinInstructions from '../projector/JoinInstructions.svelte'
   import ProjectedRound from './ProjectedRound.svelte'
@@ -9,12 +10,13 @@
     board: ClassBoard
     match: MatchView
     advertised: ClassAddress | null
+    invitation: ClassInvitation | null
     projectorKey: string
     /** Set while the host does not respond. */
     notice: string | null
   }
   /** The projector view during a match: the call for entries, the progress, and then the round's results. */
-  let { board, match, advertised, projectorKey, notice }: Props = $props()
+  let { board, match, advertised, invitation, projectorKey, notice }: Props = $props()
   const text = classMatchText.projector
 </script>
 
@@ -25,7 +27,7 @@
         <h1 tabindex="-1">{text.invite}</h1>
         <p class="muted">{classMatchText.round(match.round)}. {text.how}</p>
       </div>
-      <JoinInstructions {board} {advertised} isLost={notice !== null} size="roomy" />
+      <JoinInstructions {advertised} {invitation} isLost={notice !== null} size="roomy" />
     </header>
     <div class="middle">
       <ol>

@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { ClassAddress } from '#shared/classroom/classAddress'
-  import type { ClassBoard } from '#shared/classroom/classroom'
+  import { formatCode, invitationUrl } from '#shared/classroom/classCode'
+  import type { ClassInvitation } from '#shared/classroom/group'
   import QrCode from '#app/ui/QrCode.svelte'
   import { addressText } from '#app/i18n/class/classAddress'
   import { classText as c } from '#app/i18n/class/classroom'
@@ -9,17 +10,17 @@
   import LocalLink from '../address/LocalLink.svelte'
 
   /**
-   * Shows how to join the room: the address to type, a QR code for phones, and the six-letter code
-   * that identifies the room. A replay and a room without a server have no address. An address that
-   * may have stopped working is withheld.
+   * Shows how to join the class: the address and the code to type, and a QR code that holds both. A
+   * replay and a room without a server have neither, and a projector without the key has no code. An
+   * address that may have stopped working is withheld.
    */
   interface Props {
-    board: ClassBoard
     advertised: ClassAddress | null
+    invitation: ClassInvitation | null
     isLost: boolean
     size?: 'compact' | 'roomy' | 'big' | 'hall'
   }
-  let { board, advertised, isLost, size = 'compact' }: Props = $props()
+  let { advertised, invitation, isLost, size = 'compact' }: Props = $props()
 
   /** A longer address, such as an IPv6 address or one with a path, is set in smaller type. */
   const MAX_LARGE_ADDRESS_LENGTH = 26
@@ -36,18 +37,24 @@
         {addressText.withheld}
       {/if}
     </p>
-  {:else}
-    <div translate="no">
-      {#if advertised}
-        <p class={['address', { long: advertised.address.length > MAX_LARGE_ADDRESS_LENGTH }]} dir="ltr">
-          {advertised.address}
+  {:else if advertised}
+    {const pageUrl = $derived(urlOfAddress(advertised.address))}
+    <div>
+      <p class={['address', { long: advertised.address.length > MAX_LARGE_ADDRESS_LENGTH }]} dir="ltr" translate="no">
+        {advertised.address}
+      </p>
+      {#if invitation}
+        <p class={['code-label', { rationed: invitation.isRationed }]}>
+          {invitation.isRationed ? c.scanInstead : c.codeLabel}
         </p>
+        <p class="join-code" translate="no">{formatCode(invitation.code)}</p>
+      {:else}
+        <p class="code-label">{c.askForCode}</p>
       {/if}
-      <p class="join-code">{board.joinCode}</p>
     </div>
-    {#if advertised}
-      <div class="qr"><QrCode text={urlOfAddress(advertised.address)} label={c.qr} plain /></div>
-    {/if}
+    <div class="qr">
+      <QrCode text={invitation ? invitationUrl(pageUrl, invitation.secret) : pageUrl} label={c.qr} plain />
+    </div>
   {/if}
 </section>
 
@@ -77,12 +84,22 @@
     font-size: 2em;
     text-align: center;
   }
+  .code-label {
+    margin-top: 0.3em;
+    color: var(--muted);
+    font-size: 1.3em;
+    line-height: 1.15;
+  }
+  .rationed {
+    color: var(--accent);
+    font-weight: 700;
+  }
   .join-code {
     font-size: 2.9em;
     font-weight: 800;
     line-height: 1.1;
-    letter-spacing: 0.1em;
-    margin-inline-end: -0.1em;
+    letter-spacing: 0.04em;
+    white-space: nowrap;
   }
   /* Even the smallest code takes a fifth of the screen's height, for those who come late. */
   .qr {
@@ -109,8 +126,12 @@
   .big .long {
     font-size: 2em;
   }
+  .big .code-label {
+    margin-top: 0.8em;
+    font-size: 2em;
+  }
   .big .join-code {
-    font-size: 4.6em;
+    font-size: 5.6em;
   }
   .hall {
     flex-direction: column-reverse;
@@ -119,7 +140,7 @@
     text-align: center;
   }
   .hall .qr {
-    width: min(27em, 88vw, 100cqh - 6.2em);
+    width: min(27em, 88vw, 100cqh - 8.2em);
   }
   .hall .address:not(.long) {
     font-size: 2em;
@@ -132,13 +153,13 @@
     .join-code,
     .big .join-code {
       font-size: 2.2em;
-      letter-spacing: 0.04em;
     }
     .withheld {
       max-width: none;
     }
     .address,
-    .big .address {
+    .big .address,
+    .big .code-label {
       font-size: 1.2em;
     }
     .qr,

@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { ClassAddress } from '#shared/classroom/classAddress'
   import type { ClassBoard } from '#shared/classroom/classroom'
+  import type { ClassInvitation } from '#shared/classroom/group'
   import { partsOf } from '#shared/classroom/questionParts'
   import { classAppText } from '#app/i18n/class/classApps'
   import { classText as c } from '#app/i18n/class/classroom'
@@ -33,6 +34,7 @@
     remainingMs = null,
     notice = null,
     advertised,
+    invitation,
     isLost
   }: {
     board: ClassBoard
@@ -40,6 +42,7 @@
     remainingMs?: number | null
     notice?: string | null
     advertised: ClassAddress | null
+    invitation: ClassInvitation | null
     isLost: boolean
   } = $props()
   const warning = $derived(addressWarning(advertised))
@@ -132,7 +135,7 @@
       {/if}
     </div>
     {#if showsApp ? isIdle && !invitesBesideApp : !isEmpty && !isInviting}
-      <JoinInstructions {board} {advertised} {isLost} size={isIdle && !showsApp ? 'roomy' : 'compact'} />
+      <JoinInstructions {advertised} {invitation} {isLost} size={isIdle && !showsApp ? 'roomy' : 'compact'} />
     {/if}
   </header>
   {#if app}
@@ -161,7 +164,7 @@
     <div class="stage" hidden={fillsScreen && !showsResult}>
       {#if isInviting && !isEmpty}
         <div class="inviting">
-          <JoinInstructions {board} {advertised} {isLost} size="hall" />
+          <JoinInstructions {advertised} {invitation} {isLost} size="hall" />
           {#if question && !showsResult}
             <ProjectedQuestion {board} {question} isCompact={experiment !== null} />
           {:else}
@@ -179,11 +182,11 @@
       {:else if showsResult}
         <ExperimentResult {board} {outcome} question={showsApp ? null : question} />
       {:else if invitesBesideApp}
-        <div class="beside"><JoinInstructions {board} {advertised} {isLost} size="hall" /></div>
+        <div class="beside"><JoinInstructions {advertised} {invitation} {isLost} size="hall" /></div>
       {:else if isEmpty}
         <div class="empty">
-          <JoinInstructions {board} {advertised} {isLost} size="big" />
-          {#if !hasNoAddress}<p class={{ notice: warning !== null }}>{warning ?? c.sameLetters}</p>{/if}
+          <JoinInstructions {advertised} {invitation} {isLost} size="big" />
+          {#if warning !== null && !hasNoAddress}<p class="notice">{warning}</p>{/if}
         </div>
       {:else if (board.committee && !showsApp) || board.pupils.length > MAX_STUDENTS_IN_GRID}
         <HallView {board} />

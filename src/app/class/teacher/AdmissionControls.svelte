@@ -2,6 +2,7 @@
   import type { ClassBoard } from '#shared/classroom/classroom'
   import { rosterText } from '#app/i18n/class/roster'
   import type { SendCommand } from '../classClient.svelte'
+  import SettingCheckbox from './SettingCheckbox.svelte'
 
   /** Lets the teacher close the class to new students and remove the entries that have no node. */
   let { board, sendCommand }: { board: ClassBoard; sendCommand: SendCommand } = $props()
@@ -9,16 +10,9 @@
   const withoutNode = $derived(board.pupils.filter(({ lacksNode }) => lacksNode).length)
   /** Blocked students have a notice of their own, and the teacher should not be urged to remove them. */
   const areAllBlocked = $derived(board.pupils.every(({ blocked, lacksNode }) => !lacksNode || blocked !== undefined))
-
-  async function setClosed(checkbox: HTMLInputElement) {
-    if (!(await sendCommand({ kind: 'close', back: !checkbox.checked }))) checkbox.checked = isClosed
-  }
 </script>
 
-<label class="check">
-  <input type="checkbox" checked={isClosed} onchange={event => setClosed(event.currentTarget)} />
-  {rosterText.close}
-</label>
+<SettingCheckbox label={rosterText.close} isOn={isClosed} onchange={on => sendCommand({ kind: 'close', back: !on })} />
 {#if isClosed}<p class="small muted">{rosterText.closed}</p>{/if}
 {#if withoutNode > 0 && (isClosed || !areAllBlocked)}
   <div class="without-node">
@@ -26,6 +20,7 @@
     <button class="button danger" type="button" onclick={() => sendCommand({ kind: 'prune' })}>
       {rosterText.prune(withoutNode)}
     </button>
+    <p class="small muted">{rosterText.canUndoPrune}</p>
   </div>
 {/if}
 

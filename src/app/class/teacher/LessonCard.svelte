@@ -25,13 +25,14 @@
     sendCommand: SendCommand
     onbegin: (name: ExperimentName) => void
     onask: (question: OwnQuestion) => void
+    onwithdraw: (id: number) => void
     children: Snippet
   }
   /**
    * The state of the lesson on the teacher's screen, with a single button for the next step, which
    * also ends any running experiment. Between steps, it offers the next prepared question.
    */
-  let { board, now, step, hasPicked, prepared, sendCommand, onbegin, onask, children }: Props = $props()
+  let { board, now, step, hasPicked, prepared, sendCommand, onbegin, onask, onwithdraw, children }: Props = $props()
   let card: HTMLElement
 
   /** Brings the card into view after a question or an experiment was started further down the page. */
@@ -126,6 +127,12 @@
         <p class="muted">{c.pickMore}</p>
       {/if}
     </div>
+    {#if board.question && !running}
+      {const { id } = $derived(board.question)}
+      <button class="button plain" type="button" aria-label={q.withdraw.current} onclick={() => onwithdraw(id)}>
+        {q.withdraw.button}
+      </button>
+    {/if}
     {#if nextStep !== null}
       <button
         class={['button', 'big', { primary: !isQuestionNext }]}

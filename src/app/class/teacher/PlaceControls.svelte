@@ -1,20 +1,18 @@
 <script lang="ts">
-  import type { ClassBoard, ClassStudent } from '#shared/classroom/classroom'
   import { rosterText } from '#app/i18n/class/roster'
   import type { SendCommand } from '../classClient.svelte'
-  import { byName } from './studentRows'
+  import { mergeTargets } from './studentRows'
+  import type { StudentRow } from './studentRows'
 
   interface Props {
-    board: ClassBoard
-    student: ClassStudent
+    row: StudentRow
+    all: readonly StudentRow[]
     sendCommand: SendCommand
   }
-  /** Lets the teacher undo a return, or merge two entries that belong to one student. */
-  let { board, student, sendCommand }: Props = $props()
-  const who = $derived(student.publicKey)
-  const earlier = $derived(
-    board.pupils.filter(({ isSimulated, place }) => !isSimulated && place < student.place).sort(byName)
-  )
+  /** Lets the teacher undo a return, forget a student's earlier devices, or merge two entries of one student. */
+  let { row, all, sendCommand }: Props = $props()
+  const { formerKeys, name, publicKey: who, student } = $derived(row)
+  const targets = $derived(mergeTargets(row, all))
   let into = $state('')
 
   function merge(event: SubmitEvent) {
@@ -23,29 +21,35 @@
   }
 </script>
 
-{#if student.otherKeys && !student.isSameDevice}
+{#if student?.otherKeys && !student.isSameDevice}
   <div>
-    <p class="small muted">{rosterText.returned(student.name)}</p>
+    <p class="small muted">{rosterText.returned(name)}</p>
     <button class="button" type="button" onclick={() => sendCommand({ kind: 'separate', who })}>
       {rosterText.separate}
     </button>
   </div>
 {/if}
-{#if !student.isSimulated && earlier.length > 0}
+{#if formerKeys > 0}
+  <div>
+    <p class="small muted">{rosterText.formerDevices(formerKeys)}</p>
+    <button class="button" type="button" onclick={() => sendCommand({ kind: 'forget-keys', who })}>
+      {rosterText.forgetDevices}
+    </button>
+  </div>
+{/if}
+{#if targets.length > 0}
   <form class="actions" onsubmit={merge}>
     <select aria-label={rosterText.sameAs} required bind:value={into}>
       <option value="">{rosterText.sameAs}</option>
-      {#each earlier as { name, publicKey } (publicKey)}<option value={publicKey} translate="no">{name}</option>{/each}
+      {#each targets as target (target.publicKey)}
+        <option value={target.publicKey} translate="no">{target.name}</option>
+      {/each}
     </select>
     <button class="button" type="submit">{rosterText.merge}</button>
   </form>
 {/if}
 
 <style>
-  div,
-  form {
-    padding: 0 var(--gap-2) var(--gap-3);
-  }
   div {
     display: grid;
     gap: var(--gap-2);

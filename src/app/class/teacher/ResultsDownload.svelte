@@ -1,42 +1,77 @@
 <script lang="ts">
   import type { PastClassSummary } from '#shared/classroom/classroom'
+  import { toCsv } from '#shared/text/csv'
+  import type { CsvCell } from '#shared/text/csv'
   import { questionText as q } from '#app/i18n/class/questions'
   import { saveFile } from '#app/ui/saveFile'
   import type { ClassClient, SendCommand } from '../classClient.svelte'
-  import { toCsv } from '#shared/text/csv'
-  import PastClasses from './PastClasses.svelte'
+  import { dayOf, fileStampOf } from './localDates'
+  import { pastGroupsOf } from './pastGroups'
+  import PastLessons from './PastLessons.svelte'
   import { resultsTable } from './resultsTable'
+  import { termTable } from './termTable'
 
-  /** Lets the teacher download every student's answers as a spreadsheet, for this class and the earlier ones. */
+  /** Lets the teacher download every student's answers as a spreadsheet, for one lesson or for a group's whole term. */
   let { client, sendCommand }: { client: ClassClient; sendCommand: SendCommand } = $props()
   let problem = $state('')
+  let heading: HTMLElement
+  const networkId = $derived(client.board!.networkId)
+  const groups = $derived(pastGroupsOf(client.past?.classes ?? [], networkId))
 
-  /** Swedish writes a local time as ISO 8601 does, so the files sort by date. */
-  const stampOf = (at: number) => new Date(at).toLocaleString('sv').slice(0, 16).replace(' ', '-').replace(':', '')
+  function save(name: string, table: CsvCell[][]) {
+    problem = ''
+    saveFile(`quorumble-${name}.csv`, toCsv(table), 'text/csv;charset=utf-8')
+  }
 
-  async function download(past?: PastClassSummary) {
+  async function downloadLesson(past?: PastClassSummary) {
     const results = await client.fetchResults(past?.id)
-    problem =
-      results === null ? q.download.failed : results.questions.length === 0 && !results.rounds ? q.download.empty : ''
-    if (results !== null && problem === '')
-      saveFile(
-        `quorumble-results-${past ? stampOf(past.startedAt) : client.board!.joinCode}.csv`,
-        toCsv(resultsTable(results)),
-        'text/csv;charset=utf-8'
-      )
+    if (results === null) problem = q.download.failed
+    else if (results.questions.length === 0 && !results.rounds) problem = q.download.empty
+    else save(`results-${fileStampOf(past?.startedAt ?? Date.now())}`, resultsTable(results))
+  }
+
+  async function downloadTerm(past?: PastClassSummary) {
+    const term = await client.fetchTerm(past?.id)
+    if (term === null) problem = q.download.failed
+    else if (term.lessons.length === 0) problem = q.download.empty
+    else save(`term-${dayOf(term.lessons[0]!.startedAt)}-to-${dayOf(term.lessons.at(-1)!.startedAt)}`, termTable(term))
+  }
+
+  async function deleteLesson({ id }: PastClassSummary) {
+    if (await sendCommand({ kind: 'delete', id })) heading.focus({ preventScroll: true })
   }
 </script>
 
-<section class="card stack wide">
+<section class="card stack wide" aria-label={q.download.title}>
   <h2>{q.download.title}</h2>
   <p class="small muted">{q.download.more}</p>
   <p class="flow">
-    <button class="button" type="button" onclick={() => download()}>{q.download.button}</button>
+    <button class="button" type="button" onclick={() => downloadLesson()}>{q.download.button}</button>
+    <button class="button" type="button" onclick={() => downloadTerm()}>{q.term.button}</button>
     <span role="status">{problem}</span>
   </p>
-  <PastClasses
-    classes={client.past?.classes ?? []}
-    ondownload={download}
-    ondelete={({ id }) => sendCommand({ kind: 'delete', id })}
-  />
+  <h3 tabindex="-1" bind:this={heading}>{q.past.title}</h3>
+  {#if groups.length === 0}
+    <p class="small muted">{q.past.none}</p>
+  {:else}
+    <div class="groups stack far">
+      {#each groups as group (group.room)}
+        <PastLessons
+          {group}
+          {client}
+          {sendCommand}
+          ondownload={downloadLesson}
+          ondownloadterm={downloadTerm}
+          ondelete={deleteLesson}
+        />
+      {/each}
+    </div>
+  {/if}
 </section>
+
+<style>
+  .groups {
+    max-height: 28rem;
+    overflow-y: auto;
+  }
+</style>

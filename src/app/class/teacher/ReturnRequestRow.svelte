@@ -1,19 +1,23 @@
 <script lang="ts">
-  import type { ClassBoard, ReturnRequest } from '#shared/classroom/classroom'
+  import type { ReturnRequest } from '#shared/classroom/classroom'
   import { rosterText } from '#app/i18n/class/roster'
   import type { SendCommand } from '../classClient.svelte'
-  import { byName } from './studentRows'
+  import { byName, isConnected } from './studentRows'
+  import type { StudentRow } from './studentRows'
 
+  interface Props {
+    /** The students who have a place, whether or not they are in this lesson. */
+    students: readonly StudentRow[]
+    request: ReturnRequest
+    sendCommand: SendCommand
+  }
   /** A device that asks for a place. The teacher can give it any student's, because a name may be mistyped or changed. */
-  let { board, request, sendCommand }: { board: ClassBoard; request: ReturnRequest; sendCommand: SendCommand } =
-    $props()
+  let { students, request, sendCommand }: Props = $props()
   const text = rosterText.requests
   const { device, name, places, publicKey: who } = $derived(request)
   const isNamesake = ({ publicKey }: { publicKey: string }) => Number(places.includes(publicKey))
-  const students = $derived(
-    board.pupils
-      .filter(({ isSimulated, publicKey }) => !isSimulated && publicKey !== who)
-      .sort((a, b) => isNamesake(b) - isNamesake(a) || byName(a, b))
+  const candidates = $derived(
+    students.filter(({ publicKey }) => publicKey !== who).sort((a, b) => isNamesake(b) - isNamesake(a) || byName(a, b))
   )
   let chosen = $state<string | null>(null)
   const into = $derived(chosen ?? (places.length === 1 ? places[0]! : ''))
@@ -31,8 +35,8 @@
   </p>
   <select aria-label={text.placeOf(name)} required bind:value={() => into, value => (chosen = value)}>
     <option value="">{places.length === 0 ? text.noMatch : text.choose}</option>
-    {#each students as student (student.publicKey)}
-      <option value={student.publicKey} translate="no">{text.place(student.name, student.state === 'here')}</option>
+    {#each candidates as student (student.publicKey)}
+      <option value={student.publicKey} translate="no">{text.place(student.name, isConnected(student))}</option>
     {/each}
   </select>
   <div class="actions">

@@ -1,23 +1,26 @@
 <script lang="ts">
-  import type { ClassBoard, ReturnRequest } from '#shared/classroom/classroom'
+  import type { ReturnRequest } from '#shared/classroom/classroom'
   import { rosterText } from '#app/i18n/class/roster'
   import type { SendCommand } from '../classClient.svelte'
   import { clearReturns } from './clearReturns'
   import ReturnRequestRow from './ReturnRequestRow.svelte'
+  import { placesIn } from './studentRows'
+  import type { StudentRow } from './studentRows'
 
   interface Props {
-    board: ClassBoard
+    rows: readonly StudentRow[]
     requests: readonly ReturnRequest[]
     sendCommand: SendCommand
   }
   /** The devices that ask for a student's place. After a change of address, that can be a whole hall. */
-  let { board, requests, sendCommand }: Props = $props()
+  let { rows, requests, sendCommand }: Props = $props()
   const text = rosterText.requests
   /** This many keys or pairs of keys fit into one request to the class. */
   const PER_COMMAND = 80
   /** Each row has a list of the whole class, so a hall's requests are shown a few at a time. */
   const MAX_SHOWN = 8
-  const clear = $derived(clearReturns(requests, board.pupils))
+  const students = $derived(placesIn(rows))
+  const clear = $derived(clearReturns(requests, students))
 
   async function inParts<T>(all: readonly T[], send: (part: T[]) => Promise<boolean>) {
     for (let from = 0; from < all.length; from += PER_COMMAND) await send(all.slice(from, from + PER_COMMAND))
@@ -41,7 +44,7 @@
   {/if}
   <ul class="stack wide">
     {#each requests.slice(0, MAX_SHOWN) as request (request.publicKey)}
-      <li><ReturnRequestRow {board} {request} {sendCommand} /></li>
+      <li><ReturnRequestRow {students} {request} {sendCommand} /></li>
     {/each}
   </ul>
   {#if requests.length > MAX_SHOWN}<p class="small muted">{text.more(requests.length - MAX_SHOWN)}</p>{/if}

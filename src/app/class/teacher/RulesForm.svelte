@@ -5,30 +5,38 @@
   import { describeRules } from '#app/ui/familyText'
   import { BLOCK_INTERVALS_MS } from './blockIntervals'
   import type { SendCommand } from '../classClient.svelte'
+  import { Mirror } from './mirror.svelte'
 
   /** Lets the teacher change the room's family and block interval. */
   let { board, sendCommand }: { board: ClassBoard; sendCommand: SendCommand } = $props()
 
+  type Rules = Pick<ClassBoard, 'family' | 'blockIntervalMs'>
   const { blockIntervalMs: currentInterval, family: currentFamily } = $derived(board)
-  // The menus follow the rules in force, and keep the teacher's choice until those change.
-  let family = $derived(currentFamily)
-  let blockIntervalMs = $derived(currentInterval)
+  const inForce = $derived<Rules>({ family: currentFamily, blockIntervalMs: currentInterval })
   const families = $derived([...new Set([...Object.keys(FAMILIES), currentFamily])])
   const intervals = $derived([...new Set([...BLOCK_INTERVALS_MS, currentInterval])].sort((a, b) => a - b))
-  let requested = $state.raw<Pick<ClassBoard, 'family' | 'blockIntervalMs'> | null>(null)
-  const isInForce = $derived(requested?.family === currentFamily && requested.blockIntervalMs === currentInterval)
+  /** The latest change that the host has accepted, and the rules that it was to replace. It takes a few blocks. */
+  let accepted = $state.raw<{ from: Rules; to: Rules } | null>(null)
+  const isInForce = $derived(accepted?.to.family === currentFamily && accepted.to.blockIntervalMs === currentInterval)
+  const isUnderWay = $derived(accepted?.from === inForce && !isInForce)
+  const rules = new Mirror(
+    () => (isUnderWay ? accepted!.to : inForce),
+    async to => {
+      const from = inForce
+      accepted = (await sendCommand({ kind: 'rules', ...to })) ? { from, to } : null
+    }
+  )
 
-  async function changeRules(event: SubmitEvent) {
+  function changeRules(event: SubmitEvent) {
     event.preventDefault()
-    const change = { family, blockIntervalMs }
-    requested = (await sendCommand({ kind: 'rules', ...change })) ? change : null
+    void rules.choose(rules.shown)
   }
 </script>
 
 <form class="stack" onsubmit={changeRules}>
   <label>
     {c.family}
-    <select bind:value={family}>
+    <select bind:value={() => rules.shown.family, family => (rules.shown = { ...rules.shown, family })}>
       {#each families as name (name)}
         <option value={name}>
           {describeRules({ family: name, mode: '' })}
@@ -38,13 +46,17 @@
   </label>
   <label>
     {c.pace}
-    <select bind:value={blockIntervalMs}>
+    <select
+      bind:value={
+        () => rules.shown.blockIntervalMs, blockIntervalMs => (rules.shown = { ...rules.shown, blockIntervalMs })
+      }
+    >
       {#each intervals as ms (ms)}<option value={ms}>{ms / 1000} s</option>{/each}
     </select>
   </label>
   <p class="flow">
     <button class="button primary" type="submit">{c.change}</button>
-    <span role="status">{requested === null ? '' : isInForce ? c.changed : c.changing}</span>
+    <span role="status">{accepted === null ? '' : isInForce ? c.changed : c.changing}</span>
   </p>
 </form>
 

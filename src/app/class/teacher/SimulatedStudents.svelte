@@ -2,6 +2,7 @@
   import type { ClassBoard } from '#shared/classroom/classroom'
   import type { SimulationView } from '#shared/classroom/simulatedStudents'
   import { simulatedText as text } from '#app/i18n/class/simulatedStudents'
+  import SettingCheckbox from './SettingCheckbox.svelte'
   import SimulatedProgress from './SimulatedProgress.svelte'
   import type { SendCommand } from '../classClient.svelte'
 
@@ -16,10 +17,6 @@
   function add(event: SubmitEvent) {
     event.preventDefault()
     void sendCommand({ kind: 'simulate', count: count + extra })
-  }
-
-  async function setSociable(box: HTMLInputElement) {
-    if (!(await sendCommand({ kind: 'sociable', on: box.checked }))) box.checked = isSociable === true
   }
 </script>
 
@@ -50,15 +47,13 @@
       </button>
     </form>
     {#if isSociable !== undefined}
-      <label class="check small">
-        <input
-          type="checkbox"
-          checked={isSociable}
-          disabled={board.isOver}
-          onchange={event => setSociable(event.currentTarget)}
-        />
-        {text.sociable}
-      </label>
+      <SettingCheckbox
+        label={text.sociable}
+        isOn={isSociable}
+        isSmall
+        disabled={board.isOver}
+        onchange={on => sendCommand({ kind: 'sociable', on })}
+      />
     {/if}
     <div role="status">
       {#if isLocked}

@@ -2,7 +2,6 @@
   import { tick, untrack } from 'svelte'
   import type { ClassBoard } from '#shared/classroom/classroom'
   import type { Hex } from '#shared/hex'
-  import { isHall } from '#core/classroom/hall'
   import { classText as c } from '#app/i18n/class/classroom'
   import { hallText } from '#app/i18n/class/hall'
   import SegmentedControl from '#app/ui/SegmentedControl.svelte'
@@ -10,42 +9,42 @@
   import BlockedStudents from '../../room/connection/BlockedStudents.svelte'
   import AdmissionControls from './AdmissionControls.svelte'
   import type { SendCommand } from '../classClient.svelte'
-  import { rememberRemovedName, removedNameOf } from './removedNames'
   import StudentListRow from './StudentListRow.svelte'
-  import { allRows, holdRows, selectRows } from './studentRows'
-  import type { StudentGroup } from './studentRows'
+  import StudentMenu from './StudentMenu.svelte'
+  import { holdRows, needsSearch, selectRows } from './studentRows'
+  import type { StudentFilter, StudentRow } from './studentRows'
 
-  /**
-   * The teacher's list of students. In a hall it has a search field and scrolls by itself. `chosen`
-   * holds the students selected for the next experiment.
-   */
-  let {
-    board,
-    chosen = $bindable(),
-    isSelecting,
-    sendCommand
-  }: { board: ClassBoard; chosen: Hex[]; isSelecting: boolean; sendCommand: SendCommand } = $props()
+  interface Props {
+    board: ClassBoard
+    all: StudentRow[]
+    /** The students selected for the next experiment. */
+    chosen: Hex[]
+    isSelecting: boolean
+    sendCommand: SendCommand
+  }
+  /** The teacher's list of the group's students. In a large group it has a search field and scrolls by itself. */
+  let { board, all, chosen = $bindable(), isSelecting, sendCommand }: Props = $props()
   let open = $state<Hex | null>(null)
   let typed = $state('')
   let field = $state<HTMLInputElement>()
+  let heading: HTMLElement
   let list = $state<HTMLElement>()
   /** The rows that were shown when the pointer entered the list, or null while it is elsewhere. */
   let held = $state.raw<Hex[] | null>(null)
 
-  const isSearchable = $derived(isHall(board))
+  const isSearchable = $derived(needsSearch(board, all))
   const selectsSeats = $derived(isSelecting && board.committee !== undefined)
-  let group = $derived<StudentGroup>(selectsSeats ? 'voters' : 'all')
-  const groups = $derived<[StudentGroup, string][]>([
+  let filter = $derived<StudentFilter>(selectsSeats ? 'voters' : 'all')
+  const filters = $derived<[StudentFilter, string][]>([
     ['all', hallText.groups.all],
     ['voters', board.committee ? hallText.groups.voters : hallText.validators],
     ['absent', hallText.groups.absent]
   ])
-  const all = $derived(allRows(board))
-  const selected = $derived(isSearchable ? selectRows(all, group, typed) : all)
+  const selected = $derived(isSearchable ? selectRows(all, filter, typed) : all)
   const rows = $derived(held === null ? selected : holdRows(held, selected, all))
   const keysOf = (shown: typeof rows) => shown.map(({ publicKey }) => publicKey)
 
-  const selection = $derived(`${group} ${typed}`)
+  const selection = $derived(`${filter} ${typed}`)
   let shownSelection = ''
   $effect(() => {
     if (selection === shownSelection) return
@@ -77,28 +76,19 @@
     next?.focus()
   }
 
-  // Another of the teacher's screens may bring a student back, without knowing the name.
-  let removedBefore: readonly Hex[] = []
-  $effect(() => {
-    const { pupils, removed } = board
-    for (const who of removedBefore) {
-      const [listed, name] = [pupils.find(({ publicKey }) => publicKey === who), removedNameOf(who)]
-      if (listed && name !== undefined && listed.name !== name)
-        untrack(() => void sendCommand({ kind: 'remove', who, back: true, name }))
-    }
-    removedBefore = removed.map(({ publicKey }) => publicKey)
-  })
-
   /** The row's controls are replaced, so the focus moves to the button that undoes the command. */
   async function setRemoved(who: Hex, isRemoved: boolean) {
-    const listed = board.pupils.find(({ publicKey }) => publicKey === who)
-    if (listed) rememberRemovedName(who, listed.name)
-    const name = isRemoved ? undefined : removedNameOf(who)
-    if (!(await sendCommand({ kind: 'remove', who, back: !isRemoved, name }))) return
+    if (!(await sendCommand({ kind: 'remove', who, back: !isRemoved }))) return
     open = null
     await tick()
     const row = list?.querySelector(`[data-key="${who}"]`) ?? null
     returnFocus(row?.querySelector<HTMLElement>(':scope > .row > button'), row, { preventScroll: true })
+  }
+
+  async function erase(who: Hex) {
+    if (!(await sendCommand({ kind: 'erase', who }))) return
+    await tick()
+    returnFocus(heading, null, { preventScroll: true })
   }
 </script>
 
@@ -108,7 +98,7 @@
 {/snippet}
 
 <section class={['stack', { hall: isSearchable }]} aria-label={c.students}>
-  <h2>{c.students}</h2>
+  <h2 tabindex="-1" bind:this={heading}>{c.students}</h2>
   {#if isSearchable}
     <input
       type="search"
@@ -125,8 +115,8 @@
     <div class="flow apart">
       <SegmentedControl
         label={hallText.show}
-        options={groups}
-        bind:value={() => (typed.trim() === '' ? group : 'all'), value => ([group, typed] = [value, ''])}
+        options={filters}
+        bind:value={() => (typed.trim() === '' ? filter : 'all'), value => ([filter, typed] = [value, ''])}
       />
       <span class="small muted" aria-live={typed === '' ? 'off' : 'polite'}>
         {hallText.shown(selected.length, all.length)}
@@ -145,27 +135,27 @@
     onpointerleave={() => (held = null)}
     onkeydown={onListKey}
   >
-    {#each rows as { publicKey, name, student } (publicKey)}
+    {#each rows as row (row.publicKey)}
+      {const { publicKey } = $derived(row)}
       <li class={{ open: open === publicKey }} data-key={publicKey}>
-        {#if student}
-          <StudentListRow
-            {board}
-            {student}
+        <StudentListRow
+          {board}
+          {row}
+          isChosen={isSelecting ? chosen.includes(publicKey) : null}
+          isOpen={open === publicKey}
+          onchoose={isChosen => (chosen = isChosen ? [...chosen, publicKey] : chosen.filter(key => key !== publicKey))}
+          ontoggle={() => (open = open === publicKey ? null : publicKey)}
+          onbringback={() => setRemoved(publicKey, false)}
+        />
+        {#if open === publicKey}
+          <StudentMenu
+            {row}
+            {all}
             {sendCommand}
-            isChosen={isSelecting ? chosen.includes(publicKey) : null}
-            isOpen={open === publicKey}
-            onchoose={isChosen =>
-              (chosen = isChosen ? [...chosen, publicKey] : chosen.filter(key => key !== publicKey))
-            }
-            ontoggle={() => (open = open === publicKey ? null : publicKey)}
+            onrenamed={() => open === publicKey && (open = null)}
             onremove={() => setRemoved(publicKey, true)}
+            onerase={() => erase(publicKey)}
           />
-        {:else}
-          <div class="row">
-            <span class="name muted" translate="no" dir="auto">{name}</span>
-            <span class="small muted">{c.removed}</span>
-            <button class="button" type="button" onclick={() => setRemoved(publicKey, false)}>{c.bringBack}</button>
-          </div>
         {/if}
       </li>
     {:else}
@@ -208,19 +198,5 @@
   }
   .hall li :global(form input) {
     flex-basis: 7rem;
-  }
-  .row {
-    display: flex;
-    align-items: center;
-    gap: var(--gap-3);
-    min-height: var(--target);
-  }
-  .name {
-    flex: 1;
-    min-width: 0;
-    overflow-wrap: anywhere;
-  }
-  .row > .button {
-    flex: none;
   }
 </style>

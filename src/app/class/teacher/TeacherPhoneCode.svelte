@@ -44,9 +44,6 @@
 </section>
 
 <style>
-  section {
-    grid-column: 1 / -1;
-  }
   .qr {
     overflow: hidden;
     width: min(100%, 14rem);

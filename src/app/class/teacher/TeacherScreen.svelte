@@ -1,8 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte'
-  import type { ExperimentName, OwnQuestion, TeacherCommand } from '#shared/classroom/classroom'
+  import type { ExperimentName, OwnQuestion } from '#shared/classroom/classroom'
   import type { Hex } from '#shared/hex'
-  import { isHall } from '#core/classroom/hall'
   import { weighSplit } from '#core/classroom/halves'
   import { DEFAULT_COMMITTEE_SIZE } from '#core/limits'
   import { readinessOf } from '#core/classroom/readiness'
@@ -10,79 +9,68 @@
   import { classText as c } from '#app/i18n/class/classroom'
   import { hallText } from '#app/i18n/class/hall'
   import FailedPart from '#app/ui/FailedPart.svelte'
-  import { appText } from '#app/i18n/room/apps'
   import { rosterText } from '#app/i18n/class/roster'
   import { ElementVisibility } from '#app/ui/elementVisibility.svelte.js'
   import { teacherText } from '#app/i18n/class/teacherScreen'
   import type { ClassClient } from '../classClient.svelte'
-  import { ClassHistory } from '../classHistory.svelte'
-  import { connectionLostText, rulesText } from '../boardText'
-  import { attendanceText, voterCountText } from '../classStatus'
+  import { connectionLostText } from '../boardText'
   import { presentStudents } from '../presentStudents'
-  import AddressPicker from '../address/AddressPicker.svelte'
   import TeacherApps from '../apps/TeacherApps.svelte'
-  import { loadArrangedHalves, storeArrangedHalves } from './arrangedHalves'
-  import LessonCard from './LessonCard.svelte'
   import PausedRoom from '../PausedRoom.svelte'
-  import PartitionEditor from './PartitionEditor.svelte'
+  import { loadArrangedHalves, storeArrangedHalves } from './arrangedHalves'
+  import AskedQuestions from './AskedQuestions.svelte'
+  import { CommandSender } from './commandSender.svelte'
+  import ExperimentTiles from './ExperimentTiles.svelte'
+  import LessonCard from './LessonCard.svelte'
+  import MatchCard from './MatchCard.svelte'
+  import Moderation from './Moderation.svelte'
   import OverloadNotice from './OverloadNotice.svelte'
   import ReadinessNotice from './ReadinessNotice.svelte'
   import ResultsDownload from './ResultsDownload.svelte'
   import ReturnRequests from './ReturnRequests.svelte'
+  import RewindCard from './RewindCard.svelte'
   import RulesForm from './RulesForm.svelte'
   import SimulatedStudents from './SimulatedStudents.svelte'
   import StudentList from './StudentList.svelte'
+  import { allRows, needsSearch } from './studentRows'
+  import TeacherHeader from './TeacherHeader.svelte'
   import TeacherMemes from './TeacherMemes.svelte'
-  import TeacherPhoneCode from './TeacherPhoneCode.svelte'
-  import RewindSlider from '../projector/RewindSlider.svelte'
+  import WithdrawalNotice from './WithdrawalNotice.svelte'
 
   /**
    * The teacher's screen. The experiments and the questions are listed below the lesson card.
    */
   let { client, now }: { client: ClassClient; now: number } = $props()
   const board = $derived(client.board!)
-  const classHistory = new ClassHistory()
-  const HISTORY_POLL_MS = 5000
-  /** After this long without a reply, the teacher is told that a command is still on its way. */
-  const SLOW_COMMAND_MS = 3000
+  const commands = new CommandSender(untrack(() => client))
+  const sendCommand = commands.send
   /** A shorter time would be worded as "now". */
   const MIN_REPLAY_AGE_MS = 2000
 
   // After a reload, the split's tile opens again if the teacher had arranged its halves.
   let picked = $state<ExperimentName | null>(loadArrangedHalves() === null ? null : 'split')
   let chosen = $state<Hex[]>([])
-  let rejection = $state('')
-  let isConfirmingNewRoom = $state(false)
-  let isConfirmingEnd = $state(false)
-  let isOpening = $state(false)
-  let offersPhone = $state(false)
+  /** The question that this screen has just withdrawn. */
+  let withdrawnId = $state<number | null>(null)
   let offerCount = $state(0)
   let returnsCard = $state<HTMLElement>()
   const returnsVisibility = new ElementVisibility()
+  let header: TeacherHeader
   let lessonCard: LessonCard
   let teacherApps = $state<TeacherApps>()
-
-  $effect(() => {
-    void classHistory.fetch()
-    const timer = setInterval(() => void classHistory.fetch(), HISTORY_POLL_MS)
-    return () => clearInterval(timer)
-  })
 
   $effect(() => {
     if (picked !== 'split') storeArrangedHalves(null)
   })
 
-  $effect(() => {
-    if (!isAnswering) isConfirmingEnd = false
-  })
-
-  // Once the class is back, the screen shows what has arrived, and these notices are no longer true.
   const isConnected = $derived(client.error === null)
   $effect(() => {
-    if (isConnected && [teacherText.notSent, appText.unconfirmed].includes(untrack(() => rejection))) rejection = ''
+    if (isConnected) untrack(() => commands.noteReconnected())
   })
 
-  const offered = $derived<readonly ExperimentName[]>(client.hasBacking ? [...c.order, 'campaign'] : c.order)
+  const rows = $derived(allRows(board, client.group?.students ?? []))
+  const asked = $derived(client.group?.asked ?? [])
+  const withdrawn = $derived(asked.find(({ id, isWithdrawn }) => id === withdrawnId && isWithdrawn))
   const running = $derived(board.experiment)
   const isBusy = $derived(running !== null)
   const about = $derived(board.question?.about ?? null)
@@ -109,14 +97,6 @@
         : null
   )
 
-  async function sendCommand(command: TeacherCommand): Promise<boolean> {
-    // A new room has its own sign of progress.
-    const slow = setTimeout(() => isOpening || (rejection = teacherText.stillSending), SLOW_COMMAND_MS)
-    const failure = await client.send(command)
-    clearTimeout(slow)
-    rejection = failure === '' ? teacherText.notSent : (failure ?? '')
-    return failure === null
-  }
   function unpick() {
     picked = null
     chosen = []
@@ -141,89 +121,13 @@
     if (isAsked) await lessonCard.show()
     return isAsked
   }
-  /** The summaries tell each student whether their answer is right, which *Continue the class* cannot take back. */
-  const isAnswering = $derived(about === null && board.question?.counts === null && board.question.answers > 0)
-  function toggleEnd() {
-    isConfirmingEnd = false
-    void sendCommand({ kind: 'end', back: board.isOver })
-  }
-  async function openNextRoom() {
-    isConfirmingNewRoom = false
-    isOpening = true
-    await sendCommand({ kind: 'next' })
-    isOpening = false
+  async function withdraw(question: number) {
+    if (await sendCommand({ kind: 'retract', question, back: false })) withdrawnId = question
   }
 </script>
 
-<div class={['teacher', { hall: isHall(board) }]}>
-  <header class="flow apart">
-    <div>
-      <a class="back" href="#/">‹ {c.mainPage}</a>
-      <h1 tabindex="-1" translate="no">{c.code(board.joinCode)}</h1>
-      <p class="muted attendance">
-        {attendanceText(board)}
-        {#if board.pupils.length > 0}<strong>{voterCountText(board)}</strong>{/if}
-        {rulesText(board)}
-      </p>
-      {#if board.address === ''}
-        <p class="small muted">{c.tabsOnly} <a href="#/" target="_blank">{c.openTab}</a></p>
-      {/if}
-      {#if client.advertised}<AddressPicker {client} advertised={client.advertised} />{/if}
-    </div>
-    <div class="actions">
-      <a class="button" href="#/class{client.projectorKey && `/projector=${client.projectorKey}`}" target="_blank">
-        {c.projector}
-      </a>
-      {#if client.advertised}
-        <button
-          class="button"
-          type="button"
-          onclick={() => sendCommand({ kind: 'invite', back: board.showsJoinCode === true })}
-        >
-          {board.showsJoinCode ? teacherText.shrink : teacherText.enlarge}
-        </button>
-      {/if}
-      {#if client.advertised}
-        <button
-          class="button phone"
-          type="button"
-          aria-expanded={offersPhone}
-          onclick={() => (offersPhone = !offersPhone)}
-        >
-          {teacherText.phone.open}
-        </button>
-      {/if}
-      <button class="button" type="button" onclick={() => (isAnswering ? (isConfirmingEnd = true) : toggleEnd())}>
-        {board.isOver ? c.goOn : c.endClass}
-      </button>
-      <button class="button" type="button" disabled={isOpening} onclick={() => (isConfirmingNewRoom = true)}>
-        {isOpening ? c.opening : c.next}
-      </button>
-    </div>
-  </header>
-  {#if offersPhone && client.advertised}
-    <TeacherPhoneCode advertised={client.advertised} secret={client.secret!} onclose={() => (offersPhone = false)} />
-  {/if}
-  {#if isConfirmingEnd}
-    <section class="card sure stack wide" role="alert" aria-label={c.endClass}>
-      <p>{teacherText.end.sure}</p>
-      <div class="actions">
-        <button class="button primary" type="button" onclick={() => (isConfirmingEnd = false)}>
-          {teacherText.end.no}
-        </button>
-        <button class="button" type="button" onclick={toggleEnd}>{teacherText.end.yes}</button>
-      </div>
-    </section>
-  {/if}
-  {#if isConfirmingNewRoom}
-    <section class="card sure stack wide" role="alert" aria-label={c.next} tabindex="-1" {@attach card => card.focus()}>
-      <p>{c.nextSure}</p>
-      <div class="actions">
-        <button class="button primary" type="button" onclick={openNextRoom}>{c.nextYes}</button>
-        <button class="button" type="button" onclick={() => (isConfirmingNewRoom = false)}>{c.goOn}</button>
-      </div>
-    </section>
-  {/if}
+<div class={['teacher', { hall: needsSearch(board, rows) }]}>
+  <TeacherHeader bind:this={header} {client} {sendCommand} />
   <main class="stack far">
     {#if client.saveFailure}<p class="caution" role="alert">{client.saveFailure}</p>{/if}
     {#if lacksCommittee}<p class="caution">{hallText.noCommittee}</p>{/if}
@@ -238,7 +142,7 @@
         {board}
         pause={board.paused}
         onrestart={() => sendCommand({ kind: 'restart' })}
-        onnewroom={() => (isConfirmingNewRoom = true)}
+        onnewroom={() => header.offerNewGroup()}
       />
     {/if}
     <LessonCard
@@ -251,6 +155,7 @@
       {sendCommand}
       onbegin={begin}
       onask={askOwn}
+      onwithdraw={withdraw}
     >
       <!-- More students would make an overloaded room worse, so that advice must give way. -->
       {#if board.isOverloaded && !running}
@@ -262,54 +167,16 @@
     </LessonCard>
     {#if board.isOver}<ResultsDownload {client} {sendCommand} />{/if}
 
-    <section aria-label={c.experimentsTitle}>
-      <h2>{c.experimentsTitle}</h2>
-      <ul class="tiles">
-        {#each offered as name (name)}
-          {const { name: title, about: what, options } = $derived(c.experiments[name])}
-          <li
-            class={[
-              'card',
-              picked === name && 'picked',
-              picked === name && name === 'split' && !isBusy && 'wide',
-              running?.name === name && 'running'
-            ]}
-          >
-            <button
-              class="tile"
-              type="button"
-              aria-pressed={picked === name}
-              disabled={isBusy}
-              onclick={() => ((picked = picked === name ? null : name), (chosen = []))}
-            >
-              <strong>{title}</strong><span class="small muted">{what}</span>
-            </button>
-            {#if picked === name && !isBusy}
-              {const isAsked = $derived(step === 1 && about === name)}
-              {const hasPrediction = $derived(options.length > 0)}
-              {const warning = $derived(isAsked ? null : readinessFor(name))}
-              {#if name === 'split'}<PartitionEditor {board} bind:left={chosen} />{/if}
-              {#if warning}<ReadinessNotice {board} {sendCommand} unready={warning} />{/if}
-              <!-- After the first step, the lesson card has the highlighted button. -->
-              <div class="actions">
-                {#if hasPrediction && !isAsked}
-                  <button class={['button', { primary: step === 0 }]} type="button" onclick={() => ask(name)}>
-                    {c.askIt}
-                  </button>
-                {/if}
-                <button
-                  class={['button', { primary: step === 0 && !hasPrediction }]}
-                  type="button"
-                  onclick={() => begin(name)}
-                >
-                  {c.doIt}
-                </button>
-              </div>
-            {/if}
-          </li>
-        {/each}
-      </ul>
-    </section>
+    <ExperimentTiles
+      {board}
+      {step}
+      hasBacking={client.hasBacking}
+      bind:picked
+      bind:chosen
+      {sendCommand}
+      onask={ask}
+      onbegin={begin}
+    />
 
     <!-- The projector shares this screen's code, and needs none of the readers of questions. -->
     {#await import('../questions/PreparedQuestions.svelte')}
@@ -324,24 +191,10 @@
       <FailedPart />
     {/await}
 
+    {#if asked.length > 0}<AskedQuestions {asked} {sendCommand} />{/if}
+
     {#if client.advertised}
-      <section class="card match" aria-label={teacherText.match.title}>
-        <h2>{teacherText.match.title}</h2>
-        {#if board.match}
-          {#await import('../match/TeacherMatch.svelte') then { default: TeacherMatch }}
-            <TeacherMatch {client} match={board.match} {sendCommand} />
-          {:catch}
-            <FailedPart />
-          {/await}
-        {:else}
-          <p class="small muted">{teacherText.match.more}</p>
-          <p>
-            <button class="button" type="button" onclick={() => sendCommand({ kind: 'match', step: 'open' })}>
-              {teacherText.match.open}
-            </button>
-          </p>
-        {/if}
-      </section>
+      <MatchCard {client} {sendCommand} />
     {/if}
 
     {#if client.advertised && client.secret}
@@ -351,20 +204,11 @@
         {board}
         secret={client.secret}
         errors={client.appErrors}
-        onfailure={message => (rejection = message)}
+        onfailure={message => (commands.notice = message)}
       />
     {/if}
 
-    <section class="card">
-      <h2>{c.rewind} <span class="small muted">{c.rewindMore}</span></h2>
-      <RewindSlider
-        {classHistory}
-        at={board.rewoundTo}
-        {now}
-        named={board}
-        onseek={to => sendCommand({ kind: 'wind', to })}
-      />
-    </section>
+    <RewindCard {board} {now} {sendCommand} />
 
     {#if !board.isOver}<ResultsDownload {client} {sendCommand} />{/if}
 
@@ -373,26 +217,7 @@
       <RulesForm {board} {sendCommand} />
     </details>
     <TeacherMemes {board} {sendCommand} />
-    <section class="card">
-      <h2>{c.orderTitle}</h2>
-      <label class="check">
-        <input
-          type="checkbox"
-          checked={board.studioLocked}
-          onchange={event => sendCommand({ kind: 'order', studioLocked: event.currentTarget.checked })}
-        />
-        {c.lockStudio}
-      </label>
-      <label class="check">
-        <input
-          type="checkbox"
-          checked={board.namesHidden}
-          onchange={event => sendCommand({ kind: 'order', namesHidden: event.currentTarget.checked })}
-        />
-        {c.hideNames}
-      </label>
-      <p class="small muted">{c.can}</p>
-    </section>
+    <Moderation {board} {sendCommand} />
   </main>
   <aside class="stack far">
     {#if offerCount > 0}
@@ -402,13 +227,14 @@
     {/if}
     {#if client.returns.length > 0}
       <div class="returns" bind:this={returnsCard} {@attach returnsVisibility.watch}>
-        <ReturnRequests {board} requests={client.returns} {sendCommand} />
+        <ReturnRequests {rows} requests={client.returns} {sendCommand} />
       </div>
     {/if}
     {#if board.simulated}<SimulatedStudents {board} simulated={board.simulated} {sendCommand} />{/if}
     <div class="card students">
       <StudentList
         {board}
+        all={rows}
         bind:chosen
         isSelecting={picked === 'out' || picked === 'third' || picked === 'slow'}
         {sendCommand}
@@ -429,10 +255,13 @@
         </button>
       </div>
     {/if}
-    {#if rejection}
+    {#if withdrawn}
+      <WithdrawalNotice question={withdrawn} {sendCommand} onclose={() => (withdrawnId = null)} />
+    {/if}
+    {#if commands.notice}
       <div class="card rejection flow apart">
-        <p class="error" role="alert">{rejection}</p>
-        <button class="button" type="button" onclick={() => (rejection = '')}>{teacherText.dismiss}</button>
+        <p class="error" role="alert">{commands.notice}</p>
+        <button class="button" type="button" onclick={() => (commands.notice = '')}>{teacherText.dismiss}</button>
       </div>
     {/if}
   </div>
@@ -462,76 +291,9 @@
   .hall .students {
     order: -1;
   }
-  header {
-    grid-column: 1 / -1;
-  }
-  /* The sentence grows with the first student, which must not move the buttons. */
-  .attendance {
-    min-height: 2lh;
-  }
-  @media (max-width: 499px), (min-width: 1080px) and (max-width: 1239px) {
-    .attendance {
-      min-height: 3lh;
-    }
-  }
-  header > :first-child {
-    flex: 1 1 20rem;
-    min-width: 0;
-  }
-  .back {
-    display: inline-grid;
-    align-items: center;
-    min-height: var(--target);
-  }
-  h1 {
-    font-size: var(--step-2);
-  }
-  .sure {
-    grid-column: 1 / -1;
-    border-color: var(--warn);
-  }
   main,
   aside {
     align-content: start;
-  }
-  main > section {
-    display: grid;
-    gap: var(--gap-3);
-  }
-  .match {
-    grid-template-columns: minmax(0, 1fr);
-  }
-  .tiles {
-    display: grid;
-    grid-template-columns: repeat(auto-fill, minmax(15rem, 1fr));
-    gap: var(--gap-3);
-  }
-  .tiles li {
-    display: grid;
-    gap: var(--gap-2);
-    align-content: start;
-    padding: var(--gap-2);
-  }
-  .wide {
-    grid-column: 1 / -1;
-  }
-  .tile {
-    display: grid;
-    gap: 2px;
-    min-height: 64px;
-    padding: var(--gap-2);
-    border: 0;
-    background: none;
-    text-align: start;
-  }
-  .tile:disabled {
-    color: var(--muted);
-    cursor: not-allowed;
-  }
-  .picked,
-  .running {
-    border-color: var(--accent);
-    background: var(--accent-soft);
   }
   /* The teacher may be anywhere on this long page. */
   .notices {
@@ -547,12 +309,6 @@
   }
   .rejection {
     border-color: var(--bad);
-  }
-  /* This device is a phone already. */
-  @media (pointer: coarse) and (max-width: 599px) {
-    .phone {
-      display: none;
-    }
   }
   @media (max-width: 899px) {
     .teacher,

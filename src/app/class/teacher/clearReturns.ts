@@ -1,12 +1,14 @@
-import type { ClassStudent, ReturnRequest } from '#shared/classroom/classroom'
+import type { ReturnRequest } from '#shared/classroom/classroom'
 import type { Hex } from '#shared/hex'
+import { isConnected } from './studentRows'
+import type { StudentRow } from './studentRows'
 
 /** Returns the requests that leave no choice: one student has that name, is absent, and nobody else asks for the place. */
 export function clearReturns(
   requests: readonly ReturnRequest[],
-  students: readonly Pick<ClassStudent, 'publicKey' | 'state'>[]
+  students: readonly Pick<StudentRow, 'publicKey' | 'student'>[]
 ): { who: Hex; into: Hex }[] {
-  const absent = new Set(students.filter(({ state }) => state !== 'here').map(({ publicKey }) => publicKey))
+  const absent = new Set(students.filter(row => !isConnected(row)).map(({ publicKey }) => publicKey))
   const demand = new Map<Hex, number>()
   for (const place of requests.flatMap(({ places }) => places)) demand.set(place, (demand.get(place) ?? 0) + 1)
   return requests.flatMap(({ places: [into, ...others], publicKey }) =>

@@ -1,18 +1,21 @@
 /** Selects and orders the rows of the teacher's list of students. */
 import type { ClassBoard, ClassStudent } from '#shared/classroom/classroom'
+import type { GroupStudent } from '#shared/classroom/group'
 import type { Hex } from '#shared/hex'
-import { isHall } from '#core/classroom/hall'
-import { removedNameOf } from './removedNames'
+import { isHall, MAX_LISTED_STUDENTS } from '#core/classroom/hall'
 import { searchByName } from './nameSearch'
 
 export interface StudentRow {
   publicKey: Hex
   name: string
-  /** Null if the teacher has removed the student. */
+  /** Null if the student has not been in this lesson, or has been removed. */
   student: ClassStudent | null
+  isRemoved: boolean
+  /** The number of earlier devices that can take the place without approval. */
+  formerKeys: number
 }
 
-export type StudentGroup = 'all' | 'voters' | 'absent'
+export type StudentFilter = 'all' | 'voters' | 'absent'
 
 const collator = new Intl.Collator(undefined, { numeric: true })
 export const byName = (a: { name: string }, b: { name: string }): number => collator.compare(a.name, b.name)
@@ -34,25 +37,53 @@ function byNeed({ pupils, question }: ClassBoard): ClassStudent[] {
   )
 }
 
-const rowOf = (student: ClassStudent): StudentRow => ({ publicKey: student.publicKey, name: student.name, student })
+/** A large group needs a search field also before its students have arrived. */
+export const needsSearch = (board: ClassBoard, rows: readonly StudentRow[]): boolean =>
+  isHall(board) || rows.filter(({ isRemoved }) => !isRemoved).length > MAX_LISTED_STUDENTS
 
-/** A hall is in alphabetical order, because an order by need would change all the time. */
-export function allRows(board: ClassBoard): StudentRow[] {
-  const removed = board.removed.map(({ name, publicKey }) => ({
+/**
+ * Lists those who have been in this lesson, then the absent and then the removed students. A list with a search field is
+ * in alphabetical order instead, because an order by need would change all the time.
+ */
+export function allRows(board: ClassBoard, group: readonly GroupStudent[]): StudentRow[] {
+  const formerKeys = new Map(group.map(member => [member.publicKey, member.formerKeys]))
+  const rowOf = ({ name, publicKey }: Pick<StudentRow, 'name' | 'publicKey'>): StudentRow => ({
     publicKey,
-    name: removedNameOf(publicKey) ?? name,
-    student: null
-  }))
-  return isHall(board)
-    ? [...board.pupils.map(rowOf), ...removed].sort(byName)
-    : [...byNeed(board).map(rowOf), ...removed]
+    name,
+    student: null,
+    isRemoved: false,
+    formerKeys: formerKeys.get(publicKey) ?? 0
+  })
+  const onBoard = new Set([...board.pupils, ...board.removed].map(({ publicKey }) => publicKey))
+  const absent = group.filter(({ isAbsent, publicKey }) => isAbsent && !onBoard.has(publicKey))
+  const rows = [
+    ...byNeed(board).map(student => ({ ...rowOf(student), student })),
+    ...absent.map(rowOf).sort(byName),
+    ...board.removed.map(member => ({ ...rowOf(member), isRemoved: true }))
+  ]
+  return needsSearch(board, rows) ? rows.sort(byName) : rows
 }
 
-/** A typed name is searched for in the whole class, whichever group is chosen. */
-export function selectRows(rows: readonly StudentRow[], group: StudentGroup, typed: string): StudentRow[] {
+/** Returns the rows whose place another device can be given. */
+export const placesIn = (rows: readonly StudentRow[]): StudentRow[] =>
+  rows.filter(({ isRemoved, student }) => !isRemoved && student?.isSimulated !== true)
+
+export const isConnected = ({ student }: Pick<StudentRow, 'student'>): boolean => student?.state === 'here'
+
+/** A merge keeps the name of the older entry, so a student who is in this lesson is not offered a later arrival. */
+export function mergeTargets({ publicKey, student }: StudentRow, rows: readonly StudentRow[]): StudentRow[] {
+  const arrivedLater = (other: StudentRow): boolean =>
+    student !== null && other.student !== null && other.student.place > student.place
+  return placesIn(rows)
+    .filter(other => other.publicKey !== publicKey && !arrivedLater(other))
+    .sort(byName)
+}
+
+/** A typed name is searched for in the whole class, whichever filter is chosen. */
+export function selectRows(rows: readonly StudentRow[], filter: StudentFilter, typed: string): StudentRow[] {
   if (typed.trim() !== '') return searchByName(typed, rows)
-  if (group === 'voters') return rows.filter(({ student }) => student?.votes === true)
-  if (group === 'all') return [...rows]
+  if (filter === 'voters') return rows.filter(({ student }) => student?.votes === true)
+  if (filter === 'all') return [...rows]
   return rows.filter(({ student }) => student === null || student.state !== 'here' || student.lacksNode === true)
 }
 

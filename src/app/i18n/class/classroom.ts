@@ -177,9 +177,10 @@ export const classText = {
   order: ['split', 'out', 'third', 'slow', 'lie', 'pause'] as const satisfies readonly ExperimentName[],
   title: 'Class',
   loading: 'Looking for the class…',
-  onBreak: 'The class is on a break. It continues when the teacher opens the teacher’s address.',
+  noClassOpen:
+    'No class is open. To show one here, open the teacher’s screen and press “Projector view”, or copy that button’s link to this computer.',
   keylessProjector:
-    'These are the names on the chain. For the typed ones, press “Projector view” on the teacher’s screen.',
+    'For the class code and the typed names, press “Projector view” on the teacher’s screen, or copy that button’s link.',
   mainPage: 'Main page',
   howToTeach: 'How to run a class',
   noServer: 'No class is running here.',
@@ -192,6 +193,9 @@ export const classText = {
   // -------------------------------------------------------------------------------- projector view
   howToJoin: 'How to join',
   qr: 'QR code of the address',
+  codeLabel: 'Class code',
+  scanInstead: 'Scan, as typed codes must wait',
+  askForCode: 'Ask the teacher for the code',
   here: (n: number) =>
     n === 0 ? 'No students have joined yet.' : n === 1 ? 'One student is here.' : `${n} students are here.`,
   joined: (n: number) => (n === 1 ? 'One student has joined.' : `${n} students have joined.`),
@@ -200,16 +204,16 @@ export const classText = {
       ? 'The only device does not vote on blocks'
       : `${n} of ${plural(of, 'device')} ${n === 1 ? 'votes' : 'vote'} on blocks${withServer && n > 0 ? ', and so does the server' : ''}`,
   asleepCount: (n: number) => `${plural(n, 'device')} ${n === 1 ? 'is' : 'are'} asleep`,
+  blockedCount: (n: number) => `${plural(n, 'device')} cannot connect`,
   everyoneAnswers: 'Everyone can answer.',
   simulatedCount: (n: number) => `${n} ${n === 1 ? 'is' : 'are'} simulated`,
   serverAlone: 'The server decides alone',
   serverName: (name: string) => `${isolate(name)} (server)`,
-  open: 'Open this address and type your name.',
+  open: 'Scan the QR code, or open the address and type the code.',
   unlock: 'Unlock your phone, and keep its page open.',
   anotherTab: 'Open another tab in this browser and press “Take part”.',
   tabsOnly: 'This page has no server, so only tabs of this browser can join the class.',
   openTab: 'Open another tab',
-  sameLetters: 'After you join, check that your page shows the same six letters as the class code here.',
   participants: 'Who is here',
   states: {
     noVote: 'not voting',
@@ -329,13 +333,7 @@ export const classText = {
   },
 
   // --------------------------------------------------------------------------------------- teacher
-  code: (joinCode: string) => `Class ${joinCode}`,
   projector: 'Projector view',
-  next: 'Next class',
-  nextSure:
-    'Open a new room for the next class? The current room is archived, and this class’s results stay under “Past classes”. Pages that are still open will be invited to the new room.',
-  nextYes: 'Open a new room',
-  opening: 'Opening the new room…',
   lesson: 'Lesson',
   steps: ['Predict', 'Run', 'Compare'] as const,
   pick: 'Choose an experiment',
@@ -396,7 +394,7 @@ export const classText = {
   openFile: 'Open a saved class',
   notAClass: 'This file is not a saved class. Choose a file that was saved with “Save the class as a file”.',
   endClass: 'End the class',
-  endMore: 'Each student sees a summary of what they did.',
+  endMore: 'Each student sees a summary of what they did. When the group meets again, press “Start the next lesson”.',
   goOn: 'Continue the class',
   can: 'You control the experiments, and students can see what you do. You cannot use their votes, keys or balances.',
 

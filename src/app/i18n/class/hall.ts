@@ -13,6 +13,7 @@ export const hallText = {
     taken === seats ? plural(seats, 'seat') : `${taken} of ${seats} seats taken`,
   counts: (seated: number, withServer: boolean, waiting: number) =>
     `The committee is ${plural(seated, 'student')}${withServer ? ' and the server' : ''}. ${waiting} ${waiting === 1 ? 'waits' : 'wait'} for a seat`,
+  asleepAmong: (n: number, all: number) => `${n} of the ${plural(all, 'device')} ${n === 1 ? 'is' : 'are'} asleep`,
   server: 'server',
   takesSeatOf: 'takes the seat of',
   takesSeat: 'takes a seat',
@@ -45,7 +46,7 @@ export const hallText = {
   seatIn: (ms: number) => `next, in ${roughly(ms)}`,
   choose: 'Select students on the committee, or select none for a random choice',
   noCommittee:
-    'This room has no committee, so every student votes, and above about 30 its blocks slow down. “Next class” opens a room with one, unless the server runs with --committee 0 or --leak.',
+    'This room has no committee, so every student votes, and above about 30 its blocks slow down. “New group…” opens a room with one, unless the server runs with --committee 0 or --leak.',
 
   // --------------------------------------------------------------------------------------- student
   joinLead:

@@ -37,7 +37,7 @@ export const pauseText = {
       'A forced restart continues with those present. Any blocks that the others finalised without this server are lost.',
     restoredRestart: 'A forced restart continues from this server’s data. Any final blocks that it lacks are lost.',
     newRoom:
-      'A new room starts a new class on an empty chain. Balances and memes stay in the old room, and results under “Past classes”.'
+      'A new room has an empty chain, and a new list of students and code. Balances and memes stay in the old room, and results under “Past lessons”.'
   },
   resumesWhenVoting: 'The room resumes by itself when enough validators vote.',
   diskFull: 'The server’s disk is full, so the server cannot vote. The room resumes by itself once there is space.',

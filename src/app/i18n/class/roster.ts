@@ -6,6 +6,22 @@ export const rosterText = {
   closed: 'Students on this list can still return. On another device, they ask you first.',
   simulated: 'simulated',
   newDevice: 'new device',
+  absent: 'absent',
+  formerDevices: (count: number) =>
+    `${count === 1 ? 'One earlier device' : `${count} earlier devices`} can take this place without asking you.`,
+  forgetDevices: 'Forget earlier devices',
+  erase: {
+    open: 'Erase…',
+    name: (name: string) => `Erase ${isolate(name)}`,
+    sure: (name: string) =>
+      `This deletes the name and answers of ${isolate(name)} from every lesson of this group. It cannot be undone.`,
+    yes: 'Erase for good',
+    no: 'Keep the student',
+    fromGroup: 'Erase a student…',
+    fromGroupOf: (group: string) => `Erase a student… (${group})`,
+    choose: 'Student to erase',
+    done: (name: string) => `${isolate(name)} has been erased.`
+  },
   returned: (name: string) =>
     `${isolate(name)} has moved to another device, browser or address. If that was someone else, undo it: each keeps their own answers.`,
   separate: 'Not the same student',
@@ -34,5 +50,6 @@ export const rosterText = {
       ? 'One entry has no node in the room. Its device cannot connect, or a script added it.'
       : `${count} entries have no node in the room. Their devices cannot connect, or a script added them.`,
   closeFirst: 'Close the class first, or they can join again.',
+  canUndoPrune: 'You can undo this with “Bring back”, and no name or answer is lost.',
   prune: (count: number) => (count === 1 ? 'Remove this entry' : `Remove these ${count} entries`)
 }

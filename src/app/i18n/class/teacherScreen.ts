@@ -14,9 +14,31 @@ export const teacherText = {
     yes: 'End it now',
     no: 'Keep the question open'
   },
+  nextLesson: 'Start the next lesson',
+  newGroup: {
+    open: 'New group…',
+    name: 'New group',
+    sure: 'This opens an empty room for other students, with a new list of students and a new code. The present room is archived, and its results stay under “Past lessons”.',
+    instead: (isOver: boolean) =>
+      `To meet the same students next week, press ${isOver ? '' : '“End the class”, and then '}“Start the next lesson” instead.`,
+    yes: 'Open a new room',
+    no: 'Keep this group',
+    opening: 'Opening the new room…'
+  },
+  code: {
+    copy: 'Copy the link',
+    copied: 'Copied. Anyone who has this link can join.',
+    replace: 'Replace the code…',
+    name: 'Replace the code',
+    sure: 'The present code, link and QR code stop working, and the projector shows new ones. Students who have joined keep their places.',
+    yes: 'Replace it',
+    no: 'Keep it',
+    rationed:
+      'Someone is trying many wrong codes, so students who type the code may have to wait. The QR code and the link work as usual.'
+  },
   dismiss: 'Dismiss',
   noAnchor: 'This room pauses if more than about a third of its voters vanish at once.',
-  nextIsAnchored: '“Next class” opens an anchored room, which this server can resume without them.',
+  nextIsAnchored: '“New group…” opens an anchored room, which this server can resume without them.',
   replay: {
     notice: (time: string) => `The projector shows the class as it was ${time}. The phones show the present.`,
     end: 'End the replay',

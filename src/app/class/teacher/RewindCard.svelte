@@ -1,0 +1,29 @@
+<script lang="ts">
+  import type { ClassBoard } from '#shared/classroom/classroom'
+  import { classText as c } from '#app/i18n/class/classroom'
+  import type { SendCommand } from '../classClient.svelte'
+  import { ClassHistory } from '../classHistory.svelte'
+  import RewindSlider from '../projector/RewindSlider.svelte'
+  import { Mirror } from './mirror.svelte'
+
+  /** Lets the teacher rewind the projector, and save the last minutes as a file. */
+  let { board, now, sendCommand }: { board: ClassBoard; now: number; sendCommand: SendCommand } = $props()
+  /** How often the slider learns of new frames. Nobody rewinds by less. */
+  const HISTORY_POLL_MS = 5000
+  const classHistory = new ClassHistory()
+  const position = new Mirror(
+    () => board.rewoundTo,
+    to => sendCommand({ kind: 'wind', to })
+  )
+
+  $effect(() => {
+    void classHistory.fetch()
+    const timer = setInterval(() => void classHistory.fetch(), HISTORY_POLL_MS)
+    return () => clearInterval(timer)
+  })
+</script>
+
+<section class="card stack wide">
+  <h2>{c.rewind} <span class="small muted">{c.rewindMore}</span></h2>
+  <RewindSlider {classHistory} at={position.shown} {now} named={board} onseek={position.choose} />
+</section>

@@ -1,0 +1,154 @@
+<script lang="ts">
+  import { classText as c } from '#app/i18n/class/classroom'
+  import { teacherText as text } from '#app/i18n/class/teacherScreen'
+  import AddressPicker from '../address/AddressPicker.svelte'
+  import { rulesText } from '../boardText'
+  import type { ClassClient, SendCommand } from '../classClient.svelte'
+  import { attendanceText, voterCountText } from '../classStatus'
+  import ClassCode from './ClassCode.svelte'
+  import Confirmation from './Confirmation.svelte'
+  import TeacherPhoneCode from './TeacherPhoneCode.svelte'
+
+  /** The top of the teacher's screen: who is here, how to join, and the steps from one lesson or group to the next. */
+  let { client, sendCommand }: { client: ClassClient; sendCommand: SendCommand } = $props()
+  const board = $derived(client.board!)
+  let confirming = $state<'end' | 'group' | null>(null)
+  let isOpening = $state(false)
+  let offersPhone = $state(false)
+
+  /** The summaries tell each student whether their answer is right, which *Continue the class* cannot take back. */
+  const isAnswering = $derived(
+    board.question?.about === null && board.question.counts === null && board.question.answers > 0
+  )
+  $effect(() => {
+    if (!isAnswering && confirming === 'end') confirming = null
+  })
+
+  export function offerNewGroup(): void {
+    confirming = 'group'
+  }
+  function toggleEnd() {
+    confirming = null
+    void sendCommand({ kind: 'end', back: board.isOver })
+  }
+  async function openNewGroup() {
+    confirming = null
+    isOpening = true
+    await sendCommand({ kind: 'next' })
+    isOpening = false
+  }
+</script>
+
+<header class="stack">
+  <div class="top flow apart">
+    <div>
+      <a class="back" href="#/">‹ {c.mainPage}</a>
+      <h1 tabindex="-1">{c.title}</h1>
+    </div>
+    <div class="actions">
+      <a class="button" href="#/class{client.projectorKey && `/projector=${client.projectorKey}`}" target="_blank">
+        {c.projector}
+      </a>
+      {#if client.advertised}
+        <button
+          class="button"
+          type="button"
+          onclick={() => sendCommand({ kind: 'invite', back: board.showsJoinCode === true })}
+        >
+          {board.showsJoinCode ? text.shrink : text.enlarge}
+        </button>
+        <button
+          class="button phone"
+          type="button"
+          aria-expanded={offersPhone}
+          onclick={() => (offersPhone = !offersPhone)}
+        >
+          {text.phone.open}
+        </button>
+      {/if}
+      {#if board.isOver}
+        <button class="button primary" type="button" onclick={() => sendCommand({ kind: 'lesson' })}>
+          {text.nextLesson}
+        </button>
+      {/if}
+      <button class="button" type="button" onclick={() => (isAnswering ? (confirming = 'end') : toggleEnd())}>
+        {board.isOver ? c.goOn : c.endClass}
+      </button>
+      <button class="button" type="button" disabled={isOpening} onclick={offerNewGroup}>
+        {isOpening ? text.newGroup.opening : text.newGroup.open}
+      </button>
+    </div>
+  </div>
+  {#if offersPhone && client.advertised}
+    <TeacherPhoneCode advertised={client.advertised} secret={client.secret!} onclose={() => (offersPhone = false)} />
+  {/if}
+  {#if confirming === 'end'}
+    <Confirmation name={c.endClass} labels={text.end} onyes={toggleEnd} onno={() => (confirming = null)}>
+      <p>{text.end.sure}</p>
+    </Confirmation>
+  {:else if confirming === 'group'}
+    <Confirmation
+      name={text.newGroup.name}
+      labels={text.newGroup}
+      onyes={openNewGroup}
+      onno={() => (confirming = null)}
+    >
+      <p>{text.newGroup.sure}</p>
+      <p><strong>{text.newGroup.instead(board.isOver)}</strong></p>
+    </Confirmation>
+  {/if}
+  <div>
+    <p class="muted attendance">
+      {attendanceText(board)}
+      {#if board.pupils.length > 0}<strong>{voterCountText(board)}</strong>{/if}
+      {rulesText(board)}
+    </p>
+    {#if board.address === ''}
+      <p class="small muted">{c.tabsOnly} <a href="#/" target="_blank">{c.openTab}</a></p>
+    {/if}
+    {#if client.advertised}
+      <AddressPicker {client} advertised={client.advertised} />
+      {#if client.invitation}
+        <ClassCode invitation={client.invitation} address={client.advertised.address} {sendCommand} />
+      {/if}
+    {/if}
+  </div>
+</header>
+
+<style>
+  header {
+    grid-column: 1 / -1;
+  }
+  /* The sentence grows with the first student, which must not move the buttons. */
+  .attendance {
+    max-width: none;
+    min-height: 1lh;
+  }
+  @media (max-width: 1239px) {
+    .attendance {
+      min-height: 2lh;
+    }
+  }
+  @media (max-width: 599px) {
+    .attendance {
+      min-height: 3lh;
+    }
+  }
+  .top {
+    align-items: end;
+  }
+  .back {
+    display: inline-grid;
+    align-items: center;
+    min-height: var(--target);
+  }
+  h1 {
+    font-size: var(--step-2);
+  }
+  /* This device is a phone already. */
+  @media (pointer: coarse) and (max-width: 599px) {
+    .phone {
+      display: none;
+    }
+  }
+</style>
