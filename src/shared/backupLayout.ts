@@ -1,12 +1,12 @@
 /**
- * The start of a backup, which is version 2 or 3 of the node file. A backup is a series of frames. The first
- * holds a whole node file of version 1. In version 3, the second holds a server's other files. The rest hold its
- * history. A tab reads only the first.
+ * The start of a backup, which is version 2, 3 or 4 of the node file. A backup is a series of frames. The first
+ * holds a whole node file of version 1. The second holds a server's other files, readable in version 3 and encrypted
+ * in version 4. The rest hold its history. A tab reads only the first.
  */
 
-const BACKUP_VERSIONS = [2, 3] as const
+const BACKUP_VERSIONS = [2, 3, 4] as const
 export type BackupVersion = (typeof BACKUP_VERSIONS)[number]
-const FIRST_LINES = { 2: 'quorumble-node-2\n', 3: 'quorumble-node-3\n' }
+const FIRST_LINES = { 2: 'quorumble-node-2\n', 3: 'quorumble-node-3\n', 4: 'quorumble-node-4\n' }
 
 /** The first bytes of a backup. */
 export const backupMagic = (version: BackupVersion): Uint8Array => new TextEncoder().encode(FIRST_LINES[version])

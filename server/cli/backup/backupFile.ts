@@ -16,6 +16,9 @@ import { StartError } from '../startError'
 
 const END = new Uint8Array(0)
 
+export const damagedBackup = (file: string): StartError =>
+  new StartError(`${file} is truncated or has been modified. Copy it again, or export the node again.`)
+
 const checksumOf = (previous: Uint8Array, contents: Uint8Array): Uint8Array =>
   createHash('sha256').update(previous).update(contents).digest()
 
@@ -62,7 +65,7 @@ export const isNodeFile = async (file: string): Promise<boolean> =>
  */
 export async function* readFrames(file: string): AsyncGenerator<Uint8Array> {
   const handle = await open(file, 'r')
-  const damaged = new StartError(`${file} is truncated or has been modified. Copy it again, or export the node again.`)
+  const damaged = damagedBackup(file)
   const read = async (length: number): Promise<Uint8Array> => {
     const bytes = length > MAX_NODE_FILE_BYTES ? END : await readNext(handle, length)
     if (bytes.length < length) throw damaged

@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs'
 import { realpath, stat } from 'node:fs/promises'
 import { dirname, resolve, sep } from 'node:path'
 import { decodeGenesis } from '#core/chain/genesis'
+import { derivePassphraseKey } from '#core/crypto/seal'
 import { networkIdOf } from '#core/crypto/signing'
 import type { NodeStore, Stored } from '#node/ports'
 import { exportNode, MAX_NODE_FILE_BYTES } from '#node/runtime/storage/nodeFile'
@@ -18,6 +19,7 @@ import { framed, isNodeFile } from './backupFile'
 import { describeCompanionFiles, encodeCompanionFiles, readCompanionFiles } from './companionFiles'
 import type { CompanionFiles } from './companionFiles'
 import { historyPages, HistoryWalk } from './history'
+import { sealFrame } from './sealedFrame'
 import { closedHeightsNote, historyNote, progressPrinter } from './summary'
 
 type ExportCommand = Extract<Transfer, { kind: 'export' }>
@@ -40,16 +42,14 @@ export async function exportTo(
   { dataDirectory, passphrase }: Pick<ServerOptions, 'dataDirectory' | 'passphrase'>
 ): Promise<string> {
   const { file, omitsHistory, withKey } = command
-  const node = await exportNode(store, keyChoice(withKey, passphrase))
+  const choice = keyChoice(withKey, passphrase)
+  const node = await exportNode(store, choice)
   if (!node.ok) throw new StartError(node.detail)
-  if (node.value.length > MAX_NODE_FILE_BYTES)
-    throw new StartError(
-      `The room's state is larger than the ${MAX_NODE_FILE_BYTES / 1024 / 1024} MiB that an import accepts. Copy the data folder instead.`
-    )
+  if (node.value.length > MAX_NODE_FILE_BYTES) throw tooLarge("The room's state is")
   const walk = walkFromSnapshot((await store.load())!)
   const isBackup = !omitsHistory && walk !== null
   const companions = isBackup && withKey ? readCompanionFiles(dataDirectory) : []
-  const contents = isBackup ? backupOf(node.value, companions, store, walk) : [node.value]
+  const contents = isBackup ? backupOf(node.value, companions, choice, store, walk) : [node.value]
   const size = await writeBackup(file, contents)
   if (withKey && (await stat(file)).isFile()) await ignoreFileInGit(await realpath(file))
   const blocksNote =
@@ -61,13 +61,21 @@ export async function exportTo(
     : passphrase === null
       ? 'with its key unencrypted: anyone who has the file can act as this agent'
       : 'with its key encrypted by the passphrase'
+  const companionNote = describeCompanionFiles(companions, choice.kind === 'sealed')
   const closedNote = withKey ? await closedHeightsNote(store) : ''
-  return `Exported the node to ${file} (${size} bytes), ${keyNote}. ${blocksNote}${describeCompanionFiles(companions)}${closedNote}`
+  return `Exported the node to ${file} (${size} bytes), ${keyNote}. ${blocksNote}${companionNote}${closedNote}`
 }
+
+const tooLarge = (subject: string): StartError =>
+  new StartError(
+    `${subject} larger than the ${MAX_NODE_FILE_BYTES / 1024 / 1024} MiB that an import accepts. Copy the data folder instead.`
+  )
 
 function keyChoice(withKey: boolean, passphrase: string | null): KeyChoice {
   if (!withKey) return { kind: 'none' }
-  return passphrase === null ? { kind: 'plain' } : { kind: 'sealed', passphrase, random: sealRandom() }
+  if (passphrase === null) return { kind: 'plain' }
+  const random = sealRandom()
+  return { kind: 'sealed', passphraseKey: derivePassphraseKey(passphrase, random), random }
 }
 
 /** @returns null if this version cannot read the genesis */
@@ -78,16 +86,20 @@ function walkFromSnapshot({ blocks, genesis, snapshot }: Stored): HistoryWalk | 
   return new HistoryWalk(networkIdOf(decoded.value), first)
 }
 
-/** Only version 3 has a frame for other files. */
+/** Version 2 has no frame for other files, version 3 a readable one, and version 4 an encrypted one. */
 function backupOf(
   node: Uint8Array,
   companions: CompanionFiles,
+  choice: KeyChoice,
   store: NodeStore,
   walk: HistoryWalk
 ): AsyncIterable<Uint8Array> {
-  return companions.length === 0
-    ? framed(backupFrames([node], store, walk), 2)
-    : framed(backupFrames([node, encodeCompanionFiles(companions)], store, walk), 3)
+  if (companions.length === 0) return framed(backupFrames([node], store, walk), 2)
+  const isSealed = choice.kind === 'sealed'
+  const readable = encodeCompanionFiles(companions)
+  const frame = isSealed ? sealFrame(readable, choice.passphraseKey, node) : readable
+  if (frame.length > MAX_NODE_FILE_BYTES) throw tooLarge('The applications and the classes are')
+  return framed(backupFrames([node, frame], store, walk), isSealed ? 4 : 3)
 }
 
 async function* backupFrames(first: Uint8Array[], store: NodeStore, walk: HistoryWalk): AsyncGenerator<Uint8Array> {

@@ -21,11 +21,12 @@ import { joiningServerIdentity, sealRandom } from '../../node/serverKey'
 import { beginImport, endImport } from '../../node/unfinishedImport'
 import type { ServerOptions } from '../options/options'
 import { StartError } from '../startError'
-import { readBackupVersion, readFrames } from './backupFile'
+import { damagedBackup, readBackupVersion, readFrames } from './backupFile'
 import { decodeCompanionFiles, restoreCompanionFiles } from './companionFiles'
 import type { CompanionFiles } from './companionFiles'
 import { exportTo } from './exportNode'
 import { HistoryWalk, readHistoryPage } from './history'
+import { unsealFrame } from './sealedFrame'
 import { closedHeightsNote, FORK_NOTE, historyNote, laterBlocksNote, progressPrinter } from './summary'
 
 /** A file that has been verified to its end. Its history is read again when it is stored. */
@@ -43,17 +44,27 @@ export async function verifyFile(given: string, options: ServerOptions): Promise
   const file = stats.isFIFO() || stats.isSocket() ? await copyOfPipe(given) : given
   const version = await readBackupVersion(file)
   const framesBeforeHistory = version === null ? null : version === 2 ? 1 : 2
-  const [node, companions] =
+  const [node = new Uint8Array(0), secondFrame] =
     framesBeforeHistory === null ? [await readWholeFile(file)] : await readFirstFrames(file, framesBeforeHistory)
+  const contents = await verifyNode(node, given, options)
+  const companions = version === 4 ? unsealCompanions(secondFrame, contents, node) : secondFrame
+  if (companions === null) throw damagedBackup(given)
   const verified: VerifiedFile = {
     file,
-    contents: await verifyNode(node ?? new Uint8Array(0), file, options),
+    contents,
     companions: companions === undefined ? [] : decodeCompanionFiles(companions),
     framesBeforeHistory
   }
   await walkHistory(verified, 'Verifying', async () => undefined)
   return verified
 }
+
+/** @returns null if the frame is missing, or is not the one that was sealed with this node */
+const unsealCompanions = (
+  frame: Uint8Array | undefined,
+  { passphraseKey }: NodeContents,
+  node: Uint8Array
+): Uint8Array | null => (frame === undefined || passphraseKey === null ? null : unsealFrame(frame, passphraseKey, node))
 
 /** A backup is read twice, which a pipe does not allow. The copy is deleted when the command ends. */
 async function copyOfPipe(pipe: string): Promise<string> {
@@ -94,13 +105,12 @@ async function verifyNode(
   for (const other of legacyPassphrases)
     if (!contents.ok && contents.code === 'wrong-passphrase')
       contents = await readNodeFile(bytes, other, verifier, Date.now())
-  if (!contents.ok)
-    throw new StartError(
-      contents.code === 'needs-passphrase'
-        ? `The key in ${file} is encrypted. Set QUORUMBLE_PASSPHRASE to its passphrase.`
-        : contents.detail
-    )
-  return contents.value
+  if (contents.ok) return contents.value
+  const remedy = 'Set QUORUMBLE_PASSPHRASE to the passphrase that it was exported with.'
+  if (contents.code === 'needs-passphrase') throw new StartError(`${file} is encrypted. ${remedy}`)
+  if (contents.code === 'wrong-passphrase')
+    throw new StartError(`The passphrase is wrong for ${file}, or the file has been modified. ${remedy}`)
+  throw new StartError(contents.detail)
 }
 
 /** Verifies each page of the file's history and passes it to `use`. */
@@ -148,7 +158,7 @@ export async function importInto(
     await store.init(contents.genesis)
     const batch = await keepingHistory(store, contents.batch)
     const identity = await storeNodeContents(store, { ...contents, batch }, joiningServerIdentity, key =>
-      sealed || contents.isKeySealed ? sealKey(key, passphrase!, sealRandom()) : null
+      sealed || contents.passphraseKey !== null ? sealKey(key, passphrase!, sealRandom()) : null
     )
     const walk = await walkHistory(verified, 'Importing', page => store.commit(page))
     const companionNote = await restoreCompanionFiles(verified.companions, dataDirectory)

@@ -125,7 +125,7 @@ export interface ServerOptions {
   /** A recording to replay instead of running the server. */
   replay: string | null
   /**
-   * The passphrase that encrypts the node's key, in the store and in exported files, or null for
+   * The passphrase that encrypts the node's stored key and the private parts of an export, or null for
    * none. There is no flag for it, because other users of the machine can see flags.
    */
   passphrase: string | null

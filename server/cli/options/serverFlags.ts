@@ -153,7 +153,7 @@ export const HELP = `Quorumble server: serves the page, relays messages between 
 
 ${formatFlags(SERVER_FLAGS, [
   ['--version', '', 'print the version'],
-  ['', 'QUORUMBLE_PASSPHRASE', 'encrypts the key in the data folder (from this start on) and in exported files'],
+  ['', 'QUORUMBLE_PASSPHRASE', 'encrypts the stored key (from this start on), and exported keys and classes'],
   ['', 'QUORUMBLE_PASSPHRASE_FILE', 'a file whose first line is the passphrase'],
   ['', 'QUORUMBLE_TURN_SECRET', 'the shared secret of TURN servers that are named without a password'],
   ['', 'QUORUMBLE_TURN_SECRET_FILE', 'a file whose first line is that secret']

@@ -12,11 +12,11 @@ import type { Failure, Result } from '../result'
 
 /** Lengths of the scrypt salt and the AES-GCM nonce. */
 const SEAL_SALT_BYTES = 16
-const SEAL_NONCE_BYTES = 12
+export const SEAL_NONCE_BYTES = 12
 /** The number of fresh random bytes that `seal` needs for the salt and the nonce. */
 export const SEAL_RANDOM_BYTES = SEAL_SALT_BYTES + SEAL_NONCE_BYTES
 /** Length of the authentication tag that GCM appends. */
-const TAG_BYTES = 16
+export const SEAL_TAG_BYTES = 16
 /**
  * The scrypt cost parameters. N is twice the 2^14 that RFC 7914 recommends for interactive use.
  * Deriving a key takes a few tenths of a second and 32 MiB on a phone.
@@ -39,35 +39,48 @@ export function checkPassphrase(passphrase: string): Failure | null {
       )
 }
 
+/** A key that has been derived from a passphrase. It may encrypt several parts of one file, each under its own nonce. */
+export interface PassphraseKey {
+  salt: Uint8Array
+  secret: Uint8Array
+}
+
+/**
+ * NFKC normalisation makes a passphrase give the same bytes on every keyboard (RFC 8265).
+ * @param start fresh random bytes or the output of `seal`. Its first bytes are the salt.
+ */
+export function derivePassphraseKey(passphrase: string, start: Uint8Array): PassphraseKey {
+  const salt = start.slice(0, SEAL_SALT_BYTES)
+  return { salt, secret: scrypt(utf8(passphrase.normalize('NFKC')), salt, SCRYPT) }
+}
+
 /**
  * @param random `SEAL_RANDOM_BYTES` fresh random bytes
- * @returns the random bytes, the ciphertext and the authentication tag, concatenated
+ * @returns the salt, the nonce, the ciphertext and the authentication tag, concatenated
  */
-export function seal(plaintext: Uint8Array, passphrase: string, random: Uint8Array): Uint8Array {
-  const salt = random.slice(0, SEAL_SALT_BYTES)
+export const seal = (plaintext: Uint8Array, passphrase: string, random: Uint8Array): Uint8Array =>
+  sealWithKey(plaintext, derivePassphraseKey(passphrase, random), random)
+
+/** Like `seal`, with a key that has already been derived. Only the nonce is taken from `random`. */
+export function sealWithKey(plaintext: Uint8Array, { salt, secret }: PassphraseKey, random: Uint8Array): Uint8Array {
   const nonce = random.slice(SEAL_SALT_BYTES)
-  return concat(random, gcm(deriveKey(passphrase, salt), nonce).encrypt(plaintext))
+  return concat(salt, nonce, gcm(secret, nonce).encrypt(plaintext))
 }
 
 /**
  * Decrypts the output of `seal`. Tampered data cannot be told apart from a wrong passphrase, so
  * both fail with `wrong-passphrase`.
  */
-export function unseal(sealed: Uint8Array, passphrase: string): Result<Uint8Array> {
-  const headerBytes = SEAL_RANDOM_BYTES
-  if (sealed.length < headerBytes + TAG_BYTES) return fail('malformed', 'the encrypted data is truncated')
+export function unseal(sealed: Uint8Array, passphrase: string): Result<{ plaintext: Uint8Array; key: PassphraseKey }> {
+  if (sealed.length < SEAL_RANDOM_BYTES + SEAL_TAG_BYTES) return fail('malformed', 'the encrypted data is truncated')
   try {
-    return ok(
-      gcm(deriveKey(passphrase, sealed.slice(0, SEAL_SALT_BYTES)), sealed.slice(SEAL_SALT_BYTES, headerBytes)).decrypt(
-        sealed.slice(headerBytes)
-      )
-    )
+    const key = derivePassphraseKey(passphrase, sealed)
+    const nonce = sealed.slice(SEAL_SALT_BYTES, SEAL_RANDOM_BYTES)
+    return ok({ plaintext: gcm(key.secret, nonce).decrypt(sealed.slice(SEAL_RANDOM_BYTES)), key })
   } catch {
-    return fail('wrong-passphrase', 'The passphrase is wrong, or the file has been modified.')
+    return fail(
+      'wrong-passphrase',
+      'The passphrase is wrong, or the file has been modified. Enter the passphrase that the file was saved with.'
+    )
   }
-}
-
-/** NFKC normalisation makes a passphrase give the same bytes on every keyboard (RFC 8265). */
-function deriveKey(passphrase: string, salt: Uint8Array): Uint8Array {
-  return scrypt(utf8(passphrase.normalize('NFKC')), salt, SCRYPT)
 }

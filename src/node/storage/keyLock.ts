@@ -25,16 +25,16 @@ export function sealKey({ secretKey, name }: Identity, passphrase: string, rando
  *   stored public key
  */
 export function openSealedKey({ name, publicKey, sealed }: SealedKey, passphrase: string): Result<Identity> {
-  const secretKey = unseal(sealed, passphrase)
-  if (!secretKey.ok)
+  const opened = unseal(sealed, passphrase)
+  if (!opened.ok)
     return fail(
       'wrong-passphrase',
       `This is not the passphrase for ${name}’s key. Check Caps Lock and your keyboard layout, then try again.`
     )
-  const matchesPublicKey =
-    secretKey.value.length === 32 && equalBytes(publicKeyOf(secretKey.value), fromHex(publicKey)!)
+  const secretKey = opened.value.plaintext
+  const matchesPublicKey = secretKey.length === 32 && equalBytes(publicKeyOf(secretKey), fromHex(publicKey)!)
   return matchesPublicKey
-    ? ok({ secretKey: secretKey.value, name })
+    ? ok({ secretKey, name })
     : fail(
         'damaged',
         `The decrypted key does not match the public key of ${name}. Import this agent’s key file instead.`

@@ -28,7 +28,7 @@ export function openKeyFile(text: string, passphrase: string | null): Result<Key
   if (passphrase === null)
     return fail('needs-passphrase', 'This key file is encrypted. Enter the passphrase that it was saved with.')
   const opened = sealed && unseal(sealed, passphrase)
-  if (opened?.ok) return withPassphrase(readKeyFile(fromUtf8(opened.value) ?? ''), passphrase)
+  if (opened?.ok) return withPassphrase(readKeyFile(fromUtf8(opened.value.plaintext) ?? ''), passphrase)
   return opened?.code === 'wrong-passphrase'
     ? opened
     : fail(

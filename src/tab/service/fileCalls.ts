@@ -109,7 +109,7 @@ export function fileCalls(lifecycle: NodeLifecycle) {
         if (!contents.ok) return contents
         const { node } = lifecycle
         if (node !== null && isInMemory(node)) return MEMORY_ONLY
-        const filePassphrase = contents.value.isKeySealed ? passphrase : null
+        const filePassphrase = contents.value.passphraseKey === null ? null : passphrase
         if (node === null || node.runtime.networkId !== contents.value.networkId)
           return importIntoFreeSlot(contents.value, filePassphrase)
         return replaceRunningNode(node, await keyFileText(node), contents.value, lifecycle.passphrase ?? filePassphrase)

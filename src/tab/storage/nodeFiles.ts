@@ -5,7 +5,7 @@
 import type { ImportedKey, ImportedNode, KeyTarget } from '#shared/api'
 import type { ApiFailure, ApiResult } from '#shared/apiResult'
 import { BACKUP_NODE_START, backupNodeEnd } from '#shared/backupLayout'
-import { checkPassphrase } from '#core/crypto/seal'
+import { checkPassphrase, derivePassphraseKey } from '#core/crypto/seal'
 import { VerificationCache } from '#core/crypto/verificationCache'
 import { createAsyncVerifier } from '#core/crypto/verifier'
 import { importWatermark, UNKNOWN_HISTORY_MARGIN_HEIGHTS, writeKeyFile } from '#node/storage/keyFile'
@@ -121,7 +121,7 @@ export async function exportStore(
     ? ({ kind: 'none' } as const)
     : passphrase === null
       ? ({ kind: 'plain' } as const)
-      : ({ kind: 'sealed', passphrase, random } as const)
+      : ({ kind: 'sealed', passphraseKey: derivePassphraseKey(passphrase, random), random } as const)
   const deadline = Date.now() + SETTLE_TIMEOUT_MS
   for (;;) {
     const file = await exportNode(store, choice, isFinalising() && Date.now() < deadline)

@@ -1,4 +1,4 @@
-import { SEAL_RANDOM_BYTES } from '#core/crypto/seal'
+import { derivePassphraseKey, SEAL_RANDOM_BYTES } from '#core/crypto/seal'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { decodeTrusted, encode } from '#core/encoding/codec'
 import { VerificationCache } from '#core/crypto/verificationCache'
@@ -144,7 +144,7 @@ describe('node export and import', () => {
   })
 
   it('encrypts the key in the file and restores it only with the right passphrase', { tags: 'slow' }, async () => {
-    const file = await exported({ kind: 'sealed', passphrase: 'correct horse', random })
+    const file = await exported({ kind: 'sealed', passphraseKey: derivePassphraseKey('correct horse', random), random })
     expect(Buffer.from(file).includes('secretKey')).toBe(false)
     expect(Buffer.from(await exported({ kind: 'plain' })).includes('secretKey')).toBe(true)
     expect(await read(file)).toMatchObject({ ok: false, code: 'needs-passphrase' })

@@ -14,7 +14,8 @@ import { anchorOf, checkAnchorVote } from '#core/consensus/anchor'
 import { certificateChecks, checkCertificate, inspectCertificate } from '#core/consensus/certificates'
 import { epochOf } from '#core/consensus/validatorSet'
 import { createSigner } from '#core/crypto/ed25519'
-import { seal, unseal } from '#core/crypto/seal'
+import { sealWithKey, unseal } from '#core/crypto/seal'
+import type { PassphraseKey } from '#core/crypto/seal'
 import type { AsyncVerifier } from '#core/crypto/verifier'
 import { decodeGenesis } from '#core/chain/genesis'
 import { fail, ok } from '#core/result'
@@ -99,7 +100,7 @@ const KEY_SEALED = 2
 export type KeyChoice =
   | { kind: 'none' }
   | { kind: 'plain' }
-  | { kind: 'sealed'; passphrase: string; random: Uint8Array }
+  | { kind: 'sealed'; passphraseKey: PassphraseKey; random: Uint8Array }
 
 /** The verified contents of a node file. */
 export interface NodeContents {
@@ -110,8 +111,8 @@ export interface NodeContents {
   batch: CommitBatch
   /** The exported key, or null if the file has none. */
   key: KeyFile | null
-  /** Whether the key needed a passphrase. It must then be stored encrypted too. */
-  isKeySealed: boolean
+  /** What decrypted the key, which must then be stored encrypted too. It is null if no passphrase was needed. */
+  passphraseKey: PassphraseKey | null
   /**
    * Everything that the key has signed above the final block, or null if the file does not record
    * it.
@@ -205,7 +206,7 @@ async function encodeKeyPart(
   const text = withInFlight(utf8(writeKeyFile(identity, networkId, watermark)))
   return choice.kind === 'plain'
     ? { keyKind: KEY_PLAIN, key: text }
-    : { keyKind: KEY_SEALED, key: seal(text, choice.passphrase, choice.random) }
+    : { keyKind: KEY_SEALED, key: sealWithKey(text, choice.passphraseKey, choice.random) }
 }
 
 /**
@@ -232,19 +233,20 @@ export async function readNodeFile(
   if (!genesis.ok && genesis.code === 'newer-rules')
     return fail('bad-genesis', `This file cannot be imported: ${genesis.detail}. Import it with a newer version.`)
   if (!genesis.ok) return fail('bad-genesis', `The genesis in this file cannot be read: ${genesis.detail}`)
-  const keyBytes = openKeyPart(file.value, passphrase)
-  if (!keyBytes.ok) return keyBytes
-  const end = keyBytes.value.indexOf(0)
+  const keyPart = openKeyPart(file.value, passphrase)
+  if (!keyPart.ok) return keyPart
+  const { key: passphraseKey, plaintext: keyBytes } = keyPart.value
+  const end = keyBytes.indexOf(0)
   const key =
     file.value.keyKind === KEY_NONE
       ? ok(null)
-      : readKeyFile(fromUtf8(end < 0 ? keyBytes.value : keyBytes.value.subarray(0, end)) ?? '')
+      : readKeyFile(fromUtf8(end < 0 ? keyBytes : keyBytes.subarray(0, end)) ?? '')
   if (!key.ok) return key
   const stored = toStored(file.value)
   const inFlight =
     end < 0
       ? ok(NOTHING_IN_FLIGHT)
-      : await checkInFlight(keyBytes.value.slice(end + 1), genesis.value, stored.final, verifier)
+      : await checkInFlight(keyBytes.slice(end + 1), genesis.value, stored.final, verifier)
   if (!inFlight.ok) return inFlight
   const { blocks, checkpoint, votes } = inFlight.value
   // The core is opened only to replay the chain and signs nothing, so a placeholder key is enough.
@@ -270,13 +272,16 @@ export async function readNodeFile(
     final: stored.final,
     batch: toCommitBatch({ ...stored, final, blocks: [...stored.blocks, ...blocks], certificates: certificates.value }),
     key: key.value,
-    isKeySealed: file.value.keyKind === KEY_SEALED,
+    passphraseKey,
     votes
   })
 }
 
-function openKeyPart({ keyKind, key }: NodeFile, passphrase: string | null): Result<Uint8Array> {
-  if (keyKind !== KEY_SEALED) return ok(key)
+function openKeyPart(
+  { keyKind, key }: NodeFile,
+  passphrase: string | null
+): Result<{ plaintext: Uint8Array; key: PassphraseKey | null }> {
+  if (keyKind !== KEY_SEALED) return ok({ plaintext: key, key: null })
   if (passphrase === null || passphrase === '')
     return fail('needs-passphrase', 'The key in this file is protected by a passphrase. Enter it to import the node.')
   return unseal(key, passphrase)
