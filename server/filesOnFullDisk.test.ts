@@ -113,7 +113,7 @@ describe.skipIf(!hasSmallDisks())('on a disk that fills and is freed', () => {
     expect(errors).toEqual([])
   })
 
-  it('the chosen address keeps its last value, and is written once there is space', SLOW, async () => {
+  it('the chosen address keeps its last value, and a new one is refused until there is space', async () => {
     const errors = printedErrors()
     const disk = await testDisk(1)
     const adapters = { eth0: adapter('192.168.50.7'), wlan0: adapter('192.168.60.7') }
@@ -123,13 +123,13 @@ describe.skipIf(!hasSmallDisks())('on a disk that fills and is freed', () => {
     )
     await address.start(8080)
     onTestFinished(() => address.stop())
-    await address.choose('192.168.50.7:8080')
+    await address.tryChoose('192.168.50.7:8080')
     disk.fill()
-    await address.choose('192.168.60.7:8080')
-    await address.choose('192.168.60.7:8080')
+    expect((await address.tryChoose('192.168.60.7:8080'))?.message).toMatch(DISK_FULL)
     expect([textOf(disk.path, 'address'), errors]).toEqual(['192.168.50.7\n', [expect.stringMatching(DISK_FULL)]])
+    expect(address.current.url).toBe('http://192.168.50.7:8080/')
     disk.free()
-    await vi.waitFor(() => expect(errors.at(-1)).toContain('has now been written'), EVENTUALLY)
+    expect(await address.tryChoose('192.168.60.7:8080')).toBeNull()
     expect(textOf(disk.path, 'address')).toBe('192.168.60.7\n')
   })
 

@@ -1,4 +1,4 @@
-import { mkdtemp, rm } from 'node:fs/promises'
+import { mkdir, mkdtemp, readFile, rm } from 'node:fs/promises'
 import { hostname, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest'
@@ -11,6 +11,7 @@ import { RelayGate } from '../http/relayGate'
 import type { ServerNode } from '../node/serverNode'
 import { adapter } from '../testing/adapters'
 import { FakeNode } from '../testing/fakeNode'
+import { printedErrors } from '../testing/fullDisk'
 import { AdvertisedAddress } from './advertisedAddress'
 import type { AddressOptions } from './advertisedAddress'
 import type { Adapters } from './systemNetwork'
@@ -82,13 +83,29 @@ describe('when the network changes', () => {
 })
 
 it('applies the teacher’s choice whenever the machine has that address, also after a restart', async () => {
-  expect(await (await start()).address.choose('172.17.0.1:8080')).toBe(true)
+  expect(await (await start()).address.tryChoose('172.17.0.1:8080')).toBeNull()
   const { address, changes, moveTo } = await start()
   expect(address.current).toEqual({ url: 'http://172.17.0.1:8080/', kind: 'virtual', source: 'teacher' })
   for (const next of [{ wlan0: AT_SCHOOL.wlan0 }, AT_SCHOOL]) await moveTo(next)
-  await address.choose(null)
+  await address.tryChoose(null)
   expect(changes).toEqual(['192.168.50.7', '172.17.0.1', '192.168.50.7'].map(host => `http://${host}:8080/`))
   expect((await start()).address.current.source).toBe('automatic')
+})
+
+it('stores simultaneous choices in their order', async () => {
+  const { address } = await start()
+  const choices = ['192.168.50.7:8080', null, '172.17.0.1:8080']
+  expect(await Promise.all(choices.map(choice => address.tryChoose(choice)))).toEqual([null, null, null])
+  expect(await readFile(join(dataDirectory, 'address'), 'utf8')).toBe('172.17.0.1\n')
+})
+
+it('neither acknowledges nor applies a choice that it cannot store', async () => {
+  printedErrors()
+  const { address, changes } = await start()
+  await mkdir(join(dataDirectory, 'address'))
+  for (const choice of ['172.17.0.1:8080', null])
+    expect(await address.tryChoose(choice)).toMatchObject({ code: 'not-saved' })
+  expect([address.current.source, changes]).toEqual(['automatic', []])
 })
 
 it.each([

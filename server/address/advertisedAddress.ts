@@ -7,11 +7,13 @@ import { readFile, rm } from 'node:fs/promises'
 import { isIP } from 'node:net'
 import { hostname } from 'node:os'
 import { join } from 'node:path'
+import type { ApiFailure } from '#shared/apiResult'
 import type { AddressChoice, ClassAddress } from '#shared/classroom/classAddress'
 import type { ServerOptions } from '../cli/options/options'
-import { writeAtomically } from '#platform/server/atomicFile'
+import { describeWriteFailure, syncFolderIfPossible, writeAtomically } from '#platform/server/atomicFile'
 import { retryWhileLocked } from '#platform/server/lockedFiles'
-import { RetriedFile } from '#platform/server/retriedFile'
+import { printError } from '#platform/server/output'
+import { notSaved } from '../node/notSaved'
 import { hostAddresses, isLoopbackHost, listensEverywhere, localHost, urlHost } from './hostAddresses'
 import type { HostAddress } from './hostAddresses'
 import { parsePageUrl, typedAddress } from './publicUrl'
@@ -27,6 +29,12 @@ const POLL_INTERVAL_MS = 2000
  * address, but reading the table starts a process on macOS and Windows.
  */
 const ROUTING_POLLS = 5
+
+const UNKNOWN_ADDRESS: ApiFailure = {
+  ok: false,
+  code: 'unknown-address',
+  message: 'The server does not have this address at the moment. Choose one from the list.'
+}
 
 export type AddressOptions = Pick<ServerOptions, 'host' | 'port' | 'publicUrl' | 'dataDirectory'>
 
@@ -52,7 +60,8 @@ export class AdvertisedAddress {
   #chosenHost: string | null = null
   #isNameOfLoopback = false
   #wasOnAdapter = false
-  readonly #file: RetriedFile<string | null>
+  /** Resolves when the latest choice has been stored or refused. */
+  #settled: Promise<unknown> = Promise.resolve()
   #timer: NodeJS.Timeout | undefined
   #reported = ''
   #listener: ((advertised: Advertised) => void) | null = null
@@ -64,10 +73,6 @@ export class AdvertisedAddress {
     this.#port = options.port
     this.#addresses = hostAddresses(options.host, {}, NO_ROUTING)
     this.#automatic = this.#addresses[0]!
-    const path = this.#path
-    const save = (host: string | null): Promise<void> =>
-      host === null ? retryWhileLocked(() => rm(path, { force: true })) : writeAtomically(path, `${host}\n`)
-    this.#file = new RetriedFile(path, save, 'Until it is written, a restart would forget the chosen address.')
   }
 
   /** Chooses the first address, and follows the network until `stop` is called. */
@@ -85,10 +90,10 @@ export class AdvertisedAddress {
     this.#timer = setInterval(() => void this.refresh(), POLL_INTERVAL_MS).unref()
   }
 
-  stop(): Promise<void> {
+  async stop(): Promise<void> {
     clearInterval(this.#timer)
     this.#listener = null
-    return this.#file.close()
+    await this.#settled
   }
 
   /** Sets the function that is called whenever `current` changes. */
@@ -153,17 +158,36 @@ export class AdvertisedAddress {
   }
 
   /**
-   * Applies and stores the teacher's choice.
+   * Stores the teacher's choice, and applies it once it is on the disk.
    * @param address one of `choices`, or null to choose automatically
-   * @returns false if the address is not one of the choices
+   * @returns null, or the failure `unknown-address` or `not-saved`
    */
-  async choose(address: unknown): Promise<boolean> {
+  async tryChoose(address: unknown): Promise<ApiFailure | null> {
     const host = this.#choices.find(each => typedAddress(this.#urlOf(each.host)) === address)?.host ?? null
-    if (host === null && address !== null) return false
+    if (host === null && address !== null) return UNKNOWN_ADDRESS
+    const outcome = this.#settled.then(() => this.#storeChoice(host))
+    this.#settled = outcome
+    return outcome
+  }
+
+  /** @returns whether `tryChoose` has applied the choice */
+  async choose(address: unknown): Promise<boolean> {
+    return (await this.tryChoose(address)) === null
+  }
+
+  async #storeChoice(host: string | null): Promise<ApiFailure | null> {
+    try {
+      if (host === null) {
+        await retryWhileLocked(() => rm(this.#path, { force: true }))
+        await syncFolderIfPossible(this.options.dataDirectory)
+      } else await writeAtomically(this.#path, `${host}\n`)
+    } catch (error) {
+      printError(describeWriteFailure(this.#path, error, 'Check its folder and its permissions.'))
+      return notSaved('The address', error)
+    }
     this.#chosenHost = host
     this.#report()
-    await this.#file.set(host)
-    return true
+    return null
   }
 
   /** Reads the machine's addresses again. */

@@ -17,7 +17,10 @@ const PERMISSION_BITS = 0o777
  * or its new contents. Writes to one path must take turns.
  */
 export const writeAtomically = (path: string, contents: Contents, mode?: number): Promise<void> =>
-  replaceThrough(`${path}.new`, path, contents, mode)
+  replaceThrough(draftOf(path), path, contents, mode)
+
+/** The file that `writeAtomically` fills first, and that a killed process can leave behind. */
+export const draftOf = (path: string): string => `${path}.new`
 
 /**
  * Does the same for a path that the user has named. It follows a link and keeps the file's permissions.
@@ -98,9 +101,11 @@ async function replaceThrough(draft: string, path: string, contents: StreamedCon
     await removeQuietly(draft)
     throw error
   }
-  // Windows cannot open a folder.
-  await syncFolder(dirname(path)).catch(() => undefined)
+  await syncFolderIfPossible(dirname(path))
 }
+
+/** Makes a folder's new, renamed and deleted entries survive a power cut, except on Windows, which cannot open a folder. */
+export const syncFolderIfPossible = (path: string): Promise<void> => syncFolder(path).catch(() => undefined)
 
 async function unlinkIfFile(path: string): Promise<void> {
   if ((await stat(path).catch(() => null))?.isFile()) await unlink(path)
