@@ -36,10 +36,13 @@ export function appCommandRoute(
 ): AppCommandRoute {
   const commands = new ClassAppCommands(hosted, nameOf)
   return async (request, node) => {
-    const caller = identify(String(request.headers[CREDENTIAL_HEADER] ?? ''))
-    if (caller === null) return NOT_IN_CLASS
+    const credential = String(request.headers[CREDENTIAL_HEADER] ?? '')
+    if (identify(credential) === null) return NOT_IN_CLASS
     const text = await readRequestBody(request, MAX_COMMAND_BYTES)
     if (text === null) return TOO_LARGE
+    // The teacher may have removed the student during the upload.
+    const caller = identify(credential)
+    if (caller === null) return NOT_IN_CLASS
     const command = parseJson(AppCommand, text)
     if (!command.ok) return { ok: false, code: 'malformed', message: `The command is malformed: ${command.detail}.` }
     if (caller === 'teacher') return commands.fromTeacher(command.value, node.status())

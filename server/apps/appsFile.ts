@@ -3,7 +3,8 @@ import { join } from 'node:path'
 import * as v from 'valibot'
 import { AppFileSchema, AppId, RoomAppSchema } from '#shared/apps/appSchemas'
 import { parseJson } from '#shared/parse'
-import { describeWriteFailure } from '#platform/server/atomicFile'
+import { describeWriteFailure, draftOf, syncFolderIfPossible } from '#platform/server/atomicFile'
+import { removeWithRetry } from '#platform/server/lockedFiles'
 import { readDataFile, writeDataFile } from '../node/dataFile'
 
 const FILE_NAME = 'apps.json'
@@ -36,6 +37,12 @@ export const readAppsFile = (dataDirectory: string): AppsRecord =>
 
 export const writeAppsFile = (dataDirectory: string, record: AppsRecord): Promise<void> =>
   writeDataFile(dataDirectory, FILE_NAME, JSON.stringify(record))
+
+/** Deletes the version that a killed process was writing. The file may not be written meanwhile. */
+export async function removeAppsDraft(dataDirectory: string): Promise<void> {
+  await removeWithRetry(draftOf(join(dataDirectory, FILE_NAME)))
+  await syncFolderIfPossible(dataDirectory)
+}
 
 /** Words an error of `writeAppsFile` for the operator. */
 export const describeAppsFailure = (dataDirectory: string, error: unknown): string =>

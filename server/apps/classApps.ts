@@ -30,10 +30,11 @@ export class ClassAppCommands {
   ) {}
 
   async offer(file: AppFile, student: Author, room: Room): Promise<ApiResult<ClassApps>> {
-    await this.#enter(room)
     const isReplaced = ({ authorKey }: HostedApp): boolean => authorKey === student.publicKey
     const failure =
-      checkAppFile(file) ?? (await this.hosted.addOffer(newApp(file, student), room.networkId, isReplaced))
+      checkAppFile(file) ??
+      (await this.#enter(room)) ??
+      (await this.hosted.addOffer(newApp(file, student), room.networkId, isReplaced))
     return failure ?? { ok: true, value: { hosted: [], offers: [] } }
   }
 
@@ -50,7 +51,8 @@ export class ClassAppCommands {
   }
 
   async fromTeacher(command: AppCommand, room: Room): Promise<ApiResult<ClassApps>> {
-    await this.#enter(room)
+    const entryFailure = await this.#enter(room)
+    if (entryFailure !== null) return entryFailure
     if (command.kind !== 'read') {
       const failure = await this.#handled.once(command.requestId, () => this.#execute(command, room))
       return failure ?? { ok: true, value: this.#lists() }
@@ -60,7 +62,7 @@ export class ClassAppCommands {
   }
 
   /** The next class starts without this one's offers. */
-  #enter({ networkId }: Room): Promise<void> {
+  #enter({ networkId }: Room): Promise<ApiFailure | null> {
     return this.hosted.dropOffers(offer => offer.networkId !== networkId)
   }
 
@@ -79,10 +81,6 @@ export class ClassAppCommands {
 
   #findOffer(id: string): HostedApp | undefined {
     return this.hosted.offers.find(offer => offer.id === id)
-  }
-
-  #dropOffer(id: string): Promise<void> {
-    return this.hosted.dropOffers(({ app }) => app.id === id)
   }
 
   #read(id: string): ApiResult<AppFile> {
@@ -107,8 +105,7 @@ export class ClassAppCommands {
         return this.hosted.reset(command.id)
       case 'withdraw':
         if (this.#findOffer(command.id) === undefined) return this.hosted.withdraw(command.id)
-        await this.#dropOffer(command.id)
-        return null
+        return this.hosted.dropOffers(({ app }) => app.id === command.id)
       case 'list':
       case 'read':
         return null
@@ -117,13 +114,9 @@ export class ClassAppCommands {
 
   async #accept({ kind, id, keepsEarlier }: Acceptance, { networkId, room }: Room): Promise<ApiFailure | null> {
     if (kind === 'show' && !featuresOf(room.rules).channels) return NO_CHANNELS
-    const offer = this.#findOffer(id)
-    if (offer === undefined) return kind === 'show' ? this.hosted.show(id, networkId) : UNKNOWN_APP
-    const { fileName } = this.hosted.earlierVersionOf(offer) ?? offer
-    const app = keepsEarlier === true ? this.hosted.withFreeName(offer) : { ...offer, fileName }
-    const failure = await this.hosted.add(app)
-    if (failure !== null) return failure
-    await this.#dropOffer(id)
-    return kind === 'show' ? this.hosted.show(this.hosted.idOf(app), networkId) : null
+    if (this.#findOffer(id) === undefined) return kind === 'show' ? this.hosted.show(id, networkId) : UNKNOWN_APP
+    const hostedId = await this.hosted.acceptOffer(id, keepsEarlier === true)
+    if (!hostedId.ok) return hostedId
+    return kind === 'show' ? this.hosted.show(hostedId.value, networkId) : null
   }
 }

@@ -4,12 +4,21 @@ import type { ApiFailure, ApiResult } from '#shared/apiResult'
 import { EXAMPLE_APPS, isExampleApp, MAX_HOSTED_APPS } from '#shared/apps/apps'
 import type { AppFile, RoomApp, ShownApp } from '#shared/apps/apps'
 import type { NameOf } from '#shared/classroom/typedNames'
-import { isNoSpace } from '#platform/server/diskSpace'
+import type { Hex } from '#shared/hex'
+import { describeWriteFailure } from '#platform/server/atomicFile'
 import { printError } from '#platform/server/output'
-import { describeAppsFailure, NO_APPS, readAppsFile, writeAppsFile } from './appsFile'
+import { notSaved } from '../node/notSaved'
+import { describeAppsFailure, NO_APPS, readAppsFile, removeAppsDraft, writeAppsFile } from './appsFile'
 import type { AppsRecord, HostedApp } from './appsFile'
 import { titleOf } from './appTitle'
-import { describeOfferFailure, readOffers, removeOffer, writeOffer } from './offersFolder'
+import {
+  describeOfferFailure,
+  readOffers,
+  removeOffer,
+  removeOfferDrafts,
+  syncOffers,
+  writeOffer
+} from './offersFolder'
 import type { Offer } from './offersFolder'
 
 /** Enough random bytes that two ids or launches of one room never collide. */
@@ -41,6 +50,9 @@ export interface Author {
   name: string
 }
 
+/** The fields of `apps.json` that a command replaces, or its refusal. */
+type Change = Partial<AppsRecord> | ApiFailure
+
 const randomId = (): string => randomBytes(ID_BYTES).toString('hex')
 
 /** Each version of a file gets its own id, so the teacher shows exactly the version that they have tried. */
@@ -52,11 +64,17 @@ export function newApp(file: AppFile, author: Author | null): HostedApp {
 export const creditOf = ({ author, authorKey }: HostedApp, nameOf?: NameOf): string | null =>
   (authorKey === null ? undefined : nameOf?.(authorKey)) ?? author
 
-/** Returns a file's name without its extension, and without the number that `withFreeName` adds. */
+/** Returns a file's name without its extension, and without the number that `#withFreeName` adds. */
 const stemOf = (fileName: string): string => fileName.replace(/(?: \(\d+\))?\.html?$/i, '').slice(0, MAX_STEM_LENGTH)
 
 const isVersionOf = (app: HostedApp) => (other: HostedApp) =>
   other.authorKey === app.authorKey && other.fileName === app.fileName
+
+/** The file also gets a new name, because its own may be the student's, or equal one of the teacher's. */
+function withoutAuthor(app: HostedApp): HostedApp {
+  const renamed = { ...app, author: null, authorKey: null, fileName: `application-${app.id}.html` }
+  return { ...renamed, title: titleOf(renamed) }
+}
 
 /** Shorter names come first, which puts a numbered copy after its original. */
 const byFileName = ({ fileName: a }: HostedApp, { fileName: b }: HostedApp): number =>
@@ -95,19 +113,71 @@ export class HostedApps {
       }
       this.#reportedFailure = null
       this.#offers.push(offer)
-      await this.#removeOffers(other => other !== offer && isReplaced(other.app))
-      return null
+      return this.#removeOffers(other => other !== offer && isReplaced(other.app))
     })
   }
 
-  async dropOffers(isDropped: (offer: Offer) => boolean): Promise<void> {
-    if (this.#offers.some(isDropped)) await this.#inTurn(() => this.#removeOffers(isDropped))
+  async dropOffers(isDropped: (offer: Offer) => boolean): Promise<ApiFailure | null> {
+    return this.#offers.some(isDropped) ? this.#inTurn(() => this.#removeOffers(isDropped)) : null
   }
 
-  async #removeOffers(isRemoved: (offer: Offer) => boolean): Promise<void> {
+  /** The offers stay listed until all their files are gone, so that a failed deletion can be repeated. */
+  async #removeOffers(isRemoved: (offer: Offer) => boolean): Promise<ApiFailure | null> {
     const removed = this.#offers.filter(isRemoved)
+    if (removed.length === 0) return null
+    try {
+      for (const offer of removed) await removeOffer(this.dataDirectory, offer)
+    } catch (error) {
+      return this.#notSaved(error, describeOfferFailure(this.dataDirectory, error))
+    }
+    await syncOffers(this.dataDirectory)
     this.#offers = this.#offers.filter(offer => !isRemoved(offer))
-    for (const offer of removed) await removeOffer(this.dataDirectory, offer)
+    return null
+  }
+
+  /**
+   * Hosts a waiting offer.
+   * @param keepsEarlier whether its author's earlier version stays beside it
+   * @returns the id under which the file is hosted, which is the earlier one if it was there already
+   */
+  acceptOffer(id: string, keepsEarlier: boolean): Promise<ApiResult<string>> {
+    return this.#inTurn(async () => {
+      // An offer is also hosted if its file outlasted an earlier acceptance.
+      if (this.file(id).ok) return (await this.#removeOffers(({ app }) => app.id === id)) ?? { ok: true, value: id }
+      const offer = this.offers.find(each => each.id === id)
+      if (offer === undefined) return UNKNOWN_APP
+      const { fileName } = this.earlierVersionOf(offer) ?? offer
+      const app = keepsEarlier ? this.#withFreeName(offer) : { ...offer, fileName }
+      const failure = (await this.#store(this.#adding(app))) ?? (await this.#removeOffers(each => each.app === offer))
+      return failure ?? { ok: true, value: this.#record.apps.find(isVersionOf(app))!.id }
+    })
+  }
+
+  /**
+   * Deletes these keys' waiting offers, and makes their accepted applications the teacher's own. Those keep their ids,
+   * launches and contents. It resolves once the change is on the disk.
+   * @throws an error whose message is meant for the teacher, if the change cannot be stored. The call can be repeated.
+   */
+  async eraseAuthors(keys: readonly Hex[]): Promise<void> {
+    const isErased = ({ authorKey }: HostedApp): boolean => authorKey !== null && keys.includes(authorKey)
+    const failure = await this.#inTurn(async () => {
+      const { apps } = this.#record
+      const changed = apps.some(isErased) ? { apps: apps.map(app => (isErased(app) ? withoutAuthor(app) : app)) } : {}
+      // Deleting comes first, because it makes space on a full disk.
+      const deletionFailure = (await this.#removeOffers(({ app }) => isErased(app))) ?? (await this.#removeDrafts())
+      return deletionFailure ?? this.#store(changed)
+    })
+    if (failure !== null) throw new Error(failure.message)
+  }
+
+  async #removeDrafts(): Promise<ApiFailure | null> {
+    try {
+      await removeOfferDrafts(this.dataDirectory)
+      await removeAppsDraft(this.dataDirectory)
+      return null
+    } catch (error) {
+      return this.#notSaved(error, describeWriteFailure(this.dataDirectory, error, 'Check the folder’s permissions.'))
+    }
   }
 
   /** The newest file comes first, and the examples last. */
@@ -153,33 +223,31 @@ export class HostedApps {
   }
 
   /** Returns the application under a file name with which it replaces nothing. */
-  withFreeName(app: HostedApp): HostedApp {
+  #withFreeName(app: HostedApp): HostedApp {
     for (let number = 1; ; number++) {
       const renamed = number === 1 ? app : { ...app, fileName: `${stemOf(app.fileName)} (${number}).html` }
       if (!this.#record.apps.some(isVersionOf(renamed))) return renamed
     }
   }
 
-  /** Returns the id under which this file is hosted, which is the earlier one if it was there already. */
-  idOf(app: HostedApp): string {
-    return this.#record.apps.find(isVersionOf(app))?.id ?? app.id
-  }
-
   /** Replaces its author's earlier file of the same name. An unchanged file keeps its launch, and so its state. */
   add(app: HostedApp): Promise<ApiFailure | null> {
-    return this.#change(({ apps, shown }) => {
-      const earlier = apps.find(isVersionOf(app))
-      const others = apps.filter(each => each !== earlier)
-      if (others.length >= MAX_HOSTED_APPS) return TOO_MANY_APPS
-      const isUnchanged = earlier?.html === app.html
-      // The operator's file is added at every start, and its address must last.
-      if (isUnchanged && app.authorKey === null) return {}
-      const wasShown = shown !== null && shown.id === earlier?.id
-      return {
-        apps: [isUnchanged ? { ...app, launch: earlier.launch } : app, ...others],
-        shown: wasShown ? { ...shown, id: app.id } : shown
-      }
-    })
+    return this.#change(() => this.#adding(app))
+  }
+
+  #adding(app: HostedApp): Change {
+    const { apps, shown } = this.#record
+    const earlier = apps.find(isVersionOf(app))
+    const others = apps.filter(each => each !== earlier)
+    if (others.length >= MAX_HOSTED_APPS) return TOO_MANY_APPS
+    const isUnchanged = earlier?.html === app.html
+    // The operator's file is added at every start, and its address must last.
+    if (isUnchanged && app.authorKey === null) return {}
+    const wasShown = shown !== null && shown.id === earlier?.id
+    return {
+      apps: [isUnchanged ? { ...app, launch: earlier.launch } : app, ...others],
+      shown: wasShown ? { ...shown, id: app.id } : shown
+    }
   }
 
   show(id: string, networkId: string): Promise<ApiFailure | null> {
@@ -210,32 +278,30 @@ export class HostedApps {
     return result
   }
 
-  /** A change takes effect only once it is stored. */
-  #change(edit: (record: AppsRecord) => Partial<AppsRecord> | ApiFailure): Promise<ApiFailure | null> {
-    return this.#inTurn(async (): Promise<ApiFailure | null> => {
-      const changed = edit(this.#record)
-      if ('code' in changed) return changed
-      // A server whose disk is full must still start with the files that it already hosts.
-      if (Object.keys(changed).length === 0) return null
-      const record = { ...this.#record, ...changed }
-      try {
-        await writeAppsFile(this.dataDirectory, record)
-      } catch (error) {
-        return this.#notSaved(error, describeAppsFailure(this.dataDirectory, error))
-      }
-      this.#reportedFailure = null
-      this.#record = record
-      return null
-    })
+  #change(edit: (record: AppsRecord) => Change): Promise<ApiFailure | null> {
+    return this.#inTurn(() => this.#store(edit(this.#record)))
+  }
+
+  /** A change takes effect only once it is stored. The caller must have the turn. */
+  async #store(changed: Change): Promise<ApiFailure | null> {
+    if ('code' in changed) return changed
+    // A server whose disk is full must still start with the files that it already hosts.
+    if (Object.keys(changed).length === 0) return null
+    const record = { ...this.#record, ...changed }
+    try {
+      await writeAppsFile(this.dataDirectory, record)
+    } catch (error) {
+      return this.#notSaved(error, describeAppsFailure(this.dataDirectory, error))
+    }
+    this.#reportedFailure = null
+    this.#record = record
+    return null
   }
 
   /** The operator learns the path once, and the teacher gets the cause each time. */
   #notSaved(error: unknown, failure: string): ApiFailure {
     if (failure !== this.#reportedFailure) printError(failure)
     this.#reportedFailure = failure
-    const message = isNoSpace(error)
-      ? 'The applications cannot be saved, because the server’s disk is full. Free some space there, and try again.'
-      : `The applications cannot be saved (${(error as NodeJS.ErrnoException).code}). Check the permissions of the server’s data folder.`
-    return { ok: false, code: 'not-saved', message }
+    return notSaved('The applications', error)
   }
 }

@@ -4,7 +4,13 @@ import { mkdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import * as v from 'valibot'
 import { parseJson } from '#shared/parse'
-import { describeWriteFailure, PRIVATE_MODE, writeAtomically } from '#platform/server/atomicFile'
+import {
+  describeWriteFailure,
+  draftOf,
+  PRIVATE_MODE,
+  syncFolderIfPossible,
+  writeAtomically
+} from '#platform/server/atomicFile'
 import { removeWithRetry } from '#platform/server/lockedFiles'
 import { readStoredFile } from '../node/dataFile'
 import { HostedApp } from './appsFile'
@@ -33,14 +39,25 @@ export function readOffers(dataDirectory: string): Offer[] {
 }
 
 export async function writeOffer(dataDirectory: string, offer: Offer): Promise<void> {
-  await mkdir(join(dataDirectory, OFFERS_FOLDER), { recursive: true, mode: 0o700 })
+  const created = await mkdir(join(dataDirectory, OFFERS_FOLDER), { recursive: true, mode: 0o700 })
+  if (created !== undefined) await syncFolderIfPossible(dataDirectory)
   await writeAtomically(pathOf(dataDirectory, offer), JSON.stringify({ version: VERSION, ...offer }), PRIVATE_MODE)
 }
 
-/** It never rejects. A file that remains only puts its offer before the teacher again after a restart. */
+/** The deletion survives a power cut only after `syncOffers`. */
 export const removeOffer = (dataDirectory: string, offer: Offer): Promise<void> =>
-  removeWithRetry(pathOf(dataDirectory, offer)).catch(() => undefined)
+  removeWithRetry(pathOf(dataDirectory, offer))
 
-/** Words an error of `writeOffer` for the operator. */
+export const syncOffers = (dataDirectory: string): Promise<void> =>
+  syncFolderIfPossible(join(dataDirectory, OFFERS_FOLDER))
+
+/** Deletes the offers that a killed process was writing. No offer may be written meanwhile. */
+export async function removeOfferDrafts(dataDirectory: string): Promise<void> {
+  const folder = join(dataDirectory, OFFERS_FOLDER)
+  for (const name of globSync(draftOf('*.json'), { cwd: folder })) await removeWithRetry(join(folder, name))
+  await syncOffers(dataDirectory)
+}
+
+/** Words an error of a write or a deletion for the operator. */
 export const describeOfferFailure = (dataDirectory: string, error: unknown): string =>
   describeWriteFailure(join(dataDirectory, OFFERS_FOLDER), error, 'Check the folder’s permissions.')
