@@ -7,7 +7,7 @@ import { exportOrImport } from './cli/backup/exportImport'
 import { replayRecording } from './cli/replay'
 import { openStore, startServer } from './server'
 import type { OpenNode } from './server'
-import { isTeacher } from './classroom/teacherSecret'
+import { isSameSecret } from './classroom/teacherSecret'
 import { FakeNode } from './testing/fakeNode'
 
 let root = ''
@@ -91,7 +91,7 @@ describe('startServer', () => {
     await server.stop()
     expect(statuses).toContain(403)
     expect(statuses).not.toContain(200)
-    for (const secret of [null, '']) expect(isTeacher(secret, '')).toBe(false)
+    for (const secret of [null, '']) expect(isSameSecret(secret, '')).toBe(false)
   })
 
   it('returns 503 while the node starts', async () => {

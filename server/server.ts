@@ -6,7 +6,7 @@ import { openLevelStore } from '#platform/server/levelStore'
 import type { Unlock } from '#platform/server/levelDatabase'
 import { printError, printLine } from '#platform/server/output'
 import { watermarksInFolder } from '#platform/server/watermarkFiles'
-import type { HostControls } from '#classHost/runtime/classHost'
+import type { HostControls } from '#classHost/runtime/classInit'
 import { watermarkFileName } from '#node/storage/watermarkFileName'
 import { StoreError } from '#node/ports'
 import type { NodeStore } from '#node/ports'
@@ -46,7 +46,7 @@ import { RelayGate } from './http/relayGate'
 import type { AcceptWebSocket } from './http/relayGate'
 import { loadStaticFiles } from './http/staticFiles'
 import { supervise } from './node/supervisor'
-import { isTeacher, loadOrCreateTeacherSecret, storedTeacherSecret } from './classroom/teacherSecret'
+import { loadOrCreateTeacherSecret, storedTeacherSecret } from './classroom/teacherSecret'
 import { startStudentThread } from './threads/studentThread'
 
 /**
@@ -133,7 +133,7 @@ export async function startServer(
       node: room.node,
       folder: simulatedDirectory(options.dataDirectory, room.node.networkId),
       relay: localMultiaddr(options.host, port),
-      ask: (student, text) => classroom.answerSimulated(student, text, room.node),
+      ask: (student, message) => classroom.answerSimulated(student, message, room.node),
       isSuspended: () => classroom.isSuspended,
       startThread: startStudentThread
     })
@@ -193,11 +193,12 @@ export async function startServer(
     now: () => Date.now(),
     next: () => changeRoom(nextRoomOptions(options), () => setRoomAside(options.dataDirectory, new Date())),
     shownApp: networkId => apps.shownIn(networkId),
+    eraseOffers: keys => apps.eraseAuthors(keys),
     file: classFile
   })
   const classAccess = new ClassAccess({
     hosts: [hostname(), options.host, ...publicHosts, ...(options.allowedHosts ?? [])],
-    isTeacher: given => isTeacher(secret, given)
+    isFromTeacher: request => classroom.isFromTeacher(request)
   })
   const iceServers = () => issueIceServers(options.iceServers ?? [], Date.now())
   const front = new FrontServer({
@@ -253,13 +254,13 @@ export async function startServer(
     secret,
     stop: async () => {
       await address.stop()
-      classroom.end()
+      const classSaved = classroom.end()
       await changing
       const notice = opened && stopNotice(opened.node.status())
       await closeRoom()
       if (notice !== null) printLine(notice)
       await front.close()
-      await classFile.settled
+      await classSaved
       await apps.settled
       await unlock()
     }

@@ -83,11 +83,11 @@ describe('when the network changes', () => {
 })
 
 it('applies the teacher’s choice whenever the machine has that address, also after a restart', async () => {
-  expect(await (await start()).address.tryChoose('172.17.0.1:8080')).toBeNull()
+  expect(await (await start()).address.choose('172.17.0.1:8080')).toBeNull()
   const { address, changes, moveTo } = await start()
   expect(address.current).toEqual({ url: 'http://172.17.0.1:8080/', kind: 'virtual', source: 'teacher' })
   for (const next of [{ wlan0: AT_SCHOOL.wlan0 }, AT_SCHOOL]) await moveTo(next)
-  await address.tryChoose(null)
+  await address.choose(null)
   expect(changes).toEqual(['192.168.50.7', '172.17.0.1', '192.168.50.7'].map(host => `http://${host}:8080/`))
   expect((await start()).address.current.source).toBe('automatic')
 })
@@ -95,7 +95,7 @@ it('applies the teacher’s choice whenever the machine has that address, also a
 it('stores simultaneous choices in their order', async () => {
   const { address } = await start()
   const choices = ['192.168.50.7:8080', null, '172.17.0.1:8080']
-  expect(await Promise.all(choices.map(choice => address.tryChoose(choice)))).toEqual([null, null, null])
+  expect(await Promise.all(choices.map(choice => address.choose(choice)))).toEqual([null, null, null])
   expect(await readFile(join(dataDirectory, 'address'), 'utf8')).toBe('172.17.0.1\n')
 })
 
@@ -104,7 +104,7 @@ it('neither acknowledges nor applies a choice that it cannot store', async () =>
   const { address, changes } = await start()
   await mkdir(join(dataDirectory, 'address'))
   for (const choice of ['172.17.0.1:8080', null])
-    expect(await address.tryChoose(choice)).toMatchObject({ code: 'not-saved' })
+    expect(await address.choose(choice)).toMatchObject({ code: 'not-saved' })
   expect([address.current.source, changes]).toEqual(['automatic', []])
 })
 

@@ -142,7 +142,7 @@ export class AdvertisedAddress {
    * forwarded port or a domain name offers its own address, unless the teacher has chosen one.
    * @param pageUrl the base URL that the page reports, which is untrusted
    */
-  seenFrom(pageUrl: string): Omit<ClassAddress, 'joinCode' | 'choices'> {
+  seenFrom(pageUrl: string): Omit<ClassAddress, 'choices'> {
     const page = parsePageUrl(pageUrl)
     const { current } = this
     const isIndirect = typeof page !== 'string' && current.source === 'automatic' && !this.#isDirect(page, current)
@@ -162,17 +162,12 @@ export class AdvertisedAddress {
    * @param address one of `choices`, or null to choose automatically
    * @returns null, or the failure `unknown-address` or `not-saved`
    */
-  async tryChoose(address: unknown): Promise<ApiFailure | null> {
+  async choose(address: unknown): Promise<ApiFailure | null> {
     const host = this.#choices.find(each => typedAddress(this.#urlOf(each.host)) === address)?.host ?? null
     if (host === null && address !== null) return UNKNOWN_ADDRESS
     const outcome = this.#settled.then(() => this.#storeChoice(host))
     this.#settled = outcome
     return outcome
-  }
-
-  /** @returns whether `tryChoose` has applied the choice */
-  async choose(address: unknown): Promise<boolean> {
-    return (await this.tryChoose(address)) === null
   }
 
   async #storeChoice(host: string | null): Promise<ApiFailure | null> {

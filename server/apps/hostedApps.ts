@@ -156,18 +156,17 @@ export class HostedApps {
   /**
    * Deletes these keys' waiting offers, and makes their accepted applications the teacher's own. Those keep their ids,
    * launches and contents. It resolves once the change is on the disk.
-   * @throws an error whose message is meant for the teacher, if the change cannot be stored. The call can be repeated.
+   * @returns null, or why the change cannot be stored. The call can then be repeated.
    */
-  async eraseAuthors(keys: readonly Hex[]): Promise<void> {
+  eraseAuthors(keys: readonly Hex[]): Promise<ApiFailure | null> {
     const isErased = ({ authorKey }: HostedApp): boolean => authorKey !== null && keys.includes(authorKey)
-    const failure = await this.#inTurn(async () => {
+    return this.#inTurn(async () => {
       const { apps } = this.#record
       const changed = apps.some(isErased) ? { apps: apps.map(app => (isErased(app) ? withoutAuthor(app) : app)) } : {}
       // Deleting comes first, because it makes space on a full disk.
       const deletionFailure = (await this.#removeOffers(({ app }) => isErased(app))) ?? (await this.#removeDrafts())
       return deletionFailure ?? this.#store(changed)
     })
-    if (failure !== null) throw new Error(failure.message)
   }
 
   async #removeDrafts(): Promise<ApiFailure | null> {

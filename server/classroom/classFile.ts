@@ -1,10 +1,9 @@
 /**
- * Keeps the latest class, its match and the results of the earlier ones in the data folder.
+ * Keeps the group with its latest lesson, that lesson's match and the results of the earlier ones in the data folder.
  */
 import { join } from 'node:path'
-import type { PastClass } from '#classHost/pastClass'
-import { parseClassRecord, parsePastClasses, createClassRecordWriter } from '#classHost/runtime/classRecord'
-import type { ClassDocument, ClassRecord, ClassStorage } from '#classHost/runtime/classRecord'
+import { createClassRecordWriter, NO_PAST, parseClassRecord, parsePastRecord } from '#classHost/runtime/classRecord'
+import type { ClassDocument, ClassRecord, ClassStorage, PastRecord } from '#classHost/runtime/classRecord'
 import { parseMatchRecord, withMatch } from '#classHost/runtime/matchRecord'
 import { isNoSpace } from '#platform/server/diskSpace'
 import { readDataFile, writeDataFile } from '../node/dataFile'
@@ -18,18 +17,12 @@ const FILE_NAMES: Record<ClassDocument, DataFileName> = {
 
 export class ClassFile implements ClassStorage {
   failure: string | undefined
-  /** Resolves when the latest write has ended. */
-  settled: Promise<void> = Promise.resolve()
-  readonly #write = createClassRecordWriter(
+  readonly write = createClassRecordWriter(
     (document, text) => writeDataFile(this.dataDirectory, FILE_NAMES[document], text),
     error => this.#report(error)
   )
 
   constructor(private readonly dataDirectory: string) {}
-
-  write(record: ClassRecord, past?: readonly PastClass[]): void {
-    this.settled = this.#write(record, past)
-  }
 
   /**
    * @returns null if there is no saved class
@@ -43,8 +36,8 @@ export class ClassFile implements ClassStorage {
   }
 
   /** @throws StartError if the file cannot be used */
-  readPast(): PastClass[] {
-    return readDataFile(this.dataDirectory, FILE_NAMES.results, parsePastClasses) ?? []
+  readPast(): PastRecord {
+    return readDataFile(this.dataDirectory, FILE_NAMES.results, parsePastRecord) ?? NO_PAST
   }
 
   /** Logs only changes, because the host repeats a failed write until it succeeds. */

@@ -4,26 +4,22 @@
  */
 import { randomBytes, randomInt } from 'node:crypto'
 import type { IncomingMessage, ServerResponse } from 'node:http'
-import { CREDENTIAL_HEADER } from '#shared/apps/apps'
 import { PAGE_URL_HEADER } from '#shared/classroom/classAddress'
-import { TeacherMessage } from '#shared/classroom/classRequests'
+import type { ClassMessage } from '#shared/classroom/classCall'
 import type { ClassCall, ClassFrame, ClassReply, ClassStudent, ClassUpdate } from '#shared/classroom/classroom'
 import type { NameOf } from '#shared/classroom/typedNames'
-import { parse } from '#shared/parse'
-import { joinCodeOfAddress } from '#core/classroom/joinCode'
-import { pronounceableCodeOf } from '#classHost/pronounceableCode'
-import { ClassHost, MAX_MESSAGE_LENGTH, BODY_TOO_LARGE } from '#classHost/runtime/classHost'
-import type { ClassInit } from '#classHost/runtime/classHost'
-import { errorReply, INTERNAL_ERROR, parseJsonObject } from '#classHost/runtime/classMessages'
+import { ClassHost } from '#classHost/runtime/classHost'
+import type { ClassInit } from '#classHost/runtime/classInit'
+import { INTERNAL_ERROR } from '#classHost/runtime/classMessages'
 import { MATCH_HOSTING } from '#classHost/runtime/matchHosting'
 import { memo } from '#core/memo'
 import type { AdvertisedAddress } from '../address/advertisedAddress'
 import { BodyPart } from '../http/compression'
-import { CLASS_PATH } from '../http/endpoints'
 import type { ServerNode } from '../node/serverNode'
-import { readRequestBody } from '../http/requestBody'
 import { sendJson, sendJsonArray, sendParts } from '../http/responses'
-import { isTeacher, projectorKeyOf } from './teacherSecret'
+import { readClassCall } from './readClassCall'
+import { keyInCookie, studentCookie } from './studentCookie'
+import { isSameSecret, projectorKeyOf } from './teacherSecret'
 import { updateParts } from './updateParts'
 
 /**
@@ -32,17 +28,14 @@ import { updateParts } from './updateParts'
  */
 const TOKEN_BYTES = 16
 
-const UNKNOWN_ADDRESS = errorReply(
-  409,
-  'unknown-address',
-  'The server does not have this address at the moment. Choose one from the list.'
-)
+/** The calls that a student's cookie can authorise. The others, which are frequent, are spared its check. */
+const COOKIE_CALLS = ['arrival', 'greeting', 'own-results']
 
 const logClassError = (error: unknown): void => console.error('The class failed with an internal error:', error)
 
 export type ClassServiceInit = Pick<
   ClassInit,
-  'file' | 'controls' | 'next' | 'node' | 'now' | 'simulated' | 'shownApp'
+  'file' | 'controls' | 'next' | 'node' | 'now' | 'simulated' | 'shownApp' | 'eraseOffers'
 > & {
   address: Pick<AdvertisedAddress, 'seenFrom' | 'choices' | 'choose'>
   /** The secret in the teacher's URL, or null until the server has read it. */
@@ -56,8 +49,10 @@ export class ClassService {
     this.#host = new ClassHost({
       ...init,
       address: () => init.address.seenFrom('').address,
-      isTeacher: given => isTeacher(init.secret(), given),
-      isProjectorKey: given => isTeacher(this.#projectorKey, given),
+      chooseAddress: address => init.address.choose(address),
+      isTeacher: given => isSameSecret(init.secret(), given),
+      isProjectorKey: given => isSameSecret(this.#projectorKey, given),
+      needsCode: true,
       matches: MATCH_HOSTING,
       onError: logClassError,
       draw: below => randomInt(below),
@@ -91,21 +86,18 @@ export class ClassService {
    * Returns whether a class is in progress, including one that began before the server restarted.
    */
   isRunning(node: ServerNode): boolean {
-    // Requesting the class state (`board`) makes the class host resume any stored class
-    // synchronously.
-    this.#host.handle({ ask: 'board', since: 0, isProjector: false }, node).catch(logClassError)
-    return this.#host.isOpen
+    return this.#host.isOpenIn(node)
   }
 
   /** Answers a message from one of this server's simulated students. */
   async answerSimulated(
     student: Pick<ClassStudent, 'name' | 'publicKey'>,
-    text: string,
+    message: ClassMessage,
     node: ServerNode
   ): Promise<ClassReply> {
     try {
       this.#host.admitSimulated(student)
-      return await this.#host.handle({ ask: 'message', text }, node)
+      return await this.#host.handle(message, node)
     } catch (error) {
       logClassError(error)
       return INTERNAL_ERROR
@@ -114,70 +106,48 @@ export class ClassService {
 
   /** Returns who holds this secret or session token, or null. */
   identify(credential: string): 'teacher' | ClassStudent | null {
-    return isTeacher(this.init.secret(), credential) ? 'teacher' : this.#host.studentWith(credential)
+    return isSameSecret(this.init.secret(), credential) ? 'teacher' : this.#host.studentWith(credential)
   }
 
-  end(): void {
-    this.#host.end()
+  async isFromTeacher(request: IncomingMessage): Promise<boolean> {
+    const call = await readClassCall(request)
+    return 'teacher' in call && isSameSecret(this.init.secret(), call.teacher)
+  }
+
+  /** Resolves when the last write has ended. */
+  end(): Promise<void> {
+    return this.#host.end().catch(logClassError)
   }
 
   async answer(request: IncomingMessage, response: ServerResponse, path: string, node: ServerNode): Promise<void> {
+    const { headers } = request
     const call = await readClassCall(request, path)
-    const pageUrl = String(request.headers[PAGE_URL_HEADER] ?? '')
-    const { body, status } = call === null ? BODY_TOO_LARGE : await this.#answerPage(call, pageUrl, node)
-    if (call?.ask === 'past') return sendJsonArray(request, response, (body as ClassFrame[]).map(encodedFrame))
-    if (status === 200) return sendParts(request, response, status, updateParts(body as ClassUpdate))
-    // Close the connection after an oversized body, or its unread part would be parsed as the next
-    // request.
-    sendJson(request, response, status, body, call === null ? { connection: 'close' } : {})
+    // After an oversized body, its unread part would be parsed as the next request.
+    if ('status' in call) return sendJson(request, response, call.status, call.body, { connection: 'close' })
+    const secret = this.init.secret()
+    const cookieKey = secret !== null && COOKIE_CALLS.includes(call.kind) ? keyInCookie(secret, headers) : null
+    const { body, status } = await this.#host.handle(call, node, cookieKey)
+    if (status !== 200) return sendJson(request, response, status, body)
+    if (call.kind === 'history') return sendJsonArray(request, response, (body as ClassFrame[]).map(encodedFrame))
+    const update = this.#withAddress(body as ClassUpdate, call, String(headers[PAGE_URL_HEADER] ?? ''))
+    const cookie = call.kind === 'greeting' && { 'set-cookie': studentCookie(secret!, call.publicKey, headers) }
+    return sendParts(request, response, status, updateParts(update), { ...cookie })
   }
 
-  /** Answers a call, and gives the reply the address and the join code that this page should show. */
-  async #answerPage(call: ClassCall, pageUrl: string, node: ServerNode): Promise<ClassReply> {
-    const message = call.ask === 'message' ? parseJsonObject(call.text) : null
-    const isFromTeacher = isTeacher(this.init.secret(), message?.['teacher'])
-    const parsed = isFromTeacher ? parse(TeacherMessage, message) : null
-    const command = parsed?.ok === true ? parsed.value.do : undefined
-    const isChoice = command?.kind === 'address'
-    if (isChoice && !(await this.init.address.choose(command.address))) return UNKNOWN_ADDRESS
-    const reply = await this.#host.handle(
-      isChoice ? { ask: 'message', text: JSON.stringify({ ...message, do: undefined }) } : call,
-      node
-    )
-    if (call.ask === 'past' || reply.status !== 200) return reply
-    const update = reply.body as ClassUpdate
-    const isFromProjector = call.ask === 'board' && call.isProjector
-    if (update.board === null && !isFromTeacher && !isFromProjector) return reply
+  /** Gives a reply the address that this page should show. */
+  #withAddress(update: ClassUpdate, { kind }: ClassCall, pageUrl: string): ClassUpdate {
+    if (update.board === null && kind !== 'teacher' && kind !== 'projector') return update
     const seen = this.init.address.seenFrom(pageUrl)
-    const { address } = seen
-    const joinCode = joinCodeOfAddress(address) ?? pronounceableCodeOf(update.board?.networkId ?? node.networkId)
-    const body: ClassUpdate = { ...update, board: update.board && { ...update.board, address, joinCode } }
-    if (isFromTeacher) {
-      body.advertised = { ...seen, joinCode, choices: this.init.address.choices }
-      body.projectorKey = this.#projectorKey!
-    } else if (isFromProjector) body.advertised = { ...seen, joinCode }
-    return { ...reply, body }
+    const addressed = { ...update, board: update.board && { ...update.board, address: seen.address } }
+    if (kind === 'projector') return { ...addressed, advertised: seen }
+    if (kind !== 'teacher') return addressed
+    return {
+      ...addressed,
+      advertised: { ...seen, choices: this.init.address.choices },
+      projectorKey: this.#projectorKey!
+    }
   }
 }
 
 /** Encodes each frame of the history once, so that all responses share its bytes. */
 const encodedFrame = memo((frame: ClassFrame) => new BodyPart(JSON.stringify(frame)))
-
-/**
- * Converts an HTTP request into a call to the class host.
- * @returns null if the body is too long
- */
-async function readClassCall(request: IncomingMessage, path: string): Promise<ClassCall | null> {
-  const query = new URLSearchParams(request.url!.split('?')[1])
-  if (path !== CLASS_PATH) return { ask: 'past', after: Number(query.get('after') ?? 0), packed: query.has('packed') }
-  if (request.method !== 'POST')
-    return {
-      ask: 'board',
-      since: Number(query.get('since') ?? 0),
-      isProjector: query.has('wall'),
-      brief: query.has('brief'),
-      key: String(request.headers[CREDENTIAL_HEADER] ?? '')
-    }
-  const text = await readRequestBody(request, MAX_MESSAGE_LENGTH)
-  return text === null ? null : { ask: 'message', text }
-}

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { StartError } from '../cli/startError'
-import { isTeacher, loadOrCreateTeacherSecret, readTeacherSecret } from './teacherSecret'
+import { isSameSecret, loadOrCreateTeacherSecret, readTeacherSecret } from './teacherSecret'
 
 describe('loadOrCreateTeacherSecret', () => {
   let folder = ''
@@ -18,7 +18,7 @@ describe('loadOrCreateTeacherSecret', () => {
   it('creates a secret silently and keeps it across restarts', async () => {
     const secret = await loadOrCreateTeacherSecret(folder)
     expect(await loadOrCreateTeacherSecret(folder)).toBe(secret)
-    expect(isTeacher(secret, secret)).toBe(true)
+    expect(isSameSecret(secret, secret)).toBe(true)
     expect(console.error).not.toHaveBeenCalled()
   })
 

@@ -67,12 +67,15 @@ function secretIn(path: string, text: string): string {
 
 export const teacherUrl = (pageUrl: string, secret: string): string => `${pageUrl}#/class/teacher=${secret}`
 
-/** Returns the key with which a projector view sees typed names. It has the secret's form, but does not give it away. */
-export const projectorKeyOf = (secret: string): string =>
-  createHmac('sha256', secret).update('projector').digest().subarray(0, SECRET_BYTES).toString('base64url')
+/** Returns a secret for one purpose. It has the form of the teacher's secret, but does not give it away. */
+export const derivedSecret = (secret: string, purpose: string): string =>
+  createHmac('sha256', secret).update(purpose).digest().subarray(0, SECRET_BYTES).toString('base64url')
+
+/** Returns the key with which a projector view sees typed names. */
+export const projectorKeyOf = (secret: string): string => derivedSecret(secret, 'projector')
 
 /** Compares in constant time. A missing or malformed secret matches nothing. */
-export function isTeacher(secret: string | null, given: unknown): boolean {
+export function isSameSecret(secret: string | null, given: unknown): boolean {
   if (secret === null || !SECRET_PATTERN.test(secret) || typeof given !== 'string') return false
   const expected = Buffer.from(secret)
   const actual = Buffer.from(given)

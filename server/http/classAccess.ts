@@ -4,9 +4,6 @@
  */
 import type { IncomingHttpHeaders, IncomingMessage } from 'node:http'
 import { isIP } from 'node:net'
-import { MAX_MESSAGE_LENGTH } from '#classHost/runtime/classHost'
-import { parseJsonObject } from '#classHost/runtime/classMessages'
-import { readRequestBody } from './requestBody'
 import type { ApiError } from './apiTypes'
 
 /** Also accepts underscores, which Windows allows in the name of a computer. */
@@ -29,7 +26,7 @@ const BAD_HOST: ApiError = { code: 'bad-host', message: 'The Host header is not 
 export interface ClassAccessInit {
   /** The host names that the operator has declared as this server's. */
   hosts: readonly string[]
-  isTeacher: (secret: unknown) => boolean
+  isFromTeacher: (request: IncomingMessage) => Promise<boolean>
 }
 
 export class ClassAccess {
@@ -49,15 +46,10 @@ export class ClassAccess {
     if (name === undefined) return BAD_HOST
     const host = canonicalName(name)
     if (isIP(host) !== 0 || LOCAL_NAME.test(host) || this.#hosts.has(host) || this.#teacherHosts.has(host)) return null
-    if (!(await this.#isFromTeacher(request))) return this.#refuseHost(host)
+    if (!(await this.init.isFromTeacher(request))) return this.#refuseHost(host)
     // Another site does not know the secret, so the name that the teacher uses is this server's.
     if (this.#teacherHosts.size < MAX_TEACHER_HOSTS) this.#teacherHosts.add(host)
     return null
-  }
-
-  async #isFromTeacher(request: IncomingMessage): Promise<boolean> {
-    const text = request.method === 'POST' ? await readRequestBody(request, MAX_MESSAGE_LENGTH) : null
-    return text !== null && this.init.isTeacher(parseJsonObject(text)?.['teacher'])
   }
 
   #refuseHost(host: string): ApiError {

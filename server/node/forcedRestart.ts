@@ -5,7 +5,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Status } from '#shared/views/status'
 import { AwakeClock } from '#node/awakeClock'
-import type { HostControls } from '#classHost/runtime/classHost'
+import type { HostControls } from '#classHost/runtime/classInit'
 import type { NodeStore } from '#node/ports'
 import type { ServerNode } from './serverNode'
 import { printError } from '#platform/server/output'

@@ -2,7 +2,7 @@
  * Watches one room for the operator. It reports a full disk and a lost quorum, and forces a restart if
  * `--re-anchor` was given.
  */
-import type { HostControls } from '#classHost/runtime/classHost'
+import type { HostControls } from '#classHost/runtime/classInit'
 import { forceRestart } from './forcedRestart'
 import { awaitsFamilyChange } from './governance'
 import type { ServerOptions } from '../cli/options/options'

@@ -2,6 +2,7 @@
 import { setMaxListeners } from 'node:events'
 import { parentPort, workerData } from 'node:worker_threads'
 import { messageOf } from '#shared/text/errorMessage'
+import type { ClassMessage } from '#shared/classroom/classCall'
 import type { Hex } from '#shared/hex'
 import { SimulatedStudent } from '../classroom/simulated/simulatedStudent'
 import { StartQueue } from '../classroom/simulated/startQueue'
@@ -37,10 +38,10 @@ async function run(order: StartOrder, entry: Entry): Promise<void> {
   const { signal } = entry.dismissed
   const student = (entry.student = await SimulatedStudent.open(room, publicKey, fresh))
   applySociability(entry)
-  const ask = (message: object): Promise<StudentUpdate> =>
+  const ask = (message: ClassMessage): Promise<StudentUpdate> =>
     new Promise(resolve => {
       entry.onReply = resolve
-      post({ kind: 'ask', publicKey, text: JSON.stringify(message) })
+      post({ kind: 'ask', publicKey, message })
     })
   if (kind === 'add') await student.attend(ask, signal)
   else if (kind === 'practise') await student.practise(signal)

@@ -17,7 +17,7 @@ import type { SavedClassMatch, SavedEntry } from './savedClassMatch'
 
 /** The highest first seed that is drawn. The round's other seeds then stay within those of `quorumble try`. */
 const MAX_FIRST_SEED = 999_999_000
-/** The most rounds of a match in one class. Each adds two columns to the class's results. */
+/** The most rounds of a match in one lesson. Each adds three columns to the lesson's results. */
 const MAX_ROUNDS = 30
 
 const NO_MATCH: SavedClassMatch = {
@@ -103,7 +103,7 @@ export class ClassMatch {
       case 'open':
         return rounds.length < MAX_ROUNDS
           ? this.#change({ phase: 'open', isShown: true, draw: null })
-          : fail('too-many-rounds', `a class can play ${MAX_ROUNDS} rounds, so press Next class for more`)
+          : fail('too-many-rounds', `a lesson can have ${MAX_ROUNDS} rounds, so start the next lesson for more`)
       case 'close':
         return phase === 'open' ? this.#close() : ok(null)
       case 'hide':
@@ -151,6 +151,18 @@ export class ClassMatch {
     if ('key' in author) this.roster.keepForResults(author.key)
     const entry = lastEntry + 1
     return this.#change({ lastEntry: entry, entries: [...others, { entry, author, label, program }] })
+  }
+
+  /** Deletes the entries, the places and the private results of the student who has used these keys. */
+  erase(keys: readonly Hex[]): void {
+    if (this.#state === NO_MATCH) return
+    const { entries, results, rounds } = this.#state
+    const playedAs = rounds.at(-1)?.flatMap(({ key, name }) => (keys.includes(key) ? name : [])) ?? []
+    this.#change({
+      entries: entries.filter(({ author }) => !('key' in author && keys.includes(author.key))),
+      rounds: rounds.map(places => places.filter(({ key }) => !keys.includes(key))),
+      results: results && { ...results, parts: results.parts.filter(({ name }) => !playedAs.includes(name)) }
+    })
   }
 
   /** For the teacher alone. */

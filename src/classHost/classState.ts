@@ -1,20 +1,16 @@
 /**
- * The state of a class: its students, the teacher's commands and the results of experiments.
+ * The state of a lesson: it carries out the teacher's commands, runs the experiments and builds the board.
  *
  * The class takes its facts from the host's own node and from verified certificates. It can affect
  * nodes only through a temporary `NetworkCommand`, and has no control over their votes, keys or
  * balances.
  */
 import type {
-  AnsweredQuestion,
   ClassBoard,
   ClassPause,
-  ClassQuestion,
   ClassResults,
-  ClassScore,
   ClassUpdate,
   NetworkCommand,
-  OwnQuestion,
   ClassStudent,
   ExperimentName,
   StudentReport,
@@ -25,7 +21,6 @@ import { faceFinder } from '#shared/social/faces'
 import type { Hex } from '#shared/hex'
 import { weighSplit } from '#core/classroom/halves'
 import { isHall, keepsSeat, MAX_LISTED_STUDENTS, VOLUNTEER_BLOCKS } from '#core/classroom/hall'
-import { joinCodeOfAddress } from '#core/classroom/joinCode'
 import { readinessOf } from '#core/classroom/readiness'
 import { fail, ok } from '#core/result'
 import type { Result } from '#core/result'
@@ -34,19 +29,19 @@ import { ReportedAppErrors } from './appErrors'
 import type { NamedMember } from './campaignLog'
 import type { ClassMatch } from './classMatch'
 import { classBlockOf, FinalBlockLog } from './finalBlockLog'
-import { pronounceableCodeOf } from './pronounceableCode'
 import { DURATIONS_MS, ExperimentRun, stretchOf } from './experimentRun'
 import type { Attendance, ExperimentPlan } from './experimentRun'
 import { chooseTargets } from './experimentTargets'
 import { isLessonStep } from './handledRequests'
+import type { Invitation } from './invitation'
+import { LessonQuestions } from './lessonQuestions'
 import { OverloadWatch } from './overloadWatch'
-import { checkQuestion, isSameQuestion } from './preparedQuestions'
-import { QuestionHistory } from './questionHistory'
 import { ReturnRequests } from './returnRequests'
 import { canRecover, totalWeight } from './roomSnapshot'
 import type { RoomSnapshot } from './roomSnapshot'
 import { ASLEEP_AFTER_MS, MAX_STUDENTS, Roster } from './roster'
 import type { Newcomer } from './roster'
+import { executeRosterCommand } from './rosterCommands'
 import type { SavedClass } from './savedClass'
 import { SeatingChart } from './seatingChart'
 import { countVotes } from './voteTally'
@@ -65,7 +60,7 @@ const SLOW_NODE_DELAY_MS = 2500
 const RECONNECT_MS = 12_000
 /** The number of blocks that the projector view shows. */
 const SHOWN_BLOCKS = 6
-/** The maximum number of memes that a teacher can hide in one lesson. */
+/** The maximum number of memes that a teacher can hide in one room. */
 const MAX_HIDDEN_MEMES = 256
 /** A large class is filling for this long after so many students have joined within that time. */
 const FILLING = { ms: 15_000, arrivals: 5 }
@@ -81,8 +76,6 @@ const NO_BACKING = fail(
 
 export const NO_MATCHES = fail('no-matches', 'a match needs a class on a server')
 
-type AskedQuestion = NonNullable<SavedClass['question']>
-
 interface Plan extends ExperimentPlan {
   participants: ReadonlySet<Hex> | null
 }
@@ -90,6 +83,9 @@ interface Plan extends ExperimentPlan {
 export class ClassState {
   readonly roster: Roster
   readonly returns: ReturnRequests
+  readonly questions: LessonQuestions
+  /** Undefined if the class needs no code. */
+  invitation: Invitation | undefined
   /** Undefined if the host holds no matches. */
   readonly match: ClassMatch | undefined
   readonly waitingActions = new WaitingActions()
@@ -100,8 +96,6 @@ export class ClassState {
   #experiment: ExperimentRun | null = null
   /** The students that the experiment can act on, or null if it can act on all, including late ones. */
   #participants: ReadonlySet<Hex> | null = null
-  #question: AskedQuestion | null = null
-  #history: QuestionHistory
   readonly #hidden = new Set<Hex>()
   /** The latest simulated students, whose blocks keep their names after they have left. */
   readonly #simulated = new Map<Hex, Pick<ClassStudent, 'publicKey' | 'name' | 'place' | 'face'>>()
@@ -110,12 +104,13 @@ export class ClassState {
   #showsJoinCode = false
   #rewoundTo: number | null = null
   /**
-   * The serial number of the class overview (the board). This counter and the next two start at the
+   * The serial number of the class overview (the board). This counter and the next start at the
    * current time, so a restarted server never reuses a number.
    */
   #boardSerial: number
   #commandSerial: number
-  #lastQuestionId: number
+  /** The number of removed students' keys in the network command. */
+  #cutOffCount = 0
   #reconnectedAt = 0
   #updatedAt = 0
   #fillingUntil = 0
@@ -132,36 +127,36 @@ export class ClassState {
     saved: SavedClass | null = null,
     openMatch?: (roster: Roster) => ClassMatch | undefined
   ) {
-    this.#boardSerial = this.#commandSerial = this.#lastQuestionId = now
+    this.#boardSerial = this.#commandSerial = now
     this.roster = new Roster(now, saved)
-    this.returns = new ReturnRequests(this.roster)
+    this.returns = new ReturnRequests(this.roster, saved?.requests)
+    this.invitation = saved?.invitation
     this.match = openMatch?.(this.roster)
-    this.#history = new QuestionHistory(saved?.history)
+    this.questions = new LessonQuestions(this.roster, () => this.#experiment?.name, now, saved)
     this.#finals.record(snapshot.finals)
     this.#seats.update(snapshot)
     if (saved === null) return
     for (const meme of saved.hidden) this.#hidden.add(meme)
-    // A prediction whose experiment the class has seen must not open again.
-    const { question } = saved
-    if (question !== null && (question.about === null || !this.#history.isDecided(question.id)))
-      this.#question = question
-    // Versions without a history had other options, which today's verdicts cannot score.
-    if (this.#question !== null && saved.history === undefined) this.#question = { ...this.#question, about: null }
     this.#order = saved.order
     this.#isOver = saved.isOver
   }
 
   get saved(): SavedClass {
-    this.#recordQuestion()
     return {
       networkId: this.snapshot.networkId,
       ...this.roster.saved,
-      question: this.#question,
-      history: this.#history.all,
+      requests: this.returns.saved,
+      invitation: this.invitation,
+      ...this.questions.saved,
       hidden: [...this.#hidden],
       order: this.#order,
       isOver: this.#isOver
     }
+  }
+
+  /** Whether the teacher has ended the lesson. */
+  get isOver(): boolean {
+    return this.#isOver
   }
 
   /** The height up to which the class has recorded the host's final blocks. */
@@ -176,7 +171,7 @@ export class ClassState {
 
   /** Whether the class is so large that the host must not do work per student for each request. */
   get isLarge(): boolean {
-    return this.roster.members.size > MAX_LISTED_STUDENTS
+    return this.roster.attending.length > MAX_LISTED_STUDENTS
   }
 
   // ----------------------------------------------------------------- Input from nodes and students
@@ -188,8 +183,7 @@ export class ClassState {
     this.snapshot = snapshot
     this.#updatedAt = now
     this.#seats.update(snapshot)
-    const expected =
-      this.#fault === null ? [...this.roster.members.keys()].filter(key => !this.roster.isRemoved(key)) : []
+    const expected = this.#fault === null ? this.roster.attending : []
     this.overload.update(snapshot, expected, key => this.roster.isPresent(key, now), now)
     const finals = this.#finals.record(snapshot.finals)
     const affected = this.#experiment?.affected
@@ -198,7 +192,10 @@ export class ClassState {
     const isExtended = this.#running !== null && this.#running.until > until
     if (this.#experiment?.affected !== affected || isExtended) this.#commandSerial++
     if (this.#running !== null && now >= this.#running.until) this.#end(now)
-    this.#recordQuestion()
+    this.#decideQuestion()
+    const cutOffCount = this.roster.cutOffKeys.length
+    if (cutOffCount !== this.#cutOffCount) this.#commandSerial++
+    this.#cutOffCount = cutOffCount
   }
 
   /**
@@ -206,7 +203,7 @@ export class ClassState {
    * @returns false if the roster refuses the student
    */
   checkIn(publicKey: Hex, now: number, newcomer?: Newcomer): boolean {
-    const isNew = !this.roster.members.has(publicKey)
+    const isNew = !this.roster.isAttending(publicKey)
     if (!this.roster.checkIn(publicKey, now, newcomer)) return false
     if (isNew && this.isLarge && this.roster.joinedSince(now - FILLING.ms) >= FILLING.arrivals)
       this.#fillingUntil = now + FILLING.ms
@@ -220,8 +217,7 @@ export class ClassState {
   }
 
   answer(publicKey: Hex, question: number, option: number): void {
-    const open = this.#unclosedQuestion
-    if (open?.id === question && option in open.options && !this.#isOver) this.roster.choose(publicKey, option)
+    if (!this.#isOver) this.questions.answer(publicKey, question, option)
   }
 
   /**
@@ -235,7 +231,7 @@ export class ClassState {
     const hasVote = weights.has(publicKey) && !convicted.includes(publicKey)
     const mayVolunteer =
       committee === undefined
-        ? hasVote || totalWeight(weights, this.roster.members.keys()) === 0
+        ? hasVote || totalWeight(weights, this.roster.attending) === 0
         : keepsSeat({ votes: hasVote, ...this.#seats.seatOf(publicKey, hasVote) }, committee.height + VOLUNTEER_BLOCKS)
     if (follows && mayVolunteer && this.#running?.name === 'lie') this.#running.volunteer(publicKey)
     this.#commandSerial++
@@ -243,25 +239,24 @@ export class ClassState {
 
   // ------------------------------------------------------------------------------ Teacher commands
 
-  /**
-   * Executes a teacher's command. `ClassHost` handles the commands that concern the server itself
-   * (`rules`, `save`, `delete`, `next` and `restart`) and replies to `results`.
-   */
+  /** Executes a teacher's command that concerns this lesson alone. `TeacherDesk` handles the others. */
   execute(command: TeacherCommand, now: number): Result<null> {
-    this.#recordQuestion()
     const result = this.#apply(command, now)
+    this.#decideQuestion()
+    if (command.kind === 'remove' || command.kind === 'prune') this.#commandSerial++
     if (result.ok && (isLessonStep(command) || command.kind === 'invite')) this.endReplay()
     return result
   }
 
-  /** Gives each of the teacher's questions that the class has been asked the correct answer that it has in `saved`. */
-  correctKeys(saved: readonly OwnQuestion[]): void {
-    const versionOf = (asked: Pick<OwnQuestion, 'text' | 'options'>) =>
-      saved.findLast(each => isSameQuestion(each, asked))
-    const history = this.#history.all.map(asked => ({ ...asked, correct: (versionOf(asked) ?? asked).correct }))
-    this.#history = new QuestionHistory(history)
-    const open = this.#question
-    if (open?.about === null) open.correct = (versionOf(open) ?? open).correct ?? undefined
+  /** Deletes a member with their answers, requests and entries. */
+  erase(publicKey: Hex): void {
+    const keys = this.roster.keysOf(publicKey)
+    this.questions.erase(keys)
+    this.match?.erase(keys)
+    // A removed student's name is in no search.
+    this.roster.bringBack(publicKey)
+    this.returns.erase(publicKey)
+    this.roster.forget(publicKey)
   }
 
   /** Returns the projector to the present. The phones never leave it, so every new step must do this. */
@@ -279,37 +274,14 @@ export class ClassState {
       case 'ask':
         return this.#openQuestion(command)
       case 'reveal':
-        if (this.#shownQuestion !== null) this.#shownQuestion.isRevealed = true
+        if (!this.#isOver) this.questions.reveal()
         return ok(null)
       case 'clear':
-        if (this.#shownQuestion !== null) this.#question = null
+        if (!this.#isOver) this.questions.clear()
         if (this.#experiment?.isOver === true) this.#experiment = null
         return ok(null)
-      case 'rename':
-        this.returns.drop(command.who)
-        return this.roster.rename(command.who, command.name, true)
-      case 'remove':
-        this.#commandSerial++
-        this.returns.drop(command.who)
-        return command.back ? this.roster.bringBack(command.who, now, command.name) : this.roster.remove(command.who)
-      case 'merge':
-        this.returns.drop(command.who)
-        return this.roster.merge(command.who, command.into)
-      case 'approve':
-        return (
-          command.returns.map(({ into, who }) => this.returns.approve(who, into)).find(each => !each.ok) ?? ok(null)
-        )
-      case 'refuse':
-        for (const who of command.who) this.returns.refuse(who)
-        return ok(null)
-      case 'separate':
-        return this.roster.separate(command.who, now)
-      case 'close':
-        this.roster.isClosed = !command.back
-        return ok(null)
-      case 'prune':
-        this.roster.forgetWithoutNode(now)
-        return ok(null)
+      case 'retract':
+        return this.questions.setWithdrawn(command.question, !command.back)
       case 'hide':
         if (command.back) this.#hidden.delete(command.meme)
         else if (this.#hidden.size < MAX_HIDDEN_MEMES) this.#hidden.add(command.meme)
@@ -335,10 +307,8 @@ export class ClassState {
         return this.#stepMatch(command, now)
       case 'withdraw':
         return this.match?.execute(command) ?? NO_MATCHES
-      case 'results':
-        return ok(null)
       default:
-        return fail('unknown-wish', 'this class command is not supported')
+        return executeRosterCommand(this, command, now)
     }
   }
 
@@ -347,7 +317,7 @@ export class ClassState {
     if (this.match === undefined) return NO_MATCHES
     if (command.step === 'hide') return this.match.execute(command)
     if (this.#isBusy) return fail('busy', 'an experiment is still running, so end it first')
-    if (this.#unclosedQuestion !== null && !this.#isOver)
+    if (this.questions.isOpen && !this.#isOver)
       return fail('busy', 'a question is still open, so show its results first')
     const result = this.match.execute(command)
     if (!result.ok) return result
@@ -356,20 +326,11 @@ export class ClassState {
   }
 
   #openQuestion(command: Extract<TeacherCommand, { kind: 'ask' }>): Result<null> {
-    const { about, correct = null, keepsAnswers, options, text } = command
     if (this.#isBusy) return fail('busy', 'an experiment is still running, so end it first')
-    // Only its experiment decides a prediction.
-    const checked = checkQuestion({ text, options, correct: about === null ? correct : null })
-    if (!checked.ok) return checked
-    const question = { ...checked.value, correct: checked.value.correct ?? undefined }
-    const open = this.#unclosedQuestion
-    const isRepeated = keepsAnswers === true && open?.about === about && isSameQuestion(open, question)
-    this.#question = { id: isRepeated ? open.id : ++this.#lastQuestionId, about, ...question, isRevealed: false }
-    this.#isOver = false
+    const asked = this.questions.ask(command)
+    if (!asked.ok) return asked
+    this.#isOver = this.#showsJoinCode = false
     this.#experiment = null
-    this.#showsJoinCode = false
-    if (!isRepeated) this.roster.clearAnswers()
-    this.#recordQuestion()
     return ok(null)
   }
 
@@ -413,8 +374,7 @@ export class ClassState {
 
   #start(plan: Plan, now: number): void {
     this.#showsJoinCode = false
-    // Any other question waits for the end of the experiment if it is still open, and is otherwise done.
-    if (this.#question?.about !== plan.name) this.#question = this.#unclosedQuestion
+    this.questions.makeWayFor(plan.name)
     this.#participants = plan.participants
     this.#experiment = new ExperimentRun(plan, this.snapshot, this.#finals, this.#attendance, now)
     for (const member of this.roster.members.values()) member.follows = true
@@ -425,50 +385,25 @@ export class ClassState {
     if (this.isRoomInterrupted) this.#reconnectedAt = now + RECONNECT_MS * stretchOf(this.snapshot)
     this.#experiment!.end(now, [...this.roster.list(this.snapshot.agents, now), this.#server(null)])
     // A pause has no result that is worth keeping a question waiting for.
-    if (this.#experiment!.name === 'pause' && this.#unclosedQuestion !== null) this.#experiment = null
+    if (this.#experiment!.name === 'pause' && this.questions.isOpen) this.#experiment = null
     this.#commandSerial++
   }
 
   /** Ends the experiment. Its result and the question leave the screens, and return if the class continues. */
   #stopLesson(now: number): void {
     if (this.#running !== null) this.#end(now)
-    this.#recordQuestion()
     this.#showsJoinCode = false
   }
 
-  /** Copies the open question into the history, with the answers and the verdict so far. */
-  #recordQuestion(): void {
-    if (this.#question === null) return
-    const { about, correct = null, id, options, text } = this.#question
-    const verdict = this.#experiment?.name === about ? this.#experiment.outcome?.verdict : undefined
-    const answer = verdict?.state === 'conclusive' ? verdict.answer : correct
-    const answers = this.roster.answers.filter(([, option]) => option < options.length)
-    this.#history.record({
-      id,
-      text,
-      options,
-      ...(about !== null && { isPrediction: true }),
-      answers,
-      correct: answer !== null && answer < options.length ? answer : null
-    })
+  #decideQuestion(): void {
+    const verdict = this.#experiment?.outcome?.verdict
+    if (verdict?.state === 'conclusive' && verdict.answer !== null) this.questions.decide(verdict.answer)
   }
 
   // --------------------------------------------------------------------------------- Derived state
 
   get #running(): ExperimentRun | null {
     return this.#experiment?.isOver === false ? this.#experiment : null
-  }
-
-  /** The question, until its results are shown or the experiment that it predicts has begun. */
-  get #unclosedQuestion(): AskedQuestion | null {
-    const question = this.#question
-    return question === null || question.isRevealed || question.about === this.#experiment?.name ? null : question
-  }
-
-  /** The question, unless the screens show the end of the class or an experiment that it does not predict. */
-  get #shownQuestion(): AskedQuestion | null {
-    const isInterrupted = this.#experiment !== null && this.#experiment.name !== this.#question?.about
-    return this.#isOver || isInterrupted ? null : this.#question
   }
 
   get #isBusy(): boolean {
@@ -483,42 +418,33 @@ export class ClassState {
   readonly #attendance: Attendance = {
     studentOf: key => {
       const holder = this.roster.holderOf(key)
-      return holder === undefined || this.roster.isRemoved(holder) ? undefined : holder
+      return holder !== undefined && this.roster.isAttending(holder) ? holder : undefined
     },
     isAwake: key => this.roster.isPresent(key, this.#updatedAt),
     hasOptedOut: key => this.roster.members.get(key)?.follows === false
   }
 
-  /** Returns every student's answers and places in the match. Removed and simulated students are left out. */
+  /** Returns the answers and the places in the match of this lesson's students, apart from simulated ones. */
   results(now: number): ClassResults {
-    this.#recordQuestion()
-    const students = this.board(now).pupils.flatMap(({ isSimulated, name, publicKey }) =>
-      isSimulated ? [] : { publicKey, name: this.roster.typedNameOf(publicKey) ?? name }
-    )
-    const questions = this.#history.byStudent(key => this.roster.holderOf(key) ?? key)
+    const { roster } = this
+    const people = roster.list(this.snapshot.agents, now).filter(({ isSimulated }) => !isSimulated)
+    const students = people.map(({ name, publicKey }) => ({
+      publicKey,
+      name: roster.typedNameOf(publicKey) ?? name,
+      ...(roster.isRemoved(publicKey) && { isRemoved: true })
+    }))
     const listed = new Set(students.map(({ publicKey }) => publicKey))
     const rounds = (this.match?.places ?? []).map(places => places.filter(({ publicKey }) => listed.has(publicKey)))
-    return { students, questions, ...(rounds.length > 0 && { rounds }) }
-  }
-
-  /** The questions that this class has been asked, oldest first. */
-  get askedQuestions(): AnsweredQuestion[] {
-    return this.#history.all
-  }
-
-  /** Returns a student's score once the class has ended. */
-  finalScoreOf(publicKey: Hex): ClassScore | undefined {
-    return this.#isOver ? this.#history.scoreOf(this.roster.keysOf(publicKey)) : undefined
+    return { students, questions: this.questions.results, ...(rounds.length > 0 && { rounds }) }
   }
 
   /** Returns what only this student may see. A reloaded page learns its own choices from it. */
   privateUpdateOf(publicKey: Hex): Partial<ClassUpdate> {
-    const { follows, isNameLocked, name, option } = this.roster.members.get(publicKey)!
-    const answer = this.#question === null || option === null ? undefined : { question: this.#question.id, option }
+    const { follows, isNameLocked, name } = this.roster.members.get(publicKey)!
     return {
-      answer,
+      answer: this.questions.answerOf(publicKey),
       follows: follows || this.#running === null,
-      score: this.finalScoreOf(publicKey),
+      score: this.#isOver ? this.questions.scoreOf(publicKey) : undefined,
       ...(name === null && isNameLocked !== true && { lacksName: true }),
       ownEntry: this.match?.ownEntryOf(publicKey),
       ownReturn: this.returns.stateOf(publicKey),
@@ -554,7 +480,7 @@ export class ClassState {
    */
   networkCommand(now: number): NetworkCommand | null {
     const experiment = this.#fault
-    const removed = this.roster.removedKeys.flatMap(key => this.roster.keysOf(key))
+    const removed = this.roster.cutOffKeys
     if (experiment === null && removed.length === 0) return null
     const sides = experiment?.partition?.members
     const hit = (...names: string[]): Hex[] =>
@@ -574,7 +500,7 @@ export class ClassState {
     }
   }
 
-  /** Lists all students, including removed ones. */
+  /** Lists this lesson's students, including removed ones. */
   #students(weights: RoomSnapshot['weights'], counted: CountedVotes | null, now: number): ClassStudent[] {
     const { agents, committee, hasEqualVotes } = this.snapshot
     const alive = new Set(this.snapshot.alive)
@@ -582,7 +508,7 @@ export class ClassState {
     const experiment = this.#running
     return this.roster.list(agents, now).map(entry => {
       const { publicKey } = entry
-      const { follows, option } = this.roster.members.get(publicKey)!
+      const { follows } = this.roster.members.get(publicKey)!
       const isAffected = experiment?.affected.has(publicKey) === true && follows
       // A penalised agent stays in the sets that were decided before its conviction (R9).
       const isExcluded = convicted.has(publicKey)
@@ -599,7 +525,7 @@ export class ClassState {
             ? this.#seats.seatOf(publicKey, weight > 0)
             : weight === 0 && hasEqualVotes && alive.has(publicKey) && { votesSoon: true }),
         voted: counted?.hasVoted(publicKey),
-        answered: option !== null,
+        answered: this.questions.answerOf(publicKey) !== undefined,
         part: isAffected ? EXPERIMENT_ROLES[experiment.name] : (experiment?.partition?.sideOf(publicKey) ?? null)
       }
     })
@@ -657,27 +583,21 @@ export class ClassState {
       this.snapshot
     const weights = this.#running?.partition?.weights ?? this.snapshot.weights
     const counted = this.isRoomInterrupted ? null : countVotes(this.snapshot, this.#finals.latest, now)
-    const others = this.roster.index(agents).online.filter(({ publicKey }) => !this.roster.members.has(publicKey))
-    const options = [...this.roster.members.values()].flatMap(({ isRemoved, option }) =>
-      isRemoved ? [] : (option ?? [])
-    )
-    const open = this.#shownQuestion
+    const isListed = (key: Hex): boolean => this.roster.members.get(key)?.isAbsent === false
+    const others = this.roster.index(agents).online.filter(({ publicKey }) => !isListed(publicKey))
     const match = this.match?.view
     const allStudents = this.#students(weights, counted, now)
-    const isRemoved = ({ publicKey }: ClassStudent): boolean => this.roster.isRemoved(publicKey)
-    const pupils = allStudents.filter(student => !isRemoved(student))
+    const pupils = allStudents.filter(({ publicKey }) => !this.roster.isRemoved(publicKey))
     const server = this.#server(counted)
     const blocks = this.#finals.newest(SHOWN_BLOCKS)
-    const joinCode = joinCodeOfAddress(address) ?? pronounceableCodeOf(networkId)
     return {
       networkId,
       serial: this.#boardSerial,
       at: now,
-      joinCode,
       address,
       pupils,
       namesSerial: this.roster.namesSerial,
-      removed: allStudents.filter(isRemoved).map(({ publicKey, name }) => ({ publicKey, name })),
+      removed: this.roster.removedKeys.map(publicKey => ({ publicKey, name: this.roster.publicNameOf(publicKey) })),
       isClosed: this.roster.isClosed,
       ...(now < this.#fillingUntil && { isFilling: true }),
       ...(this.overload.isOverloaded && { isOverloaded: true }),
@@ -706,15 +626,7 @@ export class ClassState {
       tally: counted?.tally,
       paused: this.#paused(allStudents, now),
       ...this.#experimentViews([...pupils, server]),
-      question:
-        open === null
-          ? null
-          : {
-              ...publicQuestionFields(open),
-              ...(open.isRevealed && open.correct !== undefined && { correct: open.correct }),
-              answers: options.length,
-              counts: open.isRevealed ? open.options.map((_, i) => options.filter(option => option === i).length) : null
-            },
+      question: this.#isOver ? null : this.questions.view(this.roster.attending),
       ...(match !== undefined && { match }),
       hidden: [...this.#hidden],
       ...this.#order,
@@ -759,13 +671,6 @@ const EXPERIMENT_ROLES = {
   slow: 'slow',
   lie: 'liar'
 } as const
-
-const publicQuestionFields = ({
-  id,
-  about,
-  text,
-  options
-}: AskedQuestion): Pick<ClassQuestion, 'id' | 'about' | 'text' | 'options'> => ({ id, about, text, options })
 
 const sameBoard = (a: ClassBoard, b: ClassBoard): boolean =>
   a.pupils.length === b.pupils.length &&

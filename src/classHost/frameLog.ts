@@ -15,8 +15,8 @@ export class FrameLog {
     const last = this.#frames.at(-1)?.whole
     if (board === this.#lastRecorded || (last !== undefined && now - last.at < FRAME_MS)) return
     this.#lastRecorded = board
-    // The class continues during a replay, which is no part of its history.
-    const whole = { at: now, board: { ...board, rewoundTo: null } }
+    // The class continues during a replay, which is no part of its history. Nor does a replay show removed students.
+    const whole = { at: now, board: { ...board, rewoundTo: null, removed: [] } }
     this.#frames.push({ whole, packed: packFrame(whole, last) })
     while (now - this.#frames[0]!.whole.at > HISTORY_MS) this.#frames.shift()
   }

@@ -5,7 +5,7 @@ import type { TeacherCommand } from '#shared/classroom/classroom'
 /** A page repeats only its latest few commands. */
 const MAX_REMEMBERED = 64
 /** The commands that decide what the class sees. */
-const STEPS = ['ask', 'reveal', 'clear', 'begin', 'normal', 'end', 'match']
+const STEPS = ['ask', 'reveal', 'clear', 'begin', 'normal', 'end', 'match', 'lesson']
 
 export const isLessonStep = ({ kind }: TeacherCommand): boolean => STEPS.includes(kind)
 

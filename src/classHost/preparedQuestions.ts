@@ -9,13 +9,7 @@ import {
   MAX_QUESTION_LENGTH,
   questionsBeyond
 } from '#shared/classroom/classQuestions'
-import type {
-  AnsweredQuestion,
-  ClassResults,
-  OwnQuestion,
-  PreparedList,
-  TeacherCommand
-} from '#shared/classroom/classroom'
+import type { ClassResults, OwnQuestion, PreparedList, TeacherCommand } from '#shared/classroom/classroom'
 import { proseLength } from '#shared/classroom/questionParts'
 import { sha256 } from '#core/crypto/hash'
 import { toHex, utf8 } from '#core/encoding/bytes'
@@ -120,7 +114,7 @@ export class PreparedQuestions {
    * A question counts as asked if the history has its text and options, so editing the list loses no marks.
    * @returns undefined if the list still has the serial number `since`
    */
-  listFor(history: readonly AnsweredQuestion[], since?: number): PreparedList | undefined {
+  listFor(history: readonly Wording[], since?: number): PreparedList | undefined {
     const questions = this.#questions.map(question => ({
       ...question,
       isAsked: history.some(asked => isSameQuestion(asked, question))

@@ -1,6 +1,6 @@
 /**
  * The pages with a new key that ask for the place of a student on the list. A name proves nothing, so
- * each waits until the teacher or the place's own device approves it. Requests are not saved.
+ * each waits until the teacher or the place's own device approves it.
  */
 import type { ClassUpdate, ReturnRequest } from '#shared/classroom/classroom'
 import type { Hex } from '#shared/hex'
@@ -8,6 +8,7 @@ import { fail } from '#core/result'
 import type { Result } from '#core/result'
 import { MAX_STUDENTS } from './roster'
 import type { Roster } from './roster'
+import type { SavedClass } from './savedClass'
 import { isNamesakeOf } from './typedName'
 
 /** Every member can have one, and as many pages again that the class has not admitted. */
@@ -26,7 +27,22 @@ interface Request {
 export class ReturnRequests {
   readonly #byKey = new Map<Hex, Request>()
 
-  constructor(private readonly roster: Roster) {}
+  constructor(
+    private readonly roster: Roster,
+    saved: SavedClass['requests'] = []
+  ) {
+    for (const { deniedBy, name, publicKey, state } of saved)
+      this.#byKey.set(publicKey, { name, isNamesake: isNamesakeOf(name), state, deniedBy: new Set(deniedBy) })
+  }
+
+  get saved(): SavedClass['requests'] {
+    return [...this.#byKey].map(([publicKey, { deniedBy, name, state }]) => ({
+      publicKey,
+      name,
+      state,
+      deniedBy: [...deniedBy]
+    }))
+  }
 
   stateOf(publicKey: Hex): Request['state'] | undefined {
     return this.#byKey.get(publicKey)?.state
@@ -54,6 +70,14 @@ export class ReturnRequests {
 
   drop(publicKey: Hex): void {
     this.#byKey.delete(publicKey)
+  }
+
+  /** Drops the requests of a member who is about to be erased, and those for their place, which hold the name too. */
+  erase(member: Hex): void {
+    for (const [publicKey, { name }] of this.#byKey) {
+      const places = this.#placesFor(publicKey, name)
+      if (publicKey === member || (places.length === 1 && places[0] === member)) this.drop(publicKey)
+    }
   }
 
   approve(publicKey: Hex, into: Hex): Result<null> {

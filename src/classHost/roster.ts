@@ -1,5 +1,5 @@
 /**
- * The members of a class: who has a place, under which name, and who has been removed.
+ * The members of a class's group: who has a place, under which name, who is in this lesson, and who has been removed.
  *
  * Keys cost nothing and a whole class can share one IP address, so neither identifies a student.
  * When places run out, the roster therefore prefers keys that belong to a node in the room.
@@ -12,6 +12,7 @@
  */
 import { defaultName } from '#agent/names'
 import type { ClassStudent, WebSocketBlock } from '#shared/classroom/classroom'
+import type { GroupStudent } from '#shared/classroom/group'
 import { DISTINCT_FACES, faceFinder } from '#shared/social/faces'
 import type { Hex } from '#shared/hex'
 import { AgentLookup } from '#shared/views/agentLookup'
@@ -25,16 +26,16 @@ import { isNamesakeOf, uniqueTypedName } from './typedName'
 import type { TypedName } from './typedName'
 
 /**
- * The maximum number of people in a class: a lecture hall of 300, and room for those who rejoin as a
+ * A lesson admits new students until it has this many: a lecture hall of 300, and room for those who rejoin as a
  * new node while their old entry is still listed.
  */
 export const MAX_STUDENTS = 320
 /**
- * The number of removed students that a class remembers. They take no place in the class. Beyond
- * this limit, one is forgotten and can join again, starting with those who have no node.
+ * The most students in a group, including the absent and the removed ones. Beyond it, one of those who has no results
+ * is forgotten.
  */
-export const MAX_REMOVED = 128
-/** The most keys that can have held one place. A student needs one per address and browser. */
+export const MAX_GROUP = 1000
+/** The most keys that can hold one place in one lesson. A student needs one per address and browser. */
 export const MAX_KEYS_PER_PLACE = 16
 /**
  * How long a student's page can go without reporting before the student is shown as asleep. Visible
@@ -50,7 +51,7 @@ const GONE_AFTER_MS = 120_000
 export const NODE_START_MS = 15_000
 
 export interface Member {
-  /** Null if the student has typed none, or the teacher has removed the student. */
+  /** Null if the student has typed none. */
   name: TypedName | null
   /** Whether the teacher set the name, which the student then cannot change. */
   isNameLocked?: boolean
@@ -69,15 +70,11 @@ export interface Member {
   /** Whether the student takes part in the current experiment. */
   follows: boolean
   isRemoved: boolean
-  /** The option that the student chose for the teacher's current question. */
-  option: number | null
-  /** The key that chose `option`, if the place has passed to another key since. */
-  optionKey?: Hex | undefined
-  /** What another key of this place had answered to the current question, which `separate` restores. */
-  replacedAnswer?: [Hex, number] | undefined
-  /** Whether the student has answered any question or entered the match, so that the results need this entry. */
+  /** Whether the student has yet to join this lesson. */
+  isAbsent: boolean
+  /** Whether the student has ever answered a question or entered a match, so that the results need this entry. */
   hasAnswered: boolean
-  /** Every key that has held this place, in order of first use. Unset if there was only one. */
+  /** Every key that has held this place in this lesson, in order of first use. Unset if there was only one. */
   keys?: Hex[]
   /** Set if each of `keys` has proved that it followed the one before, so that none is a mere claim. */
   isSameDevice?: boolean
@@ -85,7 +82,7 @@ export interface Member {
   nameBefore?: TypedName | null | undefined
 }
 
-type SavedRoster = Pick<SavedClass, 'members' | 'isClosed' | 'history'>
+type SavedRoster = Pick<SavedClass, 'members' | 'formerKeys' | 'isClosed'>
 
 export interface Newcomer {
   /** The name that the student has typed, not yet validated. For a simulated student, it is the node's name. */
@@ -110,23 +107,25 @@ interface RoomAgent {
 
 export class Roster {
   readonly #members = new Map<Hex, Member>()
+  /** The keys of earlier lessons, each with the key that held its place when this lesson began. */
+  readonly #formerKeys: Map<Hex, Hex>
   #nodeKeys: Pick<ReadonlySet<Hex>, 'has'> = new Set()
   readonly #agents = new AgentLookup<RoomAgent>()
   #connectedKeys: ReadonlySet<Hex> = new Set()
   /** Whether the teacher has closed the class to new students. Members can always return. */
   isClosed: boolean
-  /** Changes whenever a typed name does. */
+  /** Changes whenever a typed name does, or the list of members, their keys or their absence. */
   namesSerial = 0
 
   /** @param saved the roster before a restart. Its members are asleep until they report again. */
   constructor(now: number, saved: SavedRoster | null = null) {
     this.isClosed = saved?.isClosed === true
-    const answered = new Set(saved?.history?.flatMap(({ answers }) => answers.map(([key]) => key)))
-    for (const [key, { name, ...place }] of saved?.members ?? []) {
-      const { keys = [key], option } = place
-      const hasAnswered = option !== null || keys.some(each => answered.has(each))
-      this.#members.set(key, { ...newMember(keys[0]!, now), ...place, hasAnswered, seenAt: now - ASLEEP_AFTER_MS - 1 })
-      this.#setName(key, name)
+    this.#formerKeys = new Map(saved?.formerKeys)
+    for (const [key, place] of saved?.members ?? []) {
+      const { hasAnswered = false, isAbsent = false, isNameLocked, isRemoved, isSameDevice, keys } = place
+      const stored = { hasAnswered, isAbsent, isNameLocked, isRemoved, isSameDevice, keys }
+      this.#members.set(key, { ...newMember(keys?.[0] ?? key, now), ...stored, seenAt: now - ASLEEP_AFTER_MS - 1 })
+      this.#setName(key, place.name)
     }
   }
 
@@ -137,33 +136,68 @@ export class Roster {
       members: [...this.#members]
         .filter(([, { isSimulated }]) => !isSimulated)
         .sort(([a], [b]) => placeOf(a) - placeOf(b))
-        .map(([key, { name, isNameLocked, isRemoved, option, optionKey, replacedAnswer, keys, isSameDevice }]) => [
+        .map(([key, { name, isNameLocked, isRemoved, isAbsent, hasAnswered, keys, isSameDevice }]) => [
           key,
-          { name: name?.text ?? null, isNameLocked, isRemoved, option, optionKey, replacedAnswer, keys, isSameDevice }
+          { name: name?.text ?? null, isNameLocked, isRemoved, isAbsent, hasAnswered, keys, isSameDevice }
         ]),
+      formerKeys: [...this.#formerKeys],
       isClosed: this.isClosed
     }
   }
 
-  /** All members in order of joining, including removed ones. */
+  /** All members in order of joining, including absent and removed ones. */
   get members(): ReadonlyMap<Hex, Member> {
     return this.#members
+  }
+
+  /** The members who have joined this lesson and have not been removed. */
+  get attending(): Hex[] {
+    return this.#keysWhere(isAttending)
+  }
+
+  isAttending(publicKey: Hex): boolean {
+    const member = this.#members.get(publicKey)
+    return member !== undefined && isAttending(member)
+  }
+
+  /** The group, apart from removed and simulated students, under their typed names. It is for the teacher alone. */
+  get group(): GroupStudent[] {
+    const counts = new Map<Hex | undefined, number>()
+    for (const holder of [...this.#formerKeys.keys()].map(key => this.holderOf(key)))
+      counts.set(holder, (counts.get(holder) ?? 0) + 1)
+    return this.#keysWhere(({ isRemoved, isSimulated }) => !isRemoved && !isSimulated).map(publicKey => ({
+      publicKey,
+      name: this.typedNameOf(publicKey) ?? this.publicNameOf(publicKey),
+      isAbsent: this.#members.get(publicKey)!.isAbsent,
+      formerKeys: counts.get(publicKey) ?? 0
+    }))
+  }
+
+  /** The keys of the removed students whose nodes can be in the room now. */
+  get cutOffKeys(): Hex[] {
+    const holders = this.#keysWhere(({ hasNode, isAbsent, isRemoved }) => isRemoved && hasNode && !isAbsent)
+    return holders.flatMap(key => this.keysOf(key))
   }
 
   get removedKeys(): Hex[] {
     return this.#keysWhere(({ isRemoved }) => isRemoved)
   }
 
-  /** Returns every key that has held the place of this member, in order of first use. */
+  /** Returns every key that has held the place of this member in this lesson, in order of first use. */
   keysOf(publicKey: Hex): Hex[] {
     return this.#members.get(publicKey)?.keys ?? [publicKey]
   }
 
+  /** Returns the same as `keysOf`, and the member's keys from earlier lessons. */
+  allKeysOf(publicKey: Hex): Hex[] {
+    const keys = this.keysOf(publicKey)
+    return [...[...this.#formerKeys].flatMap(([key, place]) => (keys.includes(place) ? key : [])), ...keys]
+  }
+
   /** Returns the key that now holds the place that `publicKey` holds or once held. */
   holderOf(publicKey: Hex): Hex | undefined {
-    return this.#members.has(publicKey)
-      ? publicKey
-      : this.#keysWhere(({ keys }) => keys?.includes(publicKey) === true)[0]
+    const key = this.#formerKeys.get(publicKey) ?? publicKey
+    return this.#members.has(key) ? key : this.#keysWhere(({ keys }) => keys?.includes(key) === true)[0]
   }
 
   /** Returns the typed name of the student who holds or once held this key. */
@@ -176,10 +210,10 @@ export class Roster {
     return this.#agents.get(publicKey)?.name ?? generatedNameOf(publicKey)
   }
 
-  /** Returns the members whom someone who types this name may mean. */
+  /** Returns the members whom someone who types this name may mean. A removed student's name is free for others. */
   namesakesOf(typed: string): Hex[] {
     const isNamesake = isNamesakeOf(typed)
-    return this.#keysWhere(({ name }) => isNamesake(name))
+    return this.#keysWhere(({ isRemoved, name }) => !isRemoved && isNamesake(name))
   }
 
   /** Whether the student's page and node are in contact with the class, even if the page is hidden. */
@@ -190,7 +224,7 @@ export class Roster {
 
   /** Returns the number of students who have joined since this time. */
   joinedSince(time: number): number {
-    return this.#keysWhere(({ joinedAt }) => joinedAt >= time).length
+    return this.#keysWhere(({ isAbsent, joinedAt }) => !isAbsent && joinedAt >= time).length
   }
 
   isRemoved(publicKey: Hex): boolean {
@@ -235,11 +269,16 @@ export class Roster {
 
   /** Returns why `checkIn` would refuse this student, or null if it would not. */
   refusalOf(publicKey: Hex, now: number, newcomer: Newcomer = {}): Refusal | null {
-    if (this.#members.has(publicKey) || this.#placeToResume(publicKey, newcomer, now) !== undefined) return null
+    if (this.hasPlace(publicKey, now, newcomer)) return null
     const holder = this.holderOf(publicKey)
     if (holder !== undefined) return this.isRemoved(holder) ? 'place-removed' : 'place-in-use'
     if (this.isClosed) return 'class-closed'
-    return this.#isFull && this.#replaceableKey(this.#nodeKeys.has(publicKey), now) === undefined ? 'class-full' : null
+    return this.#makingRoom(this.#nodeKeys.has(publicKey), now) === null ? 'class-full' : null
+  }
+
+  /** Whether this key holds a place, or one would pass to it. */
+  hasPlace(publicKey: Hex, now: number, newcomer: Newcomer = {}): boolean {
+    return this.#members.has(publicKey) || this.#placeToResume(publicKey, newcomer, now) !== undefined
   }
 
   /**
@@ -255,6 +294,7 @@ export class Roster {
     const known = this.#members.get(publicKey)
     if (known !== undefined) {
       known.seenAt = now
+      if (known.isAbsent) this.#arrive(known, now)
       return true
     }
     if (this.holderOf(publicKey) !== undefined) return false
@@ -262,9 +302,15 @@ export class Roster {
     if ((this.isClosed && !isSimulated) || !this.#makeRoom(hasNode, now)) return false
     const member = { ...newMember(publicKey, now), hasNode, isSimulated }
     this.#members.set(publicKey, member)
+    this.namesSerial++
     if (isSimulated) member.expectedName = called ?? member.expectedName
     else if (called !== undefined) this.rename(publicKey, called)
     return true
+  }
+
+  #arrive(member: Member, now: number): void {
+    Object.assign(member, { isAbsent: false, joinedAt: now })
+    this.namesSerial++
   }
 
   /**
@@ -280,19 +326,18 @@ export class Roster {
       return fail('cannot-merge', 'choose two different students who are neither removed nor simulated')
     const keys = [...this.keysOf(into), ...this.keysOf(publicKey)]
     if (keys.length > MAX_KEYS_PER_PLACE)
-      return fail('cannot-merge', `one student can use at most ${MAX_KEYS_PER_PLACE} keys in a class`)
+      return fail('cannot-merge', `one student can use at most ${MAX_KEYS_PER_PLACE} keys in a lesson`)
     this.#handOver(into, publicKey, keys)
     if (newer === undefined) return ok(null)
     Object.assign(older, { seenAt: newer.seenAt, follows: newer.follows })
     older.hasNode ||= newer.hasNode
     older.hasAnswered ||= newer.hasAnswered
-    if (newer.option !== null) this.choose(publicKey, newer.option, newer.optionKey)
+    older.isAbsent &&= newer.isAbsent
     return ok(null)
   }
 
   /**
-   * Takes the newest key out of a place, with the answers that it gave. That key gets an entry of
-   * its own unless the class is full.
+   * Takes the newest key out of a place, with the answers that it gave. That key gets an entry of its own.
    */
   separate(publicKey: Hex, now: number): Result<null> {
     const member = this.#members.get(publicKey)
@@ -302,52 +347,33 @@ export class Roster {
     const kept = member.keys.slice(0, -1)
     const newest = member.keys.at(-1)!
     const absentSince = now - ASLEEP_AFTER_MS - 1
-    const { hasAnswered, name, nameBefore, replacedAnswer } = member
-    const split = { ...newMember(newest, now), hasAnswered, seenAt: absentSince, hasNode: this.#nodeKeys.has(newest) }
-    if ((member.optionKey ?? publicKey) === newest) {
-      split.option = member.option
-      member.optionKey = replacedAnswer?.[0]
-      member.option = replacedAnswer?.[1] ?? null
-    } else if (replacedAnswer?.[0] === newest) split.option = replacedAnswer[1]
+    const { hasAnswered, isAbsent, name, nameBefore } = member
+    const split = {
+      ...newMember(newest, now),
+      hasAnswered,
+      isAbsent,
+      seenAt: absentSince,
+      hasNode: this.#nodeKeys.has(newest)
+    }
     if (publicKey === newest) [split.seenAt, member.seenAt] = [member.seenAt, absentSince]
     if (nameBefore !== undefined) member.name = nameBefore
-    member.nameBefore = member.replacedAnswer = undefined
+    member.nameBefore = undefined
     this.#handOver(publicKey, publicKey === newest ? kept.at(-1)! : publicKey, kept)
-    if (this.#isFull) return ok(null)
     this.#members.set(newest, split)
     this.#setName(newest, name?.text ?? null)
     return ok(null)
   }
 
-  /**
-   * Records a member's answer to the current question.
-   * @param optionKey the key that gave it, if that is not the member's present one
-   */
-  choose(publicKey: Hex, option: number, optionKey?: Hex): void {
-    const member = this.#members.get(publicKey)!
-    const earlierKey = member.optionKey ?? publicKey
-    if (member.option !== null && earlierKey !== (optionKey ?? publicKey))
-      member.replacedAnswer = [earlierKey, member.option]
-    Object.assign(member, { option, optionKey, hasAnswered: true })
-  }
-
-  /** The answers to the current question, under the keys that gave them. Of two for one place, the later counts. */
-  get answers(): [Hex, number][] {
-    return [...this.#members].flatMap(([key, { option, optionKey = key, replacedAnswer }]): [Hex, number][] => {
-      if (option === null) return []
-      return replacedAnswer === undefined ? [[optionKey, option]] : [replacedAnswer, [optionKey, option]]
-    })
-  }
-
-  /** Call this when a new question opens. */
-  clearAnswers(): void {
-    for (const member of this.#members.values())
-      Object.assign(member, { option: null, optionKey: undefined, replacedAnswer: undefined })
-  }
-
   /** Deletes a member's entry. Unlike a removed student, a forgotten one can join again. */
   forget(publicKey: Hex): void {
+    this.forgetFormerKeys(publicKey)
     this.#members.delete(publicKey)
+  }
+
+  /** Takes the right to this member's place from the keys that held it only in earlier lessons. */
+  forgetFormerKeys(publicKey: Hex): void {
+    for (const key of this.allKeysOf(publicKey)) this.#formerKeys.delete(key)
+    this.namesSerial++
   }
 
   /** Adds `ms` to every recorded time, which preserves their ages when the clock steps by as much. */
@@ -358,31 +384,26 @@ export class Roster {
     }
   }
 
-  /** Forgets every student who is listed as having no node. */
-  forgetWithoutNode(now: number): void {
-    for (const key of this.#keysWhere(member => !member.isRemoved && lacksNode(member, now))) this.forget(key)
+  /** Removes every student of this lesson who is listed as having no node. */
+  removeWithoutNode(now: number): void {
+    for (const key of this.#keysWhere(member => isAttending(member) && lacksNode(member, now))) this.remove(key)
   }
 
-  /** Frees the student's place and erases their typed name. Their answers stay, but do not count. */
+  /** Frees the student's place and name. Their answers stay, but do not count. */
   remove(publicKey: Hex): Result<null> {
     const member = this.#members.get(publicKey)
     if (member === undefined) return UNKNOWN_STUDENT
-    const others = this.removedKeys.filter(key => key !== publicKey)
-    if (others.length >= MAX_REMOVED) this.forget(others.find(key => !this.#members.get(key)!.hasNode) ?? others[0]!)
     member.isRemoved = true
-    member.nameBefore = undefined
-    this.#setName(publicKey, null)
+    this.namesSerial++
     return ok(null)
   }
 
-  /** @param name the name that the student had, if the teacher's page remembers it */
-  bringBack(publicKey: Hex, now: number, name?: string): Result<null> {
+  bringBack(publicKey: Hex): Result<null> {
     const member = this.#members.get(publicKey)
     if (member === undefined) return UNKNOWN_STUDENT
-    if (member.isRemoved && !this.#makeRoom(member.hasNode, now))
-      return fail('class-full', `the class already has ${MAX_STUDENTS} members, so remove one first`)
     member.isRemoved = false
-    if (member.name === null) this.#setName(publicKey, name ?? null)
+    // Someone else may have typed the name meanwhile.
+    this.#setName(publicKey, member.name?.text ?? null)
     return ok(null)
   }
 
@@ -405,12 +426,12 @@ export class Roster {
     member.name = null
     this.namesSerial++
     if (!checked.ok) return
-    const namesakes = this.namesakesOf(checked.value).map(key => this.#members.get(key)!.name!)
+    const namesakes = member.isRemoved ? [] : this.namesakesOf(checked.value).map(key => this.#members.get(key)!.name!)
     member.name = uniqueTypedName(checked.value, namesakes)
   }
 
   /**
-   * Lists all students under their public names, including removed ones. Duplicate names are numbered,
+   * Lists this lesson's students under their public names, including removed ones. Duplicate names are numbered,
    * so omitting a removed student could change another student's displayed name.
    * @param agents the room's registered agents, in order of registration
    */
@@ -420,6 +441,7 @@ export class Roster {
     let next = agents.length
     const names = new UniqueNames()
     const students = [...this.#members]
+      .filter(([, { isAbsent }]) => !isAbsent)
       .map(([publicKey, member]) => {
         const first = places.positionOf(this.keysOf(publicKey)[0]!)
         const registered = first === undefined ? undefined : agents[first]!.name
@@ -477,7 +499,7 @@ export class Roster {
     this.namesSerial++
     member.isAway = false
     member.keys = distinct.length > 1 ? distinct : undefined
-    if (member.option !== null) member.optionKey ??= from
+    this.#formerKeys.delete(to)
     this.#members.delete(from)
     this.#members.set(to, member)
   }
@@ -488,26 +510,32 @@ export class Roster {
     return keys
   }
 
-  get #isFull(): boolean {
-    return this.#members.size - this.removedKeys.length >= MAX_STUDENTS
-  }
-
   /** @returns false if the class is full and no member has to give way to this newcomer */
   #makeRoom(hasNode: boolean, now: number): boolean {
-    if (!this.#isFull) return true
-    const replaced = this.#replaceableKey(hasNode, now)
-    return replaced !== undefined && this.#members.delete(replaced)
+    const replaced = this.#makingRoom(hasNode, now)
+    for (const key of replaced ?? []) this.forget(key)
+    return replaced !== null
+  }
+
+  /** Returns the members to forget so that a newcomer fits, or null if there is no room. */
+  #makingRoom(hasNode: boolean, now: number): Hex[] | null {
+    const isLessonFull = this.attending.length >= MAX_STUDENTS
+    if (!isLessonFull && this.#members.size < MAX_GROUP) return []
+    const replaced = isLessonFull
+      ? this.#replaceableKey(hasNode, now)
+      : this.#keysWhere(member => !isAttending(member) && !member.hasAnswered)[0]
+    return replaced === undefined ? null : [replaced]
   }
 
   /**
-   * Returns the member who gives way to a newcomer in a full class. A newcomer with a node replaces
+   * Returns the member who gives way to a newcomer in a full lesson. A newcomer with a node replaces
    * a member without one, or else a member who has gone. A newcomer without a node only replaces a
    * member who has gone and has no node either. Nobody who has answered gives way, or the results
    * would lose that student.
    */
   #replaceableKey(hasNode: boolean, now: number): Hex | undefined {
     const first = (matches: (member: Member) => boolean): Hex | undefined =>
-      this.#keysWhere(member => !member.isRemoved && !member.hasAnswered && matches(member))[0]
+      this.#keysWhere(member => isAttending(member) && !member.hasAnswered && matches(member))[0]
     const isGone = (member: Member): boolean => stateOf(member, now) === 'gone'
     return hasNode
       ? (first(member => !member.hasNode) ?? first(isGone))
@@ -527,8 +555,10 @@ const newMember = (publicKey: Hex, now: number): Member => ({
   isSimulated: false,
   follows: true,
   isRemoved: false,
-  option: null
+  isAbsent: false
 })
+
+const isAttending = ({ isAbsent, isRemoved }: Member): boolean => !isAbsent && !isRemoved
 
 const isReporting = ({ seenAt }: Member, now: number): boolean => now - seenAt <= ASLEEP_AFTER_MS
 

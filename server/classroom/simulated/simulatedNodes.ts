@@ -4,6 +4,7 @@
  */
 import { getRandomValues } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
+import type { ClassMessage } from '#shared/classroom/classCall'
 import type { ClassReply, ClassUpdate } from '#shared/classroom/classroom'
 import type { Hex } from '#shared/hex'
 import type { SimulationView } from '#shared/classroom/simulatedStudents'
@@ -40,7 +41,7 @@ export interface PoolInit {
   /** The multiaddr of the server's relay. */
   relay: string
   /** Passes a message of the student protocol to the class. */
-  ask: (student: { publicKey: Hex; name: string }, text: string) => Promise<ClassReply>
+  ask: (student: { publicKey: Hex; name: string }, message: ClassMessage) => Promise<ClassReply>
   /** Whether an experiment has suspended the server's node, whose view is then out of date. */
   isSuspended: () => boolean
   startThread: (room: StudentRoom, events: StudentThreadEvents) => StudentThread
@@ -177,14 +178,14 @@ export class ServerSimulatedNodes implements SimulatedNodes {
   }
 
   #receive(message: FromThread): void {
-    if (message.kind === 'ask') return void this.#answer(message.publicKey, message.text)
+    if (message.kind === 'ask') return void this.#answer(message.publicKey, message.message)
     this.#onStopped(message.publicKey)
     if (message.failure !== null) this.#fail(message.failure)
   }
 
-  async #answer(publicKey: Hex, text: string): Promise<void> {
+  async #answer(publicKey: Hex, message: ClassMessage): Promise<void> {
     const name = this.#attending.get(publicKey)
-    const reply = name === undefined ? null : await this.init.ask({ publicKey, name }, text)
+    const reply = name === undefined ? null : await this.init.ask({ publicKey, name }, message)
     const { token, signedCommand } = (reply?.body ?? {}) as ClassUpdate
     this.#running
       .get(publicKey)

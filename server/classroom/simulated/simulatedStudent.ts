@@ -5,7 +5,7 @@
 import { once } from 'node:events'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { SignedPayload, StudentMessage } from '#shared/classroom/classroom'
+import type { ClassMessage } from '#shared/classroom/classCall'
 import type { Hex } from '#shared/hex'
 import { classMessageHash } from '#core/classroom/classSigning'
 import { createSigner } from '#core/crypto/ed25519'
@@ -40,7 +40,7 @@ const RECALL_BLOCKS = 8
 /** All students of a thread share one cache, so each signature is verified only once. */
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
 
-type Ask = (message: SignedPayload | StudentMessage) => Promise<StudentUpdate>
+type Ask = (message: ClassMessage) => Promise<StudentUpdate>
 
 export class SimulatedStudent {
   #token: string | null = null
@@ -117,17 +117,18 @@ export class SimulatedStudent {
     this.injector.follow(null, isHost)
   }
 
-  #greeting(): SignedPayload {
+  #greeting(): ClassMessage {
     const { name, publicKey } = this.node.status()
     const text = JSON.stringify({ at: Date.now(), name })
-    return { text, publicKey, signature: toHex(this.signer.sign(classMessageHash(this.room.networkId, text))) }
+    const signature = toHex(this.signer.sign(classMessageHash(this.room.networkId, text)))
+    return { kind: 'greeting', text, publicKey, signature }
   }
 
-  #message(token: string): StudentMessage {
+  #message(token: string): ClassMessage {
     const report = studentReportOf(this.node, this.injector.isPartitioned)
     const follows = this.#isVolunteering
     this.#isVolunteering = false
-    return { token, since: 0, report, ...(follows && { follows }) }
+    return { kind: 'student', token, since: 0, report, ...(follows && { do: { kind: 'follow', follows } }) }
   }
 
   /** Votes, without joining the class, until `dismissed` is aborted. */

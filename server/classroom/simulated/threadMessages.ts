@@ -1,4 +1,5 @@
 /** The messages between the server's main thread and a thread that runs simulated students. */
+import type { ClassMessage } from '#shared/classroom/classCall'
 import type { ClassUpdate } from '#shared/classroom/classroom'
 import type { Hex } from '#shared/hex'
 import type { Identity } from '#node/ports'
@@ -32,6 +33,6 @@ export type ToThread =
 
 export type FromThread =
   /** A message of the student protocol. A student has at most one that awaits a reply. */
-  | { kind: 'ask'; publicKey: Hex; text: string }
+  | { kind: 'ask'; publicKey: Hex; message: ClassMessage }
   /** The student's node has stopped and its database is closed. */
   | { kind: 'stopped'; publicKey: Hex; failure: string | null }

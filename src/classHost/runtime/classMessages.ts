@@ -1,7 +1,6 @@
-/** Parses the untrusted JSON of class requests and builds the replies. */
-import * as v from 'valibot'
+/** Builds the replies to a class's calls. */
+import { NOT_STORED_STATUS } from '#shared/classroom/classCall'
 import type { ClassReply } from '#shared/classroom/classroom'
-import { parseJson } from '#shared/parse'
 
 export const reply = (body: unknown): ClassReply => ({ status: 200, body })
 
@@ -15,14 +14,16 @@ export const INTERNAL_ERROR = errorReply(500, 'internal', 'The class failed with
 export const malformed = (problem: string): ClassReply =>
   errorReply(400, 'malformed', `The message is malformed: ${problem}.`)
 
-const JsonObject = v.pipe(
-  v.unknown(),
-  v.check(value => !Array.isArray(value), 'must not be a list'),
-  v.looseObject({})
+export const NO_CLASS = errorReply(409, 'no-class', 'No class is open in this room at the moment.')
+
+export const NOT_TEACHER = errorReply(
+  403,
+  'not-teacher',
+  'This is not the teacher’s address. To get it, run the server’s command with --teacher-url added.'
 )
 
-/** Reads just enough of a message to tell who sent it. */
-export function parseJsonObject(text: string): Record<string, unknown> | null {
-  const parsed = parseJson(JsonObject, text)
-  return parsed.ok ? parsed.value : null
-}
+/** @param failure has a clause as its detail */
+export const refusalReply = (status: number, { code, detail }: { code: string; detail: string }): ClassReply =>
+  errorReply(status, code, `${detail[0]!.toUpperCase()}${detail.slice(1)}.`)
+
+export const notStored = (message: string): ClassReply => errorReply(NOT_STORED_STATUS, 'not-stored', message)

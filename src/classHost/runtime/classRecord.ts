@@ -1,20 +1,21 @@
-/** The formats of a host's stored documents: its latest class, that class's match, and the results of the earlier ones. */
+/** The formats of a host's stored documents: its group with the latest lesson, that lesson's match, and the archive. */
 import * as v from 'valibot'
 import { OwnQuestion } from '#shared/classroom/classRequests'
+import { PastClass } from '#shared/classroom/pastClass'
 import { Finite, parseJson } from '#shared/parse'
+import { memo } from '#core/memo'
 import type { Result } from '#core/result'
-import { PastClass } from '../pastClass'
 import { SavedClass } from '../savedClass'
 import type { SavedClassMatch } from '../savedClassMatch'
 
 /** The versions that are written. CONTRIBUTING lists the earlier ones. */
-const CLASS_VERSION = 2
-const RESULTS_VERSION = 1
+const CLASS_VERSION = 3
+const RESULTS_VERSION = 2
 export const MATCH_VERSION = 1
 
 const ClassRecord = v.pipe(
   v.object({
-    version: v.picklist([1, CLASS_VERSION]),
+    version: v.picklist([1, 2, CLASS_VERSION]),
     startedAt: v.optional(Finite),
     taughtAt: Finite,
     class: SavedClass,
@@ -24,70 +25,73 @@ const ClassRecord = v.pipe(
 )
 /** A saved class, with the time of the last request from a teacher or a projector view, and the prepared questions. */
 export type ClassRecord = v.InferOutput<typeof ClassRecord> & {
-  /** It can take megabytes, so it has a document of its own. Null erases that of an earlier class. */
+  /** It can take megabytes, so it has a document of its own. Null erases that of an earlier lesson. */
   match?: SavedClassMatch | null | undefined
 }
 
-const PastClasses = v.pipe(
-  v.object({ version: v.literal(RESULTS_VERSION), classes: v.array(PastClass) }),
-  v.transform(({ classes }) => classes)
+const PastRecord = v.pipe(
+  v.object({
+    version: v.picklist([1, RESULTS_VERSION]),
+    /** The past lessons, newest first. */
+    classes: v.array(PastClass),
+    /** The groups of the rooms that are set aside, for when one is reopened. */
+    groups: v.optional(v.array(SavedClass), [])
+  }),
+  v.transform(({ classes, groups }) => ({ classes, groups }))
 )
+export type PastRecord = v.InferOutput<typeof PastRecord>
 
-/** The results come first, because a new class may replace the old one only once its results are stored. */
+export const NO_PAST: PastRecord = { classes: [], groups: [] }
+
+/** The results come first, because a new lesson may replace the old one only once its results are stored. */
 const DOCUMENTS = ['results', 'class', 'match'] as const
 export type ClassDocument = (typeof DOCUMENTS)[number]
 
 /** Where a host keeps its classes. */
 export interface ClassStorage {
   read(): ClassRecord | null
-  readPast(): PastClass[]
-  /** @param past all earlier classes, if they have changed since the last call */
-  write(record: ClassRecord, past?: readonly PastClass[]): void
-  /** A sentence for the teacher while the latest write has failed, because the lesson continues. */
+  readPast(): PastRecord
+  /**
+   * Resolves when the write has ended, and the next call must wait for that. It never rejects.
+   * @param past the same object for as long as it is unchanged
+   */
+  write(record: ClassRecord, past: PastRecord): Promise<void>
+  /** Set while the latest write has failed. It gives the cause and a remedy. */
   readonly failure?: string | undefined
 }
 
+const pastTextOf = memo((past: PastRecord) => JSON.stringify({ version: RESULTS_VERSION, ...past }))
+
 /**
- * Returns a function that writes records one at a time, skipping unchanged and superseded ones. A
- * failed write is repeated at the next call. The function resolves when its record needs no more work.
- * @param onWritten called after each write, with its error or with null
+ * Returns a `ClassStorage.write` that writes only the documents that have changed, or whose last write has failed.
+ * @param onWritten called after each attempt, with its error or with null
  */
 export function createClassRecordWriter(
   write: (document: ClassDocument, text: string) => Promise<unknown>,
   onWritten: (error: Error | null) => void
-): (...stored: Parameters<ClassStorage['write']>) => Promise<void> {
-  const newest = { results: '', class: '', match: '' }
-  const stored = { ...newest }
-  let newestMatch: ClassRecord['match']
-  let hasFailed = false
-  let writing = Promise.resolve()
-  const writeNewest = async (): Promise<void> => {
-    const texts = { ...newest }
-    const changed = DOCUMENTS.filter(name => texts[name] !== stored[name])
-    if (changed.length === 0 && !hasFailed) return
+): ClassStorage['write'] {
+  // A host that has never had a past lesson or a match creates neither document.
+  const stored = { results: '', class: '', match: '' }
+  let newestMatch: { match: ClassRecord['match']; text: string } = { match: undefined, text: '' }
+  return async ({ match, ...record }, past) => {
+    if (match !== undefined && match !== newestMatch.match)
+      newestMatch = { match, text: JSON.stringify({ version: MATCH_VERSION, startedAt: record.startedAt, match }) }
+    const texts = {
+      results: past === NO_PAST ? '' : pastTextOf(past),
+      class: JSON.stringify({ version: CLASS_VERSION, ...record }),
+      match: newestMatch.text
+    }
     try {
-      for (const name of changed) {
+      for (const name of DOCUMENTS.filter(each => texts[each] !== stored[each])) {
         await write(name, texts[name])
         stored[name] = texts[name]
       }
-      hasFailed = false
       onWritten(null)
     } catch (error) {
-      hasFailed = true
       onWritten(error as Error)
     }
-  }
-  return ({ match, ...record }, past) => {
-    const text = JSON.stringify({ version: CLASS_VERSION, ...record })
-    const isNewMatch = match !== undefined && match !== newestMatch
-    if (text === newest.class && past === undefined && !isNewMatch && !hasFailed) return writing
-    newestMatch = match
-    if (isNewMatch) newest.match = JSON.stringify({ version: MATCH_VERSION, startedAt: record.startedAt, match })
-    newest.class = text
-    if (past !== undefined) newest.results = JSON.stringify({ version: RESULTS_VERSION, classes: past })
-    return (writing = writing.then(writeNewest))
   }
 }
 
 export const parseClassRecord = (text: string): Result<ClassRecord> => parseJson(ClassRecord, text)
-export const parsePastClasses = (text: string): Result<PastClass[]> => parseJson(PastClasses, text)
+export const parsePastRecord = (text: string): Result<PastRecord> => parseJson(PastRecord, text)

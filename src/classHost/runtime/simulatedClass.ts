@@ -54,8 +54,8 @@ export class SimulatedClass {
     const pool = this.pool()
     if (pool === null) return { count: 0, max: 0, obstacle: 'no-server', failure: null }
     const { failure, isSociable, keys, obstacle } = pool
-    const people = [...roster.members.values()].filter(({ isRemoved, isSimulated }) => !isRemoved && !isSimulated)
-    const max = obstacle === null ? Math.min(MAX_SIMULATED_STUDENTS, MAX_STUDENTS - people.length) : 0
+    const people = roster.attending.filter(key => !roster.members.get(key)!.isSimulated)
+    const max = obstacle === null ? Math.max(0, Math.min(MAX_SIMULATED_STUDENTS, MAX_STUDENTS - people.length)) : 0
     return { count: keys.length, max, obstacle, failure, isSociable }
   }
 
@@ -64,9 +64,8 @@ export class SimulatedClass {
     if (command.kind === 'simulate') return this.#resize(state, board, command.count)
     if (command.kind === 'sociable') return this.#setSociable(command.on)
     if (command.kind === 'volunteer') return this.#volunteer(state, board)
-    return command.kind === 'remove' && !command.back && this.#has(command.who)
-      ? this.#remove(board, command.who)
-      : null
+    const isRemoval = command.kind === 'erase' || (command.kind === 'remove' && !command.back)
+    return isRemoval && this.#has(command.who) ? this.#remove(board, command.who) : null
   }
 
   /** Adds students, or dismisses the newest ones, until there are `count`. */

@@ -11,9 +11,10 @@ import { classMessageHash } from '#core/classroom/classSigning'
 import { checkDisplayName } from '#core/text/displayName'
 import { verifyZip215 } from '#core/crypto/ed25519'
 import { fromHex } from '#core/encoding/bytes'
+import type { ClassArrival } from '#shared/classroom/group'
 import type { ClassState } from '../classState'
-import { MAX_STUDENTS } from '../roster'
-import type { Refusal } from '../roster'
+import { MAX_GROUP, MAX_STUDENTS } from '../roster'
+import type { Refusal, Roster } from '../roster'
 import { errorReply, malformed } from './classMessages'
 
 /**
@@ -32,7 +33,7 @@ const REFUSALS: Record<Refusal, ClassReply> = {
   'class-full': errorReply(
     429,
     'class-full',
-    `The class is full. It can have at most ${MAX_STUDENTS} members, so ask the teacher to remove one who has left.`
+    `The class is full. A lesson admits ${MAX_STUDENTS} students and a group ${MAX_GROUP}, so ask the teacher to remove or erase one.`
   ),
   'class-closed': errorReply(403, 'class-closed', 'The class is closed to new students. Ask the teacher to open it.'),
   'place-in-use': errorReply(
@@ -43,7 +44,18 @@ const REFUSALS: Record<Refusal, ClassReply> = {
   'place-removed': errorReply(403, 'place-removed', 'The teacher has removed you from the class.')
 }
 
-const RETURN_WAITING = errorReply(403, 'return-waiting', 'Your request for your place waits for the teacher.')
+const CODE_REFUSALS: Record<Exclude<ClassArrival['code'], 'accepted'>, ClassReply> = {
+  missing: errorReply(403, 'needs-code', 'This class needs a code. Scan or type the one on the projector.'),
+  wrong: errorReply(403, 'wrong-code', 'This is not the class’s code. Scan or type the one on the projector.'),
+  rationed: errorReply(
+    429,
+    'code-rationed',
+    'Too many wrong codes have been typed. Scan the QR code, or ask the teacher for the class’s link.'
+  )
+}
+
+const ERASED = errorReply(403, 'place-erased', 'The teacher has erased your name and your results from the class.')
+export const RETURN_WAITING = errorReply(403, 'return-waiting', 'Your request for your place waits for the teacher.')
 const RETURN_REFUSED = errorReply(403, 'return-refused', 'The teacher has not given you that place.')
 
 export const UNKNOWN_SESSION = errorReply(
@@ -61,39 +73,58 @@ export class StudentSessions {
   readonly #sessions = new Map<Hex, { token: string; greetedAt: number }>()
   readonly #keysByToken = new Map<string, Hex>()
 
-  /** @param newToken returns an unguessable session token */
-  constructor(readonly newToken: () => string) {}
+  /** The erased students whose pages have yet to hear of it. They would otherwise join again under the erased name. */
+  readonly #erased = new Set<Hex>()
 
-  clear(): void {
-    this.#sessions.clear()
-    this.#keysByToken.clear()
+  /**
+   * @param newToken returns an unguessable session token
+   * @param checkCode decides whether a key without a place is admitted
+   */
+  constructor(
+    private readonly newToken: () => string,
+    private readonly checkCode: (given: string) => ClassArrival['code']
+  ) {}
+
+  erase(publicKey: Hex): void {
+    if (this.#sessions.has(publicKey)) this.#end(publicKey)
+    this.#erased.add(publicKey)
   }
 
   /**
    * Checks in the student who signed this greeting. The signature is verified last, because that is
    * the only expensive step.
+   * @param cookieKey the key that the browser's cookie has proved
    * @returns the new session's token, or the reply that refuses the greeting
    */
-  greet(state: ClassState, { publicKey, signature, text }: SignedGreeting, now: number): string | ClassReply {
+  greet(state: ClassState, signed: SignedGreeting, cookieKey: Hex | null, now: number): string | ClassReply {
+    const { publicKey, signature, text } = signed
+    const { roster } = state
     const greeting = parseJson(Greeting, text)
     if (!greeting.ok) return malformed(`in "text", ${greeting.detail}`)
-    const { at: greetedAt, formerToken = '', isReturning = false, name } = greeting.value
+    const { at: greetedAt, code = '', formerToken = '', isReturning = false, name, usesCookie } = greeting.value
     if (Math.abs(greetedAt - now) >= MAX_GREETING_AGE_MS) return BAD_GREETING
     if (greetedAt <= (this.#sessions.get(publicKey)?.greetedAt ?? -Infinity)) return BAD_GREETING
-    const newcomer = { called: name, continues: this.#keysByToken.get(formerToken) }
+    const isNew = roster.holderOf(publicKey) === undefined
+    const cookiePlace = isNew && usesCookie === true ? placeOfCookie(roster, cookieKey) : undefined
+    const newcomer = { called: name, continues: this.#keysByToken.get(formerToken) ?? cookiePlace }
+    // All tabs of a browser share the cookie, so it must not take the place from one of them.
+    if (cookiePlace !== undefined && !roster.isVacant(cookiePlace, now)) return REFUSALS['place-in-use']
+    const needsCode = isNew && !roster.hasPlace(publicKey, now, newcomer) && !this.#erased.has(publicKey)
+    const verdict = needsCode ? this.checkCode(code) : 'accepted'
+    if (verdict !== 'accepted') return CODE_REFUSALS[verdict]
     const checked = checkDisplayName(name ?? '')
-    const isNew = state.roster.holderOf(publicKey) === undefined
     const asksFor = isReturning && isNew && checked.ok ? checked.value : null
-    const refusal = state.roster.refusalOf(publicKey, now, newcomer)
-    if (refusal !== null && asksFor === null) return REFUSALS[refusal]
+    const refusal = roster.refusalOf(publicKey, now, newcomer)
+    if (refusal !== null && asksFor === null && !this.#erased.has(publicKey)) return REFUSALS[refusal]
     const message = classMessageHash(state.snapshot.networkId, text)
     if (!verifyZip215({ publicKey: fromHex(publicKey)!, message, signature: fromHex(signature)! })) return BAD_GREETING
+    if (this.#erased.delete(publicKey)) return ERASED
     if (refusal !== null) return askForPlace(state, publicKey, asksFor!)
     state.checkIn(publicKey, now, newcomer)
     if (isNew && checked.ok) state.returns.offer(publicKey, checked.value)
     if (asksFor !== null) state.returns.decide(publicKey, true)
     for (const former of this.#sessions.keys())
-      if (former === publicKey || state.roster.holderOf(former) === undefined) this.#end(former)
+      if (former === publicKey || roster.holderOf(former) === undefined) this.#end(former)
     this.#keysByToken.delete(formerToken)
     const token = this.newToken()
     this.#sessions.set(publicKey, { token, greetedAt })
@@ -116,6 +147,12 @@ export class StudentSessions {
     state.checkIn(publicKey, now)
     return publicKey
   }
+}
+
+/** Returns the member whom a cookie identifies, unless the teacher has removed them. */
+export function placeOfCookie(roster: Roster, cookieKey: Hex | null): Hex | undefined {
+  const holder = cookieKey === null ? undefined : roster.holderOf(cookieKey)
+  return holder === undefined || roster.isRemoved(holder) ? undefined : holder
 }
 
 /** Answers a page that the class does not admit as a new student. It is told of a refusal once, and may then ask again. */

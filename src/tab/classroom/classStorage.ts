@@ -3,7 +3,7 @@
  * founder may return in a different tab.
  */
 import { ok } from '#core/result'
-import { createClassRecordWriter, parseClassRecord, parsePastClasses } from '#classHost/runtime/classRecord'
+import { createClassRecordWriter, NO_PAST, parseClassRecord, parsePastRecord } from '#classHost/runtime/classRecord'
 import type { ClassStorage } from '#classHost/runtime/classRecord'
 import { withOriginDatabase } from '#platform/browser/originDb'
 
@@ -15,7 +15,7 @@ export async function openClassStorage(): Promise<ClassStorage> {
   ).catch(() => null)
   const [latestText, pastText] = (texts ?? []) as (string | undefined)[]
   const latest = latestText === undefined ? ok(null) : parseClassRecord(latestText)
-  const past = pastText === undefined ? ok([]) : parsePastClasses(pastText)
+  const past = pastText === undefined ? ok(NO_PAST) : parsePastRecord(pastText)
   // What cannot be read now may be readable later, so nothing may replace it.
   const isReadable = texts !== null && latest.ok && past.ok
   let failure = isReadable
@@ -33,8 +33,8 @@ export async function openClassStorage(): Promise<ClassStorage> {
   )
   return {
     read: () => (latest.ok ? latest.value : null),
-    readPast: () => (past.ok ? past.value : []),
-    write: (record, classes) => void (isReadable && write(record, classes)),
+    readPast: () => (past.ok ? past.value : NO_PAST),
+    write: isReadable ? write : async () => undefined,
     get failure() {
       return failure
     }

@@ -2,7 +2,7 @@
  * Hosts a classroom lesson in a room that has no server. The tab that founded the room takes the
  * place of the server's `/api/class` endpoint, and serves the other tabs of the same browser.
  */
-import { ClassChannelMessage, fromWireCall } from '#shared/classroom/classRequests'
+import { ClassChannelMessage } from '#shared/classroom/classCall'
 import { CLASS_CHANNEL, LOCAL_TEACHER_SECRET } from '#shared/classroom/classroom'
 import type { ClassCall } from '#shared/classroom/classroom'
 import { parse } from '#shared/parse'
@@ -46,6 +46,7 @@ export async function hostClass(node: OpenedNode, signer: Signer): Promise<void>
     isTeacher: given => given === LOCAL_TEACHER_SECRET,
     // Only the pages of this browser can reach the class.
     isProjectorKey: () => true,
+    needsCode: false,
     address: () => '',
     now: () => Date.now(),
     draw: below => crypto.getRandomValues(new Uint32Array(1))[0]! % below,
@@ -70,12 +71,13 @@ export async function hostClass(node: OpenedNode, signer: Signer): Promise<void>
     post({ say: 'answer', id, reply })
     // Tell the other pages that the lesson has opened, because they poll only rarely while no
     // lesson is open.
-    if (host.isOpen && !wasOpen) post({ say: 'open' })
-    wasOpen = host.isOpen
+    const isOpen = host.isOpenIn(runtime)
+    if (isOpen && !wasOpen) post({ say: 'open' })
+    wasOpen = isOpen
   }
   channel.onmessage = ({ data }: MessageEvent<unknown>) => {
     const message = parse(ClassChannelMessage, data)
-    if (message.ok && message.value.say === 'ask') void answer(message.value.id, fromWireCall(message.value.call))
+    if (message.ok && message.value.say === 'ask') void answer(message.value.id, message.value.call)
   }
 }
 

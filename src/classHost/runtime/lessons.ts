@@ -1,0 +1,209 @@
+/** Opens, polls, stores and closes the lessons of a host, one at a time. */
+import type { ClassResults } from '#shared/classroom/classroom'
+import type { ClassArrival, ClassInvitation } from '#shared/classroom/group'
+import { pastClassOf } from '#shared/classroom/pastClass'
+import type { PastClass } from '#shared/classroom/pastClass'
+import { AwakeClock } from '#node/awakeClock'
+import { ClassState } from '../classState'
+import { CodeCheck, drawInvitation } from '../invitation'
+import { PreparedQuestions } from '../preparedQuestions'
+import { roomSnapshotOf } from '../roomSnapshot'
+import type { HostNode } from '../roomSnapshot'
+import { CLASS_IDLE_TIMEOUT_MS, ClassArchive } from './classArchive'
+import type { ClassInit } from './classInit'
+import type { ClassRecord } from './classRecord'
+import { OpenLesson } from './openLesson'
+import { SharedWrites } from './sharedWrites'
+import { StudentSessions } from './studentSessions'
+
+/** How often the host polls its node while a lesson is open. */
+const POLL_INTERVAL_MS = 500
+/** A longer time between two polls is sleep or a clock step. A hidden tab may poll once a minute. */
+const MAX_POLL_GAP_MS = 65_000
+/** How often the changes that no request has made are saved, such as the verdict on a prediction. */
+const SAVE_INTERVAL_MS = 2000
+/** The time of the teacher's last request is saved at this resolution, to avoid constant writes. */
+const SAVED_TIME_RESOLUTION_MS = 60_000
+
+/** A lesson whose students and results can be read, whether or not it is open. */
+export type Lesson = Pick<OpenLesson, 'state' | 'startedAt'>
+
+export class Lessons {
+  readonly archive: ClassArchive
+  readonly prepared: PreparedQuestions
+  readonly writes = new SharedWrites(() => {
+    this.#record()
+    return this.archive.write()
+  })
+  /** The first write of the open lesson. No screen shows its code before that has ended, or a kill could change it. */
+  opening: Promise<unknown> = Promise.resolve()
+  readonly #codes = new CodeCheck()
+  #open: OpenLesson | null = null
+  /** The latest lesson while it is closed, once a student has needed it. */
+  #closed: Lesson | null = null
+  /** The time of the last request from the teacher's screen or projector view. */
+  #taughtAt = -Infinity
+  #recordedAt = -Infinity
+  readonly #awake = new AwakeClock(MAX_POLL_GAP_MS)
+  /** The wall clock minus `#awake`, as last read. It changes only with an interruption. */
+  #wallOffset: number | null = null
+  #stopPolling: (() => void) | null = null
+  #hasPollFailed = false
+
+  /** Reads the storage, and continues the lesson that was open in this room when the host stopped. */
+  constructor(
+    private readonly init: ClassInit,
+    node: HostNode
+  ) {
+    const now = init.now()
+    this.archive = new ClassArchive(init.file, now)
+    const { latest } = this.archive
+    this.prepared = new PreparedQuestions(now, latest?.prepared)
+    if (this.archive.phaseOf(node.networkId, now) !== 'open') return
+    this.#taughtAt = latest!.taughtAt
+    this.#start(node, false)
+  }
+
+  get open(): OpenLesson | null {
+    return this.#open
+  }
+
+  /** Returns the latest lesson in this node's room without opening it, or null if the room has had none. */
+  latestIn(node: HostNode): Lesson | null {
+    const record = this.archive.latest
+    if (record?.class.networkId !== node.networkId) return null
+    return this.#open ?? (this.#closed ??= { state: this.#stateOf(record, node), startedAt: record.startedAt })
+  }
+
+  /** Records a request from the teacher's screen or projector view, and opens a lesson if necessary. */
+  keepOpen(node: HostNode): OpenLesson {
+    if (this.#open !== null && this.#open.state.snapshot.networkId !== node.networkId) this.close()
+    this.#taughtAt = this.init.now()
+    return this.#open ?? this.#start(node, this.archive.phaseOf(node.networkId, this.#taughtAt) === 'over')
+  }
+
+  /** Moves the open lesson to the past, and opens the group's next one. */
+  startNext(node: HostNode): void {
+    this.close()
+    this.#start(node, true)
+  }
+
+  close(): void {
+    this.#record()
+    this.#open?.close()
+    this.#open = null
+    void this.#save()
+  }
+
+  /** Stops polling, and resolves when the last write has ended. */
+  async stop(): Promise<void> {
+    this.#stopPolling?.()
+    this.#stopPolling = null
+    await this.writes.commit()
+  }
+
+  resultsOf({ state }: Lesson): ClassResults {
+    return this.prepared.numbered(state.results(this.init.now()))
+  }
+
+  /** Returns a lesson's results in the form of a past one, or null if it has none. */
+  asPast(lesson: Lesson, networkId = lesson.state.snapshot.networkId): PastClass | null {
+    return pastClassOf(networkId, lesson.startedAt, this.resultsOf(lesson))
+  }
+
+  checkCode(given: string, state: ClassState | undefined): ClassArrival['code'] {
+    return this.init.needsCode ? this.#codes.check(given, state?.invitation, this.init.now()) : 'accepted'
+  }
+
+  /** For the teacher's screen and projector view alone. */
+  get invitation(): ClassInvitation | undefined {
+    const invitation = this.#open?.state.invitation
+    return invitation && { ...invitation, ...(this.#codes.isRationed(this.init.now()) && { isRationed: true }) }
+  }
+
+  /** Keeps sleep and clock steps from counting as the absence of the teacher or the students. */
+  skipInterruption(): void {
+    const now = this.init.now()
+    const offset = now - this.#awake.read(now)
+    const skippedMs = offset - (this.#wallOffset ?? offset)
+    this.#wallOffset = offset
+    if (skippedMs === 0 || this.#open === null) return
+    this.#taughtAt += skippedMs
+    this.#open.state.roster.shiftTimes(skippedMs)
+  }
+
+  /** @param isNew whether the stored lesson moves to the past. Otherwise it continues. */
+  #start(node: HostNode, isNew: boolean): OpenLesson {
+    const { archive, init } = this
+    const { latest } = archive
+    if (isNew && latest !== null) this.#finish(latest, node)
+    const state = this.#stateOf(isNew ? { class: archive.takeGroup(node.networkId) } : latest!, node)
+    if (init.needsCode) state.invitation ??= drawInvitation(init.draw)
+    const sessions = new StudentSessions(init.token, given => this.checkCode(given, state))
+    // A lesson's start is part of its id, so two lessons must not share one.
+    const startedAt = isNew ? Math.max(init.now(), (latest?.startedAt ?? 0) + 1) : latest!.startedAt
+    this.#open = new OpenLesson(init, state, sessions, startedAt, node)
+    this.#closed = null
+    this.#stopPolling ??= init.every(POLL_INTERVAL_MS, () => this.#pollSafely())
+    this.#record()
+    this.opening = this.#save()
+    return this.#open
+  }
+
+  #finish(record: ClassRecord, node: HostNode): void {
+    const state = this.#stateOf(record, node)
+    // The record can be from another room than the node's.
+    const { networkId } = record.class
+    const results = this.asPast({ state, startedAt: record.startedAt }, networkId)
+    this.archive.finish({ ...state.saved, networkId }, results, state.roster)
+  }
+
+  #stateOf(stored: { class: ClassRecord['class'] | null; match?: ClassRecord['match'] }, node: HostNode): ClassState {
+    const { address, draw, matches, now } = this.init
+    const snapshot = roomSnapshotOf(node, node.slices().agents, address(), 0)
+    return new ClassState(snapshot, draw, now(), stored.class, roster =>
+      matches?.open(roster, draw, now(), stored.match)
+    )
+  }
+
+  #record(): void {
+    if (this.#open === null) return
+    const { startedAt, state } = this.#open
+    this.#recordedAt = this.init.now()
+    this.archive.record({
+      startedAt,
+      taughtAt: SAVED_TIME_RESOLUTION_MS * Math.floor(this.#taughtAt / SAVED_TIME_RESOLUTION_MS),
+      class: state.saved,
+      match: state.match?.saved,
+      ...(this.prepared.all.length > 0 && { prepared: this.prepared.all })
+    })
+  }
+
+  #save(): Promise<unknown> {
+    return this.writes.commit().catch(this.init.onError)
+  }
+
+  /** Reports only the first of consecutive failures, which would otherwise flood the log. */
+  #pollSafely(): void {
+    try {
+      this.#poll()
+      this.#hasPollFailed = false
+    } catch (error) {
+      if (!this.#hasPollFailed) this.init.onError(error)
+      this.#hasPollFailed = true
+    }
+  }
+
+  #poll(): void {
+    this.skipInterruption()
+    const node = this.init.node()
+    const now = this.init.now()
+    if (node === null || this.#open === null) return
+    if (now - this.#taughtAt > CLASS_IDLE_TIMEOUT_MS) {
+      this.close()
+      return void this.stop().catch(this.init.onError)
+    }
+    this.#open.poll(node)
+    if (Math.abs(now - this.#recordedAt) >= SAVE_INTERVAL_MS) void this.#save()
+  }
+}
