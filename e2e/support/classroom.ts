@@ -39,6 +39,13 @@ export interface TeachersBoard {
   experiment: { name: string; halves: { finals: number }[] | null } | null
 }
 
+export const CODE_FIELD = 'Class code, from the projector'
+
+interface TeachersReply {
+  board: TeachersBoard
+  invitation: { code: string; secret: string }
+}
+
 const hasTouchScreen = (page: Page) => page.evaluate(() => matchMedia('(pointer: coarse)').matches)
 
 export class Classroom {
@@ -56,7 +63,7 @@ export class Classroom {
     const address = await teacherUrlOf(server)
     const contexts: BrowserContext[] = []
     const teacher = await openIn(contexts, address)
-    await teacher.getByRole('heading', { name: /^Class [A-Z]{6}$/ }).waitFor()
+    await teacher.getByRole('heading', { name: 'Class', exact: true }).waitFor()
     const projectorUrl = `${server.url}/${await projectorHashOn(teacher)}`
     const projector = await openIn(contexts, projectorUrl, { viewport: { width: 1280, height: 720 } })
     const room = new Classroom(server, address, projector, teacher)
@@ -74,11 +81,16 @@ export class Classroom {
   }
 
   /** Sends a request as the teacher's screen does. Unlike `GET /api/class`, its reply has the typed names. */
-  async teach(command?: object): Promise<{ board: TeachersBoard }> {
+  async teach(command?: object): Promise<TeachersReply> {
     const body = JSON.stringify({ teacher: this.address.split('teacher=')[1], do: command })
     const response = await fetch(`${this.server.url}/api/class`, { method: 'POST', body })
     if (!response.ok) throw new Error(`The class refused the teacher’s request: ${await response.text()}`)
-    return (await response.json()) as { board: TeachersBoard }
+    return (await response.json()) as TeachersReply
+  }
+
+  /** Returns the link in the QR code, with which a student types only a name. */
+  async link(pageUrl = `${this.server.url}/`): Promise<string> {
+    return `${pageUrl}#/?class=${(await this.teach()).invitation.secret}`
   }
 
   async close(): Promise<void> {
@@ -86,10 +98,9 @@ export class Classroom {
   }
 
   /**
-   * Adds a student, who opens the address from the projector view (or scans its QR code with a
+   * Adds a student, who types the address and the code from the projector view (or scans its QR code with a
    * phone) and enters a name.
-   * @param copy the URL of another copy of the page, where the student types the six-letter class
-   *   code instead
+   * @param copy the URL of another copy of the page, where the student types the address
    * @param watches whether the student chooses a light node, which does not vote
    * @param isListed whether the class is small enough for the projector view to list names
    */
@@ -97,8 +108,9 @@ export class Classroom {
     const joinUrl = phone ? await scanQrCode(this.projector) : copy === '' ? `${this.server.url}/` : copy
     const student = await openIn(this.#contexts, joinUrl, phone ? PHONE : {}, 'unseen')
     this.students.push(student)
-    if (copy !== '') await this.asStudent(student, async () => this.#typeClassCode(student))
+    if (copy !== '') await this.asStudent(student, async () => this.#typeAddress(student))
     await this.asStudent(student, async () => {
+      if (!phone) await student.getByLabel(CODE_FIELD).fill((await this.teach()).invitation.code)
       await student.getByLabel('Your name, shown to the class').fill(name)
       if (watches) await student.getByLabel('Only watch, without voting').check()
       await press(student, /^Join as/)
@@ -110,9 +122,9 @@ export class Classroom {
     return student
   }
 
-  async #typeClassCode(student: Page): Promise<void> {
-    await press(student, 'I have a six-letter class code')
-    await student.keyboard.type((await this.projector.locator('.join-code').innerText()).toLowerCase())
+  async #typeAddress(student: Page): Promise<void> {
+    await press(student, 'I have a class’s address')
+    await student.keyboard.type(new URL(this.server.url).host)
     await student.keyboard.press('Enter')
     await student.waitForURL(`${this.server.url}/**`)
   }

@@ -21,7 +21,7 @@
   import Toast from './shell/Toast.svelte'
   import { appView } from './session/appView.svelte'
   import { acceptAppDrop } from './apps/droppedFile.svelte'
-  import { openClass } from './session/openClass.svelte'
+  import { expectsClass, openClass } from './session/openClass.svelte'
   import { classCardSpace } from './class/classCardSpace.svelte'
   import LiveScreen from './room/live/LiveScreen.svelte'
   import JoinPanel from './room/joining/JoinPanel.svelte'
@@ -217,7 +217,7 @@
   {:else if session.tab.isRestarting && ['now', 'chain', 'block'].includes(route.screen)}
     <h1 class="visually-hidden" tabindex="-1">{t.nav.sections.room}</h1>
     <JoinPanel />
-  {:else if route.screen === 'now' && !session.live && openClass.board}
+  {:else if route.screen === 'now' && !session.live && expectsClass()}
     {#await import('./class/joining/JoinClassScreen.svelte') then { default: JoinClass }}
       <JoinClass board={openClass.board} />
     {:catch}

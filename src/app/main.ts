@@ -20,6 +20,9 @@ import { createConsoleApi, type QuorumbleConsole } from './session/consoleApi'
 import { supportPrinting } from './shell/printing'
 import { repairHash } from './session/navigation/repairHash'
 import { parseRoute } from './session/navigation/routes'
+import type { ClassPresence } from './session/environment'
+import { takeInvitation } from './session/offeredCode.svelte'
+import { openClass } from './session/openClass.svelte'
 import { openRtcWire } from './session/rtcWire'
 import { suspendsHiddenPages } from './session/node/hiddenPages'
 import { Session } from './session/session.svelte'
@@ -45,6 +48,13 @@ async function findRunningClass(): Promise<string | null> {
   return board && !board.isOver ? board.networkId : null
 }
 
+async function askForClass(): Promise<ClassPresence> {
+  const { classPresence } = await import('./class/joining/lookForClass')
+  return classPresence()
+}
+
+takeInvitation()
+addEventListener('hashchange', takeInvitation)
 const storage = browserStorage()
 const settings = new Settings(storage, location.search, browserStorage('sessionStorage'))
 const askServer = createBootstrap(declaredServer(), location.protocol === 'https:')
@@ -65,6 +75,7 @@ const session = new Session({
   isSmallDevice: isSmallDevice(),
   suspendsHiddenPages: suspendsHiddenPages(navigator),
   findClass: () => findRunningClass().catch(() => null),
+  classPresence: () => askForClass().catch(() => 'unknown'),
   roomHeight: () => fetchRoomHeight(declaredServer()),
   seed: seedFromQuery(location.search),
   rules: rulesFromQuery(location.search)
@@ -88,7 +99,7 @@ const isFramed = window.top !== window.self
 const { screen } = parseRoute(location.hash)
 const resumesNode = settings.wasNode && screen !== 'room' && !location.hash.includes('returning-as=')
 /** A whole class shares one Wi-Fi, so a student's page downloads only what it shows. */
-const isStudentsPage = wasServedToClass() && screen === 'now' && !isClassPage
+const isStudentsPage = (wasServedToClass() || openClass.isAwaited) && screen === 'now' && !isClassPage
 
 /**
  * The longest wait for the first paint before the node or simulation starts anyway. A tab may never

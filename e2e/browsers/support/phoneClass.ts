@@ -38,6 +38,9 @@ export class PhoneClass {
   server!: RunningServer
   teacher!: Tab
   projector!: Tab
+  /** The link in the QR code. */
+  link!: string
+  #teacherSecret = ''
   /** Set after a restart, because it removes the data folder. */
   #firstServer: RunningServer | undefined
   #proxy: Proxy | undefined
@@ -73,16 +76,18 @@ export class PhoneClass {
     this.#proxy = await startProxy(this.server.port)
     const url = `http://${INSECURE_HOST}:${this.server.port}/`
     const { hash } = new URL(await teacherUrlOf(this.server))
+    this.#teacherSecret = hash.split('teacher=')[1]!
     this.teacher = (await this.#visit(this.teacherEngine, 'laptop', url + hash)).tab
-    await this.teacher.waitForText(/Class [A-Z]{6}/)
+    await this.teacher.waitForText(/Projector view/)
     // Only the teacher's link opens a projector view with the typed names.
     const projectorHash = await this.teacher.run(
       () => document.querySelector<HTMLAnchorElement>('header a[href^="#/class"]')!.hash
     )
     this.projector = (await this.#visit('WebKit', 'laptop', url + projectorHash)).tab
     await this.projector.driver.resize(PROJECTOR)
+    this.link = `${url}#/?class=${(await this.teach()).invitation.secret}`
     for (const [name, engine] of Object.entries(engines)) {
-      const { browser, tab } = await this.#visit(engine, 'phone', url)
+      const { browser, tab } = await this.#visit(engine, 'phone', this.link)
       this.students.push({ name, browser, phone: tab })
     }
   }
@@ -108,6 +113,14 @@ export class PhoneClass {
     await this.server.kill()
     this.#firstServer ??= this.server
     this.server = await startServer({ port, dataDir })
+  }
+
+  /** Sends a request as the teacher's screen does. */
+  async teach(command?: object): Promise<{ board: ClassBoard; invitation: { code: string; secret: string } }> {
+    const body = JSON.stringify({ teacher: this.#teacherSecret, do: command })
+    const response = await fetch(`${this.server.url}/api/class`, { method: 'POST', body })
+    if (!response.ok) throw new Error(`The class refused the teacher’s request: ${await response.text()}`)
+    return (await response.json()) as Awaited<ReturnType<PhoneClass['teach']>>
   }
 
   /** Lets every student act at the same time. */

@@ -27,8 +27,9 @@ const HASH_TAGS = words(`
   lending-turn lent-ticket light-node meme mining mining-epoch-v1 personality plot-column plot-name rank reroll
   rotation sample seat seed testnet-account testnet-validator txid vote vrf`)
 const BROWSER_KEYS = words(`
-  agentDraft agents appStores awaitedTransactions chaosRoom class class.blocksAtEnd class.claim class.halves
-  class.name class.named class.removed displayName extraNodes goals guide heldBack hidden-memes labDrafts
+  agentDraft agents appStores awaitedTransactions chaosRoom class class.blocksAtEnd class.claim class.code
+  class.halves class.name class.named class.offer
+  class.removed displayName extraNodes goals guide heldBack hidden-memes labDrafts
   lessonPlaces lessons levels meme-draft practice protocolDraft. receipts settings testnet`)
 const BROWSER_KEY_PREFIXES = words('quorumble.class. quorumble.questions. quorumble/library/')
 const DATABASES = ["DATABASE = 'quorumble'", "'quorumble-channels'", '`quorumble/${networkId.', '`quorumble-outbox/${']

@@ -9,7 +9,7 @@
   import { ClassClient } from './classClient.svelte'
   import { ClassHistory } from './classHistory.svelte'
   import { takeCredential } from './credentials'
-  import ClassCodeForm from './joining/ClassCodeForm.svelte'
+  import GoToClassForm from './joining/GoToClassForm.svelte'
   import { connectionLostText } from './boardText'
   import TeacherScreen from './teacher/TeacherScreen.svelte'
   import RewindSlider from './projector/RewindSlider.svelte'
@@ -121,7 +121,7 @@
     <div class="actions">
       <a class="button" href="#/">{c.mainPage}</a>
       <a class="button" href="#/learn/teach">{c.howToTeach}</a>
-      {#if view === 'projector' && client?.error}<ClassCodeForm />{/if}
+      {#if view === 'projector' && client?.error}<GoToClassForm />{/if}
     </div>
   </main>
 {/if}

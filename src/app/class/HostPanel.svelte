@@ -13,7 +13,7 @@
 
 <section class="card flow apart" aria-label={c.title}>
   <div>
-    <h2>{c.host.title(board.joinCode)}</h2>
+    <h2>{c.host.title}</h2>
     <p class="small muted" role="status">
       {board.experiment === null ? c.host.more : `${headline(board).heading} ${c.host.notInExperiment}`}
     </p>

@@ -40,7 +40,7 @@ it('knows that a student has entered her name, and how high her card was', { tag
   restore('6670d1e3', 'student', 'local')
   // These modules keep in memory what an earlier test has stored.
   vi.resetModules()
-  const { getNamedRoom } = await import('#app/session/namedRoom')
+  const { getNamedRoom } = await import('#app/session/namedRoom.svelte.js')
   const { classCardSpace } = await import('./classCardSpace.svelte')
   expect(getNamedRoom()).toBe('a321feb981218c9c483116abc4ee8c9e9209513d53e15730781434fe14c2b6ea')
   expect(isNamedKey(localStorage, '0dc3ebbed2e6fd0ac9676a0d5a75686f0315db5f2c18715c396030d1e0479856')).toBe(true)

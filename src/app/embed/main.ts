@@ -36,6 +36,7 @@ const session = new Session({
   isSmallDevice: false,
   suspendsHiddenPages: false,
   findClass: async () => null,
+  classPresence: async () => 'none',
   roomHeight: async () => 0,
   seed: seedFromQuery(''),
   rules: null

@@ -100,7 +100,11 @@ export const en = {
     joinDetail: 'Your tab becomes one of its computers, called nodes.',
     toCourse: 'New to consensus? Learn it in an hour',
     name: 'Your name',
-    nameIsFixed: '(stays with your account)',
+    nameIsPublic: '(public and permanent)',
+    askingForClass: 'Asking the server whether a class is meeting…',
+    nameNotSent:
+      'Your name was not sent, because the server did not say whether a class is meeting. A class keeps names private. Try again.',
+    joinUnnamed: 'Join under a generated name',
     invite: 'Invite',
     unnamedServer: 'The server',
     avatar: 'Avatar',

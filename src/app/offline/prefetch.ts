@@ -24,7 +24,8 @@ const NEXT_IN_CLASS: Loader[] = [
   SCREEN_LOADERS.apps,
   () => import('../class/experiments/ResultExplanation.svelte'),
   () => import('../class/experiments/ResultPicture.svelte'),
-  () => import('../class/teacher/StudentSummary.svelte')
+  () => import('../class/teacher/StudentSummary.svelte'),
+  () => import('../class/student/EarlierResults.svelte')
 ]
 
 const sleep = (ms: number) => new Promise(resolve => setTimeout(resolve, ms))

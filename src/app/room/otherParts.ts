@@ -8,7 +8,7 @@ type LazyComponent = () => Promise<{ default: Component }>
 interface OtherParts {
   continueCourse: LazyComponent
   joinClassForm: LazyComponent
-  classCodeForm: LazyComponent
+  goToClassForm: LazyComponent
   notices: LazyComponent
   nextClass(): Promise<{ joinNextClass(session: Session, status: Status): Promise<void> }>
   testnet(): Promise<{ openTestnet(session: Session): { problem: string; joinChaos(): Promise<unknown> } }>

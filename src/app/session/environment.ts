@@ -6,6 +6,9 @@ import type { RtcWire } from './rtcWire'
 import type { AgentPrograms } from './node/agentPrograms'
 import type { Settings } from './settings.svelte'
 
+/** Whether the page belongs to a class, which is meeting or which its student is waiting for. */
+export type ClassPresence = 'none' | 'class' | 'unknown'
+
 /** The browser-dependent services that a session needs, injected so that tests can replace them. */
 export interface SessionEnvironment {
   backend: Backend
@@ -28,6 +31,8 @@ export interface SessionEnvironment {
   suspendsHiddenPages: boolean
   /** Asks the server for the network id of its running class. Resolves to null if it has none. */
   findClass(): Promise<string | null>
+  /** Asks afresh, and never rejects. A name may reach the chain of the server's room only if the result is `none`. */
+  classPresence(): Promise<ClassPresence>
   /** Asks the server for the height of its newest block. Resolves to 0 if it does not answer. */
   roomHeight(): Promise<number>
   /**

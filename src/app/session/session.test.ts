@@ -36,6 +36,7 @@ function session(
     isSmallDevice: false,
     suspendsHiddenPages: false,
     findClass: async () => null,
+    classPresence: async () => 'none',
     roomHeight: async () => 0,
     seed: 0x7f3,
     rules,

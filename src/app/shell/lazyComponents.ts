@@ -2,7 +2,7 @@
 export const LAZY_COMPONENTS = {
   continueCourse: () => import('../course/learn/ContinueCourse.svelte'),
   joinClassForm: () => import('../class/joining/JoinClassForm.svelte'),
-  classCodeForm: () => import('../class/joining/ClassCodeForm.svelte'),
+  goToClassForm: () => import('../class/joining/GoToClassForm.svelte'),
   nextClass: () => import('../class/joining/nextClass'),
   notices: () => import('./Notices.svelte'),
   testnet: () => import('../testnet/testnet.svelte')

@@ -4,7 +4,7 @@
   import { VERBATIM } from '#app/ui/verbatim'
 
   /**
-   * Asks for a class's six-letter code or its address. `onaddress` receives a valid one, and the
+   * Asks for a class's address or link. `onaddress` receives a valid one, and the
    * parent reports what became of it in `progress` or `problem`.
    */
   let {
@@ -20,7 +20,7 @@
   function submit(event: SubmitEvent) {
     event.preventDefault()
     const target = resolveClassAddress(typed)
-    problem = typeof target === 'string' ? classText.codeForm.errors[target] : ''
+    problem = typeof target === 'string' ? classText.addressForm.errors[target] : ''
     if (typeof target !== 'string') onaddress(target)
   }
 </script>
@@ -32,6 +32,7 @@
       {id}
       translate="no"
       {...VERBATIM}
+      inputmode="url"
       enterkeyhint="go"
       aria-invalid={problem !== ''}
       aria-describedby="{id}-status"

@@ -3,6 +3,7 @@
   import { useApp } from '#app/session/appContext'
   import { studentLink } from '../../apps/studentLink'
   import ClassAddressForm from './ClassAddressForm.svelte'
+  import { admission } from '../joining/admission.svelte'
   import { leaveThrough } from '../joining/followClass'
   import { returnUrl } from './returnUrl'
 
@@ -23,7 +24,7 @@
     progress = text.looking(target.host)
     if (await leaveThrough(session.tab, target)) {
       progress = text.opening(target.host)
-      return location.replace(returnUrl(target, name, studentLink.token()))
+      return location.replace(returnUrl(target, name, { token: studentLink.token(), code: admission.code }))
     }
     progress = ''
     problem = text.notFound(target.host)

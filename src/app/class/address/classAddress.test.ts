@@ -1,26 +1,12 @@
 import { expect, it } from 'vitest'
-import { joinCodeOfAddress } from '#core/classroom/joinCode'
 import { resolveClassAddress, urlOfAddress } from './classAddress'
 
-const LETTERS = joinCodeOfAddress('192.168.1.5:8080')!
-const [a, b] = [LETTERS.slice(0, 3), LETTERS.slice(3)]
-
-it.each([
-  LETTERS,
-  LETTERS.toLowerCase(),
-  ` ${a} ${b} `,
-  `${a}-${b}.`,
-  `“${LETTERS}”`,
-  `Class ${LETTERS}`,
-  `\u200b${LETTERS}\n`,
-  Array.from(LETTERS, each => String.fromCodePoint(each.codePointAt(0)! + 0xfee0)).join(''),
-  '192.168.1.5:8080',
-  '192.168.1.5:8080.',
-  ' http://192.168.1.5:8080/ ',
-  '192.168.1.5：8080'
-])('resolves the typed input “%s” to the address of the class', typed => {
-  expect(String(resolveClassAddress(typed))).toBe('http://192.168.1.5:8080/')
-})
+it.each(['192.168.1.5:8080', '192.168.1.5:8080.', ' http://192.168.1.5:8080/ ', '192.168.1.5：8080'])(
+  'resolves the typed input “%s” to the address of the class',
+  typed => {
+    expect(String(resolveClassAddress(typed))).toBe('http://192.168.1.5:8080/')
+  }
+)
 
 it('accepts a class address that has a host name, has a path or uses HTTPS', () => {
   expect(String(resolveClassAddress('https://school.example/chain/'))).toBe('https://school.example/chain/')
@@ -41,23 +27,17 @@ it.each([
   expect([String(resolveClassAddress(address)), urlOfAddress(address)]).toEqual([url, url])
 })
 
-it.each([
-  ['', 'count'],
-  ['KXT', 'count'],
-  ['KXTWRM2', 'count'],
-  ['KXTWR8', 'count'],
-  ['КХТВРМ', 'count'],
-  ['NEBOLO', 'named'],
-  ['javascript:alert(1)', 'count'],
-  ['you@192.168.1.5', 'count']
-])('rejects the typed input “%s” with the error code %s', (typed, error) => {
-  expect(resolveClassAddress(typed)).toBe(error)
+it('keeps the secret of a pasted link', () => {
+  const link = 'http://192.168.1.5:8080/#/?class=BCDFGHJKLMNPQRSTVWXZ'
+  expect(String(resolveClassAddress(`${link}.`))).toBe(link)
 })
 
-it('returns the error "unknown" for a six-letter class code that encodes no address', () => {
-  const consonants = Array.from('BCDFGHJKLMNPQRSTVWXYZ')
-  const unknownCodes = consonants
-    .flatMap(x => consonants.map(y => `${x}${y}BBBB`))
-    .filter(each => resolveClassAddress(each) === 'unknown')
-  expect(unknownCodes.length).toBeGreaterThan(30)
+it.each([
+  ['', 'no-address'],
+  ['KXT', 'no-address'],
+  ['kxtw-rmbc', 'code'],
+  ['javascript:alert(1)', 'no-address'],
+  ['you@192.168.1.5', 'no-address']
+])('rejects the typed input “%s” with the error code %s', (typed, error) => {
+  expect(resolveClassAddress(typed)).toBe(error)
 })

@@ -1,16 +1,10 @@
-/** Turns a class code or an address, as typed by the user, into the URL of the class. */
-import { addressOfJoinCode } from '#core/classroom/joinCode'
+/** Turns an address or a link, as typed by the user, into the URL of the class. */
+import { CODE_ALPHABET, CODE_LENGTH, normaliseCode } from '#shared/classroom/classCode'
 
-/**
- * Why the input does not lead to a class:
- * - `count`: it is not six letters.
- * - `named`: the code identifies a class but does not encode an address.
- * - `unknown`: no address has this code.
- */
-export type ClassAddressError = 'count' | 'named' | 'unknown'
+/** Why the input does not lead to a class. `code` means that it is the class's code, which says nothing of its address. */
+export type ClassAddressError = 'code' | 'no-address'
 
-/** Spaces and punctuation that users type around and between the letters. */
-const SEPARATORS = /[^\p{L}\p{N}]/gu
+const CLASS_CODE = new RegExp(`^[${CODE_ALPHABET}]{${CODE_LENGTH}}$`)
 /** A host with a dot, a port or a path, or anything after a scheme, without trailing punctuation. */
 const ADDRESS = /^(?:https?:\/\/|[^\s/@]+[.:\]]|[^\s/@]+\/(?=\S+\/))[^\s@]*[^\s@.,;]/i
 
@@ -20,14 +14,7 @@ export function resolveClassAddress(typed: string): URL | ClassAddressError {
   const address = ADDRESS.exec(text)?.[0]
   const url = address === undefined ? null : parseUrl(/^https?:/i.test(address) ? address : `http://${address}`)
   if (url !== null) return url
-  const letters = text
-    .replace(/^class\b/i, '')
-    .replace(SEPARATORS, '')
-    .toUpperCase()
-  if (!/^[A-Z]{6}$/.test(letters)) return 'count'
-  if (/[AEIOU]/.test(letters)) return 'named'
-  const host = addressOfJoinCode(letters)
-  return host === null ? 'unknown' : new URL(`http://${host}/`)
+  return CLASS_CODE.test(normaliseCode(text)) ? 'code' : 'no-address'
 }
 
 /** Returns the URL of an address as the projector shows it, which leaves out `http://`. */

@@ -1,83 +1,133 @@
 <script module lang="ts">
+  import { openClass } from '../../session/openClass.svelte'
   import { forgetReturn, returning } from '../address/returnUrl'
 
-  /** The name that the student has typed. It is module state, so it survives a failed start. */
-  let name = $state(returning('returning-as') ?? '')
+  openClass.typedName ||= returning('returning-as') ?? ''
 </script>
 
 <script lang="ts">
+  import { onMount, untrack } from 'svelte'
   import { useApp } from '#app/session/appContext'
   import { t } from '#app/i18n'
   import { studentText as s } from '#app/i18n/class/student'
   import { headcountOf } from '#core/classroom/hall'
-  import { findClass } from './findClass'
-  import NameForm from './NameForm.svelte'
-  import { rememberClassName } from './className'
-  import { setPlaceClaim } from './placeClaim'
-  import { rememberNamedRoom } from '../../session/namedRoom'
-  import { openClass } from '../../session/openClass.svelte'
-  import { rememberDiscoveredClass, announceName } from '../student/studentClient.svelte'
-  import { checkDisplayName } from '#core/text/displayName'
   import { allowAwakeVideoOnTap } from '#app/ui/awakeVideo'
   import { useOtherParts } from '../../room/otherParts'
+  import { expectsClass } from '../../session/openClass.svelte'
+  import { onTabClassEvent } from '../classTransport'
+  import EarlierResultsButton from '../student/EarlierResultsButton.svelte'
+  import { admission } from './admission.svelte'
+  import ClassEntryForm from './ClassEntryForm.svelte'
+  import { greetEarly } from './earlyGreeting'
+  import { askAsNewcomer, showClass } from './lookForClass'
+  import { enterAs } from './ownPlace'
+  import { setPlaceClaim } from './placeClaim'
 
-  /**
-   * The form for joining while a class is running. It asks for the name that the class will see,
-   * and offers to watch instead of voting.
-   */
+  /** Starts a student's node: from the class's form, or by itself for a student whom the cookie identifies. */
   const { session } = useApp()
   const { notices } = useOtherParts()
-  /** How often the list of students is refreshed while the form is shown. */
+  /** How often the page asks the host again while it shows the form or waits for the lesson. */
   const REFRESH_INTERVAL_MS = 2000
+  const formerToken = returning('proof') || undefined
   const board = $derived(openClass.board)
-  const hasClass = $derived(board !== null)
-  const checked = $derived(checkDisplayName(name))
+  const isExpected = $derived(expectsClass())
+  /** The student of an ended lesson waits for the next one. */
+  const lesson = $derived(board?.isOver === true && admission.student ? null : board)
+  const hasLesson = $derived(lesson !== null)
   let onlyWatches = $state(session.settings.role === 'light')
+  let lastRequest = $state<'pending' | 'answered' | 'failed'>('pending')
+  let isAsking = false
+  let aheadMs = 0
 
   async function refresh(): Promise<void> {
-    const update = await findClass()
+    isAsking = true
+    const update = await askAsNewcomer()
+    isAsking = false
+    lastRequest = update === null ? 'failed' : 'answered'
     if (update === null || session.tab.phase === 'starting' || session.live) return
-    rememberDiscoveredClass(update)
-    openClass.board = update.board
+    aheadMs = update.now - Date.now()
+    showClass(update)
     if (update.board) session.tab.prepare()
   }
   void refresh()
-  $effect(() => (hasClass ? allowAwakeVideoOnTap() : undefined))
+  onMount(() => onTabClassEvent(() => void refresh()))
+  $effect(() => (hasLesson ? allowAwakeVideoOnTap() : undefined))
   $effect(() => {
-    if (!hasClass) return
-    const timer = setInterval(() => document.hidden || void refresh(), REFRESH_INTERVAL_MS)
+    if (!isExpected) return
+    const timer = setInterval(() => document.hidden || isAsking || void refresh(), REFRESH_INTERVAL_MS)
     return () => clearInterval(timer)
   })
+  // A browser that remembers the room has stopped its node on purpose, so it waits for a press.
+  const resumesByItself = $derived(
+    hasLesson &&
+      admission.hasVacantPlace &&
+      admission.wantsCookiePlace &&
+      session.settings.network === null &&
+      session.tab.phase === 'simulation' &&
+      formerToken === undefined
+  )
+  $effect(() => {
+    if (resumesByItself) untrack(start)
+  })
 
-  async function join(wanted: string): Promise<string> {
+  /** The node gets a generated name, because anyone can read the chain. */
+  function start(): void {
     if (onlyWatches !== (session.settings.role === 'light'))
       session.settings.change({ role: onlyWatches ? 'light' : null })
-    if (board) rememberNamedRoom(board.networkId)
-    if (board && !board.isOver) void session.tab.enterClass(board.networkId)
+    if (board?.isOver === false) void session.tab.enterClass(board.networkId)
     // Load the code that connects to the class while the node is starting.
     void notices().catch(() => undefined)
-    const formerToken = returning('proof')
-    if (formerToken !== null) setPlaceClaim({ isReturning: true, formerToken })
     forgetReturn()
-    rememberClassName(wanted)
-    // The node gets a generated name, because anyone can read the chain.
     void session.tab.join()
-    void announceName(session.tab, wanted).catch(() => undefined)
-    return ''
+  }
+
+  function join(name: string): void {
+    if (board === null) return
+    const { networkId } = board
+    if (returning('proof') !== null) setPlaceClaim({ isReturning: true, formerToken })
+    enterAs(name, networkId)
+    start()
+    void greetEarly(session.tab, name, networkId, aheadMs).catch(() => undefined)
+  }
+
+  function visit(): void {
+    admission.wantsCookiePlace = false
+    void session.tab.join()
   }
 </script>
 
-{#if board}
+{#if lesson}
   <div class="card">
-    <p class="small muted">{s.in(board.joinCode, headcountOf(board).here)}</p>
-    {#if board.isClosed}<p class="caution">{s.closed}</p>{/if}
-    <NameForm bind:name action={s.join(checked.ok ? checked.value : '')} onsubmit={join}>
+    <p class="small muted">{s.in(headcountOf(lesson).here)}</p>
+    {#if lesson.isClosed}<p class="caution">{s.closed}</p>{/if}
+    <ClassEntryForm hasProof={formerToken !== undefined} onenter={join} onresume={start}>
       <label class="watch">
         <input type="checkbox" bind:checked={onlyWatches} />
         <span>{s.watchChoice} <span class="small muted below">{s.watchChoiceMore}</span></span>
       </label>
-    </NameForm>
+    </ClassEntryForm>
     <a class="small" href="#/check">{t.checkConnection}</a>
+    {#if admission.needsTypedCode}
+      <button class="link small" type="button" onclick={visit}>{s.outside.visit}</button>
+    {/if}
+  </div>
+{:else if isExpected}
+  <div class="card">
+    <div class="stack" role="status">
+      {#if lastRequest === 'answered'}
+        <h2>{s.waiting.heading}</h2>
+        <p>{s.waiting.more}</p>
+        {#if admission.student}
+          <p>{s.waiting.known(admission.student.name)}</p>
+        {:else if admission.problem === 'outdated'}
+          <p class="caution">{s.waiting.outdatedLink}</p>
+        {/if}
+      {:else}
+        <p>{lastRequest === 'pending' ? s.waiting.asking : s.waiting.unanswered}</p>
+      {/if}
+    </div>
+    {#if admission.student}<EarlierResultsButton />{/if}
+    <button class="link" type="button" onclick={() => session.tab.join()}>{s.waiting.enterRoom}</button>
   </div>
 {/if}
 
@@ -88,10 +138,12 @@
     gap: var(--gap-1);
     border-color: var(--accent);
   }
-  a {
+  a,
+  .card > :global(.link) {
     justify-self: start;
     align-content: center;
     min-height: var(--target);
+    text-align: start;
   }
   .watch {
     display: grid;

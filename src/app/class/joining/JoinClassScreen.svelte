@@ -7,34 +7,36 @@
   import { avatarAt } from '#app/session/avatars/avatars'
   import JoinPanel from '../../room/joining/JoinPanel.svelte'
 
-  /** The first screen while a class is running: the join form and the faces of those who are already in. */
-  let { board }: { board: ClassBoard } = $props()
-  const nodes = $derived([board.server, ...board.pupils.filter(({ state }) => state === 'here')])
-  const unlisted = $derived(headcountOf(board).here - (nodes.length - 1))
+  /** The first screen of a student: the join form and the faces of those who are in. `board` is null before the lesson. */
+  let { board }: { board: ClassBoard | null } = $props()
 </script>
 
 <div class="join-class">
   <div class="stack wide">
     <h1 tabindex="-1">{s.joinHeading}</h1>
-    <p class="muted">{board.committee ? hallText.joinLead : s.joinLead}</p>
+    <p class="muted">{board?.committee ? hallText.joinLead : s.joinLead}</p>
     <JoinPanel />
   </div>
-  <section class="stack wide" aria-labelledby="already-here">
-    <h2 id="already-here">{s.alreadyHere}</h2>
-    <ul>
-      {#each nodes as { publicKey, name, place, face } (publicKey)}
-        {const isServer = $derived(publicKey === board.server.publicKey)}
-        <li>
-          <Avatar known={avatarAt(face ?? place)} size="44px" eyes="open" />
-          {#if isServer}
-            <strong class="small" translate="no" dir="auto">{name}</strong>
-            <span class="small muted">{board.address === '' ? s.hostTab : s.server}</span>
-          {/if}
-        </li>
-      {/each}
-    </ul>
-    {#if unlisted > 0}<p class="muted">{hallText.more(unlisted)}</p>{/if}
-  </section>
+  {#if board}
+    {const present = $derived(board.pupils.filter(({ state }) => state === 'here'))}
+    {const unlisted = $derived(headcountOf(board).here - present.length)}
+    <section class="stack wide" aria-labelledby="already-here">
+      <h2 id="already-here">{s.alreadyHere}</h2>
+      <ul>
+        {#each [board.server, ...present] as { publicKey, name, place, face } (publicKey)}
+          {const isServer = $derived(publicKey === board.server.publicKey)}
+          <li>
+            <Avatar known={avatarAt(face ?? place)} size="44px" eyes="open" />
+            {#if isServer}
+              <strong class="small" translate="no" dir="auto">{name}</strong>
+              <span class="small muted">{board.address === '' ? s.hostTab : s.server}</span>
+            {/if}
+          </li>
+        {/each}
+      </ul>
+      {#if unlisted > 0}<p class="muted">{hallText.more(unlisted)}</p>{/if}
+    </section>
+  {/if}
 </div>
 
 <style>

@@ -13,16 +13,19 @@
     name = $bindable(),
     action,
     onsubmit,
+    above,
     children
   }: {
     name: string
     action: string
     onsubmit: (name: string) => Promise<string>
+    /** Fields that come before the name. */
+    above?: Snippet
     children?: Snippet
   } = $props()
 
   let rejection = $state('')
-  let isSubmitting = false
+  let isSubmitting = $state(false)
 
   async function submit(event: SubmitEvent) {
     event.preventDefault()
@@ -35,9 +38,10 @@
 </script>
 
 <form class="stack" onsubmit={submit} novalidate>
+  {@render above?.()}
   <label for="class-name"><strong>{s.name}</strong></label>
   <NameInput id="class-name" required autocomplete="given-name" enterkeyhint="go" bind:value={name} bind:rejection>
-    <button class="button primary" type="submit">{action}</button>
+    <button class="button primary" type="submit" aria-busy={isSubmitting}>{action}</button>
   </NameInput>
   <p class="small muted">{s.whoSees}</p>
   {@render children?.()}
@@ -46,6 +50,10 @@
 <style>
   button {
     overflow-wrap: anywhere;
+  }
+  [aria-busy='true'] {
+    cursor: progress;
+    opacity: 0.7;
   }
   @media (max-width: 479px) {
     button {

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { useApp } from '#app/session/appContext'
   import { studentText as s } from '#app/i18n/class/student'
-  import { classNameOf, rememberClassName } from './className'
-  import { rememberNamedRoom } from '../../session/namedRoom'
+  import { classNameOf } from './className'
+  import { enterAs } from './ownPlace'
   import NameForm from './NameForm.svelte'
   import type { Student } from '../student/student.svelte'
 
@@ -10,13 +10,11 @@
   let { student, refusal }: { student: Student; refusal: { code: string; message: string } } = $props()
   const { session } = useApp()
   const { status } = $derived(session.node)
-  const isNewcomer = $derived(!refusal.code.startsWith('place-'))
+  const isNewcomer = $derived(refusal.code.startsWith('class-') || refusal.code === 'return-refused')
   let name = $state(classNameOf() ?? '')
 
   async function claim(typed: string): Promise<string> {
-    rememberClassName(typed)
-    rememberNamedRoom(status!.networkId)
-    student.namedRoomId = status!.networkId
+    enterAs(typed, status!.networkId)
     await student.client.askForPlace()
     return ''
   }

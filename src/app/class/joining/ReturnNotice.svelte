@@ -21,17 +21,21 @@
 {/snippet}
 
 {#if ownReturn === 'offered'}
-  {@render question(text.question, text.same, text.different, isReturning => client.send({ isReturning }))}
+  {@render question(text.question, text.same, text.different, isReturning =>
+    client.send({ kind: 'claim', isReturning })
+  )}
 {:else if ownReturn === 'waiting'}
   <p class="caution" role="status">{text.waiting(session.node.status?.name ?? '')} {text.meanwhile}</p>
 {:else if ownReturn === 'refused'}
   <p class="caution flow apart" role="status">
     {text.notGiven}
-    <button class="button" type="button" onclick={() => client.send({ isReturning: false })}>{text.close}</button>
+    <button class="button" type="button" onclick={() => client.send({ kind: 'claim', isReturning: false })}>
+      {text.close}
+    </button>
   </p>
 {:else if otherDevice}
   {const who = $derived(otherDevice.publicKey)}
   {@render question(text.otherDevice(otherDevice.device), text.handOver, text.notMine, isOwn =>
-    client.send({ vouch: { who, isOwn } })
+    client.send({ kind: 'vouch', who, isOwn })
   )}
 {/if}

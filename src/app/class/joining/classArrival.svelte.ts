@@ -2,14 +2,14 @@
 import { untrack } from 'svelte'
 import { parseRoute } from '#app/session/navigation/routes'
 import type { Session } from '#app/session/session.svelte.js'
-import { findClass } from './findClass'
-import { openClass } from '../../session/openClass.svelte'
+import { askAsNewcomer, showClass } from './lookForClass'
+import { expectsClass, openClass } from '../../session/openClass.svelte'
 // Importing the screen here loads it together with the request's code.
 import './JoinClassScreen.svelte'
 
 export async function lookForClass(): Promise<void> {
-  const board = (await findClass())?.board ?? null
-  openClass.board ??= board
+  const update = await askAsNewcomer()
+  if (update !== null && openClass.board === null) showClass(update)
 }
 
 /** Starts the simulation as soon as a screen shows it: when the class has gone, or on another screen. */
@@ -18,7 +18,7 @@ export function simulateWhenShown(session: Session): void {
   addEventListener('hashchange', () => (hash = location.hash))
   $effect.root(() => {
     $effect(() => {
-      const showsForm = openClass.board !== null && parseRoute(hash).screen === 'now'
+      const showsForm = expectsClass() && parseRoute(hash).screen === 'now'
       if (!showsForm && session.tab.phase === 'simulation') void untrack(() => session.simulation.open())
     })
   })

@@ -27,3 +27,10 @@ export function keepClassNameWith(publicKey: Hex): void {
   const names = [[publicKey, classNameOf(publicKey)], ...Object.entries(others)].slice(0, MAX_NAMED_KEYS)
   saveJson(browserStorage(), STORAGE_KEY, Object.fromEntries(names))
 }
+
+export function forgetClassName(publicKey: Hex): void {
+  inMemory = undefined
+  saveJson(browserStorage('sessionStorage'), STORAGE_KEY, null)
+  const { [publicKey]: _, ...others } = loadFields(browserStorage(), STORAGE_KEY)
+  saveJson(browserStorage(), STORAGE_KEY, others)
+}

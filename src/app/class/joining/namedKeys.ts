@@ -20,3 +20,8 @@ export function rememberNamedKey(storage: Storage | null, publicKey: Hex): void 
   const others = namedKeys(storage).filter(key => key !== publicKey)
   saveJson(storage, STORAGE_KEY, [publicKey, ...others].slice(0, MAX_NAMED_KEYS))
 }
+
+export function forgetNamedKey(storage: Storage | null, publicKey: Hex): void {
+  const others = namedKeys(storage).filter(key => key !== publicKey)
+  saveJson(storage, STORAGE_KEY, others)
+}

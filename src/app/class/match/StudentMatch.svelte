@@ -23,7 +23,7 @@
 
 <h2>{classMatchText.round(match.round)}</h2>
 {#if match.phase === 'open'}
-  <HandInForm {line} entry={client.ownEntry} onsent={() => client.send({})} />
+  <HandInForm {line} entry={client.ownEntry} onsent={() => client.sync()} />
 {:else if match.phase === 'playing'}
   <p role="status">{classMatchText.playing}</p>
   <progress aria-label={classMatchText.progress} max="100" value={match.percent}></progress>

@@ -49,11 +49,13 @@
 {#if isCaught}{@render children()}{/if}
 <p class="flow">
   {#if isVolunteer && !isCaught}
-    <button class="button" type="button" onclick={() => client.send({ follows: !client.follows })}>
+    <button class="button" type="button" onclick={() => client.send({ kind: 'follow', follows: !client.follows })}>
       {client.follows ? s.stepOut : s.stepIn}
     </button>
   {:else if !isVolunteer && canVolunteer}
-    <button class="button primary" type="button" onclick={() => client.send({ follows: true })}>{v.volunteer}</button>
+    <button class="button primary" type="button" onclick={() => client.send({ kind: 'follow', follows: true })}>
+      {v.volunteer}
+    </button>
   {/if}
   <span class="small muted">{c.left(remainingMs)}</span>
 </p>

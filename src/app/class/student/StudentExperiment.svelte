@@ -52,7 +52,7 @@
 </div>
 <p class="flow">
   {#if !isBystander && running.name !== 'lie'}
-    <button class="button" type="button" onclick={() => client.send({ follows: !client.follows })}>
+    <button class="button" type="button" onclick={() => client.send({ kind: 'follow', follows: !client.follows })}>
       {client.follows ? s.stepOut : s.stepIn}
     </button>
   {/if}

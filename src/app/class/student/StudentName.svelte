@@ -4,8 +4,9 @@
   import { studentText as s } from '#app/i18n/class/student'
   import { useApp } from '#app/session/appContext'
   import { keepClassNameWith, rememberClassName } from '../joining/className'
-  import { rememberNamedRoom } from '../../session/namedRoom'
+  import { rememberNamedRoom } from '../../session/namedRoom.svelte'
   import NameForm from '../joining/NameForm.svelte'
+  import SomeoneElseButton from '../joining/SomeoneElseButton.svelte'
   import type { Student } from './student.svelte'
 
   /** Asks a student who has joined without the class's form for a name, or lets a student change it. */
@@ -15,7 +16,7 @@
 
   async function saveName(chosenName: string): Promise<string> {
     const [{ networkId }, { publicKey }] = [board, me]
-    const rejection = await student.client.send({ name: chosenName })
+    const rejection = await student.client.send({ kind: 'name', name: chosenName })
     if (rejection === null) {
       rememberClassName(chosenName)
       keepClassNameWith(publicKey)
@@ -23,10 +24,12 @@
     // No other name would be accepted either, so explain why and close the form.
     else announcer.announceNow(rejection.message)
     rememberNamedRoom(networkId)
-    student.namedRoomId = networkId
     student.isRenaming = false
     return ''
   }
 </script>
 
 <NameForm bind:name action={s.keep} onsubmit={saveName} />
+{#if student.isRenaming}
+  <p class="small muted">{s.renames(me.name)} <SomeoneElseButton {me} /></p>
+{/if}

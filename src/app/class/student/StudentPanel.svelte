@@ -18,11 +18,16 @@
   import NewAddressForm from '../address/NewAddressForm.svelte'
   import { connectionLostText, rulesText } from '../boardText'
   import { classCardSpace, rememberClassCardHeight } from '../classCardSpace.svelte'
+  import { offeredCode } from '../../session/offeredCode.svelte'
+  import { admission } from '../joining/admission.svelte'
+  import OutsideClass from '../joining/OutsideClass.svelte'
   import RefusedStudent from '../joining/RefusedStudent.svelte'
   import RejoinButton from '../joining/RejoinButton.svelte'
   import ReturnNotice from '../joining/ReturnNotice.svelte'
+  import SomeoneElseButton from '../joining/SomeoneElseButton.svelte'
   import { pauseDetail } from '../pauseDetail'
   import ByzantineVolunteer from './ByzantineVolunteer.svelte'
+  import EarlierResultsButton from './EarlierResultsButton.svelte'
   import type { Student } from './student.svelte'
   import StudentExperiment from './StudentExperiment.svelte'
   import StudentName from './StudentName.svelte'
@@ -53,12 +58,14 @@
   const match = $derived(board?.match?.isShown && !board.isOver ? board.match : null)
   /** A replay opens and closes, so the card cannot keep its height. */
   const hasMatch = $derived(match !== null && !isVoteBelow)
+  const isIdle = $derived(!isVoteBelow && !match && !leftApp && !needsName && !board?.isOver)
   const isSlim = $derived(!isVoteBelow && !match && !needsName && !mayHaveMoved && !board?.isOver && !isPenalised)
 
   /** What the card shows. Within one phase only its sentences change, and it keeps its height. */
   const phase = $derived(
     String([
       client.ownReturn,
+      client.hasUnstoredInput,
       !client.otherDevice,
       isSlim,
       isQuestionOpen,
@@ -145,7 +152,7 @@
           {hallText.turnIsNear}
         </span>
       {:else}
-        <span class="where small muted">{s.in(board.joinCode, headcountOf(board).here)}</span>
+        <span class="where small muted">{s.in(headcountOf(board).here)}</span>
       {/if}
       <span class="me">
         <Avatar known={avatarAt(me.face ?? me.place)} size="30px" eyes="open" />
@@ -198,15 +205,24 @@
       {@render backToApp()}
     {:else if leftApp}
       {@render backToApp()}
-    {:else if !needsName && !board.isOver}
+    {:else if isIdle}
       <p class="small muted">
+        {#if admission.wasRecognised}<strong>{s.known.welcome(me.name)}</strong>{/if}
         {rulesText(board)}
         {s.teacherCan}
         {s.publicName(session.node.status?.name ?? '')}
-        <button class="link" type="button" onclick={() => (student.isRenaming = true)}>
-          {s.changeName}
-        </button>
+        <span class="links">
+          <button class="link" type="button" onclick={() => (student.isRenaming = true)}>{s.changeName}</button>
+          <EarlierResultsButton />
+          {#if admission.wasRecognised}<SomeoneElseButton {me} />{/if}
+        </span>
       </p>
+    {/if}
+    {#if client.hasUnstoredInput}<p class="caution" role="status">{s.notStored}</p>{/if}
+    {#if board.isOver}
+      <p class="small links"><EarlierResultsButton /> <SomeoneElseButton {me} /></p>
+    {:else if admission.wasRecognised && !isIdle && !needsName}
+      <p class="small muted">{s.known.welcome(me.name)} <SomeoneElseButton {me} /></p>
     {/if}
     {#if isQuestionOpen && !awaitsRestart}{@render pauseNotice()}{/if}
     {#if !needsName}<ReturnNotice {client} />{/if}
@@ -219,6 +235,17 @@
   <p class="card">{s.removed}</p>
 {:else if client.refusal}
   <RefusedStudent {student} refusal={client.refusal} />
+{:else if client.lessonOutside}
+  <OutsideClass {client} board={client.lessonOutside} />
+{:else if client.hasAsked && (admission.student || offeredCode() !== '')}
+  <p class="card small">
+    {s.waiting.heading}
+    {#if admission.student}
+      {s.waiting.known(admission.student.name)} <EarlierResultsButton />
+    {:else}
+      {s.waiting.more}
+    {/if}
+  </p>
 {/if}
 
 <style>
@@ -261,6 +288,11 @@
     overflow: hidden;
     text-overflow: ellipsis;
     white-space: nowrap;
+  }
+  .links {
+    display: flex;
+    flex-wrap: wrap;
+    column-gap: var(--gap-4);
   }
   .near {
     padding-inline: var(--gap-2);

@@ -19,12 +19,16 @@
   const MAX_LARGE_LENGTH = 200
   const isLong = $derived(question !== null && [question.text, ...question.options].join('').length > MAX_LARGE_LENGTH)
 
-  const answer = (option: number) => void client.send({ answer: { question: question!.id, option } })
+  const answer = (option: number) => void client.send({ kind: 'answer', question: question!.id, option })
   /** A tap shows at once. After the question closes, only the answer that the class scores counts. */
   const chosen = $derived.by(() => {
     const candidates = isOpen ? [client.tapped, client.answer] : [client.answer]
     const toThisQuestion = candidates.find(each => each && each.question === question?.id)
     return toThisQuestion?.option ?? null
+  })
+  const progress = $derived.by(() => {
+    if (!client.isAnswerOnItsWay) return `✓ ${a.yours}`
+    return client.hasUnstoredInput ? a.notSaved : a.sending
   })
   const feedback = $derived(
     question?.about === null && question.counts !== null ? answerFeedback(question, chosen) : null
@@ -45,7 +49,7 @@
           onclick={() => answer(i)}
         >
           <span>{letterOf(i)}</span>
-          <bdi>{option}</bdi>{#if chosen === i}<em>{client.isAnswerOnItsWay ? a.sending : `✓ ${a.yours}`}</em>{/if}
+          <bdi>{option}</bdi>{#if chosen === i}<em>{progress}</em>{/if}
         </button>
       </li>
     {/each}

@@ -16,7 +16,8 @@ import { followShownApp } from '../apps/followShownApp.svelte'
 import { keepsPace } from '../boardText'
 import { keepClassNameWith } from '../joining/className'
 import { isNamedKey, rememberNamedKey } from '../joining/namedKeys'
-import { getNamedRoom, rememberNamedRoom } from '../../session/namedRoom'
+import { getNamedRoom, rememberNamedRoom } from '../../session/namedRoom.svelte'
+import { offeredCode } from '../../session/offeredCode.svelte'
 import { openClass } from '../../session/openClass.svelte'
 import { BlocksAtEnd } from './blocksAtEnd'
 import { ownVote } from './ownVote'
@@ -30,8 +31,6 @@ export class Student {
   readonly lostTurn: ReturnType<typeof watchLostTurn>
   /** Whether the page needs the screen, and has failed to keep it on. */
   mayLock = $state(false)
-  /** Each student is asked for a name once per room, regardless of how they joined. */
-  namedRoomId = $state(getNamedRoom())
   isRenaming = $state(false)
   /** The final blocks that the node had proposed when the class ended, or null before that. */
   blocksAtEnd = $state<number | null>(null)
@@ -43,7 +42,8 @@ export class Student {
   )
   readonly isInClass = $derived.by(() => this.board !== null || this.client.refusal !== null)
   readonly isRemoved = $derived.by(() => this.board !== null && this.me === null && !this.client.isHost)
-  readonly needsName = $derived(this.me !== null && (this.isRenaming || this.namedRoomId !== this.board?.networkId))
+  /** Each student is asked for a name once per room, regardless of how they joined. */
+  readonly needsName = $derived(this.me !== null && (this.isRenaming || getNamedRoom() !== this.board?.networkId))
   readonly experiment = $derived(this.board?.experiment ?? null)
   readonly question = $derived(this.board?.question ?? null)
   readonly isQuestionOpen = $derived(
@@ -98,7 +98,7 @@ export class Student {
   })
 
   /** Call this while a component initialises. The student leaves with that component. */
-  constructor({ session, router }: App) {
+  constructor({ announcer, session, router }: App) {
     this.#session = session
     this.client = new StudentClient(session.tab, () => {
       session.settings.change({ name: null })
@@ -107,6 +107,8 @@ export class Student {
     this.lostTurn = watchLostTurn(session)
     onDestroy(() => this.client.stop())
     followShownApp(router, () => this.me && this.board)
+    if (session.tab.hasWithheldName) announcer.announceNow(studentText.nameWithheld(session.node.status?.name ?? ''))
+    this.#followLinks()
     this.#bringQuestionIntoSight()
     this.#keepNameWithKey()
     this.#shareWithScreens()
@@ -134,6 +136,14 @@ export class Student {
     return this.needsName ? 'name' : null
   }
 
+  /** A phone may open a scanned link in the tab that is already in the room. */
+  #followLinks(): void {
+    const hasNewLink = $derived(this.client.lessonOutside !== null && offeredCode() !== '')
+    $effect(() => {
+      if (hasNewLink) untrack(() => void this.client.sync())
+    })
+  }
+
   /** The class panel is at the top of every screen. Over a running application, it opens by itself. */
   #bringQuestionIntoSight(): void {
     const unanswered = $derived(this.me !== null && this.isQuestionOpen && this.answer === null && this.question?.id)
@@ -152,20 +162,18 @@ export class Student {
     const room = $derived(this.board?.networkId)
     $effect.pre(() => {
       if (publicKey === undefined || room === undefined) return
-      if (this.namedRoomId === room) {
+      if (getNamedRoom() === room) {
         rememberNamedKey(browserStorage(), publicKey)
         keepClassNameWith(publicKey)
-      } else if (isNamedKey(browserStorage(), publicKey)) {
-        rememberNamedRoom(room)
-        this.namedRoomId = room
-      }
+      } else if (isNamedKey(browserStorage(), publicKey)) rememberNamedRoom(room)
     })
   }
 
   #shareWithScreens(): void {
     $effect(() => {
       const { board } = this
-      if (board !== null) openClass.board = board
+      const known = board ?? this.client.lessonOutside
+      if (known !== null) openClass.board = known
       openClass.isRemoved = this.isRemoved
       classModeration.hidden = board?.hidden ?? []
       classModeration.studioLocked = board?.studioLocked ?? false

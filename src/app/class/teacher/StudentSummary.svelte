@@ -3,7 +3,6 @@
   import type { ClassBoard, ClassScore } from '#shared/classroom/classroom'
   import type { MemeView } from '#shared/social/memes'
   import { useApp } from '#app/session/appContext'
-  import { classText as c } from '#app/i18n/class/classroom'
   import { answerText as s } from '#app/i18n/class/answers'
   import MemeImage from '../../room/memes/MemeImage.svelte'
   import { totalsOfStudent, type AgentTotals } from './studentTotals'
@@ -86,7 +85,7 @@
     </ul>
   {/if}
   <p class="small muted">
-    {c.code(board.joinCode)}, {new Date(board.at).toLocaleDateString('en-GB', { dateStyle: 'long' })}
+    {new Date(board.at).toLocaleDateString('en-GB', { dateStyle: 'long' })}
   </p>
   <p class="actions">
     <button class="button" type="button" onclick={() => print()}>{s.print}</button><a

@@ -20,7 +20,8 @@ export const accountText = {
       `You get a new face and a new balance. The units, allies and influence of ${isolate(name)} stay with the old key, which is erased from this browser.`,
     needsInvitation: 'This room is by invitation only, so the new key must be invited too.',
     isFounder: 'This network depends on your present key, so you can start again only in another room.',
-    label: 'New name',
+    label: 'New name (public and permanent)',
+    isInClass: 'This room has a class, so it takes no typed names. To rename yourself there, use “Change my name”.',
     confirm: 'Erase the old key and join again'
   },
   send: {

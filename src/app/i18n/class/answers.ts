@@ -14,6 +14,7 @@ export const answerText = {
   },
   yours: 'your answer',
   sending: 'sending…',
+  notSaved: 'not saved yet',
   prediction: {
     right: (answer: string) => `Your prediction was right: “${answer}”.`,
     wrong: (chosen: string, answer: string) => `You predicted “${chosen}”. The right answer is “${answer}”.`,

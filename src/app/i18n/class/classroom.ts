@@ -399,22 +399,20 @@ export const classText = {
   can: 'You control the experiments, and students can see what you do. You cannot use their votes, keys or balances.',
 
   // ------------------------------------------------------------------------------------ class code
-  codeForm: {
-    open: 'I have a six-letter class code',
-    label: 'Class code or address from the projector',
+  addressForm: {
+    open: 'I have a class’s address',
+    label: 'Address from the projector',
     go: 'Go to the class',
     opening: (host: string) =>
       `Opening ${host}. If the page does not load, check that this device is on the same network as the class.`,
     errors: {
-      count: 'Enter the six-letter code or the address shown on the projector.',
-      named:
-        'This code alone is not enough to find the class. Enter the address shown above the code on the projector.',
-      unknown: 'No class has this code. Check it against the projector.'
+      code: 'This is the class code, which you need in the next step. First enter the address on the projector.',
+      'no-address': 'Enter the address shown on the projector, or paste the class’s link.'
     }
   },
 
   host: {
-    title: (joinCode: string) => `You are hosting class ${joinCode}`,
+    title: 'You are hosting a class',
     more: 'This tab created the room, so leave it open. While an experiment splits or pauses the network, this tab takes no part and waits for the experiment to end.',
     notInExperiment: 'This tab is not part of the experiment, and waits while the room is split or paused.',
     teach: 'Teacher’s screen'

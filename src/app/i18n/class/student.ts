@@ -1,11 +1,11 @@
 /** Text for a student's page in a class. */
+import { CODE_LENGTH } from '#shared/classroom/classCode'
 import { plural } from '../en'
 import { isolate } from '#core/text/direction'
 import { abbreviate } from '#core/text/graphemes'
 
 export const studentText = {
-  in: (joinCode: string, n: number) =>
-    `Class ${joinCode}, ${n === 0 ? 'no students yet' : `${plural(n, 'student')} here`}`,
+  in: (n: number) => `Class, ${n === 0 ? 'no students yet' : `${plural(n, 'student')} here`}`,
   replay: 'The projector shows a replay.',
   awaitsServer: 'Finality waits for the server, because no block is final without its vote.',
   joinHeading: 'Join the class',
@@ -44,6 +44,54 @@ export const studentText = {
   newQuestion: (text: string, answers: number) =>
     `The teacher asks: ${text} Choose one of ${answers} answers in the region “Class”.`,
   changeName: 'Change my name',
+  renames: (name: string) => `This also renames the earlier answers of ${isolate(name)}.`,
+  code: {
+    label: 'Class code, from the projector',
+    problems: {
+      missing: 'Enter the code shown on the projector, or scan its QR code.',
+      incomplete: `The code has ${CODE_LENGTH} letters. Check it against the projector.`,
+      wrong: 'This is not the class’s code. Check it against the projector.',
+      outdated: 'The class has a new code. Enter the one on the projector, or scan its QR code.',
+      rationed: 'Too many wrong codes have been tried. Scan the QR code on the projector, or try again in a minute.',
+      unanswered: 'The server did not respond, so the code was not checked. Try again.'
+    }
+  },
+  outside: {
+    label: 'Class in this room',
+    notice: 'A class is meeting in this room.',
+    open: 'Join the class',
+    close: 'Not now',
+    erased: 'The teacher has erased your name and your answers from this class.',
+    visit: 'Not in this class? Enter the room as a visitor'
+  },
+  waiting: {
+    heading: 'No lesson is open yet.',
+    more: 'Keep this page open. It continues when the teacher starts the lesson.',
+    known: (name: string) => `The class knows you as ${isolate(name)}.`,
+    outdatedLink: 'This link no longer works, so you will need the code on the projector.',
+    enterRoom: 'Enter the room meanwhile',
+    asking: 'Looking for the class…',
+    unanswered: 'The server does not respond. This page keeps trying.'
+  },
+  known: {
+    welcome: (name: string) => `You have joined as ${isolate(name)}.`,
+    resume: (name: string) => `Continue as ${isolate(abbreviate(name, 32))}`,
+    orElse: 'If you are someone else, join under your own name.',
+    inUse: (name: string) =>
+      `${isolate(name)} is already in the class in another tab. Join here only if you are someone else.`
+  },
+  someoneElse: {
+    open: 'I am someone else',
+    title: 'Join as someone else',
+    keeps: (name: string) => `${isolate(name)} stays in the class with all answers, and you get a place of your own.`,
+    costs: (name: string) =>
+      `This browser erases the present key, with its balance. To return here, ${isolate(name)} will need the teacher’s approval.`,
+    confirm: 'Erase the key and continue'
+  },
+  nameWithheld: (name: string) =>
+    `You have joined as ${isolate(name)}. Your own name stays off the public chain, because this room may have a class.`,
+  notStored: 'The server cannot save what you sent, so it may be lost. This page keeps trying. Tell the teacher.',
+  earlierResults: 'My earlier results',
   halves: (half: string, n: number, all: number) =>
     `You are in the ${half.toLowerCase()}, which has ${n} of ${all} votes.`,
   serverHalf: { own: 'One of its voters is the server.', other: 'The server votes in the other half.' },
@@ -82,13 +130,13 @@ export const studentText = {
   },
   moved: {
     heading: 'The server cannot be reached.',
-    more: 'This page keeps trying. If the projector shows a new code or address, connect to the same network as the teacher and enter it here.',
-    label: 'New class code or address',
+    more: 'This page keeps trying. If the projector shows a new address, connect to the same network as the teacher and enter it here.',
+    label: 'New address of the class',
     go: 'Follow the class',
     looking: (host: string) => `Looking for the class at ${host}…`,
     opening: (host: string) => `Found the class. Opening ${host}…`,
     notFound: (host: string) =>
-      `This class does not answer at ${host}. Check the code, and that this device is on the same network as the teacher.`,
+      `This class does not answer at ${host}. Check the address, and that this device is on the same network as the teacher.`,
     openAnyway: (host: string) => `Open ${host} anyway`
   }
 }

@@ -8,7 +8,7 @@ export const joinText = {
   intro:
     'You have been invited to a room, which is a small blockchain network. If you join, your browser tab becomes one of its nodes.',
   name: 'Your name in this room',
-  nameNote: 'The whole room can see this name. A nickname is fine.',
+  nameNote: 'This name is public and permanent. A nickname is fine.',
   note: 'No account, nothing to install.',
   details: 'Connection details',
   network: 'Network',

@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Status } from '#shared/views/status'
+  import { t } from '../../i18n'
   import { accountText } from '../../i18n/chain/account'
   import { nodeText } from '../../i18n/node/node'
   import { eraseAgent } from '../../session/node/replaceNode'
@@ -8,7 +9,7 @@
   import NameInput from '../../ui/NameInput.svelte'
   import { nameProblem, onChainNote } from '../../ui/nameFeedback'
   import { saveKey } from '../node/saveKey'
-  import { chosenName, joinUnderChosenName } from '../joining/chosenName.svelte'
+  import { chosenName, classPresenceIn, joinUnderChosenName } from '../joining/chosenName.svelte'
 
   /** Explains why a registered name is fixed, and replaces the key in order to join under another. */
   let { status, onclose }: { status: Status; onclose: () => void } = $props()
@@ -26,12 +27,18 @@
     if (rejection !== '') return
     // Erasing forgets the room.
     const { room } = session.settings
-    chosenName.typed = name
     isWorking = true
+    const presence = await classPresenceIn(session, room)
+    if (presence !== 'none') {
+      rejection = presence === 'class' ? text.isInClass : t.now.nameNotSent
+      isWorking = false
+      return
+    }
+    chosenName.typed = name
     await session.tab.leave()
-    const erased = await eraseAgent(session, () => {
+    const erased = await eraseAgent(session, async () => {
       onclose()
-      return joinUnderChosenName(session, room)
+      await joinUnderChosenName(session, room)
     })
     isWorking = false
     if (!erased.ok) rejection = erased.message

@@ -6,9 +6,10 @@
   import CopyButton from '../../ui/CopyButton.svelte'
   import { onChainNote } from '../../ui/nameFeedback'
   import NameInput from '../../ui/NameInput.svelte'
-  import { openClass } from '../../session/openClass.svelte'
-  import { chosenName, joinUnderChosenName, nameToJoinUnder, selectSuggestion } from './chosenName.svelte'
+  import { expectsClass } from '../../session/openClass.svelte'
+  import { chosenName, joinUnderChosenName, selectSuggestion } from './chosenName.svelte'
   import ServerWait from './ServerWait.svelte'
+  import WithheldName from './WithheldName.svelte'
   import { useOtherParts } from '../otherParts'
 
   /**
@@ -31,8 +32,7 @@
   const waitedMs = $derived(Math.max(0, clock.seconds - session.tab.stepSince))
   /** A light node follows the real room and neither makes blocks nor votes. */
   function joinAsLightNode() {
-    if (nameToJoinUnder(session) !== null) session.settings.change({ role: 'light' })
-    void joinUnderChosenName(session)
+    void joinUnderChosenName(session, null, () => session.settings.change({ role: 'light' }))
   }
   function join(event: SubmitEvent) {
     event.preventDefault()
@@ -59,10 +59,10 @@
   <div class="join">
     {#await joinClassForm() then { default: JoinClassForm }}<JoinClassForm />{/await}
     <!-- During a class, its own form asks for the name. -->
-    {#if openClass.board === null}
+    {#if !expectsClass()}
       <form onsubmit={join} novalidate>
         {#if session.settings.name === null}
-          <label class="small muted" for={id}>{t.now.name} {t.now.nameIsFixed}</label>
+          <label class="small muted" for={id}>{t.now.name} {t.now.nameIsPublic}</label>
           <NameInput
             {id}
             autocomplete="nickname"
@@ -74,10 +74,11 @@
           >
             {@render buttons()}
           </NameInput>
+          <WithheldName />
         {:else}
           <p class="flow">
             <span>
-              {t.now.name}: <strong><bdi>{session.settings.name}</bdi></strong>
+              {t.now.name} {t.now.nameIsPublic}: <strong><bdi>{session.settings.name}</bdi></strong>
             </span>
             {@render buttons()}
           </p>

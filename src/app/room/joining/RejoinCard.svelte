@@ -3,7 +3,7 @@
   import type { LoadFailureCause } from '../../session/loadFailure'
   import { useApp } from '../../session/appContext'
   import { saveFile } from '../../ui/saveFile'
-  import { getNamedRoom } from '../../session/namedRoom'
+  import { getNamedRoom } from '../../session/namedRoom.svelte'
   import { useOtherParts } from '../otherParts'
 
   /**

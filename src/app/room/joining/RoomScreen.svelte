@@ -7,6 +7,7 @@
   import { chosenName, joinUnderChosenName, nameToJoinUnder, selectSuggestion } from './chosenName.svelte'
   import { shortHash } from '../../i18n/format'
   import JoinPanel from './JoinPanel.svelte'
+  import WithheldName from './WithheldName.svelte'
   import { onChainNote } from '../../ui/nameFeedback'
   import NameInput from '../../ui/NameInput.svelte'
 
@@ -30,9 +31,10 @@
 
   async function join(event: SubmitEvent) {
     event.preventDefault()
-    hasSubmitted = registeredName !== null
-    await joinUnderChosenName(session, room)
-    if (hasSubmitted && session.live) router.go('#/')
+    const outcome = await joinUnderChosenName(session, room, () => (hasSubmitted = true))
+    // The class's form is on the first screen of a tab that has no node.
+    if (outcome === 'class') await session.tab.stop()
+    if (outcome === 'class' || (outcome === 'started' && session.live)) router.go('#/')
   }
 </script>
 
@@ -70,7 +72,7 @@
             id="room-name"
             autocomplete="nickname"
             enterkeyhint="go"
-            note={onChainNote(chosenName.typed) || joinText.nameNote}
+            note={`${joinText.nameNote} ${onChainNote(chosenName.typed)}`.trim()}
             onclick={selectSuggestion}
             bind:value={chosenName.typed}
             bind:rejection={chosenName.rejection}
@@ -79,6 +81,7 @@
         <button class="button primary" type="submit">
           {session.live ? joinText.switch(registeredName) : joinText.join(registeredName)}
         </button>
+        <WithheldName />
       </form>
       <p class="muted small">{joinText.note}</p>
       {#if checkpoint}

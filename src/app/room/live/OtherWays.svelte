@@ -4,7 +4,7 @@
   import { TAB_HREFS } from '../../session/navigation/sections'
 
   /** The front page's ways into the rest of the page, for a visitor who has not come to play. A student's come first. */
-  const { continueCourse, classCodeForm } = useOtherParts()
+  const { continueCourse, goToClassForm } = useOtherParts()
   const WAYS = [
     { ...text.teach, href: TAB_HREFS.teach },
     { ...text.write, href: TAB_HREFS.workbench },
@@ -17,7 +17,7 @@
   <div class="more card stack">
     <h2>{text.learn}</h2>
     {#await continueCourse() then { default: ContinueCourse }}<ContinueCourse />{/await}
-    {#await classCodeForm() then { default: ClassCodeForm }}<ClassCodeForm />{/await}
+    {#await goToClassForm() then { default: GoToClassForm }}<GoToClassForm />{/await}
   </div>
   {#each WAYS as { title, about, href } (href)}
     <a {href}><strong>{title}</strong> <span class="muted">{about}</span></a>

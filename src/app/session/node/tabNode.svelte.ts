@@ -36,6 +36,10 @@ export interface StartFailure {
   message: string
 }
 
+type StartVariant = Partial<
+  Pick<StartOptions, 'forget' | 'afresh' | 'temporary' | 'reopenHeights' | 'replacesLostKey'>
+> & { isNameCleared?: boolean }
+
 /** What the tab shows while it is not a node, which is the simulation. */
 interface FallbackView {
   open(): Promise<void>
@@ -59,6 +63,8 @@ export class TabNode implements NodeClient {
   failure = $state.raw<StartFailure | null>(null)
   /** Whether the failure has ended a running node, and not a start. */
   hasCrashed = $state(false)
+  /** Whether the running node has a generated name because the requested one may be a student's. */
+  hasWithheldName = false
   /** The server's bootstrap data from the last start, or null before the first start. */
   server = $state.raw<Bootstrap | null>(null)
   view = $state.raw<NodeState>(new NodeState())
@@ -208,11 +214,12 @@ export class TabNode implements NodeClient {
    * @param room the room from a link. If null, the node joins the last room, or else the server's
    *   network, or else this origin's browser-only network.
    * @param name the name to request for a new agent, or null to let the node choose
+   * @param isNameCleared whether the caller has just made sure that the name is no student's. Otherwise the start asks.
    */
-  async join(room: Room | null = null, name: string | null = null): Promise<void> {
+  async join(room: Room | null = null, name: string | null = null, isNameCleared = false): Promise<void> {
     if (this.phase === 'starting' || this.live) return this.#joining
     if (room) this.#environment.settings.change(room.checkpoint ? { room, role: 'light' } : { room })
-    await (this.#joining = this.#start(++this.#generation, name))
+    await (this.#joining = this.#start(++this.#generation, name, { isNameCleared }))
   }
 
   /** Repeats a start that failed, under the same name. */
@@ -342,8 +349,9 @@ export class TabNode implements NodeClient {
       afresh = false,
       temporary,
       reopenHeights,
-      replacesLostKey
-    }: Partial<Pick<StartOptions, 'forget' | 'afresh' | 'temporary' | 'reopenHeights' | 'replacesLostKey'>> = {}
+      replacesLostKey,
+      isNameCleared = false
+    }: StartVariant = {}
   ): Promise<void> {
     this.#requestedName = name
     this.failure = null
@@ -372,14 +380,18 @@ export class TabNode implements NodeClient {
       if (generation !== this.#generation) return
       this.server = server
       this.#enterStep('worker')
-      await Promise.all([subscribed, this.role.lookForClass(server)])
+      const [publicName] = await Promise.all([
+        isNameCleared ? name : this.#publicName(name, server),
+        subscribed,
+        this.role.lookForClass(server)
+      ])
       if (generation !== this.#generation) return
       this.#enterStep('node')
       const { passphrase } = this.key
       const largeStateBytes = afresh ? null : this.role.stateToDecline
       const result = await api.start({
         ...this.#networkOptions(server),
-        name,
+        name: publicName,
         role: this.role.current,
         ...(largeStateBytes !== null && { largeStateBytes }),
         passphrase,
@@ -394,12 +406,21 @@ export class TabNode implements NodeClient {
       })
       if (generation !== this.#generation) return
       if (result.ok && largeStateBytes !== null) this.role.hasDeclinedState = result.value.role === 'light'
+      this.hasWithheldName = result.ok && publicName !== name && result.value.name !== name
       if (result.ok) return this.#onStarted(result.value, result.place)
       if ('agent' in result) this.key.locked = result.agent
       this.#fail(generation, result)
     } catch (error) {
       this.#fail(generation, { code: 'unexpected', message: messageOf(error) })
     }
+  }
+
+  /** Returns the name if it may be written to the chain, which it may not in a room that could have a class. */
+  async #publicName(name: string | null, { networkId }: Bootstrap): Promise<string | null> {
+    const { room } = this.#environment.settings
+    const isServersRoom = networkId !== null && (room === null || room.networkId === networkId)
+    if (name === null || !isServersRoom) return name
+    return (await this.#environment.classPresence()) === 'none' ? name : null
   }
 
   #networkOptions(server: Bootstrap) {

@@ -6,18 +6,21 @@ import { browserStorage } from './browserStorage'
 
 const STORAGE_KEY = 'quorumble.class'
 
-/** The fallback for when sessionStorage is blocked or full. */
-let inMemory: string | null = null
+let namedRoom = $state(browserStorage('sessionStorage')?.getItem(STORAGE_KEY) ?? null)
 
 /** Returns the room's network id, or null if no name has been entered. */
-export const getNamedRoom = (): string | null =>
-  inMemory ?? browserStorage('sessionStorage')?.getItem(STORAGE_KEY) ?? null
+export const getNamedRoom = (): string | null => namedRoom
 
 export function rememberNamedRoom(networkId: string): void {
-  inMemory = networkId
+  namedRoom = networkId
   try {
     browserStorage('sessionStorage')?.setItem(STORAGE_KEY, networkId)
   } catch {
     // Storage is full or blocked, so the student is asked for a name again after a reload.
   }
+}
+
+export function forgetNamedRoom(): void {
+  namedRoom = null
+  browserStorage('sessionStorage')?.removeItem(STORAGE_KEY)
 }

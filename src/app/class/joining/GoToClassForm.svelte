@@ -3,11 +3,8 @@
   import { serverAbsent } from '../classTransport'
   import ClassAddressForm from '../address/ClassAddressForm.svelte'
 
-  /**
-   * A form in which a student opens a class by typing its six-letter code or the address shown on
-   * the projector. It works wherever the page is hosted.
-   */
-  const t = classText.codeForm
+  /** Leads a student from a copy of the page that has no server to the address on the projector. */
+  const t = classText.addressForm
   let isOpen = $state(false)
   let progress = $state('')
 
