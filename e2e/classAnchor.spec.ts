@@ -11,7 +11,7 @@ import { waitForResult } from './support/teacher'
 import { scaleTimeout, waitFor } from './support/wait'
 
 const NO_ANCHOR = 'This room pauses if more than about a third of its voters vanish at once.'
-const ADVICE = '“Next class” opens an anchored room'
+const ADVICE = '“New group…” opens an anchored room'
 
 async function serve(options: ServerOptions = {}): Promise<RunningServer> {
   const server = await startServer(options)
@@ -109,7 +109,7 @@ it('runs an even and an uneven split, and finalises again after Ctrl-C when ever
   )
 })
 
-it('offers “Next class” as the way to an anchored room only if it opens one', async () => {
+it('offers “New group…” as the way to an anchored room only if it opens one', async () => {
   const old = await serve({ args: ['--recovery', 'proven'] })
   const { teacher } = await openClass(old)
   await teacher.getByText(NO_ANCHOR).waitFor()
@@ -118,7 +118,7 @@ it('offers “Next class” as the way to an anchored room only if it opens one'
   await old.kill('SIGTERM')
   const server = await serve({ port: old.port, dataDir: old.dataDir })
   await teacher.getByText(ADVICE).waitFor()
-  await press(teacher, 'Next class')
+  await press(teacher, 'New group…')
   await press(teacher, 'Open a new room')
   await teacher.getByText(NO_ANCHOR).waitFor({ state: 'detached' })
   expect(await statusOf(server)).toMatchObject({ room: { recovery: 'anchored' } })

@@ -159,7 +159,7 @@ describe('a classroom lesson', () => {
         '"Ben",1,1,1,"Neither half","Neither half","correct"'
       ])
 
-      await press(teacher, 'Next class')
+      await press(teacher, 'New group…')
       await press(teacher, 'Open a new room')
       const first = students[0]!
       await showTab(first)

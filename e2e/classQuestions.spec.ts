@@ -151,7 +151,7 @@ describe('the teacher’s own questions', () => {
 
   it('stay for the next class, which a student joins under the same name', () =>
     report('next class', async () => {
-      await press(teacher, 'Next class')
+      await press(teacher, 'New group…')
       await press(teacher, 'Open a new room')
       await remote.getByText('0 of 7 asked').waitFor()
       await press(student, 'Join the new room')
@@ -159,20 +159,20 @@ describe('the teacher’s own questions', () => {
       await student.getByRole('button', { name: 'Change my name' }).waitFor()
     }))
 
-  it('have their results among the past classes, until the teacher deletes them', () =>
-    report('past class', async () => {
+  it('have their results among the past lessons, until the teacher deletes them', () =>
+    report('past lesson', async () => {
       await teacher.getByText('1 student, 3 questions').waitFor()
       expect(await downloadPastClass(teacher)).toBe(results)
-      await press(teacher, 'Delete the class of')
-      expect(await audit(teacher, 'deleting a past class')).toEqual([])
+      await press(teacher, 'Delete the lesson of')
+      expect(await audit(teacher, 'deleting a past lesson')).toEqual([])
       await press(teacher, 'Keep them')
       expect(await downloadPastClass(teacher)).toBe(results)
       const stored = () => readFile(join(server.dataDir, 'results.json'), 'utf8')
       expect(await stored()).toContain('Maya')
 
-      await press(teacher, 'Delete the class of')
+      await press(teacher, 'Delete the lesson of')
       await press(teacher, 'Delete them')
-      for (const screen of [teacher, remote]) await screen.getByText('None yet. This class will be listed').waitFor()
+      for (const screen of [teacher, remote]) await screen.getByText('None yet. This lesson will be listed').waitFor()
       await waitFor('a file without the name', stored, text => !text.includes('Maya'), FINAL_MS)
     }))
 

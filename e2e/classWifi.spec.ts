@@ -207,7 +207,7 @@ it('runs an experiment once and opens one new room, although each of those comma
   const { networkId: firstRoom } = await serverStatus(server.url)
   teacher.on('request', async () => newRooms.add((await serverStatus(server.url).catch(() => null))?.networkId))
 
-  for (const button of [/^Pause all/, 'Run it now', 'Back to normal', 'Done', 'End the class', 'Next class'])
+  for (const button of [/^Pause all/, 'Run it now', 'Back to normal', 'Done', 'End the class', 'New group…'])
     await press(teacher, button)
   await press(teacher, 'Open a new room')
   await expect.poll(() => counts.get('/api/class next'), { timeout: scaleTimeout(FINAL_MS) }).toBe(3)

@@ -47,7 +47,7 @@ it('every screen reports that a class has lost its quorum, and the page labels t
 
       await teacher.setViewportSize({ width: 390, height: 664 })
       await press(teacher, 'Start a new room…')
-      const question = teacher.getByRole('alert', { name: 'Next class' })
+      const question = teacher.getByRole('alert', { name: 'New group' })
       expect((await question.boundingBox())!.y, 'the question’s distance from the top').toBeGreaterThanOrEqual(0)
       await question.getByRole('button').last().click()
 

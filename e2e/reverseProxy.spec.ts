@@ -156,5 +156,5 @@ it('leads the visitors of a static site to its default room, also after that roo
 it('opens the teacher’s screen although the proxy rewrites the Host header', () =>
   report('class', async () => {
     const teacher = await visit(`${origin}/stripped/${new URL(await teacherUrlOf(server)).hash}`)
-    await teacher.getByRole('heading', { name: /^Class [A-Z]{6}$/ }).waitFor()
+    await teacher.getByRole('heading', { name: 'Class', exact: true }).waitFor()
   }))

@@ -88,6 +88,7 @@ export const FEATURES = {
     specs: [
       'classLesson',
       'classSlips',
+      'classTerm',
       'classScreens',
       'classLocks',
       'classHalves',

@@ -62,10 +62,14 @@ describe('the result of an experiment', () => {
   })
 })
 
-it('counts the voters among the students who are here', () => {
+it('counts the voters among all who have joined, so that the numbers add up', () => {
   const pupils = [true, true, false].map(votes => ({ state: 'here', votes }))
   expect(voterCountText({ voters: 4, pupils: [...pupils, { state: 'asleep', votes: true }] })).toBe(
-    '2 of 3 devices vote on blocks. 1 device is asleep.'
+    '2 of 4 devices vote on blocks. 1 device is asleep.'
+  )
+  const states = [...Array(6).fill({ state: 'here' }), { state: 'gone' }, { state: 'asleep', blocked: 'cut' }]
+  expect(voterCountText({ voters: 6, pupils: states.map(each => ({ ...each, votes: true })) })).toBe(
+    '6 of 8 devices vote on blocks. 1 device is asleep. 1 device cannot connect.'
   )
   expect(voterCountText({ voters: 1, pupils: [pupils[2], pupils[2]] })).toBe(
     '0 of 2 devices vote on blocks. The server decides alone.'
@@ -83,6 +87,13 @@ it('counts the server among the voters, so that the count agrees with a block’
   expect(voterCountText(board)).toBe('2 of 3 devices vote on blocks, and so does the server.')
   expect(voterCountText({ ...board, committee: { holders: ['aa'] } })).toBe(
     'The committee is 2 students and the server. 1 waits for a seat.'
+  )
+})
+
+it('counts the sleepers of a hall among its committee and its queue, and not beside them', () => {
+  const pupils = ['here', 'here', 'asleep'].map((state, i) => ({ state, votes: i === 0, isWaiting: i > 0 }))
+  expect(voterCountText({ voters: 2, pupils, server: { publicKey: 'aa' }, committee: { holders: ['aa'] } })).toBe(
+    'The committee is 1 student and the server. 2 wait for a seat. 1 of the 3 devices is asleep.'
   )
 })
 

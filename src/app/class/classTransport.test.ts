@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest'
 import { CLASS_CHANNEL } from '#shared/classroom/classroom'
 
-const BOARD = { ask: 'board', since: 3, isProjector: true }
+const BOARD = { kind: 'projector', since: 3, key: '' }
 const UPDATE = { now: 1, board: null, signedCommand: null }
 const json = (body, status = 200) =>
   new Response(JSON.stringify(body), { status, headers: { 'content-type': 'application/json' } })
@@ -26,7 +26,7 @@ describe('class transport', () => {
     respond = () => json(UPDATE)
     expect(await askClass(BOARD, 100)).toEqual({ status: 200, body: UPDATE })
     respond = () => json([])
-    await askClass({ ask: 'past', after: 7 }, 100)
+    await askClass({ kind: 'history', after: 7, packed: false }, 100)
     expect(requestedUrls).toEqual([
       'https://school.example/q/api/class?wall&since=3',
       'https://school.example/q/api/class/past?after=7'
