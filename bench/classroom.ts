@@ -7,10 +7,8 @@
  * projector runs in a separate browser so that its CPU time can be isolated. It is measured with
  * thirty fake students that call the class API but run no node.
  */
-import { randomBytes } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { loadavg } from 'node:os'
-import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { errors } from 'playwright-core'
 import type { Browser, Page } from 'playwright-core'
@@ -18,10 +16,9 @@ import { launchBrowser } from '#e2e/support/chromium'
 import { showTab, hideTab, openPage } from '#e2e/support/page'
 import { startServer } from '#e2e/support/server'
 import type { RunningServer } from '#e2e/support/server'
+import { invitationUrl } from '#shared/classroom/classCode'
 import type { ClassUpdate } from '#shared/classroom/classroom'
-import { toHex } from '#core/encoding/bytes'
-import { classMessageHash } from '#core/classroom/classSigning'
-import { createSigner } from '#core/crypto/ed25519'
+import { classApiOf, greetingOf } from './classApi'
 import { median } from './measure'
 import { formatDuration, formatNumber, formatRatio } from './report'
 import type { Report, Row } from './report'
@@ -60,9 +57,9 @@ interface Student {
 }
 
 /** Asks as the teacher's screen does, which opens the class. */
-async function fetchClass({ dataDir, url }: RunningServer): Promise<ClassUpdate> {
-  const body = JSON.stringify({ teacher: readFileSync(join(dataDir, 'teacher'), 'utf8').trim() })
-  return (await (await fetch(`${url}/api/class`, { method: 'POST', body })).json()) as ClassUpdate
+async function fetchClass(server: RunningServer): Promise<ClassUpdate> {
+  const { post, teacher } = await classApiOf(server)
+  return post({ teacher })
 }
 
 const projectorUrlOf = async (server: RunningServer): Promise<string> =>
@@ -156,11 +153,12 @@ async function measureClass(size: number): Promise<Row[]> {
       await projectorUrlOf(server)
     )
     await projector.getByRole('heading', { name: 'No students have joined yet.' }).waitFor()
+    const link = invitationUrl(`${server.url}/`, (await fetchClass(server)).invitation!.secret)
     const students: Student[] = []
     const endsAt = performance.now() + TIMEOUT_MS
     const watched = pollMilestones(server, students, size, endsAt)
     while (students.length < size && performance.now() < endsAt)
-      students.push(await joinClass(browser, server.url, projector, `Student ${students.length + 1}`, endsAt))
+      students.push(await joinClass(browser, link, projector, `Student ${students.length + 1}`, endsAt))
     await watched
     const rows = MILESTONES.map((milestone): Row => {
       const all = students.flatMap(({ reached }) => reached[milestone] ?? [])
@@ -188,17 +186,9 @@ async function measureClass(size: number): Promise<Row[]> {
  * Sends the requests of a student's page without running a node.
  * @returns a function that stops the fake student
  */
-async function startFakeStudent(url: string, networkId: string, name: string): Promise<() => void> {
-  const signer = createSigner(randomBytes(32))
-  const post = async (payload: object) =>
-    (await (await fetch(`${url}/api/class`, { method: 'POST', body: JSON.stringify(payload) })).json()) as ClassUpdate
-  const text = JSON.stringify({ at: Date.now() })
-  const { token } = await post({
-    text,
-    publicKey: toHex(signer.publicKey),
-    signature: toHex(signer.sign(classMessageHash(networkId, text)))
-  })
-  await post({ token, since: 0, name })
+async function startFakeStudent(server: RunningServer, name: string): Promise<() => void> {
+  const { post } = await classApiOf(server)
+  const { token } = await post(greetingOf(await fetchClass(server), name))
   const timer = setInterval(
     () => void post({ token, since: 0, report: { finalHeight: 0, blocks: [] } }).catch(() => undefined),
     REPORT_INTERVAL_MS
@@ -215,9 +205,7 @@ async function measureProjector(count: number): Promise<Row> {
       await projectorBrowser.newContext({ viewport: { width: 1280, height: 720 } }),
       await projectorUrlOf(server)
     )
-    const { networkId } = (await (await fetch(`${server.url}/api/status`)).json()) as { networkId: string }
-    for (let i = 0; i < count; i++)
-      stopFunctions.push(await startFakeStudent(server.url, networkId, `Student ${i + 1}`))
+    for (let i = 0; i < count; i++) stopFunctions.push(await startFakeStudent(server, `Student ${i + 1}`))
     await projector.getByRole('heading', { name: `${count} students are here.` }).waitFor()
     const used = await measureCores(projectorBrowser)
     return {

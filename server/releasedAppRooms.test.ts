@@ -198,7 +198,7 @@ describe('the data of release 3deaa5f0', () => {
 
     // The release gave its update while that application was on show, and had failed for a student.
     await post('/api/class/apps', { kind: 'show', id: released.board.app.id }, { [CREDENTIAL_HEADER]: secret })
-    const [signer, text] = [signerAt(5), JSON.stringify({ at: Date.now(), name: 'Ben' })]
+    const [signer, text] = [signerAt(5), JSON.stringify({ at: Date.now(), name: 'Ben', code: update.invitation.code })]
     const signature = toHex(signer.sign(classMessageHash(update.board.networkId, text)))
     const { token } = await post('/api/class', { text, publicKey: toHex(signer.publicKey), signature })
     await post('/api/class', { token, appError: { launch: released.board.app.launch, text: released.appErrors.first } })

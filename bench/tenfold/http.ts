@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import type { EntryList, MatchMessage, MatchRequest } from '#shared/classroom/classMatch'
 import type { ClassUpdate } from '#shared/classroom/classroom'
-import { classApiOf, greetingOf } from '../classApi'
+import { answerOf, classApiOf, greetingOf } from '../classApi'
 import type { ClassApi } from '../classApi'
 import { OPTIONS, scriptOf, USUAL_CLASS, withPastClasses, withServer } from './inputs'
 import { listOf, timed } from './job'
@@ -14,8 +14,8 @@ const STUDENTS_PER_QUESTION = USUAL_CLASS.students / USUAL_CLASS.questions
 const withClass = (students: number, work: (api: ClassApi, tokens: string[]) => Promise<Times>): Promise<Times> =>
   withServer({}, async server => {
     const api = await classApiOf(server)
-    const { networkId } = (await api.post({ teacher: api.teacher })).board!
-    const joined = await Promise.all(listOf(students, i => api.post(greetingOf(networkId, `Student ${i}`))))
+    const opened = await api.post({ teacher: api.teacher })
+    const joined = await Promise.all(listOf(students, i => api.post(greetingOf(opened, `Student ${i}`))))
     return work(
       api,
       joined.map(({ token }) => token!)
@@ -26,9 +26,8 @@ async function answerQuestions({ post, teacher }: ClassApi, tokens: string[]): P
   const questions = tokens.length / STUDENTS_PER_QUESTION
   const [lessonMs] = await timed(async () => {
     for (let number = 1; number <= questions; number++) {
-      const { board } = await post({ teacher, do: { kind: 'ask', text: `Question ${number}?`, options: OPTIONS } })
-      const answerOf = (student: number) => ({ question: board!.question!.id, option: student % OPTIONS.length })
-      await Promise.all(tokens.map((token, i) => post({ token, answer: answerOf(i), brief: true })))
+      const asked = await post({ teacher, do: { kind: 'ask', text: `Question ${number}?`, options: OPTIONS } })
+      await Promise.all(tokens.map((token, i) => post(answerOf(asked, token, i % OPTIONS.length))))
       await post({ teacher, do: { kind: 'reveal' } })
     }
   })

@@ -32,19 +32,24 @@ export async function withServer<T>(options: ServerOptions, work: (server: Runni
   }
 }
 
-function pastClass(number: number): PastClass {
-  const students = listOf(USUAL_CLASS.students, i => ({
-    publicKey: randomBytes(32).toString('hex'),
-    name: `Student ${i}`
-  }))
-  const questions = listOf(USUAL_CLASS.questions, id => ({
+/** Returns a lesson that was `number` days before yesterday's, and in which everyone answered every question. */
+export function pastLesson(room: string, number: number, students: PastClass['students'], length: number): PastClass {
+  const questions = listOf(length, id => ({
     id,
     text: `What is the answer to question ${id}?`,
     options: OPTIONS,
     correct: 0,
     choices: students.map((_, i) => (i + id) % OPTIONS.length)
   }))
-  return { id: `class-${number}`, startedAt: Date.now() - (number + 1) * DAY_MS, students, questions }
+  return { id: `${room}-${number}`, startedAt: Date.now() - (number + 1) * DAY_MS, students, questions }
+}
+
+function pastClass(number: number): PastClass {
+  const students = listOf(USUAL_CLASS.students, i => ({
+    publicKey: randomBytes(32).toString('hex'),
+    name: `Student ${i}`
+  }))
+  return pastLesson('class', number, students, USUAL_CLASS.questions)
 }
 
 /** Runs `work` on a stopped server's data folder, which has a room and this many past classes of the usual size. */

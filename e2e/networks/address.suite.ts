@@ -6,9 +6,11 @@ import { Host, removeAllHosts } from './support/host'
 import { Lan } from './support/lan'
 import { startServerOn } from './support/programs'
 import {
+  classLink,
   expectHealthyRoom,
   joinClass,
   LAPTOP_URL,
+  projectorUrl,
   readProjector,
   reported,
   SETTLE_MS,
@@ -18,21 +20,15 @@ import {
 
 afterEach(removeAllHosts)
 
-const PROJECTOR_URL = 'http://127.0.0.1:8080/#/class'
-/** The class code that leads to each address. */
-const CODES = { '192.168.50.7:8080': 'TKNNXP', '192.168.60.7:8080': 'WQLDYG', '10.8.0.2:8080': 'RVGTLR' }
-
-/** Checks that the terminal, the projector view, its QR code and its class code all name `address`. */
+/** Checks that the terminal, the projector view and its QR code all name `address`. */
 async function expectAdvertised(server, projector, address) {
   await projector.locator('.address').getByText(address).waitFor()
   const shown = await readProjector(projector)
-  expect(shown).toEqual({
-    address,
-    qr: `http://${address}/`,
-    code: CODES[address]
-  })
+  const pageUrl = `http://${address}/`
+  const { code } = (await server.openClass()).invitation
+  expect(shown).toEqual({ address, qr: await classLink(server, pageUrl), code: `${code.slice(0, 4)}-${code.slice(4)}` })
   const printed = async () => [...server.output().matchAll(/(?:running at|Students now open) (\S+)/g)].at(-1)[1]
-  await waitFor('the terminal to name the address', printed, url => url === shown.qr, SETTLE_MS)
+  await waitFor('the terminal to name the address', printed, url => url === pageUrl, SETTLE_MS)
   return shown
 }
 
@@ -55,7 +51,7 @@ it('prefers the Wi-Fi to a container bridge and a VPN, and lets the teacher choo
     // The VPN takes all traffic to the internet.
     laptop.ip('route add 0.0.0.0/1 dev tun0', 'route add 128.0.0.0/1 dev tun0')
     const server = await startServerOn(laptop, ['--host', '0.0.0.0'])
-    const projector = await laptop.open(PROJECTOR_URL)
+    const projector = await laptop.open(await projectorUrl(server))
     const { qr } = await expectAdvertised(server, projector, '192.168.50.7:8080')
     expect(await wifi.add(20).get(qr)).toContain('Quorumble')
 
@@ -76,10 +72,11 @@ it('runs a class on a network that has only IPv6', () =>
       return host
     })
     const server = await startServerOn(laptop, ['--host', '::'])
-    const projector = await laptop.open(PROJECTOR_URL)
+    const projector = await laptop.open(await projectorUrl(server))
     const { qr } = await readProjector(projector)
-    expect(qr).toBe('http://[fd00:50::7]:8080/')
-    expect(server.output()).toContain(`running at ${qr}`)
+    const pageUrl = 'http://[fd00:50::7]:8080/'
+    expect(qr).toBe(await classLink(server, pageUrl))
+    expect(server.output()).toContain(`running at ${pageUrl}`)
     await projector.close()
     const students = await Promise.all(phones.map((phone, index) => joinClass(phone, qr, `Student ${index + 1}`)))
     // Chromium gathers no ICE candidates on such a host, so all links are relayed.
@@ -91,22 +88,22 @@ it('follows the laptop to another network, where the students get their places b
   reported('address-move', async () => {
     const names = ['Anna', 'Ben', 'Cleo']
     const { wifi, laptop, server, students } = await startClass(names)
-    const projector = await laptop.open(PROJECTOR_URL)
-    const staleProjector = await laptop.open(`${LAPTOP_URL}#/class`)
+    const projector = await laptop.open(await projectorUrl(server))
+    const staleProjector = await laptop.open(await projectorUrl(server, LAPTOP_URL))
     await staleProjector.locator('.address').waitFor()
 
     wifi.renumber('192.168.60')
     await staleProjector.getByText('this page’s address no longer works').waitFor()
     expect(await staleProjector.locator('.address, .join-code, .qr').count()).toBe(0)
     await staleProjector.close()
-    const { code, qr } = await expectAdvertised(server, projector, '192.168.60.7:8080')
+    const { address, qr } = await expectAdvertised(server, projector, '192.168.60.7:8080')
 
-    // Anna types the new code into her open page, which proves her place. The others scan the QR code, and must ask.
+    // Anna types the new address into her open page, which proves her place. The others scan the QR code, and must ask.
     const [anna, ...others] = students
     await showTab(anna.page)
-    await anna.page.getByLabel('New class code or address').fill(code)
+    await anna.page.getByLabel('New address of the class').fill(address)
     await anna.page.getByRole('button', { name: 'Follow the class' }).tap()
-    await anna.page.waitForURL(`${qr}**`)
+    await anna.page.waitForURL(`http://${address}/**`)
     await showTab(anna.page)
     await anna.page.getByRole('button', { name: 'Join as Anna' }).tap()
     await stopDrawing(anna.page)

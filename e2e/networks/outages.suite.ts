@@ -9,7 +9,6 @@ import {
   expectHealthyRoom,
   expectPaymentWorks,
   joinClass,
-  LAPTOP_URL,
   pay,
   reported,
   startClass,
@@ -39,7 +38,7 @@ async function expectRecovery(nodes = room.students) {
 }
 
 async function addTeachersTab() {
-  const nodes = [...room.students, await joinClass(room.laptop, LAPTOP_URL, 'Teacher')]
+  const nodes = [...room.students, await joinClass(room.laptop, room.link, 'Teacher')]
   await expectRecovery(nodes)
   return nodes
 }

@@ -7,10 +7,11 @@ import { PUBLIC_NAME, removeAllHosts } from './support/host'
 import { Lan } from './support/lan'
 import { documentedSite, startNginx, startServerOn } from './support/programs'
 import {
+  classLink,
   expectHealthyRoom,
   expectPaymentWorks,
   joinClass,
-  openClass,
+  projectorUrl,
   readProjector,
   reported,
   SETTLE_MS,
@@ -42,16 +43,16 @@ beforeAll(async () => {
   box = lan.add(10)
   server = await startServerOn(box)
   await startNginx(box, documentedSite(box, '/quorumble/') + SPARE_SITE)
-  await openClass(server)
+  await server.openClass()
 })
 afterAll(removeAllHosts)
 
 it('runs a class below a path, with the documented configuration and with a minimal one', () =>
   reported('proxy-class', async () => {
     students = await Promise.all([
-      joinClass(lan.add(20), ROOM_URL, 'Anna'),
-      joinClass(lan.add(21), ROOM_URL.slice(0, -1), 'Ben'),
-      joinClass(lan.add(22), `${SPARE_ORIGIN}/room/`, 'Cleo')
+      joinClass(lan.add(20), await classLink(server, ROOM_URL), 'Anna'),
+      joinClass(lan.add(21), await classLink(server, ROOM_URL.slice(0, -1)), 'Ben'),
+      joinClass(lan.add(22), await classLink(server, `${SPARE_ORIGIN}/room/`), 'Cleo')
     ])
     await expectHealthyRoom(server, students)
     await waitForDirectLinks(students)
@@ -61,20 +62,20 @@ it('runs a class below a path, with the documented configuration and with a mini
 it('shows the public address on the projector view, and lets the teacher act through the proxy', () =>
   reported('proxy-teacher', async () => {
     const { host } = students[0]
-    const projector = await host.open(`${ROOM_URL}#/class`)
-    expect(await readProjector(projector)).toMatchObject({ qr: ROOM_URL })
+    const projector = await host.open(await projectorUrl(server, ROOM_URL))
+    expect(await readProjector(projector)).toMatchObject({ qr: await classLink(server, ROOM_URL) })
     const teacher = await host.open(ROOM_URL + new URL(await server.teacherUrl()).hash)
     await teacher.getByLabel('Close the class to new students').check()
     await waitFor(
       'the class to close',
-      () => server.api('class?wall'),
+      () => server.api('class'),
       ({ board }) => board.isClosed,
       SETTLE_MS
     )
     await teacher.getByLabel('Close the class to new students').uncheck()
     await waitFor(
       'the class to open',
-      () => server.api('class?wall'),
+      () => server.api('class'),
       ({ board }) => !board.isClosed,
       SETTLE_MS
     )
@@ -84,7 +85,7 @@ it('shows the public address on the projector view, and lets the teacher act thr
 it('waits through 502 responses while the server restarts, instead of opening another network', () =>
   reported('proxy-restart', async () => {
     const { networkId } = await server.status()
-    const visitor = await students[1].host.open(ROOM_URL)
+    const visitor = await students[1].host.open(await classLink(server, ROOM_URL))
     await visitor.getByLabel('Your name, shown to the class').fill('Dev')
     server.signal('SIGTERM')
     await server.exited

@@ -10,7 +10,7 @@ import { showTab } from '../support/page'
 import { askPrepared, downloadResults, prepareQuestions, waitForResult } from '../support/teacher'
 import { waitFor } from '../support/wait'
 import { removeAllHosts } from './support/host'
-import { expectHealthyRoom, LAPTOP_URL, reported, SETTLE_MS, startClass } from './support/room'
+import { expectHealthyRoom, LAPTOP_URL, projectorUrl, reported, SETTLE_MS, startClass } from './support/room'
 
 const NAMES = ['Anna', 'Ben', 'Cleo', 'Dev']
 const LESSON_MS = 15 * 60_000
@@ -23,7 +23,7 @@ beforeAll(() =>
   reported('slow-wifi-start', async () => {
     room = await startClass(NAMES, { hasSlowRadios: true })
     teacher = await room.laptop.open(await room.server.teacherUrl())
-    projector = await room.laptop.open('http://127.0.0.1:8080/#/class')
+    projector = await room.laptop.open(await projectorUrl(room.server))
     for (const { page } of room.students) {
       page.setDefaultTimeout(SETTLE_MS)
       await showTab(page)

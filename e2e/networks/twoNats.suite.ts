@@ -8,10 +8,10 @@ import { Lan } from './support/lan'
 import { documentedSite, startNginx, startServerOn, startTurnServer } from './support/programs'
 import {
   directLinks,
+  classLink,
   expectHealthyRoom,
   expectPaymentWorks,
   joinClass,
-  openClass,
   reported,
   statuses,
   waitForDirectLinks,
@@ -32,14 +32,14 @@ async function startWorkshop(nat, flags) {
     !flags.some(flag => flag.startsWith('turn:')) ? [] : [`QUORUMBLE_TURN_SECRET=${secret}`]
   )
   await startNginx(box, documentedSite(box))
-  await openClass(server)
+  const link = await classLink(server, ROOM_URL)
   const homes = [new Lan('192.168.1'), new Lan('192.168.2')]
   for (const [index, home] of homes.entries()) await home.connectThroughNat(internet, 101 + index, nat)
   // A room needs four members before students vote, so the first home has two.
   const students = await Promise.all([
-    joinClass(homes[0].add(20), ROOM_URL, 'Anna'),
-    joinClass(homes[1].add(20), ROOM_URL, 'Ben'),
-    joinClass(homes[0].add(21), ROOM_URL, 'Cleo')
+    joinClass(homes[0].add(20), link, 'Anna'),
+    joinClass(homes[1].add(20), link, 'Ben'),
+    joinClass(homes[0].add(21), link, 'Cleo')
   ])
   await expectHealthyRoom(server, students)
   return { server, students }

@@ -95,10 +95,11 @@ async function server(installation) {
  * Signs a student's first message with a new key, as `classMessageHash` defines it.
  * @param {string} networkId
  * @param {string} name
+ * @param {string | undefined} code
  */
-function greeting(networkId, name) {
+function greeting(networkId, name, code) {
   const { publicKey, privateKey } = generateKeyPairSync('ed25519')
-  const text = JSON.stringify({ at: Date.now(), name })
+  const text = JSON.stringify({ at: Date.now(), name, code })
   const hash = createHash('sha256').update('\u0005class').update(networkId, 'hex').update(text).digest()
   return {
     text,
@@ -148,8 +149,9 @@ async function classroom(installation) {
     'counts a student’s answer': async () => {
       const options = ['Two', 'Three']
       const { networkId, question } = await board({ kind: 'ask', about: null, text: 'What is a quorum?', options })
-      const { token } = await send(greeting(networkId, 'Zoë'))
-      await send({ token, answer: { question: question?.id, option: 1 } })
+      const { invitation } = await send({ teacher })
+      const { token } = await send(greeting(networkId, 'Zoë', invitation?.code))
+      await send({ token, do: { kind: 'answer', question: question?.id, option: 1 } })
       assert.deepEqual((await board({ kind: 'reveal' })).question?.counts, [0, 1])
     },
     'survives a clean stop and a restart of the server': async () => {

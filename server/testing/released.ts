@@ -67,7 +67,7 @@ export const RELEASE_6670D1E3 = new Samples('6670d1e3', 1_799_120_400_000)
 export const RELEASE_E5E29C06 = new Samples('e5e29c06', 1_799_488_900_000)
 
 /** The fields in the samples that an upgrade step has withdrawn. */
-const WITHDRAWN = /\.(canReturn|feesToMakerMilli|letters|mended|parted|seat|troubles?|wish|woundTo)$/
+const WITHDRAWN = /\.(canReturn|feesToMakerMilli|joinCode|letters|mended|parted|seat|troubles?|wish|woundTo)$/
 
 /**
  * Lists every field of a JSON value as `path: type`, except withdrawn ones. A null field has no type, and

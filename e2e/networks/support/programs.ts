@@ -10,9 +10,17 @@ import type { Host, Program } from './host'
 
 const START_MS = 60_000
 
+/** The parts of a reply to the teacher that let others into the class. */
+interface ClassKeys {
+  invitation: { code: string; secret: string }
+  projectorKey: string
+}
+
 export interface Server extends Program {
   /** Returns the teacher's address, as an operator gets it when the output is redirected. */
   teacherUrl(): Promise<string>
+  /** Does what opening the teacher's screen does: from now on the page asks visitors for their name. */
+  openClass(): Promise<ClassKeys>
   api<T>(path: string): Promise<T>
   status(): Promise<NodeStatus>
 }
@@ -26,9 +34,14 @@ export async function startServerOn(host: Host, flags: string[] = [], variables:
   const program = host.start('env', ...variables, ...command)
   const hasStarted = (output: string) => output.includes('Press Ctrl-C to stop')
   await waitFor('the server to start', async () => program.output(), hasStarted, START_MS)
-  const api = async <T>(path: string) => JSON.parse(await host.get(`http://127.0.0.1:8080/api/${path}`)) as T
+  const api = async <T>(path: string, ...curlFlags: string[]) =>
+    JSON.parse(await host.get(`http://127.0.0.1:8080/api/${path}`, ...curlFlags)) as T
+  const openClass = () => {
+    const teacher = readFileSync(join(host.folder, 'data', 'teacher'), 'utf8').trim()
+    return api<ClassKeys>('class', '--json', JSON.stringify({ teacher }))
+  }
   const teacherUrl = async () => (await host.run(...command, '--teacher-url')).trim().split('\n')[0]!
-  return { ...program, teacherUrl, api, status: () => api<NodeStatus>('status') }
+  return { ...program, teacherUrl, openClass, api, status: () => api<NodeStatus>('status') }
 }
 
 /**

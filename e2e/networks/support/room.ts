@@ -33,10 +33,15 @@ export interface Student {
   page: Page
 }
 
-/** Does what opening the projector view does: from now on the page asks visitors for their name. */
-export const openClass = (server: Server): Promise<unknown> => server.api('class?wall')
+/** Opens the class, and returns the link with which a student joins it at `pageUrl`. */
+export const classLink = async (server: Server, pageUrl: string): Promise<string> =>
+  `${pageUrl}#/?class=${(await server.openClass()).invitation.secret}`
 
-/** Opens the URL on a phone and joins the class. Its screen then stays on. */
+/** Opens the class, and returns the address of the projector view that shows its code. */
+export const projectorUrl = async (server: Server, pageUrl = 'http://127.0.0.1:8080/'): Promise<string> =>
+  `${pageUrl}#/class/projector=${(await server.openClass()).projectorKey}`
+
+/** Opens the class's link on a phone and joins the class. Its screen then stays on. */
 export async function joinClass(host: Host, url: string, name: string): Promise<Student> {
   const page = await host.open(url, 'unseen', PHONE)
   await showTab(page)
@@ -61,12 +66,12 @@ export async function startClass(
   const connect = async (number: number) => (hasSlowRadios ? wifi.addWithSlowRadio(number) : wifi.add(number))
   const laptop = await connect(7)
   const server = await startServerOn(laptop, ['--host', '0.0.0.0', ...flags])
-  await openClass(server)
+  const link = await classLink(server, LAPTOP_URL)
   const phones = await Promise.all(names.map((_, index) => connect(20 + index)))
   if (isolated) for (const phone of phones) wifi.isolate(phone)
-  const students = await Promise.all(names.map((name, index) => joinClass(phones[index]!, LAPTOP_URL, name)))
+  const students = await Promise.all(names.map((name, index) => joinClass(phones[index]!, link, name)))
   await expectHealthyRoom(server, students)
-  return { wifi, laptop, server, students }
+  return { wifi, laptop, server, link, students }
 }
 
 export const statuses = (students: Student[]): Promise<NodeStatus[]> =>
