@@ -4,13 +4,13 @@ import { join } from 'node:path'
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest'
 import { PAGE_URL_HEADER } from '#shared/classroom/classAddress'
 import type { ClassUpdate } from '#shared/classroom/classroom'
-import { addressOfJoinCode } from '#core/classroom/joinCode'
 import { ClassService } from '../classroom/classService'
 import { FrontServer } from '../http/frontServer'
 import { RelayGate } from '../http/relayGate'
 import type { ServerNode } from '../node/serverNode'
 import { adapter } from '../testing/adapters'
 import { FakeNode } from '../testing/fakeNode'
+import { MemoryClassFile } from '../testing/hostedClass'
 import { printedErrors } from '../testing/fullDisk'
 import { AdvertisedAddress } from './advertisedAddress'
 import type { AddressOptions } from './advertisedAddress'
@@ -136,7 +136,7 @@ describe('/api/class', () => {
       secret: () => SECRET,
       address,
       now: () => 1_000_000,
-      file: { readPast: () => [], read: () => null, write: () => undefined },
+      file: new MemoryClassFile(),
       next: async () => undefined
     })
     const front = new FrontServer({
@@ -150,24 +150,24 @@ describe('/api/class', () => {
       (await (await fetch(url + query, { headers: { [PAGE_URL_HEADER]: page } })).json()) as ClassUpdate
     const choose = (choice: unknown, teacher = SECRET) =>
       fetch(url, { method: 'POST', body: JSON.stringify({ teacher, do: { kind: 'address', address: choice } }) })
+    await choose(null)
     return { get, choose, moveTo }
   }
 
-  it('gives the projector and the students a join code that leads to the current address', async () => {
+  it('gives the projector and the students the current address', async () => {
     const { get, moveTo } = await startClass()
     const opened = await get('?wall', 'http://192.168.50.7:8080/')
     expect(opened.advertised!.localUrl).toBe('http://127.0.0.1:8080/')
     await moveTo(ON_HOTSPOT)
     const { advertised } = await get(`?wall&since=${opened.board!.serial}`)
-    for (const { address, joinCode } of [advertised!, (await get('')).board!])
-      expect([address, addressOfJoinCode(joinCode)]).toEqual(['192.168.60.7:8080', '192.168.60.7:8080'])
+    expect([advertised!.address, (await get('')).board!.address]).toEqual(['192.168.60.7:8080', '192.168.60.7:8080'])
   })
 
-  it('gives pages behind a proxy a code that leads nowhere else, without affecting other pages', async () => {
+  it('gives pages behind a proxy the proxy’s address, without affecting other pages', async () => {
     const { get } = await startClass()
     const { advertised } = await get('?wall', 'https://school.example/class/')
-    expect(addressOfJoinCode(advertised!.joinCode)).toBeNull()
-    expect((await get('', 'https://school.example/class/')).board!.joinCode).toBe(advertised!.joinCode)
+    expect(advertised!.address).toBe('https://school.example/class/')
+    expect((await get('', 'https://school.example/class/')).board!.address).toBe(advertised!.address)
     expect((await get('?wall')).advertised!.address).toBe('192.168.50.7:8080')
   })
 

@@ -2,7 +2,7 @@ import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promis
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
-import { scaledTimeout } from '#scripts/test/timeouts.mjs'
+import { NO_PAST } from '#classHost/runtime/classRecord'
 import { ClassFile } from './classFile'
 
 const savedClass = taughtAt => ({
@@ -29,9 +29,8 @@ describe('ClassFile', () => {
   it('returns the last written state after a restart, and leaves no temporary file', async () => {
     const file = new ClassFile(folder)
     expect(file.read()).toBeNull()
-    for (const at of [1, 2, 3]) file.write(savedClass(at))
-    await vi.waitFor(() => expect(new ClassFile(folder).read()).toEqual(savedClass(3)), scaledTimeout(5000))
-    await file.settled
+    for (const at of [1, 2, 3]) await file.write(savedClass(at), NO_PAST)
+    expect(new ClassFile(folder).read()).toEqual(savedClass(3))
     expect(await readdir(folder)).toEqual(['class.json', 'required'])
   })
 
@@ -39,7 +38,7 @@ describe('ClassFile', () => {
     const log = vi.spyOn(console, 'error').mockImplementation(() => undefined)
     onTestFinished(() => log.mockRestore())
     const file = new ClassFile(folder)
-    const save = () => (file.write(savedClass(1)), file.settled)
+    const save = () => file.write(savedClass(1), NO_PAST)
     // Permissions would not stop a test that runs as root.
     await mkdir(`${path()}.new`)
     await save()
@@ -56,16 +55,14 @@ describe('ClassFile', () => {
     const log = vi.spyOn(console, 'error').mockImplementation(() => undefined)
     onTestFinished(() => log.mockRestore())
     const file = new ClassFile(folder)
-    const save = (...stored) => (file.write(...stored), file.settled)
-    const past = [{ id: 'first', startedAt: 0, students: [], questions: [] }]
+    const past = { classes: [{ id: 'first', startedAt: 0, students: [], questions: [] }], groups: [] }
     const obstacle = join(folder, 'results.json.new')
-    await save(savedClass(1))
+    await file.write(savedClass(1), NO_PAST)
     await mkdir(obstacle)
-    await save(savedClass(2), past)
-    await save(savedClass(3))
+    await file.write(savedClass(2), past)
     expect([file.failure, file.read()]).toEqual([expect.stringContaining('cannot be saved'), savedClass(1)])
     await rm(obstacle, { recursive: true })
-    await save(savedClass(3))
+    await file.write(savedClass(3), past)
     expect([file.failure, file.read(), file.readPast()]).toEqual([undefined, savedClass(3), past])
   })
 
@@ -80,7 +77,7 @@ describe('ClassFile', () => {
 
   it.each([
     ['is truncated', text => text.slice(0, -9)],
-    ['has an unknown version', text => text.replace('"version":2', '"version":99')],
+    ['has an unknown version', text => text.replace('"version":3', '"version":99')],
     ['is not a JSON object', () => 'null'],
     ...['taughtAt', 'members', 'name', 'question', 'options', 'hidden', 'order'].map(field => [
       `lacks the field "${field}"`,
@@ -88,8 +85,7 @@ describe('ClassFile', () => {
     ])
   ])('refuses and keeps a file that %s', async (_, corrupt) => {
     const file = new ClassFile(folder)
-    file.write(savedClass(1))
-    await file.settled
+    await file.write(savedClass(1), NO_PAST)
     const damaged = corrupt(await readFile(path(), 'utf8'))
     await writeFile(path(), damaged)
     expect(() => new ClassFile(folder).read()).toThrow(`${path()} holds the class and its questions, but is damaged`)

@@ -2,14 +2,13 @@
 import * as fc from 'fast-check'
 import { beforeEach, expect, it, vi } from 'vitest'
 import { ClassFrames, ClassUpdateSchema } from '#shared/classroom/classReplies'
-import type { ClassUpdate, StudentMessage, TeacherCommand } from '#shared/classroom/classroom'
+import type { StudentMessage, TeacherCommand } from '#shared/classroom/classroom'
 import { parse } from '#shared/parse'
 import { classMessageHash } from '#core/classroom/classSigning'
 import { toHex } from '#core/encoding/bytes'
 import { signerAt } from '#core/testing/network'
-import { ClassHost } from '#classHost/runtime/classHost'
 import { parseClassRecord } from '#classHost/runtime/classRecord'
-import { FakeNode } from '../testing/fakeNode'
+import { HostedClass } from '../testing/hostedClass'
 
 const student = signerAt(5)
 const KEY = toHex(student.publicKey)
@@ -44,6 +43,12 @@ const COMMANDS: { [Kind in TeacherCommand['kind']]: Required<Omit<Extract<Teache
     simulate: { count: 0 },
     volunteer: {},
     address: { address: 'here' },
+    retract: { question: 1, back: false },
+    term: { id: 'a' },
+    erase: { who: 'ab'.repeat(32) },
+    'forget-keys': { who: KEY },
+    'replace-code': {},
+    lesson: {},
     next: {},
     restart: {}
   }
@@ -56,50 +61,31 @@ const STUDENT_MESSAGE: Required<StudentMessage> = {
     proof: { header: '00', certificate: '00' }
   },
   blocked: 'cut',
-  name: 'Ada',
-  answer: { question: 1, option: 0 },
-  follows: true
 }
+const STUDENT_COMMANDS = [
+  { kind: 'answer', question: 1, option: 0 },
+  { kind: 'name', name: 'Ada' },
+  { kind: 'follow', follows: true },
+  { kind: 'claim', isReturning: true },
+  { kind: 'vouch', who: KEY, isOwn: true }
+]
 
-const node = new FakeNode()
 const onError = vi.fn()
-let host: ClassHost, poll: () => void
-let [now, savedText] = [0, '']
+const controls = () => ({
+  signer: signerAt(1),
+  setSuspended: () => undefined,
+  submit: async () => ({ ok: true, value: { id: '' } })
+})
+const newRoom = () => new HostedClass({ controls, onError, token: () => 'token' })
+let room = newRoom()
 
-function start(): void {
-  host = new ClassHost({
-    node: () => node,
-    controls: () => ({
-      signer: signerAt(1),
-      setSuspended: () => undefined,
-      submit: async () => ({ ok: true, value: { id: '' } })
-    }),
-    isProjectorKey: () => false,
-    isTeacher: secret => secret === 'secret',
-    address: () => '',
-    now: () => now,
-    every: (_, callback) => ((poll = callback), () => undefined),
-    draw: () => 0,
-    token: () => 'token',
-    file: {
-      readPast: () => [],
-      read: () => {
-        const record = parseClassRecord(savedText)
-        return record.ok ? record.value : null
-      },
-      write: record => (savedText = JSON.stringify({ version: 1, ...record }))
-    },
-    next: async () => undefined,
-    onError
-  })
-}
-
-const send = (text: string) => host.handle({ ask: 'message', text }, node)
-const teach = (command?: object) => send(JSON.stringify({ teacher: 'secret', do: command }))
+const send = (text: string) => room.post(text)
+const teach = (command?: object) => room.teach(command)
+const poll = () => room.poll()
 const sign = (text: string) => ({
   text,
   publicKey: KEY,
-  signature: toHex(student.sign(classMessageHash(node.networkId, text)))
+  signature: toHex(student.sign(classMessageHash(room.node.networkId, text)))
 })
 
 /** Returns each field's path, with a function that writes the message with other JSON in that field. */
@@ -118,6 +104,7 @@ function fieldsOf(message: unknown): { path: string; replace: (json: string) => 
 
 const MESSAGE_FIELDS = [
   STUDENT_MESSAGE,
+  ...STUDENT_COMMANDS.map(command => ({ token: 'token', do: command })),
   sign('{"at":0}'),
   ...Object.entries(COMMANDS).map(([kind, fields]) => ({ teacher: 'secret', since: 0, do: { kind, ...fields } }))
 ].flatMap(fieldsOf)
@@ -126,29 +113,33 @@ const MESSAGE_FIELDS = [
 async function expectIntactClass(): Promise<void> {
   poll()
   expect(onError).not.toHaveBeenCalled()
-  const update = JSON.parse(JSON.stringify((await teach({ kind: 'results' })).body))
-  expect([parse(ClassUpdateSchema, update), parseClassRecord(savedText)]).toMatchObject([{ ok: true }, { ok: true }])
+  const update = JSON.parse(JSON.stringify(await teach({ kind: 'results' })))
+  expect([parse(ClassUpdateSchema, update), parseClassRecord(room.file.texts.class)]).toMatchObject([{ ok: true }, { ok: true }])
 }
 
 beforeEach(async () => {
   onError.mockClear()
-  savedText = ''
-  start()
-  const { board } = (await teach({ kind: 'ask', ...COMMANDS.ask })).body as ClassUpdate
-  await send(JSON.stringify(sign(JSON.stringify({ at: ++now }))))
-  await send(JSON.stringify({ token: 'token', answer: { question: board!.question!.id, option: 1 } }))
+  room = newRoom()
+  const { board } = await teach({ kind: 'ask', ...COMMANDS.ask })
+  await room.greet(5)
+  await room.send(5, { kind: 'answer', question: board.question.id, option: 1 })
   await teach({ kind: 'hide', ...COMMANDS.hide })
 })
 
 it('refuses a nested value in any field by name, and changes nothing', async () => {
-  const before = [await teach(), savedText]
-  for (const { path, replace } of MESSAGE_FIELDS.filter(field => field.path !== 'teacher'))
+  const before = [await teach(), room.file.texts.class]
+  for (const { path, replace } of MESSAGE_FIELDS)
     expect(await send(replace(DEEP))).toEqual({
       status: 400,
-      body: { code: 'malformed', message: expect.stringContaining(`"${path}`) }
+      code: 'malformed',
+      message: expect.stringContaining(`"${path}`)
     })
   poll()
-  expect([await teach(), savedText]).toEqual(before)
+  expect([await teach(), room.file.texts.class]).toEqual(before)
+})
+
+it('does not acknowledge an input that it does not know', async () => {
+  expect(await room.post({ token: 'token', answer: { question: 1, option: 0 } })).toMatchObject({ status: 400 })
 })
 
 it.each([
@@ -156,12 +147,12 @@ it.each([
   [{ kind: 'remove', who: 'ab' }, '"do.who" must be 64 hex digits'],
   [{ kind: 'ask', text: '?', options: ['a', 7] }, '"do.options.1" must be string, but is 7']
 ])('says what is wrong with %j', async (command, problem) => {
-  expect((await teach(command)).body).toMatchObject({ message: `The message is malformed: ${problem}.` })
+  expect(await teach(command)).toMatchObject({ message: `The message is malformed: ${problem}.` })
 })
 
 it('stays intact after each awkward value in each field', { tags: 'slow' }, async () => {
   for (const json of AWKWARD) {
-    for (const { replace } of fieldsOf({ at: ++now, name: 'Ada', replaces: KEY }))
+    for (const { replace } of fieldsOf({ at: ++room.now, name: 'Ada', code: room.code, usesCookie: true }))
       await send(JSON.stringify(sign(replace(json))))
     for (const { replace } of MESSAGE_FIELDS) {
       await teach({ kind: 'normal' })
@@ -176,20 +167,23 @@ const anyJson = fc.oneof(fc.constantFrom(...AWKWARD), fc.json({ maxDepth: 2 }))
 it('stays intact after any sequence of messages with a wrong field', async () => {
   await fc.assert(
     fc.property(fc.constantFrom(...MESSAGE_FIELDS), anyJson, async ({ replace }, json) => {
-      now += 100
+      room.now += 100
       await send(replace(json))
       await expectIntactClass()
     }),
     { numRuns: 300 }
   )
-  expect(parse(ClassFrames, (await host.handle({ ask: 'past', after: 0 }, node)).body).ok).toBe(true)
+  expect(parse(ClassFrames, (await room.host.handle({ kind: 'history', after: 0 }, room.node)).body).ok).toBe(true)
 })
 
 it('starts with an intact class whatever a field of the saved file holds', async () => {
   await fc.assert(
-    fc.property(fc.constantFrom(...fieldsOf(JSON.parse(savedText))), anyJson, async ({ replace }, json) => {
-      savedText = replace(json)
-      start()
+    fc.property(fc.constantFrom(...fieldsOf(JSON.parse(room.file.texts.class))), anyJson, async ({ replace }, json) => {
+      const text = replace(json)
+      // A server refuses to start with such a file.
+      if (!parseClassRecord(text).ok) return
+      room.file.texts.class = text
+      room.restart()
       await teach()
       await expectIntactClass()
     }),
@@ -198,7 +192,7 @@ it('starts with an intact class whatever a field of the saved file holds', async
 })
 
 it('reports an exception in its timer once, and continues', async () => {
-  const broken = vi.spyOn(node, 'slices').mockImplementation(() => {
+  const broken = vi.spyOn(room.node, 'slices').mockImplementation(() => {
     throw new Error('a bug')
   })
   poll()

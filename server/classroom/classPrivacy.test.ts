@@ -45,13 +45,18 @@ it('gives a projector’s key no power of the teacher', async () => {
   expect((await room.call('class/apps', { kind: 'list' }, as(projectorKey))).code).toBe('not-in-class')
 })
 
-it('keeps none after “Rename” and “Remove”, and gives a removed student none', async () => {
+it('shows a removed student’s name to the teacher alone, and gives a removed student none', async () => {
+  await room.teach({ kind: 'remove', who: ben.publicKey })
+  const seen = [await room.teach(), await projector(), await ada.send(), await ben.send()].map(namesIn)
+  expect(seen).toEqual([['Ostrow', 'Quill'], ['Quill'], ['Quill'], []])
+})
+
+it('keeps none after “Rename” and “Erase”', async () => {
   const { serial } = (await projector()).board
   expect((await room.teach({ kind: 'rename', who: ada.publicKey, name: 'Ada' })).board.serial).toBeGreaterThan(serial)
-  await room.teach({ kind: 'remove', who: ben.publicKey })
+  await room.teach({ kind: 'erase', who: ben.publicKey })
   const lists = await room.call('class/apps', { kind: 'list' }, as(room.secret))
   expect([lists.hosted[0].author, namesIn([lists, await room.teach({ kind: 'results' })])]).toEqual(['Ada', []])
-  expect(JSON.stringify(await ben.send())).not.toContain('"Ada"')
   await room.stop()
   expect(namesIn(textOfFolder(room.data))).toEqual([])
 })

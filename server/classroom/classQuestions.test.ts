@@ -1,56 +1,24 @@
 import { beforeEach, describe, expect, it } from 'vitest'
 import { MAX_OPTION_LENGTH, MAX_PREPARED_QUESTIONS } from '#shared/classroom/classQuestions'
-import type { ClassUpdate, OwnQuestion, TeacherCommand } from '#shared/classroom/classroom'
-import { classMessageHash } from '#core/classroom/classSigning'
-import { toHex } from '#core/encoding/bytes'
-import { signerAt } from '#core/testing/network'
-import { ClassHost } from '#classHost/runtime/classHost'
-import { parseClassRecord } from '#classHost/runtime/classRecord'
-import { FakeNode, fakeStatus } from '../testing/fakeNode'
+import type { OwnQuestion } from '#shared/classroom/classroom'
+import { fakeStatus } from '../testing/fakeNode'
+import { HostedClass, keyOf } from '../testing/hostedClass'
 
 const QUORUM: OwnQuestion = { text: 'How many?', options: ['Five', 'Four'], correct: 0 }
 const POLL: OwnQuestion = { text: 'Tea?', options: ['Yes', 'No'], correct: null }
 const DAY_MS = 86_400_000
-const node = new FakeNode()
-let host: ClassHost
-let [now, savedText] = [0, '']
+let room, post, teach
 
-/** Starts the class host. Calling it again simulates a restart. */
-function start(): void {
-  host = new ClassHost({
-    node: () => node,
-    controls: () => null,
-    isProjectorKey: () => false,
-    isTeacher: secret => secret === 'secret',
-    address: () => '',
-    now: () => now,
-    every: () => () => undefined,
-    draw: () => 0,
-    token: () => 'token',
-    file: {
-      readPast: () => [],
-      read: () => parseClassRecord(savedText).value ?? null,
-      write: record => (savedText = JSON.stringify({ version: 1, ...record }))
-    },
-    next: async () => {
-      node.networkId = 'b'.repeat(64)
-      node.status = () => ({ ...fakeStatus, networkId: node.networkId })
-    }
-  })
+async function openNewRoom() {
+  room.node.networkId = 'b'.repeat(64)
+  room.node.status = () => ({ ...fakeStatus, networkId: room.node.networkId })
 }
 
-async function post(body: object): Promise<ClassUpdate & { code?: string }> {
-  return (await host.handle({ ask: 'message', text: JSON.stringify(body) }, node)).body as ClassUpdate
-}
-const teach = (command?: TeacherCommand) => post({ teacher: 'secret', do: command })
 const ask = (question: OwnQuestion) => teach({ kind: 'ask', about: null, ...question })
 const askedMarks = async () => (await teach()).prepared!.questions.map(({ isAsked }) => isAsked)
 
-function greet() {
-  const [student, text] = [signerAt(2), JSON.stringify({ at: ++now, name: 'Anna' })]
-  const signature = toHex(student.sign(classMessageHash(node.networkId, text)))
-  return post({ text, publicKey: toHex(student.publicKey), signature })
-}
+const greet = () => room.greet(2, 'Anna')
+const answer = (question: number, option: number, student = 2) => room.send(student, { kind: 'answer', question, option })
 
 /** Replaces the prepared questions. */
 async function prepare(questions, more = {}) {
@@ -59,15 +27,15 @@ async function prepare(questions, more = {}) {
 }
 
 beforeEach(async () => {
-  ;[now, savedText] = [DAY_MS, '']
-  start()
+  room = new HostedClass({ next: openNewRoom })
+  ;({ post, teach } = room)
   await prepare([QUORUM, POLL])
 })
 
 describe('prepared questions', () => {
   it('are marked as asked over a restart and an edit', async () => {
     await ask(POLL)
-    start()
+    room.restart()
     expect(await askedMarks()).toEqual([false, true])
     await prepare([POLL, QUORUM])
     expect(await askedMarks()).toEqual([true, false])
@@ -78,8 +46,8 @@ describe('prepared questions', () => {
     await teach({ kind: 'next' })
     expect(await askedMarks()).toEqual([false, false])
     await ask(POLL)
-    now += DAY_MS
-    start()
+    room.now += DAY_MS
+    room.restart()
     expect(await askedMarks()).toEqual([false, false])
   })
 
@@ -107,23 +75,23 @@ describe('the correct answer', () => {
     const question = (await ask(QUORUM)).board!.question!.id
     const replies = [
       await greet(),
-      await post({ token: 'token', answer: { question, option: 0 } }),
-      await host.handle({ ask: 'board', since: 0, isProjector: true }, node),
-      await host.handle({ ask: 'past', after: 0 }, node)
+      await answer(question, 0),
+      await room.call({ kind: 'projector', since: 0, key: 'projector' }),
+      await room.call({ kind: 'history', after: 0 })
     ]
     expect(JSON.stringify(replies)).not.toMatch(/correct|prepared|score|Tea/)
     await teach({ kind: 'reveal' })
-    expect((await post({ token: 'token' })).board!.question).toMatchObject({ counts: [1, 0], correct: 0 })
+    expect((await room.send(2)).board!.question).toMatchObject({ counts: [1, 0], correct: 0 })
   })
 
   it('survives a restart with its open question, and scores it without a reveal', async () => {
     const question = (await ask(QUORUM)).board!.question!.id
-    start()
+    room.restart()
     await greet()
-    await post({ token: 'token', answer: { question, option: 0 } })
+    await answer(question, 0)
     await ask(POLL)
     await teach({ kind: 'end', back: false })
-    expect((await post({ token: 'token' })).score).toEqual({ right: 1, all: 1 })
+    expect((await room.send(2)).score).toEqual({ right: 1, all: 1 })
   })
 })
 
@@ -134,7 +102,7 @@ describe('a corrected key', () => {
   beforeEach(async () => {
     const question = (await ask(QUORUM)).board!.question!.id
     await greet()
-    await post({ token: 'token', answer: { question, option: 1 } })
+    await answer(question, 1)
   })
 
   it('counts for the open question if that is asked again, which keeps its answers', async () => {
@@ -154,17 +122,68 @@ describe('a corrected key', () => {
     await ask(POLL)
     await teach({ kind: 'end', back: false })
     await teach({ kind: 'save', upload: 'a', from: 0, total: 1, questions: [CORRECTED] })
-    expect((await post({ token: 'token' })).score).toEqual({ right: 1, all: 1 })
-    start()
+    expect((await room.send(2)).score).toEqual({ right: 1, all: 1 })
+    room.restart()
     expect((await scored())[0]).toEqual([1, 1])
   })
 })
 
+describe('a question that was asked by mistake', () => {
+  const SECOND = { ...QUORUM, text: 'And now?' }
+  const idOf = async (question: OwnQuestion) => (await ask(question)).board.question.id
+  const counted = async () => (await teach({ kind: 'results' })).results.questions.map(({ text }) => text)
+  async function finalScore() {
+    await teach({ kind: 'end' })
+    await greet()
+    return (await room.send(2)).score
+  }
+  beforeEach(greet)
+
+  it.each([{ kind: 'ask', ...POLL }, { kind: 'clear' }, { kind: 'end' }])(
+    'counts for nobody if nobody has answered before $kind',
+    async step => {
+      await ask(SECOND)
+      await teach(step)
+      await answer(await idOf(QUORUM), 0)
+      await answer(await idOf(SECOND), 0)
+      await ask(QUORUM)
+      expect([await finalScore(), await counted()]).toEqual([{ right: 2, all: 2 }, [QUORUM.text, SECOND.text]])
+    }
+  )
+
+  it('counts as missed once its results were shown', async () => {
+    await ask(QUORUM)
+    await teach({ kind: 'reveal' })
+    expect(await finalScore()).toEqual({ right: 0, all: 0, missed: 1 })
+  })
+
+  it('leaves the screens and the results when it is withdrawn, and can be asked again', async () => {
+    const question = await idOf(QUORUM)
+    await answer(question, 1)
+    expect((await teach({ kind: 'retract', question })).board.question).toBeNull()
+    expect([await askedMarks(), (await answer(question, 0)).answer]).toEqual([[false, false], undefined])
+    await answer(await idOf(QUORUM), 0)
+    expect([await finalScore(), await counted()]).toEqual([{ right: 1, all: 1 }, [QUORUM.text]])
+  })
+
+  it('gets its answers back if the teacher undoes the withdrawal, also after a kill', async () => {
+    const question = await idOf(QUORUM)
+    await answer(question, 1)
+    await answer(await idOf(POLL), 0)
+    expect((await teach({ kind: 'retract', question })).board.question.text).toBe(POLL.text)
+    room.restart()
+    expect((await teach()).group.asked.map(({ isWithdrawn }) => isWithdrawn)).toEqual([true, false])
+    await teach({ kind: 'retract', question, back: true })
+    expect((await teach({ kind: 'results' })).results.questions[0].answers).toEqual([[keyOf(2), 1]])
+    expect((await teach({ kind: 'retract', question: 7 })).code).toBe('unknown-question')
+  })
+})
+
 it('rewinds no further than to the restart', async () => {
-  const before = now
-  now += 60_000
-  start()
-  expect((await teach({ kind: 'wind', to: before })).board!.rewoundTo).toBe(now)
+  const before = room.now
+  room.now += 60_000
+  room.restart()
+  expect((await teach({ kind: 'wind', to: before })).board!.rewoundTo).toBe(room.now)
 })
 
 it('enlarges the join code until the lesson continues', async () => {
@@ -185,7 +204,7 @@ describe('a save', () => {
     const edit = { total: 3, replaces: (await list()).revision }
     await save(numbered(3, 4), edit)
     expect(await texts()).toBe('1,2')
-    start()
+    room.restart()
     expect(await save(numbered(5), { ...edit, from: 2 })).toMatchObject({ code: 'bad-question' })
     expect(await texts()).toBe('1,2')
     await save(numbered(3, 4), edit)
@@ -220,7 +239,7 @@ it('asks a question once if its request is repeated', async () => {
   const request = { teacher: 'secret', requestId: '1', do: { kind: 'ask', ...POLL } }
   const [first, repeated] = [await post(request), await post(request)]
   expect(repeated.board!.question!.id).toBe(first.board!.question!.id)
-  expect((await teach({ kind: 'results' })).results!.questions).toHaveLength(1)
+  expect(repeated.group.asked).toHaveLength(1)
 })
 
 it('ignores a step that the network delivers after a later one of the same screen', async () => {

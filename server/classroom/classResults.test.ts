@@ -21,7 +21,7 @@ async function restart(room, stoppedMs: number, ...args: string[]) {
 async function ask(room, question, ...students) {
   const { board } = await room.teach({ kind: 'ask', ...question })
   for (const [option, student] of students.entries())
-    await student.send({ answer: { question: board.question.id, option } })
+    await student.send({ do: { kind: 'answer', question: board.question.id, option } })
 }
 
 const resultsOf = async (room, id?: string) => (await room.teach({ kind: 'results', id })).results
@@ -66,9 +66,8 @@ it('continues a class after a long break, which only its teacher can end', async
 })
 
 it.each([
-  ['“Next class”', async room => (await room.teach({ kind: 'next' }), room)],
-  ['--new-network', room => restart(room, 0, '--new-network')],
-  ['its end and a break', async room => (await room.teach({ kind: 'end' }), restart(room, 35 * MINUTE_MS))]
+  ['“New group”', async room => (await room.teach({ kind: 'next' }), room)],
+  ['--new-network', room => restart(room, 0, '--new-network')]
 ])('keeps a class after %s, and deletes every name of it on request', async (_, leave) => {
   const before = await holdClass()
   const room = await leave(before.room)
@@ -77,6 +76,18 @@ it.each([
   expect((await room.teach({ kind: 'delete', id })).past.classes).toEqual([])
   await room.stop()
   expect(textOfFolder(room.data)).not.toMatch(/Quill|Ostrow/)
+})
+
+it('starts the group’s next lesson when the teacher returns after the end and a break', async () => {
+  const before = await holdClass()
+  await before.room.teach({ kind: 'end' })
+  const room = await restart(before.room, 35 * MINUTE_MS)
+  const { board, group, past } = await room.teach()
+  expect([board.pupils, board.isOver, await resultsOf(room, past.classes[0].id)]).toEqual([[], false, before.results])
+  expect(group.students).toMatchObject([
+    { name: 'Ada Quill', isAbsent: true },
+    { name: 'Ben Ostrow', isAbsent: true }
+  ])
 })
 
 it('lists a class once if the server crashed between its two writes', async () => {

@@ -1,56 +1,14 @@
 import { beforeEach, describe, expect, it } from 'vitest'
-import type { ClassUpdate, TeacherCommand } from '#shared/classroom/classroom'
+import type { TeacherCommand } from '#shared/classroom/classroom'
 import type { AgentView } from '#shared/views/agents'
 import type { PeerView } from '#shared/views/network'
-import { classMessageHash } from '#core/classroom/classSigning'
-import { toHex } from '#core/encoding/bytes'
 import { signerAt } from '#core/testing/network'
-import { QuestionHistory } from '#classHost/questionHistory'
 import { ASLEEP_AFTER_MS, MAX_KEYS_PER_PLACE, MAX_STUDENTS, Roster } from '#classHost/roster'
-import { ClassHost } from '#classHost/runtime/classHost'
-import { parseClassRecord } from '#classHost/runtime/classRecord'
-import { FakeNode, fakeSlices, fakeStatus } from '../testing/fakeNode'
+import { fakeSlices, fakeStatus } from '../testing/fakeNode'
+import { HostedClass, keyOf } from '../testing/hostedClass'
 
 const [ANNA, BEN, NEW, NEWER] = [2, 3, 4, 5]
-let host: ClassHost, node: FakeNode, poll: () => void
-let [now, savedText] = [0, '']
-const tokens = new Map<number, string | undefined>()
-
-/** Starts the class host. Calling it again simulates a server restart. */
-function start(): void {
-  host = new ClassHost({
-    node: () => node,
-    controls: () => ({ signer: signerAt(1), setSuspended: () => undefined, submit: () => Promise.reject(new Error()) }),
-    isProjectorKey: () => false,
-    isTeacher: secret => secret === 'secret',
-    address: () => '',
-    now: () => now,
-    every: (_, callback) => ((poll = callback), () => undefined),
-    draw: () => 0,
-    token: () => crypto.randomUUID(),
-    file: {
-      readPast: () => [],
-      read: () => parseClassRecord(savedText).value ?? null,
-      write: record => (savedText = JSON.stringify({ version: 1, ...record }))
-    },
-    next: async () => undefined
-  })
-}
-
-async function post(body: object): Promise<ClassUpdate & { code?: string }> {
-  return (await host.handle({ ask: 'message', text: JSON.stringify(body) }, node)).body as ClassUpdate
-}
-const teach = (command?: TeacherCommand) => post({ teacher: 'secret', do: command })
-const keyOf = (student: number): string => toHex(signerAt(student).publicKey)
-const send = (student: number, message = {}) => post({ token: tokens.get(student), ...message })
-
-async function greet(student: number, name: string, claim = {}) {
-  const text = JSON.stringify({ at: ++now, name, ...claim })
-  const signature = toHex(signerAt(student).sign(classMessageHash(node.networkId, text)))
-  const update = await post({ text, publicKey: keyOf(student), signature })
-  tokens.set(student, update.token ?? tokens.get(student))
-  return update
-}
+let room, node, greet, poll, post, send, teach, tokens
 
 const proofOf = (student: number) => ({ formerToken: tokens.get(student) })
 const askForPlace = (student: number, name: string) => greet(student, name, { isReturning: true })
@@ -65,13 +23,13 @@ async function annaReturns(student = NEW) {
 }
 
 function everyoneFallsSilent(): void {
-  now += ASLEEP_AFTER_MS + 1
+  room.now += ASLEEP_AFTER_MS + 1
   poll()
 }
 
 async function ask(): Promise<(student: number, option: number) => Promise<unknown>> {
   const { board } = await teach({ kind: 'ask', about: null, text: 'Tea?', options: ['a', 'b', 'c'] })
-  return (student, option) => send(student, { answer: { question: board!.question!.id, option } })
+  return (student, option) => send(student, { kind: 'answer', question: board!.question!.id, option })
 }
 
 /** Returns each student's answers by name, with a dash for an unanswered question. */
@@ -84,12 +42,10 @@ async function rows(): Promise<Record<string, string>> {
 const holderOf = async (name: string) => (await teach()).board!.pupils.find(each => each.name === name)?.publicKey
 
 beforeEach(async () => {
-  node = new FakeNode()
-  now = 1_000_000
-  savedText = ''
+  room = new HostedClass({ controls: () => ({ signer: signerAt(1) }) })
+  ;({ node, greet, poll, post, send, teach, tokens } = room)
   const agents = [ANNA, BEN].map(n => ({ publicKey: keyOf(n), name: `Moth-${n}`, online: false }))
   node.slicesNow = { ...fakeSlices, agents: agents as AgentView[] }
-  start()
   await teach()
   await greet(ANNA, 'Anna')
   await greet(BEN, 'Ben')
@@ -99,7 +55,7 @@ describe('a student whose page replaces its key', () => {
   it('keeps one name and one score, while present and in a closed class', async () => {
     const answerRightly = async (student: number) => {
       const { board } = await teach({ kind: 'ask', about: null, text: 'Tea?', options: ['a', 'b'], correct: 1 })
-      await send(student, { answer: { question: board!.question!.id, option: 1 } })
+      await send(student, { kind: 'answer', question: board!.question!.id, option: 1 })
     }
     await answerRightly(ANNA)
     await teach({ kind: 'close', back: false })
@@ -145,7 +101,7 @@ describe('someone who types an absent student’s name', () => {
     await answer(NEW, 2)
     expect((await teach()).returns).toBeUndefined()
     expect((await approve(NEW, ANNA)).code).toBe('no-request')
-    expect((await send(NEW, { isReturning: false })).ownReturn).toBeUndefined()
+    expect((await send(NEW, { kind: 'claim', isReturning: false })).ownReturn).toBeUndefined()
     expect(await rows()).toEqual({ Anna: '1', Ben: '-', 'Anna 2': '2' })
   })
 
@@ -165,7 +121,7 @@ describe('someone who types an absent student’s name', () => {
 
   it('cannot ask in the name of a key that is not theirs', async () => {
     await teach({ kind: 'close', back: false })
-    const text = JSON.stringify({ at: now, name: 'Anna', isReturning: true })
+    const text = JSON.stringify({ at: room.now, name: 'Anna', code: room.code, isReturning: true })
     expect((await post({ text, publicKey: keyOf(NEW), signature: '0'.repeat(128) })).code).toBe('bad-signature')
     expect((await teach()).returns).toBeUndefined()
   })
@@ -173,8 +129,7 @@ describe('someone who types an absent student’s name', () => {
   it('leaves the student’s answer behind when the teacher undoes a wrong approval, also after a restart', async () => {
     await annaReturns()
     await answer(NEW, 0)
-    poll()
-    start()
+    room.restart()
     await teach({ kind: 'separate', who: keyOf(NEW) })
     expect(await rows()).toEqual({ Anna: '1', Ben: '-', 'Anna 2': '0' })
   })
@@ -183,6 +138,7 @@ describe('someone who types an absent student’s name', () => {
     await annaReturns()
     await answer(NEW, 0)
     await ask()
+    await teach({ kind: 'reveal' })
     expect(await rows()).toEqual({ Anna: '0-', Ben: '--' })
     await teach({ kind: 'separate', who: keyOf(NEW) })
     expect(await rows()).toEqual({ Anna: '1-', Ben: '--', 'Anna 2': '0-' })
@@ -190,10 +146,10 @@ describe('someone who types an absent student’s name', () => {
 })
 
 describe('a student’s first device', () => {
-  const vouch = (student: number, isOwn: boolean) => send(student, { vouch: { who: keyOf(NEW), isOwn } })
+  const vouch = (student: number, isOwn: boolean) => send(student, { kind: 'vouch', who: keyOf(NEW), isOwn })
   beforeEach(async () => {
     await greet(NEW, 'anna')
-    await send(NEW, { isReturning: true })
+    await send(NEW, { kind: 'claim', isReturning: true })
   })
 
   it('hands the place to the device that asks for it', async () => {
@@ -224,12 +180,11 @@ describe('a student with a new key', () => {
       { name: 'Anna B', place: 0, publicKey: keyOf(NEW), otherKeys: [keyOf(ANNA)], state: 'here', answered: true },
       { name: 'Ben' }
     ])
-    expect((await send(NEW, { name: 'Other' })).code).toBe('name-locked')
+    expect((await send(NEW, { kind: 'name', name: 'Other' })).code).toBe('name-locked')
     await (
       await ask()
     )(NEW, 2)
-    poll()
-    start()
+    room.restart()
     expect(await rows()).toEqual({ 'Anna B': '12', Ben: '--' })
   })
 
@@ -263,8 +218,8 @@ describe('a student with a new key', () => {
 
   it('can ask for a place after joining automatically, and keeps what was answered meanwhile', async () => {
     await greet(NEW, 'Moth-1')
-    expect((await send(NEW, { name: 'Anna' })).ownReturn).toBe('offered')
-    expect((await send(NEW, { isReturning: true })).ownReturn).toBe('waiting')
+    expect((await send(NEW, { kind: 'name', name: 'Anna' })).ownReturn).toBe('offered')
+    expect((await send(NEW, { kind: 'claim', isReturning: true })).ownReturn).toBe('waiting')
     await (
       await ask()
     )(NEW, 2)
@@ -294,14 +249,18 @@ describe('a student with a new key', () => {
   })
 
   it('is scored over all of the student’s keys, and told the score when the class ends', async () => {
-    const question = (id: number, correct: number | null, key: string) => {
-      return { id, text: '?', options: ['a', 'b'], correct, answers: [[key, 0]] as [string, number][] }
+    const answerOnce = async (student: number, correct: number | null) => {
+      const { board } = await teach({ kind: 'ask', text: '?', options: ['a', 'b'], correct })
+      await send(student, { kind: 'answer', question: board.question.id, option: 0 })
     }
-    const history = [question(1, 0, 'old'), question(2, 1, 'new'), question(3, null, 'new'), question(4, 0, 'other')]
-    expect(new QuestionHistory(history).scoreOf(['old', 'new'])).toEqual({ right: 1, all: 2, missed: 1 })
-    expect((await send(ANNA)).score).toBeUndefined()
+    await answerOnce(ANNA, 0)
+    await annaReturns()
+    await answerOnce(NEW, 1)
+    await answerOnce(NEW, null)
+    await answerOnce(BEN, 0)
+    expect((await send(NEW)).score).toBeUndefined()
     await teach({ kind: 'end', back: false })
-    expect((await send(ANNA)).score).toEqual({ right: 0, all: 0 })
+    expect((await send(NEW)).score).toEqual({ right: 1, all: 2, missed: 1 })
   })
 })
 
@@ -321,19 +280,35 @@ describe('the teacher', () => {
 
   it('gives the name back that a wrong claimant had changed', async () => {
     await annaReturns()
-    await send(NEW, { name: 'Anna B' })
+    await send(NEW, { kind: 'name', name: 'Anna B' })
     await teach({ kind: 'separate', who: keyOf(NEW) })
     expect([await holderOf('Anna'), await holderOf('Anna B')]).toEqual([keyOf(ANNA), keyOf(NEW)])
   })
 
-  it('brings a removed student back with the name from their own page, or from the student’s', async () => {
-    for (const student of [ANNA, BEN]) await teach({ kind: 'remove', who: keyOf(student), back: false })
-    expect(savedText).not.toMatch(/Anna|Ben/)
-    await teach({ kind: 'remove', who: keyOf(ANNA), back: true, name: 'Anna' })
-    await teach({ kind: 'remove', who: keyOf(BEN), back: true })
-    expect([(await send(ANNA)).lacksName, (await send(BEN)).lacksName]).toEqual([undefined, true])
-    await send(BEN, { name: 'Ben' })
-    expect(Object.keys(await rows())).toEqual(['Anna', 'Ben'])
+  it('brings a removed student back with the name and the answers, after a restart and from any screen', async () => {
+    await (await ask())(ANNA, 1)
+    await teach({ kind: 'remove', who: keyOf(ANNA), back: false })
+    room.restart()
+    expect([await rows(), (await teach()).board.removed]).toEqual([{ Ben: '-' }, [{ publicKey: keyOf(ANNA), name: 'Anna' }]])
+    await teach({ kind: 'remove', who: keyOf(ANNA), back: true })
+    expect(await rows()).toEqual({ Anna: '1', Ben: '-' })
+  })
+
+  it('frees a removed student’s name, and numbers it if the student is brought back', async () => {
+    await teach({ kind: 'remove', who: keyOf(ANNA), back: false })
+    await greet(NEW, 'Anna')
+    expect([await holderOf('Anna'), (await send(NEW)).ownReturn]).toEqual([keyOf(NEW), undefined])
+    await teach({ kind: 'remove', who: keyOf(ANNA), back: true })
+    expect(await holderOf('Anna 2')).toBe(keyOf(ANNA))
+  })
+
+  it('still sees a request for a place after a kill, and approves it without a second row', async () => {
+    await askForPlace(NEW, 'Anna')
+    room.restart()
+    expect((await teach()).returns).toMatchObject([{ publicKey: keyOf(NEW), places: [keyOf(ANNA)] }])
+    await approve(NEW, ANNA)
+    room.restart()
+    expect([Object.keys(await rows()), await holderOf('Anna')]).toEqual([['Anna', 'Ben'], keyOf(NEW)])
   })
 
   it('merges two entries of one student', async () => {

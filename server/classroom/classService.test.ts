@@ -11,17 +11,17 @@ import { FrontServer } from '../http/frontServer'
 import { createHttpApi } from '../http/httpApi'
 import { createMetrics } from '../http/metrics'
 import { RelayGate } from '../http/relayGate'
-import { FakeNode, fakeStatus } from '../testing/fakeNode'
+import { FakeNode, fakeSlices, fakeStatus } from '../testing/fakeNode'
+import { MemoryClassFile } from '../testing/hostedClass'
 
 const SECRET = 'a'.repeat(22)
 const server = signerAt(1)
-let front, service, node, suspendCalls, next, savedJson
+let front, service, node, suspendCalls, next, file, code
 let base = ''
 let now = 1_000_000
 /** Starts the class service. Calling it again simulates a server restart. */
-function start(
-  file = { readPast: () => [], read: () => JSON.parse(savedJson), write: saved => (savedJson = JSON.stringify(saved)) }
-) {
+function start() {
+  file = new MemoryClassFile(file?.texts)
   const controls = {
     signer: server,
     setSuspended: on => suspendCalls.push(on),
@@ -53,7 +53,7 @@ beforeEach(() => {
   suspendCalls = []
   next = 0
   now = 1_000_000
-  savedJson = 'null'
+  file = null
   start()
   return () => service.end()
 })
@@ -61,27 +61,32 @@ beforeEach(() => {
 const get = async (query = '') => (await fetch(base + query)).json()
 async function post(body) {
   const response = await fetch(base, { method: 'POST', body: typeof body === 'string' ? body : JSON.stringify(body) })
-  return { status: response.status, ...(await response.json()) }
+  const update = await response.json()
+  code = update.invitation?.code ?? code
+  return { status: response.status, ...update }
 }
+const openClass = () => post({ teacher: SECRET })
 function signedGreeting(signer, at = now, networkId = fakeStatus.networkId, name) {
-  const text = JSON.stringify({ at, name })
+  const text = JSON.stringify({ at, name, code })
   return { text, publicKey: toHex(signer.publicKey), signature: toHex(signer.sign(classMessageHash(networkId, text))) }
 }
 
 describe('/api/class', () => {
-  it('reports that no class exists until the projector view or the teacher’s screen opens one', async () => {
+  it('reports that no class exists until the teacher opens one', async () => {
     expect(await get()).toEqual({ now, board: null, signedCommand: null })
     expect(await post(signedGreeting(signerAt(5)))).toMatchObject({ status: 409, code: 'no-class' })
-    const { board } = await get('?wall')
+    expect((await get('?wall')).board).toBeNull()
+    const { board } = await openClass()
     expect(board).toMatchObject({ networkId: fakeStatus.networkId, pupils: [], experiment: null })
     expect((await get(`?since=${board.serial}`)).board).toBeNull()
   })
 
   it('accepts teacher commands only with the teacher secret', async () => {
     const split = { kind: 'begin', name: 'pause' }
-    for (const teacher of ['', 'a'.repeat(21), 'b'.repeat(22), null, 7, { length: 22 }])
+    for (const teacher of ['', 'a'.repeat(21), 'b'.repeat(22)])
       expect(await post({ teacher, do: split })).toMatchObject({ status: 403, code: 'not-teacher' })
-    expect((await get('?wall')).board.experiment).toBeNull()
+    for (const teacher of [null, 7, { length: 22 }]) expect(await post({ teacher, do: split })).toMatchObject({ status: 400 })
+    expect((await get()).board).toBeNull()
     expect(await post({ teacher: SECRET, do: split })).toMatchObject({ status: 200 })
     expect(suspendCalls, 'the node of the server is suspended too').toEqual([true])
     await post({ teacher: SECRET, do: { kind: 'normal' } })
@@ -89,7 +94,7 @@ describe('/api/class', () => {
   })
 
   it('authenticates a student once by signature and afterwards by token', async () => {
-    await get('?wall')
+    await openClass()
     const ada = signerAt(5)
     const invalidGreetings = [
       { ...signedGreeting(ada), signature: toHex(signerAt(6).sign(new Uint8Array(3))) },
@@ -103,8 +108,8 @@ describe('/api/class', () => {
       { publicKey: toHex(ada.publicKey), name: 'Moth' }
     ])
     expect(await post({ token: 'x', since: 0 })).toMatchObject({ status: 403, code: 'unknown-pupil' })
-    expect((await post({ token, since: 0, name: 'Ada' })).board.pupils[0].name).toBe('Ada')
-    expect(await post({ token, since: 0, name: '\u0000' })).toMatchObject({ status: 400, code: 'bad-name' })
+    expect((await post({ token, since: 0, do: { kind: 'name', name: 'Ada' } })).board.pupils[0].name).toBe('Ada')
+    expect(await post({ token, since: 0, do: { kind: 'name', name: '\u0000' } })).toMatchObject({ status: 400, code: 'bad-name' })
   })
 
   it('signs the teacher’s commands with the server key, and the signature is not valid for another room', async () => {
@@ -141,7 +146,7 @@ describe('/api/class', () => {
   })
 
   it('rejects malformed commands and student messages without disturbing the class', async () => {
-    const greeted = await (await get('?wall'), post(signedGreeting(signerAt(5))))
+    const greeted = await (await openClass(), post(signedGreeting(signerAt(5))))
     const commands = [
       null,
       7,
@@ -163,9 +168,7 @@ describe('/api/class', () => {
     const malformed = {
       token: greeted.token,
       since: null,
-      answer: null,
-      name: 3,
-      follows: 'x',
+      do: { kind: 'name', name: 3 },
       report: { finalHeight: 1, blocks: [null, 3, { height: 'x' }] }
     }
     expect(await post(malformed)).toMatchObject({ status: 400, code: 'malformed' })
@@ -174,23 +177,24 @@ describe('/api/class', () => {
 
   it('resumes the class and ends the running classroom experiment after a server restart', async () => {
     const teach = command => post({ teacher: SECRET, do: command })
-    await get('?wall')
+    await openClass()
     const [ada, ben, eve] = [5, 6, 7].map(signerAt)
     for (const [each, name] of [
       [ada, 'Ada'],
       [ben, 'Ben'],
       [eve, 'Eve']
     ])
-      await post({ token: (await post(signedGreeting(each))).token, since: 0, name })
+      await post({ token: (await post(signedGreeting(each))).token, since: 0, do: { kind: 'name', name } })
+    node.slicesNow = { ...fakeSlices, peers: [{ publicKey: toHex(eve.publicKey) }] }
     await teach({ kind: 'remove', who: toHex(eve.publicKey), back: false })
     await teach({ kind: 'order', studioLocked: true })
     await teach({ kind: 'ask', about: 'pause', text: 'And now?', options: ['This', 'That'] })
     const { token, board } = await post(signedGreeting(ada, ++now))
-    await post({ token, since: 0, answer: { question: board.question.id, option: 1 } })
+    await post({ token, since: 0, do: { kind: 'answer', question: board.question.id, option: 1 } })
     const before = (await teach({ kind: 'begin', name: 'split' })).board
     expect([before.experiment.name, suspendCalls]).toEqual(['split', [true]])
 
-    service.end()
+    await service.end()
     start()
     now += 5000
     // A student sends the first request, before the projector or the teacher has reconnected.
@@ -200,7 +204,6 @@ describe('/api/class', () => {
     expect(after).toMatchObject({
       experiment: null,
       studioLocked: true,
-      removed: [{}],
       question: { id: board.question.id, answers: 1 }
     })
     expect(after.pupils.map(({ name, state }) => [name, state])).toEqual([
@@ -216,14 +219,14 @@ describe('/api/class', () => {
       out: [toHex(eve.publicKey)]
     })
 
-    service.end()
+    await service.end()
     start()
     now += 3_600_000
     expect((await get()).board, 'the saved class has expired').toBeNull()
   })
 
   it('ends a classroom experiment when the teacher stops it from another device, or after a timeout if the teacher stays offline', async () => {
-    await get('?wall')
+    await openClass()
     const { token } = await post(signedGreeting(signerAt(5)))
     await post({ teacher: SECRET, do: { kind: 'begin', name: 'pause' } })
     now += 200_000
@@ -250,8 +253,8 @@ describe('/api/class', () => {
     const ask = { kind: 'ask', about: null, text: 'Which?', options: ['a', 'b'] }
     const { question } = (await post({ teacher: SECRET, do: ask })).board
     const { token } = await post(signedGreeting(signerAt(5)))
-    const update = await post({ token, answer: { question: question.id, option: 1 }, do: { kind: 'results' } })
-    for (const reply of [update, await get('?wall'), await post({ teacher: 'b'.repeat(22), do: { kind: 'results' } })])
+    const update = await post({ token, do: { kind: 'answer', question: question.id, option: 1 } })
+    for (const reply of [update, await post({ token, do: { kind: 'results' } }), await get('?wall'), await post({ teacher: 'b'.repeat(22), do: { kind: 'results' } })])
       expect(reply).not.toHaveProperty('results')
     expect((await post({ teacher: SECRET, do: { kind: 'results' } })).results.questions).toMatchObject([
       { text: 'Which?', correct: null, answers: [[toHex(signerAt(5).publicKey), 1]] }
@@ -259,7 +262,7 @@ describe('/api/class', () => {
   })
 
   it('tells only the teacher that the class cannot be saved', async () => {
-    start({ readPast: () => [], read: () => null, write: () => undefined, failure: 'The disk is full.' })
+    file.beforeWrite = () => Promise.reject(new Error('The disk is full.'))
     expect(await post({ teacher: SECRET })).toMatchObject({ status: 200, saveFailure: 'The disk is full.' })
     expect(await get('?wall')).not.toHaveProperty('saveFailure')
   })
@@ -278,7 +281,7 @@ describe('a mischievous student', () => {
   }
   const names = async () => (await post({ teacher: SECRET })).board.pupils.map(({ name }) => name)
   beforeEach(async () => {
-    await get('?wall')
+    await openClass()
   })
 
   it('cannot use a copy of another student’s greeting, even with the key in upper case', async () => {
@@ -297,9 +300,9 @@ describe('a mischievous student', () => {
   it('cannot undo a name that the teacher has set, even after a restart', async () => {
     const { key } = await enter(5)
     await teach({ kind: 'rename', who: key, name: 'Polite' })
-    service.end()
+    await service.end()
     start()
-    expect(await post({ token: (await enter(5)).token, name: 'Rude' })).toMatchObject({
+    expect(await post({ token: (await enter(5)).token, do: { kind: 'name', name: 'Rude' } })).toMatchObject({
       status: 400,
       code: 'name-locked'
     })
@@ -310,15 +313,15 @@ describe('a mischievous student', () => {
   it('cannot answer, volunteer, report blocks or return once removed', async () => {
     const [ben, anna] = [await enter(5), await enter(6)]
     const { question } = (await teach({ kind: 'ask', about: null, text: 'Which?', options: ['a', 'b'] })).board
-    await post({ token: ben.token, answer: { question: question.id, option: 0 } })
+    await post({ token: ben.token, do: { kind: 'answer', question: question.id, option: 0 } })
     await teach({ kind: 'remove', who: ben.key, back: false })
-    await post({ token: ben.token, answer: { question: question.id, option: 1 } })
+    await post({ token: ben.token, do: { kind: 'answer', question: question.id, option: 1 } })
     expect((await teach({ kind: 'reveal' })).board.question.counts).toEqual([0, 0])
 
     await teach({ kind: 'begin', name: 'lie' })
     const madeUp = { height: 5000, hash: 'ab'.repeat(32), maker: ben.key, final: true }
-    await post({ token: ben.token, follows: true, report: { finalHeight: 5000, blocks: [madeUp] } })
-    const { board, signedCommand: command } = await post({ token: anna.token, follows: true })
+    await post({ token: ben.token, do: { kind: 'follow', follows: true }, report: { finalHeight: 5000, blocks: [madeUp] } })
+    const { board, signedCommand: command } = await post({ token: anna.token, do: { kind: 'follow', follows: true } })
     expect(JSON.parse(command.text).liars).toEqual([anna.key])
     expect(board.blocks).not.toContainEqual(madeUp)
 
@@ -336,16 +339,16 @@ describe('a mischievous student', () => {
       const who = members[0].key
       await teach({ kind: 'remove', who, back: false })
       expect(await enter(5)).toMatchObject({ status: 200 })
-      expect(await teach({ kind: 'remove', who, back: true })).toMatchObject({ status: 409, code: 'class-full' })
       for (let minute = 0; minute < 10; minute++, now += 60_000) await get()
-      expect((await enter(6)).board.removed).toMatchObject([{ publicKey: who }])
+      await enter(6)
+      expect((await openClass()).board.removed).toMatchObject([{ publicKey: who }])
     }
   )
 })
 
 it('serves the history of the class, whole or after a given time', async () => {
   expect(await get('/past')).toEqual([])
-  await get('?wall')
+  await openClass()
   now += 1000
   await post(signedGreeting(signerAt(5)))
   const frames = await get('/past')

@@ -374,14 +374,20 @@ If the node stops, the room changes or a block is no longer stored, the stream c
         description: 'The serial number of the board that the client has.',
         schema: { type: 'integer' }
       },
-      { name: 'wall', in: 'query', description: 'If present, starts a class.' },
+      { name: 'wall', in: 'query', description: 'If present, the request is a projector view’s.' },
       { name: 'brief', in: 'query', description: 'If present, the board of a large class is an excerpt.' },
-      { name: CREDENTIAL_HEADER, in: 'header', description: 'The key in the link to the teacher’s projector view.' }
+      { name: 'arrival', in: 'query', description: 'If present, the reply says whether this page would be admitted.' },
+      { name: 'own-results', in: 'query', description: 'If present, the reply has a student’s results in place of the board.' },
+      {
+        name: CREDENTIAL_HEADER,
+        in: 'header',
+        description: 'The projector’s key for `wall`, the class’s code for `arrival`, or a student’s token for `own-results`.'
+      }
     ],
-    errors: { 403: CLASS_REFUSALS },
+    errors: { 403: [...CLASS_REFUSALS, 'unknown-pupil'] },
     description:
-      'Returns the board of the [class](../guides/teaching.md#host-a-class), which the projector view shows: who is present, the current question, and the current experiment and its outcome. The board is null while no class is running, and `?wall` starts one. Students have their names on the chain, unless `?wall` comes with the projector’s key. `?since=<serial>` omits a board that has not changed. Pages of [other sites](security.md#other-web-sites) are refused.',
-    example: '/api/class?wall'
+      'Returns the board of the [class](../guides/teaching.md#host-a-class), which the projector view shows: who is present, the current question, and the current experiment and its outcome. The board is null while no lesson is open. Students have their names on the chain. `?wall` with the projector’s key opens a lesson, and gets the typed names and the class’s code. `?since=<serial>` omits a board that has not changed. Pages of [other sites](security.md#other-web-sites) are refused.',
+    example: CLASS_PATH
   },
   {
     id: 'sendClassMessage',
@@ -393,10 +399,11 @@ If the node stops, the room changes or a block is no longer stored, the stream c
       403: [...CLASS_REFUSALS, 'not-teacher', OTHER_CODES],
       409: ['no-class', OTHER_CODES],
       413: ['body-too-large'],
-      429: ['class-full']
+      429: ['class-full', 'code-rationed'],
+      507: ['not-stored']
     },
     description:
-      'Carries a JSON message from a student’s or the teacher’s page, and returns the board. Only this server’s own page is meant to call it.',
+      'Carries a JSON message from a student’s or the teacher’s page, and returns the board once the change is on disk. Only this server’s own page is meant to call it.',
     example: CLASS_PATH
   },
   {

@@ -17,26 +17,33 @@ export async function serveClass(data = scratchFolder(), ...args: string[]) {
   let stopping: Promise<void> | undefined
   const stop = () => (stopping ??= server.stop())
   onTestFinished(stop)
+  return { ...classAt(server.port, server.secret), data, stop }
+}
+
+/** Acts as the teacher and the students of the server at this port. */
+export function classAt(port: number, secret: string) {
+  const url = `http://127.0.0.1:${port}`
 
   async function call(path: string, body?: object, headers = {}) {
     const init = body && { method: 'POST', body: JSON.stringify(body) }
-    const response = await fetch(`http://127.0.0.1:${server.port}/api/${path}`, { ...init, headers })
+    const response = await fetch(`${url}/api/${path}`, { ...init, headers })
     const reply = (await response.json()) as ClassUpdate
-    return { status: response.status, type: response.headers.get('content-type'), ...reply }
+    const [type, cookie] = ['content-type', 'set-cookie'].map(name => response.headers.get(name))
+    return { status: response.status, type, cookie, ...reply }
   }
-  const teach = (command?: object) => call('class', { teacher: server.secret, do: command })
+  const teach = (command?: object) => call('class', { teacher: secret, do: command })
 
   /** Greets the class with the key of this number. */
-  async function enter(number: number, name: string) {
-    const { now, board } = await teach()
+  async function enter(number: number, name: string, headers = {}) {
+    const { now, board, invitation } = await teach()
     const signer = signerAt(number)
     const publicKey = toHex(signer.publicKey)
-    const text = JSON.stringify({ at: now, name })
+    const text = JSON.stringify({ at: now, name, code: invitation.code })
     const signature = toHex(signer.sign(classMessageHash(board!.networkId, text)))
-    const { token } = await call('class', { text, publicKey, signature })
-    return { publicKey, token, send: (message = {}) => call('class', { token, ...message }) }
+    const { cookie, token } = await call('class', { text, publicKey, signature }, headers)
+    return { publicKey, token, cookie, send: (message = {}) => call('class', { token, ...message }) }
   }
-  return { data, secret: server.secret, stop, call, teach, enter }
+  return { url, secret, call, teach, enter }
 }
 
 /** Returns the contents of all files below a folder as one text. */

@@ -1,9 +1,7 @@
-import { createHash } from 'node:crypto'
 import { beforeEach, describe, expect, it } from 'vitest'
 import { ClassState } from './classState'
 import { FrameLog } from './frameLog'
 import { parseClassRecord } from './runtime/classRecord'
-import { pronounceableCodeOf } from './pronounceableCode'
 import { MAX_STUDENTS } from './roster'
 
 const key = n => n.toString(16).padStart(64, '0')
@@ -485,7 +483,7 @@ describe('ClassState', () => {
       })
       restart()
       const { questions, students } = classState.results(now)
-      expect(students.map(({ publicKey }) => publicKey)).toEqual([1, 2, 3, 4, 5].map(key))
+      expect(students.flatMap(({ isRemoved, publicKey }) => (isRemoved ? [] : publicKey))).toEqual([1, 2, 3, 4, 5].map(key))
       expect(questions.map(({ correct }) => correct)).toEqual([0, null, null, null])
       expect(questions.map(({ answers }) => answers.map(([, option]) => option))).toEqual([[0, 2], [1], [1], [2]])
     })
@@ -494,7 +492,7 @@ describe('ClassState', () => {
       const { question, outcome } = classState.board(now)
       return [question && `${question.text}: ${question.answers}`, outcome?.name ?? null]
     }
-    const answerLate = () => classState.answer(key(5), classState.askedQuestions.at(-1).id, 1)
+    const answerLate = () => classState.answer(key(5), classState.questions.asked.at(-1).id, 1)
 
     it.each([null, 'split'])('take more answers after a pause in a question about %s', about => {
       ask(about, 0)
@@ -564,7 +562,8 @@ describe('ClassState', () => {
 
     it('keep an open question from a version with other options, but do not score it', () => {
       ask('out', 0)
-      classState = new ClassState(classState.snapshot, () => 0, now, { ...classState.saved, history: undefined })
+      const members = classState.saved.members.map(([each, place]) => [each, { ...place, option: each === key(1) ? 0 : null }])
+      classState = new ClassState(classState.snapshot, () => 0, now, { ...classState.saved, members, history: undefined })
       run(1)
       disconnectOne(8)
       expect(classState.results(now).questions).toMatchObject([{ correct: null, answers: [[key(1), 0]] }])
@@ -580,7 +579,7 @@ describe('ClassState', () => {
 
     it('lose no answer to “Remove”, which only stops it from counting', () => {
       ask(null, 1)
-      const counted = () => [classState.board(now).question.answers, classState.results(now).students.length]
+      const counted = () => [classState.board(now).question.answers, classState.results(now).students.filter(each => !each.isRemoved).length]
       const before = counted()
       classState.execute({ kind: 'remove', who: key(1), back: false }, now)
       restart()
@@ -685,6 +684,7 @@ describe('ClassState', () => {
   })
 
   it('disconnects a removed student until the teacher brings the student back', () => {
+    classState.roster.recordNodes([key(4)])
     classState.execute({ kind: 'remove', who: key(4), back: false }, now)
     expect(classState.networkCommand(now).out).toEqual([key(4)])
     expect(classState.board(now)).toMatchObject({ pupils: { length: 5 }, removed: [{ publicKey: key(4) }] })
@@ -709,12 +709,4 @@ describe('ClassState', () => {
     classState.roster.rename(key(1), 'Ada')
     expect(classState.refreshBoard(now + 200, board).serial).toBe(board.serial + 1)
   })
-})
-
-it('generates pronounceable six-letter room codes that rarely collide', () => {
-  const letters = Array.from({ length: 200 }, (_, n) =>
-    pronounceableCodeOf(createHash('sha256').update(String(n)).digest('hex'))
-  )
-  for (const each of letters) expect(each).toMatch(/^([BDFGKLMNPRSTVWZ][AEIOU]){3}$/)
-  expect(new Set(letters).size).toBeGreaterThan(195)
 })

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { defaultName } from '#agent/names'
 import { fromHex } from '#core/encoding/bytes'
 import { faceOf, facesOf } from '#shared/social/faces'
-import { MAX_REMOVED, MAX_STUDENTS, NODE_START_MS, Roster } from './roster'
+import { MAX_GROUP, MAX_STUDENTS, NODE_START_MS, Roster } from './roster'
 
 const key = (n: number): string => n.toString(16).padStart(64, '0')
 const keys = (from: number, count: number): string[] => Array.from({ length: count }, (_, i) => key(from + i))
@@ -55,7 +55,7 @@ describe('Roster', () => {
     const roster = rosterOf(keys(1, 2))
     for (const member of keys(1, 2)) roster.rename(member, 'Anna')
     roster.remove(ANNA)
-    expect(keys(1, 2).map(each => roster.typedNameOf(each))).toEqual([undefined, 'Anna 2'])
+    expect(keys(1, 2).map(each => roster.typedNameOf(each))).toEqual(['Anna', 'Anna 2'])
   })
 
   it('numbers names that differ only in case or in invisible characters', () => {
@@ -85,17 +85,15 @@ describe('Roster', () => {
 
   it('lets nobody who has answered give way in a full class, also after a restart', () => {
     const before = rosterOf(keys(1, MAX_STUDENTS))
-    for (const member of keys(1, MAX_STUDENTS - 1)) before.choose(member, 0)
-    const history = [{ answers: keys(1, MAX_STUDENTS - 1).map(member => [member, 0]) }]
-    before.clearAnswers()
-    for (const roster of [new Roster(0, { ...before.saved, history }), before]) {
+    for (const member of keys(1, MAX_STUDENTS - 1)) before.keepForResults(member)
+    for (const roster of [new Roster(0, before.saved), before]) {
       roster.recordNodes(keys(1000, 2))
       expect(keys(1000, 2).map(each => roster.checkIn(each, MUCH_LATER))).toEqual([true, false])
       expect([...roster.members.keys()]).toEqual([...keys(1, MAX_STUDENTS - 1), key(1000)])
     }
   })
 
-  it('lists and forgets the entries without a node, but gives a new node time to start', () => {
+  it('lists and removes the entries without a node, but gives a new node time to start', () => {
     const roster = rosterOf([ANNA, key(1000), key(1001)], [ANNA])
     roster.remove(key(1001))
     roster.checkIn(key(2), NODE_START_MS)
@@ -105,8 +103,8 @@ describe('Roster', () => {
       true,
       false
     ])
-    roster.forgetWithoutNode(NODE_START_MS)
-    expect([...roster.members.keys()], 'a removed entry stays removed').toEqual([ANNA, key(1001), key(2)])
+    roster.removeWithoutNode(NODE_START_MS)
+    expect([roster.attending, roster.removedKeys]).toEqual([[ANNA, key(2)], keys(1000, 2)])
   })
 
   it('lets only members into a closed class, also after a restart', () => {
@@ -122,11 +120,11 @@ describe('Roster', () => {
   it('remembers a removed student however many throw-away keys are removed afterwards', () => {
     const roster = rosterOf([ANNA], [ANNA])
     roster.remove(ANNA)
-    for (const other of keys(1000, 2 * MAX_REMOVED)) {
+    for (const other of keys(1000, 2 * MAX_GROUP)) {
       roster.checkIn(other, 0)
       roster.remove(other)
     }
-    expect([roster.isRemoved(ANNA), roster.members.size]).toEqual([true, MAX_REMOVED])
+    expect([roster.isRemoved(ANNA), roster.members.size]).toEqual([true, MAX_GROUP])
   })
 
   it('gives students the faces that their nodes work out from the registry', () => {

@@ -521,10 +521,14 @@ export class Roster {
   #makingRoom(hasNode: boolean, now: number): Hex[] | null {
     const isLessonFull = this.attending.length >= MAX_STUDENTS
     if (!isLessonFull && this.#members.size < MAX_GROUP) return []
-    const replaced = isLessonFull
-      ? this.#replaceableKey(hasNode, now)
-      : this.#keysWhere(member => !isAttending(member) && !member.hasAnswered)[0]
+    const replaced = isLessonFull ? this.#replaceableKey(hasNode, now) : this.#forgettableKey
     return replaced === undefined ? null : [replaced]
+  }
+
+  /** The member who gives way in a full group: one who is absent or removed and has no results, if possible without a node. */
+  get #forgettableKey(): Hex | undefined {
+    const candidates = this.#keysWhere(member => !isAttending(member) && !member.hasAnswered)
+    return candidates.find(key => !this.#members.get(key)!.hasNode) ?? candidates[0]
   }
 
   /**

@@ -4,6 +4,7 @@
  * @module-tag slow
  */
 import { afterEach, describe, expect, it } from 'vitest'
+import { parseClassMessage } from '#shared/classroom/classCall'
 import type { ClassBoard, ClassUpdate, StudentReport, TeacherCommand } from '#shared/classroom/classroom'
 import { createGenesis } from '#core/chain/genesis'
 import type { NetworkOptions } from '#core/chain/genesis'
@@ -27,6 +28,7 @@ import { Hub, TestClock } from '#node/testing/inMemoryPorts'
 import { NodeRuntime } from '#node/runtime/nodeRuntime'
 import { createSuspendSwitch } from '#node/runtime/driver/suspendNode'
 import { ClassHost } from './classHost'
+import { NO_PAST } from './classRecord'
 import { NetworkFaultInjector } from './networkFaultInjector'
 import { createSplitSwitch } from './splitSwitch'
 
@@ -123,7 +125,7 @@ class LiveClass {
       },
       draw: below => count++ % below,
       token: () => `token ${count++}`,
-      file: { readPast: () => [], read: () => null, write: () => undefined },
+      file: { readPast: () => NO_PAST, read: () => null, write: async () => undefined },
       next: async () => undefined
     })
   }
@@ -152,7 +154,7 @@ class LiveClass {
   }
 
   async post(message: object): Promise<ClassUpdate> {
-    const { body, status } = await this.host.handle({ ask: 'message', text: JSON.stringify(message) }, this.nodes[0]!)
+    const { body, status } = await this.host.handle(parseClassMessage(JSON.stringify(message)).value, this.nodes[0]!)
     expect(status, JSON.stringify(body)).toBe(200)
     this.board = (body as ClassUpdate).board!
     return body as ClassUpdate
@@ -168,7 +170,7 @@ class LiveClass {
 
   async follow(student: number, follows: boolean): Promise<void> {
     if (!follows) this.disobedient.add(student)
-    await this.post({ token: this.tokens.get(student), follows })
+    await this.post({ token: this.tokens.get(student), do: { kind: 'follow', follows } })
   }
 
   async crash(students: number[]): Promise<void> {
@@ -252,7 +254,7 @@ describe('splitting the room', () => {
     expect(room.board).toMatchObject({ paused: null, experiment: { hadCheckpoint: false } })
     expect([room.nodes[0]!.status().paused?.cause, room.host.explainsStall]).toEqual(['quorum', true])
     const text = JSON.stringify({ teacher: 'secret', do: { kind: 'restart' } })
-    expect((await room.host.handle({ ask: 'message', text }, room.nodes[0]!)).body).toMatchObject({
+    expect((await room.host.handle(parseClassMessage(text).value, room.nodes[0]!)).body).toMatchObject({
       code: 'not-paused'
     })
     expect(await room.finish()).toMatchObject({ finding: 'neither-half' })

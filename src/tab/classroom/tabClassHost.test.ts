@@ -6,6 +6,10 @@ import { signerAt } from '#core/testing/network'
 import { handleClassRequest } from './classCommands'
 import { hostClass } from './tabClassHost'
 
+vi.mock('#platform/browser/originDb', () => ({
+  withOriginDatabase: async use => use({ get: async () => undefined, put: async () => undefined })
+}))
+
 const NETWORK = 'a'.repeat(64)
 const founder = signerAt(1)
 const ada = signerAt(2)
@@ -22,7 +26,7 @@ function ask(call) {
   channel.postMessage({ say: 'ask', id, call })
   return answer
 }
-const post = message => ask({ ask: 'words', text: JSON.stringify(message) })
+const post = message => ask({ kind: 'teacher' in message ? 'teacher' : 'greeting', ...message })
 
 /** Creates a fake tab for the room's founder or for a student. */
 function fakeTab(signer) {
@@ -60,10 +64,10 @@ describe('a classroom lesson in a room without a server', () => {
     await hostClass(node, founder)
     const stranger = new BroadcastChannel(CLASS_CHANNEL)
     channels.push(stranger)
-    for (const message of [null, { say: 'ask', id: '' }, { say: 'ask', id: '', call: { ask: 'words' } }])
+    for (const message of [null, { say: 'ask', id: '' }, { say: 'ask', id: '', call: { kind: 'teacher' } }])
       stranger.postMessage(message)
-    expect(await ask({ ask: 'board', since: 0, wall: false })).toMatchObject({ status: 200, body: { board: null } })
-    expect(await ask({ ask: 'board', since: 0, wall: true })).toMatchObject({
+    expect(await ask({ kind: 'board', since: 0 })).toMatchObject({ status: 200, body: { board: null } })
+    expect(await ask({ kind: 'projector', since: 0, key: '' })).toMatchObject({
       body: { board: { address: '', pupils: [] } }
     })
 
@@ -95,8 +99,5 @@ describe('a classroom lesson in a room without a server', () => {
 
     await post({ teacher: LOCAL_TEACHER_SECRET, do: { kind: 'normal' } })
     expect(cuts.at(-1)).toEqual([])
-    expect(await ask({ ask: 'words', text: 'x'.repeat(20_000) }), 'an oversized request is rejected').toMatchObject({
-      status: 413
-    })
   })
 })
