@@ -59,25 +59,29 @@ describe('a class that one device floods with throw-away keys', () => {
   })
 })
 
-it('serves 300 students who answer at once with small replies, one signature and few writes', { tags: 'slow' }, async () => {
-  const tokens: string[] = []
-  for (let i = 0; i < 300; i++) {
-    const { board, token } = await greet(10 + i, true)
-    expect(board!.pupils.map(({ publicKey }) => publicKey)).toContain(keyOf(10 + i))
-    tokens.push(token!)
+it(
+  'serves 300 students who answer at once with small replies, one signature and few writes',
+  { tags: 'slow' },
+  async () => {
+    const tokens: string[] = []
+    for (let i = 0; i < 300; i++) {
+      const { board, token } = await greet(10 + i, true)
+      expect(board!.pupils.map(({ publicKey }) => publicKey)).toContain(keyOf(10 + i))
+      tokens.push(token!)
+    }
+    connectNode(10)
+    await teach({ kind: 'remove', who: keyOf(10), back: false })
+    const { board } = await teach({ kind: 'ask', about: null, text: 'Which?', options: ['A', 'B'] })
+    ;[room.now, room.file.writes, signatures] = [room.now + 1000, 0, 0]
+    const answer = { question: board!.question!.id, option: 1 }
+    const replies = tokens.slice(1).map(token => post({ token, brief: true, do: { kind: 'answer', ...answer } }))
+    for (const update of await Promise.all(replies)) {
+      expect([update.answer, update.board!.serial]).toEqual([answer, board!.serial])
+      expect(JSON.stringify(update).length).toBeLessThan(2500)
+    }
+    expect([signatures, room.file.writes]).toEqual([1, 1])
+    poll()
+    expect((await teach()).board!.question!.answers).toBe(299)
+    expect((await post({ token: tokens[1] })).board!.pupils, 'without `brief`').toHaveLength(299)
   }
-  connectNode(10)
-  await teach({ kind: 'remove', who: keyOf(10), back: false })
-  const { board } = await teach({ kind: 'ask', about: null, text: 'Which?', options: ['A', 'B'] })
-  ;[room.now, room.file.writes, signatures] = [room.now + 1000, 0, 0]
-  const answer = { question: board!.question!.id, option: 1 }
-  const replies = tokens.slice(1).map(token => post({ token, brief: true, do: { kind: 'answer', ...answer } }))
-  for (const update of await Promise.all(replies)) {
-    expect([update.answer, update.board!.serial]).toEqual([answer, board!.serial])
-    expect(JSON.stringify(update).length).toBeLessThan(2500)
-  }
-  expect([signatures, room.file.writes]).toEqual([1, 1])
-  poll()
-  expect((await teach()).board!.question!.answers).toBe(299)
-  expect((await post({ token: tokens[1] })).board!.pupils, 'without `brief`').toHaveLength(299)
-})
+)

@@ -20,7 +20,12 @@ it('is drawn for each room, and only the teacher and the teacher’s projector g
   expect((await new HostedClass().teach()).invitation.code).not.toBe(invitation.code)
   const projector = (key: string) => room.call({ kind: 'projector', since: 0, key })
   expect((await projector('projector')).invitation).toEqual(invitation)
-  const others = [await projector(''), await room.greet(5, 'Ada'), await room.send(5), await room.call({ kind: 'history', after: 0 })]
+  const others = [
+    await projector(''),
+    await room.greet(5, 'Ada'),
+    await room.send(5),
+    await room.call({ kind: 'history', after: 0 })
+  ]
   expect(JSON.stringify(others)).not.toMatch(new RegExp(`${invitation.code}|${invitation.secret}`))
 })
 
@@ -56,7 +61,8 @@ it('stops working in both forms when the teacher replaces it, except for those w
 
 it('lets every student of a hall mistype it, and a flood of guesses locks out no link and no member', async () => {
   await room.greet(5, 'Ada')
-  for (let i = 0; i < 600; i++) expect([await check(WRONG), await check(invitation.code)]).toEqual(['wrong', 'accepted'])
+  for (let i = 0; i < 600; i++)
+    expect([await check(WRONG), await check(invitation.code)]).toEqual(['wrong', 'accepted'])
   for (let i = 600; i <= MAX_WRONG_CODES; i++) await check(WRONG)
   expect([await check(WRONG), await refusalOf(6, invitation.code)]).toEqual(['rationed', 'code-rationed'])
   expect([await refusalOf(6, invitation.secret), await refusalOf(5, '')]).toEqual([undefined, undefined])

@@ -52,7 +52,8 @@ it('has every answer and hand-in that it acknowledged', { timeout: scaledTimeout
     const handIn = { kind: 'hand-in', label: `round ${round}`, program: { toml: '', script: '' } }
     await Promise.allSettled(
       students.flatMap(({ publicKey, send, token }, i) => [
-        i % (STUDENTS / AUTHORS) === 0 && askMatch(room, 'student', token, handIn).then(noteIn(acknowledged.entries, publicKey)),
+        i % (STUDENTS / AUTHORS) === 0 &&
+          askMatch(room, 'student', token, handIn).then(noteIn(acknowledged.entries, publicKey)),
         send({ brief: true, do: { kind: 'answer', question, option: 1 } }).then(noteIn(acknowledged.answers, publicKey))
       ])
     )

@@ -60,7 +60,7 @@ const STUDENT_MESSAGE: Required<StudentMessage> = {
     blocks: [{ height: 2, hash: KEY, maker: KEY, final: false }],
     proof: { header: '00', certificate: '00' }
   },
-  blocked: 'cut',
+  blocked: 'cut'
 }
 const STUDENT_COMMANDS = [
   { kind: 'answer', question: 1, option: 0 },
@@ -114,7 +114,10 @@ async function expectIntactClass(): Promise<void> {
   poll()
   expect(onError).not.toHaveBeenCalled()
   const update = JSON.parse(JSON.stringify(await teach({ kind: 'results' })))
-  expect([parse(ClassUpdateSchema, update), parseClassRecord(room.file.texts.class)]).toMatchObject([{ ok: true }, { ok: true }])
+  expect([parse(ClassUpdateSchema, update), parseClassRecord(room.file.texts.class)]).toMatchObject([
+    { ok: true },
+    { ok: true }
+  ])
 }
 
 beforeEach(async () => {

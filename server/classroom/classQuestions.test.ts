@@ -18,7 +18,8 @@ const ask = (question: OwnQuestion) => teach({ kind: 'ask', about: null, ...ques
 const askedMarks = async () => (await teach()).prepared!.questions.map(({ isAsked }) => isAsked)
 
 const greet = () => room.greet(2, 'Anna')
-const answer = (question: number, option: number, student = 2) => room.send(student, { kind: 'answer', question, option })
+const answer = (question: number, option: number, student = 2) =>
+  room.send(student, { kind: 'answer', question, option })
 
 /** Replaces the prepared questions. */
 async function prepare(questions, more = {}) {

@@ -286,10 +286,15 @@ describe('the teacher', () => {
   })
 
   it('brings a removed student back with the name and the answers, after a restart and from any screen', async () => {
-    await (await ask())(ANNA, 1)
+    await (
+      await ask()
+    )(ANNA, 1)
     await teach({ kind: 'remove', who: keyOf(ANNA), back: false })
     room.restart()
-    expect([await rows(), (await teach()).board.removed]).toEqual([{ Ben: '-' }, [{ publicKey: keyOf(ANNA), name: 'Anna' }]])
+    expect([await rows(), (await teach()).board.removed]).toEqual([
+      { Ben: '-' },
+      [{ publicKey: keyOf(ANNA), name: 'Anna' }]
+    ])
     await teach({ kind: 'remove', who: keyOf(ANNA), back: true })
     expect(await rows()).toEqual({ Anna: '1', Ben: '-' })
   })

@@ -85,7 +85,8 @@ describe('/api/class', () => {
     const split = { kind: 'begin', name: 'pause' }
     for (const teacher of ['', 'a'.repeat(21), 'b'.repeat(22)])
       expect(await post({ teacher, do: split })).toMatchObject({ status: 403, code: 'not-teacher' })
-    for (const teacher of [null, 7, { length: 22 }]) expect(await post({ teacher, do: split })).toMatchObject({ status: 400 })
+    for (const teacher of [null, 7, { length: 22 }])
+      expect(await post({ teacher, do: split })).toMatchObject({ status: 400 })
     expect((await get()).board).toBeNull()
     expect(await post({ teacher: SECRET, do: split })).toMatchObject({ status: 200 })
     expect(suspendCalls, 'the node of the server is suspended too').toEqual([true])
@@ -109,7 +110,10 @@ describe('/api/class', () => {
     ])
     expect(await post({ token: 'x', since: 0 })).toMatchObject({ status: 403, code: 'unknown-pupil' })
     expect((await post({ token, since: 0, do: { kind: 'name', name: 'Ada' } })).board.pupils[0].name).toBe('Ada')
-    expect(await post({ token, since: 0, do: { kind: 'name', name: '\u0000' } })).toMatchObject({ status: 400, code: 'bad-name' })
+    expect(await post({ token, since: 0, do: { kind: 'name', name: '\u0000' } })).toMatchObject({
+      status: 400,
+      code: 'bad-name'
+    })
   })
 
   it('signs the teacher’s commands with the server key, and the signature is not valid for another room', async () => {
@@ -254,7 +258,12 @@ describe('/api/class', () => {
     const { question } = (await post({ teacher: SECRET, do: ask })).board
     const { token } = await post(signedGreeting(signerAt(5)))
     const update = await post({ token, do: { kind: 'answer', question: question.id, option: 1 } })
-    for (const reply of [update, await post({ token, do: { kind: 'results' } }), await get('?wall'), await post({ teacher: 'b'.repeat(22), do: { kind: 'results' } })])
+    for (const reply of [
+      update,
+      await post({ token, do: { kind: 'results' } }),
+      await get('?wall'),
+      await post({ teacher: 'b'.repeat(22), do: { kind: 'results' } })
+    ])
       expect(reply).not.toHaveProperty('results')
     expect((await post({ teacher: SECRET, do: { kind: 'results' } })).results.questions).toMatchObject([
       { text: 'Which?', correct: null, answers: [[toHex(signerAt(5).publicKey), 1]] }
@@ -320,7 +329,11 @@ describe('a mischievous student', () => {
 
     await teach({ kind: 'begin', name: 'lie' })
     const madeUp = { height: 5000, hash: 'ab'.repeat(32), maker: ben.key, final: true }
-    await post({ token: ben.token, do: { kind: 'follow', follows: true }, report: { finalHeight: 5000, blocks: [madeUp] } })
+    await post({
+      token: ben.token,
+      do: { kind: 'follow', follows: true },
+      report: { finalHeight: 5000, blocks: [madeUp] }
+    })
     const { board, signedCommand: command } = await post({ token: anna.token, do: { kind: 'follow', follows: true } })
     expect(JSON.parse(command.text).liars).toEqual([anna.key])
     expect(board.blocks).not.toContainEqual(madeUp)

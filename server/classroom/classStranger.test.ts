@@ -27,7 +27,14 @@ afterEach(() => void vi.useRealTimers())
 
 function greetingsFor(networkId: string) {
   const signer = signerAt(9)
-  const claims = [{}, { code: 'ABCDFGHJ' }, { code: GUESS }, { isReturning: true }, { formerToken: GUESS }, { usesCookie: true }]
+  const claims = [
+    {},
+    { code: 'ABCDFGHJ' },
+    { code: GUESS },
+    { isReturning: true },
+    { formerToken: GUESS },
+    { usesCookie: true }
+  ]
   return claims.flatMap(claim => {
     const text = JSON.stringify({ at: Date.now(), name: 'Ada', ...claim })
     const signature = toHex(signer.sign(classMessageHash(networkId, text)))
@@ -40,9 +47,14 @@ async function tryEverything(room, cookieName = 'quorumble') {
   const told: string[] = []
   const headers = { [CREDENTIAL_HEADER]: GUESS, cookie: `${cookieName}=${ADA}.${GUESS}` }
   const request = async (path: string, body?: object) => {
-    const response = await fetch(`${room.url}${path}`, { headers, ...(body && { method: 'POST', body: JSON.stringify(body) }) })
+    const response = await fetch(`${room.url}${path}`, {
+      headers,
+      ...(body && { method: 'POST', body: JSON.stringify(body) })
+    })
     const isStream = response.headers.get('content-type')?.includes('event-stream')
-    told.push(isStream ? new TextDecoder().decode((await response.body.getReader().read()).value) : await response.text())
+    told.push(
+      isStream ? new TextDecoder().decode((await response.body.getReader().read()).value) : await response.text()
+    )
     expect(response.headers.has('set-cookie')).toBe(false)
     return response.status
   }
@@ -60,7 +72,8 @@ async function tryEverything(room, cookieName = 'quorumble') {
       [handIn, { kind: 'list' }, { kind: 'results' }].map(each => ({ role, credential: GUESS, match: piece(each) }))
     )
   ]
-  for (const message of messages) expect([403, 409], JSON.stringify(message)).toContain(await request('/api/class', message))
+  for (const message of messages)
+    expect([403, 409], JSON.stringify(message)).toContain(await request('/api/class', message))
   for (const kind of ['list', 'offer']) expect(await request('/api/class/apps', { kind })).toBe(403)
   return told.join()
 }

@@ -18,7 +18,8 @@ function enterRoom(networkId: string) {
 /** Asks a question, whose correct answer is the second. */
 async function ask(text: string, answers: Record<number, number>) {
   const question = (await teach({ kind: 'ask', text, options: ['a', 'b', 'c'], correct: 1 })).board.question.id
-  for (const [student, option] of Object.entries(answers)) await send(Number(student), { kind: 'answer', question, option })
+  for (const [student, option] of Object.entries(answers))
+    await send(Number(student), { kind: 'answer', question, option })
 }
 
 async function nextWeek() {
@@ -35,7 +36,9 @@ async function termRows(id?: string) {
     const row = attended.findIndex(({ publicKey }) => publicKey === key)
     return row < 0 ? ' ' : questions.map(({ choices }) => choices[row] ?? '-').join('')
   }
-  return Object.fromEntries(students.map(({ name, publicKey }) => [name, lessons.map(each => answersIn(each, publicKey)).join('|')]))
+  return Object.fromEntries(
+    students.map(({ name, publicKey }) => [name, lessons.map(each => answersIn(each, publicKey)).join('|')])
+  )
 }
 
 const withCookie = (student: number) => ({ ...NO_CODE, usesCookie: true, cookieKey: keyOf(student) })
@@ -79,7 +82,10 @@ describe('next week', () => {
     expect((await greet(BEN, 'Ben')).board).toMatchObject({ pupils: [], hidden: [keyOf(9)] })
     expect([await termRows(), (await teach()).past.classes[0].students]).toEqual([{ 'Ada Quill': '1' }, 1])
     await teach({ kind: 'remove', who: keyOf(BEN), back: true })
-    expect([await termRows(), (await teach()).past.classes[0].students]).toEqual([{ 'Ada Quill': '1', 'Ben Ostrow': '0' }, 2])
+    expect([await termRows(), (await teach()).past.classes[0].students]).toEqual([
+      { 'Ada Quill': '1', 'Ben Ostrow': '0' },
+      2
+    ])
   })
 
   it('still has a request that waits, whose approval joins both rows of the term until it is undone', async () => {
@@ -167,7 +173,11 @@ describe('a student’s own results', () => {
 describe('a student whom the teacher erases', () => {
   const handIn = (student: number, script: string) => {
     const text = JSON.stringify({ kind: 'hand-in', label: 'mine.js', program: { toml: '', script } })
-    return room.post({ role: 'student', credential: room.tokens.get(student), match: { upload: 'a', index: 0, total: 1, text } })
+    return room.post({
+      role: 'student',
+      credential: room.tokens.get(student),
+      match: { upload: 'a', index: 0, total: 1, text }
+    })
   }
 
   it('is in no document, under any key', async () => {

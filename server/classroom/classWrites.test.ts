@@ -90,7 +90,10 @@ it('continues the lesson on a full disk, offers the download, and stores everyth
   expect(await room.send(ADA)).toMatchObject({ status: 200, answer: undefined })
   expect((await room.teach({ kind: 'reveal' })).message).toContain('is not saved. The disk is full.')
   const download = await room.teach({ kind: 'results' })
-  expect(download).toMatchObject({ saveFailure: 'The disk is full.', results: { questions: [{ answers: { length: 1 } }] } })
+  expect(download).toMatchObject({
+    saveFailure: 'The disk is full.',
+    results: { questions: [{ answers: { length: 1 } }] }
+  })
 
   room.file.beforeWrite = async () => undefined
   room.now += 2000

@@ -377,11 +377,16 @@ If the node stops, the room changes or a block is no longer stored, the stream c
       { name: 'wall', in: 'query', description: 'If present, the request is a projector view’s.' },
       { name: 'brief', in: 'query', description: 'If present, the board of a large class is an excerpt.' },
       { name: 'arrival', in: 'query', description: 'If present, the reply says whether this page would be admitted.' },
-      { name: 'own-results', in: 'query', description: 'If present, the reply has a student’s results in place of the board.' },
+      {
+        name: 'own-results',
+        in: 'query',
+        description: 'If present, the reply has a student’s results in place of the board.'
+      },
       {
         name: CREDENTIAL_HEADER,
         in: 'header',
-        description: 'The projector’s key for `wall`, the class’s code for `arrival`, or a student’s token for `own-results`.'
+        description:
+          'The projector’s key for `wall`, the class’s code for `arrival`, or a student’s token for `own-results`.'
       }
     ],
     errors: { 403: [...CLASS_REFUSALS, 'unknown-pupil'] },

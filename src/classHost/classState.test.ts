@@ -483,7 +483,9 @@ describe('ClassState', () => {
       })
       restart()
       const { questions, students } = classState.results(now)
-      expect(students.flatMap(({ isRemoved, publicKey }) => (isRemoved ? [] : publicKey))).toEqual([1, 2, 3, 4, 5].map(key))
+      expect(students.flatMap(({ isRemoved, publicKey }) => (isRemoved ? [] : publicKey))).toEqual(
+        [1, 2, 3, 4, 5].map(key)
+      )
       expect(questions.map(({ correct }) => correct)).toEqual([0, null, null, null])
       expect(questions.map(({ answers }) => answers.map(([, option]) => option))).toEqual([[0, 2], [1], [1], [2]])
     })
@@ -562,8 +564,15 @@ describe('ClassState', () => {
 
     it('keep an open question from a version with other options, but do not score it', () => {
       ask('out', 0)
-      const members = classState.saved.members.map(([each, place]) => [each, { ...place, option: each === key(1) ? 0 : null }])
-      classState = new ClassState(classState.snapshot, () => 0, now, { ...classState.saved, members, history: undefined })
+      const members = classState.saved.members.map(([each, place]) => [
+        each,
+        { ...place, option: each === key(1) ? 0 : null }
+      ])
+      classState = new ClassState(classState.snapshot, () => 0, now, {
+        ...classState.saved,
+        members,
+        history: undefined
+      })
       run(1)
       disconnectOne(8)
       expect(classState.results(now).questions).toMatchObject([{ correct: null, answers: [[key(1), 0]] }])
@@ -579,7 +588,10 @@ describe('ClassState', () => {
 
     it('lose no answer to “Remove”, which only stops it from counting', () => {
       ask(null, 1)
-      const counted = () => [classState.board(now).question.answers, classState.results(now).students.filter(each => !each.isRemoved).length]
+      const counted = () => [
+        classState.board(now).question.answers,
+        classState.results(now).students.filter(each => !each.isRemoved).length
+      ]
       const before = counted()
       classState.execute({ kind: 'remove', who: key(1), back: false }, now)
       restart()

@@ -21,6 +21,8 @@ export class ClassArchive {
   #latest: ClassRecord | null
   #past: PastRecord
   #serial: number
+  /** A host that has opened no lesson leaves its storage alone. */
+  #hasRecorded = false
 
   /** @param now starts the serial numbers of the list, so that a restarted host never reuses one */
   constructor(
@@ -39,13 +41,14 @@ export class ClassArchive {
 
   /** Takes the record that the next `write` stores. */
   record(record: ClassRecord): void {
+    this.#hasRecorded = true
     const erasesMatch = record.match === undefined && this.#latest?.match !== undefined
     this.#latest = erasesMatch ? { ...record, match: null } : record
   }
 
   /** Resolves to whether everything is stored. */
   async write(): Promise<boolean> {
-    if (this.#latest !== null) await this.storage.write(this.#latest, this.#past)
+    if (this.#hasRecorded) await this.storage.write(this.#latest!, this.#past)
     return this.storage.failure === undefined
   }
 
