@@ -71,12 +71,14 @@ This page lists the limits that you can meet, and what happens beyond each. Its 
 
 | Limit | Value | Beyond it |
 |---|---|---|
-| Students in a class | ${limit('src/classHost/roster.ts', 'MAX_STUDENTS')} | A newcomer is refused until the teacher removes a student. |
+| Students in a lesson | ${limit('src/classHost/roster.ts', 'MAX_STUDENTS')} | A newcomer is refused until the teacher removes a student. The group’s members can always return. |
 | Simulated students | ${limit('src/classHost/runtime/simulatedClass.ts', 'MAX_SIMULATED_STUDENTS')} | No more can be added. |
-| Removed students that a class remembers | ${limit('src/classHost/roster.ts', 'MAX_REMOVED')} | One of them is forgotten, and can join again. |
-| Keys of one student, one for each address and browser | ${limit('src/classHost/roster.ts', 'MAX_KEYS_PER_PLACE')} | A further key cannot take over the student's place. |
+| Students in a group, with the absent and the removed ones | ${limit('src/classHost/roster.ts', 'MAX_GROUP')} | One of those who has no results is forgotten. If there is none, a newcomer is refused. |
+| Wrong class codes | ${limit('src/classHost/invitation.ts', 'MAX_WRONG_CODES')}, and then one in ${limit('src/classHost/invitation.ts', 'WRONG_CODE_INTERVAL_MS')} | Typed codes are refused unchecked. The link and the QR code still work. |
+| Keys of one student in a lesson, one for each address and browser | ${limit('src/classHost/roster.ts', 'MAX_KEYS_PER_PLACE')} | A further key cannot take over the student's place. |
+| Keys of one student from earlier lessons | ${limit('src/classHost/savedClass.ts', 'MAX_FORMER_KEYS')} | The oldest needs approval again. |
 | Hidden memes | ${limit('src/classHost/classState.ts', 'MAX_HIDDEN_MEMES')} | The teacher is told to show another one again first. |
-| A break in a class that the teacher has not ended | ${limit('src/classHost/runtime/classArchive.ts', 'MAX_BREAK_MS')} | The class is over. |
+| A break in a lesson that the teacher has not ended | ${limit('src/classHost/runtime/classArchive.ts', 'MAX_BREAK_MS')} | The lesson is over. |
 | Prepared questions | ${limit(QUESTIONS, 'MAX_PREPARED_QUESTIONS')} | You must remove one before you add another. |
 | A question | ${limit(QUESTIONS, 'MAX_QUESTION_LENGTH')} characters | The question is refused. |
 | Its code | ${limit(QUESTIONS, 'MAX_CODE_LINES')} lines and ${limit(QUESTIONS, 'MAX_CODE_LENGTH')} characters | The question is refused. |
@@ -98,7 +100,7 @@ An entry's script also has the [limits of every script](#agents-and-their-script
 | Turns in a row in which a script runs out of fuel or memory | ${limit('src/sim/match/scriptPlayer.ts', 'MAX_STRIKES')} | The script loses the rest of the seed. |
 | Scripts in one student's hand-in | ${limit('server/cli/agent/studentAgents.ts', 'MAX_STUDENT_SCRIPTS')} | Further scripts are not read, and the report says so. |
 | A saved match | ${limit('src/shared/match/matchFile.ts', 'MAX_MATCH_FILE_BYTES')} | The file is refused. |
-| Rounds in one class | ${limit('src/classHost/classMatch.ts', 'MAX_ROUNDS')} | The teacher must press *Next class* to play more. |
+| Rounds in one lesson | ${limit('src/classHost/classMatch.ts', 'MAX_ROUNDS')} | The teacher must start the next lesson to play more. |
 | An entry's log in a class | ${limit('src/app/class/match/roundResults.ts', 'MAX_LOG_LENGTH')} characters | The log is cut off with a note. |
 
 ## Agents and their scripts

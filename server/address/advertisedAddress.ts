@@ -1,6 +1,6 @@
 /**
- * Decides which address the server advertises. The terminal, the projector view, the QR codes and
- * the join code all take it from here. It follows the machine from one network to the next.
+ * Decides which address the server advertises. The terminal, the projector view and the QR codes
+ * all take it from here. It follows the machine from one network to the next.
  */
 import { lookup } from 'node:dns/promises'
 import { readFile, rm } from 'node:fs/promises'

@@ -14,7 +14,7 @@ import type { Author, HostedApps } from './hostedApps'
 const NO_CHANNELS: ApiFailure = {
   ok: false,
   code: 'no-channels',
-  message: 'This room has older rules, without the channels that applications need. Press “Next class” for a new room.'
+  message: 'This room has older rules, without the channels that applications need. Press “New group…” for a new room.'
 }
 
 type Acceptance = Extract<AppCommand, { kind: 'accept' | 'show' }>
@@ -61,7 +61,7 @@ export class ClassAppCommands {
     return file.ok ? { ok: true, value: { ...this.#lists(), file: file.value } } : file
   }
 
-  /** The next class starts without this one's offers. */
+  /** A new room starts without this one's offers. */
   #enter({ networkId }: Room): Promise<ApiFailure | null> {
     return this.hosted.dropOffers(offer => offer.networkId !== networkId)
   }

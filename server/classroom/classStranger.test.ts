@@ -15,8 +15,24 @@ const ADA = toHex(signerAt(5).publicKey)
 const FLAGS = ['', 'wall', 'brief', 'wall&brief', 'arrival', 'own-results', 'packed']
 /** With these fields, each of the teacher's commands is well formed. */
 const FIELDS = {
-  ...{ who: ADA, into: ADA, meme: ADA, name: 'pause', id: 'a', text: '?', options: ['a', 'b'], question: 1, entry: 1 },
-  ...{ upload: 'a', from: 0, total: 0, questions: [], returns: [], count: 1, on: true, address: null, step: 'open' }
+  who: ADA,
+  into: ADA,
+  meme: ADA,
+  name: 'pause',
+  id: 'a',
+  text: '?',
+  options: ['a', 'b'],
+  question: 1,
+  entry: 1,
+  upload: 'a',
+  from: 0,
+  total: 0,
+  questions: [],
+  returns: [],
+  count: 1,
+  on: true,
+  address: null,
+  step: 'open'
 }
 const COMMANDS = TeacherMessage.entries.do.wrapped.options.map(({ entries }) => {
   const kind = entries.kind.literal
