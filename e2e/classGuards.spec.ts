@@ -19,9 +19,9 @@ async function openClass(): Promise<Classroom> {
 const boardOf = async (room: Classroom) => (await room.teach()).board
 
 /** Signs a greeting with a new key that belongs to no node. */
-function greeting(networkId: string, number: number): string {
+function greeting(networkId: string, code: string, number: number): string {
   const { privateKey, publicKey } = generateKeyPairSync('ed25519')
-  const text = JSON.stringify({ at: Date.now(), name: `Fake ${number}` })
+  const text = JSON.stringify({ at: Date.now(), name: `Fake ${number}`, code })
   const hash = createHash('sha256').update('\x05class').update(networkId, 'hex').update(text).digest()
   return JSON.stringify({
     text,
@@ -32,9 +32,11 @@ function greeting(networkId: string, number: number): string {
 
 it('admits a student to a class full of throw-away keys, and lets the teacher clear them out', async () => {
   const room = await openClass()
-  const { networkId } = await boardOf(room)
-  const greet = async (number: number) =>
-    (await fetch(`${room.server.url}/api/class`, { method: 'POST', body: greeting(networkId, number) })).status
+  const { board, invitation } = await room.teach()
+  const greet = async (number: number) => {
+    const body = greeting(board.networkId, invitation.code, number)
+    return (await fetch(`${room.server.url}/api/class`, { method: 'POST', body })).status
+  }
   for (let i = 0; i < MAX_STUDENTS; i++) expect(await greet(i)).toBe(200)
   await room.enter('Anna', { isListed: false })
 
@@ -63,11 +65,12 @@ it('refuses another site’s page, and serves a domain name once the teacher has
 
   const otherSite = await browser.newPage({ bypassCSP: true })
   await otherSite.goto(`${under('other.example')}/healthz`)
-  const body = greeting((await boardOf(room)).networkId, 1)
+  const { board, invitation } = await room.teach()
+  const body = greeting(board.networkId, invitation.code, 1)
   const url = `${under('school.example')}/api/class`
   const teacher = await browser.newPage()
   await teacher.goto(under('school.example', room.address))
-  await teacher.getByRole('heading', { name: /^Class [A-Z]{6}$/ }).waitFor()
+  await teacher.getByRole('heading', { name: 'Class', exact: true }).waitFor()
   await otherSite.evaluate(
     async sent => (await fetch(sent.url, { method: 'POST', mode: 'no-cors', body: sent.body })).type,
     { url, body }

@@ -4,7 +4,7 @@
  */
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
-import { Classroom, press, VOTES_MS } from './support/classroom'
+import { Classroom, CODE_FIELD, press, VOTES_MS } from './support/classroom'
 import { serverStatus, status } from './support/node'
 import { hideTab, openPage, showTab } from './support/page'
 import { FAST_INTERVAL_MS, startServer } from './support/server'
@@ -126,7 +126,14 @@ it('asks a second tab for a name, but not a tab that its student has closed and 
   expect(await reopened.getByLabel('Your name, shown to the class').count()).toBe(0)
 
   const second = await openPage(closed.context(), server.url)
-  await second.getByRole('button', { name: 'That’s me' }).waitFor()
+  await second.getByText('Noor is already in the class in another tab.').waitFor()
+  expect(await second.getByLabel(CODE_FIELD).count(), 'a device needs the code once').toBe(0)
+  const names = async () => (await room.teach()).board.pupils.map(({ name }) => name)
+  const before = await names()
+  await second.getByLabel('Your name, shown to the class').fill('Nils')
+  await press(second, 'Join as Nils')
+  await second.getByRole('button', { name: 'Change my name' }).waitFor()
+  expect(await names()).toEqual([...before, 'Nils'])
   await closed.context().close()
 })
 

@@ -3,7 +3,7 @@ import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { audit } from './support/axe'
 import { sharedBrowser } from './support/chromium'
-import { Classroom, PHONE, press, VOTES_MS } from './support/classroom'
+import { Classroom, CODE_FIELD, PHONE, press, VOTES_MS } from './support/classroom'
 import { serverStatus, status, waitForStatus } from './support/node'
 import { stopDrawing, openPage, showTab } from './support/page'
 import { reporter } from './support/report'
@@ -48,24 +48,28 @@ describe('phones in a class', () => {
     () => server.output()
   )
 
-  it('turns a phone’s light node into a full node when a class begins', () =>
+  it('turns a phone’s light node into a full node when it joins a class', () =>
     report('early-phone', async () => {
       await showTab(early)
       await press(early, 'Take part')
       await waitForStatus(early, 'a light node', each => each.role === 'light' && each.finalHeight > 0, VOTES_MS)
       const { agentId } = await status(early)
       room = await Classroom.open(server)
+      await press(early, 'Join the class')
+      expect(await status(early), 'a visitor’s node stays as it is').toMatchObject({ role: 'light' })
+      await early.getByLabel(CODE_FIELD).fill((await room.teach()).invitation.code)
+      await early.getByLabel(NAME_FIELD).fill('Priya')
+      await press(early, 'Join as Priya')
+      await waitForStatus(early, 'a full node', each => each.role === 'full', VOTES_MS)
       await panelOf(early).getByText('This device is waiting to vote.').waitFor()
       expect(await status(early)).toMatchObject({ role: 'full', agentId })
-      await early.getByLabel(NAME_FIELD).fill('Priya')
-      await press(early, 'That’s me')
       await room.waitForProjector('the name', 'Priya')
       await stopDrawing(early)
     }))
 
   it('shows the real class on the join page, and remembers the choice to watch', () =>
     report('watching-phone', async () => {
-      watcher = await room.visit(server.url, PHONE)
+      watcher = await room.visit(await room.link(), PHONE)
       const present = watcher.getByRole('region', { name: 'Already here' })
       await present.getByRole('listitem').nth(1).waitFor()
       expect(await present.getByRole('listitem').count()).toBe(2)

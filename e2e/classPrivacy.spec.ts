@@ -2,6 +2,7 @@
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { appIn, openFile } from './support/apps'
+import { sharedBrowser } from './support/chromium'
 import { Classroom, FINAL_MS, press, VOTES_MS } from './support/classroom'
 import { join, joinTab, serverStatus, status, waitForStatus } from './support/node'
 import { readApi, readBrowserStorage, readNode, recordStreams, sourcesWith } from './support/outsider'
@@ -22,6 +23,13 @@ const RENAMED = 'Ксенофонт'
 const WORDS = [...NAMES, RENAMED].flatMap(name => name.split(' '))
 const NAME_FIELD = 'Your name, shown to the class'
 const QUESTION = 'How many of four votes are a quorum?\nTwo\n*Three'
+
+/** With and without a made-up secret. Each loads the page anew. */
+const CLASS_SCREENS = ['#/class', '#/class/past', '#/class/teacher', '#/class/teacher=guess', '#/', '#/?class=GUESS']
+const ROOM_SCREENS = `/ /chain /chain/block/1 /proof /memes /memes/gallery /alliances /apps /agent /match /match/saved
+  /you /node /check /testnet /learn /learn/teach /lab`
+  .split(/\s+/)
+  .map(path => `#${path}`)
 
 /** An application that publishes the name that it knows for its user. */
 const GUEST_BOOK = `<title>Guest book</title><output></output><button hidden>Sign</button>
@@ -66,11 +74,17 @@ describe('a class on a server', () => {
 
   const get = async (path: string) => (await fetch(`${server.url}/api/${path}`)).json()
 
+  /** Both forms of the class's code, as they are sent and as the projector shows them. */
+  async function codes(): Promise<string[]> {
+    const { code, secret } = (await room.teach()).invitation
+    return [code, `${code.slice(0, 4)}-${code.slice(4)}`, secret]
+  }
+
   async function enter(name: string): Promise<void> {
     const student = await room.visit('about:blank', {}, 'unseen')
     room.students.push(student)
     student.context().on('request', request => requests.push(request.url(), JSON.stringify(request.headers())))
-    await student.goto(server.url)
+    await student.goto(await room.link())
     await room.asStudent(student, async () => {
       await student.getByLabel(NAME_FIELD).fill(name)
       await press(student, /^Join as/)
@@ -178,14 +192,11 @@ describe('a class on a server', () => {
 
   it('gives an outsider none in any reply, stream, block, export, page or log', () =>
     report('privacy search', async () => {
-      // An open class would admit the outsider as a student.
-      await room.teacher.getByLabel('Close the class to new students').check()
-      await room.teacher.getByText('Students on this list can still return').waitFor()
       const outsider = await room.visit(server.url)
       onTestFinished(() => outsider.context().close())
       const replies = recordReplies(outsider)
       await join(outsider)
-      await outsider.getByText('The class is closed to new students.').waitFor()
+      await outsider.getByText('A class is meeting in this room.').waitFor()
       const { finalHeight } = await serverStatus(server.url)
       await waitForStatus(outsider, 'the whole chain', each => each.finalHeight >= finalHeight, VOTES_MS)
 
@@ -204,6 +215,8 @@ describe('a class on a server', () => {
         sources[`${each.name} replies`] = each.replies.join('\n')
       }
       expect(sourcesWith(WORDS, sources)).toEqual([])
+      const { 'students’ requests': _withCode, ...readable } = sources
+      expect(sourcesWith(await codes(), readable)).toEqual([])
 
       // The same search finds the student under her generated name, so it can read these sources.
       const found = sourcesWith([(await status(room.students[0]!)).name], sources)
@@ -257,6 +270,98 @@ describe('a class on a server', () => {
       expect(await authorsNameOn(copy).count()).toBe(0)
     })
   )
+})
+
+describe('a stranger who visits every screen', () => {
+  let server: RunningServer
+  let room: Classroom
+  let stranger: Page
+  let replies: string[]
+  const seen: Sources = {}
+  const publicBoard = async () => (await (await fetch(`${server.url}/api/class`)).json()).board
+
+  /** Opens the class's own screens, and then the others as a member of the room. */
+  async function visitEverything(moment: string): Promise<void> {
+    for (const hash of CLASS_SCREENS) {
+      await stranger.goto('about:blank')
+      const reply = stranger.waitForResponse(/api\/class/)
+      await stranger.goto(`${server.url}/${hash}`)
+      // Without any secret, the teacher's screen has nothing to ask.
+      await (hash === '#/class/teacher' ? void reply.catch(() => undefined) : reply)
+      await stranger.getByRole('heading').first().waitFor()
+      seen[`${moment} ${hash}`] = await stranger.content()
+    }
+    await stranger.goto('about:blank')
+    await stranger.goto(server.url)
+    await join(stranger)
+    const { finalHeight } = await serverStatus(server.url)
+    await waitForStatus(stranger, 'the whole chain', each => each.finalHeight >= finalHeight, VOTES_MS)
+    for (const hash of ROOM_SCREENS) {
+      await showScreen(stranger, hash)
+      await stranger.evaluate(() => new Promise(resolve => requestAnimationFrame(() => requestAnimationFrame(resolve))))
+      await stranger.locator('main h1').first().waitFor({ state: 'attached' })
+      seen[`${moment} ${hash}`] = await stranger.content()
+    }
+    seen[`${moment} storage`] = await readBrowserStorage(stranger)
+  }
+
+  /** What the teacher has of the class, without what changes with every block. */
+  async function classState(): Promise<unknown> {
+    const { board, invitation, results } = await room.teach({ kind: 'results' })
+    return [board.pupils.map(({ name }) => name), board.question, board.isOver, invitation, results]
+  }
+
+  async function expectNothingLearnedOrChanged(moment: string): Promise<void> {
+    const before = await classState()
+    await visitEverything(moment)
+    expect(await classState()).toEqual(before)
+    const { code, secret } = (await room.teach()).invitation
+    const secrets = [...WORDS, code, `${code.slice(0, 4)}-${code.slice(4)}`, secret]
+    expect(sourcesWith(secrets, { ...seen, replies: replies.join('\n') })).toEqual([])
+    expect(await stranger.context().cookies()).toEqual([])
+  }
+
+  beforeAll(async () => {
+    server = await startServer({ intervalMs: 2000 })
+    stranger = await openPage(await (await sharedBrowser()).newContext({ reducedMotion: 'reduce' }), 'about:blank')
+    replies = recordReplies(stranger)
+  })
+  afterAll(async () => {
+    await stranger?.context().close()
+    await room?.close()
+    await server?.stop()
+  })
+  const report = reporter(
+    () => [stranger, ...(room?.pages ?? [])],
+    () => server.output()
+  )
+
+  it('opens no class before the lesson', () =>
+    report('stranger before', async () => {
+      await visitEverything('before')
+      expect(await publicBoard()).toBeNull()
+    }))
+
+  it('learns no name and no code during the lesson, and changes nothing', () =>
+    report('stranger during', async () => {
+      room = await Classroom.open(server)
+      await room.teach({ kind: 'ask', text: 'Tea?', options: ['Yes', 'No'], correct: 0 })
+      const student = await room.enter(NAMES[0]!, { watches: true })
+      await room.asStudent(student, async () => {
+        await press(student, /Yes$/)
+        await student.getByText('✓ your answer').waitFor()
+      })
+      await waitFor('the answer on the board', publicBoard, board => board.question.answers === 1, FINAL_MS)
+      await expectNothingLearnedOrChanged('during')
+      expect(sourcesWith([(await status(student)).name], seen), 'the search reads these pages').not.toEqual([])
+    }))
+
+  it('does neither after the lesson', () =>
+    report('stranger after', async () => {
+      await room.teach({ kind: 'reveal' })
+      await room.teach({ kind: 'end' })
+      await expectNothingLearnedOrChanged('after')
+    }))
 })
 
 describe('a class that a tab hosts', () => {

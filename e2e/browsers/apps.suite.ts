@@ -6,7 +6,7 @@ import { startServer } from '../support/server'
 import type { RunningServer } from '../support/server'
 import { startStaticServer } from '../support/staticServer'
 import type { StaticServer } from '../support/staticServer'
-import { teacherUrlOf } from '../support/teacherUrl'
+import { invitationHashOf, teacherUrlOf } from '../support/teacherUrl'
 import { waitFor } from '../support/wait'
 import { Browser } from './support/browser'
 import { ENGINES } from './support/driver'
@@ -95,7 +95,7 @@ describe.each(ENGINES)('an application in %s', engine => {
   })
 
   it('cannot read a member’s key, pay, or post to another channel', async () => {
-    await tab.open(`${onPlainHttp(server.url)}/?student`)
+    await tab.open(`${onPlainHttp(server.url)}/?student${await invitationHashOf(server)}`)
     await tab.fill(/^Your name/, 'Ada')
     await tab.click(/^Join as/)
     await expectNothingAllowed()

@@ -4,7 +4,7 @@
  */
 import { afterAll, describe, expect, it } from 'vitest'
 import { serverStatus } from '../support/node'
-import { teacherUrlOf } from '../support/teacherUrl'
+import { invitationHashOf, teacherUrlOf } from '../support/teacherUrl'
 import { ENGINES, LAPTOP, PHONE } from './support/driver'
 import { layoutFaults, waitForStableLayout } from './support/layout'
 import { INSECURE_HOST } from './support/proxy'
@@ -106,7 +106,14 @@ const SCREENS: Screen[] = [
   { name: 'testnet', reach: '#/testnet', ready: 'main section' },
   { name: 'node', reach: '#/node', ready: 'main section' },
   { name: 'node-storage', reach: '#/node?open=storage', ready: 'main details[open]' },
-  { name: 'class-wall', reach: (tab, room) => load(tab, room, 'wall', '#/class'), ready: '.projector h1' },
+  {
+    name: 'class-wall',
+    async reach(tab, room) {
+      await invitationHashOf(room.server)
+      await load(tab, room, 'wall', '#/class')
+    },
+    ready: '.projector h1'
+  },
   {
     name: 'class-teacher',
     reach: async (tab, room) => load(tab, room, 'teacher', new URL(await teacherUrlOf(room.server)).hash),
@@ -122,7 +129,7 @@ const SCREENS: Screen[] = [
         const { board } = (await (await fetch('/api/class')).json()) as { board: { question: object | null } }
         return board.question
       })
-      await load(tab, room, 'student', '#/')
+      await load(tab, room, 'student', await invitationHashOf(room.server))
     },
     ready: '.options'
   }

@@ -1,7 +1,7 @@
 /** Controls stay in place while a page loads and people arrive, and no notice covers them. */
 import { describe, expect, it } from 'vitest'
 import { serverStatus } from '../support/node'
-import { teacherUrlOf } from '../support/teacherUrl'
+import { invitationHashOf, teacherUrlOf } from '../support/teacherUrl'
 import { waitFor } from '../support/wait'
 import { LAPTOP, PHONE } from './support/driver'
 import { movesDuring } from './support/movesDuring'
@@ -92,7 +92,8 @@ describe('the screens of a class', () => {
   const roles = () => ({ teacher: room.tabs[0]!, ada: room.tabs[1]!, ben: room.tabs[2]!, cy: room.tabs[3]! })
 
   async function join(phone: Tab, name: string): Promise<void> {
-    await phone.open(room.url)
+    await phone.open('about:blank')
+    await phone.open(room.url + (await invitationHashOf(room.server)))
     await phone.fill(/^Your name/, name)
     await phone.click(new RegExp(`^Join as ${name}`))
     await phone.waitForText(/This device votes on blocks/, CLASS_MS)

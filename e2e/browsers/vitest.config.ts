@@ -15,7 +15,7 @@ const PARALLEL_SUITES = Math.min(2, availableParallelism())
 // The suites are not named `*.spec.ts`, because files with that name run with e2e/vitest.config.ts, in Chromium only.
 const suites = (names: string) => [`e2e/browsers/${names}.suite.ts`]
 /** These run three to six browsers, whose validators would starve beside another suite. */
-const ROOMS = '{student,classMatch,player,members}'
+const ROOMS = '{student,classMatch,nextWeek,player,members}'
 const STORAGE = 'storage'
 /** A whole lesson, the repeated journeys and the checks of a release take long, so they run only with `--all` or by name. */
 const LONG = '{phoneLesson,manners,installed,upgrade}'

@@ -25,6 +25,7 @@ export const PHONE = { ...devices['Pixel 7'], viewport: { width: 390, height: 84
 /** The part of the board that the specs read from a reply to the teacher. */
 export interface TeachersBoard {
   networkId: string
+  isOver: boolean
   pupils: {
     publicKey: string
     name: string
@@ -44,6 +45,7 @@ export const CODE_FIELD = 'Class code, from the projector'
 interface TeachersReply {
   board: TeachersBoard
   invitation: { code: string; secret: string }
+  results?: unknown
 }
 
 const hasTouchScreen = (page: Page) => page.evaluate(() => matchMedia('(pointer: coarse)').matches)

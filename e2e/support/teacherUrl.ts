@@ -15,3 +15,11 @@ export async function teacherUrlOf({ dataDir, port }: Pick<RunningServer, 'dataD
 export async function projectorHashOn(teacher: Page): Promise<string> {
   return (await teacher.getByRole('link', { name: 'Projector view' }).getAttribute('href'))!
 }
+
+/** Returns the hash of the link in the class's QR code. Like the teacher's screen, this opens a lesson. */
+export async function invitationHashOf(server: Pick<RunningServer, 'dataDir' | 'port' | 'url'>): Promise<string> {
+  const body = JSON.stringify({ teacher: (await teacherUrlOf(server)).split('teacher=')[1] })
+  const response = await fetch(`${server.url}/api/class`, { method: 'POST', body })
+  const { invitation } = (await response.json()) as { invitation: { secret: string } }
+  return `#/?class=${invitation.secret}`
+}

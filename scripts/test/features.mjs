@@ -101,6 +101,7 @@ export const FEATURES = {
       'classPhones',
       'classNames',
       'classPrivacy',
+      'classEntry',
       'classGuards',
       'classHall',
       'classCampaign',

@@ -85,7 +85,9 @@ export class PhoneClass {
     )
     this.projector = (await this.#visit('WebKit', 'laptop', url + projectorHash)).tab
     await this.projector.driver.resize(PROJECTOR)
-    this.link = `${url}#/?class=${(await this.teach()).invitation.secret}`
+    // The upgrade suite starts with the last release, whose class may have no code.
+    const { invitation } = await this.teach()
+    this.link = invitation ? `${url}#/?class=${invitation.secret}` : url
     for (const [name, engine] of Object.entries(engines)) {
       const { browser, tab } = await this.#visit(engine, 'phone', this.link)
       this.students.push({ name, browser, phone: tab })
@@ -116,7 +118,7 @@ export class PhoneClass {
   }
 
   /** Sends a request as the teacher's screen does. */
-  async teach(command?: object): Promise<{ board: ClassBoard; invitation: { code: string; secret: string } }> {
+  async teach(command?: object): Promise<{ board: ClassBoard; invitation?: { code: string; secret: string } }> {
     const body = JSON.stringify({ teacher: this.#teacherSecret, do: command })
     const response = await fetch(`${this.server.url}/api/class`, { method: 'POST', body })
     if (!response.ok) throw new Error(`The class refused the teacher’s request: ${await response.text()}`)

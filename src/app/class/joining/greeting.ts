@@ -23,9 +23,6 @@ export interface Greeter {
   sign(text: string): Promise<SignedGreeting | null>
 }
 
-/** The refusals of a key that has no place. */
-const NO_PLACE_CODES = ['needs-code', 'class-closed', 'class-full']
-
 /** Stands in for the reply to a greeting that is not sent, because the student has not asked to join again. */
 const STAYS_OUTSIDE: ClassReply = { status: 403, body: { code: 'needs-code', message: '' } }
 
@@ -85,11 +82,11 @@ export async function greetClass(greeter: Greeter, publicKey: Hex): Promise<Clas
   if (admission.wasErased) return STAYS_OUTSIDE
 
   const reply = await greet(greeter, {})
-  const refusal = rejectionOf(reply)?.code ?? ''
+  const refusal = rejectionOf(reply)?.code
   if (refusal === 'place-erased') return acceptErasure(publicKey)
-  if (!NO_PLACE_CODES.includes(refusal)) return reply
+  if (refusal !== 'needs-code') return reply
   // A host that has restarted no longer knows that it has erased this key.
-  if (hadPlace && refusal === 'needs-code') forgetPlace(publicKey)
+  if (hadPlace) forgetPlace(publicKey)
   if (admission.hasVacantPlace && admission.wantsCookiePlace) return greetWithCookie(greeter)
   // A student's second tab would become a second student, and take over the cookie.
   const isInvited = offeredCode() !== '' && admission.student === undefined
