@@ -1,9 +1,9 @@
 /** Tests how a student gets into a class: too early, with the code, next week, and on a computer that others use. */
-import { chmod } from 'node:fs/promises'
+import { mkdir, rmdir } from 'node:fs/promises'
 import { join as joinPath } from 'node:path'
 import type { Page, Route } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
-import { audit } from './support/axe'
+import { auditView } from './support/axe'
 import { sharedBrowser } from './support/chromium'
 import { Classroom, CODE_FIELD, PHONE, press, VOTES_MS } from './support/classroom'
 import { serverStatus, status, waitForStatus } from './support/node'
@@ -42,13 +42,11 @@ async function openPhone(url: string, onClassRequest?: (route: Route) => unknown
 
 /** Checks a screen in both themes, and saves it if the run takes screenshots. */
 async function inspect(page: Page, screen: string): Promise<void> {
-  expect(await audit(page, screen)).toEqual([])
-  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390)
   const folder = process.env.QUORUMBLE_SCREENSHOTS
-  if (!folder) return
   for (const colorScheme of ['dark', 'light'] as const) {
     await page.emulateMedia({ colorScheme })
-    await page.screenshot({ path: joinPath(folder, 'entry', `${screen}.${colorScheme}.png`), scale: 'css' })
+    expect(await auditView(page, `${screen}, ${colorScheme}`)).toEqual([])
+    if (folder) await page.screenshot({ path: joinPath(folder, 'entry', `${screen}.${colorScheme}.png`), scale: 'css' })
   }
 }
 
@@ -197,35 +195,47 @@ describe('a class with a code', () => {
       await joinAs(phone, 'Cleo')
     }))
 
-  // Permissions do not stop root, and do not apply on Windows.
-  it.runIf(process.getuid?.())('says that an answer is not saved while the disk refuses it, and follows the lesson', () =>
+  it('says that an answer is not saved while the disk refuses it, and follows the lesson', () =>
     report('not stored', async () => {
       const phone = await openPhone(await room.link())
       await joinAs(phone, 'Dev')
       await room.teach({ kind: 'ask', text: 'Tea?', options: ['Yes', 'No'] })
-      await chmod(server.dataDir, 0o500)
+      // The server writes this draft and renames it, which a folder of that name prevents.
+      const draft = joinPath(server.dataDir, 'class.json.new')
+      await waitFor(
+        'the end of a write',
+        () =>
+          mkdir(draft).then(
+            () => true,
+            () => false
+          ),
+        Boolean,
+        VOTES_MS
+      )
       try {
         await press(phone, /Yes$/)
         await phone.getByText('not saved yet').waitFor()
         await phone.getByText('The server cannot save what you sent').waitFor()
-        await panelOf(phone).getByText(/^1 of \d+ ha/).waitFor()
+        await panelOf(phone)
+          .getByText(/^1 of \d+ ha/)
+          .waitFor()
         await inspect(phone, 'not-stored')
       } finally {
-        await chmod(server.dataDir, 0o700)
+        await rmdir(draft)
       }
       await phone.getByText('✓ your answer').waitFor()
       expect(await phone.getByText('The server cannot save').count()).toBe(0)
       await room.teach({ kind: 'clear' })
-    })
-  )
+    }))
 
   it('asks for the next room’s code, and keeps the name', () =>
     report('next room', async () => {
       const phone = await openPhone(await room.link())
       await joinAs(phone, 'Eve')
-      await expectRegisteredWithout(phone, 'Eve')
+      // A node that has not seen its own registration follows the server without asking.
+      await waitForStatus(phone, 'its registration', each => each.registration.registeredAt !== null, VOTES_MS)
       await room.teach({ kind: 'next' })
-      await press(phone, /new room/)
+      await press(phone, 'Join the new room')
       await phone.getByLabel(CODE_FIELD).fill((await room.teach()).invitation.code)
       await press(phone, 'Join as Eve')
       await waitForName(phone, 'Eve')

@@ -102,8 +102,7 @@ export const en = {
     name: 'Your name',
     nameIsPublic: '(public and permanent)',
     askingForClass: 'Asking the server whether a class is meeting…',
-    nameNotSent:
-      'Your name was not sent, because the server did not say whether a class is meeting. A class keeps names private. Try again.',
+    nameNotSent: 'Your name was not sent, because the server did not say whether a class is meeting here. Try again.',
     joinUnnamed: 'Join under a generated name',
     invite: 'Invite',
     unnamedServer: 'The server',

@@ -7,7 +7,7 @@ import { fakeStorage } from '../testing/fakeStorage'
 import { AgentPrograms } from './node/agentPrograms'
 import { MAX_EVENTS, NodeState, MAX_CACHED_RANKINGS } from './nodeState.svelte'
 import { MAX_UPDATE_LISTENERS } from './node/tabNode.svelte'
-import type { SessionEnvironment } from './environment'
+import type { ClassPresence, SessionEnvironment } from './environment'
 import { Session } from './session.svelte'
 import { Settings } from './settings.svelte'
 import { DEFAULT_RULES, rulesFromQuery, seedFromQuery } from './simulation/simState.svelte'
@@ -75,6 +75,35 @@ describe('the role of a phone', () => {
     expect(workers.options).toMatchObject({ role: 'light' })
     await tab.changeRole(null)
     expect(workers.options).toMatchObject({ role: 'full' })
+  })
+})
+
+describe('a requested name', () => {
+  const tabWhere = (presence: ClassPresence) =>
+    session(SERVER, '', null, undefined, { classPresence: async () => presence }).tab
+
+  it.each([
+    ['none', 'Erika'],
+    ['class', null],
+    ['unknown', null]
+  ] as const)('with the presence “%s” reaches the node as %s', async (presence, name) => {
+    const tab = tabWhere(presence)
+    await tab.join(null, 'Erika')
+    expect([workers.options?.name, tab.hasWithheldName]).toEqual([name, name === null])
+  })
+
+  it('is sent to another room than the class’s', async () => {
+    await tabWhere('class').join({ networkId: 'bb'.repeat(32), relays: [] }, 'Erika')
+    expect(workers.options).toMatchObject({ name: 'Erika' })
+  })
+
+  it('is withheld from a retry if a class has opened since the first attempt', async () => {
+    const bootstrap = vi.fn(async () => SERVER).mockRejectedValueOnce(new Error('offline'))
+    const { tab } = session(SERVER, '', null, undefined, { bootstrap, classPresence: async () => 'class' })
+    await tab.join(null, 'Erika', true)
+    expect(tab.phase).toBe('failed')
+    await tab.retry()
+    expect(workers.options).toMatchObject({ name: null })
   })
 })
 

@@ -294,6 +294,11 @@
     flex-wrap: wrap;
     column-gap: var(--gap-4);
   }
+  @media print {
+    .links {
+      display: none;
+    }
+  }
   .near {
     padding-inline: var(--gap-2);
     border-radius: var(--radius-small);

@@ -5,7 +5,7 @@ import { isolate } from '#core/text/direction'
 import { abbreviate } from '#core/text/graphemes'
 
 export const studentText = {
-  in: (n: number) => `Class, ${n === 0 ? 'no students yet' : `${plural(n, 'student')} here`}`,
+  in: (n: number) => `Class: ${n === 0 ? 'no students yet' : `${plural(n, 'student')} here`}`,
   replay: 'The projector shows a replay.',
   awaitsServer: 'Finality waits for the server, because no block is final without its vote.',
   joinHeading: 'Join the class',

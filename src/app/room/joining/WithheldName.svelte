@@ -12,7 +12,7 @@
 {#if chosenName.askedAt !== null && clock.seconds - chosenName.askedAt >= NOTE_AFTER_MS}
   <p class="small muted" role="status">{t.now.askingForClass}</p>
 {:else if chosenName.isWithheld}
-  <div class="caution stack small">
+  <div class="caution stack small" {@attach note => note.scrollIntoView({ block: 'center' })}>
     <p role="alert">{t.now.nameNotSent}</p>
     <p><button class="button" type="submit" onclick={restoreSuggestion}>{t.now.joinUnnamed}</button></p>
   </div>
