@@ -49,10 +49,11 @@ afterAll(removeAllHosts)
 
 it('runs a class below a path, with the documented configuration and with a minimal one', () =>
   reported('proxy-class', async () => {
+    const join = async (number, pageUrl, name) => joinClass(lan.add(number), await classLink(server, pageUrl), name)
     students = await Promise.all([
-      joinClass(lan.add(20), await classLink(server, ROOM_URL), 'Anna'),
-      joinClass(lan.add(21), await classLink(server, ROOM_URL.slice(0, -1)), 'Ben'),
-      joinClass(lan.add(22), await classLink(server, `${SPARE_ORIGIN}/room/`), 'Cleo')
+      join(20, ROOM_URL, 'Anna'),
+      join(21, ROOM_URL.slice(0, -1), 'Ben'),
+      join(22, `${SPARE_ORIGIN}/room/`, 'Cleo')
     ])
     await expectHealthyRoom(server, students)
     await waitForDirectLinks(students)
