@@ -13,6 +13,7 @@ import {
 } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
+import { NO_PAST } from '#classHost/runtime/classRecord'
 import { writeAtomically, writeUserFile } from '#platform/server/atomicFile'
 import { findFreePort } from '#platform/server/freePort'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'
@@ -71,7 +72,7 @@ describe.skipIf(!hasSmallDisks())('on a disk that fills and is freed', () => {
     const errors = printedErrors()
     const disk = await testDisk(1)
     const file = new ClassFile(disk.path)
-    const save = taughtAt => (file.write({ taughtAt }), file.settled)
+    const save = taughtAt => file.write({ taughtAt }, NO_PAST)
     const saved = () => [namesIn(disk.path), JSON.parse(textOf(disk.path, 'class.json')).taughtAt]
     await save(1)
     disk.fill()

@@ -49,7 +49,12 @@ it('hosts a student’s file only once the teacher shows it, and keeps it over a
 
   const second = await serve(data)
   expect(await second.shown()).toEqual({ ...offers[0], authorKey: toHex(signerAt(5).publicKey), launch: shown.launch })
-  expect(await second.call(`apps/${id}`)).toEqual({ status: 200, type: 'application/json', ...fileOf('Swapped') })
+  expect(await second.call(`apps/${id}`)).toEqual({
+    status: 200,
+    type: 'application/json',
+    cookie: null,
+    ...fileOf('Swapped')
+  })
   await second.teacher({ kind: 'reset', id })
   expect((await second.shown()).launch).not.toBe(shown.launch)
   await second.teacher({ kind: 'withdraw', id })
