@@ -32,7 +32,7 @@ afterAll(async () => {
 async function openJoinForm() {
   const meter = await startWireMeter(server.port)
   onTestFinished(() => meter.stop())
-  const phone = await room.visit(meter.url.replace('127.0.0.1', INSECURE_HOST), PHONE)
+  const phone = await room.visit(await room.link(new URL(meter.url.replace('127.0.0.1', INSECURE_HOST)).href), PHONE)
   onTestFinished(() => phone.context().close())
   await phone.getByLabel('Your name, shown to the class').fill('Ada')
   const hasWorker = (name: string) => phone.workers().some(worker => worker.url().includes(`${name}.worker`))

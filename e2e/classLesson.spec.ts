@@ -46,7 +46,7 @@ describe('a classroom lesson', () => {
     () => server.output()
   )
 
-  it('lets the teacher use only the keyboard to run a prediction exercise, a partition, an equivocation and a rewind, and to start the next class', () =>
+  it('lets the teacher use only the keyboard to run a prediction exercise, a partition, an equivocation and a rewind, and to open a new group', () =>
     report('lesson', async () => {
       room = await Classroom.open(server)
       const { students, teacher, projector } = room
@@ -134,7 +134,10 @@ describe('a classroom lesson', () => {
       await at(volunteer, async () => {
         await press(volunteer, 'Rejoin as a new node')
         await press(teacher, 'Done')
-        await waitForProjector('the class again, with its locked phone', /6 students have joined[^]*1 device is asleep/)
+        await waitForProjector(
+          'the class again, with its locked phone',
+          /6 students have joined[^]*of 6 devices vote[^]*1 device is asleep/
+        )
         await room.waitForStates('excluded', 0)
       })
       expect(await room.projector.locator('.projector').innerText()).not.toContain('Ben 2')
@@ -145,7 +148,11 @@ describe('a classroom lesson', () => {
       await slider.press('End')
       await waitForProjector('now', /^6 students have joined/)
       const [file] = await Promise.all([teacher.waitForEvent('download'), press(teacher, 'Save the class as a file')])
-      const saved = JSON.parse(await readFile(await file.path(), 'utf8')) as { format: string; frames: unknown[] }
+      const savedText = await readFile(await file.path(), 'utf8')
+      const { code, secret } = (await room.teach()).invitation
+      const leaving = [savedText, file.suggestedFilename(), await teacher.title(), await projector.title()].join()
+      for (const form of [code, `${code.slice(0, 4)}-${code.slice(4)}`, secret]) expect(leaving).not.toContain(form)
+      const saved = JSON.parse(savedText) as { format: string; frames: unknown[] }
       expect([saved.format, saved.packedFrames.length > 10]).toEqual(['quorumble-class', true])
       const past = await room.visit(`${server.url}/#/class/past`)
       await past.getByLabel('Open a saved class').setInputFiles(await file.path())
@@ -165,7 +172,7 @@ describe('a classroom lesson', () => {
       await showTab(first)
       await first.getByRole('button', { name: 'Join the new room' }).waitFor({ timeout: scaleTimeout(VOTES_MS) })
       await press(first, 'Join the new room')
-      await waitForProjector('the first student of the next class', 'One student is here.', VOTES_MS)
+      await waitForProjector('the first student of the new group', 'One student is here.', VOTES_MS)
       await waitForProjector('the name that she had', 'Anna')
       await first.getByRole('button', { name: 'Change my name' }).waitFor()
     }))

@@ -6,7 +6,7 @@ import { INSECURE_HOST, sharedBrowser } from './support/chromium'
 import { Classroom, PHONE, press } from './support/classroom'
 import type { TeachersBoard } from './support/classroom'
 import { startCrowd } from './support/crowd'
-import { consoleOf, hideTab, showScreen, showTab } from './support/page'
+import { consoleOf, hideTab, openPage, showScreen, showTab } from './support/page'
 import { scanQrCode } from './support/qrScanner'
 import { startServer } from './support/server'
 import { waitFor } from './support/wait'
@@ -23,7 +23,7 @@ async function openClass(args: string[] = []): Promise<Classroom> {
 }
 
 async function joinByPhone(room: Classroom, name: string): Promise<Page> {
-  const url = room.server.url.replace('127.0.0.1', INSECURE_HOST)
+  const url = (await room.link()).replace('127.0.0.1', INSECURE_HOST)
   const phone = await room.visit(url, { ...PHONE, viewport: { width: 390, height: 760 } }, 'unseen')
   await showTab(phone)
   await phone.getByLabel('Your name, shown to the class').fill(name)
@@ -43,7 +43,9 @@ it('keeps the QR code large enough to scan in a class of any size, and enlarges 
   const { projector, teacher } = room
   let count = 0
   await projector.route(/\/api\/class\?/, async route => {
-    const update = (await (await route.fetch({ url: `${room.server.url}/api/class?wall` })).json()) as { board: object }
+    const update = (await (await route.fetch({ url: `${room.server.url}/api/class?wall&since=0` })).json()) as {
+      board: object
+    }
     const pupils = Array.from({ length: count }, (_, place) => ({
       publicKey: place.toString(16).padStart(64, '0'),
       name: `Student ${place}`,
@@ -68,9 +70,25 @@ it('keeps the QR code large enough to scan in a class of any size, and enlarges 
   await press(teacher, 'Enlarge the join code')
   await waitFor('a large code', share, each => each > 1 / 2, CROWD_MS)
   await room.waitForProjector('the options beside the code', 'Neither half')
-  expect(await scanQrCode(projector)).toContain(new URL(room.server.url).port)
+  expect(await scanQrCode(projector)).toBe(await room.link())
   expect(await audit(projector, 'projector, large code')).toEqual([])
   await projector.unrouteAll({ behavior: 'ignoreErrors' })
+})
+
+it('tells a projector without the key where to get it, and shows it no code', async () => {
+  const server = await startServer()
+  onTestFinished(() => server.stop())
+  const context = await (await sharedBrowser()).newContext()
+  onTestFinished(() => context.close())
+  const keyless = await openPage(context, `${server.url}/#/class`)
+  await keyless.getByText(/^No class is open\..*“Projector view”/).waitFor()
+
+  const room = await Classroom.open(server)
+  onTestFinished(() => room.close())
+  await keyless.getByText(/^For the class code.*“Projector view”/).waitFor()
+  expect(await keyless.locator('.join-code').count()).toBe(0)
+  expect(await scanQrCode(keyless)).toBe(`${server.url}/`)
+  expect(await audit(keyless, 'projector without the key')).toEqual([])
 })
 
 it('keeps the screen of a student who is about to vote on without the Wake Lock API', async () => {

@@ -38,7 +38,7 @@ beforeAll(async () => {
   room = await Classroom.open(server)
   teacher = room.teacher
   await teacher.setViewportSize({ width: 1280, height: 720 })
-  phone = await room.visit(server.url, SMALL_PHONE)
+  phone = await room.visit(await room.link(), SMALL_PHONE)
   await phone.getByLabel(/^Your name/).fill('Ada')
   await phone.getByLabel('Only watch, without voting').check()
   await press(phone, /^Join as/)
@@ -112,7 +112,7 @@ it('keeps a question and its answer through a pause, the end of the class and a 
   await press(teacher, 'Done')
 })
 
-it('brings back the name and the answer of a removed student who is away, although the server has erased the name', async () => {
+it('brings back the name and the answer of a removed student who is away, from a screen that has never seen her', async () => {
   await ask('Removed?')
   await press(phone, /Yes/)
   await waitForAnswers(1)
@@ -121,12 +121,13 @@ it('brings back the name and the answer of a removed student who is away, althou
   await phone.route('**/api/class', route => route.abort())
   await press(teacher, 'More about Ada')
   await press(teacher, /^Remove$/)
-  const stored = () => readFile(join(server.dataDir, 'class.json'), 'utf8')
-  await waitFor('a file without the name', stored, text => !text.includes('"Ada"'), FINAL_MS)
+  await buttonOn(teacher, 'Bring back').waitFor()
   expect(await downloadResults(teacher)).not.toContain('Ada')
 
-  await teacher.reload()
-  await teacher.getByRole('listitem').filter({ hasText: 'Ada' }).getByRole('button', { name: 'Bring back' }).click()
+  const reopened = await room.visit(room.address)
+  await reopened.getByRole('listitem').filter({ hasText: 'Ada' }).getByRole('button', { name: 'Bring back' }).click()
+  await reopened.getByRole('button', { name: 'Bring back' }).waitFor({ state: 'detached' })
+  await reopened.close()
   await room.waitForProjector('her name', 'Ada')
   expect(await downloadResults(teacher)).toBe(results)
   await phone.unrouteAll()

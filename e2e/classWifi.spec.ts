@@ -57,9 +57,8 @@ async function join(phone: Page, name: string): Promise<void> {
 /** Names a request by its path and by what it asks for. Each part of a save is a kind of its own. */
 function kindOf(request: Request): string {
   const body = request.postDataJSON() ?? {}
-  const input = ['signature', 'answer', 'name', 'follows'].filter(field => field in body)
   const path = new URL(request.url()).pathname
-  return [path, body.do?.kind, body.do?.from, body.kind, ...input].filter(part => part !== undefined).join(' ')
+  return [path, body.do?.kind ?? body.kind, body.do?.from].filter(part => part !== undefined).join(' ')
 }
 
 /**
@@ -80,7 +79,7 @@ async function cutEachKindTwice(page: Page): Promise<Map<string, number>> {
 
 it('loses and repeats nothing, although each kind of request is cut before and after the server', async () => {
   const teacher = await visit(room.address)
-  const phone = await visit(server.url, PHONE)
+  const phone = await visit(await room.link(), PHONE)
   await phone.getByLabel('Your name, shown to the class').waitFor()
   const [fromTeacher, fromPhone] = await Promise.all([teacher, phone].map(cutEachKindTwice))
   await join(phone, 'Ada')
@@ -99,7 +98,7 @@ it('loses and repeats nothing, although each kind of request is cut before and a
   await showsWall(phone)
   expect(await teacher.getByText('did not respond').count()).toBe(0)
   const repeated = [...fromTeacher!, ...fromPhone!].filter(([, count]) => count > 2).map(([kind]) => kind)
-  const commands = ['save 0', 'save 5', 'save 10', 'ask', 'reveal', 'results', 'signature', 'answer']
+  const commands = ['save 0', 'save 5', 'save 10', 'ask', 'reveal', 'results', 'greeting', 'answer']
   const others = ['/api/class/apps show', '/examples/pixels.html']
   expect(repeated).toEqual(expect.arrayContaining([...commands.map(kind => `/api/class ${kind}`), ...others]))
   await press(teacher, /^Stop showing/)
@@ -146,7 +145,7 @@ it('loads a screen once a sign-in page has gone, and does not take that for a ne
   // `page.route` would turn off the HTTP cache, from which the page imports what it has just downloaded.
   const network = await startFilterProxy(server.port)
   onTestFinished(() => network.stop())
-  const phone = await visit(network.url, PHONE)
+  const phone = await visit(await room.link(new URL(network.url).href), PHONE)
   await join(phone, 'Ben')
   network.setMode('portal')
   await showScreen(phone, '#/apps')
@@ -160,7 +159,7 @@ it('loads a screen once a sign-in page has gone, and does not take that for a ne
 })
 
 it('names the header with which a proxy forbids applications', async () => {
-  const phone = await visit(server.url, PHONE)
+  const phone = await visit(await room.link(), PHONE)
   await phone.route('**/app-frame.html', async route => {
     const response = await route.fetch()
     await route.fulfill({ response, headers: { ...response.headers(), 'x-frame-options': 'DENY' } })
@@ -184,6 +183,31 @@ it('keeps the answers if the teacher asks again because no reply came, and takes
   await press(teacher, 'Show the results')
   expect((await downloadResults(teacher)).match(/Is 77/g)).toHaveLength(1)
   await press(teacher, 'Done')
+})
+
+it('shows what the server holds in every control whose change fails', async () => {
+  const teacher = await visit(room.address)
+  const boxes = ['Hide names on the projector', 'No new memes', 'Close the class to new students']
+  const pace = teacher.getByLabel('A block every')
+  await teacher.getByText('Who proposes blocks?').click()
+  const paceInForce = await pace.inputValue()
+  const isCommand = (request: Request) => request.postDataJSON()?.do !== undefined
+  const soon = { timeout: scaleTimeout(FINAL_MS) }
+
+  await teacher.route('**/api/class', route => (isCommand(route.request()) ? route.abort() : route.continue()))
+  for (const label of boxes) await teacher.getByLabel(label).click()
+  await pace.selectOption({ label: '8 s' })
+  await press(teacher, /^Change$/)
+  await shows(teacher, 'The class did not respond')
+  for (const label of boxes) await expect.poll(() => teacher.getByLabel(label).isChecked(), soon).toBe(false)
+  await expect.poll(() => pace.inputValue(), soon).toBe(paceInForce)
+
+  // The boxes still follow the server, whichever screen changes it.
+  const hidesNames = () => teacher.getByLabel(boxes[0]!).isChecked()
+  await room.teacher.getByLabel(boxes[0]!).click()
+  await expect.poll(hidesNames, soon).toBe(true)
+  await room.teach({ kind: 'order', namesHidden: false })
+  await expect.poll(hidesNames, soon).toBe(false)
 })
 
 it('reloads a page whose styles were lost twice', async () => {

@@ -207,7 +207,7 @@ it('opens a lesson and the projector view from links that were percent-encoded a
   const lesson = await open('/%23/lab/lesson/1?utm_source=moodle')
   await lesson.getByRole('button', { name: 'Run the simulation' }).waitFor()
   const projector = await open('/?fbclid=IwA#%2Fclass&utm_medium=chat')
-  expect(await projector.locator('.projector .join-code').innerText()).toMatch(/^[A-Z]{6}$/)
+  await projector.getByText('No class is open. To show one here').waitFor()
 })
 
 it('copies on plain HTTP, and shows the content where an app’s browser blocks copying and saving', async () => {

@@ -44,5 +44,9 @@ async function download(teacher: Page, button: string): Promise<string> {
 /** Returns the text of the downloaded CSV file. */
 export const downloadResults = (teacher: Page): Promise<string> => download(teacher, 'Download results (CSV)')
 
-/** Returns the text of the newest past class's CSV file. */
+/** Returns the text of the CSV file of the present group's term, or else of the latest earlier group's. */
+export const downloadTerm = (teacher: Page, group: 'present' | 'earlier' = 'present'): Promise<string> =>
+  download(teacher, group === 'present' ? 'Download the term (CSV)' : 'Download the term (CSV) of')
+
+/** Returns the text of the newest past lesson's CSV file. */
 export const downloadPastClass = (teacher: Page): Promise<string> => download(teacher, 'Download CSV of')

@@ -4,7 +4,7 @@ import { appIn } from '#e2e/support/apps'
 import { INSECURE_HOST, launchBrowser } from '#e2e/support/chromium'
 import { openPage } from '#e2e/support/page'
 import { startServer } from '#e2e/support/server'
-import { projectorHashOn, teacherUrlOf } from '#e2e/support/teacherUrl'
+import { invitationHashOf, projectorHashOn, teacherUrlOf } from '#e2e/support/teacherUrl'
 import { waitFor } from '#e2e/support/wait'
 
 /** The timeout for each wait. It covers a whole experiment on a busy machine. */
@@ -92,8 +92,9 @@ export async function withClass(use: (screens: Screens) => Promise<void>): Promi
     const teacher = await open(await teacherUrlOf(server))
     const projector = await open(`${server.url}/${await projectorHashOn(teacher)}`)
     const screens: Screens = { teacher, projector, phones: [], open: path => open(server.url + path) }
+    const invitationHash = await invitationHashOf(server)
     for (const { name, colour } of STUDENTS) {
-      const page = await open(server.url, PHONE)
+      const page = await open(`${server.url}/${invitationHash}`, PHONE)
       await page.getByLabel('Your name, shown to the class').fill(name)
       await press(page, `Join as ${name}`)
       screens.phones.push({ page, colour })

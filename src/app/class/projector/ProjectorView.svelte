@@ -340,6 +340,9 @@
       justify-content: space-between;
       text-align: start;
     }
+    .with-app header :global(section.compact .join-code) {
+      font-size: 1.9em;
+    }
     /* The header takes two lines, and leaves the height to the halves' applications. */
     .with-split-app {
       gap: 0.5em;

@@ -58,6 +58,9 @@
   .links button {
     min-height: var(--target);
   }
+  .caution {
+    margin-top: var(--gap-2);
+  }
   strong {
     margin-inline-start: var(--gap-1);
     color: var(--text);

@@ -63,7 +63,7 @@
 
 <style>
   div {
-    padding-inline: 3px;
+    padding: 3px;
   }
   select {
     flex: 1 1 10rem;

@@ -129,7 +129,7 @@
     </div>
     {#if board.question && !running}
       {const { id } = $derived(board.question)}
-      <button class="button plain" type="button" aria-label={q.withdraw.current} onclick={() => onwithdraw(id)}>
+      <button class="button" type="button" aria-label={q.withdraw.current} onclick={() => onwithdraw(id)}>
         {q.withdraw.button}
       </button>
     {/if}

@@ -28,9 +28,9 @@
   let isErasing = $state(false)
 </script>
 
-<div class="stack">
+<div>
   <div class="top flow apart">
-    <h4>{title}</h4>
+    <h4 class="muted">{title}</h4>
     <div class="links">
       {#if !group.isPresent}
         <button class="link" type="button" aria-label={termText.buttonOf(dates)} onclick={() => ondownloadterm(latest)}>
@@ -91,6 +91,9 @@
   .top {
     row-gap: 0;
     padding-inline: 3px;
+  }
+  h4 {
+    margin: 0;
   }
   .links {
     display: flex;

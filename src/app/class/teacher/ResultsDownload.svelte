@@ -54,7 +54,7 @@
   {#if groups.length === 0}
     <p class="small muted">{q.past.none}</p>
   {:else}
-    <div class="groups stack far">
+    <div class="groups stack">
       {#each groups as group (group.room)}
         <PastLessons
           {group}
@@ -71,7 +71,7 @@
 
 <style>
   .groups {
-    max-height: 28rem;
+    max-height: 29rem;
     overflow-y: auto;
   }
 </style>

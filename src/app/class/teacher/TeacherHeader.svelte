@@ -67,14 +67,14 @@
         </button>
       {/if}
       {#if board.isOver}
-        <button class="button primary" type="button" onclick={() => sendCommand({ kind: 'lesson' })}>
+        <button class="button primary next-lesson" type="button" onclick={() => sendCommand({ kind: 'lesson' })}>
           {text.nextLesson}
         </button>
       {/if}
       <button class="button" type="button" onclick={() => (isAnswering ? (confirming = 'end') : toggleEnd())}>
         {board.isOver ? c.goOn : c.endClass}
       </button>
-      <button class="button" type="button" disabled={isOpening} onclick={offerNewGroup}>
+      <button class="button new-group" type="button" disabled={isOpening} onclick={offerNewGroup}>
         {isOpening ? text.newGroup.opening : text.newGroup.open}
       </button>
     </div>
@@ -144,6 +144,13 @@
   }
   h1 {
     font-size: var(--step-2);
+  }
+  /* Here the buttons start at the left. The place of *End the class* must go to the button that undoes it. */
+  @media (max-width: 899px) {
+    .next-lesson,
+    .new-group {
+      order: 1;
+    }
   }
   /* This device is a phone already. */
   @media (pointer: coarse) and (max-width: 599px) {

@@ -194,7 +194,7 @@ export const classText = {
   howToJoin: 'How to join',
   qr: 'QR code of the address',
   codeLabel: 'Class code',
-  scanInstead: 'Scan, as typed codes must wait',
+  scanInstead: 'Class code (scanning is faster)',
   askForCode: 'Ask the teacher for the code',
   here: (n: number) =>
     n === 0 ? 'No students have joined yet.' : n === 1 ? 'One student is here.' : `${n} students are here.`,

@@ -24,7 +24,7 @@ export const questionText = {
   download: {
     title: 'Results',
     button: 'Download results (CSV)',
-    more: 'One row per student, with each answer and whether it was correct. The results are this lesson’s, and the term has all lessons of this group. They are kept until you delete them.',
+    more: 'One row per student, with each answer and whether it was correct. Download this lesson’s results, or the term with all lessons of this group. They are kept until you delete them.',
     empty: 'There are no results yet. Ask the class a question or play a match first.',
     failed: 'The results could not be loaded. Try again when the class is reachable.',
     student: 'Student',
