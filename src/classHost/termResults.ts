@@ -10,13 +10,13 @@ import type { Roster } from './roster'
 type Student = PastClass['students'][number]
 
 export function onlyStudents(lesson: PastClass, isKept: (student: Student) => boolean): PastClass {
-  const kept = lesson.students.map(isKept)
-  const students = lesson.students.filter((_, i) => kept[i])
+  const rows = [...lesson.students.keys()].filter(row => isKept(lesson.students[row]!))
+  const students = rows.map(row => lesson.students[row]!)
   const keys = new Set(students.map(({ publicKey }) => publicKey))
   return {
     ...lesson,
     students,
-    questions: lesson.questions.map(each => ({ ...each, choices: each.choices.filter((_, i) => kept[i]) })),
+    questions: lesson.questions.map(each => ({ ...each, choices: rows.map(row => each.choices[row] ?? null) })),
     rounds: lesson.rounds?.map(places => places.filter(({ publicKey }) => keys.has(publicKey)))
   }
 }
