@@ -76,7 +76,7 @@ This page lists the limits that you can meet, and what happens beyond each. Its 
 | Students in a group, with the absent and the removed ones | ${limit('src/classHost/roster.ts', 'MAX_GROUP')} | One of those who has no results is forgotten. If there is none, a newcomer is refused. |
 | Wrong class codes | ${limit('src/classHost/invitation.ts', 'MAX_WRONG_CODES')}, and then one in ${limit('src/classHost/invitation.ts', 'WRONG_CODE_INTERVAL_MS')} | Typed codes are refused unchecked. The link and the QR code still work. |
 | Keys of one student in a lesson, one for each address and browser | ${limit('src/classHost/roster.ts', 'MAX_KEYS_PER_PLACE')} | A further key cannot take over the student's place. |
-| Keys of one student from earlier lessons | ${limit('src/classHost/savedClass.ts', 'MAX_FORMER_KEYS')} | The oldest needs approval again. |
+| Keys of one student from earlier lessons | ${limit('src/classHost/formerKeys.ts', 'MAX_FORMER_KEYS')} | The oldest needs approval again. |
 | Hidden memes | ${limit('src/classHost/classState.ts', 'MAX_HIDDEN_MEMES')} | The teacher is told to show another one again first. |
 | A break in a lesson that the teacher has not ended | ${limit('src/classHost/runtime/classArchive.ts', 'MAX_BREAK_MS')} | The lesson is over. |
 | Prepared questions | ${limit(QUESTIONS, 'MAX_PREPARED_QUESTIONS')} | You must remove one before you add another. |

@@ -1,6 +1,6 @@
 /** A group over many lessons: who keeps a place, what the term's results hold, and what the teacher can delete. */
 import { beforeEach, describe, expect, it } from 'vitest'
-import { MAX_FORMER_KEYS } from '#classHost/savedClass'
+import { MAX_FORMER_KEYS } from '#classHost/formerKeys'
 import { ASLEEP_AFTER_MS } from '#classHost/roster'
 import { HostedClass, keyOf } from '../testing/hostedClass'
 
@@ -75,6 +75,48 @@ describe('next week', () => {
     expect((await teach()).invitation).toEqual(invitation)
   })
 
+  it('starts by itself on a laptop that has only slept', async () => {
+    room.poll()
+    room.now += WEEK_MS
+    await teach()
+    await greet(ADA)
+    await ask('Second?', { [ADA]: 2 })
+    expect(await termRows()).toEqual({ 'Ada Quill': '1|2', 'Ben Ostrow': '0| ' })
+  })
+
+  it('starts by itself if the screen of an ended lesson stays open', async () => {
+    await teach({ kind: 'end' })
+    const hours = []
+    for (let minute = 0; minute < 13 * 60; minute++, room.now += 60_000) {
+      room.poll()
+      if (minute % 20 === 0 && (await teach()).board.isOver) hours.push(Math.floor(minute / 60))
+    }
+    expect([hours.at(-1), (await teach()).past.classes.length]).toEqual([11, 1])
+  })
+
+  it.each([false, true])('undoes a wrong merge whole, with a restart between: %s', async restarts => {
+    await nextWeek()
+    await greet(ADA)
+    await greet(NEW, undefined, withCookie(BEN))
+    await ask('Second?', { [ADA]: 1, [NEW]: 2 })
+    const before = [await termRows(), (await teach()).group.students]
+    await teach({ kind: 'merge', who: keyOf(NEW), into: keyOf(ADA) })
+    if (restarts) room.restart()
+    await teach({ kind: 'separate', who: keyOf(NEW) })
+    expect([await termRows(), (await teach()).group.students]).toEqual(before)
+    await nextWeek()
+    expect(await termRows()).toEqual({ 'Ada Quill': '1|1', 'Ben Ostrow': '0|2' })
+  })
+
+  it('keeps a refusal, but not the refused name', async () => {
+    await teach({ kind: 'close' })
+    await greet(NEW, 'Cleo Marsh', { isReturning: true })
+    await teach({ kind: 'refuse', who: [keyOf(NEW)] })
+    await nextWeek()
+    expect(storedText()).not.toContain('Marsh')
+    expect((await greet(NEW, 'Cleo Marsh', { isReturning: true })).code).toBe('return-refused')
+  })
+
   it('keeps hidden memes hidden, and a removed student removed, with all that they had', async () => {
     await teach({ kind: 'hide', meme: keyOf(9) })
     await teach({ kind: 'remove', who: keyOf(BEN) })
@@ -141,7 +183,7 @@ describe('a browser that has lost its key', () => {
       await ask('Again?', { [100 + week]: 1 })
     }
     expect((await termRows())['Ada Quill'].split('|')).toEqual(Array(weeks + 1).fill('1'))
-    expect(JSON.parse(room.file.texts.class).class.formerKeys).toHaveLength(MAX_FORMER_KEYS)
+    expect(JSON.parse(room.file.texts.class).class.formerKeys[0][1]).toHaveLength(MAX_FORMER_KEYS)
   })
 })
 
@@ -197,6 +239,31 @@ describe('a student whom the teacher erases', () => {
     await teach({ kind: 'erase', who: keyOf(NEWER) })
     for (const trace of ['Quill', ...[ADA, NEW, NEWER].map(keyOf)]) expect(storedText()).not.toContain(trace)
     expect(await termRows()).toEqual({ 'Ben Ostrow': '0|1' })
+    for (const device of [ADA, NEW, NEWER, 6]) expect((await greet(device, 'Ada Quill')).code).toBe('place-erased')
+  })
+
+  it('does not return with the results of a round that was being played', async () => {
+    const askMatch = async (request: object) => {
+      const match = { upload: 'a', index: 0, total: 1, text: JSON.stringify(request) }
+      return JSON.parse((await room.post({ role: 'teacher', credential: 'secret', match })).matchReply)
+    }
+    await teach({ kind: 'reveal' })
+    await teach({ kind: 'match', step: 'open' })
+    await handIn(ADA, 'code by Quill')
+    await teach({ kind: 'match', step: 'close' })
+    const { field, firstSeed } = (await askMatch({ kind: 'list' })).draw
+    await teach({ kind: 'erase', who: keyOf(ADA) })
+    const parts = [{ name: field[0].name, text: 'code by Quill' }]
+    await askMatch({ kind: 'publish', firstSeed, ranking: [], results: { shared: '', parts } })
+    room.poll()
+    expect([(await teach()).board.match.phase, storedText().includes('Quill')]).toEqual(['replay', false])
+  })
+
+  it('is gone although another screen starts the next lesson meanwhile', async () => {
+    await teach({ kind: 'end' })
+    room.host.init.eraseOffers = async () => void (await teach({ kind: 'lesson' }))
+    expect((await teach({ kind: 'erase', who: keyOf(ADA) })).status).toBe(200)
+    expect(storedText()).not.toContain('Quill')
   })
 
   it('is told once, so that an open page does not join again under the name', async () => {
@@ -208,6 +275,8 @@ describe('a student whom the teacher erases', () => {
   })
 
   it('can belong to an earlier group', async () => {
+    await teach({ kind: 'close' })
+    await greet(NEW, 'Ada Quill', { isReturning: true })
     const [{ id }] = (await teach({ kind: 'next' })).past.classes
     await teach({ kind: 'erase', who: keyOf(ADA) })
     expect([await termRows(id), storedText().includes('Quill')]).toEqual([{ 'Ben Ostrow': '0' }, false])
@@ -225,4 +294,16 @@ it('gives a new room a new group and code, and a reopened room its own again', a
   room.restart()
   expect((await teach()).invitation.code).toBe(firstCode)
   expect((await greet(ADA, undefined, NO_CODE)).board.pupils).toMatchObject([{ name: 'Ada Quill' }])
+  await teach({ kind: 'rename', who: keyOf(ADA), name: 'Ada' })
+  expect(storedText()).not.toContain('Quill')
+})
+
+it('carries no student into a new room if the projector asks while the room is being replaced', async () => {
+  room.host.init.next = async () => {
+    await room.call({ kind: 'projector', since: 0, key: 'projector' })
+    enterRoom(SECOND_ROOM)
+    room.poll()
+  }
+  const { group, past } = await teach({ kind: 'next' })
+  expect([group.students, past.classes.length]).toEqual([[], 1])
 })

@@ -1,36 +1,43 @@
 /** Runs a class's host on a fake node, with a clock and a disk that a test controls, and calls it as pages do. */
 import { parseClassMessage } from '#shared/classroom/classCall'
+import type { ClassCall, ClassUpdate } from '#shared/classroom/classroom'
+import type { Hex } from '#shared/hex'
 import { classMessageHash } from '#core/classroom/classSigning'
 import { toHex } from '#core/encoding/bytes'
+import type { Result } from '#core/result'
 import { signerAt } from '#core/testing/network'
 import { ClassHost } from '#classHost/runtime/classHost'
+import type { ClassInit } from '#classHost/runtime/classInit'
 import { malformed } from '#classHost/runtime/classMessages'
 import { createClassRecordWriter, NO_PAST, parseClassRecord, parsePastRecord } from '#classHost/runtime/classRecord'
+import type { ClassDocument } from '#classHost/runtime/classRecord'
 import { MATCH_HOSTING } from '#classHost/runtime/matchHosting'
 import { parseMatchRecord, withMatch } from '#classHost/runtime/matchRecord'
+import type { ServerNode } from '../node/serverNode'
 import { FakeNode } from './fakeNode'
 
-export const keyOf = student => toHex(signerAt(student).publicKey)
+export const keyOf = (student: number): Hex => toHex(signerAt(student).publicKey)
 
 /** Keeps a class's documents as text. `beforeWrite` can delay a write, or fail it. */
 export class MemoryClassFile {
-  failure
+  failure: string | undefined
   writes = 0
-  beforeWrite = async () => undefined
+  beforeWrite = async (): Promise<unknown> => undefined
   write = createClassRecordWriter(
     async (name, text) => {
-      await this.beforeWrite(name)
+      await this.beforeWrite()
       this.writes++
       this.texts[name] = text
     },
     error => (this.failure = error?.message)
   )
 
-  constructor(readonly texts = {}) {}
+  constructor(readonly texts: Partial<Record<ClassDocument, string>> = {}) {}
 
-  #parsed(name, parse) {
-    if (this.texts[name] === undefined) return null
-    const result = parse(this.texts[name])
+  #parsed<T>(name: ClassDocument, parse: (text: string) => Result<T>): T | null {
+    const text = this.texts[name]
+    if (text === undefined) return null
+    const result = parse(text)
     if (!result.ok) throw new Error(`The document "${name}" is damaged: ${result.detail}`)
     return result.value
   }
@@ -40,17 +47,17 @@ export class MemoryClassFile {
 }
 
 export class HostedClass {
-  node = new FakeNode()
+  node = new FakeNode() as unknown as ServerNode
   now = 1_000_000
   file = new MemoryClassFile()
   /** The latest code that the teacher was shown. */
   code = ''
-  tokens = new Map()
-  host: ClassHost
-  #onPoll = () => undefined
+  tokens = new Map<number, string | undefined>()
+  host!: ClassHost
+  #onPoll = (): void => undefined
 
   /** @param overrides replace parts of the host's `ClassInit` */
-  constructor(private readonly overrides = {}) {
+  constructor(private readonly overrides: Partial<ClassInit> = {}) {
     this.restart()
   }
 
@@ -66,7 +73,7 @@ export class HostedClass {
       address: () => '',
       now: () => this.now,
       every: (_, callback) => ((this.#onPoll = callback), () => undefined),
-      draw: below => crypto.getRandomValues(new Uint32Array(1))[0] % below,
+      draw: below => crypto.getRandomValues(new Uint32Array(1))[0]! % below,
       token: () => crypto.randomUUID(),
       file: this.file,
       matches: MATCH_HOSTING,
@@ -81,27 +88,31 @@ export class HostedClass {
   poll = () => this.#onPoll()
 
   /** Returns the reply's body with its status. */
-  call = async (call, cookieKey = null) => {
+  call = async (call: ClassCall, cookieKey: Hex | null = null) => {
     const { body, status } = await this.host.handle(call, this.node, cookieKey)
-    return { status, ...body }
+    return { status, ...(body as Partial<ClassUpdate>) }
   }
 
   /** Takes the body of a POST request, as an object or as text. */
-  post = async (body, cookieKey = null) => {
+  post = async (body: object | string, cookieKey: Hex | null = null) => {
     const message = parseClassMessage(typeof body === 'string' ? body : JSON.stringify(body))
     if (message.ok) return this.call(message.value, cookieKey)
     const refusal = malformed(message.detail)
-    return { status: refusal.status, ...refusal.body }
+    return { status: refusal.status, ...(refusal.body as Partial<ClassUpdate>) }
   }
 
-  teach = async (command?) => {
+  teach = async (command?: object) => {
     const update = await this.post({ teacher: 'secret', do: command })
     this.code = update.invitation?.code ?? this.code
     return update
   }
 
   /** Greets with the key of this number and with the class's code, unless `greeting` has another. */
-  greet = async (student, name?, { brief, cookieKey, ...greeting } = {}) => {
+  greet = async (
+    student: number,
+    name?: string,
+    { brief, cookieKey, ...greeting }: { brief?: boolean; cookieKey?: Hex } = {}
+  ) => {
     const text = JSON.stringify({ at: ++this.now, name, code: this.code, ...greeting })
     const signature = toHex(signerAt(student).sign(classMessageHash(this.node.networkId, text)))
     const update = await this.post({ text, publicKey: keyOf(student), signature, brief }, cookieKey)
@@ -109,5 +120,6 @@ export class HostedClass {
     return update
   }
 
-  send = (student, command?, presence = {}) => this.post({ token: this.tokens.get(student), do: command, ...presence })
+  send = (student: number, command?: object, presence = {}) =>
+    this.post({ token: this.tokens.get(student), do: command, ...presence })
 }

@@ -38,7 +38,7 @@ export function classAt(port: number, secret: string) {
     const { now, board, invitation } = await teach()
     const signer = signerAt(number)
     const publicKey = toHex(signer.publicKey)
-    const text = JSON.stringify({ at: now, name, code: invitation.code })
+    const text = JSON.stringify({ at: now, name, code: invitation!.code })
     const signature = toHex(signer.sign(classMessageHash(board!.networkId, text)))
     const { cookie, token } = await call('class', { text, publicKey, signature }, headers)
     return { publicKey, token, cookie, send: (message = {}) => call('class', { token, ...message }) }

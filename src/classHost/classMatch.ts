@@ -203,7 +203,10 @@ export class ClassMatch {
       const author = entries.find(({ entry }) => entry === played?.entry)?.author
       return author !== undefined && 'key' in author ? { ...place, key: author.key } : []
     })
-    return this.#change({ phase: 'replay', draw: null, rounds: [...rounds, places], results })
+    // A student who was erased during the round must not return with their code.
+    const erased = draw.field.filter(played => !entries.some(({ entry }) => entry === played.entry))
+    const parts = results.parts.filter(part => !erased.some(({ name }) => name === part.name))
+    return this.#change({ phase: 'replay', draw: null, rounds: [...rounds, places], results: { ...results, parts } })
   }
 
   /**

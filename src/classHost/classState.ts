@@ -248,15 +248,19 @@ export class ClassState {
     return result
   }
 
-  /** Deletes a member with their answers, requests and entries. */
-  erase(publicKey: Hex): void {
-    const keys = this.roster.keysOf(publicKey)
+  /**
+   * Deletes a member with their answers, requests and entries.
+   * @returns the keys whose pages may still send the member's name
+   */
+  erase(publicKey: Hex): Hex[] {
+    const keys = this.roster.allKeysOf(publicKey)
     this.questions.erase(keys)
     this.match?.erase(keys)
     // A removed student's name is in no search.
     this.roster.bringBack(publicKey)
-    this.returns.erase(publicKey)
+    const asking = this.returns.erase(publicKey)
     this.roster.forget(publicKey)
+    return [...keys, ...asking].filter(key => !this.roster.members.has(key))
   }
 
   /** Returns the projector to the present. The phones never leave it, so every new step must do this. */

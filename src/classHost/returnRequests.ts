@@ -65,6 +65,7 @@ export class ReturnRequests {
   /** Records a request whether or not the name is on the list, so that the reply tells an outsider nothing. */
   ask(publicKey: Hex, name: string): void {
     const known = this.#byKey.get(publicKey)
+    if (known?.state === 'refused') return
     if (known?.name !== name || known.state === 'offered') this.#add(publicKey, name, 'waiting')
   }
 
@@ -72,12 +73,17 @@ export class ReturnRequests {
     this.#byKey.delete(publicKey)
   }
 
-  /** Drops the requests of a member who is about to be erased, and those for their place, which hold the name too. */
-  erase(member: Hex): void {
-    for (const [publicKey, { name }] of this.#byKey) {
+  /**
+   * Drops the requests of a member who is about to be erased, and those for their place, which hold the name too.
+   * @returns the keys that made them
+   */
+  erase(member: Hex): Hex[] {
+    const asking = [...this.#byKey].flatMap(([publicKey, { name }]) => {
       const places = this.#placesFor(publicKey, name)
-      if (publicKey === member || (places.length === 1 && places[0] === member)) this.drop(publicKey)
-    }
+      return publicKey === member || (places.length === 1 && places[0] === member) ? publicKey : []
+    })
+    for (const publicKey of asking) this.drop(publicKey)
+    return asking
   }
 
   approve(publicKey: Hex, into: Hex): Result<null> {
@@ -87,9 +93,9 @@ export class ReturnRequests {
     return result
   }
 
+  /** The name is dropped at once, because the page may never come back for the answer. */
   refuse(publicKey: Hex): void {
-    const request = this.#byKey.get(publicKey)
-    if (request !== undefined) request.state = 'refused'
+    if (this.#byKey.has(publicKey)) this.#add(publicKey, '', 'refused')
   }
 
   /** Records a member's answer to whether a waiting page is theirs. */

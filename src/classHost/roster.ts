@@ -21,7 +21,8 @@ import { fromHex } from '#core/encoding/bytes'
 import { fail, ok } from '#core/result'
 import type { Result } from '#core/result'
 import { checkDisplayName } from '#core/text/displayName'
-import type { SavedClass } from './savedClass'
+import { FormerKeys } from './formerKeys'
+import type { MergedEntry, SavedClass } from './savedClass'
 import { isNamesakeOf, uniqueTypedName } from './typedName'
 import type { TypedName } from './typedName'
 
@@ -76,6 +77,8 @@ export interface Member {
   hasAnswered: boolean
   /** Every key that has held this place in this lesson, in order of first use. Unset if there was only one. */
   keys?: Hex[]
+  /** The entries that have been merged into this place in this lesson, oldest first. */
+  merged?: MergedEntry[] | undefined
   /** Set if each of `keys` has proved that it followed the one before, so that none is a mere claim. */
   isSameDevice?: boolean
   /** The name when the newest key took the place, which `separate` restores. */
@@ -107,8 +110,9 @@ interface RoomAgent {
 
 export class Roster {
   readonly #members = new Map<Hex, Member>()
-  /** The keys of earlier lessons, each with the key that held its place when this lesson began. */
-  readonly #formerKeys: Map<Hex, Hex>
+  /** The holder of each key that has held a place in this lesson, if the place has had several. */
+  readonly #holders = new Map<Hex, Hex>()
+  readonly #formerKeys: FormerKeys
   #nodeKeys: Pick<ReadonlySet<Hex>, 'has'> = new Set()
   readonly #agents = new AgentLookup<RoomAgent>()
   #connectedKeys: ReadonlySet<Hex> = new Set()
@@ -120,11 +124,12 @@ export class Roster {
   /** @param saved the roster before a restart. Its members are asleep until they report again. */
   constructor(now: number, saved: SavedRoster | null = null) {
     this.isClosed = saved?.isClosed === true
-    this.#formerKeys = new Map(saved?.formerKeys)
+    this.#formerKeys = new FormerKeys(saved?.formerKeys)
     for (const [key, place] of saved?.members ?? []) {
-      const { hasAnswered = false, isAbsent = false, isNameLocked, isRemoved, isSameDevice, keys } = place
-      const stored = { hasAnswered, isAbsent, isNameLocked, isRemoved, isSameDevice, keys }
+      const { hasAnswered = false, isAbsent = false, isNameLocked, isRemoved, isSameDevice, keys, merged } = place
+      const stored = { hasAnswered, isAbsent, isNameLocked, isRemoved, isSameDevice, keys, merged }
       this.#members.set(key, { ...newMember(keys?.[0] ?? key, now), ...stored, seenAt: now - ASLEEP_AFTER_MS - 1 })
+      for (const each of keys ?? []) this.#holders.set(each, key)
       this.#setName(key, place.name)
     }
   }
@@ -136,11 +141,11 @@ export class Roster {
       members: [...this.#members]
         .filter(([, { isSimulated }]) => !isSimulated)
         .sort(([a], [b]) => placeOf(a) - placeOf(b))
-        .map(([key, { name, isNameLocked, isRemoved, isAbsent, hasAnswered, keys, isSameDevice }]) => [
+        .map(([key, { name, isNameLocked, isRemoved, isAbsent, hasAnswered, keys, merged, isSameDevice }]) => [
           key,
-          { name: name?.text ?? null, isNameLocked, isRemoved, isAbsent, hasAnswered, keys, isSameDevice }
+          { name: name?.text ?? null, isNameLocked, isRemoved, isAbsent, hasAnswered, keys, merged, isSameDevice }
         ]),
-      formerKeys: [...this.#formerKeys],
+      formerKeys: this.#formerKeys.saved,
       isClosed: this.isClosed
     }
   }
@@ -162,14 +167,11 @@ export class Roster {
 
   /** The group, apart from removed and simulated students, under their typed names. It is for the teacher alone. */
   get group(): GroupStudent[] {
-    const counts = new Map<Hex | undefined, number>()
-    for (const holder of [...this.#formerKeys.keys()].map(key => this.holderOf(key)))
-      counts.set(holder, (counts.get(holder) ?? 0) + 1)
     return this.#keysWhere(({ isRemoved, isSimulated }) => !isRemoved && !isSimulated).map(publicKey => ({
       publicKey,
       name: this.typedNameOf(publicKey) ?? this.publicNameOf(publicKey),
       isAbsent: this.#members.get(publicKey)!.isAbsent,
-      formerKeys: counts.get(publicKey) ?? 0
+      formerKeys: this.#formerKeys.of(this.keysOf(publicKey)).length
     }))
   }
 
@@ -191,13 +193,13 @@ export class Roster {
   /** Returns the same as `keysOf`, and the member's keys from earlier lessons. */
   allKeysOf(publicKey: Hex): Hex[] {
     const keys = this.keysOf(publicKey)
-    return [...[...this.#formerKeys].flatMap(([key, place]) => (keys.includes(place) ? key : [])), ...keys]
+    return [...this.#formerKeys.of(keys), ...keys]
   }
 
   /** Returns the key that now holds the place that `publicKey` holds or once held. */
   holderOf(publicKey: Hex): Hex | undefined {
-    const key = this.#formerKeys.get(publicKey) ?? publicKey
-    return this.#members.has(key) ? key : this.#keysWhere(({ keys }) => keys?.includes(key) === true)[0]
+    const key = this.#formerKeys.placeOf(publicKey) ?? publicKey
+    return this.#members.has(key) ? key : this.#holders.get(key)
   }
 
   /** Returns the typed name of the student who holds or once held this key. */
@@ -327,6 +329,13 @@ export class Roster {
     const keys = [...this.keysOf(into), ...this.keysOf(publicKey)]
     if (keys.length > MAX_KEYS_PER_PLACE)
       return fail('cannot-merge', `one student can use at most ${MAX_KEYS_PER_PLACE} keys in a lesson`)
+    const entry = {
+      keys: this.keysOf(publicKey),
+      into,
+      name: newer?.name?.text ?? null,
+      isNameLocked: newer?.isNameLocked
+    }
+    older.merged = [...(older.merged ?? []), entry]
     this.#handOver(into, publicKey, keys)
     if (newer === undefined) return ok(null)
     Object.assign(older, { seenAt: newer.seenAt, follows: newer.follows })
@@ -337,42 +346,44 @@ export class Roster {
   }
 
   /**
-   * Takes the newest key out of a place, with the answers that it gave. That key gets an entry of its own.
+   * Undoes a place's latest change of this lesson. The entry that was merged into it, or else its newest key, becomes an
+   * entry of its own, with the answers that it gave.
    */
   separate(publicKey: Hex, now: number): Result<null> {
     const member = this.#members.get(publicKey)
     if (member === undefined) return UNKNOWN_STUDENT
     if (member.keys === undefined || member.isRemoved)
       return fail('cannot-separate', 'only an entry that is marked as being on a new device can be separated')
-    const kept = member.keys.slice(0, -1)
     const newest = member.keys.at(-1)!
+    const entry = member.merged?.at(-1)?.keys.includes(newest) === true ? member.merged.pop() : undefined
+    const leaving = entry?.keys ?? [newest]
+    const kept = member.keys.filter(key => !leaving.includes(key))
+    const isHolderLeaving = leaving.includes(publicKey)
+    const leaver = isHolderLeaving ? publicKey : newest
+    const { hasAnswered, isAbsent, name, nameBefore = name } = member
     const absentSince = now - ASLEEP_AFTER_MS - 1
-    const { hasAnswered, isAbsent, name, nameBefore } = member
-    const split = {
-      ...newMember(newest, now),
-      hasAnswered,
-      isAbsent,
-      seenAt: absentSince,
-      hasNode: this.#nodeKeys.has(newest)
-    }
-    if (publicKey === newest) [split.seenAt, member.seenAt] = [member.seenAt, absentSince]
-    if (nameBefore !== undefined) member.name = nameBefore
-    member.nameBefore = undefined
-    this.#handOver(publicKey, publicKey === newest ? kept.at(-1)! : publicKey, kept)
-    this.#members.set(newest, split)
-    this.#setName(newest, name?.text ?? null)
+    const split = { ...newMember(leaving[0]!, now), hasAnswered, isAbsent, seenAt: absentSince }
+    Object.assign(split, { hasNode: this.#nodeKeys.has(leaver), isNameLocked: entry?.isNameLocked })
+    if (isHolderLeaving) [split.seenAt, member.seenAt] = [member.seenAt, absentSince]
+    Object.assign(member, { name: nameBefore, nameBefore: undefined })
+    this.#handOver(publicKey, isHolderLeaving ? (entry?.into ?? kept.at(-1)!) : publicKey, kept)
+    this.#members.set(leaver, { ...split, keys: leaving.length > 1 ? leaving : undefined })
+    for (const key of leaving) this.#holders.set(key, leaver)
+    // A name that was typed since the change is the leaver's.
+    this.#setName(leaver, (name === nameBefore ? entry?.name : null) ?? name?.text ?? null)
     return ok(null)
   }
 
   /** Deletes a member's entry. Unlike a removed student, a forgotten one can join again. */
   forget(publicKey: Hex): void {
     this.forgetFormerKeys(publicKey)
+    for (const key of this.keysOf(publicKey)) this.#holders.delete(key)
     this.#members.delete(publicKey)
   }
 
   /** Takes the right to this member's place from the keys that held it only in earlier lessons. */
   forgetFormerKeys(publicKey: Hex): void {
-    for (const key of this.allKeysOf(publicKey)) this.#formerKeys.delete(key)
+    for (const key of this.#formerKeys.of(this.keysOf(publicKey))) this.#formerKeys.delete(key)
     this.namesSerial++
   }
 
@@ -502,6 +513,7 @@ export class Roster {
     this.#formerKeys.delete(to)
     this.#members.delete(from)
     this.#members.set(to, member)
+    for (const key of distinct) this.#holders.set(key, to)
   }
 
   #keysWhere(matches: (member: Member) => boolean): Hex[] {

@@ -6,12 +6,15 @@ import * as v from 'valibot'
 import { AnsweredQuestionSchema, AskedQuestion } from '#shared/classroom/classQuestions'
 import type { Hex } from '#shared/hex'
 import { Integer } from '#shared/parse'
-
-/** The most keys from earlier lessons that keep their right to one place. Safari can need a new key every week. */
-export const MAX_FORMER_KEYS = 64
+import { FormerKeys, MAX_FORMER_KEYS } from './formerKeys'
 
 const Name = v.nullable(v.string())
 const Flag = v.optional(v.boolean())
+const Keys = v.array(v.string())
+
+/** An entry that has been merged into a place. `into` is the key that held the place until then. */
+const MergedEntry = v.object({ keys: Keys, into: v.string(), name: Name, isNameLocked: Flag })
+export type MergedEntry = v.InferOutput<typeof MergedEntry>
 
 /** `Member` in roster.ts describes the fields. */
 const PLACE_FIELDS = {
@@ -19,7 +22,8 @@ const PLACE_FIELDS = {
   isRemoved: v.boolean(),
   isAbsent: Flag,
   hasAnswered: Flag,
-  keys: v.optional(v.array(v.string())),
+  keys: v.optional(Keys),
+  merged: v.optional(v.array(MergedEntry)),
   isSameDevice: Flag,
   /** Before version 3, a place also held its answer to the open question. The oldest files have it nowhere else. */
   option: v.nullish(Integer)
@@ -41,14 +45,13 @@ const SavedRequest = v.object({
   publicKey: v.string(),
   name: v.string(),
   state: v.picklist(['offered', 'waiting', 'refused']),
-  deniedBy: v.array(v.string())
+  deniedBy: Keys
 })
 
 export const SavedClass = v.object({
   networkId: v.string(),
   members: v.array(SavedMember),
-  /** Each key from an earlier lesson, with the key that held its place when this lesson began. Oldest first. */
-  formerKeys: v.optional(v.array(v.tuple([v.string(), v.string()]))),
+  formerKeys: v.optional(v.array(v.tuple([v.string(), Keys]))),
   requests: v.optional(v.array(SavedRequest)),
   invitation: v.optional(v.object({ code: v.string(), secret: v.string() })),
   isClosed: Flag,
@@ -64,15 +67,17 @@ export type SavedClass = v.InferOutput<typeof SavedClass>
 
 /** Returns the group as it is before its next lesson: everyone is absent, and nothing has been asked. */
 export function beforeNextLesson(saved: SavedClass): SavedClass {
+  const earlier = new FormerKeys(saved.formerKeys)
   return {
     ...saved,
     members: saved.members.map(([key, { name, isNameLocked, isRemoved, hasAnswered }]) => [
       key,
       { name, isNameLocked, isRemoved, hasAnswered, isAbsent: true }
     ]),
-    formerKeys: saved.members.flatMap(([holder, { keys = [holder] }]) =>
-      formerKeysOf(holder, keys, saved).map((key): [Hex, Hex] => [key, holder])
-    ),
+    formerKeys: saved.members.map(([holder, { keys = [holder] }]) => [
+      holder,
+      [...earlier.of(keys), ...keys].filter(key => key !== holder).slice(-MAX_FORMER_KEYS)
+    ]),
     question: null,
     history: [],
     withdrawn: [],
@@ -81,15 +86,15 @@ export function beforeNextLesson(saved: SavedClass): SavedClass {
   }
 }
 
-function formerKeysOf(holder: Hex, lessonKeys: readonly Hex[], { formerKeys = [] }: SavedClass): Hex[] {
-  const earlier = formerKeys.flatMap(([key, place]) => (lessonKeys.includes(place) ? key : []))
-  return [...earlier, ...lessonKeys].filter(key => key !== holder).slice(-MAX_FORMER_KEYS)
+/** Returns a group that is set aside without the student who has used these keys. */
+export function withoutMember(group: SavedClass, keys: readonly Hex[]): SavedClass {
+  const isOther = ([holder]: [Hex, unknown]): boolean => !keys.includes(holder)
+  if (group.members.every(isOther)) return group
+  // A request can hold the student's name under any key.
+  return {
+    ...group,
+    members: group.members.filter(isOther),
+    formerKeys: group.formerKeys?.filter(isOther),
+    requests: []
+  }
 }
-
-/** Returns a saved group without the student who holds this key. It must be between two lessons. */
-export const withoutMember = (saved: SavedClass, holder: Hex): SavedClass => ({
-  ...saved,
-  members: saved.members.filter(([key]) => key !== holder),
-  formerKeys: saved.formerKeys?.filter(([, place]) => place !== holder),
-  requests: saved.requests?.filter(({ publicKey }) => publicKey !== holder)
-})

@@ -15,7 +15,7 @@ import type { ClassRecord, ClassStorage, PastRecord } from './classRecord'
  */
 export const CLASS_IDLE_TIMEOUT_MS = 1_800_000
 /** A lesson that the teacher has not ended continues after a break of up to this length. Another day has another lesson. */
-const MAX_BREAK_MS = 12 * 3_600_000
+export const MAX_BREAK_MS = 12 * 3_600_000
 
 export class ClassArchive {
   #latest: ClassRecord | null
@@ -48,8 +48,14 @@ export class ClassArchive {
 
   /** Resolves to whether everything is stored. */
   async write(): Promise<boolean> {
-    if (this.#hasRecorded) await this.storage.write(this.#latest!, this.#past)
-    return this.storage.failure === undefined
+    const written = this.#hasRecorded ? this.#latest : null
+    if (written !== null) await this.storage.write(written, this.#past)
+    const isStored = this.storage.failure === undefined
+    // A reopened room's group is dropped here only now, because a crash would otherwise have lost it.
+    const others = this.#past.groups.filter(({ networkId }) => networkId !== written?.class.networkId)
+    const isStillLatest = written?.class.networkId === this.#latest?.class.networkId
+    if (isStored && isStillLatest && others.length < this.#past.groups.length) this.#setPast(this.#past.classes, others)
+    return isStored
   }
 
   /** Returns whether the latest lesson is still open in this room, waits for its teacher, or is over. */
@@ -79,27 +85,22 @@ export class ClassArchive {
   }
 
   /**
-   * Moves a lesson to the past, and puts its group aside. All of the room's lessons then name the students by their
-   * present keys, so that the roster can forget an earlier key without losing its results.
+   * Moves a lesson to the past. All of its room's lessons then name the students by their present keys, so that the
+   * roster can forget an earlier key without losing its results.
    * @param results null if the lesson has none
+   * @param nextRoom the network id of the next lesson's room. If that is another room, this one's group is set aside.
+   * @returns the group of the next lesson, or null if its room has none
    */
-  finish(saved: SavedClass, results: PastClass | null, roster: Roster): void {
+  finish(saved: SavedClass, results: PastClass | null, roster: Roster, nextRoom: string): SavedClass | null {
     const { classes, groups } = this.#past
     const all = results === null ? classes : [results, ...classes.filter(({ id }) => id !== results.id)]
     const isOfRoom = ({ id }: PastClass): boolean => roomOf(id) === roomOf(saved.networkId)
-    this.#change({
-      classes: all.map(lesson => (isOfRoom(lesson) ? withPresentKeys(lesson, roster) : lesson)),
-      groups: [...groups.filter(({ networkId }) => networkId !== saved.networkId), beforeNextLesson(saved)]
-    })
-  }
-
-  /** Returns the group of this room for its next lesson, or null if it has none. */
-  takeGroup(networkId: string): SavedClass | null {
-    const group = this.#past.groups.find(each => each.networkId === networkId) ?? null
-    // The archive is written first, so it keeps a reopened room's group, which a crash would otherwise lose.
-    const isStoredTwice = this.#latest?.class.networkId === networkId
-    if (this.#past.groups.length > 0) this.#setPast(this.#past.classes, isStoredTwice ? group : null)
-    return group
+    const lessons = all.map(lesson => (isOfRoom(lesson) ? withPresentKeys(lesson, roster) : lesson))
+    const group = beforeNextLesson(saved)
+    const others = groups.filter(({ networkId }) => networkId !== saved.networkId)
+    const isSameRoom = saved.networkId === nextRoom
+    this.#setPast(lessons, isSameRoom ? others : [...others, group])
+    return isSameRoom ? group : (others.find(({ networkId }) => networkId === nextRoom) ?? null)
   }
 
   /** Gives the room's past lessons the names and the removals in its roster. */
@@ -116,21 +117,16 @@ export class ClassArchive {
   /** Deletes the student who has used these keys from every past lesson and every group that is set aside. */
   erase(keys: readonly Hex[]): void {
     const isOther = ({ publicKey }: { publicKey: Hex }): boolean => !keys.includes(publicKey)
-    this.#change({
-      classes: this.#past.classes.map(lesson => onlyStudents(lesson, isOther)),
-      groups: this.#past.groups.map(group => keys.reduce(withoutMember, group))
-    })
+    this.#setPast(
+      this.#past.classes.map(lesson => onlyStudents(lesson, isOther)),
+      this.#past.groups.map(group => withoutMember(group, keys))
+    )
   }
 
-  /** A group that is set aside goes with its last lesson, because no screen would show that it holds names. */
-  #setPast(classes: PastClass[], withoutGroup: SavedClass | null = null): void {
-    const hasLessons = ({ networkId }: SavedClass): boolean =>
-      classes.some(({ id }) => roomOf(id) === roomOf(networkId))
-    this.#change({ classes, groups: this.#past.groups.filter(group => group !== withoutGroup && hasLessons(group)) })
-  }
-
-  #change(past: PastRecord): void {
-    this.#past = past
+  /** A group that is set aside is kept only with a lesson, because no screen would show that it holds names. */
+  #setPast(classes: PastClass[], groups = this.#past.groups): void {
+    const rooms = new Set(classes.map(({ id }) => roomOf(id)))
+    this.#past = { classes, groups: groups.filter(({ networkId }) => rooms.has(roomOf(networkId))) }
     this.#serial++
   }
 }

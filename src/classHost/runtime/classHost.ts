@@ -121,7 +121,7 @@ export class ClassHost {
     const isTeachers = this.init.isProjectorKey(call.key)
     const lesson = isTeachers ? lessons.keepOpen(node) : lessons.open
     if (lesson === null) return students.boardFor(call)
-    if (isTeachers) await lessons.opening
+    if (isTeachers) await lessons.codeWritten
     const board = lesson.state.waitingActions.forProjector(lesson.board)
     if (!isTeachers) return lesson.update(board, call.since)
     return { ...lesson.update(board, call.since, lesson.projectedNames), invitation: lessons.invitation }
@@ -140,10 +140,10 @@ export class ClassHost {
     if (!answer.ok) return refusalReply(409, answer)
     // A request that returns nothing is a change, or repeats one whose write may not have ended.
     const isChange = answer.value === null && call.match.index + 1 === call.match.total
-    if (isChange && sender === 'teacher') {
-      if (!(await lessons.writes.commit())) return teacher.notStored()
-    } else if (isChange && sender !== null && sender !== 'teacher') {
-      if (!(await students.commitFor(lesson, sender.key))) return STUDENT_NOT_STORED
+    if (isChange && sender !== null) {
+      const isTeacher = sender === 'teacher'
+      const isStored = await (isTeacher ? lessons.writes.commit() : students.commitFor(lesson, sender.key))
+      if (!isStored) return isTeacher ? teacher.notStored() : STUDENT_NOT_STORED
     }
     return reply({ ...lesson.update(null, 0), matchReply: JSON.stringify(answer.value) })
   }

@@ -265,7 +265,7 @@ describe('splitting the room', () => {
     ['the teacher ends it', () => room.teach({ kind: 'normal' })],
     ['the teacher has left, and its time runs out', () => room.clock.runFor(20_000)],
     ['the class ends', () => room.teach({ kind: 'end' })],
-    ['the class closes', async () => room.host.close()]
+    ['the class closes', () => room.teach({ kind: 'next' })]
   ])('resumes after four of eight tabs have closed during it, when %s', async (_, end) => {
     room = new LiveClass()
     await room.open({}, EIGHT_STUDENTS)

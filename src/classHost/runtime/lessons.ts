@@ -9,7 +9,7 @@ import { CodeCheck, drawInvitation } from '../invitation'
 import { PreparedQuestions } from '../preparedQuestions'
 import { roomSnapshotOf } from '../roomSnapshot'
 import type { HostNode } from '../roomSnapshot'
-import { CLASS_IDLE_TIMEOUT_MS, ClassArchive } from './classArchive'
+import { CLASS_IDLE_TIMEOUT_MS, ClassArchive, MAX_BREAK_MS } from './classArchive'
 import type { ClassInit } from './classInit'
 import type { ClassRecord } from './classRecord'
 import { OpenLesson } from './openLesson'
@@ -35,8 +35,8 @@ export class Lessons {
     this.#record()
     return this.archive.write()
   })
-  /** The first write of the open lesson. No screen shows its code before that has ended, or a kill could change it. */
-  opening: Promise<unknown> = Promise.resolve()
+  /** The write of the present code. No screen shows the code before that has ended, or a kill could change it. */
+  codeWritten: Promise<unknown> = Promise.resolve()
   readonly #codes = new CodeCheck()
   #open: OpenLesson | null = null
   /** The latest lesson while it is closed, once a student has needed it. */
@@ -44,6 +44,8 @@ export class Lessons {
   /** The time of the last request from the teacher's screen or projector view. */
   #taughtAt = -Infinity
   #recordedAt = -Infinity
+  /** The last time at which the open lesson had not ended. */
+  #runningAt = -Infinity
   readonly #awake = new AwakeClock(MAX_POLL_GAP_MS)
   /** The wall clock minus `#awake`, as last read. It changes only with an interruption. */
   #wallOffset: number | null = null
@@ -115,47 +117,55 @@ export class Lessons {
     return this.init.needsCode ? this.#codes.check(given, state?.invitation, this.init.now()) : 'accepted'
   }
 
+  replaceCode(): void {
+    if (this.#open?.state.invitation === undefined) return
+    this.#open.state.invitation = drawInvitation(this.init.draw)
+    this.codeWritten = this.#save()
+  }
+
   /** For the teacher's screen and projector view alone. */
   get invitation(): ClassInvitation | undefined {
     const invitation = this.#open?.state.invitation
     return invitation && { ...invitation, ...(this.#codes.isRationed(this.init.now()) && { isRationed: true }) }
   }
 
-  /** Keeps sleep and clock steps from counting as the absence of the teacher or the students. */
+  /** Keeps sleep and clock steps from counting as the absence of the teacher or the students, unless they outlast any break. */
   skipInterruption(): void {
     const now = this.init.now()
     const offset = now - this.#awake.read(now)
     const skippedMs = offset - (this.#wallOffset ?? offset)
     this.#wallOffset = offset
     if (skippedMs === 0 || this.#open === null) return
+    if (skippedMs > MAX_BREAK_MS) return this.close()
     this.#taughtAt += skippedMs
     this.#open.state.roster.shiftTimes(skippedMs)
   }
 
   /** @param isNew whether the stored lesson moves to the past. Otherwise it continues. */
   #start(node: HostNode, isNew: boolean): OpenLesson {
-    const { archive, init } = this
-    const { latest } = archive
-    if (isNew && latest !== null) this.#finish(latest, node)
-    const state = this.#stateOf(isNew ? { class: archive.takeGroup(node.networkId) } : latest!, node)
+    const { init } = this
+    const { latest } = this.archive
+    const state = this.#stateOf(isNew ? { class: latest && this.#finish(latest, node) } : latest!, node)
     if (init.needsCode) state.invitation ??= drawInvitation(init.draw)
     const sessions = new StudentSessions(init.token, given => this.checkCode(given, state))
     // A lesson's start is part of its id, so two lessons must not share one.
     const startedAt = isNew ? Math.max(init.now(), (latest?.startedAt ?? 0) + 1) : latest!.startedAt
     this.#open = new OpenLesson(init, state, sessions, startedAt, node)
     this.#closed = null
+    this.#runningAt = init.now()
     this.#stopPolling ??= init.every(POLL_INTERVAL_MS, () => this.#pollSafely())
     this.#record()
-    this.opening = this.#save()
+    this.codeWritten = this.#save()
     return this.#open
   }
 
-  #finish(record: ClassRecord, node: HostNode): void {
+  /** @returns the group of the node's room, if it has one */
+  #finish(record: ClassRecord, node: HostNode): ClassRecord['class'] | null {
     const state = this.#stateOf(record, node)
     // The record can be from another room than the node's.
     const { networkId } = record.class
     const results = this.asPast({ state, startedAt: record.startedAt }, networkId)
-    this.archive.finish({ ...state.saved, networkId }, results, state.roster)
+    return this.archive.finish({ ...state.saved, networkId }, results, state.roster, node.networkId)
   }
 
   #stateOf(stored: { class: ClassRecord['class'] | null; match?: ClassRecord['match'] }, node: HostNode): ClassState {
@@ -199,10 +209,13 @@ export class Lessons {
     const node = this.init.node()
     const now = this.init.now()
     if (node === null || this.#open === null) return
-    if (now - this.#taughtAt > CLASS_IDLE_TIMEOUT_MS) {
+    if (now - this.#taughtAt > CLASS_IDLE_TIMEOUT_MS || node.networkId !== this.#open.state.snapshot.networkId) {
       this.close()
       return void this.stop().catch(this.init.onError)
     }
+    if (!this.#open.state.isOver) this.#runningAt = now
+    // A screen that is left open must not add next week's questions to a lesson that has ended.
+    if (now - this.#runningAt > MAX_BREAK_MS) return this.startNext(node)
     this.#open.poll(node)
     if (Math.abs(now - this.#recordedAt) >= SAVE_INTERVAL_MS) void this.#save()
   }

@@ -12,7 +12,7 @@ import type { ClassInit } from './classInit'
 import { errorReply, NO_CLASS, notStored, reply } from './classMessages'
 import type { Lessons } from './lessons'
 import type { OpenLesson } from './openLesson'
-import { placeOfCookie, RETURN_WAITING, UNKNOWN_SESSION } from './studentSessions'
+import { placeOf, RETURN_WAITING, UNKNOWN_SESSION } from './studentSessions'
 
 export const STUDENT_NOT_STORED = notStored(
   'This has reached the class, but the class cannot save it at the moment. Keep this page open, and tell the teacher.'
@@ -35,7 +35,7 @@ export class StudentDesk {
 
   answerArrival({ code }: CallOf<'arrival'>, node: HostNode, cookieKey: Hex | null): ClassReply {
     const state = this.lessons.latestIn(node)?.state
-    const place = state && placeOfCookie(state.roster, cookieKey)
+    const place = state && placeOf(state.roster, cookieKey)
     const student = state &&
       place !== undefined && {
         name: state.roster.typedNameOf(place) ?? state.roster.publicNameOf(place),
@@ -53,7 +53,7 @@ export class StudentDesk {
     if (latest === null) return UNKNOWN_SESSION
     const { state } = latest
     const key = token === '' ? cookieKey : (open?.sessions.checkIn(state, token, now) ?? null)
-    const student = placeOfCookie(state.roster, key)
+    const student = placeOf(state.roster, key)
     if (student === undefined) return UNKNOWN_SESSION
     const isOver = state.isOver || (open === null && archive.phaseOf(node.networkId, now) === 'over')
     const lessons = archive.lessonsOf(node.networkId, isOver ? this.lessons.asPast(latest) : null)

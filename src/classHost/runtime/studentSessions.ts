@@ -105,7 +105,7 @@ export class StudentSessions {
     if (Math.abs(greetedAt - now) >= MAX_GREETING_AGE_MS) return BAD_GREETING
     if (greetedAt <= (this.#sessions.get(publicKey)?.greetedAt ?? -Infinity)) return BAD_GREETING
     const isNew = roster.holderOf(publicKey) === undefined
-    const cookiePlace = isNew && usesCookie === true ? placeOfCookie(roster, cookieKey) : undefined
+    const cookiePlace = isNew && usesCookie === true ? placeOf(roster, cookieKey) : undefined
     const newcomer = { called: name, continues: this.#keysByToken.get(formerToken) ?? cookiePlace }
     // All tabs of a browser share the cookie, so it must not take the place from one of them.
     if (cookiePlace !== undefined && !roster.isVacant(cookiePlace, now)) return REFUSALS['place-in-use']
@@ -149,9 +149,9 @@ export class StudentSessions {
   }
 }
 
-/** Returns the member whom a cookie identifies, unless the teacher has removed them. */
-export function placeOfCookie(roster: Roster, cookieKey: Hex | null): Hex | undefined {
-  const holder = cookieKey === null ? undefined : roster.holderOf(cookieKey)
+/** Returns the member who holds or once held this key, unless the teacher has removed them. */
+export function placeOf(roster: Roster, key: Hex | null): Hex | undefined {
+  const holder = key === null ? undefined : roster.holderOf(key)
   return holder === undefined || roster.isRemoved(holder) ? undefined : holder
 }
 

@@ -8,7 +8,6 @@ import { resultsOfPast, roomOf } from '#shared/classroom/pastClass'
 import type { Hex } from '#shared/hex'
 import type { Result } from '#core/result'
 import { HandledRequests, LessonSteps } from '../handledRequests'
-import { drawInvitation } from '../invitation'
 import type { HostNode } from '../roomSnapshot'
 import { termOf, withPresentKeys } from '../termResults'
 import type { ClassInit, HostControls } from './classInit'
@@ -49,7 +48,7 @@ export class TeacherDesk {
     if (command?.kind === 'results') return this.#reply(message, { results: this.#resultsOf(lesson, command.id) })
     if (command?.kind === 'term') return this.#reply(message, { term: this.#termOf(lesson, command.id) })
     if (command === undefined) {
-      await lessons.opening
+      await lessons.codeWritten
       return this.#reply(message)
     }
     const refusal = await this.#handled.once(requestId, async () =>
@@ -132,7 +131,7 @@ export class TeacherDesk {
       case 'erase':
         return this.#erase(lesson, command.who)
       case 'replace-code':
-        state.invitation &&= drawInvitation(this.init.draw)
+        this.lessons.replaceCode()
         return null
       case 'address': {
         if (this.init.chooseAddress === undefined) return NO_ADDRESSES
@@ -165,18 +164,20 @@ export class TeacherDesk {
   }
 
   /** If the offers cannot be erased, the student stays among the removed ones, and the teacher can try again. */
-  async #erase({ sessions, state }: OpenLesson, who: Hex): Promise<Refusal> {
+  async #erase({ state: { roster } }: OpenLesson, who: Hex): Promise<Refusal> {
     // A student of a room that is set aside has no place here.
-    const holder = state.roster.holderOf(who) ?? who
-    const keys = state.roster.allKeysOf(holder)
+    const holder = roster.holderOf(who) ?? who
+    const keys = roster.allKeysOf(holder)
     // A removed student can neither offer another file nor pass the place on meanwhile.
-    const isMember = state.roster.remove(holder).ok
+    roster.remove(holder)
     const failure = await this.init.eraseOffers?.(keys)
     if (failure) return refuse(failure.code, failure.message)
-    this.lessons.archive.erase(keys)
-    if (!isMember) return null
-    state.erase(holder)
-    sessions.erase(holder)
+    // Another screen may have started the next lesson.
+    const { archive, open: lesson } = this.lessons
+    if (lesson === null) return NO_CLASS
+    archive.erase(keys)
+    if (lesson.state.roster.members.has(holder))
+      for (const key of lesson.state.erase(holder)) lesson.sessions.erase(key)
     return null
   }
 
