@@ -66,7 +66,8 @@ export class TeacherDesk {
 
   #reply(message: CallOf<'teacher'>, requested: Partial<ClassUpdate> = {}): ClassReply {
     const { archive, invitation, open: lesson, prepared } = this.lessons
-    if (lesson === null) return NO_CLASS
+    // A tab replaces its room only after it has replied.
+    if (lesson === null) return reply({ now: this.init.now(), board: null, signedCommand: null })
     const { appErrors, questions, returns, roster, snapshot } = lesson.state
     const serial = [lesson.openedAt, lesson.startedAt, roster.namesSerial, questions.serial].join()
     const { waiting } = returns
