@@ -6,7 +6,7 @@ import { readFile } from 'node:fs/promises'
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { audit } from './support/axe'
-import { Classroom, press, VOTES_MS } from './support/classroom'
+import { Classroom, CODE_FIELD, press, VOTES_MS } from './support/classroom'
 import { serverStatus } from './support/node'
 import { hideTab, showTab } from './support/page'
 import { reporter } from './support/report'
@@ -172,6 +172,8 @@ describe('a classroom lesson', () => {
       await showTab(first)
       await first.getByRole('button', { name: 'Join the new room' }).waitFor({ timeout: scaleTimeout(VOTES_MS) })
       await press(first, 'Join the new room')
+      await first.getByLabel(CODE_FIELD).fill(await projector.locator('.join-code').innerText())
+      await press(first, 'Join as Anna')
       await waitForProjector('the first student of the new group', 'One student is here.', VOTES_MS)
       await waitForProjector('the name that she had', 'Anna')
       await first.getByRole('button', { name: 'Change my name' }).waitFor()

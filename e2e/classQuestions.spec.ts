@@ -7,7 +7,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { workbookOf } from '#scripts/test/workbook'
 import { audit } from './support/axe'
 import { INSECURE_HOST } from './support/chromium'
-import { Classroom, FINAL_MS, PHONE, press } from './support/classroom'
+import { Classroom, CODE_FIELD, FINAL_MS, PHONE, press } from './support/classroom'
 import { showTab } from './support/page'
 import { scanQrCode } from './support/qrScanner'
 import { reporter } from './support/report'
@@ -149,12 +149,14 @@ describe('the teacher’s own questions', () => {
       )
     }))
 
-  it('stay for the next class, which a student joins under the same name', () =>
-    report('next class', async () => {
+  it('stay for a new group, which a student joins under the same name', () =>
+    report('new group', async () => {
       await press(teacher, 'New group…')
       await press(teacher, 'Open a new room')
       await remote.getByText('0 of 7 asked').waitFor()
       await press(student, 'Join the new room')
+      await student.getByLabel(CODE_FIELD).fill((await room.teach()).invitation.code)
+      await press(student, 'Join as Maya')
       await room.waitForProjector('the student’s name', 'Maya')
       await student.getByRole('button', { name: 'Change my name' }).waitFor()
     }))
