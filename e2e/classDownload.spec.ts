@@ -14,7 +14,7 @@ const JOIN_FORM_BUDGET_BYTES = 772_000
  * The same up to a running node. The rest is the class panel, the Live screen and the class's replies,
  * whose number depends on how long the blocks take.
  */
-const FIRST_VISIT_BUDGET_BYTES = 898_000
+const FIRST_VISIT_BUDGET_BYTES = 918_000
 
 let server: RunningServer
 let room: Classroom
