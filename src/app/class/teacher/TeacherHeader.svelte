@@ -98,11 +98,6 @@
     </Confirmation>
   {/if}
   <div>
-    <p class="muted attendance">
-      {attendanceText(board)}
-      {#if board.pupils.length > 0}<strong>{voterCountText(board)}</strong>{/if}
-      {rulesText(board)}
-    </p>
     {#if board.address === ''}
       <p class="small muted">{c.tabsOnly} <a href="#/" target="_blank">{c.openTab}</a></p>
     {/if}
@@ -112,6 +107,11 @@
         <ClassCode invitation={client.invitation} address={client.advertised.address} {sendCommand} />
       {/if}
     {/if}
+    <p class="muted attendance">
+      {attendanceText(board)}
+      {#if board.pupils.length > 0}<strong>{voterCountText(board)}</strong>{/if}
+      {rulesText(board)}
+    </p>
   </div>
 </header>
 
@@ -119,15 +119,10 @@
   header {
     grid-column: 1 / -1;
   }
-  /* The sentence grows with the first student, which must not move the buttons. */
+  /* The sentence grows with the first student, which must not move the controls below it. */
   .attendance {
     max-width: none;
-    min-height: 1lh;
-  }
-  @media (max-width: 1239px) {
-    .attendance {
-      min-height: 2lh;
-    }
+    min-height: 2lh;
   }
   @media (max-width: 599px) {
     .attendance {
