@@ -99,7 +99,6 @@
     isLost={client?.error != null}
     notice={agoMs >= 1500 ? c.replayNotice(c.ago(agoMs)) : client?.error ? connectionLostText(shownBoard) : null}
   />
-  {#if lacksKey}<p class="keyless small muted">{c.keylessProjector}</p>{/if}
 {:else}
   <main class="message stack far">
     <h1 tabindex="-1">{view === 'past' ? answerText.watching : c.title}</h1>
@@ -125,6 +124,7 @@
     </div>
   </main>
 {/if}
+{#if lacksKey && shownBoard}<footer class="keyless small muted">{c.keylessProjector}</footer>{/if}
 {#if view === 'past'}
   <div class="wind card">
     <RewindSlider {classHistory} {at} {now} openable onseek={to => (at = to)} />
