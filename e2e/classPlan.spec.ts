@@ -134,7 +134,7 @@ it('keeps the projector and a phone in agreement from the first minute of the pl
     'Who proposes blocks?': async () => {
       const form = teacher.locator('summary', { hasText: 'Who proposes blocks?' })
       await form.click()
-      await teacher.getByLabel('Rules').selectOption('chaos')
+      await teacher.getByRole('combobox', { name: 'Rules' }).selectOption('chaos')
       await pressHighlighted('Change')
       await room.waitForProjector('the new rules', 'Rules: Taking turns', VOTES_MS)
       await form.click()

@@ -162,7 +162,7 @@ describe('a teacher', () => {
       const before = await rules()
       await tabTo(teacher, teacher.locator('summary', { hasText: 'Who proposes blocks?' }))
       await teacher.keyboard.press('Enter')
-      await tabTo(teacher, teacher.getByLabel('Rules'))
+      await tabTo(teacher, teacher.getByRole('combobox', { name: 'Rules' }))
       await teacher.keyboard.press('Home')
       await tabTo(teacher, teacher.getByLabel('A block every'))
       await teacher.keyboard.press('Home')
@@ -175,7 +175,7 @@ describe('a teacher', () => {
       )
       await teacher.getByText('The change is in force.').waitFor()
       await teacher.getByText('Rules: Taking turns (Chaos), with a block every 1 s.').waitFor()
-      expect(await teacher.getByLabel('Rules').inputValue()).toBe('chaos')
+      expect(await teacher.getByRole('combobox', { name: 'Rules' }).inputValue()).toBe('chaos')
       await expectProgress()
     }))
 
