@@ -35,7 +35,7 @@ async function movedClass(args: string[] = []) {
   for (const name of NAMES) {
     const context = (await room.visit('about:blank', network.options)).context()
     // Direct links would survive on loopback, although they do not survive a change of network.
-    const page = await openPage(context, `${server.url}/?transports=relay`, 'unseen')
+    const page = await openPage(context, await room.link(`${server.url}/?transports=relay`), 'unseen')
     await join(page, name)
     oldPages.push(page)
   }
@@ -49,7 +49,7 @@ async function movedClass(args: string[] = []) {
   const rows = await resultRows(room.teacher)
   expect([...rows].sort(([a], [b]) => a!.localeCompare(b!))).toEqual(NAMES.map(name => [name, '1', '0', '0', 'Yes']))
   const newUrl = network.move()
-  return { room, oldPages, newUrl, rows }
+  return { room, oldPages, newUrl, newLink: await room.link(`${newUrl}/`), rows }
 }
 
 async function join(page: Page, name: string): Promise<void> {
@@ -86,12 +86,12 @@ async function expectSameClass({ server, teacher }: Classroom, pages: Page[], ro
 }
 
 it('gives students who scan the new code their places back, and the teacher continues a room without an anchor in one step', async () => {
-  const { room, oldPages, newUrl, rows } = await movedClass(['--recovery', 'proven'])
+  const { room, oldPages, newLink, rows } = await movedClass(['--recovery', 'proven'])
   await room.waitForProjector('the pause', 'The room is paused.', VOTES_MS)
   const { teacher } = room
   const { registeredAt } = (await status(oldPages[1]!)).registration
   const pages: Page[] = []
-  for (const [i, name] of NAMES.entries()) pages.push(await scanAndAsk(newUrl, oldPages[i]!, name))
+  for (const [i, name] of NAMES.entries()) pages.push(await scanAndAsk(newLink, oldPages[i]!, name))
   await press(teacher, 'Approve 3 matches')
   await teacher.getByText(/(?=.*Anna)(?=.*Ben)(?=.*Cleo).* are back/).waitFor()
   await room.asStudent(pages[0]!, () => pages[0]!.getByText('once the teacher continues it').waitFor())
@@ -108,11 +108,11 @@ it('gives students who scan the new code their places back, and the teacher cont
 })
 
 it('needs no forced restart in an anchored room, whether students follow from their old pages or scan the new code', async () => {
-  const { room, oldPages, newUrl, rows } = await movedClass()
+  const { room, oldPages, newUrl, newLink, rows } = await movedClass()
   const [anna, ...others] = oldPages as [Page, ...Page[]]
   await room.waitForProjector('the recovery', 'The server decides alone. 3 devices are asleep.', VOTES_MS)
   await showTab(anna)
-  await anna.getByLabel('New class code or address').fill(new URL(newUrl).host)
+  await anna.getByLabel('New address of the class').fill(new URL(newUrl).host)
   await press(anna, 'Follow the class')
   await anna.waitForURL(`${newUrl}/**`)
   // Her old page has passed on the proof of her place, so she needs no approval.
@@ -123,7 +123,7 @@ it('needs no forced restart in an anchored room, whether students follow from th
   expect(anna.url()).toBe(`${newUrl}/#/`)
 
   const pages = [anna]
-  for (const [i, page] of others.entries()) pages.push(await scanAndAsk(newUrl, page, NAMES[i + 1]!))
+  for (const [i, page] of others.entries()) pages.push(await scanAndAsk(newLink, page, NAMES[i + 1]!))
   await press(room.teacher, 'Approve 2 matches')
   await expectSameClass(room, pages, rows)
 })
@@ -241,7 +241,7 @@ describe('a device with a student’s name', () => {
       const before = await answers()
       await teacher.getByLabel('Close the class to new students').check()
       await teacher.getByText('Students on this list can still return').waitFor()
-      const device = await room.visit(server.url, {}, 'unseen')
+      const device = await room.visit(await room.link(), {}, 'unseen')
       room.students.push(device)
       await askInClosedClass(device, 'anna')
       await requests()

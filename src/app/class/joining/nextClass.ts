@@ -12,11 +12,15 @@ import { openClass } from '../../session/openClass.svelte'
 export async function joinNextClass({ settings, tab }: Session, status: Status): Promise<void> {
   const listed = openClass.board?.pupils.find(({ publicKey }) => publicKey === status.publicKey)
   const board = (await findClass())?.board
-  if (board) rememberNamedRoom(board.networkId)
-  rememberClassName(listed?.name ?? classNameOf(status.publicKey) ?? displayNameOf(status.name))
-  admission.forgetRemembered()
-  admission.wasRecognised = false
+  const name = listed?.name ?? classNameOf(status.publicKey) ?? displayNameOf(status.name)
   // Without the stored network, no second notice about the old room appears.
   settings.change({ network: null })
-  await tab.stop(() => tab.join())
+  await tab.stop(() => {
+    // While the node ran, its class panel would have put the old room back.
+    if (board) rememberNamedRoom(board.networkId)
+    rememberClassName(name)
+    admission.forgetRemembered()
+    admission.wasRecognised = false
+    return tab.join()
+  })
 }
