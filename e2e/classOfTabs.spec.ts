@@ -109,7 +109,7 @@ describe('a class without a server', () => {
         `"${names[0]}",1,1,1,"Neither half","Neither half","correct"\r\n`
       )
 
-      await press(teacher, 'Next class')
+      await press(teacher, 'New group…')
       await press(teacher, 'Open a new room')
       const rooms = await waitFor(
         'all tabs in one new room',

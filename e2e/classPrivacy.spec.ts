@@ -367,7 +367,7 @@ describe('a stranger who visits every screen', () => {
 describe('a class that a tab hosts', () => {
   const visit = withoutServer()
 
-  it('keeps typed names out of every node, and keeps the results through “Next class” and a reopened room', () =>
+  it('keeps typed names out of every node, and keeps the results through “New group” and a reopened room', () =>
     visit('privacy of tabs', async ({ url, context, pages }) => {
       const founder = await joinTab(context, url, 'unseen')
       const projector = await openPage(context, `${url}#/class`)
@@ -412,7 +412,7 @@ describe('a class that a tab hosts', () => {
       await expectNamesOnlyInTheClass()
 
       const { networkId } = await status(founder)
-      await press(teacher, 'Next class')
+      await press(teacher, 'New group…')
       await press(teacher, 'Open a new room')
       const readRooms = () => Promise.all([founder, ...students].map(async tab => (await status(tab)).networkId))
       await waitFor('all tabs in the next room', readRooms, rooms => !rooms.includes(networkId), FINAL_MS)

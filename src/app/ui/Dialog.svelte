@@ -79,6 +79,7 @@
     border-radius: var(--radius);
     background: var(--card);
     color: var(--text);
+    font-size: var(--step-0);
     overscroll-behavior: contain;
   }
   dialog::backdrop {

@@ -59,6 +59,7 @@
 
 <style>
   summary span {
+    margin-inline-start: var(--gap-2);
     white-space: nowrap;
   }
   li {
