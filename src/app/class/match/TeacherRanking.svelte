@@ -8,7 +8,6 @@
   import MatchRanking from '#app/room/match/saved/MatchRanking.svelte'
   import { saveMatch } from '#app/room/match/saveMatch'
   import { saveFile } from '#app/ui/saveFile'
-  import { fileStampOf } from '../teacher/localDates'
   import { LatestRound } from './latestRound.svelte'
   import type { MatchLine } from './matchLine'
 
@@ -22,7 +21,7 @@
 
   function downloadCsv() {
     const { match, round: played } = latest.loaded!
-    const name = `quorumble-match-${fileStampOf(Date.now())}-round-${played}.csv`
+    const name = `quorumble-match-round-${played}.csv`
     saveFile(name, toCsv(tableOf(matchRecords(match))), 'text/csv;charset=utf-8')
   }
 </script>
