@@ -67,7 +67,7 @@ it('keeps the QR code large enough to scan in a class of any size, and enlarges 
   await press(teacher, 'Ask the class')
   await room.waitForProjector('the question', 'Everyone can answer.')
   expect(await share(), 'during a question').toBeGreaterThan(1 / 5)
-  await press(teacher, 'Enlarge the join code')
+  await press(teacher, 'Enlarge the QR code')
   await waitFor('a large code', share, each => each > 1 / 2, CROWD_MS)
   await room.waitForProjector('the options beside the code', 'Neither half')
   expect(await scanQrCode(projector)).toBe(await room.link())

@@ -74,8 +74,8 @@ it.each([
   await buttonOn(teacher, 'Done').hover()
   await repeat()
   // Commands arrive in order, so a step that the slip had sent would come before this one.
-  await press(teacher, 'Enlarge the join code')
-  await press(teacher, 'Shrink the join code')
+  await press(teacher, 'Enlarge the QR code')
+  await press(teacher, 'Shrink the QR code')
   expect((await teach()).board.question).toMatchObject({ counts: [0, 0] })
 })
 

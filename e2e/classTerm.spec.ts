@@ -176,7 +176,7 @@ it('erases a removed student, and a student of an earlier group, from every less
     await press(teacher, 'Erase…')
     await teacher.getByText(/Cyra.*It cannot be undone\./).waitFor()
     expect(await audit(teacher, 'erasing a student')).toEqual([])
-    await press(teacher, 'Erase for good')
+    await press(teacher, 'Erase permanently')
     await rowOf('Cyra').waitFor({ state: 'detached' })
     expect(Object.keys(recordsOf(await downloadTerm(teacher)))).toEqual(['Ada', 'Ben'])
 
@@ -187,7 +187,7 @@ it('erases a removed student, and a student of an earlier group, from every less
     await press(teacher, /^Erase a student/)
     await teacher.getByLabel('Student to erase').selectOption({ label: 'Ben' })
     await press(teacher, /^Erase…/)
-    await press(teacher, 'Erase for good')
+    await press(teacher, 'Erase permanently')
     await teacher.getByText('has been erased').waitFor()
     expect(Object.keys(recordsOf(await downloadTerm(teacher, 'earlier')))).toEqual(['Ada'])
   }))

@@ -43,7 +43,7 @@ const COMMANDS: { [Kind in TeacherCommand['kind']]: Required<Omit<Extract<Teache
     simulate: { count: 0 },
     volunteer: {},
     address: { address: 'here' },
-    retract: { question: 1, back: false },
+    'withdraw-question': { question: 1, back: false },
     term: { id: 'a' },
     erase: { who: 'ab'.repeat(32) },
     'forget-keys': { who: KEY },

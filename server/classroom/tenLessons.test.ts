@@ -117,7 +117,7 @@ class Term {
     for (const student of present) await this.arrive(student)
     for (let i = 0; i < QUESTIONS; i++) {
       if (this.draw(5) === 0) {
-        await this.teach({ kind: 'retract', question: (await this.ask('A slip?', present)).question })
+        await this.teach({ kind: 'withdraw-question', question: (await this.ask('A slip?', present)).question })
         happened.withdrawals++
       }
       const { taps } = await this.ask(`Lesson ${number} question ${i}?`, present)

@@ -284,7 +284,7 @@ export class ClassState {
         if (!this.#isOver) this.questions.clear()
         if (this.#experiment?.isOver === true) this.#experiment = null
         return ok(null)
-      case 'retract':
+      case 'withdraw-question':
         return this.questions.setWithdrawn(command.question, !command.back)
       case 'hide':
         if (command.back) this.#hidden.delete(command.meme)

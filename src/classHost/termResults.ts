@@ -21,7 +21,8 @@ export function onlyStudents(lesson: PastClass, isKept: (student: Student) => bo
   }
 }
 
-const withoutRemoved = (lesson: PastClass): PastClass => onlyStudents(lesson, ({ isRemoved }) => isRemoved !== true)
+export const withoutRemoved = (lesson: PastClass): PastClass =>
+  onlyStudents(lesson, ({ isRemoved }) => isRemoved !== true)
 
 /** Takes the names and the removals from the roster. It leaves the keys, so that a merge can still be undone. */
 export function withPresentNames(lesson: PastClass, roster: Roster): PastClass {
@@ -60,11 +61,11 @@ export function withPresentKeys(lesson: PastClass, roster: Roster): PastClass {
  * @param lessons oldest first, under the students' present keys
  * @param members the group, which may have students who have answered nothing
  */
-export function termOf(lessons: readonly PastClass[], members: TermResults['students']): TermResults {
-  const counted = lessons.map(withoutRemoved)
-  const everyone = [...members, ...counted.flatMap(({ students }) => students)]
+export function termOf(lessons: PastClass[], members: TermResults['students']): TermResults {
+  const attendees = lessons.flatMap(({ students }) => students).filter(({ isRemoved }) => isRemoved !== true)
+  const everyone = [...members, ...attendees]
   const names = new Map(everyone.map(({ name, publicKey }) => [publicKey, name]))
-  return { students: [...names].map(([publicKey, name]) => ({ publicKey, name })), lessons: counted }
+  return { students: [...names].map(([publicKey, name]) => ({ publicKey, name })), lessons }
 }
 
 /** Returns one member's results in those of the lessons that they attended. */

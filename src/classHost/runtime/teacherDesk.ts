@@ -9,7 +9,7 @@ import type { Hex } from '#shared/hex'
 import type { Result } from '#core/result'
 import { HandledRequests, LessonSteps } from '../handledRequests'
 import type { HostNode } from '../roomSnapshot'
-import { termOf, withPresentKeys } from '../termResults'
+import { termOf, withoutRemoved, withPresentKeys } from '../termResults'
 import type { ClassInit, HostControls } from './classInit'
 import { errorReply, NO_CLASS, notStored, refusalReply, reply } from './classMessages'
 import type { Lessons } from './lessons'
@@ -93,7 +93,7 @@ export class TeacherDesk {
   #resultsOf(lesson: OpenLesson, id: string | undefined): ClassResults | undefined {
     if (id !== undefined) {
       const past = this.#termOf(lesson, id).lessons.find(each => each.id === id)
-      return past && resultsOfPast(past)
+      return past && resultsOfPast(withoutRemoved(past))
     }
     const results = this.lessons.resultsOf(lesson)
     const isCounted = ({ publicKey }: { publicKey: Hex }): boolean => !lesson.state.roster.isRemoved(publicKey)

@@ -126,7 +126,7 @@ const TeacherCommand = v.variant('kind', [
   command('reveal', {}),
   command('clear', {}),
   // Withdraws a question of this lesson, which then counts for nobody.
-  command('retract', { question: Finite, back: Back }),
+  command('withdraw-question', { question: Finite, back: Back }),
   // Requests every student's answers, which come in the reply's `results`. `id` names a past lesson.
   command('results', { id: v.optional(v.string()) }),
   // Requests the results of all lessons in a room, which come in `term`. `id` names one of them, if it is another room.

@@ -48,8 +48,9 @@ export interface GroupView {
 
 /** The results of all lessons in one room. Each student has one key and one name throughout. */
 export interface TermResults {
+  /** Without the removed ones. */
   students: { publicKey: Hex; name: string }[]
-  /** Oldest first. Each lists the students who attended it. */
+  /** Oldest first. Each lists all who attended it, so that the teacher can erase a removed student too. */
   lessons: PastClass[]
 }
 

@@ -28,7 +28,7 @@
           class="button"
           type="button"
           aria-label={isWithdrawn ? text.restoreOf(heading) : text.of(heading)}
-          onclick={() => sendCommand({ kind: 'retract', question: id, back: isWithdrawn })}
+          onclick={() => sendCommand({ kind: 'withdraw-question', question: id, back: isWithdrawn })}
         >
           {isWithdrawn ? text.restore : text.button}
         </button>

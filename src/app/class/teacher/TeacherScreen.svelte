@@ -122,7 +122,7 @@
     return isAsked
   }
   async function withdraw(question: number) {
-    if (await sendCommand({ kind: 'retract', question, back: false })) withdrawnId = question
+    if (await sendCommand({ kind: 'withdraw-question', question, back: false })) withdrawnId = question
   }
 </script>
 

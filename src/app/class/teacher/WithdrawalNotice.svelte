@@ -15,7 +15,7 @@
   const text = questionText.withdraw
 
   async function undo() {
-    if (await sendCommand({ kind: 'retract', question: question.id, back: true })) onclose()
+    if (await sendCommand({ kind: 'withdraw-question', question: question.id, back: true })) onclose()
   }
 </script>
 

@@ -15,7 +15,7 @@ export const rosterText = {
     name: (name: string) => `Erase ${isolate(name)}`,
     sure: (name: string) =>
       `This deletes the name and answers of ${isolate(name)} from every lesson of this group. It cannot be undone.`,
-    yes: 'Erase for good',
+    yes: 'Erase permanently',
     no: 'Keep the student',
     fromGroup: 'Erase a student…',
     fromGroupOf: (group: string) => `Erase a student… (${group})`,

@@ -5,8 +5,8 @@ export const teacherText = {
     more: 'Each student hands in a script or a preset. The projector plays the match, and ends on a podium.',
     open: 'Open a match'
   },
-  enlarge: 'Enlarge the join code',
-  shrink: 'Shrink the join code',
+  enlarge: 'Enlarge the QR code',
+  shrink: 'Shrink the QR code',
   stillSending: 'Your command is still on its way. The network is slow.',
   notSent: 'The class did not respond. When it is back, this screen shows whether your command has arrived.',
   end: {
