@@ -187,7 +187,7 @@ it('rewinds no further than to the restart', async () => {
   expect((await teach({ kind: 'wind', to: before })).board!.rewoundTo).toBe(room.now)
 })
 
-it('enlarges the join code until the lesson continues', async () => {
+it('enlarges the QR code until the lesson continues', async () => {
   expect((await teach({ kind: 'invite', back: false })).board!.showsJoinCode).toBe(true)
   expect((await ask(POLL)).board!.showsJoinCode).toBeUndefined()
 })
