@@ -57,7 +57,7 @@ const SHARED_TYPES = [
   '^src/shared/(views/[a-z]+|api|apiResult|hex|space|contest/contest)[.]ts$',
   '^src/shared/apps/(apps|channels|outbox)[.]ts$',
   '^src/shared/chain/(arrivalHistory|audit|blockVotes|intents|lookups|resubmission|transactionFields)[.]ts$',
-  '^src/shared/classroom/(classroom|simulatedStudents)[.]ts$',
+  '^src/shared/classroom/(classroom|group|simulatedStudents)[.]ts$',
   '^src/shared/social/(alliances|conflicts|memes|persuasion|standings)[.]ts$'
 ]
 /** The characters of the bots and the faces of a room's members, which the page, the node and the simulator share. */
@@ -66,7 +66,7 @@ const CAST = '^src/shared/social/(bots|faces)[.]ts$'
 const AGENT_LOOKUP = '^src/shared/views/agentLookup[.]ts$'
 /** The schemas of a class's messages, which the page and the host share, and their library. */
 const CLASS_SCHEMAS = [
-  '^src/shared/(parse|apps/apps|contest/contest|classroom/(class(Requests|Questions|Frames|Match)|halfActions|questionParts|typedNames))[.]ts$',
+  '^src/shared/(parse|apps/apps|contest/contest|classroom/(class(Call|Code|Requests|Questions|Frames|Match)|halfActions|pastClass|questionParts|typedNames))[.]ts$',
   ...npm('valibot/')
 ]
 /** The lab's requests, replies and link format, which the page and the simulator share. */

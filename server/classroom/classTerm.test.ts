@@ -46,7 +46,7 @@ const storedText = () => Object.values(room.file.texts).join()
 const ownResults = (student: number) => room.call({ kind: 'own-results', token: '' }, keyOf(student))
 
 beforeEach(async () => {
-  room = new HostedClass({ next: async () => void enterRoom(SECOND_ROOM) })
+  room = new HostedClass({ next: async () => enterRoom(SECOND_ROOM) })
   ;({ greet, send, teach } = room)
   await teach()
   await greet(ADA, 'Ada Quill')
@@ -261,7 +261,7 @@ describe('a student whom the teacher erases', () => {
 
   it('is gone although another screen starts the next lesson meanwhile', async () => {
     await teach({ kind: 'end' })
-    room.host.init.eraseOffers = async () => void (await teach({ kind: 'lesson' }))
+    room.host.init.eraseOffers = () => teach({ kind: 'lesson' }).then(() => null)
     expect((await teach({ kind: 'erase', who: keyOf(ADA) })).status).toBe(200)
     expect(storedText()).not.toContain('Quill')
   })

@@ -208,7 +208,7 @@ async function begin(name: string, who: number[] = [], rules: Partial<NetworkOpt
   await room.begin(name, who.map(keyOf))
 }
 afterEach(async () => {
-  room.host.end()
+  await room.host.end()
   for (const node of room.nodes) await node.halt()
 })
 

@@ -1,6 +1,5 @@
 /** What a host tells of a class's group: the students who belong to its room, over all of their lessons. */
 import type { Hex } from '../hex'
-import type { PastClass } from './pastClass'
 
 /** What admits a new device to the class. */
 export interface ClassInvitation {
@@ -46,12 +45,33 @@ export interface GroupView {
   asked: AskedSummary[]
 }
 
+/** One lesson's results, in the compact form in which they are stored. */
+export interface LessonResults {
+  id: string
+  /** Unix time in ms. */
+  startedAt: number
+  /** Those who attended. A removed student is in no download, but loses nothing if the teacher brings them back. */
+  students: { publicKey: Hex; name: string; isRemoved?: boolean }[]
+  /** `choices` has each student's option, in the order of `students`. A key for each would take thirty times the space. */
+  questions: {
+    id: number
+    text: string
+    options: string[]
+    correct: number | null
+    isPrediction?: boolean
+    number?: number
+    choices: (number | null)[]
+  }[]
+  /** The places in each round of the match, under the names with which the entries played. */
+  rounds?: { publicKey: Hex; name: string; rank: number; score: number }[][]
+}
+
 /** The results of all lessons in one room. Each student has one key and one name throughout. */
 export interface TermResults {
   /** Without the removed ones. */
   students: { publicKey: Hex; name: string }[]
   /** Oldest first. Each lists all who attended it, so that the teacher can erase a removed student too. */
-  lessons: PastClass[]
+  lessons: LessonResults[]
 }
 
 /** One student's results in a lesson that they attended and that has ended. */

@@ -2,12 +2,12 @@
 import * as v from 'valibot'
 import { RESULT_QUESTION_FIELDS } from './classQuestions'
 import type { ClassResults, PastClassSummary } from './classroom'
+import type { LessonResults } from './group'
 import { Finite, Integer } from '../parse'
 
 const PastQuestion = v.pipe(
   v.object({
     ...RESULT_QUESTION_FIELDS,
-    /** Each student's option, in the order of `students`. A key for each answer would take thirty times the space. */
     choices: v.array(v.nullable(Integer))
   }),
   v.check(
@@ -20,7 +20,6 @@ export const PastClass = v.pipe(
   v.object({
     id: v.string(),
     startedAt: Finite,
-    /** Those who attended. A removed student is in no download, but loses nothing if the teacher brings them back. */
     students: v.array(v.object({ publicKey: v.string(), name: v.string(), isRemoved: v.optional(v.boolean()) })),
     questions: v.array(PastQuestion),
     rounds: v.optional(
@@ -32,7 +31,7 @@ export const PastClass = v.pipe(
     'must have one choice for each student in every question'
   )
 )
-export type PastClass = v.InferOutput<typeof PastClass>
+export type PastClass = LessonResults
 
 /** The hex digits of a room's network id with which the ids of its lessons begin. */
 const ROOM_DIGITS = 8
