@@ -266,7 +266,7 @@ describe('a class on a server', () => {
 
       // Someone who copies the address from the screen gets nothing with it, even in the same browser.
       const copy = await openPage(page.context(), bareUrl)
-      await copy.getByText(/not the teacher’s address|These are the names on the chain/).waitFor()
+      await copy.getByText(/not the teacher’s address|For the class code and the typed names/).waitFor()
       expect(await authorsNameOn(copy).count()).toBe(0)
     })
   )
