@@ -63,8 +63,8 @@ describe('class transport', () => {
     tab.onmessage = ({ data }) =>
       data.say === 'ask' &&
       tab.postMessage({ say: 'answer', id: data.id, reply: { status: 200, body: { ...UPDATE, now: data.call.since } } })
-    for (let i = 0; i < 2; i++)
-      expect(await askClass(BOARD, 2000)).toEqual({ status: 200, body: { ...UPDATE, now: BOARD.since } })
+    for (const call of [BOARD, new Proxy(BOARD, {})])
+      expect(await askClass(call, 2000)).toEqual({ status: 200, body: { ...UPDATE, now: BOARD.since } })
     expect(requestedUrls).toHaveLength(2)
     tab.close()
   })

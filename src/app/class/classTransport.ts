@@ -118,7 +118,8 @@ function requestOverChannel(call: ClassCall, timeoutMs: number): Promise<ClassRe
       clearTimeout(timer)
       resolve(message.value.reply)
     }
-    channel.postMessage({ say: 'ask', id, call } satisfies ClassChannelMessage)
+    // A call may hold a component's state, which is a proxy and cannot be cloned.
+    channel.postMessage({ say: 'ask', id, call: JSON.parse(JSON.stringify(call)) } satisfies ClassChannelMessage)
   }).finally(() => channel.close())
 }
 
