@@ -3,7 +3,7 @@ import { StudentMessage } from '#shared/classroom/classRequests'
 import type { ClassBoard } from '#shared/classroom/classroom'
 import { parse } from '#shared/parse'
 import type { OutboxEntry } from '#library/outbox/outboxStore'
-import { MAX_MESSAGE_LENGTH } from '#classHost/runtime/classHost'
+import { MAX_MESSAGE_LENGTH } from '#shared/classroom/classCall'
 import { ActionReporter } from './actionReporter'
 
 const MESSAGE = { token: 't', since: 0 }
