@@ -51,6 +51,13 @@ it('shows a removed student’s name to the teacher alone, and gives a removed s
   expect(seen).toEqual([['Ostrow', 'Quill'], ['Quill'], ['Quill'], []])
 })
 
+it('shows a removed student no further question', async () => {
+  await room.teach({ kind: 'remove', who: ben.publicKey })
+  await room.teach({ kind: 'ask', text: 'Exam?', options: ['a', 'b'] })
+  const seesIt = async student => JSON.stringify(await student.send()).includes('Exam?')
+  expect([await seesIt(ada), await seesIt(ben)]).toEqual([true, false])
+})
+
 it('keeps none after “Rename” and “Erase”', async () => {
   const { serial } = (await projector()).board
   expect((await room.teach({ kind: 'rename', who: ada.publicKey, name: 'Ada' })).board.serial).toBeGreaterThan(serial)

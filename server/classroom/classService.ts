@@ -29,7 +29,7 @@ import { updateParts } from './updateParts'
 const TOKEN_BYTES = 16
 
 /** The calls that a student's cookie can authorise. The others, which are frequent, are spared its check. */
-const COOKIE_CALLS = ['arrival', 'greeting', 'own-results']
+const COOKIE_CALLS = ['arrival', 'greeting', 'history', 'own-results']
 
 const logClassError = (error: unknown): void => console.error('The class failed with an internal error:', error)
 

@@ -1,6 +1,7 @@
 /** Someone who knows the server's address and every public key tries every route. e2e/classPrivacy.spec.ts tries the screens. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { afterEach, expect, it, vi } from 'vitest'
 import { CREDENTIAL_HEADER } from '#shared/apps/apps'
 import { TeacherMessage } from '#shared/classroom/classRequests'
@@ -100,44 +101,58 @@ const storedClass = room =>
     .map(name => readFileSync(join(room.data, name), 'utf8').replace(/"taughtAt":\d+/, ''))
     .join()
 
-it('learns no name and no code, and changes nothing, before, during and after a lesson', { tags: 'slow' }, async () => {
-  let room = await serveClass()
-  await tryEverything(room)
-  expect((await room.call('class')).board).toBeNull()
-  expect(() => readFileSync(join(room.data, 'class.json'))).toThrow('ENOENT')
+it(
+  'learns no name, question or code, and changes nothing, before, during and after a lesson',
+  { tags: 'slow' },
+  async () => {
+    let room = await serveClass()
+    await tryEverything(room)
+    expect((await room.call('class')).board).toBeNull()
+    expect(() => readFileSync(join(room.data, 'class.json'))).toThrow('ENOENT')
 
-  const holdLesson = async () => {
-    const ada = await room.enter(5, 'Ada Quill')
-    await room.teach({ kind: 'match', step: 'open' })
-    const { board } = await room.teach({ kind: 'ask', text: 'Which?', options: ['a', 'b'] })
-    await ada.send({ do: { kind: 'answer', question: board.question.id, option: 1 } })
-    return ada
-  }
-  await holdLesson()
-  await room.teach({ kind: 'end' })
-  await room.teach({ kind: 'lesson' })
-  const { cookie } = await holdLesson()
-  const { invitation, projectorKey } = await room.teach()
-  const secrets = new RegExp(['Quill', invitation.code, invitation.secret, projectorKey, room.secret].join('|'))
-  const expectNoEffect = async () => {
-    const before = storedClass(room)
-    expect(await tryEverything(room, cookie.split('=')[0])).not.toMatch(secrets)
+    const holdLesson = async () => {
+      const ada = await room.enter(5, 'Ada Quill')
+      await room.teach({ kind: 'match', step: 'open' })
+      const { board } = await room.teach({ kind: 'ask', text: 'Riddle?', options: ['Riddle a', 'b'], correct: 0 })
+      await ada.send({ do: { kind: 'answer', question: board.question.id, option: 1 } })
+      // The history has at most one board for each second.
+      await sleep(1100)
+      await room.teach({ kind: 'reveal' })
+      return ada
+    }
+    await holdLesson()
+    await room.teach({ kind: 'end' })
+    await room.teach({ kind: 'lesson' })
+    const { cookie } = await holdLesson()
+    const { invitation, projectorKey } = await room.teach()
+    const secrets = new RegExp(
+      ['Quill', 'Riddle', '"correct":0', invitation.code, invitation.secret, projectorKey, room.secret].join('|')
+    )
+    const expectNoEffect = async () => {
+      const before = storedClass(room)
+      expect(await tryEverything(room, cookie.split('=')[0])).not.toMatch(secrets)
+      await room.stop()
+      expect(storedClass(room)).toBe(before)
+      room = await serveClass(room.data)
+    }
+    for (const headers of [{ [CREDENTIAL_HEADER]: projectorKey }, { cookie: cookie.split(';')[0] }])
+      expect(
+        JSON.stringify(await room.call('class/past', undefined, headers)),
+        'the class itself can replay it'
+      ).toContain('Riddle?')
+    await expectNoEffect()
+    await room.teach({ kind: 'end' })
+    await expectNoEffect()
+
     await room.stop()
-    expect(storedClass(room)).toBe(before)
+    vi.useFakeTimers({ toFake: ['Date'], shouldAdvanceTime: true, now: Date.now() + 7 * 24 * 3_600_000 })
     room = await serveClass(room.data)
+    await expectNoEffect()
+    expect((await room.call('class')).board).toBeNull()
+    const { arrival } = await room.call('class?arrival', undefined, { cookie: cookie.split(';')[0] })
+    expect(arrival.student.name, 'the real cookie does work').toBe('Ada Quill')
   }
-  await expectNoEffect()
-  await room.teach({ kind: 'end' })
-  await expectNoEffect()
-
-  await room.stop()
-  vi.useFakeTimers({ toFake: ['Date'], shouldAdvanceTime: true, now: Date.now() + 7 * 24 * 3_600_000 })
-  room = await serveClass(room.data)
-  await expectNoEffect()
-  expect((await room.call('class')).board).toBeNull()
-  const { arrival } = await room.call('class?arrival', undefined, { cookie: cookie.split(';')[0] })
-  expect(arrival.student.name, 'the real cookie does work').toBe('Ada Quill')
-})
+)
 
 it('cannot read a student’s cookie from a script, or have another site send it', async () => {
   const room = await serveClass()

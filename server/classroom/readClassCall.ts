@@ -28,7 +28,7 @@ function queryOf({ headers, url }: IncomingMessage, path: string): ClassQuery {
   const credential = String(headers[CREDENTIAL_HEADER] ?? '')
   const since = Number(query.get('since') ?? 0)
   if (path !== CLASS_PATH)
-    return { kind: 'history', after: Number(query.get('after') ?? 0), packed: query.has('packed') }
+    return { kind: 'history', after: Number(query.get('after') ?? 0), packed: query.has('packed'), key: credential }
   if (query.has('arrival')) return { kind: 'arrival', code: credential }
   if (query.has('own-results')) return { kind: 'own-results', token: credential }
   if (query.has('wall')) return { kind: 'projector', since, key: credential }

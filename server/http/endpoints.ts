@@ -391,7 +391,7 @@ If the node stops, the room changes or a block is no longer stored, the stream c
     ],
     errors: { 403: [...CLASS_REFUSALS, 'unknown-pupil'] },
     description:
-      'Returns the board of the [class](../guides/teaching.md#host-a-class), which the projector view shows: who is present, the current question, and the current experiment and its outcome. The board is null while no lesson is open. Students have their names on the chain. `?wall` with the projector’s key opens a lesson, and gets the typed names and the class’s code. `?since=<serial>` omits a board that has not changed. Pages of [other sites](security.md#other-web-sites) are refused.',
+      'Returns the board of the [class](../guides/teaching.md#host-a-class), which the projector view shows: who is present, the current question, and the current experiment and its outcome. The board is null while no lesson is open. Students have their names on the chain, and a question that the teacher has written has a placeholder for its wording. `?wall` with the projector’s key opens a lesson, and gets the typed names, that wording and the class’s code. `?since=<serial>` omits a board that has not changed. Pages of [other sites](security.md#other-web-sites) are refused.',
     example: CLASS_PATH
   },
   {
@@ -440,11 +440,12 @@ If the node stops, the room changes or a block is no longer stored, the stream c
         description: 'The `at` timestamp of the last board that the client has.',
         schema: { type: 'number' }
       },
-      { name: 'packed', in: 'query', description: 'If present, each board after the first omits unchanged students.' }
+      { name: 'packed', in: 'query', description: 'If present, each board after the first omits unchanged students.' },
+      { name: CREDENTIAL_HEADER, in: 'header', description: 'The projector’s key.' }
     ],
     errors: { 403: CLASS_REFUSALS },
     description:
-      'Returns the class boards of the last ten minutes, oldest first and at most one per second. Students have their names on the chain. To get only newer boards, pass the `at` timestamp of the last one as `?after=<at>`.',
+      'Returns the class boards of the last ten minutes, oldest first and at most one per second. Students have their names on the chain. The wording of the teacher’s own questions needs the projector’s key. To get only newer boards, pass the `at` timestamp of the last one as `?after=<at>`.',
     example: '/api/class/past'
   },
   {

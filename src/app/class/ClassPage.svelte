@@ -28,7 +28,7 @@
     view === 'past' ? null : view === 'teacher' ? new ClassClient(credential) : new ClassClient(null, credential)
   /** Only a class on a server has an address, and only there can a projector be someone else's. */
   const lacksKey = $derived(view === 'projector' && client?.advertised != null && client.invitation === null)
-  const classHistory = new ClassHistory()
+  const classHistory = new ClassHistory(() => credential)
   /** How often the clock updates. Countdowns show whole seconds, so twice a second is enough. */
   const TICK_MS = 500
   let clock = $state(Date.now())

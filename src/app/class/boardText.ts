@@ -92,7 +92,8 @@ export function headline(board: ClassBoard): Headline {
     const more = question.about === 'split' && board.serverVotes !== undefined ? c.serverInSplit.predicted : ''
     return { heading: partsOf(question.text).heading, more }
   }
-  const invitation = board.address === '' ? c.anotherTab : c.open
+  const howToJoin = board.address === '' ? c.anotherTab : c.open
+  const invitation = board.isClosed === true ? c.closed : howToJoin
   return { heading: attendanceText(board), more: needsUnlocking(board) ? c.unlock : invitation }
 }
 

@@ -54,6 +54,9 @@ export class ClassHistory {
   /** The frames that the host has lost in a restart. The projector cannot replay them, but a saved file has them. */
   #lostByHost: readonly ClassFrame[] = []
 
+  /** @param projectorKey returns the key that shows the teacher's own questions */
+  constructor(private readonly projectorKey = (): string | undefined => undefined) {}
+
   /** Appends the host's newer frames, unless a saved class has been opened. */
   async fetch(): Promise<void> {
     // An effect that calls this must not depend on the frames, or every reply would run it again.
@@ -61,7 +64,10 @@ export class ClassHistory {
     // The request includes the newest known frame, to learn whether the host still has it.
     const knownAt = lastAt()
     const after = Math.max(0, knownAt - 1)
-    const reply = await askClass({ kind: 'history', after, packed: true }, REQUEST_TIMEOUT_MS).catch(() => null)
+    const reply = await askClass(
+      { kind: 'history', after, packed: true, key: this.projectorKey() },
+      REQUEST_TIMEOUT_MS
+    ).catch(() => null)
     if (reply?.status !== 200 || this.#isFromFile) return
     const fetched = reply.body as ClassFrame[]
     // Overlapping requests return the same frames.

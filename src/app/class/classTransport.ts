@@ -79,7 +79,7 @@ function routeOf(query: ClassQuery): { path: string; credential?: string } {
     case 'projector':
       return { path: `api/class?wall&since=${query.since}`, credential: query.key }
     case 'history':
-      return { path: `api/class/past?${query.packed ? 'packed&' : ''}after=${query.after}` }
+      return { path: `api/class/past?${query.packed ? 'packed&' : ''}after=${query.after}`, credential: query.key }
     case 'arrival':
       return { path: 'api/class?arrival', credential: query.code }
     case 'own-results':

@@ -4,18 +4,19 @@
  * "The class" in docs/internals/architecture.md gives an overview.
  */
 import type { CallOf } from '#shared/classroom/classCall'
-import type { ClassCall, ClassReply, ClassStudent, ClassUpdate } from '#shared/classroom/classroom'
+import type { ClassCall, ClassFrame, ClassReply, ClassStudent, ClassUpdate } from '#shared/classroom/classroom'
 import type { NameOf } from '#shared/classroom/typedNames'
 import type { Hex } from '#shared/hex'
 import { NO_MATCHES } from '../classState'
 import type { MatchSender } from '../matchRequests'
+import { publicBoardOf, publicFrameOf } from '../publicBoard'
 import type { HostNode } from '../roomSnapshot'
 import type { ClassInit } from './classInit'
 import { NO_CLASS, NOT_TEACHER, refusalReply, reply } from './classMessages'
 import { Lessons } from './lessons'
 import type { OpenLesson } from './openLesson'
 import { STUDENT_NOT_STORED, StudentDesk } from './studentDesk'
-import { UNKNOWN_SESSION } from './studentSessions'
+import { placeOf, UNKNOWN_SESSION } from './studentSessions'
 import { TeacherDesk } from './teacherDesk'
 
 interface Parts {
@@ -94,7 +95,7 @@ export class ClassHost {
       case 'board':
         return reply(students.boardFor(call))
       case 'history':
-        return reply(lesson?.history.after(call.after, call.packed) ?? [])
+        return reply(lesson === null ? [] : this.#historyOf(lesson, call, cookieKey))
       case 'projector':
         return reply(await this.#answerProjector(parts, call, node))
       case 'arrival':
@@ -112,6 +113,12 @@ export class ClassHost {
     }
   }
 
+  #historyOf(lesson: OpenLesson, call: CallOf<'history'>, cookieKey: Hex | null): ClassFrame[] {
+    const frames = lesson.history.after(call.after, call.packed)
+    const isInClass = this.init.isProjectorKey(call.key ?? '') || placeOf(lesson.state.roster, cookieKey) !== undefined
+    return isInClass ? frames : frames.map(frame => publicFrameOf(frame))
+  }
+
   /** Without the key, a projector view opens no lesson, and sees what any visitor does. */
   async #answerProjector(
     { lessons, students }: Parts,
@@ -123,7 +130,7 @@ export class ClassHost {
     if (lesson === null) return students.boardFor(call)
     if (isTeachers) await lessons.codeWritten
     const board = lesson.state.waitingActions.forProjector(lesson.board)
-    if (!isTeachers) return lesson.update(board, call.since)
+    if (!isTeachers) return lesson.update(publicBoardOf(board), call.since)
     return { ...lesson.update(board, call.since, lesson.projectedNames), invitation: lessons.invitation }
   }
 

@@ -8,6 +8,7 @@ import { toHex } from '#core/encoding/bytes'
 import { BoardExcerpts } from '../boardExcerpts'
 import type { ClassState } from '../classState'
 import { FrameLog } from '../frameLog'
+import { publicBoardOf } from '../publicBoard'
 import { roomSnapshotOf } from '../roomSnapshot'
 import type { HostNode } from '../roomSnapshot'
 import type { ClassInit } from './classInit'
@@ -113,11 +114,12 @@ export class OpenLesson {
   }
 
   updateForVisitor(since: number, isBrief: boolean): ClassUpdate {
-    return this.update(isBrief ? this.#excerpts.forVisitor() : this.board, since)
+    return this.update(publicBoardOf(isBrief ? this.#excerpts.forVisitor()! : this.board), since)
   }
 
   updateForStudent(student: Hex, since: number, isBrief: boolean): ClassUpdate {
-    const board = isBrief ? this.#excerpts.forStudent(student, since) : this.board
+    const whole = isBrief ? this.#excerpts.forStudent(student, since) : this.board
+    const board = whole && this.state.roster.isRemoved(student) ? publicBoardOf(whole) : whole
     // A teacher can remove hundreds of entries, which no student's page shows.
     return this.update(board && { ...board, removed: [] }, since, this.namesSeenBy(student))
   }

@@ -27,7 +27,8 @@ const ClassQuery = v.variant('kind', [
   call('board', { since: Finite, brief: v.optional(v.boolean()) }),
   // With the `key` from the teacher's screen, the reply has the typed names and the class's code.
   call('projector', { since: Finite, key: v.string() }),
-  call('history', { after: Finite, packed: v.boolean() }),
+  // The teacher's own questions need the projector's key, or a student's cookie.
+  call('history', { after: Finite, packed: v.boolean(), key: v.optional(v.string()) }),
   // A page that has no node yet asks whether it would be admitted. `code` is empty, or has only the letters A to Z.
   call('arrival', { code: v.string() }),
   // `token` is empty outside a lesson, where only the cookie identifies a student.

@@ -6,11 +6,17 @@
   import RewindSlider from '../projector/RewindSlider.svelte'
   import { Mirror } from './mirror.svelte'
 
+  interface Props {
+    board: ClassBoard
+    now: number
+    projectorKey: string
+    sendCommand: SendCommand
+  }
   /** Lets the teacher rewind the projector, and save the last minutes as a file. */
-  let { board, now, sendCommand }: { board: ClassBoard; now: number; sendCommand: SendCommand } = $props()
+  let { board, now, projectorKey, sendCommand }: Props = $props()
   /** How often the slider learns of new frames. Nobody rewinds by less. */
   const HISTORY_POLL_MS = 5000
-  const classHistory = new ClassHistory()
+  const classHistory = new ClassHistory(() => projectorKey)
   const position = new Mirror(
     () => board.rewoundTo,
     to => sendCommand({ kind: 'wind', to })

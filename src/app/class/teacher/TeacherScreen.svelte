@@ -70,7 +70,8 @@
 
   const rows = $derived(allRows(board, client.group?.students ?? []))
   const asked = $derived(client.group?.asked ?? [])
-  const withdrawn = $derived(asked.find(({ id, isWithdrawn }) => id === withdrawnId && isWithdrawn))
+  /** Once a later question is asked, the list of questions offers the undo. */
+  const withdrawn = $derived(asked.slice(-1).find(({ id, isWithdrawn }) => id === withdrawnId && isWithdrawn))
   const running = $derived(board.experiment)
   const isBusy = $derived(running !== null)
   const about = $derived(board.question?.about ?? null)
@@ -208,7 +209,7 @@
       />
     {/if}
 
-    <RewindCard {board} {now} {sendCommand} />
+    <RewindCard {board} {now} projectorKey={client.projectorKey} {sendCommand} />
 
     {#if !board.isOver}<ResultsDownload {client} {sendCommand} />{/if}
 

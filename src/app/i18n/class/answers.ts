@@ -26,7 +26,7 @@ export const answerText = {
   made: (n: number) => `I proposed ${plural(n, 'block')} that became final.`,
   guessed: (right: number, all: number) => `I answered ${right} of ${plural(all, 'scored question')} correctly.`,
   memes: (n: number) => `I published ${plural(n, 'meme')}.`,
-  since: (height: number) => `I joined at block #${height}.`,
+  since: (height: number) => `I joined at block #${height}. My blocks and memes count from there.`,
   print: 'Print',
   watching: 'Replay the class'
 }

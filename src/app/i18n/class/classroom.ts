@@ -210,6 +210,7 @@ export const classText = {
   serverAlone: 'The server decides alone',
   serverName: (name: string) => `${isolate(name)} (server)`,
   open: 'Scan the QR code, or open the address and type the code.',
+  closed: 'The class is closed to new students. Its members can still return.',
   unlock: 'Unlock your phone, and keep its page open.',
   anotherTab: 'Open another tab in this browser and press “Take part”.',
   tabsOnly: 'This page has no server, so only tabs of this browser can join the class.',
