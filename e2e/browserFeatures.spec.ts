@@ -7,6 +7,7 @@ import { join, waitForStatus } from './support/node'
 import { consoleOf, openPage, showScreen } from './support/page'
 import { startServer } from './support/server'
 import type { RunningServer } from './support/server'
+import { invitationHashOf } from './support/teacherUrl'
 import { waitFor } from './support/wait'
 
 const SOON_MS = 40_000
@@ -119,9 +120,10 @@ describe('a class', () => {
       })
       return openPage(context, `${server.url}/${hash}`)
     }
+    const invitation = await invitationHashOf(server)
     const projector = await open('#/class')
     await projector.locator('.projector').waitFor()
-    const student = await open('')
+    const student = await open(invitation)
     await student.getByLabel('Your name, shown to the class').fill('Anna')
     await student.getByRole('button', { name: /^Join as/ }).click()
     for (const page of [projector, student]) {

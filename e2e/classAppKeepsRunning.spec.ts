@@ -65,7 +65,7 @@ describe('an application in a class', () => {
     server = await startServer()
     room = await Classroom.open(server)
     await teach(/^Add 3 simulated/)
-    phone = await room.visit(`http://${INSECURE_HOST}:${server.port}/`, SHORT_PHONE, 'unseen')
+    phone = await room.visit(await room.link(`http://${INSECURE_HOST}:${server.port}/`), SHORT_PHONE, 'unseen')
     await showTab(phone)
     await phone.getByLabel('Your name, shown to the class').fill('Ada')
     await press(phone, 'Join as Ada')

@@ -36,7 +36,7 @@ describe('a class with applications', () => {
   const phones: Page[] = []
 
   async function join(name: string, isLight = false): Promise<Page> {
-    const phone = await room.visit(`http://${INSECURE_HOST}:${server.port}/`, SHORT_PHONE)
+    const phone = await room.visit(await room.link(`http://${INSECURE_HOST}:${server.port}/`), SHORT_PHONE)
     phones.push(phone)
     await phone.getByLabel('Your name, shown to the class').fill(name)
     if (isLight) await phone.getByLabel('Only watch, without voting').check()

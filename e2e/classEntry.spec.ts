@@ -118,12 +118,12 @@ describe('a student who comes before the class', () => {
 
   it('waits for a slow reply before her name goes anywhere', () =>
     report('slow requests', async () => {
-      const { promise: released, resolve: release } = Promise.withResolvers<void>()
+      const { promise: released, resolve: release } = Promise.withResolvers<null>()
       const phone = await openPhone(server.url, route => released.then(() => route.continue()))
       await phone.getByLabel(PUBLIC_FIELD).fill(NAME)
       await press(phone, 'Take part')
       await phone.getByText('Asking the server whether a class is meeting').waitFor()
-      release()
+      release(null)
       await phone.getByRole('button', { name: `Join as ${NAME}` }).waitFor()
       expect(await phone.evaluate(() => window.quorumble!.status())).toBeNull()
     }))

@@ -66,7 +66,7 @@ describe('a class whose phones lock together', () => {
   it('lets four phones vote and answer a prepared question', () =>
     report('answering', async () => {
       for (const name of NAMES) {
-        const phone = await room.visit(`http://${INSECURE_HOST}:${server.port}/`, PHONE, 'unseen')
+        const phone = await room.visit(await room.link(`http://${INSECURE_HOST}:${server.port}/`), PHONE, 'unseen')
         phones.push(phone)
         await showTab(phone)
         await phone.getByLabel('Your name, shown to the class').fill(name)

@@ -27,7 +27,9 @@ async function show(title: string, body: string, fileName?: string): Promise<voi
 beforeAll(async () => {
   server = await startServer()
   room = await Classroom.open(server)
-  student = await room.visit(`http://${INSECURE_HOST}:${server.port}/`, { viewport: SHORT_PHONE.viewport })
+  student = await room.visit(await room.link(`http://${INSECURE_HOST}:${server.port}/`), {
+    viewport: SHORT_PHONE.viewport
+  })
   await student.getByLabel('Your name, shown to the class').fill('Ada')
   await press(student, 'Join as Ada')
   await room.waitForProjector('the student', 'Ada')

@@ -71,7 +71,7 @@ beforeAll(async () => {
   server = await startServer()
   room = await Classroom.open(server)
   async function join(name: string): Promise<Page> {
-    const phone = await room.visit(server.url, PHONE)
+    const phone = await room.visit(await room.link(), PHONE)
     await phone.getByLabel('Your name, shown to the class').fill(name)
     await press(phone, `Join as ${name}`)
     return phone

@@ -72,7 +72,7 @@ it('tells the student and the teacher that the WebSocket is blocked, and joins o
   onTestFinished(() => proxy.stop())
   const room = await Classroom.open(server)
   onTestFinished(() => room.close())
-  const student = await room.visit(`${proxy.url}/`, PHONE)
+  const student = await room.visit(await room.link(`${proxy.url}/`), PHONE)
   await student.getByLabel('Your name, shown to the class').fill('Anna')
   await press(student, /^Join as/)
   const list = room.teacher.getByRole('region', { name: 'Students' })

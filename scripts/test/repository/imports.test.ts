@@ -266,7 +266,6 @@ const ALLOWED_IN_PAGE = [
     'limits',
     'classroom/hall',
     'classroom/halves',
-    'classroom/joinCode',
     'classroom/readiness',
     'names',
     'result',
