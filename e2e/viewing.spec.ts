@@ -7,6 +7,7 @@ import { INSECURE_HOST, sharedBrowser } from './support/chromium'
 import { openPage, showScreen } from './support/page'
 import { scanQrCode } from './support/qrScanner'
 import { startServer, type RunningServer } from './support/server'
+import { projectorHashOn, teacherUrlOf } from './support/teacherUrl'
 import { waitFor } from './support/wait'
 
 const SOON_MS = 20_000
@@ -48,7 +49,11 @@ function levelsAt(page: Page, png: Buffer, points: number[][]): Promise<number[]
 }
 
 it('keeps the QR code black on white, however the page is recoloured', async () => {
-  const page = await open('#/class')
+  const classServer = await startServer()
+  onTestFinished(() => classServer.stop())
+  const teacher = await open(await teacherUrlOf(classServer))
+  await teacher.getByText('Copy the link').waitFor()
+  const page = await open(`${classServer.url}/${await projectorHashOn(teacher)}`)
   const code = page.locator('.projector .qr img')
   await code.waitFor()
   const address = await scanQrCode(page)
