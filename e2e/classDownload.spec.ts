@@ -9,12 +9,12 @@ import type { RunningServer } from './support/server'
 import { startWireMeter } from './support/wireMeter'
 
 /** Everything up to the join form, with the node's worker and all headers. */
-const JOIN_FORM_BUDGET_BYTES = 758_000
+const JOIN_FORM_BUDGET_BYTES = 772_000
 /**
  * The same up to a running node. The rest is the class panel, the Live screen and the class's replies,
  * whose number depends on how long the blocks take.
  */
-const FIRST_VISIT_BUDGET_BYTES = 898_000
+const FIRST_VISIT_BUDGET_BYTES = 918_000
 
 let server: RunningServer
 let room: Classroom
@@ -32,7 +32,7 @@ afterAll(async () => {
 async function openJoinForm() {
   const meter = await startWireMeter(server.port)
   onTestFinished(() => meter.stop())
-  const phone = await room.visit(meter.url.replace('127.0.0.1', INSECURE_HOST), PHONE)
+  const phone = await room.visit(await room.link(new URL(meter.url.replace('127.0.0.1', INSECURE_HOST)).href), PHONE)
   onTestFinished(() => phone.context().close())
   await phone.getByLabel('Your name, shown to the class').fill('Ada')
   const hasWorker = (name: string) => phone.workers().some(worker => worker.url().includes(`${name}.worker`))

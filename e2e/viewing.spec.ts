@@ -7,6 +7,7 @@ import { INSECURE_HOST, sharedBrowser } from './support/chromium'
 import { openPage, showScreen } from './support/page'
 import { scanQrCode } from './support/qrScanner'
 import { startServer, type RunningServer } from './support/server'
+import { projectorHashOn, teacherUrlOf } from './support/teacherUrl'
 import { waitFor } from './support/wait'
 
 const SOON_MS = 20_000
@@ -48,7 +49,11 @@ function levelsAt(page: Page, png: Buffer, points: number[][]): Promise<number[]
 }
 
 it('keeps the QR code black on white, however the page is recoloured', async () => {
-  const page = await open('#/class')
+  const classServer = await startServer()
+  onTestFinished(() => classServer.stop())
+  const teacher = await open(await teacherUrlOf(classServer))
+  await teacher.getByText('Copy the link').waitFor()
+  const page = await open(`${classServer.url}/${await projectorHashOn(teacher)}`)
   const code = page.locator('.projector .qr img')
   await code.waitFor()
   const address = await scanQrCode(page)
@@ -207,7 +212,7 @@ it('opens a lesson and the projector view from links that were percent-encoded a
   const lesson = await open('/%23/lab/lesson/1?utm_source=moodle')
   await lesson.getByRole('button', { name: 'Run the simulation' }).waitFor()
   const projector = await open('/?fbclid=IwA#%2Fclass&utm_medium=chat')
-  expect(await projector.locator('.projector .join-code').innerText()).toMatch(/^[A-Z]{6}$/)
+  await projector.getByText('No class is open. To show one here').waitFor()
 })
 
 it('copies on plain HTTP, and shows the content where an app’s browser blocks copying and saving', async () => {

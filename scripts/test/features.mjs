@@ -88,6 +88,7 @@ export const FEATURES = {
     specs: [
       'classLesson',
       'classSlips',
+      'classTerm',
       'classScreens',
       'classLocks',
       'classHalves',
@@ -100,6 +101,7 @@ export const FEATURES = {
       'classPhones',
       'classNames',
       'classPrivacy',
+      'classEntry',
       'classGuards',
       'classHall',
       'classCampaign',

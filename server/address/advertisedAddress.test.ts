@@ -4,13 +4,13 @@ import { join } from 'node:path'
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest'
 import { PAGE_URL_HEADER } from '#shared/classroom/classAddress'
 import type { ClassUpdate } from '#shared/classroom/classroom'
-import { addressOfJoinCode } from '#core/classroom/joinCode'
 import { ClassService } from '../classroom/classService'
 import { FrontServer } from '../http/frontServer'
 import { RelayGate } from '../http/relayGate'
 import type { ServerNode } from '../node/serverNode'
 import { adapter } from '../testing/adapters'
 import { FakeNode } from '../testing/fakeNode'
+import { MemoryClassFile } from '../testing/hostedClass'
 import { printedErrors } from '../testing/fullDisk'
 import { AdvertisedAddress } from './advertisedAddress'
 import type { AddressOptions } from './advertisedAddress'
@@ -83,11 +83,11 @@ describe('when the network changes', () => {
 })
 
 it('applies the teacher’s choice whenever the machine has that address, also after a restart', async () => {
-  expect(await (await start()).address.tryChoose('172.17.0.1:8080')).toBeNull()
+  expect(await (await start()).address.choose('172.17.0.1:8080')).toBeNull()
   const { address, changes, moveTo } = await start()
   expect(address.current).toEqual({ url: 'http://172.17.0.1:8080/', kind: 'virtual', source: 'teacher' })
   for (const next of [{ wlan0: AT_SCHOOL.wlan0 }, AT_SCHOOL]) await moveTo(next)
-  await address.tryChoose(null)
+  await address.choose(null)
   expect(changes).toEqual(['192.168.50.7', '172.17.0.1', '192.168.50.7'].map(host => `http://${host}:8080/`))
   expect((await start()).address.current.source).toBe('automatic')
 })
@@ -95,7 +95,7 @@ it('applies the teacher’s choice whenever the machine has that address, also a
 it('stores simultaneous choices in their order', async () => {
   const { address } = await start()
   const choices = ['192.168.50.7:8080', null, '172.17.0.1:8080']
-  expect(await Promise.all(choices.map(choice => address.tryChoose(choice)))).toEqual([null, null, null])
+  expect(await Promise.all(choices.map(choice => address.choose(choice)))).toEqual([null, null, null])
   expect(await readFile(join(dataDirectory, 'address'), 'utf8')).toBe('172.17.0.1\n')
 })
 
@@ -104,7 +104,7 @@ it('neither acknowledges nor applies a choice that it cannot store', async () =>
   const { address, changes } = await start()
   await mkdir(join(dataDirectory, 'address'))
   for (const choice of ['172.17.0.1:8080', null])
-    expect(await address.tryChoose(choice)).toMatchObject({ code: 'not-saved' })
+    expect(await address.choose(choice)).toMatchObject({ code: 'not-saved' })
   expect([address.current.source, changes]).toEqual(['automatic', []])
 })
 
@@ -136,7 +136,7 @@ describe('/api/class', () => {
       secret: () => SECRET,
       address,
       now: () => 1_000_000,
-      file: { readPast: () => [], read: () => null, write: () => undefined },
+      file: new MemoryClassFile(),
       next: async () => undefined
     })
     const front = new FrontServer({
@@ -150,24 +150,24 @@ describe('/api/class', () => {
       (await (await fetch(url + query, { headers: { [PAGE_URL_HEADER]: page } })).json()) as ClassUpdate
     const choose = (choice: unknown, teacher = SECRET) =>
       fetch(url, { method: 'POST', body: JSON.stringify({ teacher, do: { kind: 'address', address: choice } }) })
+    await choose(null)
     return { get, choose, moveTo }
   }
 
-  it('gives the projector and the students a join code that leads to the current address', async () => {
+  it('gives the projector and the students the current address', async () => {
     const { get, moveTo } = await startClass()
     const opened = await get('?wall', 'http://192.168.50.7:8080/')
     expect(opened.advertised!.localUrl).toBe('http://127.0.0.1:8080/')
     await moveTo(ON_HOTSPOT)
     const { advertised } = await get(`?wall&since=${opened.board!.serial}`)
-    for (const { address, joinCode } of [advertised!, (await get('')).board!])
-      expect([address, addressOfJoinCode(joinCode)]).toEqual(['192.168.60.7:8080', '192.168.60.7:8080'])
+    expect([advertised!.address, (await get('')).board!.address]).toEqual(['192.168.60.7:8080', '192.168.60.7:8080'])
   })
 
-  it('gives pages behind a proxy a code that leads nowhere else, without affecting other pages', async () => {
+  it('gives pages behind a proxy the proxy’s address, without affecting other pages', async () => {
     const { get } = await startClass()
     const { advertised } = await get('?wall', 'https://school.example/class/')
-    expect(addressOfJoinCode(advertised!.joinCode)).toBeNull()
-    expect((await get('', 'https://school.example/class/')).board!.joinCode).toBe(advertised!.joinCode)
+    expect(advertised!.address).toBe('https://school.example/class/')
+    expect((await get('', 'https://school.example/class/')).board!.address).toBe(advertised!.address)
     expect((await get('?wall')).advertised!.address).toBe('192.168.50.7:8080')
   })
 

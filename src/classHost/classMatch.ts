@@ -17,7 +17,7 @@ import type { SavedClassMatch, SavedEntry } from './savedClassMatch'
 
 /** The highest first seed that is drawn. The round's other seeds then stay within those of `quorumble try`. */
 const MAX_FIRST_SEED = 999_999_000
-/** The most rounds of a match in one class. Each adds two columns to the class's results. */
+/** The most rounds of a match in one lesson. Each adds three columns to the lesson's results. */
 const MAX_ROUNDS = 30
 
 const NO_MATCH: SavedClassMatch = {
@@ -103,7 +103,7 @@ export class ClassMatch {
       case 'open':
         return rounds.length < MAX_ROUNDS
           ? this.#change({ phase: 'open', isShown: true, draw: null })
-          : fail('too-many-rounds', `a class can play ${MAX_ROUNDS} rounds, so press Next class for more`)
+          : fail('too-many-rounds', `a lesson can have ${MAX_ROUNDS} rounds, so start the next lesson for more`)
       case 'close':
         return phase === 'open' ? this.#close() : ok(null)
       case 'hide':
@@ -153,6 +153,18 @@ export class ClassMatch {
     return this.#change({ lastEntry: entry, entries: [...others, { entry, author, label, program }] })
   }
 
+  /** Deletes the entries, the places and the private results of the student who has used these keys. */
+  erase(keys: readonly Hex[]): void {
+    if (this.#state === NO_MATCH) return
+    const { entries, results, rounds } = this.#state
+    const playedAs = rounds.at(-1)?.flatMap(({ key, name }) => (keys.includes(key) ? name : [])) ?? []
+    this.#change({
+      entries: entries.filter(({ author }) => !('key' in author && keys.includes(author.key))),
+      rounds: rounds.map(places => places.filter(({ key }) => !keys.includes(key))),
+      results: results && { ...results, parts: results.parts.filter(({ name }) => !playedAs.includes(name)) }
+    })
+  }
+
   /** For the teacher alone. */
   get list(): EntryList {
     const entries = this.#entries.map(({ entry, author, label, problem }) => {
@@ -191,7 +203,10 @@ export class ClassMatch {
       const author = entries.find(({ entry }) => entry === played?.entry)?.author
       return author !== undefined && 'key' in author ? { ...place, key: author.key } : []
     })
-    return this.#change({ phase: 'replay', draw: null, rounds: [...rounds, places], results })
+    // A student who was erased during the round must not return with their code.
+    const erased = draw.field.filter(played => !entries.some(({ entry }) => entry === played.entry))
+    const parts = results.parts.filter(part => !erased.some(({ name }) => name === part.name))
+    return this.#change({ phase: 'replay', draw: null, rounds: [...rounds, places], results: { ...results, parts } })
   }
 
   /**

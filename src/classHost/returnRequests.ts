@@ -1,6 +1,6 @@
 /**
  * The pages with a new key that ask for the place of a student on the list. A name proves nothing, so
- * each waits until the teacher or the place's own device approves it. Requests are not saved.
+ * each waits until the teacher or the place's own device approves it.
  */
 import type { ClassUpdate, ReturnRequest } from '#shared/classroom/classroom'
 import type { Hex } from '#shared/hex'
@@ -8,6 +8,7 @@ import { fail } from '#core/result'
 import type { Result } from '#core/result'
 import { MAX_STUDENTS } from './roster'
 import type { Roster } from './roster'
+import type { SavedClass } from './savedClass'
 import { isNamesakeOf } from './typedName'
 
 /** Every member can have one, and as many pages again that the class has not admitted. */
@@ -26,7 +27,22 @@ interface Request {
 export class ReturnRequests {
   readonly #byKey = new Map<Hex, Request>()
 
-  constructor(private readonly roster: Roster) {}
+  constructor(
+    private readonly roster: Roster,
+    saved: SavedClass['requests'] = []
+  ) {
+    for (const { deniedBy, name, publicKey, state } of saved)
+      this.#byKey.set(publicKey, { name, isNamesake: isNamesakeOf(name), state, deniedBy: new Set(deniedBy) })
+  }
+
+  get saved(): SavedClass['requests'] {
+    return [...this.#byKey].map(([publicKey, { deniedBy, name, state }]) => ({
+      publicKey,
+      name,
+      state,
+      deniedBy: [...deniedBy]
+    }))
+  }
 
   stateOf(publicKey: Hex): Request['state'] | undefined {
     return this.#byKey.get(publicKey)?.state
@@ -49,11 +65,25 @@ export class ReturnRequests {
   /** Records a request whether or not the name is on the list, so that the reply tells an outsider nothing. */
   ask(publicKey: Hex, name: string): void {
     const known = this.#byKey.get(publicKey)
+    if (known?.state === 'refused') return
     if (known?.name !== name || known.state === 'offered') this.#add(publicKey, name, 'waiting')
   }
 
   drop(publicKey: Hex): void {
     this.#byKey.delete(publicKey)
+  }
+
+  /**
+   * Drops the requests of a member who is about to be erased, and those for their place, which hold the name too.
+   * @returns the keys that made them
+   */
+  erase(member: Hex): Hex[] {
+    const asking = [...this.#byKey].flatMap(([publicKey, { name }]) => {
+      const places = this.#placesFor(publicKey, name)
+      return publicKey === member || (places.length === 1 && places[0] === member) ? publicKey : []
+    })
+    for (const publicKey of asking) this.drop(publicKey)
+    return asking
   }
 
   approve(publicKey: Hex, into: Hex): Result<null> {
@@ -63,9 +93,9 @@ export class ReturnRequests {
     return result
   }
 
+  /** The name is dropped at once, because the page may never come back for the answer. */
   refuse(publicKey: Hex): void {
-    const request = this.#byKey.get(publicKey)
-    if (request !== undefined) request.state = 'refused'
+    if (this.#byKey.has(publicKey)) this.#add(publicKey, '', 'refused')
   }
 
   /** Records a member's answer to whether a waiting page is theirs. */

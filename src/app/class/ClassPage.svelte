@@ -9,7 +9,7 @@
   import { ClassClient } from './classClient.svelte'
   import { ClassHistory } from './classHistory.svelte'
   import { takeCredential } from './credentials'
-  import ClassCodeForm from './joining/ClassCodeForm.svelte'
+  import GoToClassForm from './joining/GoToClassForm.svelte'
   import { connectionLostText } from './boardText'
   import TeacherScreen from './teacher/TeacherScreen.svelte'
   import RewindSlider from './projector/RewindSlider.svelte'
@@ -27,8 +27,8 @@
   const client =
     view === 'past' ? null : view === 'teacher' ? new ClassClient(credential) : new ClassClient(null, credential)
   /** Only a class on a server has an address, and only there can a projector be someone else's. */
-  const lacksKey = $derived(view === 'projector' && credential === '' && client?.advertised != null)
-  const classHistory = new ClassHistory()
+  const lacksKey = $derived(view === 'projector' && client?.advertised != null && client.invitation === null)
+  const classHistory = new ClassHistory(() => credential)
   /** How often the clock updates. Countdowns show whole seconds, so twice a second is enough. */
   const TICK_MS = 500
   let clock = $state(Date.now())
@@ -72,7 +72,7 @@
 
 <svelte:window onhashchange={() => location.reload()} />
 <svelte:head>
-  <title>{c.title}{shownBoard ? ` ${shownBoard.joinCode}` : ''} · {t.title}</title>
+  <title>{c.title} · {t.title}</title>
 </svelte:head>
 {#if view === 'teacher' && client?.board}
   <TeacherScreen {client} {now} />
@@ -82,6 +82,7 @@
       board={shownBoard}
       {match}
       advertised={client.advertised}
+      invitation={client.invitation}
       projectorKey={credential}
       notice={client.error ? connectionLostText(shownBoard) : null}
     />
@@ -94,10 +95,10 @@
     app={rewoundTo === null ? client?.board?.app : undefined}
     {remainingMs}
     advertised={client?.advertised ?? null}
+    invitation={client?.invitation ?? null}
     isLost={client?.error != null}
     notice={agoMs >= 1500 ? c.replayNotice(c.ago(agoMs)) : client?.error ? connectionLostText(shownBoard) : null}
   />
-  {#if lacksKey}<p class="keyless small muted">{c.keylessProjector}</p>{/if}
 {:else}
   <main class="message stack far">
     <h1 tabindex="-1">{view === 'past' ? answerText.watching : c.title}</h1>
@@ -111,7 +112,7 @@
       {:else if client?.error === 'lost'}
         {c.lost}
       {:else if client?.isOnBreak}
-        {c.onBreak}
+        {c.noClassOpen}
       {:else}
         {client?.error ? c.noServer : c.loading}
       {/if}
@@ -119,10 +120,11 @@
     <div class="actions">
       <a class="button" href="#/">{c.mainPage}</a>
       <a class="button" href="#/learn/teach">{c.howToTeach}</a>
-      {#if view === 'projector' && client?.error}<ClassCodeForm />{/if}
+      {#if view === 'projector' && client?.error}<GoToClassForm />{/if}
     </div>
   </main>
 {/if}
+{#if lacksKey && shownBoard}<footer class="keyless small muted">{c.keylessProjector}</footer>{/if}
 {#if view === 'past'}
   <div class="wind card">
     <RewindSlider {classHistory} {at} {now} openable onseek={to => (at = to)} />

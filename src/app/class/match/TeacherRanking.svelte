@@ -21,7 +21,7 @@
 
   function downloadCsv() {
     const { match, round: played } = latest.loaded!
-    const name = `quorumble-match-${board.joinCode}-${played}.csv`
+    const name = `quorumble-match-round-${played}.csv`
     saveFile(name, toCsv(tableOf(matchRecords(match))), 'text/csv;charset=utf-8')
   }
 </script>

@@ -1,13 +1,13 @@
-/** The results of a class that is over. They are kept until the teacher deletes them. */
+/** The results of a lesson that is over. They are kept until the teacher deletes them. */
 import * as v from 'valibot'
-import { RESULT_QUESTION_FIELDS } from '#shared/classroom/classQuestions'
-import type { ClassResults, PastClassSummary } from '#shared/classroom/classroom'
-import { Finite, Integer } from '#shared/parse'
+import { RESULT_QUESTION_FIELDS } from './classQuestions'
+import type { ClassResults, PastClassSummary } from './classroom'
+import type { LessonResults } from './group'
+import { Finite, Integer } from '../parse'
 
 const PastQuestion = v.pipe(
   v.object({
     ...RESULT_QUESTION_FIELDS,
-    /** Each student's option, in the order of `students`. A key for each answer would take thirty times the space. */
     choices: v.array(v.nullable(Integer))
   }),
   v.check(
@@ -20,7 +20,7 @@ export const PastClass = v.pipe(
   v.object({
     id: v.string(),
     startedAt: Finite,
-    students: v.array(v.object({ publicKey: v.string(), name: v.string() })),
+    students: v.array(v.object({ publicKey: v.string(), name: v.string(), isRemoved: v.optional(v.boolean()) })),
     questions: v.array(PastQuestion),
     rounds: v.optional(
       v.array(v.array(v.object({ publicKey: v.string(), name: v.string(), rank: Integer, score: Finite })))
@@ -31,7 +31,13 @@ export const PastClass = v.pipe(
     'must have one choice for each student in every question'
   )
 )
-export type PastClass = v.InferOutput<typeof PastClass>
+export type PastClass = LessonResults
+
+/** The hex digits of a room's network id with which the ids of its lessons begin. */
+const ROOM_DIGITS = 8
+
+/** @param id a room's network id, or the id of one of its lessons */
+export const roomOf = (id: string): string => id.slice(0, ROOM_DIGITS)
 
 /** @returns null if no student has answered anything or played in a match, so that no name is kept without need */
 export function pastClassOf(networkId: string, startedAt: number, results: ClassResults): PastClass | null {
@@ -43,7 +49,7 @@ export function pastClassOf(networkId: string, startedAt: number, results: Class
   const hasAnswers = questions.some(({ choices }) => choices.some(option => option !== null))
   const hasPlaces = rounds?.some(places => places.length > 0) === true
   if (!hasAnswers && !hasPlaces) return null
-  return { id: `${networkId.slice(0, 8)}-${startedAt}`, startedAt, students, questions, ...(rounds && { rounds }) }
+  return { id: `${roomOf(networkId)}-${startedAt}`, startedAt, students, questions, ...(rounds && { rounds }) }
 }
 
 export const resultsOfPast = ({ questions, rounds, students }: PastClass): ClassResults => ({
@@ -58,7 +64,7 @@ export const resultsOfPast = ({ questions, rounds, students }: PastClass): Class
 export const summaryOfPast = ({ id, questions, rounds, startedAt, students }: PastClass): PastClassSummary => ({
   id,
   startedAt,
-  students: students.length,
+  students: students.filter(({ isRemoved }) => isRemoved !== true).length,
   questions: questions.length,
   ...(rounds && { rounds: rounds.length })
 })
