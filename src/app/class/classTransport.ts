@@ -119,7 +119,8 @@ function requestOverChannel(call: ClassCall, timeoutMs: number): Promise<ClassRe
       resolve(message.value.reply)
     }
     // A call may hold a component's state, which is a proxy and cannot be cloned.
-    channel.postMessage({ say: 'ask', id, call: JSON.parse(JSON.stringify(call)) } satisfies ClassChannelMessage)
+    const copy = JSON.parse(JSON.stringify(call)) as ClassCall
+    channel.postMessage({ say: 'ask', id, call: copy } satisfies ClassChannelMessage)
   }).finally(() => channel.close())
 }
 
