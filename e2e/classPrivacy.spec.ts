@@ -24,7 +24,7 @@ const WORDS = [...NAMES, RENAMED].flatMap(name => name.split(' '))
 const NAME_FIELD = 'Your name, shown to the class'
 const QUESTION = 'How many of four votes are a quorum?\nTwo\n*Three'
 
-/** With and without a made-up secret. Each loads the page anew. */
+/** With and without a made-up secret. Each reloads the page. */
 const CLASS_SCREENS = ['#/class', '#/class/past', '#/class/teacher', '#/class/teacher=guess', '#/', '#/?class=GUESS']
 const ROOM_SCREENS = `/ /chain /chain/block/1 /proof /memes /memes/gallery /alliances /apps /agent /match /match/saved
   /you /node /check /testnet /learn /learn/teach /lab`

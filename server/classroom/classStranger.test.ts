@@ -95,7 +95,7 @@ async function tryEverything(room, cookieName = 'quorumble') {
   return told.join()
 }
 
-/** The time of the teacher's last request is saved by the minute, whoever causes the write. */
+/** The time of the teacher's last request is saved by the minute, with whichever write comes next. */
 const storedClass = room =>
   ['class.json', 'class-match.json', 'results.json']
     .map(name => readFileSync(join(room.data, name), 'utf8').replace(/"taughtAt":\d+/, ''))
