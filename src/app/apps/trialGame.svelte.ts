@@ -13,16 +13,12 @@ import { ActionLog } from './actionLog.svelte'
 import type { LoggedAction } from './actionLog.svelte'
 import { PendingActions } from './pendingActions.svelte'
 import type { PendingAction } from './pendingActions.svelte'
+import { isSameApplication } from './sameApplication'
 import { TrialNet } from './trialNet.svelte'
 
 const NAMES = appText.trial.players
 /** A trial starts with the fewest players that can disagree. */
 const FIRST_PLAYERS = 2
-
-const titleOf = ({ html }: AppFile): string => new DOMParser().parseFromString(html, 'text/html').title
-
-export const isSameApplication = (a: AppFile, b: AppFile): boolean =>
-  a.fileName === b.fileName || titleOf(a) === titleOf(b)
 
 /** What one run hands to the next. */
 interface Actions {
