@@ -1,3 +1,4 @@
+import { globSync, readFileSync } from 'node:fs'
 import { defineConfig } from 'vitest/config'
 import type { ProjectConfig } from 'vitest/node'
 import { svelte } from '@sveltejs/vite-plugin-svelte'
@@ -29,12 +30,13 @@ const PURE_TESTS = testsIn(
 const IO_TESTS = testsIn('server', 'workers', 'src')
 /** These send words at the built-in prototypes, so a failure could disturb any other test in the process. */
 const APPLICATION_TESTS = testsIn('src/library/app')
-/** Each of these needs a process of its own. `vi.mock` has no effect on a module that an earlier file has loaded. */
-const ISOLATED_TESTS = [
-  'server/cli/agent/handIns.test.ts',
-  'server/library/library.test.ts',
-  'src/platform/server/{diskSpace,levelDatabase,lockedFiles,watermarkFiles}.test.ts'
-]
+/**
+ * A test that mocks a module needs a process of its own. In a shared one, the mock misses the modules that
+ * earlier files have loaded, and stays in those that later files use.
+ */
+const ISOLATED_TESTS = globSync([...PURE_TESTS, ...IO_TESTS], { cwd: import.meta.dirname })
+  .filter(file => /^\s*vi\.(mock|doMock)\(/m.test(readFileSync(new URL(file, import.meta.url), 'utf8')))
+  .map(file => file.replaceAll('\\', '/'))
 
 /**
  * Node has a `localStorage` that warns when it is read, and a `sessionStorage` that
@@ -86,7 +88,7 @@ export default defineConfig({
     passWithNoTests: false,
     // Vitest runs the projects by name. The tests that wait for I/O come early, so that no core idles at the end.
     projects: [
-      project('pure', PURE_TESTS, {
+      project('pure', [...PURE_TESTS, ...without(ISOLATED_TESTS)], {
         testTimeout: scaledTimeout(PURE_TIMEOUT_MS),
         hookTimeout: scaledTimeout(PURE_TIMEOUT_MS)
       }),

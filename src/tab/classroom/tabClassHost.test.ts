@@ -1,14 +1,12 @@
-import { afterEach, describe, expect, it, vi } from 'vitest'
+import 'fake-indexeddb/auto'
+import { IDBFactory } from 'fake-indexeddb'
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { CLASS_CHANNEL, LOCAL_TEACHER_SECRET } from '#shared/classroom/classroom'
 import { toHex } from '#core/encoding/bytes'
 import { classMessageHash } from '#core/classroom/classSigning'
 import { signerAt } from '#core/testing/network'
 import { handleClassRequest } from './classCommands'
 import { hostClass } from './tabClassHost'
-
-vi.mock('#platform/browser/originDb', () => ({
-  withOriginDatabase: async use => use({ get: async () => undefined, put: async () => undefined })
-}))
 
 const NETWORK = 'a'.repeat(64)
 const founder = signerAt(1)
@@ -56,7 +54,11 @@ function fakeTab(signer) {
 }
 
 describe('a classroom lesson in a room without a server', () => {
-  afterEach(() => channels.splice(0).forEach(channel => channel.close()))
+  beforeEach(() => void vi.stubGlobal('indexedDB', new IDBFactory()))
+  afterEach(() => {
+    for (const channel of channels.splice(0)) channel.close()
+    vi.unstubAllGlobals()
+  })
 
   it('is hosted by the tab that founded the room, and the other tabs accept that tab’s commands', async () => {
     const { cuts, node } = fakeTab(founder)
