@@ -416,6 +416,7 @@ describe('a class that a tab hosts', () => {
       await press(teacher, 'Open a new room')
       const readRooms = () => Promise.all([founder, ...students].map(async tab => (await status(tab)).networkId))
       await waitFor('all tabs in the next room', readRooms, rooms => !rooms.includes(networkId), FINAL_MS)
+      expect((await status(founder)).room.authority.mine, 'the same tab hosts the new group').toBe(true)
       await expectNamesOnlyInTheClass()
       const results = await downloadPastClass(teacher)
       for (const name of NAMES) expect(results).toContain(`"${name}",1,1,1,"Three","Three","correct"`)

@@ -5,7 +5,7 @@
 import { CREDENTIAL_HEADER } from '#shared/apps/apps'
 import { PAGE_URL_HEADER } from '#shared/classroom/classAddress'
 import { ClassChannelMessage, isClassMessage, NOT_STORED_STATUS } from '#shared/classroom/classCall'
-import type { ClassQuery } from '#shared/classroom/classCall'
+import type { ClassQuery, TabClassEvent } from '#shared/classroom/classCall'
 import { ClassFrames, ClassRefusal, ClassUpdateSchema } from '#shared/classroom/classReplies'
 import { CLASS_CHANNEL } from '#shared/classroom/classroom'
 import type { ClassCall, ClassReply } from '#shared/classroom/classroom'
@@ -125,11 +125,10 @@ function requestOverChannel(call: ClassCall, timeoutMs: number): Promise<ClassRe
 }
 
 /**
- * Calls `listener` when a browser-only class opens (`open`) or a new room replaces its room
- * (`next`).
+ * Calls `listener` with each announcement of the tab that hosts a browser-only class.
  * @returns a function that stops listening
  */
-export function onTabClassEvent(listener: (what: 'open' | 'next') => void): () => void {
+export function onTabClassEvent(listener: (event: TabClassEvent) => void): () => void {
   let channel: BroadcastChannel
   try {
     channel = new BroadcastChannel(CLASS_CHANNEL)
@@ -139,7 +138,7 @@ export function onTabClassEvent(listener: (what: 'open' | 'next') => void): () =
   }
   channel.onmessage = ({ data }: MessageEvent<unknown>) => {
     const message = parse(ClassChannelMessage, data)
-    if (message.ok && (message.value.say === 'open' || message.value.say === 'next')) listener(message.value.say)
+    if (message.ok && message.value.say !== 'ask' && message.value.say !== 'answer') listener(message.value.say)
   }
   return () => channel.close()
 }

@@ -63,10 +63,19 @@ export type ClassReply = v.InferOutput<typeof ClassReply>
 /** The status of a reply to a change that the host holds in memory, but has failed to store. */
 export const NOT_STORED_STATUS = 507
 
-/** A message on CLASS_CHANNEL. `next` announces that a new room has replaced this one. */
+/**
+ * What the tab that hosts a class announces:
+ * - `hosting`: it has started to answer requests.
+ * - `open`: a lesson has opened.
+ * - `next`: a new room will replace this one.
+ */
+const TabClassEvent = v.picklist(['hosting', 'open', 'next'])
+export type TabClassEvent = v.InferOutput<typeof TabClassEvent>
+
+/** A message on CLASS_CHANNEL. */
 export const ClassChannelMessage = v.variant('say', [
   v.object({ say: v.literal('ask'), id: v.string(), call: ClassCall }),
   v.object({ say: v.literal('answer'), id: v.string(), reply: ClassReply }),
-  v.object({ say: v.picklist(['open', 'next']) })
+  v.object({ say: TabClassEvent })
 ])
 export type ClassChannelMessage = v.InferOutput<typeof ClassChannelMessage>

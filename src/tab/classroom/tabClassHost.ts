@@ -79,6 +79,7 @@ export async function hostClass(node: OpenedNode, signer: Signer): Promise<void>
     const message = parse(ClassChannelMessage, data)
     if (message.ok && message.value.say === 'ask') void answer(message.value.id, message.value.call)
   }
+  post({ say: 'hosting' })
 }
 
 // oxlint-disable-next-line no-console -- A hosting tab has no other log that keeps a stack trace.

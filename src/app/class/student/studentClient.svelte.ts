@@ -81,6 +81,8 @@ export class StudentClient {
   #knowsParticipation = false
   #isStopped = false
   #isStarting = true
+  /** Whether the host has left for a new room, and has not arrived there yet. */
+  #awaitsHost = false
   /** Cuts short the long pause of a page that was outside the class. */
   #endPause = (): void => undefined
 
@@ -94,11 +96,19 @@ export class StudentClient {
   ) {
     this.#unsubscribe = onTabClassEvent(event => {
       if (!tab.ownNetwork) return
-      if (event === 'next') onnext()
-      else void this.sync()
+      if (event === 'open') void this.sync()
+      else if (this.#isTimeToMove(event)) onnext()
     })
     studentLink.token = this.#readToken
     void this.#poll()
+  }
+
+  /** The first tab to enter a new room becomes its founder, so the students follow once the host is there. */
+  #isTimeToMove(event: 'next' | 'hosting'): boolean {
+    if (this.isHost) return event === 'next'
+    const wasWaiting = this.#awaitsHost
+    this.#awaitsHost = event === 'next'
+    return wasWaiting && event === 'hosting'
   }
 
   stop(): void {
