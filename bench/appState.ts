@@ -24,9 +24,9 @@ function timeActions(take: (index: number) => unknown): number {
 
 type Apply<State> = (state: State, at: number) => State | undefined
 
-function timeOf<State>(initial: State, apply: Apply<State>, nameOf = (_index: number) => ''): number {
+function timeOf<State>(initial: State, apply: Apply<State>): number {
   const machine = new StateMachine({ apply }, initial)
-  return timeActions(index => machine.take({ ...BLOCK, name: nameOf(index), index, text: String(index) }))
+  return timeActions(index => machine.take({ ...BLOCK, index, text: String(index) }))
 }
 
 function vote(poll: Poll, at: number): undefined {
@@ -60,8 +60,6 @@ export function appStateRows(): Row[] {
   const times: [what: string, ms: number][] = [
     ['that change one of 100,000 objects', acceptedMs],
     ['that do so and are refused', timeOf(poll, voteAndRefuse)],
-    ['that do so after a stranger has sent "constructor"', timeOf(poll, vote, at => (at === 0 ? 'constructor' : ''))],
-    ['that do so for a player of that name', timeOf(poll, vote, () => 'constructor')],
     ['that push to a list', timeOf<object[]>([], (list, at) => void list.push({ at }))],
     ['that return a longer copy of it', timeOf<object[]>([], (list, at) => [...list, { at }])]
   ]

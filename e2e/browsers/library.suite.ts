@@ -130,8 +130,8 @@ describe.each(ENGINES)('the browser library in %s', engine => {
       const initial = { counts: {}, notes: [], grid: [[0]] }
       function apply(state, { word, note, y, x }) {
         if (word) state.counts[word] = (state.counts[word] ?? 0) + 1
-        if (note) state.notes = state.constructor === Object ? [...state.notes, note] : []
-        if (y) [...state.grid][y][x] = 1
+        if (note) state.notes = [...state.notes, note]
+        if (y) state.grid[y][x] = 1
       }
       const app = await node.app({ channel: 'words-${engine}', initial, apply })
       const word = 'constructor'

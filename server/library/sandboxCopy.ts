@@ -41,7 +41,8 @@ function wrap(method: Callable, owner: object | undefined): Callable {
 
 /** The copy has the methods of the object's class as its own, and its getters stay live. */
 function copyObject(source: object): object {
-  const copy = {}
+  // The objects of an application's state inherit nothing.
+  const copy = Object.getPrototypeOf(source) === null ? (Object.create(null) as object) : {}
   for (const holder of withPrototypes(source))
     for (const key of Reflect.ownKeys(holder)) {
       if (Object.hasOwn(copy, key) || (key === 'constructor' && holder !== source)) continue

@@ -58,6 +58,23 @@ it('orders bids from both sides of a partition, and shows each side its own mean
   expect(get(right)).toBe(right.state)
 })
 
+it('stops rules that call hasOwnProperty on the state, and continues once they are corrected', async () => {
+  const net = await testnet({ nodes: 1 })
+  const open = has => {
+    const apply = (seen, word) => void (seen[word] = word !== 'first' && has(seen, word))
+    return net.nodes[0].app({ channel: 'words', initial: {}, apply })
+  }
+  // oxlint-disable-next-line no-prototype-builtins -- the old idiom is what is tested
+  const oldIdiom = (seen, word) => seen.hasOwnProperty(word)
+  const failure = { code: 'bad-app', message: expect.stringContaining('Object.hasOwn(object, key)') }
+  const app = await open(oldIdiom)
+  await app.send('first')
+  expect(await app.send('constructor')).toMatchObject(failure)
+  expect(app).toMatchObject({ failure, length: 1, state: { first: false } })
+  await expect(open(oldIdiom)).rejects.toMatchObject(failure)
+  expect(JSON.stringify((await open(Object.hasOwn)).state)).toBe('{"first":false,"constructor":false}')
+})
+
 it('names the first action at which a library’s coin toss makes copies differ, even on a single node', async () => {
   const net = await testnet({ nodes: 1 })
   // Like lodash, this takes the function before apply() runs.

@@ -64,10 +64,10 @@ const printOnce =
   (...values: unknown[]): void =>
     withRulesRunning(false, () => printIfNew(() => original(...values)))
 
-/** The built-in function cannot clone a proxy. */
+/** The built-in function cannot clone a proxy, and its objects inherit, although the clone often becomes the next state. */
 const cloneHandles =
   (original: typeof structuredClone) => (value: unknown, options?: Parameters<typeof structuredClone>[1]) =>
-    original(withoutHandles(value), options)
+    withoutHandles(original(withoutHandles(value), options))
 
 /** Within `work`, clocks and random numbers throw a TypeError, so every reader refuses the action. */
 export function withApplyGlobals<Outcome>(work: () => Outcome): Outcome {

@@ -9,9 +9,24 @@ const MAX_REPORTS = 20
 /** The errors that JavaScript itself throws. Any other is taken for a deliberate refusal. */
 const BUG_NAMES: ReadonlySet<unknown> = new Set(['TypeError', 'ReferenceError', 'RangeError', 'SyntaxError'])
 
-const NO_PROPERTIES = 'A map, a set, a typed array or a method takes no property. Use an object, or the map’s set().'
+const USE_HAS_OWN = 'Objects in the state inherit nothing, so write Object.hasOwn(object, key).'
+
+/** By what the engines say. */
+const REMEDIES: readonly [RegExp, string][] = [
+  [/not extensible/, 'A map, a set, a typed array or a method takes no property. Use an object, or the map’s set().'],
+  [/hasOwnProperty is not a function/, USE_HAS_OWN],
+  [
+    /(toString|toLocaleString|valueOf) is not a function|convert .* to (primitive|string|number)|No default value/,
+    'Objects in the state inherit nothing, so use JSON.stringify(object) for a text.'
+  ]
+]
 
 type ReportedAction = Pick<ChannelMessage, 'index' | 'name' | 'text'> & { isPending?: true }
+
+function describeAction({ index, name, text, isPending }: ReportedAction): string {
+  const which = isPending === true ? 'a pending action' : `action ${index}`
+  return `${which} from ${JSON.stringify(name)}, ${text}`
+}
 
 export class ApplyMistakes {
   readonly #reported = new Set<string>()
@@ -21,8 +36,16 @@ export class ApplyMistakes {
   noteThrown(action: ReportedAction, error: unknown): void {
     // Plain data may come from the action.
     if (!isObject(error) || kindOf(error) !== null || !BUG_NAMES.has((error as Partial<Error>).name)) return
-    const remedy = /not extensible/.test((error as Error).message) ? ` ${NO_PROPERTIES}` : ''
-    this.#warn(action, `apply() failed, so the action is refused.${remedy}\n${describeError(error)}`)
+    const remedy = REMEDIES.find(([pattern]) => pattern.test((error as Error).message))?.[1]
+    const problem = ['apply() failed, so the action is refused.', remedy].join(' ').trim()
+    this.#warn(action, `${problem}\n${describeError(error)}`)
+  }
+
+  /** @returns the reason for the application's failure */
+  noteStop(action: ReportedAction, error: unknown): string {
+    const problem = `apply() called hasOwnProperty on an object of the state, so the application has stopped. ${USE_HAS_OWN}`
+    this.report(`${describeAction(action)}: ${problem}\n${describeError(error)}`)
+    return problem
   }
 
   noteFilledArray(action: ReportedAction): void {
@@ -30,10 +53,9 @@ export class ApplyMistakes {
     this.#warn(action, `apply() stored an array that repeats one object, so a change to one changes all. ${remedy}`)
   }
 
-  #warn({ index, name, text, isPending }: ReportedAction, problem: string): void {
+  #warn(action: ReportedAction, problem: string): void {
     if (this.#reported.has(problem) || this.#reported.size >= MAX_REPORTS) return
     this.#reported.add(problem)
-    const which = isPending === true ? 'a pending action' : `action ${index}`
-    this.report(`${which} from ${JSON.stringify(name)}, ${text}: ${problem}`)
+    this.report(`${describeAction(action)}: ${problem}`)
   }
 }

@@ -160,6 +160,8 @@ class AppCopy<State, Action, Run extends NodeFeed> {
         const total = step.value.messages.length
         if (!isOpen && total > 0) this.options.onProgress?.({ done: total, total })
         await this.#take(step.value)
+        const { fault } = this.#machine
+        if (fault !== null) return { ok: false, code: 'bad-app', message: fault }
         isOpen = true
         onOpened({ ok: true, value: null })
       }
@@ -170,18 +172,20 @@ class AppCopy<State, Action, Run extends NodeFeed> {
     this.#takeAtOnce(messages.slice(0, MESSAGES_PER_TASK))
     for (let from = MESSAGES_PER_TASK; from < messages.length; from += MESSAGES_PER_TASK) {
       await new Promise(resolve => setTimeout(resolve))
-      if (this.#stopping.signal.aborted) return
+      if (this.#stopping.signal.aborted || this.#machine.fault !== null) return
       this.#takeAtOnce(messages.slice(from, from + MESSAGES_PER_TASK))
     }
   }
 
   /** Publishes the state before it returns, because pending actions are tried on the machine's own state. */
-  #takeAtOnce(messages: readonly ChannelMessage[]): void {
-    const applied = messages.map(message => {
+  #takeAtOnce(batch: readonly ChannelMessage[]): void {
+    const applied = batch.flatMap(message => {
       const refusal = this.#machine.take(message)
+      if (this.#machine.fault !== null) return []
       this.#onMessage?.(message, refusal, this.#machine)
       return { message, refusal }
     })
+    const messages = applied.map(({ message }) => message)
     const hasChanged = messages.length > 0 || this.#failure !== null
     this.#length += messages.length
     this.#preview?.noteFinal(messages)

@@ -142,7 +142,7 @@ function describeGraph(root) {
     else if (value instanceof Map || value instanceof Set) lines.push([tag, childrenOf(value).map(name)])
     else {
       const entries = Object.entries(value).map(([key, part]) => `${key}=${name(part)}`)
-      lines.push([tag, Object.getPrototypeOf(value) === null, value.length, entries])
+      lines.push([tag, value.length, entries])
     }
   }
   return JSON.stringify(lines)

@@ -20,7 +20,20 @@ const MOVES = [0, 1, 1, 9].map((row, at) => ({ row, mark: 'XO'[at % 2] }))
 const countIn = (counts, word) => void (counts[word] = (counts[word] ?? 0) + 1)
 const [ADA, BEN] = [{ points: 0 }, { points: 0 }]
 
-/** `only` names the one of 0.6.0 and 0.7.0 that counts, if the other has a fault, or 0.8.0 if neither does. */
+const isPlainObject = value => [null, Object.prototype].includes(Object.getPrototypeOf(value))
+
+const countSentences =
+  newCounts =>
+  ({ lines: earlier }, line) => {
+    const [lines, counts] = [[...earlier, line], newCounts()]
+    for (const word of lines.join(' ').toLowerCase().split(/\W+/)) countIn(counts, word)
+    return { lines, counts }
+  }
+
+/**
+ * `only` names the one of 0.6.0 and 0.7.0 that counts, if the other has a fault, or 0.8.0 if neither does.
+ * `upgraded` is `apply` after the changelog's upgrade step for objects that inherit nothing.
+ */
 const APPS = {
   counter: { initial: 0, apply: (sum, { add }) => sum + add, actions: [{ add: 2 }, null, { add: 40 }] },
   toggle: { initial: false, apply: isOn => !isOn, actions: [0, 0, 0] },
@@ -89,6 +102,7 @@ const APPS = {
     only: '0.6.0',
     initial: { words: [] },
     apply: (state, word) => ({ words: state.constructor === Object ? [...state.words, word] : [] }),
+    upgraded: (state, word) => ({ words: isPlainObject(state) ? [...state.words, word] : [] }),
     actions: WORDS
   },
   'test for an own property': {
@@ -130,17 +144,15 @@ const APPS = {
   'words of sentences': {
     only: '0.8.0',
     initial: { lines: [], counts: {} },
-    apply({ lines: earlier }, line) {
-      const [lines, counts] = [[...earlier, line], {}]
-      for (const word of lines.join(' ').toLowerCase().split(/\W+/)) countIn(counts, word)
-      return { lines, counts }
-    },
+    apply: countSentences(() => ({})),
+    upgraded: countSentences(() => Object.create(null)),
     actions: ['hello', 'A Constructor!', 'bye', 'the constructor']
   },
   'word count in a plain object': {
     only: '0.8.0',
     initial: { counts: {} },
     apply: (state, word) => (state.constructor === Object ? countIn(state.counts, word) : { counts: {} }),
+    upgraded: (state, word) => (isPlainObject(state) ? countIn(state.counts, word) : { counts: {} }),
     actions: WORDS
   },
   'marks on a grid': {
@@ -157,8 +169,16 @@ const APPS = {
   }
 }
 
-/** The verdicts that differ from the recorded ones, because the release accepted an action and lost its data. */
-const CORRECTED = { holes: { refused: 'false,false,true' } }
+/** The outcomes that differ from the recorded ones. */
+const CORRECTED = {
+  // The release accepted an action and lost its data.
+  holes: { refused: 'false,false,true' },
+  // The release could not count "constructor" in these rules.
+  'word count in a plain object': {
+    refused: 'false,false,false,false,false,false',
+    state: '{"counts":{"hello":2,"constructor":1,"toString":1,"hasOwnProperty":1,"push":1}}'
+  }
+}
 
 /** Engines word their errors differently, so it has only whether each action was refused. */
 function outcomeOf({ initial, apply, actions }) {
@@ -182,6 +202,8 @@ describe.each(Object.entries(RELEASES))('an application of release %s', (release
   const names = Object.keys(APPS).filter(name => release === '0.8.0' || (APPS[name].only ?? release) === release)
 
   it.each(names)('reaches the recorded state: %s', name => {
-    expect(outcomeOf(APPS[name])).toEqual({ ...JSON.parse(readFileSync(file, 'utf8'))[name], ...CORRECTED[name] })
+    const { apply, upgraded = apply } = APPS[name]
+    const recorded = JSON.parse(readFileSync(file, 'utf8'))[name]
+    expect(outcomeOf({ ...APPS[name], apply: upgraded })).toEqual({ ...recorded, ...CORRECTED[name] })
   })
 })

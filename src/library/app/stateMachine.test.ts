@@ -280,16 +280,12 @@ describe('a stranger’s key', () => {
   })
 
   it('is data when it is the sender’s name, or comes from an earlier action', () => {
-    const byName = (_, __, { name }) => {
-      const state = { polls: {} }
-      vote(state, { poll: name, option: 'a' })
-      return state
-    }
-    expect(Object.keys(run(byName, {}, texts(0), '__proto__').state.polls)).toEqual(['__proto__'])
-    const count = ({ words }, word) => {
-      const state = { words: [...words, word], polls: {} }
+    const byName = (state, _, { name }) => vote(state, { poll: name, option: 'a' })
+    expect(Object.keys(run(byName, { polls: {} }, texts(0), '__proto__').state.polls)).toEqual(['__proto__'])
+    const count = (state, word) => {
+      state.words.push(word)
+      state.polls = {}
       for (const poll of state.words) vote(state, { poll, option: 'a' })
-      return state
     }
     expect(Object.keys(run(count, { words: [] }, texts('__proto__', 'b')).state.polls)).toEqual(['__proto__', 'b'])
     expect('a' in {}).toBe(false)

@@ -3,11 +3,12 @@ import type { ChannelMessage } from '#shared/apps/channels'
 import { withApplyGlobals } from './applyGlobals'
 import { ApplyMistakes } from './applyMistakes'
 import { prepareInitial } from './initialState'
-import { GuardedState } from './names/guardedState'
-import type { Run } from './names/guardedState'
 import { printingOnce } from './printOnce'
 import { checkReturned } from './returnedState'
+import type { ActionRecord } from './state/cell'
+import { callsHasOwnProperty } from './state/inheritance'
 import { isObject, kindOf } from './state/plainData'
+import { TrackedState } from './state/trackedState'
 import type { ActionContext, AppOptions } from './types'
 
 /** A message from the channel, or a guess at a pending one. */
@@ -56,9 +57,10 @@ function reasonOf(error: unknown): string {
 }
 
 export class StateMachine<State, Action> {
-  readonly #state: GuardedState<State>
+  readonly #state: TrackedState<State>
   readonly #mistakes: ApplyMistakes
   readonly #initialKeys: readonly string[] | null
+  #fault: string | null = null
 
   /**
    * @param report is told of each kind of mistake in `apply`, once
@@ -69,35 +71,46 @@ export class StateMachine<State, Action> {
     initial: State,
     report: (text: string) => void = () => undefined
   ) {
-    this.#state = new GuardedState(prepareInitial(initial, report))
+    this.#state = new TrackedState(prepareInitial(initial, report))
     this.#mistakes = new ApplyMistakes(report)
     this.#initialKeys = isObject(initial) ? (kindOf(initial) === 'object' ? Object.keys(initial) : []) : null
   }
 
   /** The state after the latest message. Others may read it, but only until the next message. */
   get working(): State {
-    return this.#state.tracked.working
+    return this.#state.working
   }
 
   /** A frozen copy of the state after the latest message. Its unchanged parts are those of the previous copy. */
   get state(): State {
-    return this.#state.tracked.snapshot
+    return this.#state.snapshot
   }
 
-  /** @returns why the message is refused, or null if it is accepted */
+  /**
+   * Why the rules cannot continue, or null. Earlier releases let them call `state.hasOwnProperty`, so refusing
+   * such an action would silently give a channel's history another outcome.
+   */
+  get fault(): string | null {
+    return this.#fault
+  }
+
+  /** @returns why the message is refused, or null if it is accepted. After a `fault`, it takes no message. */
   take(input: Input): string | null {
-    const parsed = parseAction(input.text)
-    if (parsed === null) return 'The message is not JSON.'
+    if (this.#fault !== null) return this.#fault
+    if (parseAction(input.text) === null) return 'The message is not JSON.'
     const printOnce = printingOnce()
+    const run = (state: State, record: Readonly<ActionRecord>): State =>
+      printOnce(() => this.#apply(state, input, record))
     try {
-      const done = this.#state.change({ action: parsed.action, name: input.name }, (state, run) =>
-        printOnce(run.isProbe === true, () => this.#apply(state, input, run))
-      )
-      if (done.hasFilledArray) this.#mistakes.noteFilledArray(input)
+      if (this.#state.change(run).hasFilledArray) this.#mistakes.noteFilledArray(input)
       return null
     } catch (error) {
-      this.#mistakes.noteThrown(input, error)
-      return reasonOf(error)
+      const reason = reasonOf(error)
+      const mayStop = input.isPending !== true && reason.includes('hasOwnProperty')
+      if (mayStop && callsHasOwnProperty(() => this.#state.probe(run)))
+        this.#fault = this.#mistakes.noteStop(input, error)
+      else this.#mistakes.noteThrown(input, error)
+      return this.#fault ?? reason
     }
   }
 
@@ -110,11 +123,11 @@ export class StateMachine<State, Action> {
     return { state, refusal }
   }
 
-  #apply(state: State, input: Input, { record, guard, translate = value => value }: Run): State {
+  #apply(state: State, input: Input, record: Readonly<ActionRecord>): State {
     // Each run gets its own copy, because an earlier one may have changed it.
-    const action = translate(JSON.parse(input.text) as Action)
-    const context = contextOf({ ...input, name: translate(input.name) })
-    const returned: unknown = withApplyGlobals(() => guard(() => this.rules.apply(state, action, context)))
+    const action = JSON.parse(input.text) as Action
+    const context = contextOf(input)
+    const returned: unknown = withApplyGlobals(() => this.rules.apply(state, action, context))
     if (returned === undefined) return state
     checkReturned({ initialKeys: this.#initialKeys, state, returned, record })
     return returned as State

@@ -74,7 +74,7 @@ export type AppSnapshot<State = unknown, Action = unknown> = Pick<
 /** One reader's copy of an application. Its functions can be passed on without their object. */
 export interface App<State = unknown, Action = unknown> {
   readonly channel: string
-  /** The state after all final actions. It is frozen. After a change, whatever has not changed is the same object. */
+  /** The state after all final actions. It is frozen, and its objects inherit nothing. After a change, whatever has not changed is the same object. */
   readonly state: State
   /** The number of final messages, including refused ones. */
   readonly length: number

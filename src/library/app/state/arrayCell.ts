@@ -1,8 +1,8 @@
 /** The cell of an array. It is the handler of its own proxy. */
-import { fastMethod } from './arrayMethods'
+import { methodOfArray } from './arrayMethods'
 import { Cell, handOut, handOutDescriptor } from './cell'
 import type { Tracker } from './cell'
-import { showElements } from './lens'
+import type { Method } from './inheritance'
 import { checkArrayLength, isObject, refuseProperty } from './plainData'
 import { append, copyArray, forEachElement, indexOf, lengthen } from './sparseArrays'
 
@@ -35,7 +35,7 @@ export class ArrayCell extends Cell implements ProxyHandler<unknown[]> {
   /** Does what `Array.prototype.splice` does, for a start that lies within the array. */
   splice(start: number, count: number, inserted: readonly unknown[]): unknown[] {
     const elements = this.#elements
-    const indices = this.noteWrite(start, [count, ...inserted]) as Set<number>
+    const indices = this.noteWrite() as Set<number>
     const removed = elements.slice(start, start + Math.max(0, count))
     if (removed.length === 0 && inserted.length === 0) return removed
     const tailLength = elements.length - start - removed.length
@@ -55,7 +55,7 @@ export class ArrayCell extends Cell implements ProxyHandler<unknown[]> {
     for (const value of inserted) this.noteStored(value)
     forEachElement(removed, value => this.noteRemoved(handOut(value)))
     this.outdate()
-    return showElements(copyArray(removed))
+    return copyArray(removed)
   }
 
   override valuesAt(indices: ReadonlySet<unknown>): unknown[] {
@@ -71,9 +71,9 @@ export class ArrayCell extends Cell implements ProxyHandler<unknown[]> {
 
   get(elements: unknown[], key: Key): unknown {
     const value: unknown = Reflect.get(elements, key)
-    if (typeof value === 'function') return fastMethod(value)
+    if (typeof value === 'function') return methodOfArray(value as Method)
     // Anyone can send this key, so it must never lead to the prototype.
-    return key === '__proto__' ? undefined : handOut(value)
+    return key === '__proto__' ? undefined : this.handOutValue(value)
   }
 
   set(_: unknown[], key: Key, value: unknown): boolean {
@@ -109,7 +109,7 @@ export class ArrayCell extends Cell implements ProxyHandler<unknown[]> {
 
   #write(index: number, value: unknown): void {
     checkArrayLength(index + 1)
-    const indices = this.noteWrite(index, value)
+    const indices = this.noteWrite()
     if (index in this.#elements && Object.is(this.#elements[index], value)) return
     if (isObject(value)) indices.add(index)
     this.noteStored(value)
@@ -128,7 +128,7 @@ export class ArrayCell extends Cell implements ProxyHandler<unknown[]> {
     const { length } = elements
     const wasPresent = index in elements
     const previous = elements[index]
-    this.noteWrite(index)
+    this.noteWrite()
     this.noteRemoved(previous)
     this.outdate(index)
     this.tracker.log.record(() => {
@@ -145,7 +145,7 @@ export class ArrayCell extends Cell implements ProxyHandler<unknown[]> {
     const previous = elements.length
     if (length < previous) this.splice(length, previous - length, [])
     if (length <= previous) return
-    this.noteWrite('length', length)
+    this.noteWrite()
     this.outdate(length - 1)
     this.tracker.log.record(() => (elements.length = previous))
     lengthen(elements, length)

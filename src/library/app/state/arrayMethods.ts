@@ -4,9 +4,8 @@
  */
 import { cellOf } from './cell'
 import type { Cell } from './cell'
-import { callReader } from './lens'
-
-type Method = (this: unknown, ...args: unknown[]) => unknown
+import { standInFor } from './inheritance'
+import type { Method } from './inheritance'
 
 /** What the methods need from an array's cell. */
 interface TrackedArray extends Cell {
@@ -17,11 +16,14 @@ interface TrackedArray extends Cell {
 
 const isTrackedArray = (cell: Cell | undefined): cell is TrackedArray => Array.isArray(cell?.handle)
 
-/** By the built-in method that each replaces. */
-const FAST_METHODS = new Map<unknown, Method>()
+/** What an array has in place of each function that it inherits. */
+const STAND_INS = new WeakMap<Method, Method>()
 
-/** Returns the replacement for a built-in method, or the method itself. */
-export const fastMethod = (original: unknown): unknown => FAST_METHODS.get(original) ?? original
+/** Returns the replacement for an inherited function, or a stand-in that calls it. */
+export function methodOfArray(original: Method): Method {
+  if (!STAND_INS.has(original)) STAND_INS.set(original, standInFor(original))
+  return STAND_INS.get(original)!
+}
 
 function speedUp(name: string, run: (cell: TrackedArray, args: unknown[], original: Method) => unknown): void {
   const original = Reflect.get(Array.prototype, name) as Method | undefined
@@ -30,7 +32,7 @@ function speedUp(name: string, run: (cell: TrackedArray, args: unknown[], origin
     const cell = cellOf(this)
     return isTrackedArray(cell) ? run(cell, args, original) : original.apply(this, args)
   }
-  FAST_METHODS.set(original, Object.freeze(replacement))
+  STAND_INS.set(original, standInFor(replacement))
 }
 
 const READERS = ['concat', 'entries', 'flat', 'includes', 'indexOf', 'join', 'lastIndexOf', 'slice', 'values']
@@ -38,14 +40,14 @@ const COPIERS = ['toReversed', 'toSorted', 'toSpliced', 'with']
 const VISITORS = ['every', 'filter', 'find', 'findIndex', 'findLast', 'findLastIndex', 'forEach', 'map', 'some']
 
 for (const name of [...READERS, ...COPIERS])
-  speedUp(name, (cell, args, original) => callReader(original, cell.readAll(), args))
+  speedUp(name, (cell, args, original) => original.apply(cell.readAll(), args))
 
 for (const name of VISITORS)
   speedUp(name, (cell, [callback, self], original) => {
     if (typeof callback !== 'function') return original.call(cell.handle, callback)
     // The callback may write to its third argument, so that must be the handle.
     const visit = (value: unknown, index: number): unknown => (callback as Method).call(self, value, index, cell.handle)
-    return callReader(original, cell.readAll(), [visit])
+    return original.call(cell.readAll(), visit)
   })
 
 speedUp('shift', cell => cell.splice(0, 1, [])[0])

@@ -1,12 +1,19 @@
 /** A cell holds one object of an application's state, and records each change to it. See `TrackedState`. */
-import { currentLens, shown } from './lens'
 import { isObject } from './plainData'
 import type { UndoLog } from './undoLog'
+
+/** See `NewObjects`, which needs this module. */
+interface PrototypeRemover {
+  readonly isEmpty: boolean
+  removePrototypes(root: object, action: ActionRecord): void
+  restorePrototypes(): void
+}
 
 /** What the running action has done. */
 export interface ActionRecord {
   /** The cells that it has written to, each with the keys under which it has stored an object. */
   readonly writes: Map<Cell, Set<unknown>>
+  readonly newObjects: PrototypeRemover
   /** The longest array that it has read as a whole, which any new array probably resembles. */
   longestRead: { cell: Cell; elements: readonly unknown[] } | null
   /** Whether it has removed or replaced an object, which may then no longer be part of the state. */
@@ -102,8 +109,7 @@ export abstract class Cell {
   }
 
   /** Notes that the running action writes to this cell, and returns the keys under which it has stored objects. */
-  protected noteWrite(key?: unknown, value?: unknown): Set<unknown> {
-    currentLens()?.onWrite?.(this.handle, key, value)
+  protected noteWrite(): Set<unknown> {
     const writes = this.tracker.action?.writes
     const keys = writes?.get(this) ?? new Set()
     writes?.set(this, keys)
@@ -111,7 +117,17 @@ export abstract class Cell {
   }
 
   protected noteStored(value: unknown): void {
+    const { action } = this.tracker
     if (ArrayBuffer.isView(value)) this.noteTypedArray()
+    else if (isObject(value)) action?.newObjects.removePrototypes(value, action)
+  }
+
+  /** Returns one of the cell's values that `apply` is about to get. */
+  protected handOutValue(value: unknown): unknown {
+    if (!isObject(value)) return value
+    const { action } = this.tracker
+    if (action?.newObjects.isEmpty === false) action.newObjects.removePrototypes(value, action)
+    return handOut(value)
   }
 
   protected noteRemoved(value: unknown): void {
@@ -136,7 +152,7 @@ export abstract class Cell {
 /** Returns a value of the state that `apply` is about to get. */
 export function handOut<Value>(value: Value): Value {
   if (ArrayBuffer.isView(value)) cellOf(value.buffer)?.backUpBytes()
-  return shown(value)
+  return value
 }
 
 export function handOutDescriptor(target: object, key: string | symbol): PropertyDescriptor | undefined {

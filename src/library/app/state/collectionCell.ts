@@ -2,14 +2,14 @@
  * The cell of a map or a set. Its handle is the collection itself, with a prototype whose methods record
  * changes. A proxy would not do, because libraries such as lodash do not take it for a map.
  */
-import { cellOf, handOut } from './cell'
+import { cellOf } from './cell'
 import type { Tracker } from './cell'
+import { standInFor } from './inheritance'
+import type { Method } from './inheritance'
 import { KeyedCell } from './keyedCell'
-import { callReader } from './lens'
 import { isObject } from './plainData'
 
 type Collection = Map<unknown, unknown> | Set<unknown>
-type Method = (this: unknown, ...args: unknown[]) => unknown
 type Override = (cell: CollectionCell, key: unknown, value: unknown) => unknown
 
 /** The keys that an action has added to a collection, in order. They are found by that cell's entry in the action's record. */
@@ -49,7 +49,7 @@ export class CollectionCell extends KeyedCell<unknown> {
   }
 
   read(key: unknown): unknown {
-    return handOut(this.getEntry(key))
+    return this.handOutValue(this.getEntry(key))
   }
 
   clear(): void {
@@ -74,7 +74,7 @@ export class CollectionCell extends KeyedCell<unknown> {
   }
 
   #noteAdded(key: unknown): void {
-    const keys = this.noteWrite(key)
+    const keys = this.noteWrite()
     const added = addedKeys.get(keys) ?? new Set()
     addedKeys.set(keys, added)
     added.delete(key)
@@ -119,11 +119,11 @@ function trackMethods(prototype: object, builtIn: Collection, overrides: Record<
     const method: Method = function (...args) {
       const cell = cellOf(this)
       if (!(cell instanceof CollectionCell)) return (original as Method).apply(this, args)
-      if (override !== undefined) return override(cell, cell.storedKey(args[0]), args[1])
+      if (override !== undefined) return override(cell, args[0], args[1])
       cell.prepareCall(READERS.includes(name))
-      return callReader(original as Method, cell.handle, args)
+      return (original as Method).apply(cell.handle, args)
     }
-    Object.defineProperty(prototype, name, { value: Object.freeze(method), writable: true, configurable: true })
+    Object.defineProperty(prototype, name, { value: standInFor(method), writable: true, configurable: true })
   }
 }
 

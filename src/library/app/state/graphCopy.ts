@@ -1,9 +1,9 @@
 /**
- * Copies plain data so that an object that occurs twice, or within itself, is copied once. It uses no
- * recursion, because the depth at which the stack overflows differs between readers.
+ * Copies plain data so that an object that occurs twice, or within itself, is copied once. The copies of plain
+ * objects inherit nothing. It uses no recursion, because the depth at which the stack overflows differs between readers.
  */
 import { cellOf } from './cell'
-import { currentLens } from './lens'
+import { withoutPrototype } from './inheritance'
 import { checkArrayLength, isObject, keysOf, kindOf, refuseValue, tagOf } from './plainData'
 import type { Kind } from './plainData'
 import { copyArray, forEachElement } from './sparseArrays'
@@ -58,8 +58,7 @@ export class GraphCopy {
     const original = cell?.handle ?? value
     const known = this.copies.get(original)
     if (known !== undefined) return known
-    // Only the handle shows the strings as a lens has them.
-    const source = currentLens() === null ? (cell?.contents() ?? value) : value
+    const source = cell?.contents() ?? value
     const kind = kindOf(source) ?? refuseValue(source)
     if (Array.isArray(source)) checkArrayLength(source.length)
     const draft = Array.isArray(source) ? this.rules.draftArray?.(source, original) : undefined
@@ -73,9 +72,8 @@ export class GraphCopy {
   #shallowCopy(source: object, kind: Kind): object {
     switch (kind) {
       case 'object':
-        return Object.getPrototypeOf(source) === null
-          ? Object.assign(Object.create(null) as object, source)
-          : { ...source }
+        // V8 would store the result of `Object.create(null)` as a hash table, which is larger and slower.
+        return withoutPrototype({ ...source })
       case 'array':
         return copyArray(source as unknown[])
       case 'map':

@@ -1,6 +1,5 @@
 /** What the cells of objects, maps and sets share: entries whose order survives an undo. */
 import { Cell } from './cell'
-import { originalOf } from './lens'
 import { isObject } from './plainData'
 
 export abstract class KeyedCell<Key> extends Cell {
@@ -18,14 +17,8 @@ export abstract class KeyedCell<Key> extends Cell {
   protected abstract deleteEntry(key: Key): void
   protected abstract entryKeys(): Iterable<Key>
 
-  /** Returns the stored key that `apply` means, which differs only under a lens. */
-  storedKey(key: Key): Key {
-    const original = originalOf(key)
-    return original !== key && this.hasEntry(original) ? original : key
-  }
-
   write(key: Key, value: unknown): void {
-    const keys = this.noteWrite(key, value)
+    const keys = this.noteWrite()
     const isNew = !this.hasEntry(key)
     const previous = isNew ? undefined : this.getEntry(key)
     if (!isNew && Object.is(previous, value)) return
@@ -41,7 +34,7 @@ export abstract class KeyedCell<Key> extends Cell {
 
   /** @returns whether there was such an entry */
   remove(key: Key): boolean {
-    this.noteWrite(key)
+    this.noteWrite()
     if (!this.hasEntry(key)) return false
     const ranks = (this.#ranks ??= new Map(Array.from(this.entryKeys(), each => [each, this.#nextRank++])))
     const rank = ranks.get(key) ?? 0

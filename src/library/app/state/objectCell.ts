@@ -1,8 +1,8 @@
-/** The cell of a plain object. It is the handler of its own proxy. */
-import { handOut, handOutDescriptor } from './cell'
+/** The cell of a plain object, which has no prototype. It is the handler of its own proxy. */
+import { handOutDescriptor } from './cell'
 import type { Tracker } from './cell'
+import { missingValue } from './inheritance'
 import { KeyedCell } from './keyedCell'
-import { currentLens, shown } from './lens'
 
 type Key = string | symbol
 type Fields = Record<Key, unknown>
@@ -24,42 +24,31 @@ export class ObjectCell extends KeyedCell<Key> implements ProxyHandler<Fields> {
   }
 
   get(fields: Fields, key: Key): unknown {
-    // Anyone can send this key, so it must never lead to the prototype.
-    if (key === '__proto__' && !this.hasEntry(key)) return undefined
-    return handOut(fields[this.storedKey(key)])
+    const value = fields[key]
+    return value === undefined ? missingValue(key) : this.handOutValue(value)
   }
 
   set(fields: Fields, key: Key, value: unknown, receiver: unknown): boolean {
     // The receiver is another object if it has the handle as its prototype.
     if (receiver !== this.handle) return Reflect.set(fields, key, value, receiver)
-    this.write(this.storedKey(key), value)
+    this.write(key, value)
     return true
   }
 
   deleteProperty(_: Fields, key: Key): boolean {
     this.#hasDeleted = true
-    this.remove(this.storedKey(key))
+    this.remove(key)
     return true
-  }
-
-  has(fields: Fields, key: Key): boolean {
-    return this.storedKey(key) in fields
   }
 
   /** This trap slows down `{ ...object }`, so it exists only while it has something to do. */
   get ownKeys(): (() => Key[]) | undefined {
-    if (!this.#hasDeleted && currentLens() === null) return undefined
-    return () => {
-      const keys = [...new Set(Reflect.ownKeys(this.contents()).map(shown))]
-      currentLens()?.onKeys?.(keys)
-      return keys
-    }
+    return this.#hasDeleted ? () => Reflect.ownKeys(this.contents()) : undefined
   }
 
   /** So does this one. */
   get getOwnPropertyDescriptor(): ProxyHandler<Fields>['getOwnPropertyDescriptor'] {
-    if (!this.holdsTypedArrays && currentLens()?.original === undefined) return undefined
-    return (fields, key) => handOutDescriptor(fields, this.storedKey(key))
+    return this.holdsTypedArrays ? handOutDescriptor : undefined
   }
 
   defineProperty(): boolean {
@@ -83,8 +72,7 @@ export class ObjectCell extends KeyedCell<Key> implements ProxyHandler<Fields> {
   }
 
   protected setEntry(key: Key, value: unknown): void {
-    if (key !== '__proto__') this.#fields[key] = value
-    else Object.defineProperty(this.#fields, key, { value, writable: true, enumerable: true, configurable: true })
+    this.#fields[key] = value
   }
 
   protected deleteEntry(key: Key): void {

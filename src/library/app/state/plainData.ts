@@ -12,11 +12,8 @@ export class UnsupportedValueError extends TypeError {}
 export const isObject = (value: unknown): value is object =>
   (typeof value === 'object' && value !== null) || typeof value === 'function'
 
-/** It is read once, because the name may be hidden while `apply` runs. */
-const describeObject = Reflect.get(Object.prototype, 'toString')
-
 /** Works for objects from another realm too, such as a test runner's. */
-export const tagOf = (value: object): string => describeObject.call(value).slice(8, -1)
+export const tagOf = (value: object): string => Object.prototype.toString.call(value).slice(8, -1)
 
 /** @returns null if the state cannot hold the value */
 export function kindOf(value: object): Kind | null {
@@ -69,30 +66,6 @@ export function checkArrayLength(length: number): void {
 export function keysOf(fields: object): (string | symbol)[] {
   const symbols = Object.getOwnPropertySymbols(fields)
   return symbols.length === 0 ? Object.keys(fields) : [...Object.keys(fields), ...symbols]
-}
-
-/** Returns an object's keys with their values. A set's members count as both. */
-export function entriesOf(value: object): [unknown, unknown][] {
-  const kind = kindOf(value)
-  if (kind === 'map' || kind === 'set') return [...(value as Map<unknown, unknown>).entries()]
-  if (kind !== 'array') return Object.entries(value)
-  const entries: [number, unknown][] = []
-  forEachElement(value as unknown[], (element, at) => entries.push([at, element]))
-  return entries
-}
-
-/** Returns the strings within a value, at any depth, including keys. */
-export function stringsIn(root: unknown): string[] {
-  const strings = new Set<string>()
-  const objects = new Set<object>()
-  const add = (value: unknown): void => {
-    if (typeof value === 'string') strings.add(value)
-    else if (isObject(value) && !ArrayBuffer.isView(value)) objects.add(value)
-  }
-  add(root)
-  // The loop also visits the objects that it adds.
-  for (const object of objects) for (const entry of entriesOf(object)) entry.forEach(add)
-  return [...strings]
 }
 
 /** Returns the objects that a value holds directly, in order. They include a map's keys and a typed array's buffer. */

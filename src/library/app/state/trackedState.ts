@@ -8,8 +8,8 @@
  * Invariants:
  * 1. Between actions, the state holds only primitive values and handles of its own cells. An object that
  *    is stored in two places has one cell.
- * 2. An object that an action creates stays as it is until the action ends, so that `===` and further
- *    writes to it work. The state then adopts a copy, so it shares nothing with the rules.
+ * 2. An object that an action creates stays the same object until the action ends, so that `===` and further
+ *    writes to it work. The state then adopts a copy, so it shares nothing with the rules. See `NewObjects`.
  * 3. Before a cell changes, it logs how to undo that, so an action may throw at any point. No trap sees
  *    a write to a typed array, so its bytes are backed up before the action gets it.
  * 4. What the log cannot undo does not happen. An action that freezes or redefines a proxy runs again on
@@ -25,19 +25,20 @@ import { cellOf, handOut } from './cell'
 import type { ActionRecord, Cell, Tracker } from './cell'
 import { CollectionCell, trackNewMethods } from './collectionCell'
 import { GraphCopy } from './graphCopy'
-import type { ArrayDraft } from './graphCopy'
+import { NewObjects } from './newObjects'
 import { ObjectCell } from './objectCell'
 import { checkProperties, isObject, kindOf, objectsIn, UnsupportedValueError } from './plainData'
 import type { Kind } from './plainData'
+import { unchangedElements, unmatchedIndices } from './similarArrays'
 import { previewSnapshot, SnapshotPublisher } from './snapshot'
-import { isSparse } from './sparseArrays'
 import { UndoLog } from './undoLog'
 
 /** Returns the next state. It may also change `state`, and `action` tells it what it has done so far. */
-export type Change<State> = (state: State, action: Readonly<ActionRecord>) => State
+type Change<State> = (state: State, action: Readonly<ActionRecord>) => State
 
 const newRecord = (): ActionRecord => ({
   writes: new Map(),
+  newObjects: new NewObjects(),
   longestRead: null,
   hasDetached: false,
   needsPlainObjects: false,
@@ -74,27 +75,6 @@ function reachableFrom(root: unknown): Set<unknown> {
   // The loop also visits the values that it adds.
   for (const value of found) for (const part of objectsIn(cellOf(value)?.contents() ?? value)) add(part)
   return found
-}
-
-/** Skips the handles that an array has in the same order as `similar`, as `[...list, item]` and `list.filter(…)` do. */
-function draftFromSimilar(elements: readonly unknown[], similar: readonly unknown[]): ArrayDraft | undefined {
-  if (isSparse(elements)) return undefined
-  const unfilled: number[] = []
-  let expectedAt = 0
-  for (let at = 0; at < elements.length; at++) {
-    const element = elements[at]
-    if (element === similar[expectedAt]) expectedAt += 1
-    else if (element === similar[expectedAt + 1]) expectedAt += 2
-    else if (isObject(element)) unfilled.push(at)
-  }
-  return { copy: elements.slice(), unfilled }
-}
-
-/** Returns the elements of the longest array that the action has read, if they are all handles that need no attention. */
-function unchangedElements({ longestRead, writes }: ActionRecord): readonly unknown[] {
-  if (longestRead === null) return []
-  const { cell, elements } = longestRead
-  return writes.has(cell) || cell.holdsTypedArrays ? [] : elements
 }
 
 export class TrackedState<State> {
@@ -135,13 +115,12 @@ export class TrackedState<State> {
     }
   }
 
-  /** Runs a change only to observe it, and undoes it. Returns what it has thrown, if anything. */
-  probe(change: Change<State>): unknown {
+  /** Runs a change only to observe it, and undoes it. */
+  probe(change: Change<State>): void {
     try {
       this.#dryRun(() => this.change(change))
-      return undefined
-    } catch (error) {
-      return error
+    } catch {
+      // The caller has its own way to observe the change.
     }
   }
 
@@ -181,6 +160,8 @@ export class TrackedState<State> {
       tracker.action = null
       tracker.log.rollBack()
       throw error
+    } finally {
+      action.newObjects.restorePrototypes()
     }
   }
 
@@ -222,7 +203,8 @@ export class TrackedState<State> {
       draftArray(elements) {
         const [first, second] = elements
         if (first === second && isObject(first) && cellOf(first) === undefined) action.hasFilledArray = true
-        return draftFromSimilar(elements, similar)
+        const unfilled = unmatchedIndices(elements, similar)
+        return unfilled === null ? undefined : { copy: elements.slice(), unfilled }
       },
       wrap: (copy, kind) => newCell(tracker, copy, kind).handle,
       onTypedArray: holder => cellOf(holder)?.noteTypedArray()
