@@ -1,18 +1,35 @@
 /** Orders a program's code so that it reads the same whether or not a minifier has inlined its functions. */
 import { parse } from 'acorn'
-import type { AnyNode, Program } from 'acorn'
+import type { AnyNode, Identifier, Literal, Program } from 'acorn'
 import { full } from 'acorn-walk'
 
-/** Returns the functions that a module declares at its top level and does not export. */
-function helpersOf({ body }: Program): Map<string, AnyNode> {
-  const helpers = new Map<string, AnyNode>()
+/** Returns the functions that a module declares at its top level. */
+function functionsOf({ body }: Program): Map<string, AnyNode> {
+  const functions = new Map<string, AnyNode>()
+  for (const [name, node] of body.flatMap(declarationsIn)) if (node.type.includes('Function')) functions.set(name, node)
+  return functions
+}
+
+/** Returns the names that a statement declares, each with its function or its initial value. */
+function declarationsIn(statement: AnyNode): [string, AnyNode][] {
+  const declaration = statement.type === 'ExportNamedDeclaration' ? statement.declaration : statement
+  if (declaration?.type === 'FunctionDeclaration' && declaration.id) return [[declaration.id.name, declaration]]
+  if (declaration?.type !== 'VariableDeclaration') return []
+  return declaration.declarations.flatMap(({ id, init }) => (id.type === 'Identifier' && init ? [[id.name, init]] : []))
+}
+
+const nameOf = (node: Identifier | Literal): string => (node.type === 'Identifier' ? node.name : String(node.value))
+
+/** Returns what a module exports, by the exported names in alphabetical order. A minifier may move them into a list. */
+function exportsOf({ body }: Program): AnyNode[] {
+  const declared = new Map(body.flatMap(declarationsIn))
+  const exported = new Map<string, AnyNode | undefined>()
   for (const statement of body) {
-    if (statement.type === 'FunctionDeclaration') helpers.set(statement.id.name, statement)
-    if (statement.type !== 'VariableDeclaration') continue
-    for (const { id, init } of statement.declarations)
-      if (id.type === 'Identifier' && init?.type.endsWith('FunctionExpression') === true) helpers.set(id.name, init)
+    if (statement.type !== 'ExportNamedDeclaration') continue
+    for (const [name, node] of declarationsIn(statement)) exported.set(name, node)
+    for (const each of statement.specifiers) exported.set(nameOf(each.exported), declared.get(nameOf(each.local)))
   }
-  return helpers
+  return [...exported.keys()].sort().flatMap(name => exported.get(name) ?? [])
 }
 
 /**
@@ -26,8 +43,9 @@ export function inCallOrder(source: string): string {
   } catch {
     return source
   }
-  const helpers = helpersOf(program)
-  const unplaced = new Set(helpers.values())
+  const exported = exportsOf(program)
+  const helpers = functionsOf(program)
+  const unplaced = new Set(helpers.values()).difference(new Set(exported))
   const calls: { end: number; helper: AnyNode }[] = []
   full(program, node => {
     const helper = node.type === 'CallExpression' && node.callee.type === 'Identifier' && helpers.get(node.callee.name)
@@ -45,6 +63,11 @@ export function inCallOrder(source: string): string {
     return text + source.slice(from, end)
   }
 
-  const exported = program.body.filter(({ type }) => type === 'ExportNamedDeclaration').map(textOf)
-  return [...exported, ...[...unplaced].flatMap(helper => (unplaced.delete(helper) ? textOf(helper) : []))].join('\n')
+  const texts = exported.map(textOf)
+  // The loop skips the helpers that are placed meanwhile.
+  for (const helper of unplaced) {
+    unplaced.delete(helper)
+    texts.push(textOf(helper))
+  }
+  return texts.join('\n')
 }

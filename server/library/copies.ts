@@ -68,7 +68,9 @@ const outlineOf: Reading = source => {
     if (type === tokTypes.string) return text.slice(1, -1)
     return type === tokTypes.template || isDot(tokens[i - 1]?.text) ? text : []
   })
-  return new Set(runsOf(kept, OUTLINE_TOKENS).map(phrase => phrase.join(' ')))
+  // For older browsers, `disk.vote ??= null` is rewritten so that it names the property twice.
+  const outline = kept.filter((text, i) => text !== kept[i - 1])
+  return new Set(runsOf(outline, OUTLINE_TOKENS).map(phrase => phrase.join(' ')))
 }
 
 /** Returns the code that the students were given, which is no evidence of copying. */
@@ -78,7 +80,8 @@ function startersOf(files: Map<string, string>, given: Exercise | string): strin
   if (typeof given === 'string') return [...starters, given]
   const store = files.get('store.js') ?? ''
   // This exercise's starter ends with the store's Raft.
-  if (given.id === 'replicate') starters.push(store.slice(store.indexOf('function reply(')))
+  const raft = store.slice(store.indexOf('function reply('))
+  if (given.id === 'replicate') starters.push(`${files.get('exercises/replicate.part.js')}\n${raft}`)
   return [...starters, files.get(`exercises/${given.startsFrom}.solution.js`) ?? '']
 }
 
