@@ -274,3 +274,38 @@ describe('a busy machine', () => {
     expect(notes.at(-1)).toBe('done')
   })
 })
+
+describe('a call of something that is no function', () => {
+  const messageOf = code => errorOf(CORRECT.replace('if (node.id === 1)', `${code}\n$&`)).message
+
+  it.each([
+    ["node.brodcast({ type: 'a' })", 'node.brodcast is not a function. Did you mean node.broadcast?'],
+    [
+      "if ('😀' && node.id >= 0) return node.settimer('a', 1)",
+      'node.settimer is not a function. Did you mean node.setTimer?'
+    ],
+    ['const me = node; me.decid(0, Math.abs(1))', 'me.decid is not a function. Did you mean me.decide?'],
+    [
+      'node.state.all = []; node.state.all.pussh(1)',
+      'node.state.all.pussh is not a function. Did you mean node.state.all.push?'
+    ],
+    ['node.state.all = []; node.state.all.add(1)', 'node.state.all.add is not a function.'],
+    ['const on = {}; on[node.id]()', 'on[node.id] is not a function.'],
+    ['const quorum = 2; quorum (node)', 'quorum is not a function.'],
+    ['Array.of(1).map(3)', 'not a function.']
+  ])('is named in %s', (code, message) => {
+    expect(messageOf(code)).toBe(`TypeError: ${message}`)
+  })
+
+  it('lists all of the node’s functions if none is close', () => {
+    const listing = "throw new Error(Object.keys(node).filter(key => typeof node[key] === 'function').join(', '))"
+    const names = messageOf(listing).replace('Error: ', '')
+    expect(messageOf('node.shout()')).toBe(`TypeError: node.shout is not a function. The node’s functions are ${names}`)
+  })
+
+  it('is named on the first line, and in an assignment’s checks', () => {
+    expect(errorOf(`Math.flor(1);${CORRECT}`).message).toContain('Did you mean Math.floor?')
+    const checks = 'export const invariant = nodes => nodes.evry(Boolean)'
+    expect(check(sandbox, CORRECT, { runs: 1, checks }).error.message).toContain('Did you mean nodes.every?')
+  })
+})

@@ -2,6 +2,7 @@
 import { CHECKS_FAILED, GOALS, WORKBENCH_LIMITS, type ProtocolSettings } from '#shared/workbench/workbench'
 import { CHECK_EXPORTS, uncalledCheck, type CheckName, type Judgement } from './checks'
 import { instrument, type Condition } from './conditions'
+import { withCallee } from './failedCall'
 import { GUEST, packRequest, Request, type Action, type RunSetup } from './guest'
 import { applyEdits, invalid, parseModule, withoutExports, type LoadError, type Script } from './module'
 import { invisibleIn, withRemedy, withSyntaxRemedy } from './remedies'
@@ -58,7 +59,7 @@ export class Protocol {
     readonly checks: { names: ReadonlySet<CheckName>; deadlineMs: number },
     readonly conditions: readonly Condition[],
     /** `hidesState` is described in conditions.ts, and `invisible` names an invisible character in the code. */
-    readonly source: { hidesState: boolean; invisible: string },
+    readonly source: { hidesState: boolean; invisible: string; scripts: readonly Script[] },
     guest: { interpreter: Interpreter; call: GuestCall; load: () => GuestCall }
   ) {
     this.#call = guest.call
@@ -85,7 +86,7 @@ export class Protocol {
   handle(request: number, instance: number, from: number, now: number, text: string): HandlerResult {
     const answer = this.#send(packRequest(request, instance, from, now), text)
     if (typeof answer !== 'string') return { actions: [], path: 0, error: answer }
-    const thrown = thrownIn(answer)
+    const thrown = thrownIn(answer, this.source.scripts)
     const actions = JSON.parse(`[${thrown === null ? answer : `0${thrown.actions}`}]`) as Action[]
     const path = actions.shift() as unknown as number
     // A getter can show the guest one type, and JSON another.
@@ -131,10 +132,13 @@ export class Protocol {
     const answer = this.#send(request, JSON.stringify(data))
     if (typeof answer !== 'string')
       return { value: null, error: isInChecks && answer.code === 'out-of-memory' ? inChecks(NO_MEMORY_LEFT) : answer }
-    const thrown = thrownIn(answer)
+    const thrown = thrownIn(answer, this.source.scripts)
     if (thrown === null) return { value: JSON.parse(answer) as Value, error: null }
     const isOwn = !isInChecks || thrown.isProtocols || thrown.error.line !== null
-    return { value: null, error: isOwn ? thrown.error : inChecks(thrownIn(answer, 'checks.js')!.error) }
+    return {
+      value: null,
+      error: isOwn ? thrown.error : inChecks(thrownIn(answer, this.source.scripts, 'checks.js')!.error)
+    }
   }
 
   #send(request: number, text: string): string | LoadError {
@@ -167,14 +171,14 @@ function loadScripts(interpreter: Interpreter, source: string, checks?: string):
   if ('code' in script) return script
   const checksScript = checks === undefined ? null : scriptOf(interpreter, checks, 'checks.js')
   if (checksScript !== null && 'code' in checksScript) return inChecks(checksScript)
-  const load = (): GuestCall | LoadError =>
-    interpreter.load(GUEST, checksScript === null ? [script] : [script, checksScript])
+  const scripts = checksScript === null ? [script] : [script, checksScript]
+  const load = (): GuestCall | LoadError => interpreter.load(GUEST, scripts)
   const call = load()
   if (typeof call !== 'function') return call
   const exportsOf = (index: number, file: string): { error: LoadError } | { values: Record<string, unknown> } => {
     const answer = call(packRequest(Request.exports, index), '')
     if (typeof answer !== 'string') return { error: answer }
-    return thrownIn(answer, file) ?? { values: JSON.parse(answer) as Record<string, unknown> }
+    return thrownIn(answer, scripts, file) ?? { values: JSON.parse(answer) as Record<string, unknown> }
   }
   const own = exportsOf(0, script.file)
   if ('error' in own) return own.error
@@ -198,7 +202,7 @@ function loadScripts(interpreter: Interpreter, source: string, checks?: string):
     settings,
     { names, deadlineMs: deadline },
     script.conditions,
-    { hidesState: script.hidesState === true, invisible: invisibleIn(source) },
+    { hidesState: script.hidesState === true, invisible: invisibleIn(source), scripts },
     guest
   )
 }
@@ -250,14 +254,22 @@ function settingsOf(exported: Record<string, unknown>): ProtocolSettings | LoadE
 }
 
 /** Reads the guest's report of an exception, which includes what the handler had done until then. */
-function thrownIn(answer: string, file?: string): { error: LoadError; actions: string; isProtocols: boolean } | null {
+function thrownIn(
+  answer: string,
+  scripts: readonly Script[],
+  file?: string
+): { error: LoadError; actions: string; isProtocols: boolean } | null {
   if (!answer.startsWith('!')) return null
   const { name, message, stack, actions, isProtocols } = JSON.parse(answer.slice(1)) as Record<
     'name' | 'message' | 'stack' | 'actions',
     string
   > & { isProtocols: boolean }
   return {
-    error: { code: 'exception', message: withRemedy(name, message), line: lineIn(stack, file) },
+    error: {
+      code: 'exception',
+      message: withRemedy(name, withCallee(message, stack, scripts)),
+      line: lineIn(stack, file)
+    },
     actions,
     isProtocols
   }
