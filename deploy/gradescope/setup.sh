@@ -11,9 +11,13 @@ for file in source/task.toml source/quorumble-*.tgz; do
   fi
 done
 
-# Ubuntu's own Node is too old. The function crc32 came with the oldest version that can grade.
-if ! node -e "require('zlib').crc32('')" 2>/dev/null; then
-  releases=${NODE_RELEASES:-https://nodejs.org/dist/latest-v22.x}
+# Ubuntu's own Node is too old. The package needs 26.1 or later.
+if ! node -e "const [major, minor] = process.versions.node.split('.').map(Number)
+  process.exit(major > 26 || (major === 26 && minor >= 1) ? 0 : 1)" 2>/dev/null; then
+  # Node's official build needs this library, which Ubuntu's base image lacks.
+  apt-get update
+  apt-get install --yes --no-install-recommends libatomic1
+  releases=${NODE_RELEASES:-https://nodejs.org/dist/latest-v26.x}
   checksum=$(curl -fsSL "$releases/SHASUMS256.txt" | grep 'linux-x64\.tar\.gz$')
   archive=${checksum##* }
   curl -fsSLO "$releases/$archive"

@@ -2,6 +2,7 @@
 import { DEFAULT_RUNS, MODEL_ATTACKS, type ProtocolSettings, type Scenario } from '#shared/workbench/workbench'
 import type { CheckOptions, CheckProgress, CheckResult, TraceResult } from '#shared/workbench/workbench'
 import { failedCheck, fitsProtocol } from '#shared/workbench/workbenchScenario'
+import { replayEarlier } from './earlierCounterexamples'
 import { loopholesOf } from './loopholes'
 import { invalid, type LoadError } from './module'
 import { loadProtocol, Protocol, type Interpreter } from './protocol'
@@ -52,12 +53,17 @@ export function check(
     return { ...refuse(invalid('A store has no Byzantine nodes. Leave out the attacks twins and alter.')), settings }
   const search = new Search(protocol, attacks, seed)
   const common = { seed, settings, attacks }
-  const report = (failing: RunResult, count: number, replayed: CheckResult['replayed']): CheckResult => {
+  const report = (
+    failing: RunResult,
+    count: number,
+    replayed: CheckResult['replayed'],
+    isShrunk = false
+  ): CheckResult => {
     if (failing.error?.code === 'timeout')
       return { ...failedCheck({ ...failing.error, step: null }, options), ...common, runs: count, replayed }
     protocol.limit = null
     // The other errors take too long to repeat, or leave the interpreter unusable.
-    const canShrink = failing.error === null || failing.error.code === 'exception'
+    const canShrink = !isShrunk && (failing.error === null || failing.error.code === 'exception')
     const onAttempt = (faults: number): void => onProgress({ phase: 'shrink', runs: count, faults })
     const run = canShrink
       ? simplify(new Shrinker(protocol, attacks, onAttempt), failing, replayed === 'failed' ? null : search)
@@ -72,8 +78,15 @@ export function check(
     if (failureOf(run) !== null) return report(run, 1, 'failed')
   }
   const replayed = isReplayed ? 'passed' : null
+  const workBefore = protocol.work
+  protocol.limit = limitOf(options.stepLimit, runs, runs)
+  const onReplay = (): void => onProgress({ phase: 'search', runs: 0, of: runs })
+  const earlier = replayEarlier(protocol, options.counterexamples ?? [], attacks, onReplay)
+  if (earlier !== null) return report(earlier, 1, replayed, true)
+  // Earlier mistakes must not leave a corrected protocol fewer steps for its search.
+  const replayWork = protocol.work - workBefore
   for (let count = 1; count <= runs; count++) {
-    protocol.limit = limitOf(options.stepLimit, count, runs)
+    protocol.limit = limitOf(options.stepLimit, count, runs, replayWork)
     const { exhaustions } = protocol
     let failing = search.next()
     // The interpreter may not have collected the garbage of earlier runs, which is not the protocol's fault.
@@ -99,11 +112,11 @@ export function check(
 }
 
 /** A protocol that spends its steps at over twice the allowed pace is stopped early. */
-function limitOf(stepLimit: number | undefined, count: number, runs: number): Protocol['limit'] {
+function limitOf(stepLimit: number | undefined, count: number, runs: number, extraWork = 0): Protocol['limit'] {
   if (stepLimit === undefined) return null
   const message = `The protocol is too expensive for ${countOf(runs, 'run')} within ${countOf(stepLimit, 'step')}. Send fewer or shorter messages, use longer timers, or raise the step limit.`
   const share = Math.min(1, Math.max(FIRST_SHARE, (2 * count) / runs))
-  return { work: share * stepLimit, exhausted: { code: 'timeout', message, line: null } }
+  return { work: extraWork + share * stepLimit, exhausted: { code: 'timeout', message, line: null } }
 }
 
 /** Shrinks a failure. If it stays tangled, a short further search often finds a simpler one of its kind. */

@@ -4,7 +4,7 @@
  */
 import { execFileSync, spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
-import { readFileSync, writeFileSync } from 'node:fs'
+import { chmodSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
@@ -28,9 +28,9 @@ async function autograder(task: string, protocol: string) {
     'build/package/program/quorumble.mjs': `import ${JSON.stringify(await programFile('command'))}`
   })
   execFileSync('tar', ['-czf', 'source/quorumble-1.tgz', '-C', 'build', 'package'], { cwd: folder })
-  const run = (script: string) =>
+  const run = (script: string, env = {}) =>
     spawnSync(fileURLToPath(new URL(`../../../deploy/gradescope/${script}`, import.meta.url)), {
-      env: { ...process.env, AUTOGRADER: folder },
+      env: { ...process.env, AUTOGRADER: folder, ...env },
       encoding: 'utf8'
     })
   return { folder, run, results: () => JSON.parse(readFileSync(join(folder, 'results/results.json'), 'utf8')) }
@@ -50,6 +50,25 @@ describe.runIf(process.platform === 'linux')('the autograder', { timeout: scaled
     expect(seedOfRun()).toBe(seed)
     writeFileSync(join(folder, 'submission/my protocol.js'), `${FRAGILE}\n// Changed.`)
     expect(seedOfRun()).not.toBe(seed)
+  })
+
+  it('installs the package’s version of Node and its library on an image with an older one', async () => {
+    const { folder, run } = await autograder(TASK, FRAGILE)
+    const older = `Object.defineProperty(process.versions, 'node', { value: '24.9.0' })`
+    const tools = {
+      node: `exec "${process.execPath}" -e "${older}; $2"`,
+      'apt-get': 'echo apt-get "$@" >>requests',
+      curl: 'echo curl "$@" >>requests; exit 22'
+    }
+    for (const [name, script] of Object.entries(tools)) {
+      writeFileSync(join(folder, 'build', name), `#!/bin/sh\n${script}\n`)
+      chmodSync(join(folder, 'build', name), 0o755)
+    }
+    run('setup.sh', { PATH: `${join(folder, 'build')}:${process.env.PATH}` })
+    const { engines } = JSON.parse(readFileSync(new URL('../../../package.json', import.meta.url), 'utf8'))
+    const requests = readFileSync(join(folder, 'requests'), 'utf8')
+    expect(requests).toMatch(/^apt-get install .*libatomic1$/m)
+    expect(requests).toContain(`/latest-v${/\d+/.exec(engines.node)[0]}.x/`)
   })
 
   it('is not built with a mistake in the assignment', async () => {

@@ -18,6 +18,7 @@ import { describeProgress, exitCodeOf, isSure, writeOutput } from './checkOutput
 import { showStatus } from '../statusLine'
 import { feedbackOn } from './feedback'
 import type { Feedback } from './feedback'
+import { readEarlierCounterexamples, withCounterexamplesOf } from './gradescopeHistory'
 import { checkFile, rowsOfStudent } from './grading'
 import { findSubmissions } from './submissions/submissions'
 import type { Submission } from './submissions/submissions'
@@ -48,18 +49,23 @@ interface Results {
  */
 export async function checkForGradescope(
   paths: readonly string[],
-  search: Search,
+  planned: Search,
   out: string,
   pattern?: string
 ): Promise<number> {
   if (!/\.json$/i.test(out)) throw new StartError(`--gradescope is '${out}'. Give a name that ends in .json.`)
-  const { seed } = search.options
+  const { seed } = planned.options
+  const search = { ...planned, options: { ...planned.options, counterexamples: await readEarlierCounterexamples(out) } }
+  /** Each later search replays these too, because it could miss what an easier stage has found. */
+  const keepCounterexamples = (results: CheckResult[]): void => {
+    search.options.counterexamples = withCounterexamplesOf(search.options.counterexamples, results)
+  }
   let savedScore = 0
   /** A student's second protocol must not take away the points of the first. */
   const saveUnlessWorse = async (results: Results): Promise<void> => {
     if (scoreOf(results) < savedScore) return
     savedScore = scoreOf(results)
-    await writeResults(out, results, seed)
+    await writeResults(out, results, search.options)
   }
   await saveUnlessWorse(interimResults(search, new Map()))
 
@@ -67,8 +73,12 @@ export async function checkForGradescope(
     const files = []
     const resultsByFile = new Map<Submission, Results>()
     for (const submission of await findUpload(paths, pattern)) {
-      const finished = await searchEasierStages(client, submission, search, saveUnlessWorse)
+      const finished = await searchEasierStages(client, submission, search, (results, latest) => {
+        keepCounterexamples([latest])
+        return saveUnlessWorse(results)
+      })
       const grade = await checkFile(client, submission, search, searchSubmission, showStatus, finished)
+      keepCounterexamples([grade, ...grade.stages.flatMap(({ failure }) => failure ?? [])])
       const feedback = await feedbackOn(client, submission, grade, search.options.checks)
       const suspicions = suspicionsOf(submission.file, search, [grade, ...finished.values()])
       const results = withholding(finalResults(grade, feedback), suspicions)
@@ -77,7 +87,7 @@ export async function checkForGradescope(
       await saveUnlessWorse(results)
     }
     const { submission, grade } = rowsOfStudent(files).best
-    await writeResults(out, { ...resultsByFile.get(submission)!, review: grade.review }, seed)
+    await writeResults(out, { ...resultsByFile.get(submission)!, review: grade.review }, search.options)
     showStatus('')
     // Gradescope shows standard output only to the teacher.
     for (const reason of grade.review) printLine(`Review: ${reason}`)
@@ -116,7 +126,7 @@ async function searchEasierStages(
   client: WorkbenchClient,
   { file }: Submission,
   search: Search,
-  save: (results: Results) => Promise<void>
+  save: (results: Results, latest: CheckResult) => Promise<void>
 ): Promise<FinishedSearches> {
   const finished = new Map<string, CheckResult>()
   if (typeof file === 'string') return finished
@@ -128,7 +138,7 @@ async function searchEasierStages(
     )
     finished.set(attacks.join(), result)
     const results = interimResults(search, finished)
-    await save(withholding(results, suspicionsOf(file, search, [...finished.values()])))
+    await save(withholding(results, suspicionsOf(file, search, [...finished.values()])), result)
   }
   return finished
 }
@@ -169,7 +179,11 @@ function withholding(results: Results, suspicions: string[]): Results {
 const scoreOf = ({ stages }: Results): number => sumOfPoints(stages.filter(({ failure }) => failure === null))
 
 /** Replaces the file in one step, so that it is whole whenever the command is stopped. */
-async function writeResults(out: string, results: Results, seed: number): Promise<void> {
+async function writeResults(
+  out: string,
+  results: Results,
+  { seed, counterexamples }: Search['options']
+): Promise<void> {
   const contents = {
     score: scoreOf(results),
     output: isSure(results) ? results.output : `${NOT_FINAL}\n\n${results.output}`,
@@ -184,8 +198,8 @@ async function writeResults(out: string, results: Results, seed: number): Promis
       status: failure === null ? 'passed' : 'failed',
       output: asOneLine(failure ?? 'No violation.')
     })),
-    // Students do not see this.
-    extra_data: { review: results.review, seed }
+    // Students do not see this. Gradescope passes it to the autograder of their next upload.
+    extra_data: { review: results.review, seed, counterexamples }
   }
   await writeOutput(out, `${JSON.stringify(contents, null, 2)}\n`)
 }

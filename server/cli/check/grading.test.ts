@@ -311,6 +311,48 @@ describe('grading', { tags: 'slow', timeout: scaledTimeout(120_000) }, () => {
     expect((await check(at('p.js'), '--assignment', at('task'))).err).toContain(cause)
   })
 
+  describe('on Gradescope, a rare bug', () => {
+    const SEEDS = Array.from({ length: 12 }, (_, at) => at + 1)
+    const RARE = FRAGILE.replace('decide(0, v)', 'decide(0, node.random() < 0.01 ? node.nextValue() : v)')
+    const WITHOUT_CRASHES = TASK.replace(', "crash"]', ']')
+
+    function student(task) {
+      const at = folderWith({ 't.toml': task, 'submission/p.js': '', 'results/stdout': '' })
+      async function upload(protocol, seed, earlier) {
+        const uploads = earlier.map(results => ({ results }))
+        writeFileSync(at('submission/p.js'), protocol)
+        writeFileSync(at('submission_metadata.json'), JSON.stringify({ previous_submissions: uploads }))
+        const out = at('results/results.json')
+        await check(at('submission'), '--assignment', at('t.toml'), '--seed', String(seed), '--gradescope', out)
+        return JSON.parse(readFileSync(out, 'utf8'))
+      }
+      return upload
+    }
+
+    it('stays found until it is fixed, whatever is uploaded meanwhile', async () => {
+      const upload = student(WITHOUT_CRASHES)
+      const seedsByScore = new Map()
+      for (const seed of SEEDS) {
+        const results = await upload(RARE, seed, [])
+        seedsByScore.set(results.score, { seed, results })
+        if (seedsByScore.size === 2) break
+      }
+      const [found, missed] = [seedsByScore.get(0), seedsByScore.get(100)]
+      const unusable = [null, {}, { extra_data: { counterexamples: ['damaged'] } }]
+      const fixed = await upload(FRAGILE, missed.seed, [...unusable, found.results])
+      expect(fixed.score).toBe(100)
+      const again = await upload(`// Another comment\n${RARE}`, missed.seed, [fixed])
+      expect(again).toMatchObject({ score: 0, output: expect.stringContaining('add this line') })
+      expect(again.extra_data.counterexamples).toEqual(found.results.extra_data.counterexamples)
+    })
+
+    it('costs only the stages that have its attacks', async () => {
+      const upload = student(STAGED)
+      const first = await upload(FRAGILE, 1, [])
+      expect([first.score, (await upload(FRAGILE, 2, [first])).score]).toEqual([2.5, 2.5])
+    })
+  })
+
   it('writes results for Gradescope, even for an upload without a protocol', async () => {
     const at = folderWith({ 't.toml': STAGED, 'a/x.js': FRAGILE, 'a/y.js': FRAGILE, 'b/notes.pdf': '' })
     const results = async name => {

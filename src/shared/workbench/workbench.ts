@@ -243,6 +243,8 @@ export interface CheckOptions {
   require?: Partial<ProtocolSettings>
   /** A scenario to run before the search, such as an earlier counterexample. */
   replay?: Scenario
+  /** The counterexamples of the protocol's earlier versions. The search starts only if it passes them all. */
+  counterexamples?: readonly Scenario[]
   /** The module with an assignment's own checks, which src/workbench/checks.ts describes. */
   checks?: string
   /** The steps that the search may spend on the protocol. Long handlers and long messages count as several. */
