@@ -426,7 +426,7 @@ describe('an agent’s key', () => {
         [JSON.stringify(wrong), 'does not belong to its key']
       ] as const) {
         await dialog.getByLabel('Key text').fill(text)
-        await dialog.getByRole('button', { name: 'Replace the key' }).click()
+        await dialog.getByRole('button', { name: 'Continue' }).click()
         await waitFor(
           `"${message}"`,
           () => dialog.getByRole('alert').innerText(),
@@ -453,9 +453,8 @@ describe('an agent’s key', () => {
         'a rejected file must clear the previous file’s key'
       ).toBe('')
       await dialog.getByLabel('Key text').fill(`Here it is:\n\`\`\`\n${key}\n\`\`\``)
+      await dialog.getByRole('button', { name: 'Continue' }).click()
       await dialog.getByRole('button', { name: 'Replace the key' }).click()
-      await dialog.getByText(second.agentId.slice(0, 20)).waitFor()
-      await dialog.getByRole('button', { name: 'Restart the node' }).click()
       await waitForStatus(page, 'the first agent to be restored', each => each?.agentId === first.agentId, JOIN_MS)
       const isOwnBlockFinal = () =>
         page.evaluate(async () => {

@@ -38,8 +38,8 @@ describe('the testnet command', () => {
       await page.getByRole('button', { name: 'Use another key' }).click()
       const dialog = page.getByRole('dialog')
       await dialog.getByLabel('Key text').fill(alice.key)
+      await dialog.getByRole('button', { name: 'Continue' }).click()
       await dialog.getByRole('button', { name: 'Replace the key' }).click()
-      await dialog.getByRole('button', { name: 'Restart the node' }).click()
       const isReady = (each: Awaited<ReturnType<typeof status>>) =>
         each.name === alice.name && each.peers.length > 0 && each.finalHeight > joined.finalHeight
       await waitForStatus(page, 'the imported account', isReady, FINAL_MS)

@@ -57,6 +57,16 @@ export interface ImportedKey {
   usesFilePassphrase: boolean
 }
 
+/** An import with `asksFirst` has changed nothing, because it would replace the key of another agent. */
+export interface KeyConflict extends ApiFailure {
+  code: 'replaces-key'
+  /** The agent whose key would be lost, with the text of its key file. */
+  stored: { name: string; keyFile: string }
+  importedName: string
+}
+
+export type ImportResult<T> = ApiResult<T> | KeyConflict
+
 /** Where a key is stored for a tab that has not joined yet. */
 export interface KeyTarget {
   /** The room that the tab would join. If null, it is the room in which the file was saved. */
@@ -185,6 +195,7 @@ export interface ImportedNode {
   networkId: Hex
   finalHeight: number
   agentId: Hex
+  name: string
   /** The key file of the previous agent if the import replaced its key, otherwise null. */
   replaced: string | null
   /** Whether the key is the room's authority, which then signs nothing until its user or the other validators act. */
@@ -368,17 +379,19 @@ export interface NodeApi extends ApplicationCalls {
    */
   changePassphrase(current: string | null, next: string | null): Promise<ApiResult<KeyProtection>>
   /**
-   * Replaces this tab's stored agent with the imported key, effective at the next start. The new
-   * key is encrypted with the old key's passphrase, or else with the file's.
+   * Replaces this tab's stored agent with the imported key. The caller must then restart the node.
+   * The new key is encrypted with the old key's passphrase, or else with the file's.
    * @param passphrase opens an encrypted key file
+   * @param asksFirst returns a `KeyConflict` instead of replacing another key
    */
-  importKey(text: string, passphrase: string | null): Promise<ApiResult<ImportedKey>>
+  importKey(text: string, passphrase: string | null, asksFirst: boolean): Promise<ImportResult<ImportedKey>>
   /** Like `importKey`, but for a tab that runs no node. `place` is where its next start finds the key. */
   storeKey(
     text: string,
     passphrase: string | null,
-    target: KeyTarget
-  ): Promise<ApiResult<ImportedKey & { place: string }>>
+    target: KeyTarget,
+    asksFirst: boolean
+  ): Promise<ImportResult<ImportedKey & { place: string }>>
   /**
    * Exports the node as a single file with the latest snapshot, the final chain, its certificates
    * and optionally the key. Anyone who has the key can act as the agent.
@@ -395,8 +408,9 @@ export interface NodeApi extends ApplicationCalls {
    * contains a key, it replaces this tab's stored key. If the file belongs to the network that this
    * node is running, the node halts. The caller must then start it again, even after
    * IMPORT_ROLLED_BACK.
+   * @param asksFirst as for `importKey`
    */
-  importNode(file: Uint8Array, passphrase: string | null): Promise<ApiResult<ImportedNode>>
+  importNode(file: Uint8Array, passphrase: string | null, asksFirst: boolean): Promise<ImportResult<ImportedNode>>
   /**
    * Returns the final block hashes and this agent's transactions from a full node's chain, for use
    * by `resubmit`. Call it before a start with `afresh` discards that chain.

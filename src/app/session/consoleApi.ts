@@ -81,11 +81,11 @@ export interface QuorumbleConsole extends NodeCommands {
    * protected as the stored one is.
    */
   exportNode(options?: { withKey?: boolean; passphrase?: string }): Promise<ApiResult<Uint8Array>>
-  /** Imports a node that `exportNode` wrote. Call `restart()` to run as that node. */
+  /** Imports a node that `exportNode` wrote. A node that runs in the same room restarts as that node. */
   importNode(file: Uint8Array, passphrase?: string): Promise<ApiResult<ImportedNode>>
   /**
-   * Exports the agent's key as text, encrypted with its passphrase if it has one. A key passed to `importKey` takes
-   * effect after `restart()` or `join()`.
+   * Exports the agent's key as text, encrypted with its passphrase if it has one. `importKey` restarts a running
+   * node as the imported agent, and returns the key that it has replaced.
    */
   exportKey(): Promise<ApiResult<string>>
   importKey(text: string, passphrase?: string): Promise<ApiResult<ImportedKey>>
@@ -132,9 +132,14 @@ export function createConsoleApi(session: Session): QuorumbleConsole {
     cut: peerIds => tab.cut(peerIds),
     simulate: simulate as QuorumbleConsole['simulate'],
     exportNode: ({ withKey = false, passphrase } = {}) => tab.ask(api => api.exportNode(withKey, passphrase ?? null)),
-    importNode: (file, passphrase) => importNode(session, file, passphrase ?? null),
+    importNode: async (file, passphrase) => {
+      const result = await importNode(session, file, passphrase ?? null, false)
+      const hasHaltedNode = result.ok && tab.live && result.value.networkId === tab.view.status?.networkId
+      if (hasHaltedNode) await tab.restart()
+      return result
+    },
     exportKey: () => tab.ask(api => api.exportKey()),
-    importKey: (text, passphrase) => importKey(session, text, passphrase ?? null),
+    importKey: (text, passphrase) => importKey(session, text, passphrase ?? null, false),
     changePassphrase: (current, next) => tab.key.changePassphrase(current, next),
     unlock: async passphrase => {
       await tab.unlock(passphrase)

@@ -4,14 +4,16 @@ import { fromHex } from '#core/encoding/bytes'
 import type { ImportedNode, NodeApi } from '#shared/api'
 import type { ApiFailure, ApiResult } from '#shared/apiResult'
 import type { NodeContents } from '#node/runtime/storage/nodeFile'
+import { storedIdentity } from '#node/storage/storedIdentity'
+import { agentIdText } from '#node/storage/watermarkFileName'
 import { changeKeyProtection } from '../storage/keyProtection'
 import {
-  storedAgentId,
   exportEarlierNetwork,
   exportStore,
   importIntoStore,
   importIntoFreeSlot,
   exportKeyFile,
+  keyConflict,
   verifyNodeFile,
   replaceKey,
   storeKeyInFreeSlot
@@ -46,12 +48,12 @@ async function replaceRunningNode(
   } catch (error) {
     // The import may already have replaced the key. In that case `oldKeyFile` is the only copy of
     // the old key and must be returned.
-    const currentAgentId = await storedAgentId(node.store).catch(() => agentId)
+    const current = await storedIdentity(node.store).catch(() => null)
     const { networkId, final } = contents
-    if (currentAgentId !== agentId)
+    if (current !== null && agentIdText(current) !== agentId)
       return {
         ok: true,
-        value: { networkId, finalHeight: final.height, agentId: currentAgentId, replaced: oldKeyFile }
+        value: { networkId, finalHeight: final.height, agentId: agentIdText(current), name: current.name, replaced: oldKeyFile }
       }
     return { ...failureOf(error), code: IMPORT_ROLLED_BACK }
   }
@@ -64,7 +66,7 @@ export function fileCalls(lifecycle: NodeLifecycle) {
   return {
     exportKey: () => lifecycle.withNode(async node => ({ ok: true, value: await keyFileText(node) })),
 
-    importKey: (text, filePassphrase) =>
+    importKey: (text, filePassphrase, asksFirst) =>
       lifecycle.withNode(async node => {
         // An imported key takes effect only at the next start, and an in-memory store would be gone
         // by then.
@@ -74,13 +76,14 @@ export function fileCalls(lifecycle: NodeLifecycle) {
         const result = await replaceKey(
           { store, networkId, headHeight, passphrase: lifecycle.passphrase },
           text,
-          filePassphrase
+          filePassphrase,
+          asksFirst
         )
         if (result.ok && result.value.usesFilePassphrase) lifecycle.passphrase = filePassphrase
         return result
       }),
 
-    storeKey: (text, passphrase, target) => catchAsFailure(() => storeKeyInFreeSlot(text, passphrase, target)),
+    storeKey: (...args) => catchAsFailure(() => storeKeyInFreeSlot(...args)),
 
     keyProtection: () =>
       lifecycle.withNode(async node => {
@@ -103,7 +106,7 @@ export function fileCalls(lifecycle: NodeLifecycle) {
 
     exportEarlier: networkId => catchAsFailure(async () => exportEarlierNetwork(networkId)),
 
-    importNode: (file, passphrase) =>
+    importNode: (file, passphrase, asksFirst) =>
       catchAsFailure(async () => {
         const contents = await verifyNodeFile(file, passphrase)
         if (!contents.ok) return contents
@@ -111,7 +114,10 @@ export function fileCalls(lifecycle: NodeLifecycle) {
         if (node !== null && isInMemory(node)) return MEMORY_ONLY
         const filePassphrase = contents.value.passphraseKey === null ? null : passphrase
         if (node === null || node.runtime.networkId !== contents.value.networkId)
-          return importIntoFreeSlot(contents.value, filePassphrase)
+          return importIntoFreeSlot(contents.value, filePassphrase, asksFirst)
+        const destination = { store: node.store, networkId: node.runtime.networkId, passphrase: lifecycle.passphrase }
+        const conflict = asksFirst ? await keyConflict(destination, contents.value.key?.identity) : null
+        if (conflict !== null) return conflict
         return replaceRunningNode(node, await keyFileText(node), contents.value, lifecycle.passphrase ?? filePassphrase)
       }),
 

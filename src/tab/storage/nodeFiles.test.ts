@@ -7,7 +7,7 @@ import { unlockStore } from '#node/storage/keyLock'
 import { storedIdentity } from '#node/storage/storedIdentity'
 import { MemoryStore } from '#platform/memoryStore'
 import { createIdentity } from '../identity'
-import { exportKeyFile, replaceKey, storeKeyInFreeSlot } from './nodeFiles'
+import { exportKeyFile, importIntoFreeSlot, replaceKey, storeKeyInFreeSlot } from './nodeFiles'
 import { openStore } from './openStore'
 
 const PASSPHRASE = 'correct horse'
@@ -61,6 +61,22 @@ describe('a tab that has not joined', () => {
     await storeKey(await savedKey(null, bob))
     const { value } = await storeKey(await savedKey(null))
     expect(readKeyFile(value.replaced)).toMatchObject({ value: { identity: bob } })
+  })
+
+  it('asks before a key file or a node file replaces a stored key, and offers that key', async () => {
+    const bob = createIdentity('Bob')
+    const target = { networkId, headHeight: 40, place: null }
+    for (let i = 0; i < 2; i++)
+      expect(await storeKeyInFreeSlot(await savedKey(null, bob), null, target, true)).toMatchObject({ ok: true })
+    const results = [
+      await storeKeyInFreeSlot(await savedKey(null), null, target, true),
+      await importIntoFreeSlot({ networkId, key: { identity: ada } }, null, true)
+    ]
+    for (const result of results) {
+      expect(result).toMatchObject({ code: 'replaces-key', stored: { name: 'Bob' }, importedName: 'Ada' })
+      expect(readKeyFile(result.stored.keyFile)).toMatchObject({ value: { identity: bob } })
+    }
+    expect(await nextStart()).toMatchObject({ identity: bob })
   })
 
   it('takes a key file in place of a key that its database has lost', async () => {

@@ -2,9 +2,10 @@
  * Exports and imports node files and key files for this browser's databases. A file is fully
  * verified before anything is written.
  */
-import type { ImportedKey, ImportedNode, KeyTarget } from '#shared/api'
+import type { ImportedKey, ImportedNode, ImportResult, KeyConflict, KeyTarget } from '#shared/api'
 import type { ApiFailure, ApiResult } from '#shared/apiResult'
 import { BACKUP_NODE_START, backupNodeEnd } from '#shared/backupLayout'
+import { equalBytes } from '#core/encoding/bytes'
 import { checkPassphrase, derivePassphraseKey } from '#core/crypto/seal'
 import { VerificationCache } from '#core/crypto/verificationCache'
 import { createAsyncVerifier } from '#core/crypto/verifier'
@@ -57,15 +58,34 @@ interface KeyDestination {
 
 type OpenedKeyFile = KeyFile & { passphrase: string | null }
 
-/** Replaces the store's key with the one in a key file, from the next start. */
+/** Returns what the import of a key would cost, or null if the store holds that key or none is imported. */
+export async function keyConflict(
+  { store, networkId, passphrase }: Omit<KeyDestination, 'headHeight'>,
+  imported: Identity | undefined
+): Promise<KeyConflict | null> {
+  const { name, secretKey } = await storedIdentity(store)
+  if (imported === undefined || equalBytes(imported.secretKey, secretKey)) return null
+  return {
+    ok: false,
+    code: 'replaces-key',
+    message: `The import would replace the key of ${name}.`,
+    stored: { name, keyFile: await exportKeyFile(store, networkId, passphrase) },
+    importedName: imported.name
+  }
+}
+
+/** Replaces the store's key with the one in a key file. */
 export async function replaceKey(
   destination: KeyDestination,
   text: string,
-  filePassphrase: string | null
-): Promise<ApiResult<ImportedKey>> {
+  filePassphrase: string | null,
+  asksFirst: boolean
+): Promise<ImportResult<ImportedKey>> {
   const file = openKeyFile(text, filePassphrase)
   if (!file.ok) return { ok: false, code: file.code, message: file.detail }
-  const replaced = await exportKeyFile(destination.store, destination.networkId, destination.passphrase)
+  const conflict = await keyConflict(destination, file.value.identity)
+  if (conflict !== null && asksFirst) return conflict
+  const replaced = conflict?.stored.keyFile ?? (await exportKeyFile(destination.store, destination.networkId, destination.passphrase))
   return { ok: true, value: { ...(await installKey(destination, file.value)), replaced } }
 }
 
@@ -73,19 +93,22 @@ export async function replaceKey(
 export async function storeKeyInFreeSlot(
   text: string,
   filePassphrase: string | null,
-  target: KeyTarget
-): Promise<ApiResult<ImportedKey & { place: string }>> {
+  target: KeyTarget,
+  asksFirst: boolean
+): Promise<ImportResult<ImportedKey & { place: string }>> {
   const file = openKeyFile(text, filePassphrase)
   if (!file.ok) return { ok: false, code: file.code, message: file.detail }
   const networkId = target.networkId ?? file.value.promised?.networkId
   if (networkId === undefined) return NO_ROOM_FOR_KEY
   return withFreeSlot(networkId, target.place, async (store, place) => {
     const { hasKey } = await examineDatabase(place)
+    const destination = { store, networkId, headHeight: target.headHeight, passphrase: null }
+    const conflict = hasKey && asksFirst ? await keyConflict(destination, file.value.identity) : null
+    if (conflict !== null) return conflict
     const replaced = hasKey ? await exportKeyFile(store, networkId, null) : null
     // What is left of a chain is useless without the values that were lost with the key.
     if (!hasKey) await store.forgetChain()
-    const imported = await installKey({ store, networkId, headHeight: target.headHeight, passphrase: null }, file.value)
-    return { ...imported, replaced, place }
+    return { ok: true, value: { ...(await installKey(destination, file.value)), replaced, place } }
   })
 }
 
@@ -175,6 +198,7 @@ export async function importIntoStore(
     networkId: contents.networkId,
     finalHeight: contents.final.height,
     agentId: agentIdText(identity),
+    name: identity.name,
     replaced: null,
     isRestoredAuthority
   }
@@ -194,9 +218,6 @@ function withSilentKey(contents: NodeContents): NodeContents {
   }
 }
 
-/** Returns the id of the agent whose key is in the store. */
-export const storedAgentId = async (store: NodeStore): Promise<string> => agentIdText(await storedIdentity(store))
-
 /**
  * Imports a node file into one of the browser's identity databases (slots) for the file's network.
  * It picks a database that no tab is using. The agent that is already stored there is kept unless
@@ -204,16 +225,24 @@ export const storedAgentId = async (store: NodeStore): Promise<string> => agentI
  */
 export const importIntoFreeSlot = (
   contents: NodeContents,
-  passphrase: string | null
-): Promise<ApiResult<ImportedNode>> =>
-  withFreeSlot(contents.networkId, null, store => importIntoStore(store, contents, passphrase))
+  passphrase: string | null,
+  asksFirst: boolean
+): Promise<ImportResult<ImportedNode>> =>
+  withFreeSlot(contents.networkId, null, async (store, place) => {
+    const { hasKey } = await examineDatabase(place)
+    const destination = { store, networkId: contents.networkId, passphrase: null }
+    const conflict = hasKey ? await keyConflict(destination, contents.key?.identity) : null
+    if (conflict !== null && asksFirst) return conflict
+    const imported = await importIntoStore(store, contents, passphrase)
+    return { ok: true, value: { ...imported, replaced: conflict?.stored.keyFile ?? null } }
+  })
 
 /** @param own the slot to take if it is free */
 async function withFreeSlot<T>(
   networkId: string,
   own: string | null,
-  work: (store: NodeStore, slotName: string) => Promise<T>
-): Promise<ApiResult<T>> {
+  work: (store: NodeStore, slotName: string) => Promise<ImportResult<T>>
+): Promise<ImportResult<T>> {
   const { store, slot } = await openSlotStore(networkId, { own })
   try {
     const locked = await store.sealedKey()
@@ -223,7 +252,7 @@ async function withFreeSlot<T>(
         code: 'locked',
         message: `${locked.name} is already stored here, and its key is protected by a passphrase. Start that node first, then import the file.`
       }
-    return { ok: true, value: await work(store, slot.name) }
+    return await work(store, slot.name)
   } finally {
     await store.close()
     await slot.release()

@@ -56,14 +56,19 @@ export const nodeText = {
   /** The import of a key into a running node. */
   laterImport: {
     title: 'Use another key',
-    note: 'This tab switches to the new key’s agent when the node next starts. Your current key is shown afterwards so that you can save it.',
-    submit: 'Replace the key',
-    done: (name: string) => `${isolate(name)}’s key was imported. Restart the node to use that agent.`,
-    start: 'Restart the node'
+    note: 'This tab becomes the agent of the key that you enter. You can save your current key in the next step.',
+    submit: 'Continue',
+    done: (name: string) => `This tab is now ${isolate(name)}.`
+  },
+  /** The question before any import replaces a stored key. */
+  replacement: {
+    cost: (stored: string, imported: string) =>
+      `${isolate(imported)}’s key will replace ${isolate(stored)}’s in this browser. Without a saved key, ${isolate(stored)}’s name and balance are lost.`,
+    save: (name: string) => `Save ${isolate(name)}’s key`,
+    confirm: 'Replace the key'
   },
   lost: { title: 'Your key is missing', newAgent: 'Start as a new agent' },
   importTooLong: 'This text is too long to be a key. A key file has at most about 1,000 characters.',
-  importOld: 'This is your previous key. Save it if you want to use that agent again:',
   restart: 'Restart the node',
   restartNote: 'The change takes effect when the node restarts.',
   noPeers: 'No peers are connected yet. Invite someone, or open this page in a second tab.',

@@ -78,6 +78,5 @@ export const storageText = {
   importedAuthority:
     'This key runs the room, which may have continued since the file was saved. It does not vote for now, because that could finalise conflicting blocks. If the room pauses and this is its newest copy, press “Force a restart”.',
   importUndone: (message: string) => `Nothing was imported, and your node is unchanged. ${message}`,
-  importedOld: 'This is your previous key. Save it if you want to use that agent again:',
   go: 'Continue as this node'
 }

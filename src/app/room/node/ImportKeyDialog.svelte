@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ImportedKey } from '#shared/api'
+  import type { ImportedKey, KeyConflict } from '#shared/api'
   import { plainTextOf } from '#shared/text/fileText'
   import { t } from '../../i18n'
   import { nodeText } from '../../i18n/node/node'
@@ -8,7 +8,7 @@
   import { useApp } from '../../session/appContext'
   import { pickedFiles } from '../../ui/pickedFiles'
   import Dialog from '../../ui/Dialog.svelte'
-  import ReplacedKey from './ReplacedKey.svelte'
+  import ReplaceKeyQuestion from './ReplaceKeyQuestion.svelte'
   import { VERBATIM } from '../../ui/verbatim'
 
   /**
@@ -16,8 +16,9 @@
    * Nothing changes until the user confirms.
    */
   let { onclose }: { onclose: () => void } = $props()
-  const { session } = useApp()
-  const words = session.live ? nodeText.laterImport : nodeText.firstImport
+  const { session, announcer } = useApp()
+  const hasJoined = session.live
+  const words = hasJoined ? nodeText.laterImport : nodeText.firstImport
 
   /**
    * A key file has at most about 1,000 characters, so anything longer than this is another kind of file.
@@ -28,6 +29,7 @@
   let error = $state('')
   let passphrase = $state('')
   let working = $state(false)
+  let conflict = $state.raw<KeyConflict | null>(null)
   let imported = $state.raw<ImportedKey | null>(null)
 
   async function readFile(event: Event & { currentTarget: HTMLInputElement }) {
@@ -42,34 +44,39 @@
     else if (!content.ok) error = content.message
     else text = content.value
   }
-  async function replaceKey(event: SubmitEvent) {
+  function submit(event: SubmitEvent) {
     event.preventDefault()
     error = text.length > MAX_KEY_TEXT_LENGTH ? nodeText.importTooLong : ''
-    if (error !== '') return
+    if (error === '') void takeKey(true)
+  }
+  async function takeKey(asksFirst: boolean) {
     working = true
-    const result = await importKey(session, text, passphrase === '' ? null : passphrase)
+    const result = await importKey(session, text, passphrase === '' ? null : passphrase, asksFirst)
     working = false
+    conflict = 'stored' in result ? result : null
     if (!result.ok) {
-      error = result.message
+      error = conflict === null ? result.message : ''
       return
     }
     text = passphrase = ''
-    imported = result.value
+    // The restart of a running node has closed this dialog.
+    if (hasJoined) announcer.announceNow(words.done(result.value.name))
+    else imported = result.value
   }
-  async function restart() {
-    const { tab } = session
+  async function join() {
     onclose()
-    await (tab.live ? tab.restart() : tab.join())
+    await session.tab.join()
   }
 </script>
 
 <Dialog title={words.title} closable={!working} {onclose}>
   {#if imported}
     <p>{words.done(imported.name)}</p>
-    {#if imported.replaced !== null}<ReplacedKey text={imported.replaced} note={nodeText.importOld} />{/if}
-    <button class="button primary" type="button" onclick={restart}>{words.start}</button>
+    <button class="button primary" type="button" onclick={join}>{nodeText.firstImport.start}</button>
+  {:else if conflict}
+    <ReplaceKeyQuestion {conflict} isWorking={working} onreplace={() => takeKey(false)} oncancel={onclose} />
   {:else}
-    <form class="stack" onsubmit={replaceKey}>
+    <form class="stack" onsubmit={submit}>
       <p>{words.note}</p>
       <label for="key-text">{nodeText.importText}</label>
       <textarea
@@ -88,7 +95,7 @@
       <p id="key-error" class="error" role="alert">{error}</p>
       <div class="actions">
         <button
-          class={['button', session.live ? 'danger' : 'primary']}
+          class="button primary"
           type="submit"
           disabled={working || text.trim() === ''}
         >

@@ -1,14 +1,15 @@
 <script lang="ts">
+  import { onDestroy } from 'svelte'
   import { BACKUP_NODE_START, backupNodeEnd } from '#shared/backupLayout'
   import { IMPORT_ROLLED_BACK } from '#shared/api'
-  import type { ImportedNode } from '#shared/api'
+  import type { ImportedNode, KeyConflict } from '#shared/api'
   import { t } from '../../i18n'
   import { storageText as s } from '../../i18n/node/storage'
   import { useApp } from '../../session/appContext'
   import { shortHash } from '../../i18n/format'
   import { importNode, startImportedNode } from '../../session/node/replaceNode'
   import Dialog from '../../ui/Dialog.svelte'
-  import ReplacedKey from './ReplacedKey.svelte'
+  import ReplaceKeyQuestion from './ReplaceKeyQuestion.svelte'
 
   /**
    * A dialog that imports a node from an exported file. If the import fails, the current node's
@@ -27,7 +28,13 @@
   let passphrase = $state('')
   let error = $state('')
   let working = $state(false)
+  let conflict = $state.raw<KeyConflict | null>(null)
   let done = $state.raw<ImportedNode | null>(null)
+  /** Resolves to the node that the latest attempt has imported, if any. */
+  let attempt: Promise<ImportedNode | null> = Promise.resolve(null)
+
+  // The stored node has changed, so the tab must become it even if the user leaves by going Back.
+  onDestroy(() => void attempt.then(async imported => imported && startImportedNode(session, imported)))
 
   /** A server's backup can be far larger than a tab's memory, and a tab needs only its first part. */
   async function withoutHistory(chosen: File): Promise<Blob> {
@@ -35,31 +42,38 @@
     return chosen.slice(0, backupNodeEnd(start) ?? chosen.size)
   }
 
-  async function importFile(event: SubmitEvent) {
+  function submit(event: SubmitEvent) {
     event.preventDefault()
-    if (file === null) return
+    attempt = importFile(true)
+  }
+  function replaceKey() {
+    working = true
+    attempt = importFile(false).finally(() => {
+      working = false
+      conflict = null
+    })
+  }
+  async function importFile(asksFirst: boolean): Promise<ImportedNode | null> {
+    if (file === null) return null
     // The browser cannot read a file that was overwritten, or whose drive was removed, after the
     // user chose it.
     const node = await withoutHistory(file).catch(() => null)
     error = node !== null && node.size > MAX_FILE_BYTES ? s.importTooLarge(MAX_FILE_BYTES) : ''
-    if (error !== '') return
+    if (error !== '') return null
     const content = (await node?.arrayBuffer().catch(() => null)) ?? null
     if (content === null) {
       error = s.importGone
-      return
+      return null
     }
     working = true
-    const result = await importNode(session, new Uint8Array(content), passphrase === '' ? null : passphrase)
+    const result = await importNode(session, new Uint8Array(content), passphrase === '' ? null : passphrase, asksFirst)
     working = false
     if (result.ok) done = result.value
+    else if ('stored' in result) conflict = result
     else error = result.message
     // Rolling back restarts the node, which closes this dialog, so the error is also announced.
     if (!result.ok && result.code === IMPORT_ROLLED_BACK) announcer.announceNow(s.importUndone(result.message))
-  }
-  async function startNode() {
-    const imported = done!
-    onclose()
-    await startImportedNode(session, imported)
+    return result.ok ? result.value : null
   }
 </script>
 
@@ -67,10 +81,11 @@
   {#if done}
     <p>{s.imported(done.finalHeight, shortHash(done.agentId, 12))}</p>
     {#if done.isRestoredAuthority}<p>{s.importedAuthority}</p>{/if}
-    {#if done.replaced !== null}<ReplacedKey text={done.replaced} note={s.importedOld} />{/if}
-    <button class="button primary" type="button" onclick={startNode}>{s.go}</button>
+    <button class="button primary" type="button" onclick={onclose}>{s.go}</button>
+  {:else if conflict}
+    <ReplaceKeyQuestion {conflict} isWorking={working} onreplace={replaceKey} oncancel={onclose} />
   {:else}
-    <form class="stack" onsubmit={importFile}>
+    <form class="stack" onsubmit={submit}>
       <p>{s.importNote}</p>
       <label for="node-file">{s.importFile}</label>
       <input

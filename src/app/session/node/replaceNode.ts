@@ -1,5 +1,5 @@
 /** Actions that replace this tab's node with an imported node, a new agent or a new network. */
-import { IMPORT_ROLLED_BACK, type ImportedNode } from '#shared/api'
+import { IMPORT_ROLLED_BACK, type ImportedNode, type ImportResult, type NodeApi } from '#shared/api'
 import type { ApiResult } from '#shared/apiResult'
 import { callOnce } from '#shared/workers/client'
 import type { ConflictRule } from '#shared/views/room'
@@ -9,14 +9,17 @@ import type { Session } from '../session.svelte'
  * Imports a node from a file, using a temporary worker if this tab is not a node. A node that is
  * running in the same network is halted, and `startImportedNode` then starts the imported one. If
  * storing the import fails, the old node restarts automatically.
+ * @param asksFirst returns a `KeyConflict` instead of replacing another key
  */
 export async function importNode(
-  { tab, backend }: Session,
+  { tab, backend, settings }: Session,
   file: Uint8Array,
-  passphrase: string | null
-): Promise<ApiResult<ImportedNode>> {
-  if (!tab.live) return callOnce(backend.openNode(null), api => api.importNode(file, passphrase))
-  const result = await tab.ask(api => api.importNode(file, passphrase))
+  passphrase: string | null,
+  asksFirst: boolean
+): Promise<ImportResult<ImportedNode>> {
+  const request = (api: NodeApi) => api.importNode(file, passphrase, asksFirst)
+  const result = await (tab.live ? tab.ask(request) : callOnce(backend.openNode(null), request))
+  if (result.ok && result.value.replaced !== null && !tab.live) settings.change({ name: result.value.name })
   if (!result.ok && result.code === IMPORT_ROLLED_BACK) await tab.restart()
   return result
 }
