@@ -250,7 +250,8 @@ export class KillHarness {
    */
   async runWithSharedKey(heights: number): Promise<SharedKeyStats> {
     const first = this.#pages[0]!
-    const duplicate = await this.#openTab()
+    // The server would make one of the two stop, so this tab links only to the other tabs.
+    const duplicate = await this.#openTab('?transports=tab')
     const key = await first.evaluate(() => window.quorumble!.exportKey())
     if (!key.ok) throw new Error(key.message)
     const taken = await duplicate.evaluate(text => window.quorumble!.importKey(text), key.value)
@@ -331,8 +332,8 @@ export class KillHarness {
   }
 
   /** A tab whose database is gone asks its user, who chooses a new agent. `thrownAway` counts those. */
-  async #openTab(): Promise<Page> {
-    const page = await openPage(this.context, this.server.url, 'unseen')
+  async #openTab(search = ''): Promise<Page> {
+    const page = await openPage(this.context, this.server.url + search, 'unseen')
     if ((await page.evaluate(() => window.quorumble!.join())) === null)
       await page.getByRole('button', { name: 'Start as a new agent' }).click()
     await waitForStatus(page, 'a node with an identity', each => each.agentId !== '', TIMEOUT_MS)

@@ -65,6 +65,11 @@ export interface NetworkHandlers {
    * must not rely on it for forwarding.
    */
   isOutOfSync?(): boolean
+  /**
+   * Called when another running node has proved that it holds this node's key. This node must then stop
+   * signing. If it lacks this handler, the other node is asked to stop instead.
+   */
+  onKeyRunsElsewhere?: (() => void) | undefined
 }
 
 export class RequestError extends Error {

@@ -24,7 +24,7 @@ export function findingText(finding: StoreFinding): Limitation {
       }
     case 'key-in-use':
       return {
-        what: 'This key is in use twice',
+        what: 'This key is running somewhere else',
         effect:
           'Another tab or server on this device votes with this key from a separate database. To avoid signing twice, only one of the two votes at each height.',
         remedy: 'Stop one of them, or use another key here.'

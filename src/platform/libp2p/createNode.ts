@@ -1,7 +1,7 @@
 import { identify } from '@libp2p/identify'
 import type { Identify } from '@libp2p/identify'
 import type { GossipSub } from '@libp2p/gossipsub'
-import type { Libp2p } from '@libp2p/interface'
+import type { Libp2p, PrivateKey } from '@libp2p/interface'
 import { ping } from '@libp2p/ping'
 import { createLibp2p } from 'libp2p'
 import type { Libp2pOptions } from 'libp2p'
@@ -22,6 +22,7 @@ type NodeServices = { identify: Identify; ping: unknown; pubsub: GossipSub }
  */
 export interface NodeParts {
   libp2p: Libp2p<NodeServices>
+  privateKey: PrivateKey
   gate: GossipGate
   penalties: Penalties
 }
@@ -40,8 +41,9 @@ export async function createNode(init: NodeInit): Promise<NodeParts> {
   const gate = new GossipGate()
   const penalties = new Penalties()
   const pubsub = createGossipsub(init.networkId, peer => penalties.score(peer, Date.now()))
+  const options = await connectionOptions(init)
   const libp2p = await createLibp2p({
-    ...(await connectionOptions(init)),
+    ...options,
     services: {
       ...init.services,
       // `Libp2pNetwork` identifies only its peers in gossip, because a feed does not need it.
@@ -51,5 +53,5 @@ export async function createNode(init: NodeInit): Promise<NodeParts> {
     }
   })
   timeHandshakes(libp2p)
-  return { libp2p: libp2p as unknown as Libp2p<NodeServices>, gate, penalties }
+  return { libp2p: libp2p as unknown as Libp2p<NodeServices>, privateKey: options.privateKey!, gate, penalties }
 }

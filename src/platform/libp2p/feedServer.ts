@@ -19,6 +19,8 @@ import { feedProtocol } from './protocols'
 
 export interface FeedServerInit {
   maxFollowers: number
+  /** Decides whether a connection may follow, which ends the same peer's earlier connection. */
+  admits(connection: Connection): Promise<boolean>
   /** Called when a connection starts or stops being a follower's, unless it has closed. */
   onRole(connection: Connection, isFollower: boolean): void
   /** Validates a follower's message and passes it on to gossip. */
@@ -114,6 +116,7 @@ export class FeedServer {
   }
 
   async #read(stream: Stream, connection: Connection): Promise<void> {
+    if (!(await this.#init.admits(connection))) return
     let follower: Follower | null = null
     try {
       // A published message follows one byte for its topic.

@@ -16,6 +16,7 @@ import type {
 import { RequestError, TOPICS } from '#node/ports'
 import { ConnectionTable } from './connectionTable'
 import type { NodeParts } from './createNode'
+import { answerDuplicateKeyChecks, DuplicateKeyCheck } from './duplicateKeys'
 import { FeedClient } from './feedClient'
 import { FeedServer } from './feedServer'
 import { SCORE_THRESHOLDS } from './gossip'
@@ -81,6 +82,7 @@ export class Libp2pNetwork implements Network {
   readonly #followers: FeedServer
   readonly #relays: RelayManager
   readonly #links: LinkManager
+  readonly #duplicates: DuplicateKeyCheck
   readonly #directory = new PeerDirectory()
   readonly #iceServers: IceServerCache
   readonly #list: LinkList
@@ -101,6 +103,7 @@ export class Libp2pNetwork implements Network {
     this.#init = init
     this.peerId = parts.libp2p.peerId.toString()
     this.#connections = new ConnectionTable(init.directory)
+    this.#duplicates = new DuplicateKeyCheck(parts.libp2p, init.networkId)
     // A feed has keep-alives of its own.
     this.#liveness = new LivenessMonitor({
       getConnections: () => this.#connections.all().filter(connection => this.#feeds.statusOf(connection) === null)
@@ -114,6 +117,7 @@ export class Libp2pNetwork implements Network {
     })
     this.#followers = new FeedServer({
       maxFollowers: init.maxFollowers ?? MAX_FOLLOWERS,
+      admits: connection => this.#duplicates.admits(connection),
       onRole: (connection, isFollower) => this.#setRole(connection, isFollower),
       onPublish: (from, topic, bytes) => this.#publishFor(from, topic, bytes),
       isBlocked: peer => this.#isBlocked(peer),
@@ -184,6 +188,7 @@ export class Libp2pNetwork implements Network {
       isBlocked: peer => this.#isBlocked(peer),
       isFollower: peer => this.#followers.connectionOf(peer) !== undefined
     })
+    await answerDuplicateKeyChecks(libp2p, this.#init.networkId, this.#parts.privateKey, handlers.onKeyRunsElsewhere)
     if (this.#init.directory) await this.#serve()
     for (const topic of TOPICS) {
       const name = topicName(this.#init.networkId, topic)
@@ -290,6 +295,7 @@ export class Libp2pNetwork implements Network {
     await this.#directory.serve(
       libp2p,
       networkId,
+      connection => this.#duplicates.admits(connection),
       connection => {
         if (this.#connections.isUndecided(connection)) this.#setRole(connection, false)
         else this.#upkeep()
@@ -311,7 +317,7 @@ export class Libp2pNetwork implements Network {
       if (this.#connections.remove(connection)) this.#upkeep()
     } else {
       this.#connections.decide(connection)
-      this.#followers.dropStale(connection)
+      void this.#duplicates.admits(connection).then(isAdmitted => isAdmitted && this.#followers.dropStale(connection))
       this.#upkeep()
     }
   }

@@ -60,18 +60,21 @@ export class PeerDirectory {
   readonly #relays = new Set<string>()
 
   /**
+   * @param admits decides whether a connection may subscribe, which ends the same peer's earlier subscription
    * @param onSubscribe called after a peer has been added
    * @param onUnsubscribe called after its stream has ended
    */
   async serve(
     libp2p: Libp2p,
     networkId: string,
+    admits: (connection: Connection) => Promise<boolean>,
     onSubscribe: (connection: Connection) => void,
     onUnsubscribe: (connection: Connection) => void
   ): Promise<void> {
     await libp2p.handle(
       directoryProtocol(networkId),
-      (stream, connection) => {
+      async (stream, connection) => {
+        if (!(await admits(connection)) || stream.status !== 'open') return
         this.#subscribe(connection.remotePeer.toString(), stream)
         stream.addEventListener('close', () => onUnsubscribe(connection))
         onSubscribe(connection)

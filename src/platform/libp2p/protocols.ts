@@ -18,5 +18,7 @@ export const requestProtocol = (networkId: string) => `${base(networkId)}/req/1.
 export const directoryProtocol = (networkId: string) => `${base(networkId)}/peers/2.0.0`
 /** The protocol by which a server pushes a feed to a follower (see feedFrames.ts). */
 export const feedProtocol = (networkId: string) => `${base(networkId)}/feed/1.0.0`
+/** The protocol by which a server finds out that two nodes run one key (see duplicateKeys.ts). */
+export const duplicateKeyProtocol = (networkId: string) => `${base(networkId)}/duplicate-key/1.0.0`
 /** The protocol by which a relay lists STUN and TURN servers (see iceServerExchange.ts). */
 export const iceServerProtocol = (networkId: string) => `${base(networkId)}/ice/1.0.0`

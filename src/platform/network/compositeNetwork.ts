@@ -146,7 +146,8 @@ export class CompositeNetwork implements Network {
       onGossip: (from, topic, bytes) =>
         this.#deliverOnce(index, topic, bytes, () => handlers.onGossip(from, topic, bytes)),
       onRequest: (from, bytes) => handlers.onRequest(from, bytes),
-      onLinks: () => handlers.onLinks(this.links())
+      onLinks: () => handlers.onLinks(this.links()),
+      onKeyRunsElsewhere: handlers.onKeyRunsElsewhere
     }
   }
 
