@@ -469,6 +469,8 @@ describe('browser data from release 6670d1e3', () => {
     )
 
     const second = await openPage(context, `http://${HOST}/`)
+    await second.getByText('Maple-38', { exact: true }).waitFor()
+    await second.getByRole('button', { name: 'Take part' }).click()
     await second.getByText(/Maple-38.* is locked/).waitFor()
     await second.getByLabel('Passphrase', { exact: true }).fill('correct horse battery staple')
     await second.getByRole('button', { name: 'Unlock and join' }).click()

@@ -114,6 +114,7 @@ describe('the Testnet screen', () => {
       await waitForColumn(page, '.voting', /,Stopped$/)
       const second = await openPage(context, `${url}#/testnet`)
       pages.push(second)
+      await press(second, 'Take part')
       await waitForColumn(second, '.peers', /^3,3,3,–,3$/)
       const joined = await waitForStatus(
         second,

@@ -60,7 +60,7 @@ export const FEATURES = {
     sources: ['src/node/storage/', 'src/node/runtime/storage/', 'src/platform/browser/', 'src/tab/storage/'],
     specs: ['storage', 'released', 'severalTabs', 'storageAtStart']
   },
-  keys: { sources: ['src/app/room/node/', 'src/tab/identity'], specs: ['keyLock', 'disclosures'] },
+  keys: { sources: ['src/app/room/node/', 'src/tab/identity'], specs: ['keyLock', 'whoYouAre', 'disclosures'] },
   'light nodes': {
     sources: ['src/core/light/', 'src/node/light/', 'src/node/lightServer/', 'src/node/runtime/light/'],
     specs: ['light', 'longChain', 'phoneGallery']

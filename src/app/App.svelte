@@ -204,7 +204,9 @@
     {#await import('./room/joining/ResubmissionCard.svelte') then { default: Resubmission }}<Resubmission />{/await}
   {/if}
   {#if reservesClassCard}<div class="card" style:height="{classCardSpace.reserved}px"></div>{/if}
-  {#if session.live}
+  {#if session.live && session.tab.isWatcher}
+    {#await import('./room/joining/WatcherNotice.svelte') then { default: WatcherNotice }}<WatcherNotice />{/await}
+  {:else if session.live}
     {#await LAZY_COMPONENTS.notices() then { default: Notices }}<Notices />{/await}
   {/if}
   {#if route.screen === 'now' && session.live && session.tab.role.isLightForSize && !notice}
@@ -244,7 +246,7 @@
       <FailedPart isScreen />
     {/await}
   {/if}
-  {#if session.live && session.view.status?.role === 'light'}
+  {#if session.live && session.view.status?.role === 'light' && !session.tab.isWatcher}
     {#await import('./room/node/LightNodeCard.svelte') then { default: LightNote }}<LightNote />{/await}
   {/if}
 </main>

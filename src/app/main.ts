@@ -19,6 +19,7 @@ import { showServerWaits } from './shell/serverWaitNotice'
 import { createConsoleApi, type QuorumbleConsole } from './session/consoleApi'
 import { supportPrinting } from './shell/printing'
 import { repairHash } from './session/navigation/repairHash'
+import { takeNewAgentMark } from './session/navigation/newAgentLink'
 import { parseRoute } from './session/navigation/routes'
 import type { ClassPresence } from './session/environment'
 import { takeInvitation } from './session/offeredCode.svelte'
@@ -55,6 +56,7 @@ async function askForClass(): Promise<ClassPresence> {
 
 takeInvitation()
 addEventListener('hashchange', takeInvitation)
+const mayBeNewAgent = takeNewAgentMark()
 const storage = browserStorage()
 const settings = new Settings(storage, location.search, browserStorage('sessionStorage'))
 const askServer = createBootstrap(declaredServer(), location.protocol === 'https:')
@@ -114,7 +116,7 @@ function start(simulate: () => Promise<void>): void {
   if (hasStarted) return
   hasStarted = true
   registerOfflineWorker()
-  if (!isClassPage) void (resumesNode ? session.tab.joinAgain() : simulate())
+  if (!isClassPage) void (resumesNode ? session.tab.joinAgain(mayBeNewAgent) : simulate())
   void import('./shell/browserTranslation').then(({ supportBrowserTranslation }) =>
     supportBrowserTranslation(document.body, () =>
       [...session.node.agents, ...session.sim.agents].map(({ name }) => name)

@@ -140,6 +140,13 @@ export interface StartOptions {
    * or has been erased, and the worker fails as soon as another node wants it.
    */
   isStandIn?: boolean
+  /**
+   * Fails with `AGENT_IN_USE` instead of becoming another agent, if another tab runs the one at `place`, or the
+   * browser's first one if `place` is null. Set it when the user has not asked for this start.
+   */
+  onlyResumes?: boolean
+  /** Registers no agent, so that the node leaves no trace on the chain. Set `temporary` and the light role too. */
+  isWatcher?: boolean
   /** How disputes are decided if this start founds the origin's own network. The default is `majority`. */
   conflicts?: ConflictRule
   /** Runs as this worker node of the browser's testnet, whose identity no tab takes otherwise. */
@@ -176,6 +183,14 @@ export type { TransactionIntent } from './chain/intents'
  */
 export interface LockedFailure extends ApiFailure {
   agent: { publicKey: Hex; name: string }
+}
+
+/** The failure code of a start with `onlyResumes` whose agent runs in another tab. */
+export const AGENT_IN_USE = 'agent-in-use'
+
+export interface AgentInUseFailure extends ApiFailure {
+  /** The stored agent that a start would run instead, or null if it would create one. */
+  nextName: string | null
 }
 
 /**
@@ -246,7 +261,7 @@ export interface NodeApi extends ApplicationCalls {
    * Opens the store and the network and starts the node. Progress is reported as events through
    * `subscribe`.
    */
-  start(options: StartOptions): Promise<StartResult | LockedFailure>
+  start(options: StartOptions): Promise<StartResult | LockedFailure | AgentInUseFailure>
   status(): Promise<Status>
   /**
    * Returns the current proposer ranking, how this node's recent proposals ended, and whether the
@@ -378,6 +393,8 @@ export interface NodeApi extends ApplicationCalls {
    *   which case nothing has changed
    */
   changePassphrase(current: string | null, next: string | null): Promise<ApiResult<KeyProtection>>
+  /** Resolves once the node has stopped because another node has proved that it runs the same key. */
+  whenKeyRunsElsewhere(): Promise<void>
   /**
    * Replaces this tab's stored agent with the imported key. The caller must then restart the node.
    * The new key is encrypted with the old key's passphrase, or else with the file's.

@@ -40,6 +40,7 @@ export function createNodeService(rtcPort: Promise<MessagePort | null>): NodeApi
 
     start: options => lifecycle.start(options),
     stop: () => lifecycle.stop(),
+    whenKeyRunsElsewhere: () => lifecycle.keyRunsElsewhere,
     leave: canWait => lifecycle.leave(canWait),
     subscribe: listener => lifecycle.subscribe(listener),
     unsubscribe: id => lifecycle.unsubscribe(id),

@@ -94,12 +94,14 @@ export interface StartListener {
    * Called when this tab loses its exclusive hold on its stored identity. The node must then stop.
    */
   onLost: () => void
+  /** Called when another node has proved that it runs this key. The network has stopped, and the node must too. */
+  onKeyRunsElsewhere: () => void
 }
 
 export async function openNode(
   options: StartOptions,
   rtcPort: MessagePort | null,
-  { onProgress, warn, onLost }: StartListener
+  { onProgress, warn, onLost, onKeyRunsElsewhere }: StartListener
 ): Promise<OpenedNode> {
   const missing = detectLimitations(options)
   if (options.name !== null) validateName(options.name)
@@ -114,6 +116,7 @@ export async function openNode(
       only: options.testnetWorker === undefined ? undefined : reservedSlot(options.testnetWorker),
       isBorrowed: options.isStandIn,
       temporary: options.temporary,
+      onlyResumes: options.onlyResumes,
       // A bot has no user to ask, and nobody has saved its key.
       replacesLostKey: options.replacesLostKey === true || (options.isUnattended === true && !options.isStandIn),
       onLost,
@@ -169,7 +172,8 @@ export async function openNode(
       { ...options, transports: usable },
       rtcPort,
       reason => void missing.push(remoteNetworkLimitation(reason))
-    )
+    ),
+    onKeyRunsElsewhere
   )
   // Start connecting while the chain loads. If this fails, the error surfaces again when the node
   // starts the network.
@@ -197,7 +201,7 @@ export async function openNode(
   const arrivals: OpenedNode['arrivals'] = { log: null }
   const runtime =
     role === 'light'
-      ? await TabLightRuntime.open({ ...shared, checkpoint, hasScreen: true }, chain)
+      ? await TabLightRuntime.open({ ...shared, checkpoint, hasScreen: true, isWatcher: options.isWatcher }, chain)
       : await NodeRuntime.open(
           {
             ...shared,

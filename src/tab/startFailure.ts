@@ -1,4 +1,5 @@
 import { StoreError } from '#node/ports'
+import { AGENT_IN_USE } from '#shared/api'
 import type { ApiFailure } from '#shared/apiResult'
 import { messageOf } from '#shared/text/errorMessage'
 
@@ -22,6 +23,13 @@ export class LockedKeyError extends StartFailure {
     readonly agent: { publicKey: string; name: string }
   ) {
     super(code, message)
+  }
+}
+
+/** The start was to resume an agent that another tab runs. */
+export class AgentInUseError extends StartFailure {
+  constructor(readonly nextName: string | null) {
+    super(AGENT_IN_USE, 'Another tab runs this agent.')
   }
 }
 

@@ -78,6 +78,36 @@ describe('the role of a phone', () => {
   })
 })
 
+describe('who a tab is', () => {
+  it('is not saved or changed when another tab runs the agent that it was to resume', async () => {
+    loadSettings().change({ wasNode: true, name: 'Moth' })
+    const { tab, settings } = session()
+    workers.startFailure = { ok: false, code: 'agent-in-use', message: '', nextName: null }
+    await tab.joinAgain()
+    expect(workers.options).toMatchObject({ onlyResumes: true })
+    expect([tab.phase, settings.name]).toEqual(['simulation', null])
+    expect(loadSettings()).toMatchObject({ wasNode: true, name: 'Moth' })
+  })
+
+  it('may be a new agent if the user joins while the tab is still trying to resume', async () => {
+    const { tab } = session()
+    workers.startFailure = { ok: false, code: 'agent-in-use', message: '', nextName: null }
+    await Promise.all([tab.joinAgain(), tab.join()])
+    expect(workers.options?.onlyResumes).toBeUndefined()
+  })
+
+  it('is remembered while the tab watches after its key has turned up somewhere else', async () => {
+    const { tab, settings } = session()
+    await tab.join()
+    settings.change({ name: 'Ada' })
+    workers.reportKeyRunsElsewhere()
+    await vi.waitFor(() => expect(tab.failure?.code).toBe('key-runs-elsewhere'))
+    await tab.watch()
+    expect(workers.options).toMatchObject({ role: 'light', temporary: true, isWatcher: true })
+    expect([tab.live, settings.name, settings.role]).toEqual([true, 'Ada', null])
+  })
+})
+
 describe('a requested name', () => {
   const tabWhere = (presence: ClassPresence) =>
     session(SERVER, '', null, undefined, { classPresence: async () => presence }).tab

@@ -6,6 +6,7 @@
   import { anchorText } from '../i18n/room/anchor'
   import { whyText } from '../i18n/room/why'
   import { useApp } from '../session/appContext'
+  import { newAgentHref } from '../session/navigation/newAgentLink'
   import { sectionOf, showsSimulation } from '../session/navigation/sections'
   import { hearsNoVotes } from '../room/joining/committeeTurn'
   import { absentAuthority, presentAndMissing } from '../room/joining/governance'
@@ -59,7 +60,7 @@
     reload: () => location.reload(),
     reconnect: () => session.tab.cut([]),
     'force-restart': () => (overlay.open = 'forceRestart'),
-    'open-tab': `${location.pathname}${location.search}#/`,
+    'open-tab': newAgentHref('#/'),
     'new-room': () => (overlay.open = 'newRoom'),
     invite: () => (overlay.open = 'invite'),
     'save-key': '#/node',

@@ -217,6 +217,8 @@ export class FakeWorkers {
   options: StartOptions | null = null
   /** If set, `start` returns this failure. */
   startFailure: ApiResult<Status> | LockedFailure | null = null
+  /** Ends the last node that started, as if another one ran its key. */
+  reportKeyRunsElsewhere = (): void => undefined
   socialWatched = false
   readonly cuts: string[][] = []
   readonly simStarts: SimStart[] = []
@@ -274,6 +276,7 @@ export class FakeWorkers {
         this.options = options
         return this.startFailure ?? { ok: true, value: this.live.status() }
       },
+      whenKeyRunsElsewhere: () => new Promise(resolve => (this.reportKeyRunsElsewhere = resolve)),
       status: async () => this.live.status(),
       subscribe: async listener => {
         this.#listener = listener

@@ -1,14 +1,15 @@
 <script lang="ts">
   import { useApp } from '../session/appContext'
+  import { newAgentHref } from '../session/navigation/newAgentLink'
 
   /** Opens a tab in this tab's testnet. It runs the stored `identity`, or else the first that is free. */
   let { text, label, identity }: { text: string; label?: string; identity?: string | null } = $props()
   const { settings } = useApp().session
 
   const href = $derived.by(() => {
+    if (!identity) return newAgentHref('#/testnet')
     const address = new URL('#/testnet', location.href)
-    if (identity) address.searchParams.set('identity', identity)
-    else address.searchParams.delete('identity')
+    address.searchParams.set('identity', identity)
     return address.href
   })
 

@@ -76,7 +76,7 @@
 </div>
 {#if isGuided}<FinalityLine rows={testnet.rows} />{/if}
 {#if isFull}<p class="muted small">{text.full}</p>{/if}
-{#if session.tab.phase === 'failed'}<JoinPanel />{/if}
+{#if session.tab.phase === 'failed' || session.tab.isSecondTab}<JoinPanel />{/if}
 <div class="nodes"><TestnetTable {testnet} /></div>
 {#if isGuided}{@render rulesAndWaysOut()}{/if}
 <div class="end">

@@ -37,7 +37,11 @@ export class DeferredNetwork implements Network {
   #onlyPeer: PeerId | null = null
   #hasChosenFeed = false
 
-  constructor(readonly inner: Network) {
+  /** @param onKeyRunsElsewhere called as the network stops for that reason, even before the node exists */
+  constructor(
+    readonly inner: Network,
+    readonly onKeyRunsElsewhere?: () => void
+  ) {
     inner.follow?.('headers')
   }
 
@@ -53,6 +57,10 @@ export class DeferredNetwork implements Network {
       onRequest: (from, bytes) => (this.#isAllowed(from) ? this.#handlers : idleHandlers).onRequest(from, bytes),
       onFeed: async (from, bytes) =>
         (this.#isAllowed(from) ? await this.#handlers.onFeed?.(from, bytes) : undefined) ?? 'ignore',
+      onKeyRunsElsewhere: () => {
+        void this.inner.stop()
+        this.onKeyRunsElsewhere?.()
+      },
       onLinks: () => {
         for (const wake of this.#linkWaiters.splice(0)) wake()
         this.#handlers.onLinks(this.links())

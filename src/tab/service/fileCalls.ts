@@ -53,7 +53,13 @@ async function replaceRunningNode(
     if (current !== null && agentIdText(current) !== agentId)
       return {
         ok: true,
-        value: { networkId, finalHeight: final.height, agentId: agentIdText(current), name: current.name, replaced: oldKeyFile }
+        value: {
+          networkId,
+          finalHeight: final.height,
+          agentId: agentIdText(current),
+          name: current.name,
+          replaced: oldKeyFile
+        }
       }
     return { ...failureOf(error), code: IMPORT_ROLLED_BACK }
   }

@@ -2,7 +2,7 @@
  * The life cycle of the single node in this worker. Listeners may subscribe before the node has
  * started.
  */
-import type { LockedFailure, StartResult, StartOptions } from '#shared/api'
+import type { AgentInUseFailure, LockedFailure, StartResult, StartOptions } from '#shared/api'
 import type { ApiFailure, ApiResult } from '#shared/apiResult'
 import { encodeRowDeltas } from '#shared/workers/changedRows'
 import type { EventView } from '#shared/views/events'
@@ -15,7 +15,7 @@ import { NonceReservation } from '../nonceReservation'
 import { openNode } from '../openNode'
 import type { KeyedStore, OpenedNode } from '../openNode'
 import { roomHistoryOf } from '../roomHistory'
-import { failureOf, LockedKeyError, startFailureOf } from '../startFailure'
+import { AgentInUseError, failureOf, LockedKeyError, startFailureOf } from '../startFailure'
 
 /** How long a node that the user stops tries to reach the authority with its goodbye. */
 const GOODBYE_TIMEOUT_MS = 3000
@@ -46,6 +46,9 @@ export class NodeLifecycle {
    */
   passphrase: string | null = null
   readonly nonce = new NonceReservation(isReserved => this.fullRuntime?.reserveNonce(isReserved))
+  /** Resolves once the node has stopped because its key runs somewhere else. */
+  readonly keyRunsElsewhere: Promise<void>
+  #reportKeyRunsElsewhere!: () => void
   #node: OpenedNode | null = null
   #starting = false
   readonly #listeners = new Map<number, { listener: Listener; runtimeId: number | null }>()
@@ -53,7 +56,9 @@ export class NodeLifecycle {
   #eventSeq = 0
   #socialWatched = false
 
-  constructor(readonly rtcPort: Promise<MessagePort | null>) {}
+  constructor(readonly rtcPort: Promise<MessagePort | null>) {
+    this.keyRunsElsewhere = new Promise(resolve => (this.#reportKeyRunsElsewhere = resolve))
+  }
 
   /** Null while no node is running. */
   get node(): OpenedNode | null {
@@ -75,7 +80,7 @@ export class NodeLifecycle {
     return node === null ? NOT_STARTED : catchAsFailure(() => operation(node))
   }
 
-  async start(options: StartOptions): Promise<StartResult | LockedFailure> {
+  async start(options: StartOptions): Promise<StartResult | LockedFailure | AgentInUseFailure> {
     if (this.#node !== null) return { ok: true, value: this.#node.runtime.status() }
     if (this.#starting) return { ok: false, code: 'starting', message: 'The node is already starting.' }
     this.#starting = true
@@ -90,7 +95,8 @@ export class NodeLifecycle {
       this.#node = await openNode(options, await this.rtcPort, {
         onProgress,
         warn: message => this.#emitEvent(message, 'warning'),
-        onLost: () => this.#onSlotLost()
+        onLost: () => this.#onSlotLost(),
+        onKeyRunsElsewhere: () => this.#onKeyRunsElsewhere(options)
       })
       if (options.cut?.length) this.#node.runtime.cut(options.cut)
       this.passphrase = (await this.#node.store.sealedKey()) === null ? null : options.passphrase
@@ -100,6 +106,7 @@ export class NodeLifecycle {
       roomHistoryOf(this.#node, 0)
       return { ok: true, value: this.#node.runtime.status(), place: this.#node.slotName }
     } catch (error) {
+      if (error instanceof AgentInUseError) return { ...failureOf(error), nextName: error.nextName }
       return error instanceof LockedKeyError ? { ...failureOf(error), agent: error.agent } : startFailureOf(error)
     } finally {
       this.#starting = false
@@ -124,6 +131,13 @@ export class NodeLifecycle {
         'This tab no longer holds its agent: another tab took it over, or this site’s data was cleared. Try again to rejoin.'
       )
     )
+  }
+
+  /** A node without a user has no screen that waits for this news, so it fails like any worker. */
+  #onKeyRunsElsewhere({ isUnattended }: StartOptions): void {
+    void this.stop()
+    this.#reportKeyRunsElsewhere()
+    if (isUnattended) reportError(new Error('This key is running somewhere else. Stop it there, and try again.'))
   }
 
   async stop(): Promise<void> {

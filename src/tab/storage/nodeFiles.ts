@@ -85,7 +85,8 @@ export async function replaceKey(
   if (!file.ok) return { ok: false, code: file.code, message: file.detail }
   const conflict = await keyConflict(destination, file.value.identity)
   if (conflict !== null && asksFirst) return conflict
-  const replaced = conflict?.stored.keyFile ?? (await exportKeyFile(destination.store, destination.networkId, destination.passphrase))
+  const replaced =
+    conflict?.stored.keyFile ?? (await exportKeyFile(destination.store, destination.networkId, destination.passphrase))
   return { ok: true, value: { ...(await installKey(destination, file.value)), replaced } }
 }
 

@@ -6,9 +6,11 @@ import type { StartOptions } from '#shared/api'
 import type { Limitation } from '#shared/views/diagnostics'
 import { unlockStore } from '#node/storage/keyLock'
 import { findingText } from '#node/storage/storageWarnings'
+import { storedIdentity } from '#node/storage/storedIdentity'
 import type { OwnerRecord } from '#node/storage/store/backendStore'
 import { agentIdText, watermarkFileName } from '#node/storage/watermarkFileName'
 import type { NodeStore } from '#node/ports'
+import { databasePrefix } from '#platform/browser/databaseName'
 import { isDenied } from '#platform/browser/idbErrors'
 import { examineDatabase } from '#platform/browser/idbLosses'
 import { openIdbStore } from '#platform/browser/idbStore'
@@ -16,7 +18,7 @@ import { takeSlot } from '#platform/browser/identitySlots'
 import type { HeldSlot, SlotRequest } from '#platform/browser/identitySlots'
 import { opfsWatermarks, opfsOwnerRecord } from '#platform/browser/externalFiles'
 import { MemoryStore } from '#platform/memoryStore'
-import { LockedKeyError, StartFailure } from '../startFailure'
+import { AgentInUseError, LockedKeyError, StartFailure } from '../startFailure'
 
 const LOST_ON_RELOAD =
   'This agent exists in memory only and is lost when you reload or close the tab or restart the node.'
@@ -61,7 +63,7 @@ export async function openSlotStore(
  * and a new one must not take its place.
  * @param limitations receives a notice for the user if the store is in memory or has lost votes
  * @returns a null `slot` for a store in memory
- * @throws StoreError, or StartFailure 'key-lost'
+ * @throws StoreError, AgentInUseError, or StartFailure 'key-lost'
  */
 export async function openStore(
   networkId: string,
@@ -69,17 +71,21 @@ export async function openStore(
   {
     temporary = false,
     replacesLostKey = false,
+    onlyResumes = false,
     ...request
-  }: SlotRequest & Pick<StartOptions, 'temporary' | 'replacesLostKey'>
+  }: SlotRequest & Pick<StartOptions, 'temporary' | 'replacesLostKey' | 'onlyResumes'>
 ): Promise<{ store: NodeStore; slot: HeldSlot | null }> {
   try {
     if (!temporary) {
       const { store, slot } = await openSlotStore(networkId, request)
-      await checkForLosses(store, slot, limitations, replacesLostKey).catch(async (error: unknown) => {
+      try {
+        if (onlyResumes && !isFirstChoice(slot, networkId, request.own)) throw new AgentInUseError(await nameIn(store))
+        await checkForLosses(store, slot, limitations, replacesLostKey)
+      } catch (error) {
         await store.close()
         await slot.release()
         throw error
-      })
+      }
       return { store, slot }
     }
   } catch (error) {
@@ -87,6 +93,16 @@ export async function openStore(
   }
   limitations.push(temporary ? TEMPORARY : DENIED)
   return { store: new MemoryStore(), slot: null }
+}
+
+/** A tab prefers the slot that it had in this network, and otherwise the browser's first one. */
+const isFirstChoice = ({ name, slot }: HeldSlot, networkId: string, own: SlotRequest['own']): boolean =>
+  own?.startsWith(databasePrefix(networkId)) === true ? name === own : slot === 0
+
+/** Returns the name of the stored agent, or null if there is none. */
+async function nameIn(store: NodeStore): Promise<string | null> {
+  const agent = (await store.sealedKey()) ?? (await storedIdentity(store).catch(() => null))
+  return agent?.name ?? null
 }
 
 /** Chromium silently replaces an unreadable database with an empty one, which only the owner record reveals. */

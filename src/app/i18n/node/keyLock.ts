@@ -34,6 +34,9 @@ export const keyLockText = {
   passphrase: 'Passphrase',
   unlock: 'Unlock and join',
   notNow: 'Only watch',
+  elsewhereTitle: 'This key is running somewhere else',
+  watching: 'You are only watching, without your agent.',
+  stopWatching: 'Use my key',
   forgot: 'I forgot the passphrase',
   forgetTitle: (name: string) => `Erase ${isolate(name)}?`,
   forgetText: (name: string) =>

@@ -31,7 +31,7 @@
 </script>
 
 <h1 class="visually-hidden" tabindex="-1">{t.nav.tabs.account}</h1>
-{#if session.live && status}
+{#if session.live && status && !session.tab.isWatcher}
   <div class="cards spaced">
     <div class="column">
       <section class="card" aria-label={t.nav.tabs.account}>

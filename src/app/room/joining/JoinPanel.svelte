@@ -2,7 +2,7 @@
   import { t } from '../../i18n'
   import { useApp } from '../../session/appContext'
   import { buildDiagnosticReport } from '../../session/diagnosticReport'
-  import type { StartStep } from '../../session/node/tabNode.svelte'
+  import { KEY_RUNS_ELSEWHERE, type StartStep } from '../../session/node/tabNode.svelte'
   import CopyButton from '../../ui/CopyButton.svelte'
   import { onChainNote } from '../../ui/nameFeedback'
   import NameInput from '../../ui/NameInput.svelte'
@@ -122,6 +122,8 @@
   {#await import('./LostKeyPanel.svelte') then { default: LostKeyPanel }}
     <LostKeyPanel {message} />
   {/await}
+{:else if session.tab.phase === 'failed' && session.tab.failure?.code === KEY_RUNS_ELSEWHERE}
+  {#await import('./KeyElsewherePanel.svelte') then { default: KeyElsewherePanel }}<KeyElsewherePanel />{/await}
 {:else if session.tab.phase === 'failed' && session.tab.failure}
   {const heading = $derived(session.tab.hasCrashed ? t.start.crashed : t.start.failed)}
   <section class="card failed stack wide" aria-label={heading}>

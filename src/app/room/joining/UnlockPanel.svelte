@@ -45,7 +45,7 @@
     <p id="unlock-error" class="error" role="alert">{error}</p>
     <div class="actions">
       <button class="button primary" type="submit">{k.unlock}</button>
-      <button class="button" type="button" onclick={() => session.tab.stop()}>{k.notNow}</button>
+      <button class="button" type="button" onclick={() => session.tab.watch()}>{k.notNow}</button>
       <button class="button plain" type="button" onclick={() => (isConfirmingForget = true)} aria-haspopup="dialog">
         {k.forgot}
       </button>

@@ -23,9 +23,11 @@
 
   const view = $derived(session.view)
   const inTab = $derived(session.tab.extras?.list.flatMap(extra => extra.view.status?.publicKey ?? []) ?? [])
+  /** A watcher has no agent, and so no place on the ring. */
+  const hasPlace = ({ mine }: { mine: boolean }) => !mine || !session.tab.isWatcher
   const nodes = $derived(
     session.live
-      ? liveNodes(view.agents, view.peers, view.status, { servers: view.servers, inTab })
+      ? liveNodes(view.agents, view.peers, view.status, { servers: view.servers, inTab }).filter(hasPlace)
       : simulatedNodes(session.sim.nodes, view.agents)
   )
   const hasCommittee = $derived(session.live && isHall(view.status))
@@ -148,7 +150,7 @@
   {/if}
   <div class="step">
     {#if Live}
-      <Live.NextStep {onpick} onlist={() => (showsGoals = true)} />
+      {#if !session.tab.isWatcher}<Live.NextStep {onpick} onlist={() => (showsGoals = true)} />{/if}
     {:else if session.tab.phase === 'simulation'}
       <section class="card play" aria-label={t.now.play}>
         <p><strong>{t.now.play}</strong> {t.now.joinNote} <span class="detail">{t.now.joinDetail}</span></p>

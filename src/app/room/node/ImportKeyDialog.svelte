@@ -94,11 +94,7 @@
       <input id="key-passphrase" type="password" autocomplete="off" bind:value={passphrase} />
       <p id="key-error" class="error" role="alert">{error}</p>
       <div class="actions">
-        <button
-          class="button primary"
-          type="submit"
-          disabled={working || text.trim() === ''}
-        >
+        <button class="button primary" type="submit" disabled={working || text.trim() === ''}>
           {words.submit}
         </button>
         <button class="button" type="button" onclick={onclose} disabled={working}>{t.cancel}</button>

@@ -27,7 +27,9 @@
 </script>
 
 <h1 class="visually-hidden" tabindex="-1">{t.nav.tabs.node}</h1>
-{#if session.live}
+{#if session.live && session.tab.isWatcher}
+  <DisclosureList><ConnectionsCard /><DiagnosticsCard /></DisclosureList>
+{:else if session.live}
   <div class="cards spaced main">
     <HealthCard /><KeyCard />
     <WarningsCard title={storageText.warning} warnings={session.node.storage?.problems ?? []} />

@@ -5,6 +5,7 @@
   import { nodeText } from '../../i18n/node/node'
   import { tabBotsText as text, testnetText } from '../../i18n/node/testnet'
   import { useApp } from '../../session/appContext'
+  import { newAgentHref } from '../../session/navigation/newAgentLink'
   import { MAX_EXTRA_NODES, ExtraNodes, type ExtraNode } from '../../session/node/extraNodes.svelte'
   import Avatar from '../../ui/avatars/Avatar.svelte'
   import Disclosure from '../../ui/Disclosure.svelte'
@@ -17,7 +18,7 @@
    * A plain link is used instead of `window.open`, so that keyboard, middle click and long press
    * all work.
    */
-  const href = `${location.pathname}${location.search}#/`
+  const href = newAgentHref('#/')
   const extras = (session.tab.extras ??= new ExtraNodes(session.backend))
   const nodes = $derived(extras.list)
 

@@ -37,7 +37,10 @@ export interface StartFailure {
 }
 
 type StartVariant = Partial<
-  Pick<StartOptions, 'forget' | 'afresh' | 'temporary' | 'reopenHeights' | 'replacesLostKey'>
+  Pick<
+    StartOptions,
+    'forget' | 'afresh' | 'temporary' | 'reopenHeights' | 'replacesLostKey' | 'onlyResumes' | 'isWatcher'
+  >
 > & { isNameCleared?: boolean }
 
 /** What the tab shows while it is not a node, which is the simulation. */
@@ -54,6 +57,9 @@ export const MAX_UPDATE_LISTENERS = 32
 /** Codes of start failures that come from the browser's storage. */
 const STORAGE_FAILURES = ['full', 'denied', 'damaged', 'closed', 'unavailable']
 
+/** The code of the failure with which a node stops when another one runs its key. */
+export const KEY_RUNS_ELSEWHERE = 'key-runs-elsewhere'
+
 export class TabNode implements NodeClient {
   phase = $state<Phase>('simulation')
   step = $state<StartStep>('server')
@@ -63,6 +69,10 @@ export class TabNode implements NodeClient {
   failure = $state.raw<StartFailure | null>(null)
   /** Whether the failure has ended a running node, and not a start. */
   hasCrashed = $state(false)
+  /** Whether the tab waits for the user to join, because another tab runs the agent that it was to resume. */
+  isSecondTab = $state(false)
+  /** Whether the last start was that of a node without an agent (see `watch`). */
+  isWatcher = $state(false)
   /** Whether the running node has a generated name because the requested one may be a student's. */
   hasWithheldName = false
   /** The server's bootstrap data from the last start, or null before the first start. */
@@ -217,7 +227,10 @@ export class TabNode implements NodeClient {
    * @param isNameCleared whether the caller has just made sure that the name is no student's. Otherwise the start asks.
    */
   async join(room: Room | null = null, name: string | null = null, isNameCleared = false): Promise<void> {
-    if (this.phase === 'starting' || this.live) return this.#joining
+    if (this.phase === 'starting' || this.live) {
+      await this.#joining
+      if (!this.isSecondTab) return
+    }
     if (room) this.#environment.settings.change(room.checkpoint ? { room, role: 'light' } : { room })
     await (this.#joining = this.#start(++this.#generation, name, { isNameCleared }))
   }
@@ -235,6 +248,14 @@ export class TabNode implements NodeClient {
     if (!this.blockedByStorage) return
     this.#closeWorker()
     await this.#start(++this.#generation, this.#requestedName, { temporary: true })
+  }
+
+  /** Follows the room as a light node without an agent, for a user whose stored key cannot be used now. */
+  async watch(): Promise<void> {
+    if (this.phase !== 'failed') return
+    // A passphrase that has left the key locked is a wrong one.
+    if (this.key.locked !== null) this.key.passphrase = null
+    await this.#start(++this.#generation, null, { temporary: true, isWatcher: true })
   }
 
   /** Starts the node with a passphrase-protected key. */
@@ -335,10 +356,14 @@ export class TabNode implements NodeClient {
     if (this.#wasSuspended) await this.joinAgain()
   }
 
-  /** Starts the node that this tab ran before a reload or a suspension. */
-  async joinAgain(): Promise<void> {
+  /**
+   * Starts the node that this browser ran before a reload or a suspension, unless another tab runs it.
+   * @param mayBeNewAgent starts another agent in that case, instead of leaving the choice to the user
+   */
+  async joinAgain(mayBeNewAgent = false): Promise<void> {
     this.isRestarting = !this.live
-    await this.join()
+    if (this.phase === 'starting' || this.live) return this.#joining
+    await (this.#joining = this.#start(++this.#generation, null, { onlyResumes: !mayBeNewAgent }))
   }
 
   async #start(
@@ -350,12 +375,16 @@ export class TabNode implements NodeClient {
       temporary,
       reopenHeights,
       replacesLostKey,
+      onlyResumes,
+      isWatcher = false,
       isNameCleared = false
     }: StartVariant = {}
   ): Promise<void> {
     this.#requestedName = name
     this.failure = null
     this.hasCrashed = false
+    this.isSecondTab = false
+    this.isWatcher = isWatcher
     // A node that discards its chain to rejoin keeps its role.
     this.role.hasDeclinedState &&= afresh
     this.key.locked = null
@@ -375,6 +404,9 @@ export class TabNode implements NodeClient {
       const api = this.#worker.adopt(worker, message =>
         this.#fail(generation, { code: 'worker-failed', message: sessionText.workerStopped(message) })
       )
+      void api
+        .whenKeyRunsElsewhere()
+        .then(() => this.#fail(generation, { code: KEY_RUNS_ELSEWHERE, message: sessionText.keyRunsElsewhere }))
       const subscribed = api.subscribe(update => this.#receive(generation, update))
       const server = await bootstrapRequest
       if (generation !== this.#generation) return
@@ -388,11 +420,11 @@ export class TabNode implements NodeClient {
       if (generation !== this.#generation) return
       this.#enterStep('node')
       const { passphrase } = this.key
-      const largeStateBytes = afresh ? null : this.role.stateToDecline
+      const largeStateBytes = afresh || isWatcher ? null : this.role.stateToDecline
       const result = await api.start({
         ...this.#networkOptions(server),
         name: publicName,
-        role: this.role.current,
+        role: isWatcher ? 'light' : this.role.current,
         ...(largeStateBytes !== null && { largeStateBytes }),
         passphrase,
         forget,
@@ -400,6 +432,8 @@ export class TabNode implements NodeClient {
         temporary,
         reopenHeights,
         replacesLostKey,
+        onlyResumes,
+        isWatcher,
         conflicts: this.newRoomConflicts,
         place: this.#environment.settings.place,
         page: this.#environment.page
@@ -408,6 +442,7 @@ export class TabNode implements NodeClient {
       if (result.ok && largeStateBytes !== null) this.role.hasDeclinedState = result.value.role === 'light'
       this.hasWithheldName = result.ok && publicName !== name && result.value.name !== name
       if (result.ok) return this.#onStarted(result.value, result.place)
+      if ('nextName' in result) return this.#askAsSecondTab(result.nextName)
       if ('agent' in result) this.key.locked = result.agent
       this.#fail(generation, result)
     } catch (error) {
@@ -448,13 +483,22 @@ export class TabNode implements NodeClient {
     // Request persistent storage now that there is data to lose. If the browser shows a prompt, the
     // user has just pressed the join button and has the context for it.
     void this.#environment.requestPersistence?.().catch(() => false)
-    this.#saveIdentity(status, place)
+    if (!this.isWatcher) this.#saveIdentity(status, place)
     const onNewRoom = () => void this.#followIfNewcomer()
     this.#serverWatch.start(() => this.#snapshot, onNewRoom)
     this.#fallback.close()
     this.social.resume()
     this.agent.resume(status)
     void this.key.refreshProtection()
+  }
+
+  /** Shows the form for joining. Nothing is saved, because the stored settings describe the other tab's agent. */
+  #askAsSecondTab(nextName: string | null): void {
+    Object.assign(this.#environment.settings, { wasNode: false, name: nextName, place: null })
+    this.isSecondTab = true
+    this.phase = 'simulation'
+    this.#closeWorker()
+    void this.#showFallback()
   }
 
   /**
@@ -464,7 +508,7 @@ export class TabNode implements NodeClient {
   async #followIfNewcomer(): Promise<void> {
     // Query the node, because a hidden tab's view may predate its registration.
     const status = await this.query(api => api.status())
-    if (status?.registration.registeredAt === null) await this.rejoin('room')
+    if (status?.registration.registeredAt === null && !this.isWatcher) await this.rejoin('room')
   }
 
   #saveIdentity({ name, networkId }: Status, place: string | null): void {

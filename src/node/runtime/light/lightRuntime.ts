@@ -109,6 +109,8 @@ const NEEDS_PUBLIC_KEY = {
 export type LightRuntimeOptions = LiveOptions & {
   /** The trusted checkpoint to start from instead of genesis. */
   checkpoint?: Checkpoint | undefined
+  /** Set for a node that only reads, and therefore registers no agent. */
+  isWatcher?: boolean | undefined
   /** Set for a tab. While it is visible, the node fetches the names of the agents that it shows. */
   hasScreen?: boolean
 }
@@ -138,7 +140,7 @@ export async function restoreLightNode(
   const steps = fromStoredHeaders(chain.stateHeaders)
   const signer = createSigner(identity.secretKey, options.fastSign, options.fastVrf)
   const journal = chain.stored?.journal
-  const { name } = identity
+  const name = options.isWatcher === true ? null : identity.name
   return { core: new LightCore({ genesis: genesis.value, signer, name, steps, checkpoint, journal, checker }), log }
 }
 
