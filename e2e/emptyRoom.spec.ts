@@ -2,7 +2,7 @@
  * Tests that a visitor in an empty room gets company and a vote with one press, and that no way of
  * leaving harms the room. The server runs with its default settings.
  */
-import type { BrowserContextOptions, Page } from 'playwright-core'
+import type { BrowserContextOptions, Locator, Page } from 'playwright-core'
 import { expect, it, onTestFinished } from 'vitest'
 import { sharedBrowser } from './support/chromium'
 import { joinTab, serverStatus, waitForStatus } from './support/node'
@@ -85,7 +85,7 @@ it('gives a phone a vote, and keeps the room running after a crash, for the next
   )
 })
 
-it('resumes by itself after the server is interrupted or killed, and offers only what the server runs', async () => {
+it('brings the same bots back after a restart, a kill and an absence, and offers only what the server runs', async () => {
   const first = await startServer({ intervalMs: 1000 })
   const { url, port, dataDir } = first
   let server = first
@@ -96,20 +96,29 @@ it('resumes by itself after the server is interrupted or killed, and offers only
     await first.stop()
   })
   const page = await joinTab(context, url)
-  /** Restarts the server, and waits until the practice nodes have left a room that still works. */
   async function restart(signal: NodeJS.Signals, args: string[]): Promise<void> {
-    const { networkId, finalHeight } = await serverStatus(url)
     await server.kill(signal)
     expect(server.output()).not.toContain('Shutdown did not finish')
     server = await startServer({ port, dataDir, args })
-    const { height } = await waitForStatus(
-      page,
-      'the server to finalise blocks alone',
-      each => each.quorum.validators === 1 && each.finalHeight > finalHeight,
-      LEAVE_MS
-    )
-    const after = await waitForStatus(page, 'more final blocks', each => each.finalHeight >= height + 3, VOTE_MS)
-    expect(after.networkId).toBe(networkId)
+  }
+  /** Waits until the server has finalised new blocks with this many validators. */
+  async function runsWith(validators: number): Promise<void> {
+    const room = () => serverStatus(url)
+    const { height } = await room()
+    const hasResumed = (each: Awaited<ReturnType<typeof room>>) =>
+      each.quorum.validators === validators && each.finalHeight >= height + 8
+    await waitFor(`final blocks with ${validators} validators`, room, hasResumed, LEAVE_MS)
+  }
+  const agents = async () => {
+    const { items } = await (await fetch(new URL('api/agents', url))).json()
+    return (items as { publicKey: string }[]).map(({ publicKey }) => publicKey)
+  }
+  async function askGiggleBot(action: (dialog: Locator) => Promise<void>): Promise<void> {
+    await page.getByRole('button', { name: /^GiggleBot, .*, bot$/ }).click()
+    const dialog = page.getByRole('dialog')
+    await action(dialog)
+    await dialog.getByText('You are allies.').waitFor()
+    await dialog.getByRole('button', { name: 'Close' }).click()
   }
   await withReport(
     'practice nodes and restarts',
@@ -118,12 +127,23 @@ it('resumes by itself after the server is interrupted or killed, and offers only
     async () => {
       await addBots(page, 'Add bots and vote')
       await keepsVoting(page)
-      await restart('SIGINT', [])
-      await card(page).getByText('Your bots left when the server restarted').waitFor()
-      await addBots(page, 'Add bots and vote')
-      await keepsVoting(page)
+      await askGiggleBot(dialog => dialog.getByRole('button', { name: /^(Propose an alliance|Accept)$/ }).click())
+      const before = await agents()
+      expect(before).toHaveLength(4)
+      for (const signal of ['SIGINT', 'SIGKILL'] as const) {
+        await restart(signal, [])
+        await runsWith(4)
+      }
+      await page.goto('about:blank')
+      await runsWith(1)
+      await page.goto(url)
+      await runsWith(4)
+      expect(await agents()).toEqual(before)
+      await askGiggleBot(async () => undefined)
+      expect(server.output()).not.toContain('A simulated student stopped')
       // The flag must not stop the server from recalling the nodes that hold half of the votes.
       await restart('SIGKILL', ['--no-practice-nodes'])
+      await runsWith(1)
       await card(page).getByText('This server runs no bots. Invite 2 more people').waitFor()
       expect(
         await card(page)
@@ -143,6 +163,9 @@ it('runs the practice nodes in the tab on a static host, and after a reload rest
       await page.getByRole('button', { name: 'Take part' }).click()
       await addBots(page, 'Add bots')
       expect(await page.getByRole('button', { name: /, bot$/ }).count()).toBe(3)
+      const botKeys = () =>
+        page.evaluate(() => Object.values(JSON.parse(localStorage.getItem('quorumble.extraNodes')!)).sort())
+      const keys = await botKeys()
       await page.reload()
       await keepsVoting(page)
 
@@ -167,6 +190,10 @@ it('runs the practice nodes in the tab on a static host, and after a reload rest
       // The reload comes at once, while the room still needs the votes of the other two.
       await stopAndReload(['GiggleBot'], ['DivaBot', 'BaronBot'])
       await stopAndReload(['DivaBot', 'BaronBot'], [])
+
+      await showScreen(page, '#/')
+      await addBots(page, 'Add bots')
+      expect(await botKeys()).toEqual(keys)
     },
     { ...PHONE, reducedMotion: 'reduce' }
   ))

@@ -135,6 +135,7 @@ export async function startServer(
       relay: localMultiaddr(options.host, port),
       ask: (student, message) => classroom.answerSimulated(student, message, room.node),
       isSuspended: () => classroom.isSuspended,
+      keepsBots: options.practiceNodes,
       startThread: startStudentThread
     })
     const isClassRunning = (): boolean => classroom.isRunning(room.node)

@@ -62,7 +62,7 @@ This page lists the limits that you can meet, and what happens beyond each. Its 
 | Followers of one server (light nodes, and members outside the committee) | ${limit('src/platform/libp2p/limits.ts', 'MAX_FOLLOWERS')} | The server accepts no more followers. |
 | Servers listed in \`join\` | ${limit('src/library/discovery/pinnedRoom.ts', 'MAX_JOIN_SERVERS')} | The list is refused. |
 | Tabs that connect without a server | ${limit('src/platform/browser/tabNetwork.ts', 'MAX_TABS')} | Further tabs are not connected. |
-| Tabs of one browser in one room | ${limit('src/platform/browser/identitySlots.ts', 'MAX_SLOTS')} | A new tab asks you to close another. |
+| Tabs of one browser in one room | ${limit('src/platform/browser/databaseName.ts', 'MAX_SLOTS')} | A new tab asks you to close another. |
 | Length of a name | ${limit('src/core/text/displayName.ts', 'MAX_DISPLAY_NAME_LENGTH')} characters | The name is refused. The chain stores only the first ${limit(CORE, 'MAX_NAME_BYTES')} of any name. |
 | Block interval | ${limit('server/cli/options/optionValues.ts', 'BLOCK_INTERVAL_MS.min')} to ${limit('server/cli/options/optionValues.ts', 'BLOCK_INTERVAL_MS.max')} | The server does not start. |
 | Tentative blocks, built without a quorum | ${limit(CORE, 'MAX_TENTATIVE_HEIGHTS')}, or ${limit(CORE, 'HEIGHT_WINDOW')} with an inactivity leak | The chain stops growing until the room recovers. |

@@ -32,8 +32,10 @@ beforeEach(() => {
       get obstacle() {
         return obstacle
       },
-      addBot: name => (started++, running.add(name), name),
-      isRunning: key => running.has(key),
+      get bots() {
+        return [...running]
+      },
+      addBot: name => running.has(name) || (started++, running.add(name)),
       removeBot: key => (running.delete(key), departed.push(key))
     },
     isClassRunning: () => isClassRunning,
@@ -81,6 +83,16 @@ it('keeps the nodes through a reload, and removes them once no visitor has come 
     vi.advanceTimersByTime(BOT_LINGER_MS - 2000)
     expect(running.size).toBe(2)
   }
+  vi.advanceTimersByTime(2000)
+  expect(running.size).toBe(0)
+})
+
+it('gives the visitor time to reconnect to nodes that were recalled long after the last visit', () => {
+  visitors = []
+  vi.advanceTimersByTime(2 * BOT_LINGER_MS)
+  running.add('GiggleBot')
+  vi.advanceTimersByTime(BOT_LINGER_MS - 2000)
+  expect(running.size).toBe(1)
   vi.advanceTimersByTime(2000)
   expect(running.size).toBe(0)
 })

@@ -40,20 +40,18 @@ const ROOM_PAUSED = refusal('room-paused', 'The room is paused, so no node can j
 
 interface ServerBotsInit {
   node: Pick<ServerNode, 'slices' | 'status'>
-  pool: Pick<ServerSimulatedNodes, 'obstacle' | 'addBot' | 'isRunning' | 'removeBot'>
+  pool: Pick<ServerSimulatedNodes, 'obstacle' | 'bots' | 'addBot' | 'removeBot'>
   isClassRunning: () => boolean
   /** Only a page keeps the nodes running. Other servers, agents and miners may never disconnect. */
   hasBrowser: () => boolean
 }
 
 export class ServerBots {
-  /** The key of each running node, by its name. */
-  readonly #keys = new Map<string, Hex>()
   readonly #agents = new AgentLookup<AgentView>()
   /** The node that was removed last. It may still be in the validator set. */
   #lastRemoved: Hex | null = null
   readonly #awake = new AwakeClock(2 * WATCH_MS)
-  /** When a browser was last connected, as a reading of `#awake`. */
+  /** When a browser was last connected or no node ran, as a reading of `#awake`. */
   #visitedAt = 0
   readonly #timer = setInterval(() => this.#watch(), WATCH_MS)
 
@@ -69,16 +67,15 @@ export class ServerBots {
    * counts as a visit, so a script keeps the nodes by repeating it.
    */
   request(): ApiResult<PracticeNodesView> {
-    const { node, isClassRunning } = this.init
+    const { node, pool, isClassRunning } = this.init
     if (!this.isAvailable) return UNSUITABLE_ROOM
     if (isClassRunning()) return CLASS_RUNNING
     if (node.status().paused !== null) return ROOM_PAUSED
-    this.#forgetStopped()
     if (this.#hasVisitor() && !this.#hasEnoughValidators()) {
       this.#visitedAt = this.#awake.read(Date.now())
-      for (let number = 1; number <= MAX_SERVER_BOTS; number++) this.#start(botName(number))
+      for (let number = 1; number <= MAX_SERVER_BOTS; number++) pool.addBot(botName(number))
     }
-    return { ok: true, value: { running: this.#keys.size } }
+    return { ok: true, value: { running: pool.bots.length } }
   }
 
   /** Stops watching. The pool stops the nodes when it closes. */
@@ -86,38 +83,29 @@ export class ServerBots {
     clearInterval(this.#timer)
   }
 
-  #start(name: string): void {
-    const publicKey = this.#keys.get(name) ?? this.init.pool.addBot(name)
-    if (publicKey !== null) this.#keys.set(name, publicKey)
-  }
-
   #watch(): void {
-    this.#forgetStopped()
-    if (this.#keys.size === 0) return
+    const { bots } = this.init.pool
     const now = this.#awake.read(Date.now())
-    if (this.init.hasBrowser()) this.#visitedAt = now
+    // The pool also starts the nodes by itself after a crash, and the visitor then needs time to reconnect.
+    if (bots.length === 0 || this.init.hasBrowser()) this.#visitedAt = now
+    if (bots.length === 0) return
     // A room that finalises nothing cannot replace them, and may need their votes to resume.
     const { paused, stalledSince } = this.init.node.status()
     if (paused !== null || stalledSince !== null) return
-    if (now - this.#visitedAt >= BOT_LINGER_MS || this.init.isClassRunning()) this.#remove(this.#keys.size)
+    if (now - this.#visitedAt >= BOT_LINGER_MS || this.init.isClassRunning()) this.#remove(bots.length)
     // One at a time, so that the others always have a quorum and the room needs no checkpoint.
     else if (this.#hasEnoughValidators() && !this.#isLastRemovalPending()) this.#remove(1)
   }
 
   #remove(count: number): void {
-    for (const [name, publicKey] of [...this.#keys].slice(-count)) {
+    for (const publicKey of this.init.pool.bots.slice(-count)) {
       this.init.pool.removeBot(publicKey)
-      this.#keys.delete(name)
       this.#lastRemoved = publicKey
     }
   }
 
-  #forgetStopped(): void {
-    for (const [name, publicKey] of this.#keys) if (!this.init.pool.isRunning(publicKey)) this.#keys.delete(name)
-  }
-
   #isOwn(publicKey: Hex | null): boolean {
-    return [...this.#keys.values()].some(key => key === publicKey)
+    return this.init.pool.bots.some(key => key === publicKey)
   }
 
   /** A page offers bots once it knows the server's key, which may be before the server knows the page's. */

@@ -32,6 +32,8 @@ import { openServerPlots } from '../threads/plotThread'
 import { ensurePlots } from '../threads/plotTotal'
 import { identityFactory, openServerKey } from './serverKey'
 import { issueIceServers } from '../http/iceServers'
+import { deleteStoredBots } from '../classroom/simulated/storedBots'
+import { simulatedDirectory } from './dataDirectory'
 import { StartError } from '../cli/startError'
 import { checkRecovery, missingAnchorNotice, recoveryWarnings } from './recoveryOptions'
 import { publicMultiaddrs } from './publicMultiaddrs'
@@ -87,6 +89,7 @@ export async function openNode(
     )
   checkRecovery(genesis.value, options)
   await warnOfClockStep(chain.stored, Date.now(), process.stderr.isTTY)
+  if (options.forcesRestart) await deleteStoredBots(simulatedDirectory(options.dataDirectory, networkId))
   const guard = isAuthority(genesis.value, publicKeyOf(identity.secretKey))
     ? await RestoreGuard.open(options, watermarkFileName(genesisBytes, identity), originMark)
     : null

@@ -4,6 +4,7 @@ import { parentPort, workerData } from 'node:worker_threads'
 import { messageOf } from '#shared/text/errorMessage'
 import type { ClassMessage } from '#shared/classroom/classCall'
 import type { Hex } from '#shared/hex'
+import { StoreError } from '#node/ports'
 import { SimulatedStudent } from '../classroom/simulated/simulatedStudent'
 import { StartQueue } from '../classroom/simulated/startQueue'
 import type { FromThread, StudentRoom, StudentUpdate, ToThread } from '../classroom/simulated/threadMessages'
@@ -53,12 +54,17 @@ async function start(order: StartOrder): Promise<void> {
   const { kind, publicKey } = order
   const entry: Entry = { kind, student: null, dismissed: new AbortController(), onReply: null }
   entries.set(publicKey, entry)
-  const failure = await queue
-    .run(() => run(order, entry), entry.dismissed.signal, kind === 'recall')
-    .then(() => null, messageOf)
-  if (failure !== null) await entry.student?.node.stop()
+  let failure: string | null = null
+  let isKeyLost = false
+  try {
+    await queue.run(() => run(order, entry), entry.dismissed.signal, kind !== 'add')
+  } catch (error) {
+    failure = messageOf(error)
+    isKeyLost = error instanceof StoreError && error.code === 'damaged'
+    await entry.student?.node.stop()
+  }
   entries.delete(publicKey)
-  post({ kind: 'stopped', publicKey, failure })
+  post({ kind: 'stopped', publicKey, failure, isKeyLost })
 }
 
 parentPort?.on('message', (message: ToThread) => {

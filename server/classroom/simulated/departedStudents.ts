@@ -39,12 +39,15 @@ export class DepartedStudents {
     this.#heights.delete(publicKey)
   }
 
-  /** Deletes the databases that the room no longer needs. The next start retries any failure. */
-  async prune(finalHeight: number): Promise<void> {
+  /**
+   * Deletes the databases that the room no longer needs. The next start retries any failure.
+   * @param isKept whether a database stays, because its node will run again
+   */
+  async prune(finalHeight: number, isKept: (publicKey: Hex) => boolean): Promise<void> {
     const expired = this.keys.filter(key => finalHeight >= this.#heights.get(key)! + RETAINED_BLOCKS)
     if (expired.length === 0) return
     for (const publicKey of expired) this.take(publicKey)
-    await Promise.allSettled(expired.map(key => removeWithRetry(join(this.folder, key))))
+    await Promise.allSettled(expired.filter(key => !isKept(key)).map(key => removeWithRetry(join(this.folder, key))))
   }
 }
 

@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs'
-import { mkdir, mkdtemp, rm } from 'node:fs/promises'
+import { mkdir, mkdtemp, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { beforeEach, describe, expect, it, vi } from 'vitest'
@@ -7,6 +7,7 @@ import { scaledTimeout } from '#scripts/test/timeouts.mjs'
 import { fakeStatus } from '../../testing/fakeNode'
 import { RETAINED_BLOCKS } from './departedStudents'
 import { ServerSimulatedNodes } from './simulatedNodes'
+import { deleteStoredBots } from './storedBots'
 
 const STORED = ['1', '2'].map(digit => digit.repeat(64))
 const ROOM = { ...fakeStatus.room, authority: { mine: true }, carriesOn: true, recovery: 'anchored' }
@@ -27,13 +28,14 @@ describe('ServerSimulatedNodes', () => {
     }
   })
 
-  const open = () =>
+  const open = (keepsBots = true) =>
     new ServerSimulatedNodes({
       node: {
         status: () => status,
         slices: () => ({ agents: validators.map(publicKey => ({ publicKey, validator: true })) })
       },
       folder,
+      keepsBots,
       isSuspended: () => isSuspended,
       startThread: (_room, events) => {
         const thread = { ...events, posted: [], post: message => thread.posted.push(message), end: vi.fn() }
@@ -102,6 +104,76 @@ describe('ServerSimulatedNodes', () => {
     vi.advanceTimersByTime(1000)
     await vi.waitFor(() => expect(STORED.filter(key => existsSync(join(folder, key)))).toEqual([]), scaledTimeout(5000))
     expect(threads).toEqual([])
+  })
+
+  describe('a bot', () => {
+    const stopped = (publicKey, rest = {}) => ({ kind: 'stopped', publicKey, failure: null, isKeyLost: false, ...rest })
+    const resumed = publicKey => ({ kind: 'practise', publicKey, identity: null })
+    /** Leaves what a server that ran one bot leaves on disk. */
+    async function storeBot() {
+      const pool = open()
+      pool.addBot('GiggleBot')
+      const [publicKey] = pool.bots
+      await mkdir(join(folder, publicKey))
+      threads[0].onMessage(stopped(publicKey, { failure: 'stopped by the test' }))
+      await pool.close()
+      threads = []
+      return publicKey
+    }
+    beforeEach(() => void vi.spyOn(console, 'error').mockImplementation(() => undefined))
+
+    it('starts from its own database after a restart and a long absence', async () => {
+      const publicKey = await storeBot()
+      await store()
+      const pool = open()
+      status.finalHeight = 10 + RETAINED_BLOCKS
+      vi.advanceTimersByTime(1000)
+      await vi.waitFor(() => expect(STORED.some(key => existsSync(join(folder, key)))).toBe(false), scaledTimeout(5000))
+      expect(existsSync(join(folder, publicKey))).toBe(true)
+      pool.addBot('GiggleBot')
+      pool.addBot('GiggleBot')
+      expect(threads[0].posted).toEqual([resumed(publicKey)])
+    })
+
+    it('has no secret outside its database', async () => {
+      const publicKey = await storeBot()
+      expect(JSON.parse(await readFile(join(folder, 'bots.json'), 'utf8'))).toEqual({ GiggleBot: publicKey })
+    })
+
+    it.each([true, false])('is recalled after a kill, and stays only if the server runs bots: %s', async keepsBots => {
+      validators = [await storeBot()]
+      status.quorum = { validators: 3, needed: 3 }
+      expect(open(keepsBots).bots).toEqual(keepsBots ? validators : [])
+      expect(threads[0].posted).toEqual(keepsBots ? validators.map(resumed) : recallsOf(validators))
+    })
+
+    it('never runs twice, even if it is wanted again while it leaves', async () => {
+      const publicKey = await storeBot()
+      const pool = open()
+      pool.addBot('GiggleBot')
+      pool.removeBot(publicKey)
+      pool.addBot('GiggleBot')
+      expect(threads[0].posted.map(({ kind }) => kind)).toEqual(['practise', 'leave'])
+      threads[0].onMessage(stopped(publicKey))
+      expect(threads[0].posted.slice(2)).toEqual([resumed(publicKey)])
+    })
+
+    it.each([true, false])('gets a new key after a failure only if its database is lost: %s', async isKeyLost => {
+      const publicKey = await storeBot()
+      const pool = open()
+      pool.addBot('GiggleBot')
+      threads[0].onMessage(stopped(publicKey, { failure: 'failed', isKeyLost }))
+      pool.addBot('GiggleBot')
+      expect(pool.bots[0] !== publicKey).toBe(isKeyLost)
+      threads[0].onCrash('stopped by the test')
+      await pool.close()
+    })
+
+    it('cannot sign after a forced restart', async () => {
+      const publicKey = await storeBot()
+      await deleteStoredBots(folder)
+      expect([publicKey, 'bots.json'].filter(name => existsSync(join(folder, name)))).toEqual([])
+    })
   })
 
   it('reports a crash of the thread, and recalls its students if the room then pauses', () => {

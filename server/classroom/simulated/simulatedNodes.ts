@@ -16,6 +16,7 @@ import type { SimulatedNodes } from '#classHost/runtime/simulatedClass'
 import type { ServerNode } from '../../node/serverNode'
 import type { StudentThread, StudentThreadEvents } from '../../threads/studentThread'
 import { DepartedStudents } from './departedStudents'
+import { StoredBots } from './storedBots'
 import type { FromThread, StudentRoom, ToThread } from './threadMessages'
 import { printError } from '#platform/server/output'
 
@@ -44,6 +45,8 @@ export interface PoolInit {
   ask: (student: { publicKey: Hex; name: string }, message: ClassMessage) => Promise<ClassReply>
   /** Whether an experiment has suspended the server's node, whose view is then out of date. */
   isSuspended: () => boolean
+  /** Whether the server runs bots. If not, a stored bot votes only until the room can do without it. */
+  keepsBots: boolean
   startThread: (room: StudentRoom, events: StudentThreadEvents) => StudentThread
 }
 
@@ -53,6 +56,9 @@ export class ServerSimulatedNodes implements SimulatedNodes {
   /** The thread of each student whose node runs, including those who are leaving. */
   readonly #running = new Map<Hex, StudentThread>()
   readonly #threads = new Set<StudentThread>()
+  /** The bots that run or are about to, in order of starting. Those that are leaving are not included. */
+  readonly #bots = new Set<Hex>()
+  readonly #storedBots: StoredBots
   readonly #departed: DepartedStudents
   readonly #timer: NodeJS.Timeout
   #obstacle: SimulationView['obstacle'] | undefined
@@ -63,6 +69,7 @@ export class ServerSimulatedNodes implements SimulatedNodes {
 
   constructor(readonly init: PoolInit) {
     const { height, quorum } = init.node.status()
+    this.#storedBots = new StoredBots(init.folder)
     this.#departed = new DepartedStudents(init.folder, height)
     this.#timer = setInterval(() => this.#watch(), WATCH_MS)
     // After a crash, do not wait for a pause that is certain to come.
@@ -71,6 +78,10 @@ export class ServerSimulatedNodes implements SimulatedNodes {
 
   get keys(): Hex[] {
     return [...this.#attending.keys()]
+  }
+
+  get bots(): Hex[] {
+    return [...this.#bots]
   }
 
   get failure(): string | null {
@@ -105,17 +116,18 @@ export class ServerSimulatedNodes implements SimulatedNodes {
     return true
   }
 
-  /** @returns the node's public key, or null if the pool is full or closed */
-  addBot(name: string): Hex | null {
-    return this.#isClosed || this.#running.size >= MAX_NODES ? null : this.#startFresh('practise', name)
+  /** Starts the bot of this name, with its stored key if it has one, unless the pool is full or closed. */
+  addBot(name: string): void {
+    if (this.#isClosed || this.#running.size >= MAX_NODES) return
+    const stored = this.#storedBots.keyOf(name)
+    if (stored !== undefined) return this.#resumeBot(stored)
+    const publicKey = this.#startFresh('practise', name)
+    this.#bots.add(publicKey)
+    this.#storedBots.add(name, publicKey)
   }
 
   removeBot(publicKey: Hex): void {
-    this.#running.get(publicKey)?.post({ kind: 'leave', publicKey })
-  }
-
-  isRunning(publicKey: Hex): boolean {
-    return this.#running.has(publicKey)
+    if (this.#bots.delete(publicKey)) this.#running.get(publicKey)?.post({ kind: 'leave', publicKey })
   }
 
   dismiss(publicKey: Hex): void {
@@ -134,6 +146,8 @@ export class ServerSimulatedNodes implements SimulatedNodes {
     this.#isClosed = true
     clearInterval(this.#timer)
     this.#attending.clear()
+    this.#bots.clear()
+    await this.#storedBots.saved
     if (this.#threads.size === 0) return
     for (const thread of this.#threads) thread.post({ kind: 'close' })
     const deadline = Date.now() + CLOSE_TIMEOUT_MS
@@ -147,6 +161,14 @@ export class ServerSimulatedNodes implements SimulatedNodes {
     const publicKey = toHex(publicKeyOf(secretKey))
     this.#start({ kind, publicKey, identity: { secretKey, name } })
     return publicKey
+  }
+
+  /** A bot that is still leaving starts again once it has stopped, because its database is open until then. */
+  #resumeBot(publicKey: Hex): void {
+    this.#bots.add(publicKey)
+    if (this.#running.has(publicKey)) return
+    this.#departed.take(publicKey)
+    this.#start({ kind: 'practise', publicKey, identity: null })
   }
 
   #start(message: Extract<ToThread, { publicKey: Hex }>): void {
@@ -179,8 +201,12 @@ export class ServerSimulatedNodes implements SimulatedNodes {
 
   #receive(message: FromThread): void {
     if (message.kind === 'ask') return void this.#answer(message.publicKey, message.message)
-    this.#onStopped(message.publicKey)
-    if (message.failure !== null) this.#fail(message.failure)
+    const { publicKey, failure, isKeyLost } = message
+    const isWantedAgain = failure === null && this.#bots.has(publicKey)
+    if (isKeyLost) this.#storedBots.forget(publicKey)
+    this.#onStopped(publicKey)
+    if (isWantedAgain) this.#resumeBot(publicKey)
+    if (failure !== null) this.#fail(failure)
   }
 
   async #answer(publicKey: Hex, message: ClassMessage): Promise<void> {
@@ -194,6 +220,7 @@ export class ServerSimulatedNodes implements SimulatedNodes {
 
   #onStopped(publicKey: Hex): void {
     this.#attending.delete(publicKey)
+    this.#bots.delete(publicKey)
     this.#running.delete(publicKey)
     this.#departed.add(publicKey, this.init.node.status().height)
   }
@@ -213,7 +240,7 @@ export class ServerSimulatedNodes implements SimulatedNodes {
     for (const thread of this.#threads) if (this.#keysOn(thread).length === 0) void this.#endThread(thread)
     if (this.#departed.keys.length === 0 || this.init.isSuspended()) return
     const { finalHeight, paused } = this.init.node.status()
-    void this.#departed.prune(finalHeight)
+    void this.#departed.prune(finalHeight, key => this.#storedBots.has(key))
     if (paused !== null && Date.now() >= this.#recalledAt + RECALL_INTERVAL_MS) this.#recall()
   }
 
@@ -229,7 +256,8 @@ export class ServerSimulatedNodes implements SimulatedNodes {
     for (const publicKey of this.#departedVoters().slice(0, MAX_NODES - this.#running.size)) {
       this.#recalledAt = Date.now()
       this.#departed.take(publicKey)
-      this.#start({ kind: 'recall', publicKey })
+      if (this.init.keepsBots && this.#storedBots.has(publicKey)) this.#resumeBot(publicKey)
+      else this.#start({ kind: 'recall', publicKey })
     }
   }
 }

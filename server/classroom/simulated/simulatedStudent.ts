@@ -14,6 +14,7 @@ import { VerificationCache } from '#core/crypto/verificationCache'
 import { createSyncVerifier } from '#core/crypto/verifier'
 import { toHex } from '#core/encoding/bytes'
 import { studentReportOf } from '#classHost/studentReport'
+import { StoreError } from '#node/ports'
 import type { Identity } from '#node/ports'
 import { NetworkFaultInjector } from '#classHost/runtime/networkFaultInjector'
 import { NodeRuntime } from '#node/runtime/nodeRuntime'
@@ -63,7 +64,7 @@ export class SimulatedStudent {
     const store = await openLevelStore(join(room.folder, publicKey), null)
     try {
       const identity = await store.identity(() => {
-        if (fresh === null) throw new Error('its database holds no key')
+        if (fresh === null) throw new StoreError('damaged', 'its database holds no key')
         return fresh
       })
       const network = await createTabNetwork({

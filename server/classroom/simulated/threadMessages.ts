@@ -19,8 +19,8 @@ export type StudentUpdate = Pick<ClassUpdate, 'token' | 'signedCommand'> | null
 export type ToThread =
   /** Starts a new student, who joins the class. */
   | { kind: 'add'; publicKey: Hex; identity: Identity }
-  /** Starts a practice node, which votes until it is told to leave and joins no class. */
-  | { kind: 'practise'; publicKey: Hex; identity: Identity }
+  /** Starts a practice node, which votes until it is told to leave and joins no class. A stored one needs no identity. */
+  | { kind: 'practise'; publicKey: Hex; identity: Identity | null }
   /** Restarts a stored student, who votes until the room works again and then leaves. */
   | { kind: 'recall'; publicKey: Hex }
   | { kind: 'volunteer'; publicKey: Hex }
@@ -34,5 +34,5 @@ export type ToThread =
 export type FromThread =
   /** A message of the student protocol. A student has at most one that awaits a reply. */
   | { kind: 'ask'; publicKey: Hex; message: ClassMessage }
-  /** The student's node has stopped and its database is closed. */
-  | { kind: 'stopped'; publicKey: Hex; failure: string | null }
+  /** The student's node has stopped and its database is closed. With `isKeyLost`, it can never start again. */
+  | { kind: 'stopped'; publicKey: Hex; failure: string | null; isKeyLost: boolean }

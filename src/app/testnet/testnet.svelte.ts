@@ -11,6 +11,7 @@ import { messageOf } from '#shared/text/errorMessage'
 import { MAX_TESTNET_WORKERS, type TestnetChoice } from '#shared/testnet'
 import { testnetText } from '../i18n/node/testnet'
 import { browserStorage, saveJson } from '../session/browserStorage'
+import { StoredBots } from '../session/node/storedBots'
 import { forgetNodesOf } from '../session/node/storedNodes'
 import type { Session } from '../session/session.svelte'
 import { TESTNET_STORAGE_KEY } from '../session/settings.svelte'
@@ -133,6 +134,7 @@ export class Testnet {
       const erased = await this.#callWorker(api => api.eraseTestnet(plan.networkId))
       if (!erased.ok) throw new Error(erased.message)
       forgetNodesOf(plan.networkId)
+      new StoredBots(browserStorage(), plan.networkId).forgetAll()
       browserStorage()?.removeItem(plan.key)
       this.#reload()
     })

@@ -37,7 +37,7 @@ export function botSituationOf(
 ): BotSituation {
   const { core } = host
   const alliances = alliancesNaming(own.publicKey, state)
-  // With backing, a bot ends alliances with visitors who have left, and asks them again when they return.
+  // With backing, a bot ends alliances if too many visitors have left, and asks them again when they return.
   const isFarewell = (brokenBy: Uint8Array): boolean => moment.backing !== null && equalBytes(brokenBy, own.publicKey)
   const failed = alliances.filter(
     ({ status, offeredAt, offer, brokenBy }) =>

@@ -6,6 +6,12 @@
  */
 const NETWORK_ID_DIGITS = 16
 
+/**
+ * The maximum number of identities (slots) that a browser stores per room. Each open tab uses one.
+ * The limit is more than three times the number of tabs that have been tested together.
+ */
+export const MAX_SLOTS = 64
+
 /** Returns what the names of all stored identities of a network begin with. */
 export const databasePrefix = (networkId: string): string => `quorumble/${networkId.slice(0, NETWORK_ID_DIGITS)}/`
 

@@ -10,16 +10,10 @@
  */
 import { StoreError } from '#node/ports'
 import { toStoreError } from './idbErrors'
-import { databaseName } from './databaseName'
+import { databaseName, MAX_SLOTS } from './databaseName'
 import { SlotLease } from './slotLease'
 import { SlotPresence } from './slotPresence'
 import { hasWebLocks, tryLock } from './webLocks'
-
-/**
- * The maximum number of identities (slots) that a browser stores per room. Each open tab uses one.
- * The limit is more than three times the number of tabs that have been tested together.
- */
-export const MAX_SLOTS = 64
 
 /**
  * The number of unanswered liveness probes after which a tab skips a stored identity (slot) that

@@ -8,8 +8,7 @@ import { isInFlight } from '#node/transactions/journal'
 import { parseJournal } from '#node/transactions/journalText'
 import { databaseExists, openDatabase } from '#platform/browser/idbOpen'
 import type { Schema } from '#platform/browser/idbSchema'
-import { databaseName } from '#platform/browser/databaseName'
-import { MAX_SLOTS } from '#platform/browser/identitySlots'
+import { databaseName, MAX_SLOTS } from '#platform/browser/databaseName'
 
 /** How long a read waits for a database in which a frozen tab is writing. That tab sends its own when it wakes. */
 const READ_TIMEOUT_MS = 3000

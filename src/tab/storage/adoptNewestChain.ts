@@ -4,7 +4,7 @@
  * browser, so the highest final chain among them is authoritative.
  */
 import { databaseExists } from '#platform/browser/idbOpen'
-import { databaseName } from '#platform/browser/databaseName'
+import { databaseName, MAX_SLOTS } from '#platform/browser/databaseName'
 import { openIdbStore } from '#platform/browser/idbStore'
 import { NO_OWNER_RECORD } from '#node/storage/store/backendStore'
 import type { Identity, NodeStore } from '#node/ports'
@@ -65,11 +65,14 @@ async function finalHeightIfAhead(
 }
 
 /**
- * Lists the numbers (slots) of the browser's stored identities, except the first. The numbers are
- * assigned in ascending order, so the search ends at the first one without a database.
+ * Lists the numbers (slots) of the browser's stored identities, except the first. Tabs take them in
+ * ascending order and bots in descending order, so each search ends at the first one without a database.
  */
 async function otherSlots(networkId: string): Promise<number[]> {
   const slots: number[] = []
   for (let slot = 1; await databaseExists(databaseName(networkId, slot)); slot++) slots.push(slot)
+  const lastOfTabs = slots.length
+  for (let slot = MAX_SLOTS - 1; slot > lastOfTabs && (await databaseExists(databaseName(networkId, slot))); slot--)
+    slots.push(slot)
   return slots
 }

@@ -9,8 +9,6 @@ export const companyText = {
   youVoteAlone: (needed: number) => `You decide alone until the room has ${needed} full nodes.`,
   tooFew: (needed: number) => `The room has fewer than ${needed} full nodes online.`,
   pitch: 'Bots can fill the empty places.',
-  botsLeft:
-    'Your bots left when the server restarted or the room was empty. New ones restore your vote, but not your alliances.',
   addAndVote: 'Add bots and vote',
   add: 'Add bots',
   unavailable: 'This server runs no bots.',

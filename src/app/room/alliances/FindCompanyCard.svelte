@@ -1,9 +1,8 @@
 <script lang="ts">
   import { CAST } from '#shared/social/bots'
   import { allianceText } from '../../i18n/social/alliances'
-  import { liveText } from '../../i18n/room/live'
-  import { ExtraNodes } from '../../session/node/extraNodes.svelte'
   import { useApp } from '../../session/appContext'
+  import { addBotsInTab } from '../live/bots.svelte'
 
   /** Offers ways to get more agents into the room, for a user who has nobody left to ask. */
   let { reason }: { reason: string } = $props()
@@ -19,12 +18,10 @@
   )
 
   async function addBot() {
-    const options = session.tab.extraNodeOptions
-    if (options === null || bot === undefined) return
+    if (bot === undefined) return
     isAdding = true
     progress = text.joining
-    const added = await (session.tab.extras ??= new ExtraNodes(session.backend)).add({ ...options, name: bot.name })
-    if (added?.phase === 'failed') progress = liveText.practiceFailed(added.failure)
+    progress = (await addBotsInTab(session, [bot.name])) ?? progress
     isAdding = false
   }
 </script>

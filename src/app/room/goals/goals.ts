@@ -103,9 +103,7 @@ function companyStepOf(
     case 'offer':
       return {
         title,
-        how: step.haveBotsLeft
-          ? companyText.botsLeft
-          : `${problem} ${role === 'light' ? companyText.dataUse : companyText.pitch}`,
+        how: `${problem} ${role === 'light' ? companyText.dataUse : companyText.pitch}`,
         action: { kind: 'addBots', label: validator ? companyText.add : companyText.addAndVote, host }
       }
     case 'invite': {

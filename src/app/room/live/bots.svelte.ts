@@ -1,24 +1,24 @@
 /** Starts practice nodes on the server or, in a room without a server, in this tab. */
 import { untrack } from 'svelte'
-import { botName, type PracticeNodesView } from '#shared/social/bots'
+import { botName, castMemberOf, type PracticeNodesView } from '#shared/social/bots'
 import type { Status } from '#shared/views/status'
 import { companyText } from '../../i18n/room/company'
 import { liveText } from '../../i18n/room/live'
-import { browserStorage, loadFields, saveFields } from '../../session/browserStorage'
+import { browserStorage } from '../../session/browserStorage'
 import { declaredServer } from '../../session/declaredServer'
 import { ExtraNodes, type ExtraNode } from '../../session/node/extraNodes.svelte'
+import { StoredBots, type StoredBot } from '../../session/node/storedBots'
 import type { Session } from '../../session/session.svelte'
 import { isCutOff } from '../nodeCondition'
 import { openClass } from '../../session/openClass.svelte'
 import { companyStep, countMembers, botsHost, type CompanyStep, type BotsHost } from './companyStep'
 
-/**
- * Records the browser-only room that has practice nodes, their number and, once they have started,
- * their stored identities (`places`). `serverRoom` is the last room whose server ran them on request.
- */
-const STORAGE_KEY = 'quorumble.practice'
 /** The longest wait for the server's answer, which needs no work before it is sent. */
 const REQUEST_TIMEOUT_MS = 10_000
+/** How often a returning visitor asks for the server's bots, which it refuses while the room is paused. */
+const RECALL_INTERVAL_MS = 5000
+
+const storedBotsOf = (networkId: string): StoredBots => new StoredBots(browserStorage(), networkId)
 
 /** The user's last request. It is held here because a light node restarts to become a full node. */
 export const botsRequest = $state<{ networkId: string; height: number | null; failure: string | null }>({
@@ -44,27 +44,18 @@ export function companyOf(session: Session): { status: Status; host: BotsHost; s
   const step = companyStep(status, agents, botsRequest.networkId === status.networkId ? botsRequest.height : null)
   if (step?.kind === 'offer' && host === 'server' && session.tab.server?.practiceNodes !== true)
     return { status, host, step: { kind: 'invite', missing: status.registration.membersNeeded - countMembers(agents) } }
-  if (step?.kind === 'offer' && loadFields(browserStorage(), STORAGE_KEY).serverRoom === status.networkId)
-    step.haveBotsLeft = true
   return step && { status, host, step }
 }
 
 /** Adds all the nodes that the room lacks, and makes this tab a full node so that it can vote. */
 export async function addBots(session: Session, host: BotsHost): Promise<void> {
   const { networkId, height, role, registration } = session.node.status!
-  const running = session.tab.extras?.list.filter(({ phase }) => phase === 'live').length ?? 0
-  const count = Math.min(
-    registration.membersNeeded - 1,
-    running + registration.membersNeeded - countMembers(session.node.agents)
-  )
+  const missing = Math.max(0, registration.membersNeeded - countMembers(session.node.agents))
   Object.assign(botsRequest, { networkId, height, failure: null })
   let failure = host === 'server' ? await askServer() : null
-  if (failure === null && host === 'server') saveFields(browserStorage(), STORAGE_KEY, { serverRoom: networkId })
+  if (failure === null && host === 'server') storedBotsOf(networkId).noteServerRequest()
   if (failure === null && role === 'light') await session.tab.changeRole('full')
-  if (host === 'tab') {
-    saveFields(browserStorage(), STORAGE_KEY, { networkId, count, places: [] })
-    failure = await startInTab(session, count)
-  }
+  if (host === 'tab') failure = await addBotsInTab(session, absentNames(session).slice(0, missing))
   if (failure !== null) Object.assign(botsRequest, { height: null, failure })
 }
 
@@ -83,66 +74,101 @@ async function askServer(): Promise<string | null> {
   }
 }
 
+/** Lists enough names for a full room, without those of the bots that this tab runs. */
+function absentNames({ node, tab }: Session): string[] {
+  const { networkId, registration } = node.status!
+  const places = tab.extras?.list.filter(({ phase }) => phase !== 'failed').map(({ place }) => place) ?? []
+  const running = storedBotsOf(networkId).list.filter(({ place }) => places.includes(place))
+  const names = Array.from({ length: registration.membersNeeded - 1 }, (_, index) => botName(index + 1))
+  return names.filter(name => running.every(bot => bot.name !== name))
+}
+
 /**
- * Starts the nodes one after another, and records which stored identities they hold.
- * @param places the identities from before a reload, whose keys the validator set expects. A node
- *   without one takes the first that is free.
+ * Starts bots in this tab. One that this browser has run in this room before returns with its key.
+ * @param names null stands for a bot with a generated name
  * @returns the reason for a failure, or null
  */
-async function startInTab({ tab, backend }: Session, count: number, places: string[] = []): Promise<string | null> {
+export async function addBotsInTab(session: Session, names: readonly (string | null)[]): Promise<string | null> {
+  const { tab } = session
+  const networkId = tab.view.status?.networkId
+  if (networkId === undefined) return null
+  const stored = storedBotsOf(networkId)
+  // All are recorded first, so that a reload in between starts the rest.
+  const bots = names.map(name => stored.claim(name, tab.place))
+  return startBots(session, stored, bots)
+}
+
+/** Starts the bots one after another. @returns the reason for the first failure, or null */
+async function startBots({ tab, backend }: Session, stored: StoredBots, bots: StoredBot[]): Promise<string | null> {
   const extras = (tab.extras ??= new ExtraNodes(backend))
-  const options = tab.extraNodeOptions
-  if (options === null) return null
-  for (const failed of extras.list.filter(({ phase }) => phase === 'failed')) await extras.remove(failed)
-  for (let index = extras.list.length; index < count; index++) {
-    const added = await extras.add({ ...options, name: botName(index + 1), place: places[index] ?? null })
-    if (added?.phase === 'failed') return liveText.practiceFailed(added.failure)
+  let failure: string | null = null
+  for (const bot of bots) {
+    const earlier = extras.list.find(({ place }) => place === bot.place)
+    if (earlier?.phase === 'failed') await extras.remove(earlier)
+    else if (earlier !== undefined) continue
+    const options = tab.extraNodeOptions
+    if (options === null || options.networkId !== stored.networkId) break
+    const added = await extras.add({ ...options, name: bot.name, place: bot.place })
+    if (added === null) stored.release(bot.place)
+    else if (added.phase === 'failed') failure ??= liveText.practiceFailed(added.failure)
+    else if (added.place === bot.place && extras.list.includes(added)) {
+      // A stored identity keeps its own name, whichever was asked for.
+      const { name } = added.view.status!
+      stored.save({ ...bot, name: castMemberOf(name) === null ? null : name })
+    }
   }
-  savePlaces(
-    options.networkId,
-    extras.list.flatMap(({ place }) => place ?? [])
-  )
-  return null
+  return failure
 }
 
-function savePlaces(networkId: unknown, places: string[]): void {
-  saveFields(browserStorage(), STORAGE_KEY, { networkId, count: places.length, places })
+/** Starts a failed bot again, under the same key. */
+export function restartBot(session: Session, node: ExtraNode): void {
+  const stored = storedBotsOf(session.node.status!.networkId)
+  const bots = stored.list.filter(({ place }) => place === node.place)
+  void startBots(session, stored, bots)
 }
 
-function loadSaved(): { networkId: unknown; count: number; places: string[] } {
-  const { networkId, count, places } = loadFields(browserStorage(), STORAGE_KEY)
-  return {
-    networkId,
-    count: typeof count === 'number' ? count : 0,
-    places: Array.isArray(places) ? places.filter((place): place is string => typeof place === 'string') : []
-  }
-}
-
-/** Keeps a node that the user stops from returning after a reload. The others still return. */
-export function forgetBot(node: ExtraNode): void {
-  const { networkId, places } = loadSaved()
-  savePlaces(
-    networkId,
-    places.filter(place => place !== node.place)
-  )
+/** Stops a bot, and keeps it from returning after a reload. The others still return. */
+export function stopBot({ node, tab }: Session, bot: ExtraNode): void {
+  storedBotsOf(node.status!.networkId).release(bot.place)
+  void tab.extras?.remove(bot)
 }
 
 /**
- * Restarts the practice nodes of a browser-only room after a reload, because the room may have no
+ * Brings back the bots that the user had in this room, whether this tab or the server ran them. The room may have no
  * quorum without them. Call it while a component that lives as long as the node initialises.
  */
 export function resumeBots(session: Session): void {
-  let hasRun = false
+  const { tab } = session
+  const room = $derived(session.live ? session.node.status?.networkId : undefined)
+  const isFull = $derived(session.full)
   $effect(() => {
-    const { status } = session.node
-    // Nodes that the user stops later must stay stopped.
-    hasRun ||= (session.tab.extras?.list.length ?? 0) > 0
-    if (hasRun || !session.full || !session.tab.ownNetwork || status?.room.authority?.mine !== true) return
-    hasRun = true
-    const { networkId, count, places } = loadSaved()
-    if (networkId === status.networkId && count > 0)
-      untrack(() => void startInTab(session, Math.min(count, status.registration.membersNeeded - 1), places))
+    if (room === undefined || !isFull) return
+    const stored = storedBotsOf(room)
+    untrack(() => {
+      const own = stored.list.filter(({ owner }) => owner !== null && owner === tab.place)
+      if (own.length > 0) void startBots(session, stored, own)
+    })
   })
+
+  const lacksServerBots = $derived.by(() => {
+    const company = companyOf(session)
+    return company?.host === 'server' && ['offer', 'joining'].includes(company.step.kind)
+  })
+  $effect(() => {
+    if (room === undefined || !lacksServerBots) return
+    const recall = (): void => void recallServerBots(session, room)
+    untrack(recall)
+    const timer = setInterval(recall, RECALL_INTERVAL_MS)
+    return () => clearInterval(timer)
+  })
+}
+
+/** A failure is not shown, because the user has pressed nothing and the offer of bots remains. */
+async function recallServerBots({ node }: Session, networkId: string): Promise<void> {
+  if (!storedBotsOf(networkId).hasAskedServer || (await askServer()) !== null) return
+  // The report of a request promises a vote, which a light node does not get.
+  if (node.status?.role === 'full' && botsRequest.height === null)
+    Object.assign(botsRequest, { networkId, height: node.status.height, failure: null })
 }
 
 /** Keeps this tab's bots quiet during a class. Call it like `resumeBots`. */

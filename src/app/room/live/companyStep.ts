@@ -6,8 +6,7 @@ import type { Status } from '#shared/views/status'
 export type BotsHost = 'server' | 'tab'
 
 export type CompanyStep =
-  /** `haveBotsLeft` is set if the server ran practice nodes for this user before. */
-  | { kind: 'offer'; haveBotsLeft?: boolean }
+  | { kind: 'offer' }
   /** Replaces the offer if the server runs no practice nodes. The room lacks `missing` members. */
   | { kind: 'invite'; missing: number }
   | { kind: 'joining'; members: number }

@@ -9,7 +9,7 @@
   import { MAX_EXTRA_NODES, ExtraNodes, type ExtraNode } from '../../session/node/extraNodes.svelte'
   import Avatar from '../../ui/avatars/Avatar.svelte'
   import Disclosure from '../../ui/Disclosure.svelte'
-  import { forgetBot } from '../live/bots.svelte'
+  import { addBotsInTab, restartBot, stopBot } from '../live/bots.svelte'
   import { fetchPresetProgram } from '../agent/presetProgram'
 
   /** Lists the bots that this tab runs in its room, and starts and stops them. */
@@ -22,24 +22,7 @@
   const extras = (session.tab.extras ??= new ExtraNodes(session.backend))
   const nodes = $derived(extras.list)
 
-  function add() {
-    const options = session.tab.extraNodeOptions
-    if (options !== null) void extras.add(options)
-  }
-
-  function stop(node: ExtraNode) {
-    forgetBot(node)
-    void extras.remove(node)
-  }
-
-  /**
-   * Restarts a failed node. Its key and chain are still stored, so the newly added node reuses
-   * them.
-   */
-  async function restartNode(node: ExtraNode) {
-    await extras.remove(node)
-    add()
-  }
+  const add = () => void addBotsInTab(session, [null])
 
   async function runPreset(node: ExtraNode, name: PresetName) {
     try {
@@ -79,13 +62,13 @@
             </label>
           {/if}
           {#if node.phase === 'failed'}
-            <button class="button" type="button" onclick={() => restartNode(node)}>{text.again}</button>
+            <button class="button" type="button" onclick={() => restartBot(session, node)}>{text.again}</button>
           {/if}
           <button
             class="button"
             type="button"
             aria-label="{testnetText.stop} {status?.name ?? ''}"
-            onclick={() => stop(node)}
+            onclick={() => stopBot(session, node)}
           >
             {testnetText.stop}
           </button>

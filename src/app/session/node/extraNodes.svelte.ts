@@ -21,7 +21,7 @@ export class ExtraNode {
   failure = $state('')
   /** The name of the program that the node runs, or '' for the default. */
   label = $state('')
-  /** The stored identity that the node holds, as in `StartOptions.place`. */
+  /** The stored identity that the node holds or has asked for, as in `StartOptions.place`. */
   place: string | null = null
   /** Whether the node was added as a bot or has a bot's name. A stored identity keeps its own name. */
   isBot = false
@@ -49,6 +49,7 @@ export class ExtraNodes {
   async add(options: StartOptions): Promise<ExtraNode | null> {
     if (this.list.length >= MAX_EXTRA_NODES) return null
     const node = new ExtraNode(++this.#lastId, this.#backend.openNode(null))
+    node.place = options.place ?? null
     this.list = [...this.list, node]
     node.connection.onFailure(message => this.#fail(node, message))
     try {

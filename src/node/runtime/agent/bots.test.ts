@@ -240,7 +240,7 @@ describe('the bots in a room with backing', () => {
     expect(chanceOf(backing, hexOf(VISITOR))).toBeGreaterThan(300)
   })
 
-  it('and the server end their alliances with a visitor who has left, whatever the penalty', async () => {
+  it('keep their alliances with a visitor who has left, while the server ends its own whatever the penalty', async () => {
     const [SERVER, LEAVER] = [3, 4]
     const room = await Room.open([...ON_SERVER, 'Leaver'], 'midnight', MODE_BACKED)
     const terms = {
@@ -266,8 +266,9 @@ describe('the bots in a room with backing', () => {
     expect(loansOfLeaver()!.map(({ key }) => key)).toEqual(expect.arrayContaining([hexOf(GIGGLE), hexOf(SERVER)]))
     await room.nodes[LEAVER]!.stop()
     await room.runBlocks(DEPARTURE_BLOCKS + 2 * ANSWER_BLOCKS)
-    expect(loansOfLeaver()).toBeUndefined()
-    expect(room.state.agentAt(LEAVER).alliances).toEqual([])
+    const backed = loansOfLeaver()!.map(({ key }) => key)
+    expect(backed).toContain(hexOf(GIGGLE))
+    expect(backed).not.toContain(hexOf(SERVER))
     expect((await room.alliances()).find(alliance => alliance.id === id)!.status).toBe('active')
   })
 })
