@@ -123,7 +123,7 @@ describe('the fate of a transaction', () => {
       await showOnly(light)
       await showScreen(light, '#/you')
       const list = region(light, 'Your transactions')
-      await list.getByText('You have not sent a transaction yet.').waitFor()
+      await list.getByText('that you send from this browser appear here.').waitFor()
       const fate = await pay(light, tabs[0]!, '1.5')
       await fate.getByText('Final in block').waitFor()
       const { height } = (await newest(light, 'transfer'))!

@@ -72,6 +72,8 @@ export class NodeState {
   transactions = $state.raw<OwnTransaction[]>([])
   /** The latest payments to this node's agent, newest first. `watchPayments` finds them. */
   receipts = $state.raw<ReceiptView[]>([])
+  /** Says which earlier payments `receipts` lacks, or is empty. */
+  receiptsNote = $state('')
   /** At most MAX_EVENTS events, oldest first. */
   events = $state.raw<EventView[]>([])
   /**

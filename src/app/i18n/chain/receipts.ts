@@ -11,5 +11,8 @@ export const receiptText = {
   paidForTrust: (payer: string, units: string) => `${payer} paid you ${units} for your trust.`,
   untraced: (units: string, height: number) =>
     `${units} reached you in or before block #${height}, as payments or rewards. This device could not read those blocks, so it cannot say from whom.`,
+  unread: (height: number) =>
+    `Payments up to block #${height} may be missing, because this device has not read those blocks. Your balance includes them.`,
+  onlyLatest: (count: number) => `Only the latest ${count} are listed.`,
   many: (count: number) => `You have received ${count} payments. “Received” under You lists them.`
 }

@@ -27,7 +27,8 @@ export const transactionText = {
     `${isolate(sender)} ${ANSWERS[answer]} ${listed(others, 0)}`,
   list: {
     title: 'Your transactions',
-    empty: 'You have not sent a transaction yet. Transfers, memes, offers and poll answers will appear here.',
+    empty: 'Transfers, memes, offers and poll answers that you send from this browser appear here.',
+    scope: 'Only your latest transactions from this browser are listed.',
     byAgent: (count: number) => `Sent by your agent (${count})`,
     all: (count: number) => `Show all ${count}`,
     fewer: 'Show fewer'

@@ -30,6 +30,7 @@
       <li class="muted">{text.empty}</li>
     {/each}
   </ul>
+  {#if session.node.receiptsNote !== ''}<p class="small muted">{session.node.receiptsNote}</p>{/if}
 </section>
 
 <style>

@@ -14,6 +14,8 @@ export interface Gain {
   amount: bigint
   since: number
   until: number
+  /** Whether the account may also have spent units there, so that its payments add up to more than `amount`. */
+  mayHidePayments: boolean
 }
 
 interface Search {
@@ -25,18 +27,22 @@ interface Search {
   hasFailed: boolean
 }
 
-/** Reads from the newest block backwards, until the payments add up to the gain. Rewards may be part of that. */
+/**
+ * Reads from the newest block backwards, until the payments add up to the gain. Rewards may be part of that.
+ * If the gain may hide payments, it reads every block.
+ */
 export async function findPayments(
   gain: Gain,
   readFrom: (height: number) => Promise<ApiResult<PaymentPage>>
 ): Promise<Search> {
   const payments: Payment[] = []
   const rest = { ...gain }
+  const mayHaveMore = (): boolean => rest.amount > 0n || gain.mayHidePayments
   let requests = 0
-  for (let blocks = FIRST_BLOCKS; rest.amount > 0n && rest.until > rest.since; blocks = STEP_BLOCKS) {
+  for (let blocks = FIRST_BLOCKS; mayHaveMore() && rest.until > rest.since; blocks = STEP_BLOCKS) {
     const first = Math.max(rest.since, rest.until - blocks) + 1
     // A reply holds fewer blocks if they are large.
-    for (let next = first; next <= rest.until && rest.amount > 0n;) {
+    for (let next = first; next <= rest.until && mayHaveMore();) {
       if (requests++ === MAX_PAYMENT_REQUESTS) return { payments: newestFirst(payments), rest, hasFailed: false }
       const page = await readFrom(next)
       if (!page.ok) return { payments: newestFirst(payments), rest, hasFailed: true }

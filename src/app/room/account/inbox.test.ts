@@ -35,9 +35,9 @@ function room() {
       payments.push({ id: `${height}`, kind, from, amount: String(amount), height, index: 0, timestamp: 0 })
     },
     reload: (account = 'room/me') => (inbox = new Inbox(account, node, storage)),
+    unreadUpTo: () => inbox.unreadUpTo,
     listed: () => lines(inbox.receipts),
-    async news(own: object[] = []) {
-      const opening = { height: 0, balance: String(GRANT) }
+    async news(own: object[] = [], opening: object | null = { height: 0, balance: String(GRANT) }) {
       return lines(await inbox.update({ ...chain, balance: String(chain.balance), opening }, own))
     }
   }
@@ -131,4 +131,41 @@ it('finds the payments again if the stored list is damaged', async () => {
   storage.setItem('quorumble.receipts', storage.getItem('quorumble.receipts')!.replace('"101000"', '"much"'))
   reload()
   expect(await news()).toEqual(['Fern sent you 1 unit.'])
+})
+
+it.each([1000, 3000, 9000])('lists the payments to an imported key that has spent %i elsewhere', async spent => {
+  const { pay, news, chain, unreadUpTo } = room()
+  pay(1000)
+  chain.height += 200
+  pay(2000)
+  chain.balance -= spent
+  chain.nonce++
+  expect(await news()).toEqual(['Fern sent you 2 units.', 'Fern sent you 1 unit.'])
+  expect(unreadUpTo()).toBeNull()
+})
+
+it('lists the payments to a founder’s imported key', async () => {
+  const { pay, news, chain } = room()
+  pay(1000)
+  chain.nonce++
+  expect(await news([], null)).toEqual(['Fern sent you 1 unit.'])
+})
+
+it('finds a payment that is hidden by what the key has since spent in another browser', async () => {
+  const { pay, news, chain } = room()
+  chain.height = 40
+  await news()
+  pay(1000)
+  chain.balance -= 5000
+  expect(await news()).toEqual(['Fern sent you 1 unit.'])
+})
+
+it('remembers which blocks of an imported key it could not search', async () => {
+  const { pay, news, chain, reload, unreadUpTo } = room()
+  pay(1000)
+  chain.balance -= 5000
+  chain.height = 100_000
+  expect(await news()).toEqual([])
+  reload()
+  expect(unreadUpTo()).toBe(100_000 - 4 - 64 * (MAX_PAYMENT_REQUESTS - 1))
 })

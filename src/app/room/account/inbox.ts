@@ -29,16 +29,22 @@ function costOf({ transaction: { kind, fields, fee } }: OwnTransaction): bigint 
   return BigInt(fee) + (movesUnits ? BigInt(fields.amount) : 0n)
 }
 
-function gainBetween(before: FinalBalance, after: FinalBalance, own: readonly OwnTransaction[]): Gain {
-  const spent = own
-    .filter(each => each.status === 'final' && each.height > before.height && each.height <= after.height)
-    .reduce((sum, each) => sum + costOf(each), 0n)
-  return { amount: BigInt(after.balance) - BigInt(before.balance) + spent, since: before.height, until: after.height }
+function gainBetween(before: FinalBalance, after: OwnFunds, own: readonly OwnTransaction[]): Gain {
+  const known = own.filter(
+    each => each.status === 'final' && each.height > before.height && each.height <= after.height
+  )
+  const spent = known.reduce((sum, each) => sum + costOf(each), 0n)
+  const amount = BigInt(after.balance) - BigInt(before.balance) + spent
+  // An imported key has sent more than its registration, although this node knows of nothing.
+  const hasUnknownPast = before.height === (after.opening?.height ?? 0) && known.length === 0 && after.nonce > 1
+  return { amount, since: before.height, until: after.height, mayHidePayments: amount < 0n || hasUnknownPast }
 }
 
 export class Inbox {
   /** Newest first. */
   receipts: Receipt[]
+  /** The newest block that may hold a payment which is not listed, or null if the inbox knows of no such block. */
+  unreadUpTo: number | null
   #explained: FinalBalance | undefined
   #failures = 0
 
@@ -50,6 +56,7 @@ export class Inbox {
   ) {
     const stored = loadInbox(storage, account)
     this.receipts = stored?.receipts ?? []
+    this.unreadUpTo = stored?.unreadUpTo ?? null
     this.#explained = stored?.explained
   }
 
@@ -60,26 +67,29 @@ export class Inbox {
    */
   async update(funds: OwnFunds, own: readonly OwnTransaction[]): Promise<Receipt[]> {
     const now = { height: funds.height, balance: funds.balance }
-    const before = (this.#explained ??= funds.opening ?? now)
+    // A founder's first balance is not known, so only its blocks can show what it has received.
+    const before = (this.#explained ??= funds.opening ?? { height: 0, balance: now.balance })
     // A light node's proof can include a transaction before the node has found its block.
     const isSpendingKnown = own.every(
       each => each.status !== 'pending' || each.transaction.nonce >= funds.nonce || costOf(each) === 0n
     )
     if (now.height <= before.height || !isSpendingKnown) return []
 
-    const gain = gainBetween(before, now, own)
-    const isUnchanged = gain.amount === 0n && now.balance === before.balance
+    const gain = gainBetween(before, funds, own)
+    const isUnchanged = gain.amount === 0n && now.balance === before.balance && !gain.mayHidePayments
     if (isUnchanged && now.height < before.height + SAVE_BLOCKS) return []
     const { payments, rest, hasFailed } = await findPayments(gain, height => this.node.paymentsFrom(height))
     if (hasFailed && ++this.#failures < MAX_ATTEMPTS) return []
 
     const found = await Promise.all(payments.slice(0, MAX_RECEIPTS).map(payment => this.#receiptFor(payment)))
-    if (rest !== null)
+    if (rest?.mayHidePayments === true) this.unreadUpTo = rest.until
+    if (rest !== null && rest.amount > 0n)
       found.push({ id: `gain ${rest.until}`, amount: String(rest.amount), height: rest.until, payer: null })
     if (found.length > 0) this.receipts = [...found, ...this.receipts].slice(0, MAX_RECEIPTS)
     this.#explained = now
     this.#failures = 0
-    saveInbox(this.storage, { account: this.account, explained: now, receipts: this.receipts })
+    const { account, receipts, unreadUpTo } = this
+    saveInbox(this.storage, { account, explained: now, receipts, unreadUpTo })
     return found
   }
 

@@ -1,5 +1,5 @@
 /** Stores each account's receipts together with the balance that they explain, so that a reload repeats none. */
-import { array, boolean, nullable, number, object, pipe, regex, string } from 'valibot'
+import { array, boolean, nullable, number, object, optional, pipe, regex, string } from 'valibot'
 import type { FinalBalance } from '#shared/chain/lookups'
 import { parse } from '#shared/parse'
 import { loadJson, saveJson } from '../../session/browserStorage'
@@ -14,6 +14,8 @@ export interface StoredInbox {
   account: string
   explained: FinalBalance
   receipts: Receipt[]
+  /** See `Inbox.unreadUpTo`. */
+  unreadUpTo: number | null
 }
 
 const Amount = pipe(string(), regex(/^\d+$/))
@@ -21,7 +23,8 @@ const Payer = object({ publicKey: string(), name: string(), timestamp: number(),
 const Inbox = object({
   account: string(),
   explained: object({ height: number(), balance: Amount }),
-  receipts: array(object({ id: string(), amount: Amount, height: number(), payer: nullable(Payer) }))
+  receipts: array(object({ id: string(), amount: Amount, height: number(), payer: nullable(Payer) })),
+  unreadUpTo: optional(nullable(number()), null)
 })
 
 function loadAll(storage: Storage | null): StoredInbox[] {

@@ -6,7 +6,7 @@ import type { NodeState } from '../../session/nodeState.svelte'
 import type { Session } from '../../session/session.svelte'
 import type { Announcer } from '../../session/announcer.svelte'
 import { appView } from '../../session/appView.svelte'
-import { Inbox } from './inbox'
+import { Inbox, MAX_RECEIPTS } from './inbox'
 import type { InboxNode } from './inbox'
 import { receiptLine } from './receiptLine'
 
@@ -31,6 +31,11 @@ function show(node: NodeState, { receipts }: Inbox): void {
   node.receipts = receipts.map(receipt => ({ ...receipt, line: receiptLine(receipt, node) }))
 }
 
+function noteOn({ receipts, unreadUpTo }: Inbox): string {
+  if (receipts.length === MAX_RECEIPTS) return receiptText.onlyLatest(MAX_RECEIPTS)
+  return unreadUpTo === null ? '' : receiptText.unread(unreadUpTo)
+}
+
 async function check(session: Session, announcer: Announcer): Promise<void> {
   const { node } = session
   const funds = await session.tab.query(api => api.funds())
@@ -41,7 +46,9 @@ async function check(session: Session, announcer: Announcer): Promise<void> {
   if (node.receipts.length < inbox.receipts.length) show(node, inbox)
   const found = await inbox.update(funds, node.transactions)
   // The tab may have another key or room by now.
-  if (session.node !== node || found.length === 0) return
+  if (session.node !== node) return
+  node.receiptsNote = noteOn(inbox)
+  if (found.length === 0) return
   show(node, inbox)
   const paid = found.filter(({ payer }) => payer !== null)
   // A notice would cover an application.

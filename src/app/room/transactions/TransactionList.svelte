@@ -41,6 +41,7 @@
     <p class="muted">{text.empty}</p>
   {:else}
     {@render rows(showsAll ? byUser : firstRows)}
+    <p class="small muted">{text.scope}</p>
   {/if}
   {#if firstRows.length < byUser.length}
     <p>
