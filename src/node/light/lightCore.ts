@@ -439,11 +439,12 @@ export class LightCore {
   /** Returns the agents that the screen names: validators, proposers, lenders, peers, recipients and recent authors. */
   #shownKeys(): string[] {
     const { authority } = this.network
+    const blocks = this.recent.shownBlocks(this.trust.headerChain.blocks)
     const keys = [
       ...(authority === null ? [] : [authority]),
-      ...this.trust.headerChain.blocks.map(({ header }) => header.proposer),
+      ...blocks.map(({ header }) => header.proposer),
       // A block from before a change of family may have another family's claim, which is not as long as a key.
-      ...this.trust.headerChain.blocks
+      ...blocks
         .flatMap(({ header }) => lenderOf(this.config, header) ?? [])
         .filter(key => key.length === this.publicKey.length),
       ...this.peers.all().flatMap(({ key }) => (key === null ? [] : [key])),

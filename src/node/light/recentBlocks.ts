@@ -4,7 +4,7 @@
  * block and backfills some older ones.
  */
 import { cachedHex } from '#core/encoding/bytes'
-import type { Block, Transaction } from '#core/schema'
+import type { Block, Header, Transaction } from '#core/schema'
 import { blockHash } from '#core/crypto/signing'
 import { OFFER_BLOCKS } from '#core/state/alliances'
 import type { PeerId } from '../ports'
@@ -12,6 +12,7 @@ import { isShownByLightNodes, socialTransactionsForFeed } from '../base/socialTr
 import { TX_MEME, TX_REACT } from '#core/transactions/dispatcher'
 import type { LightContext } from './lightContext'
 import { blocksLeadTo } from './blockLinks'
+import type { VerifiedBlock } from './headerChain'
 
 /** The number of blocks per request. They fit into one reply even when they are full of memes. */
 const BLOCKS_PER_REQUEST = 32
@@ -30,6 +31,8 @@ const MAX_ACTIVITIES = 512
  * pruned.
  */
 const MAX_BACKFILL_ATTEMPTS = 3
+/** The number of heights, up to the newest, whose blocks a screen calls recent. */
+const SHOWN_HEIGHTS = 32
 
 export interface SocialActivity {
   height: number
@@ -53,6 +56,8 @@ export class RecentBlocks {
   version = 0
   /** Incremented when the node learns of a meme or a reaction, or may have missed one. */
   memeVersion = 0
+  /** The headers of the newest fetched blocks, by height. */
+  readonly #headers = new Map<number, { header: Header; hash: Uint8Array }>()
   #newest: BlockRef | null = null
   /** The parent of the oldest block fetched so far. */
   #backfillFrom: BlockRef | null = null
@@ -87,6 +92,29 @@ export class RecentBlocks {
     if (since <= newest && newest < head.height && !this.context.inFlight('rangeRequest')) this.#newest = head
   }
 
+  /**
+   * Returns the recent final blocks in ascending order. A node that has been away holds certificates for only a few
+   * of them, some long past. The fetched blocks fill the gaps, each with the votes of the next block that has any.
+   */
+  shownBlocks(verified: readonly VerifiedBlock[]): VerifiedBlock[] {
+    const byHeight = new Map(verified.map(block => [block.header.height, block]))
+    const newest = verified.at(-1)?.header.height ?? 0
+    const shown: VerifiedBlock[] = []
+    for (let height = newest; height > newest - SHOWN_HEIGHTS; height--) {
+      const fetched = this.#headers.get(height)
+      const block = byHeight.get(height) ?? (fetched && { ...shown[0]!, ...fetched })
+      if (block !== undefined) shown.unshift(block)
+    }
+    return shown
+  }
+
+  #keepHeaders(blocks: readonly Block[]): void {
+    const oldest = (this.#newest?.height ?? 0) - SHOWN_HEIGHTS
+    for (const { header } of blocks.filter(block => block.header.height > oldest))
+      this.#headers.set(header.height, { header, hash: blockHash(this.context.network.networkId, header) })
+    for (const height of this.#headers.keys()) if (height <= oldest) this.#headers.delete(height)
+  }
+
   #ask(peer: PeerId, from: number, until: BlockRef, take: (blocks: readonly Block[]) => void): void {
     const count = until.height - from + 1
     this.context.ask(peer, 'rangeRequest', { from, count }, answer => {
@@ -106,6 +134,7 @@ export class RecentBlocks {
     // ones. Discard the older blocks and fetch them again.
     if (!isContiguous) this.#backfillFrom = { height: from - 1, hash: blocks[0]!.header.parent }
     this.#newest = head
+    this.#keepHeaders(blocks)
     if (!isContiguous || activities.some(isAboutMeme)) this.memeVersion++
     this.#setActivities(isContiguous ? [...this.activities, ...activities] : activities)
     if (!isContiguous) return
@@ -119,6 +148,7 @@ export class RecentBlocks {
 
   #takeOld(blocks: readonly Block[]): void {
     const [{ header }] = blocks as [Block]
+    this.#keepHeaders(blocks)
     this.#backfillAttempts = 0
     this.#backfillFrom = { height: header.height - 1, hash: header.parent }
     const activities = this.#activitiesIn(blocks)

@@ -212,12 +212,9 @@ export const finalHeadOf = memo(({ header, hash, signedWeight, totalWeight }: Ve
 
 const EMPTY_ROOT = transactionRoot([])
 
-/**
- * Lists the recent final blocks whose certificates this node has seen. Blocks in between are never
- * fetched.
- */
+/** Lists the recent final blocks that this node knows. It fills the gaps only while a screen shows social activity. */
 export function lightChain(core: LightCore): ChainView {
-  const blocks = core.trust.headerChain.blocks.map((block): BlockView => {
+  const blocks = core.recent.shownBlocks(core.trust.headerChain.blocks).map((block): BlockView => {
     const { stateRoot: _stateRoot, signedWeight, ...head } = finalHeadOf(block)
     return {
       ...head,

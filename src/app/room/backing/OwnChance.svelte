@@ -24,6 +24,9 @@
       .some(({ outcome, reason }) => outcome === 'passed' && (reason === 'interval' || reason === 'script'))
   )
   const wins = $derived(winsOfOwnTicket(view).flatMap(({ heights }) => heights).length)
+  const knownBlocks = $derived(
+    view.chain?.blocks.filter(({ status, height }) => status === 'final' && height > 0) ?? []
+  )
 </script>
 
 {#if backing && own}
@@ -35,7 +38,7 @@
 {:else if backing || !session.full}
   <p class={{ compact: isCompact }} data-testid="own-ticket">
     <strong>{wins}</strong>
-    <span class="label">{text.wonByTicket(wins)}</span>
+    <span class="label">{text.wonByTicket(knownBlocks.length)}</span>
     <span class="detail muted">{session.full ? text.notProposer : text.watching}</span>
   </p>
 {/if}

@@ -64,7 +64,8 @@ export class ProvedBlocks {
     const visited = this.#heights.get(prefix)
     if (visited !== undefined) return { ok: true, value: visited }
     const { trust, recent } = this.source.core
-    const verified = trust.headerChain.blocks.map(({ hash, header }) => ({ hash: toHex(hash), height: header.height }))
+    const blocks = [...trust.headerChain.blocks, ...recent.shownBlocks(trust.headerChain.blocks)]
+    const verified = blocks.map(({ hash, header }) => ({ hash: toHex(hash), height: header.height }))
     const matches = [...verified, ...recent.activities].filter(({ hash }) => hash.startsWith(prefix))
     const heights = new Set(matches.map(({ height }) => height))
     if (heights.size > 1) return ambiguousBlockId(heights.size)

@@ -267,6 +267,17 @@ describe('a light node in an old room', { tags: 'slow' }, () => {
     expect((await valueOf(gallery.page(null))).total).toBe(MEMES)
   })
 
+  it('shows the recent blocks without gaps soon after its start, and can open each by its hash', async () => {
+    const { phone } = await openPhone()
+    await phone.watchSocial(true)
+    await runBlocks(4)
+    const { blocks, headHeight } = phone.slices().chain
+    expect(blocks.map(({ height }) => headHeight - height)).toEqual([...Array(32).keys()].reverse())
+    const { hash, height, proposer } = await valueOf(server.block(blocks[0]!.height))
+    expect(blocks[0]).toMatchObject({ hash, proposer })
+    expect(await valueOf(phone.block(hash))).toMatchObject({ height })
+  })
+
   it('still lists its alliance after a restart, long after the offer, until that is broken', async () => {
     const terms = {
       durationBlocks: 1000,
