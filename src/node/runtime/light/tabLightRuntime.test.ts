@@ -278,6 +278,32 @@ describe('a light node in an old room', { tags: 'slow' }, () => {
     expect(await valueOf(phone.block(hash))).toMatchObject({ height })
   })
 
+  it('refuses a payment to a key that nobody has at once, so that the next payment does not wait', async () => {
+    const { phone } = await openPhone(6)
+    const pay = (to: string) => settled(phone.submit({ kind: 'transfer', to, amount: '1' }))
+    expect(await pay('ab'.repeat(32))).toMatchObject({ ok: false, code: 'bad-recipient' })
+    expect(phone.transactions()).toEqual([])
+    expect(await pay(server.status().publicKey)).toMatchObject({ ok: true })
+    await runBlocks(4)
+    expect(phone.transactions()).toMatchObject([{ status: 'final' }])
+  })
+
+  it('refuses a meme that is pending or was published long ago at once', async () => {
+    const { phone } = await openPhone(7)
+    const publish = (text: string) => settled(phone.submit(meme(text)))
+    expect(await publish('the first')).toMatchObject({ ok: false, code: 'already-published' })
+    const twice = await settled(Promise.all([phone.submit(meme('a new one')), phone.submit(meme('a new one'))]))
+    expect(twice.filter(({ ok }) => ok)).toHaveLength(1)
+    expect(await publish('a new one')).toMatchObject({ ok: false, code: 'already-published' })
+    expect(phone.transactions()).toHaveLength(1)
+  })
+
+  it('still accepts a payment while it has no peer to ask about the recipient', async () => {
+    const { phone } = await openPhone(8)
+    hub.members.get('peer 8')!.onLinks([])
+    await valueOf(phone.submit({ kind: 'transfer', to: 'ab'.repeat(32), amount: '1' }))
+  })
+
   it('still lists its alliance after a restart, long after the offer, until that is broken', async () => {
     const terms = {
       durationBlocks: 1000,

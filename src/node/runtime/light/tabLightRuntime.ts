@@ -4,12 +4,14 @@
  */
 import { fromHex, toHex } from '#core/encoding/bytes'
 import { ok } from '#core/result'
-import type { Result } from '#core/result'
+import type { Failure, Result } from '#core/result'
 import { payloadOf } from '#core/transactions/dispatcher'
 import type { ApiResult } from '#shared/apiResult'
 import type { BlockCheck } from '#shared/chain/audit'
+import type { Submission } from '#shared/chain/intents'
 import type { BlockDetail } from '#shared/views/chain'
 import type { NodeSlices } from '#shared/views/update'
+import type { Intent } from '../../base/messages'
 import { apiFailure } from '../../intents/rejectionMessages'
 import type { CheckedBlock, LightEvent, LookupResult } from '../../light/messages'
 import { WITNESS_CHECKER } from '../../light/witnessChecker'
@@ -20,6 +22,7 @@ import { LightSocial } from '../../views/lightSocial'
 import { socialFeedEntry } from '../../views/socialEvents'
 import type { SocialLookup } from '../../views/socialEvents'
 import { LightListReader } from '../network/lightListReader'
+import { foreseeRejection } from './foreseeRejection'
 import { LightRuntime, restoreLightNode } from './lightRuntime'
 import type { LightRuntimeOptions } from './lightRuntime'
 import { ProvedAgents } from './provedAgents'
@@ -29,6 +32,9 @@ import { ProvedGallery } from './provedGallery'
 import type { ProvedSource } from './provedSource'
 
 type SocialEvent = Extract<LightEvent, { kind: 'social' }>
+
+/** The longest that a transaction waits for a peer to show that it is invalid. After that, the chain decides. */
+const MAX_CHECK_MS = 3000
 
 const valuesOf = (found: Result<LookupResult>): Result<unknown[]> =>
   found.ok ? ok(found.value.value as unknown[]) : found
@@ -57,6 +63,14 @@ export class TabLightRuntime extends LightRuntime {
 
   #lookUpAll(subjects: readonly string[]): Promise<Result<LookupResult>> {
     return this.userCalls.ask(id => this.input({ type: 'lookUpAll', id, subjects }))
+  }
+
+  protected override async send(intent: Intent, by?: 'user' | 'agent'): Promise<ApiResult<Submission>> {
+    const rejection = await new Promise<Failure | null>((resolve, reject) => {
+      const cancel = this.timers.clock.after(MAX_CHECK_MS, () => resolve(null))
+      foreseeRejection(intent, this.#source).then(resolve, reject).finally(cancel)
+    })
+    return rejection === null ? super.send(intent, by) : this.explain(rejection)
   }
 
   protected override beat(): void {
