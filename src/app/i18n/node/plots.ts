@@ -56,7 +56,7 @@ export const spaceText = {
       return leftMs === null
         ? 'starting…'
         : `${Math.floor((100 * made) / parts)} %, ${duration(leftMs)} left${onCard ? ', using the graphics card' : ''}`
-    if (state === 'waiting') return made === 0 ? 'queued' : `stopped at ${Math.floor((100 * made) / parts)} %`
+    if (state === 'waiting') return made === 0 ? 'not started' : `stopped at ${Math.floor((100 * made) / parts)} %`
     if (state === 'checking') return 'verifying…'
     if (registeredAt === null) return 'complete; will be registered in an upcoming block'
     if (countsFrom === null) return 'complete and registered'

@@ -414,6 +414,18 @@ describe('PlotService', () => {
     ])
   })
 
+  it('leaves a stopped plot stopped when another is created, until it is resumed', async () => {
+    const thread = await openService(new MemoryFolder())
+    const states = async () => (await thread.plots()).map(({ state }) => state)
+    await thread.make(plotSeedAt(1), 1 << 14)
+    await thread.pause()
+    await thread.make(plotSeedAt(2), 64)
+    while ((await states())[1] !== 'whole') await yieldToEventLoop()
+    expect(await states()).toEqual(['waiting', 'whole'])
+    await thread.make(plotSeedAt(1), 1 << 14)
+    while ((await states())[0] !== 'whole') await yieldToEventLoop()
+  })
+
   it('estimates the remaining plotting time', async () => {
     const thread = await openService(new MemoryFolder())
     await thread.make(plotSeedAt(1), 1 << 15)

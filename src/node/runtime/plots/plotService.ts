@@ -48,8 +48,9 @@ export interface PlotThread {
   /** Loads the plots in this agent's folder and resumes any interrupted plotting. */
   open(owner: Uint8Array): Promise<PlotFolder['place']>
   plots(): Promise<PlotFileView[]>
-  /** Starts or resumes generating a plot. */
+  /** Starts or resumes generating a plot. Other stopped plots stay stopped. */
   make(seed: Uint8Array, leaves: number): Promise<void>
+  /** Stops generating the plots that exist now, each until `make` resumes it. */
   pause(): Promise<void>
   /** Continues the plots that a full disk has stopped, if the disk now has space for all that they lack. */
   resumeIfSpace(): Promise<void>
@@ -128,6 +129,7 @@ interface PlotEntry {
   errorMessage: string | null
   /** True if the last attempt to generate the plot ended on a full disk. */
   isOutOfSpace: boolean
+  isStopped: boolean
   record: PlotRecord
 }
 
@@ -172,7 +174,6 @@ export class PlotService implements PlotThread {
   /** The names of the plot being generated and the plot being checked. */
   #making: string | null = null
   #checking: string | null = null
-  #paused = false
   #threads = 1
   #requestId = 0
   readonly #answers = new GenerationMap<string, CachedAnswer>(MAX_CACHED_ANSWERS)
@@ -221,6 +222,7 @@ export class PlotService implements PlotThread {
       scanned: 0,
       errorMessage: null,
       isOutOfSpace: false,
+      isStopped: false,
       record: new PlotRecord()
     }
     this.#plots.set(name, entry)
@@ -308,7 +310,6 @@ export class PlotService implements PlotThread {
   async make(seed: Uint8Array, leaves: number): Promise<void> {
     const plan = { owner: this.#owner, seed: new Uint8Array(seed), leaves }
     const name = plotName(plan)
-    this.#paused = false
     const known = this.#plots.get(name)
     if (known === undefined || known.file === null) {
       // Some folders allow only one open handle per file.
@@ -321,12 +322,15 @@ export class PlotService implements PlotThread {
         if (!existed) await this.remove(name).catch(() => undefined)
         throw error
       }
-    } else known.errorMessage = null
+    } else {
+      known.errorMessage = null
+      known.isStopped = false
+    }
     void this.#work()
   }
 
   async pause(): Promise<void> {
-    this.#paused = true
+    for (const entry of this.#plots.values()) entry.isStopped = true
   }
 
   async resumeIfSpace(): Promise<void> {
@@ -451,9 +455,9 @@ export class PlotService implements PlotThread {
   async #work(): Promise<void> {
     if (this.#making !== null) return
     const next = [...this.#plots.values()].find(
-      ({ file, errorMessage }) => errorMessage === null && file?.root === null
+      ({ file, errorMessage, isStopped }) => !isStopped && errorMessage === null && file?.root === null
     )
-    if (next === undefined || this.#paused) return
+    if (next === undefined) return
     this.#making = next.name
     next.isOutOfSpace = false
     const gpuGenerator = await this.platform.gpuGenerator().catch(() => null)
@@ -479,7 +483,7 @@ export class PlotService implements PlotThread {
         const made = next.file!.made - before
         if (made > 0) next.partMs = (this.platform.now() - startedAt) / made
         await this.platform.yieldToEventLoop()
-        return this.#paused || !this.#plots.has(next.name)
+        return next.isStopped || !this.#plots.has(next.name)
       }, generators)
     } catch (error) {
       next.errorMessage = describeError(error)
