@@ -119,9 +119,7 @@ describe('state sync from four peers', () => {
         const serverState = await serverStatus(first!.url)
         expect(done).toMatchObject({ finalHash: chain.hash, stateRoot: serverState.stateRoot })
         const [logLine, reusedChunks] =
-          /Loaded the snapshot at #\d+ and checked every part against the certified state root: \d+ chunks, (\d+) of them already stored[^"]*/.exec(
-            await logOf(page)
-          )!
+          /Loaded the snapshot of the room at #\d+[^"]*? already had (\d+) of its \d+ parts/.exec(await logOf(page))!
         console.log(logLine)
         // The chunks from the first attempt were not downloaded again.
         expect(Number(reusedChunks)).toBeGreaterThanOrEqual(storedChunks)

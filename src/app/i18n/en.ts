@@ -2,11 +2,12 @@
  * The English text of the app shell and the Live screen, and helpers shared by all text files.
  * Messages that contain a value are functions. A translation must have the type `Messages`.
  */
+import { plural } from '#shared/text/quantities'
 import { duration } from './format'
 import { ANY_FAMILY, FAMILIES } from './room/families'
 import { isolate } from '#core/text/direction'
 
-export const plural = (n: number, one: string, many = `${one}s`) => `${n} ${n === 1 ? one : many}`
+export { plural }
 /** Joins names into a list: `Moth`, `Moth and Fern`, or `Moth, Fern and 3 more`. */
 export function listed(names: string[], more: number): string {
   const items = [...names.map(name => isolate(name)), ...(more > 0 ? [`${more} more`] : [])]

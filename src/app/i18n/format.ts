@@ -30,17 +30,7 @@ export function countdown(ms: number): string {
   return h > 0 ? `${h}:${pad(m)}:${pad(s)}` : `${m}:${pad(s)}`
 }
 
-/** Formats a size in SI units, as browsers do for their storage quota. */
-export function byteSize(bytes: number): string {
-  const units = ['B', 'kB', 'MB', 'GB', 'TB']
-  let value = bytes
-  let unit = 0
-  while (value >= 1000 && unit < units.length - 1) {
-    value /= 1000
-    unit++
-  }
-  return `${unit === 0 || value >= 100 ? Math.round(value) : value.toFixed(1)} ${units[unit]}`
-}
+export { byteSize } from '#shared/text/quantities'
 
 /** Formats the time of day with seconds in the user's time zone, for feeds and logs. */
 export function clockTime(ms: number): string {

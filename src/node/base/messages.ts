@@ -212,12 +212,12 @@ export type CoreEvent =
    * Progress of state sync, which downloads a state instead of replaying its blocks. `refused`
    * means that a peer sent invalid data, and `unanswered` that a peer did not reply.
    */
-  | {
-      kind: 'state-sync'
-      step: 'begun' | 'refused' | 'unanswered' | 'complete' | 'given-up'
-      height: number
-      detail: string
-    }
+  | ({ kind: 'state-sync'; height: number } & (
+      | { step: 'begun'; blocksBehind: number }
+      | { step: 'refused' | 'unanswered'; detail: string }
+      | { step: 'complete'; chunks: number; alreadyStored: number; bytes: number; peers: number }
+      | { step: 'given-up' }
+    ))
   | { kind: 'synced'; height: number }
   | { kind: 'abstained'; height: number; code: string }
   /**

@@ -78,7 +78,7 @@ describe('StoreWriter', () => {
     expect(stored?.snapshot?.height).toBe(20)
     expect((await store.usage()).lowestBlock).toBeGreaterThan(4)
     expect(writer.isHealthy).toBe(true)
-    expect(messages[0]).toMatch(/full: \d+ blocks older than the newest snapshot were deleted/)
+    expect(messages[0]).toMatch(/full: this node has deleted \d+ blocks from before its newest snapshot/)
   })
 
   it('retries one write at a time, however many blocks arrive while the store is failing', async () => {

@@ -4,6 +4,7 @@
  * It writes batches in order, retries failed writes, prunes when the store is full or over budget,
  * and reports errors with their cause and remedy. It makes no consensus decisions.
  */
+import { plural } from '#shared/text/quantities'
 import type { Limitation, StorageView } from '#shared/views/diagnostics'
 import type { StorageStatus } from '#shared/views/status'
 import type { VoteOutcome, VoteRow } from '#core/consensus/voteGuard'
@@ -307,7 +308,7 @@ export class StoreWriter {
       if (prunedCount > 0)
         this.reporter.notify(
           'warning',
-          `The disk is full: ${prunedCount} blocks older than the newest snapshot were deleted.`
+          `The disk is full: this node has deleted ${plural(prunedCount, 'block')} from before its newest snapshot.`
         )
       return await work()
     }

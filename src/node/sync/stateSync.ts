@@ -160,7 +160,7 @@ export class StateSync {
       final.state,
       final.height + MIN_LAG_BLOCKS - 1
     )
-    this.context.event({ kind: 'state-sync', step: 'begun', height: final.height, detail: `${behind} blocks behind` })
+    this.context.event({ kind: 'state-sync', step: 'begun', height: final.height, blocksBehind: behind })
   }
 
   #send(ask: SnapshotSyncRequest): number | null {
@@ -182,8 +182,7 @@ export class StateSync {
       this.context.event({
         kind: 'state-sync',
         step: 'given-up',
-        height: this.context.tree.final.height,
-        detail: 'no peer has a verifiable snapshot'
+        height: this.context.tree.final.height
       })
   }
 
@@ -289,7 +288,10 @@ export class StateSync {
       kind: 'state-sync',
       step: 'complete',
       height: header.height,
-      detail: `${done} chunks, ${alreadyStored} of them already stored, ${bytes} bytes, ${peers} peers`
+      chunks: done,
+      alreadyStored,
+      bytes,
+      peers
     })
     const roots = new Set(this.#storedRoots)
     this.#storedRoots.clear()

@@ -18,6 +18,7 @@ import { stancesOn } from '../social/persuasion/persuasionView'
 import { holdoutsOf, ownSkipOn } from '../queries/setbacks'
 import { joinNames, socialFeedEntry } from './socialEvents'
 import type { SocialLookup } from './socialEvents'
+import { describeStateSync } from './snapshotNews'
 import { StallWatch } from './stallWatch'
 import { isolate } from '#core/text/direction'
 
@@ -134,34 +135,6 @@ function describeAbstention({ height, code }: Extract<CoreEvent, { kind: 'abstai
   }
 }
 
-function describeStateSync({ step, height, detail }: Extract<CoreEvent, { kind: 'state-sync' }>): FeedEntry {
-  switch (step) {
-    case 'begun':
-      return { kind: 'sync', text: `Fetching a recent snapshot instead of every block: ${detail}.`, height }
-    case 'refused':
-      return {
-        kind: 'warning',
-        text: `A peer sent invalid snapshot data and will not be asked again: ${detail}.`,
-        height
-      }
-    case 'unanswered':
-      return {
-        kind: 'sync',
-        text: `Peer ${detail} did not respond in time. Requesting its part of the snapshot from other peers.`,
-        height
-      }
-    case 'complete':
-      return {
-        kind: 'sync',
-        text: `Loaded the snapshot at #${height} and checked every part against the certified state root: ${detail}.`,
-        topic: 'snapshot',
-        height
-      }
-    case 'given-up':
-      return { kind: 'sync', text: `Catching up block by block for now: ${detail}.`, height }
-  }
-}
-
 /**
  * A sync also ends when the peers that are ahead fail to respond and are skipped for a while. The
  * median of the peers' heights decides whether the node has caught up, so a single peer that
@@ -208,7 +181,7 @@ function describeEvent(core: NodeCore, event: CoreEvent, audience: Audience): Fe
     case 'leaked':
       return {
         kind: 'warning',
-        text: `No block has become final for a long time, so the voters still online (${event.validators}) continue alone from #${event.height + 1}. If the others were only disconnected, there may now be two chains.`,
+        text: `No block has become final for a long time, so the ${event.validators === 1 ? 'one voter still online continues' : `${event.validators} voters still online continue`} alone from #${event.height + 1}. If the others were only disconnected, there may now be two chains.`,
         height: event.height
       }
     case 'registered':

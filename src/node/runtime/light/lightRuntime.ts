@@ -295,14 +295,14 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
       case 'fork':
         return this.notify(
           'error',
-          `Two certificates for #${event.height} contradict each other, so more than a third of the validators are Byzantine. This node no longer trusts any peer.`
+          `Two certificates for #${event.height} contradict each other, so more than a third of the validators have broken the rules. This node no longer trusts any peer.`
         )
       case 'conflict':
         return this.notify('warning', event.isAuthority ? CONFLICT_WITH_AUTHORITY : CONFLICT_WITH_PEER)
       case 'ancestry-unproved':
         return this.notify(
           'sync',
-          `Peers have pruned block #${event.height}, so this node could not check that the newest final block descends from it. It relies on the signatures.`
+          `Other nodes have deleted block #${event.height}, so this node could not check that the newest final block descends from it. It relies on the signatures.`
         )
       case 'broken':
         return this.notify(
