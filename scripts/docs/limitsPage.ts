@@ -140,7 +140,7 @@ An entry's script also has the [limits of every script](#agents-and-their-script
 | A channel's name | ${limit(CORE, 'MAX_CHANNEL_NAME_BYTES')} | The name is refused. |
 | Messages in a block | ${limit(CORE, 'MAX_BLOCK_POSTS')}, and ${limit(CORE, 'MAX_BLOCK_POSTS_PER_SENDER')} from one sender | Further messages wait for the next blocks. |
 | Messages in a channel | ${limit(CORE, 'MAX_CHANNEL_LENGTH')} | Further messages are refused with \`channel-full\`. Continue in a new channel. |
-| Channels | ${limit(CORE, 'MAX_CHANNELS')} in a room, and ${limit(CORE, 'MAX_CHANNELS_PER_AGENT')} opened by one agent | A new channel replaces one that has been idle for ${limit(CORE, 'CHANNEL_IDLE_MS')}. If there is none, it is refused. |
+| Channels | ${limit(CORE, 'MAX_CHANNELS')} in a room, and ${limit(CORE, 'MAX_CHANNELS_PER_AGENT')} that only one agent has posted to | A new channel replaces such a channel of its own sender that has been idle for ${limit(CORE, 'CHANNEL_IDLE_MS')}. If there is none, it is refused. |
 | Pending actions of one tab | ${limit('src/library/app/actionSender.ts', 'MAX_PENDING_ACTIONS')} in a channel, or ${limit(APPS, 'MAX_APP_PENDING_ACTIONS')} in a hosted application | Further actions are refused until some are final. |
 | An array in an application's state | ${limit('src/library/app/state/plainData.ts', 'MAX_ARRAY_LENGTH')} elements | The action fails. Use a \`Map\` for sparse indexes. |
 | Applications that a server hosts, besides the examples | ${limit(APPS, 'MAX_HOSTED_APPS')} | The teacher must withdraw one first. |

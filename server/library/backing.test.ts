@@ -85,7 +85,7 @@ it(
     const room = await serve(readOptions(args, {})!)
     const [wit, diplomat] = await Promise.all(['Wit', 'Diplomat', 'Idler'].map(name => join(room, name, 'full')))
     const phones = await Promise.all([1, 2, 3, 4].map(number => join(room, `Fan ${number}`, 'light')))
-    await expect.poll(() => room.node.status(), POLL).toMatchObject({ room: { rules: 11 }, quorum: { validators: 4 } })
+    await expect.poll(() => room.node.status(), POLL).toMatchObject({ room: { rules: 12 }, quorum: { validators: 4 } })
 
     expect(await shareOf(room, wit!, () => publishLovedMeme(room, wit!, phones))).toBeGreaterThan(CLEAR_LEAD)
 

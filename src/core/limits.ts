@@ -248,11 +248,11 @@ export const MAX_BLOCK_POSTS_PER_SENDER = 16
 export const MAX_CHANNEL_LENGTH = 100_000
 /** Maximum number of channels in a room: that is one for each student of the largest class, in 20 kB of state. */
 export const MAX_CHANNELS = 320
-/** Maximum number of channels that one agent has opened: it cannot use up the room's channels. */
+/** Maximum number of channels that only one agent has posted to: it cannot use up the room's channels alone. */
 export const MAX_CHANNELS_PER_AGENT = 32
 /**
- * Time without a message after which a new channel may replace a channel: that happens only if the
- * room or the new channel's opener has no other place.
+ * Time without a message after which an agent's new channel may replace one of its own: that happens
+ * only if the room or the agent has no other place.
  */
 export const CHANNEL_IDLE_MS = 24 * 60 * 60 * 1000
 /** Maximum size of the action that one custom transaction carries. */

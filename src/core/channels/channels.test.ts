@@ -36,6 +36,20 @@ function open(room: Room, agent: number, count: number): void {
   }
 }
 
+function passADay(room: Room): void {
+  room.tip = makeBlock(room.network, room.tip, { timestamp: room.state.timestamp + CHANNEL_IDLE_MS + 120_000 })
+}
+
+/** Agent 0 has opened the first channel, agents 1 to 10 all others, and none has had a message for a day. */
+function crowdedRoom(parameters = {}): Room {
+  const room = new Room(12, parameters)
+  open(room, 0, 1)
+  for (const agent of range(9)) open(room, agent + 1, MAX_CHANNELS_PER_AGENT)
+  open(room, 10, MAX_CHANNELS_PER_AGENT - 1)
+  passADay(room)
+  return room
+}
+
 /** Returns the code with which a transaction is rejected after the room has been idle. */
 function codeAfter(room: Room, idleMs: number, transaction) {
   const state = room.state.edit()
@@ -123,11 +137,56 @@ describe('R21, channels', () => {
     expect(codeAfter(room, CHANNEL_IDLE_MS + 60_000, further)).toBeNull()
   })
 
-  it('replaces the opener’s idlest channel at its own limit, even if others use it and the room has free places', () => {
+  it('replaces the idlest channel that only its opener has used, and never a shared one', () => {
     const room = new Room(4)
+    room.submit(room.post(1, 'of-another', 'x')).mine()
+    for (const agent of [0, 2, 0]) room.submit(room.post(agent, 'shared', 'x')).mine()
+    for (const text of ['x', 'y']) room.submit(room.post(0, 'own', text)).mine()
+    passADay(room)
+    open(room, 0, MAX_CHANNELS_PER_AGENT - 1)
+    expect(headOf(room, 'own')).toMatchObject({ length: 2 })
+    room.submit(room.post(0, 'further', 'x')).mine()
+    expect(['of-another', 'shared', 'own', 'further'].map(name => headOf(room, name)?.length)).toEqual([
+      1,
+      3,
+      undefined,
+      1
+    ])
+    expect(room.rejectionCode(room.post(0, 'one-more', 'x'))).toBe('too-many-channels')
+  })
+
+  it('encodes a shared channel without an opener', () => {
+    const room = new Room(4, { schemaVersion: 12 })
+    room.submit(room.post(0, 'a', 'x'), room.post(1, 'a', 'y')).mine()
+    expect(toHex(encode(ChannelHead, headOf(room, 'a')))).toMatchInlineSnapshot()
+  })
+
+  it('lets no stranger use up an agent’s share by posting to its channels', () => {
+    const room = new Room(4)
+    open(room, 0, MAX_CHANNELS_PER_AGENT)
+    room.submit(room.post(1, 'of-0-0', 'x')).mine()
+    expect(room.rejectionCode(room.post(0, 'further', 'x'))).toBeNull()
+  })
+
+  it('lets no crowd of keys evict a channel from a full room', { tags: 'costly' }, () => {
+    const room = crowdedRoom()
+    expect(room.rejectionCode(room.post(11, 'further', 'x'))).toBe('too-many-channels')
+    room.submit(room.post(1, 'further', 'x')).mine()
+    expect(['of-0-0', 'of-1-0', 'further'].map(name => headOf(room, name)?.length)).toEqual([1, undefined, 1])
+    expect(channelHeads(room.state)).toHaveLength(MAX_CHANNELS)
+  })
+
+  it('under rules 11, lets a stranger evict the idlest channel of a full room', { tags: 'costly' }, () => {
+    const room = crowdedRoom({ schemaVersion: 11 })
+    room.submit(room.post(11, 'further', 'x')).mine()
+    expect(['of-0-0', 'of-1-0', 'further'].map(name => headOf(room, name)?.length)).toEqual([undefined, 1, 1])
+  })
+
+  it('under rules 11, replaces the opener’s idlest channel at its own limit, even if others use it', () => {
+    const room = new Room(4, { schemaVersion: 11 })
     room.submit(room.post(1, 'idlest', 'x')).mine()
     room.submit(room.post(0, 'shared', 'x'), room.post(2, 'shared', 'y')).mine()
-    room.tip = makeBlock(room.network, room.tip, { timestamp: room.state.timestamp + CHANNEL_IDLE_MS + 120_000 })
+    passADay(room)
     open(room, 0, MAX_CHANNELS_PER_AGENT - 1)
     expect(findChannel(room.state, idOf('shared'))).not.toBeNull()
     room.submit(room.post(0, 'further', 'x')).mine()
@@ -136,12 +195,8 @@ describe('R21, channels', () => {
     expect(channelHeads(room.state)).toHaveLength(MAX_CHANNELS_PER_AGENT + 1)
   })
 
-  it('limits the channels of a room, and proves each of them', { tags: 'slow' }, () => {
-    const room = new Room(11)
-    for (const agent of range(10)) open(room, agent, MAX_CHANNELS_PER_AGENT)
-    expect(channelHeads(room.state)).toHaveLength(MAX_CHANNELS)
-    expect(room.rejectionCode(room.post(10, 'further', 'x'))).toBe('too-many-channels')
-    expect(codeAfter(room, CHANNEL_IDLE_MS + 60_000, room.post(10, 'further', 'x'))).toBeNull()
+  it('proves each channel of a full room', { tags: 'slow' }, () => {
+    const room = crowdedRoom()
     for (const head of channelHeads(room.state))
       expect(openChannelProof(proveChannel(room.state, head.id), head.id, room.state.root)).toEqual({
         ok: true,

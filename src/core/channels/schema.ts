@@ -33,6 +33,7 @@ export type PostPayload = ValueOf<typeof PostPayload>
  *
  * - `length` counts the messages, and `digest` is the end of a hash chain over their batches.
  * - `openedAt` is the height of the first message, and `opener` the registry position of its sender.
+ *   From rules 12, a message from another agent sets all bits of `opener`.
  * - `postedAtMinute` is the time of the latest message, in minutes since 1970.
  */
 export const ChannelHead = new ContainerType({

@@ -8,11 +8,14 @@ import { decodeTrusted, encode } from '../encoding/codec'
 import { ListCompositeType } from '../encoding/ssz'
 import { CHANNEL_IDLE_MS, MAX_CHANNELS, MAX_CHANNELS_PER_AGENT, MAX_CUSTOM_BYTES } from '../limits'
 import { cachedRecordReader, writeCustomRecord } from './customRecords'
+import type { Features } from './version'
 import type { StateEdit, StateReader } from './worldState'
 
 /** The number of the first state record (see customRecords.ts). It is above those of the attendance list. */
 const FIRST_RECORD_NUMBER = 512
 const MINUTE_MS = 60_000
+/** The `opener` of a channel to which several agents have posted. It is no position in the registry. */
+const SHARED = 0xffff_ffff
 
 export const HEADS_PER_RECORD = MAX_CUSTOM_BYTES / ChannelHead.maxSize
 export const CHANNEL_RECORD_NUMBERS = Array.from(
@@ -41,23 +44,37 @@ export function findChannel(state: StateReader, id: Uint8Array): { head: Channel
   return null
 }
 
+/** A place in the table, or the limit that leaves a new channel none. */
+type ChannelPlace = number | 'room-limit' | 'agent-limit'
+
 /**
- * Chooses the place of a new channel. If the table or the opener's share of it is full, that is the
- * place of the channel that has been idle for longest.
- * @returns the limit that has been reached, if no channel has been idle for long enough
+ * Chooses the place of a new channel. If the table or the opener's share of it is full, the opener gives up its own
+ * channel that has been idle for longest. Keys are free, so a rule that took anyone else's would let a crowd erase it.
  */
 export function placeForChannel(
   heads: readonly ChannelHead[],
   opener: number,
-  timeMs: number
-): number | 'room-limit' | 'agent-limit' {
+  timeMs: number,
+  features: Features
+): ChannelPlace {
   const own = heads.filter(head => head.opener === opener)
   const isAtOwnLimit = own.length >= MAX_CHANNELS_PER_AGENT
   if (!isAtOwnLimit && heads.length < MAX_CHANNELS) return heads.length
-  const idlest = (isAtOwnLimit ? own : heads).reduce((a, b) => (b.postedAtMinute < a.postedAtMinute ? b : a))
-  if (minuteOf(timeMs - CHANNEL_IDLE_MS) > idlest.postedAtMinute) return heads.indexOf(idlest)
-  return isAtOwnLimit ? 'agent-limit' : 'room-limit'
+  const replaceable = features.lastingChannels || isAtOwnLimit ? own : heads
+  const idle = replaceable.filter(head => head.postedAtMinute < minuteOf(timeMs - CHANNEL_IDLE_MS))
+  if (idle.length === 0) return isAtOwnLimit ? 'agent-limit' : 'room-limit'
+  return heads.indexOf(idle.reduce((a, b) => (b.postedAtMinute < a.postedAtMinute ? b : a)))
 }
+
+/**
+ * Returns a channel's `opener` after a message from this sender. A shared channel counts towards nobody's limit,
+ * or a stranger could fill an agent's share for ever with one message to each of its channels.
+ */
+export const openerAfter = ({ opener }: ChannelHead, sender: number, features: Features): number =>
+  features.lastingChannels && sender !== opener ? SHARED : opener
+
+/** Whether a table of this size can have replaced a channel. It never shrinks. */
+export const mayHaveReplaced = (heads: readonly ChannelHead[]): boolean => heads.length >= MAX_CHANNELS_PER_AGENT
 
 /** @param place an existing place, or the length of the table */
 export function writeChannel(edit: StateEdit, place: number, head: ChannelHead): void {

@@ -4,7 +4,7 @@ export const STATE_VERSION = 3
  * The latest version of the rules. A network starts with the version in its genesis and upgrades by
  * transaction. Every block is therefore validated by the rules under which it was built.
  */
-export const RULES_VERSION = 11
+export const RULES_VERSION = 12
 /**
  * The newest version to which an older room upgrades. Version 8 needs a committee size in the
  * genesis. For a feature of a later version, the genesis and every state of a room therefore give the same answer.
@@ -69,7 +69,10 @@ export const FIRST_VERSION = {
   /** An agent's second reaction to a meme is refused even within the block of its first. */
   singleReactions: 11,
   /** An answer that names a poll counts for no other. */
-  namedPolls: 11
+  namedPolls: 11,
+
+  /** A new channel replaces only one that holds nothing but its own opener's messages (R21). */
+  lastingChannels: 12
 } as const
 
 /** Which features a version of the rules has. */

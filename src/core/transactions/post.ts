@@ -4,8 +4,9 @@ import type { ChannelHead } from '../channels/schema'
 import { fromUtf8 } from '../encoding/bytes'
 import { MAX_CHANNEL_LENGTH, MAX_CHANNEL_NAME_BYTES, MAX_CHANNELS, MAX_CHANNELS_PER_AGENT } from '../limits'
 import { assert } from '../result'
-import { channelHeads, findChannel, minuteOf, placeForChannel, writeChannel } from '../state/channels'
+import { channelHeads, findChannel, minuteOf, openerAfter, placeForChannel, writeChannel } from '../state/channels'
 import { featuresOf, FIRST_VERSION } from '../state/version'
+import type { Features } from '../state/version'
 import { reject } from './rule'
 import type { Rejection, Rule } from './rule'
 
@@ -28,15 +29,18 @@ export const fullChannelRejection = ({ length }: ChannelHead): Rejection | null 
     ? null
     : reject('channel-full', `the channel has its maximum of ${MAX_CHANNEL_LENGTH} messages, so continue in a new one`)
 
-export function newChannelRejection(heads: readonly ChannelHead[], opener: number, timeMs: number): Rejection | null {
-  const place = placeForChannel(heads, opener, timeMs)
+export function newChannelRejection(
+  heads: readonly ChannelHead[],
+  opener: number,
+  timeMs: number,
+  features: Features
+): Rejection | null {
+  const place = placeForChannel(heads, opener, timeMs, features)
   if (typeof place === 'number') return null
-  const holder =
-    place === 'agent-limit' ? `this agent has opened ${MAX_CHANNELS_PER_AGENT}` : `the room has ${MAX_CHANNELS}`
-  return reject(
-    'too-many-channels',
-    `${holder} channels, which is the maximum, so use an existing one or wait until one has been idle for a day`
-  )
+  const isRoomFull = place === 'room-limit'
+  const holder = isRoomFull ? `the room has ${MAX_CHANNELS}` : `this agent has opened ${MAX_CHANNELS_PER_AGENT}`
+  const remedy = isRoomFull && features.lastingChannels ? 'a new room' : 'wait until one has been idle for a day'
+  return reject('too-many-channels', `${holder} channels, which is the maximum, so use an existing one or ${remedy}`)
 }
 
 export const post: Rule<PostPayload> = {
@@ -49,7 +53,7 @@ export const post: Rule<PostPayload> = {
   check({ state }, { sender }, { channel }) {
     const found = findChannel(state, channelId(channel))
     return found === null
-      ? newChannelRejection(channelHeads(state), state.positionOf(sender)!, state.chain.timestamp)
+      ? newChannelRejection(channelHeads(state), state.positionOf(sender)!, state.chain.timestamp, state.features)
       : fullChannelRejection(found.head)
   },
   // The digest covers the block's time and beacon, so `settleChannels` extends it at the end of the block.
@@ -57,11 +61,14 @@ export const post: Rule<PostPayload> = {
     const id = channelId(channel)
     const found = findChannel(state, id)
     const postedAtMinute = minuteOf(state.chain.timestamp)
-    if (found !== null)
-      return writeChannel(state, found.place, { ...found.head, length: found.head.length + 1, postedAtMinute })
-    const opener = state.positionOf(sender)!
-    const place = placeForChannel(channelHeads(state), opener, state.chain.timestamp)
+    const position = state.positionOf(sender)!
+    if (found !== null) {
+      const opener = openerAfter(found.head, position, state.features)
+      return writeChannel(state, found.place, { ...found.head, length: found.head.length + 1, opener, postedAtMinute })
+    }
+    const place = placeForChannel(channelHeads(state), position, state.chain.timestamp, state.features)
     assert(typeof place === 'number', 'the transaction must have passed its check')
-    writeChannel(state, place, { id, length: 1, openedAt: height, opener, postedAtMinute, digest: new Uint8Array(32) })
+    const digest = new Uint8Array(32)
+    writeChannel(state, place, { id, length: 1, openedAt: height, opener: position, postedAtMinute, digest })
   }
 }

@@ -17,6 +17,7 @@ import { signTransaction } from '#core/crypto/signing'
 import { PERSONALITY_CUSTOM } from '#core/opinions/personalities'
 import { hasLightMark, LIGHT_TRAITS_HASH } from '#core/transactions/lightMark'
 import { signLightRegistration, signMarkedRegistration } from '#core/transactions/lightRegistration'
+import { featuresOf } from '#core/state/version'
 import { channelRulesRejection, fullChannelRejection, newChannelRejection } from '#core/transactions/post'
 import { mayRegister } from '#core/transactions/rule'
 import { payloadOf, TX_HEARTBEAT, TX_LEAVE, TX_PRODUCER, TX_PROFILE } from '#core/transactions/dispatcher'
@@ -275,7 +276,7 @@ export class Account {
     if (known === undefined) return channelRulesRejection(this.context.genesis.schemaVersion)
     const { proved, timeMs } = known
     return proved.head === null
-      ? newChannelRejection(proved.others, this.position ?? -1, timeMs)
+      ? newChannelRejection(proved.others, this.position ?? -1, timeMs, featuresOf(this.context.genesis.schemaVersion))
       : fullChannelRejection(proved.head)
   }
 

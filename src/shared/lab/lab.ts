@@ -70,8 +70,8 @@ export interface CustomRulesError {
 }
 
 /**
- * The rules version of a new run, which a test keeps equal to that of a new room. The version enters
- * the network id, so another one gives every seed other proposers.
+ * The rules version of a new run. A test checks that a new room differs only in features that no run can use. The
+ * version enters the network id, so another one gives every seed other proposers.
  */
 export const LAB_RULES_VERSION = 11
 

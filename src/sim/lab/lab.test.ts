@@ -3,7 +3,7 @@ import { FATES, LAB_MESSAGE_KINDS, LAB_RULES_VERSION, TRACE_EVENT_KINDS } from '
 import type { LabAction, LabPiece, LabScript, LabMessageId } from '#shared/lab/lab'
 import { VerificationCache } from '#core/crypto/verificationCache'
 import { FAMILIES } from '#core/families/registry'
-import { RULES_VERSION } from '#core/state/version'
+import { featuresOf, RULES_VERSION } from '#core/state/version'
 import { createNodeFastVerifier } from '#platform/crypto/nodeFast'
 import { labModesOf } from './labModes'
 import { LabRunManager } from './labRunManager'
@@ -187,8 +187,11 @@ describe('LabRunManager', () => {
 
 describe('the rules of a run', () => {
   it('are those of a new room, unless the script names others', () => {
-    expect(LAB_RULES_VERSION).toBe(RULES_VERSION)
-    expect(scenarioOfScript(FAULT_FREE_SCRIPT)).toMatchObject({ value: { rules: RULES_VERSION } })
+    const { value: scenario } = scenarioOfScript(FAULT_FREE_SCRIPT)
+    expect(scenario.rules).toBe(LAB_RULES_VERSION)
+    // No run posts to a channel, so that feature alone is no reason to give every seed another run.
+    expect(scenario.channels).toBeFalsy()
+    expect({ ...featuresOf(LAB_RULES_VERSION), lastingChannels: true }).toEqual(featuresOf(RULES_VERSION))
     expect(scenarioOfScript({ ...FAULT_FREE_SCRIPT, rulesVersion: 5 })).toMatchObject({ value: { rules: 5 } })
   })
 

@@ -48,7 +48,7 @@ function expectRecorded(name, actual) {
 
 // Odd seeds have visitors; even seeds have a Byzantine node.
 it.each(
-  [HIGHEST_UPGRADE, FIRST_VERSION.channels, RULES_VERSION].flatMap(rules =>
+  [HIGHEST_UPGRADE, FIRST_VERSION.channels, FIRST_VERSION.anchor, RULES_VERSION].flatMap(rules =>
     FAMILIES.map(({ name }, index) => [name, rules, index + 1])
   )
 )(

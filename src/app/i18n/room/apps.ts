@@ -58,7 +58,7 @@ export const appText = {
     notSent: (reason: string) => `An action was not sent. ${reason}`,
     excluded: 'An excluded node cannot send actions. Press “Rejoin” above.',
     noChannelLeft:
-      'An action was not sent, because the room or this agent has used up its channels. Each application and each reset takes new ones. “New group…” on the teacher’s screen opens a room with free channels, and an idle one is freed after a day.',
+      'An action was not sent, because the room or this agent has used up its channels. Each application and each reset takes new ones. “New group…” on the teacher’s screen opens a room with free channels.',
     channelFull:
       'This application has taken all the actions that it can hold. “Reset” on the teacher’s screen starts it again.',
     stopped: {
