@@ -190,7 +190,7 @@ describe('the rules of a run', () => {
     const { value: scenario } = scenarioOfScript(FAULT_FREE_SCRIPT)
     expect(scenario.rules).toBe(LAB_RULES_VERSION)
     // No run posts to a channel, so that feature alone is no reason to give every seed another run.
-    expect(scenario.channels).toBeFalsy()
+    expect(scenario.postsPerMinute).toBeFalsy()
     expect({ ...featuresOf(LAB_RULES_VERSION), lastingChannels: true }).toEqual(featuresOf(RULES_VERSION))
     expect(scenarioOfScript({ ...FAULT_FREE_SCRIPT, rulesVersion: 5 })).toMatchObject({ value: { rules: 5 } })
   })
