@@ -19,7 +19,7 @@ import { Transaction } from '#core/schema'
 import { beginBlock } from '#core/state/blockStart'
 import { applyTransaction, checkTransaction } from '#core/transactions/dispatcher'
 import type { NodeRuntime } from '#node/runtime/nodeRuntime'
-import { openPollIn, parseIntent } from '#node/intents/intents'
+import { parseIntent } from '#node/intents/intents'
 import { payloadOf } from '#node/transactions/payloads'
 import type { ComposedIntent } from '#node/transactions/payloads'
 import type { Cluster } from './cluster'
@@ -173,8 +173,7 @@ export class AccountSender {
       while (entry !== undefined && entry.height > height) entry = tree.get(entry.parent)
       return entry?.height === height ? entry.state : null
     }
-    const openPoll = () => openPollIn(tree.final.state)
-    const parsed = parseIntent(intent, { publicKey, record: tree.final.state!.agent(publicKey), stateAt, openPoll })
+    const parsed = parseIntent(intent, { publicKey, record: tree.final.state!.agent(publicKey), stateAt })
     if (!parsed.ok) return new TestnetError(parsed.code, parsed.message)
     if (parsed.value.kind === 'reanchor')
       return new TestnetError('not-authority', 'Only node 0 of a testnet with recovery can sign a recovery checkpoint.')

@@ -109,8 +109,9 @@ describe("a testnet's transactions", TESTNET_TEST, () => {
   it('submits other kinds from accounts and nodes, beside transactions signed elsewhere', async () => {
     const net = await testnet()
     const [alice, bob] = net.accounts
-    await net.submit(net.nodes[2]!, { kind: 'poll', question: 'Lunch?', options: ['Yes', 'No'] })
-    const { nonce } = await net.submit(alice, { kind: 'answer', option: 1 })
+    const poll = { question: 'Lunch?', options: ['Yes', 'No'] }
+    await net.submit(net.nodes[2]!, { kind: 'poll', ...poll })
+    const { nonce } = await net.submit(alice, { kind: 'answer', option: 1, poll })
     const intent = { kind: 'transfer', to: bob.publicKey, amount: '10' } as const
     const signed = await signTransaction({ key: alice.key, networkId: net.networkId, nonce: nonce + 1, intent })
     const posted = await fetch(`${net.url}/api/transactions`, { method: 'POST', body: signed.ok ? signed.value : '' })

@@ -20,16 +20,13 @@ function isOver({ askedAt, options }: PollMemory, height: number): boolean {
   return options.length === 0 || askedAt + POLL_BLOCKS < height
 }
 
-/** Returns the poll if the block after `height` can still take answers to it. */
-export const openPollAfter = (memory: PollMemory, height: number): PollMemory | null =>
-  isOver(memory, height + 1) ? null : memory
+/** The rules count an answer that names no poll for any open one, so a signer refuses it. */
+export const namesAPoll = ({ question, options }: Pick<PollAction, 'question' | 'options'>): boolean =>
+  question.length > 0 || options.length > 0
 
-/**
- * A poll is named by its text and not by its height, because a question from an abandoned block may
- * return in a later one. A sender that knows no poll, such as an offline signer, names none.
- */
+/** A poll is named by its text and not by its height, because a question from an abandoned block may return in a later one. */
 function namesAnotherPoll({ question, options }: PollAction, open: PollMemory): boolean {
-  if (question.length === 0 && options.length === 0) return false
+  if (!namesAPoll({ question, options })) return false
   return (
     !equalBytes(question, open.question) ||
     options.length !== open.options.length ||

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { toHex, utf8 } from '#core/encoding/bytes'
+import { toHex } from '#core/encoding/bytes'
 import { decode, encode } from '#core/encoding/codec'
 import { ClashEvidence, ConflictPayload, RecordClaim, Transaction as TransactionSchema } from '#core/schema'
 import type { Transaction } from '#core/schema'
@@ -58,7 +58,7 @@ describe('transaction requests (intents) for profiles, interactions, polls and d
     room.submit(offer, transactionOf({ kind: 'poll', question: 'Tea?', options: ['yes', 'no'] }, 2)).mine()
     room
       .submit(
-        transactionOf({ kind: 'answer', option: 1 }, 3),
+        transactionOf({ kind: 'answer', option: 1, poll: { question: 'Tea?', options: ['yes', 'no'] } }, 3),
         transactionOf({ kind: 'interact', to: key(3), what: 'oppose' }, 1)
       )
       .mine()
@@ -72,20 +72,22 @@ describe('transaction requests (intents) for profiles, interactions, polls and d
     )
   })
 
-  it('names the given poll in an answer, and otherwise the open one', () => {
-    const payloadFor = (question?: string) =>
-      parseIntent(
-        { kind: 'answer', option: 1, poll: question && { question, options: ['yes'] } },
-        { ...founderAt(0), openPoll: () => ({ ...poll.initial, question: utf8('Tea?'), options: [utf8('yes')] }) }
-      )
-    expect(payloadFor()).toEqual(payloadFor('Tea?'))
-    expect(payloadFor()).not.toEqual(payloadFor('Coffee?'))
+  it.each([
+    { kind: 'answer', option: 1 },
+    { kind: 'answer', option: 1, poll: null },
+    { kind: 'answer', option: 1, poll: { question: '', options: [] } },
+    { kind: 'custom', name: 'poll', values: { step: 2, question: '', options: [], option: 1 } }
+  ])('refuses %j, which could count for a later poll', intent => {
+    expect(parseIntent(intent, founderAt(0))).toMatchObject({
+      code: 'bad-intent',
+      message: expect.stringContaining('must name its poll')
+    })
   })
 
   it('builds and describes an action of any custom kind, without mistaking it for a poll', () => {
-    const values = { step: 2, question: '', options: [], option: 1 }
+    const values = { step: 2, question: 'Tea?', options: ['yes', 'no'], option: 1 }
     expect(transactionOf({ kind: 'custom', name: 'poll', values })).toEqual(
-      transactionOf({ kind: 'answer', option: 1 })
+      transactionOf({ kind: 'answer', option: 1, poll: { question: 'Tea?', options: ['yes', 'no'] } })
     )
     expect(sentenceOf(transactionOf({ kind: 'custom', name: 'lease', values: { name: 'door', blocks: 1 } }))).toBe(
       'Ada performs a custom action: lease'

@@ -35,12 +35,11 @@ import {
   ReactPayload,
   SocialPayload
 } from '#core/schema'
-import type { AgentRecord, PollMemory } from '#core/schema'
+import type { AgentRecord } from '#core/schema'
 import { ALLIANCE_PURPOSES } from '#core/state/alliances'
 import { CHOICES } from '#core/state/conflicts'
-import { customMemory } from '#core/state/customRegistry'
 import { REACTIONS } from '#core/state/memes'
-import { openPollAfter, poll, POLL_ANSWER, POLL_ASK } from '#core/state/poll'
+import { namesAPoll, poll, POLL_ANSWER, POLL_ASK } from '#core/state/poll'
 import { CHANNEL_NAME_RULE, isChannelName } from '#core/transactions/post'
 import { SOCIAL_KINDS } from '#core/transactions/social'
 import {
@@ -65,7 +64,7 @@ import type { Intent } from '../base/messages'
 import type { NodeCore } from '../full/nodeCore'
 import { payloadOfDraft } from '../social/memeContent'
 import { configureIntent } from './configureIntent'
-import { CUSTOM_KIND_FIELD, customIntent } from './customIntent'
+import { CUSTOM_KIND_FIELD, customIntent, POLL_NEEDED } from './customIntent'
 import { MEME_DRAFT_FIELD } from './memeDraftField'
 import { clashEvidence, divergenceEvidence, falseClaimEvidence } from './conflictEvidence'
 import {
@@ -98,19 +97,13 @@ export interface Requester {
    * node, which has no state.
    */
   readonly stateAt: ((height: number) => WorldState | null) | null
-  /** Returns the open poll that the agent sees, which an answer names by default. */
-  readonly openPoll?: () => PollMemory | null
 }
-
-export const openPollIn = (state: WorldState | null): PollMemory | null =>
-  state && openPollAfter(customMemory(state, poll), state.height)
 
 /** Describes a full node's own agent as a `Requester`. */
 export const requesterOf = (core: NodeCore): Requester => ({
   publicKey: core.publicKey,
   record: core.agent(core.publicKey),
-  stateAt: height => stateAt(core, height),
-  openPoll: () => openPollIn(core.head().state ?? core.tree.final.state)
+  stateAt: height => stateAt(core, height)
 })
 
 type IntentOrFailure = Intent | ApiFailure
@@ -291,16 +284,9 @@ export const INTENT_SPECS = {
   answer: defineIntent(
     {
       option: field(unsignedInteger(1), BAD_INTENT, 'The option must be given by its index, starting at 0.'),
-      poll: field(
-        optional(objectOf({ question: pollQuestion, options: pollOptions }), null),
-        BAD_INTENT,
-        'The poll must be given as { question, options }, with the strings that it was asked with.'
-      )
+      poll: field(objectOf({ question: pollQuestion, options: pollOptions }), BAD_INTENT, POLL_NEEDED)
     },
-    ({ option, poll: given }, { openPoll }) => {
-      const named = given ?? openPoll?.()
-      return pollStep(named ? { option, question: named.question, options: named.options } : { option })
-    },
+    ({ option, poll: named }) => (namesAPoll(named) ? pollStep({ option, ...named }) : reject(BAD_INTENT, POLL_NEEDED)),
     true
   ),
   custom: defineIntent(

@@ -101,10 +101,11 @@ describe('social activity on a light node', () => {
 
   it('answers a poll and shows the same results as a full node', () => {
     const { cluster, light, phone, submit } = createRoom()
-    submit({ kind: 'poll', question: 'Pizza?', options: ['yes', 'no'] }, 1)
+    const pizza = { question: 'Pizza?', options: ['yes', 'no'] }
+    submit({ kind: 'poll', ...pizza }, 1)
     light.run(12_000)
-    submit({ kind: 'answer', option: 1 }, 'phone')
-    submit({ kind: 'answer', option: 0 }, 3)
+    submit({ kind: 'answer', option: 1, poll: pizza }, 'phone')
+    submit({ kind: 'answer', option: 0, poll: pizza }, 3)
     light.run(16_000)
     const { poll } = phone.view()
     expect(poll).toMatchObject({

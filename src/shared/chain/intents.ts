@@ -78,11 +78,10 @@ export type TransactionIntent =
   | { kind: 'judge'; conflict: Hex; choice: 'keepFirst' | 'keepSecond' | 'void' }
   /**
    * `poll` asks the room a multiple-choice question, and `answer` replies to such a poll. Options
-   * are numbered from 0. An answer counts only for its `poll`, which defaults to the open poll that
-   * the node knows. If the node knows none, as a light node may not, it counts for any open poll.
+   * are numbered from 0. An answer counts only for its `poll`, which repeats the question and the options.
    */
   | { kind: 'poll'; question: string; options: string[] }
-  | { kind: 'answer'; option: number; poll?: { question: string; options: string[] } }
+  | { kind: 'answer'; option: number; poll: { question: string; options: string[] } }
   /**
    * Performs an action of the custom transaction kind with this name. `values` has every field of
    * the kind's action, such as `{ name: 'printer', blocks: 100 }` for a `lease`.

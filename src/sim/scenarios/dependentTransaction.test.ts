@@ -44,8 +44,9 @@ const CASES = {
     return () => memes().map(({ id }) => ({ kind: 'react', meme: toHex(id), reaction: 'love' }))[0]
   },
   'answering a poll'(room) {
-    room.request(1, { kind: 'poll', question: 'Lunch?', options: ['now', 'later'] })
-    return () => social(room, 2).poll && { kind: 'answer', option: 0 }
+    const poll = { question: 'Lunch?', options: ['now', 'later'] }
+    room.request(1, { kind: 'poll', ...poll })
+    return () => social(room, 2).poll && { kind: 'answer', option: 0, poll }
   },
   'spending a payment'(room) {
     const [own, received] = [finalBalance(room, 2), finalBalance(room, 1) - 5000n]

@@ -16,7 +16,9 @@ it('an answer to the abandoned poll fails, and does not count for the other', { 
   room.request(1, { kind: 'poll', question: 'Lunch?', options: ['yes', 'no'] })
   room.request(3, { kind: 'poll', question: 'Homework?', options: ['yes', 'no'] })
   room.until(() => questionAt(2) === 'Lunch?' && questionAt(4) === 'Homework?', 60)
-  const [abandoned, kept] = [2, 4].map(node => room.request(node, { kind: 'answer', option: 0 })) as [string, string]
+  const [abandoned, kept] = [2, 4].map(node =>
+    room.request(node, { kind: 'answer', option: 0, poll: { question: questionAt(node)!, options: ['yes', 'no'] } })
+  ) as [string, string]
   room.until(() => room.outcomeOf(4, kept), 60, 0.5)
 
   room.sim.heal('all')

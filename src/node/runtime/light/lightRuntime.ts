@@ -10,7 +10,6 @@ import { formatProofFile, buildProofFile } from '#core/proofs/proofFile'
 import { fail } from '#core/result'
 import type { Failure, Result } from '#core/result'
 import type { Block } from '#core/schema'
-import { openPollAfter } from '#core/state/poll'
 import type { BlockAudit } from '#shared/chain/audit'
 import type { ChannelCursor, ChannelStep } from '#shared/apps/channels'
 import type { CertificateCheck } from '#shared/chain/blockVotes'
@@ -56,7 +55,6 @@ import type { Requester } from '../../intents/intents'
 import { formatForkFile } from '../../light/forkFile'
 import { lightIngressContext } from '../../light/ingressContext'
 import { LightCore } from '../../light/lightCore'
-import { recentPoll } from '../../light/recentPoll'
 import {
   finalHeadOf,
   lightAccount,
@@ -477,8 +475,7 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
 
   get #requester(): Requester {
     const { core } = this
-    const openPoll = () => openPollAfter(recentPoll(core).memory, core.head.height)
-    return { publicKey: core.publicKey, record: core.own?.record ?? null, stateAt: null, openPoll }
+    return { publicKey: core.publicKey, record: core.own?.record ?? null, stateAt: null }
   }
 
   async submit(intent: TransactionIntent, by?: 'user' | 'agent'): Promise<ApiResult<Submission>> {
