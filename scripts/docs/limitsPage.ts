@@ -188,7 +188,6 @@ could sign a vote that conflicts with an earlier one.
 | Traffic from one WebSocket | ${limit('server/http/relayGate.ts', 'RELAY_LIMITS.bytesPerSecond')}, after a burst of ${limit('server/http/relayGate.ts', 'RELAY_LIMITS.burstBytes')} | The server reads more slowly. |
 | Time to send a request's headers | ${limit('server/http/frontServer.ts', 'HEADERS_TIMEOUT_MS')} | The connection is closed. |
 | Open event streams | ${limit('server/http/eventStreams.ts', 'MAX_BLOCK_STREAMS')} of blocks, and ${limit('server/http/eventStreams.ts', 'MAX_STATUS_STREAMS')} of each status | The answer is 503, with \`too-many-listeners\`. |
-| The search for a transaction by its id | the latest ${limit('src/node/runtime/lookups/finalIndex.ts', 'MAX_INDEXED_BLOCKS')} blocks or ${limit('src/node/runtime/lookups/finalIndex.ts', 'MAX_INDEXED_TRANSACTIONS')} transactions | An older one is [not found](api.md#get-apitransactionsid), although it is final. |
 | Time for which the node may hang | ${limit('server/http/httpApi.ts', 'MAX_TICK_AGE_MS')} | \`/healthz\` answers 503. |
 
 ## What a peer may send

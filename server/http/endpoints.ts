@@ -4,7 +4,6 @@
  */
 import { CREDENTIAL_HEADER } from '#shared/apps/apps'
 import { MAX_ALLIANCES, MAX_MEMES } from '#core/limits'
-import { MAX_INDEXED_BLOCKS, MAX_INDEXED_TRANSACTIONS } from '#node/runtime/lookups/finalIndex'
 import { MAX_REMEMBERED_DROPS } from '#node/runtime/lookups/transactionTracker'
 import type { ApiResponses } from './apiTypes'
 import { KEEP_ALIVE_MS, MAX_BLOCK_STREAMS, MAX_STATUS_STREAMS } from './eventStreams'
@@ -147,8 +146,8 @@ export const ENDPOINTS: readonly Endpoint[] = [
         schema: { type: 'integer', minimum: 0 }
       }
     ],
-    errors: { 400: ['bad-channel', 'bad-index'], 409: ['no-channels'], 410: ['channel-pruned'] },
-    description: `Returns a page of a [channel’s](../internals/protocol.md#channels) final messages, in order. Request \`?from=<next>\` until \`next\` equals \`length\`, and again later for new messages. An unused channel is empty. The status is 409 if the room’s rules are older than version 9, and 410 if this server does not store the first requested message.
+    errors: { 400: ['bad-channel', 'bad-index'], 409: ['no-channels'], 410: ['channel-pruned', 'channel-expired'] },
+    description: `Returns a page of a [channel’s](../internals/protocol.md#channels) final messages, in order. Request \`?from=<next>\` until \`next\` equals \`length\`, and again later for new messages. An unused channel is empty. The status is 409 if the room’s rules are older than version 9. It is 410 if this server does not store the first requested message, or if the room has [replaced the channel](../guides/apps.md#limits).
 
 To post, sign the intent \`{ kind: 'post', channel, text }\` and [submit it](#post-apitransactions). An application’s action is JSON in \`text\`, and is listed even if the application refuses it. \`/api/proof/transaction/<height>/<position>\` returns the proof file of a message.`,
     example: '/api/channels/auction-1'
@@ -249,7 +248,7 @@ To post, sign the intent \`{ kind: 'post', channel, text }\` and [submit it](#po
 
 A transaction that this node signed itself stays \`pending\`, with a \`message\` if it is delayed, until it is final or permanently dropped.
 
-The search covers the latest ${count(MAX_INDEXED_BLOCKS)} final blocks or ${count(MAX_INDEXED_TRANSACTIONS)} final transactions, whichever is less, as far as the node stores those blocks. A 404 names the heights that were searched, and does not prove that the transaction is not in an older block. The node remembers the last ${count(MAX_REMEMBERED_DROPS)} dropped transactions until it restarts or skips blocks to catch up. It does not remember transactions that it rejected on submission.`,
+The search covers every final block that the node stores, which on an archive is the whole chain. The node remembers the last ${count(MAX_REMEMBERED_DROPS)} dropped transactions until it restarts or skips blocks to catch up. It does not remember transactions that it rejected on submission.`,
     example: '/api/transactions/<id>'
   },
   {

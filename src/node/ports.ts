@@ -151,7 +151,7 @@ export interface StoredBlock {
   hash: string
   height: number
   bytes: Uint8Array
-  /** Hex ids of the agents, memes and channels that the block affects. `blocksOf` searches by these ids. */
+  /** Hex ids of the block's transactions and of the agents, memes and channels that it affects, for `blocksOf`. */
   subjects: string[]
 }
 export const CERTIFICATE_KINDS = ['notarise', 'finalise', 'fallback'] as const
@@ -480,8 +480,13 @@ export interface NodeStore {
   block(hash: string): Promise<StoredBlock | null>
   /** Returns final blocks in ascending height, for peers that are catching up. */
   range(fromHeight: number, count: number): Promise<StoredBlock[]>
-  /** Returns final blocks below `beforeHeight` that affect this agent or meme, newest first. */
+  /** Returns final blocks below `beforeHeight` that have this subject, newest first. */
   blocksOf(subject: string, beforeHeight: number, count: number): Promise<StoredBlock[]>
+  /**
+   * Adds the transactions to the subjects of a few blocks that an earlier release has stored.
+   * @returns whether no such block is left
+   */
+  indexTransactions(): Promise<boolean>
   /** Returns the newest stored heights below `beforeHeight`. It has no blocks only if there are none. */
   history(beforeHeight: number): Promise<StoredHistory>
   certificate(kind: 'notarise' | 'finalise', height: number): Promise<StoredCertificate | null>

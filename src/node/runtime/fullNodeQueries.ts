@@ -32,6 +32,7 @@ import { PaymentFinder } from './lookups/payments'
 import { finalRun } from './blocks/finalRun'
 import { FinalWaiters } from './lookups/finalWaiters'
 import type { Abortable } from './lookups/finalWaiters'
+import { StoredTransactions } from './lookups/storedTransactions'
 import { TransactionReader } from './lookups/transactionReader'
 import { TransactionTracker } from './lookups/transactionTracker'
 import { BlockQueries } from './blocks/blockQueries'
@@ -83,7 +84,10 @@ export abstract class FullNodeQueries extends LiveNode<OwnInput, OwnEffect> {
     super(options, kind)
     this.core = core
     this.standings = new StandingsLedger(core)
-    this.tracker = new TransactionTracker(core, options.store)
+    const stored = new StoredTransactions(options.store)
+    // An archive may have many blocks to index, for which no look-up should have to wait.
+    if (options.role === 'archive') void stored.completeIndex()
+    this.tracker = new TransactionTracker(core, stored)
     this.#transactionReader = new TransactionReader(core, options.store)
     this.#ownTransactions = new OwnTransactionList(
       core.journal,

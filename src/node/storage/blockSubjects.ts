@@ -1,11 +1,11 @@
 /**
- * Lists the agents, memes and channels that a block affects, so that the store can index blocks by them. The
- * index plays no part in consensus.
+ * Lists a block's transactions and the agents, memes and channels that it affects, so that the store can index blocks
+ * by them. The index plays no part in consensus.
  */
 import { channelId } from '#core/channels/schema'
 import { cachedHex, toHex } from '#core/encoding/bytes'
 import type { Block, Transaction } from '#core/schema'
-import { agentIdOf } from '#core/crypto/signing'
+import { agentIdOf, transactionId } from '#core/crypto/signing'
 import { memeId } from '#core/state/memes'
 import { payloadOf } from '#core/transactions/dispatcher'
 
@@ -19,7 +19,12 @@ interface Subjects {
 
 const NO_SUBJECTS: Subjects = { agents: [] }
 
-/** @returns the sorted, distinct hex ids of channels (16 bytes), agents (20 bytes) and memes (32 bytes) */
+/** The hex digits of a transaction's id that the index keeps. They save space, and the block has the whole id. */
+const TRANSACTION_SUBJECT_DIGITS = 24
+
+export const transactionSubject = (id: string): string => id.slice(0, TRANSACTION_SUBJECT_DIGITS)
+
+/** @returns the sorted, distinct hex ids of transactions (12 bytes), channels (16), agents (20) and memes (32) */
 export function subjectsOf({ header, transactions }: Block): string[] {
   const perTransaction = transactions.map(transactionSubjects)
   const keys = [
@@ -29,6 +34,7 @@ export function subjectsOf({ header, transactions }: Block): string[] {
   ]
   const agents = new Map(keys.map(key => [cachedHex(key), key]))
   const others = new Set(perTransaction.flatMap(({ ids = [] }) => ids.map(toHex)))
+  for (const transaction of transactions) others.add(transactionSubject(cachedHex(transactionId(transaction))))
   return [...[...agents.values()].map(key => toHex(agentIdOf(key))), ...others].sort()
 }
 

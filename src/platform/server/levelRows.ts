@@ -3,11 +3,11 @@
  * have 14 hex digits, so that they sort as numbers.
  *
  *     m/version  m/genesis  m/identity  m/final  m/watermark  m/promises  m/writer  m/blocks
- *     m/journal
+ *     m/journal  m/unindexedFrom
  *     b/<hash>                          height as u64, then the block
  *     h/<height>/<hash>                 empty; indexes blocks by height
  *     u/<hash>                          the block's subjects, when it has any
- *     t/<subject>/<height>/<hash>       empty; indexes blocks by agent and meme
+ *     t/<subject>/<height>/<hash>       empty; indexes blocks by subject (blockSubjects.ts)
  *     c/<height>/<kind>/<hash>          the certificate
  *     v/<height>/<kind>/<hash>/<parent> empty; the key holds the whole vote
  *     n/<height>                        a snapshot, its manifest included

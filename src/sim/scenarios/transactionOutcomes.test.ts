@@ -6,6 +6,7 @@ import { describe, expect, it } from 'vitest'
 import { AGENT_ACTIVE, AGENT_LEFT } from '#core/schema'
 import { MAX_MEMPOOL_PER_SENDER } from '#core/limits'
 import { payloadOf, TX_MEME, TX_TRANSFER } from '#core/transactions/dispatcher'
+import { StoredTransactions } from '#node/runtime/lookups/storedTransactions'
 import { TransactionTracker } from '#node/runtime/lookups/transactionTracker'
 import { range } from '../testing/defaultRoom'
 import { userRoom } from '../testing/userRoom'
@@ -26,8 +27,14 @@ const meme = (text, attach) => ({
 const statusOf = (room, node) => room.core(0).tree.final.state.agent(room.core(node).publicKey).status
 
 async function lookUp(room, node, id) {
-  const store = { block: async hash => room.sim.nodes[node].store.block(hash) }
-  return (await new TransactionTracker(room.core(node), store).find(id)).value
+  const { store } = room.sim.nodes[node]
+  const stored = new StoredTransactions({
+    blocksOf: async (...query) => store.blocksOf(...query),
+    range: async (...query) => store.range(...query),
+    certificate: async (_, height) => store.certificate(height),
+    indexTransactions: async () => true
+  })
+  return (await new TransactionTracker(room.core(node), stored).find(id)).value
 }
 
 describe.for(range(1, 4))('a node that restarts with a payment in flight (seed %i)', seed => {

@@ -293,10 +293,10 @@ describe('look-ups on a node', () => {
     expect(await room.lookUp(id)).toEqual(before)
   })
 
-  it('names the blocks that it searched for an unknown id, and refuses a malformed one', async () => {
+  it('says that it has searched every block for an unknown id, and refuses a malformed one', async () => {
     expect(await room.node.transaction('0'.repeat(64))).toMatchObject({
       code: 'unknown-transaction',
-      message: expect.stringContaining(`final blocks 1 to ${room.node.status().finalHeight}`)
+      message: expect.not.stringContaining('older block')
     })
     expect(await room.node.transaction('abc')).toMatchObject({ code: 'bad-transaction-id' })
   })
@@ -386,24 +386,18 @@ describe('the index of final transactions', () => {
   })
   const indexAt = (height: number, limits: FinalIndex['limits']): FinalIndex => {
     const tree = { final: { height, hash: String(height) }, get: (hash: string) => blocks[Number(hash) - 1] }
-    return new FinalIndex(tree as BlockTree, { block: async () => null }, limits)
+    return new FinalIndex(tree as BlockTree, limits)
   }
 
   it.each([
     { blocks: 2, transactions: 100 },
     { blocks: 100, transactions: 5 }
-  ])('keeps the newest blocks within %o, whichever way it grows', async limits => {
-    const [forwards, backwards] = [indexAt(0, limits), indexAt(4, limits)]
-    for (const block of blocks) forwards.append(block)
-    for (const index of [forwards, backwards]) {
-      while (await index.extend());
-      expect(index.oldestHeight).toBe(3)
-      expect(blocks.map(block => index.get(idOf(block.transactions![1]!))?.height)).toEqual([
-        undefined,
-        undefined,
-        3,
-        4
-      ])
+  ])('keeps the newest blocks within %o, whenever it is opened', limits => {
+    const [early, late] = [indexAt(0, limits), indexAt(4, limits)]
+    for (const block of blocks) early.append(block)
+    for (const index of [early, late]) {
+      const heights = blocks.map(block => index.get(idOf(block.transactions![1]!))?.height)
+      expect(heights).toEqual([undefined, undefined, 3, 4])
     }
   })
 })

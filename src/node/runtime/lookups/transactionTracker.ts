@@ -7,13 +7,13 @@ import type { PendingTransaction, TransactionStatus } from '#shared/chain/lookup
 import type { BlockEntry } from '#core/chain/blockTree'
 import type { Transaction } from '#core/schema'
 import type { NodeCore } from '../../full/nodeCore'
-import type { NodeStore } from '../../ports'
 import { idOf } from '../../transactions/journal'
 import type { JournalEntry } from '../../transactions/journalText'
 import { ownStatus, receiptStatus } from '../../views/ownTransactionView'
 import { dropReason, isNonceUsed, tipOf } from './dropReason'
 import type { Drop } from './dropReason'
 import { FinalIndex } from './finalIndex'
+import type { StoredTransactions } from './storedTransactions'
 
 /** The number of dropped transactions whose reason the node remembers. */
 export const MAX_REMEMBERED_DROPS = 5000
@@ -38,7 +38,7 @@ export class TransactionTracker {
 
   constructor(
     readonly core: NodeCore,
-    readonly store: Pick<NodeStore, 'block'>
+    readonly stored: Pick<StoredTransactions, 'find' | 'reachesGenesis'>
   ) {
     this.#final = core.tree.final
     core.mempool.onRemove = (id, transaction) => this.#removed.set(id, transaction)
@@ -71,13 +71,8 @@ export class TransactionTracker {
     if (receipt !== undefined) return { ok: true, value: receiptStatus(id, receipt) }
     // A subscriber may call this while an input's effects are performed, before `follow`.
     this.follow()
-    let index = this.#openIndex()
-    let found = this.#status(id)
-    if (found === null) {
-      while (index.get(id) === null && (await index.extend())) index = this.#openIndex()
-      // The node has kept running while older blocks were read.
-      found = this.#status(id)
-    }
+    // The node keeps running while the store is read, so the transaction may have arrived by then.
+    const found = this.#status(id) ?? (await this.stored.find(id)) ?? this.#status(id)
     return found === null ? this.#unknown() : { ok: true, value: found }
   }
 
@@ -90,7 +85,7 @@ export class TransactionTracker {
   }
 
   #openIndex(): FinalIndex {
-    return (this.#index ??= new FinalIndex(this.core.tree, this.store))
+    return (this.#index ??= new FinalIndex(this.core.tree))
   }
 
   #status(id: string): TransactionStatus | null {
@@ -112,15 +107,12 @@ export class TransactionTracker {
     return block === undefined ? null : { height: block.height, blockHash: block.hash }
   }
 
-  #unknown(): ApiResult<never> {
-    const from = this.#openIndex().oldestHeight
-    const to = this.core.tree.final.height
-    const searched = from > to ? '' : ` or in final blocks ${from} to ${to}`
-    const older = from > 1 ? ', or it may be in an older block' : ''
+  async #unknown(): Promise<ApiResult<never>> {
+    const older = (await this.stored.reachesGenesis()) ? '' : ', or it may be in an older block'
     return {
       ok: false,
       code: 'unknown-transaction',
-      message: `This node has no such transaction in its mempool${searched}. It may not have arrived yet, it may have been rejected or dropped${older}.`
+      message: `This node has no such transaction in its mempool or in the final blocks that it stores. It may not have arrived yet, it may have been rejected or dropped${older}.`
     }
   }
 

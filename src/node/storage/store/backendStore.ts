@@ -41,6 +41,7 @@ import {
 import { checkStorable, validateRecord } from './records'
 import type { Meta } from './records'
 import { storeChunks } from './snapshots'
+import { indexTransactions } from './transactionIndex'
 import type { StorageBackend, StoreQuery, Step } from './transaction'
 
 /**
@@ -222,6 +223,10 @@ export class BackendStore implements NodeStore {
 
   blocksOf(subject: string, beforeHeight: number, count: number): Promise<StoredBlock[]> {
     return this.backend.read(tx => finalBlocks(tx, count, { of: subject, to: beforeHeight - 1, newestFirst: true }))
+  }
+
+  indexTransactions(): Promise<boolean> {
+    return this.backend.write(indexTransactions)
   }
 
   history(beforeHeight: number): Promise<StoredHistory> {

@@ -13,7 +13,7 @@ import type {
 } from '../../ports'
 
 /**
- * The maximum number of agents and memes that index one block. It is more than a block's
+ * The maximum number of subjects that index one block. It is more than a block's
  * transactions can refer to.
  */
 const MAX_SUBJECTS = 16_384
@@ -53,6 +53,8 @@ export interface Meta {
   writer: number
   /** The journal of the key's own transactions, or an empty text. */
   journal: string
+  /** The lowest height whose blocks may lack their transactions among their subjects. It is 0 if missing. */
+  unindexedFrom: number
 }
 
 type Records = Rows & Meta
@@ -127,6 +129,7 @@ const CHECKS: { [Name in keyof Records]: [what: string, check: Check] } = {
   watermark: ['vote watermark', isHeight],
   promises: ['vote record count', isHeight],
   writer: ['database id', isHeight],
+  unindexedFrom: ['progress of the transaction index', isHeight],
   // A node starts without a journal that it cannot read.
   journal: ['transaction journal', () => true]
 }

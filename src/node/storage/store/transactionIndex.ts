@@ -1,0 +1,30 @@
+/** The store step that indexes by transaction id the blocks which releases up to 0.10.0 stored without those subjects. */
+import { decode } from '#core/encoding/codec'
+import { Block } from '#core/schema'
+import { subjectsOf } from '../blockSubjects'
+import type { Step, Transaction } from './transaction'
+
+/** The heights that one step indexes. They are few, because votes wait for the store meanwhile. */
+const HEIGHTS_PER_STEP = 32
+/** The value of `unindexedFrom` once no block is left. Every later block is indexed when it is written. */
+const NONE = Number.MAX_SAFE_INTEGER
+
+/** @returns whether all blocks are indexed */
+export function* indexTransactions(tx: Transaction): Step<boolean> {
+  const { unindexedFrom = 0 } = yield* tx.meta('unindexedFrom')
+  if (unindexedFrom === NONE) return true
+  const [first] = yield* tx.range('blocks', { from: unindexedFrom, limit: 1 })
+  if (first === undefined) {
+    tx.set({ unindexedFrom: NONE })
+    return true
+  }
+  const end = first.height + HEIGHTS_PER_STEP
+  for (const row of yield* tx.range('blocks', { from: first.height, to: end - 1 })) {
+    const block = decode(Block, row.bytes)
+    // A row keeps the subjects that it has, because their index entries are deleted by this list.
+    const subjects = new Set([...row.subjects, ...(block.ok ? subjectsOf(block.value) : [])])
+    if (subjects.size > row.subjects.length) tx.put('blocks', { ...row, subjects: [...subjects].sort() })
+  }
+  tx.set({ unindexedFrom: end })
+  return false
+}
