@@ -59,10 +59,9 @@ it('sends each queued action once and in order, over a reload and a restart with
   }
 })
 
-it('shares an application’s localStorage between two tabs, also when both write at once', async () => {
+it('gives two players in one browser a localStorage each, also when both write at once', async () => {
   const server = await serveList(`<title>Notes</title><output></output><button>Keep</button><script>
     const show = () => (document.querySelector('output').value = 'Stored: ' + Object.keys(localStorage).sort() + '.')
-    onstorage = event => event.storageArea === localStorage && show()
     document.querySelector('button').onclick = () => show((localStorage['note' + localStorage.length] = 1))
     show()
   </script>`)
@@ -80,11 +79,11 @@ it('shares an application’s localStorage between two tabs, also when both writ
   }
   const [first, second] = tabs
   await appIn(first).getByRole('button').click()
-  await appIn(second).getByText('Stored: note0.').waitFor()
-  await appIn(second).getByRole('button').click()
-  await appIn(first).getByText('Stored: note0,note1.').waitFor()
+  await appIn(first).getByText('Stored: note0.').waitFor()
+  await second.reload()
+  await appIn(second).getByText('Stored: .').waitFor()
   await first.reload()
-  await appIn(first).getByText('Stored: note0,note1.').waitFor()
+  await appIn(first).getByText('Stored: note0.').waitFor()
 
   const writes = 30
   const outputs = tabs.map(tab => appIn(tab).locator('output'))
@@ -95,15 +94,12 @@ it('shares an application’s localStorage between two tabs, also when both writ
     }
   }
   await Promise.all(outputs.map((output, prefix) => output.evaluate(writeEach, { prefix, count: writes })))
-  const countKeys = () => Promise.all(outputs.map(output => output.evaluate(() => localStorage.length)))
-  await waitFor(
-    'every key in both tabs',
-    countKeys,
-    counts => counts.every(count => count === 2 + 2 * writes),
-    APPEAR_MS
-  )
-  await second.reload()
-  expect(await outputs[1].evaluate(() => localStorage.length)).toBe(2 + 2 * writes)
+  const storedCounts = () =>
+    first.evaluate(() => JSON.parse(localStorage['quorumble.appStores']).map(({ entries }) => entries.length))
+  await waitFor('every key in the browser', storedCounts, ([a, b]) => a + b === 1 + 2 * writes, APPEAR_MS)
+  await Promise.all(tabs.map(tab => tab.reload()))
+  const counts = await Promise.all(outputs.map(output => output.evaluate(() => localStorage.length)))
+  expect(counts).toEqual([1 + writes, writes])
 })
 
 it('offers a way out after an endless loop has frozen a page that shares its process with the frame', async () => {

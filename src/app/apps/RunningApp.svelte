@@ -39,7 +39,7 @@
             launch={app.launch}
             {source}
             place="room"
-            store={untrack(() => deviceStore(source.facts.status.networkId, app.launch))}
+            store={untrack(() => deviceStore(source.facts.status, app.launch))}
             takesFocus={!appView.showsNotices}
             onevent={noteError}
           />

@@ -11,11 +11,13 @@ let item: string | null
 let listeners: ((event: { key: string }) => void)[]
 const page = { getItem: () => item, setItem: (_, value) => void (item = value) }
 
+const player = (networkId, publicKey = 'ada') => ({ networkId, publicKey })
 const announce = () => listeners.forEach(listener => listener({ key: KEY }))
-const afterReload = (launch = 'game', room = 'room') => Object.fromEntries(deviceStore(room, launch, page).read())
+const afterReload = (launch = 'game', room = 'room') =>
+  Object.fromEntries(deviceStore(player(room), launch, page).read())
 
 function openTab(launch = 'game', browser = page) {
-  const store = deviceStore('room', launch, browser)
+  const store = deviceStore(player('room'), launch, browser)
   const changes = []
   const initial = store.read()
   const { storage, take } = frameStorage(initial, message => link.take(message))
@@ -39,24 +41,47 @@ it('opens the stores of release 0.8.0, and keeps their fields when it writes', (
   const [notes, dice] = JSON.parse(item)
   const [room, launch] = notes.owner.split('/')
   expect(afterReload(launch, room)).toEqual({ notes: '2', secret: 'Å <b>7</b> 🎲' })
-  deviceStore(room, launch, page).write([['a', '1']], [])
-  expect(JSON.parse(item)).toMatchObject([dice, { owner: notes.owner, entries: [...notes.entries, ['a', '1']] }])
+  deviceStore(player(room), launch, page).write([['a', '1']], [])
+  expect(JSON.parse(item)).toMatchObject([
+    notes,
+    dice,
+    { owner: `${notes.owner}/ada`, entries: [...notes.entries, ['a', '1']] }
+  ])
 })
 
-it('opens a store of release 0.9.0, and keeps its writers when it writes', () => {
+it('opens a store of release 0.9.0, and gives each player a copy', () => {
   const sample = new URL('../../../vectors/released/6670d1e3/browser/local-storage.json', import.meta.url)
   item = JSON.parse(readFileSync(sample, 'utf8'))[KEY]
   const [{ owner, entries, writers }] = JSON.parse(item)
   const [room, launch] = owner.split('/')
   expect(afterReload(launch, room)).toEqual({ 'last of Lin': 'constructor Å🎲', 'last of Maple-38': 'coffee Å🎲' })
-  deviceStore(room, launch, page).write([['a', '1']], [])
-  expect(JSON.parse(item)).toMatchObject([
-    { owner, entries: [...entries, ['a', '1']], writers: expect.arrayContaining(writers) }
-  ])
+  deviceStore(player(room), launch, page).write([['a', '1']], [])
+  expect(JSON.parse(item)).toMatchObject([{ owner, entries, writers }, { entries: [...entries, ['a', '1']] }])
+  deviceStore(player(room), launch, page).write([], [...entries, ['a', '1']])
+  expect(afterReload(launch, room)).toEqual({})
+  expect(deviceStore(player(room, 'lin'), launch, page).read()).toEqual(entries)
+})
+
+it('keeps two players of one launch apart', () => {
+  const [ada, lin] = ['ada', 'lin'].map(key => () => deviceStore(player('room', key), 'game', page))
+  ada().write([['secret', 'rock']], [])
+  expect(lin().read()).toEqual([])
+  lin().write([['secret', 'paper']], [])
+  expect([ada().read(), lin().read()]).toEqual([[['secret', 'rock']], [['secret', 'paper']]])
+})
+
+it('lets further players push out no launch, up to a limit on all stores', () => {
+  const write = (launch, key) => deviceStore(player('room', key), launch, page).write([['n', '1']], [])
+  write('first', 'ada')
+  for (let key = 1; key < 64; key++) write('game', `${key}`)
+  expect(afterReload('first')).toEqual({ n: '1' })
+  write('game', '64')
+  expect([afterReload('first'), JSON.parse(item).length]).toEqual([{}, 64])
 })
 
 it('keeps the stores of the latest launches apart, also between rooms', () => {
-  for (let launch = 0; launch <= 16; launch++) deviceStore('room', `l${launch}`, page).write([['n', `${launch}`]], [])
+  for (let launch = 0; launch <= 16; launch++)
+    deviceStore(player('room'), `l${launch}`, page).write([['n', `${launch}`]], [])
   const stores = [afterReload('l0'), afterReload('l1'), afterReload('l16'), afterReload('l1', 'next')]
   expect(stores).toEqual([{}, { n: '1' }, { n: '16' }, {}])
 })
@@ -112,7 +137,7 @@ it('keeps an open tab’s store through an eviction and a full storage, and save
   const tab = openTab('game', { ...page, setItem })
   await tab.edit(storage => (storage.a = 1))
   vi.advanceTimersByTime(60_000)
-  for (let launch = 0; launch < 16; launch++) deviceStore('room', `l${launch}`, page).write([['n', '1']], [])
+  for (let launch = 0; launch < 16; launch++) deviceStore(player('room'), `l${launch}`, page).write([['n', '1']], [])
   announce()
   isFull = true
   await tab.edit(storage => (storage.b = 2))

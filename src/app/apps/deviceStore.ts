@@ -1,5 +1,5 @@
 /**
- * Keeps each launch's `localStorage` on this device, all within one item of the page's own storage.
+ * Keeps each player's `localStorage` for each launch on this device, all within one item of the page's own storage.
  *
  * A tab writes only the keys that it has changed. Browsers do not lock the item, so a tab can still overwrite a write
  * that has not reached it yet. Each store therefore names the last write of each tab that it includes, and a tab
@@ -7,13 +7,16 @@
  */
 import * as v from 'valibot'
 import { parse } from '#shared/parse'
+import type { Status } from '#shared/views/status'
 import { changesBetween, fitsStore, StoredEntriesSchema } from '#library/host/appStore'
 import type { AppStore, StoreChange, StoredEntries } from '#library/host/appStore'
 import { browserStorage, loadJson, onStorageChange, saveJson } from '../session/browserStorage'
 
 const STORAGE_KEY = 'quorumble.appStores'
 /** The launches that wrote last keep their stores, so applications cannot fill the page's storage. */
-const MAX_STORES = 16
+const MAX_LAUNCHES = 16
+/** The same for the stores of all their players together. */
+const MAX_STORES = 64
 /** The most tabs that a store names. Each reload counts as another tab. */
 const MAX_WRITERS = 8
 /** Which of its writes a tab can repeat. A write reaches the other tabs long before either limit. */
@@ -44,9 +47,22 @@ function withChanges(entries: StoredEntries, changes: readonly StoreChange[]): S
   return fitsStore([...items]) ? [...items] : null
 }
 
-export function deviceStore(networkId: string, launch: string, storage = browserStorage()): AppStore {
+/** An owner is `<room>/<launch>/<public key>`. Releases up to 0.10.0 stored one for all players, without the key. */
+const launchOf = (owner: string): string => owner.split('/', 2).join('/')
+
+function withinLimits(stores: Stores): Stores {
+  const latestFirst = new Set(stores.map(({ owner }) => launchOf(owner)).reverse())
+  const kept = [...latestFirst].slice(0, MAX_LAUNCHES)
+  return stores.filter(({ owner }) => kept.includes(launchOf(owner))).slice(-MAX_STORES)
+}
+
+export function deviceStore(
+  { networkId, publicKey }: Pick<Status, 'networkId' | 'publicKey'>,
+  launch: string,
+  storage = browserStorage()
+): AppStore {
   // An example has the same launch in every room.
-  const owner = `${networkId}/${launch}`
+  const owner = `${networkId}/${launch}/${publicKey}`
   const tab = crypto.getRandomValues(new Uint32Array(1))[0]!
   /** What this tab last found in the browser's storage, or put there. */
   let saved: StoredEntries = []
@@ -58,7 +74,8 @@ export function deviceStore(networkId: string, launch: string, storage = browser
   /** Takes over what other tabs have stored. */
   function load(): { stores: Stores; hasLostWrites: boolean } {
     const stores = loadStores(storage)
-    const own = stores.find(store => store.owner === owner)
+    // A store without a key may hold the data of several players, so each of them starts with a copy.
+    const own = stores.find(store => store.owner === owner) ?? stores.find(store => store.owner === launchOf(owner))
     const included = own?.writers?.find(writer => writer.tab === tab)?.lastWrite ?? 0
     recent = recent.filter(({ time }) => Date.now() - time < RECENT.ms).slice(-RECENT.writes)
     const lost = recent.filter(({ number }) => number > included)
@@ -75,7 +92,7 @@ export function deviceStore(networkId: string, launch: string, storage = browser
     const earlierWriters = stores.find(store => store.owner === owner)?.writers ?? []
     const writers = [...earlierWriters.filter(writer => writer.tab !== tab), { tab, lastWrite }].slice(-MAX_WRITERS)
     const others = stores.filter(store => store.owner !== owner)
-    const all = [...others, { owner, entries: latest, writers }].slice(-MAX_STORES)
+    const all = withinLimits([...others, { owner, entries: latest, writers }])
     if (saveJson(storage, STORAGE_KEY, all)) saved = latest
   }
 
