@@ -68,6 +68,12 @@ describe('createBootstrap', () => {
     ...[429, 502, 503, 504, 521, 530].map(status => ['unknown', 'unavailable', status, errorPage(status)] as const),
     ['unknown', 'unreachable', null, timedOut],
     ['own', 'unreachable', null, refused],
+    [
+      'own',
+      'unreachable',
+      null,
+      () => new Response(new ReadableStream({ pull: body => body.error(new TypeError('cut')) }))
+    ],
     ['own', 'not-a-server', 404, errorPage(404)],
     ['own', 'not-a-server', 200, errorPage(200)],
     ['default-room', 'unreachable', null, refused]

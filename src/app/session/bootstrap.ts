@@ -96,8 +96,9 @@ async function requestBootstrap(folder: URL): Promise<Bootstrap | { status: numb
       signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS),
       headers: { accept: 'application/json' }
     })
-    status = response.status
     const text = response.ok ? await response.text() : ''
+    // A reply that breaks off counts as none, because it does not show which program has sent it.
+    status = response.status
     const raw: unknown = text === '' || text.length > MAX_RESPONSE_CHARS ? null : JSON.parse(text)
     const answer = parseBootstrap(raw)
     // A later release may describe its room differently. The node then names the rules that it lacks.

@@ -53,7 +53,7 @@ export async function fetchRoom(address: string, version: string, signal?: Abort
   const url = parseServerAddress(address)
   const folder = serverFolder(url)
   const response = await fetchBootstrap(folder, signal)
-  const answer = parseAnswer(await response.text().catch(() => ''))
+  const answer = parseAnswer(await readBody(response, folder))
   refuseNewerRoom(answer, folder, version)
   refuseUnknownFamily(answer, folder, version)
   const room = readRoom(answer)
@@ -106,6 +106,23 @@ function passwordError(folder: URL, headers: { authorization?: string } | null):
   )
 }
 
+function reasonOf(error: unknown): string {
+  const { cause, message } = error as Error
+  return (cause as { code?: string } | undefined)?.code ?? message
+}
+
+/** A reply that ends early says nothing about which program has sent it. */
+async function readBody(response: Response, folder: URL): Promise<string> {
+  try {
+    return await response.text()
+  } catch (error) {
+    throw new JoinError(
+      'server-unreachable',
+      `The connection to ${nameOf(folder)} broke during its reply (${reasonOf(error)}). Check the network, and try again.`
+    )
+  }
+}
+
 async function fetchBootstrap(folder: URL, signal?: AbortSignal): Promise<Response> {
   const url = new URL('api/bootstrap', folder)
   const deadline = performance.now() + STARTUP_TIMEOUT_MS
@@ -116,11 +133,9 @@ async function fetchBootstrap(folder: URL, signal?: AbortSignal): Promise<Respon
   for (;;) {
     const response = await fetch(url, { headers: headers ?? {}, signal: withTimeout(signal, timeoutMs) }).catch(
       (error: unknown) => {
-        const { cause, message } = error as Error
-        const reason = (cause as { code?: string } | undefined)?.code ?? message
         throw new JoinError(
           'server-unreachable',
-          `No server responds at ${nameOf(folder)} (${reason}). Start the server, or check the address.`
+          `No server responds at ${nameOf(folder)} (${reasonOf(error)}). Start the server, or check the address.`
         )
       }
     )
