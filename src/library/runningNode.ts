@@ -114,7 +114,8 @@ export interface SharedNode {
   /**
    * Opens an application: a state that every reader computes from the same messages of a channel.
    * It resolves once it has caught up, and waits for as long as the room is out of reach. It rejects with
-   * `channel-pruned` if no peer still has the messages, and with `no-channels` in a room of rules 8 or older.
+   * `channel-pruned` if no peer still has the messages, with `channel-expired` if the room has replaced the channel,
+   * and with `no-channels` in a room of rules 8 or older.
    * @example
    * const counter = await node.app({ channel: 'clicks', initial: 0, apply: count => count + 1 })
    * counter.subscribe(count => console.log(count))

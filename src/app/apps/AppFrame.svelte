@@ -63,7 +63,8 @@
     if (event.type === 'alert') alertText = event.text
     else if (event.type === 'waiting') isWaiting = event.isWaiting
     else onevent?.(event)
-    if (place === 'room' && event.type !== 'problem') problem = problemOf(event)?.text ?? problem
+    if (event.type === 'gone' || (place === 'room' && event.type !== 'problem'))
+      problem = problemOf(event)?.text ?? problem
   }
 
   const runAgain = () => (stopped = forbiddingHeader = null)

@@ -16,6 +16,7 @@ export function problemOf(event: FrameEvent): Problem | null {
     return { text: `${event.text} ${appText.frame.hiddenError}`, line: null }
   if (event.type === 'problem') return { text: event.text, line: event.line, column: event.column }
   if (event.type === 'blocked') return { text: appText.frame.blocked[event.feature], line: null }
+  if (event.type === 'gone') return { text: appText.frame.channelGone, line: null }
   if (event.type !== 'unsent') return null
   const { code, message } = event.failure
   // Many applications announce their player at the start, which the projector need not complain of.

@@ -80,6 +80,14 @@ it('opens an application once a peer has its earlier actions, and says that it w
   await vi.waitFor(() => expect(app.failure).toEqual(pruned), 10_000)
 })
 
+it('tells the application and its user that the room has replaced its channel', async () => {
+  const { api, source } = openSource()
+  api.readChannel.mockResolvedValue({ ok: false, code: 'channel-expired', message: 'Gone.' })
+  const { node, events } = await openFrame(source)
+  await expect(node.app(counter('a'))).rejects.toMatchObject({ code: 'channel-expired' })
+  expect(events.map(problemOf)).toEqual([{ line: null, text: expect.stringMatching(/actions are gone.*“Reset”/) }])
+})
+
 it('limits the pending actions, and shows them to a reloaded frame but not to another launch', async () => {
   const { source } = openSource()
   const open = async (launch: string) => (await openFrame(source, launch)).node.app(counter('a'))

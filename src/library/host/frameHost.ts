@@ -55,13 +55,15 @@ const failureOf = ({ replacedBy, message }: DroppedTransaction): ApiFailure => (
 
 type Message<Type> = Extract<FrameMessage, { type: Type }>
 
-/** What the screen around a frame is told. Only `actions`, `unsent`, `waiting` and `flood` come from the page and can be trusted. */
+/** What the screen around a frame is told. Only `actions`, `unsent`, `waiting`, `gone` and `flood` come from the page and can be trusted. */
 export type FrameEvent =
   | Message<'verdict' | 'problem' | 'blocked' | 'alert' | 'log' | 'store' | 'pong'>
   | { type: 'actions'; channel: string; messages: readonly ChannelMessage[] }
   | { type: 'unsent'; failure: ApiFailure }
   /** Whether an application cannot open yet, because no peer supplies its earlier actions. */
   | { type: 'waiting'; isWaiting: boolean }
+  /** The room has replaced one of the application's channels. */
+  | { type: 'gone' }
   /** The frame has sent too many messages, and is disconnected. */
   | { type: 'flood' }
 
@@ -194,6 +196,7 @@ export class FrameHost {
       next = await steps.next()
     }
     if (next.done === true) this.#post({ type: 'end', reader, failure: next.value })
+    if (next.done === true && next.value.code === 'channel-expired') this.init.onEvent({ type: 'gone' })
     this.#readers.delete(reader)
     this.#setWaiting(reader, false)
   }

@@ -18,7 +18,7 @@ const POLL_MS = 300
 const REQUEST_TIMEOUT_MS = 10_000
 
 /** The failures that asking again cannot mend. */
-const FINAL_CODES = ['bad-channel', 'no-channels', 'channel-pruned']
+const FINAL_CODES = ['bad-channel', 'no-channels', 'channel-pruned', 'channel-expired']
 
 const pause = () => new Promise(resolve => setTimeout(resolve, POLL_MS))
 

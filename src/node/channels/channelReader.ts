@@ -13,6 +13,7 @@ import type { ChannelHead, SignedChannelReply } from '#core/channels/schema'
 import { equalBytes, fromHex, toHex } from '#core/encoding/bytes'
 import { fail, ok } from '#core/result'
 import type { Failure, Result } from '#core/result'
+import { mayHaveReplaced } from '#core/state/channels'
 import { isBadSignature } from '../network/ingress'
 import type { PeerId } from '../ports'
 import { messagesOf, withIds } from './channelMessages'
@@ -36,6 +37,8 @@ const NO_PEER = fail('no-peer')
 const NO_STATE = fail('not-yet')
 const PRUNED = fail('channel-pruned')
 const EXPIRED = fail('channel-expired')
+/** The state lacks the channel, but has so many others that one may have replaced it. */
+const UNUSED_OR_REPLACED = fail('not-yet')
 const BAD_SIGNATURE = fail('bad-signature')
 /** A busy peer refuses in the same way as one that has no signatures to give. */
 const NO_SIGNATURES = fail('signatures-unavailable')
@@ -124,6 +127,7 @@ export class ChannelReader {
       // A download survives a lost connection, but no answer that fails to continue it.
       if (page.ok && download !== null) this.#downloads.delete(step.key)
       const result = page.ok ? this.#take(step, peer, download, page.value) : nameFailure(page)
+      if (result === UNUSED_OR_REPLACED) return this.#checkUnused(step, this.source.trustedPeers(), done)
       if (result.ok || result === EXPIRED) return done(result)
       if (result === FORGED) this.source.reportForgery(peer, 'bad-channel')
       step.failures.set(peer, result)
@@ -153,7 +157,22 @@ export class ChannelReader {
       return this.#extend(step, { peer, height: final.height, head, ...start }, batches)
     }
     this.source.onVerified?.(id, proved.value, [])
-    return resultOf(step, { cursor: { ...START, height: final.height } })
+    const isFirstStep = cursor.height === 0
+    return isFirstStep && mayHaveReplaced(proved.value.others) ? UNUSED_OR_REPLACED : emptyResult(step)
+  }
+
+  /**
+   * Only the blocks tell a replaced channel from an unused one. Any peer could sign a message for
+   * an unused channel and so keep its readers out, which is why the others are not asked.
+   */
+  #checkUnused(step: Step, [peer, ...others]: readonly PeerId[], done: Done): void {
+    if (peer === undefined) return done(emptyResult(step))
+    const { id, final } = step
+    this.source.ask(peer, { channel: id, height: final.height, from: 0 }, page => {
+      if (!page.ok) return done(NO_PEER)
+      if (page.value.batches.length > 0) return done(EXPIRED)
+      this.#checkUnused(step, others, done)
+    })
   }
 
   #extend(step: Step, download: Download, batches: readonly IdentifiedBatch[]): Result<ChannelStep> {
@@ -205,3 +224,6 @@ function failureOf({ peers, failures }: Step): Failure {
 
 const resultOf = ({ cursor, final }: Step, changes: Partial<ChannelStep>): Result<ChannelStep> =>
   ok({ messages: [], cursor, progress: null, finalHeight: final.height, ...changes })
+
+const emptyResult = (step: Step): Result<ChannelStep> =>
+  resultOf(step, { cursor: { ...START, height: step.final.height } })

@@ -8,8 +8,9 @@ import { proveChannel } from '#core/channels/channelProof'
 import type { ChannelHead, ChannelRequest, SignedBatch, SignedChannelReply } from '#core/channels/schema'
 import { withSignatures } from '#core/channels/signedBatches'
 import { cachedHex, equalBytes, fromHex } from '#core/encoding/bytes'
+import { CHANNEL_IDLE_MS } from '#core/limits'
 import type { Block } from '#core/schema'
-import { findChannel } from '#core/state/channels'
+import { channelHeads, findChannel, mayHaveReplaced } from '#core/state/channels'
 import { ChannelLog } from './channelLog'
 
 /**
@@ -56,13 +57,26 @@ export class ChannelService {
   /**
    * Answers a peer that has verified the state at `height`, and wants the messages from number `from` up to there. The
    * reply lacks the proof if that state is not in memory, and the batches if the log has none that begins at `from`.
+   * For a channel that the room has replaced, it has the last batch beside the proof of absence.
    */
   answer({ channel, height, from }: ChannelRequest, done: (reply: SignedChannelReply) => void): void {
     const entry = this.#finalBlocksAbove(height - 1).at(-1)
     const proof = entry?.height === height ? [proveChannel(entry.state!, channel)] : []
     this.read(channel, from, log => {
-      const page = log?.page(from, height)
-      done({ proof, batches: page?.first === from ? page.batches : [] })
+      if (log === null) return this.lastOfReplaced(channel, last => done({ proof, batches: last ? [last] : [] }))
+      const page = log.page(from, height)
+      done({ proof, batches: page.first === from ? page.batches : [] })
+    })
+  }
+
+  /** Passes `done` the last stored batch of a channel that the final state lacks, or null if there is none. */
+  lastOfReplaced(id: Uint8Array, done: (last: SignedBatch | null) => void): void {
+    const { state, header } = this.tree.final
+    if (!mayHaveReplaced(channelHeads(state!))) return done(null)
+    this.readStored(cachedHex(id), header.height + 1, ([last]) => {
+      // Only an idle channel is replaced, so a younger block is an abandoned one.
+      if (last === undefined || last.header.timestamp > header.timestamp - CHANNEL_IDLE_MS) return done(null)
+      done(withSignatures(batchesOf(last.header, last.transactions, state!).get(cachedHex(id))!, last.transactions))
     })
   }
 

@@ -13,6 +13,8 @@ export interface ChannelSource {
   mayHaveChanged(id: Uint8Array, cursor: ChannelCursor): boolean
   /** The nodes to ask, best first. */
   peers(): PeerId[]
+  /** The nodes whose word counts that the room has replaced a channel: this one if it has blocks, and the authority. */
+  trustedPeers(): PeerId[]
   /** Sends a `signedChannelRequest`. The reply must have passed ingress, which verifies its signatures. */
   ask(peer: PeerId, request: ChannelRequest, take: (reply: Result<SignedChannelReply>) => void): void
   reportForgery(peer: PeerId, code: string): void

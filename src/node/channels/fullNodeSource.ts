@@ -29,6 +29,7 @@ export function fullNodeSource(
       const full = peers.all().flatMap(({ peer, light }) => (light ? [] : [peer]))
       return [SELF, ...full.filter(isServer), ...full.filter(peer => !isServer(peer))]
     },
+    trustedPeers: () => [SELF, ...peers.all().flatMap(({ peer, light }) => (!light && isServer(peer) ? [peer] : []))],
     ask: (peer, request, take) =>
       peer === SELF ? service.answer(request, reply => take(ok(reply))) : network.ask(peer, request, take),
     reportForgery: (peer, code) => (peer === SELF ? undefined : network.reportForgery(peer, code))

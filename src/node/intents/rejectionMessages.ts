@@ -84,7 +84,7 @@ const MESSAGES_BY_CODE: Record<string, string> = {
   'channel-pruned':
     'No connected node still stores the earlier messages of this channel. Join through a server that has archived the room since the channel began, or continue in a new channel.',
   'channel-expired':
-    'The room has replaced this channel, because it had no message for a day, and the room or the agent that opened it had reached its limit of channels. Open the channel again to start afresh.',
+    'This channel is gone. It had no message for a day, and a new one took its place when the room or its opener reached the limit of channels. Continue in a channel with another name.',
   'bad-signature':
     'A message or payment lacks its sender’s valid signature, so this node has stopped reading. The room’s server or validators have forged it. Join through another server, or use another room.',
   'signatures-unavailable':

@@ -72,6 +72,10 @@ export class LightChannels implements ChannelSource {
     return full.map(({ peer }) => peer)
   }
 
+  trustedPeers(): PeerId[] {
+    return this.peers().filter(peer => peer === this.context.authority)
+  }
+
   ask(...[peer, request, take]: Parameters<ChannelSource['ask']>): void {
     if (!this.context.ask(peer, 'signedChannelRequest', request, take)) take(fail('busy'))
   }

@@ -59,6 +59,8 @@ export const appText = {
     excluded: 'An excluded node cannot send actions. Press “Rejoin” above.',
     noChannelLeft:
       'An action was not sent, because the room or this agent has used up its channels. Each application and each reset takes new ones. “New group…” on the teacher’s screen opens a room with free channels.',
+    channelGone:
+      'This application’s actions are gone: it was idle for a day, and the room gave its channel to another. “Reset” on the teacher’s screen starts it again.',
     channelFull:
       'This application has taken all the actions that it can hold. “Reset” on the teacher’s screen starts it again.',
     stopped: {

@@ -70,6 +70,7 @@ export class ChannelQueries {
     if (!id.ok) return id
     const log = await new Promise<ChannelLog | null>(resolve => this.#service.read(id.value, from, resolve))
     const { height } = this.core.tree.final
+    if (log === null && (await this.#wasReplaced(id.value))) return fail('channel-expired')
     const { length = 0, openedAt = 0 } = log?.head ?? {}
     if (log === null || from >= length)
       return ok({ channel: name, height, length, openedAt, messages: [], next: length })
@@ -79,6 +80,10 @@ export class ChannelQueries {
     return messages.length === 0
       ? fail('channel-pruned')
       : ok({ channel: name, height, length, openedAt, messages, next: from + messages.length })
+  }
+
+  #wasReplaced(id: Uint8Array): Promise<boolean> {
+    return new Promise(resolve => this.#service.lastOfReplaced(id, last => resolve(last !== null)))
   }
 
   async #storedBlocks(channel: string, below: number): Promise<Block[]> {
