@@ -70,8 +70,9 @@ export interface CustomRulesError {
 }
 
 /**
- * The rules version of a new run. A test checks that a new room differs only in features that no run can use. The
- * version enters the network id, so another one gives every seed other proposers.
+ * The rules version of the runs that users repeat by their seed: in the lab, a match, a contest or a flawed rule's trial.
+ * The version enters the network id, so another one gives every seed other proposers. A test checks that a new room
+ * differs only in features that no such run can use.
  */
 export const LAB_RULES_VERSION = 11
 

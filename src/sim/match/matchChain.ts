@@ -3,6 +3,7 @@
  * is no network and nobody votes or signs a transaction. The entries are the founders, so an entry's seat is its
  * position in the registry. The listeners are light nodes, which lend their tickets and never propose.
  */
+import { LAB_RULES_VERSION } from '#shared/lab/lab'
 import type { ScriptBacking } from '#agent/script/view'
 import type { TransactionIntent } from '#shared/api'
 import type { ApiResult } from '#shared/apiResult'
@@ -51,6 +52,7 @@ export class MatchChain {
   /** @param names the entries' names, by seat */
   constructor(names: readonly string[], listeners: number, seed: number) {
     const genesis = createGenesis({
+      schemaVersion: LAB_RULES_VERSION,
       name: 'Match',
       time: 0,
       salt: taggedHash('seed', u32le(seed)),
