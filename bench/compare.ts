@@ -5,7 +5,6 @@
  * variant (mode) differ.
  */
 import { writeFileSync } from 'node:fs'
-import { LAB_RULES_VERSION } from '#shared/lab/lab'
 import { toHex } from '#core/encoding/bytes'
 import { FAMILIES } from '#core/families/registry'
 import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
@@ -75,7 +74,6 @@ interface Row {
 
 function measure(family: string, mode: number, experiment: Experiment): Row {
   const scenario = createScenario('standard', {
-    rules: LAB_RULES_VERSION,
     nodes: NODES,
     byzantine: 0,
     ...experiment.scenario,

@@ -70,9 +70,8 @@ export interface CustomRulesError {
 }
 
 /**
- * The rules version of the runs that users repeat by their seed: in the lab, a match, a contest or a flawed rule's trial.
- * The version enters the network id, so another one gives every seed other proposers. A test checks that a new room
- * differs only in features that no such run can use.
+ * The rules version of a new simulated run or match, unless it has channels. The version enters the network id, so
+ * another one gives every seed other proposers. A test checks that a new room differs in nothing but its channels.
  */
 export const LAB_RULES_VERSION = 11
 

@@ -1,5 +1,6 @@
 import { parseArgs } from 'node:util'
 import { expect, it } from 'vitest'
+import { LAB_RULES_VERSION } from '#shared/lab/lab'
 import { RULES_VERSION } from '#core/state/version'
 import { decodeRun, encodeRun } from '../engine/runFile'
 import { planCampaign } from './campaign'
@@ -21,8 +22,12 @@ it.each([
   '--attack echo'
 ])('saves a run of %s with the current rules, and with a social load if it has backing', kind => {
   const { scenario } = decodeRun(encodeRun(firstRun(`${kind} --family midnight --mode backed`)))
-  expect([scenario.rules, scenario.socialPerMinute > 0]).toEqual([RULES_VERSION, true])
-  expect(decodeRun(encodeRun(firstRun(`${kind} --family midnight`))).scenario.rules).toBe(RULES_VERSION)
+  expect([scenario.rules, scenario.socialPerMinute > 0]).toEqual([LAB_RULES_VERSION, true])
+  expect(decodeRun(encodeRun(firstRun(`${kind} --family midnight`))).scenario.rules).toBe(LAB_RULES_VERSION)
+})
+
+it('runs channels under the newest rules', () => {
+  expect(firstRun('--channels --family midnight').scenario.rules).toBe(RULES_VERSION)
 })
 
 it.each([

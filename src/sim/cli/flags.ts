@@ -1,5 +1,6 @@
 /** The simulator's flags. Parsing, validation and `--help` all come from the `FLAGS` table. */
 import { FAMILIES } from '#core/families/registry'
+import { LAB_RULES_VERSION } from '#shared/lab/lab'
 import { HIGHEST_UPGRADE, RULES_VERSION, STATE_VERSION } from '#core/state/version'
 import { MUTANTS } from '../checkers/mutants'
 import { RECOVERY_MUTANTS } from '../checkers/recoveryMutants'
@@ -110,7 +111,7 @@ export const FLAGS = {
   rules: valued(
     'N',
     integer(STATE_VERSION, RULES_VERSION),
-    `the rules version, to repeat an older run (default: ${RULES_VERSION}); those below ${HIGHEST_UPGRADE} imply --mix fixed`
+    `the rules version, to repeat an older run (default: ${LAB_RULES_VERSION}, or ${RULES_VERSION} with --channels); those below ${HIGHEST_UPGRADE} imply --mix fixed`
   ),
   mutant: valued('NAME', mutant, 'inject a deliberate bug; most imply --mix fixed'),
   plots: toggle("register the founders' plots before the first block; implies --mix fixed"),

@@ -2,6 +2,7 @@
  * Defines the parameters of a simulated run and their common presets. A scenario, including its
  * seed, determines the whole run.
  */
+import { LAB_RULES_VERSION } from '#shared/lab/lab'
 import { MEMBERSHIP_INVITED, MEMBERSHIP_SPACE, MEMBERSHIP_STAKE } from '#core/consensus/validatorSet'
 import type { RankedRounds } from '#core/consensus/rankedRounds'
 import type { ChainRules } from '#core/chain/execute'
@@ -320,7 +321,7 @@ export interface Scenario {
 }
 
 export const STANDARD: Omit<Scenario, 'seed' | 'nodes' | 'byzantine'> = {
-  rules: RULES_VERSION,
+  rules: LAB_RULES_VERSION,
   family: 'midnight',
   mode: 0,
   liars: STANDARD_ADVERSARIES,
@@ -451,5 +452,7 @@ export function createScenario(
   if (overrides.visitors === true && ignored !== undefined)
     throw new Error(`A room with visitors ignores the scenario field "${ignored}". Set it through "genesis" instead.`)
   const scenario = { ...STANDARD, byzantine: 0, ...(faults === 'fault-free' ? FAULT_FREE : {}), ...overrides }
-  return { ...scenario, rules: overrides.rules ?? RULES_VERSION }
+  // The later rules differ only in their channels, so the seed of any other run keeps its history.
+  const hasChannels = (scenario.postsPerMinute ?? 0) > 0
+  return { ...scenario, rules: overrides.rules ?? (hasChannels ? RULES_VERSION : LAB_RULES_VERSION) }
 }

@@ -2,7 +2,6 @@
  * Runs one trial of a flawed or sound rule: a real simulation on a fault-free network with some
  * rules replaced, plus an observer that collects the results.
  */
-import { LAB_RULES_VERSION } from '#shared/lab/lab'
 import { toHex } from '#core/encoding/bytes'
 import type { RankedRounds } from '#core/consensus/rankedRounds'
 import type { Signer } from '#core/crypto/ed25519'
@@ -98,7 +97,6 @@ export class Trial {
     const mutant: Mutant = { name: 'as-written', breaks: 'see src/sim/flawedRules', finds: [], ...setup.mutant }
     let signers: readonly Signer[] = []
     const scenario = createScenario('standard', {
-      rules: LAB_RULES_VERSION,
       // A recovery checkpoint would hide the failure.
       recovery: 'none',
       // Use no faults, no transactions and exact clocks, so that only the rule can cause a failure.

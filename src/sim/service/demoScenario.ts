@@ -2,12 +2,12 @@
  * Builds the scenario of the on-screen simulation: an endless, fault-free room with the consensus
  * family that the user chose.
  */
-import { LAB_RULES_VERSION } from '#shared/lab/lab'
 import type { SimStart } from '#shared/api'
 import type { ApiFailure, ApiResult } from '#shared/apiResult'
 import type { Signer } from '#core/crypto/ed25519'
 import { FAMILIES, familyModule } from '#core/families/registry'
 import type { NetworkOptions } from '#core/chain/genesis'
+import { RULES_VERSION } from '#core/state/version'
 import { foundersPlot } from '#node/production/foundersPlot'
 import { createScenario } from '../engine/scenario'
 import type { Scenario } from '../engine/scenario'
@@ -35,7 +35,7 @@ function unknownFamily({ family, mode }: SimStart): ApiFailure {
 function foundersPlots(signers: readonly Signer[]): Pick<NetworkOptions, 'plots'> {
   const plots = signers.map(({ publicKey }, i) => {
     const leaves = PLOT_LEAVES[i % PLOT_LEAVES.length]!
-    return foundersPlot(publicKey, LAB_RULES_VERSION, leaves)
+    return foundersPlot(publicKey, RULES_VERSION, leaves)
   })
   return { plots }
 }
@@ -72,7 +72,6 @@ export function demoScenario(options: SimStart): ApiResult<Scenario> {
   return {
     ok: true,
     value: createScenario('standard', {
-      rules: LAB_RULES_VERSION,
       recovery: 'none',
       ...faultFree,
       ...endless,

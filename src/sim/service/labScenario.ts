@@ -2,7 +2,6 @@
  * Builds a scenario from a few settings for the lab, benchmarks and engine comparisons. The same
  * settings give the same scenario on every platform.
  */
-import { LAB_RULES_VERSION } from '#shared/lab/lab'
 import type { SimRun } from '#shared/api'
 import { familyModule } from '#core/families/registry'
 import { fail, ok } from '#core/result'
@@ -38,7 +37,6 @@ export function labScenario(run: SimRun): Result<Scenario> {
   const virtualMs = virtualSeconds * 1000
   return ok(
     createScenario('standard', {
-      rules: LAB_RULES_VERSION,
       ...(faults ? {} : FAULT_FREE),
       family,
       mode,

@@ -3,7 +3,6 @@
  * alone meets them. They run on the agent code and the script sandbox
  * of a real node. Virtual time is paused while a script runs, so the seed determines the whole room.
  */
-import { LAB_RULES_VERSION } from '#shared/lab/lab'
 import type { AgentProgram } from '#agent/config/config'
 import type { RoomResult } from '#shared/contest/contest'
 import { configProblemOf } from '#shared/contest/configProblem'
@@ -38,7 +37,6 @@ export interface ContestPlatform extends Pick<SimPlatform, 'fastVerify'> {
 /** The bots and one entrant, in the chaos family. */
 export function scenarioOf(seed: number, blocks: number): Scenario {
   return createScenario('fault-free', {
-    rules: LAB_RULES_VERSION,
     seed,
     nodes: CAST.length + 1,
     family: 'chaos',
