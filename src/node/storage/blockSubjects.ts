@@ -24,6 +24,8 @@ const TRANSACTION_SUBJECT_DIGITS = 24
 
 export const transactionSubject = (id: string): string => id.slice(0, TRANSACTION_SUBJECT_DIGITS)
 
+export const isTransactionSubject = (subject: string): boolean => subject.length === TRANSACTION_SUBJECT_DIGITS
+
 /** @returns the sorted, distinct hex ids of transactions (12 bytes), channels (16), agents (20) and memes (32) */
 export function subjectsOf({ header, transactions }: Block): string[] {
   const perTransaction = transactions.map(transactionSubjects)

@@ -142,7 +142,7 @@ export function planCampaign(options: Options): Campaign {
     const { scenario: planned, plan } = planRun(job)
     const scenario = {
       ...planned,
-      ...(options.channels && { postsPerMinute: POSTS_PER_MINUTE }),
+      ...(options.channels && { postsPerMinute: POSTS_PER_MINUTE, rules: rules ?? RULES_VERSION }),
       ...(hasBacking(planned) && { socialPerMinute: BACKED_SOCIAL_PER_MINUTE }),
       // A transfer waits behind its sender's censored reaction, so L2 cannot hold against this adversary.
       ...(liars.includes('lender') && { transfersPerMinute: 0 })

@@ -2,6 +2,7 @@
 import { fromHex, toHex, utf8 } from '#core/encoding/bytes'
 import { sha256 } from '#core/crypto/hash'
 import type { Effect, Input } from '#node/base/messages'
+import { isTransactionSubject } from '#node/storage/blockSubjects'
 
 /**
  * Effect hashes (SHA-256) are truncated to this length. They only have to reveal differences, not
@@ -24,7 +25,14 @@ export type RecordedEffects = Pick<RecordedStep, 'effects'>
 export const hasEffect = ({ effects }: RecordedEffects, effect: Effect): boolean => effects.includes(hashOf(effect))
 
 export function hashOf(effect: Effect): string {
-  return toHex(sha256(utf8(JSON.stringify(toPlain(effect)))).subarray(0, EFFECT_HASH_BYTES))
+  const text = JSON.stringify(toPlain(effect), withoutTransactionSubjects)
+  return toHex(sha256(utf8(text)).subarray(0, EFFECT_HASH_BYTES))
+}
+
+/** These subjects follow from a stored block's bytes, and the hashes in the recordings up to 0.10.0 lack them. */
+function withoutTransactionSubjects(key: string, value: unknown): unknown {
+  if (key !== 'subjects' || !Array.isArray(value)) return value
+  return value.filter(subject => typeof subject !== 'string' || !isTransactionSubject(subject))
 }
 
 /**
