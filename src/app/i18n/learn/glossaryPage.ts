@@ -6,13 +6,13 @@ import { isolate } from '#core/text/direction'
 /** What other protocols and papers call a term, or its closest counterpart. */
 export const SYNONYMS: Partial<Record<TermId, string>> = {
   consensus: 'agreement; atomic or total-order broadcast when it is repeated',
-  'state-machine-replication': 'SMR, replicated log (Raft)',
+  'state-machine-replication': 'SMR, replicated log (Raft), distributed ledger',
   block: 'request (PBFT), value (Tendermint, Paxos), node (HotStuff), log entry (Raft)',
   hash: 'digest (PBFT)',
   proposer: 'primary (PBFT), leader (HotStuff, Raft), miner (Bitcoin), block maker (Internet Computer)',
   validator: 'replica (PBFT, HotStuff), server (Raft), acceptor (Paxos), attester (Ethereum)',
   quorum: '2f + 1 of 3f + 1 (PBFT), supermajority (Ethereum), majority (Raft, Paxos)',
-  finality: 'committed (PBFT, Raft), decided (Tendermint), chosen (Paxos), finalized (Ethereum)',
+  finality: 'committed (PBFT, Raft), decided (Tendermint), chosen (Paxos), finalized or finalization (Ethereum)',
   safety: 'agreement, consistency',
   partition: 'network split',
   'byzantine-fault': 'arbitrary fault, malicious or corrupt node',

@@ -440,6 +440,21 @@ export const OWN_TERMS = [
         definition:
           'A property that must always hold. A violation breaks safety, and a stall liveness. A mutant is a deliberate bug that the checkers must detect.'
       },
+      counterexample: {
+        term: 'Counterexample',
+        definition:
+          'A run in which a protocol breaks a property. The workbench finds one, shortens it and replays it step by step.'
+      },
+      linearizability: {
+        term: 'Linearizability',
+        definition:
+          'The property that each operation on a replicated store appears to take effect exactly once, at some moment between its request and its reply.'
+      },
+      twins: {
+        term: 'Twins',
+        definition:
+          'A way to test a protocol against a Byzantine node. Two honest copies run under one identity, and so can equivocate.'
+      },
       'flawed-rule': {
         term: 'Flawed rule',
         definition: 'A plausible consensus rule that fails. Each is shown beside the sound rule that Quorumble uses.'

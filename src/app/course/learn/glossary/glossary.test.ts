@@ -70,6 +70,17 @@ describe('the glossary', () => {
     expect(idsFor(query.split(' ').toReversed().join(' '))[0]).toBe(id)
   })
 
+  it.each([
+    ['ledger', 'state-machine-replication'],
+    ['linearizability', 'linearizability'],
+    ['linearisability', 'linearizability'],
+    ['counterexample', 'counterexample'],
+    ['twins', 'twins'],
+    ['finalization', 'finality']
+  ])('lists for “%s” the entry %s first', (query, id) => expect(idsFor(query)[0]).toBe(id))
+
+  it('finds nothing for a search without a word', () => expect(idsFor('???')).toEqual([]))
+
   it('needs every word, and finds a name however it is spaced', () => {
     expect(idsFor('lottery zebra')).toEqual([])
     expect(idsFor('doublespend')).toEqual(['double-spend'])

@@ -11,6 +11,7 @@ function wordsOf(text: string): string[] {
 /** Returns the terms that have every word, in any order: first in their name, then in a synonym, then anywhere. */
 export function searchTerms(query: string): GlossaryEntry[] {
   const wanted = wordsOf(query)
+  if (wanted.length === 0) return []
   const entries = GLOSSARY_ENTRIES.map(entry => ({
     entry,
     // Names are compared without their spaces, so that “doublespend” and “time out” find theirs.
