@@ -28,6 +28,11 @@ function chooseFile(within: string, name: string, text: string): boolean {
   return field.dispatchEvent(new Event('change', { bubbles: true }))
 }
 
+async function expectWorkFirst(phone: Tab): Promise<void> {
+  const height = await phone.run(() => document.querySelector<HTMLElement>('section.class')!.offsetHeight)
+  expect(height, `the class’s card in ${phone.engine}`).toBeLessThan(60)
+}
+
 /** Presses a button, and returns the text of the file that the page offers. */
 async function download(tab: Tab, label: RegExp): Promise<string> {
   await tab.run(() => {
@@ -59,7 +64,14 @@ describe('a class that holds a match', () => {
     await phoneOf('Wendy').click(/^Social$/)
     await phoneOf('Clara').click(/^Write an agent/)
     await phoneOf('Clara').until('the starter', () => localStorage.getItem('quorumble.agentDraft')?.includes('decide'))
+    await expectWorkFirst(phoneOf('Clara'))
+    await phoneOf('Clara').click(/^Hand in an agent/)
     await phoneOf('Clara').click(/^Hand in my draft/)
+    await phoneOf('Clara').waitForText(/You have an entry in round 1/)
+    await phoneOf('Wendy').click(/^Play by hand/)
+    await phoneOf('Wendy').waitForText(/Turn 1 of/)
+    await expectWorkFirst(phoneOf('Wendy'))
+    await phoneOf('Wendy').click(/^Hand in an agent/)
     await handInFile('Chen', 'broken.js', BROKEN)
     await room.teacher.waitForText(/Chen\s+broken\.js\s+Fails: line 2/)
     await phoneOf('Chen').waitForText(/It failed in a short trial.*: line 2/)

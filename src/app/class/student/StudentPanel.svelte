@@ -1,5 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte'
+  import { MediaQuery } from 'svelte/reactivity'
+  import type { ClassBoard, ClassStudent } from '#shared/classroom/classroom'
   import { withoutFences } from '#shared/classroom/questionParts'
   import { headcountOf } from '#core/classroom/hall'
   import { needsVolunteer } from '#core/classroom/readiness'
@@ -13,7 +15,7 @@
   import Avatar from '#app/ui/avatars/Avatar.svelte'
   import { holdHeight } from '#app/ui/holdHeight'
   import FailedPart from '#app/ui/FailedPart.svelte'
-  import { appHref } from '#app/session/navigation/routes'
+  import { appHref, TRIAL_ID } from '#app/session/navigation/routes'
   import { appView } from '../../session/appView.svelte'
   import NewAddressForm from '../address/NewAddressForm.svelte'
   import { connectionLostText, rulesText } from '../boardText'
@@ -27,6 +29,7 @@
   import SomeoneElseButton from '../joining/SomeoneElseButton.svelte'
   import { pauseDetail } from '../pauseDetail'
   import ByzantineVolunteer from './ByzantineVolunteer.svelte'
+  import ClassLine from './ClassLine.svelte'
   import EarlierResultsButton from './EarlierResultsButton.svelte'
   import type { Student } from './student.svelte'
   import StudentExperiment from './StudentExperiment.svelte'
@@ -61,6 +64,20 @@
   const isIdle = $derived(!isVoteBelow && !match && !leftApp && !needsName && !board?.isOver)
   const isSlim = $derived(!isVoteBelow && !match && !needsName && !mayHaveMoved && !board?.isOver && !isPenalised)
 
+  const isPhone = new MediaQuery('(max-width: 719px), (max-height: 499px)')
+  const isAtWork = $derived.by(() => {
+    const { route } = router
+    if (route.screen === 'apps') return route.id === TRIAL_ID
+    return route.screen === 'memes' ? route.view === 'studio' : ['agent', 'match', 'lab'].includes(route.screen)
+  })
+  /** On a phone the card would push the work off the screen, so it is a line until the student opens it. */
+  const isLine = $derived(
+    isPhone.current && isAtWork && !isOverApp && !student.isCalled && !mayHaveMoved && !client.hasUnstoredInput
+  )
+  /** The screen on which the student has opened the line. */
+  let openedOn = $state<string | null>(null)
+  const isFolded = $derived(isLine && openedOn !== router.route.screen)
+
   /** What the card shows. Within one phase only its sentences change, and it keeps its height. */
   const phase = $derived(
     String([
@@ -74,12 +91,14 @@
       running?.since,
       leftApp?.id,
       pause === null,
-      isOverApp
+      isOverApp,
+      isLine,
+      isFolded
     ])
   )
   let height = $state(0)
   $effect(() => {
-    if (height > 0 && !isOverApp && !hasMatch) rememberClassCardHeight(height)
+    if (height > 0 && !isOverApp && (isFolded || !hasMatch)) rememberClassCardHeight(height)
   })
   function takeReservedSpace(card: HTMLElement): void {
     untrack(() => {
@@ -129,105 +148,112 @@
   {/if}
 {/snippet}
 
+{#snippet details(board: ClassBoard, me: ClassStudent)}
+  <header class={['flow', 'apart', isVoteBelow && 'fixed']}>
+    <!-- A notice below a question is out of sight on a phone. Here it takes no extra space. -->
+    {#if isQuestionOpen && pause}
+      <span class="where small near">{pauseText.stillAnswer}</span>
+    {:else if board.rewoundTo !== null && !vote?.isTurnNear}
+      <span class="where small near">{s.replay}</span>
+    {:else if isVoteBelow && vote?.isTurnNear && vote.advice}
+      <span class="where small near">
+        {hallText.turnIsNear}
+      </span>
+    {:else}
+      <span class="where small muted">{s.in(headcountOf(board).here)}</span>
+    {/if}
+    <span class="me">
+      <Avatar known={avatarAt(me.face ?? me.place)} size="30px" eyes="open" />
+      <strong translate="no" dir="auto">{me.name}</strong>
+    </span>
+  </header>
+  {#if awaitsServer}
+    <p role="status"><strong>{s.awaitsServer}</strong></p>
+  {/if}
+  {#if mayHaveMoved}
+    <NewAddressForm name={me.name} />
+  {:else if client.lostSince !== null}
+    <p class="caution" role="status">{connectionLostText(board)}</p>
+  {:else if awaitsRestart}
+    <p class="caution" role="status">{s.back.awaitsRestart}</p>
+  {:else if !isQuestionOpen}
+    {@render pauseNotice()}
+  {/if}
+  {#if !isVoteBelow && !hasMatch}{@render voteStatus()}{/if}
+  {#if board.isOver}
+    {#await import('../teacher/StudentSummary.svelte') then { default: StudentSummary }}
+      <StudentSummary {board} score={client.score} blocks={student.blocksAtEnd} />
+    {/await}
+  {:else if needsName}
+    <StudentName {student} {board} {me} />
+  {/if}
+  {#if isPenalised && board.outcome?.name === 'lie'}<h2>{volunteerText.caught}</h2>{/if}
+  {#if !(running && isCaught)}{@render rejoin()}{/if}
+  {#if isVoteBelow && !isQuestionOpen}{@render backToApp()}{/if}
+  {#if running && (me.part === 'liar' || needsVolunteer(board))}
+    <ByzantineVolunteer {client} {board} {me} {isCaught} {remainingMs} canVolunteer={student.canVolunteer}>
+      {@render rejoin()}
+    </ByzantineVolunteer>
+  {:else if running?.name === 'campaign'}
+    {#await import('../campaign/StudentCampaign.svelte') then { default: StudentCampaign }}
+      <StudentCampaign {board} {me} {remainingMs} />
+    {:catch}
+      <FailedPart />
+    {/await}
+  {:else if running}
+    <StudentExperiment {client} {board} {me} {running} {remainingMs} />
+  {:else if question || board.outcome}
+    <StudentQuestion {client} {board} {me} isOpen={isQuestionOpen} />
+  {:else if match}
+    {#await import('../match/StudentMatch.svelte') then { default: StudentMatch }}
+      <StudentMatch {board} {match} {client} />
+    {:catch}
+      <FailedPart />
+    {/await}
+    {@render backToApp()}
+  {:else if leftApp}
+    {@render backToApp()}
+  {:else if isIdle}
+    <p class="small muted">
+      {#if admission.wasRecognised}<strong>{s.known.welcome(me.name)}</strong>{/if}
+      {rulesText(board)}
+      {s.teacherCan}
+      {s.publicName(session.node.status?.name ?? '')}
+      <span class="links">
+        <button class="link" type="button" onclick={() => (student.isRenaming = true)}>{s.changeName}</button>
+        <EarlierResultsButton />
+        {#if admission.wasRecognised}<SomeoneElseButton {me} />{/if}
+      </span>
+    </p>
+  {/if}
+  {#if client.hasUnstoredInput}<p class="caution" role="status">{s.notStored}</p>{/if}
+  {#if board.isOver}
+    <p class="small links"><EarlierResultsButton /> <SomeoneElseButton {me} /></p>
+  {:else if admission.wasRecognised && !isIdle && !needsName}
+    <p class="small muted">{s.known.welcome(me.name)} <SomeoneElseButton {me} /></p>
+  {/if}
+  {#if isQuestionOpen && !awaitsRestart}{@render pauseNotice()}{/if}
+  {#if !needsName}<ReturnNotice {client} />{/if}
+  {#if isQuestionOpen}{@render backToApp()}{/if}
+  {#if isVoteBelow || hasMatch}{@render voteStatus()}{/if}
+{/snippet}
+
 <!-- A live region speaks only of changes, so it must exist before the question does. -->
 <p class="visually-hidden" aria-live="assertive" aria-atomic="true">
   {#if question && isQuestionOpen}{s.newQuestion(withoutFences(question.text), question.options.length)}{/if}
 </p>
 {#if board && me}
   <section
-    class={['class', !isOverApp && ['card', isSlim && 'slim']]}
+    class={['class', !isOverApp && ['card', isSlim && !isLine && 'slim', isLine && 'line', isFolded && 'folded']]}
     aria-label={c.title}
     bind:offsetHeight={height}
     {@attach takeReservedSpace}
-    {@attach hasMatch ? undefined : holdHeight(() => phase)}
+    {@attach hasMatch && !isFolded ? undefined : holdHeight(() => phase)}
   >
-    <header class={['flow', 'apart', isVoteBelow && 'fixed']}>
-      <!-- A notice below a question is out of sight on a phone. Here it takes no extra space. -->
-      {#if isQuestionOpen && pause}
-        <span class="where small near">{pauseText.stillAnswer}</span>
-      {:else if board.rewoundTo !== null && !vote?.isTurnNear}
-        <span class="where small near">{s.replay}</span>
-      {:else if isVoteBelow && vote?.isTurnNear && vote.advice}
-        <span class="where small near">
-          {hallText.turnIsNear}
-        </span>
-      {:else}
-        <span class="where small muted">{s.in(headcountOf(board).here)}</span>
-      {/if}
-      <span class="me">
-        <Avatar known={avatarAt(me.face ?? me.place)} size="30px" eyes="open" />
-        <strong translate="no" dir="auto">{me.name}</strong>
-      </span>
-    </header>
-    {#if awaitsServer}
-      <p role="status"><strong>{s.awaitsServer}</strong></p>
+    {#if isLine}
+      <ClassLine {student} bind:isOpen={() => !isFolded, isOpen => (openedOn = isOpen ? router.route.screen : null)} />
     {/if}
-    {#if mayHaveMoved}
-      <NewAddressForm name={me.name} />
-    {:else if client.lostSince !== null}
-      <p class="caution" role="status">{connectionLostText(board)}</p>
-    {:else if awaitsRestart}
-      <p class="caution" role="status">{s.back.awaitsRestart}</p>
-    {:else if !isQuestionOpen}
-      {@render pauseNotice()}
-    {/if}
-    {#if !isVoteBelow && !hasMatch}{@render voteStatus()}{/if}
-    {#if board.isOver}
-      {#await import('../teacher/StudentSummary.svelte') then { default: StudentSummary }}
-        <StudentSummary {board} score={client.score} blocks={student.blocksAtEnd} />
-      {/await}
-    {:else if needsName}
-      <StudentName {student} {board} {me} />
-    {/if}
-    {#if isPenalised && board.outcome?.name === 'lie'}<h2>{volunteerText.caught}</h2>{/if}
-    {#if !(running && isCaught)}{@render rejoin()}{/if}
-    {#if isVoteBelow && !isQuestionOpen}{@render backToApp()}{/if}
-    {#if running && (me.part === 'liar' || needsVolunteer(board))}
-      <ByzantineVolunteer {client} {board} {me} {isCaught} {remainingMs} canVolunteer={student.canVolunteer}>
-        {@render rejoin()}
-      </ByzantineVolunteer>
-    {:else if running?.name === 'campaign'}
-      {#await import('../campaign/StudentCampaign.svelte') then { default: StudentCampaign }}
-        <StudentCampaign {board} {me} {remainingMs} />
-      {:catch}
-        <FailedPart />
-      {/await}
-    {:else if running}
-      <StudentExperiment {client} {board} {me} {running} {remainingMs} />
-    {:else if question || board.outcome}
-      <StudentQuestion {client} {board} {me} isOpen={isQuestionOpen} />
-    {:else if match}
-      {#await import('../match/StudentMatch.svelte') then { default: StudentMatch }}
-        <StudentMatch {board} {match} {client} />
-      {:catch}
-        <FailedPart />
-      {/await}
-      {@render backToApp()}
-    {:else if leftApp}
-      {@render backToApp()}
-    {:else if isIdle}
-      <p class="small muted">
-        {#if admission.wasRecognised}<strong>{s.known.welcome(me.name)}</strong>{/if}
-        {rulesText(board)}
-        {s.teacherCan}
-        {s.publicName(session.node.status?.name ?? '')}
-        <span class="links">
-          <button class="link" type="button" onclick={() => (student.isRenaming = true)}>{s.changeName}</button>
-          <EarlierResultsButton />
-          {#if admission.wasRecognised}<SomeoneElseButton {me} />{/if}
-        </span>
-      </p>
-    {/if}
-    {#if client.hasUnstoredInput}<p class="caution" role="status">{s.notStored}</p>{/if}
-    {#if board.isOver}
-      <p class="small links"><EarlierResultsButton /> <SomeoneElseButton {me} /></p>
-    {:else if admission.wasRecognised && !isIdle && !needsName}
-      <p class="small muted">{s.known.welcome(me.name)} <SomeoneElseButton {me} /></p>
-    {/if}
-    {#if isQuestionOpen && !awaitsRestart}{@render pauseNotice()}{/if}
-    {#if !needsName}<ReturnNotice {client} />{/if}
-    {#if isQuestionOpen}{@render backToApp()}{/if}
-    {#if isVoteBelow || hasMatch}{@render voteStatus()}{/if}
+    {#if !isFolded}{@render details(board, me)}{/if}
   </section>
 {:else if board && client.isHost}
   {#await import('../HostPanel.svelte') then { default: HostPanel }}<HostPanel {board} />{/await}
@@ -258,6 +284,12 @@
   .slim {
     gap: var(--gap-2) var(--gap-5);
     padding-block: var(--gap-2);
+  }
+  .line {
+    padding: var(--gap-1) var(--gap-3) var(--gap-3);
+  }
+  .folded {
+    padding-block: var(--gap-1);
   }
   @media (min-width: 960px) {
     .slim {

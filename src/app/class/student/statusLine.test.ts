@@ -27,7 +27,12 @@ function inSplit(part: ClassStudent['part'], leftState: ClassStudent['state'] = 
   return { board: { ...board, pupils: [left, left], experiment } as ClassBoard, me: { ...me, part } }
 }
 
-describe('the line above an application', () => {
+const inMatch = (phase, ownEntry?) => ({
+  board: { ...board, match: { isShown: true, phase, round: 2 } },
+  client: { ...client, ownEntry }
+})
+
+describe('the line above an application or a student’s work', () => {
   it.each<[string, Partial<LineFacts>]>([
     ['You vote on blocks', {}],
     ['You vote: keep the screen on', { mayLock: true }],
@@ -40,6 +45,11 @@ describe('the line above an application', () => {
     ['You have left the experiment', { ...inSplit('left'), client: { ...client, follows: false } }],
     ['The server is not responding', { ...inSplit('left'), client: { ...client, lostSince: 1 } }],
     ['Finality waits for the server', { awaitsServer: true, client: { ...client, lostSince: 1 } }],
+    ['Round 2 takes entries', inMatch('open')],
+    ['You have an entry in round 2', inMatch('open', { isTried: true })],
+    ['Your entry failed its trial', inMatch('open', { problem: 'line 2' })],
+    ['Round 2 is being played', inMatch('playing', {})],
+    ['Round 2 has been played', inMatch('podium', {})],
     ['You were removed from the class', { me: null, isRemoved: true }],
     ['You are not in the class', { board: null, me: null, client: { ...client, refusal: { code: '', message: '' } } }]
   ])('says “%s”', (text, facts) => {

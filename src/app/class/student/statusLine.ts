@@ -1,5 +1,5 @@
-/** Chooses the one thing that a user of an application most needs to know about the class and the node. */
-import type { ClassBoard, ClassStudent, Experiment } from '#shared/classroom/classroom'
+/** Chooses the one thing that a user who is busy with something else most needs to know about the class and the node. */
+import type { ClassBoard, ClassStudent, Experiment, MatchView, OwnEntry } from '#shared/classroom/classroom'
 import { classText } from '#app/i18n/class/classroom'
 import { statusLineText as text } from '#app/i18n/class/statusLine'
 import type { Condition } from '#app/room/nodeCondition'
@@ -20,7 +20,7 @@ export type LineFacts = Pick<
   | 'isQuestionOpen'
   | 'answer'
   | 'awaitsServer'
-> & { client: Pick<Student['client'], 'follows' | 'lostSince' | 'refusal'> }
+> & { client: Pick<Student['client'], 'follows' | 'lostSince' | 'ownEntry' | 'refusal'> }
 
 /** A line whose button is the usual one unless it has its own. */
 type Line = Omit<StatusLine, 'button'> & Partial<StatusLine>
@@ -39,6 +39,14 @@ function experimentLine({ halves, name }: Experiment, board: ClassBoard, { part 
   return { text: experiment.half(classText.halves[half], hasQuorum), tone: hasQuorum ? 'plain' : 'warn' }
 }
 
+function matchLine({ phase, round }: MatchView, entry: OwnEntry | undefined): Line {
+  if (phase === 'playing') return plain(text.match.playing(round))
+  if (phase !== 'open') return { ...plain(text.match.ranked(round)), button: text.buttons.ranking }
+  const button = text.buttons.handIn
+  if (entry === undefined) return { ...plain(text.match.open(round)), button }
+  return { ...(entry.problem === undefined ? plain(text.match.handedIn(round)) : warn(text.match.fails)), button }
+}
+
 /** Returns what goes before the node's own problems, or null. */
 function classLine(student: LineFacts): Line | null {
   const { answer, awaitsServer, board, client, isPenalised, isQuestionOpen, isRemoved, me } = student
@@ -54,10 +62,11 @@ function classLine(student: LineFacts): Line | null {
   return board.paused ? warn(text.paused) : null
 }
 
-function voteLine({ answer, board, isQuestionOpen, mayLock, vote }: LineFacts): Line {
+function voteLine({ answer, board, client, isQuestionOpen, mayLock, vote }: LineFacts): Line {
   if (vote?.isTurnNear === true) return warn(text.turnIsNear)
   if (isQuestionOpen && answer !== null) return plain(text.answered(letterOf(answer)))
   if (board?.outcome) return plain(text.result)
+  if (board?.match?.isShown === true) return matchLine(board.match, client.ownEntry)
   if (vote?.state === 'votes') return { text: mayLock ? text.keepScreenOn : text.vote.votes, tone: 'good' }
   return plain(text.vote[vote?.state ?? 'not'])
 }

@@ -97,6 +97,9 @@ export class Student {
     return reason === this.#dismissed ? null : reason
   })
 
+  /** Whether the class wants something that goes before the student's own work. A match is that work. */
+  readonly isCalled = $derived.by(() => this.isQuestionOpen || this.needsName || this.#reasonToCall() !== null)
+
   /** Call this while a component initialises. The student leaves with that component. */
   constructor({ announcer, session, router }: App) {
     this.#session = session
@@ -122,6 +125,12 @@ export class Student {
   }
 
   #reasonToInterrupt(): string | null {
+    const match = this.me !== null && this.board?.match?.isShown === true ? `match ${this.board.match.round}` : null
+    // A student may ignore the name for the whole lesson, so it must hide no other reason.
+    return this.#reasonToCall() ?? match ?? (this.needsName ? 'name' : null)
+  }
+
+  #reasonToCall(): string | null {
     const { board, experiment, question } = this
     if (this.isRemoved || this.client.refusal !== null) return 'not admitted'
     if (board === null || this.me === null) return null
@@ -130,10 +139,7 @@ export class Student {
     if (question?.counts && experiment === null) return `result ${question.id}`
     if (experiment !== null && needsVolunteer(board) && this.canVolunteer) return `volunteer ${experiment.since}`
     if (this.isPenalised) return 'excluded'
-    if (this.client.ownReturn === 'offered') return 'namesake'
-    if (board.match?.isShown === true) return `match ${board.match.round}`
-    // A student may ignore this for the whole lesson, so it must hide no other reason.
-    return this.needsName ? 'name' : null
+    return this.client.ownReturn === 'offered' ? 'namesake' : null
   }
 
   /** A phone may open a scanned link in the tab that is already in the room. */

@@ -1,10 +1,13 @@
-/** Text for the line above a running application. A phone has room for about 32 characters. */
+/** Text for the line above a running application, or above a student's work. A phone has room for about 32 characters. */
 
 export const statusLineText = {
   node: 'Your node',
   buttons: {
     class: { label: 'Class', name: 'Class details' },
     node: { label: 'Details', name: 'Details of your node' },
+    hide: { label: 'Hide', name: 'Hide the class details' },
+    handIn: { label: 'Hand in', name: 'Hand in an agent' },
+    ranking: { label: 'Result', name: 'Result of the round' },
     answer: { label: 'Answer', name: 'Answer the question', isUrgent: true },
     rejoin: { label: 'Rejoin', name: 'Rejoin to play', isUrgent: true }
   },
@@ -37,6 +40,13 @@ export const statusLineText = {
     pause: 'All nodes are paused',
     stepped: 'You have left the experiment',
     other: (name: string) => `Experiment: ${name}`
+  },
+  match: {
+    open: (round: number) => `Round ${round} takes entries`,
+    handedIn: (round: number) => `You have an entry in round ${round}`,
+    fails: 'Your entry failed its trial',
+    playing: (round: number) => `Round ${round} is being played`,
+    ranked: (round: number) => `Round ${round} has been played`
   },
   paused: 'The room is paused',
   /** The problems without a line do not stop an application. */
