@@ -85,6 +85,7 @@ it('counts the server among the voters, so that the count agrees with a block’
   const pupils = [true, true, false].map(votes => ({ state: 'here', votes, isWaiting: !votes }))
   const board = { voters: 3, otherVotes: 1, pupils, server: { publicKey: 'aa' } }
   expect(voterCountText(board)).toBe('2 of 3 devices vote on blocks, and so does the server.')
+  expect(voterCountText({ ...board, address: '' })).toMatch(/and so does the hosting tab\.$/)
   expect(voterCountText({ ...board, committee: { holders: ['aa'] } })).toBe(
     'The committee is 2 students and the server. 1 waits for a seat.'
   )

@@ -41,7 +41,9 @@ export function voterCountText(board: ClassBoard): string {
     const voting = present.filter(({ part, votes }) => votes && part !== 'out').length
     const isOutsideSplit = experiment?.halves?.every(({ hasServer }) => !hasServer) === true
     const isServerSuspended = isOutsideSplit || experiment?.name === 'pause'
-    sentences.push(c.voting(voting, pupils.length, otherVotes > 0 && !isServerAlone && !isServerSuspended))
+    const hostVotes = otherVotes > 0 && !isServerAlone && !isServerSuspended
+    const host = board.address === '' ? 'hosting tab' : 'server'
+    sentences.push(c.voting(voting, pupils.length, hostVotes ? host : null))
   }
   const simulated = present.filter(({ isSimulated }) => isSimulated).length
   if (simulated > 0) sentences.push(c.simulatedCount(simulated))

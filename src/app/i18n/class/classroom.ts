@@ -199,10 +199,11 @@ export const classText = {
   here: (n: number) =>
     n === 0 ? 'No students have joined yet.' : n === 1 ? 'One student is here.' : `${n} students are here.`,
   joined: (n: number) => (n === 1 ? 'One student has joined.' : `${n} students have joined.`),
-  voting: (n: number, of: number, withServer: boolean) =>
+  /** @param host the class's host, if it votes too */
+  voting: (n: number, of: number, host: 'server' | 'hosting tab' | null) =>
     n === 0 && of === 1
       ? 'The only device does not vote on blocks'
-      : `${n} of ${plural(of, 'device')} ${n === 1 ? 'votes' : 'vote'} on blocks${withServer && n > 0 ? ', and so does the server' : ''}`,
+      : `${n} of ${plural(of, 'device')} ${n === 1 ? 'votes' : 'vote'} on blocks${host && n > 0 ? `, and so does the ${host}` : ''}`,
   asleepCount: (n: number) => `${plural(n, 'device')} ${n === 1 ? 'is' : 'are'} asleep`,
   blockedCount: (n: number) => `${plural(n, 'device')} cannot connect`,
   everyoneAnswers: 'Everyone can answer.',

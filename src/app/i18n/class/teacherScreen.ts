@@ -10,7 +10,7 @@ export const teacherText = {
   stillSending: 'Your command is still on its way. The network is slow.',
   notSent: 'The class did not respond. When it is back, this screen shows whether your command has arrived.',
   end: {
-    sure: 'A question is still open. Ending the class scores it, and shows each student their score.',
+    sure: 'A question is still open. Ending the class closes it, and shows each student their score.',
     yes: 'End it now',
     no: 'Keep the question open'
   },
