@@ -149,7 +149,7 @@ export const FEATURES = {
       'src/core/opinions/',
       'src/node/social/'
     ],
-    specs: ['memes', 'alone', 'conflicts', 'backing', 'studioOnPhone', 'whoIsHere']
+    specs: ['memes', 'alone', 'conflicts', 'backing', 'smallPhone', 'studioOnPhone', 'whoIsHere']
   },
   agents: {
     sources: ['src/app/room/agent/', 'src/agent/', 'src/node/runtime/agent/', 'public/agents/', 'workers/agent.'],

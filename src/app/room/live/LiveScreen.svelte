@@ -85,7 +85,12 @@
   {#if Family && picture}<Family.DialFace {picture} />{/if}
 {/snippet}
 
-<div class={['live-screen', { backed: session.live && isBacked, explained: !isStudent && !isBacked }]}>
+<div
+  class={[
+    'live-screen',
+    { front: !session.live, backed: session.live && isBacked, explained: !isStudent && !isBacked }
+  ]}
+>
   <header>
     {#if session.live}
       <Headline describe={Backed?.backedHeadline} />
@@ -402,10 +407,24 @@
       content: ':';
     }
   }
+  /* The shortest phones cannot show both the simulation and the way in, so the way in comes first. */
+  @media (max-width: 719px) and (max-height: 619px) {
+    .front {
+      grid-template-areas: 'head head' 'step step' 'chain beside' 'clock clock' 'side side';
+      grid-template-rows: auto auto auto 16rem auto;
+    }
+    .front::before {
+      content: none;
+    }
+    .front .step {
+      margin-block: var(--gap-1) var(--gap-4);
+    }
+  }
   /* A large font leaves no room beside the newest block. */
   @media (max-width: 319px) {
     .live-screen {
       grid-template-areas: 'head head' 'chain .' 'clock clock' 'beside beside' 'step step' 'side side';
+      grid-template-rows: auto auto minmax(12.5rem, 1fr);
     }
     .beside {
       contain: none;

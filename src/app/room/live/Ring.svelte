@@ -580,6 +580,16 @@
       display: none;
     }
   }
+  /* On the smallest ring, a second line below a name would reach the next face. */
+  @container (max-width: 224px) {
+    ul:has(> :nth-child(4)) .kind {
+      display: none;
+    }
+    /* A remark stands in for the speaker's name, because above the face it would cover a neighbour's. */
+    ul:not(.dense):has(> :nth-child(4)) .bubble {
+      bottom: -2px;
+    }
+  }
   /* A small ring has no space for these labels between the upper nodes. */
   @container (max-width: 280px) {
     .when,
