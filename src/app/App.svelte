@@ -15,6 +15,7 @@
   import type { Session } from './session/session.svelte'
   import Dialog from './ui/Dialog.svelte'
   import Nav from './shell/Nav.svelte'
+  import ScreenBoundary from './shell/ScreenBoundary.svelte'
   import SectionTabs from './shell/SectionTabs.svelte'
   import StatusBar from './shell/StatusBar.svelte'
   import ThemeButton from './shell/ThemeButton.svelte'
@@ -212,40 +213,42 @@
   {#if route.screen === 'now' && session.live && session.tab.role.isLightForSize && !notice}
     {#await import('./room/node/LargeRoomNotice.svelte') then { default: LargeRoom }}<LargeRoom />{/await}
   {/if}
-  {#if wasmProblem !== null && route.screen !== 'learn' && route.screen !== 'check'}
-    {#await import('./shell/NoWebAssemblyScreen.svelte') then { default: NoWebAssembly }}
-      <NoWebAssembly problem={wasmProblem} />
-    {/await}
-  {:else if session.tab.isRestarting && ['now', 'chain', 'block'].includes(route.screen)}
-    <h1 class="visually-hidden" tabindex="-1">{t.nav.sections.room}</h1>
-    <JoinPanel />
-  {:else if route.screen === 'now' && !session.live && expectsClass()}
-    {#await import('./class/joining/JoinClassScreen.svelte') then { default: JoinClass }}
-      <JoinClass board={openClass.board} />
-    {:catch}
+  <ScreenBoundary place={route}>
+    {#if wasmProblem !== null && route.screen !== 'learn' && route.screen !== 'check'}
+      {#await import('./shell/NoWebAssemblyScreen.svelte') then { default: NoWebAssembly }}
+        <NoWebAssembly problem={wasmProblem} />
+      {/await}
+    {:else if session.tab.isRestarting && ['now', 'chain', 'block'].includes(route.screen)}
+      <h1 class="visually-hidden" tabindex="-1">{t.nav.sections.room}</h1>
+      <JoinPanel />
+    {:else if route.screen === 'now' && !session.live && expectsClass()}
+      {#await import('./class/joining/JoinClassScreen.svelte') then { default: JoinClass }}
+        <JoinClass board={openClass.board} />
+      {:catch}
+        <LiveScreen />
+      {/await}
+    {:else if route.screen === 'now'}
       <LiveScreen />
-    {/await}
-  {:else if route.screen === 'now'}
-    <LiveScreen />
-  {:else if route.screen === 'unknown'}
-    <h1 tabindex="-1">{t.notFound.heading}</h1>
-    <p>{route.reason === 'bad-room-link' ? t.badRoomLink : t.notFound.text(route.path)}</p>
-    <p><a class="button" href="#/">{t.notFound.back}</a></p>
-  {:else}
-    {#await SCREEN_LOADERS[screen]()}
-      <p class="muted">{t.loadingScreen}</p>
-    {:then { default: Screen }}
-      <div class="screen" {@attach focusAfterNavigation}>
-        <!--
+    {:else if route.screen === 'unknown'}
+      <h1 tabindex="-1">{t.notFound.heading}</h1>
+      <p>{route.reason === 'bad-room-link' ? t.badRoomLink : t.notFound.text(route.path)}</p>
+      <p><a class="button" href="#/">{t.notFound.back}</a></p>
+    {:else}
+      {#await SCREEN_LOADERS[screen]()}
+        <p class="muted">{t.loadingScreen}</p>
+      {:then { default: Screen }}
+        <div class="screen" {@attach focusAfterNavigation}>
+          <!--
           SCREEN_LOADERS guarantees that the screen matches the route, which the type checker cannot
           see.
         -->
-        <Screen route={route as never} />
-      </div>
-    {:catch}
-      <FailedPart isScreen />
-    {/await}
-  {/if}
+          <Screen route={route as never} />
+        </div>
+      {:catch}
+        <FailedPart isScreen />
+      {/await}
+    {/if}
+  </ScreenBoundary>
   {#if session.live && session.view.status?.role === 'light' && !session.tab.isWatcher}
     {#await import('./room/node/LightNodeCard.svelte') then { default: LightNote }}<LightNote />{/await}
   {/if}

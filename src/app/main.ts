@@ -15,6 +15,7 @@ import App from './App.svelte'
 import { isSavingData, registerOfflineWorker } from './offline/registration'
 import { createBootstrap, fetchRoomHeight, NO_SERVER } from './session/bootstrap'
 import { declaredServer, wasServedToClass } from './session/declaredServer'
+import { showUncaughtErrors } from './shell/errorNotice'
 import { showServerWaits } from './shell/serverWaitNotice'
 import { createConsoleApi, type QuorumbleConsole } from './session/consoleApi'
 import { supportPrinting } from './shell/printing'
@@ -55,6 +56,10 @@ async function askForClass(): Promise<ClassPresence> {
 }
 
 takeInvitation()
+// The projector view and the teacher's screen do not run a node.
+const isClassRoute = () => repairHash(location.hash).path.startsWith('/class')
+const isClassPage = isClassRoute()
+showUncaughtErrors({ hasLoadBanner: !isClassPage })
 addEventListener('hashchange', takeInvitation)
 const mayBeNewAgent = takeNewAgentMark()
 const storage = browserStorage()
@@ -87,9 +92,6 @@ for (const id of ['unstarted', 'downloading', 'unloaded']) document.getElementBy
 showServerWaits()
 supportPrinting()
 ignoreRepeatedPresses(window)
-// The projector view and the teacher's screen do not run a node.
-const isClassRoute = () => repairHash(location.hash).path.startsWith('/class')
-const isClassPage = isClassRoute()
 const target = document.body
 onhashchange = () => isClassRoute() !== isClassPage && location.reload()
 // A static host cannot refuse frames with a header, so the page leaves them itself. The embedded

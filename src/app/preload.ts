@@ -7,6 +7,7 @@
  */
 import { createSubscriber } from 'svelte/reactivity'
 import { LOAD_FAILURE_EVENT } from '#shared/workers/client'
+import { pageLoadText } from './i18n/shell/pageLoad'
 import { fetchWithRetry } from './shell/fetchWithRetry'
 import { LOAD_RETRY_EVENT, whenServerReturns } from './session/serverReturn'
 
@@ -17,7 +18,7 @@ async function addStylesheet(href: string): Promise<void> {
   const link = Object.assign(document.createElement('link'), { rel: 'stylesheet', href })
   await new Promise((resolve, reject) => {
     link.onload = resolve
-    link.onerror = () => reject(new Error(`The stylesheet ${href} did not load.`))
+    link.onerror = () => reject(new Error(pageLoadText.failed, { cause: href }))
     document.head.append(link)
   })
 }

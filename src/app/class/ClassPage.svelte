@@ -3,6 +3,7 @@
   import { namesOn, withTypedNames } from '#shared/classroom/typedNames'
   import { classText as c } from '../i18n/class/classroom'
   import { answerText } from '../i18n/class/answers'
+  import ScreenBoundary from '../shell/ScreenBoundary.svelte'
   import FailedPart from '../ui/FailedPart.svelte'
   import { keepScreenOn } from '../ui/wakeLock'
   import ProjectorView from './projector/ProjectorView.svelte'
@@ -74,56 +75,58 @@
 <svelte:head>
   <title>{c.title} · {t.title}</title>
 </svelte:head>
-{#if view === 'teacher' && client?.board}
-  <TeacherScreen {client} {now} />
-{:else if client && shownBoard && match}
-  {#await import('./match/ProjectedMatch.svelte') then { default: ProjectedMatch }}
-    <ProjectedMatch
+<ScreenBoundary place={client?.board}>
+  {#if view === 'teacher' && client?.board}
+    <TeacherScreen {client} {now} />
+  {:else if client && shownBoard && match}
+    {#await import('./match/ProjectedMatch.svelte') then { default: ProjectedMatch }}
+      <ProjectedMatch
+        board={shownBoard}
+        {match}
+        advertised={client.advertised}
+        invitation={client.invitation}
+        projectorKey={credential}
+        notice={client.error ? connectionLostText(shownBoard) : null}
+      />
+    {:catch}
+      <FailedPart />
+    {/await}
+  {:else if shownBoard}
+    <ProjectorView
       board={shownBoard}
-      {match}
-      advertised={client.advertised}
-      invitation={client.invitation}
-      projectorKey={credential}
-      notice={client.error ? connectionLostText(shownBoard) : null}
+      app={rewoundTo === null ? client?.board?.app : undefined}
+      {remainingMs}
+      advertised={client?.advertised ?? null}
+      invitation={client?.invitation ?? null}
+      isLost={client?.error != null}
+      notice={agoMs >= 1500 ? c.replayNotice(c.ago(agoMs)) : client?.error ? connectionLostText(shownBoard) : null}
     />
-  {:catch}
-    <FailedPart />
-  {/await}
-{:else if shownBoard}
-  <ProjectorView
-    board={shownBoard}
-    app={rewoundTo === null ? client?.board?.app : undefined}
-    {remainingMs}
-    advertised={client?.advertised ?? null}
-    invitation={client?.invitation ?? null}
-    isLost={client?.error != null}
-    notice={agoMs >= 1500 ? c.replayNotice(c.ago(agoMs)) : client?.error ? connectionLostText(shownBoard) : null}
-  />
-{:else}
-  <main class="message stack far">
-    <h1 tabindex="-1">{view === 'past' ? answerText.watching : c.title}</h1>
-    <p role="status">
-      {#if view === 'past'}
-        {c.noPast}
-      {:else if client?.error === 'teacher'}
-        {c.notTeacher}
-      {:else if client?.error === 'refused'}
-        {client.refusal}
-      {:else if client?.error === 'lost'}
-        {c.lost}
-      {:else if client?.isOnBreak}
-        {c.noClassOpen}
-      {:else}
-        {client?.error ? c.noServer : c.loading}
-      {/if}
-    </p>
-    <div class="actions">
-      <a class="button" href="#/">{c.mainPage}</a>
-      <a class="button" href="#/learn/teach">{c.howToTeach}</a>
-      {#if view === 'projector' && client?.error}<GoToClassForm />{/if}
-    </div>
-  </main>
-{/if}
+  {:else}
+    <main class="message stack far">
+      <h1 tabindex="-1">{view === 'past' ? answerText.watching : c.title}</h1>
+      <p role="status">
+        {#if view === 'past'}
+          {c.noPast}
+        {:else if client?.error === 'teacher'}
+          {c.notTeacher}
+        {:else if client?.error === 'refused'}
+          {client.refusal}
+        {:else if client?.error === 'lost'}
+          {c.lost}
+        {:else if client?.isOnBreak}
+          {c.noClassOpen}
+        {:else}
+          {client?.error ? c.noServer : c.loading}
+        {/if}
+      </p>
+      <div class="actions">
+        <a class="button" href="#/">{c.mainPage}</a>
+        <a class="button" href="#/learn/teach">{c.howToTeach}</a>
+        {#if view === 'projector' && client?.error}<GoToClassForm />{/if}
+      </div>
+    </main>
+  {/if}
+</ScreenBoundary>
 {#if lacksKey && shownBoard}<footer class="keyless small muted">{c.keylessProjector}</footer>{/if}
 {#if view === 'past'}
   <div class="wind card">

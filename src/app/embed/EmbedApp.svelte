@@ -3,6 +3,7 @@
   import { LOAD_FAILURE_EVENT } from '#shared/workers/client'
   import { webAssemblyProblem } from '#shared/workers/webAssembly'
   import BackToLesson from '../ui/BackToLesson.svelte'
+  import ScreenBoundary from '../shell/ScreenBoundary.svelte'
   import { t } from '../i18n'
   import { frameText as text } from '../i18n/lab/embed'
   import type { Session } from '../session/session.svelte'
@@ -107,14 +108,16 @@
       <NoWebAssembly problem={wasmProblem} />
     {/await}
   {:else}
-    {#await labScreen}
-      <p class="muted">{t.loadingScreen}</p>
-    {:then { default: LabScreen }}
-      <!-- `isLab` guarantees that this is a lab route, which the type checker cannot see. -->
-      <LabScreen route={router.route as never} />
-    {:catch}
-      <h1 tabindex="-1">{t.screenFailed}</h1>
-    {/await}
+    <ScreenBoundary place={router.route}>
+      {#await labScreen}
+        <p class="muted">{t.loadingScreen}</p>
+      {:then { default: LabScreen }}
+        <!-- `isLab` guarantees that this is a lab route, which the type checker cannot see. -->
+        <LabScreen route={router.route as never} />
+      {:catch}
+        <h1 tabindex="-1">{t.screenFailed}</h1>
+      {/await}
+    </ScreenBoundary>
   {/if}
 </main>
 <div class={['toast', announcer.text !== '' && 'shown']} role="status">{announcer.text}</div>

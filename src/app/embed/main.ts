@@ -16,6 +16,7 @@ import { NO_SERVER } from '../session/bootstrap'
 import { Session } from '../session/session.svelte'
 import { Settings } from '../session/settings.svelte'
 import { seedFromQuery } from '../session/simulation/simState.svelte'
+import { showUncaughtErrors } from '../shell/errorNotice'
 import { supportPrinting } from '../shell/printing'
 import { showServerWaits } from '../shell/serverWaitNotice'
 import { ignoreRepeatedPresses } from '../ui/repeatedPresses'
@@ -25,6 +26,7 @@ const refuseNode = (): never => {
   throw new Error('The embedded view does not run a node.')
 }
 
+showUncaughtErrors({ hasLoadBanner: true })
 const session = new Session({
   backend: { ...workerBackend, openNode: refuseNode },
   bootstrap: async () => NO_SERVER,

@@ -8,6 +8,7 @@ import type { ApiFailure, ApiResult } from '../apiResult'
 import { RTC_PORT_MESSAGE } from '../api'
 import type { Update } from '../views/update'
 import { decodeRowDeltas } from './changedRows'
+import { LOST_AGENT_MESSAGE } from './lostAgent'
 import { RetryingWorker } from './retryingWorker'
 import { TrustedWorker as Worker } from './trustedWorker'
 import { WEB_ASSEMBLY_MESSAGES, webAssemblyProblem } from './webAssembly'
@@ -154,8 +155,10 @@ export function connection<Api>(worker: RetryingWorker, watch = COMPUTATION_WATC
     onEnded: () => fail('the browser has ended it, perhaps for lack of memory')
   })
   worker.addEventListener('error', event => {
+    const { message } = event as Partial<ErrorEvent>
+    // Every other error is a bug, which the browser should also log as uncaught.
+    if (message?.includes(LOST_AGENT_MESSAGE)) event.preventDefault()
     if (failureHandlers.length === 0) return
-    const { message } = event as ErrorEvent
     // An error event without a message means that the worker failed to load. Errors from a
     // running worker always have a message.
     if (!message) dispatchEvent(new Event(LOAD_FAILURE_EVENT))

@@ -5,6 +5,7 @@
 import type { AgentInUseFailure, LockedFailure, StartResult, StartOptions } from '#shared/api'
 import type { ApiFailure, ApiResult } from '#shared/apiResult'
 import { encodeRowDeltas } from '#shared/workers/changedRows'
+import { LOST_AGENT_MESSAGE } from '#shared/workers/lostAgent'
 import type { EventView } from '#shared/views/events'
 import type { Update } from '#shared/views/update'
 import type { NodeRuntime } from '#node/runtime/nodeRuntime'
@@ -126,11 +127,7 @@ export class NodeLifecycle {
    */
   #onSlotLost(): void {
     void this.stop()
-    reportError(
-      new Error(
-        'This tab no longer holds its agent: another tab took it over, or this site’s data was cleared. Try again to rejoin.'
-      )
-    )
+    reportError(new Error(LOST_AGENT_MESSAGE))
   }
 
   /** A node without a user has no screen that waits for this news, so it fails like any worker. */
